@@ -16,7 +16,11 @@ describe('hashicorp/raft', () => {
     Object.entries(exits).map(([diagram, exit]) => ({ name, diagram, exit: exit as number })),
   );
   const exitOf = (diagram: string, files: readonly string[]) =>
-    runProgram(captureIo(), ['check', join(folder, `${diagram}.mmd`), ...files.flatMap((file) => ['--trace', file])], '0');
+    runProgram(
+      captureIo(),
+      ['check', join(folder, `${diagram}.mmd`), ...files.flatMap((file) => ['--trace', file])],
+      '0',
+    );
 
   test.each(rows)('$name, $diagram: exit code $exit', async ({ name, diagram, exit }) => {
     expect(await exitOf(diagram, [join(folder, `${name}.ndjson.gz`)])).toBe(exit);
@@ -29,4 +33,23 @@ describe('hashicorp/raft', () => {
       expect(await exitOf(diagram, files)).toBe(exit);
     },
   );
+});
+
+describe('logs that were written without the manual', () => {
+  test.each([
+    ['etcd-raft/write', 'ok3', 0],
+    ['etcd-raft/write', 'ok4', 0],
+    ['etcd-raft/write', 'ok5', 0],
+    ['etcd-raft/write', 'bug-quorum4', 1],
+    ['etcd-raft/raft.edited', 'ok3', 0],
+    ['etcd-raft/raft.edited', 'bug-ackprev3', 1],
+    ['h2/h2.edited', 'ok1', 0],
+    ['h2/h2.edited', 'ok2', 0],
+    ['h2/h2.edited', 'bug-dropchunk', 1],
+  ])('%s with %s: exit code %d', async (name, log, exit) => {
+    const diagram = join(import.meta.dirname, 'trials', `${name}.mmd`);
+    const fields = name.startsWith('h2') ? ['--field', 'text=frame'] : [];
+    const args = ['check', diagram, '--trace', join(diagram, '..', `${log}.jsonl`), ...fields];
+    expect(await runProgram(captureIo(), args, '0')).toBe(exit);
+  });
 });

@@ -161,7 +161,11 @@ const contains = (list: Attribute, element: Attribute): boolean =>
 
 /** An element, or the members of one that is an object. */
 export const scalarsOf = (element: Attribute): Attribute[] =>
-  typeof element === 'string' && element.startsWith('{"') ? entriesOf(element).map(([, value]) => value).filter(isScalar) : [element];
+  typeof element === 'string' && element.startsWith('{"')
+    ? entriesOf(element)
+        .map(([, value]) => value)
+        .filter(isScalar)
+    : [element];
 
 /** Whether a field's value compares with another value. */
 export const COMPARISONS: Readonly<Record<Comparison, (field: Attribute, other: Attribute) => boolean>> = {

@@ -27,7 +27,8 @@ export const isSecretField = (field: string): boolean => isSecretName(field) || 
 /** A value as a verdict prints it: on one line, shortened, and masked if its field has a secret's name. */
 export function showValue(field: string, value: Attribute): string {
   if (isSecretField(field)) return MASK;
-  const text = typeof value === 'string' && !/^(?:[\w.-]+|\[[ -~]*\])$/u.test(value) ? JSON.stringify(value) : String(value);
+  const text =
+    typeof value === 'string' && !/^(?:[\w.-]+|\[[ -~]*\])$/u.test(value) ? JSON.stringify(value) : String(value);
   return text.length > VALUE_CHARS_SHOWN ? `${text.slice(0, VALUE_CHARS_SHOWN)}…` : text;
 }
 

@@ -99,7 +99,11 @@ export class ValueReader {
   }
 
   /** A relation to a variable depends on the run, and is tested later. */
-  #fitsRelation(message: number, { field, is, to }: Extract<DrawnArgument, { kind: 'relation' }>, values: FieldValues): boolean {
+  #fitsRelation(
+    message: number,
+    { field, is, to }: Extract<DrawnArgument, { kind: 'relation' }>,
+    values: FieldValues,
+  ): boolean {
     if (to.names.length > 0 || !this.#hasField(message, field)) return true;
     const [own, constant] = [values[this.fields.numberOf(field)], evaluate(to, [])];
     return constant === undefined || (own !== undefined && COMPARISONS[is](own, constant));

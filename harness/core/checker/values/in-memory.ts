@@ -45,4 +45,3 @@ export function eventsOf({ forEach }: ValueReading): readonly SourcedEvent[] {
   forEach((sourced) => events.push(sourced));
   return events;
 }
-

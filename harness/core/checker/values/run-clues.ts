@@ -24,7 +24,7 @@ export interface MessageClues {
   readonly key: readonly Clue[];
   /** The earlier values that it draws. */
   readonly drawn: readonly Clue[];
-  /** Those, and the earlier values that its events may have although it does not draw them. */
+  /** Those, and the earlier values that its events may have although it does not draw them. Beside an ID, only IDs count. */
   readonly identifies: readonly Clue[];
   /** If there are any, one event serves every run that it fits. */
   readonly relations: readonly Relation[];
@@ -38,7 +38,8 @@ const isOfRun = ({ sources }: Constraint): boolean => sources.length > 0 && sour
 
 /** Whether one event serves every run that this constraint fits. */
 export const isServed = (constraint: Constraint): boolean =>
-  constraint.sources.flat().every((one) => one.isOfRun || one.isOfBatch === true) && !['==', '!=', 'in'].includes(constraint.is);
+  constraint.sources.flat().every((one) => one.isOfRun || one.isOfBatch === true) &&
+  !['==', '!=', 'in'].includes(constraint.is);
 
 /** Whether the search for runs compares this constraint in full. */
 export const isOfRunFinder = (constraint: Constraint): boolean =>
@@ -92,7 +93,10 @@ export function cluesOf(contract: Contract, rules: ValueRules, fields: Fields, t
         .map((one) => ({ ...ofDefinition(one), isOfElement: one.field.includes('.') })),
       key: keys.filter(isOwn).map(ofDefinition),
       drawn,
-      identifies: [...drawn, ...undrawn.map(ofDefinition)],
+      identifies: [
+        ...drawn,
+        ...undrawn.map(ofDefinition).filter(({ isStrict }) => isStrict || !drawn.some((one) => one.isStrict)),
+      ],
       relations: compared.filter(({ is }) => is !== '=='),
       isNeeded: ofRun.filter(isOwn).some((one) => needed.has(one)),
     };

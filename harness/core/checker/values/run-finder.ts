@@ -32,8 +32,12 @@ export interface Placement {
   hasMergedRuns: boolean;
 }
 
-export const placeByValues = (contract: Contract, rules: ValueRules, reader: ValueReader, events: EventList): Placement =>
-  new RunFinder(contract, rules, reader, events).findAll();
+export const placeByValues = (
+  contract: Contract,
+  rules: ValueRules,
+  reader: ValueReader,
+  events: EventList,
+): Placement => new RunFinder(contract, rules, reader, events).findAll();
 
 /** The clues of the messages that an event may be. */
 interface Candidates {
@@ -189,12 +193,14 @@ class RunFinder {
   #best(runs: readonly Run[], subject: Subject): Run | undefined {
     const { clues, later } = subject.candidates;
     const scoreOf = (run: Run): number =>
-      clues.filter((clue) => agrees(run, subject.values, clue)).length + (this.#hasNodes(run, subject) ? clues.length : 0);
+      clues.filter((clue) => agrees(run, subject.values, clue)).length +
+      (this.#hasNodes(run, subject) ? clues.length : 0);
     const scores = runs.map(scoreOf);
     const highest = Math.max(...scores);
     const best = runs.filter((_, at) => scores[at] === highest);
     const last = best.at(-1);
-    if (last === undefined || best.some(({ name }) => name.namesakes !== last.name.namesakes)) return this.#guess(best, subject);
+    if (last === undefined || best.some(({ name }) => name.namesakes !== last.name.namesakes))
+      return this.#guess(best, subject);
     if (best.length === 1 || later.length === 0) return last;
     const defining = later.find(({ isNeeded }) => isNeeded);
     return best.find(({ seen }) => seen.every((message) => message < (defining?.message ?? 0))) ?? this.#merge(last);

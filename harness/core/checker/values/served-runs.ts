@@ -63,9 +63,12 @@ export class ServedRuns {
   #serveElements(route: Route, offered: Offer, { expression, name }: Relation, list: Attribute): void {
     for (const [position, element] of (elementsOf(list) ?? [list]).entries()) {
       const member = memberOf(element, name);
-      const runs = (member === undefined ? scalarsOf(element) : [member]).flatMap((value) => this.#table.find(expression, value, offered.at));
+      const runs = (member === undefined ? scalarsOf(element) : [member]).flatMap((value) =>
+        this.#table.find(expression, value, offered.at),
+      );
       const run = runs.findLast((one) => this.#isBetweenNodes(one, offered) && fits(one, offered));
-      if (run !== undefined) this.#share(route, run, offered.clues.shares.length === 0 ? offered : atElement(offered, position));
+      if (run !== undefined)
+        this.#share(route, run, offered.clues.shares.length === 0 ? offered : atElement(offered, position));
     }
   }
 
@@ -91,14 +94,22 @@ export class ServedRuns {
   }
 
   #isBetweenNodes(run: Run, { clues, event }: Offer): boolean {
-    return [undefined, event.from, event.to].includes(run.member) && hasNodesOf(this.#contract, run, clues.message, event);
+    return (
+      [undefined, event.from, event.to].includes(run.member) && hasNodesOf(this.#contract, run, clues.message, event)
+    );
   }
 
   /** Returns whether a later event could still arrive first. */
   #share({ shares }: Route, run: Run, { at, event, values, clues }: Offer): boolean {
     const first = shares.get(run.name);
     if (first !== undefined) return offer(this.#events, first, at);
-    const share = { run: run.name, message: clues.message, sent: at, received: at, values: clues.shares.length > 0 ? values : undefined };
+    const share = {
+      run: run.name,
+      message: clues.message,
+      sent: at,
+      received: at,
+      values: clues.shares.length > 0 ? values : undefined,
+    };
     const copy = clues.shares.length > 0 ? { ...run, member: event.to, values: [...run.values] } : run;
     for (const { field, expression } of clues.shares) this.#table.define(copy, expression, values[field], at);
     shares.set(run.name, share);

@@ -95,7 +95,8 @@ function constantsAmong(words: readonly Word[], reader: ValueReader, events: Eve
   for (let at = 0; at < events.size && open.length > 0; at++) {
     const { typed, values } = reader.read(events.eventAt(at).event);
     const seen = open.find(
-      ({ message, field, value }) => typed.includes(message) && isConstant(values[reader.fields.numberOf(field)], value),
+      ({ message, field, value }) =>
+        typed.includes(message) && isConstant(values[reader.fields.numberOf(field)], value),
     );
     if (seen !== undefined) open = open.filter(({ field }) => field !== seen.field);
   }

@@ -138,10 +138,14 @@ table('a word as the value', 'A-)B: go(role=leader)', [
   ['noted', 'no event has it, so it may be a name', 'A>B go role=7'],
 ]);
 
-table('words as the values of two branches', 'A->>B: ask; alt; B-->>A: answer(state=open); else; B-->>A: answer(state=closed); B-)C: log; end', [
-  ['conforms', 'one of them is seen', 'A>B ask; B>A answer state=open'],
-  ['violates', 'it chooses the branch', 'A>B ask; B>A answer state=open; B>C log'],
-]);
+table(
+  'words as the values of two branches',
+  'A->>B: ask; alt; B-->>A: answer(state=open); else; B-->>A: answer(state=closed); B-)C: log; end',
+  [
+    ['conforms', 'one of them is seen', 'A>B ask; B>A answer state=open'],
+    ['violates', 'it chooses the branch', 'A>B ask; B>A answer state=open; B>C log'],
+  ],
+);
 
 table('a constant that is left out', 'A->>B: Ask; B-->>A: Answer(reject=false)', [
   ['conforms', 'it is false', 'A>B Ask; B>A Answer reject=false; A>B Ask; B>A Answer'],
@@ -281,31 +285,55 @@ const entries = (...all: number[]): string => JSON.stringify(all.map((index) => 
 const appended = (node: number, ...all: number[]): string => `L>node-${node} App entries=${entries(...all)} index=0`;
 const PROPOSED = `C>L Propose data=d1; C>L Propose data=d2; ${appended(1, 1, 2)}; ${appended(2, 1)}; ${appended(2, 2)}`;
 describe.each(['data in entries', 'data in entries.data'])('with %s', (relation) => {
-  table('a batch of objects that gives a run its index', `C-)L: Propose(data); loop for each node, until a majority; L->>Node: App(${relation}, entries.index={at}); Node-->>L: Ack(index >= at); end; L-)C: Done(data, index={at})`, [
-    ['conforms', 'each is acknowledged', `${PROPOSED}; node-1>L Ack index=2; node-2>L Ack index=1; L>C Done data=d1 index=1; node-2>L Ack index=2; L>C Done data=d2 index=2`],
-    ['violates', 'one is answered early', `${PROPOSED}; node-1>L Ack index=2; node-2>L Ack index=1; L>C Done data=d1 index=1; L>C Done data=d2 index=2; node-2>L Ack index=2`],
-    ['violates', 'another index is reported', `${PROPOSED}; node-1>L Ack index=2; node-2>L Ack index=2; L>C Done data=d1 index=2; L>C Done data=d2 index=2`],
-  ]);
+  table(
+    'a batch of objects that gives a run its index',
+    `C-)L: Propose(data); loop for each node, until a majority; L->>Node: App(${relation}, entries.index={at}); Node-->>L: Ack(index >= at); end; L-)C: Done(data, index={at})`,
+    [
+      [
+        'conforms',
+        'each is acknowledged',
+        `${PROPOSED}; node-1>L Ack index=2; node-2>L Ack index=1; L>C Done data=d1 index=1; node-2>L Ack index=2; L>C Done data=d2 index=2`,
+      ],
+      [
+        'violates',
+        'one is answered early',
+        `${PROPOSED}; node-1>L Ack index=2; node-2>L Ack index=1; L>C Done data=d1 index=1; L>C Done data=d2 index=2; node-2>L Ack index=2`,
+      ],
+      [
+        'violates',
+        'another index is reported',
+        `${PROPOSED}; node-1>L Ack index=2; node-2>L Ack index=2; L>C Done data=d1 index=2; L>C Done data=d2 index=2`,
+      ],
+    ],
+  );
 });
 
-table('quotes, flags and ranges', 'A->>B: get(mode="fast", :path); alt mode == "fast"; B-->>A: data(flags=END, code < 400); else; B-->>A: data(code >= 400); end', [
-  ['conforms', 'all fit', 'A>B get mode=fast; B>A data flags=["ACK","END"] code=200'],
-  ['vacuous', 'the quoted word is in no event', 'A>B get mode=slow; B>A data flags=["END"] code=200'],
-  ['violates', 'the flag is absent', 'A>B get mode=fast; B>A data flags=["ACK"] code=200'],
-  ['violates', 'the range chooses the false branch', 'A>B get mode=fast; B>A data flags=[] code=500'],
-]);
+table(
+  'quotes, flags and ranges',
+  'A->>B: get(mode="fast", :path); alt mode == "fast"; B-->>A: data(flags=END, code < 400); else; B-->>A: data(code >= 400); end',
+  [
+    ['conforms', 'all fit', 'A>B get mode=fast; B>A data flags=["ACK","END"] code=200'],
+    ['vacuous', 'the quoted word is in no event', 'A>B get mode=slow; B>A data flags=["END"] code=200'],
+    ['violates', 'the flag is absent', 'A>B get mode=fast; B>A data flags=["ACK"] code=200'],
+    ['violates', 'the range chooses the false branch', 'A>B get mode=fast; B>A data flags=[] code=500'],
+  ],
+);
 
 table('runs that expect the same answer', 'A-)B: put(pos={start}, len); B-)A: ack(next=start+len)', [
-  ['conforms', 'each gets one', 'A>B put pos=2 len=1; A>B put pos=3 len=0; B>A ack next=3; B>A ack next=3'],
+  ['conforms', 'each gets one', 'A>B put pos=2 len=1; A>B put pos=3 len=0; B>A ack next=3 len=0; B>A ack next=3 len=0'],
   ['violates', 'one gets none', 'A>B put pos=2 len=1; A>B put pos=3 len=0; B>A ack next=3'],
 ]);
 
 const stored = (first: number, second: number): string =>
   `C>L Write key=a; C>L Write key=a; L>L Store key=a index=1; L>L Store key=a index=2; L>F Append upTo=2; F>L Ack upTo=${first}; L>C Done key=a index=${second}`;
-table('overlapping runs with one key, and a later value of their own', 'C-)L: Write(key); L->>L: Store(key, index); L->>F: Append(upTo >= index); F-->>L: Ack(upTo >= index); L-)C: Done(key, index)', [
-  ['conforms', 'each is answered in time', `${stored(2, 2)}; L>C Done key=a index=1`],
-  ['violates', 'the second is answered early', `${stored(1, 2)}; F>L Ack upTo=2; L>C Done key=a index=1`],
-]);
+table(
+  'overlapping runs with one key, and a later value of their own',
+  'C-)L: Write(key); L->>L: Store(key, index); L->>F: Append(upTo >= index); F-->>L: Ack(upTo >= index); L-)C: Done(key, index)',
+  [
+    ['conforms', 'each is answered in time', `${stored(2, 2)}; L>C Done key=a index=1`],
+    ['violates', 'the second is answered early', `${stored(1, 2)}; F>L Ack upTo=2; L>C Done key=a index=1`],
+  ],
+);
 
 const sent = (kind: string, entries: string): string => `L>F Append entries=${entries} direction=${kind}`;
 table('a batch that is sent again', 'C-)L: Write(index); L-)F: Append(index in entries); F-)D: Save(index)', [

@@ -63,7 +63,9 @@ function constraintOf(
 }
 
 /** A relation without a variable, such as `code >= 400`, is tested like a constant. */
-const isOverVariables = (argument: DrawnArgument): argument is Extract<DrawnArgument, { kind: 'relation' }> & { to: { names: [string] } } =>
+const isOverVariables = (
+  argument: DrawnArgument,
+): argument is Extract<DrawnArgument, { kind: 'relation' }> & { to: { names: [string] } } =>
   argument.kind === 'relation' && argument.to.names.length > 0;
 
 const isKnown = (sources: readonly Definition[]): boolean => sources.length > 0;

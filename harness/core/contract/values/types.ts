@@ -11,13 +11,19 @@ export interface ValueExpression {
 export type Comparison = '==' | '!=' | '<' | '<=' | '>' | '>=' | 'has' | 'in';
 
 /** One argument of a label. A constant without a name, such as `yes`, has no `field`. */
-export type DrawnArgument = { readonly text: string } & (
+export type DrawnArgument = { readonly text: string } &
   /** With `isWord`, the value may be the author's name for it, as in `term=currentTerm`. The trace shows which. */
-  | { readonly kind: 'constant'; readonly field: string | undefined; readonly value: string; readonly isWord?: boolean }
-  | { readonly kind: 'name'; readonly field: string; readonly name: string; readonly isBraced: boolean }
-  | { readonly kind: 'relation'; readonly field: string; readonly is: Comparison; readonly to: ValueExpression }
-  | { readonly kind: 'prose' | 'too-long'; readonly field?: undefined }
-);
+  (
+    | {
+        readonly kind: 'constant';
+        readonly field: string | undefined;
+        readonly value: string;
+        readonly isWord?: boolean;
+      }
+    | { readonly kind: 'name'; readonly field: string; readonly name: string; readonly isBraced: boolean }
+    | { readonly kind: 'relation'; readonly field: string; readonly is: Comparison; readonly to: ValueExpression }
+    | { readonly kind: 'prose' | 'too-long'; readonly field?: undefined }
+  );
 
 /** A label such as `charge(orderId, amount)`. */
 export interface DrawnCall {
@@ -122,4 +128,3 @@ export interface ValuePlan {
   /** Why a violation may come from an event in the wrong run. */
   readonly doubt?: string;
 }
-

@@ -47,13 +47,19 @@ function checkConstraint(run: RunValues, constraint: Constraint): Partial<ValueF
 }
 
 /** The first name may have any value that the event can see, and the others have their latest. A paired value is used up. */
-function differenceOf(run: RunValues, constraint: Constraint, given: readonly Given[][], use: Consumed): Difference | undefined {
+function differenceOf(
+  run: RunValues,
+  constraint: Constraint,
+  given: readonly Given[][],
+  use: Consumed,
+): Difference | undefined {
   const { field, is, to, pairing } = constraint;
   const own = run.valueOf(use.event, field);
   const [first, ...others] = given.map((all) => visible(run, all, use, pairing));
   const candidates = first ?? [undefined];
   const latest = others.map((all) => all.at(-1)?.value);
-  const expectedOf = (source: Given | undefined): Attribute | undefined => evaluate(to, source ? [source.value, ...latest] : []);
+  const expectedOf = (source: Given | undefined): Attribute | undefined =>
+    evaluate(to, source ? [source.value, ...latest] : []);
   const match = candidates.findIndex((source) => {
     const expected = expectedOf(source);
     return own !== undefined && expected !== undefined && COMPARISONS[is](own, expected);

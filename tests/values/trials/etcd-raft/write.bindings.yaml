@@ -1,0 +1,1 @@
+participants: { C: c*, L: n*, F: n* }
