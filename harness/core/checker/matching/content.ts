@@ -64,10 +64,10 @@ const frameTest =
   };
 
 /** The test that a reply arrow applies to a non-reply event. Without a label, it matches none. */
-export const messageContentOf = ({ orMessage, frame, when, inside }: Matcher): ContentTest =>
+export const messageContentOf = ({ orMessage, frame, when, or, inside }: Matcher): ContentTest =>
   orMessage === undefined
     ? () => null
-    : contentOf({ label: orMessage, ...(frame && { frame }), ...(when && { when }), inside });
+    : contentOf({ label: orMessage, ...(frame && { frame }), ...(when && { when, ...(or && { or }) }), inside });
 
 function textTest(match: Matcher): ContentTest {
   const { template, words, label, also = [] } = match;

@@ -1,5 +1,5 @@
 /** Writes what the values of an event say into its attributes, where the matcher and the monitor read it. */
-import { foldLabel, type Contract, type ValueRules } from '../../contract/index.ts';
+import type { Contract, ValueRules } from '../../contract/index.ts';
 import type { Attribute, SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { withFields } from '../../base/collections/index.ts';
 import { rulesOf } from '../matching/rules.ts';
@@ -112,10 +112,11 @@ export class EventMarker {
     event.traceId = key;
   }
 
-  /** The matcher needs the drawn type. An event with other constants gets them in its label, so that a verdict shows them. */
+  /** An event with other constants gets them in its label, so that a verdict shows them, unless a rule may need its label. */
   #labelOf({ label }: TraceEvent, type: string | undefined, { typed, messages, values }: EventValues): string {
-    if (type === undefined) return label;
-    if (messages.length > 0) return label === type || foldLabel(label) === foldLabel(type) ? label : type;
+    const { forbidden, exceptions, ends } = this.#contract;
+    if (type === undefined || messages.length > 0 || label.endsWith(')') || (forbidden ?? exceptions ?? ends))
+      return label;
     const { fields } = this.#reader;
     const shown = [...new Set(typed.flatMap((message) => this.#constants.get(message) ?? []))].flatMap((field) => {
       const value = values[fields.numberOf(field)];

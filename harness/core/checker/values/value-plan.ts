@@ -90,7 +90,7 @@ function keyOf(contract: Contract, rules: ValueRules, { runsBy }: ValuePlan): Pa
   };
 }
 
-/** The type is the label, and the event's mark says whether its fields fit. */
+/** The event's mark says whether its type and fields fit. So an empty `or` accepts its text, in any spelling. */
 function withFields(message: ContractMessage, { calls }: ValueRules): ContractMessage {
   const base = message.entry?.of ?? message.index;
   const type = calls.find(([index]) => index === base)?.[1].type;
@@ -99,6 +99,7 @@ function withFields(message: ContractMessage, { calls }: ValueRules): ContractMe
   const match = {
     label: type,
     when: allowsMessage(base),
+    or: {},
     inside,
     ...(message.kind === 'reply' && { orMessage: type }),
     ...(orReply && { orReply: { calls: orReply.calls } }),

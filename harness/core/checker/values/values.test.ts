@@ -511,3 +511,15 @@ test('in a large trace, a run shares no result with one whose values differ', as
   expect(resultOf(await verdictOf(arrows, overlapping(-1)))).toBe('conforms');
   expect(resultOf(await verdictOf(arrows, overlapping(1400)))).toBe('violates');
 });
+
+describe('`forbid` sees the recorded label', () => {
+  const arrows = 'A->>B: ask; opt; B-->>A: vote(granted=true, n); end';
+  test.each([
+    ['{ match: vote, when: granted == false }', 'B>A vote granted=false'],
+    ['"vote(granted=true,n=13)"', 'B>A vote(granted=true,n=13)'],
+  ])('%s', async (rule, event) => {
+    const binding = `forbid: { bad: ${rule} }`;
+    expect(resultOf(await verdictOf(arrows, `A>B ask; ${event}`, { binding }))).toBe('violates');
+    expect(resultOf(await verdictOf(arrows, 'A>B ask; B>A vote granted=true n=1', { binding }))).toBe('conforms');
+  });
+});

@@ -16,7 +16,11 @@ export function readTexts(contract: Contract): DrawnText[] {
       .filter(({ isChecked }) => isChecked)
       .map((one) => [keyOf(one), { ...one, how: `if events have fields, ${one.how}` }]),
   );
-  return texts.map((one) => (one.isChecked ? one : (byFields.get(keyOf(one)) ?? one)));
+  return texts.map((one) => {
+    const other = byFields.get(keyOf(one));
+    if (other === undefined || !one.isChecked) return other ?? one;
+    return other.how.endsWith(one.how) ? one : { ...one, how: `${one.how}; ${other.how}` };
+  });
 }
 
 const keyOf = ({ kind, file, line, column, text }: DrawnText): string =>
