@@ -85,7 +85,7 @@ async function detailsOf(
     errors,
     sources: recording.sources,
     addInvariants: result.plane?.addInvariants,
-    ...(result.mayNeedBinding && { example: recording.sample }),
+    ...(result.mayNeedBinding && { example: recording.sample, exampleWith: recording.sampleWith }),
     ...(io.skipsRemedies !== true && hasRemedies(result) && { remedied }),
   };
 }

@@ -13,6 +13,7 @@ import type { RecordedPlane } from '../plane-traces.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
 import type { SpecOptions } from '../specs.ts';
 import { stopOnProblem } from '../stop.ts';
+import type { TraceContent } from '../trace-sources/types.ts';
 import { report, type ReportFiles } from '../write-reports.ts';
 import { errorsOf, type Result } from './verdict.ts';
 
@@ -35,6 +36,8 @@ export interface ReportDetails {
   readonly sources?: ReadonlyMap<string, string>;
   /** The trace or a sample of it, from which binding entries are suggested. */
   readonly example?: () => Promise<Read<Trace>>;
+  /** That example as it is read with other fields. */
+  readonly exampleWith?: TraceContent['sampleWith'];
   /** The result with remedies for the diagrams that fail. */
   readonly remedied?: () => Promise<RunVerdict>;
   /** For the trace of a control plane. */
@@ -58,11 +61,11 @@ export async function writeReports(
   printDiagnostics(io, result.ruleDiagnostics, sources);
   const errors = errorsOf(result, details.errors);
   // Advice would be based on input that has errors.
-  const { example, remedied } = errors.length === 0 ? details : {};
+  const { remedied, ...examples }: ReportDetails = errors.length === 0 ? details : {};
   const text = {
     isGate: settings.rerun.isFromConfig,
     commandsFor: nextCommands(run.specs, loaded, settings.diagrams, settings.rerun),
-    suggestions: await suggestionsFor(result, example, settings),
+    suggestions: await suggestionsFor(result, examples, settings),
   };
   const input = {
     run: (await remedied?.()) ?? run,
@@ -90,16 +93,22 @@ export async function writeLock(
 
 async function suggestionsFor(
   { loaded, run }: Result,
-  example: ReportDetails['example'],
+  { example, exampleWith }: ReportDetails,
   { output, diagrams, rerun }: ReportSettings,
 ): Promise<readonly Suggestion[]> {
   if (example === undefined || output.json === true || run.specs.every((spec) => neverSeen(spec).length === 0))
     return [];
+  const { value: trace } = await example();
+  const { suggestText } = await import('../other-text.ts');
+  const contracts = loaded.specs.map(({ contract }) => contract);
+  // A binding for the wrong field would only get in the way.
+  const text = exampleWith && run.exitCode !== 0 ? await suggestText(contracts, trace, exampleWith) : undefined;
+  if (text !== undefined) return [text];
   const { suggestBindings } = await import('../unmatched.ts');
   const isEnforced = (_: unknown, index: number): boolean => run.specs[index]?.waiver === undefined;
   return suggestBindings(
     { ...loaded, specs: loaded.specs.filter(isEnforced) },
-    { run: { ...run, specs: run.specs.filter(isEnforced) }, trace: (await example()).value },
+    { run: { ...run, specs: run.specs.filter(isEnforced) }, trace },
     diagrams,
     rerun,
   );

@@ -8,6 +8,7 @@ import {
   readTraceTexts,
   sourceOfTrace,
   type EventSource,
+  type FieldMap,
   type Trace,
   type TraceReadOptions,
 } from '../../core/trace/index.ts';
@@ -31,20 +32,34 @@ export async function openNative(
   earlier: readonly Diagnostic[],
 ): Promise<TraceContent> {
   const sources = new Map<string, string>();
-  const readAll = async (): Promise<Read<Trace>> => {
+  const readAll = async (how: TraceReadOptions): Promise<Read<Trace>> => {
     const problems: Diagnostic[] = [];
-    for (const input of inputs) problems.push(...(await readInto(sources, input, options)));
+    for (const input of inputs.filter(({ name }) => !sources.has(name)))
+      problems.push(...(await readInto(sources, input, options)));
     const texts = [...sources].map(([source, text]) => ({ source, text }));
-    const read = problems.length > 0 ? { value: NO_EVENTS, diagnostics: problems } : readTraceTexts(texts, options);
+    const read = problems.length > 0 ? { value: NO_EVENTS, diagnostics: problems } : readTraceTexts(texts, how);
     return { value: read.value, diagnostics: [...earlier, ...read.diagnostics] };
   };
   let loading: Promise<Read<Trace>> | undefined;
-  const load = (): Promise<Read<Trace>> => (loading ??= readAll());
+  const load = (): Promise<Read<Trace>> => (loading ??= readAll(options));
+  const withFields = (fields: FieldMap): TraceReadOptions => ({ ...options, fields: { ...options.fields, ...fields } });
   const [first] = inputs;
   if (first !== undefined && (await areStreamed(inputs)))
-    return { source: largeSource(first, inputs, load, earlier), sources, load, sample: () => sampleOf(first, options) };
+    return {
+      source: largeSource(first, inputs, load, earlier),
+      sources,
+      load,
+      sample: () => sampleOf(first, options),
+      sampleWith: (fields) => sampleOf(first, withFields(fields)),
+    };
   const { value, diagnostics } = await load();
-  return { source: sourceOfTrace(value, first?.name ?? '', diagnostics), sources, load, sample: load };
+  return {
+    source: sourceOfTrace(value, first?.name ?? '', diagnostics),
+    sources,
+    load,
+    sample: load,
+    sampleWith: (fields) => readAll(withFields(fields)),
+  };
 }
 
 async function areStreamed(inputs: readonly ByteInput[]): Promise<boolean> {

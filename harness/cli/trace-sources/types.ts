@@ -4,7 +4,7 @@ import type { Diagnostic, Read } from '../../core/base/diagnostics/index.ts';
 import type { Address, Environment } from '../../sources/spans/receiver/index.ts';
 import type { ByteInput } from '../../files/index.ts';
 import type { Span, SpanFormat } from '../../sources/spans/reading/index.ts';
-import type { EventSource, Trace, TraceReadOptions } from '../../core/trace/index.ts';
+import type { EventSource, FieldMap, Trace, TraceReadOptions } from '../../core/trace/index.ts';
 import type { Problem } from '../files.ts';
 import type { NativeTraceFlags } from '../input/trace-flags.ts';
 import type { Io } from '../io.ts';
@@ -89,6 +89,8 @@ export interface TraceContent {
   readonly load: () => Promise<Read<Trace>>;
   /** The start of a large trace, or all of a small one. */
   readonly sample: () => Promise<Read<Trace>>;
+  /** Reads that sample again, with further entries of `--field`. Spans have no such fields. */
+  readonly sampleWith?: (fields: FieldMap) => Promise<Read<Trace>>;
 }
 
 /** The bytes of a trace, before their format is known. */

@@ -14,6 +14,7 @@ export {
   isInferredId,
   isInFlight,
   namesEventFields,
+  otherTexts,
   problemOfField,
   resemblesEvent,
   withLogDomains,

@@ -25,13 +25,17 @@ export function fetchTrace(endpoint: string, options: FetchTraceOptions = {}): P
     };
     const page = await withRetries(request, deadline, options);
     for (const chunk of chunks) await sink(chunk);
-    const failure = page.failure ?? unreadPages(page, chunks);
+    const failure = page.failure ?? unreadPages(page, chunks, options);
     return failure === null ? [] : [toDiagnostic(target.source, failure)];
   });
 }
 
 /** What the headers of a single response say about further pages. The trace reader sees the signs in its body. */
-function unreadPages({ next, headers = {} }: Page, chunks: readonly string[]): Finding | null {
+function unreadPages(
+  { next, headers = {} }: Page,
+  chunks: readonly string[],
+  { fields }: FetchTraceOptions,
+): Finding | null {
   if (next !== undefined) return ONLY_FIRST_PAGE;
   // Counting the records takes a second pass, which most responses do not need.
   if (signsOfMorePages(headers, 0, 1).length === 0) return null;
@@ -41,6 +45,7 @@ function unreadPages({ next, headers = {} }: Page, chunks: readonly string[]): F
   };
   const splitter = createPlainSplitter(LINE_CHARS_MAX, {
     take,
+    fields,
     takeEnvelope: () => undefined,
     findings: createFindings(''),
   });

@@ -178,3 +178,15 @@ test('a single request is repeated after a temporary failure', async () => {
   };
   expect(await fetchTrace(urlOf())).toMatchObject({ value: { events: { length: 5 } } });
 });
+
+test.each([
+  ['5', false],
+  ['9', true],
+])('a total of %s in a header is compared with the events that the given fields find', async (total, isPart) => {
+  handler = (_, response) => {
+    response.setHeader('x-total-count', total);
+    return { log: EVENTS.map(({ from, to, message }) => ({ who: from, whom: to, step: message })) };
+  };
+  const { diagnostics } = await fetchTrace(urlOf(), { fields: { sender: 'who', receiver: 'whom', text: 'step' } });
+  expect(diagnostics.some(({ message }) => message.includes('x-total-count'))).toBe(isPart);
+});

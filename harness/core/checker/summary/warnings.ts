@@ -31,7 +31,7 @@ function runBoundaryHints({ contract, inside, instances }: Findings): string[] {
       lacksTraceIds &&
       'if the repeated message belongs to another run, set `instance` in the binding, or record trace IDs',
     instances.some(({ finding }) => finding?.kind === 'begun-before') &&
-      'if nothing happened before this trace, start it with the begin marker {"kind":"begin"}; a missing first message is then a violation',
+      'if nothing happened before this trace, start it with the begin marker {"kind":"begin"} (in CSV, add a column "kind", and a first row with only "begin" in it); a missing first message is then a violation',
   ].filter((hint) => hint !== false);
 }
 

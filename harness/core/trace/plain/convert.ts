@@ -8,6 +8,7 @@ import type { JsonObject } from '../validate-record.ts';
 import { endIn, hasRole, isKind, REQUIRED_ROLES, type Role } from './fields.ts';
 import { textAt, type Column, type Layout, type Row } from './layout.ts';
 import { changedReading, twoReadings, unknownKind } from './messages.ts';
+import { isPacketList, packetText } from './packet-texts.ts';
 import { hasNativeEnds, type Reading } from './reading.ts';
 import { TimeReader } from './times.ts';
 
@@ -16,6 +17,8 @@ interface Recipe {
   readonly sender: number;
   readonly receiver: number;
   readonly text: number;
+  /** Makes the label from the text. */
+  readonly labelOf: (text: string) => string;
   /** The other native fields that these events have. */
   readonly optional: readonly Mapping[];
   /** The IDs and links. One that names no event is an attribute. */
@@ -101,7 +104,7 @@ export class Converter {
       from: texts[recipe.sender],
       to: texts[recipe.receiver],
       kind: 'call',
-      label: textAt(texts, recipe.text) ?? '',
+      label: recipe.labelOf(textAt(texts, recipe.text) ?? ''),
       attributes,
     };
     if (this.#reading.hasPositions) event['seq'] = null;
@@ -173,6 +176,7 @@ export class Converter {
       sender,
       receiver,
       text: text < 0 ? placeOf('status') : text,
+      labelOf: this.#labelReaderOf(text, layout),
       optional,
       links,
       attributes: attributesOf(names, new Set(taken.filter((at) => at !== kept))),
@@ -183,6 +187,10 @@ export class Converter {
       problems: this.#findChanges(layout),
       hasNativeEnds: hasNativeEnds(names),
     };
+  }
+
+  #labelReaderOf(text: number, layout: Layout): Recipe['labelOf'] {
+    return isPacketList(layout.names) && this.#nameAt(text, layout) === 'Info' ? packetText : String;
   }
 
   #nameAt(at: number, { names, fields }: Layout): string {

@@ -9,9 +9,10 @@ import { isNative, objectOf, resemblesEvent } from './detect.ts';
 import { problemOfField, readsField, type FieldMap, type MappedField } from './field-map.ts';
 
 import { adviceFor, hasGoodTexts } from './guess-fields.ts';
-import { textFor, type Row } from './layout.ts';
+import { textFor, textNamed, type Row } from './layout.ts';
 import { logReadings, type LogReading } from './merge/shared-reading.ts';
 import { listed, NAME_THE_FIELDS, optionText, quoted, twoReadings } from './messages.ts';
+import { findUnturned } from './reply-routes.ts';
 import { namesIn, tryShapes } from './shapes.ts';
 import type { Trial } from './trial.ts';
 import { findUnknownEnds } from './unknown-ends.ts';
@@ -96,7 +97,12 @@ const isNativeWithEnds = (object: JsonObject): boolean => 'from' in object && is
 function findingsOf(trial: Trial, given: FieldMap, advice: Advice): readonly Refusal[] {
   const wrong = wrongFields(trial, given, advice);
   if (wrong.some(({ severity }) => severity === undefined)) return wrong;
-  const refusal = twoFields(trial, advice) ?? noMessage(trial, advice) ?? unknownEnds(trial) ?? blankPosition(trial);
+  const refusal =
+    twoFields(trial, advice) ??
+    noMessage(trial, advice) ??
+    unknownEnds(trial) ??
+    unturnedReplies(trial, advice) ??
+    blankPosition(trial);
   return refusal === undefined ? [...wrong, ...poorTexts(trial, advice)] : [refusal];
 }
 
@@ -119,13 +125,25 @@ function wrongFields({ rows, reading }: Trial, given: FieldMap, advice: Advice):
   const names = [...new Set([...new Set([...rows.keys()].map(({ layout }) => layout))].flatMap((one) => one.names))];
   const absent = reading.mapped.filter((field) => rows.size > 0 && isAbsent(field, names));
   const others = Object.entries(given).filter(([key]) => !absent.some((field) => field.key === key));
-  return absent.map(({ key, source, syntaxError }) => ({
-    code: 'TRC124',
-    ...(MAY_BE_ABSENT.includes(key) && syntaxError === undefined && { severity: 'warning' }),
-    message: `no record has ${quoted(source)}, which was given for ${key}${syntaxError === undefined ? '' : `, and it is no CEL expression (${syntaxError})`}; the records have ${listed(names)}`,
-    hint: `correct it${prefixed('; or remove it and ', advice(Object.fromEntries(others)))}`,
-  }));
+  const instead = (): string => prefixed('; or remove it and ', advice(Object.fromEntries(others)));
+  return absent.map(({ key, source, syntaxError }) =>
+    syntaxError === undefined
+      ? {
+          code: 'TRC124',
+          ...(MAY_BE_ABSENT.includes(key) && { severity: 'warning' }),
+          message: `no record has ${quoted(source)}, which was given for ${key}; the records have ${listed(names)}`,
+          hint: `correct it${instead()}`,
+        }
+      : {
+          code: 'TRC124',
+          message: `the value for ${key} is not a valid CEL expression: ${syntaxError}; nor is ${quoted(source)} one of the fields ${listed(names)}`,
+          hint: `${syntaxError.includes('overload') ? STRING_FUNCTIONS : 'correct it'}${instead()}`,
+        },
+  );
 }
+
+const STRING_FUNCTIONS =
+  'use a function that exists for these types: a string has contains, startsWith, endsWith, matches, indexOf, substring, split, trim, lowerAscii and upperAscii, and text.split("a").join("b") replaces a part';
 
 const prefixed = (prefix: string, text: string | undefined): string => (text === undefined ? '' : prefix + text);
 
@@ -168,6 +186,18 @@ function unknownEnds(trial: Trial): Refusal | undefined {
     message: `each message is listed twice, with the unknown kinds ${listed(found.values)} in ${quoted(found.name)}`,
     hint: `if those are its two ends, add${optionText({ kind: found.kind })}; if they are two messages, add --field kind=`,
     row: trial.messages[0],
+  };
+}
+
+/** No drawn reply could match, and a diagram with the wrong direction would pass. */
+function unturnedReplies(trial: Trial, advice: Advice): Refusal | undefined {
+  const turn = findUnturned(trial);
+  if (turn === undefined) return undefined;
+  return {
+    code: 'TRC126',
+    message: `the replies go in the same direction as their calls (${quoted(turn.name)} says which are replies), so the sender and the receiver may be the ends of a connection`,
+    hint: `${advice() ?? 'swap them for replies with --field sender=EXPRESSION --field receiver=EXPRESSION'}; if the directions are right, add --field kind=`,
+    row: trial.routed.find((row) => turn.back.includes(textNamed(turn.name, row))),
   };
 }
 

@@ -2,10 +2,13 @@
 import type { JsonObject } from '../validate-record.ts';
 import { celName, type FieldMap } from './field-map.ts';
 import { guessEnds } from './guess-ends.ts';
+import { endIn } from './fields.ts';
 import { textFor, textNamed, type Row } from './layout.ts';
 import { PREFIX_FIELDS } from './log-lines.ts';
 import { optionText, quoted } from './messages.ts';
+import { requestText } from './other-texts.ts';
 import { bestOf, hasLetters, isTime, namesEnds, profilesOf, shareOf, weigh, type Profile } from './profiles.ts';
+import { findUnturned, isCallOrReply, swappedEnds, turnIn } from './reply-routes.ts';
 import { namesIn, tryShapes } from './shapes.ts';
 import type { Trial } from './trial.ts';
 import { findUnknownEnds } from './unknown-ends.ts';
@@ -17,13 +20,28 @@ type Guess = (trial: Trial) => FieldMap;
 export function adviceFor(objects: readonly JsonObject[], given: FieldMap): string | undefined {
   let added: FieldMap = {};
   let trial = tryShapes(objects, given);
-  for (const guess of [guessPrefix, guessEnds, guessKind, guessText, guessUnknownEnds, guessTime, guessFilter]) {
-    const more = Object.entries(guess(trial)).filter(([key]) => !(key in given));
+  const ifNew =
+    (guess: Guess): Guess =>
+    (one) =>
+      Object.fromEntries(Object.entries(guess(one)).filter(([key]) => !(key in given)));
+  const guesses = [
+    guessPrefix,
+    guessEnds,
+    guessKind,
+    guessText,
+    guessUnknownEnds,
+    guessReplies,
+    guessTime,
+    guessFilter,
+  ];
+  // A later option replaces an earlier one, so the ends that the user gave can be swapped too.
+  for (const guess of [...guesses.map(ifNew), swappedEnds]) {
+    const more = Object.entries(guess(trial));
     added = { ...added, ...Object.fromEntries(more) };
     if (more.length > 0) trial = tryShapes(objects, { ...given, ...added });
   }
   const [first] = trial.messages;
-  const isRefused = trial.routed.some((row) => trial.converter.rivalsIn(row));
+  const isRefused = trial.routed.some((row) => trial.converter.rivalsIn(row)) || findUnturned(trial) !== undefined;
   if (first === undefined || isRefused || Object.keys(added).length === 0) return undefined;
   const { from, to, label } = trial.converter.convert(first, {}, 1);
   const example = `${quoted(String(label))} from ${quoted(String(from))} to ${quoted(String(to))}`;
@@ -44,25 +62,46 @@ const guessKind: Guess = ({ routed, reading, fields }) => {
   return direction === undefined ? {} : { kind: direction.name };
 };
 
-const TYPE_WORD = /(?:type|method|command|cmd|info|op|opcode|rpc|verb)$/;
+/** A field with `request` and `response` under an unusual name, in a log that is refused for another reason. */
+const guessReplies: Guess = ({ routed, fields }) => {
+  const name = turnIn(routed)?.name;
+  if (name === undefined || fields.sender === undefined || fields.kind !== undefined) return {};
+  const isUnread = (row: Row): boolean => textFor('kind', row) === undefined && isCallOrReply(textNamed(name, row));
+  return routed.every(isUnread) ? { kind: name } : {};
+};
+
+const TYPE_WORD = /(?:type|func|function|procedure|performative|method|command|cmd|info|op|opcode|rpc|verb)$/;
 const TEXT_WORD = /(?:name|event|message|msg|action|label|text|kind|operation|topic|subject|payload|data|body|path)$/;
 const NO_TEXT_WORD = /\b(?:level|severity|logger|id|uid|hash|host|hostname|caller|file|thread|state|role|container)$/;
 
 const guessText: Guess = (trial) => {
   const { routed, reading } = trial;
   const [first] = routed;
-  if (first === undefined || hasGoodTexts(trial)) return {};
+  if (first === undefined || (hasGoodTexts(trial) && !hasOnlyDirections(trial))) return {};
   const variant = variantIn(routed);
   if (variant !== undefined) return { text: variant };
   const taken = [textFor('sender', first), textFor('receiver', first)];
   const profiles = profilesOf(routed).filter(
     ({ name, texts }) => !taken.includes(texts[0]) && name !== reading.endName && name !== reading.timeField?.name,
   );
-  const [best] = bestOf(profiles, textScore);
-  if (best === undefined || (best.values.size === 1 && trial.messages.length === routed.length)) return {};
+  const request = requestText(profiles);
+  return request === undefined ? likeliestText(profiles, trial.messages.length === routed.length) : { text: request };
+};
+
+/** `hasTexts`: each record has some text already. */
+function likeliestText(profiles: readonly Profile[], hasTexts: boolean): FieldMap {
+  const scoreOf = (one: Profile): number => (shareOf(one, isDirection) === 1 ? DIRECTION_SCORE : textScore(one));
+  const [best] = bestOf(profiles, scoreOf);
+  if (best === undefined || (hasTexts && (best.values.size === 1 || shareOf(best, isDirection) === 1))) return {};
   // In JSON-RPC, only a request has a method.
   return { text: best.share === 1 ? best.name : `has(${celName(best.name)}) ? ${celName(best.name)} : "reply"` };
-};
+}
+
+/** A field that says only which way a message goes is a better text than a number or an ID, and worse than any word. */
+const DIRECTION_SCORE = 3;
+const isDirection = (value: string): boolean => isCallOrReply(value) || endIn(value) !== undefined;
+const hasOnlyDirections = ({ messages, converter }: Trial): boolean =>
+  messages.every((row) => isDirection(String(converter.convert(row, {}, 1)['label'])));
 
 /** A field with the name of a text may be the logger's, and have one value for all messages. */
 export function hasGoodTexts({ routed, messages, converter }: Trial): boolean {

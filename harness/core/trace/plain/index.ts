@@ -28,6 +28,7 @@ export { Rows } from './merge/rows.ts';
 export { ONLY_EXCHANGES } from './messages.ts';
 export { isLastPage, lossesIn, problemMarker, signsOfMorePages, totalsIn, type Total } from './more-pages.ts';
 export { OtherLines } from './other-lines.ts';
+export { otherTexts } from './other-texts.ts';
 export { isInFlight } from './receipts.ts';
 export { createPlainSplitter } from './split.ts';
 export { PlainStream, type SharedFile } from './stream.ts';

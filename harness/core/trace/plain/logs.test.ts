@@ -176,13 +176,86 @@ describe('a refusal prints an option that reads', () => {
   });
 });
 
+describe('the ends of a connection', () => {
+  const isReply = (text: string): boolean => text.endsWith('ed');
+  const byConnection =
+    (name: string, forth: unknown, back: unknown, [opener, other] = ['id.orig_h', 'id.resp_h']): Writer =>
+    ({ from, to, text }) =>
+      isReply(text)
+        ? { [opener]: to, [other]: from, [name]: back, func: text }
+        : { [opener]: from, [other]: to, [name]: forth, func: text };
+  const optionFor = (log: string, fields: FieldMap = {}): FieldMap =>
+    fieldsIn(resultOf(log, { fields }).replace(/; if the directions.*/, ''));
+
+  test.each([
+    ['way', 'request', 'response'],
+    ['way', 'REQ', 'RSP'],
+    ['is_orig', 'T', 'F'],
+    ['isReply', false, true],
+  ])('are swapped for replies by the printed option: %s is %s or %s', (name, forth, back) => {
+    const write = byConnection(name, forth, back);
+    expect(resultsOf(write, optionFor(logOf(CORRECT, write)))).toEqual(RIGHT);
+  });
+
+  test('get no verdict if the user names them as sender and receiver', () => {
+    const write = byConnection('way', 'request', 'response', ['a', 'b']);
+    const [log, fields] = [logOf(CORRECT, write), { sender: 'a', receiver: 'b.trim()', text: 'func' }];
+    expect(resultOf(log, { fields })).toContain('TRC126 the replies go in the same direction as their calls');
+    expect(resultsOf(write, { ...fields, ...optionFor(log, fields) })).toEqual(RIGHT);
+    expect(resultOf(log, { fields: { ...fields, kind: '' } })).toBe('violates');
+  });
+
+  test('are known by their names if each side calls the other', () => {
+    const both = [...CORRECT, ...CORRECT.map(({ from, to, text }) => ({ from: to, to: from, text }))];
+    const log = logOf(both, byConnection('way', 'request', 'response'));
+    const { events } = readTraceText(log, 't', { fields: optionFor(log) }).value;
+    expect(events.map(({ event }) => event.from)).toEqual(both.map(({ from }) => from));
+  });
+
+  test('one reply in the wrong direction is still a violation', () => {
+    const messages = [PUBLISH, UPLOAD, { ...UPLOAD, text: 'uploaded' }, PUBLISHED];
+    const write: Writer = (one) => ({ ...one, type: isReply(one.text) ? 'response' : 'request' });
+    expect([messages, CORRECT].map((all) => resultOf(logOf(all, write)))).toEqual(RIGHT);
+  });
+
+  test('"request" and "return" among other texts are no call and reply', () => {
+    const log = linesOf(['request', 'renew', 'return'].map((text) => ({ from: 'Reader', to: 'Library', text })));
+    expect(readTraceText(log, 't').value.events).toHaveLength(3);
+  });
+});
+
+test('the printed text is a request or a status, and not the direction', () => {
+  const http = { method: 'GET', url: '/items' };
+  const log = linesOf([
+    { flow: { src: 'web', dst: 'api', l7: { type: 'REQUEST', http } } },
+    { flow: { src: 'api', dst: 'web', l7: { type: 'RESPONSE', http: { ...http, code: 200 } } } },
+  ]);
+  const { events } = readTraceText(log, 't', { fields: fieldsIn(resultOf(log)) }).value;
+  expect(events.map(({ event }) => `${event.kind} ${event.label}`)).toEqual(['call GET /items', 'reply 200']);
+});
+
+test.each([
+  ['Request: REGISTER sip:example.test  (1 binding) | ', 'REGISTER'],
+  ['Status: 200 OK (REGISTER)  (1 binding) | ', '200 OK'],
+  ['Status: 100 Trying | Status: 180 Ringing | ', '100 Trying | 180 Ringing'],
+  ['HTTP/1.1 404 Not Found  (text/html)', '404 Not Found'],
+  ['[TCP Previous segment not captured] POST /a?b=1 HTTP/1.1 , JSON', 'POST /a?b=1'],
+  ['HEADERS[1]: 200 OK, DATA[1]', '200 OK'],
+  ['[TCP Retransmission] GET /a HTTP/1.1', '[TCP Retransmission] GET /a HTTP/1.1'],
+  ['443 > 5060 [ACK] Seq=1', '443 > 5060 [ACK] Seq=1'],
+])('the packet %j has the text %j', (Info, label) => {
+  const [first] = readTraceText(linesOf([{ Source: 'A', Destination: 'B', Info }]), 't').value.events;
+  expect(first?.event).toMatchObject({ label, attributes: { Info } });
+});
+
 describe('the option', () => {
   const write: Writer = ({ from, to, text }, at) => ({ route: `${from}>${to}`, 'Step name': text, n: { at } });
   const fields = { sender: 'route.split(">")[0]', receiver: 'route.split(">")[1]', text: 'Step name' };
 
   test.each<[FieldMap, string]>([
     [{ time: 'nn' }, 'TRC124 no record has "nn", which was given for time; the records have "route", "Step name"'],
-    [{ text: 'step +' }, 'it is no CEL expression'],
+    [{ text: 'step +' }, 'the value for text is not a valid CEL expression'],
+    [{ text: 'route.replace(">", "")' }, 'text.split("a").join("b") replaces a part'],
     [{ text: 'route + n.at' }, 'route + n.at fails on it'],
     [{ kind: 'route' }, 'TRC126 the kind of this event cannot be read: "route" is "Author>Editor"'],
     [{ isMessage: 'n.at > 9' }, 'isMessage is true for no record'],
@@ -295,6 +368,18 @@ describe('other lines', () => {
   test('the hint for such a record leaves it out', () => {
     const text = withLine('{"from":"Editor","text":"timer"}');
     expect(resultOf(text, { fields: fieldsIn(messagesOf(text)) })).toBe('conforms');
+  });
+
+  test.each(['{"hasMore":true}', '{"nextCursor":"abc"}', '{"dropped":3}'])(
+    '%s says that events are missing',
+    (line) => {
+      expect(messagesOf(withLine(line))).toContain('the source reports that it lost events');
+      expect(resultOf(withLine(line))).not.toBe('conforms');
+    },
+  );
+
+  test.each(['{"hasMore":false}', '{"level":"info","msg":"listed users","hasMore":true}'])('%s does not', (line) => {
+    expect(resultOf(withLine(line))).toBe('conforms');
   });
 
   test('are counted', () => {

@@ -10,6 +10,7 @@ import { isNative, namesEventFields, objectOf } from './detect.ts';
 import type { Role } from './fields.ts';
 import type { Row } from './layout.ts';
 import { withoutPrefix } from './log-lines.ts';
+import { lossesIn, problemMarker, signsOfMorePages } from './more-pages.ts';
 
 /** A record that may be a message, and why it was not read. */
 interface Unused {
@@ -22,6 +23,7 @@ const BLANK: Partial<Record<Role, string>> = {
   text: 'a message has a blank text',
   time: 'the list gives the order, because a time is blank or cannot be read',
 };
+const LOG_ENTRY = /"@?(?:msg|message|level|severity|event|time|timestamp|ts)"\s*:/i;
 const DAMAGED = { why: 'it is not valid JSON', hint: () => 'repair the line, or remove it if it is no message' };
 
 /** Counts the lines of one trace that are not read. */
@@ -55,7 +57,7 @@ export class OtherLines {
   takeUnconverted(piece: Piece): void {
     if (!this.#isLog || piece.kind !== 'record' || isForNativeReader(objectOf(piece.record.text)))
       this.#taker.takePiece(piece);
-    else if (isJson(piece.record.text)) this.#skippedCount++;
+    else if (isJson(piece.record.text)) this.#skip(piece.record);
     else this.#takeText(piece.record, piece.isLast === true);
   }
 
@@ -64,7 +66,7 @@ export class OtherLines {
     const sort = decision.sort(row, converter);
     if (sort.kind === 'message')
       for (const role of converter.blankIn(row)) this.#blankLines.set(role, this.#blankLines.get(role) ?? record.line);
-    if (sort.kind === 'other') this.#skippedCount++;
+    if (sort.kind === 'other') this.#skip(record);
     if (sort.kind === 'unread') this.#leaveUnused({ record, why: sort.why, hint: decision.hintForUnread });
     return sort.kind !== 'message';
   }
@@ -80,6 +82,14 @@ export class OtherLines {
     for (const message of notes.filter((note) => note !== false))
       this.#findings.add({ code: 'TRC120', severity: 'info', message, hint });
     if (this.#firstUnused !== undefined) this.#reportUnused(this.#firstUnused);
+  }
+
+  /** A line such as `{"hasMore":true}` is about the trace. In a logger's entry, such a field is about something else. */
+  #skip(record: TraceRecord): void {
+    const object = LOG_ENTRY.test(record.text) ? {} : objectOf(record.text);
+    const [sign] = [...lossesIn(object), ...signsOfMorePages(object, Infinity)];
+    if (sign === undefined) this.#skippedCount++;
+    else this.#taker.takePiece({ kind: 'record', record: { ...record, text: problemMarker(sign).record.text } });
   }
 
   #reportUnused({ record: { line, column }, why, hint }: Unused): void {

@@ -5,6 +5,7 @@ import type { FieldMap } from './field-map.ts';
 import { endIn, endWithin, foldField, lastPartOf, wordsOf } from './fields.ts';
 import { textFor, textNamed, type Row } from './layout.ts';
 import { PREFIX_FIELDS } from './log-lines.ts';
+import { isPacketList } from './packet-texts.ts';
 import { tryFields, type Trial } from './trial.ts';
 
 /** Empty unless the records have this shape. */
@@ -77,7 +78,7 @@ const nestedType: Shape = (trial) => {
 /** Wireshark's list of packets, which may be sorted by any column. */
 const packetList: Shape = (trial) => {
   const names = namesIn(trial.routed);
-  if (!lacksText(trial) || !['Source', 'Destination', 'Info'].every((name) => names.includes(name))) return {};
+  if (!lacksText(trial) || !isPacketList(names)) return {};
   return names.includes('No.') ? { text: 'Info', seq: 'No.' } : { text: 'Info' };
 };
 
