@@ -5,7 +5,7 @@ import { firsts } from '../core/checker/results/result-verdict.ts';
 import { ResultBuilder } from '../core/checker/results/result-builder.ts';
 import { checkByValues, type ValueReading } from '../core/checker/values/check-by-values.ts';
 import type { ValueTrace } from '../core/checker/values/survey.ts';
-import { isMark } from '../core/checker/matching/value-marks.ts';
+import { isMark, isValueMark } from '../core/checker/matching/value-marks.ts';
 import { checkedMarksOf } from '../core/checker/monitor/values/run-values.ts';
 import { indexMarked, type TraceIndex } from './indexing/index.ts';
 import { projectionOf } from './partition/projection.ts';
@@ -28,7 +28,7 @@ export function resultByValues(
   if (checked === undefined) return undefined;
   const { result, plan, warnings, limit } = checked;
   const builder = new ResultBuilder(true);
-  builder.add(result);
+  builder.add({ ...result, tables: withoutValueMarks(result.tables) });
   builder.count('values', JSON.stringify(plan), plan);
   for (const warning of warnings) builder.count('warnings', warning.key, warning, warning.count);
   if (limit !== undefined) builder.addReason(limit);
@@ -39,6 +39,13 @@ export function resultByValues(
     trace().size - (result.tables.totals?.find(({ key }) => key === 'events')?.count ?? 0),
   );
   return builder.build();
+}
+
+/** A stored result masks attributes by their names, so it must not have their copies. */
+function withoutValueMarks(tables: PartitionResult['tables']): PartitionResult['tables'] {
+  const text = JSON.stringify(tables, (name, value: unknown) => (isValueMark(name) ? undefined : value));
+  // Results are plain JSON.
+  return JSON.parse(text) as PartitionResult['tables'];
 }
 
 /** The events of an index. Those of one shape have the same attribute names. */

@@ -23,7 +23,12 @@ export const allowsMessage = (message: number): string => `${MESSAGES_MARK}.cont
 
 export const isMark = (attribute: string): boolean => attribute.startsWith(PREFIX);
 
-export const isSecretField = (field: string): boolean => isSecretName(field) || isCustomSecretName(field);
+/** Whether an attribute is the copy of a drawn field. */
+export const isValueMark = (attribute: string): boolean => attribute.startsWith(VALUE_PREFIX);
+
+/** `names` are those that one value has, separated by spaces. */
+export const isSecretField = (names: string): boolean =>
+  names.split(' ').some((name) => isSecretName(name) || isCustomSecretName(name));
 
 /** A value as a verdict prints it: on one line, shortened, and masked if its field has a secret's name. */
 export function showValue(field: string, value: Attribute): string {
@@ -40,7 +45,7 @@ export function withoutMarks(event: TraceEvent): Pick<QuotedEvent, 'traceId' | '
     return { ...(traceId !== undefined && { traceId }), ...(event.attributes && { attributes }) };
   const entries = Object.entries(attributes);
   const drawn = entries
-    .filter(([name]) => name.startsWith(VALUE_PREFIX))
+    .filter(([name]) => isValueMark(name))
     .map(([name, value]) => [name.slice(VALUE_PREFIX.length), value] as const)
     .map(([field, value]) => `${field}=${showValue(field, value)}`);
   const recorded = traceId === attributes[RUN_MARK] ? attributes[TRACE_MARK] : traceId;

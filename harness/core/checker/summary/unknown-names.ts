@@ -225,7 +225,7 @@ function valuelessParameters(
   { missing, count }: { readonly missing: ReadonlySet<string>; readonly count: number },
 ): readonly string[] {
   return parameters.flatMap(({ name, from }) => {
-    if (from === undefined || namesRead(from).some((read) => missing.has(read.name))) return [];
+    if (from === undefined || isMark(from) || namesRead(from).some((read) => missing.has(read.name))) return [];
     const read = valueOf(from);
     if (events.some(({ event }) => read(event) !== null)) return [];
     return [`the parameter ${name} has no value in any of the ${count} events; check its expression`];

@@ -42,8 +42,10 @@ async function verdictOf(arrows: string, events: string, { binding = '', complet
     yield await Promise.resolve(Buffer.from(text));
   };
   const verdict = check(contract, readTraceText(text, 't').value, { complete });
-  const { verdicts } = await checkStream([contract], { name: 't', bytes }, { complete });
+  const { verdicts, results } = await checkStream([contract], { name: 't', bytes }, { complete });
+  expect(JSON.stringify(results[0]!.tables)).not.toContain('"asdrawn_value.');
   expect(verdicts.map(resultOf)).toEqual([resultOf(verdict)]);
+  expect(verdicts[0]!.remarks.join()).not.toMatch(/asdrawn_|check its expression/);
   expect(verdicts[0]!.counts.events).toBe(verdict.counts.events);
   return verdict;
 }
