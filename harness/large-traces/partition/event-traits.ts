@@ -1,4 +1,5 @@
 import { ExpressionErrors, foldName, type Contract } from '../../core/contract/index.ts';
+import { getOrCompute } from '../../core/base/collections/index.ts';
 import { effectOf, isUndo } from '../../core/operations/index.ts';
 import type { TraceEvent } from '../../core/trace/index.ts';
 import { arrowIndexOf } from '../../core/checker/planning/arrow-index.ts';
@@ -58,6 +59,8 @@ export interface EventTraits {
 export class TraitReader {
   readonly errors = new ExpressionErrors();
   readonly #contract: Contract;
+  /** A stored result has the keys of classes, so they get numbers instead of values. Each index with values has its own. */
+  readonly #valueNumbers = new Map<string, number>();
   readonly #matcher: TraceMatcher;
   readonly #rules: ReturnType<typeof rulesOf>;
   readonly #only: Test | null;
@@ -161,7 +164,8 @@ export class TraitReader {
     const { compared, computed } = checkedMarksOf(this.#contract);
     const present = compared.filter((mark) => mark in attributes);
     for (const attribute of present) slots.push({ role: 'placeholder', name: '', attribute, value: '' });
-    return JSON.stringify([present, computed.map((mark) => attributes[mark])]);
+    const values = JSON.stringify([present, computed.map((mark) => attributes[mark])]);
+    return ` =${getOrCompute(this.#valueNumbers, values, () => this.#valueNumbers.size)}`;
   }
 
   #slotsOf(
