@@ -8,7 +8,7 @@ import type { Suggestion } from '../report/index.ts';
 import { fieldFlags } from './input/trace-flags.ts';
 import type { TraceContent } from './trace-sources/types.ts';
 
-/** Each try matches the trace against the diagrams, so a large folder is judged by its first ones. */
+/** Each try matches the trace against the diagrams, so a large folder is checked by its first ones. */
 const CONTRACTS_MAX = 10;
 
 /** The option under which more than twice as many arrows match. Each candidate is tried on the trace. */

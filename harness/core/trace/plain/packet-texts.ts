@@ -4,7 +4,7 @@
 export const isPacketList = (names: readonly string[]): boolean =>
   ['Source', 'Destination', 'Info'].every((name) => names.includes(name));
 
-/** A remark about a gap in the capture. One about a retransmission stays, because that packet is no new message. */
+/** A comment about a gap in the capture. One about a retransmission stays, because that packet is no new message. */
 const GAP = /^(?:\[TCP (?:Previous segment not captured|ACKed unseen segment)\] *)+/;
 
 /** The first group of each is the text. */
