@@ -170,7 +170,7 @@ table(
     ],
     [
       'conforms',
-      'only the order says whose it is',
+      'only the order of events shows its run',
       'A>B buy orderId=1; A>B buy orderId=2; B>C pay; B>C pay; C>B created paymentId=p; C>B created paymentId=q; B>D book paymentId=p; B>A bought orderId=1; B>D book paymentId=q; B>A bought orderId=2',
     ],
   ],

@@ -2,6 +2,7 @@
 import { groupBy } from '../../../base/collections/index.ts';
 import { MASK, maskText } from '../../../base/secrets/index.ts';
 import {
+  foldValueName,
   foldLabel,
   namesRead,
   plainLabel,
@@ -112,15 +113,12 @@ function byReplicas({ contract: { flow }, message: { index }, text }: Argument):
   return [replicas?.desired, desired].includes(number) ? 'the workload must have this number of replicas' : undefined;
 }
 
-/** Compares names without case and punctuation: `order_id` is `orderId`. */
-const foldIdentifier = (name: string): string => name.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
-
 function byCondition({ contract, message, text }: Argument): string | undefined {
   const { when } = message.match;
   if (when === undefined || isReadByVocabulary(contract, message)) return undefined;
-  const own = foldIdentifier(text.split(/[=:]/u, 1).join(''));
+  const own = foldValueName(text.split(/[=:]/u, 1).join(''));
   const isRead = namesRead(when).some(({ name }) =>
-    [name, name.slice(name.lastIndexOf('.') + 1)].map(foldIdentifier).includes(own),
+    [name, name.slice(name.lastIndexOf('.') + 1)].map(foldValueName).includes(own),
   );
   return isRead ? "the binding's `when` tests it" : undefined;
 }
