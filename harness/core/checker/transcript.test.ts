@@ -2,5 +2,5 @@ import { join } from 'node:path';
 import { beginTranscript } from '../../testing/checker-transcript.ts';
 import { datadriven } from '../../testing/index.ts';
 
-// oracle-transcript.test.ts runs the others, which are slow.
+// oracle-transcript.slow.test.ts runs the others, which are slow.
 datadriven(join(import.meta.dirname, 'testdata'), beginTranscript, (name) => !name.startsWith('oracle-'));

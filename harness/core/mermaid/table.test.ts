@@ -5,7 +5,7 @@ import type { MermaidAnswer } from './testing/mermaid.ts';
 
 /**
  * Mermaid 11.17.2's results for about 750 short texts, recorded in `testdata/probes.jsonl` so that this test does not
- * run Mermaid. Any difference must be one of the known deviations. `oracle.test.ts` runs Mermaid itself.
+ * run Mermaid. Any difference must be one of the known deviations. `oracle.slow.test.ts` runs Mermaid itself.
  */
 type Probe = MermaidAnswer & { readonly name: string; readonly input: string };
 

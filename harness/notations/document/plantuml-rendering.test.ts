@@ -5,7 +5,7 @@ import { readDocument } from './index.ts';
 
 const FIXTURES = new URL('../ascii/testdata/plantuml/', import.meta.url);
 
-/** Renderings that lose information (see ascii/plantuml.test.ts), with the message that only the source gets right. */
+/** Renderings that lose information (see ascii/plantuml.slow.test.ts), with the message that only the source gets right. */
 const LOSSY: Record<string, string> = {
   create_kinds: 'Store dashed Factory: allocated',
   lost_found: '* solid A: fx',

@@ -165,7 +165,7 @@ test(
   TIMEOUT_MS,
 );
 
-/** Over real sockets, it has an effect only if two writes happen to race. The simulation forces that race in `fuzz.test.ts`. */
+/** Over real sockets, it has an effect only if two writes happen to race. The simulation forces that race in `fuzz.slow.test.ts`. */
 const RACY = 'ignore-write-conflict';
 
 for (const { name } of isDeepRun ? MUTANTS.filter((one) => one.name !== RACY) : [])

@@ -49,7 +49,7 @@ test.each(['node', 'python'] as const)('a fault changes the %s code, but not the
   }
 });
 
-// A worker's jobs are not inside the entry, so they get a diagram of their own. truth.test.ts draws applications.
+// A worker's jobs are not inside the entry, so they get a diagram of their own. truth.slow.test.ts draws applications.
 const direct = cases.filter(
   ([, { constructs }]) =>
     !constructs.some((name) => name.startsWith('queued') || APPLICATION_CONSTRUCTS.includes(name)),

@@ -4,7 +4,7 @@ import { join, relative } from 'node:path';
 import { expect, test } from '@jest/globals';
 
 const ROOT = join(import.meta.dirname, '../..');
-const slow = readFileSync(join(import.meta.dirname, 'slow-tests.txt'), 'utf8').match(/^[^#\s]\S+/gm)!;
+const DIAGRAMS = 'specs/diagrams.test.ts';
 
 function filesOf(script: string, ...args: string[]): string[] {
   const env = { ...process.env, ASDRAWN_FULL: undefined };
@@ -17,23 +17,32 @@ function filesOf(script: string, ...args: string[]): string[] {
 let allFiles: string[] | undefined;
 const full = () => (allFiles ??= filesOf('test:full'));
 
-test('the full suite is the slow files, each once, and then the files of npm test', () => {
-  expect(full().slice(0, slow.length)).toEqual([...new Set(slow)]);
-  expect(full().slice(slow.length).sort()).toEqual(filesOf('test').sort());
+const isSlow = (file: string) => file.endsWith('.slow.test.ts');
+
+test('the full suite is the diagrams, the slow files, and then the other files of npm test', () => {
+  const slow = full().filter(isSlow);
+  const [first, ...quick] = filesOf('test');
+  expect(first).toBe(DIAGRAMS);
+  expect(full().slice(0, slow.length + 1)).toEqual([DIAGRAMS, ...slow]);
+  expect(
+    full()
+      .slice(slow.length + 1)
+      .sort(),
+  ).toEqual(quick.sort());
 });
 
 test('no unit test of npm test loads a diagram from specs', () => {
   const loadsSpecs = /testing\/(load-specs|simulation)\.ts|\.\.\/specs\/(create-pod|k8s-|pod-)/;
-  const quick = full().slice(slow.length);
+  const quick = full().filter((file) => !isSlow(file));
   expect(quick.filter((file) => loadsSpecs.test(readFileSync(join(ROOT, file), 'utf8')))).toEqual([]);
 });
 
 test('npm test runs a slow file that is named', () => {
-  expect(filesOf('test', slow[0])).toEqual([slow[0]]);
+  expect(filesOf('test', 'testing/suites')).toEqual(['harness/testing/suites.slow.test.ts']);
 });
 
-test('two shards have each file once, and share the slowest', () => {
+test('two shards have each file once, and share the slow files', () => {
   const shards = ['1/2', '2/2'].map((shard) => filesOf('test:full', `--shard=${shard}`));
   expect(shards.flat().sort()).toEqual([...full()].sort());
-  expect(shards.map(([first]) => first)).toEqual(slow.slice(0, 2));
+  for (const shard of shards) expect(shard.filter(isSlow).length).toBeGreaterThan(full().filter(isSlow).length / 3);
 });
