@@ -1,5 +1,6 @@
-import { at, isJsonArray, listAt, numberAt, own, textAt } from './json.ts';
+import { at, isJsonArray, isJsonObject, listAt, numberAt, own, textAt } from './json.ts';
 import { type ObjectPath, parseObjectPath, resourceOfKind } from './resources.ts';
+import { templateHash } from './template-hash.ts';
 import type { Json } from './types.ts';
 
 /** Attributes of a trace event. */
@@ -26,6 +27,8 @@ export function attributesOfWrite(object: unknown): Record<string, string | numb
     'k8s.object.observed_generation': numberAt(object, 'status', 'observedGeneration'),
     'k8s.deletion.grace_seconds': numberAt(object, 'metadata', 'deletionGracePeriodSeconds'),
     'container.image.name': textAt(listAt(at(object, 'spec', 'template') ?? object, 'spec', 'containers')[0], 'image'),
+    'k8s.template.hash': hashOf(at(object, 'spec', 'template')),
+    'k8s.deployment.strategy': textAt(object, 'spec', 'strategy', 'type'),
     ...(textAt(object, 'kind') === 'Pod' && podState(object)),
     ...(textAt(object, 'kind') === 'Node' && nodeState(object)),
     ...(textAt(object, 'kind') === 'Deployment' && { 'k8s.deployment.paused': at(object, 'spec', 'paused') === true }),
@@ -36,6 +39,14 @@ export function attributesOfWrite(object: unknown): Record<string, string | numb
 
 type State = Readonly<Record<string, string | number | boolean | undefined>>;
 
+/** Without the label that a Deployment adds to its ReplicaSet's template, so that both have the same hash. */
+function hashOf(template: unknown): string | undefined {
+  const [metadata, labels] = [at(template, 'metadata'), at(template, 'metadata', 'labels')];
+  if (!isJsonObject(metadata) || !isJsonObject(labels)) return undefined;
+  const own = { ...metadata, labels: { ...labels, 'pod-template-hash': undefined } };
+  return templateHash({ metadata: own, spec: at(template, 'spec') });
+}
+
 function podState(pod: unknown): State {
   const containers = listAt(pod, 'status', 'containerStatuses');
   return {
@@ -44,6 +55,7 @@ function podState(pod: unknown): State {
     ),
     'k8s.pod.restarts': containers.reduce((sum: number, one) => sum + (numberAt(one, 'restartCount') ?? 0), 0),
     'container.id': textAt(containers[0], 'containerID')?.replace(/^\w+:\/\//, ''),
+    'k8s.pod.status.reason': textAt(pod, 'status', 'reason'),
     'k8s.pod.ip': textAt(pod, 'status', 'podIP'),
     'k8s.pod.start_time': textAt(pod, 'status', 'startTime'),
   };

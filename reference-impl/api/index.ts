@@ -17,6 +17,7 @@ export {
 } from './selectors.ts';
 export type { FieldRequirement, Parsed } from './selectors.ts';
 export { applyStrategicMergePatch } from './strategic-merge.ts';
+export { templateHash } from './template-hash.ts';
 export { isLabelSelector, textsOf, validate, validateChange, validateReplicas } from './validation.ts';
 export type { Faults } from './validation.ts';
 export type * from './types.ts';

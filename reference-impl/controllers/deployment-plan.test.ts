@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import type { Deployment, DeploymentStrategy, ReplicaSet } from '../api/index.ts';
+import { type Deployment, type DeploymentStrategy, type ReplicaSet, templateHash } from '../api/index.ts';
 import {
   deploymentStatus,
   generationsOf,
@@ -9,7 +9,6 @@ import {
   replicaSetOf,
   REVISION,
 } from './deployment-plan.ts';
-import { templateHash } from './template-hash.ts';
 
 const meta = (name: string) => ({
   name,

@@ -56,11 +56,7 @@ export class SimulatedRuntime {
         call(() => {
           this.#start(id);
         }),
-      stopContainer: (id) =>
-        call(async () => {
-          await this.#world.loop.wait('runtime.stop');
-          this.#exit(this.#find(id).id, EXIT_ON_SIGTERM);
-        }),
+      stopContainer: (id, graceMs) => call(() => this.#stop(id, graceMs)),
       removeContainer: (id) => call(() => void this.#containers.delete(this.#find(id).id)),
       listContainers: () => call(() => this.listContainers()),
       containerStatus: (id) => call(() => this.#find(id)),
@@ -88,6 +84,14 @@ export class SimulatedRuntime {
     loop.after(ms, () => {
       this.#exit(id, code);
     });
+  }
+
+  /** A container that takes longer than its grace period ends as a killed one. */
+  async #stop(id: string, graceMs: number): Promise<void> {
+    const { loop } = this.#world;
+    const deadline = loop.now() + graceMs;
+    await loop.wait('runtime.stop');
+    this.#exit(this.#find(id).id, loop.now() > deadline ? EXIT_ON_SIGKILL : EXIT_ON_SIGTERM);
   }
 
   #exit(id: string, exitCode: number): void {

@@ -114,6 +114,7 @@ function specFields(entry: unknown): Fields {
   return {
     'container.image.name': textAt(container, 'image'),
     'k8s.deployment.paused': textAt(object, 'kind') === 'Deployment' ? isPaused : undefined,
+    'k8s.deployment.strategy': textAt(object, 'spec', 'strategy', 'type'),
   };
 }
 

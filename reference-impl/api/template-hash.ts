@@ -1,10 +1,11 @@
-import { type Json, isJsonArray, isJsonObject, type PodTemplateSpec } from '../api/index.ts';
+import { isJsonArray, isJsonObject } from './json.ts';
+import type { Json } from './types.ts';
 
 /** No vowels, so that hashes do not spell words, and no easily confused characters. */
 const ALPHABET = 'bcdfghjklmnpqrstvwxz2456789';
 
 /** A short name for a pod template: equal templates have equal hashes, whatever the order of their fields. */
-export function templateHash(template: PodTemplateSpec, collisionCount = 0): string {
+export function templateHash(template: unknown, collisionCount = 0): string {
   const text = `${canonicalText(template)}${collisionCount === 0 ? '' : collisionCount}`;
   return String(fnv32a(text)).replace(/\d/g, (digit) => ALPHABET.charAt(digit.charCodeAt(0) % ALPHABET.length));
 }
