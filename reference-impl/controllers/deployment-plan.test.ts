@@ -70,7 +70,7 @@ describe('the current generation', () => {
   test('starts with all replicas if it is the first, and otherwise with the surge', () => {
     expect(replicaSetOf(deployment(4), 'h', []).spec.replicas).toBe(4);
     expect(replicaSetOf(deployment(4), 'h', [generation('old', 4)]).spec.replicas).toBe(1);
-    expect(replicaSetOf(deployment(4, { type: 'Recreate' }), 'h', [generation('old', 4)]).spec.replicas).toBe(0);
+    expect(replicaSetOf(deployment(4, { type: 'Recreate' }), 'h', [generation('old', 0)]).spec.replicas).toBe(4);
   });
 });
 

@@ -13,12 +13,17 @@ export function mutatedPlan(
     return old.flatMap((replicaSet) => ((replicaSet.spec.replicas ?? 0) > 0 ? { replicaSet, replicas: 0 } : []));
   const scalings = planScaling(
     mutants.has('rollout-ignores-max-unavailable') ? withoutMinimum(deployment) : deployment,
-    {
-      current,
-      old: mutants.has('recreate-ignores-terminating') ? old.map(withoutTerminating) : old,
-    },
+    { current, old: mutatedOld(old, mutants) },
   );
   return scalings.filter((scaling) => !isDropped(scaling, current, mutants));
+}
+
+/** The old ReplicaSets, as the mutant that overlooks terminating pods sees them. */
+export function mutatedOld(
+  old: readonly ReplicaSet[],
+  mutants: ReadonlySet<string> = new Set(),
+): readonly ReplicaSet[] {
+  return mutants.has('recreate-ignores-terminating') ? old.map(withoutTerminating) : old;
 }
 
 function isDropped(

@@ -1,0 +1,32 @@
+// The reference's controllers send their requests in the order that Kubernetes does.
+import { expect, test } from '@jest/globals';
+import type { Step } from '../../harness/control-plane/scenario-runner/index.ts';
+import type { TraceEvent } from '../../harness/index.ts';
+import { simulate } from './testing/simulation.ts';
+
+const WEB = { kind: 'deployment', name: 'web' } as const;
+const SETTLE: Step = { do: 'settle' };
+
+const writesOf = (events: readonly TraceEvent[], start: string): readonly TraceEvent[] =>
+  events.filter(({ to, label }) => to === 'Etcd' && label.startsWith(start));
+
+async function rollOut(strategy: 'Recreate' | 'RollingUpdate') {
+  const { events } = await simulate([
+    { do: 'create', ...WEB, replicas: 2, strategy },
+    SETTLE,
+    { do: 'rollout', ...WEB },
+    SETTLE,
+  ]);
+  const replicaSets = writesOf(events, 'PUT /registry/replicasets/');
+  const created = replicaSets.find(({ label }) => label !== replicaSets[0]!.label)!;
+  const removedBefore = writesOf(events, 'DELETE /registry/pods/').filter(({ seq }) => seq < created.seq);
+  return { oldPodsGone: removedBefore.length, replicas: created.attributes?.['k8s.replicas.desired'] };
+}
+
+test('a Recreate rollout creates the new ReplicaSet at full size, after the old pods are gone', async () => {
+  expect(await rollOut('Recreate')).toEqual({ oldPodsGone: 2, replicas: 2 });
+});
+
+test('a rolling update creates the new ReplicaSet first, with the surge', async () => {
+  expect(await rollOut('RollingUpdate')).toEqual({ oldPodsGone: 0, replicas: 1 });
+});
