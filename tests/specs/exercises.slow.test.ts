@@ -8,7 +8,8 @@ import { loadSpecs } from '../../harness/cli/specs.ts';
 import { withExercises } from '../../harness/control-plane/cli/conformance/exercise.ts';
 import { playScenario, type Run } from '../../harness/control-plane/cli/conformance/run.ts';
 import { PLAIN_START, type SystemUnderTest } from '../../harness/control-plane/scenario-runner/index.ts';
-import { EXERCISES, exercisesFor, fuzz } from '../../harness/control-plane/scenario-search/index.ts';
+import { exercisesFor, fuzz } from '../../harness/control-plane/scenario-search/index.ts';
+import { KINDS, SITUATIONS, stepsOf, USUAL_SIZE } from '../../harness/sources/kubernetes/situations/index.ts';
 import type { TraceEvent } from '../../harness/index.ts';
 import { captureIo } from '../../harness/testing/index.ts';
 import { system } from '../../reference-impl/simulation/index.ts';
@@ -34,7 +35,12 @@ async function cli(...args: string[]) {
   return { code: await runProgram(io, args, '0'), out: io.printed() + io.complained() };
 }
 
-test.each(EXERCISES)('$operation causes the events that its row lists', async ({ steps, causes }) => {
+const WITH_CAUSES = SITUATIONS.flatMap((situation) =>
+  KINDS.map((kind) => ({ situation, kind, causes: situation.production?.causes?.[kind] ?? [] })),
+).filter(({ causes }) => causes.length > 0);
+
+test.each(WITH_CAUSES)('$situation.id causes the events that its row lists for a $kind', async ({ situation, kind, causes }) => {
+  const steps = stepsOf({ kind, actions: [situation] }, USUAL_SIZE)!;
   const outline = ({ from, to, label }: TraceEvent): string =>
     `${from} ${to} ${label.replace(/(pods|replicasets|deployments|nodes)\/[^/]+/, '$1/NAME')}`;
   const { events } = await simulate(steps);
@@ -49,7 +55,7 @@ test('conformance adds a rollout, and kills a real container', async () => {
 test('conformance adds nothing above its level, or to a scenario of the user', async () => {
   const low = await cli('conformance', ROLLOUT, ...SIMULATION, '--level', 'pod');
   const own = await cli('conformance', ROLLOUT, ...SIMULATION, '--scenario', 'specs/pod.scenario.json');
-  expect(low).toEqual({ code: 4, out: expect.stringContaining('needs a rollout, which is above the level pod') });
+  expect(low).toEqual({ code: 4, out: expect.stringContaining('needs a rollout of a Deployment, which is above the level pod') });
   expect(own.code).toBe(4);
 });
 
@@ -69,7 +75,7 @@ test('an operation that the API rejects is named, and the others are still playe
   const loaded = await loadSpecs([ROLLOUT, CRASH], {});
   const fixed = await playScenario(rejecting, { name: 'none', start: PLAIN_START, steps: [] }, options, signal);
   const run = (await withExercises({ system: rejecting, loaded, options }, fixed as Run, signal)) as Run;
-  expect([...run.lacks!.values()]).toEqual([expect.stringMatching(/^a rollout, which .* PATCH .* 405/), undefined]);
+  expect([...run.lacks!.values()]).toEqual([expect.stringMatching(/^a rollout of a Deployment, which .* PATCH .* 405/), undefined]);
   expect(run.played.firedFaults).toHaveLength(1);
 });
 
@@ -79,7 +85,7 @@ test('fuzz ends with the operations that its runs did not have, or names the one
   for (const limited of [{ system, faults: false }, { system: { name: 'real', start: system.start.bind(system) } }]) {
     const { outcome, notChecked } = await fuzz({ contracts, runs: 1, ...limited });
     expect(outcome).toBe('vacuous');
-    expect(notChecked!.at(-1)!.needs).toEqual([expect.stringMatching(/^a container that crashes, which/)]);
+    expect(notChecked!.at(-1)!.needs).toEqual([expect.stringMatching(/^a crash in a Deployment, which/)]);
   }
 });
 
@@ -103,8 +109,8 @@ test('a pod is deleted by force only for a diagram that says so', async () => {
     const { specs } = await loadSpecs([file], { vocabulary: true });
     return exercisesFor(specs[0]!.contract).map(({ operation }) => operation);
   };
-  expect(await operationsFor('delete Pod')).toEqual(['deleting a pod', 'evicting a pod']);
-  expect(await operationsFor('delete Pod --force')).toEqual(['deleting a pod by force']);
+  expect(await operationsFor('delete Pod')).toEqual(['deleting a pod of a Deployment', 'deleting a bare pod']);
+  expect(await operationsFor('delete Pod --force')).toEqual(['deleting a Deployment or its pod by force']);
   expect((await cli('conformance', file, ...SIMULATION)).code).toBe(0);
 });
 

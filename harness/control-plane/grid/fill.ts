@@ -1,7 +1,8 @@
 /** Fills the grid of each diagram: its rows without delays, then one column at a time, then generated scenarios. */
 import { groupBy } from '../../core/base/collections/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
-import { namedSizes, operationName, replicasIn } from './operations.ts';
+import { operationName } from '../../sources/kubernetes/situations/index.ts';
+import { namedSizes, replicasIn } from './operations.ts';
 import { Planner, type Plan, type Trial } from './plan.ts';
 import type { Player, Request } from './player.ts';
 import { PLAIN, randomSchedules, slowRoute, type Schedule } from './schedules.ts';

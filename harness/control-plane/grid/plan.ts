@@ -1,7 +1,8 @@
 /** Finds the operations that exercise a diagram by trying them, and plays those at each replica count, without delays. */
 import type { Contract } from '../../core/contract/index.ts';
-import { drawnRepertoire, EVERYTHING, type Repertoire } from './drawn-operations.ts';
-import { namedSizes, SIZES, USUAL_SIZE, type Operation, type Size } from './operations.ts';
+import { USUAL_SIZE, type Operation, type Size } from '../../sources/kubernetes/situations/index.ts';
+import { drawnRepertoire, firstActions, fullRepertoire, type Repertoire } from './drawn-operations.ts';
+import { namedSizes, SIZES } from './operations.ts';
 import type { Player } from './player.ts';
 import { PLAIN } from './schedules.ts';
 import { isPlayable } from './squares.ts';
@@ -58,7 +59,7 @@ export class Planner {
   constructor(contract: Contract, player: Player) {
     this.#contract = contract;
     this.#player = player;
-    this.#repertoire = player.stage.isSimulated ? EVERYTHING : drawnRepertoire(contract);
+    this.#repertoire = player.stage.isSimulated ? fullRepertoire(contract) : drawnRepertoire(contract);
     this.#named = namedSizes(contract);
   }
 
@@ -81,7 +82,7 @@ export class Planner {
   }
 
   async #tryUsualOperations(): Promise<readonly Trial[]> {
-    const lists = [[], ...this.#repertoire.actions.filter(({ isRare }) => isRare !== true).map((action) => [action])];
+    const lists = firstActions(this.#repertoire);
     const kinds = this.#repertoire.kinds.filter((kind) => this.#named === undefined || kind !== 'pod');
     const trials: Trial[] = [];
     for (const operation of kinds.flatMap((kind) => lists.map((actions) => ({ kind, actions }))))

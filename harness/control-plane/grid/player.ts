@@ -2,8 +2,8 @@
 import { getOrCompute, groupBy } from '../../core/base/collections/index.ts';
 import { FuzzError } from '../../core/base/diagnostics/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
+import { operationName } from '../../sources/kubernetes/situations/index.ts';
 import { isStepInLevel, type Condition, type Level, type Scenario } from '../scenario-runner/index.ts';
-import { operationName } from './operations.ts';
 import { PLAIN, type Schedule } from './schedules.ts';
 import { idOf, scenarioOf } from './squares.ts';
 import type { Cell, NotPlayed, Recording, Square, Stage } from './types.ts';

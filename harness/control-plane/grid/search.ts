@@ -1,6 +1,7 @@
 /** Goes beyond the grid: fast-check generates further replica counts and delays, and shrinks a failure. */
 import fc from 'fast-check';
-import { namedSizes, type Size } from './operations.ts';
+import type { Size } from '../../sources/kubernetes/situations/index.ts';
+import { namedSizes } from './operations.ts';
 import type { Plan, Trial } from './plan.ts';
 import type { Player } from './player.ts';
 import { anyDelays, scheduleOf, type Schedule } from './schedules.ts';

@@ -1,7 +1,8 @@
 /** Turns a square into a scenario, and into an ID such as `replicaset=3,down=1/Docker:Kubelet=150`, and back. */
 import { FuzzError } from '../../core/base/diagnostics/index.ts';
+import { KINDS, operationName, SITUATIONS, stepsOf } from '../../sources/kubernetes/situations/index.ts';
 import { PLAIN_START, type Scenario } from '../scenario-runner/index.ts';
-import { ACTIONS, KINDS, operationName, replicasIn, stepsOf } from './operations.ts';
+import { replicasIn } from './operations.ts';
 import { scheduleOf } from './schedules.ts';
 import type { Square } from './types.ts';
 
@@ -43,7 +44,7 @@ export function squareOf(id: string): Square {
   const [stepsText = '', ...timingTexts] = id.split('/');
   const [first, ...rest] = entriesIn(stepsText, REPLICAS_MAX);
   const kind = KINDS.find((one) => one === first?.[0]);
-  const actions = rest.flatMap(([name]) => ACTIONS.filter((action) => action.id === name));
+  const actions = rest.flatMap(([name]) => SITUATIONS.filter((action) => action.id === name));
   if (kind === undefined || actions.length < rest.length) throw invalid(`"${stepsText}" is not an operation`);
   const { up, down } = Object.fromEntries(rest);
   const row = { operation: { kind, actions }, size: { replicas: first?.[1] ?? 1, up, down } };

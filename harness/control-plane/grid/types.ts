@@ -1,7 +1,7 @@
 import type { Contract } from '../../core/contract/index.ts';
 import type { Finding, SpecVerdict } from '../../core/verdict/index.ts';
 import type { Played, Scenario } from '../scenario-runner/index.ts';
-import type { Operation, Size } from './operations.ts';
+import type { Operation, Size } from '../../sources/kubernetes/situations/index.ts';
 import type { Schedule } from './schedules.ts';
 
 /** A control plane that is already running: the base URL of its API, and its trace endpoint. */

@@ -15,8 +15,7 @@ import {
   type SystemUnderTest,
 } from '../scenario-runner/index.ts';
 import { clusterScenario, plainScenario } from './cluster-scenarios.ts';
-import type { Exercise } from './exercise-table.ts';
-import { exercisesFor, lackOf, scenarioOfExercise } from './exercises.ts';
+import { exercisesFor, lackOf, scenarioOfExercise, type Exercise } from './exercises.ts';
 import { requestScenario, SWEEPS } from './request-scenarios.ts';
 import { simplerScenarios, sizeOf } from './simplify.ts';
 import { FuzzError } from '../../core/base/diagnostics/index.ts';

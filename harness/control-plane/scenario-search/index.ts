@@ -6,6 +6,5 @@ export { simplerScenarios, sizeOf } from './simplify.ts';
 export { assertSystem } from './validate.ts';
 export type { Target } from './target.ts';
 export { FuzzError } from '../../core/base/diagnostics/index.ts';
-export { EXERCISES, type Exercise } from './exercise-table.ts';
-export { exercisesCausing, exercisesFor, lackOf, reachedArrows } from './exercises.ts';
+export { exercisesCausing, exercisesFor, lackOf, reachedArrows, type Exercise } from './exercises.ts';
 export { linkCause } from './recorded-links.ts';

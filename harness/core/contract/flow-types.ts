@@ -2,7 +2,7 @@
 export type Resource = 'deployments' | 'replicasets' | 'pods';
 
 /** What an event does to its object. Only the object's earlier events can show this. */
-export type Change = 'scale-up' | 'scale-down' | 'image' | 'crash' | 'restart' | 'forced' | 'on its node';
+export type Change = 'scale-up' | 'scale-down' | 'image' | 'crash' | 'restart' | 'forced' | 'on its node' | 'rebinding';
 
 /** What an arrow can mean. `actions.ts` has the events of each. */
 export type Action =
@@ -39,6 +39,18 @@ export interface FlowStep {
   readonly change?: Change | undefined;
   /** A run follows two sets of objects: those that it found, and those that are created or scaled up. */
   readonly objects: 'old' | 'new';
+  /** The situations that it is checked in, by their IDs. All must hold. */
+  readonly situations?: readonly string[] | undefined;
+  /** The situations of the other branches of its `alt`. A run in one of them takes that branch. */
+  readonly rivals?: readonly string[] | undefined;
+  /** A run outside its situations must take another branch. Otherwise that run may lack the message. */
+  readonly hasAlternative?: boolean | undefined;
+  /** It is the request that is refused in the situation with this ID. */
+  readonly refusal?: string | undefined;
+  /** It reports that a pod is not ready. */
+  readonly isUnready?: boolean | undefined;
+  /** A controller sends or receives it. */
+  readonly isOfController?: boolean;
   /** The message is about any further object, as "create pod 2" is. */
   readonly isOfAnother?: boolean;
   /** The request or crash further up that it follows from. Absent if that is the first arrow. */
@@ -90,12 +102,23 @@ export interface Flow {
   readonly start: number | undefined;
   /** Each pod has its own run. Otherwise the diagram draws several pods, and the first ones are followed. */
   readonly isForEachPod: boolean;
+  readonly situations?: readonly DrawnSituation[];
   /** The replica counts that the diagram is about, as in `replicas=3` or `scale from 3 to 5`. */
   readonly replicas?: ReplicaCounts | undefined;
   /** The loops, by fragment index, whose count is not checked because each iteration is a run of its own. */
   readonly uncounted?: readonly number[];
   /** The lines of the guards on replicas that are not checked. */
   readonly unguarded?: readonly number[];
+}
+
+/** A situation that a diagram names, such as a rollback. */
+export interface DrawnSituation {
+  readonly id: string;
+  readonly name: string;
+  /** The line that first names it. */
+  readonly line: number;
+  /** What to say if no run is in it. */
+  readonly lack: string;
 }
 
 /** The desired number of replicas after a request, and before it. */

@@ -1,4 +1,4 @@
-import type { FailedInvariant, Outcome, RunVerdict, SpecVerdict } from './types.ts';
+import type { ArrowVerdict, FailedInvariant, Outcome, RunVerdict, SpecVerdict } from './types.ts';
 import { decide, withFinding } from './decide.ts';
 import type { Finding } from './findings.ts';
 
@@ -74,14 +74,24 @@ export function onlyIfSure(verdict: SpecVerdict): SpecVerdict {
     return withFinding(unwaived, { kind: 'missing-evidence', text: waiver.reason });
   const { unchecked = 0 } = verdict;
   const notes = unchecked === 1 ? 'the note' : `the ${unchecked} notes`;
-  const text = unchecked === 0 ? untakenBranch(verdict) : `something was not checked (see ${notes})`;
+  const text = untakenBranch(verdict) ?? (unchecked === 0 ? undefined : `something was not checked (see ${notes})`);
   return text === undefined ? verdict : withFinding(verdict, { kind: 'partly-checked', text });
 }
 
 /** A false arrow of a Kubernetes diagram could hide in a branch that no run takes. */
-function untakenBranch({ arrows, isOfObjects }: SpecVerdict): string | undefined {
-  const arrow = isOfObjects && arrows.find(({ status }) => status === 'unseen');
-  return arrow && `no run takes "${arrow.text}" (${arrow.file}:${arrow.line})`;
+export function untakenBranch({ arrows, isOfObjects }: SpecVerdict): string | undefined {
+  const untaken = arrows.filter(({ status }) => isOfObjects && status === 'unseen');
+  const [arrow] = untaken;
+  if (arrow === undefined) return undefined;
+  const entries = untaken.map((one) => `${keyOf(one, arrows)}: { unobservable: REASON }`).join(', ');
+  const advice = `if that is true but out of reach, declare it in the binding: { vocabulary: kubernetes, messages: { ${entries} } }`;
+  return `no run takes "${arrow.text}" (${arrow.file}:${arrow.line}); ${advice}`;
+}
+
+/** A key of `messages` that selects only this arrow. A label also selects those that begin with it. */
+function keyOf({ text, line }: ArrowVerdict, all: readonly ArrowVerdict[]): string {
+  const selected = all.filter((one) => one.text.toLowerCase().startsWith(text.toLowerCase()));
+  return selected.length === 1 ? JSON.stringify(text) : `line ${line}`;
 }
 
 /** Whether the run's coverage is below its threshold. A run of only some tests is not held to it. */

@@ -20,7 +20,7 @@ export {
   isLeftToOtherTests,
   isUncovered,
   judgeRun,
-  onlyIfSure,
+  onlyIfSure, untakenBranch,
   percentOf,
   withFailedInvariants,
   worstOf,

@@ -1,5 +1,5 @@
 /** What `npm test` demands of a diagram in `specs`, beyond `asdrawn conformance`. */
-import { neverSeen, onlyIfSure, withFinding, type SpecVerdict } from '../../../harness/core/verdict/index.ts';
+import { neverSeen, onlyIfSure, untakenBranch, withFinding, type SpecVerdict } from '../../../harness/core/verdict/index.ts';
 
 const EXERCISE = 'correct the diagram or its binding, or add a step to specs/conformance.scenario.json';
 
@@ -13,7 +13,7 @@ export function withSpecsGate(original: SpecVerdict): SpecVerdict {
     return { ...verdict, reason: `nothing exercises this diagram (${place}): ${verdict.reason}; ${EXERCISE}` };
   }
   if (outcome !== 'conforms') return verdict;
-  const reason = contradiction(verdict) ?? unseenArrow(verdict);
+  const reason = contradiction(verdict) ?? untakenBranch(verdict) ?? unseenArrow(verdict);
   return reason === undefined ? onlyIfSure(verdict) : withFinding(verdict, { kind: 'partly-checked', text: reason });
 }
 

@@ -114,7 +114,7 @@ export class LiveScenario {
   }
 
   async #perform(step: PlayableStep, client: Client): Promise<Refusal | undefined> {
-    if (step.do !== 'evict') return client.perform(step);
+    if (step.do !== 'evict') return client.perform({ ...step, history: this.#done });
     const [name] = livePods(this.trace);
     return name === undefined
       ? { lack: 'no pod is left' }

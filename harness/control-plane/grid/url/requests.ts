@@ -4,7 +4,10 @@ import { collectionOf } from '../operations.ts';
 import type { HttpRequest } from './http.ts';
 
 /** A step that needs nothing but a request. */
-export type ApiStep = Extract<Step, { do: 'create' | 'scale' | 'rollout' | 'delete' }>;
+export type ApiStep = Extract<Step, { do: 'create' | 'scale' | 'rollout' | 'delete' }> & {
+  /** The steps before it. A rollout switches to the other image. */
+  readonly history?: readonly Step[];
+};
 
 export interface Api {
   readonly server: string;
@@ -26,10 +29,17 @@ export function requestsFor(step: ApiStep, api: Api): readonly HttpRequest[] {
     case 'scale':
       return scalings({ ...created, replicas: step.replicas }, url, api);
     case 'rollout':
-      return patches(url, templatePatchOf({ created, restarts: 0, isUnschedulable: undefined }, api.images[1]));
+      return patches(url, rolloutPatch(created, [...(step.history ?? []), step], api));
     case 'delete':
       return [{ method: 'DELETE', url, body: step.force && { gracePeriodSeconds: 0 } }];
   }
+}
+
+function rolloutPatch(created: CreateStep, steps: readonly Step[], { images }: Api): unknown {
+  const rollouts = steps.filter((step) => step.do === 'rollout');
+  const restarts = rollouts.filter(({ restart }) => restart).length;
+  const image = images[(rollouts.length - restarts) % 2 === 0 ? 0 : 1];
+  return templatePatchOf({ created, restarts, isUnschedulable: undefined }, image);
 }
 
 function creations(step: CreateStep, { server, namespace, images: [image] }: Api): readonly HttpRequest[] {

@@ -13,7 +13,7 @@ import { latestTimes } from '../monitor/time-limits.ts';
 import type { Findings } from '../summary/findings.ts';
 import { notDrawn, withoutImplicitReplies } from '../summary/unmatched.ts';
 import { checkRun, type MonitoredRun, type RunSurroundings } from './check-run.ts';
-import { arrowsWithoutRoute, uncheckedClaims, withWhatHappened } from './object-findings.ts';
+import { arrowsWithoutRoute, missingSituation, uncheckedClaims, withWhatHappened } from './object-findings.ts';
 import type { CheckOptions } from './options.ts';
 import type { RunInput } from '../../source.ts';
 
@@ -48,7 +48,7 @@ export function checkFoundRuns(input: RunsInput, options: CheckOptions): Finding
     surplusCount: others.length,
     unmatched: [],
     standing: preconditions,
-    reason: null,
+    reason: missingSituation(contract, instances),
     isSingleTrace: true,
     counted: uncheckedClaims(
       contract,

@@ -1,7 +1,7 @@
 /** What a verdict on Kubernetes objects has besides the order of each run: numbers, routes, and what happened instead. */
-import { placeName, type Contract, type ContractMessage } from '../../contract/index.ts';
+import { placeName, type Contract, type ContractMessage, type DrawnSituation, type Flow, type FlowStep } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
-import { EMPTY_RUN, withViolations, type InstanceVerdict, type Violation } from '../../verdict/index.ts';
+import { EMPTY_RUN, withViolations, type Finding, type InstanceVerdict, type Violation } from '../../verdict/index.ts';
 import { compare } from '../matching/compare.ts';
 import type { ClaimResult } from '../monitor/amounts.ts';
 import type { SourceRun } from '../monitor/source-run.ts';
@@ -38,6 +38,27 @@ export function arrowsWithoutRoute(contract: Contract, events: readonly SourcedE
   return violations.length === 0 ? [] : [withViolations({ ...EMPTY_RUN, reason: 'topology' }, violations)];
 }
 
+/** Why no run began, if the first arrow names a situation. No other situation is judged in its place. */
+export function missingSituation({ flow }: Contract, instances: readonly InstanceVerdict[]): Finding | null {
+  const first = flow?.steps.find((_, message) => message === flow.start);
+  const lacks = situationsOf(flow, [first ?? []].flat()).map(({ lack }) => lack);
+  return instances.length > 0 || lacks.length === 0 ? null : { kind: 'nothing-matched', text: lacks.join('; ') };
+}
+
+const situationsOf = (flow: Flow | undefined, steps: readonly FlowStep[]): readonly DrawnSituation[] =>
+  (flow?.situations ?? []).filter(({ id }) =>
+    steps.some(({ situations = [], refusal }) => id === refusal || situations.includes(id)),
+  );
+
+/** A note for each situation none of whose arrows a run has taken. */
+function unreachedSituations({ flow, messages }: Contract, taken: ReadonlySet<string>): readonly Counted[] {
+  const reached = messages.filter(({ drawn }) => taken.has(String(drawn))).flatMap(({ index }) => flow?.steps[index] ?? []);
+  const checked = situationsOf(flow, reached);
+  return situationsOf(flow, flow?.steps ?? [])
+    .filter((one) => !checked.includes(one))
+    .map(({ lack }) => ({ key: lack, count: 1, isUnchecked: false, topic: 'unreached' }));
+}
+
 /** The notes on what no run has checked. `--sure` counts them. */
 export function uncheckedClaims(
   contract: Contract,
@@ -66,6 +87,7 @@ export function uncheckedClaims(
   if (instances.length === 0) return [];
   return [
     ...notes.map(uncheckedNote),
+    ...unreachedSituations(contract, taken),
     ...uncounted.map((key): Counted => ({ ...uncheckedNote(key), topic: 'uncounted' })),
     ...(isTrivial ? [uncheckedNote('nothing was checked beyond the arrow that starts a run')] : []),
   ];

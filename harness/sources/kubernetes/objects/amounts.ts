@@ -1,6 +1,7 @@
 /** Says how many objects a change concerned, for the arrows that name a number of them. */
 import type { Flow, FlowStep, ReplicaCounts } from '../../../core/contract/index.ts';
 import type { Amounts } from '../../../core/checker/monitor/source-run.ts';
+import { POD_ENDED } from '../situations/index.ts';
 import type { Episode, Fact } from './history.ts';
 import type { TriggeredRun } from './run-events.ts';
 import { originOf, type EventsOf } from './run-objects.ts';
@@ -45,7 +46,9 @@ const sizeOf = ({ replicas }: Episode): number | undefined =>
 /** A controller that has lost a reply may create a pod too many. */
 const isUndisturbed = (episode: Episode, { exceptions }: TriggeredRun, objects: readonly string[]): boolean =>
   episode.isMixed !== true &&
+  episode.isPaused !== true &&
   episode.excuse === undefined &&
+  [...episode.podExcuses.values()].every((reason) => reason === POD_ENDED) &&
   !exceptions.some(({ stop }) => stop) &&
   (episode.setbacks.size === 0 || objects.length <= (sizeOf(episode) ?? Infinity));
 

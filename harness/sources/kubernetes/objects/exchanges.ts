@@ -15,6 +15,12 @@ const ATTRIBUTES = {
   desired: 'k8s.replicas.desired',
   current: 'k8s.replicas.current',
   image: 'container.image.name',
+  template: 'k8s.template.hash',
+  strategy: 'k8s.deployment.strategy',
+  reason: 'k8s.pod.status.reason',
+  exitCode: 'process.exit.code',
+  generation: 'k8s.object.generation',
+  observed: 'k8s.object.observed_generation',
   paused: 'k8s.deployment.paused',
   phase: 'k8s.pod.phase',
   ready: 'k8s.pod.ready',
@@ -32,25 +38,29 @@ export type Values = Readonly<Partial<Record<keyof typeof ATTRIBUTES, Attribute>
 
 /** An event with the values of its reply and of the write that it caused. */
 export interface Exchange {
+  /** The index of its event. */
+  readonly index: number;
   readonly values: Values;
   /** `sender>receiver label`, and then the label of the write. */
   readonly text: string;
   readonly isFailed: boolean;
+  readonly status: number | undefined;
 }
 
 /** By event index. A reply has none. */
 export function exchangesOf(events: readonly TraceEvent[]): readonly (Exchange | undefined)[] {
   const replies = new Map(events.filter(({ replyTo }) => replyTo !== undefined).map((one) => [one.replyTo, one]));
+  const statusOfCall = (event: TraceEvent): number | undefined => statusOf(replies.get(event.id) ?? event);
   const succeeded = (event: TraceEvent): boolean =>
-    !['reply', 'lost'].includes(event.kind) && (statusOf(replies.get(event.id) ?? event) ?? 0) < 400;
+    !['reply', 'lost'].includes(event.kind) && (statusOfCall(event) ?? 0) < 400;
   const stored = events.filter((one) => /^(PUT|DELETE) \/registry\//.test(one.label) && succeeded(one));
   const writes = new Map(stored.filter(({ parent }) => parent !== undefined).map((one) => [one.parent, one]));
-  return events.map((event) => {
+  return events.map((event, index) => {
     if (event.kind === 'reply') return undefined;
     const write = writes.get(event.id);
     const values = valuesOf([replies.get(write?.id), write, event, replies.get(event.id)]);
     const text = [`${foldName(event.from)}>${foldName(event.to)}`, event.label, write?.label].join(' ');
-    return { values, text, isFailed: !succeeded(event) };
+    return { index, values, text, isFailed: !succeeded(event), status: statusOfCall(event) };
   });
 }
 

@@ -2,9 +2,11 @@
 import { groupsOf } from '../../../core/base/collections/index.ts';
 import type { Contract, Flow, FlowStep } from '../../../core/contract/index.ts';
 import type { Excuse, RunEvent } from '../../../core/checker/monitor/source-run.ts';
-import type { Episode } from './history.ts';
+import { NO_ROOM, REUSED, situationOf } from '../situations/index.ts';
+import { OVERLAP, type Episode } from './history.ts';
 import type { TriggeredRun } from './run-events.ts';
-import { originOf } from './run-objects.ts';
+import { isOwnPod, originOf } from './run-objects.ts';
+import { standingOf } from './run-situations.ts';
 
 /** By message. A reply, a write and a watch event may be absent together with their request. */
 export function excusesOf(
@@ -18,7 +20,8 @@ export function excusesOf(
   const excuses = new Map<number, Excuse>();
   for (const [message, step] of flow.steps.entries()) {
     if (present.has(message)) continue;
-    const reason = message === flow.start ? undefined : reasonFor(run, message, step);
+    const isDependent = message === flow.start || messages[message]?.replyOf !== undefined;
+    const reason = isDependent ? reasonOfReply(run, step) : reasonFor(run, message, step);
     const unless = messages[message]?.replyOf ?? step.cause ?? -1;
     const inherited = excuses.get(unless);
     if (reason !== undefined) excuses.set(message, { reason });
@@ -40,17 +43,80 @@ function presentIn({ messages }: Contract, events: readonly RunEvent[]): Readonl
   return new Set(unambiguous.filter(({ length }) => length === mostEvents).flat());
 }
 
+/** A reply is missing only if the run does not get that far. Its call's excuse is inherited. */
+const reasonOfReply = (run: TriggeredRun, step: FlowStep): string | undefined =>
+  originOf(run, step) === undefined || standingOf(run, step) === 'outside' ? '' : undefined;
+
+/** A message of a run that lacks it. */
+interface Absence {
+  readonly run: TriggeredRun;
+  readonly message: number;
+  readonly step: FlowStep;
+  readonly episode: Episode;
+  /** The pod that the message is about, if the run has it. */
+  readonly pod: string | undefined;
+}
+
 function reasonFor(run: TriggeredRun, message: number, step: FlowStep): string | undefined {
   const episode = originOf(run, step)?.fact.episode;
   // No user has to make a further request, and no container has to crash.
   const isOutstanding = step.isInput === true && run.events.get(message)?.length === 0;
-  if (episode === undefined || isOutstanding || step.isOptional === true) return '';
-  const omission = run.exceptions.find(({ omit }) => omit.includes(message))?.reason ?? reuseOf(step, episode);
-  const ending = episode.endedPods.has(run.objects[step.objects].pod) ? 'the pod had ended' : undefined;
-  return omission ?? ending ?? episode.excuse ?? run.exceptions.find(({ stop }) => stop)?.reason;
+  if (episode === undefined || isOutstanding) return '';
+  const standing = standingOf(run, step);
+  if (standing !== 'checked') return standing === 'outside' ? '' : undefined;
+  const pod = step.resource === 'pods' && step.isOfAnother !== true ? run.objects[step.objects].pod : undefined;
+  const drawn = (step.situations ?? []).map((id) => situationOf(id).evidence?.explains);
+  return CAUSES.map((cause) => cause({ run, message, step, episode, pod })).find(
+    (reason) => reason !== undefined && !drawn.includes(reason),
+  );
 }
 
-const reuseOf = ({ action, resource }: FlowStep, { isRollback }: Episode): string | undefined =>
-  action === 'create' && resource === 'replicasets' && isRollback === true
-    ? 'an earlier ReplicaSet was used again'
-    : undefined;
+/** Each gives its reason if it can make the message needless. The first counts, and an empty one needs no mention. */
+const CAUSES: readonly ((absence: Absence) => string | undefined)[] = [
+  ({ step }) => (step.isOptional === true ? '' : undefined),
+  ({ step, episode }) => (step.isUnready === true && episode.recordsReadiness !== true ? '' : undefined),
+  ({ run, message }) => run.exceptions.find(({ omit }) => omit.includes(message))?.reason,
+  ({ step, episode }) => (isCreationOfReplicaSet(step) && episode.isRollback === true ? REUSED : undefined),
+  ({ episode }) => episode.excuse,
+  (absence) => (absence.episode.isPaused === true && isDecision(absence) ? 'the Deployment was paused' : undefined),
+  (absence) => (absence.episode.isMixed === true && isDecision(absence) ? OVERLAP : undefined),
+  ofPod,
+  (absence) => absence.run.exceptions.find(({ stop, reason }) => stop && (reason !== NO_ROOM || waitsForNode(absence)))?.reason,
+];
+
+const isCreationOfReplicaSet = ({ action, resource }: FlowStep): boolean =>
+  action === 'create' && resource === 'replicasets';
+
+/**
+ * Whether another change can make the message needless. That holds for what controllers do, and for the steps of any
+ * pod but the run's first, because nothing records which change they are due to. A request always has its write.
+ */
+function isDecision(absence: Absence): boolean {
+  const { step } = absence;
+  const isWriteOfRequest = kindIsWrite(step) && step.cause !== undefined;
+  return !isWriteOfRequest && (step.isOfController === true || !isOfOwnPod(absence));
+}
+
+/** The message is about the run's first pod, whose creation or deletion came no earlier than the run's request. */
+function isOfOwnPod({ run, step, episode, pod }: Absence): boolean {
+  const origin = originOf(run, step);
+  if (origin === undefined || !isOwnPod(run, step, pod)) return false;
+  const decidedAt = episode.decidedAt[step.objects].get(pod) ?? -Infinity;
+  return origin.fact.names.pod === pod ? !origin.fact.isSecondDeletion : decidedAt > origin.matched.index;
+}
+
+const kindIsWrite = ({ action }: FlowStep): boolean => action === 'persist' || action === 'remove';
+
+/** If the run does not have its pod, the arrow may be about any of them. */
+function ofPod({ step, episode: { podExcuses }, pod }: Absence): string | undefined {
+  if (step.resource !== 'pods' && step.action !== undefined) return undefined;
+  return pod === undefined ? [...podExcuses.values()][0] : podExcuses.get(pod);
+}
+
+/** A pod without a node does not start. In a rollout, it also holds up the controllers. */
+function waitsForNode(absence: Absence): boolean {
+  const { step, episode, pod } = absence;
+  if (episode.rollout !== undefined && isDecision(absence)) return true;
+  const isOfStart = step.objects === 'new' && step.action !== 'create';
+  return isOfStart && (pod === undefined || episode.situations.get('oversized')?.has(pod) === true);
+}

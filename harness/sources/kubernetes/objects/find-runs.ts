@@ -11,6 +11,7 @@ import { excusesOf } from './excuses.ts';
 import { historyOf, KINDS, type Episode } from './history.ts';
 import { eventsOfRun, type OtherEvents } from './run-events.ts';
 import { originOf, runsStartingAt, type EventsOf, type ObjectEvent, type RunObjects } from './run-objects.ts';
+import { fitsSituations, isDrawnRefusal, standingOf } from './run-situations.ts';
 
 /** Starts a run at each event of the first arrow, and gives it the events of its objects. */
 export function findObjectRuns(flow: Flow, { contract, events, matched, isComplete }: RunInput): readonly SourceRun[] {
@@ -32,7 +33,9 @@ export function findObjectRuns(flow: Flow, { contract, events, matched, isComple
     // The restart in "start, crash, start" does not begin a run of its own.
     if (claimed.has(first.matched.index)) continue;
     const eventsOf: EventsOf = (message) => byFamily[message]?.get(first.fact.family) ?? [];
-    for (const objects of runsStartingAt(first, flow, eventsOf)) {
+    const isInSituation = (run: RunObjects): boolean =>
+      flow.steps.every((step, message) => message !== flow.start || standingOf(run, step) === 'checked');
+    for (const objects of runsStartingAt(first, flow, eventsOf).filter(isInSituation)) {
       const run = { ...objects, exceptions: exceptionsOf(contract, flow, objects, triggers) };
       const own = eventsOfRun(contract, flow, run, others);
       for (const { index, doubt } of own) if (doubt === undefined) claimed.add(index);
@@ -55,23 +58,31 @@ const matches = ({ messages, wrongStatus }: MatchedEvent, message: number): bool
 /** A failed request counts only if the diagram draws its status. A lost message matches only a crossed arrow. */
 function candidatesOf(
   { messages }: Contract,
-  { steps }: Flow,
+  { steps, start }: Flow,
   { message, all, others }: { readonly message: number; readonly all: readonly ObjectEvent[]; others: OtherEvents },
 ): readonly ObjectEvent[] {
-  const { action, change, isStanding } = steps[message] ?? {};
+  const step = steps[message];
+  if (step === undefined || step.isStanding === true) return [];
+  const { action, change, isUnready, refusal } = step;
+  const isOrigin = message === start || step.isInput === true;
   const replies = messages.filter((one) => callsOfReply(one).includes(message) && one.match.status !== undefined);
   const isDrawnFailure = (call: MatchedEvent): boolean =>
     replies.some(({ index }) => others.repliesTo(call, index).some((reply) => reply.messages.includes(index)));
-  return (isStanding === true ? [] : all)
-    .filter(({ matched, fact }) => matches(matched, message) && (change ?? fact.change) === fact.change)
+  const isAsDrawn = ({ matched, fact }: ObjectEvent): boolean =>
+    !fact.isFailed || matched.sourced.event.kind === 'lost' || isDrawnFailure(matched);
+  const matching = all.filter(({ matched, fact }) => matches(matched, message) && (!isOrigin || fitsSituations(step, fact)));
+  if (refusal !== undefined) return matching.filter(({ fact }) => isDrawnRefusal(step, fact));
+  return matching
+    .filter(({ fact }) => (change ?? fact.change) === fact.change)
     .filter(({ fact }) => action !== 'scale' || fact.change !== 'image')
-    .filter(({ matched, fact }) => !fact.isFailed || matched.sourced.event.kind === 'lost' || isDrawnFailure(matched));
+    .filter(({ fact }) => isUnready !== true || fact.isUnready)
+    .filter(isAsDrawn);
 }
 
-/** One run for each object in each episode. A further event of the first arrow belongs to that run. */
+/** One run for each object in each episode, and one for its refused request. Further events belong to those runs. */
 const startsAmong = (candidates: readonly ObjectEvent[] = []): readonly ObjectEvent[] =>
   groupsOf(candidates, ({ fact }) => fact.episode)
-    .flatMap((own) => groupsOf(own, ({ fact }) => JSON.stringify(fact.names)))
+    .flatMap((own) => groupsOf(own, ({ fact }) => JSON.stringify([fact.names, fact.isFailed])))
     .map(([first]) => first);
 
 function otherEventsOf(matched: readonly MatchedEvent[]): OtherEvents {

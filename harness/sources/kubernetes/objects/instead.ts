@@ -10,6 +10,7 @@ const LISTED_MAX = 4;
 const OTHER_CHANGES: Readonly<Partial<Record<string, string>>> = {
   restart: 'the trace has it only for the first start of a new pod, or for another pod',
   image: 'the trace has it only without a new image',
+  rebinding: 'the trace has it only for a new pod, and a pod is bound once',
   'on its node': 'the trace has it only for a pod without a node',
 };
 

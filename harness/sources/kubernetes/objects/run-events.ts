@@ -10,7 +10,8 @@ import {
 } from '../../../core/contract/index.ts';
 import type { MatchedEvent } from '../../../core/checker/matching/matcher.ts';
 import type { Link, RunEvent } from '../../../core/checker/monitor/source-run.ts';
-import { originOf, type ObjectEvent, type RunObjects } from './run-objects.ts';
+import { isOwnPod, originOf, type ObjectEvent, type RunObjects } from './run-objects.ts';
+import { standingOf } from './run-situations.ts';
 
 /** The events that belong to no object. */
 export interface OtherEvents {
@@ -45,6 +46,7 @@ export function eventsOfRun(contract: Contract, flow: Flow, run: TriggeredRun, o
     );
   const claimsOf = (drawn: ContractMessage, step: FlowStep): readonly Claim[] => {
     const message = drawn.index;
+    if (standingOf(run, step) !== 'checked') return [];
     if (drawn.replyOf !== undefined) return callsOfReply(drawn).flatMap((call) => replyClaims(message, call));
     if (step.isStanding === true)
       return others.standingOf(message).map((matched) => ({ matched, message, doubt: 'maybe-undrawn' }));
@@ -95,7 +97,7 @@ interface Subject extends ObjectEvent {
   readonly isFirst: boolean;
 }
 
-const isOfOwnPod = ({ fact, run }: Subject): boolean => run.pod !== undefined && fact.names.pod === run.pod.names.pod;
+const isOfOwnPod = ({ fact, run, step }: Subject): boolean => isOwnPod(run, step, fact.names.pod);
 
 const isOfOwnContainer = ({ fact: { container } }: ObjectEvent, run: RunObjects): boolean =>
   (container ?? run.container) === run.container;
@@ -104,13 +106,9 @@ const isSingle = ({ fact, step }: Subject): boolean => fact.isOnce || step.state
 
 /** Whether the event is the drawn step in the life of the run's pod, whichever changes overlap. */
 function isStepOfOwnPod(subject: Subject): boolean {
-  if (!isOfOwnPod(subject) || subject.step.isInput === true || endsNewPod(subject)) return false;
+  if (!isOfOwnPod(subject) || subject.step.isInput === true) return false;
   return (subject.isFirst && isSingle(subject)) || (subject.fact.isOfPodStart && drawsPodStart(subject));
 }
-
-/** The arrow is about old pods, and no request above it explains why the run's new pod is among them. */
-const endsNewPod = ({ fact, run, step }: Subject): boolean =>
-  step.objects === 'old' && step.input === undefined && fact.names.pod === run.objects.new.pod;
 
 /** A status report or a watch event may also be drawn for a deletion. The pod's nearest step above it shows which. */
 function drawsPodStart({ run, message }: Subject): boolean {

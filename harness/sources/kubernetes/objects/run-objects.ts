@@ -15,7 +15,7 @@ export interface RunObjects {
   readonly first: ObjectEvent;
   readonly objects: Readonly<Record<FlowStep['objects'], Names>>;
   /** The first pod that the diagram mentions. The others are its siblings. */
-  readonly pod?: Pick<Fact, 'names' | 'uid'> | undefined;
+  readonly pod?: (Pick<Fact, 'names' | 'uid'> & { readonly side: FlowStep['objects'] }) | undefined;
   /** The first container that it mentions. A pod's other containers go their own ways. */
   readonly container?: Fact['container'];
   /** For a side on which several siblings could be meant: the first message about them. */
@@ -44,18 +44,33 @@ export const originOf = ({ first, events }: RunObjects, { input }: FlowStep): Ob
 
 function withObject(run: RunObjects, side: FlowStep['objects'], object: Pick<Fact, 'names' | 'uid'>): RunObjects {
   const objects = { ...run.objects, [side]: { ...run.objects[side], ...object.names } };
-  return { ...run, objects, pod: run.pod ?? (object.names.pod === undefined ? undefined : object) };
+  const { names, uid } = object;
+  return { ...run, objects, pod: run.pod ?? (names.pod === undefined ? undefined : { names, uid, side }) };
 }
+
+/**
+ * Whether an arrow about this pod is about the run's first pod. Overlapping changes may create a pod and delete it, but
+ * only a further request explains why it is among both the new and the old ones.
+ */
+export const isOwnPod = ({ pod }: RunObjects, step: FlowStep, name: string | undefined): boolean =>
+  pod !== undefined && name === pod.names.pod && (step.objects === pod.side || step.input !== undefined);
 
 /** If the creation of pods is not drawn, each still gets a run. Otherwise a pod without any drawn event would pass. */
 function forEachNewPod(run: RunObjects, step: FlowStep): readonly RunObjects[] {
   const { action, resource, objects, isStanding } = step;
   const { pod, replicaset } = run.objects.new;
+  if ('new' in run.anyPodOf) return [run];
   if (pod !== undefined || resource !== 'pods' || objects !== 'new' || action === 'create' || isStanding === true)
     return [run];
-  const created = originOf(run, step)?.fact.episode.createdPods ?? [];
-  const pods = created.filter((names) => [undefined, names.replicaset].includes(replicaset));
+  const pods = createdSince(originOf(run, step)).filter((names) => [undefined, names.replicaset].includes(replicaset));
   return pods.length === 0 ? [run] : pods.map((names) => withObject(run, 'new', { names, uid: undefined }));
+}
+
+/** A pod that was created before an overlapping change is due to the earlier one. */
+function createdSince(origin: ObjectEvent | undefined): readonly Names[] {
+  if (origin === undefined) return [];
+  const { createdPods, decidedAt, isMixed } = origin.fact.episode;
+  return createdPods.filter(({ pod }) => isMixed !== true || Number(decidedAt.new.get(pod)) > origin.matched.index);
 }
 
 interface Arrow {

@@ -9,19 +9,25 @@ import { readStatusRule } from '../../../core/contract/patterns/status-rule.ts';
 import { foldName } from '../../../core/contract/patterns/names.ts';
 import { findRequest } from '../../../core/contract/patterns/request-line.ts';
 import type { Lifeline } from '../../../core/contract/types.ts';
+import type { DrawnSituation } from '../../../core/contract/flow-types.ts';
+import type { Diagram } from '../../../core/diagram/index.ts';
 import { ACTIONS, kindOf } from './actions.ts';
 import { readLabels } from './labels.ts';
 import { meaningsOf, type Meaning } from './meanings.ts';
 import { asWorkload, componentOf, OTHER, type Component } from './names.ts';
+import { withScopes } from './scopes.ts';
 
 /** Adds the vocabulary's participants and entries. A binding with `instance` keeps the requests and names as drawn. */
 export function withVocabulary(
   own: Interpreted,
   content: BindingContent,
-): Interpreted & { readonly meanings: readonly Meaning[] } {
+  diagram: Diagram,
+): Interpreted & { readonly meanings: readonly Meaning[]; readonly situations: readonly DrawnSituation[] } {
   const isKeyed = content.instance !== undefined;
   const components = componentsOf(own.lifelines);
-  const meanings = meaningsOf(readLabels(own.drawing.arrows, components, own.bound)).map((one) =>
+  const plain = readLabels(own.drawing.arrows, components, own.bound);
+  const { labels, situations } = isKeyed ? { labels: plain, situations: [] } : withScopes(plain, diagram);
+  const meanings = meaningsOf(labels).map((one) =>
     isKeyed && findRequest(one.arrow.text) !== null ? { ...one, isBound: true } : one,
   );
   const bound = new Map(own.bound);
@@ -34,6 +40,7 @@ export function withVocabulary(
   return {
     bound,
     meanings,
+    situations,
     drawing: { ...own.drawing, arrows: meanings.map((one) => (one.isBound ? one.arrow : arrowOf(one, meanings))) },
     lifelines: own.lifelines.map((lifeline, at) => traced(lifeline, components[at] ?? OTHER, isKeyed)),
   };

@@ -3,6 +3,7 @@ import type { EventBinding } from '../../../core/contract/binding/binding.ts';
 import type { Sources } from '../../../core/contract/compile/sources.ts';
 import { eventPattern } from '../../../core/contract/patterns/event-pattern.ts';
 import type { ContractException, ContractMessage } from '../../../core/contract/types.ts';
+import { NO_ROOM } from '../situations/index.ts';
 import { usualNameOf } from './names.ts';
 
 /** An exception whose arrows are patterns over `sender>receiver pattern`. It applies to a diagram that has `needs`. */
@@ -34,7 +35,7 @@ const OF_EVERY_DIAGRAM: Readonly<Record<string, Row>> = {
     after: ['Kubelet -> Docker: docker run'],
     omit: [CREATE],
   },
-  'no node had room for the pod': {
+  [NO_ROOM]: {
     needs: /^scheduler>|PullImage|(Create|Start)Container|"(Running|ADDED)"|(POST|PATCH) /,
     after: ['Scheduler -> Scheduler: FailedScheduling'],
     stop: true,

@@ -9,17 +9,25 @@ import { labelReadings } from './label-readings.ts';
 import { has, isLike, lastOnNode, type Meaning } from './meanings.ts';
 import { chains, races } from './orders.ts';
 import { PHASES } from './phrases.ts';
-import type { Action, FlowStep } from '../../../core/contract/flow-types.ts';
+import type { Action, DrawnSituation, FlowStep } from '../../../core/contract/flow-types.ts';
+
+/** What the vocabulary has read in a diagram. */
+export interface DiagramReading {
+  readonly meanings: readonly Meaning[];
+  readonly situations: readonly DrawnSituation[];
+}
 
 /** The contract with runs that follow objects. */
-export function withFlow(contract: Contract, meanings: readonly Meaning[], plans: readonly ArrowPlan[]): Contract {
+export function withFlow(contract: Contract, { meanings, situations }: DiagramReading, plans: readonly ArrowPlan[]): Contract {
   const around = enclosingOperands(contract.fragments ?? []);
   const messageOf = (meaning: Meaning | undefined): number | undefined =>
     meaning && plans[meaning.arrow.index]?.messages[0];
   const byArrow: FlowStep[] = [];
   for (const meaning of meanings) {
     const above = meanings.slice(0, byArrow.length);
-    byArrow.push({ ...stepOf(meaning, above, byArrow, around), cause: messageOf(meaning.cause) });
+    const { situations: own, rivals, hasAlternative } = meaning;
+    const scope = { situations: own, rivals, hasAlternative };
+    byArrow.push({ ...stepOf(meaning, above, byArrow, around), ...scope, cause: messageOf(meaning.cause) });
   }
   const start = contract.messages.find(({ drawn }) => byArrow[drawn]?.isStanding !== true);
   const inputs = meanings.filter(
@@ -61,6 +69,7 @@ export function withFlow(contract: Contract, meanings: readonly Meaning[], plans
     flow: {
       steps,
       start: start?.index,
+      ...(situations.length > 0 && { situations }),
       isForEachPod: isOnePod && !meanings.some((one) => isRepeat(one, meanings)),
       replicas: first && replicasOfDiagram(first, meanings, steps),
       uncounted,
@@ -91,7 +100,7 @@ const isWithin = (own: readonly PlacedOperand[], other: readonly PlacedOperand[]
 const BRANCHES: readonly string[] = ['alt', 'opt', 'break', 'par', 'critical'];
 
 function stepOf(meaning: Meaning, all: readonly Meaning[], steps: readonly FlowStep[], around: Around): FlowStep {
-  const { action, noun, change, call, from, arrow } = meaning;
+  const { action, noun, change, call, from, to, arrow, refusal, isUnready } = meaning;
   const ofCall = call && steps[call.arrow.index];
   if (ofCall !== undefined) return { objects: ofCall.objects, isStanding: ofCall.isStanding === true };
   // An arrow in another branch of the same `alt` does not come before this one.
@@ -101,10 +110,13 @@ function stepOf(meaning: Meaning, all: readonly Meaning[], steps: readonly FlowS
   return {
     action,
     change,
+    refusal,
+    isUnready,
+    isOfController: [from.role, to.role].some((role) => ['controller', 'workload'].includes(role)),
     resource: noun === 'other' || action === undefined ? undefined : noun,
     objects: objectsOf(meaning, all, steps),
     isOfAnother: isExample(meaning, above) || mayBeCreation(meaning, above),
-    isInput: (from.role === 'user' && kindOf(meaning) !== 'standing') || change === 'crash',
+    isInput: isInput(meaning),
     isStanding: kindOf(meaning) === 'standing',
     isReaction: isReaction(meaning, above),
     statesPhase: statesPhase(meaning, above),
@@ -112,6 +124,10 @@ function stepOf(meaning: Meaning, all: readonly Meaning[], steps: readonly FlowS
     isOptional: !isInBreak && OPTIONAL.some((applies) => applies(meaning, above)),
   };
 }
+
+/** No component has to cause it: it is the user's request, a crash, or a request that happens to be refused. */
+const isInput = (one: Meaning): boolean =>
+  (one.from.role === 'user' && kindOf(one) !== 'standing') || one.change === 'crash' || one.refusal !== undefined;
 
 const areAlternatives = (one: readonly PlacedOperand[], other: readonly PlacedOperand[]): boolean =>
   one.some(
@@ -156,7 +172,7 @@ const OPTIONAL: readonly ((meaning: Meaning, above: readonly Meaning[]) => boole
     meaning.action === 'update status' &&
     meaning.phase !== 'Running' &&
     has(lastOnNode(above), 'stop container', 'remove container', 'container exits'),
-  isReaction,
+  (meaning, above) => meaning.situations === undefined && isReaction(meaning, above),
   // An arrow on no route is reported once, and not by every run.
   ({ action }) => action === 'message',
 ];
@@ -185,6 +201,7 @@ const statesPhase = (meaning: Meaning, above: readonly Meaning[]): boolean =>
 const SIDES: Partial<Record<string, FlowStep['objects']>> = {
   create: 'new',
   bind: 'new',
+  rebinding: 'old',
   'scale-up': 'new',
   ADDED: 'new',
   delete: 'old',

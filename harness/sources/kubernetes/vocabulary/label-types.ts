@@ -1,9 +1,12 @@
 import type { Arrow } from '../../../core/contract/arrows/drawing.ts';
-import type { Action } from '../../../core/contract/flow-types.ts';
+import type { Action, FlowStep } from '../../../core/contract/flow-types.ts';
 import type { Component, Noun } from './names.ts';
 
+/** The situations in which an arrow is checked. */
+export type Scope = Pick<FlowStep, 'situations' | 'rivals' | 'hasAlternative' | 'refusal'>;
+
 /** An arrow with what its label says. Without an action, a call or a reason, it is unread. */
-export interface Label {
+export interface Label extends Scope {
   readonly arrow: Arrow;
   readonly from: Component;
   readonly to: Component;

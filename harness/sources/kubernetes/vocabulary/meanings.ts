@@ -2,10 +2,13 @@
 import { operandsAround } from '../../../core/contract/arrows/drawing.ts';
 import { kindOf } from './actions.ts';
 import type { Label } from './label-types.ts';
+import { isRequestOfUser } from './mentions.ts';
 import type { Noun } from './names.ts';
+import { withNegation } from './negations.ts';
 import { anyOf, DELETION_WORDS, PHASES } from './phrases.ts';
 import { qualifierOf } from './qualifiers.ts';
 import { INTERNAL } from './routes.ts';
+import { inSituation } from './special-cases.ts';
 import type { Action, Change } from '../../../core/contract/flow-types.ts';
 
 /** An arrow with everything that its events must have. */
@@ -14,6 +17,7 @@ export interface Meaning extends Label {
   readonly phase?: string | undefined;
   readonly watchType?: 'ADDED' | 'DELETED';
   readonly isTerminating?: true;
+  readonly isUnready?: true;
   /** The request that it stores or delivers. */
   readonly cause?: Meaning | undefined;
   /** The words because of which it is unread, although its verb is known. */
@@ -36,6 +40,7 @@ const RULES: Partial<Record<Action, Rule>> = {
   scale: scaled,
   'set image': () => ({ noun: 'deployments', change: 'image' }),
   evict: () => ({ noun: 'pods' }),
+  bind: (label, { above }) => (isOfEarlierPod(label, above) ? { change: 'rebinding' } : {}),
   'update status': reported,
   persist: (label, context) =>
     isDrawnTwice(label, context) ? { action: undefined, reason: INTERNAL } : stored(label, context),
@@ -52,9 +57,8 @@ export function meaningsOf(labels: readonly Label[]): readonly Meaning[] {
   for (const [at, label] of labels.entries()) {
     const context = { above: above.filter((one) => !areInSiblingBranches(one, label)), below: labels.slice(at + 1) };
     const meaning = { ...label, ...(label.action && RULES[label.action]?.(label, context)) };
-    above.push(
-      label.action === undefined ? label : qualified({ ...meaning, noun: meaning.noun ?? impliedNoun(label, context) }),
-    );
+    const noun = meaning.noun ?? impliedNoun(label, context);
+    above.push(label.action === undefined ? label : inSituation(withNegation(qualified({ ...meaning, noun })), context.above));
   }
   return above;
 }
@@ -64,8 +68,6 @@ function qualified(meaning: Meaning): Meaning {
   if (words === undefined) return meaning;
   return change === undefined ? { ...meaning, action: undefined, unfollowed: words } : { ...meaning, change };
 }
-
-const isRequestOfUser = (label: Label): boolean => label.from.role === 'user' && kindOf(label) === 'write';
 
 /** The arrows from the user's request at or above this arrow to the next such request. */
 export function arrowsOfRequest(meaning: Meaning, all: readonly Meaning[]): readonly Meaning[] {
@@ -99,6 +101,12 @@ function causedBy(noun: Noun | undefined, above: readonly Meaning[]): Pick<Meani
   return { cause, noun: noun ?? cause?.noun };
 }
 
+const EARLIER_POD = /\b(same|existing|old|evicted|deleted|failed|running) pod\b|\b(re ?bind|move|migrate)s?\b/;
+
+/** `bind the same Pod` claims a second binding, unless it follows the creation of a pod that has had none. */
+const isOfEarlierPod = ({ words }: Label, above: readonly Meaning[]): boolean =>
+  EARLIER_POD.test(words) && above.findLast((one) => has([one], 'create', 'bind', 'delete', 'evict'))?.action !== 'create';
+
 const isOfController = ({ from }: Label): boolean => ['controller', 'workload'].includes(from.role);
 
 /** A request without a resource is about what its participants manage, or else what is stored next. */
@@ -108,16 +116,21 @@ function impliedNoun({ from, to }: Label, { below }: Context): Noun {
   return named ?? (from.role === 'user' && below.some(isOfController) ? 'deployments' : 'pods');
 }
 
-const DOWN = anyOf('down|decrease|reduce|fewer|scale in|old|replicaset v1|zero|(to|replicas) 0');
-const UP = anyOf('up|increase|more|scale out|new|replicaset v2');
+/** The first row that fits applies. A rollback scales the old ReplicaSet up, so only the first two rows apply to it. */
+const DIRECTIONS: readonly (readonly [RegExp, Change])[] = [
+  [anyOf('down|decrease|reduce|fewer|scale in|zero|(to|replicas) 0'), 'scale-down'],
+  [anyOf('up(?! to \\d)|increase|more|scale out'), 'scale-up'],
+  [anyOf('old|replicaset v1'), 'scale-down'],
+  [anyOf('up|new|replicaset v2'), 'scale-up'],
+];
 
 /** The direction that an arrow states, in words or as two counts such as `3 → 2`. */
-function directionOf({ words, text: label, to }: Label): Change | undefined {
+function directionOf({ words, text: label, to, situations = [] }: Label): Change | undefined {
   const [, before, after] = /\b(\d+) ?(?:→|-+>|=>|to) ?(\d+)/.exec(label) ?? [];
   if (before !== undefined) return Number(after) < Number(before) ? 'scale-down' : 'scale-up';
   const text = `${to.age ?? ''} ${words}`;
-  if (DOWN.test(text)) return 'scale-down';
-  return UP.test(text) ? 'scale-up' : undefined;
+  const rows = situations.includes('rollback') ? DIRECTIONS.slice(0, 2) : DIRECTIONS;
+  return rows.find(([pattern]) => pattern.test(text))?.[1];
 }
 
 const EFFECTS: Partial<Record<Action, Change>> = { create: 'scale-up', delete: 'scale-down' };
@@ -223,7 +236,7 @@ const subjectOf = ({ words, noun }: Label): Noun | undefined =>
   /^(current|actual|desired) pod/.test(words) ? undefined : noun;
 
 const namesOnlyWorkload = ({ noun, words }: Label): boolean =>
-  noun !== undefined && !/\b(pod|container|binding)/.test(words);
+  noun !== undefined && !/\b(pod(?! template)|container|binding)/.test(words);
 
 /** A watch is the request itself if its event is drawn too, or if it is drawn above the start of the flow. */
 function opensWatch({ arrow }: Label, { above, below }: Context): boolean {

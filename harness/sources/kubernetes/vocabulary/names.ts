@@ -141,7 +141,7 @@ export type Noun = Resource | 'nodes' | 'other';
 const NOUNS: readonly (readonly [Noun, RegExp])[] = [
   ['deployments', /\bdeployments?\b(?! (s )?(pod|replicaset))|\bdeploy ya?ml|(?<=kubectl \w+ )deploy\b/],
   ['replicasets', /\breplicasets?\b(?! (s )?pod)/],
-  ['pods', /\b(pods?|podspecs?|containers?|bindings?|kubectl run)\b/],
+  ['pods', /\b(pods?(?! template)|podspecs?|containers?|bindings?|kubectl run)\b/],
   ['nodes', /(?<!\b(to|on|for|no|without) (\w+ )?)\bnodes?\b(?! (name|assign|bind|select))/],
   [
     'other',

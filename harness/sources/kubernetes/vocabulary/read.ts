@@ -3,18 +3,19 @@ import type { Sources, Vocabulary } from '../../../core/contract/compile/sources
 import type { Contract } from '../../../core/contract/types.ts';
 import { withVocabulary } from './entries.ts';
 import { sharedExceptions } from './exceptions.ts';
-import { withFlow } from './flow.ts';
-import type { Meaning } from './meanings.ts';
+import { withFlow, type DiagramReading } from './flow.ts';
 import { readingsOf } from './readings.ts';
 
 /** A list of steps has no arrows to read, and gets only the exceptions. */
-export const readKubernetes: Vocabulary['read'] = (own, content, { dialect }) => {
-  const { meanings, ...read } = dialect === 'steps' ? { ...own, meanings: [] } : withVocabulary(own, content);
-  return { ...read, withRules: (contract, sources) => withRules(contract, sources, meanings) };
+export const readKubernetes: Vocabulary['read'] = (own, content, diagram) => {
+  const { meanings, situations, ...read } =
+    diagram.dialect === 'steps' ? { ...own, meanings: [], situations: [] } : withVocabulary(own, content, diagram);
+  return { ...read, withRules: (contract, sources) => withRules(contract, sources, { meanings, situations }) };
 };
 
 /** Adds the vocabulary's exceptions and, unless the binding says what an instance is, its runs. */
-function withRules(own: Contract, sources: Sources, meanings: readonly Meaning[]): Contract {
+function withRules(own: Contract, sources: Sources, reading: DiagramReading): Contract {
+  const { meanings } = reading;
   const messages = own.messages.filter(({ entry }) => entry === undefined);
   const exceptions = [...sharedExceptions(messages, sources), ...(own.exceptions ?? [])];
   const readings = readingsOf(meanings, own.drawn);
@@ -25,5 +26,5 @@ function withRules(own: Contract, sources: Sources, meanings: readonly Meaning[]
     ...(exceptions.length > 0 && { exceptions }),
   };
   const hasOwnRuns = sources.content.instance !== undefined || meanings.length === 0;
-  return hasOwnRuns ? contract : withFlow(contract, meanings, sources.plans);
+  return hasOwnRuns ? contract : withFlow(contract, reading, sources.plans);
 }

@@ -18,7 +18,8 @@ function readingText(meaning: Meaning, drawn: DrawnArrow | undefined): string {
   if (reason !== undefined) return `not checked: ${reason}`;
   if (action === undefined) return `not in the vocabulary; ${adviceFor(meaning, drawn)}; ${declaration(meaning)}`;
   if (action === 'message') return 'any message, although the topology does not connect these two';
-  const details = [foreignKind, change, phase, watchType, cause && `the change of line ${cause.arrow.at.line}`];
+  const state = meaning.isUnready ? 'not ready' : phase;
+  const details = [foreignKind, change, state, watchType, cause && `the change of line ${cause.arrow.at.line}`];
   return parts?.join(', ') ?? `${action} (${details.filter(Boolean).join(', ')})`;
 }
 

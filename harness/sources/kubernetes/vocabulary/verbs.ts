@@ -12,7 +12,7 @@ export const VERBS = {
   store: anyOf('write|written|persist|store|save|txn|commit|record|insert'),
   report: anyOf('report|mark|confirm|sync|publish'),
   scale: anyOf('scale|resize|increase|decrease|reduce'),
-  upgrade: anyOf('rolling update|roll ?out(?! (pause|resume|restart|status|history))|roll ?back|upgrade'),
+  upgrade: anyOf('rolling update|roll ?out(?! (pause|resume|status|history))|roll ?back|revert|undo|upgrade'),
   delete: anyOf('delete|remove|removal|destroy|purge|clean ?up|rm|garbage collect'),
   stop: anyOf('stop|kill|terminate|sigterm|shut ?down'),
   evict: anyOf('evict'),
