@@ -11,15 +11,18 @@ const writesOf = (events: readonly TraceEvent[], start: string): readonly TraceE
   events.filter(({ to, label }) => to === 'Etcd' && label.startsWith(start));
 
 async function rollOut(strategy: 'Recreate' | 'RollingUpdate') {
-  const { events } = await simulate([
+  const trace = await simulate([
     { do: 'create', ...WEB, replicas: 2, strategy },
     SETTLE,
     { do: 'rollout', ...WEB },
     SETTLE,
   ]);
+  const events = trace.events.map(({ event }) => event);
   const replicaSets = writesOf(events, 'PUT /registry/replicasets/');
   const created = replicaSets.find(({ label }) => label !== replicaSets[0]!.label)!;
-  const removedBefore = writesOf(events, 'DELETE /registry/pods/').filter(({ seq }) => seq < created.seq);
+  const removedBefore = writesOf(events, 'DELETE /registry/pods/').filter(
+    (one) => events.indexOf(one) < events.indexOf(created),
+  );
   return { oldPodsGone: removedBefore.length, replicas: created.attributes?.['k8s.replicas.desired'] };
 }
 
