@@ -1,5 +1,6 @@
 import type { Deployment, Pod, ReplicaSet } from '../api/index.ts';
 import { type Generations, outdated, planScaling, revisionOf, type Scaling } from './deployment-plan.ts';
+import { hasEnded } from './pod-state.ts';
 
 /** `planScaling`, with the mutants that distort its input or its result. */
 export function mutatedPlan(
@@ -65,8 +66,14 @@ const withoutTerminating = (replicaSet: ReplicaSet): ReplicaSet => ({
   status: { replicas: 0, ...replicaSet.status, terminatingReplicas: 0 },
 });
 
+/** A ReplicaSet's pods, as the mutant that waits for ended pods counts them. */
+export function mutatedPods({ spec }: ReplicaSet, pods: readonly Pod[], mutants: ReadonlySet<string>): readonly Pod[] {
+  if (!mutants.has('recreate-waits-for-ended-pods') || spec.replicas !== 0) return pods;
+  return pods.map((pod) => (hasEnded(pod) ? asTerminating(pod) : pod));
+}
+
 /** The pod as if its containers were still being stopped. */
-export const asTerminating = (pod: Pod): Pod => ({
+const asTerminating = (pod: Pod): Pod => ({
   ...pod,
   metadata: { ...pod.metadata, deletionTimestamp: pod.metadata.creationTimestamp },
   status: {},

@@ -10,8 +10,8 @@ export function loadAllContracts(): readonly Contract[] {
 }
 
 /** The trace of these steps on the simulated control plane. */
-export async function simulate(steps: readonly Step[]): Promise<Trace> {
-  const played = await play(system, { name: 'test', start: PLAIN_START, steps });
+export async function simulate(steps: readonly Step[], start = PLAIN_START): Promise<Trace> {
+  const played = await play(system, { name: 'test', start, steps });
   if (played.kind === 'failed') throw new Error(played.message);
   if (played.stuck !== null) throw new Error(played.stuck);
   return played.trace;
