@@ -87,7 +87,8 @@ const OBJECT_PATH = /\/namespaces\/([^/]+)\/(pods|replicasets|deployments)(?:\/(
 
 /** A write goes to the key of the object in the request's path, and stores the phase that a status update reports. */
 function* storeWrites({ versions, events }: History): Generator<Comparison> {
-  for (const { at, request, attributes, object } of versions) {
+  for (const version of versions) {
+    const { at, request, attributes, object } = version;
     const [write, { label, from }] = [events[at], request.event];
     const [, namespace, resource, name = request.attributes[`k8s.${object.kind}.name`]] = OBJECT_PATH.exec(label) ?? [];
     if (write === undefined || object.kind === 'node') continue;
@@ -101,10 +102,19 @@ function* storeWrites({ versions, events }: History): Generator<Comparison> {
       ...shared,
     };
     const phase = request.event.attributes?.['k8s.pod.phase'];
-    // A patch that leaves the phase alone is recorded with the last phase that its sender saw, which may be Pending.
-    if (isLinked && from === 'Kubelet' && label.endsWith('/status') && phase !== 'Pending')
+    if (isLinked && from === 'Kubelet' && label.endsWith('/status') && !mayLeavePhase(version, phase))
       yield { use: `${write.from} stored the phase`, value: attributes['k8s.pod.phase'], allowed: [phase], ...shared };
   }
+}
+
+/**
+ * A patch that leaves the phase alone is recorded with the last phase that its sender or a cache saw. That may be any
+ * phase that the pod has had, such as Unknown just after the pod is Running again.
+ */
+function mayLeavePhase({ object, at, attributes }: Version, recorded: Attribute | undefined): boolean {
+  if (recorded === 'Pending') return true;
+  const earlier = object.versions.filter((one) => one.at < at).map((one) => one.attributes['k8s.pod.phase']);
+  return recorded !== undefined && earlier.includes(recorded) && attributes['k8s.pod.phase'] === earlier.at(-1);
 }
 
 function* selectors(history: History): Generator<Comparison> {
