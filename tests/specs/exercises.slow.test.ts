@@ -39,13 +39,16 @@ const WITH_CAUSES = SITUATIONS.flatMap((situation) =>
   KINDS.map((kind) => ({ situation, kind, causes: situation.production?.causes?.[kind] ?? [] })),
 ).filter(({ causes }) => causes.length > 0);
 
-test.each(WITH_CAUSES)('$situation.id causes the events that its row lists for a $kind', async ({ situation, kind, causes }) => {
-  const steps = stepsOf({ kind, actions: [situation] }, USUAL_SIZE)!;
-  const outline = ({ from, to, label }: TraceEvent): string =>
-    `${from} ${to} ${label.replace(/(pods|replicasets|deployments|nodes)\/[^/]+/, '$1/NAME')}`;
-  const { events } = await simulate(steps);
-  expect(events.map(({ event }) => outline(event))).toEqual(expect.arrayContaining(causes.map(outline)));
-});
+test.each(WITH_CAUSES)(
+  '$situation.id causes the events that its row lists for a $kind',
+  async ({ situation, kind, causes }) => {
+    const steps = stepsOf({ kind, actions: [situation] }, USUAL_SIZE)!;
+    const outline = ({ from, to, label }: TraceEvent): string =>
+      `${from} ${to} ${label.replace(/(pods|replicasets|deployments|nodes)\/[^/]+/, '$1/NAME')}`;
+    const { events } = await simulate(steps);
+    expect(events.map(({ event }) => outline(event))).toEqual(expect.arrayContaining(causes.map(outline)));
+  },
+);
 
 test('conformance adds a rollout, and kills a real container', async () => {
   const result = await cli('conformance', CRASH, ROLLOUT, '--system', 'reference-impl/system.ts');
@@ -55,7 +58,10 @@ test('conformance adds a rollout, and kills a real container', async () => {
 test('conformance adds nothing above its level, or to a scenario of the user', async () => {
   const low = await cli('conformance', ROLLOUT, ...SIMULATION, '--level', 'pod');
   const own = await cli('conformance', ROLLOUT, ...SIMULATION, '--scenario', 'specs/pod.scenario.json');
-  expect(low).toEqual({ code: 4, out: expect.stringContaining('needs a rollout of a Deployment, which is above the level pod') });
+  expect(low).toEqual({
+    code: 4,
+    out: expect.stringContaining('needs a rollout of a Deployment, which is above the level pod'),
+  });
   expect(own.code).toBe(4);
 });
 
@@ -75,7 +81,10 @@ test('an operation that the API rejects is named, and the others are still playe
   const loaded = await loadSpecs([ROLLOUT, CRASH], {});
   const fixed = await playScenario(rejecting, { name: 'none', start: PLAIN_START, steps: [] }, options, signal);
   const run = (await withExercises({ system: rejecting, loaded, options }, fixed as Run, signal)) as Run;
-  expect([...run.lacks!.values()]).toEqual([expect.stringMatching(/^a rollout of a Deployment, which .* PATCH .* 405/), undefined]);
+  expect([...run.lacks!.values()]).toEqual([
+    expect.stringMatching(/^a rollout of a Deployment, which .* PATCH .* 405/),
+    undefined,
+  ]);
   expect(run.played.firedFaults).toHaveLength(1);
 });
 

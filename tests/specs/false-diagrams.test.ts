@@ -281,8 +281,8 @@ const PAIRS: Readonly<Record<string, readonly [string, RegExp, string]>> = {
     `${WEB} | ${RS}: create Pod A | ${RS}: create Pod B | API->>Kubelet: Pod B assigned`,
   ],
   'an eviction that is refused': [
-    'User->>API: evict Pod | API-->>User: 429',
-    /"429"/,
+    'User->>API: evict Pod | API-->>User: 403',
+    /"403"/,
     'User->>API: POST /pods/web/eviction | API-->>User: 201 Created',
   ],
   'a replacement above the event that causes it': [

@@ -1,4 +1,4 @@
-// Gives each example of the vocabulary's page the test that `npm test` would give it in `specs`.
+// Gives each example of the pages on the vocabulary and on situations the test that `npm test` would give it in `specs`.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,8 +6,8 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { checkFolder, loadFolder, type FolderResult } from './testing/check-folder.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'asdrawn-vocabulary-'));
-const examples = readFileSync('docs/kubernetes/vocabulary.md', 'utf8')
-  .match(/(?<=```arrows\n)[^`]+/g)!
+const examples = ['vocabulary', 'situations']
+  .flatMap((page) => readFileSync(`docs/kubernetes/${page}.md`, 'utf8').match(/(?<=```arrows\n)[^`]+/g)!)
   .flatMap((block) => block.split('\n\n'))
   .map((text, index) => ({ text, claim: text.slice(2, text.indexOf('\n')), file: join(folder, `${index}.mmd`) }));
 let result: FolderResult;

@@ -236,7 +236,7 @@ test('a run that another change interrupts may end early, and the verdict says s
   ]);
   const verdict = verdictOf(CREATION, interrupted);
   expect([verdict.outcome, uncheckedIn(verdict)]).toEqual(['conforms', ['bind Pod', 'Running']]);
-  expect(verdict.remarks).toContain('some runs conform under the exception "another change overlapped it"');
+  expect(verdict.remarks).toContain('some runs conform under the exception "a pod was deleted before it ran"');
 });
 
 test('a change may overlap one that has reached no pod, but a change of a Deployment at rest keeps its order', async () => {

@@ -12,10 +12,11 @@ export const readingLines = (contract: Contract): string[] =>
 /** What a run is, if runs follow objects. */
 export function flowLines(contract: Contract): string[] | undefined {
   if (contract.flow?.start === undefined) return undefined;
-  const { start, steps, isForEachPod } = contract.flow;
+  const { start, steps, isForEachPod, situations = [] } = contract.flow;
   const optional = [...steps.entries()].filter(([at, { isOptional }]) => at !== start && isOptional).map(([at]) => at);
   return [
     `${lineName(contract, start)} starts a run for its object, which follows ${isForEachPod ? 'each pod' : 'the first pods'}`,
+    ...situations.map(({ line, name }) => `line ${line} names the situation: ${name}`),
     'failed requests, retries and further reports of state are skipped',
     ...(optional.length === 0 ? [] : [`a run may lack ${lineNames(contract, optional)}`]),
   ];

@@ -17,7 +17,8 @@ export interface Repertoire {
 
 const namedIn = ({ flow }: Contract): readonly Situation[] => producersOf((flow?.situations ?? []).map(({ id }) => id));
 
-const isUsed = ({ production }: Situation, ...uses: readonly string[]): boolean => uses.includes(String(production?.use));
+const isUsed = ({ production }: Situation, ...uses: readonly string[]): boolean =>
+  uses.includes(String(production?.use));
 
 /** A simulation costs little, so it gets every action that needs no naming. */
 export function fullRepertoire(contract: Contract): Repertoire {

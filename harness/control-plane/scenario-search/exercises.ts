@@ -3,7 +3,16 @@ import { compare } from '../../core/checker/index.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
 import type { Contract, ContractMessage } from '../../core/contract/index.ts';
 import { getOrCompute } from '../../core/base/collections/index.ts';
-import { KINDS, operationName, situationOf, SITUATIONS, stepsOf, USUAL_SIZE, type Operation, type Situation } from '../../sources/kubernetes/situations/index.ts';
+import {
+  KINDS,
+  operationName,
+  situationOf,
+  SITUATIONS,
+  stepsOf,
+  USUAL_SIZE,
+  type Operation,
+  type Situation,
+} from '../../sources/kubernetes/situations/index.ts';
 import {
   canPlay,
   isStepInLevel,
@@ -51,7 +60,9 @@ function exercisesOfSituations(contract: Contract, reached: readonly number[]): 
   if (messages.every(({ drawn }) => reached.includes(drawn))) return [];
   const named = (flow?.situations ?? []).map(({ id }) => situationOf(id));
   const settings = named.filter(({ production }) => production?.use === 'setting');
-  const own = named.filter((one) => !settings.includes(one)).map((one): Operation => ({ kind: 'deployment', actions: [one] }));
+  const own = named
+    .filter((one) => !settings.includes(one))
+    .map((one): Operation => ({ kind: 'deployment', actions: [one] }));
   const drawn = settings.length > 0 ? messages.flatMap((one) => exercisesCausing(contract, one)) : [];
   return [...own, ...drawn].flatMap(({ kind, actions }) => exerciseOf({ kind, actions: [...settings, ...actions] }));
 }

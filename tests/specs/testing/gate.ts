@@ -1,5 +1,11 @@
 /** What `npm test` demands of a diagram in `specs`, beyond `asdrawn conformance`. */
-import { neverSeen, onlyIfSure, untakenBranch, withFinding, type SpecVerdict } from '../../../harness/core/verdict/index.ts';
+import {
+  neverSeen,
+  onlyIfSure,
+  untakenBranch,
+  withFinding,
+  type SpecVerdict,
+} from '../../../harness/core/verdict/index.ts';
 
 const EXERCISE = 'correct the diagram or its binding, or add a step to specs/conformance.scenario.json';
 

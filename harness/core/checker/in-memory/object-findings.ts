@@ -1,5 +1,12 @@
 /** What a verdict on Kubernetes objects has besides the order of each run: numbers, routes, and what happened instead. */
-import { placeName, type Contract, type ContractMessage, type DrawnSituation, type Flow, type FlowStep } from '../../contract/index.ts';
+import {
+  placeName,
+  type Contract,
+  type ContractMessage,
+  type DrawnSituation,
+  type Flow,
+  type FlowStep,
+} from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import { EMPTY_RUN, withViolations, type Finding, type InstanceVerdict, type Violation } from '../../verdict/index.ts';
 import { compare } from '../matching/compare.ts';
@@ -52,7 +59,9 @@ const situationsOf = (flow: Flow | undefined, steps: readonly FlowStep[]): reado
 
 /** A note for each situation none of whose arrows a run has taken. */
 function unreachedSituations({ flow, messages }: Contract, taken: ReadonlySet<string>): readonly Counted[] {
-  const reached = messages.filter(({ drawn }) => taken.has(String(drawn))).flatMap(({ index }) => flow?.steps[index] ?? []);
+  const reached = messages
+    .filter(({ drawn }) => taken.has(String(drawn)))
+    .flatMap(({ index }) => flow?.steps[index] ?? []);
   const checked = situationsOf(flow, reached);
   return situationsOf(flow, flow?.steps ?? [])
     .filter((one) => !checked.includes(one))

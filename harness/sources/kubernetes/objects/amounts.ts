@@ -2,7 +2,8 @@
 import type { Flow, FlowStep, ReplicaCounts } from '../../../core/contract/index.ts';
 import type { Amounts } from '../../../core/checker/monitor/source-run.ts';
 import { POD_ENDED } from '../situations/index.ts';
-import type { Episode, Fact } from './history.ts';
+import type { Episode } from './family.ts';
+import type { Fact } from './history.ts';
 import type { TriggeredRun } from './run-events.ts';
 import { originOf, type EventsOf } from './run-objects.ts';
 

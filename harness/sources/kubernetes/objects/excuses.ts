@@ -3,7 +3,7 @@ import { groupsOf } from '../../../core/base/collections/index.ts';
 import type { Contract, Flow, FlowStep } from '../../../core/contract/index.ts';
 import type { Excuse, RunEvent } from '../../../core/checker/monitor/source-run.ts';
 import { NO_ROOM, REUSED, situationOf } from '../situations/index.ts';
-import { OVERLAP, type Episode } from './history.ts';
+import { OVERLAP, type Episode } from './family.ts';
 import type { TriggeredRun } from './run-events.ts';
 import { isOwnPod, originOf } from './run-objects.ts';
 import { standingOf } from './run-situations.ts';
@@ -20,8 +20,9 @@ export function excusesOf(
   const excuses = new Map<number, Excuse>();
   for (const [message, step] of flow.steps.entries()) {
     if (present.has(message)) continue;
-    const isDependent = message === flow.start || messages[message]?.replyOf !== undefined;
-    const reason = isDependent ? reasonOfReply(run, step) : reasonFor(run, message, step);
+    const isDependent =
+      message === flow.start || messages[message]?.replyOf !== undefined || isCertainWrite(step, flow);
+    const reason = isDependent ? reasonOfDependent(run, step) : reasonFor(run, message, step);
     const unless = messages[message]?.replyOf ?? step.cause ?? -1;
     const inherited = excuses.get(unless);
     if (reason !== undefined) excuses.set(message, { reason });
@@ -43,8 +44,15 @@ function presentIn({ messages }: Contract, events: readonly RunEvent[]): Readonl
   return new Set(unambiguous.filter(({ length }) => length === mostEvents).flat());
 }
 
-/** A reply is missing only if the run does not get that far. Its call's excuse is inherited. */
-const reasonOfReply = (run: TriggeredRun, step: FlowStep): string | undefined =>
+/** A request has its write, unless it is an update that may change nothing. */
+function isCertainWrite({ action, cause }: FlowStep, { steps }: Flow): boolean {
+  const request = steps.find((_, message) => message === cause);
+  if (request === undefined || !['persist', 'remove'].includes(String(action))) return false;
+  return ['create', 'bind'].includes(String(request.action)) || (request.change ?? request.refusal) !== undefined;
+}
+
+/** A reply or a write has only the excuse of its request, unless the run does not get that far. */
+const reasonOfDependent = (run: TriggeredRun, step: FlowStep): string | undefined =>
   originOf(run, step) === undefined || standingOf(run, step) === 'outside' ? '' : undefined;
 
 /** A message of a run that lacks it. */
@@ -81,7 +89,8 @@ const CAUSES: readonly ((absence: Absence) => string | undefined)[] = [
   (absence) => (absence.episode.isPaused === true && isDecision(absence) ? 'the Deployment was paused' : undefined),
   (absence) => (absence.episode.isMixed === true && isDecision(absence) ? OVERLAP : undefined),
   ofPod,
-  (absence) => absence.run.exceptions.find(({ stop, reason }) => stop && (reason !== NO_ROOM || waitsForNode(absence)))?.reason,
+  (absence) =>
+    absence.run.exceptions.find(({ stop, reason }) => stop && (reason !== NO_ROOM || waitsForNode(absence)))?.reason,
 ];
 
 const isCreationOfReplicaSet = ({ action, resource }: FlowStep): boolean =>
@@ -89,12 +98,11 @@ const isCreationOfReplicaSet = ({ action, resource }: FlowStep): boolean =>
 
 /**
  * Whether another change can make the message needless. That holds for what controllers do, and for the steps of any
- * pod but the run's first, because nothing records which change they are due to. A request always has its write.
+ * pod but the run's first, because nothing records which change they are due to.
  */
 function isDecision(absence: Absence): boolean {
   const { step } = absence;
-  const isWriteOfRequest = kindIsWrite(step) && step.cause !== undefined;
-  return !isWriteOfRequest && (step.isOfController === true || !isOfOwnPod(absence));
+  return step.isOfController === true || !isOfOwnPod(absence);
 }
 
 /** The message is about the run's first pod, whose creation or deletion came no earlier than the run's request. */
@@ -104,8 +112,6 @@ function isOfOwnPod({ run, step, episode, pod }: Absence): boolean {
   const decidedAt = episode.decidedAt[step.objects].get(pod) ?? -Infinity;
   return origin.fact.names.pod === pod ? !origin.fact.isSecondDeletion : decidedAt > origin.matched.index;
 }
-
-const kindIsWrite = ({ action }: FlowStep): boolean => action === 'persist' || action === 'remove';
 
 /** If the run does not have its pod, the arrow may be about any of them. */
 function ofPod({ step, episode: { podExcuses }, pod }: Absence): string | undefined {

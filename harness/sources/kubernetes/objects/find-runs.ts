@@ -8,7 +8,8 @@ import type { SourceRun } from '../../../core/checker/monitor/source-run.ts';
 import { amountsOf } from './amounts.ts';
 import { insteadOf } from './instead.ts';
 import { excusesOf } from './excuses.ts';
-import { historyOf, KINDS, type Episode } from './history.ts';
+import { KINDS, type Episode } from './family.ts';
+import { historyOf } from './history.ts';
 import { eventsOfRun, type OtherEvents } from './run-events.ts';
 import { originOf, runsStartingAt, type EventsOf, type ObjectEvent, type RunObjects } from './run-objects.ts';
 import { fitsSituations, isDrawnRefusal, standingOf } from './run-situations.ts';
@@ -70,7 +71,9 @@ function candidatesOf(
     replies.some(({ index }) => others.repliesTo(call, index).some((reply) => reply.messages.includes(index)));
   const isAsDrawn = ({ matched, fact }: ObjectEvent): boolean =>
     !fact.isFailed || matched.sourced.event.kind === 'lost' || isDrawnFailure(matched);
-  const matching = all.filter(({ matched, fact }) => matches(matched, message) && (!isOrigin || fitsSituations(step, fact)));
+  const matching = all.filter(
+    ({ matched, fact }) => matches(matched, message) && (!isOrigin || fitsSituations(step, fact)),
+  );
   if (refusal !== undefined) return matching.filter(({ fact }) => isDrawnRefusal(step, fact));
   return matching
     .filter(({ fact }) => (change ?? fact.change) === fact.change)

@@ -80,6 +80,8 @@ function linksOf({ fact }: ObjectEvent, run: RunObjects, message: number, step: 
       .slice(0, 1)
       .map(({ matched }) => ({ event: matched.index, message: other }));
   const causes = run.events.get(step.cause) ?? [];
+  // A request that was refused is neither stored nor delivered.
+  if (causes.length > 0 && causes.every((cause) => Number(cause.fact.status) >= 400)) return [];
   // A write and a watch event have the revision of their request.
   if (fact.revision !== undefined && causes.some((cause) => cause.fact.revision !== undefined))
     return linkTo(step.cause ?? message, (cause) => cause.fact.revision === fact.revision);

@@ -2,7 +2,8 @@
 import { groupBy } from '../../../core/base/collections/index.ts';
 import type { Flow, FlowStep } from '../../../core/contract/index.ts';
 import type { MatchedEvent } from '../../../core/checker/matching/matcher.ts';
-import { KINDS, type Fact, type Names } from './history.ts';
+import { KINDS, type Names } from './family.ts';
+import type { Fact } from './history.ts';
 
 /** A matched event that is about an object. */
 export interface ObjectEvent {

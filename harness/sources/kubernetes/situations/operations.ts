@@ -35,7 +35,7 @@ export function stepsOf({ kind, actions }: Operation, size: Size, name = 'web'):
   let lastRequest = 0;
   for (const { production } of actions) {
     const own = production?.steps(target);
-    if (own === undefined || steps.some((earlier) => earlier.do === 'delete')) return undefined;
+    if (own === undefined || steps.some((earlier) => excludes(earlier, own))) return undefined;
     if (production?.planted !== undefined) steps.splice(lastRequest, 0, production.planted);
     if (own.length === 0) continue;
     lastRequest = steps.length;
@@ -43,6 +43,11 @@ export function stepsOf({ kind, actions }: Operation, size: Size, name = 'web'):
   }
   return steps;
 }
+
+/** Nothing follows the deletion of the object, and no name is created twice. */
+const excludes = (earlier: Move, steps: readonly Move[]): boolean =>
+  earlier.do === 'delete' ||
+  (earlier.do === 'create' && steps.some((one) => one.do === 'create' && one.name === earlier.name));
 
 /** `scaling a Deployment up, then deleting a Deployment`. */
 export const operationName = ({ kind, actions }: Operation): string =>

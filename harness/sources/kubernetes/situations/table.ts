@@ -1,7 +1,9 @@
 /** The situations that a diagram of Kubernetes can be about. To add one, add a row, and a pair of diagrams to its test. */
 import { aboutPod, request } from './causes.ts';
 import { creationOf, SETTLE } from './operations.ts';
-import type { Evidence, Move, Production, Situation, Target, Workload } from './types.ts';
+import { phrases, refusal } from './row-parts.ts';
+import type { Move, Production, Situation, Target, Workload } from './types.ts';
+import { UNPLAYABLE } from './unplayable.ts';
 
 /** The causes that excuse an arrow, unless the diagram draws their situation. */
 export const NO_ROOM = 'no node had room for the pod';
@@ -52,18 +54,9 @@ const SCALING_CAUSES = {
   deployment: [request('User', 'PATCH', 'deployments', SCALE), request('DeploymentController', 'PATCH', 'replicasets')],
 };
 
-/** Any of the phrases, as whole words. `…` is a gap of up to three words, none of which is a negation. */
-const phrases = (...list: readonly string[]): RegExp =>
-  new RegExp(String.raw`\b(?:${list.join('|').replaceAll(' … ', String.raw`(?: (?!not? )\w+){0,3} `)})\b`);
-
-const refusal = (...statuses: readonly number[]): Evidence => ({
-  text: `a request that is answered with ${statuses.join(' or ')}`,
-  statuses,
-});
-
 const NODE_IS = String.raw`node(?: (?:\w|\d+))?(?: (?:is|as|was|goes|becomes|status|to|condition))*`;
 
-/** The grid tries the rows in this order. Those without a `production` come last. */
+/** The grid tries the rows in this order. */
 export const SITUATIONS: readonly Situation[] = [
   {
     id: 'evict',
@@ -131,14 +124,18 @@ export const SITUATIONS: readonly Situation[] = [
       planted: CRASH,
       steps: withPods(() => [{ do: 'wait', ms: CRASH_MS }]),
       change: 'crash',
-      causes: { deployment: [aboutPod('Docker', 'Kubelet', 'ContainerDied', { 'process.exit.code': EXIT_ON_SIGKILL })] },
+      causes: {
+        deployment: [aboutPod('Docker', 'Kubelet', 'ContainerDied', { 'process.exit.code': EXIT_ON_SIGKILL })],
+      },
     },
   },
   {
     id: 'crash-loop',
     name: 'a crash loop in *',
     example: 'status CrashLoopBackOff',
+    naming: { words: phrases('crash loop'), by: 'arrow', needs: 'container exits' },
     production: { use: 'rare', planted: { ...CRASH, times: 2 }, steps: withPods(() => [{ do: 'wait', ms: CRASH_MS }]) },
+    evidence: { text: 'a second crash of a pod', isShownBy: ({ episode }) => episode.isCrashLoop === true },
   },
   {
     id: 'pressure',
@@ -296,7 +293,7 @@ export const SITUATIONS: readonly Situation[] = [
     },
     evidence: {
       text: 'a return to the `k8s.template.hash`, or else the image, of an existing ReplicaSet',
-      isShownBy: ({ rollout }) => rollout === 'earlier',
+      isShownBy: ({ episode }) => episode.rollout === 'earlier',
       explains: REUSED,
     },
   },
@@ -305,10 +302,13 @@ export const SITUATIONS: readonly Situation[] = [
     name: 'a rollout restart of *',
     example: 'rollout restart',
     naming: { words: phrases('roll(out|ing) restart|restarted at|restart (the )?deployment'), by: 'request' },
-    production: { use: 'named', steps: onDeployment((deployment) => [{ do: 'rollout', ...deployment, restart: true }]) },
+    production: {
+      use: 'named',
+      steps: onDeployment((deployment) => [{ do: 'rollout', ...deployment, restart: true }]),
+    },
     evidence: {
       text: 'a new `k8s.template.hash` with the same image',
-      isShownBy: ({ rollout }) => rollout === 'restart',
+      isShownBy: ({ episode }) => episode.rollout === 'restart',
     },
   },
   {
@@ -375,70 +375,7 @@ export const SITUATIONS: readonly Situation[] = [
       isShownBy: ({ values, states: [before] }) => values.phase === 'Unknown' && before === 'running',
     },
   },
-  {
-    id: 'budget',
-    name: 'an eviction that a budget refuses',
-    example: 'the budget is violated',
-    naming: {
-      words: phrases(
-        '429|too many requests|no disruptions? allowed|disruptions allowed 0',
-        '(budget|pdb) … (violat|refus|block|den|exceed|exhaust|forbid)\\w*|(violat|block)\\w* … (budget|pdb)',
-      ),
-      by: 'branch',
-    },
-    evidence: refusal(429),
-  },
-  {
-    id: 'refused',
-    name: 'a request that admission refuses',
-    example: 'create an invalid Pod',
-    naming: {
-      words: phrases('invalid|malformed|unauthori[sz]ed|without permission|(exceeds|over) (the )?quota|quota exceeded'),
-      by: 'request',
-    },
-    evidence: refusal(400, 401, 403, 422),
-  },
-  {
-    id: 'pull',
-    name: 'an image that cannot be pulled',
-    example: 'ErrImagePull',
-    naming: {
-      words: phrases('err image pull|image pull back ?off|pull (fail|error)\\w*|(bad|missing|non ?existent) image'),
-      by: 'arrow',
-    },
-    evidence: {
-      text: 'a `PullImage` that fails',
-      isShownBy: ({ text, isFailed }) => isFailed && text.includes(' PullImage'),
-      pod: 'new',
-    },
-  },
-  {
-    id: 'preemption',
-    name: 'preemption',
-    example: 'preempt a Pod of lower priority',
-    naming: { words: phrases('preempt\\w*|victims?(?= pod| \\w+ priority)'), by: 'arrow' },
-  },
-  {
-    id: 'probe',
-    name: 'a probe that fails',
-    example: 'liveness probe fails',
-    naming: { words: phrases('(probe|health check)s? … fail\\w*|fail\\w* (liveness|readiness|probe)'), by: 'arrow' },
-  },
-  {
-    id: 'outage',
-    name: 'the outage of a component',
-    example: 'the scheduler is down',
-    naming: {
-      words: phrases('(kubelet|scheduler|controller|manager|api ?server|etcd) (is down|goes down|crashes$|restarts$)'),
-      by: 'arrow',
-    },
-  },
-  {
-    id: 'other-kind',
-    name: 'a workload of another kind',
-    example: 'create Job',
-    naming: { words: phrases('(create|apply|submit|post|delete|scale|update)s? … ((stateful|daemon) ?set|(cron ?)?job)s?'), by: 'request' },
-  },
+  ...UNPLAYABLE,
 ];
 
 /** The row with this ID. */

@@ -1,5 +1,5 @@
 /** The parts of a row in the table of situations. */
-import type { Change } from '../../../core/contract/index.ts';
+import type { Action, Change } from '../../../core/contract/index.ts';
 import type { Attribute, TraceEvent } from '../../../core/trace/index.ts';
 
 export type Kind = 'pod' | 'replicaset' | 'deployment';
@@ -36,6 +36,8 @@ export interface Naming {
   readonly by: 'request' | 'branch' | 'arrow' | 'note' | 'diagram';
   /** The words count only in this other situation. */
   readonly after?: string;
+  /** They count only in a diagram that has an arrow with this action. */
+  readonly needs?: Action;
 }
 
 /** How a scenario produces a situation. */
@@ -84,8 +86,8 @@ export interface Sign {
   readonly strategy: Attribute | undefined;
   /** The pod's state before the event, and after it. */
   readonly states: readonly [before: string | undefined, after: string | undefined];
-  /** What the latest request did to the pod template. */
-  readonly rollout: 'new' | 'earlier' | 'restart' | undefined;
+  /** What the latest request did to the pod template, and whether a pod has crashed once more. */
+  readonly episode: { readonly rollout?: 'new' | 'earlier' | 'restart'; readonly isCrashLoop?: boolean };
 }
 
 /** The replicas that a workload is created with, and those that it is scaled to. */

@@ -18,7 +18,11 @@ export interface DiagramReading {
 }
 
 /** The contract with runs that follow objects. */
-export function withFlow(contract: Contract, { meanings, situations }: DiagramReading, plans: readonly ArrowPlan[]): Contract {
+export function withFlow(
+  contract: Contract,
+  { meanings, situations }: DiagramReading,
+  plans: readonly ArrowPlan[],
+): Contract {
   const around = enclosingOperands(contract.fragments ?? []);
   const messageOf = (meaning: Meaning | undefined): number | undefined =>
     meaning && plans[meaning.arrow.index]?.messages[0];
@@ -216,8 +220,8 @@ const STARTING: readonly Action[] = ['pull image', 'create container', 'start co
 
 /** An arrow is about the objects of its cause, those that its action implies, or else those of its sender's last arrow. */
 function objectsOf(meaning: Meaning, above: readonly Meaning[], steps: readonly FlowStep[]): FlowStep['objects'] {
-  const { cause, action, change, watchType, arrow } = meaning;
-  const [implied] = [change, watchType, action].flatMap((word) => SIDES[String(word)] ?? []);
+  const { cause, action, change, watchType, arrow, side } = meaning;
+  const [implied = side] = [change, watchType, action].flatMap((word) => SIDES[String(word)] ?? []);
   if (implied !== undefined) return implied;
   if (meaning.isTerminating === true) return 'old';
   // Whatever a message outside the topology says, the scheduler hears of new pods, even below a deletion.

@@ -18,6 +18,8 @@ export interface Meaning extends Label {
   readonly watchType?: 'ADDED' | 'DELETED';
   readonly isTerminating?: true;
   readonly isUnready?: true;
+  /** The objects that it is about, if its action does not tell. */
+  readonly side?: 'new';
   /** The request that it stores or delivers. */
   readonly cause?: Meaning | undefined;
   /** The words because of which it is unread, although its verb is known. */
@@ -48,6 +50,7 @@ const RULES: Partial<Record<Action, Rule>> = {
   load: (label, { above }) => ({ noun: label.noun ?? above.at(-1)?.noun }),
   'report change': (label, { above }) => causedBy(label.noun, above),
   watch: watched,
+  'stop container': (label, { above }) => (isKill(label, above) ? { action: undefined, reason: KILLED } : {}),
   'container exits': (_, { above }) => ({ noun: 'pods', change: has(above, 'stop container') ? undefined : 'crash' }),
 };
 
@@ -58,7 +61,7 @@ export function meaningsOf(labels: readonly Label[]): readonly Meaning[] {
     const context = { above: above.filter((one) => !areInSiblingBranches(one, label)), below: labels.slice(at + 1) };
     const meaning = { ...label, ...(label.action && RULES[label.action]?.(label, context)) };
     const noun = meaning.noun ?? impliedNoun(label, context);
-    above.push(label.action === undefined ? label : inSituation(withNegation(qualified({ ...meaning, noun })), context.above));
+    above.push(label.action === undefined ? label : inSituation(withNegation(qualified({ ...meaning, noun }))));
   }
   return above;
 }
@@ -101,11 +104,19 @@ function causedBy(noun: Noun | undefined, above: readonly Meaning[]): Pick<Meani
   return { cause, noun: noun ?? cause?.noun };
 }
 
-const EARLIER_POD = /\b(same|existing|old|evicted|deleted|failed|running) pod\b|\b(re ?bind|move|migrate)s?\b/;
+const KILLED = 'the runtime kills the container within the call that stops it';
+
+/** `force kill` below `stop container` is the end of that call's grace period. */
+const isKill = ({ words }: Label, above: readonly Meaning[]): boolean =>
+  /kill|\bforc/.test(words) && lastOnNode(above).some((one) => one.action === 'stop container' && one.words !== words);
+
+const EARLIER_POD = /\b(existing|old|evicted|deleted|failed|running) pod\b|\b(re ?bind|move|migrate)s?\b/;
 
 /** `bind the same Pod` claims a second binding, unless it follows the creation of a pod that has had none. */
 const isOfEarlierPod = ({ words }: Label, above: readonly Meaning[]): boolean =>
-  EARLIER_POD.test(words) && above.findLast((one) => has([one], 'create', 'bind', 'delete', 'evict'))?.action !== 'create';
+  EARLIER_POD.test(words) ||
+  (/\bsame pod\b/.test(words) &&
+    above.findLast((one) => has([one], 'create', 'bind', 'delete', 'evict'))?.action !== 'create');
 
 const isOfController = ({ from }: Label): boolean => ['controller', 'workload'].includes(from.role);
 

@@ -50,7 +50,13 @@ export function mentionsIn(labels: readonly Label[], diagram: Diagram): readonly
   const first = labels.find(isStep) ?? labels.at(-1);
   if (first === undefined) return [];
   const place = { labels, diagram, first };
-  const title: Text = { text: diagram.title ?? '', line: first.arrow.at.line, from: first, branches: new Map(), kind: 'title' };
+  const title: Text = {
+    text: diagram.title ?? '',
+    line: first.arrow.at.line,
+    from: first,
+    branches: new Map(),
+    kind: 'title',
+  };
   const texts = [...arrowTexts(place), title, ...noteTexts(place), ...branchTexts(place)];
   return texts.flatMap((text) => situationsOf(text).map((situation) => ({ ...text, situation })));
 }

@@ -3,7 +3,8 @@ import type { Label } from './label-types.ts';
 import type { Meaning } from './meanings.ts';
 import { isReportOfNoRoom } from './scopes.ts';
 
-const STATES = 'ready|healthy|running|started|available|progressing|complete|succeeded|failed|pending|scheduled|bound|assigned';
+const STATES =
+  'ready|healthy|running|started|available|progressing|complete|succeeded|failed|pending|scheduled|bound|assigned';
 const NEGATED = new RegExp(
   String.raw`\b(?:(?:not|never|no longer|isn t)(?: yet| be| been)? |un)(${STATES})\b|\b(${STATES})(?: condition)?(?: to| is| status)? false\b`,
 );
@@ -37,4 +38,6 @@ const isSchedulersReport = (meaning: Meaning): boolean =>
 /** A new pod is `not yet scheduled`, and so is the one in `bind the unscheduled Pod`. */
 const describesNewPod = ({ action, cause, words }: Meaning, state: string): boolean =>
   OF_PLACEMENT.includes(state) &&
-  (action === 'bind' ? /\bun(scheduled|bound|assigned) pod/.test(words) : action !== 'update status' && cause?.action !== 'bind');
+  (action === 'bind'
+    ? /\bun(scheduled|bound|assigned) pod/.test(words)
+    : action !== 'update status' && cause?.action !== 'bind');

@@ -5,7 +5,14 @@ import type { Diagram } from '../../../core/diagram/index.ts';
 import { SITUATIONS, type Situation } from '../situations/index.ts';
 import { kindOf } from './actions.ts';
 import type { Label, Scope } from './label-types.ts';
-import { branchesAround, isRequestOfUser, mentionsIn, namesSituation, statesSituation, type Mention } from './mentions.ts';
+import {
+  branchesAround,
+  isRequestOfUser,
+  mentionsIn,
+  namesSituation,
+  statesSituation,
+  type Mention,
+} from './mentions.ts';
 
 /** The labels with their scopes, and the situations that the diagram names. */
 export function withScopes(
@@ -24,13 +31,17 @@ export function withScopes(
   const named = [...refusals, ...mentions].filter(({ situation }) => used.has(situation.id) || isRefusal(situation));
   return {
     labels: withCalls(scoped),
-    situations: named.filter((one) => one === named.find(({ situation }) => situation === one.situation)).map(described),
+    situations: named
+      .filter((one) => one === named.find(({ situation }) => situation === one.situation))
+      .map(described),
   };
 }
 
 /** Points each reply at the new copy of its call. */
 const withCalls = (labels: readonly Label[]): readonly Label[] =>
-  labels.map((label) => (label.call === undefined ? label : { ...label, call: labels[label.call.arrow.index] ?? label.call }));
+  labels.map((label) =>
+    label.call === undefined ? label : { ...label, call: labels[label.call.arrow.index] ?? label.call },
+  );
 
 const isRefusal = ({ evidence }: Situation): boolean => evidence?.statuses !== undefined;
 
@@ -40,14 +51,18 @@ const isOfWholeDiagram = ({ situation, branches }: Mention): boolean =>
 /** The first mention of a strategy counts. A diagram with a branch for one, or a text with both, compares them. */
 function withOneStrategy(mentions: readonly Mention[]): readonly Mention[] {
   const strategies = mentions.filter(({ situation }) => situation.naming?.by === 'diagram');
-  const single = strategies.filter((one) => strategies.every((other) => other === one || other.text !== one.text || other.situation === one.situation));
+  const single = strategies.filter((one) =>
+    strategies.every((other) => other === one || other.text !== one.text || other.situation === one.situation),
+  );
   const chosen = strategies.every(isOfWholeDiagram) ? single[0] : undefined;
   return mentions.filter((one) => !isOfWholeDiagram(one) || one === chosen);
 }
 
-/** A node that gets room matters from the next binding on. The opening is about the first checked request too. */
+/** A node that gets room matters from the next binding on. */
 function placed(mention: Mention, labels: readonly Label[]): readonly Mention[] {
-  if (mention.situation.naming?.after === undefined) return [mention];
+  const { after, needs } = mention.situation.naming ?? {};
+  if (needs !== undefined && labels.every(({ action }) => action !== needs)) return [];
+  if (after === undefined) return [mention];
   const from = labels.slice(mention.from.arrow.index).find((one) => one.action === 'bind' && !isReportOfNoRoom(one));
   return from === undefined ? [] : [{ ...mention, from, kind: 'arrow' }];
 }
@@ -98,7 +113,9 @@ function scopeOf(label: Label, mentions: readonly Mention[], { labels, diagram }
   };
 }
 
-const idsOf = (mentions: readonly Mention[]): readonly string[] => [...new Set(mentions.map(({ situation }) => situation.id))];
+const idsOf = (mentions: readonly Mention[]): readonly string[] => [
+  ...new Set(mentions.map(({ situation }) => situation.id)),
+];
 
 const innermostOf = ({ branches }: Mention): readonly [number, number] | undefined => [...branches][0];
 
@@ -108,7 +125,10 @@ function isAbout(mention: Mention, label: Label, branches: Mention['branches'], 
   const { from, kind, situation } = mention;
   const between = labels.slice(from.arrow.index, label.arrow.index + 1);
   const requests = situation.naming?.by === 'diagram' ? [] : between.filter(isRequestOfUser);
-  const ownRequests = { request: 1, opening: Number(requests[0] === labels.find(({ action }) => kindOf({ action }) === 'write')) };
+  const ownRequests = {
+    request: 1,
+    opening: Number(requests[0] === labels.find(({ action }) => kindOf({ action }) === 'write')),
+  };
   return (
     between.length > 0 &&
     requests.length <= (kind === 'request' || kind === 'opening' ? ownRequests[kind] : 0) &&

@@ -3,7 +3,7 @@ import type { Meaning } from './meanings.ts';
 
 interface Row {
   readonly situations: readonly string[];
-  readonly applies: (meaning: Meaning, above: readonly Meaning[]) => boolean;
+  readonly applies: (meaning: Meaning) => boolean;
   readonly reading: Partial<Meaning>;
 }
 
@@ -16,10 +16,10 @@ const ROWS: readonly Row[] = [
     reading: { action: 'set image', change: 'image' },
   },
   {
-    situations: ['grace'],
-    applies: ({ action, words }, above) =>
-      action === 'stop container' && /\b(kill|forc)/.test(words) && above.some((one) => one.action === action),
-    reading: outside('the runtime kills the container within the call that stops it'),
+    // It gives the earlier ReplicaSet a new revision.
+    situations: ['rollback'],
+    applies: ({ noun, action }) => `${action} ${noun}` === 'update replicasets',
+    reading: { side: 'new' },
   },
   {
     situations: ['pressure'],
@@ -30,13 +30,14 @@ const ROWS: readonly Row[] = [
     // A controller with one job, such as that of ReplicaSets, manages a kind of object.
     situations: ['lost'],
     applies: ({ from, noun, action }) =>
-      from.manages === undefined && /^controller (delete|evict|update|update status) pods$/.test(`${from.role} ${action} ${noun}`),
+      from.manages === undefined &&
+      /^controller (delete|evict|update|update status) pods$/.test(`${from.role} ${action} ${noun}`),
     reading: outside('the scenario does this in place of a node controller'),
   },
 ];
 
 /** The meaning of an arrow in its situations. */
-export function inSituation(meaning: Meaning, above: readonly Meaning[]): Meaning {
+export function inSituation(meaning: Meaning): Meaning {
   const rows = ROWS.filter(({ situations }) => situations.some((id) => meaning.situations?.includes(id)));
-  return { ...meaning, ...rows.find(({ applies }) => applies(meaning, above))?.reading };
+  return { ...meaning, ...rows.find(({ applies }) => applies(meaning))?.reading };
 }

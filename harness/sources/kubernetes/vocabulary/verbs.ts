@@ -86,7 +86,7 @@ const NOT_VERBS = [
   String.raw`(pod|deployment|replicaset|container) (?!not |never )\w+(?= (is|was|has|needs|status|ready|running|pending|\w+ed)\b)`,
   'deletion timestamp|terminating|failed scheduling|unschedulable|container creating|(run|exec)s?(?= kubectl)',
   '(pod|podspec|deployment|replicaset|container|node|image|replica|object|resource|app|application|process|event)(e?s)?',
-  '(spec|specification|state|phase|name|ip|template|version|manifest|ya?ml|definition|detail|info|data|metadata)s?',
+  '(spec|specification|state|phase|name|ip|template|version|manifest|ya?ml|definition|detail|info|data|metadata|reason|condition)s?',
   `${STATE}|not ready|back off|desired|actual|current|unscheduled|unassigned|unbound|replacement|graceful|found`,
   'restart count|(?<=(pod|replica) )count|(?<=pod )list|final|initial|first|second|last|next|no node|done|success',
   'there|here|being|gone|waiting|wants?|became|becomes?',
