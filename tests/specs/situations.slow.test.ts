@@ -179,7 +179,7 @@ test.each(Object.entries(PAIRS))(
 );
 
 test.each(['recreate', 'rollback', 'restart', 'conflict', 'oversized', 'pressure', 'grace', 'reboot', 'lost'])(
-  'no other situation is judged in place of %s',
+  'no other situation is checked in place of %s',
   async (id) => {
     const [, shared, , fault] = PAIRS[id]!;
     const { outcome, reason } = await verdictOf(`${shared} | ${fault}`, 'deployment=2,rollout,evict');

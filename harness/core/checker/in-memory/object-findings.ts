@@ -45,7 +45,7 @@ export function arrowsWithoutRoute(contract: Contract, events: readonly SourcedE
   return violations.length === 0 ? [] : [withViolations({ ...EMPTY_RUN, reason: 'topology' }, violations)];
 }
 
-/** Why no run began, if the first arrow names a situation. No other situation is judged in its place. */
+/** Why no run began, if the first arrow names a situation. No other situation is checked in its place. */
 export function missingSituation({ flow }: Contract, instances: readonly InstanceVerdict[]): Finding | null {
   const first = flow?.steps.find((_, message) => message === flow.start);
   const lacks = situationsOf(flow, [first ?? []].flat()).map(({ lack }) => lack);

@@ -1,4 +1,4 @@
-/** The situations that people draw, but that no scenario produces. They are named so that no other is judged in their place. */
+/** The situations that people draw, but that no scenario produces. They are named so that no other is checked in their place. */
 import { phrases, refusal } from './row-parts.ts';
 import type { Situation } from './types.ts';
 
