@@ -8,6 +8,7 @@ import { expect, test } from '@jest/globals';
 import { runProgram } from '../../harness/cli/index.ts';
 import type { RunVerdict } from '../../harness/index.ts';
 import { PLAIN_START } from '../../harness/control-plane/scenario-runner/index.ts';
+import { HISTORY_ATTRIBUTES } from '../../harness/sources/kubernetes/objects/index.ts';
 import { captureIo } from '../../harness/testing/index.ts';
 import { startCluster, type Cluster } from '../../reference-impl/cluster.ts';
 import { attributesUsed, generatedSections } from './testing/implementers-page.ts';
@@ -37,13 +38,14 @@ test('the events are those of the shipped specs (update with npm run test:accept
   expect(readFileSync(FILE, 'utf8')).toBe(expected);
 });
 
-test('the attributes are those that the bindings and the invariants read', () => {
+test('the attributes are those that the bindings, the invariants and the situations read', () => {
   const sources = readdirSync('harness/control-plane/scenario-runner', { recursive: true, encoding: 'utf8' })
     .filter((file) => /^invariants.*(?<!\.test)\.ts$/.test(file))
     .map((file) => readFileSync(join('harness/control-plane/scenario-runner', file), 'utf8'));
   const read = sources.flatMap((source) => source.match(/(?<=')(?:k8s|container|process)\.[\w.]+(?=')/g) ?? []);
   const ofAuditLogs = ['k8s.audit.id', 'k8s.dry_run'];
-  const used = new Set([...attributesUsed(contracts), ...read].filter((name) => !ofAuditLogs.includes(name)));
+  const ofSituations = HISTORY_ATTRIBUTES.filter((name) => /strategy|template|reason/.test(name));
+  const used = new Set([...attributesUsed(contracts), ...read, ...ofSituations].filter((name) => !ofAuditLogs.includes(name)));
   // The matcher, the namespace filter and template strings read these.
   expect(
     ATTRIBUTES.filter(

@@ -83,7 +83,7 @@ function reasonFor(run: TriggeredRun, message: number, step: FlowStep): string |
 const CAUSES: readonly ((absence: Absence) => string | undefined)[] = [
   ({ step }) => (step.isOptional === true ? '' : undefined),
   ({ step, episode }) => (step.isUnready === true && episode.recordsReadiness !== true ? '' : undefined),
-  ({ run, message }) => run.exceptions.find(({ omit }) => omit.includes(message))?.reason,
+  ({ run, message, step }) => run.exceptionsOf(step.objects).find(({ omit }) => omit.includes(message))?.reason,
   ({ step, episode }) => (isCreationOfReplicaSet(step) && episode.isRollback === true ? REUSED : undefined),
   ({ episode }) => episode.excuse,
   (absence) => (absence.episode.isPaused === true && isDecision(absence) ? 'the Deployment was paused' : undefined),

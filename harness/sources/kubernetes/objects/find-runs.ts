@@ -10,7 +10,7 @@ import { insteadOf } from './instead.ts';
 import { excusesOf } from './excuses.ts';
 import { KINDS, type Episode } from './family.ts';
 import { historyOf } from './history.ts';
-import { eventsOfRun, type OtherEvents } from './run-events.ts';
+import { eventsOfRun, type OtherEvents, type TriggeredRun } from './run-events.ts';
 import { originOf, runsStartingAt, type EventsOf, type ObjectEvent, type RunObjects } from './run-objects.ts';
 import { fitsSituations, isDrawnRefusal, standingOf } from './run-situations.ts';
 
@@ -37,7 +37,7 @@ export function findObjectRuns(flow: Flow, { contract, events, matched, isComple
     const isInSituation = (run: RunObjects): boolean =>
       flow.steps.every((step, message) => message !== flow.start || standingOf(run, step) === 'checked');
     for (const objects of runsStartingAt(first, flow, eventsOf).filter(isInSituation)) {
-      const run = { ...objects, exceptions: exceptionsOf(contract, flow, objects, triggers) };
+      const run = withExceptions(contract, flow, objects, triggers);
       const own = eventsOfRun(contract, flow, run, others);
       for (const { index, doubt } of own) if (doubt === undefined) claimed.add(index);
       runs.push({
@@ -111,12 +111,12 @@ function otherEventsOf(matched: readonly MatchedEvent[]): OtherEvents {
 type Triggers = ReadonlyMap<Episode, readonly ObjectEvent[]>;
 
 /** A pod that cannot go on may hold up its siblings. But what one pod skipped says nothing about another. */
-function exceptionsOf(
+function withExceptions(
   contract: Contract,
   { steps }: Flow,
   run: RunObjects,
   triggers: Triggers,
-): readonly ContractException[] {
+): TriggeredRun {
   const { events, objects } = run;
   const facts = [...events.values()].flatMap((own) => own.map(({ fact }) => fact));
   const pods = new Set([objects.old.pod, objects.new.pod, ...facts.map(({ names }) => names.pod)].filter(Boolean));
@@ -125,9 +125,20 @@ function exceptionsOf(
   const own = near.filter(({ fact: { names } }) => names.pod === undefined || pods.size === 0 || pods.has(names.pod));
   const triggeredBy = (found: readonly ObjectEvent[]): ReadonlySet<number> =>
     new Set(withoutLateTriggers(found.map(({ matched }) => matched)).flatMap(({ rules }) => rules?.exceptions ?? []));
-  const [byAnyPod, byOwnPod] = [triggeredBy(near), triggeredBy(own)];
-  return (contract.exceptions ?? []).filter(({ stop }, at) => (stop ? byAnyPod : byOwnPod).has(at));
+  const byAnyPod = triggeredBy(near);
+  const among = (found: readonly ObjectEvent[]): readonly ContractException[] => {
+    const byOwnPod = triggeredBy(found);
+    return (contract.exceptions ?? []).filter(({ stop }, at) => (stop ? byAnyPod : byOwnPod).has(at));
+  };
+  const bySide = { old: among(own.filter(isNotOnly('new', run))), new: among(own.filter(isNotOnly('old', run))) };
+  return { ...run, exceptions: among(own), exceptionsOf: (side) => bySide[side] };
 }
+
+/** Rejects the events of the pod that a run has on this side alone. */
+const isNotOnly =
+  (side: 'old' | 'new', { objects }: RunObjects) =>
+  ({ fact: { names } }: ObjectEvent): boolean =>
+    names.pod === undefined || names.pod !== objects[side].pod || objects.old.pod === objects.new.pod;
 
 function keyOf({ objects }: RunObjects): SourceRun['key'] {
   const names = KINDS.map((kind) => [kind, objects.new[kind] ?? objects.old[kind] ?? ''] as const);

@@ -33,6 +33,8 @@ interface Claim {
 /** The run, with the exceptions that its events trigger. */
 export interface TriggeredRun extends RunObjects {
   readonly exceptions: readonly ContractException[];
+  /** Those that concern its old objects, and its new ones. */
+  readonly exceptionsOf: (side: FlowStep['objects']) => readonly ContractException[];
 }
 
 /** The events of a run, in trace order. */
