@@ -45,7 +45,9 @@ test('the attributes are those that the bindings, the invariants and the situati
   const read = sources.flatMap((source) => source.match(/(?<=')(?:k8s|container|process)\.[\w.]+(?=')/g) ?? []);
   const ofAuditLogs = ['k8s.audit.id', 'k8s.dry_run'];
   const ofSituations = HISTORY_ATTRIBUTES.filter((name) => /strategy|template|reason/.test(name));
-  const used = new Set([...attributesUsed(contracts), ...read, ...ofSituations].filter((name) => !ofAuditLogs.includes(name)));
+  const used = new Set(
+    [...attributesUsed(contracts), ...read, ...ofSituations].filter((name) => !ofAuditLogs.includes(name)),
+  );
   // The matcher, the namespace filter and template strings read these.
   expect(
     ATTRIBUTES.filter(

@@ -31,7 +31,9 @@ test("an overlap excuses neither the steps of the run's pod nor their order", as
   expect(verdict.outcome).toBe('conforms');
   expect(verdictOf(SCALE_DOWN, without(trace, 'StopContainer')).outcome).toBe('violates');
   const pairs = verdict.instances.flatMap((run) => stepPairsOf(run, trace));
-  expect(pairs.map((pair) => verdictOf(SCALE_DOWN, withSwapped(trace, pair)).outcome)).toEqual(Array(4).fill('violates'));
+  expect(pairs.map((pair) => verdictOf(SCALE_DOWN, withSwapped(trace, pair)).outcome)).toEqual(
+    Array(4).fill('violates'),
+  );
 });
 
 test('a pod that fits on no node is at rest, and excuses nothing about another', async () => {
@@ -39,7 +41,9 @@ test('a pod that fits on no node is at rest, and excuses nothing about another',
   const trace = await simulate([{ do: 'create', ...WEB, replicas: 3, cpu: 40 }, SETTLE, evict, SETTLE, evict, SETTLE]);
   const eviction = `kubectl->>API: delete Pod | ${RC}: create a replacement`;
   const verdict = verdictOf(eviction, trace);
-  expect(verdict.instances.map(({ outcome, reason }) => [outcome, reason])).toEqual(Array(2).fill(['conforms', undefined]));
+  expect(verdict.instances.map(({ outcome, reason }) => [outcome, reason])).toEqual(
+    Array(2).fill(['conforms', undefined]),
+  );
   expect(verdictOf(`${eviction} | Scheduler->>API: delete the Pod`, trace).outcome).toBe('violates');
 });
 

@@ -111,12 +111,7 @@ function otherEventsOf(matched: readonly MatchedEvent[]): OtherEvents {
 type Triggers = ReadonlyMap<Episode, readonly ObjectEvent[]>;
 
 /** A pod that cannot go on may hold up its siblings. But what one pod skipped says nothing about another. */
-function withExceptions(
-  contract: Contract,
-  { steps }: Flow,
-  run: RunObjects,
-  triggers: Triggers,
-): TriggeredRun {
+function withExceptions(contract: Contract, { steps }: Flow, run: RunObjects, triggers: Triggers): TriggeredRun {
   const { events, objects } = run;
   const facts = [...events.values()].flatMap((own) => own.map(({ fact }) => fact));
   const pods = new Set([objects.old.pod, objects.new.pod, ...facts.map(({ names }) => names.pod)].filter(Boolean));

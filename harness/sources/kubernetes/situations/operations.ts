@@ -49,6 +49,9 @@ const excludes = (earlier: Move, steps: readonly Move[]): boolean =>
   earlier.do === 'delete' ||
   (earlier.do === 'create' && steps.some((one) => one.do === 'create' && one.name === earlier.name));
 
+/** The name of a situation without a certain kind of object. */
+export const generalName = ({ name }: Situation): string => name.replace('*', 'a workload');
+
 /** `scaling a Deployment up, then deleting a Deployment`. */
 export const operationName = ({ kind, actions }: Operation): string =>
   (actions.map((action) => action.name).join(', then ') || 'creating *').replaceAll('*', NOUNS[kind]);

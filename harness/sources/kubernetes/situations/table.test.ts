@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
-import { SITUATIONS, type Situation } from './index.ts';
+import { generalName, SITUATIONS, type Situation } from './index.ts';
 
 const FILE = 'docs/kubernetes/situations.md';
 const GENERATED = /(?<=<!-- prettier-ignore-start -->\n)[^]*?(?=<!-- prettier-ignore-end -->)/;
@@ -8,7 +8,7 @@ const GENERATED = /(?<=<!-- prettier-ignore-start -->\n)[^]*?(?=<!-- prettier-ig
 const rowOf = ({ id, name, example, production, evidence }: Situation): string =>
   [
     '',
-    name.replace(/^\* /, 'a Deployment ').replace('*', 'a workload'),
+    generalName({ id, name }),
     example === undefined ? '' : `\`${example}\``,
     production === undefined ? 'no' : `\`${id}\``,
     evidence?.text ?? (production === undefined ? 'nothing' : ''),

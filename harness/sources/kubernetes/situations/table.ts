@@ -266,7 +266,7 @@ export const SITUATIONS: readonly Situation[] = [
   },
   {
     id: 'recreate',
-    name: '* with the strategy Recreate',
+    name: 'the strategy Recreate for *',
     example: 'set image (strategy: Recreate)',
     naming: {
       words: phrases(

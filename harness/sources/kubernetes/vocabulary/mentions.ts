@@ -13,6 +13,8 @@ export interface Mention {
   readonly line: number;
   /** The first arrow that it is about. */
   readonly from: Label;
+  /** The request that it describes. Any other request of the user ends its scope. */
+  readonly request?: Label;
   /** The operand of each branch around it, by fragment, innermost first. */
   readonly branches: ReadonlyMap<number, number>;
   /** `opening`: it stands at or above the first checked arrow. `request`: it is the label of a request of the user. */
@@ -91,7 +93,8 @@ interface Place {
 function textAbove(label: Label, text: Pick<Text, 'text' | 'line' | 'kind'>, { diagram, first }: Place): Text {
   const branches = branchesAround(label, diagram);
   const isOpening = label.arrow.index <= first.arrow.index && branches.size === 0;
-  return isOpening ? { ...text, branches, from: label, kind: 'opening' } : { ...text, branches, from: label };
+  const placed = { ...text, branches, from: label, request: label };
+  return isOpening ? { ...placed, request: first, kind: 'opening' } : placed;
 }
 
 const arrowTexts = (place: Place): readonly Text[] =>

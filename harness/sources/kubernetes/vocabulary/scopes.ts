@@ -2,7 +2,7 @@
 import type { DrawnSituation } from '../../../core/contract/flow-types.ts';
 import { quoted } from '../../../core/contract/patterns/names.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
-import { SITUATIONS, type Situation } from '../situations/index.ts';
+import { generalName, situationOf, SITUATIONS, type Situation } from '../situations/index.ts';
 import { kindOf } from './actions.ts';
 import type { Label, Scope } from './label-types.ts';
 import {
@@ -52,13 +52,13 @@ const isOfWholeDiagram = ({ situation, branches }: Mention): boolean =>
 function withOneStrategy(mentions: readonly Mention[]): readonly Mention[] {
   const strategies = mentions.filter(({ situation }) => situation.naming?.by === 'diagram');
   const single = strategies.filter((one) =>
-    strategies.every((other) => other === one || other.text !== one.text || other.situation === one.situation),
+    strategies.every(({ text, situation }) => text !== one.text || situation === one.situation),
   );
   const chosen = strategies.every(isOfWholeDiagram) ? single[0] : undefined;
   return mentions.filter((one) => !isOfWholeDiagram(one) || one === chosen);
 }
 
-/** A node that gets room matters from the next binding on. */
+/** Drops a mention whose diagram lacks the arrow that it needs. A node that gets room matters from the next binding on. */
 function placed(mention: Mention, labels: readonly Label[]): readonly Mention[] {
   const { after, needs } = mention.situation.naming ?? {};
   if (needs !== undefined && labels.every(({ action }) => action !== needs)) return [];
@@ -71,10 +71,10 @@ function placed(mention: Mention, labels: readonly Label[]): readonly Mention[] 
 export const isReportOfNoRoom = ({ words, from }: Label): boolean =>
   from.role === 'scheduler' &&
   !/^(bind|assign|place)/.test(words) &&
-  SITUATIONS.some((one) => one.id === 'oversized' && namesSituation(words, one));
+  namesSituation(words, situationOf('oversized'));
 
 /**
- * A request is refused if its label says so, or if all its replies do. A reply in a branch of its own only asks for the
+ * A request is refused if its label or its reply says so. A reply in a branch of its own only asks for the
  * situation to be played.
  */
 function refusalsOf(label: Label, labels: readonly Label[], diagram: Diagram): readonly Mention[] {
@@ -122,16 +122,12 @@ const innermostOf = ({ branches }: Mention): readonly [number, number] | undefin
 /** A mention is about the arrows below it in its branch, up to the user's next request. A strategy outlasts a request. */
 function isAbout(mention: Mention, label: Label, branches: Mention['branches'], labels: readonly Label[]): boolean {
   if (isOfWholeDiagram(mention)) return true;
-  const { from, kind, situation } = mention;
+  const { from, request, situation } = mention;
   const between = labels.slice(from.arrow.index, label.arrow.index + 1);
   const requests = situation.naming?.by === 'diagram' ? [] : between.filter(isRequestOfUser);
-  const ownRequests = {
-    request: 1,
-    opening: Number(requests[0] === labels.find(({ action }) => kindOf({ action }) === 'write')),
-  };
   return (
     between.length > 0 &&
-    requests.length <= (kind === 'request' || kind === 'opening' ? ownRequests[kind] : 0) &&
+    requests.every((one) => one === request) &&
     [...mention.branches].every(([fragment, operand]) => branches.get(fragment) === operand)
   );
 }
@@ -145,12 +141,12 @@ function hasAlternative(mention: Mention, mentions: readonly Mention[], { fragme
 }
 
 function described({ situation, text, line }: Mention): DrawnSituation {
-  const { id, name, evidence, production } = situation;
+  const { id, evidence, production } = situation;
   const unshown =
     evidence === undefined
       ? 'which asdrawn cannot recognize in a trace'
       : `and no run is in that situation; a trace shows it by ${evidence.text.replaceAll('`', '')}`;
   const unplayed = production === undefined ? '; no scenario can produce it' : '';
-  const what = name.replace(/^\* /, 'a Deployment ').replace('*', 'a workload');
+  const what = generalName(situation);
   return { id, name: what, line, lack: `${quoted(text)} (line ${line}) is about ${what}, ${unshown}${unplayed}` };
 }
