@@ -6,6 +6,7 @@ import { findOrderAmbiguity, ambiguousVerdict, type PartiallyOrderedInstance } f
 import { hasFullKey, type Slice } from '../slicing/slices.ts';
 import { excerptAround } from '../violations/excerpt.ts';
 import { LimitExceeded } from '../algebra/terms.ts';
+import { checkWithShortBursts } from './bursts.ts';
 import { taggedLetters } from './instance-letters.ts';
 import { InstanceMonitor, VIOLATIONS_MAX } from './instance-monitor.ts';
 import { searchEarlierSends } from './send-search.ts';
@@ -48,7 +49,7 @@ const stoppedEarly = ({ reason, violations }: InstanceVerdict): boolean =>
   reason !== undefined || violations.length >= VIOLATIONS_MAX;
 
 function checkWithinLimits(context: InstanceContext): InstanceVerdict[] {
-  if (!hasFanOuts(context.machine.contract)) return checkPlainTerm(context);
+  if (!hasFanOuts(context.machine.contract)) return checkWithShortBursts(context, checkPlainTerm);
   const checked = withinLimits(() => checkFanOuts(context, checkPlainTerm));
   if (Array.isArray(checked)) return checked;
   return [undecidedRun(context.slice, checked instanceof LimitExceeded ? checked.finding : checked)];
