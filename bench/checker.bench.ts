@@ -1,105 +1,125 @@
-// Times the built CLI as a process. BENCH_EVENTS sets the trace size, BENCH_RUNS the repetitions, and BENCH_ONLY the workloads.
+// Times the built CLI as a process. README.md describes the variables.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { WORKLOADS, writeCheckouts } from './checker/checkouts.ts';
-import { writeReferenceTrace } from './checker/reference.ts';
-import { writeQuorumWrites } from './checker/replicas.ts';
+import { join, resolve } from 'node:path';
+import { inputOf, WORKLOAD_NAMES, type Input } from './checker/inputs.ts';
 import type { Figure } from './run.ts';
 
 const EVENTS = Number(process.env['BENCH_EVENTS'] ?? 1_000_000);
 const RUNS = Number(process.env['BENCH_RUNS'] ?? 3);
-const NAMES = process.env['BENCH_ONLY']?.split(',') ?? [
-  ...Object.keys(WORKLOADS),
-  'members-3',
-  'members-5',
-  'members-1000',
-  'twenty-specs',
-  'control-plane',
-  'small',
-];
+const NAMES = process.env['BENCH_ONLY']?.split(',') ?? WORKLOAD_NAMES;
+const OTHER_BUILD = process.env['BENCH_OTHER'];
+const CACHE = process.env['BENCH_CACHE'];
 
 const REPORT_USAGE = `process.on('exit', () => require('node:fs').writeSync(3, JSON.stringify(process.resourceUsage())));`;
 
-/** The specs of a workload, and the exit code and text that a correct check prints. */
-interface Expectation {
-  readonly specs: readonly string[];
-  readonly code: number;
-  readonly text: string;
+export const printsOwnTable = true;
+
+interface Usage {
+  readonly seconds: number;
+  readonly megabytes: number;
 }
 
-export function bench(): readonly Figure[] {
+interface Run extends Usage {
+  readonly code: number | null;
+  readonly output: string;
+}
+
+/** The medians of one workload. `other` says why, if the other build does not give the expected verdict. */
+interface Row {
+  readonly parsing: Usage;
+  readonly own: Usage;
+  readonly other: Usage | string | undefined;
+}
+
+export async function bench(): Promise<readonly Figure[]> {
   execFileSync(process.execPath, ['harness/cli/bundle.mjs']);
-  return NAMES.flatMap((name) => {
-    const folder = mkdtempSync(join(tmpdir(), 'asdrawn-bench-'));
-    try {
-      return measureWorkload(name, folder);
-    } finally {
-      rmSync(folder, { recursive: true });
-    }
-  });
-}
-
-function measureWorkload(name: string, folder: string): readonly Figure[] {
-  const [trace, preload] = [join(folder, 'trace.ndjson'), join(folder, 'usage.cjs')];
-  const { specs, code, text } = (name.startsWith('members-') ? writeMembers : writeWorkload)(name, folder);
+  const scratch = mkdtempSync(join(tmpdir(), 'asdrawn-bench-'));
+  const [preload, inputs] = [join(scratch, 'usage.cjs'), join(scratch, 'inputs')];
   writeFileSync(preload, REPORT_USAGE);
-  const parse = [join(import.meta.dirname, 'checker/baseline.mjs'), linesOf(name, folder)];
-  const baseline = name === 'small' ? ['-e', '0'] : parse;
-  const runs = Array.from({ length: name === 'small' ? 5 * RUNS : RUNS }, () => ({
-    base: measure(['-r', preload, ...baseline], 0, ''),
-    check: measure(['-r', preload, 'dist/asdrawn.js', 'check', ...specs, '--trace', trace], code, text),
-  }));
-  const seconds = median(runs.map(({ check }) => check.seconds));
-  return [
-    { name: `${name}: CPU time / baseline`, value: seconds / median(runs.map(({ base }) => base.seconds)), unit: '×' },
-    { name: `${name}: CPU time`, value: seconds, unit: 's' },
-    { name: `${name}: peak memory`, value: Math.max(...runs.map(({ check }) => check.megabytes)), unit: 'MB' },
-  ];
-}
-
-/** The file that the baseline parses. For an array, it has the same events as JSON lines. */
-function linesOf(name: string, folder: string): string {
-  if (WORKLOADS[name]?.format !== 'array') return join(folder, 'trace.ndjson');
-  const other = mkdtempSync(join(folder, 'lines-'));
-  writeCheckouts({ ...WORKLOADS[name], format: 'plain' }, EVENTS, other);
-  return join(other, 'trace.ndjson');
-}
-
-function writeMembers(name: string, folder: string): Expectation {
-  const writes = writeQuorumWrites(Number(name.replace('members-', '')), EVENTS, folder);
-  return { specs: [join(folder, 'spec.mmd')], code: 0, text: ` ${writes} instances` };
-}
-
-function writeWorkload(name: string, folder: string): Expectation {
-  if (name === 'control-plane') {
-    writeReferenceTrace(join(folder, 'trace.ndjson'), EVENTS);
-    return { specs: ['specs'], code: 0, text: ' invariants, in the trace' };
+  const headings = ['Workload', 'Ratio', 'CPU s', 'Peak MB'];
+  if (OTHER_BUILD !== undefined) headings.push('Other: ratio', 'Other: CPU s', 'Other: peak MB', 'CPU / other');
+  printRow(headings);
+  printRow(headings.map(() => '---'));
+  const figures: Figure[] = [];
+  try {
+    for (const name of NAMES) {
+      const input = await inputOf(name, EVENTS, resolve(CACHE ?? inputs));
+      const row = measureWorkload(input, name === 'small' ? 5 * RUNS : RUNS, preload);
+      rmSync(inputs, { recursive: true, force: true });
+      printRow([name, ...cellsOf(row.own, row), ...otherCellsOf(row)]);
+      figures.push(...figuresOf(name, row.own, row));
+      if (typeof row.other === 'object') figures.push(...figuresOf(`${name}, other build`, row.other, row));
+    }
+  } finally {
+    rmSync(scratch, { recursive: true });
   }
-  const workload = name === 'small' ? { inFlight: 10 } : name === 'twenty-specs' ? {} : WORKLOADS[name];
-  if (workload === undefined) throw new Error(`unknown workload: ${name}`);
-  const { checkouts, violating } = writeCheckouts(workload, name === 'small' ? 1 : EVENTS, folder);
-  const copies = Array.from({ length: name === 'twenty-specs' ? 19 : 0 }, (_, copy) => `copy-${copy}`);
-  for (const copy of copies)
-    for (const ending of ['.mmd', '.bindings.yaml'])
-      copyFileSync(join(folder, `spec${ending}`), join(folder, copy + ending));
-  return {
-    specs: ['spec', ...copies].map((spec) => join(folder, `${spec}.mmd`)),
-    code: violating > 0 ? 1 : 0,
-    text: ` ${checkouts} instances${violating > 0 && violating < checkouts ? ` (${violating} violate` : ''}`,
-  };
+  return figures;
 }
 
-function measure(args: readonly string[], code: number, text: string): { seconds: number; megabytes: number } {
-  const { status, stdout, stderr, output } = spawnSync(process.execPath, args, {
+/** The programs take turns, so that a change in the machine's speed affects them all. */
+function measureWorkload(input: Input, rounds: number, preload: string): Row {
+  const check = (build: string): Run => measure(preload, [build, 'check', ...input.specs, '--trace', input.trace]);
+  const isWrong = ({ code, output }: Run): boolean => code !== input.code || !output.includes(input.text);
+  const [parsing, own, other]: [Run[], Run[], Run[]] = [[], [], []];
+  for (let round = 0; round < rounds; round++) {
+    parsing.push(measure(preload, input.baseline));
+    const run = check('dist/asdrawn.js');
+    if (isWrong(run)) throw new Error(`expected exit code ${input.code} and "${input.text}":\n${run.output}`);
+    own.push(run);
+    if (OTHER_BUILD !== undefined && !other.some(isWrong)) other.push(check(OTHER_BUILD));
+  }
+  const wrong = other.find(isWrong);
+  const usage = other.length === 0 ? undefined : mediansOf(other);
+  return { parsing: mediansOf(parsing), own: mediansOf(own), other: wrong === undefined ? usage : describe(wrong) };
+}
+
+const describe = ({ code, seconds, megabytes }: Run): string =>
+  `cannot check it: another result (exit code ${code}) after ${seconds.toFixed(2)} s and ${megabytes} MB`;
+
+function measure(preload: string, args: readonly string[]): Run {
+  const { status, stdout, stderr, output } = spawnSync(process.execPath, ['-r', preload, ...args], {
     encoding: 'utf8',
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
   });
-  if (status !== code || !stdout.includes(text))
-    throw new Error(`expected exit code ${code} and "${text}":\n${stdout}${stderr}`);
-  const { userCPUTime, systemCPUTime, maxRSS } = JSON.parse(output[3] ?? '') as NodeJS.ResourceUsage;
-  return { seconds: (userCPUTime + systemCPUTime) / 1e6, megabytes: Math.round((maxRSS * 1024) / 1e6) };
+  // A process that crashes reports nothing.
+  const usage = (output[3] ? JSON.parse(output[3]) : {}) as Partial<NodeJS.ResourceUsage>;
+  const { userCPUTime = NaN, systemCPUTime = NaN, maxRSS = NaN } = usage;
+  return {
+    code: status,
+    output: stdout + stderr,
+    seconds: (userCPUTime + systemCPUTime) / 1e6,
+    megabytes: Math.round((maxRSS * 1024) / 1e6),
+  };
 }
 
 const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1] ?? NaN;
+
+const mediansOf = (runs: readonly Run[]): Usage => ({
+  seconds: median(runs.map(({ seconds }) => seconds)),
+  megabytes: median(runs.map(({ megabytes }) => megabytes)),
+});
+
+const cellsOf = ({ seconds, megabytes }: Usage, { parsing }: Row): string[] => [
+  (seconds / parsing.seconds).toFixed(1),
+  seconds.toFixed(2),
+  String(megabytes),
+];
+
+function otherCellsOf(row: Row): string[] {
+  const { own, other } = row;
+  if (other === undefined) return [];
+  if (typeof other === 'string') return [other, '', '', ''];
+  return [...cellsOf(other, row), (own.seconds / other.seconds).toFixed(2)];
+}
+
+const figuresOf = (name: string, { seconds, megabytes }: Usage, { parsing }: Row): Figure[] => [
+  { name: `${name}: CPU time / baseline`, value: seconds / parsing.seconds, unit: '×' },
+  { name: `${name}: CPU time`, value: seconds, unit: 's' },
+  { name: `${name}: peak memory`, value: megabytes, unit: 'MB' },
+];
+
+function printRow(cells: readonly string[]): void {
+  console.log(`| ${cells.join(' | ')} |`);
+}

@@ -1,33 +1,52 @@
-import { execFileSync } from 'node:child_process';
-import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
+/** One long trace of the simulated reference control plane, in which no two scenarios are the same. */
+import { appendFileSync, writeFileSync } from 'node:fs';
+import { createTarget } from '../../harness/control-plane/scenario-search/index.ts';
+import { system } from '../../reference-impl/simulation/index.ts';
 
-/** How much each copy of the scenario adds to these fields. */
-const STEPS: Readonly<Record<string, number>> = {
-  seq: 1e4,
-  receivedSeq: 1e4,
-  time: 6e4,
-  receivedTime: 6e4,
-  'etcd.revision': 1e3,
-  'k8s.object.resource_version': 1e3,
-};
+const POSITIONS = /"(seq|receivedSeq|time|receivedTime|etcd\.revision|k8s\.object\.resource_version)":("?)(\d+)/g;
+/** The names of the generated workloads and nodes. Those of pods and containers begin with them. */
+const NAMES = /(?<=["/]|%3D)(?:bare|shop|front|first|second|stray|node)(?=-\d)/g;
+const UID_ENDS = /(?<="[\da-f]{8}-(?:[\da-f]{4}-){3}[\da-f]{6})[\da-f]{6}(?=")/g;
+const PAUSE_MS = 60_000;
 
-/** Records the reference control plane, and writes its start-up once, then its scenario repeatedly under new names. */
-export function writeReferenceTrace(file: string, eventsMin: number): void {
-  const conformance = ['conformance', '--system', 'reference-impl/system.ts', '--save-trace', file];
-  execFileSync(process.execPath, ['dist/asdrawn.js', ...conformance]);
-  const lines = readFileSync(file, 'utf8').trim().split('\n').slice(1, -1);
-  const first = lines.findIndex((line) => line.includes('"from":"User"'));
-  const scenario = `${lines.slice(first).join('\n')}\n`;
-  const copyOf = (copy: number): string =>
-    scenario
-      .replace(
-        /"(seq|receivedSeq|time|receivedTime|etcd\.revision|k8s\.object\.resource_version)":("?)(\d+)/g,
-        (_, key: string, quote: string, value: string) =>
-          `"${key}":${quote}${Number(value) + copy * (STEPS[key] ?? 0)}`,
-      )
-      .replace(/"1-(\d+)"/g, `"${copy + 1}-$1"`)
-      .replace(/bare|shop|front|idle/g, `$&${copy}`);
-  writeFileSync(file, `{"kind":"begin"}\n${lines.slice(0, first).join('\n')}\n`);
-  for (let copy = 0; copy < eventsMin / (lines.length - first); copy++) appendFileSync(file, copyOf(copy));
+/** What the scenarios so far have used up. Each simulation starts again at the same time, with the same names and IDs. */
+interface Offsets {
+  readonly scenario: number;
+  readonly seq: number;
+  readonly timeMs: number;
+}
+
+/** Plays fuzzed scenarios of every theme in turn, until the trace has this many events. */
+export async function writeReferenceTrace(file: string, eventsMin: number): Promise<void> {
+  const target = createTarget({ system, contracts: [] });
+  const { themes = [] } = target;
+  let offsets: Offsets = { scenario: 1, seq: 0, timeMs: 0 };
+  writeFileSync(file, '{"kind":"begin"}\n');
+  for (let count = 0; count < eventsMin;) {
+    const { scenario, seq, timeMs } = offsets;
+    const { trace } = await target.play(target.generate(scenario, themes[scenario % themes.length]));
+    const events = trace.events.map(({ event }) => event);
+    const times = events.flatMap(({ time }) => time ?? []);
+    appendFileSync(file, events.map((event) => `${moved(JSON.stringify(event), offsets)}\n`).join(''));
+    count += events.length;
+    offsets = {
+      scenario: scenario + 1,
+      // An event has at most two positions.
+      seq: seq + 2 * events.length,
+      timeMs: timeMs + Math.ceil(Math.max(...times) - Math.min(...times)) + PAUSE_MS,
+    };
+  }
   appendFileSync(file, '{"kind":"end"}\n');
+}
+
+/** Moves an event behind those of the earlier scenarios, and gives it names and IDs that they do not have. */
+function moved(line: string, { scenario, seq, timeMs }: Offsets): string {
+  return line
+    .replace(POSITIONS, (_, key: string, quote: string, value: string) => {
+      const offset = /time/i.test(key) ? timeMs : seq;
+      return `"${key}":${quote}${Number(value) + offset}`;
+    })
+    .replace(/"(\d+-\d+)"/g, `"${scenario}-$1"`)
+    .replace(NAMES, `$&${scenario}`)
+    .replace(UID_ENDS, scenario.toString(16).padStart(6, '0'));
 }
