@@ -36,6 +36,11 @@ interface Recipe {
   readonly hasNativeEnds: boolean;
 }
 
+interface Known {
+  readonly layout: Layout;
+  readonly recipe: Recipe;
+}
+
 interface Mapping {
   readonly role: Role;
   readonly field: string;
@@ -53,7 +58,9 @@ export class Converter {
   readonly used = new Map<Role, Set<string>>();
   readonly #reading: Reading;
   readonly #times: TimeReader;
-  readonly #recipes = new WeakMap<Layout, Recipe>();
+  readonly #recipes = new WeakMap<Layout, Known>();
+  /** The recipe of one event is needed several times in a row. */
+  #latest: Known | undefined;
 
   constructor(reading: Reading, options: RecordOptions) {
     this.#reading = reading;
@@ -145,9 +152,12 @@ export class Converter {
   }
 
   #recipeOf(layout: Layout): Recipe {
-    let recipe = this.#recipes.get(layout);
-    if (recipe === undefined) this.#recipes.set(layout, (recipe = this.#createRecipe(layout)));
-    return recipe;
+    if (this.#latest?.layout !== layout) this.#latest = this.#lookUp(layout);
+    return this.#latest.recipe;
+  }
+
+  #lookUp(layout: Layout): Known {
+    return getOrCompute(this.#recipes, layout, () => ({ layout, recipe: this.#createRecipe(layout) }));
   }
 
   #createRecipe(layout: Layout): Recipe {

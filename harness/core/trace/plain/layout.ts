@@ -205,11 +205,13 @@ function layoutOf(names: readonly string[], texts: readonly string[], mapped: re
   const view = end === undefined ? {} : ownViewOf(end, named, mapped);
   const candidates: Layout['candidatesFor'] = (role, among) => view[role] ?? named(role, among);
   const places = new Map<Role, number>();
-  const placeOf = (role: Role): number => {
+  const findPlace = (role: Role): number => {
     const fits = FITS[role] ?? Boolean;
-    if (!places.has(role)) places.set(role, candidates(role, fields.filter(fits)).find(fits)?.at ?? -1);
-    return places.get(role) ?? -1;
+    const place = candidates(role, fields.filter(fits)).find(fits)?.at ?? -1;
+    places.set(role, place);
+    return place;
   };
+  const placeOf = (role: Role): number => places.get(role) ?? findPlace(role);
   return { names, fields, end, endField, isOwnView: view.sender !== undefined, candidatesFor: candidates, placeOf };
 }
 

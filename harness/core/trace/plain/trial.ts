@@ -60,7 +60,7 @@ const hasRoute = ({ placeOf }: Layout): boolean => placeOf('sender') >= 0 && pla
 
 /** In `dropped {…}` or `// {…}`, the text may say that the message did not happen. */
 const isBehindText = (row: Row, mapped: readonly MappedField[]): boolean =>
-  row.layout.names.at(-1) === PREFIX_FIELDS.text &&
+  row.layout.names[row.layout.names.length - 1] === PREFIX_FIELDS.text &&
   textNamed(PREFIX_FIELDS.text, row) !== '' &&
   !mapped.some((field) => readsField(field, PREFIX_FIELDS.text));
 
