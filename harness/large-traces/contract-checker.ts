@@ -20,6 +20,7 @@ import { getOrCompute } from '../core/base/collections/index.ts';
 import { withDrawnKinds } from '../core/checker/matching/drawn-kinds.ts';
 import { hasParents } from '../core/checker/matching/matcher.ts';
 import { withMembers } from '../core/checker/matching/members.ts';
+import { Dispatch } from './partition/dispatch.ts';
 import { EventClasses } from './partition/event-classes.ts';
 import { projectionOf } from './partition/projection.ts';
 import { emptyResult, type PartitionResult } from '../core/checker/results/partition-result.ts';
@@ -197,8 +198,12 @@ export class ContractChecker {
     return this.#createCaches(facts).router;
   }
 
-  /** Checks an entire indexed trace of native or plain events. */
-  checkIndexed(recorded: TraceIndex, facts: TraceFacts): PartitionResult {
+  /** Checks an entire indexed trace of native or plain events. Several contracts should share its dispatch. */
+  checkIndexed(
+    recorded: TraceIndex,
+    facts: TraceFacts,
+    dispatchOf = (): Dispatch => new Dispatch([this.#contract], recorded),
+  ): PartitionResult {
     const byValues = resultByValues(
       this.#contract,
       () => traceOfIndex(recorded),
@@ -206,10 +211,16 @@ export class ContractChecker {
         new ContractChecker(reading.contract, this.#options).checkIndexed(indexOfReading(recorded, reading), facts),
     );
     if (byValues !== undefined) return byValues;
-    const { index, contract, examples } = drawnIndex(this.#contract, recorded);
+    const dispatch = dispatchOf();
+    const { index, contract, examples } = drawnIndex(this.#contract, recorded, dispatch);
     // The classes are needed to make the plan, so they use a plan made without events. That is safe: for native events
     // the plan can differ only in its key, which the classes do not depend on.
-    const classes = new EventClasses(planCheck(contract, { ...facts, events: [] }).contract, index, new Map());
+    const classes = new EventClasses(
+      planCheck(contract, { ...facts, events: [] }).contract,
+      index,
+      new Map(),
+      dispatch,
+    );
     this.#observe({
       ...facts,
       events: [...classes.all.map(({ firstEvent }) => index.eventAt(firstEvent)), ...examples],

@@ -4,8 +4,9 @@ import { drawnAsIn, sharedNamesOf } from '../core/checker/matching/drawn-kinds.t
 import { getOrCompute } from '../core/base/collections/index.ts';
 import { memberValuesOf, withMembers } from '../core/checker/matching/members.ts';
 import { dependsOnTexts, textsUsedBy, withUsedTexts } from '../core/checker/matching/used-texts.ts';
-import type { SourcedEvent } from '../core/trace/index.ts';
+import type { DrawnAs, SourcedEvent, TraceEvent } from '../core/trace/index.ts';
 import { SHAPE, withKinds, type TraceIndex } from './indexing/index.ts';
+import { asTemplate, type Dispatch, type Template } from './partition/dispatch.ts';
 
 export interface DrawnIndex {
   readonly index: TraceIndex;
@@ -15,14 +16,14 @@ export interface DrawnIndex {
   readonly examples: readonly SourcedEvent[];
 }
 
-/** The counterpart of `withMembers`, `withUsedTexts` and `withDrawnKinds` for an index. */
-export function drawnIndex(given: Contract, recorded: TraceIndex): DrawnIndex {
-  const namers = eventsNamingNodes(given, recorded);
+/** The counterpart of `withMembers`, `withUsedTexts` and `withDrawnKinds` for an index. It reads one event of each template. */
+export function drawnIndex(given: Contract, recorded: TraceIndex, dispatch: Dispatch): DrawnIndex {
+  const namers = eventsNamingNodes(given, recorded, dispatch);
   const drawn = withMembers(
     given,
     namers.map((event) => recorded.eventAt(event)),
   );
-  const users = dependsOnTexts(drawn) ? eventsUsingTexts(drawn, recorded) : [];
+  const users = dependsOnTexts(drawn) ? eventsUsingTexts(drawn, recorded, dispatch) : [];
   const contract = withUsedTexts(
     drawn,
     users.map((event) => recorded.eventAt(event)),
@@ -30,7 +31,7 @@ export function drawnIndex(given: Contract, recorded: TraceIndex): DrawnIndex {
   const columns = sharedNamesOf(contract).map((name) =>
     recorded.columnOf(contract.parameters.find((one) => one.name === name)?.from ?? ''),
   );
-  const index = withKinds(recorded, { drawnAs: drawnAsIn(contract), columns });
+  const index = withKinds(recorded, { drawnAs: byTemplate(drawnAsIn(contract), dispatch), columns });
   return {
     index,
     contract,
@@ -38,22 +39,35 @@ export function drawnIndex(given: Contract, recorded: TraceIndex): DrawnIndex {
   };
 }
 
+/** Asks `drawnAs` once for each template, and gives each event its own values. */
+function byTemplate(
+  drawnAs: (event: TraceEvent) => DrawnAs,
+  dispatch: Dispatch,
+): (event: TraceEvent, at: number) => DrawnAs {
+  const known = new Map<Template, DrawnAs>();
+  return (event, at) => {
+    const template = dispatch.templateAt(at);
+    if (template === undefined) return drawnAs(event);
+    const drawn = getOrCompute(known, template, () => drawnAs(asTemplate(event, template)));
+    return { ...drawn, values: drawn.values.map((value) => value && dispatch.withValues(value, at)) };
+  };
+}
+
 /** For each name, and for each member that an attribute names, an event that has it. */
-function eventsNamingNodes(contract: Contract, index: TraceIndex): readonly number[] {
+function eventsNamingNodes(contract: Contract, index: TraceIndex, { examples }: Dispatch): readonly number[] {
   const byName = new Map<number | string, number>();
   const hasExpression = contract.lifelines.some(({ group }) => group?.expression !== undefined);
-  for (let shape = 0; shape < index.shapes.size; shape++) {
-    const event = index.firstOfShape.get(shape);
+  for (const event of examples) {
+    const shape = index.shape.get(event);
     for (const end of [SHAPE.from, SHAPE.to]) getOrCompute(byName, index.shapes.at(shape, end), () => event);
     if (hasExpression) getOrCompute(byName, memberValuesOf(contract, index.contentAt(event)), () => event);
   }
   return [...new Set(byName.values())];
 }
 
-function eventsUsingTexts(contract: Contract, index: TraceIndex): readonly number[] {
+function eventsUsingTexts(contract: Contract, index: TraceIndex, { examples }: Dispatch): readonly number[] {
   const byUses = new Map<string, number>();
-  for (let shape = 0; shape < index.shapes.size; shape++) {
-    const event = index.firstOfShape.get(shape);
+  for (const event of examples) {
     const uses = textsUsedBy(contract, index.contentAt(event)).join();
     if (uses !== '' && !byUses.has(uses)) byUses.set(uses, event);
   }

@@ -1,15 +1,18 @@
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { caseCount } from '../testing/index.ts';
+import { caseCount, readShorthand } from '../testing/index.ts';
 import {
   byteSourceOf,
   ndjsonOf,
   outcomesOf,
   transcriptCases,
   transcriptFiles,
+  tryCompile,
+  withSortedInstances,
   type TranscriptCase,
 } from '../testing/stream-cases.ts';
 import { readTraceText, sourceOfTrace, type SourcedEvent, type Trace, type TraceEvent } from '../core/trace/index.ts';
+import type { SpecVerdict } from '../core/verdict/index.ts';
 import { check, checkStream } from '../checking/driver/index.ts';
 import { projectionOf } from './partition/projection.ts';
 
@@ -62,6 +65,17 @@ describe.each(transcriptFiles())('the traces of %s', (file) => {
       const [verdict] = (await checkStream([contract], byteSourceOf(text), { complete, partitionEventsMax: 0 }))
         .verdicts;
       if (verdict?.outcome !== 'inconclusive') expect([line, outcomesOf(verdict)]).toEqual(expected);
+    }
+  });
+
+  test('have the same outcomes when several diagrams share one dispatch', async () => {
+    for (const [at, { trace, complete, line }] of valid.slice(0, caseCount(10, Infinity)).entries()) {
+      const contracts = [...new Set(valid.slice(at).map(({ contract }) => contract))].slice(0, 3);
+      const text = ndjsonOf(trace);
+      const read = readTraceText(text, 'trace.ndjson').value;
+      const { verdicts } = await checkStream(contracts, byteSourceOf(text), { complete });
+      const expected = contracts.map((contract) => outcomesOf(check(contract, read, { complete })));
+      expect([line, verdicts.map(outcomesOf)]).toEqual([line, expected]);
     }
   });
 
@@ -141,5 +155,75 @@ describe.each(transcriptFiles())('the traces of %s', (file) => {
       check(contract, spied);
       expect([...read].filter((name) => !isMatched(name) && !identifiers.includes(name))).toEqual([]);
     }
+  });
+});
+
+describe('several diagrams, and labels that differ only in names and IDs', () => {
+  const DIAGRAMS = [
+    ['A->>B: POST /orders/{order};B->>C: PUT /stock/{order};C-->>B: 200;B-->>A: 201', ''],
+    ['A->>B: POST /orders/gift-{gift};B-)D: wrap {gift}', ''],
+    ['A->>B: POST /orders/{order};B-->>A: 201', 'forbid: {refunds: "B -> E: POST /refunds/{order}"}'],
+  ] as const;
+  const contracts = DIAGRAMS.map(([arrows, binding]) =>
+    tryCompile(`sequenceDiagram\n${arrows.replaceAll(';', '\n')}\n`, binding)!,
+  );
+  const order = (id: string, stock = `B -> C PUT /stock/${id}`, ...more: string[]): string[] => [
+    `A -> B POST /orders/${id} call=o${id}`,
+    `${stock} call=s${id}`,
+    `${stock.startsWith('B') ? 'C -> B' : 'C -> A'} 200 reply=s${id}`,
+    `A -> C GET /products/p${id} call=p${id}`,
+    ...more,
+    `B -> A 201 reply=o${id}`,
+  ];
+  const gift = (id: string, wrapped = id): string[] => [...order(`gift-${id}`), `B -> D wrap ${wrapped}`];
+  const correct = [...['a17', 'b52', 'alice', '9001'].flatMap((id) => order(id)), ...gift('g55'), ...gift('g66')];
+
+  test.each<[string, string[], string[], string]>([
+    ['all runs are correct', [], ['conforms', 'conforms', 'conforms'], ''],
+    [
+      'a late run has the ID of another',
+      order('c33', 'B -> C PUT /stock/a17'),
+      ['violates', 'conforms', 'conforms'],
+      'PUT /stock/a17',
+    ],
+    ['only a part of an ID says which diagram fails', gift('g77', 'g55'), ['conforms', 'violates', 'conforms'], 'g77'],
+    [
+      'a reply with the key answers a call that is not drawn',
+      ['A -> B GET /orders/a17 call=g', 'B -> A 201 reply=g', ...order('c33').slice(0, -1)],
+      ['violates', 'conforms', 'violates'],
+      'c33',
+    ],
+    [
+      'only a forbid rule needs an event',
+      order('c33', undefined, 'B -> E POST /refunds/c33 call=r'),
+      ['conforms', 'conforms', 'violates'],
+      'POST /refunds/c33',
+    ],
+    [
+      'only the explanation needs an event',
+      order('c33', 'A -> C PUT /stock/c33'),
+      ['violates', 'conforms', 'conforms'],
+      'PUT /stock/c33',
+    ],
+  ])('have the same runs and violations in memory and streamed if %s', async (_, last, outcomes, quoted) => {
+    const text = ndjsonOf(readShorthand(['begin', ...correct, ...last, 'end'].join('\n')));
+    const trace = readTraceText(text, 'trace.ndjson').value;
+    const { verdicts } = await checkStream(contracts, byteSourceOf(text));
+    const runsOf = (verdict: SpecVerdict) =>
+      withSortedInstances(verdict)?.instances.map(({ key, outcome, violations }) => ({ key, outcome, violations }));
+    expect(verdicts.map(({ outcome }) => outcome)).toEqual(outcomes);
+    expect(JSON.stringify(verdicts.map(runsOf))).toContain(quoted);
+    expect(verdicts.map(runsOf)).toEqual(contracts.map((contract) => runsOf(check(contract, trace))));
+  });
+
+  test('have the same outcomes in memory and streamed as plain events', async () => {
+    const { events } = readShorthand([...correct, ...gift('g77', 'g55')].join('\n'));
+    const text = events
+      .map(({ event: { from, to, label } }) => JSON.stringify({ from, to, message: label }))
+      .join('\n');
+    const trace = readTraceText(text, 'trace.ndjson').value;
+    const { verdicts } = await checkStream(contracts, byteSourceOf(text), { complete: true });
+    expect(verdicts.map(({ outcome }) => outcome)).toEqual(['conforms', 'violates', 'conforms']);
+    expect(verdicts.map(outcomesOf)).toEqual(contracts.map((one) => outcomesOf(check(one, trace, { complete: true }))));
   });
 });

@@ -1,6 +1,7 @@
 /** The parts of a result that describe an entire index rather than one partition. */
 import type { Contract } from '../core/contract/index.ts';
-import { NO_EVENT, SHAPE } from './indexing/index.ts';
+import { getOrCompute } from '../core/base/collections/index.ts';
+import { NO_EVENT, SHAPE, type TraceIndex } from './indexing/index.ts';
 import type { SourcedEvent } from '../core/trace/index.ts';
 import type { Partitions } from './partition/partitions.ts';
 import type { TraceContext } from './partition/trace-context.ts';
@@ -126,15 +127,26 @@ function addUnmatched(
   }
 }
 
+const isMissing = (index: TraceIndex, id: number): boolean => id !== 0 && index.eventOf(id) === NO_EVENT;
+
+/** The diagrams that are checked on one index share this list. */
+const danglingByIndex = new WeakMap<TraceIndex, readonly number[]>();
+
+function eventsWithMissingLinks(index: TraceIndex): readonly number[] {
+  const found: number[] = [];
+  for (let at = 0; at < index.size; at++)
+    if (isMissing(index, index.parent.get(at)) || isMissing(index, index.replyTo.get(at))) found.push(at);
+  return found;
+}
+
 function danglingEvents({ index, classes }: Partitions): readonly SourcedEvent[] {
-  const isMissing = (id: number): boolean => id !== 0 && index.eventOf(id) === NO_EVENT;
   const found: SourcedEvent[] = [];
-  for (let at = 0; at < index.size && found.length < DANGLING_MAX; at++) {
-    if (!isMissing(index.parent.get(at)) && !isMissing(index.replyTo.get(at))) continue;
+  for (const at of getOrCompute(danglingByIndex, index, () => eventsWithMissingLinks(index))) {
+    if (found.length === DANGLING_MAX) break;
     if (!classes.of(at).isBetweenParticipants && !classes.of(at).isMatchable) continue;
     const sourced = index.eventAt(at);
     const event = { ...sourced.event };
-    for (const link of ['parent', 'replyTo'] as const) if (!isMissing(index[link].get(at))) delete event[link];
+    for (const link of ['parent', 'replyTo'] as const) if (!isMissing(index, index[link].get(at))) delete event[link];
     found.push({ ...sourced, event });
   }
   return found;

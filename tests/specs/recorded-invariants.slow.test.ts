@@ -11,6 +11,8 @@ import {
 import type { Trace, TraceEvent } from '../../harness/index.ts';
 import { indexBytes, indexEvents } from '../../harness/large-traces/indexing/index.ts';
 import { toNdjson } from '../../harness/core/trace/index.ts';
+import { runProgram } from '../../harness/cli/index.ts';
+import { captureIo } from '../../harness/testing/index.ts';
 import { system } from '../../reference-impl/simulation/index.ts';
 import { readCaughtMutants } from './testing/caught-mutants.ts';
 import { simulate } from './testing/simulation.ts';
@@ -138,19 +140,30 @@ test('a workload with too many events is named as not checked, with the flag', (
   expect(notChecked).toContainEqual({ name: 'bound-once', needs: [expect.stringContaining('--max-partition-events')] });
 });
 
-test.each([
-  [1, ['retries-back-off']],
-  [100, []],
-])('a list that fails every %i ms breaks %j, in parts of any size', (gapMs, expected) => {
-  const events = Array.from({ length: 10 }, (_, at): Events => {
+const failingLists = (gapMs: number): Events =>
+  Array.from({ length: 10 }, (_, at): Events => {
     const [id, time] = [`list-${at}`, 1e12 + at * gapMs];
     return [
       { seq: 2 * at, id, time, from: 'Scheduler', to: 'ApiServer', kind: 'call', label: 'GET /api/v1/pods' },
       { seq: 2 * at + 1, replyTo: id, time, from: 'ApiServer', to: 'Scheduler', kind: 'reply', label: '', status: 500 },
     ];
   }).flat();
-  for (const batchEvents of [1, 7, 1000]) expect(names(inMemory(events, { batchEvents }))).toEqual(expected);
+
+test.each([
+  [1, ['retries-back-off']],
+  [100, []],
+])('a list that fails every %i ms breaks %j, in parts of any size', (gapMs, expected) => {
+  for (const batchEvents of [1, 7, 1000])
+    expect(names(inMemory(failingLists(gapMs), { batchEvents }))).toEqual(expected);
 });
+
+test('`check` gives the invariants the events that concern no diagram', async () => {
+  const text = toNdjson(traceOf(inSequence([...correctRuns(3), failingLists(1)])));
+  const io = captureIo(text);
+  expect(await runProgram(io, ['check', 'specs', '--trace', '-'], '0')).toBe(1);
+  expect(io.printed()).toContain('retries-back-off');
+  expect(io.printed()).toContain('5 diagrams: 3 vacuous, 2 conform');
+}, 60_000);
 
 test("a kubelet's restart excuses a restart count that it forgot, although its list names no pod", async () => {
   const crashes = await simulate([

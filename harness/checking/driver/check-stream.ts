@@ -24,6 +24,7 @@ import {
   createBatchChecker,
   checkSpans,
   ContractChecker,
+  Dispatch,
 } from '../../large-traces/index.ts';
 import type { PartitionResult } from '../../core/checker/results/partition-result.ts';
 import { checkSeveral } from './check-several.ts';
@@ -162,9 +163,11 @@ async function checkIndexed(
   options: StreamOptions,
 ): Promise<StreamedCheck> {
   const { index, summary } = indexed;
+  let dispatch: Dispatch | undefined;
+  const dispatchOf = (): Dispatch => (dispatch ??= new Dispatch(contracts, index));
   const results = (hasErrors(summary) ? [] : contracts).map((contract) => {
     const proven = needsOneClock(contract) ? indexWithLogDomains(index, summary.merge) : index;
-    return new ContractChecker(contract, resolve(options, summary)).checkIndexed(proven, summary);
+    return new ContractChecker(contract, resolve(options, summary)).checkIndexed(proven, summary, dispatchOf);
   });
   await restoreQuotes(
     results.flatMap(({ instances }) => instances),

@@ -96,14 +96,15 @@ function checkSource(
   source: EventSource,
   options: StreamOptions,
 ): Promise<StreamedCheck> {
+  // Events from spans become garbage batch by batch. A native trace keeps its index, but not the caches of each diagram.
+  const leavesGarbage = 'isBatchedByTrace' in source || contracts.length > 1;
   return withProgress(io, (onProgress) =>
     withLimitedHeapGrowth((onEvents) =>
       checkStream(contracts, source, {
         ...options,
         complete: ({ diagnostics }) => options.complete === true && !hasLostEvents(diagnostics),
         onProgress: (progress) => {
-          // Events from spans become garbage batch by batch. A native trace keeps its index.
-          if (progress.phase === 'reading' && 'isBatchedByTrace' in source) onEvents(progress.events);
+          if (progress.phase === 'reading' && leavesGarbage) onEvents(progress.events);
           onProgress(progress);
         },
       }),

@@ -45,6 +45,7 @@ export { findRequest, readRequestLine } from './patterns/request-line.ts';
 export { isGenericName } from './compile/shared-placeholders.ts';
 export { capturesOf, matchDrawnText, Parameters } from './patterns/placeholders.ts';
 export { findCommand, statedCommand, statedRequest } from './patterns/stated-operation.ts';
+export { printSegment } from './patterns/segments.ts';
 export { plainLabel } from './patterns/spellings.ts';
 export { GRPC_ERRORS, REASON_PHRASES, statusOfPhrase } from './patterns/status-names.ts';
 export { ExpressionErrors, type ExpressionProblem } from './expressions/expression-errors.ts';

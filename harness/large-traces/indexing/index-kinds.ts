@@ -17,7 +17,7 @@ import { HAS, KIND_BITS, SHAPE, type TraceIndex } from './trace-index.ts';
 
 /** What a diagram says about events. `columns` has, for each of `DrawnAs.values`, the index's column of it, if any. */
 export interface Drawing {
-  readonly drawnAs: (event: TraceEvent) => DrawnAs;
+  readonly drawnAs: (event: TraceEvent, at: number) => DrawnAs;
   readonly columns: readonly (IntColumn | undefined)[];
 }
 
@@ -70,7 +70,7 @@ function kindsIn(index: TraceIndex, { drawnAs, columns }: Drawing): InferredKind
   const clues = Array.from({ length: index.shapes.size }, (_, shape) => {
     const first = index.firstOfShape.get(shape);
     const event = index.flagsOf(first) & HAS.replyTo ? index.eventAt(first).event : index.contentAt(first);
-    const own = cluesOf(event, drawnAs(event), channels);
+    const own = cluesOf(event, drawnAs(event, first), channels);
     own.drawn.values.forEach((value = '', slot) => slots[slot]?.ofShape.set(shape, index.values.numberOf(value)));
     return getOrCompute(distinct, keyOf(own), () => own);
   });

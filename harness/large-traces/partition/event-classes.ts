@@ -1,6 +1,10 @@
 import type { Contract, ExpressionProblem } from '../../core/contract/index.ts';
+import { getOrCompute } from '../../core/base/collections/index.ts';
+import { normalizeValue } from '../../core/checker/matching/placeholder-values.ts';
+import type { TraceEvent } from '../../core/trace/index.ts';
 import { HAS, IntColumn, NumberLists, SHAPE, type TraceIndex } from '../indexing/index.ts';
-import { TraitReader, type EventTraits } from './event-traits.ts';
+import { asTemplate, hasValues, type Dispatch, type Template } from './dispatch.ts';
+import { TraitReader, type EventTraits, type Slot } from './event-traits.ts';
 
 /** The events that the checker cannot tell apart, except by their values, links and positions. */
 export interface EventClass extends EventTraits {
@@ -17,9 +21,16 @@ export interface EventClass extends EventTraits {
   readonly columns: readonly (IntColumn | null)[];
 }
 
+/** The class of a shape or template, and its own slots. Those of a template may have stand-ins for values. */
+interface Classified {
+  readonly eventClass: EventClass;
+  readonly slots: readonly Slot[];
+}
+
 /**
  * Classifies the events of an index for one contract. The index gives one shape to events with the same participants,
- * kind, label, status and matched attributes, so only one event of each shape is matched.
+ * kind, label, status and matched attributes, and the dispatch gives one template to shapes that differ only in
+ * names and IDs. So only one event of each template, or else of each shape, is matched.
  */
 export class EventClasses {
   readonly all: EventClass[] = [];
@@ -38,17 +49,21 @@ export class EventClasses {
   readonly #outlines = new NumberLists();
   readonly #byOutline: Map<string, EventClass>[] = [];
   readonly #outline: Int32Array;
+  readonly #dispatch: Dispatch | undefined;
+  /** By template and flags. The plain events of one template can have several kinds in a diagram. */
+  readonly #byTemplate = new Map<Template, Map<number, Classified>>();
 
   /** `ids` assigns the class IDs, and may be shared between batches. */
-  constructor(contract: Contract, index: TraceIndex, ids: Map<string, number>) {
+  constructor(contract: Contract, index: TraceIndex, ids: Map<string, number>, dispatch?: Dispatch) {
     this.index = index;
+    this.#dispatch = dispatch;
     this.#reader = new TraitReader(contract);
     this.#ids = ids;
     this.#classOfShape = new Int32Array(index.shapes.size);
     this.#valueStarts = new Int32Array(index.shapes.size);
     this.#outline = new Int32Array(SHAPE.attributes + index.attributes.length);
     this.#reader.errors.collect(() => {
-      for (let shape = 0; shape < index.shapes.size; shape++) this.#classify(shape);
+      for (let shape = 0; shape < index.shapes.size; shape++) this.#addShape(shape);
     });
     this.expressionErrors = this.#reader.errors.remarks();
   }
@@ -69,16 +84,41 @@ export class EventClasses {
     return column ? column.get(event) : this.#values.get((this.#valueStarts[this.index.shape.get(event)] ?? 0) + slot);
   }
 
-  #classify(shape: number): void {
+  #addShape(shape: number): void {
+    const { index } = this;
+    const event = index.firstOfShape.get(shape);
+    const template = this.#dispatch?.templateAt(event);
+    const { eventClass, slots } =
+      template === undefined ? this.#classify(shape, index.contentAt(event)) : this.#classifyOnce(shape, template);
+    this.#classOfShape[shape] = eventClass.number;
+    this.#valueStarts[shape] = this.#valueCount;
+    for (const slot of slots)
+      this.#values.set(
+        this.#valueCount++,
+        slot.attribute === null ? index.values.numberOf(this.#valueOf(slot, event)) : 0,
+      );
+  }
+
+  #valueOf({ role, value }: Slot, event: number): string {
+    if (this.#dispatch?.templateAt(event) === undefined || !hasValues(value)) return value;
+    const own = this.#dispatch.withValues(value, event);
+    return role === 'placeholder' ? normalizeValue(own) : own;
+  }
+
+  #classifyOnce(shape: number, template: Template): Classified {
+    const { index } = this;
+    const byFlags = getOrCompute(this.#byTemplate, template, () => new Map<number, Classified>());
+    return getOrCompute(byFlags, index.shapes.at(shape, SHAPE.flags), () =>
+      this.#classify(shape, asTemplate(index.contentAt(index.firstOfShape.get(shape)), template)),
+    );
+  }
+
+  #classify(shape: number, event: TraceEvent): Classified {
     const { index } = this;
     const firstEvent = index.firstOfShape.get(shape);
     const known = (this.#byOutline[this.#outlineOf(shape)] ??= new Map<string, EventClass>());
     const [from = 0, to = 0, flags = 0] = this.#outline;
-    const traits = this.#reader.traitsOf(
-      index.contentAt(firstEvent),
-      (flags & HAS.traceId) !== 0,
-      from !== 0 && to !== 0,
-    );
+    const traits = this.#reader.traitsOf(event, (flags & HAS.traceId) !== 0, from !== 0 && to !== 0);
     let found = known.get(traits.key);
     if (found === undefined) {
       const name = JSON.stringify([index.texts.stringOf(from), index.texts.stringOf(to), flags, traits.key]);
@@ -89,10 +129,7 @@ export class EventClasses {
       known.set(traits.key, found);
       this.all.push(found);
     }
-    this.#classOfShape[shape] = found.number;
-    this.#valueStarts[shape] = this.#valueCount;
-    for (const { attribute, value } of traits.slots)
-      this.#values.set(this.#valueCount++, attribute === null ? index.values.numberOf(value) : 0);
+    return { eventClass: found, slots: traits.slots };
   }
 
   #outlineOf(shape: number): number {

@@ -3,6 +3,7 @@ import { getOrCompute } from '../../core/base/collections/index.ts';
 import { effectOf, isUndo } from '../../core/operations/index.ts';
 import type { TraceEvent } from '../../core/trace/index.ts';
 import { arrowIndexOf } from '../../core/checker/planning/arrow-index.ts';
+import { callsRepliedTo } from '../../core/checker/matching/compiled-message.ts';
 import { attributeOf } from '../../core/checker/matching/content.ts';
 import {
   TraceMatcher,
@@ -50,6 +51,8 @@ export interface EventTraits {
   readonly isMatchable: boolean;
   /** The event can affect a verdict, because it is matchable or for another reason. */
   readonly isRelevant: boolean;
+  /** The event is a reply that is relevant only if its call matches an arrow. */
+  readonly needsDrawnCall: boolean;
   readonly isPrecondition: boolean;
   readonly isBetweenParticipants: boolean;
   readonly slots: readonly Slot[];
@@ -110,8 +113,7 @@ export class TraitReader {
     if (!isBetweenNamed)
       for (const value of [event.from, event.to]) slots.push({ role: 'participant', name: '', attribute: null, value });
     const isBetweenParticipants = isBetweenNamed && this.#matcher.isBetweenDrawn(event);
-    const isClosed = contract.closed || (contract.closedToWrites === true && isUndrawnWrite(event));
-    const isStray = (isClosed && isBetweenParticipants) || this.#matcher.isUnconnected(event);
+    const isStray = (isClosedTo(contract, event) && isBetweenParticipants) || this.#matcher.isUnconnected(event);
     const scoping = hasTraceId && event.kind !== 'reply' ? arrowIndexOf(contract).matching(event) : [];
     const preconditions = candidates.filter(({ message }) => this.#preconditions.has(message.index)).length;
     const isMatchable = candidates.length > preconditions || ruled?.rules !== undefined;
@@ -144,14 +146,15 @@ export class TraitReader {
     if (status !== undefined) key += JSON.stringify(status);
     const outcome = spanOutcomeKeyOf(event);
     key += outcome;
-    const isRelevant = outcome !== '' || isMatchable || isHop || isStray || scoping.length > preconditions;
+    const hasOtherUse = outcome !== '' || isHop || isStray || scoping.length > preconditions;
     return {
       key,
       kind: event.kind,
       isRetryable: mayBeRetried,
       candidates,
       isMatchable,
-      isRelevant,
+      isRelevant: isMatchable || hasOtherUse,
+      needsDrawnCall: !hasOtherUse && matchesOnlyWithCall(event, candidates, ruled),
       isPrecondition: preconditions > 0,
       isBetweenParticipants,
       slots,
@@ -193,3 +196,12 @@ export class TraitReader {
     return slots;
   }
 }
+
+const isClosedTo = ({ closed, closedToWrites }: Contract, event: TraceEvent): boolean =>
+  closed || (closedToWrites === true && isUndrawnWrite(event));
+
+const matchesOnlyWithCall = (
+  event: TraceEvent,
+  candidates: readonly Candidate[],
+  ruled: MatchResult | undefined,
+): boolean => ruled?.rules === undefined && candidates.every(({ message }) => callsRepliedTo(message, event) !== null);

@@ -47,6 +47,7 @@ export class Partitions {
     const joining = { contract, classes, isMember: this.isMember, sets: new DisjointSets() };
     this.#markMembers(infersParents);
     const usesTraceIds = contract.key.length === 0 || plan.shape === 'tree';
+    this.#unmarkOtherReplies(usesTraceIds);
     const hasTraceIds = usesTraceIds && this.#joinByTrace(plan, joining.sets);
     const needsGlobalOrder = this.hasSeveralClocks && (contract.exclusive === true || contract.standing.length > 0);
     if (index.hasIrregularIds || needsGlobalOrder) this.#markLinkedEvents();
@@ -109,6 +110,20 @@ export class Partitions {
     });
     this.unlinked.addShapes(isMemberShape);
     for (let event = 0; event < index.size; event++) this.isMember[event] = isMemberShape[index.shape.get(event)] ?? 0;
+  }
+
+  /**
+   * A `201` fits the reply arrows of many diagrams, but concerns only those that draw its call. With trace
+   * IDs it stays, because its trace decides whether it is listed as unmatched.
+   */
+  #unmarkOtherReplies(usesTraceIds: boolean): void {
+    const { index, classes, isMember } = this;
+    if (usesTraceIds || this.unlinked.exist || index.hasIrregularIds) return;
+    for (let event = 0; event < index.size; event++) {
+      if (isMember[event] === 0 || !classes.of(event).needsDrawnCall) continue;
+      const call = index.eventOf(index.replyTo.get(event));
+      if (call !== NO_EVENT && classes.of(call).candidates.length === 0) isMember[event] = 0;
+    }
   }
 
   #markLinkedEvents(): void {

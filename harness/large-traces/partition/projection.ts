@@ -53,6 +53,12 @@ export function attributesRead(contracts: readonly Contract[]): {
   return { matched, identifiers, prefixes };
 }
 
+/** The conditions of the contracts, and the expressions of their parameters. */
+export const expressionsIn = (contracts: readonly Contract[]): readonly string[] => [
+  ...contracts.flatMap(({ parameters }) => parameters.flatMap(({ from }) => from ?? [])),
+  ...conditionsIn(contracts),
+];
+
 /** Searches every field, so that the conditions of a new binding feature are found without a change here. */
 function conditionsIn(contracts: readonly Contract[]): ReadonlySet<string> {
   const conditions = new Set<string>();

@@ -34,6 +34,13 @@ export class EventMatcher {
     return this.#isAt(this.#from, 'from', event) && this.#isAt(this.#to, 'to', event) ? this.#content(event) : null;
   }
 
+  /** False if no event between these names can match, unless it has other names too, as a span does. */
+  mayPassBetween(from: string, to: string): boolean {
+    const mayBe = (selectors: readonly CompiledSelector[] | null, folded: string): boolean =>
+      selectors === null || selectors.some(({ name }) => name === folded);
+    return mayBe(this.#from, foldName(from)) && mayBe(this.#to, foldName(to));
+  }
+
   /** A peer without spans also matches under its aliases, so that a rule may say either `Postgres` or `postgresql`. */
   #isAt(selectors: readonly CompiledSelector[] | null, end: 'from' | 'to', event: ScopedEvent): boolean {
     const isNamed = (name: string): boolean => selectors === null || matchesAny(selectors, foldName(name), event);

@@ -101,16 +101,17 @@ const HIDDEN = '?';
 const NOT_A_VALUE =
   /^(?:\$?\{.*\}|<.*>|\[.*\]|[:$][a-z_][\w-]*\??|[?*]+|x{3,}|\.{3}|…|_*(?:redacted|masked|filtered)_*)$|[*•]{3}|redacted/iu;
 
-const isHidden = (text: string): boolean => NOT_A_VALUE.test(text);
+/** Whether a text stands where a value would be, but is none. */
+export const isHidden = (text: string): boolean => NOT_A_VALUE.test(text);
 
 function formsOf(text: string): readonly string[] {
-  const whole = normalize(text);
+  const whole = normalizeValue(text);
   const parts = [...whole.split(':'), whole.replace(/\.(?:json|xml|html?|txt|csv|pdf|png|jpe?g)$/u, '')];
-  return [...new Set([whole, ...parts.map(normalize)])];
+  return [...new Set([whole, ...parts.map(normalizeValue)])];
 }
 
 /** Ignores percent-encoding, `+` for a space, case, quotes, the dashes of a UUID and leading zeros. */
-function normalize(text: string): string {
+export function normalizeValue(text: string): string {
   return decoded(decoded(text))
     .normalize()
     .toLowerCase()

@@ -1,6 +1,7 @@
 import type { Contract, ContractMessage, EventPattern, Guard } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import { append } from '../../base/collections/index.ts';
+import { BoundedMap } from '../base/bounded-map.ts';
 import { testOf, type MatchResult, type Test, type Values } from './matcher.ts';
 import { EventMatcher } from './pattern.ts';
 import { perContract } from './per-contract.ts';
@@ -33,10 +34,30 @@ interface Trigger {
   readonly matcher: EventMatcher;
 }
 
+/** The triggers that an event may match. */
+type TriggersOf = (event: TraceEvent) => readonly Trigger[];
+
+/** The cache outlives a trace, so it keeps at most this many senders, and as many receivers for each. */
+const NAMES_CACHED_MAX = 100;
+
+/** A binding may have dozens of triggers, of which few have the sender and receiver of a given event. */
+function triggersByRoute(triggers: readonly Trigger[]): TriggersOf {
+  if (triggers.length === 0) return () => triggers;
+  const byEnds = new BoundedMap<BoundedMap<readonly Trigger[]>>(NAMES_CACHED_MAX);
+  return ({ from, to, span }) => {
+    if (span !== undefined) return triggers;
+    let byTo = byEnds.get(from);
+    if (byTo === undefined) byEnds.set(from, (byTo = new BoundedMap(NAMES_CACHED_MAX)));
+    let found = byTo.get(to);
+    if (found === undefined) byTo.set(to, (found = triggers.filter(({ matcher }) => matcher.mayPassBetween(from, to))));
+    return found;
+  };
+}
+
 /** The exceptions with a pattern that the event matches. Adds the values that it captures. */
-function exceptionsMatching(triggers: readonly Trigger[], event: TraceEvent, captured: (Values | null)[]): number[] {
+function exceptionsMatching(triggersOf: TriggersOf, event: TraceEvent, captured: (Values | null)[]): number[] {
   const exceptions: number[] = [];
-  for (const { exception, matcher } of triggers) {
+  for (const { exception, matcher } of triggersOf(event)) {
     const values = matcher.match(event);
     if (values === null || exceptions.includes(exception)) continue;
     exceptions.push(exception);
@@ -49,8 +70,8 @@ class Rules {
   readonly #only: Test | null;
   readonly #forbidden: readonly EventMatcher[];
   readonly #ends: EventMatcher | null;
-  readonly #triggers: readonly Trigger[];
-  readonly #deadlines: readonly Trigger[];
+  readonly #triggers: TriggersOf;
+  readonly #deadlines: TriggersOf;
   readonly #guards: readonly ReturnType<typeof guardTest>[];
   readonly #entries = new Map<number, ContractMessage[]>();
   readonly #lists = new Map<string, readonly number[]>();
@@ -66,8 +87,8 @@ class Rules {
       (contract.exceptions ?? []).flatMap((one, exception) =>
         (one[key] ?? []).map((pattern) => ({ exception, matcher: matcher(pattern) })),
       );
-    this.#triggers = triggersIn('after');
-    this.#deadlines = triggersIn('before');
+    this.#triggers = triggersByRoute(triggersIn('after'));
+    this.#deadlines = triggersByRoute(triggersIn('before'));
     this.#guards = (contract.guards ?? []).map(guardTest);
     for (const message of contract.messages)
       if (message.entry !== undefined) append(this.#entries, message.entry.of, message);
