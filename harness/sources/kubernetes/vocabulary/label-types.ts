@@ -1,5 +1,5 @@
 import type { Arrow } from '../../../core/contract/arrows/drawing.ts';
-import type { Action, FlowStep } from '../../../core/contract/flow-types.ts';
+import type { Action, Change, FlowStep } from '../../../core/contract/flow-types.ts';
 import type { Component, Noun } from './names.ts';
 
 /** The situations in which an arrow is checked. */
@@ -26,6 +26,23 @@ export interface Label extends Scope {
   readonly reason?: string | undefined;
   /** The diagram's own binding has an entry for it. */
   readonly isBound: boolean;
+}
+
+/** An arrow with everything that its events must have. */
+export interface Meaning extends Label {
+  readonly change?: Change | undefined;
+  readonly phase?: string | undefined;
+  readonly watchType?: 'ADDED' | 'DELETED';
+  readonly isTerminating?: true;
+  readonly isUnready?: true;
+  /** The objects that it is about, if its action does not tell. */
+  readonly side?: 'new';
+  /** The request that it stores or delivers. */
+  readonly cause?: Meaning | undefined;
+  /** The words because of which it is unread, although its verb is known. */
+  readonly unfollowed?: string;
+  /** A watch that is drawn from the watcher. */
+  readonly isReversed?: boolean;
 }
 
 /** A text on a route, with what it says. */

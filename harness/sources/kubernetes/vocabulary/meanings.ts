@@ -1,7 +1,7 @@
 /** Completes each label from the arrows around it: `write` stores the request above it, and a watch delivers it. */
 import { operandsAround } from '../../../core/contract/arrows/drawing.ts';
 import { kindOf } from './actions.ts';
-import type { Label } from './label-types.ts';
+import type { Label, Meaning } from './label-types.ts';
 import { isRequestOfUser } from './mentions.ts';
 import type { Noun } from './names.ts';
 import { withNegation } from './negations.ts';
@@ -11,22 +11,7 @@ import { INTERNAL } from './routes.ts';
 import { inSituation } from './special-cases.ts';
 import type { Action, Change } from '../../../core/contract/flow-types.ts';
 
-/** An arrow with everything that its events must have. */
-export interface Meaning extends Label {
-  readonly change?: Change | undefined;
-  readonly phase?: string | undefined;
-  readonly watchType?: 'ADDED' | 'DELETED';
-  readonly isTerminating?: true;
-  readonly isUnready?: true;
-  /** The objects that it is about, if its action does not tell. */
-  readonly side?: 'new';
-  /** The request that it stores or delivers. */
-  readonly cause?: Meaning | undefined;
-  /** The words because of which it is unread, although its verb is known. */
-  readonly unfollowed?: string;
-  /** A watch that is drawn from the watcher. */
-  readonly isReversed?: boolean;
-}
+export type { Meaning };
 
 interface Context {
   readonly above: readonly Meaning[];

@@ -1,6 +1,5 @@
 /** Reads the labels that deny a state, so that none is taken for its opposite. */
-import type { Label } from './label-types.ts';
-import type { Meaning } from './meanings.ts';
+import type { Label, Meaning } from './label-types.ts';
 import { isReportOfNoRoom } from './scopes.ts';
 
 const STATES =

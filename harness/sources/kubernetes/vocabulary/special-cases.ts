@@ -1,5 +1,5 @@
 /** The arrows that mean something else in the situation that their diagram names. */
-import type { Meaning } from './meanings.ts';
+import type { Meaning } from './label-types.ts';
 
 interface Row {
   readonly situations: readonly string[];
