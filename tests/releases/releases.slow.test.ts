@@ -13,6 +13,7 @@ import { openDurableStore } from '../../reference-impl/store/index.ts';
 import { startCluster } from '../../reference-impl/cluster.ts';
 import { PLAIN_START } from '../../harness/control-plane/scenario-runner/index.ts';
 import { interfaceOf, type Interface } from './interface.ts';
+import { releaseNames, restoreProject } from './stored-project.ts';
 import { typeProgram } from './type-program.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
@@ -26,21 +27,19 @@ afterAll(() => {
 
 const readJson = (file: string): unknown => JSON.parse(readFileSync(file, 'utf8'));
 
-const releases = readdirSync(import.meta.dirname)
-  .filter((name) => /^\d/.test(name))
-  .map((name) => {
-    const project = join(scratch, name);
-    cpSync(join(import.meta.dirname, name, '.project'), project, { recursive: true });
-    const programs = readdirSync(project)
-      .filter((file) => file.endsWith('.ts'))
-      .map((file) => join(project, file));
-    for (const file of programs) writeFileSync(file, readFileSync(file, 'utf8').replaceAll("'asdrawn'", ENTRY));
-    const stored = readJson(join(import.meta.dirname, name, 'release.json')) as {
-      runs: Record<string, { line: string; exitCode: number }>;
-      interface: Interface;
-    };
-    return { name, project, programs, ...stored };
-  });
+const releases = releaseNames().map((name) => {
+  const project = join(scratch, name);
+  restoreProject(name, project);
+  const programs = readdirSync(project)
+    .filter((file) => file.endsWith('.ts'))
+    .map((file) => join(project, file));
+  for (const file of programs) writeFileSync(file, readFileSync(file, 'utf8').replaceAll("'asdrawn'", ENTRY));
+  const stored = readJson(join(import.meta.dirname, name, 'release.json')) as {
+    runs: Record<string, { line: string; exitCode: number }>;
+    interface: Interface;
+  };
+  return { name, project, programs, ...stored };
+});
 
 async function cli(args: string[], io = captureIo()) {
   // Recorders need the built preloads.
@@ -140,18 +139,22 @@ test("the programs of all releases compile against today's types, which have los
   expect(stdout.trim().split('\n')).toEqual([expect.stringMatching(/"planted".*lost from library.check 1 events/)]);
 });
 
+// The tests above write to their projects, so these have their own copies.
+const gates = join(scratch, 'gates');
+for (const { name } of releases) restoreProject(name, join(gates, name));
+cpSync(join(ROOT, 'harness/cli/gate/testdata/bookings'), join(gates, 'bookings'), { recursive: true });
 const locks = releases
-  .flatMap(({ name }) => ['calls-gate', 'suite-gate'].map((gate) => join(name, '.project', gate)))
-  .concat('../../harness/cli/gate/testdata/bookings')
-  .filter((folder) => existsSync(join(import.meta.dirname, folder, 'asdrawn.lock')));
+  .flatMap(({ name }) => ['calls-gate', 'suite-gate'].map((gate) => join(name, gate)))
+  .concat('bookings')
+  .filter((folder) => existsSync(join(gates, folder, 'asdrawn.lock')));
 
-const lockIn = (folder: string) => readFileSync(resolve(import.meta.dirname, folder, 'asdrawn.lock'), 'utf8');
+const lockIn = (folder: string) => readFileSync(resolve(gates, folder, 'asdrawn.lock'), 'utf8');
 const locksOf = (version: number) =>
   locks.filter((folder) => lockIn(folder).split('\n').includes(`version: ${version}`));
 
 test.each(locksOf(3))('the lock of %s stays as it is', (folder) => {
   const cwd = mkdtempSync(join(scratch, 'gate-'));
-  cpSync(join(import.meta.dirname, folder), cwd, { recursive: true });
+  cpSync(join(gates, folder), cwd, { recursive: true });
   expect(runCli(['check', '-u'], { cwd })).toMatchObject({ status: 0 });
   expect(lockIn(cwd)).toBe(lockIn(folder));
 });
@@ -159,7 +162,7 @@ test.each(locksOf(3))('the lock of %s stays as it is', (folder) => {
 for (const folder of locksOf(2))
   test(`the lock of ${folder} changes only in its version, and gains the counts of conditions`, () => {
     const cwd = mkdtempSync(join(scratch, 'gate-'));
-    cpSync(join(import.meta.dirname, folder), cwd, { recursive: true });
+    cpSync(join(gates, folder), cwd, { recursive: true });
     expect(runCli(['check', '-u'], { cwd })).toMatchObject({ status: 0 });
     const expected = lockIn(folder).replace('version: 2', 'version: 3').replace('    paths:', '    conditions\n$&');
     expect(lockIn(cwd).replace(/(?<=conditions): \[\w+ \d\]/, '')).toBe(expected);
@@ -167,7 +170,7 @@ for (const folder of locksOf(2))
 
 test.each(locksOf(1))('the lock of %s is migrated with all its paths', (folder) => {
   const cwd = mkdtempSync(join(scratch, 'gate-'));
-  cpSync(join(import.meta.dirname, folder), cwd, { recursive: true });
+  cpSync(join(gates, folder), cwd, { recursive: true });
   const read = () => readLock(lockIn(cwd), 'asdrawn.lock').value[0]!;
   const pathsIn = ({ paths }: ReturnType<typeof read>) =>
     paths.flatMap(({ run, calls, tests }) =>

@@ -9,6 +9,7 @@ import { join, resolve } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type * as Library from '../../harness/index.ts';
 import { interfaceOf } from './interface.ts';
+import { saveProject } from './stored-project.ts';
 
 const [checkout, folderName] = process.argv.slice(2);
 assert.ok(checkout !== undefined && folderName !== undefined, 'usage: store.ts CHECKOUT FOLDER_NAME');
@@ -243,6 +244,6 @@ for (const file of fs.readdirSync('.', { recursive: true, encoding: 'utf8' })) {
   assert.doesNotMatch(portable, new RegExp(`${tmpdir()}/|\\b${hostname()}\\b`), `${file} names this machine`);
   if (portable !== text) fs.writeFileSync(file, portable, 'latin1');
 }
-fs.cpSync(project, join(target, '.project'), { recursive: true });
+saveProject(folderName, project);
 fs.writeFileSync(join(target, 'release.json'), `${JSON.stringify({ runs, interface: names }, null, 2)}\n`);
 fs.rmSync(project, { recursive: true });

@@ -1,9 +1,0 @@
-version: 1
-specs:
-  - docs
-command:
-  - node
-  - --test
-calls: true
-reports:
-  html: reports/asdrawn.html
