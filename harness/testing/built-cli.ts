@@ -1,4 +1,4 @@
 import { join } from 'node:path';
 
-/** The bundled CLI, which `global-setup.mjs` rebuilds before each test run. */
+/** The bundled CLI, which `global-setup.mjs` keeps up to date. */
 export const BUILT_CLI: string = join(import.meta.dirname, '../../dist/asdrawn.js');

@@ -2,9 +2,12 @@ import { execFileSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { isBuildCurrent } from './build-state.mjs';
+
+const ROOT = join(import.meta.dirname, '../..');
 
 /**
- * Bundles the CLI before each test run. Tests that need a real process start the bundle, which is several times faster than
+ * Bundles the CLI if its sources have changed. Tests that need a real process start the bundle, which is several times faster than
  * starting the sources. Jest requires the default export.
  * @returns {void}
  */
@@ -17,5 +20,5 @@ export default function buildCli() {
   process.env.SOURCE_DATE_EPOCH ??= String(Math.floor(Date.now() / 1000));
   // specs/diagrams.test.ts leaves the conformance summary here, for the teardown.
   process.env.ASDRAWN_SUMMARY_FILE = join(tmpdir(), `asdrawn-summary-${randomUUID()}.txt`);
-  execFileSync(process.execPath, ['harness/cli/bundle.mjs'], { cwd: join(import.meta.dirname, '../..') });
+  if (!isBuildCurrent(ROOT)) execFileSync(process.execPath, ['harness/cli/bundle.mjs'], { cwd: ROOT });
 }

@@ -140,8 +140,16 @@ async function writeReport(loaded: LoadedSpecs, input: ReportInput, html: string
   // Each failing test has printed its own explanation.
   const isPass = (await report(io, input, { html })) === 0;
   const skipped = loaded.passedOver.map((file) => `${file} has no test, because its numbered list has no binding\n`);
-  return skipped.join('') + (isPass ? output.join('') : `${subject}, in ${fuzzed?.summary}\nhtml: ${html}\n`);
+  const text = isPass ? withBriefDifferences(output.join('')) : `${subject}, in ${fuzzed?.summary}\nhtml: ${html}\n`;
+  return skipped.join('') + text;
 }
+
+/** `asdrawn conformance` prints two lines for each declared difference. Here those of a diagram share one line. */
+const withBriefDifferences = (text: string): string =>
+  text.replace(/(?:^ +≠ line \d+ .*\n +sent .*\n)+/gmu, (differences) => {
+    const lines = differences.match(/(?<=^ +≠ line )\d+/gmu) ?? [];
+    return `  ≠ ${counted(lines.length, 'declared difference')} (line ${lines.join(', ')}); the HTML report has the details\n`;
+  });
 
 /** The problems of the files and diagrams that have no verdict, by the name of their test. */
 function unreadable(loaded: LoadedSpecs): ReadonlyMap<string, string> {
