@@ -1,7 +1,8 @@
 /** Records the tests of generated projects with the real recorders, without starting a program for each project. */
 import { spawn, type ChildProcessByStdio } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -19,7 +20,7 @@ import {
 import { FILE_FUNCTIONS } from '../../sources/spans/conventions/index.ts';
 import { decodeOtlpJson, traceOfSpans, type Span } from '../../sources/spans/reading/index.ts';
 import type { FileOutline, Outlines, Trace } from '../../core/trace/index.ts';
-import { NODE_TEST_FILE, type Files } from './project.ts';
+import { DIAGRAM_FILE, NODE_TEST_FILE, type Files } from './project.ts';
 import type { Language } from './scope.ts';
 
 const PYTHON_RECORDER = join(import.meta.dirname, '../../sources/calls/recorders/python/recorder');
@@ -69,18 +70,31 @@ export class ProjectRecorder {
   }
 
   async #record(files: Files, language: Language, request: CallsRequest): Promise<Recording> {
-    const root = this.newFolder();
+    const root = join(this.#scratch, 'recorded');
     writeFiles(root, files);
     const session = await startCalls({ request, root, temporaryFolder: this.#scratch, callsMax: undefined });
     if ('problem' in session) throw new Error(session.problem.message);
     try {
-      const failures = await (language === 'node' ? runInThread(session) : this.#runInFork(session));
-      if (failures !== '') throw new Error(`The generated tests fail:\n${failures}`);
+      await this.#runOnce(files, language, session);
       return await readRecording(session);
     } finally {
       await session.dispose();
       rmSync(root, { recursive: true });
     }
+  }
+
+  /** The same code under the same plan writes the same records, so they are copied from its first run. */
+  async #runOnce(files: Files, language: Language, session: CallsSession): Promise<void> {
+    const { folder, ...plan } = session.plan;
+    const input = JSON.stringify([{ ...files, [DIAGRAM_FILE]: '' }, language, plan]);
+    const saved = join(this.#scratch, createHash('sha256').update(input).digest('hex'));
+    if (existsSync(saved)) {
+      cpSync(saved, folder, { recursive: true });
+      return;
+    }
+    const failures = await (language === 'node' ? runInThread(session) : this.#runInFork(session));
+    if (failures !== '') throw new Error(`The generated tests fail:\n${failures}`);
+    cpSync(folder, saved, { recursive: true });
   }
 
   async dispose(): Promise<void> {
