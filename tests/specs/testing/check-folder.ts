@@ -16,6 +16,7 @@ import { readScenario, type Scenario } from '../../../harness/control-plane/scen
 import { withUniqueNames } from '../../../harness/report/unique-names.ts';
 import { specsText, type ReportInput } from '../../../harness/report/index.ts';
 import { system } from '../../../reference-impl/simulation/index.ts';
+import { withBriefDifferences } from './brief-differences.ts';
 import { withSpecsGate } from './gate.ts';
 
 /** The diagrams of a folder, and their tests. */
@@ -143,13 +144,6 @@ async function writeReport(loaded: LoadedSpecs, input: ReportInput, html: string
   const text = isPass ? withBriefDifferences(output.join('')) : `${subject}, in ${fuzzed?.summary}\nhtml: ${html}\n`;
   return skipped.join('') + text;
 }
-
-/** `asdrawn conformance` prints two lines for each declared difference. Here those of a diagram share one line. */
-const withBriefDifferences = (text: string): string =>
-  text.replace(/(?:^ +≠ line \d+ .*\n +sent .*\n)+/gmu, (differences) => {
-    const lines = differences.match(/(?<=^ +≠ line )\d+/gmu) ?? [];
-    return `  ≠ ${counted(lines.length, 'declared difference')} (line ${lines.join(', ')}); the HTML report has the details\n`;
-  });
 
 /** The problems of the files and diagrams that have no verdict, by the name of their test. */
 function unreadable(loaded: LoadedSpecs): ReadonlyMap<string, string> {
