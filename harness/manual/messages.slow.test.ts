@@ -39,9 +39,7 @@ test.each(['harness', 'reference-impl'])('string literals in %s use standard ter
 });
 
 test('the schemas and bindings in specs use standard terms', () => {
-  // `npm test` does not check the wording of a binding that a user has added or edited.
   const lines = filesIn('specs')
-    .filter((file) => process.env['ASDRAWN_FULL'] === '1' || !file.endsWith('.yaml'))
     .filter((file) => /\.(schema\.json|yaml)$/.test(file))
     .flatMap((file) => readFileSync(file, 'utf8').replaceAll('\\"', '"').split('\n'));
   expect(lines.filter(isNonstandard)).toEqual([]);
