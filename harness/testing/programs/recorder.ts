@@ -70,12 +70,13 @@ export class ProjectRecorder {
   }
 
   async #record(files: Files, language: Language, request: CallsRequest): Promise<Recording> {
-    const root = join(this.#scratch, 'recorded');
+    // Records name their folder, and Python caches bytecode by path. So each version of the code has one folder.
+    const root = join(this.#scratch, hashOf({ ...files, [DIAGRAM_FILE]: '' }));
     writeFiles(root, files);
     const session = await startCalls({ request, root, temporaryFolder: this.#scratch, callsMax: undefined });
     if ('problem' in session) throw new Error(session.problem.message);
     try {
-      await this.#runOnce(files, language, session);
+      await this.#runOnce(language, session);
       return await readRecording(session);
     } finally {
       await session.dispose();
@@ -84,10 +85,9 @@ export class ProjectRecorder {
   }
 
   /** The same code under the same plan writes the same records, so they are copied from its first run. */
-  async #runOnce(files: Files, language: Language, session: CallsSession): Promise<void> {
+  async #runOnce(language: Language, session: CallsSession): Promise<void> {
     const { folder, ...plan } = session.plan;
-    const input = JSON.stringify([{ ...files, [DIAGRAM_FILE]: '' }, language, plan]);
-    const saved = join(this.#scratch, createHash('sha256').update(input).digest('hex'));
+    const saved = join(this.#scratch, hashOf([language, plan]));
     if (existsSync(saved)) {
       cpSync(saved, folder, { recursive: true });
       return;
@@ -107,6 +107,8 @@ export class ProjectRecorder {
     return this.#python.run(session.plan.root, session.environment({})[PLAN_VARIABLE] ?? '');
   }
 }
+
+const hashOf = (value: unknown): string => createHash('sha256').update(JSON.stringify(value)).digest('hex');
 
 /** Returns the output if a test fails, and otherwise an empty string. */
 async function runInThread({ plan, environment }: CallsSession): Promise<string> {
