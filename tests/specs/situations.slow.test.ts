@@ -183,7 +183,7 @@ test.each(['recreate', 'rollback', 'restart', 'conflict', 'oversized', 'pressure
   async (id) => {
     const [, shared, , fault] = PAIRS[id]!;
     const { outcome, reason } = await verdictOf(`${shared} | ${fault}`, 'deployment=2,rollout,evict');
-    expect([outcome, reason]).toEqual(['vacuous', expect.stringContaining('no run is in that situation')]);
+    expect([outcome, reason]).toEqual(['vacuous', expect.stringContaining('never happens in the situation that is drawn')]);
   },
 );
 
@@ -206,4 +206,19 @@ test('a branch that cannot be reached gets a binding, with which a false neighbo
   expect((await verdictOf(diagram('Scheduler->>API: delete Pod'), 'replicaset=2,evict', binding)).outcome).toBe(
     'violates',
   );
+});
+
+test('of two updates with one resourceVersion, the second is refused', async () => {
+  const update = `${USER}: PUT Deployment (resourceVersion 41)`;
+  const diagram = (reply: string): string => `${update} | API-->>kubectl: 200 OK | ${update} | API-->>kubectl: ${reply}`;
+  expect((await verdictOf(diagram('409'), 'deployment=1,conflict')).outcome).toBe('conforms');
+  expect(firstViolated(await verdictOf(diagram('200, stored'), 'deployment=1,conflict'))).toBe('200, stored');
+});
+
+test('a watch event may overtake a reply, but not its own cause', async () => {
+  const creation = `${USER}: create ReplicaSet | ${RC}: create Pod | API-->>ReplicaSet controller: 201`;
+  const [status, event] = ['Kubelet->>API: Pod is ready', 'API-)ReplicaSet controller: watch event: Pod is ready'];
+  const slow = 'replicaset=1/controller-manager.reply=200';
+  expect((await verdictOf(`${creation} | ${status} | ${event}`, slow)).outcome).toBe('conforms');
+  expect((await verdictOf(`${creation} | ${event} | ${BIND}`, slow)).outcome).toBe('violates');
 });

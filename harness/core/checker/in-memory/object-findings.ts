@@ -46,10 +46,13 @@ export function arrowsWithoutRoute(contract: Contract, events: readonly SourcedE
 }
 
 /** Why no run began, if the first arrow names a situation. No other situation is checked in its place. */
-export function missingSituation({ flow }: Contract, instances: readonly InstanceVerdict[]): Finding | null {
+export function missingSituation({ flow, messages, drawn }: Contract, instances: readonly InstanceVerdict[]): Finding | null {
   const first = flow?.steps.find((_, message) => message === flow.start);
   const lacks = situationsOf(flow, [first ?? []].flat()).map(({ lack }) => lack);
-  return instances.length > 0 || lacks.length === 0 ? null : { kind: 'nothing-matched', text: lacks.join('; ') };
+  const start = messages.find(({ index }) => index === flow?.start);
+  if (instances.length > 0 || lacks.length === 0 || start === undefined) return null;
+  const text = `${nameArrow(drawn, start.drawn)} never happens in the situation that is drawn: ${lacks.join('; ')}`;
+  return { kind: 'nothing-matched', text };
 }
 
 const situationsOf = (flow: Flow | undefined, steps: readonly FlowStep[]): readonly DrawnSituation[] =>
@@ -65,7 +68,7 @@ function unreachedSituations({ flow, messages }: Contract, taken: ReadonlySet<st
   const checked = situationsOf(flow, reached);
   return situationsOf(flow, flow?.steps ?? [])
     .filter((one) => !checked.includes(one))
-    .map(({ lack }) => ({ key: lack, count: 1, isUnchecked: false, topic: 'unreached' }));
+    .map(({ lack }) => ({ key: `no run is in this situation: ${lack}`, count: 1, isUnchecked: false, topic: 'unreached' }));
 }
 
 /** The notes on what no run has checked. `--sure` counts them. */

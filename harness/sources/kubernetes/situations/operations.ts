@@ -44,10 +44,14 @@ export function stepsOf({ kind, actions }: Operation, size: Size, name = 'web'):
   return steps;
 }
 
-/** Nothing follows the deletion of the object, and no name is created twice. */
+/** Nothing follows the deletion of the object. A second creation would fail, and a second scaling change nothing. */
 const excludes = (earlier: Move, steps: readonly Move[]): boolean =>
-  earlier.do === 'delete' ||
-  (earlier.do === 'create' && steps.some((one) => one.do === 'create' && one.name === earlier.name));
+  earlier.do === 'delete' || steps.some((one) => requestOf(one) !== undefined && requestOf(one) === requestOf(earlier));
+
+function requestOf(step: Move): string | undefined {
+  if (step.do === 'create') return `create ${step.name}`;
+  return step.do === 'scale' ? `scale ${step.replicas}` : undefined;
+}
 
 /** The name of a situation without a certain kind of object. */
 export const generalName = ({ name }: Situation): string => name.replace('*', 'a workload');

@@ -145,7 +145,7 @@ export const SITUATIONS: readonly Situation[] = [
       words: phrases(
         '(node|memory|disk|pid|resource|under) pressure',
         '(low on|runs out of) (memory|disk)',
-        'eviction (threshold|manager|signal)',
+        'eviction (threshold|manager|signal)|(memory|nodefs|imagefs) available … below|reason evicted',
       ),
       by: 'arrow',
     },

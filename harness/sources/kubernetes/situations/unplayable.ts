@@ -62,6 +62,12 @@ export const UNPLAYABLE: readonly Situation[] = [
     },
   },
   {
+    id: 'propagation',
+    name: 'a deletion in the foreground, or one that leaves orphans',
+    example: 'delete --cascade=foreground',
+    naming: { words: phrases('(cascade|propagation( policy)?) (foreground|orphan|false)'), by: 'request' },
+  },
+  {
     id: 'other-kind',
     name: 'a workload of another kind',
     example: 'create Job',

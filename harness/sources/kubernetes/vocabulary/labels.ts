@@ -27,7 +27,7 @@ export function readLabels(
     const plain = { arrow, from, to, route, text, words: wordsOf(text), noun: nounOfLabel(text), isBound };
     const label = isBound
       ? plain
-      : withoutForeignWrite({ ...plain, ...lookUp(plain, findRequest(arrow.text)) }, labels.at(-1));
+      : withoutForeignWrite({ ...plain, ...lookUp(plain, requestIn(arrow.text)) }, labels.at(-1));
     const call = callOf(label, labels);
     labels.push(call === undefined ? label : { ...plain, call });
   }
@@ -40,6 +40,10 @@ function withoutForeignWrite(label: Label, previous: Label | undefined): Label {
   if (!isForeign || previous?.noun === undefined || foreignKindOf(previous.words) !== undefined) return label;
   return kindOf(previous) === 'write' ? { ...label, reason: undefined } : label;
 }
+
+/** People write `POST pods/binding`, as RBAC does. */
+const requestIn = (text: string): RequestLine | null =>
+  findRequest(text.replace(/\bPOST (?=pods\/(?:binding|eviction)\b)/, 'POST /'));
 
 /** What the user tells kubectl also describes the request that kubectl sends. */
 const withCommand = (text: string, route: string, previous: Label | undefined): string =>

@@ -46,7 +46,7 @@ export function meaningsOf(labels: readonly Label[]): readonly Meaning[] {
     const context = { above: above.filter((one) => !areInSiblingBranches(one, label)), below: labels.slice(at + 1) };
     const meaning = { ...label, ...(label.action && RULES[label.action]?.(label, context)) };
     const noun = meaning.noun ?? impliedNoun(label, context);
-    above.push(label.action === undefined ? label : inSituation(withNegation(qualified({ ...meaning, noun }))));
+    above.push(label.action === undefined ? withoutEarlyKill(label, context) : inSituation(withNegation(qualified({ ...meaning, noun }))));
   }
   return above;
 }
@@ -87,6 +87,12 @@ const lastWrite = (above: readonly Meaning[], noun?: Noun): Meaning | undefined 
 function causedBy(noun: Noun | undefined, above: readonly Meaning[]): Pick<Meaning, 'noun' | 'cause'> {
   const cause = lastWrite(above, noun);
   return { cause, noun: noun ?? cause?.noun };
+}
+
+/** `SIGKILL` is outside the trace only as the end of a stop. Above the stop, it is unread. */
+function withoutEarlyKill(label: Label, { above, below }: Context): Meaning {
+  const isEarly = /\bsigkill\b/.test(label.words) && !has(above, 'stop container') && has(below, 'stop container');
+  return isEarly ? { ...label, reason: undefined, unfollowed: 'SIGKILL before the container is stopped' } : label;
 }
 
 const KILLED = 'the runtime kills the container within the call that stops it';

@@ -32,7 +32,7 @@ const NAMED_BY: Readonly<Record<Naming['by'], readonly Mention['kind'][]>> = {
   diagram: ['opening', 'request', 'branch', 'arrow', 'note', 'title'],
 };
 
-const BRANCHES: readonly string[] = ['alt', 'opt', 'break', 'par', 'critical'];
+const BRANCHES: readonly string[] = ['alt', 'opt', 'break', 'critical'];
 const NEGATION = /\b(no|not|never|without|within|before|unlike|(avoid|prevent)s?)( (the|an?|any|its))? $/;
 /** With these words, a text only says what could happen. The label of a branch does so anyway. */
 const CONDITION = /\b(if|unless|when|whether|may|might|would|could|or|vs|versus|otherwise)\b/;
@@ -80,7 +80,7 @@ const isStep = (label: Label): boolean =>
 /** Whether the user asks for a change. */
 export const isRequestOfUser = (label: Label): boolean => label.from.role === 'user' && kindOf(label) === 'write';
 
-/** The operands of the branches around an arrow. A `rect` or a loop is no branch. */
+/** The operands of the branches around an arrow. All operands of a `par` happen, so they are none. */
 export const branchesAround = ({ arrow }: Label, { fragments }: Diagram): ReadonlyMap<number, number> =>
   new Map([...operandsAround(arrow)].filter(([fragment]) => BRANCHES.includes(String(fragments[fragment]?.kind))));
 

@@ -11,11 +11,15 @@ export function races(messages: readonly ContractMessage[], steps: readonly Flow
   const isNews = (index: number): boolean => isWatch(index) || messages[index]?.kind === 'reply';
   const isFanOut = ([one, other]: readonly (ContractMessage | undefined)[]): boolean =>
     one?.from === other?.from && one?.to !== other?.to;
+  // A reply and a watch event travel on separate connections.
+  const overtakesReply = ([reply, event]: readonly [number, number]): boolean =>
+    messages[reply]?.kind === 'reply' && isWatch(event) && messages[reply].to === messages[event]?.to;
   return pairsOf(indexes, indexes)
     .filter(([one, other]) => one < other)
     .filter(
       (pair) =>
         pair.some((index) => steps[index]?.isStanding === true) ||
+        overtakesReply(pair) ||
         (pair.some((index) => steps[index]?.action === 'report change') &&
           pair.some((index) => messages[index]?.kind === 'reply')) ||
         (pair.some(isWatch) && pair.every(isNews) && isFanOut(pair.map((index) => messages[index]))),

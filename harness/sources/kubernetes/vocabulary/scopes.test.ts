@@ -59,6 +59,8 @@ test.each([
   ['Scheduler->>API: set PodScheduled=False', 'update status (pods, Pending)'],
   ['Scheduler->>API: set PodScheduled=True', 'bind (pods)'],
   ['Scheduler->>API: bind the unscheduled Pod', 'bind (pods)'],
+  ['Scheduler->>API: POST pods/binding', 'bind (pods)'],
+  ['API-)Kubelet: Pod web-abc is terminating', 'watch (pods'],
   ['Scheduler->>API: Pod is not scheduled', 'not in the vocabulary'],
   ['Kubelet->>API: Pod is not running', 'not in the vocabulary'],
   ['Deployment controller->>API: update status: Available=False', 'not in the vocabulary'],
@@ -66,4 +68,15 @@ test.each([
   ['API->>Scheduler: new unscheduled Pod', 'watch (pods, ADDED'],
 ])('"%s" is read as "%s"', (arrow, reading) => {
   expect(contractOf(`${POD} | ${arrow}`).readings!.at(-1)!.text.slice(0, reading.length)).toBe(reading);
+});
+
+test('a situation that is named in a par holds below it', () => {
+  const arrows = `par | Kubelet->>API: set Node condition MemoryPressure | and | Kubelet->>Runtime: stop container | end | ${BIND}`;
+  expect(scopesOf(arrows)).toEqual(['pressure', 'pressure']);
+});
+
+test('SIGKILL is outside the trace below the stop, and unread above it', () => {
+  const [kill, stop] = ['Kubelet->>Container: SIGKILL', 'Kubelet->>Container: SIGTERM'];
+  expect(contractOf(`kubectl->>API: delete Pod | ${stop} | ${kill}`).readings![2]!.text).toMatch(/^not checked/);
+  expect(contractOf(`kubectl->>API: delete Pod | ${kill} | ${stop}`).readings![1]!.text).toMatch(/^not in the vocabulary/);
 });

@@ -83,12 +83,23 @@ function refusalsOf(label: Label, labels: readonly Label[], diagram: Diagram): r
   const replies = labels.filter(({ call }) => call?.arrow === label.arrow);
   return SITUATIONS.filter(isRefusal).flatMap((situation) => {
     const stating = [label, ...(situation.naming?.by === 'request' ? [] : replies)];
-    const [naming] = stating.filter(({ words }) => statesSituation(words, situation));
+    const stale = situation.id === 'conflict' && repeatsVersion(label, labels, diagram) ? label : undefined;
+    const [naming = stale] = stating.filter(({ words }) => statesSituation(words, situation));
     if (naming === undefined) return [];
     const kind = branchesAround(naming, diagram).size === branches.size ? 'request' : 'branch';
     return [{ situation, text: naming.text, line: naming.arrow.at.line, from: label, branches, kind }];
   });
 }
+
+const versionIn = ({ words }: Label): string | undefined => /\b(?:resource version|rv) (\d+)/.exec(words)?.[1];
+
+/** Of two writes that name the same `resourceVersion`, the second is stale. */
+const repeatsVersion = (label: Label, labels: readonly Label[], diagram: Diagram): boolean =>
+  versionIn(label) !== undefined &&
+  labels
+    .slice(0, label.arrow.index)
+    .filter((one) => kindOf(one) === 'write' && one.noun === label.noun && branchesAround(one, diagram).size === 0)
+    .some((one) => versionIn(one) === versionIn(label));
 
 interface Drawing {
   readonly labels: readonly Label[];
@@ -145,7 +156,7 @@ function described({ situation, text, line }: Mention): DrawnSituation {
   const unshown =
     evidence === undefined
       ? 'which asdrawn cannot recognize in a trace'
-      : `and no run is in that situation; a trace shows it by ${evidence.text.replaceAll('`', '')}`;
+      : `which a trace shows by ${evidence.text.replaceAll('`', '')}`;
   const unplayed = production === undefined ? '; no scenario can produce it' : '';
   const what = generalName(situation);
   return { id, name: what, line, lack: `${quoted(text)} (line ${line}) is about ${what}, ${unshown}${unplayed}` };

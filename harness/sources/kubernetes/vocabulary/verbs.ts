@@ -74,8 +74,8 @@ export interface Clause {
 }
 
 const REMARK = /(?<=\S\s*)[([]([^)\]]*)[)\]]?/g;
-/** Paths, file names, assigned values, options, and names or counts with a digit. */
-const DETAILS = /(?<![a-z])\/\S+|\S+\.ya?ml|=\s*\S+|(?<=\s)--?[a-z]+(?![\w=])|[\w-]*\d[\w-]*/gi;
+/** Paths, file names, assigned values, options, names or counts with a digit, and a pod's name with a hyphen. */
+const DETAILS = /(?<![a-z])\/\S+|\S+\.ya?ml|=\s*\S+|(?<=\s)--?[a-z]+(?![\w=])|[\w-]*\d[\w-]*|(?<=\bpod )\w+(?:-\w+)+(?= is )/gi;
 const CLAUSE_END = /[,;&+→/\n]|\\n| - |\b(?:and|then|or)\b/i;
 /** `wordsOf` drops these letters, and would hide a verb of another language. */
 const OTHER_LETTERS = /(?![a-z])\p{L}/giu;
