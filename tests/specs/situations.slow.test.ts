@@ -183,7 +183,10 @@ test.each(['recreate', 'rollback', 'restart', 'conflict', 'oversized', 'pressure
   async (id) => {
     const [, shared, , fault] = PAIRS[id]!;
     const { outcome, reason } = await verdictOf(`${shared} | ${fault}`, 'deployment=2,rollout,evict');
-    expect([outcome, reason]).toEqual(['vacuous', expect.stringContaining('never happens in the situation that is drawn')]);
+    expect([outcome, reason]).toEqual([
+      'vacuous',
+      expect.stringContaining('never happens in the situation that is drawn'),
+    ]);
   },
 );
 
@@ -210,7 +213,8 @@ test('a branch that cannot be reached gets a binding, with which a false neighbo
 
 test('of two updates with one resourceVersion, the second is refused', async () => {
   const update = `${USER}: PUT Deployment (resourceVersion 41)`;
-  const diagram = (reply: string): string => `${update} | API-->>kubectl: 200 OK | ${update} | API-->>kubectl: ${reply}`;
+  const diagram = (reply: string): string =>
+    `${update} | API-->>kubectl: 200 OK | ${update} | API-->>kubectl: ${reply}`;
   expect((await verdictOf(diagram('409'), 'deployment=1,conflict')).outcome).toBe('conforms');
   expect(firstViolated(await verdictOf(diagram('200, stored'), 'deployment=1,conflict'))).toBe('200, stored');
 });

@@ -46,7 +46,10 @@ export function arrowsWithoutRoute(contract: Contract, events: readonly SourcedE
 }
 
 /** Why no run began, if the first arrow names a situation. No other situation is checked in its place. */
-export function missingSituation({ flow, messages, drawn }: Contract, instances: readonly InstanceVerdict[]): Finding | null {
+export function missingSituation(
+  { flow, messages, drawn }: Contract,
+  instances: readonly InstanceVerdict[],
+): Finding | null {
   const first = flow?.steps.find((_, message) => message === flow.start);
   const lacks = situationsOf(flow, [first ?? []].flat()).map(({ lack }) => lack);
   const start = messages.find(({ index }) => index === flow?.start);
@@ -68,7 +71,12 @@ function unreachedSituations({ flow, messages }: Contract, taken: ReadonlySet<st
   const checked = situationsOf(flow, reached);
   return situationsOf(flow, flow?.steps ?? [])
     .filter((one) => !checked.includes(one))
-    .map(({ lack }) => ({ key: `no run is in this situation: ${lack}`, count: 1, isUnchecked: false, topic: 'unreached' }));
+    .map(({ lack }) => ({
+      key: `no run is in this situation: ${lack}`,
+      count: 1,
+      isUnchecked: false,
+      topic: 'unreached',
+    }));
 }
 
 /** The notes on what no run has checked. `--sure` counts them. */

@@ -46,7 +46,11 @@ export function meaningsOf(labels: readonly Label[]): readonly Meaning[] {
     const context = { above: above.filter((one) => !areInSiblingBranches(one, label)), below: labels.slice(at + 1) };
     const meaning = { ...label, ...(label.action && RULES[label.action]?.(label, context)) };
     const noun = meaning.noun ?? impliedNoun(label, context);
-    above.push(label.action === undefined ? withoutEarlyKill(label, context) : inSituation(withNegation(qualified({ ...meaning, noun }))));
+    above.push(
+      label.action === undefined
+        ? withoutEarlyKill(label, context)
+        : inSituation(withNegation(qualified({ ...meaning, noun }))),
+    );
   }
   return above;
 }

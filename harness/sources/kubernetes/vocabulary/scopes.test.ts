@@ -78,5 +78,7 @@ test('a situation that is named in a par holds below it', () => {
 test('SIGKILL is outside the trace below the stop, and unread above it', () => {
   const [kill, stop] = ['Kubelet->>Container: SIGKILL', 'Kubelet->>Container: SIGTERM'];
   expect(contractOf(`kubectl->>API: delete Pod | ${stop} | ${kill}`).readings![2]!.text).toMatch(/^not checked/);
-  expect(contractOf(`kubectl->>API: delete Pod | ${kill} | ${stop}`).readings![1]!.text).toMatch(/^not in the vocabulary/);
+  expect(contractOf(`kubectl->>API: delete Pod | ${kill} | ${stop}`).readings![1]!.text).toMatch(
+    /^not in the vocabulary/,
+  );
 });

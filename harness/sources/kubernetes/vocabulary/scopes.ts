@@ -69,9 +69,7 @@ function placed(mention: Mention, labels: readonly Label[]): readonly Mention[] 
 
 /** Whether the scheduler reports that a pod has no node. `bind it anyway` is no such report. */
 export const isReportOfNoRoom = ({ words, from }: Label): boolean =>
-  from.role === 'scheduler' &&
-  !/^(bind|assign|place)/.test(words) &&
-  namesSituation(words, situationOf('oversized'));
+  from.role === 'scheduler' && !/^(bind|assign|place)/.test(words) && namesSituation(words, situationOf('oversized'));
 
 /**
  * A request is refused if its label or its reply says so. A reply in a branch of its own only asks for the

@@ -42,8 +42,8 @@ const TOPICS = {
   launch: /^(start|run|launch)s? (the |a )?containers?$/,
   status: anyOf(`${STATE}|phase|container creating`),
   replicas: anyOf('replicas|replica count'),
-  image: anyOf('image|template|version'),
-  rollout: anyOf(String.raw`(new|updated)\b.* (image|template|version)|rolling update|roll ?out|v2`),
+  image: anyOf('image|template|(?<!resource )version'),
+  rollout: anyOf(String.raw`(new|updated)\b.* (image|template|(?<!resource )version)|rolling update|roll ?out|v2`),
   manifest: anyOf(`manifest|ya?ml|(^new|replacement)(?!.* (${STATE}))`),
   node: anyOf('node|binding|bound|assign|scheduled'),
   refusal: anyOf('unschedulable|failed scheduling'),
@@ -75,7 +75,8 @@ export interface Clause {
 
 const REMARK = /(?<=\S\s*)[([]([^)\]]*)[)\]]?/g;
 /** Paths, file names, assigned values, options, names or counts with a digit, and a pod's name with a hyphen. */
-const DETAILS = /(?<![a-z])\/\S+|\S+\.ya?ml|=\s*\S+|(?<=\s)--?[a-z]+(?![\w=])|[\w-]*\d[\w-]*|(?<=\bpod )\w+(?:-\w+)+(?= is )/gi;
+const DETAILS =
+  /(?<![a-z])\/\S+|\S+\.ya?ml|=\s*\S+|(?<=\s)--?[a-z]+(?![\w=])|[\w-]*\d[\w-]*|(?<=\bpod )\w+(?:-\w+)+(?= is )/gi;
 const CLAUSE_END = /[,;&+→/\n]|\\n| - |\b(?:and|then|or)\b/i;
 /** `wordsOf` drops these letters, and would hide a verb of another language. */
 const OTHER_LETTERS = /(?![a-z])\p{L}/giu;
