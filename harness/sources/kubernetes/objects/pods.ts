@@ -89,6 +89,11 @@ const POD_EXCUSES: readonly (readonly [
     ({ text }, [before]) =>
       [undefined, 'starting', 'waiting', 'crashed'].includes(before) && / DELETE |\/eviction /.test(text),
   ],
+  // A pod that has its final phase is removed by any further deletion.
+  [
+    'another client removed the pod',
+    ({ text }, [before, after]) => `${before} ${after}` === 'stopping gone' && DELETION.test(text),
+  ],
   [
     OVERLAP,
     ({ text }, [, after], { isMixed }) => isMixed === true && (after === 'crashed' || isUpdateFromOutside(text)),

@@ -35,7 +35,8 @@ export function stepsOf({ kind, actions }: Operation, size: Size, name = 'web'):
   let lastRequest = 0;
   for (const { production } of actions) {
     const own = production?.steps(target);
-    if (own === undefined || steps.some((earlier) => excludes(earlier, own))) return undefined;
+    const isDeleted = steps.some((earlier) => earlier.do === 'delete');
+    if (own === undefined || isDeleted || !own.every((step) => canFollow(step, steps))) return undefined;
     if (production?.planted !== undefined) steps.splice(lastRequest, 0, production.planted);
     if (own.length === 0) continue;
     lastRequest = steps.length;
@@ -44,13 +45,11 @@ export function stepsOf({ kind, actions }: Operation, size: Size, name = 'web'):
   return steps;
 }
 
-/** Nothing follows the deletion of the object. A second creation would fail, and a second scaling change nothing. */
-const excludes = (earlier: Move, steps: readonly Move[]): boolean =>
-  earlier.do === 'delete' || steps.some((one) => requestOf(one) !== undefined && requestOf(one) === requestOf(earlier));
-
-function requestOf(step: Move): string | undefined {
-  if (step.do === 'create') return `create ${step.name}`;
-  return step.do === 'scale' ? `scale ${step.replicas}` : undefined;
+/** A second creation would fail, and scaling to the same count do nothing. */
+function canFollow(step: Move, earlier: readonly Move[]): boolean {
+  if (step.do === 'create') return earlier.every((one) => one.do !== 'create' || one.name !== step.name);
+  const counts = earlier.flatMap((one) => ('replicas' in one && 'name' in step && one.name === step.name ? [one.replicas] : []));
+  return step.do !== 'scale' || step.replicas !== counts.at(-1);
 }
 
 /** The name of a situation without a certain kind of object. */
