@@ -48,7 +48,9 @@ export function stepsOf({ kind, actions }: Operation, size: Size, name = 'web'):
 /** A second creation would fail, and scaling to the same count do nothing. */
 function canFollow(step: Move, earlier: readonly Move[]): boolean {
   if (step.do === 'create') return earlier.every((one) => one.do !== 'create' || one.name !== step.name);
-  const counts = earlier.flatMap((one) => ('replicas' in one && 'name' in step && one.name === step.name ? [one.replicas] : []));
+  const counts = earlier.flatMap((one) =>
+    'replicas' in one && 'name' in step && one.name === step.name ? [one.replicas] : [],
+  );
   return step.do !== 'scale' || step.replicas !== counts.at(-1);
 }
 
