@@ -45,6 +45,8 @@ interface Request {
   readonly query?: Query | undefined;
   readonly body?: unknown;
   readonly contentType?: string;
+  /** Further attributes of its trace event. */
+  readonly attributes?: Attributes | undefined;
   /** The target object, if the caller knows it, so that the trace can name its owners. */
   readonly about?: KubernetesObject | undefined;
   readonly watch?: boolean;
@@ -125,7 +127,7 @@ export class ApiClient {
     of: ResourceOf<T>,
     object: T,
     patch: { readonly metadata?: object; readonly [field: string]: unknown },
-    options: { readonly type: PatchType; readonly subresource?: 'status' },
+    options: { readonly type: PatchType; readonly subresource?: 'status'; readonly attributes?: Attributes },
   ): Promise<T> {
     const { namespace, name, uid } = object.metadata;
     const { type, subresource } = options;
@@ -135,6 +137,7 @@ export class ApiClient {
       body: { ...patch, metadata: { uid, ...patch.metadata } },
       contentType: `application/${type}-patch+json`,
       about: object,
+      attributes: options.attributes,
     });
     return objectIn(of, reply);
   }
@@ -250,7 +253,7 @@ export class ApiClient {
     });
   }
 
-  #recordCall({ method, about, body }: Request, url: string): string {
+  #recordCall({ method, about, body, attributes: more }: Request, url: string): string {
     // A write records the phase that it sets, not the previous one.
     const object = method === 'GET' || about === undefined ? about : { ...about, status: undefined };
     const { label, attributes } = describeRequest({ method, url, userAgent: this.#userAgent, body, object });
@@ -259,7 +262,7 @@ export class ApiClient {
       to: API_SERVER,
       kind: 'call',
       label,
-      attributes: mergeAttributes(this.#attributes, attributes),
+      attributes: { ...mergeAttributes(this.#attributes, attributes), ...more },
     });
   }
 
