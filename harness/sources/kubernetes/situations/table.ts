@@ -143,7 +143,7 @@ export const SITUATIONS: readonly Situation[] = [
     example: 'detect memory pressure',
     naming: {
       words: phrases(
-        '(node|memory|disk|pid|resource|under) pressure',
+        '(node|memory|disk|pid|resource) pressure|node (is )?under pressure',
         '(low on|runs out of) (memory|disk)',
         'eviction (threshold|manager|signal)|(memory|nodefs|imagefs) available … below|reason evicted',
       ),
