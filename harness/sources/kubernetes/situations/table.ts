@@ -54,6 +54,9 @@ const SCALING_CAUSES = {
   deployment: [request('User', 'PATCH', 'deployments', SCALE), request('DeploymentController', 'PATCH', 'replicasets')],
 };
 
+/** The scheduler filters nodes by their conditions, so its own steps say nothing about the pod's node. */
+const aboutNode = (...list: readonly string[]): RegExp => new RegExp(`(?<!^scheduler .*)${phrases(...list).source}`);
+
 const NODE_IS = String.raw`node(?: (?:\w|\d+))?(?: (?:is|as|was|goes|becomes|status|to|condition))*`;
 
 /** The grid tries the rows in this order. */
@@ -142,7 +145,7 @@ export const SITUATIONS: readonly Situation[] = [
     name: 'node pressure on a pod of *',
     example: 'detect memory pressure',
     naming: {
-      words: phrases(
+      words: aboutNode(
         '(node|memory|disk|pid|resource) pressure|node (is )?under pressure',
         '(low on|runs out of) (memory|disk)',
         'eviction (threshold|manager|signal)|(memory|nodefs|imagefs) available … below|reason evicted',
@@ -354,7 +357,7 @@ export const SITUATIONS: readonly Situation[] = [
     name: 'a failed node under *',
     example: 'the node fails',
     naming: {
-      words: phrases(
+      words: aboutNode(
         `${NODE_IS} (fail\\w*|down|dies|dead|crash\\w*|unreachable|not ready|lost|offline|unknown|loses \\w+)`,
         '(no|miss\\w*|stops?( sending)?) heartbeats?|heartbeats? (stop|miss|lost|time ?out|times out)\\w*|lease expire\\w*',
       ),

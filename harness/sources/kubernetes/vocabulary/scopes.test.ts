@@ -24,6 +24,7 @@ test.each(SITUATIONS.filter(({ naming }) => naming !== undefined && naming.after
 );
 
 test.each([
+  `${POD} | Scheduler->>Scheduler: filter out nodes with disk pressure | ${BIND}`,
   `${POD} | Scheduler->>Scheduler: filter out unschedulable nodes | ${BIND}`,
   `${POD} | Scheduler->>Scheduler: preempt a Pod if needed | ${BIND}`,
   `${POD} | Scheduler->>Scheduler: choose a node with no memory pressure | ${BIND}`,
