@@ -6,9 +6,9 @@ import { captureIo } from '../testing/index.ts';
 import { runProgram } from './index.ts';
 import { shellWord } from './shell-word.ts';
 
-/** Colours, a window title, the one-byte CSI, a direction override, markup of three kinds. */
+/** Colours, a window title, the one-byte CSI, a direction override, markup of three kinds, and a workflow command. */
 const EVIL =
-  '\u001b[32m \u001b]t\u0007 \u009b31m \u202ee\u202c \u2066x\u2069 \u007f </script><img src=x onerror=y> ]]>';
+  '\u001b[32m \u001b]t\u0007 \u009b31m \u202ee\u202c \u2066x\u2069 \u007f </script><img src=x onerror=y> ]]> ##[error]';
 /** Characters that a terminal interprets: controls other than the line break, and bidirectional overrides. */
 const OBEYED = /[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u202a-\u202e\u2066-\u2069]/;
 
@@ -62,6 +62,7 @@ test.each<[string, readonly string[]]>([
     const said = io.printed() + io.complained();
     expect(said).not.toBe('');
     expect(said).not.toMatch(OBEYED);
+    expect(said).not.toContain('##[');
     if (args.includes('--json')) expect(() => JSON.parse(io.printed()) as unknown).not.toThrow();
   } finally {
     process.chdir(home);

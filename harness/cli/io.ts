@@ -5,8 +5,11 @@ import type { WarningLog } from './warning-log.ts';
 
 /** A command's input and output. Tests replace it to run commands in-process. */
 export interface Io {
+  /** Under `runProgram`, `out` and `err` escape whatever a CI runner would execute, such as `##[error]`. */
   readonly out: (text: string) => void;
   readonly err: (text: string) => void;
+  /** Prints our own workflow commands to standard output. Their arguments must be escaped. */
+  readonly annotate: (text: string) => void;
   /** Streams standard input, since a trace may be too large for a string. */
   readonly openStdin: () => AsyncIterable<Buffer> | Iterable<Buffer>;
   /** Where to buffer a large trace that can be read only once. Default: the system's temporary folder. */

@@ -22,20 +22,37 @@ import { WarningLog } from './warning-log.ts';
 
 /** The commands under their headings, in the order of `--help`. Each imports its implementation only when it runs. */
 const COMMANDS = {
-  'Set up and run a gate:': [addInitCommand, addReviewCommand, addCheckCommand],
+  'Check a trace, or set up a gate on your tests:': [addCheckCommand, addInitCommand, addReviewCommand],
   'Write diagrams and bindings from a trace:': [addUpdateCommand, addRecordCommand, addBindCommand],
   'Inspect diagrams:': [addExplainCommand, addParseCommand, addConvertCommand, addDiffCommand],
   'Check more runs:': [addFuzzCommand, addListenCommand, addMergeCommand],
 };
 
+const USES = `Run the diagrams in specs/ as tests, in a checkout of asdrawn:
+  npm test
+Check another implementation by URL:
+  asdrawn conformance docs --grid --target http://127.0.0.1:8001 \\
+    --endpoint http://127.0.0.1:8001/trace
+Gate CI on the exit code, and keep the report:
+  asdrawn check docs --trace run.jsonl --html report.html --junit junit.xml
+`;
+
 /** Runs one command line; returns the exit code (docs/reference/verdicts.md). */
-export async function runProgram(world: Io, args: readonly string[], version: string): Promise<number> {
+export async function runProgram(
+  world: Omit<Io, 'annotate'>,
+  args: readonly string[],
+  version: string,
+): Promise<number> {
   const run = { errors: new Array<Diagnostic>(), lastText: '', isReported: false, isErrorReported: false };
   // `listen` runs until it is stopped, so its warnings cannot wait for the verdict.
   const warnings = new WarningLog({ holds: VERDICT_COMMANDS.has(args[0] ?? '') && args[0] !== 'listen' });
-  // Errors quote user text, which must not reach the terminal or a CI runner as commands.
+  // Results and errors quote user text, which must not reach the terminal or a CI runner as commands.
   const io: Io = maskOutput({
     ...world,
+    annotate: maskOutput(world).out,
+    out: (text) => {
+      world.out(withoutWorkflowCommands(text));
+    },
     err: (text) => {
       const clear = world.isErrorTerminal === true && text.startsWith(CLEAR_LINE) ? CLEAR_LINE : '';
       if (clear === '') run.lastText = text;
@@ -104,7 +121,7 @@ async function reportInterruption(io: Io, { message, exitCode }: Interrupted): P
 
 function createProgram(io: Io, run: Run, version: string): Command {
   const program = new Command('asdrawn')
-    .description('Check traces against the sequence diagrams in your docs.')
+    .description('Check a system against the sequence diagrams in your docs.')
     .version(version)
     .exitOverride()
     .configureOutput({
@@ -115,12 +132,13 @@ function createProgram(io: Io, run: Run, version: string): Command {
       },
     })
     .configureHelp({ subcommandTerm: (command) => command.name() })
-    .addHelpText('after', examples('init -- npm test', 'review', 'check'));
+    .addHelpText('before', USES)
+    .addHelpText('after', examples('check docs --trace node-1.jsonl --trace node-2.jsonl', 'init -- npm test'));
+  io.controlPlane.addCommands(program.commandsGroup('Test a control plane:'), run);
   for (const [heading, commands] of Object.entries(COMMANDS)) {
     program.commandsGroup(heading);
     for (const addCommand of commands) addCommand(program, run, io.controlPlane);
   }
-  io.controlPlane.addCommands(program.commandsGroup('Test a control plane:'), run);
   program.commandsGroup('Help:').helpCommand('help [command]', 'display the options of a command');
   for (const command of program.commands) shortenHelp(command);
   return program;

@@ -56,7 +56,7 @@ function printText(io: Io, input: ReportInput, options: ReportFiles): void {
   const sharesScreen = io.warnings?.isHolding === true;
   if (verbose || reportExitCode(input) === 0) printHeldWarnings(io);
   else printHeldWarningsBriefly(io);
-  if (options.github === true) io.out(render('github', input));
+  if (options.github === true) io.annotate(render('github', input));
   const files = FILE_REPORTS.flatMap((name) => (options[name] === undefined ? [] : [`${name}: ${options[name]}`]));
   const text = {
     ...input.text,

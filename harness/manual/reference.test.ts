@@ -65,10 +65,14 @@ test('docs/reference/cli.md is the help of every command', async () => {
   const sections = [
     '# CLI reference\n',
     'This page is generated from `asdrawn COMMAND --help-all`. A `diagram` argument is a file, or a folder to search. The default is `specs` in the config or, for a control plane, the Kubernetes diagrams in the package. A flag or group after "Also" has its first description on this page, and the trace options are the groups under `init`.\n',
-    withoutIntroduction(overview).replace(/\n(?:Options|Help):\n(?: .*\n)+/g, ''),
+    withoutIntroduction(overview.replace(/(?<=```text\n)[^]*?(?=^Usage)/m, '')).replace(
+      /\n(?:Options|Help):\n(?: .*\n)+/g,
+      '',
+    ),
   ];
   const described: Described = { flags: new Map(), groups: new Map() };
-  for (const [, name = ''] of overview.matchAll(/^ {2}(?!help)(\w+) {2}/gm)) {
+  // `init` comes first, because it has the trace options and few others.
+  for (const name of new Set(['init', ...(overview.match(/(?<=^ {2})(?!help)\w+(?= {2})/gm) ?? [])])) {
     const text = withoutIntroduction(await help(name));
     const section = withoutRepeats(text, described);
     const named = [...described.groups].flatMap(([group, members]) => (section.includes(group) ? members : []));

@@ -35,8 +35,7 @@ export function renderJson({ run, errors = [] }: ReportInput): string {
   const json = printableJson(
     inOrder({ ...bounded(run), ...(errors.length > 0 ? { outcome, exitCode: 2, errors } : {}) }),
   );
-  // CI runners would execute "##[...]" in a log. The escape denotes the same string.
-  return `${json.replace(/##(?=(?:vso)?\[)/gi, '#\\u0023')}\n`;
+  return `${json}\n`;
 }
 
 /** Keeps the worst instances, in their order, and counts the omitted ones by outcome. */

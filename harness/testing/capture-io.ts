@@ -9,6 +9,7 @@ export function captureIo(stdin = ''): Io & { readonly printed: () => string; re
   return {
     out: (text) => void printed.push(text),
     err: (text) => void complained.push(text),
+    annotate: (text) => void printed.push(text),
     openStdin: () => [Buffer.from(stdin)],
     controlPlane,
     isColour: false,

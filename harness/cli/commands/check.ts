@@ -43,11 +43,11 @@ export function addCheckCommand(program: Command, run: Run): void {
     .addHelpText(
       'after',
       examples(
+        'check docs/ --trace run.jsonl --html report.html',
+        'check flow.mmd --endpoint http://127.0.0.1:3000/trace',
+        'check docs/checkout.md -- npm run test:integration',
         'check       # with the config that init wrote',
         'check -u    # after an intended change',
-        'check docs/checkout.md -- npm run test:integration',
-        'check docs/ --trace spans.jsonl --html report.html',
-        'check flow.mmd --endpoint http://127.0.0.1:3000/trace',
       ),
     )
     .addHelpText('after', EXIT_CODES)

@@ -24,11 +24,12 @@ test('a flag that only --help-all lists is still suggested for a typo', async ()
   expect((await run('check', '--max-statse', '5')).output).toContain('Did you mean --max-states?');
 });
 
-test('the help starts with the commands of a gate, and their help with the most used flags', async () => {
+test('the help starts with the three uses and their commands, and their help with the most used flags', async () => {
   const { output } = await run('--help');
-  expect(output.match(/(?<=^ {2})\w+(?= {2})/gm)?.slice(0, 3)).toEqual(['init', 'review', 'check']);
-  expect(output).toContain('Examples:\n  asdrawn init -- npm test\n  asdrawn review\n  asdrawn check\n');
-  expect((await flagsIn('check', '--help')).slice(0, 2)).toEqual(['--update-lock', '--verbose']);
+  expect(output).toMatch(/^Run .*\n {2}npm test\n.*\n {2}asdrawn conformance [^]*--endpoint [^]*--html [^]*^Usage/m);
+  expect(output.match(/(?<=^ {2})\w+(?= {2})/gm)?.slice(0, 3)).toEqual(['conformance', 'validate', 'check']);
+  expect((await flagsIn('conformance', '--help')).slice(0, 3)).toEqual(['--grid', '--target', '--endpoint']);
+  expect((await flagsIn('check', '--help')).slice(0, 3)).toEqual(['--trace', '--endpoint', '--field']);
   expect((await flagsIn('review', '--help'))[0]).toBe('--answer');
 });
 

@@ -8,9 +8,9 @@ const SOURCES = '--trace --calls --capture --proxy';
 const COMMON_OPTIONS: Readonly<Record<string, string>> = {
   init: `--verbose ${SOURCES}`,
   review: '--answer --find --set-aside --all --page --update-lock --json --diagram',
-  check: `--update-lock ${REPORTS} --github --diagram --sure --min-coverage --config --endpoint ${SOURCES}`,
+  check: `--trace --endpoint --field ${REPORTS} --github --diagram --sure --config --update-lock --calls --capture`,
   update: `--write --remedy --partial --no-undrawn-writes --max-candidates --config --no-config --diagram --binding ${SOURCES} --save-trace`,
-  conformance: `--system --target --kubeconfig --trace --endpoint --scenario --bindings --diagram ${REPORTS} --sure`,
+  conformance: `--grid --target --endpoint ${REPORTS} --github --sure --replay --level --system --kubeconfig --trace --diagram`,
   fuzz: `--calls --capture --runs --time --seed --replay --out --system --target --kubeconfig --jobs --diagram ${REPORTS}`,
   listen: `--listen --token-file --tls-cert --tls-key --quiet-period --sampled --save-result --config --diagram ${REPORTS} --sure`,
 };

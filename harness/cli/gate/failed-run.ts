@@ -96,7 +96,7 @@ async function printFailure(
 ): Promise<void> {
   if (json === true) io.out(isReported ? '' : render('json', input));
   else if (github === true) {
-    io.out(render('github', input));
+    io.annotate(render('github', input));
     await appendJobSummary(input);
   }
 }

@@ -1,5 +1,5 @@
 import type { Contract } from '../../core/contract/index.ts';
-import { printable, withoutWorkflowCommands } from '../../core/base/diagnostics/index.ts';
+import { printable } from '../../core/base/diagnostics/index.ts';
 import { LISTEN_CANNOT_JOIN, type Announcement } from '../../checking/live/index.ts';
 import { maskData } from '../../core/base/secrets/index.ts';
 
@@ -56,8 +56,6 @@ export class LiveLog {
       this.#lines < LINES_PER_SECOND_MAX
         ? text
         : 'further findings in this second are only in the report and the metrics';
-    this.#write(
-      withoutWorkflowCommands(`${now.toISOString()} ${printable(line.slice(0, LINE_CHARS_MAX)).trimEnd()}\n`),
-    );
+    this.#write(`${now.toISOString()} ${printable(line.slice(0, LINE_CHARS_MAX)).trimEnd()}\n`);
   }
 }

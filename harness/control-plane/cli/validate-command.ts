@@ -1,6 +1,6 @@
 import { ellipsized } from '../../core/base/text/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
-import { printable, printableJson, withoutWorkflowCommands } from '../../core/base/diagnostics/index.ts';
+import { printable, printableJson } from '../../core/base/diagnostics/index.ts';
 import { notCheckedLines, shortenedLines, specNames } from '../../report/index.ts';
 import { attributesNeeded, describeEvent, findMissing, type MissingEvent } from '../../checking/requirements/index.ts';
 import { maskData } from '../../core/base/secrets/index.ts';
@@ -113,9 +113,7 @@ function skippedChecks(contracts: readonly Contract[], { events }: Trace, level:
 
 function validationText(result: Validation): string {
   const lines = [...result.specs.flatMap(specLines), '', ...notCheckedLines(result)];
-  return shortenedLines(
-    [...lines, ...conclusion(result)].map((line) => `${withoutWorkflowCommands(printable(line))}\n`).join(''),
-  );
+  return shortenedLines([...lines, ...conclusion(result)].map((line) => `${printable(line)}\n`).join(''));
 }
 
 /** Lists each problem once, with the arrows that have it. */

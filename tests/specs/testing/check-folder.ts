@@ -133,6 +133,7 @@ async function writeReport(loaded: LoadedSpecs, input: ReportInput, html: string
   const io = {
     out: print,
     err: print,
+    annotate: print,
     controlPlane,
     openStdin: () => [],
     isColour: false,

@@ -53,3 +53,21 @@ test('the report of a pass draws the diagram, with the instances of all runs', a
   expect((await fuzzModule('passes', play, '--runs', '3', '--html', page)).code).toBe(0);
   expect(readFileSync(page, 'utf8')).toMatch(/<svg[^]*>✓ 3<[^]*>first<\/tspan>/);
 });
+
+test('workflow commands in a scenario stay text, and JSON keeps their value', async () => {
+  const note = '##[error]x ##vso[task.complete]';
+  const trace = `[{ seq: 1, from: 'A', to: 'B', kind: 'async', label: 'first' }]`;
+  const fields = `scenarios: (fc) => fc.constant({ note: '${note}' }), play: () => ({ trace: ${trace} })`;
+  const twoSteps = join(folder, 'two.mmd');
+  writeFileSync(twoSteps, 'sequenceDiagram\nA->>B: first\nA->>B: second\n');
+  const [plain, json] = [
+    await fuzzModule('workflow', fields, twoSteps),
+    await fuzzModule('workflow', fields, twoSteps, '--json'),
+  ];
+
+  expect(plain).toEqual({ code: 1, text: expect.stringContaining('## [error]x ## vso[task.complete]') });
+  expect(plain.text + json.text).not.toMatch(/##(?:vso)?\[/);
+  expect(JSON.parse(json.text.slice(0, json.text.lastIndexOf('}') + 1))).toMatchObject({
+    failure: { scenario: { note } },
+  });
+});

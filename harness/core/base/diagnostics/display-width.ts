@@ -52,10 +52,11 @@ export const printableLines = (text: string): string => text.split('\n').map(pri
 
 /**
  * Formats a value as JSON that is safe to print. It also escapes the characters that `JSON.stringify` leaves for a
- * terminal to interpret: C1 controls, DEL and direction overrides. Parsing the JSON restores them.
+ * terminal or a CI runner to interpret: C1 controls, DEL, direction overrides, and the second `#` of `##[`. Parsing the
+ * JSON restores them.
  */
-export const printableJson = (value: unknown): string =>
-  JSON.stringify(value, null, 2).replace(
-    /[\u007f-\u009f\u202a-\u202e\u2066-\u2069]/g,
+export const printableJson = (value: unknown, replacer?: (key: string, value: unknown) => unknown): string =>
+  JSON.stringify(value, replacer, 2).replace(
+    /[\u007f-\u009f\u202a-\u202e\u2066-\u2069]|(?<=#)#(?=(?:vso)?\[)/gi,
     (control) => `\\u${control.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
