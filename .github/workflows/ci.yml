@@ -8,23 +8,24 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 90
+    # .ci/tools needs root on Debian, and the tests start a Docker Engine of their own.
+    container:
+      image: node:20.19-bookworm
+      options: --privileged --init
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v6
-        with:
-          node-version: '20.19'
-          cache: npm
-      - uses: actions/setup-python@v6
-        with:
-          python-version: '3.11'
+      - run: git config --global --add safe.directory "$PWD"
+      - run: apt-get update -qq && apt-get install -qq -y python3-pip python3-venv python-is-python3
       - uses: actions/setup-go@v6
         with:
           go-version: '1.26'
           cache-dependency-path: docs/examples/go/go.sum
       - run: bash .ci/run
+        env:
+          ASDRAWN_REQUIRE_TOOLS: '1'
       - if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v6
         with:
