@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The README's three ways in work as they are written, and the two with `init` give a gate that catches a bug.
+# The README's commands for the package work as they are written. `init` gives a gate that catches a bug, with or without a diagram.
 set -eu
 example=../node_modules/asdrawn/docs/examples/calls-node
 
@@ -12,13 +12,14 @@ catches_bug() {
   test "$code" -eq 1
 }
 
-cp -r "$example" drawn
 script=$(block 2)
-(cd drawn && bash -c "$script" && catches_bug)
+(cd .. && bash -c "$script")
 
+script=$(block 3)
+cp -r "$example" drawn
+(cd drawn && bash -c "$script" && catches_bug)
 cp -r "$example" undrawn
 rm -r undrawn/docs
-script=$(block 3)
 (cd undrawn && bash -c "$script" && catches_bug)
 
 # Only the port differs from the README, because another program may have that one.

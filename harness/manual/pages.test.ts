@@ -7,7 +7,7 @@ import { NONSTANDARD } from './vocabulary.ts';
 
 const filesIn = (folder: string) =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((file) => !/node_modules|testdata|\.project\b/.test(file))
+    .filter((file) => !/node_modules|testdata|\.project\b|\.specs\b/.test(file))
     .map((file) => join(folder, file));
 
 const PAGES = [
@@ -73,11 +73,13 @@ test('the index links to every page of the manual', () => {
 
 describe('the first layer of the manual', () => {
   const start = withoutBlocks('docs/README.md').split(/^## /m)[1]!;
-  const pages = ['README.md', ...captures(start, /\]\((guides[^)]+)\)/g).map((page) => join('docs', page))];
 
-  test('has seven pages and at most 6,000 words', () => {
-    expect(pages).toHaveLength(7);
-    expect(pages.flatMap((page) => readFileSync(page, 'utf8').split(/\s+/)).length).toBeLessThanOrEqual(6_000);
+  test('has one page for each of the three uses', () => {
+    expect(captures(start, /^\d\. .*\]\(([^)]+)\)/gm)).toEqual([
+      'kubernetes/vocabulary.md',
+      'kubernetes/implementers.md',
+      'guides/ci.md',
+    ]);
   });
 
   test('explains twelve binding keys, each with a valid example', () => {

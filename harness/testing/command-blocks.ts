@@ -64,7 +64,7 @@ export const readGuide = (name: string): string => readFileSync(join(GUIDES_FOLD
 
 /** Commands that create the files which a guide's reader is assumed to have. */
 const PREPARATIONS: Readonly<Record<string, string>> = {
-  ci: 'mkdir -p pull-request/docs spans\ncp checkout.md pull-request/docs\ncp good.jsonl spans',
+  ci: 'mkdir -p pull-request/docs spans\ncp checkout.md pull-request/docs\ncp good.jsonl spans\ncp good.jsonl run.jsonl',
 };
 
 /** Returns the commands of a guide, after those that prepare for it. */
