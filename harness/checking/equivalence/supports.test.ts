@@ -49,6 +49,24 @@ describe('fan-outs', () => {
   });
 });
 
+describe('values', () => {
+  const order = (fragment: string) => contractOf(['W-)S: order(amount, items)', fragment, 'S-)B: charge(item)', 'end']);
+
+  test.each([
+    ['opt amount > 100', 'opt amount > 500'],
+    ['opt amount > 100', 'opt it is large'],
+    ['loop for each item in items', 'loop sometimes'],
+  ])('"%s" is not the same as "%s"', (one, other) => {
+    const declined = { kind: 'unknown', bound: 'conditions on values, and loops over lists' };
+    expect(compare(order(one), order(other))).toMatchObject(declined);
+    expect(compare(order(other), order(one))).toMatchObject(declined);
+  });
+
+  test('equal conditions are the same, whatever their spacing', () => {
+    expect(compare(order('opt amount > 100'), order('opt amount>100'))).toEqual({ kind: 'same' });
+  });
+});
+
 describe('rules of a binding', () => {
   const CALL = ['A->>B: ask', 'B-->>A: answer'];
 

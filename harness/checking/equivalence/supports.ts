@@ -1,5 +1,13 @@
 /** What `diff` does with each part of a contract. */
-import { forParts, messagesIn, nodesOf, partsOf, type Contract, type Part } from '../../core/contract/index.ts';
+import {
+  drawnValuesOf,
+  forParts,
+  messagesIn,
+  nodesOf,
+  partsOf,
+  type Contract,
+  type Part,
+} from '../../core/contract/index.ts';
 
 /** A contract, and the number that both contracts use for each of its lifelines. */
 export interface Side {
@@ -16,6 +24,7 @@ export function declinedDifferences(first: Side, second: Side, isDrawnAlike: boo
   const isAlike = ({ valueIn, namesArrows }: Declined): boolean =>
     (isDrawnAlike || namesArrows !== true) && JSON.stringify(valueIn(first)) === JSON.stringify(valueIn(second));
   const declined = [...used].map((part) => SUPPORT[part]).filter((choice) => typeof choice === 'object');
+  if ([first, second].some((side) => valueLabelsIn(side).length > 0)) declined.push(VALUES);
   return [...new Set(declined.filter((one) => !isAlike(one)).map((one) => one.declined))];
 }
 
@@ -33,6 +42,12 @@ const rule = (key: string, valueIn: (contract: Contract) => unknown): Declined =
 });
 
 const ruleOnArrows: typeof rule = (key, valueIn) => ({ ...rule(key, valueIn), namesArrows: true });
+
+const VALUES: Declined = {
+  declined: 'conditions on values, and loops over lists',
+  valueIn: valueLabelsIn,
+  namesArrows: true,
+};
 
 const SUPPORT: Readonly<Record<Part, 'compared' | 'ignored' | Declined>> = {
   fanOuts: { declined: 'fan-outs and their counts', valueIn: fanOutsIn, namesArrows: true },
@@ -83,12 +98,30 @@ const SUPPORT: Readonly<Record<Part, 'compared' | 'ignored' | Declined>> = {
   ...forParts('ignored', ['node.fragment', 'node.fanOut']),
 };
 
-/** The fan-outs without their wording, and with each fragment named by its messages, because a `rect` has a number too. */
-function fanOutsIn({ contract: { fanOuts = [], term }, sharedLifeline }: Side): unknown {
-  const messagesOf = (fragment: number): unknown =>
-    nodesOf(term)
-      .filter((node) => 'fragment' in node && node.fragment === fragment)
-      .map((node) => messagesIn(node));
+/** Names a fragment by its messages, because a `rect` has a number too. */
+const fragmentName = ({ term }: Contract, fragment: number): unknown =>
+  nodesOf(term)
+    .filter((node) => 'fragment' in node && node.fragment === fragment)
+    .map((node) => messagesIn(node));
+
+/** The conditions and lists without their wording. A loop can have a list only if the diagram draws fields. */
+function valueLabelsIn({ contract }: Side): unknown[] {
+  const { labels, fields } = drawnValuesOf(contract);
+  const fanOuts = new Set(contract.fanOuts?.map(({ fragment }) => fragment));
+  const decided = fields.length === 0 ? [] : labels.filter(({ fragment }) => !fanOuts.has(fragment));
+  return decided.map((label) => [
+    fragmentName(contract, label.fragment),
+    label.operand,
+    label.kind === 'list'
+      ? [label.element, label.list]
+      : [label.expression.cel.replaceAll(' ', ''), label.expression.names],
+  ]);
+}
+
+/** The fan-outs without their wording. */
+function fanOutsIn({ contract, sharedLifeline }: Side): unknown {
+  const { fanOuts = [] } = contract;
+  const messagesOf = (fragment: number): unknown => fragmentName(contract, fragment);
   return fanOuts.map((fanOut) => ({
     ...fanOut,
     noun: '',
