@@ -98,7 +98,10 @@ export class CorrelationResolver {
   #confirmsAssignment({ verdicts, consumed }: Trial, assigned: ReadonlySet<number>): boolean {
     if (this.#context.facts.order !== null) return verdicts.every((run) => conformsSoFar(run) || isUnordered(run));
     const indexes = new Set(consumed.map(({ index }) => index));
-    return verdicts.every(conforms) && [...assigned].every((index) => indexes.has(index));
+    return (
+      verdicts.every(this.#context.facts.complete ? conforms : conformsSoFar) &&
+      [...assigned].every((index) => indexes.has(index))
+    );
   }
 
   /**

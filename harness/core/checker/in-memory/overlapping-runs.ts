@@ -4,7 +4,7 @@
  */
 import { groupBy } from '../../base/collections/index.ts';
 import { foldName, type Contract } from '../../contract/index.ts';
-import { hasOneDomain, type SourcedEvent, type TraceEvent } from '../../trace/index.ts';
+import { type SourcedEvent, type TraceEvent } from '../../trace/index.ts';
 import { decide, withFinding, type Finding, type InstanceVerdict, type ViolationKind } from '../../verdict/index.ts';
 import { withinLimits } from '../automaton/compile.ts';
 import { cachedMachine } from '../automaton/machine-cache.ts';
@@ -147,12 +147,8 @@ const isClearer = (separate: readonly InstanceVerdict[], together: readonly Inst
   together.filter(violates).every(dependsOnSplit);
 
 /** Whether neither the binding nor the events say what a run is. A rule that is broken is broken in any run. */
-function isUncorrelated({ contract, trace: { events }, inside }: Findings): boolean {
-  return (
-    runsMayOverlap(contract, inside) &&
-    hasOneDomain(events) &&
-    inside.every(({ rules }) => rules?.failed[0] === undefined)
-  );
+function isUncorrelated({ contract, inside }: Findings): boolean {
+  return runsMayOverlap(contract, inside) && inside.every(({ rules }) => rules?.failed[0] === undefined);
 }
 
 /** For each event, the index of the first event to which `replyTo` and `parent` link it. */

@@ -28,8 +28,9 @@ export function runsMayOverlap(contract: Contract, events: readonly MatchedEvent
   const hasDeclaredKey =
     contract.instance === 'key' ||
     (contract.binding !== null && contract.key.length > 0 && contract.values?.findsRuns !== true);
+  const hasKeyValue = ({ values }: MatchedEvent): boolean => contract.key.some((name) => values.has(name));
   return (
-    !hasDeclaredKey &&
+    !(hasDeclaredKey && events.some(hasKeyValue)) &&
     contract.runs !== 'once' &&
     events.every(({ sourced: { event } }) => (event.traceId ?? event.span) === undefined)
   );
