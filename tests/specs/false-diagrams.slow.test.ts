@@ -310,6 +310,26 @@ const PAIRS: Readonly<Record<string, readonly [string, RegExp, string]>> = {
     /创建 Pod.*sent by User/,
     '用户->>API服务器: 请求创建Pod | API服务器->>etcd: 存储Pod数据 | 调度器->>API服务器: 将 Pod 绑定到节点 | kubelet->>容器运行时: 拉取镜像并启动容器',
   ],
+  'a lower bound in Chinese': [
+    `User->>API: create Deployment (replicas=2) | ${RS}: 创建至少 3 个 Pod`,
+    /至少 3/,
+    `User->>API: create Deployment (replicas=2) | ${RS}: 创建至少 1 个 Pod`,
+  ],
+  'a lower bound in Japanese': [
+    `User->>API: create Deployment (replicas=2) | ${RS}: 少なくとも3つのPodを作成`,
+    /少なくとも3/,
+    `User->>API: create Deployment (replicas=2) | ${RS}: Podを1個以上作成`,
+  ],
+  'all pods in Chinese': [
+    `User->>API: scale the Deployment down | ${RS}: 删除所有 Pod`,
+    /删除所有/,
+    `User->>API: scale the Deployment down | ${RS}: 删除 Pod`,
+  ],
+  'a reply that names only an error': [
+    `${POD} | ${START} | Runtime-->>Kubelet: timeout or failed`,
+    /timeout or failed/,
+    `${POD} | ${START} | Runtime-->>Kubelet: running or failed`,
+  ],
   Japanese: [
     `${POD} | Kubelet->>Runtime: コンテナを起動 | Kubelet->>Runtime: イメージをプル`,
     /イメージをプル/,

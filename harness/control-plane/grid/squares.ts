@@ -19,7 +19,10 @@ export const isPlayable = ({ operation, size }: Omit<Square, 'schedule'>): boole
 export function scenarioOf({ operation, size, schedule }: Square): Scenario {
   const steps = stepsOf(operation, size);
   if (steps === undefined) throw new Error('only playable squares are planned');
-  const name = `${operationName(operation)}, replicas: ${replicasIn(steps)}, ${schedule.name}`;
+  const replicas = replicasIn(steps);
+  const name = [operationName(operation), ...(replicas === '' ? [] : [`replicas: ${replicas}`]), schedule.name].join(
+    ', ',
+  );
   return { name, start: PLAIN_START, steps };
 }
 

@@ -170,8 +170,14 @@ function numberIn(text: string): SingleStatusRule | null {
   return null;
 }
 
+/** Whether the label names a result or an error, as `running or failed` does. `timeout or error` names two errors. */
+function isResultOrError(label: string): boolean {
+  const result = /^(.+)\sor\s(?:an?\s)?(?:error|failed|failure)$/iu.exec(label)?.[1];
+  return result !== undefined && !suggestsError(result);
+}
+
 function ruleOfWords(label: string): SingleStatusRule | undefined {
-  if (UNSET_FIELD.test(label)) return undefined;
+  if (UNSET_FIELD.test(label) || isResultOrError(label)) return undefined;
   const phrase = statusOfPhrase(label.replace(/^returns?\s/iu, '')) ?? 0;
   // Any error fits: authors write "Unauthorized" for 401, 403 and gRPC's PERMISSION_DENIED alike.
   if (phrase >= 400 && !AMBIGUOUS_PHRASES.has(phrase)) return { kind: 'error' };

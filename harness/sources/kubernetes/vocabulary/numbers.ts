@@ -64,7 +64,10 @@ export type Bounds = readonly [min: number, max: number];
 
 /** Each wording with the bounds that it gives its numbers. A bare number is exact. */
 const BOUNDS: readonly (readonly [RegExp, (first: number, second: number) => Bounds])[] = [
-  [anyPattern(`at least # ${PODS}`, String.raw`#(?:\+| or more) ${PODS}`), (count) => [count, Infinity]],
+  [
+    anyPattern(`at least # ${PODS}`, String.raw`#(?:\+| or more) ${PODS}`, `${PODS} # or more`),
+    (count) => [count, Infinity],
+  ],
   [anyPattern(`(?:more than|over) # ${PODS}`), (count) => [count + 1, Infinity]],
   [anyPattern(`up to # ${PODS}`, `# or (?:fewer|less) ${PODS}`), (count) => [0, count]],
   [anyPattern(`(?:fewer|less) than # ${PODS}`), (count) => [0, count - 1]],
@@ -91,9 +94,12 @@ const OTHER_AMOUNT = anyPattern(
 /** Whether a label says how many pods in a way that gives no bounds. */
 export const hasUnreadAmount = (text: string): boolean => OTHER_AMOUNT.test(normalized(text));
 
+/** Japanese and Korean count with a word that is translated as `times`. */
+const COUNTER_WORD = /(?<=\d) times(?= or more| pod)/;
+
 /** The number of objects in `create 2 Pods` or `create at least 2 Pods`. */
 export function boundsIn(label: string): Bounds | undefined {
-  const text = normalized(label).replace(TARGET, '');
+  const text = normalized(label).replace(TARGET, '').replace(COUNTER_WORD, '');
   const [pattern, toBounds] = BOUNDS.find(([one]) => one.test(text)) ?? [OBJECTS];
   const [first, second = 0] = numbersIn(pattern, text);
   return first === undefined ? undefined : (toBounds?.(first, second) ?? [first, first]);

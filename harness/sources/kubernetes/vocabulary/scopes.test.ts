@@ -45,6 +45,7 @@ test.each([
     `${POD} | Scheduler->>API: Unschedulable | Note over API: a node joins | ${BIND}`,
     ['', 'oversized', 'oversized,room'],
   ],
+  [`kubectl->>API: 回滚 Deployment | ${CREATE}`, ['rollback', 'rollback']],
   [`${IMAGE} | ${CREATE} | kubectl->>API: rollout undo | ${CREATE}`, ['', '', 'rollback', 'rollback']],
   [`kubectl->>API: create Deployment (strategy: Recreate) | ${IMAGE}`, ['recreate', 'recreate']],
   [`${IMAGE} | Note over API: strategy is Recreate | ${CREATE}`, ['recreate', 'recreate']],
