@@ -47,6 +47,19 @@ test('a pod that fits on no node is at rest, and excuses nothing about another',
   expect(verdictOf(`${eviction} | Scheduler->>API: delete the Pod`, trace).outcome).toBe('violates');
 });
 
+test('an update that leaves the count alone starts no run of scaling, and a real one is still checked', async () => {
+  const trace = await simulate([
+    ...RUNNING,
+    { do: 'update', ...WEB },
+    SETTLE,
+    { do: 'scale', ...WEB, replicas: 4 },
+    SETTLE,
+  ]);
+  const scaling = 'kubectl->>API: scale the Deployment | Deployment controller->>API: scale the ReplicaSet';
+  expect(verdictOf(scaling, trace).instances.map(({ outcome }) => outcome)).toEqual(['conforms']);
+  expect(verdictOf(`${scaling} | Deployment controller->>API: create Pod`, trace).outcome).toBe('violates');
+});
+
 test('a deletion by force excuses nothing about the replacement', async () => {
   const trace = await simulate([...RUNNING, { do: 'evict', ...WEB, force: true }, SETTLE]);
   const eviction = `kubectl->>API: delete Pod | ${RC}: create a replacement | Kubelet->>Runtime: start container`;

@@ -56,6 +56,8 @@ export function findObjectRuns(flow: Flow, { contract, events, matched, isComple
 const matches = ({ messages, wrongStatus }: MatchedEvent, message: number): boolean =>
   messages.includes(message) || wrongStatus.includes(message);
 
+const mayScale = ({ change, keepsCount }: ObjectEvent['fact']): boolean => change !== 'image' && !keepsCount;
+
 /** A failed request counts only if the diagram draws its status. A lost message matches only a crossed arrow. */
 function candidatesOf(
   { messages }: Contract,
@@ -77,7 +79,7 @@ function candidatesOf(
   if (refusal !== undefined) return matching.filter(({ fact }) => isDrawnRefusal(step, fact));
   return matching
     .filter(({ fact }) => (change ?? fact.change) === fact.change)
-    .filter(({ fact }) => action !== 'scale' || fact.change !== 'image')
+    .filter(({ fact }) => action !== 'scale' || mayScale(fact))
     .filter(({ fact }) => isUnready !== true || fact.isUnready)
     .filter(isAsDrawn);
 }

@@ -8,7 +8,7 @@ import { HELD, namesIn, newEpisode, type Episode, type Family, type Names, type 
 import { CRASH, DELETION, isFromOutside, POD_CREATION } from './patterns.ts';
 import { recordPod } from './pods.ts';
 import { disturb } from './rest.ts';
-import { numberOf, recordSpec } from './specs.ts';
+import { isUpdateWithSameCount, numberOf, recordSpec } from './specs.ts';
 
 /** What is known about a request or message. */
 export interface Fact {
@@ -31,6 +31,8 @@ export interface Fact {
   /** Its sender has had a setback, so it may repeat what it did. */
   readonly mayBeRetry: boolean;
   readonly change: Change | undefined;
+  /** A user updates its workload and leaves the count alone, as when adding an annotation. */
+  readonly keepsCount: boolean;
   /** The store's revision that it wrote or delivers. */
   readonly revision: Attribute | undefined;
   /** The desired count that it writes. */
@@ -84,6 +86,7 @@ function record(exchange: Exchange, families: Map<string, Family>): Fact | undef
   if (!isFailed) noteAdoption(keys, families);
   if (isCleanUp(exchange, family)) return undefined;
   const pod = family.pods.get(String(names.pod));
+  const keepsCount = isUpdateWithSameCount(exchange, family, keys);
   const change = isFailed ? undefined : applyTo(family, exchange, keys);
   // Nothing that a diagram draws is left to do for a pod that had ended before.
   if (pod?.state === 'ended' && pod.since !== family.episode) return undefined;
@@ -110,6 +113,7 @@ function record(exchange: Exchange, families: Map<string, Family>): Fact | undef
     isOfPodStart: !family.disturbedPods.has(names.pod),
     mayBeRetry,
     change,
+    keepsCount,
     revision,
     desired: numberOf(values.desired),
     shortfall: numberOf(Number(values.desired) - Number(values.current)),

@@ -28,6 +28,14 @@ export function recordSpec(
   return change;
 }
 
+const WORKLOAD_UPDATE = /^user>\w+ (PUT|PATCH) \S+\/(deployments|replicasets)\/[^/ ]+ /;
+
+/** Whether a user writes a workload with the count that it is known to have. Ask before the write is recorded. */
+export function isUpdateWithSameCount({ text, values }: Exchange, { specs }: Family, keys: readonly string[]): boolean {
+  const before = specs.get(String(keys.at(-1)))?.desired;
+  return before !== undefined && before === values.desired && WORKLOAD_UPDATE.test(text);
+}
+
 /** Without the hash of a template, its image stands for it. */
 function recordRollout(episode: Episode, specs: readonly Values[], before: Values, after: Values): void {
   const field = after.template === undefined ? 'image' : 'template';
