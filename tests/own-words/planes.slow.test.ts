@@ -2,7 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from '@jest/globals';
+import { runProgram } from '../../harness/cli/index.ts';
 import { check, readTraceText } from '../../harness/index.ts';
+import { verdictIo } from '../../harness/testing/index.ts';
 import { CONTRACTS, UNBOUND } from './verdicts.ts';
 
 function outcomesOf(plane: string, name: string, contracts = CONTRACTS): string[] {
@@ -35,4 +37,13 @@ test('without a binding, the scheduler hears of the new pod, although a deletion
 
 test('without a binding, a later scaling does not excuse a status that came before the start', () => {
   expect(outcomesOf('python', 'bad-status-before-run', UNBOUND)).toEqual(['violates', 'violates']);
+});
+
+test('the Node plane follows its own diagram, and its bug is shown with the types of its messages', async () => {
+  const folder = 'tests/own-words/planes/node';
+  const io = verdictIo();
+  const exitOf = (trace: string) =>
+    runProgram(io, ['check', `${folder}/create-replicaset.md`, '--trace', `${folder}/traces/${trace}.json.gz`], '0');
+  expect([await exitOf('good'), await exitOf('bad-status-first')]).toEqual([0, 1]);
+  expect(io.printed()).toMatch(/✗ Kubelet → ApiServer +UpdatePodStatus +line 23/);
 });

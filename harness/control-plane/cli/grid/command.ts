@@ -36,7 +36,7 @@ export interface GridFlags extends SpecOptions, RunOptions, ReportFiles, Gate {
 const delaysAdvice = (path = '/trace/delays'): string[] => [
   'To vary the timing, let the server delay its messages. With Express, that takes these lines:',
   '  let delays = {};',
-  `  app.put('${path}', (req, res) => res.json((delays = req.body)));`,
+  `  app.put('${path}', express.json(), (req, res) => res.json((delays = req.body)));`,
   '  await sleep(delays[from]?.[to] ?? 0); // before each message is recorded and delivered',
 ];
 

@@ -68,6 +68,12 @@ export function eventsOf(messages: readonly Message[]): readonly SourcedEvent[] 
 
 const idOf = ({ sourced: { event } }: Message): string => `${event.domain ?? 'event'}:${event.seq}`;
 
+/** The label may come from a field `name` that only names the object. Another field then says what happened. */
+function recordedText({ sourced: { event }, names, texts }: Message): string {
+  const isName = (text: string): boolean => Object.values(names).includes(text);
+  return [event.label, ...texts].find((text) => !isName(text)) ?? event.label;
+}
+
 function eventOf(message: Message, content: Content, namespace: string | undefined): TraceEvent {
   const { event } = message.sourced;
   const attributes: Attributes = {
@@ -77,7 +83,7 @@ function eventOf(message: Message, content: Content, namespace: string | undefin
     ...content.attributes,
     'recorded.from': event.from,
     'recorded.to': event.to,
-    [RECORDED_TEXT]: event.label,
+    [RECORDED_TEXT]: recordedText(message),
   };
   return {
     ...pick(event, ['receivedSeq', 'point', 'time', 'receivedTime', 'domain', 'receivedDomain']),

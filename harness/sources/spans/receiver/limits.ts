@@ -1,4 +1,4 @@
-/** The limits on a receiver's memory and work. docs/reference/limits.md lists them. */
+/** The limits on a receiver's memory and work. harness/large-traces/README.md lists them. */
 import { getHeapStatistics } from 'node:v8';
 
 export const REQUEST_TIMEOUT_MS = 30_000;
