@@ -9,6 +9,7 @@ import { join, resolve } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type * as Library from '../../harness/index.ts';
 import { interfaceOf } from './interface.ts';
+import { saveSpecs } from './shipped-specs.ts';
 import { saveProject } from './stored-project.ts';
 
 const [checkout, folderName] = process.argv.slice(2);
@@ -87,10 +88,25 @@ function storeReplicas(): void {
   keep('replicas-merge', 1, 'merge replicas/result.json --json');
 }
 
+/** A log with values and a resend, whose fields a config names. */
+function storeLog(): void {
+  const check = 'check --config log/asdrawn.config.yaml';
+  keep('log-good', 0, `${check} --json`);
+  keep('log-bug', 1, `${check} --trace log/bug.jsonl --json`);
+  write(`${check} --trace log/bug.jsonl --save-result log/result.json`);
+  keep('log-merge', 1, 'merge log/result.json --config log/asdrawn.config.yaml --json');
+}
+
 function storeScenario(): void {
   for (const file of ['diagram.txt', 'diagram.bindings.yaml'])
     fs.cpSync(join(root, 'specs/create-pod', file), join('pod', file));
   keep('scenario', 0, 'conformance pod --system $ROOT/reference-impl/system.ts --scenario scenario.json --json');
+  if (!has('conformance --grid')) return;
+  keep(
+    'grid-replay',
+    0,
+    'conformance pod --grid --system $ROOT/reference-impl/simulation/index.ts --replay replicaset=2 --json',
+  );
 }
 
 function storeFuzzFailure(): void {
@@ -235,6 +251,7 @@ if (has('check --calls')) {
 if (has('check --update-lock')) storeSuiteGate();
 else drop('suite-gate');
 storeReplicas();
+storeLog();
 drop('node_modules', 'reports', '.asdrawn', 'spans.mjs');
 
 for (const file of fs.readdirSync('.', { recursive: true, encoding: 'utf8' })) {
@@ -245,5 +262,6 @@ for (const file of fs.readdirSync('.', { recursive: true, encoding: 'utf8' })) {
   if (portable !== text) fs.writeFileSync(file, portable, 'latin1');
 }
 saveProject(folderName, project);
+saveSpecs(folderName, join(root, 'specs'));
 fs.writeFileSync(join(target, 'release.json'), `${JSON.stringify({ runs, interface: names }, null, 2)}\n`);
 fs.rmSync(project, { recursive: true });

@@ -1,0 +1,133 @@
+# A ReplicaSet that a user creates, and its pods.
+diagram: k8s-event-seq-complicate.md
+only: has(k8s.replicaset.name) && !has(k8s.deployment.name)
+instance: [replicaset, pod]
+parameters:
+  namespace: { example: default }
+  replicaset: { example: my-replicaset, from: k8s.replicaset.name }
+  pod: { example: my-pod-xxx, from: k8s.pod.name }
+concurrent: [Watch ReplicaSets, Watch Pods without Node assignment, Watch Pods with Node assignment]
+loops: # a created pod must be bound, and a bound pod must be started
+  Watch Pods without Node assignment: { required: true }
+  Watch Pods with Node assignment: { required: true }
+unordered: # the store may report the next change while the controller still handles the previous one
+  - [Persist Pod object, Notify ReplicaSet change]
+  - ["Etcd --> ApiServer: Acknowledge write (OK)", Notify ReplicaSet change]
+  - [Delete Pod object, Notify ReplicaSet change]
+  - [Acknowledge delete, Notify ReplicaSet change]
+messages:
+  Persist ReplicaSet object: PUT /registry/replicasets/*/{replicaset}
+  Notify ReplicaSet change:
+    via: ApiServer
+    times: 1+ # several changes may be handled at once
+    when: k8s.resource == "replicasets" && kind != "lost"
+  Delegate handling ReplicaSet change: k8s.resource == "replicasets" # a sync may also be triggered by a pod
+  List Pods matching ReplicaSet selector:
+    match: GET /api/v1/namespaces/*/pods?labelSelector
+    inside: Delegate handling ReplicaSet change
+  Persist Pod object: { when: "!has(k8s.deletion.started)" }
+  Delete Pod object:
+    match: has(k8s.pod.name) && (db.operation.name == "DELETE" || has(k8s.deletion.started))
+    erratum: a bound pod is only marked for deletion here; its kubelet removes it (specs/pod-deletion)
+    retry: 9 # the API server repeats a write after a conflict
+  update pod object: { when: "!has(k8s.deletion.started)", retry: 9 }
+  Notify Pod change:
+    via: ApiServer
+    when: has(k8s.pod.name) && k8s.watch.type == "ADDED" && kind != "lost"
+  Assign Node to Pod:
+    match: POST /api/v1/namespaces/*/pods/{pod}/binding
+    erratum: a pod is bound through pods/binding; pods/status cannot set the node
+  "ApiServer --> Scheduler: return status object":
+    when: status == 201 || status == 404
+    erratum: pods/binding replies 201, or 404 if the pod was deleted
+  create container from pod spec: { match: CreateContainer, when: has(k8s.pod.name) }
+  start container: { match: StartContainer, when: has(k8s.pod.name) }
+  update pod status with container id and status:
+    match: PATCH /api/v1/namespaces/*/pods/{pod}/status
+    when: k8s.pod.phase == "Running"
+exceptions: # correct behavior that the diagram leaves out; see docs/fuzzing.md
+  the pod was deleted before it ran:
+    after:
+      - "ApiServer -> Etcd: DELETE /registry/pods/*/{pod}"
+      - "ApiServer -> Etcd: has(k8s.deletion.started)"
+    stop: true
+    fail: [404, 409]
+  the scheduler found the pod by listing, after a restart or an expired watch:
+    after: ["Scheduler -> Scheduler: FoundByList"]
+    omit: [Etcd -> Scheduler]
+    repeat: ["Scheduler -> ApiServer: Get"]
+  the scheduler lost a reply:
+    after: ["Scheduler -> Scheduler: ConnectionFailed"]
+    repeat: ["Scheduler -> ApiServer: Get"]
+  the kubelet found the pod by listing, after a restart or an expired watch:
+    after: ["Kubelet -> Kubelet: FoundByList"]
+    omit: [Etcd -> Kubelet]
+    repeat: ["Kubelet -> ApiServer: Get", create container, update pod status]
+  the kubelet lost a reply:
+    after: ["Kubelet -> Kubelet: ConnectionFailed"]
+    repeat: [update pod status]
+  the container exited and was restarted:
+    after: ["Docker -x Kubelet: ContainerDied", "Kubelet -> Kubelet: FoundExited"]
+    repeat: [create container, start container, update pod status, update pod status]
+  the controller synced after listing or after a failed sync:
+    after:
+      - match: "ControllerManager -> ControllerManager: FoundByList"
+        when: k8s.resource == "replicasets"
+      - "ReplicaSetController -> ReplicaSetController: SyncFailed"
+    omit: [Notify ReplicaSet change]
+  the ReplicaSet was deleted before it had a pod:
+    after: ["ApiServer -> Etcd: DELETE /registry/replicasets/*/{replicaset}"]
+    stop: true
+  another client had already deleted the pod:
+    after:
+      - "User -> ApiServer: DELETE /api/v1/namespaces/*/pods/{pod}"
+      - "GarbageCollector -> ApiServer: DELETE /api/v1/namespaces/*/pods/{pod}"
+    omit: [Delete Pod object]
+---
+# A deployment that a user creates; the diagram leaves out its ReplicaSet and the controllers.
+diagram: k8s-events-seq-simple.md
+only: has(k8s.deployment.name)
+instance: [deployment, pod]
+parameters:
+  deployment: k8s.deployment.name
+  pod: k8s.pod.name
+messages:
+  create deployment: POST /apis/apps/v1/namespaces/*/deployments
+  write: # appears three times; the API server repeats an update after a conflict
+    - PUT /registry/deployments/*/{deployment}
+    - { match: "PUT /registry/pods/*/{pod}", retry: 9 }
+    - { match: "PUT /registry/pods/*/{pod}", retry: 9 }
+  watcher - API Server(new pod): k8s.resource == "pods" && k8s.watch.type == "ADDED"
+  bind pod: POST /api/v1/namespaces/*/pods/{pod}/binding
+  watcher - API Server(bound pod): k8s.resource == "pods" && k8s.watch.type == "ADDED"
+  docker run: # one arrow, two calls
+    fold: [CreateContainer, StartContainer]
+  update pod status:
+    match: PATCH /api/v1/namespaces/*/pods/{pod}/status
+    when: k8s.pod.phase == "Running"
+exceptions: # correct behavior that the diagram leaves out; see docs/fuzzing.md
+  the pod was deleted before it ran:
+    after:
+      - "ApiServer -> Etcd: DELETE /registry/pods/*/{pod}"
+      - "ApiServer -> Etcd: has(k8s.deletion.started)"
+    stop: true
+    fail: [404, 409]
+  the deployment never needed a pod:
+    after:
+      - "ApiServer -> Etcd: DELETE /registry/deployments/*/{deployment}"
+      - match: "ApiServer -> Etcd: PUT /registry/deployments/*/{deployment}"
+        when: k8s.replicas.desired == 0
+    stop: true
+  the scheduler found the pod by listing, after a restart or an expired watch:
+    after: ["Scheduler -> Scheduler: FoundByList"]
+    omit: [watcher - API Server(new pod)]
+  the kubelet found the pod by listing, after a restart or an expired watch:
+    after: ["Kubelet -> Kubelet: FoundByList"]
+    omit: [watcher - API Server(bound pod)]
+    repeat: [docker run, update pod status]
+  the kubelet lost a reply:
+    after: ["Kubelet -> Kubelet: ConnectionFailed"]
+    repeat: [update pod status]
+  the container exited and was restarted:
+    after: ["Docker -x Kubelet: ContainerDied", "Kubelet -> Kubelet: FoundExited"]
+    repeat: [docker run, update pod status, update pod status]
