@@ -10,7 +10,7 @@ import type { CliRequest } from './warm-cli.ts';
 const REQUESTS = 3;
 const EXIT_CODES = 4;
 
-const io: Io = {
+const io: Omit<Io, 'annotate'> = {
   out: (text) => process.stdout.write(text),
   err: (text) => process.stderr.write(text),
   controlPlane,

@@ -105,7 +105,7 @@ function storeScenario(): void {
   keep(
     'grid-replay',
     0,
-    'conformance pod --grid --system $ROOT/reference-impl/simulation/index.ts --replay replicaset=2 --json',
+    'conformance pod --grid --system $ROOT/reference-impl/simulation/index.ts --replay pod --json',
   );
 }
 

@@ -1,0 +1,3 @@
+duplicates: allow
+parameters:
+  key: { same: true }
