@@ -3,10 +3,10 @@ import { readFileSync } from 'node:fs';
 import { runProgram } from '../../harness/cli/index.ts';
 import { captureIo } from '../../harness/testing/capture-io.ts';
 
-const page = readFileSync('docs/kubernetes/checking.md', 'utf8').replace(/\\\n */g, '');
+const page = readFileSync('tests/kubernetes/README.md', 'utf8').replace(/\\\n */g, '');
 const examples = [...page.matchAll(/^npx asdrawn (.+)\n# exit (\d): (.+)$/gm)].map((match) => match.slice(1));
 
-test.each(examples)('docs/kubernetes/checking.md: asdrawn %s exits with %s', async (command, code, text) => {
+test.each(examples)('the README: asdrawn %s exits with %s', async (command, code, text) => {
   const io = captureIo();
   expect(await runProgram(io, command.split(' '), '0')).toBe(Number(code));
   expect(io.printed()).toContain(text);
