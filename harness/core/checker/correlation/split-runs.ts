@@ -1,6 +1,7 @@
 /** Splits the events of overlapping runs, when nothing in them says which run they belong to. */
 import { FAIL, type Term } from '../algebra/terms.ts';
-import { messageOf, sendOf } from '../algebra/occurrence.ts';
+import { sendOf } from '../algebra/occurrence.ts';
+import { requiresMoreThanLoops } from '../automaton/loop-runs.ts';
 import { baseOf, occurrencesOf, stepTerm, type End, type Machine } from '../automaton/step.ts';
 
 /** An event, or one of its ends. */
@@ -100,12 +101,11 @@ class SplitSearch {
 
   readonly #isFinished = ({ term }: Run): boolean => this.#machine.deriver.accepts(term);
 
-  /** A run opens with a request of the first sender. If a loop is all that it requires, the loop's label says whether it may overlap. */
+  /** A run opens with a request of the first sender. */
   readonly #opensRun = (message: number): boolean => {
-    const { contract, recurring, deriver, initial } = this.#machine;
+    const { contract, recurring } = this.#machine;
     if (contract.messages[message]?.from !== contract.messages[0]?.from) return false;
-    const happensOnce = (one: number): boolean => !recurring.has(baseOf(this.#machine, one));
-    return happensOnce(message) || [...deriver.required(initial)].map(messageOf).some(happensOnce);
+    return !recurring.has(baseOf(this.#machine, message)) || requiresMoreThanLoops(this.#machine);
   };
 
   #fail(): void {

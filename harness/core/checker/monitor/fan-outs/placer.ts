@@ -1,4 +1,5 @@
 /** Lists the places that a step may have in a reading: in a current run, in the background, or at the start of a run. */
+import { requiresMoreThanLoops } from '../../automaton/loop-runs.ts';
 import { getOrCompute } from '../../../base/collections/index.ts';
 import { pathTo, repeats, scopeOf } from '../members/layout.ts';
 import { NO_CAST } from '../members/nodes.ts';
@@ -206,9 +207,13 @@ export class Placer {
     if (this.#runs === 'once') return false;
     if (previous === DONE || this.#evidence.unobserved !== 0n) return true;
     const isRepeated = pathTo(machine.contract, move.candidate.message).some(repeats);
-    if (this.#runs === 'overlapping') return !isRepeated || this.#close(previous, 'next-run') instanceof Part;
+    if (this.#runs === 'overlapping') return !isRepeated || this.#mayOverlapInLoop(previous);
     if (this.#runs === 'of-one-key' && (isRepeated || orderings.gates.length === 0)) return !this.#hasOptions(previous);
     return previous.take(move, undefined).every(({ obstacles }) => obstacles.length > 0);
+  }
+
+  #mayOverlapInLoop(previous: Part): boolean {
+    return requiresMoreThanLoops(this.#program.machine) || this.#close(previous, 'next-run') instanceof Part;
   }
 
   #hasOptions(part: Part): boolean {
