@@ -52,6 +52,8 @@ test.each([
   ['running or failed', undefined],
   ['the user or an error', undefined],
   ['timeout or error', error],
+  ['a timeout or error', error],
+  ['rate limited or error', error],
   ['no error', undefined],
   ['broken', undefined],
   ['book', undefined],

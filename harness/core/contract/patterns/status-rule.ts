@@ -170,9 +170,13 @@ function numberIn(text: string): SingleStatusRule | null {
   return null;
 }
 
-/** Whether the label names a result or an error, as `running or failed` does. `timeout or error` names two errors. */
+/** An unknown word may be another error, as in `rate limited or error`. So a result is a thing, or a known state. */
+const RESULT_OR_ERROR =
+  /^((?:an?|the)\s.+|running|started|ready|created|done|found)\sor\s(?:an?\s)?(?:error|failed|failure)$/iu;
+
+/** Whether the label names a result or an error, as `running or failed` does. `a timeout or error` names two errors. */
 function isResultOrError(label: string): boolean {
-  const result = /^(.+)\sor\s(?:an?\s)?(?:error|failed|failure)$/iu.exec(label)?.[1];
+  const result = RESULT_OR_ERROR.exec(label)?.[1];
   return result !== undefined && !suggestsError(result);
 }
 
