@@ -29,6 +29,8 @@ interface Run {
   readonly key: string | undefined;
   /** Its groups that have further steps. */
   readonly groups: readonly number[];
+  /** A later run of its key has taken a step. That run may have ended since. */
+  readonly isOvertaken?: true;
 }
 
 interface Choice {
@@ -154,13 +156,16 @@ class SplitSearch {
     const groups = run.groups
       .filter((other) => other !== group)
       .concat(this.#lastSteps.get(group) === step ? [] : group);
-    const others = state.runs.filter(({ number }) => number !== run.number);
+    const isPassed = (other: Run): boolean => other.key === key && other.number < run.number;
+    const others = state.runs
+      .filter(({ number }) => number !== run.number)
+      .map((other): Run => (isPassed(other) ? { ...other, isOvertaken: true } : other));
     const overlaps = (other: Run): boolean =>
       other.key === key && (other.number > run.number || !this.#isFinished(other));
     return {
       runs: this.#active([...others, { ...run, key, groups }]),
       started: Math.max(state.started, run.number),
-      hasOverlap: state.hasOverlap || others.some(overlaps),
+      hasOverlap: state.hasOverlap || run.isOvertaken === true || others.some(overlaps),
       choices: { group, run: run.number, earlier: state.choices },
     };
   }
