@@ -140,7 +140,7 @@ describe.each(transcriptFiles())('the traces of %s', (file) => {
   });
 
   test('are checked without reading an attribute that the index drops', () => {
-    for (const { contract, trace } of cases.slice(0, RUNS)) {
+    for (const { contract, trace } of cases) {
       const { isMatched, identifiers } = projectionOf([contract]);
       const read = new Set<string>();
       const spy: ProxyHandler<NonNullable<TraceEvent['attributes']>> = {
@@ -152,8 +152,12 @@ describe.each(transcriptFiles())('the traces of %s', (file) => {
           trace.events.map(({ event }) => ({ ...event, attributes: new Proxy(event.attributes ?? {}, spy) })),
         ),
       };
-      check(contract, spied);
-      expect([...read].filter((name) => !isMatched(name) && !identifiers.includes(name))).toEqual([]);
+      const findings = check(contract, spied).instances.map(({ finding }) => finding?.text ?? '');
+      // The advice for overlapping runs names any field that separates them. It changes no outcome.
+      const isAdvised = (name: string) => findings.some((text) => text.includes(`"${name}" separates them`));
+      expect([...read].filter((name) => !isMatched(name) && !identifiers.includes(name) && !isAdvised(name))).toEqual(
+        [],
+      );
     }
   });
 });

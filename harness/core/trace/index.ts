@@ -21,6 +21,7 @@ export {
   type DrawnAs,
   type FieldMap,
 } from './plain/index.ts';
+export { RECORDED_TEXT } from './recorded-text.ts';
 export { TOLERANCES } from './tolerances.ts';
 export type { TimeUnit } from './time-units.ts';
 export { createRecorder, toNdjson } from './recorder.ts';

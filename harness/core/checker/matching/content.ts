@@ -14,7 +14,7 @@ import {
   type UrlTemplate,
 } from '../../contract/index.ts';
 import { conventionOf } from '../../operations/index.ts';
-import type { Attribute, TraceEvent } from '../../trace/index.ts';
+import { RECORDED_TEXT, type Attribute, type TraceEvent } from '../../trace/index.ts';
 import { argumentsTest } from './arguments.ts';
 import { isFramed, unmetFields } from './frames.ts';
 import { BY_NAME, IN_FULL, labelRule, type Fit } from './label-rule.ts';
@@ -33,6 +33,7 @@ export const MATCHED_ATTRIBUTES: readonly string[] = [
   'http.request.method',
   'url.path',
   'url.query',
+  RECORDED_TEXT,
   ...STATUS_ATTRIBUTES,
 ];
 

@@ -1,5 +1,5 @@
 import { callsOfReply, type Contract, type ContractMessage } from '../../contract/index.ts';
-import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
+import { RECORDED_TEXT, type SourcedEvent, type TraceEvent } from '../../trace/index.ts';
 import { compare, patternOf, wordsInCommon } from '../matching/compare.ts';
 import { frameDifference } from '../matching/frames.ts';
 import { contentOf, statusOf, testOf, type Values } from '../matching/matcher.ts';
@@ -75,7 +75,7 @@ function otherLabel(
   // For spans, the report suggests a binding entry instead.
   if (message.pattern === undefined || label === undefined || event.span !== undefined) return undefined;
   // The label of a translated event is not the system's, so it cannot be misspelled.
-  if (event.attributes?.['recorded.text'] !== undefined) return undefined;
+  if (event.attributes?.[RECORDED_TEXT] !== undefined) return undefined;
   const parts = compare(contract, message, event);
   if (!parts.includes('label') || parts.some((part) => part !== 'label' && part !== 'condition')) return undefined;
   const wordsShared = wordsInCommon(`${label} ${contract.drawn[message.drawn]?.text ?? ''}`, event.label);

@@ -1,6 +1,6 @@
 /** Joins each request of a control plane's trace with its reply and the write that it caused. */
 import { foldName } from '../../../core/contract/index.ts';
-import type { Attribute, TraceEvent } from '../../../core/trace/index.ts';
+import { RECORDED_TEXT, type Attribute, type TraceEvent } from '../../../core/trace/index.ts';
 import { statusOf } from '../../../core/checker/matching/status.ts';
 
 const ATTRIBUTES = {
@@ -27,7 +27,7 @@ const ATTRIBUTES = {
   grace: 'k8s.deletion.grace_seconds',
   dryRun: 'k8s.dry_run',
   revision: 'etcd.revision',
-  ownText: 'recorded.text',
+  ownText: RECORDED_TEXT,
 } as const;
 
 /** The attributes that the history reads. */

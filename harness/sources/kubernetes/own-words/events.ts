@@ -1,8 +1,7 @@
 /** Writes each message as the event that docs/kubernetes/implementers.md defines for it. */
 import { pick } from '../../../core/base/collections/index.ts';
-import type { Attribute, SourcedEvent, TraceEvent } from '../../../core/trace/index.ts';
+import { RECORDED_TEXT, type Attribute, type SourcedEvent, type TraceEvent } from '../../../core/trace/index.ts';
 import { isNamed, kindNamed, KINDS, type Message } from './message.ts';
-import { RECORDED_TEXT } from './recognize.ts';
 import { outcomeOf } from './replies.ts';
 import { namespaceOf, valuesOf } from './values.ts';
 

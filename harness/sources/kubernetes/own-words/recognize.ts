@@ -1,12 +1,9 @@
 /** Decides whether a trace is a control plane's, in other words than those of docs/kubernetes/implementers.md. */
-import type { SourcedEvent, Trace, TraceEvent } from '../../../core/trace/index.ts';
+import { RECORDED_TEXT, type SourcedEvent, type Trace, type TraceEvent } from '../../../core/trace/index.ts';
 import { isNamed, messagesOf, partyOf } from './message.ts';
 import { readObjects } from './objects.ts';
 
 type Events = Pick<Trace, 'events'>;
-
-/** The attribute in which a translated event keeps its own text. */
-export const RECORDED_TEXT = 'recorded.text';
 
 /** Whether the event is the result of a translation. */
 export const isTranslated = ({ attributes }: TraceEvent): boolean => attributes?.[RECORDED_TEXT] !== undefined;
