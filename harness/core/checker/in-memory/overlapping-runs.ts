@@ -80,7 +80,10 @@ function splitInstances(found: Findings, check: RunCheck): readonly InstanceVerd
   const runCount = new Set(split.runs.values()).size;
   const trial = bestField(found, check, runCount);
   const { result } = split;
-  if (result !== 'fails') return instances.map((one) => undecided(one, `${REASONS[result]}; ${adviceOf(trial)}`));
+  if (result !== 'fails') {
+    const reason = `${REASONS[result]}; ${adviceOf(trial)}`;
+    return instances.map((one) => undecided(one, reason));
+  }
   // The violation is certain. Separate runs usually show it better than "the first message was repeated".
   const separate = trial?.verdicts ?? checkBy(found, check, (_, index) => split.runs.get(groups[index] ?? index));
   return areRuns(separate, runCount) && isClearer(separate, instances) ? numbered(separate) : instances;
