@@ -4,6 +4,7 @@ import type { TraceEvent } from '../core/trace/index.ts';
 import type { Outcome, SpecVerdict } from '../core/verdict/index.ts';
 import { describeCase } from './describe-case.ts';
 import type { JudgedCase } from './judged-case.ts';
+import { asLinkedRuns, withOtherCalls, type Reading } from './oracle-readings.ts';
 import { OracleLimitError } from './oracle-search.ts';
 import {
   areConcurrentLoopsSupported,
@@ -68,6 +69,9 @@ export function compareJudges(testCase: JudgedCase): Compared {
       verdictsWithoutUncorrelated(contract, plain).some((one) => outcome === EXPECTED[classOf(one)][which]));
   if (agrees('complete', complete) && agrees('partial', partial))
     return { traits: [...traits, 'unassigned event with a warning'], difference: null };
+  const readings = [...withOtherCalls(plain), asLinkedRuns(plain)];
+  if (oracleClass !== 'conforms' && readings.some((reading) => outcomesOfReading(contract, reading) === actual))
+    return { traits: [...traits, 'another reading of a reply'], difference: null };
   return { traits, difference: `The oracle says ${expected}; the checker says ${actual}:\n${describeCase(testCase)}` };
 }
 
@@ -88,6 +92,18 @@ function verdictsWithoutUncorrelated(contract: Contract, events: readonly TraceE
       return tryOracle(contract, others) ?? [];
     }),
   );
+}
+
+/** The oracle's outcomes for all parts together. Null if it exceeds its limit. */
+function outcomesOfReading(contract: Contract, parts: Reading): string | null {
+  const verdicts = parts.flatMap((part) => tryOracle(contract, part) ?? []);
+  if (verdicts.length < parts.length) return null;
+  const whole = {
+    conforms: verdicts.every(({ conforms }) => conforms),
+    viable: verdicts.every(({ viable }) => viable),
+  };
+  // Another reading can only excuse a trace. It must not confirm a violation that the first reading lacks.
+  return whole.viable ? formatOutcomes(EXPECTED[classOf(whole)]) : null;
 }
 
 const isUnassignedWarning = (remark: string): boolean => remark.includes(' not assigned to any instance');

@@ -76,6 +76,7 @@ const SHARES_MAX: Readonly<Record<string, number>> = {
   'no matching event': 0.08,
   'reply before its call': 0.025,
   'unassigned event with a warning': 0.001,
+  'another reading of a reply': 0.0005,
   inconclusive: 0.005,
   'overlapping runs': 0.05,
   'unsupported by the oracle': 0.0005,

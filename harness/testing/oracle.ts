@@ -1,4 +1,5 @@
 import {
+  callsOfReply,
   childrenOf,
   repliesAfterLoops,
   type Contract,
@@ -336,9 +337,7 @@ function candidatesFor(contract: Contract, event: TraceEvent, call: TraceEvent |
     if (message.entry !== undefined || !matchesMessage(event, message, contract)) continue;
     if (lacksLabelText(event, message)) continue;
     const calls = event.kind === 'reply' ? (message.match.orReply?.calls ?? []) : [];
-    const request = [...calls, ...(message.replyOf === undefined ? [] : [message.replyOf])].flatMap(
-      (index) => contract.messages[index] ?? [],
-    );
+    const request = [...calls, ...callsOfReply(message)].flatMap((index) => contract.messages[index] ?? []);
     if (request.length === 0 || includesCall(request)) candidates |= 1 << message.index;
   }
   return candidates;

@@ -47,24 +47,31 @@ const explain = (diagram: string, events: readonly object[], { reason, instances
     textOf(events),
   ].join('\n');
 
+/** A heartbeat's `OK` has no drawn ID. Only trace IDs show that it is not a drawn `OK` that lacks one. */
+const doubtsHeartbeat = ({ outcome, instances }: SpecVerdict): boolean =>
+  outcome === 'inconclusive' && instances.some(({ reason }) => reason?.includes('call that has no reply arrow'));
+
 describe('overlapping runs whose first arrow draws an ID', () => {
   test('have the same outcome without their trace IDs, also in an index', async () => {
     const seen = new Set<string>();
+    let doubts = 0;
     const property = fc.asyncProperty(overlapping, fc.boolean(), async (trial, drawsAll) => {
       const diagram = diagramOf(trial, drawsAll);
       const contract = contractOf(diagram);
       for (const execution of [correctExecution(trial), ...faultyExecutions(trial, trial.bugs).slice(0, 3)]) {
         const { outcome } = inMemory(contract, eventsOf(trial, execution, true));
         const events = eventsOf(trial, execution, false);
-        for (const verdict of [inMemory(contract, events), await indexed(contract, events)])
-          if (verdict.outcome !== outcome)
-            throw new Error(`${verdict.outcome}, but ${outcome} with IDs\n${explain(diagram, events, verdict)}`);
+        const verdicts = [inMemory(contract, events), await indexed(contract, events)];
+        for (const verdict of verdicts.filter((one) => one.outcome !== outcome))
+          if (doubtsHeartbeat(verdict)) doubts++;
+          else throw new Error(`${verdict.outcome}, but ${outcome} with IDs\n${explain(diagram, events, verdict)}`);
         if (execution.bug === undefined) expect(outcome).not.toBe('violates');
         seen.add(outcome);
       }
     });
     await fc.assert(property, { numRuns });
     expect([...seen]).toEqual(expect.arrayContaining(['conforms', 'violates']));
+    expect(doubts).toBeLessThanOrEqual(numRuns / 20);
   });
 
   test('never pass --sure if one drawn value is changed', async () => {
