@@ -115,7 +115,7 @@ export class CorrelationResolver {
     if (context.skipped === null || input.broadcast !== null || !holdsConcurrent(contract.term)) return false;
     const isConsumed = (event: MatchedEvent): boolean =>
       candidatesOfEvent(event).length === 0 || facts.accounted?.has(event.index) === true;
-    if (this.#settled.size === slices.length && slices.every(({ events }) => events.every(isConsumed))) return false;
+    if (this.#haveAllConformed() && slices.every(({ events }) => events.every(isConsumed))) return false;
     const searchMonitor = withinLimits(input.createTrialMonitor);
     if (searchMonitor instanceof LimitExceeded) return false;
     const trials = assignExhaustively({
@@ -141,6 +141,12 @@ export class CorrelationResolver {
       else for (const index of trial.accounted) context.claimAnonymously(index);
     }
     return true;
+  }
+
+  /** In a partial trace, an instance may be settled although it is unfinished. Another assignment may finish it. */
+  #haveAllConformed(): boolean {
+    const { input, verdicts } = this.#context;
+    return this.#settled.size === input.slices.length && verdicts.flat().every(conforms);
   }
 
   #countBorrowed(slice: Slice, trial: Trial): void {
