@@ -149,6 +149,42 @@ describe('logs with both ends', () => {
   });
 });
 
+describe('a log that never waits', () => {
+  const contract = contractOf('C->>A: go; A-)B: note; opt; T-)A: tick; A-)B: wake; end; A-->>C: done');
+  const run = (...middle: readonly string[]): string[] => ['C>A go recv', 'A>B note send', ...middle, 'A>C done send'];
+  const timed = (lines: readonly string[], times: readonly number[]): string[] =>
+    lines.map((line, at) => `${line} @${times[at]}`);
+  const logsWith = (...second: readonly string[]): Logs => ({
+    // The undrawn `pong` crosses the first `note`, so for a moment no log waits for a message.
+    A: timed(['A>B ping send', ...run('B>A pong recv'), ...run(...second)], [0, 1, 2, 3, 3, 11, 12, 14, 15, 16]),
+    B: timed(['A>B ping recv', 'B>A pong send', 'A>B note recv', 'A>B note recv', 'A>B wake recv'], [1, 2, 5, 13, 17]),
+    C: timed(['C>A go send', 'A>C done recv', 'C>A go send', 'A>C done recv'], [0, 4, 10, 17]),
+    T: ['T>A tick send @13'],
+  });
+
+  test('may begin in a later run', async () => {
+    expect(summaryOf(await verdictOf(contract, logsWith('T>A tick recv', 'A>B wake send')))).toBe('conforms');
+  });
+
+  test('does not excuse a step that should wait for it', async () => {
+    expect(summaryOf(await verdictOf(contract, logsWith('A>B wake send', 'T>A tick recv')))).toMatch(/^violates/);
+  });
+});
+
+describe('a lost message, in requests that overtake each other', () => {
+  const contract = contractOf('loop 2 times; A-)B: item; A-xB: ping; end');
+  const eventsOf = (end: string, messages: string): string[] =>
+    messages.split(' ').map((one) => `A>B ${one.slice(0, -1)} ${end} traceId=${one.slice(-1)}`);
+  const A = eventsOf('send', 'itemb pingb itemb pingb itema pinga itema pinga');
+
+  test.each([
+    ['itema itema pinga itemb pingb itemb pingb', /^conforms$/],
+    ['pinga itema itema itemb pingb itemb pingb', /^violates/],
+  ])('received as %s', async (receipts, expected) => {
+    expect(summaryOf(await verdictOf(contract, { A, B: eventsOf('recv', receipts) }))).toMatch(expected);
+  });
+});
+
 describe('fields', () => {
   const eventsOf = (logs: Logs): unknown[] =>
     readTraceTexts(textsOf(logs)).value.events.map(({ event: { attributes, kind, receivedSeq } }) =>

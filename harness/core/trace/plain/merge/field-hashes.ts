@@ -34,6 +34,15 @@ export class FieldHashes {
     for (let at = row === 0 ? 0 : this.#ends.at(row - 1); at < end; at++) take(this.#hashes.at(at));
   }
 
+  /** The hash of a row's trace ID. */
+  traceIdOf(row: number): number | undefined {
+    let found: number | undefined;
+    this.forEachOf(row, (hash) => {
+      if (nameIn(hash) === TRACE_ID) found = hash;
+    });
+    return found;
+  }
+
   nameOf(number: number): string {
     return cell(this.names, number);
   }
@@ -53,6 +62,13 @@ export class FieldHashes {
     return this.names.push(name) - 1;
   }
 }
+
+/** A hash of 40 bits. */
+export const hashOfText = (text: string): number => valueIn(hashOf(0, text));
+
+/** One number for these attributes, whatever their order. */
+export const hashOfAttributes = ({ attributes = {} }: TraceEvent): number =>
+  Object.entries(attributes).reduce((sum, [name, value]) => sum + hashOfText(`${name}=${value}`), 0);
 
 /** Two multiplicative hashes of 20 bits each. */
 function hashOf(name: number, text: string): number {

@@ -32,6 +32,7 @@ const URGENCY = { receipt: 0, other: 1, unawaitedSend: 2 };
 export function interleave(rows: Rows, logs: readonly Log[], partners: Int32Array, logNumbers: Int32Array): Int32Array {
   const offsets = clockOffsets(rows, logs, partners, logNumbers);
   const cursors = logs.map((one, log) => ({ log, rows: one.rows, offset: cell(offsets, log), at: 0, time: 0 }));
+  const opening = openingRow(rows, cursors);
   const positions = new Int32Array(rows.size);
   const turns = new TinyQueue<Turn>([], byPrecedence);
   /** The log that is at the other end of a row's message, if there is one. */
@@ -40,19 +41,18 @@ export function interleave(rows: Rows, logs: readonly Log[], partners: Int32Arra
     const cursor = partner === NO_ROW ? undefined : cell(cursors, cell(logNumbers, partner));
     return cursor?.rows[cursor.at] === partner ? cursor : undefined;
   };
-  const urgencyOf = (row: number, { at }: Cursor): number | undefined => {
+  const urgencyOf = (row: number): number | undefined => {
     const partner = cell(partners, row);
     if (partner === NO_ROW) return URGENCY.other;
     if (rows.endAt(row) === 'receive') return positions[partner] === 0 ? undefined : URGENCY.receipt;
     const isAwaited = logNumbers[partner] === logNumbers[row] || partnerAt(row) !== undefined;
-    // A log's first message belongs to the first run. If it were late, the trace would seem to begin within a run.
-    return isAwaited || at === 0 ? URGENCY.other : URGENCY.unawaitedSend;
+    return isAwaited || row === opening ? URGENCY.other : URGENCY.unawaitedSend;
   };
   const enqueue = (cursor: Cursor | undefined): void => {
     const row = cursor?.rows[cursor.at];
     if (cursor === undefined || row === undefined) return;
     if (!Number.isNaN(rows.timeAt(row))) cursor.time = rows.timeAt(row) - cursor.offset;
-    const urgency = urgencyOf(row, cursor);
+    const urgency = urgencyOf(row);
     if (urgency === undefined) enqueue(partnerAt(row));
     else turns.push({ cursor, row, urgency, time: cursor.time });
   };
@@ -67,6 +67,17 @@ export function interleave(rows: Rows, logs: readonly Log[], partners: Int32Arra
     enqueue(partnerAt(row));
   }
   return positions;
+}
+
+/**
+ * The earliest of the sends with which a log begins. If it were late, the trace would seem to begin within a run. The
+ * first send of another log may belong to any run.
+ */
+function openingRow(rows: Rows, cursors: readonly Cursor[]): number | undefined {
+  return cursors
+    .flatMap(({ rows: [row], offset }) => (row === undefined ? [] : { row, time: rows.timeAt(row) - offset }))
+    .filter(({ row, time }) => rows.endAt(row) === 'send' && !Number.isNaN(time))
+    .sort((one, other) => one.time - other.time)[0]?.row;
 }
 
 const byPrecedence = (one: Turn, other: Turn): number =>

@@ -1,5 +1,5 @@
 /** Gives each receipt its send. Times play no part in this, so skew cannot change a pair. */
-import { append } from '../../../base/collections/index.ts';
+import { append, getOrCompute } from '../../../base/collections/index.ts';
 import type { EqualMessages } from './equal-messages.ts';
 import type { Log } from './logs.ts';
 import { cell } from './number-list.ts';
@@ -75,16 +75,21 @@ class Replay {
     while (this.#count < this.#rows.size) this.#advance(this.#ready.pop() ?? this.#force());
   }
 
-  /** Goes backwards, and moves each receipt to the latest equal send that lets no other message be overtaken. */
+  /** Goes backwards, and moves each receipt to the latest equal send that overtakes no message of its trace ID. */
   partners(): Int32Array {
     const partners = new Int32Array(this.#rows.size).fill(NO_ROW);
-    const laterSends = new Map<object, number>();
+    const byChannel = new Map<object, Map<number | undefined, number>>();
     for (let rank = this.#count - 1; rank >= 0; rank--) {
       const receipt = cell(this.#order, rank);
       if (this.#sends[receipt] === NO_ROW) continue;
-      const { channel } = this.#rows.routeAt(receipt);
-      const send = this.#takeLatest(receipt, Math.min(rank, laterSends.get(channel) ?? rank));
-      laterSends.set(channel, cell(this.#ranks, send));
+      const laterSends = getOrCompute(
+        byChannel,
+        this.#rows.routeAt(receipt).channel,
+        () => new Map<number | undefined, number>(),
+      );
+      const traceId = this.#rows.fields.traceIdOf(receipt);
+      const send = this.#takeLatest(receipt, Math.min(rank, laterSends.get(traceId) ?? rank));
+      laterSends.set(traceId, cell(this.#ranks, send));
       partners[receipt] = send;
       partners[send] = receipt;
     }
