@@ -49,6 +49,8 @@ const LOCKS =
   'par; A->>B: sign; B-->>A: signed; A->>B: lock; B-->>A: locked; A-)C: log; and; A->>B: lock; B-->>A: locked; end';
 const LOCKED =
   '>AB sign, >AB lock, <AB sign, <AB lock, >BA signed, >BA locked, <BA signed, >AB lock, <AB lock, >BA locked';
+const ITEMS = 'A-)B: open; loop; B-)C: item; end';
+const SENT = '>AB open, <AB open, >BC item @1, >BC item @2';
 const HELLO = 'A->>B: hello; B-->>A: welcome; A->>B: subscribe';
 
 test.each([
@@ -138,6 +140,14 @@ test.each([
     'AB ping, AB save, BA OK, BC write, BA OK, AC two, AC one',
   ],
   ['conforms', 'a reply that overtakes an equal one', LOCKS, `${LOCKED}, <BA locked, >AC log, <AC log, <BA locked`],
+  [
+    'violates',
+    'the same, if a field of both ends shows that it did not overtake',
+    LOCKS,
+    `${LOCKED.replace('>BA locked', '>BA locked @1')} @2, <BA locked @1, >AC log, <AC log, <BA locked @2`,
+  ],
+  ['violates', 'a step that a field shows to overtake its like', ITEMS, `${SENT}, <BC item @2, <BC item @1`],
+  ['conforms', 'the same steps in order', ITEMS, `${SENT}, <BC item @1, <BC item @2`],
   ['violates', 'a step before either of them', LOCKS, `${LOCKED}, >AC log, <AC log, <BA locked, <BA locked`],
   ['violates', 'an OK that crosses the only call', SAVE, '>AB save, >BA OK, <AB save, <BA OK, >AC done, <AC done'],
   [

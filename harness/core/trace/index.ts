@@ -6,6 +6,7 @@ export { readTraceTexts, type TraceText } from './read-logs.ts';
 export type { TraceLimits, TraceReader, TraceReadOptions } from './read-trace.ts';
 export {
   FIELD_KEYS,
+  hashOfAttributes,
   hasSeveralLogs,
   HEAD_CHARS,
   holdsPlainEvents,

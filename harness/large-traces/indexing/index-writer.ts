@@ -79,7 +79,8 @@ export class IndexWriter {
     const { index } = this;
     const { texts, ids, values, size } = index;
     const { event, source, line } = sourced;
-    const { seq, receivedSeq = -1, time = NaN, receivedTime = NaN, attributes = {}, causes = [] } = event;
+    const { seq, receivedSeq = -1, time = NaN, receivedTime = NaN, causes = [] } = event;
+    const attributes = index.projection.attributesOf?.(event) ?? event.attributes ?? {};
     const point = event.point === undefined ? -1 : EVENT_POINTS.indexOf(event.point);
     this.#begin({ seq, receivedSeq, time, receivedTime, kind: EVENT_KINDS.indexOf(event.kind), point }, event.status);
     this.#flags |= Number(event.isKindInferred === true) * HAS.inferredKind;

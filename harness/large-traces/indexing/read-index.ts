@@ -1,5 +1,6 @@
 import { createStrictDecoder } from '../../files/index.ts';
 import { hasErrors } from '../../core/base/diagnostics/index.ts';
+import { FIELDS_MARK } from '../../core/checker/matching/value-marks.ts';
 import type { EventSource, SourceSummary } from '../../core/trace/event-source.ts';
 import { createFindings, type Findings } from '../../core/trace/findings.ts';
 import { linearise } from '../../core/trace/linearise.ts';
@@ -162,11 +163,19 @@ function arranged(
   const { index } = read;
   const eventAt = index.eventAt.bind(index);
   const writer = new IndexWriter(new TraceIndex(index.name, index.projection));
-  for (const number of arrangement.order) writer.addEvent(arrangedEvent(arrangement, number, eventAt));
+  for (const number of arrangement.order)
+    writer.addEvent(withDetails(arrangedEvent(arrangement, number, eventAt), arrangement.detailsOf(number)));
   // Only the samples of the first pass have all their attributes.
   writer.index.samples.splice(0, Infinity, ...index.samples);
   const merge = arrangement.factsOf?.(eventAt);
   return { writer, ...(merge && { merge }) };
+}
+
+/** The first pass has dropped the fields that paired the ends of a message, so a number stands for them. */
+function withDetails(sourced: SourcedEvent, details: number): SourcedEvent {
+  const { event } = sourced;
+  if (event.receivedSeq === undefined) return sourced;
+  return { ...sourced, event: { ...event, attributes: { ...event.attributes, [FIELDS_MARK]: details } } };
 }
 
 /** Indexes a source of event objects. `batches` is a pass over it that has already begun. */

@@ -13,6 +13,8 @@ export interface Projection {
   readonly identifiers: readonly string[];
   /** Whether another attribute is stored like an identifier. */
   readonly isKept?: (attribute: string) => boolean;
+  /** The attributes to store for a parsed event, if they are not just its own. */
+  readonly attributesOf?: (event: TraceEvent) => TraceEvent['attributes'];
   /** True if matching reads `seq` or `time`. Every event then has its own shape. */
   readonly readsPosition: boolean;
 }

@@ -1,5 +1,8 @@
 import { compileExpression, namesRead, type Contract } from '../../core/contract/index.ts';
+import { hashOfAttributes } from '../../core/trace/index.ts';
 import type { Projection } from '../indexing/index.ts';
+import { isPairedInOrder } from '../../core/checker/in-memory/equal-receipts.ts';
+import { FIELDS_MARK } from '../../core/checker/matching/value-marks.ts';
 import { MATCHED_ATTRIBUTES } from '../../core/checker/matching/content.ts';
 import { frameAttributes } from '../../core/checker/matching/frames.ts';
 import { mayUseValues } from '../../core/checker/values/check-by-values.ts';
@@ -27,7 +30,9 @@ export function projectionOf(contracts: readonly Contract[]): Projection {
   return {
     isMatched: (attribute) => matched.has(attribute) || prefixes.some((prefix) => attribute.startsWith(prefix)),
     identifiers: [...identifiers],
-    isKept: (attribute) => drawnFields.some((fields) => fields.isRead(attribute)),
+    isKept: (attribute) => attribute === FIELDS_MARK || drawnFields.some((fields) => fields.isRead(attribute)),
+    attributesOf: (event) =>
+      isPairedInOrder(event) ? { ...event.attributes, [FIELDS_MARK]: hashOfAttributes(event) } : undefined,
     readsPosition: ['seq', 'time', 'traceId'].some((field) => matched.has(field)),
   };
 }

@@ -46,7 +46,8 @@ function pairsAtFaults({ instances, inside }: Findings, tried: ReadonlySet<numbe
   });
 }
 
-const isPairedInOrder = (event: TraceEvent): event is Received =>
+/** Whether the reader may have guessed which receipt is this event's. */
+export const isPairedInOrder = (event: TraceEvent): event is Received =>
   event.isKindInferred === true && event.receivedSeq !== undefined;
 
 const contentOf = ({ from, to, label, status, traceId, id, replyTo, parent, attributes }: TraceEvent): string =>

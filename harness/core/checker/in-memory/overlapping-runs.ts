@@ -12,6 +12,7 @@ import { splitRuns, SPLITS_MAX, type SplitStep } from '../correlation/split-runs
 import { violates } from '../correlation/trial.ts';
 import { withDrawnKinds } from '../matching/drawn-kinds.ts';
 import { TraceMatcher, type MatchedEvent } from '../matching/matcher.ts';
+import { FIELDS_MARK } from '../matching/value-marks.ts';
 import { lettersOf } from '../monitor/instance-letters.ts';
 import type { Findings } from '../summary/findings.ts';
 import { ASSIGNMENT_DEPENDENT_KINDS } from '../violations/downgrade.ts';
@@ -214,9 +215,10 @@ function separatingFields({ inside }: Findings, runCount: number): readonly stri
   const all = inside.map(({ sourced }) => fieldsOf(sourced.event));
   const separates = (name: string): boolean => {
     const values = new Set(all.map((fields) => fields[name]));
-    return !MESSAGE_FIELDS.includes(name) && values.size === runCount && !values.has(undefined);
+    return values.size === runCount && !values.has(undefined);
   };
   return Object.keys(all[0] ?? {})
+    .filter((name) => !MESSAGE_FIELDS.includes(name) && name !== FIELDS_MARK)
     .filter(separates)
     .slice(0, FIELDS_TRIED_MAX);
 }

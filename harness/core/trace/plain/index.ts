@@ -23,6 +23,7 @@ export { decideReadings, type Decision } from './decide.ts';
 export { FIELD_KEYS, problemOfField, type FieldMap } from './field-map.ts';
 export { RowReader, textFor } from './layout.ts';
 export { domainsOf, hasSeveralLogs, withLogDomains } from './merge/domains.ts';
+export { hashOfAttributes } from './merge/field-hashes.ts';
 export { mergeRows } from './merge/merge.ts';
 export { Rows } from './merge/rows.ts';
 export { ONLY_EXCHANGES } from './messages.ts';

@@ -3,6 +3,8 @@ import type { Findings } from '../findings.ts';
 import type { MergeFacts, SourcedEvent, TraceEvent } from '../types.ts';
 import type { End } from './fields.ts';
 import type { Draft } from './kinds.ts';
+import { hashOfText } from './merge/field-hashes.ts';
+import { cell } from './merge/number-list.ts';
 import { sortedByTime } from './messages.ts';
 import { IN_FLIGHT, Receipts } from './receipts.ts';
 
@@ -11,6 +13,8 @@ export interface Arrangement {
   readonly order: Iterable<number>;
   /** Gives the event its final position, and that of its receipt. It changes the given object, as copies are slow. */
   readonly finish: (event: TraceEvent, number: number) => TraceEvent;
+  /** A number for the fields that both ends of a message repeat. It is equal for messages that they do not tell apart. */
+  readonly detailsOf: (number: number) => number;
   /** The event that is this one's receipt, if it was read as an event and has further fields. */
   readonly receiptToRead?: (number: number) => number | undefined;
   /** Present if several logs were merged. */
@@ -35,7 +39,7 @@ export function arrangedEvent(
 }
 
 /** The numbers that are kept for each row, outside the JavaScript heap. */
-const [TIME, SEQ, END, PARTNER, WIDTH] = [0, 1, 2, 3, 4];
+const [TIME, SEQ, END, PARTNER, DETAILS, WIDTH] = [0, 1, 2, 3, 4, 5];
 const ENDS = [undefined, 'send', 'receive'] as const;
 const NO_ROW = -1;
 
@@ -64,6 +68,7 @@ export class Timeline {
     this.#cells[row * WIDTH + SEQ] = event.seq;
     this.#cells[row * WIDTH + END] = ENDS.indexOf(end);
     this.#cells[row * WIDTH + PARTNER] = partner ?? NO_ROW;
+    this.#cells[row * WIDTH + DETAILS] = hashOfText(details);
     if (partner !== undefined) this.#cells[partner * WIDTH + PARTNER] = row;
     if (event.domain !== undefined) this.#domains[row] = event.domain;
     this.#noteTime(row, line);
@@ -83,7 +88,11 @@ export class Timeline {
     const order = firsts.map((_, number) => number);
     if (!this.#hasPositions) order.sort((a, b) => (sentAt[a] ?? 0) - (sentAt[b] ?? 0));
     const unpaired = { unrecorded: this.receipts.unrecorded(), mayArrive };
-    return { order, finish: (event, number) => this.#finish(event, firsts[number] ?? 0, unpaired) };
+    return {
+      order,
+      finish: (event, number) => this.#finish(event, cell(firsts, number), unpaired),
+      detailsOf: (number) => this.#cell(cell(firsts, number), DETAILS),
+    };
   }
 
   /** A message is sent again because it was lost. So of equal sends, a later one gets the receipt that follows it. */

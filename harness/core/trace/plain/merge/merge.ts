@@ -72,6 +72,8 @@ export class Merge implements Arrangement {
     return receipt === NO_ROW ? this.#withOneEnd(event, row) : this.#withReceipt(event, row, receipt);
   };
 
+  readonly detailsOf = (row: number): number => cell(this.#setting.messages.classes, row);
+
   readonly receiptToRead = (row: number): number | undefined => {
     const hasFields = this.#setting.messages.hasReceiptFields[this.#rows.routeNumberAt(row)] === 1;
     return hasFields && this.#partnerOf(row) !== NO_ROW ? this.#partnerOf(row) : undefined;
