@@ -165,10 +165,15 @@ test(
   TIMEOUT_MS,
 );
 
-/** Over real sockets, it has an effect only if two writes happen to race. The simulation forces that race in `fuzz.slow.test.ts`. */
-const RACY = 'ignore-write-conflict';
+/** In this scenario they have an effect only after a race, so two runs may differ. */
+const RACY = [
+  // Two writes must race. The simulation forces that in `fuzz.slow.test.ts`.
+  'ignore-write-conflict',
+  // No pod is evicted, but a status may stay stale after scaling down. `lifecycle-bugs.slow.test.ts` evicts one.
+  'evicted-pod-not-replaced',
+];
 
-for (const { name } of isDeepRun ? MUTANTS.filter((one) => one.name !== RACY) : [])
+for (const { name } of isDeepRun ? MUTANTS.filter((one) => !RACY.includes(one.name)) : [])
   test(
     `${name} has the same result by --target as by --system`,
     () =>
