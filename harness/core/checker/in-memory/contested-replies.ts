@@ -13,13 +13,9 @@ import { OVERLAPPING_CALLS_MAX } from '../matching/open-calls.ts';
 import { callsWithReplyArrow } from '../matching/reply-limits.ts';
 import type { Findings } from '../summary/findings.ts';
 import { ASSIGNMENT_DEPENDENT_KINDS, downgradeToInconclusive } from '../violations/downgrade.ts';
-import {
-  CONTESTED_REASON as REASON,
-  contestedStretches,
-  stretchesAtFault,
-  type Stretch,
-} from '../matching/contested-stretches.ts';
+import { CONTESTED_REASON as REASON, contestedStretches, type Stretch } from '../matching/contested-stretches.ts';
 import { isCloser } from './closer-reading.ts';
+import { overlookedReplies } from './overlooked-replies.ts';
 
 /** An event with its index in the trace. */
 interface Indexed {
@@ -62,15 +58,22 @@ function allowForUntried<F extends Findings>(best: F, latest: F, tried: Readonly
   const swapped = [...tried].flatMap((index) => best.trace.events[index]?.event.seq ?? []);
   const wasSwapped = ({ start, end, spareText }: Stretch): boolean =>
     spareText === undefined && swapped.some((seq) => start <= seq && seq <= end);
-  const moved = new Map(latest.instances.map((one) => [nameOf(one), stretchesAtFault(one, stretches)]));
+  const moved = new Map(latest.instances.map((one) => [nameOf(one), stretchesAtFault(latest, one, stretches)]));
   const instances = best.instances.map((one) => {
-    const first = stretchesAtFault(one, stretches);
+    const first = stretchesAtFault(best, one, stretches);
     const last = moved.get(nameOf(one)) ?? first;
     const replyCount = [...new Set([...first, ...last])].reduce((sum, stretch) => sum + stretch.replyCount, 0);
     const isUntried = first.length > 0 && last.length > 0 && (replyCount > 2 || !first.every(wasSwapped));
     return isUntried ? downgradeToInconclusive(one, REASON, KINDS) : one;
   });
   return { ...best, instances };
+}
+
+/** The stretches in which the first violation of a run lies. A missing reply shows only at a later event. */
+function stretchesAtFault(found: Findings, run: InstanceVerdict, stretches: readonly Stretch[]): readonly Stretch[] {
+  if (stretches.length === 0) return [];
+  const events = [run.violations[0]?.event ?? [], overlookedReplies(found, run).map(({ event }) => event)].flat();
+  return stretches.filter(({ start, end }) => events.some(({ seq }) => start <= seq && seq <= end));
 }
 
 const contentOf = (event: TraceEvent): string => `${statusOf(event)} ${event.label}`;

@@ -1,7 +1,6 @@
 /** Finds where drawn and undrawn calls overlap on one route, and their replies look alike. */
 import { callsOfReply, foldName, type Contract, type ContractMessage } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
-import type { InstanceVerdict } from '../../verdict/index.ts';
 import { groupsOf } from '../../base/collections/index.ts';
 import { TraceMatcher, type Candidate, type MatchedEvent } from './matcher.ts';
 import { partlyAnswered } from './optional-replies.ts';
@@ -10,7 +9,6 @@ import { isGeneric, textFitOf } from './reply-texts.ts';
 
 /** From the first reply that fits an arrow to the last. A reply's call may be any of the overlapping ones. */
 export interface Stretch {
-  readonly source: string;
   readonly traceId: string | undefined;
   readonly start: number;
   readonly end: number;
@@ -106,8 +104,7 @@ function repliesAfterUnanswered(route: readonly SourcedEvent[], tests: Tests): S
 }
 
 const stretchOf = (replies: readonly SourcedEvent[]): Stretch[] =>
-  replies.slice(0, 1).map(({ source, event: { traceId } }) => ({
-    source,
+  replies.slice(0, 1).map(({ event: { traceId } }) => ({
     traceId,
     start: replies.reduce((first, { event }) => Math.min(first, event.seq), Infinity),
     end: replies.reduce((last, { event }) => Math.max(last, event.receivedSeq ?? event.seq), -Infinity),
@@ -133,13 +130,4 @@ function busyPeriods(route: readonly SourcedEvent[]): SourcedEvent[][] {
     open = 0;
   }
   return periods;
-}
-
-/** The stretches in which the first violation of a run lies. */
-export function stretchesAtFault({ violations: [first] }: InstanceVerdict, stretches: readonly Stretch[]): Stretch[] {
-  const event = first?.event ?? undefined;
-  if (event === undefined) return [];
-  return stretches.filter(
-    ({ source, start, end }) => source === event.source && start <= event.seq && event.seq <= end,
-  );
 }
