@@ -10,7 +10,7 @@ import { LimitExceeded } from '../algebra/terms.ts';
 import { CorrelationContext, filterSlice, type CorrelationInput } from './context.ts';
 import { assignExhaustively } from './exhaustive.ts';
 import { reportLeftovers } from './leftovers.ts';
-import type { Assignment, UnassignedEvent } from './partial-assignment.ts';
+import type { UnassignedEvent } from './partial-assignment.ts';
 import { borrowedArrows, tryWithSharing } from './sharing.ts';
 import { conforms, conformsSoFar, isUnordered, runTrial, type Trial } from './trial.ts';
 
@@ -25,12 +25,14 @@ export interface CheckedSlices {
   readonly isGuessed?: boolean;
 }
 
+type RunTest = (verdict: InstanceVerdict) => boolean;
+
 const NONE: ReadonlySet<number> = new Set();
 
 /**
  * Checks instances that may compete for events, in four stages:
  * 1. Accept each instance that conforms with its assigned events.
- * 2. With concurrent loops and few events, try every other assignment.
+ * 2. With concurrent loops and few events, try every other assignment. In a partial trace, then accept unfinished ones.
  * 3. Check the remaining instances with the unclaimed events, sharing claimed ones if necessary.
  * 4. Report the events that no instance consumed.
  */
@@ -48,8 +50,9 @@ export class CorrelationResolver {
   resolve(runsMax: number): CheckedSlices {
     const context = this.#context;
     const { assignment, slices } = context.input;
-    let runsLeft = assignment === null ? runsMax : this.#checkAssigned(assignment, runsMax);
+    let runsLeft = this.#checkAssigned(runsMax, conforms);
     if (this.#tryAllAssignments()) return this.#finish(false);
+    if (!context.facts.complete) runsLeft = this.#checkAssigned(runsLeft, conformsSoFar);
     for (const [instanceId, slice] of slices.entries()) {
       if (this.#settled.has(instanceId)) continue;
       if (runsLeft <= 0) {
@@ -70,22 +73,24 @@ export class CorrelationResolver {
   }
 
   /** Returns the number of runs that may still be reported. */
-  #checkAssigned(assignment: Assignment, runsMax: number): number {
+  #checkAssigned(runsMax: number, isAccepted: RunTest): number {
     const context = this.#context;
-    const { slices, broadcast } = context.input;
+    const { assignment, slices, broadcast } = context.input;
+    if (assignment === null) return runsMax;
     for (const { index } of assignment.anonymousRuns.flat()) context.claimAnonymously(index);
     // Under a partial order, skipped events are not recorded, so an unassigned event would never be reported. Its
     // likely owner is therefore left for stage 3, where it is checked with that event.
-    const deferred = new Set(context.skipped === null ? assignment.unassigned.map(likelyOwner) : []);
+    const deferred = context.skipped === null ? assignment.unassigned.map(likelyOwner) : [];
+    const skipped = new Set([...deferred, ...this.#settled]);
     let runsLeft = runsMax;
     for (const [instanceId, slice] of slices.entries()) {
-      if (runsLeft <= 0 || deferred.has(instanceId)) continue;
+      if (runsLeft <= 0 || skipped.has(instanceId)) continue;
       const assigned = assignment.eventsByInstance[instanceId] ?? NONE;
       const own = filterSlice(slice, ({ index }) => assigned.has(index) || !assignment.shared.has(index));
       const received = context.broadcastEvents(assigned);
       const surplus = broadcast?.surplusRepliesTo([...slice.events, ...received]) ?? [];
       const trial = context.runTrial(withEvents(own, [...received, ...surplus]), runsLeft);
-      if (!this.#confirmsAssignment(trial, assigned)) continue;
+      if (!this.#confirmsAssignment(trial, assigned, isAccepted)) continue;
       for (const index of assigned) context.claimed.add(index);
       context.accept(instanceId, trial);
       this.#settled.add(instanceId);
@@ -95,13 +100,10 @@ export class CorrelationResolver {
   }
 
   /** Whether the instance conforms and consumes all assigned events. A partial order may leave this undecided. */
-  #confirmsAssignment({ verdicts, consumed }: Trial, assigned: ReadonlySet<number>): boolean {
+  #confirmsAssignment({ verdicts, consumed }: Trial, assigned: ReadonlySet<number>, isAccepted: RunTest): boolean {
     if (this.#context.facts.order !== null) return verdicts.every((run) => conformsSoFar(run) || isUnordered(run));
     const indexes = new Set(consumed.map(({ index }) => index));
-    return (
-      verdicts.every(this.#context.facts.complete ? conforms : conformsSoFar) &&
-      [...assigned].every((index) => indexes.has(index))
-    );
+    return verdicts.every(isAccepted) && [...assigned].every((index) => indexes.has(index));
   }
 
   /**
@@ -115,7 +117,7 @@ export class CorrelationResolver {
     if (context.skipped === null || input.broadcast !== null || !holdsConcurrent(contract.term)) return false;
     const isConsumed = (event: MatchedEvent): boolean =>
       candidatesOfEvent(event).length === 0 || facts.accounted?.has(event.index) === true;
-    if (this.#haveAllConformed() && slices.every(({ events }) => events.every(isConsumed))) return false;
+    if (this.#settled.size === slices.length && slices.every(({ events }) => events.every(isConsumed))) return false;
     const searchMonitor = withinLimits(input.createTrialMonitor);
     if (searchMonitor instanceof LimitExceeded) return false;
     const trials = assignExhaustively({
@@ -141,12 +143,6 @@ export class CorrelationResolver {
       else for (const index of trial.accounted) context.claimAnonymously(index);
     }
     return true;
-  }
-
-  /** In a partial trace, an instance may be settled although it is unfinished. Another assignment may finish it. */
-  #haveAllConformed(): boolean {
-    const { input, verdicts } = this.#context;
-    return this.#settled.size === input.slices.length && verdicts.flat().every(conforms);
   }
 
   #countBorrowed(slice: Slice, trial: Trial): void {

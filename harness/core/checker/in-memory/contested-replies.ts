@@ -56,8 +56,8 @@ function allowForUntried<F extends Findings>(best: F, latest: F, tried: Readonly
   if (best.trace.events.every(({ event }) => event.kind !== 'reply' || event.replyTo !== undefined)) return best;
   const stretches = contestedStretches(best.contract, best.trace.events, best.inside);
   const swapped = [...tried].flatMap((index) => best.trace.events[index]?.event.seq ?? []);
-  const wasSwapped = ({ start, end, spareText }: Stretch): boolean =>
-    spareText === undefined && swapped.some((seq) => start <= seq && seq <= end);
+  const wasSwapped = ({ start, end, spareText, mayOvertake }: Stretch): boolean =>
+    (spareText ?? mayOvertake) === undefined && swapped.some((seq) => start <= seq && seq <= end);
   const moved = new Map(latest.instances.map((one) => [nameOf(one), stretchesAtFault(latest, one, stretches)]));
   const instances = best.instances.map((one) => {
     const first = stretchesAtFault(best, one, stretches);

@@ -1,6 +1,6 @@
 /** Finds where drawn and undrawn calls overlap on one route, and their replies look alike. */
 import { callsOfReply, foldName, type Contract, type ContractMessage } from '../../contract/index.ts';
-import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
+import { isSentBeforeReceipt, type SourcedEvent, type TraceEvent } from '../../trace/index.ts';
 import { groupsOf } from '../../base/collections/index.ts';
 import { TraceMatcher, type Candidate, type MatchedEvent } from './matcher.ts';
 import { partlyAnswered } from './optional-replies.ts';
@@ -15,6 +15,8 @@ export interface Stretch {
   readonly replyCount: number;
   /** If its only reply may be left out instead of swapped: the text of that reply. */
   readonly spareText?: string;
+  /** The replies cannot swap their calls, but the second may have arrived first. */
+  readonly mayOvertake?: true;
 }
 
 export const CONTESTED_REASON =
@@ -85,7 +87,20 @@ const mayBeAbsent = (contract: Contract, reply: ContractMessage): boolean =>
 function surplusReplies(period: readonly SourcedEvent[], { isDrawnCall, fitsArrow, isVague }: Tests): Stretch[] {
   const replies = period.length > 2 ? period.filter(fitsArrow) : [];
   const drawnCount = replies.some(isVague) ? period.filter(isDrawnCall).length : 0;
-  return drawnCount > 0 && replies.length > drawnCount ? stretchOf(replies) : [];
+  if (drawnCount === 0 || replies.length <= drawnCount) return [];
+  return [...stretchOf(replies), ...overtakingIn(replies, period.filter(isDrawnCall))];
+}
+
+/**
+ * A plain `OK` that crosses `save` is a heartbeat's. But nothing shows that it is the `OK` which arrived first, and merged
+ * logs do not even show whether both were on their way.
+ */
+function overtakingIn(replies: readonly SourcedEvent[], calls: readonly SourcedEvent[]): Stretch[] {
+  const first = replies[0]?.event;
+  const start = first?.receivedSeq;
+  if (first?.isKindInferred !== true || start === undefined) return [];
+  if (!calls.some(({ event }) => event.seq < start && isSentBeforeReceipt(first, event))) return [];
+  return stretchOf(replies).map((stretch) => ({ ...stretch, start, mayOvertake: true }));
 }
 
 /** In `ping`, `save`, `OK`, either call may be the one without a reply, if the diagram allows that for `save`. */

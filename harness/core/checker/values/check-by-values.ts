@@ -95,8 +95,13 @@ function checkPlaced<Result>(
     return placement.isLoose ? excused(byValues, inSequence()) : byValues;
   }
   const other = inSequence();
-  return isClean(other) || other.instances.some(violates) ? other : byValues;
+  if (isClean(other)) return other;
+  return other.instances.some(violates) && hasStrayEvents(byValues) ? other : byValues;
 }
+
+/** Whether values left some event without a certain run. Otherwise runs may overlap, and so violate only in sequence. */
+const hasStrayEvents = ({ isLenient, plan, instances }: ValueResult<unknown>): boolean =>
+  isLenient || plan.doubt !== undefined || instances.some(({ finding }) => finding?.kind === 'begun-before');
 
 function planOf({ found, contract }: Survey, { hasMergedRuns, guessed }: Placement, comparesAll: boolean): ValuePlan {
   const plan = { found, runsBy: hasMergedRuns ? 'repeated-values' : 'values', comparesAll } as const;
