@@ -185,6 +185,26 @@ describe('a lost message, in requests that overtake each other', () => {
   });
 });
 
+describe("a heartbeat's OK that crosses a call", () => {
+  const contract = contractOf('A->>B: lock; B-->>A: OK; A-)C: log');
+  const B = ['A>B ping recv', 'B>A OK send', 'A>B lock recv', 'B>A OK send'];
+  const logsOf = (...rest: readonly string[]): Logs => ({
+    A: ['A>B ping send', 'A>B lock send', ...rest],
+    B,
+    C: ['A>C log recv'],
+  });
+
+  test('may have been overtaken by the drawn OK', async () => {
+    const logs = logsOf('B>A OK recv', 'A>C log send', 'B>A OK recv');
+    expect(summaryOf(await verdictOf(contract, logs))).toMatch(/^(?:conforms|inconclusive)/);
+  });
+
+  test('does not excuse a step before both', async () => {
+    const logs = logsOf('A>C log send', 'B>A OK recv', 'B>A OK recv');
+    expect(summaryOf(await verdictOf(contract, logs))).toMatch(/^violates/);
+  });
+});
+
 describe('fields', () => {
   const eventsOf = (logs: Logs): unknown[] =>
     readTraceTexts(textsOf(logs)).value.events.map(({ event: { attributes, kind, receivedSeq } }) =>

@@ -525,3 +525,34 @@ describe('`forbid` sees the recorded label', () => {
     expect(resultOf(await verdictOf(arrows, 'A>B ask; B>A vote granted=true n=1', { binding }))).toBe('conforms');
   });
 });
+
+describe('overlapping runs that stay undecided for another reason', () => {
+  const arrows =
+    'C->>A: load(orderId); loop for each replica; A->>Replica: ask(orderId); alt; Replica-->>A: vote yes(orderId); else; Replica-->>A: vote no(orderId); end; end; alt a majority sent vote yes; A-)L: lock(orderId); else; A-)L: drop(orderId); end; A-->>C: loaded(orderId)';
+  const STEPS = ['C>A load', 'A>replica-1 ask', 'replica-1>A vote_yes', 'A>L lock', 'A>C loaded'];
+  const together = (steps: readonly string[]): string =>
+    steps.flatMap((step) => [`${step} orderId=1`, `${step} orderId=2`]).join('; ');
+
+  test('do not violate for having other values than the run beside them', async () => {
+    expect(faultsOf(await verdictOf(arrows, together(STEPS)))).toEqual([]);
+  });
+
+  test('violate if they lack a step', async () => {
+    expect((await verdictOf(arrows, together(STEPS.toSpliced(3, 1)))).outcome).toBe('violates');
+  });
+});
+
+describe("a heartbeat's OK without the ID of a run", () => {
+  const arrows = 'C->>A: load(orderId); A->>K: sign; K-)M: pack; K-->>A: OK; A-->>C: loaded';
+  const BEGUN = 'C>A load orderId=1; C>A load orderId=2; A>K ping; A>K sign orderId=1; A>K sign orderId=2; K>A OK';
+  const rest = (id: number): string => `K>M pack orderId=${id}; K>A OK orderId=${id}; A>C loaded orderId=${id}`;
+
+  test('does not make a drawn OK go missing', async () => {
+    expect(faultsOf(await verdictOf(arrows, `${BEGUN}; ${rest(1)}; ${rest(2)}`))).toEqual([]);
+  });
+
+  test('does not excuse a missing step', async () => {
+    const events = `${BEGUN}; ${rest(1)}; K>A OK orderId=2`;
+    expect((await verdictOf(arrows, events)).outcome).toBe('violates');
+  });
+});
