@@ -18,7 +18,7 @@ import {
   type ViolationKind,
   type Waiver,
 } from '../core/verdict/index.ts';
-import { RECORDED_TEXT, type CodeSite } from '../core/trace/index.ts';
+import type { CodeSite } from '../core/trace/index.ts';
 import { callStatusWord, callCountText, reasonBeyondStatus } from './call-statuses.ts';
 import { LINE_BREAK } from './sequence/text-width.ts';
 import { usedDifferences, usesDifference } from './differences.ts';
@@ -141,6 +141,9 @@ export function labelWithStatus({ label: recorded, shown, status }: QuotedEvent)
   const label = shown === undefined ? recorded : ellipsized(shown, SHOWN_MAX);
   return status === undefined || label.includes(String(status)) ? label : `${label} (${status})`.trim();
 }
+
+/** The attribute in which a translated event keeps its own text. */
+export const RECORDED_TEXT = 'recorded.text';
 
 /** The text that a reader can search the trace for. */
 export const recordedLabel = (event: QuotedEvent): string =>

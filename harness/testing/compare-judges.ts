@@ -58,9 +58,7 @@ export function compareJudges(testCase: JudgedCase): Compared {
   if (conformsByConstruction && oracleClass !== 'conforms')
     return { traits, difference: `The oracle says ${oracleClass} of a whole execution:\n${describeCase(testCase)}` };
   if (actual === expected) return { traits, difference: null };
-  const isPartialInconclusive =
-    partial.outcome !== 'violates' && partial.instances.some(({ outcome }) => outcome === 'inconclusive');
-  if (isPartialInconclusive && complete.outcome === EXPECTED[oracleClass].complete)
+  if (isUndecided(partial) && complete.outcome === EXPECTED[oracleClass].complete)
     return { traits: [...traits, doubtOf(partial, 'inconclusive as a partial trace')], difference: null };
   // An uncorrelated event after all instances have finished is only a warning (checker/correlation/README.md).
   const agrees = (which: keyof Outcomes, { outcome, remarks }: SpecVerdict): boolean =>
@@ -69,11 +67,13 @@ export function compareJudges(testCase: JudgedCase): Compared {
       verdictsWithoutUncorrelated(contract, plain).some((one) => outcome === EXPECTED[classOf(one)][which]));
   if (agrees('complete', complete) && agrees('partial', partial))
     return { traits: [...traits, 'unassigned event with a warning'], difference: null };
-  const readings = [...withOtherCalls(plain), asLinkedRuns(plain)];
-  if (oracleClass !== 'conforms' && readings.some((reading) => outcomesOfReading(contract, reading) === actual))
+  if (excusingOutcomes(contract, plain, oracleClass).includes(actual))
     return { traits: [...traits, 'another reading of a reply'], difference: null };
   return { traits, difference: `The oracle says ${expected}; the checker says ${actual}:\n${describeCase(testCase)}` };
 }
+
+const isUndecided = ({ outcome, instances }: SpecVerdict): boolean =>
+  outcome !== 'violates' && instances.some((one) => one.outcome === 'inconclusive');
 
 /** The oracle knows only runs that follow each other. */
 const doubtOf = ({ instances }: SpecVerdict, otherwise: string): string =>
@@ -92,6 +92,12 @@ function verdictsWithoutUncorrelated(contract: Contract, events: readonly TraceE
       return tryOracle(contract, others) ?? [];
     }),
   );
+}
+
+/** The oracle's outcomes for the other readings of a trace that does not conform in the first. */
+function excusingOutcomes(contract: Contract, events: readonly TraceEvent[], first: Class): readonly string[] {
+  const readings = first === 'conforms' ? [] : [...withOtherCalls(events), asLinkedRuns(events)];
+  return readings.flatMap((reading) => outcomesOfReading(contract, reading) ?? []);
 }
 
 /** The oracle's outcomes for all parts together. Null if it exceeds its limit. */

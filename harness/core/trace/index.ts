@@ -22,7 +22,7 @@ export {
   type DrawnAs,
   type FieldMap,
 } from './plain/index.ts';
-export { RECORDED_TEXT } from './recorded-text.ts';
+export { FIELDS_MARK, RECORDED_TEXT } from './added-attributes.ts';
 export { TOLERANCES } from './tolerances.ts';
 export type { TimeUnit } from './time-units.ts';
 export { createRecorder, toNdjson } from './recorder.ts';

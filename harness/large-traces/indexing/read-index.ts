@@ -1,6 +1,6 @@
 import { createStrictDecoder } from '../../files/index.ts';
 import { hasErrors } from '../../core/base/diagnostics/index.ts';
-import { FIELDS_MARK } from '../../core/checker/matching/value-marks.ts';
+import { FIELDS_MARK } from '../../core/trace/added-attributes.ts';
 import type { EventSource, SourceSummary } from '../../core/trace/event-source.ts';
 import { createFindings, type Findings } from '../../core/trace/findings.ts';
 import { linearise } from '../../core/trace/linearise.ts';

@@ -3,8 +3,7 @@ import type { Excerpt, InstanceVerdict, QuotedEvent } from '../../core/verdict/i
 import { movesOf, type Move } from '../alignment-words.ts';
 import { shortened } from '../long-text.ts';
 import type { Mark } from '../sequence/sequence-svg.ts';
-import { RECORDED_TEXT } from '../../core/trace/index.ts';
-import { recordedLabel, violationWords } from '../summary.ts';
+import { RECORDED_TEXT, recordedLabel, violationWords } from '../summary.ts';
 import type { Fact, Step } from './model.ts';
 import type { SpecView } from './spec-view.ts';
 

@@ -4,7 +4,7 @@
  */
 import { groupBy } from '../../base/collections/index.ts';
 import { foldName, type Contract } from '../../contract/index.ts';
-import { type SourcedEvent, type TraceEvent } from '../../trace/index.ts';
+import { FIELDS_MARK, type SourcedEvent, type TraceEvent } from '../../trace/index.ts';
 import { decide, withFinding, type Finding, type InstanceVerdict, type ViolationKind } from '../../verdict/index.ts';
 import { withinLimits } from '../automaton/compile.ts';
 import { cachedMachine } from '../automaton/machine-cache.ts';
@@ -12,7 +12,6 @@ import { splitRuns, SPLITS_MAX, type SplitStep } from '../correlation/split-runs
 import { violates } from '../correlation/trial.ts';
 import { withDrawnKinds } from '../matching/drawn-kinds.ts';
 import { TraceMatcher, type MatchedEvent } from '../matching/matcher.ts';
-import { FIELDS_MARK } from '../matching/value-marks.ts';
 import { lettersOf } from '../monitor/instance-letters.ts';
 import type { Findings } from '../summary/findings.ts';
 import { ASSIGNMENT_DEPENDENT_KINDS } from '../violations/downgrade.ts';

@@ -15,9 +15,6 @@ export const TRACE_MARK = `${PREFIX}trace`;
 /** The messages that the event's values allow, as in `,2,3,`. */
 export const MESSAGES_MARK = `${PREFIX}messages`;
 
-/** In an index: a number for the attributes that it drops, so that messages which differ only in those stay different. */
-export const FIELDS_MARK = `${PREFIX}fields`;
-
 /** The attribute for the value of a drawn field. */
 export const valueMark = (field: string): string => VALUE_PREFIX + field;
 

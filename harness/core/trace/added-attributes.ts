@@ -1,0 +1,8 @@
+/** The attribute in which a translated event keeps its own text. */
+export const RECORDED_TEXT = 'recorded.text';
+
+/**
+ * In an index: a number for the attributes that it drops, so that messages which differ only in those stay different.
+ * No verdict shows an attribute with this prefix.
+ */
+export const FIELDS_MARK = 'asdrawn_fields';

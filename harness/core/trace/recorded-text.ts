@@ -1,2 +1,0 @@
-/** The attribute in which a translated event keeps its own text. */
-export const RECORDED_TEXT = 'recorded.text';
