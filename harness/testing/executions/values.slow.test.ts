@@ -51,10 +51,16 @@ const explain = (diagram: string, events: readonly object[], { reason, instances
 const doubtsHeartbeat = ({ outcome, instances }: SpecVerdict): boolean =>
   outcome === 'inconclusive' && instances.some(({ reason }) => reason?.includes('call that has no reply arrow'));
 
+/** A step that has the ID of another open call is nested in that call, and so is not the drawn one. Trace IDs show no nesting. */
+const isInOtherCall = ({ outcome, unmatched, arrows }: SpecVerdict, { bug }: Execution): boolean =>
+  bug === 'send early' &&
+  outcome === 'conforms' &&
+  unmatched.some(({ label }) => arrows.some(({ text }) => text === label));
+
 describe('overlapping runs whose first arrow draws an ID', () => {
   test('have the same outcome without their trace IDs, also in an index', async () => {
     const seen = new Set<string>();
-    let doubts = 0;
+    let excused = 0;
     const property = fc.asyncProperty(overlapping, fc.boolean(), async (trial, drawsAll) => {
       const diagram = diagramOf(trial, drawsAll);
       const contract = contractOf(diagram);
@@ -63,7 +69,7 @@ describe('overlapping runs whose first arrow draws an ID', () => {
         const events = eventsOf(trial, execution, false);
         const verdicts = [inMemory(contract, events), await indexed(contract, events)];
         for (const verdict of verdicts.filter((one) => one.outcome !== outcome))
-          if (doubtsHeartbeat(verdict)) doubts++;
+          if (doubtsHeartbeat(verdict) || isInOtherCall(verdict, execution)) excused++;
           else throw new Error(`${verdict.outcome}, but ${outcome} with IDs\n${explain(diagram, events, verdict)}`);
         if (execution.bug === undefined) expect(outcome).not.toBe('violates');
         seen.add(outcome);
@@ -71,7 +77,7 @@ describe('overlapping runs whose first arrow draws an ID', () => {
     });
     await fc.assert(property, { numRuns });
     expect([...seen]).toEqual(expect.arrayContaining(['conforms', 'violates']));
-    expect(doubts).toBeLessThanOrEqual(numRuns / 20);
+    expect(excused).toBeLessThanOrEqual(numRuns / 50);
   });
 
   test('never pass --sure if one drawn value is changed', async () => {

@@ -138,6 +138,8 @@ export class OpenCalls {
   inferEnclosingCall(receiver: string, values: Values, message: number): OpenCall | null {
     const { best, most } = this.#latestOf(receiver, values, null);
     if (best === null || best.label.messages.length === 0 || best.label.messages.includes(message)) return best;
+    // The reply that closed the call of `message` may have been this call's.
+    if (best.mayBe.includes(message)) return null;
     if (this.#mayBeAnswered(best) || this.#hasUncorrelatedCall(receiver, message)) return null;
     const other = this.#latestOf(receiver, values, message);
     return other.most === most ? other.best : best;

@@ -21,6 +21,7 @@ import { nameMessage } from '../monitor/members/texts.ts';
 import { Warnings, type Counted } from '../summary/counted.ts';
 import { LIST_MAX } from '../matching/field-values.ts';
 import { EventMarker, type Omissions, type Take } from './marked-events.ts';
+import { withoutHeartbeatAnswers } from './heartbeat-answers.ts';
 import { isServed, keyDefinitions } from './run-clues.ts';
 import { placeByValues, type Placement } from './run-finder.ts';
 import { surveyOf, type Survey, type ValueTrace } from './survey.ts';
@@ -89,7 +90,9 @@ function checkPlaced<Result>(
   inSequence: () => ValueResult<Result>,
 ): ValueResult<Result> {
   const needsPlacement = survey.rules.constraints.some(isServed);
-  const byValues = checkReading(survey, planOf(survey, placement, !needsPlacement), placement, check);
+  const byValues = checkBestPlacement(survey, placement, (own) =>
+    checkReading(survey, planOf(survey, own, !needsPlacement), own, check),
+  );
   if (needsPlacement || isClean(byValues)) return byValues;
   if (byValues.instances.some(violates)) {
     return placement.isLoose ? excused(byValues, inSequence()) : byValues;
@@ -97,6 +100,18 @@ function checkPlaced<Result>(
   const other = inSequence();
   if (isClean(other)) return other;
   return other.instances.some(violates) && hasStrayEvents(byValues) ? other : byValues;
+}
+
+/** The reading without the answers to heartbeats counts only if it removes every violation. */
+function checkBestPlacement<Result>(
+  survey: Survey,
+  placement: Placement,
+  check: (placement: Placement) => ValueResult<Result>,
+): ValueResult<Result> {
+  const first = check(placement);
+  const other = isClean(first) ? undefined : withoutHeartbeatAnswers(survey, placement);
+  const second = other && check(other);
+  return second === undefined || second.instances.some(violates) ? first : second;
 }
 
 /** Whether values left some event without a certain run. Otherwise runs may overlap, and so violate only in sequence. */

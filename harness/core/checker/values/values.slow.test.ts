@@ -548,11 +548,31 @@ describe("a heartbeat's OK without the ID of a run", () => {
   const rest = (id: number): string => `K>M pack orderId=${id}; K>A OK orderId=${id}; A>C loaded orderId=${id}`;
 
   test('does not make a drawn OK go missing', async () => {
-    expect(faultsOf(await verdictOf(arrows, `${BEGUN}; ${rest(1)}; ${rest(2)}`))).toEqual([]);
+    expect(resultOf(await verdictOf(arrows, `${BEGUN}; ${rest(1)}; ${rest(2)}`))).toBe('conforms');
+  });
+
+  test('does not hide a second OK of a run', async () => {
+    const events = `${BEGUN}; ${rest(1)}; ${rest(2)}; K>A OK orderId=2`;
+    expect(resultOf(await verdictOf(arrows, events))).not.toBe('conforms');
   });
 
   test('does not excuse a missing step', async () => {
     const events = `${BEGUN}; ${rest(1)}; K>A OK orderId=2`;
     expect((await verdictOf(arrows, events)).outcome).toBe('violates');
+  });
+});
+
+describe('a nested step, after an OK that may answer either of two calls', () => {
+  const arrows =
+    'C->>A: load(orderId); par; A->>B: label; B-)M: lock; B-->>A: OK; and; A->>B: price; B-->>A: OK; end; A-->>C: loaded';
+  const eventsOf = (middle: string): string =>
+    `C>A load; A>B price; A>B label; ${middle}; A>C loaded`.replaceAll(/;|$/g, ' orderId=1$&');
+
+  test('may be inside the call that is still open', async () => {
+    expect(resultOf(await verdictOf(arrows, eventsOf('B>A OK; B>M lock; B>A OK')))).toBe('conforms');
+  });
+
+  test('violates after both', async () => {
+    expect(resultOf(await verdictOf(arrows, eventsOf('B>A OK; B>A OK; B>M lock')))).toBe('violates');
   });
 });
