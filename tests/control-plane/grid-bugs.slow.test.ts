@@ -78,7 +78,11 @@ for (const [bug, square, output] of [
   ['delete-not-stored', 'replicaset=1,down=0', /"Delete Pod object/],
   ['third-never-scheduled', 'replicaset=3', /"Notify Pod change/],
   ['started-twice', 'replicaset=5', /one-container/],
-  ['scale-down-creates', 'replicaset=2,down=1', /ends with 3|Desired replicas/],
+  [
+    'scale-down-creates',
+    'replicaset=2,down=1',
+    isDeepRun ? /then 0 pods.*ends with 2/ : /ends with 3|Desired replicas/,
+  ],
 ] as const)
   together(`${bug} violates`, () =>
     withPlane(bug, async (grid) => {
