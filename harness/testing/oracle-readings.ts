@@ -2,7 +2,7 @@
 import { groupsOf } from '../core/base/collections/index.ts';
 import type { TraceEvent } from '../core/trace/index.ts';
 
-/** Parts of a trace that are judged separately. */
+/** Parts of a trace that are checked separately. */
 export type Reading = readonly (readonly TraceEvent[])[];
 
 /** The oracle gives a reply without `replyTo` to the latest open call. In each of these readings, one has another call. */
