@@ -1,7 +1,6 @@
 /** Applies values to a trace that is checked in partitions. */
 import type { Contract } from '../core/contract/index.ts';
 import type { PartitionResult } from '../core/checker/results/partition-result.ts';
-import { firsts } from '../core/checker/results/result-verdict.ts';
 import { ResultBuilder } from '../core/checker/results/result-builder.ts';
 import { checkByValues, type ValueReading } from '../core/checker/values/check-by-values.ts';
 import type { ValueTrace } from '../core/checker/values/survey.ts';
@@ -10,21 +9,13 @@ import { checkedMarksOf } from '../core/checker/monitor/values/run-values.ts';
 import { indexMarked, type TraceIndex } from './indexing/index.ts';
 import { projectionOf } from './partition/projection.ts';
 
-/** The result of `check` for the reading that counts. Undefined if no value applies. */
+/** The result of `check` for the trace as its values read it. Undefined if no value applies. */
 export function resultByValues(
   contract: Contract,
   trace: () => ValueTrace,
   check: (reading: ValueReading) => PartitionResult,
 ): PartitionResult | undefined {
-  const checked = checkByValues(contract, trace, (reading) => {
-    const result = check(reading);
-    const { ignored = [], shared = [], unlisted } = result.tables;
-    return {
-      result,
-      instances: [...result.instances, ...firsts(unlisted)],
-      isLenient: ignored.length + shared.length > 0,
-    };
-  });
+  const checked = checkByValues(contract, trace, check);
   if (checked === undefined) return undefined;
   const { result, plan, warnings, limit } = checked;
   const builder = new ResultBuilder(true);

@@ -9,6 +9,10 @@ describe('cases', () => {
   testCases(join(import.meta.dirname, 'cases'));
 });
 
+describe('one search', () => {
+  testCases(join(import.meta.dirname, 'one-search'));
+});
+
 describe('hashicorp/raft', () => {
   const folder = join(import.meta.dirname, 'raft');
   const expected = JSON.parse(readFileSync(join(folder, 'expected.json'), 'utf8')) as Record<string, object>;

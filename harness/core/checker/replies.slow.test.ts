@@ -63,7 +63,7 @@ const CASES = [
   [NESTED, 'AB ping, AB save, BA OK, BC write, BA OK, AD log', 'conforms'],
   [NESTED, 'AB save, AB ping, AB ping, BA OK, BA OK, BC write, BA OK, AD log', 'conforms'],
   [NESTED, 'AB save, AB ping, BC write, BA OK, AD log, BA OK', 'conforms'],
-  [TWICE, 'AB ping, AB print, BA OK, AB ping, BA OK, AB pack, BA OK, BC book, BA OK', 'inconclusive'],
+  [TWICE, 'AB ping, AB print, BA OK, AB ping, BA OK, AB pack, BA OK, BC book, BA OK', 'conforms'],
   [TWICE, 'AB ping, AB print, BA pong, AB ping, BA OK, AB pack, BA OK, BC book, BA pong', 'violates'],
   [NESTED, 'AB ping, AB save, BA OK, BA OK, BC write, AD log', 'violates'],
   [NESTED, 'AB ping, AB save, BA OK, BC write, AD log, BA OK', 'violates'],

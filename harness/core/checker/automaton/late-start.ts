@@ -25,7 +25,7 @@ export function startsLate(instance: Instance, early: Letter, letters: readonly 
   const starts = others.filter((letter) =>
     candidatesOf(letter).some((message) => stepTerm(machine, machine.initial, message, letter) !== FAIL),
   );
-  if (traceIdOf(early) !== undefined)
+  if (traceIdOf(early) !== undefined && machine.contract.values?.findsRuns !== true)
     return starts.filter((start) => traceIdOf(start) === traceIdOf(early)).length === 1;
   const haveKey = hasFullKey(early.matchedEvent) && starts.some(({ matchedEvent }) => hasFullKey(matchedEvent));
   const required = new Set([...machine.deriver.required(machine.initial)].map(messageOf));

@@ -19,6 +19,7 @@ export function tryWithSharing(context: CorrelationContext, instanceId: number, 
   const free = withEvents(filterSlice(slice, isFree), [...nearby, ...surplus].filter(isFree));
   const alone = context.runTrial(free, runsLeft);
   if (countFaults(alone) === 0) return alone;
+  if (context.contract.values?.needsOwnEvents === true) return alone;
   const claimed = [...[...slice.events, ...nearby].filter((event) => !isFree(event)), ...(slice.borrowable ?? [])];
   const shared = claimed.length === 0 ? [] : claimed.filter(shareableWith(context, slice, alone));
   if (shared.length === 0) return alone;

@@ -22,11 +22,11 @@ import { downgradeToInconclusive } from '../violations/downgrade.ts';
 import { misdirectedEvents, type Misdirected } from '../violations/misdirected.ts';
 import { checkInstances, NO_INSTANCES, type CheckedInstances, type InstanceInput } from './check-instances.ts';
 import { checkFoundRuns } from './check-found-runs.ts';
-import { settleContestedReplies } from './contested-replies.ts';
-import { settleEqualReceipts } from './equal-receipts.ts';
 import { acceptLinkedRuns } from './linked-runs.ts';
 import type { CheckOptions } from './options.ts';
-import { allowForOverlap, type RunCheck } from './overlapping-runs.ts';
+import { withSeparatingField, type RunCheck } from './separating-field.ts';
+import { OpenReplies } from '../matching/open-replies.ts';
+import type { SearchFacts } from '../monitor/trace-facts.ts';
 
 /** Facts about the trace around a partition. An absent one is derived from the partition, which is then the entire trace. */
 export interface Surroundings {
@@ -59,9 +59,7 @@ export function checkPartition(
     const followed = checkFoundRuns({ ...input, findRuns: runsOf }, options);
     return { ...NO_INSTANCES, ...reviewFindings(prepared, followed) };
   }
-  const check = (paired: readonly SourcedEvent[]): PartitionFindings =>
-    findingsOf(contract, paired, { ...surroundings, matching }, options);
-  let found = settleContestedReplies(settleEqualReceipts(check(events), check), check);
+  let found = findingsOf(contract, events, { ...surroundings, matching }, options);
   const { unanswered, ...awaiting } = matching;
   if (
     !surroundings.complete &&
@@ -81,7 +79,7 @@ export function checkPartition(
       ),
     };
   }
-  found = { ...found, instances: allowForOverlap(found, runCheckOf(contract, surroundings, options)) };
+  found = { ...found, instances: withSeparatingField(found, runCheckOf(contract, surroundings, options)) };
   found = { ...found, instances: acceptLinkedRuns(found, runCheckOf(contract, surroundings, options)) };
   found = { ...found, ...settleValues(found) };
   return { ...found, ...reviewFindings(prepared, found) };
@@ -119,6 +117,7 @@ function findingsOf(
     begun,
     complete,
     order: proven && traceOrder(contract, events, { proven, labels, statesMax: options.orderStatesMax }),
+    search: searchFactsOf(contract, events, matched, options),
     eventAt: (index) => events[index],
     preconditions:
       surroundings.preconditions ?? new Map([...preconditions].map(([message, own]) => [message, own.map(positionOf)])),
@@ -156,6 +155,17 @@ function findingsOf(
       ...notConnected(contract, unconnected, inside),
     ],
   };
+}
+
+function searchFactsOf(
+  contract: Contract,
+  events: readonly SourcedEvent[],
+  matched: readonly MatchedEvent[],
+  { usesQuickMonitor = true }: CheckOptions,
+): SearchFacts | undefined {
+  if (events.some(({ event }) => event.span !== undefined)) return undefined;
+  let replies: OpenReplies | undefined;
+  return { usesQuickMonitor, openReplies: () => (replies ??= new OpenReplies(contract, events, matched)) };
 }
 
 /** Adds near misses from outside the partition, in trace order. An ancestor can be in both lists, and must count once. */

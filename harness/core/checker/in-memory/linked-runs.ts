@@ -6,7 +6,8 @@ import { groupBy } from '../../base/collections/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import { conforms, violates } from '../correlation/trial.ts';
 import type { Findings } from '../summary/findings.ts';
-import { linkedGroups, type RunCheck } from './overlapping-runs.ts';
+import type { SourcedEvent } from '../../trace/index.ts';
+import type { RunCheck } from './separating-field.ts';
 
 /** Replaces undecided instances by the trees of linked events, if each tree is one run that conforms. */
 export function acceptLinkedRuns(found: Findings, check: RunCheck): readonly InstanceVerdict[] {
@@ -34,3 +35,14 @@ const hasIndependentRuns = ({ contract, trace }: Findings): boolean =>
   contract.runs !== 'once' &&
   contract.exclusive === undefined &&
   trace.events.every(({ event }) => event.traceId === undefined);
+
+/** For each event, the index of the first event to which `replyTo` and `parent` link it. */
+function linkedGroups(events: readonly SourcedEvent[]): readonly number[] {
+  const groups = new Map<string | undefined, number>();
+  return events.map(({ event }, index) => {
+    const group = groups.get(event.replyTo ?? event.parent) ?? index;
+    if (event.id !== undefined) groups.set(event.id, group);
+    return group;
+  });
+}
+

@@ -14,6 +14,8 @@ export interface CheckOptions extends SliceBounds {
   readonly finish?: boolean;
   /** Collect `InstanceVerdict.timeline` for the HTML report. */
   readonly timelines?: boolean;
+  /** Accept runs without the search where that is possible. Outcomes are the same either way, except at a limit. Default: true. */
+  readonly usesQuickMonitor?: boolean;
 }
 
 /** Options for checking a trace in partitions. The limits of `CheckOptions` apply to each partition. */

@@ -1,19 +1,73 @@
-import type { InstanceVerdict } from '../../verdict/index.ts';
+/** Completes the verdicts of the runs that values have found. */
+import { EMPTY_RUN, withViolations, type InstanceVerdict, type Violation } from '../../verdict/index.ts';
+import { flatItems, messagesIn, nodesOf, type Contract } from '../../contract/index.ts';
+import { conformsSoFar } from '../correlation/trial.ts';
+import { candidatesOfEvent } from '../matching/matcher.ts';
+import { undecidedRun } from '../monitor/instance.ts';
+import { messageAt } from '../monitor/members/layout.ts';
+import { nameMessage, violationOf } from '../monitor/members/texts.ts';
 import { Warnings } from '../summary/counted.ts';
 import type { Findings } from '../summary/findings.ts';
+import { overlapDoubt } from '../values/value-plan.ts';
 import { ASSIGNMENT_DEPENDENT_KINDS, downgradeToInconclusive } from '../violations/downgrade.ts';
+import { excerptAround } from '../violations/excerpt.ts';
+import { withOtherIds } from './other-ids.ts';
 
 /** Turns the notes of the runs into warnings, and withdraws the violations that a guessed run may explain. */
 export function settleValues(found: Findings): Pick<Findings, 'instances' | 'counted'> {
   const { contract, instances, counted = [] } = found;
   if (contract.values === undefined) return { instances };
-  const { doubt } = contract.values;
+  const doubt = contract.values.doubt ?? doubtOfReplies(found);
+  const isShort = doubt === undefined ? undefined : shortageTest(found);
   const warnings = new Warnings();
   const settle = ({ valueNotes = [], ...run }: InstanceVerdict): InstanceVerdict => {
     for (const note of valueNotes) warnings.merge({ ...note, count: 1, isUnchecked: true });
-    return doubt === undefined
-      ? run
-      : downgradeToInconclusive(run, doubt, [...ASSIGNMENT_DEPENDENT_KINDS, 'wrong-value']);
+    if (doubt === undefined || run.violations.some((one) => isShort?.(one))) return run;
+    return downgradeToInconclusive(run, doubt, [...ASSIGNMENT_DEPENDENT_KINDS, 'wrong-value', 'wrong-branch']);
   };
-  return { instances: instances.map(settle), counted: [...counted, ...warnings.list] };
+  const settled = [...instances, ...surplusRuns(found)].map(settle);
+  return { instances: withOtherIds({ ...found, instances: settled }), counted: [...counted, ...warnings.list] };
+}
+
+/** A reply that several runs wait for gets its run without regard to its values, or to the condition of its branch. */
+function doubtOfReplies({ contract, inside }: Findings): string | undefined {
+  const { fragments = [] } = contract.values ?? {};
+  const deciding = fragments.flatMap(({ values, operands }) => [
+    ...values.flatMap(({ sources }) => sources.flat()).map(({ message }) => message),
+    ...operands.flatMap(({ messages }) => messages),
+  ]);
+  const open = inside.filter(({ answers = [], values }) => answers.length > 1 && !contract.key.every((name) => values.has(name)));
+  const message = open.flatMap(({ messages }) => messages).find((one) => deciding.includes(one));
+  return message === undefined ? undefined : overlapDoubt(contract, message);
+}
+
+/** If every run needs an arrow, and there are fewer events than runs, one is missing however they are assigned. */
+function shortageTest({ contract, instances, inside, trace }: Findings): (violation: Violation) => boolean {
+  const [name = ''] = contract.key;
+  const startless = new Set(instances.filter(({ finding }) => finding?.kind === 'begun-before').map(({ key }) => key[name]));
+  const events = inside.filter(({ values }) => !startless.has(values.get(name)));
+  const isShort = (message: number): boolean =>
+    events.filter((event) => candidatesOfEvent(event).includes(message)).length < instances.length - startless.size;
+  const short = trace.ended ? unconditionalMessages(contract).filter(isShort) : [];
+  return ({ kind, arrow }) => kind === 'missing' && short.some((message) => messageAt(contract, message).drawn === arrow);
+}
+
+function unconditionalMessages({ term }: Contract): number[] {
+  const end = Math.min(...nodesOf(term).filter(({ kind }) => kind === 'break').flatMap(messagesIn));
+  const items = flatItems({ kind: 'seq', items: [term] });
+  return items.flatMap((node) => (node.kind === 'message' && node.message < end ? node.message : []));
+}
+
+/** An event that every run has passed over does not vanish. It is a fault, unless the trace begins with it. */
+function surplusRuns({ contract, instances, inside, ignored = [], trace }: Findings): InstanceVerdict[] {
+  const [event] = ignored;
+  const message = event && candidatesOfEvent(event)[0];
+  if (event === undefined || message === undefined) return [];
+  if (contract.values?.needsOwnEvents !== true || !instances.every(conformsSoFar)) return [];
+  if (!trace.begun && inside[0]?.index === event.index)
+    return [undecidedRun({ key: new Map(), events: [event] }, { kind: 'begun-before', text: 'begun before the trace' })];
+  const text = `${nameMessage(contract, message)} happened when no run could have it`;
+  const violation = violationOf(contract, 'unexpected', { message, event }, { text });
+  const excerpt = excerptAround([event], violation.event, () => violation.arrow);
+  return [withViolations({ ...EMPTY_RUN, isUnnamed: true, excerpt }, [violation])];
 }

@@ -459,6 +459,8 @@ export class TraceMatcher {
    */
   #enclosingCall(event: TraceEvent, own: Values, message: number): EnclosingCall | null {
     if (!this.#options.hasParents) {
+      // All events of a run have the key that values gave it, so that says nothing about their nesting.
+      if (this.#contract.values?.findsRuns === true) return null;
       const call = this.#openCalls.inferEnclosingCall(this.#fold(event.from), own, message);
       if (call === null) return null;
       return { label: call.label, number: null, isAnswered: false };

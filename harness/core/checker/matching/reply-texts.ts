@@ -14,6 +14,7 @@ import { contentOf, messageContentOf, type ContentTest } from './content.ts';
 import { perContract } from './per-contract.ts';
 import { LEADING_STATUS, readStatus, statusFits } from './status.ts';
 import { NO_VALUES } from './value-sets.ts';
+import { allowsMessage } from './value-marks.ts';
 
 /** A label without its status code, markup and case. */
 export const proseOf = (label: string): string => foldLabel(plainLabel(label).replace(LEADING_STATUS, '').trim());
@@ -121,27 +122,29 @@ function isDecidedByText(message: ContractMessage, event: TraceEvent): boolean {
  * Whether a reply repeats the text of an alternative to this arrow. The phrase of a status is generated:
  * a server calls every 200 `OK`, whichever branch it took.
  */
-function namesOtherReply(contract: Contract, { index, match }: ContractMessage, event: TraceEvent): boolean {
+function namesOtherReply(contract: Contract, message: ContractMessage, event: TraceEvent): boolean {
+  const { index, match } = message;
   const alternatives = alternativesOf(contract).get(index);
   if (alternatives === undefined) return false;
   const prose = proseOf(event.label);
   if (isStatusPhrase(prose) && (readStatus(event) ?? match.status) !== undefined) return false;
   // An arrow with another status stays a candidate, so that the report can name that status.
-  return (
-    statusFits(match, event) && alternatives.some((other) => other.prose === prose && statusFits(other.match, event))
-  );
+  if (!statusFits(match, event)) return false;
+  const isNamed = (other: (typeof alternatives)[number]): boolean =>
+    other.prose === prose || (hasReplyText(contract, other, event) && !hasReplyText(contract, message, event));
+  return alternatives.some((other) => isNamed(other) && statusFits(other.match, event));
 }
 
 /** By reply: those with another text that answer its call, or an equal call in another branch. */
 const alternativesOf = perContract((contract) => {
   const textOf = (message: ContractMessage | undefined): string =>
     (message && contract.drawn[message.drawn]?.text) ?? '';
-  const replies = contract.messages.filter(acceptsAnyText).map((message) => ({
+  const replies = contract.messages.filter((one) => acceptsAnyText(one) || hasDrawnFields(one)).map((message) => ({
     ...message,
     prose: proseOf(textOf(message)),
     call: [message.from, message.to, textOf(contract.messages.find(({ index }) => index === message.replyOf))].join(),
   }));
-  const pairs = replies.map((one) => {
+  const pairs = replies.filter(acceptsAnyText).map((one) => {
     const others = replies
       .filter(({ prose, call }) => call === one.call && prose !== one.prose && prose !== '')
       .filter((other) => other.replyOf === one.replyOf || areInOtherBranches(contract, one.drawn, other.drawn));
@@ -149,6 +152,8 @@ const alternativesOf = perContract((contract) => {
   });
   return new Map(pairs.filter(([, others]) => others.length > 0));
 });
+
+const hasDrawnFields = ({ kind, index, match }: ContractMessage): boolean => kind === 'reply' && match.when === allowsMessage(index);
 
 const areInOtherBranches = ({ fragments = [] }: Contract, one: number, other: number): boolean =>
   fragments.some(

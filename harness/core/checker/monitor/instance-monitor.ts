@@ -248,20 +248,20 @@ export class InstanceMonitor {
     const timing = run.residual.constraints?.checkTimeLimits(this.#facts.latest ?? new Map());
     if (timing !== undefined) run.log.addConstraints(timing.violations);
     const violations = this.#diagnose(isComplete);
-    const { awaited, notes, ...values } = violations.length === 0 ? this.#checkValues(isComplete) : NO_FAULTS;
+    const { notes, ...values } = violations.length === 0 ? this.#checkValues() : NO_FAULTS;
     if (violations.length === 0) violations.push(...this.#wrongValues(), ...values.violations);
     if (violations.length > 0) return this.#violates(violations);
     if (run.accepts && timing?.unproven != null)
       return this.#undecided({ kind: 'missing-evidence', text: timing.unproven });
-    if (run.accepts && awaited.length === 0) return this.#verdict('conforms', withValueNotes({}, notes));
-    const expected = run.accepts ? awaited : nextArrows(this.#machine, run).arrows;
+    if (run.accepts) return this.#verdict('conforms', withValueNotes({}, notes));
+    const expected = nextArrows(this.#machine, run).arrows;
     return this.#verdict('incomplete', withValueNotes({ expected, excerpt: runExcerpt(this.#context, run) }, notes));
   }
 
-  #checkValues(isComplete: boolean): ValueFaults {
+  #checkValues(): ValueFaults {
     const contract = this.#facts.unexpanded;
     if (contract?.values === undefined) return NO_FAULTS;
-    const { assigned, accepts } = this.#run;
+    const { assigned } = this.#run;
     const events = unique(this.#letters.slice(this.#runStart, this.#runEnd).map(({ matchedEvent }) => matchedEvent));
     const consumed = events.flatMap((event) => {
       const message = assigned.get(event.index);
@@ -269,8 +269,7 @@ export class InstanceMonitor {
         ? []
         : { event, message: this.#machine.originals?.get(message) ?? message, cast: NO_CAST };
     });
-    const isExcused = this.#context.slice.events.some(({ rules }) => (rules?.exceptions?.length ?? 0) > 0);
-    return checkValues(contract, consumed, { isFinished: accepts && !isExcused, isComplete });
+    return checkValues(contract, consumed);
   }
 
   #wrongValues(): Violation[] {

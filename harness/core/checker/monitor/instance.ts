@@ -1,99 +1,81 @@
-import { decide, EMPTY_RUN, type Finding, type InstanceVerdict } from '../../verdict/index.ts';
-import { withinLimits } from '../automaton/compile.ts';
-import type { Letter, Machine } from '../automaton/step.ts';
-import type { MatchedEvent } from '../matching/matcher.ts';
-import { findOrderAmbiguity, ambiguousVerdict, type PartiallyOrderedInstance } from '../partial-order/decide.ts';
-import { hasFullKey, type Slice } from '../slicing/slices.ts';
-import { excerptAround } from '../violations/excerpt.ts';
+/** Says who decides an instance: the quick monitor may accept it, and otherwise the search decides. */
+import type { InstanceVerdict } from '../../verdict/index.ts';
 import { LimitExceeded } from '../algebra/terms.ts';
-import { checkWithShortBursts } from './bursts.ts';
-import { taggedLetters } from './instance-letters.ts';
-import { InstanceMonitor, VIOLATIONS_MAX } from './instance-monitor.ts';
-import { searchEarlierSends } from './send-search.ts';
-import { trialFacts, type InstanceContext, type TraceFacts } from './trace-facts.ts';
-import { undrawnReplies } from './undrawn-replies.ts';
-import { checkFanOuts } from './fan-outs/index.ts';
+import { withinLimits } from '../automaton/compile.ts';
+import type { Machine } from '../automaton/step.ts';
+import type { Slice } from '../slicing/slices.ts';
+import { draftOf, type Draft } from './draft.ts';
+import { searchInstance, type Searched } from './fan-outs/index.ts';
+import { VIOLATIONS_MAX } from './instance-monitor.ts';
 import { hasFanOuts } from './members/layout.ts';
+import { checkPlainTerm, monitorInstance, undecidedRun } from './quick-monitor.ts';
+import type { InstanceContext, TraceFacts } from './trace-facts.ts';
+import { withoutGuessedIterations } from './fan-outs/unexpanded.ts';
+import { needsSearch } from './fan-outs/declined.ts';
+
+export { undecidedRun };
 
 /** Checks one instance, and returns a verdict for each of its runs through the diagram. */
 export function checkInstance(machine: Machine, slice: Slice, facts: TraceFacts): InstanceVerdict[] {
-  const without = (replies: ReadonlySet<MatchedEvent>): Slice =>
-    replies.size === 0
-      ? slice
-      : { ...slice, events: slice.events.flatMap((one) => (replies.has(one) ? withoutArrows(one) : one)) };
-  const tryWithout = (replies: ReadonlySet<MatchedEvent>): InstanceVerdict[] =>
-    checkWithinLimits({ machine, slice: without(replies), facts: { ...trialFacts(facts), outcomeOnly: true } });
-  const undrawn = withinLimits(() => undrawnReplies(machine, slice, tryWithout));
-  if (undrawn instanceof LimitExceeded) return [undecidedRun(slice, undrawn.finding)];
-  for (const { index } of undrawn) facts.accounted?.add(index);
-  const verdicts = checkWithinLimits({ machine, slice: without(undrawn), facts });
+  const verdicts = decideInstance({ machine, slice, facts });
   // If the check stopped early, all events are marked as accounted for. Otherwise the unchecked ones would be reported
   // as events that no instance consumed.
   if (verdicts.some(stoppedEarly)) for (const { index } of slice.events) facts.accounted?.add(index);
   return verdicts;
 }
 
-/** An event stays in its slice only for the rules of the binding that it breaks. */
-const withoutArrows = (event: MatchedEvent): MatchedEvent[] =>
-  event.rules === undefined ? [] : [{ ...event, messages: [], wrongStatus: [], rules: { ...event.rules, denied: [] } }];
-
-/** The verdict for an instance that could not be checked. */
-export const undecidedRun = ({ key, events }: Slice, finding: Finding): InstanceVerdict => ({
-  ...EMPTY_RUN,
-  key: Object.fromEntries(key),
-  ...decide([finding]),
-  excerpt: excerptAround(events, null, () => null),
-});
-
 const stoppedEarly = ({ reason, violations }: InstanceVerdict): boolean =>
   reason !== undefined || violations.length >= VIOLATIONS_MAX;
 
-function checkWithinLimits(context: InstanceContext): InstanceVerdict[] {
-  if (!hasFanOuts(context.machine.contract)) return checkWithShortBursts(context, checkPlainTerm);
-  const checked = withinLimits(() => checkFanOuts(context, checkPlainTerm));
-  if (Array.isArray(checked)) return checked;
-  return [undecidedRun(context.slice, checked instanceof LimitExceeded ? checked.finding : checked)];
+function decideInstance(context: InstanceContext): InstanceVerdict[] {
+  if (hasFanOuts(context.machine.contract)) return commit(context, search(context));
+  // Spans, calls and Kubernetes objects record their links and runs, which leaves nothing to search.
+  if (context.facts.search === undefined) return monitorInstance(context);
+  const quick = draftOf(context, monitorInstance);
+  if (isAccepted(context, quick) || dependsOnOrder(context, quick)) return quick.commit();
+  const searched = search(context);
+  return stands(context, quick, searched) ? quick.commit() : commit(context, searched);
 }
 
-function checkPlainTerm(context: InstanceContext): InstanceVerdict[] {
-  let monitor: InstanceMonitor | undefined;
-  const checked = withinLimits(() => {
-    const letters = chooseLetters(context);
-    monitor = new InstanceMonitor(context, letters);
-    return checkOrderDependence(context, letters) ?? monitor.check();
-  });
-  if (!(checked instanceof LimitExceeded)) return checked;
-  // Describing the violations found so far may exceed a limit too.
-  const aborted = withinLimits(() => monitor?.abort(checked.finding));
-  return Array.isArray(aborted) ? aborted : [undecidedRun(context.slice, checked.finding)];
+const isAccepted = (context: InstanceContext, { verdicts }: Draft): boolean =>
+  context.facts.search?.usesQuickMonitor === true && !needsSearch(context.machine.contract) && verdicts.every(fits);
+
+const fits = ({ outcome }: InstanceVerdict): boolean => outcome === 'conforms' || outcome === 'incomplete';
+const violates = ({ outcome }: InstanceVerdict): boolean => outcome === 'violates';
+
+/** The search follows one order of the events. It has nothing to add if other clocks or unrecorded sends leave that open. */
+function dependsOnOrder({ facts, slice }: InstanceContext, { verdicts }: Draft): boolean {
+  const isOpen = facts.order !== null || slice.events.some(({ sourced }) => sourced.event.point === 'receive');
+  return isOpen && verdicts.some(({ outcome }) => outcome === 'inconclusive');
 }
 
-/** The letters of the instance, with unobserved sends placed where they give the best outcome. */
-function chooseLetters({ machine, slice, facts }: InstanceContext): readonly Letter[] {
-  const letters = taggedLetters(machine, slice, facts.order);
-  if (facts.order !== null || letters[0]?.unobservedSends === undefined) return letters;
-  const trial: InstanceContext = { machine, slice, facts: { ...trialFacts(facts), outcomeOnly: true } };
-  const check = (variant: readonly Letter[]): InstanceVerdict[] => new InstanceMonitor(trial, variant).check();
-  return searchEarlierSends(letters, { machine, complete: facts.complete || facts.hasEnded === true, check });
+function search(context: InstanceContext): Searched {
+  const searched = withinLimits(() => searchInstance(withoutGuessedIterations(context), checkPlainTerm));
+  return searched instanceof LimitExceeded ? { kind: 'undecided', finding: searched.finding } : searched;
 }
 
-/** Returns an inconclusive verdict if the outcome depends on events that the trace leaves unordered, and null otherwise. */
-function checkOrderDependence(
-  { machine, slice, facts }: InstanceContext,
-  letters: readonly Letter[],
-): InstanceVerdict[] | null {
-  const { begun, complete, preconditions, order, latest } = facts;
-  if (order === null) return null;
-  const trial = { begun, complete, preconditions, order, ...(latest && { latest }) };
-  const instance: PartiallyOrderedInstance = {
-    ...trial,
-    machine,
-    slice,
-    letters,
-    isKeyed: slice.key.size > 0,
-    hasFullKey: (event) => hasFullKey(slice, event),
-    check: (linearization) => new InstanceMonitor({ machine, slice, facts: trial }, linearization).check(),
-  };
-  const ambiguity = findOrderAmbiguity(instance);
-  return ambiguity === null ? null : [ambiguousVerdict(instance, ambiguity)];
+/** Whether the quick monitor's verdicts are reported. They say more: they go on after a fault, and get a smallest fix. */
+function stands(context: InstanceContext, { verdicts }: Draft, searched: Searched): boolean {
+  switch (searched.kind) {
+    case 'declined':
+      return verdicts.some(violates) ? !searched.hasChoices : !needsSearch(context.machine.contract);
+    case 'undecided':
+      return verdicts.some(({ finding }) => finding?.text === searched.finding.text);
+    case 'runs':
+      return verdicts.some(violates) && isConfirmed(verdicts, searched);
+  }
 }
+
+/** If the search made other choices, and has fewer faults with them, its description is the clearer one. */
+function isConfirmed(quick: readonly InstanceVerdict[], searched: Extract<Searched, { kind: 'runs' }>): boolean {
+  const { verdicts } = searched.draft;
+  if (verdicts.every(fits)) return searched.mayMissFaults() && searched.isAsGuessed();
+  return verdicts.some(violates) && (searched.isAsGuessed() || faultCount(quick) <= faultCount(verdicts));
+}
+
+/** The violations of one event count once. */
+const faultCount = (verdicts: readonly InstanceVerdict[]): number =>
+  new Set(verdicts.flatMap(({ violations }) => violations).map((one) => one.event?.seq ?? one)).size;
+
+const commit = ({ slice }: InstanceContext, searched: Searched): InstanceVerdict[] =>
+  searched.kind === 'runs' ? searched.draft.commit() : [undecidedRun(slice, searched.finding)];

@@ -7,6 +7,7 @@ import type { Slice } from '../slicing/slices.ts';
 import type { Misdirected } from '../violations/misdirected.ts';
 import type { AnonymousRuns } from './anonymous-runs.ts';
 import type { RunInterval } from './exclusive.ts';
+import type { OpenReplies } from '../matching/open-replies.ts';
 
 /** The input for checking one instance. */
 export interface InstanceContext {
@@ -43,7 +44,9 @@ export interface TraceFacts extends RunFacts {
   readonly misdirected?: () => readonly Misdirected[];
   /** How many runs this instance may still report, and the limit for all instances together. */
   readonly runs?: { readonly left: number; readonly max: number };
-  /** The limit on the readings that are tried for an instance with fan-outs. */
+  /** Set for plain and native events, which the search decides. */
+  readonly search?: SearchFacts | undefined;
+  /** The limit on the readings that the search tries for an instance. */
   readonly readingsMax?: number | undefined;
   /** Collects the intervals that runs spend in exclusive critical fragments. */
   readonly criticalIntervals?: RunInterval[];
@@ -71,6 +74,12 @@ export interface TraceFacts extends RunFacts {
   readonly conformsInParallel?: (loop: number) => boolean;
   /** Fill `InstanceVerdict.timeline`. */
   readonly timelines?: boolean;
+}
+
+/** What the search needs to know about the trace around an instance. */
+export interface SearchFacts {
+  readonly openReplies: () => OpenReplies;
+  readonly usesQuickMonitor: boolean;
 }
 
 /** The events that a run consumed, each with its message, and those that it reported as surplus. */
@@ -112,6 +121,7 @@ export function trialFacts({
   order,
   latest,
   mayDecline,
+  search,
 }: TraceFacts): TraceFacts {
   return {
     begun,
@@ -119,6 +129,7 @@ export function trialFacts({
     hasEnded,
     preconditions,
     order,
+    search,
     ...(latest && { latest }),
     ...(mayDecline && { mayDecline }),
   };

@@ -16,8 +16,7 @@ import type { Finding, GroupVerdict } from '../../verdict/index.ts';
 import { firstOf, NAMED_MAX } from './arrow-names.ts';
 import type { Findings } from './findings.ts';
 import { participantNames } from './trace-names.ts';
-import { choosingLoops } from '../monitor/members/one-of-many.ts';
-import { starterOf } from '../monitor/members/starters.ts';
+import { loopsOverMembers } from '../monitor/members/one-of-many.ts';
 import { emptyGroups } from './empty-groups.ts';
 import { drawnNames, unknownMembers } from './unknown-members.ts';
 
@@ -116,14 +115,9 @@ const pluralsWithoutFanOut = ({ lifelines, fanOuts = [] }: Contract): string[] =
 
 /** Each iteration of a loop may choose another member. A label that was not read may ask for all of them. */
 function unreadLoops(contract: Contract): string[] {
-  const { lifelines, fragments = [], unreadTexts = [] } = contract;
-  return lifelines.flatMap((lifeline, index) => {
-    const { members = [] } = lifeline;
-    if (members.length < 2 || starterOf(contract).lifeline === index) return [];
-    return choosingLoops(contract, index)
-      .flatMap(({ fragment, max, each }) =>
-        fragment === null || (max ?? each) !== undefined ? [] : (fragments[fragment] ?? []),
-      )
+  const { fragments = [], unreadTexts = [] } = contract;
+  return loopsOverMembers(contract).flatMap(({ lifeline, fragment }) => {
+    return fragments.slice(fragment, fragment + 1)
       .flatMap(({ file, operands }) =>
         operands.map(({ text, line }) => ({ kind: 'fan-out' as const, text, line, file })),
       )

@@ -14,11 +14,7 @@ export function findingsByValues(
   const checked = checkByValues(
     contract,
     () => listOf(events),
-    (reading) => {
-      const result = check(reading.contract, eventsOf(reading));
-      const { instances, ignored = [], sharedCounts } = result;
-      return { result, instances, isLenient: ignored.length + (sharedCounts?.size ?? 0) > 0 };
-    },
+    (reading) => check(reading.contract, eventsOf(reading)),
   );
   if (checked === undefined) return check(contract, events);
   const { result, warnings, limit = null } = checked;

@@ -60,7 +60,7 @@ export class EventMarker {
     const tested = rules.fragments.flatMap(({ values }) => values).flatMap(({ sources }) => sources.flat());
     const { fields } = reader;
     this.#fields = contract.messages.map(({ index }) =>
-      [...drawn, ...tested]
+      [...drawn, ...rules.definitions, ...tested]
         .filter(({ message, field }) => message === index && field !== '')
         .map(({ field }) => fields.numberOf(field))
         .map((field) => ({ field, mark: valueMark(fields.names[field] ?? '') })),
@@ -107,7 +107,7 @@ export class EventMarker {
   /** If every drawn event has its run, the key also serves as a trace ID, so that no reply is taken for another run's. */
   #addRun(event: { traceId?: string; readonly attributes: Record<string, Attribute> }, key: string): void {
     event.attributes[RUN_MARK] = key;
-    if (this.#placement?.hasPlacedAll !== true || this.#placement.hasMergedRuns) return;
+    if (this.#placement?.unplaced.size !== 0 || this.#placement.hasMergedRuns) return;
     if (event.traceId !== undefined) event.attributes[TRACE_MARK] = event.traceId;
     event.traceId = key;
   }

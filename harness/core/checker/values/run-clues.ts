@@ -1,6 +1,6 @@
 /** Says, for each message, what the fields of its events tell about their run. */
 import type { Constraint, Contract, Definition, ValueRules } from '../../contract/index.ts';
-import { outerMessages } from '../../contract/index.ts';
+import { flatItems, outerMessages } from '../../contract/index.ts';
 import type { Fields } from '../matching/field-values.ts';
 import type { RunTable } from './run-table.ts';
 
@@ -9,6 +9,10 @@ export interface Clue {
   readonly field: number;
   readonly expression: number;
   readonly isStrict: boolean;
+  /** It is strict, and a name instead of a result. */
+  readonly isId: boolean;
+  /** It is an ID of the first arrow. */
+  readonly isKey: boolean;
 }
 
 /** `name` is the text of its expression. */
@@ -30,6 +34,8 @@ export interface MessageClues {
   readonly relations: readonly Relation[];
   /** A later arrow needs a value that it defines. */
   readonly isNeeded: boolean;
+  /** A run may end with it. */
+  readonly isLast: boolean;
 }
 
 const hasOneValue = ({ isOfRun, isOfBatch }: Definition): boolean => isOfRun && isOfBatch !== true;
@@ -56,6 +62,12 @@ export function keyDefinitions({ term }: Contract, { definitions, constraints }:
   return starting.filter(({ message, isStrict }) => isStrict || !hasStrict(message));
 }
 
+/** The messages with which a run may end. */
+export function lastMessagesOf({ term }: Contract): number[] {
+  const breaks = flatItems({ kind: 'seq', items: [term] }).filter(({ kind }) => kind === 'break');
+  return [term, ...breaks].flatMap((node) => outerMessages(node, 'last').messages);
+}
+
 /** What the fields of an undrawn event may say about its run. */
 export const undrawnCluesOf = ({ definitions }: ValueRules, fields: Fields, table: RunTable): readonly Clue[] =>
   definitions.filter(hasOneValue).map((one) => clueOf(one, fields, table));
@@ -64,21 +76,29 @@ const clueOf = ({ field, name, isStrict }: Definition, fields: Fields, table: Ru
   field: fields.numberOf(field),
   expression: table.numberOfName(name),
   isStrict,
+  isId: isStrict,
+  isKey: false,
 });
 
 export function cluesOf(contract: Contract, rules: ValueRules, fields: Fields, table: RunTable): MessageClues[] {
   const keys = keyDefinitions(contract, rules);
   const ofRun = rules.definitions.filter(hasOneValue);
+  const lasts = lastMessagesOf(contract);
   const needed = new Set(rules.constraints.filter(isOfRunFinder).flatMap(({ sources }) => sources.flat()));
-  const ofDefinition = (definition: Definition): Clue => clueOf(definition, fields, table);
-  const ofConstraint = ({ field, to, isStrict, is }: Constraint): Relation => ({
+  const isKey = (definition: Definition): boolean => definition.isStrict && keys.includes(definition);
+  const ofDefinition = (definition: Definition): Clue => ({ ...clueOf(definition, fields, table), isKey: isKey(definition) });
+  // A binding says itself what its arrow matches, so another ID does not rule an event out.
+  const ofBoundArrow = (definition: Definition): Clue => ({ ...clueOf(definition, fields, table), isId: false });
+  const ofConstraint = ({ field, to, isStrict, is, sources }: Constraint): Relation => ({
     field: fields.numberOf(field),
     expression: table.numberOf(to),
     isStrict,
+    isId: isStrict && to.cel === 'v0',
+    isKey: to.cel === 'v0' && sources.flat().every(isKey),
     is,
     name: to.text,
   });
-  return contract.messages.map(({ index: message }) => {
+  return contract.messages.map(({ index: message, pattern }) => {
     const isOwn = (one: { readonly message: number }): boolean => one.message === message;
     const compared = rules.constraints.filter(isOwn).filter(isOfRunFinder).map(ofConstraint);
     const drawn = compared.filter(({ is }) => is === '==');
@@ -95,9 +115,10 @@ export function cluesOf(contract: Contract, rules: ValueRules, fields: Fields, t
       drawn,
       identifies: [
         ...drawn,
-        ...undrawn.map(ofDefinition).filter(({ isStrict }) => isStrict || !drawn.some((one) => one.isStrict)),
+        ...undrawn.map(pattern === undefined ? ofDefinition : ofBoundArrow).filter(({ isStrict }) => isStrict || !drawn.some((one) => one.isStrict)),
       ],
       relations: compared.filter(({ is }) => is !== '=='),
+      isLast: lasts.includes(message),
       isNeeded: ofRun.filter(isOwn).some((one) => needed.has(one)),
     };
   });

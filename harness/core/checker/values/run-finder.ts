@@ -4,14 +4,16 @@
  */
 import type { Contract, ValueRules } from '../../contract/index.ts';
 import { getOrCompute } from '../../base/collections/index.ts';
-import type { TraceEvent } from '../../trace/index.ts';
 import { enclosingLoops } from '../algebra/paths.ts';
 import type { EventList, ValueReader } from './event-values.ts';
 import { COMPARISONS, textOf, type FieldValues } from '../matching/field-values.ts';
 import { isSecretField } from '../matching/value-marks.ts';
 import { cluesOf, undrawnCluesOf, type Clue, type MessageClues } from './run-clues.ts';
-import { addNodes, hasNodesOf, RunTable, type Namesakes, type Run, type RunName } from './run-table.ts';
+import { addNodes, hasEndedBefore, hasNodesOf, RunTable, type Namesakes, type Run, type RunName } from './run-table.ts';
 import { ServedRuns, type Share } from './served-runs.ts';
+import { IssuedValues, type Read } from './issued-values.ts';
+import { scopeOf } from '../monitor/members/layout.ts';
+import { placeStrays, routeOf, type Stray } from './stray-events.ts';
 
 /** `other`: it is part of no run that the diagram draws. `unknown`: the same, for all that its values show. */
 export type Place = RunName | 'other' | 'unknown' | undefined;
@@ -22,10 +24,18 @@ export interface Placement {
   readonly places: Place[];
   /** The copies of the events that serve several runs. */
   readonly shares: ReadonlyMap<number, readonly Share[]>;
-  /** Some event was placed by a name that may have two values in one run, or was left to the monitor. */
-  isLoose: boolean;
-  /** Every event that may be an arrow has a run, or is left out. */
-  hasPlacedAll: boolean;
+  /** The number of each run's first event. */
+  readonly starts: readonly number[];
+  /** The messages of the events that may belong to any run. */
+  readonly unplaced: ReadonlySet<number>;
+  /** Those whose events have IDs of their own. */
+  readonly withOwnIds: ReadonlySet<number>;
+  /** Some run has no start. */
+  readonly hasEarlierRuns: boolean;
+  /** An event of some run came after the start of the next. */
+  isInterleaved: boolean;
+  /** The same, if only a drawn name that is no ID says so. That may just have changed its value. */
+  hasChangedName: boolean;
   /** The message of an event that had to be placed, and that several runs were waiting for. */
   guessed: number | undefined;
   /** Some runs, or the copies of a first arrow, have one key. */
@@ -50,15 +60,12 @@ interface Candidates {
   readonly clues: readonly Clue[];
 }
 
-interface Subject {
-  readonly at: number;
-  readonly event: TraceEvent;
-  readonly values: FieldValues;
+interface Subject extends Read {
   readonly candidates: Candidates;
 }
 
 class RunFinder {
-  readonly #found: Placement;
+  readonly #found: Pick<Placement, 'guessed' | 'hasMergedRuns' | 'isInterleaved' | 'hasChangedName'> = { guessed: undefined, hasMergedRuns: false, isInterleaved: false, hasChangedName: false };
   /** The latest run with each key. */
   readonly #latest = new Map<string, Run>();
   readonly #candidates = new Map<string, Candidates>();
@@ -69,6 +76,10 @@ class RunFinder {
   readonly #clues: readonly MessageClues[];
   readonly #ofUndrawn: readonly Clue[];
   readonly #served: ServedRuns;
+  readonly #issued: IssuedValues;
+  readonly #strays: Stray[] = [];
+  readonly #placed = new Set<number>();
+  #secretCount = 0;
   readonly #byId = new Map<string | undefined, Run>();
   /** By message: no run before this one in the table lacks it. */
   readonly #firstLacking: number[] = [];
@@ -81,31 +92,58 @@ class RunFinder {
     this.#clues = cluesOf(contract, rules, reader.fields, this.#table);
     this.#ofUndrawn = undrawnCluesOf(rules, reader.fields, this.#table);
     this.#served = new ServedRuns(contract, events, this.#table);
+    this.#issued = new IssuedValues(contract, rules, reader.fields);
     this.#loops = enclosingLoops(contract.term);
-    const { shares } = this.#served;
-    this.#found = { places: [], shares, isLoose: false, hasPlacedAll: true, guessed: undefined, hasMergedRuns: false };
     for (const { expression } of this.#clues.flatMap(({ relations }) => relations)) this.#table.keepHistory(expression);
   }
 
   /** An event may come before the one that gives its run a value, so those without a run get a second turn. */
   findAll(): Placement {
-    const { places } = this.#found;
+    const places: Place[] = [];
+    const undrawnCounts = new Map<string, number>();
     const later: number[] = [];
     for (let at = 0; at < this.#events.size; at++) {
       const subject = this.#subjectAt(at);
       const run = subject.candidates.serving.length > 0 ? undefined : this.#runOf(subject);
+      if (run !== undefined && run !== this.#table.runs.at(-1)) this.#noteOlder(subject);
       places.push(run && this.#join(run, subject));
-      if (run === undefined && subject.candidates.all.length > 0) later.push(at);
+      if (run !== undefined) continue;
+      if (subject.messages.length > 0) later.push(at);
+      else undrawnCounts.set(routeOf(subject.event), (undrawnCounts.get(routeOf(subject.event)) ?? 0) + 1);
     }
     for (const at of later) places[at] = this.#placeLater(this.#subjectAt(at));
-    return this.#found;
+    return this.#withStrays(places, undrawnCounts);
+  }
+
+  #withStrays(places: Place[], undrawnCounts: ReadonlyMap<string, number>): Placement {
+    const starts = this.#table.runs.map(({ start }) => start);
+    const around = { contract: this.#contract, runCount: starts.length, placed: this.#placed, undrawnCounts };
+    const { runs, uncorrelated, guessed } = placeStrays(this.#strays, around);
+    for (const [at, run] of runs) places[at] = run;
+    return {
+      ...this.#found,
+      places,
+      starts,
+      shares: this.#served.shares,
+      unplaced: new Set(uncorrelated.flatMap(({ messages }) => messages)),
+      withOwnIds: new Set(uncorrelated.filter(({ id }) => id !== undefined).flatMap(({ messages }) => messages)),
+      hasEarlierRuns: runs.size > 0,
+      guessed: this.#found.guessed ?? guessed,
+    };
+  }
+
+  #noteOlder({ candidates: { all, clues } }: Subject): void {
+    const isByName = ({ message, drawn }: MessageClues): boolean => drawn.length > 0 && scopeOf(this.#contract, message).length === 0;
+    if (this.#found.isInterleaved || all.length === 0) return;
+    if (all.every(isByName) && !clues.some(({ isStrict }) => isStrict)) this.#found.hasChangedName = true;
+    else this.#found.isInterleaved = true;
   }
 
   #subjectAt(at: number): Subject {
     const { event } = this.#events.eventAt(at);
     const { messages, values } = this.#reader.read(event);
     const candidates = getOrCompute(this.#candidates, messages.join(), () => this.#candidatesOf(messages));
-    return { at, event, values, candidates };
+    return { at, event, values, messages, candidates };
   }
 
   #candidatesOf(messages: readonly number[]): Candidates {
@@ -133,14 +171,31 @@ class RunFinder {
     const served = candidates.serving.filter((clues) => this.#served.serve({ at, event, values, clues }));
     if (served.length > 0 || candidates.serving.length === candidates.all.length) return 'other';
     const run = this.#byValues(subject);
-    if (run !== undefined) return this.#join(run, subject);
-    this.#found.isLoose = true;
-    if (candidates.all.every((clues) => this.#isOfUnknownRun(subject, clues))) return 'unknown';
-    this.#found.hasPlacedAll = false;
+    if (run !== undefined && this.#isEarlyIn(run, subject)) return this.#join(run, subject);
+    const id = this.#unknownId(subject);
+    if (id === undefined && candidates.all.every((clues) => this.#isOfUnknownRun(subject, clues))) return 'unknown';
+    this.#strays.push({ ...subject, id });
     return undefined;
   }
 
-  /** An ID that no run has is a fault, so the monitor gets that event. So it does if an earlier run lacks the arrow. */
+  /** An event before the start of a run is that run's only if the run has no other. */
+  #isEarlyIn(run: Run, { at, candidates }: Subject): boolean {
+    return run.start < at || candidates.later.some((clues) => lacks(run, clues));
+  }
+
+  /** An ID of the event that no run had before it. */
+  #unknownId({ at, values, candidates }: Subject): Stray['id'] {
+    for (const clue of candidates.clues.filter(({ isId }) => isId)) {
+      const value = values[clue.field];
+      if (value === undefined || this.#table.find(clue.expression, value, at).some(({ start }) => start < at)) continue;
+      const text = textOf(value);
+      const newRun = (): RunName => ({ namesakes: this.#newNamesakes([clue], [text]), number: this.#latest.has(text) ? 0 : 1 });
+      return { text, newRun, isDrawn: candidates.later.some(({ drawn }) => drawn.includes(clue)) };
+    }
+    return undefined;
+  }
+
+  /** A wrong result of an expression is a fault, so the monitor gets that event. So it does if an earlier run lacks the arrow. */
   #isOfUnknownRun({ at, values }: Subject, clues: MessageClues): boolean {
     const given = clues.drawn.filter(({ field }) => values[field] !== undefined);
     if (given.length === 0 || given.some(({ isStrict }) => isStrict)) return false;
@@ -154,7 +209,6 @@ class RunFinder {
     const name = texts.join('\0');
     const latest = this.#latest.get(name);
     const loops = this.#loops.get(message) ?? [];
-    this.#found.isLoose ||= loops.some(({ fanOut }) => fanOut === undefined);
     if (latest !== undefined && loops.length > 0 && hasNodesOf(this.#contract, latest, message, event))
       return this.#merge(latest);
     const run = this.#table.start(latest?.name.namesakes ?? this.#newNamesakes(key, texts), at);
@@ -164,7 +218,7 @@ class RunFinder {
 
   #newNamesakes(key: readonly Clue[], texts: readonly string[]): Namesakes {
     const isSecret = key.some(({ field }) => isSecretField(this.#reader.fields.names[field] ?? ''));
-    return { key: isSecret ? `#${this.#latest.size + 1}` : texts.join(', '), count: 0, areMerged: false };
+    return { key: isSecret ? `#${++this.#secretCount}` : texts.join(', '), count: 0, areMerged: false };
   }
 
   #merge(run: Run): Run {
@@ -175,15 +229,25 @@ class RunFinder {
 
   /** Of the runs with the event's rarest value, the one that agrees most. An ID counts before other values. */
   #byValues(subject: Subject): Run | undefined {
-    const { at, values, candidates } = subject;
+    const rarest = this.#rarest(subject);
+    const runs = rarest?.runs ?? [];
+    if (rarest?.isStrict === true && runs.length === 1) return runs[0];
+    const issuing = this.#issued.runOf(subject);
+    if (issuing !== undefined && (runs.length === 0 || runs.includes(issuing))) return issuing;
+    return runs.length < 2 ? runs[0] : this.#best(runs, subject);
+  }
+
+  /** None has the event if it has a key that no run has, whatever else it shares with them. */
+  #rarest({ at, values, candidates }: Subject): Rivals | undefined {
     let rarest: Rivals | undefined;
-    for (const { field, expression, isStrict } of candidates.clues) {
-      if (values[field] === undefined || (rarest?.isStrict === true && !isStrict)) continue;
-      rarest = better({ runs: this.#table.find(expression, values[field], at), isStrict }, rarest);
+    for (const { field, expression, isStrict, isKey } of candidates.clues) {
+      const value = values[field];
+      if (value === undefined || (rarest?.isStrict === true && !isStrict)) continue;
+      const runs = this.#table.find(expression, value, at);
+      if (isKey && runs.length === 0) return undefined;
+      rarest = better({ runs, isStrict }, rarest);
     }
-    if (rarest === undefined) return undefined;
-    this.#found.isLoose ||= !rarest.isStrict && candidates.all.length > 0;
-    return rarest.runs.length === 1 ? rarest.runs[0] : this.#best(rarest.runs, subject);
+    return rarest;
   }
 
   /**
@@ -199,11 +263,23 @@ class RunFinder {
     const highest = Math.max(...scores);
     const best = runs.filter((_, at) => scores[at] === highest);
     const last = best.at(-1);
-    if (last === undefined || best.some(({ name }) => name.namesakes !== last.name.namesakes))
-      return this.#guess(best, subject);
+    if (last === undefined) return undefined;
+    if (best.some(({ name }) => name.namesakes !== last.name.namesakes))
+      return this.#reusing(best, last, subject) ?? this.#guess(best, subject);
     if (best.length === 1 || later.length === 0) return last;
     const defining = later.find(({ isNeeded }) => isNeeded);
     return best.find(({ seen }) => seen.every((message) => message < (defining?.message ?? 0))) ?? this.#merge(last);
+  }
+
+  /** Runs that use one ID after each other are one instance, since only the search can tell whose a late event is. */
+  #reusing(runs: readonly Run[], last: Run, { values, candidates }: Subject): Run | undefined {
+    const id = candidates.clues.find(({ field, isKey }) => isKey && values[field] !== undefined);
+    const value = id && values[id.field];
+    if (id === undefined || value === undefined) return undefined;
+    if (!runs.every((run) => run === last || hasEndedBefore(run, last.start))) return undefined;
+    const { key } = this.#newNamesakes([id], [textOf(value)]);
+    for (const run of runs) this.#merge(run).name.namesakes.key = key;
+    return last;
   }
 
   /** If runs with different keys expect the same value, the oldest that waits gets it. Any other tie is left to the monitor. */
@@ -244,7 +320,10 @@ class RunFinder {
     const { at, event, values, candidates } = subject;
     if (event.from === event.to && !this.#hasNodes(run, subject)) return 'other';
     if (event.id !== undefined) this.#byId.set(event.id, run);
-    for (const { message, defines } of candidates.all) {
+    this.#issued.add(run, subject);
+    for (const { message, defines, isLast } of candidates.all) {
+      this.#placed.add(message);
+      if (isLast) run.end = Math.min(run.end, at);
       if (!run.seen.includes(message)) run.seen.push(message);
       if (candidates.all.length === 1) addNodes(this.#contract, run, message, event);
       for (const { field, expression } of defines) this.#table.define(run, expression, values[field], at);

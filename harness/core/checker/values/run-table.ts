@@ -8,7 +8,7 @@ import { evaluate, textOf, type FieldValues } from '../matching/field-values.ts'
 
 /** The runs whose first arrows have the same values. */
 export interface Namesakes {
-  readonly key: string;
+  key: string;
   count: number;
   /** Some event may belong to several of them, so the monitor takes them as one instance. */
   areMerged: boolean;
@@ -17,7 +17,7 @@ export interface Namesakes {
 /** What remains of a run once all events are placed. */
 export interface RunName {
   readonly namesakes: Namesakes;
-  /** Starts at 1. */
+  /** Starts at 1, or is 0 if the run began before the trace and its key is used again. */
   readonly number: number;
 }
 
@@ -37,7 +37,11 @@ export interface Run {
   readonly member?: string;
   /** The messages that its events may be. */
   readonly seen: number[];
+  /** The number of its first event that may be its last arrow. */
+  end: number;
 }
+
+export const hasEndedBefore = ({ end }: Run, at: number): boolean => end < at;
 
 /** The value of an expression in a run, since the event with this number. */
 export interface Known {
@@ -56,7 +60,7 @@ interface Entry {
 }
 
 /** How many runs with one value are considered for an event. */
-const RIVALS_MAX = 100;
+export const RIVALS_MAX = 100;
 
 export class RunTable {
   readonly runs: Run[] = [];
@@ -82,7 +86,7 @@ export class RunTable {
   }
 
   start(namesakes: Namesakes, at: number): Run {
-    const run = { name: { namesakes, number: ++namesakes.count }, start: at, values: [], nodes: [], seen: [] };
+    const run = { name: { namesakes, number: ++namesakes.count }, start: at, end: Infinity, values: [], nodes: [], seen: [] };
     this.runs.push(run);
     return run;
   }

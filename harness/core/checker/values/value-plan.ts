@@ -1,6 +1,6 @@
 /** Compiles the values of a diagram, for one trace, to conditions, a key and placeholders. */
 import {
-  compileExpression,
+  drawnValuesOf,
   foldValueName,
   valueReadings,
   valueRulesOf,
@@ -14,8 +14,9 @@ import { getOrCompute } from '../../base/collections/index.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { withoutKey } from '../planning/plan.ts';
 import { fieldsOf } from './event-values.ts';
-import { allowsMessage, RUN_MARK, valueMark } from '../matching/value-marks.ts';
+import { allowsMessage, RUN_MARK } from '../matching/value-marks.ts';
 import { isServed, keyDefinitions } from './run-clues.ts';
+import { nameMessage } from '../monitor/members/texts.ts';
 
 export const fieldName = (message: number, field: string): string => `${message} ${foldValueName(field)}`;
 
@@ -30,6 +31,17 @@ export function fieldTest(found: ValuePlan['found']): (message: number, field: s
       () => names.has(fieldName(message, field)),
     );
 }
+
+/** Says that the events of a first arrow carry an ID which only later arrows draw. */
+export const carriedName = (message: number, field: string): string => `${fieldName(message, field)} carried`;
+
+/** The rules for a trace with these fields. */
+export const rulesWith = (drawn: Contract, found: ValuePlan['found']): ValueRules =>
+  valueRulesOf(drawn, fieldTest(found), (message, field) => found.includes(carriedName(message, field)));
+
+/** Why a violation may come from an event of this message in the wrong run. */
+export const overlapDoubt = (contract: Contract, message: number): string =>
+  `runs overlap, and ${nameMessage(contract, message)} has no value that tells them apart; record one on it`;
 
 const VARIANTS_MAX = 64;
 const variantsOf = perContract(() => new Map<string, Contract>());
@@ -50,19 +62,20 @@ export function withValuePlans(contract: Contract, plans: readonly ValuePlan[]):
 
 function variantOf(drawn: Contract, plan: ValuePlan): Contract {
   const hasField = fieldTest(plan.found);
-  const rules = valueRulesOf(drawn, hasField);
+  const rules = rulesWith(drawn, plan.found);
   const findsRuns = plan.runsBy !== 'sequence';
   const contract = keepsKey(drawn, rules) ? drawn : withoutKey(drawn);
-  const placeholders = [...otherPlaceholders(contract, rules), ...memberPlaceholders(drawn, rules, plan)];
+  const placeholders = otherPlaceholders(contract, rules);
   const { placeholders: replaced, ...rest } = contract;
   return {
     ...rest,
     ...(findsRuns && keyOf(contract, rules, plan)),
-    ...((replaced !== undefined || placeholders.length > 0) && { placeholders }),
+    ...(replaced !== undefined && { placeholders }),
     messages: contract.messages.map((message) => withFields(message, rules)),
     textReadings: valueReadings(drawn, rules, { hasField, keys: findsRuns ? keyDefinitions(drawn, rules) : [] }),
     values: {
       findsRuns,
+      needsOwnEvents: findsRuns && !rules.constraints.some(isServed),
       doubt: plan.doubt,
       fields: fieldsOf(drawn).names,
       constraints: rules.constraints.filter((one) => !(findsRuns && isServed(one))),
@@ -72,13 +85,12 @@ function variantOf(drawn: Contract, plan: ValuePlan): Contract {
 }
 
 /** Whether the contract has a key of its own. One that was guessed from a `{name}` among the arguments is replaced. */
-export const keepsKey = ({ key, instance, binding }: Contract, { calls }: ValueRules): boolean =>
-  instance !== undefined ||
-  key.some(
-    (name) =>
-      binding !== null ||
-      !calls.some(([, call]) => call.arguments.some((one) => one.kind === 'name' && one.name === name)),
-  );
+export function keepsKey(contract: Contract, { calls }: ValueRules): boolean {
+  const { key, instance, binding } = contract;
+  const drawn = calls.length === 0 ? [] : [...drawnValuesOf(contract).calls.values()].flatMap((call) => call.arguments);
+  const isArgument = (name: string): boolean => drawn.some((one) => one.kind === 'name' && one.name === name);
+  return instance !== undefined || key.some((name) => binding !== null || !isArgument(name));
+}
 
 function keyOf(contract: Contract, rules: ValueRules, { runsBy }: ValuePlan): Partial<Contract> {
   const name = [...new Set(keyDefinitions(contract, rules).map((one) => one.name))].join(', ');
@@ -112,22 +124,3 @@ const otherPlaceholders = ({ placeholders = [] }: Contract, { calls }: ValueRule
   placeholders
     .map((one) => ({ ...one, uses: one.uses.filter(({ message }) => calls.every(([index]) => index !== message)) }))
     .filter(({ uses }) => uses.length > 1);
-
-/** With fan-outs, a value says which round an answer is of. So the monitor needs it when it places the answer. */
-export function memberPlaceholders(
-  contract: Contract,
-  { definitions, constraints }: ValueRules,
-  { comparesAll }: Pick<ValuePlan, 'comparesAll'>,
-): SharedPlaceholder[] {
-  const fields = fieldsOf(contract);
-  const compared = definitions.filter(({ isOfRun, isStrict }) => !isOfRun && (isStrict || comparesAll));
-  return (contract.fanOuts === undefined ? [] : compared).flatMap((definition) => {
-    const equal = constraints.filter(
-      ({ is, to, sources }) => is === '==' && to.cel === 'v0' && sources[0]?.includes(definition),
-    );
-    const uses = [definition, ...equal]
-      .map(({ message, field }) => ({ message, expression: valueMark(fields.names[fields.numberOf(field)] ?? field) }))
-      .filter(({ expression }) => /^[\w.]+$/u.test(expression) && !('error' in compileExpression(expression)));
-    return uses.length > 1 ? [{ name: definition.name, loop: definition.loop, uses }] : [];
-  });
-}

@@ -102,8 +102,8 @@ table('names', ORDER, [
     `A>B order orderId=1 amount=5; ${paid(1)}; A>B order orderId=2 amount=5; ${paid(1)}`,
   ],
   [
-    'violates',
-    'a charge without an order',
+    'inconclusive',
+    'a charge whose order may have come before the log',
     `A>B order orderId=1 amount=5; ${paid(1)}; B>C charge orderId=9 amount=5; C>B charged`,
   ],
   [
@@ -397,7 +397,7 @@ table(
   'equal arrows under two conditions',
   'A-)B: go(n); opt n > 1; B-)C: log; end; opt n <= 1; B-)C: log; end; B-)D: end',
   [
-    ['noted', 'the monitor may choose the other', 'A>B go n=0; B>C log; B>D end; A>B go n=2; B>C log; B>D end'],
+    ['conforms', 'each run takes the one whose condition is true', 'A>B go n=0; B>C log; B>D end; A>B go n=2; B>C log; B>D end'],
     ['violates', 'neither happens', 'A>B go n=0; B>D end'],
   ],
 );

@@ -19,7 +19,7 @@ export function decidedFragments(
   return groupsOf(drawnValuesOf(contract).labels, ({ fragment }) => fragment).flatMap((labels): DecidedFragment[] => {
     const [label] = labels;
     const node = variables.scopes.nodeOf(label.fragment);
-    const place = node && placeOf(contract, variables.scopes, node, label.fragment);
+    const place = node && placeOf(variables.scopes, node, label.fragment);
     if (place === undefined) return [];
     const values = labels.flatMap((one) => valueOf(one, variables, place.first) ?? []);
     const { first, ...fields } = place;
@@ -31,44 +31,28 @@ export function decidedFragments(
 
 type Place = Pick<DecidedFragment, 'operands' | 'trigger' | 'around' | 'breaks' | 'last'> & { readonly first: number };
 
-function placeOf(contract: Contract, scopes: Scopes, node: Node, fragment: number): Place | undefined {
+function placeOf(scopes: Scopes, node: Node, fragment: number): Place | undefined {
   const inside = messagesIn(node);
   const [first, last] = [inside[0], inside.at(-1)];
   if (first === undefined || last === undefined) return undefined;
-  const outer = scopes.around(first).filter(({ at }) => at.fragment < fragment);
-  const loops = scopes.loopsAround(first).filter(({ at }) => at.fragment < fragment);
-  const trigger = loops.length === 0 ? undefined : triggerOf(contract, scopes, first, fragment);
-  const overlaps = loops.some((loop) => scopes.isParallel(loop) && !scopes.isFanOut(loop));
-  if (overlaps || (loops.length > 0 && trigger === undefined)) return undefined;
-  const choice = outer.find((one) => OPTIONAL.has(one.fragment.kind));
-  const breaks = nodesOf(contract.term).flatMap((one) => (one.kind === 'break' && one !== node ? messagesIn(one) : []));
+  if (scopes.loopsAround(first).some((loop) => scopes.hasEach(loop))) return undefined;
+  const endsIt = (one: Node): boolean =>
+    one.kind === 'break' && messagesIn(one).some((message) => scopes.loopsAround(message)[0]?.at.fragment === fragment);
   return {
     first,
     last,
-    trigger,
     operands: childrenOf(node).map((child) => outerMessages(child, 'first')),
-    around: messagesIn(contract.term).filter((message) => choice !== undefined && scopes.contains(choice, message)),
-    breaks: breaks.filter((message) => message <= last && scopes.isKnownAt(message, last + 1)),
+    breaks: nodesOf(node).filter(endsIt).flatMap(messagesIn),
+    trigger: undefined,
+    around: [],
   };
-}
-
-const OPTIONAL: ReadonlySet<string> = new Set(['alt', 'opt', 'break', 'critical']);
-
-/** The nearest arrow above the fragment, in the same operand, that the fragment's first sender takes part in. */
-function triggerOf(contract: Contract, scopes: Scopes, first: number, fragment: number): number | undefined {
-  const { outer } = contract.fragments?.[fragment] ?? {};
-  const decider = contract.messages[first]?.from;
-  return contract.messages.slice(0, first).findLast(({ index, from, to }) => {
-    const at = scopes.around(index)[0]?.at;
-    return at?.fragment === outer?.fragment && at?.operand === outer?.operand && [from, to].includes(decider ?? -1);
-  })?.index;
 }
 
 function valueOf(label: OperandLabel, variables: Variables, first: number): FragmentValue | undefined {
   const expression = label.kind === 'condition' ? label.expression : listOf(label, variables);
   const { scopes } = variables;
   const hasOneValue = ({ message, isOfRun }: Definition): boolean =>
-    isOfRun || scopes.loopsAround(message).every((loop) => scopes.contains(loop, first));
+    isOfRun || scopes.loopsAround(message).every((loop) => scopes.contains(loop, first) || scopes.hasLastIteration(loop));
   const sources = (expression?.names ?? []).map((name) => {
     const drawn = variables.sourcesOf(name, first);
     return (drawn.length > 0 ? drawn : variables.fieldSourcesOf(name, first)).filter(hasOneValue);

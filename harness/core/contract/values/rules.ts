@@ -7,13 +7,21 @@ import { Scopes } from './scopes.ts';
 import type { Constraint, Definition, DrawnArgument, DrawnCall, ValueRules } from './types.ts';
 import { Variables, type HasField } from './variables.ts';
 
-/** The rules for a trace in which the events of each message have the fields that `hasField` says. */
-export function valueRulesOf(contract: Contract, hasField: HasField): ValueRules {
+/**
+ * The rules for a trace in which the events of each message have the fields that `hasField` says. `carries` names an ID
+ * that a first arrow has without drawing it.
+ */
+export function valueRulesOf(contract: Contract, hasField: HasField, carries: HasField = () => false): ValueRules {
   const variables = new Variables(new Scopes(contract), hasField);
   const calls = [...drawnValuesOf(contract).calls].flatMap(([message, call]): [number, DrawnCall][] => {
     const found = call.arguments.filter(({ field }) => field !== undefined && hasField(message, field));
     return found.length === 0 ? [] : [[message, call]];
   });
+  const names = calls.flatMap(([, call]) => call.arguments).filter((one) => one.kind === 'name');
+  for (const message of variables.scopes.firsts) {
+    const id = names.find(({ field }) => carries(message, field));
+    if (id !== undefined) variables.define({ message, field: id.field, name: id.name, isStrict: true });
+  }
   const strictness = strictnessOf(contract);
   const constraints = calls.flatMap(([message, call]) =>
     call.arguments

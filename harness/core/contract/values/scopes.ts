@@ -45,6 +45,17 @@ export class Scopes {
     return node?.kind === 'loop' && (node.parallel ?? node.each) !== undefined;
   }
 
+  /** Whether the binding gives a loop a copy for each value. */
+  hasEach({ at }: PlacedOperand): boolean {
+    const node = this.nodeOf(at.fragment);
+    return node?.kind === 'loop' && node.each !== undefined;
+  }
+
+  /** Whether the iterations of a loop follow each other, so that the last one leaves its values. */
+  hasLastIteration(loop: PlacedOperand): boolean {
+    return !this.isFanOut(loop) && !this.isParallel(loop);
+  }
+
   /** Whether an operand contains a message, at any depth. */
   contains({ at }: PlacedOperand, message: number): boolean {
     return this.around(message).some((one) => one.at.fragment === at.fragment && one.at.operand === at.operand);

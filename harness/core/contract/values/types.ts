@@ -86,11 +86,10 @@ export interface DecidedFragment {
   readonly values: readonly FragmentValue[];
   /** For each operand: the messages that can begin it, and whether it can do without any. */
   readonly operands: readonly { readonly messages: readonly number[]; readonly mayBeEmpty: boolean }[];
-  /** Inside a loop: the message above the fragment that happens once in each iteration. */
+  /** These two are always empty. They stay so that programs which name them still compile. */
   readonly trigger: number | undefined;
-  /** It is reached only in a run that has one of these messages, if there are any. */
   readonly around: readonly number[];
-  /** The messages of the `break` fragments that can skip it. */
+  /** For a list: the messages of the `break` fragments that end its loop. */
   readonly breaks: readonly number[];
   /** The last message inside it. */
   readonly last: number;
@@ -111,6 +110,8 @@ export interface ValueRules {
 export interface CheckedValues extends Omit<ValueRules, 'calls' | 'definitions'> {
   /** Values have given each event its key. */
   readonly findsRuns: boolean;
+  /** An event without a key belongs to exactly one run. Beside a batch, it may serve several, or none. */
+  readonly needsOwnEvents?: boolean;
   /** Why a violation may come from an event in the wrong run. */
   readonly doubt: string | undefined;
   /** The fields, as their marks spell them. */
@@ -123,7 +124,7 @@ export interface ValuePlan {
   readonly found: readonly string[];
   /** `sequence`: trace IDs, a declared key or the order separate the runs. `repeated-values`: some runs share a key. */
   readonly runsBy: 'sequence' | 'values' | 'repeated-values';
-  /** Among the members of a fan-out, every name must keep its value, and not just an ID. */
+  /** Always false. Stored results have it, and earlier releases read it. */
   readonly comparesAll: boolean;
   /** Why a violation may come from an event in the wrong run. */
   readonly doubt?: string;

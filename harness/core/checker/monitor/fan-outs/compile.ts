@@ -1,5 +1,5 @@
-/** Turns a contract with fan-outs into the part that a run begins with. */
-import { mapChildren, messagesIn, type Contract, type ContractMessage, type Node } from '../../../contract/index.ts';
+/** Turns a contract into the part that a run begins with. */
+import { childrenOf, mapChildren, messagesIn, type Contract, type ContractMessage, type Node } from '../../../contract/index.ts';
 import { getOrCompute } from '../../../base/collections/index.ts';
 import { withDecidedFragments } from '../../algebra/decided-fragments.ts';
 import { withoutBreaks } from '../../algebra/desugar.ts';
@@ -7,7 +7,7 @@ import { endsOn, messageOf, sendOf } from '../../algebra/occurrence.ts';
 import { orderedPairsOf, pairConstraintsOf, sortOperands } from '../../algebra/ordered-pairs.ts';
 import type { Loop } from '../../algebra/paths.ts';
 import { baseOf, type Machine } from '../../automaton/step.ts';
-import { isCounted, lifelineAt, messageAt, scopeOf, type PlacedFanOut } from '../members/layout.ts';
+import { fanOutsOf, isCounted, lifelineAt, messageAt, type PlacedFanOut } from '../members/layout.ts';
 import { endsOf, maskOf, Orderings, UNORDERED, type Mask } from './orderings.ts';
 import { fanOut } from './parts/fan-out.ts';
 import { InFlight, Unsent } from './parts/messages.ts';
@@ -15,15 +15,25 @@ import { DONE, type Part } from './parts/part.ts';
 import { choice, loop, sequence } from './parts/sequence.ts';
 import { critical, guarded, mayStop, mustBegin, scope } from './parts/wrappers.ts';
 import { RUN_SCOPE, scopeName, Variables } from './variables.ts';
+import { loopsOverMembers } from '../members/one-of-many.ts';
+import { Markers } from './markers.ts';
+import { Condition } from './parts/conditions.ts';
+import { iteration, listLoop } from './parts/lists.ts';
 
-/** A contract with fan-outs, compiled once for all its instances. */
+/** A contract, compiled once for all its instances. */
 export interface Program {
   readonly machine: Machine;
   readonly orderings: Orderings;
   readonly variables: Variables;
   readonly run: Part;
+  /** The run in which the iterations of a loop may overlap, if each can go to another member. */
+  readonly looseRun: () => Part;
   /** Has at least the sends that can begin a run. */
   readonly first: Mask;
+  /** Those of the first sender, which alone can begin a run beside an unfinished one. */
+  readonly opening: Mask;
+  /** The nodes of its term, if each shared one is counted as often as it is used. */
+  readonly size: number;
   /** By lifeline: its sends and receipts. */
   readonly lifelines: readonly Mask[];
 }
@@ -41,8 +51,12 @@ class Compiler implements Program {
   readonly lifelines: readonly Mask[];
   readonly run: Part;
   readonly first: Mask;
+  readonly opening: Mask;
+  readonly size: number;
+  readonly #markers: Markers;
   readonly #contract: Contract;
   readonly #built = new Map<Node, Part>();
+  #looseRun: Part | undefined;
 
   constructor(machine: Machine) {
     const { contract } = machine;
@@ -52,7 +66,24 @@ class Compiler implements Program {
     this.variables = new Variables(machine);
     this.lifelines = contract.lifelines.map((_, index) => this.#endsOn(index));
     this.first = maskOf(machine.deriver.enabled(machine.initial).map((end) => sendOf(baseOf(machine, messageOf(end)))));
-    this.run = scope(RUN_SCOPE, [], this.#build(withoutBreaks(withOwnBreaks(withDecidedFragments(contract)))));
+    const ofFirstSender = contract.messages.filter(({ from }) => from === contract.messages[0]?.from);
+    this.opening = this.first & endsOf(ofFirstSender.map(({ index }) => index));
+    this.#markers = new Markers(contract);
+    const term = this.#simplified(contract.term);
+    this.size = sizeOf(term);
+    this.run = scope(RUN_SCOPE, [], this.#build(term));
+  }
+
+  looseRun(): Part {
+    const loops = new Set<Node>(loopsOverMembers(this.#contract).map((one) => one.loop));
+    const loosen = (node: Node): Node => ({ ...mapChildren(node, loosen), ...(loops.has(node) && { parallel: true }) });
+    this.#looseRun ??= scope(RUN_SCOPE, [], this.#build(this.#simplified(loosen(this.#contract.term))));
+    return this.#looseRun;
+  }
+
+  #simplified(term: Node): Node {
+    const decided = withDecidedFragments({ ...this.#contract, term: this.#markers.addTo(term) });
+    return withoutBreaks(withOwnBreaks(decided));
   }
 
   #endsOn(lifeline: number): Mask {
@@ -85,15 +116,28 @@ class Compiler implements Program {
       case 'concurrent':
         return sequence(UNORDERED, this.#buildAll(node.loops));
       case 'guarded':
-        return guarded(
-          this.#build(node.body),
-          this.#entries('guard', ({ guards }) => guards[0] === node.guard),
-        );
+        return this.#guarded(node);
       case 'critical':
         return critical(
           this.#build(node.body),
           this.#entries('critical', ({ criticals }) => criticals[0] === node.fragment),
         );
+    }
+  }
+
+  #guarded({ guard, body: node }: Of<'guarded'>): Part {
+    const marker = this.#markers.of(guard);
+    const body = this.#build(node);
+    if (marker === undefined) return guarded(body, this.#entries('guard', ({ guards }) => guards[0] === guard));
+    const { fragment } = marker;
+    const formulas = this.variables.formulasOf(fragment);
+    switch (marker.kind) {
+      case 'branch':
+        return new Condition(fragment, marker.operand, formulas);
+      case 'iteration':
+        return iteration(fragment, body);
+      case 'list':
+        return formulas.reduce((inner, formula) => listLoop({ contract: this.#contract, fragment, formula }, inner), body);
     }
   }
 
@@ -140,13 +184,12 @@ class Compiler implements Program {
   }
 
   #loop(node: Loop): Part {
-    const [first] = messagesIn(node);
-    if (first === undefined || !isPossible(node.body)) return DONE;
-    const around = scopeOf(this.#contract, first);
-    const own = around.find((one) => one.node.fanOut === node.fanOut);
+    if (!isPossible(node.body) || this.#build(node.body) === DONE) return DONE;
+    const fanOuts = fanOutsOf(this.#contract);
+    const own = fanOuts.find((one) => one.node.fanOut === node.fanOut);
     if (own !== undefined) return this.#fanOut(own, this.#build(node.body));
     // A loop inside a counted fan-out may send again before it has an answer.
-    const isResend = around.some((one) => isCounted(one) && one.loops.has(node.fragment));
+    const isResend = fanOuts.some((one) => isCounted(one) && one.loops.has(node.fragment) && messagesIn(node).some((message) => one.messages.has(message)));
     const body = scope(scopeName(node), [], isResend ? mustBegin(this.#build(node.body)) : this.#build(node.body));
     return loop(node.parallel ? UNORDERED : this.#betweenIterations, body, node.min, node.max ?? Infinity);
   }
@@ -177,6 +220,9 @@ class Compiler implements Program {
   }
 }
 
+const sizeOf = (node: Node, known = new Map<Node, number>()): number =>
+  getOrCompute(known, node, () => childrenOf(node).reduce((sum, child) => sum + sizeOf(child, known), 1));
+
 /** In a fan-out or a parallel loop, a `break` ends only its own copy. */
 const withOwnBreaks = (node: Node): Node =>
   mapChildren(node, (child) =>
@@ -186,6 +232,7 @@ const withOwnBreaks = (node: Node): Node =>
 /** A reply that decides on a `break` leaves a choice without branches on the path that goes on. */
 function isPossible(node: Node): boolean {
   if (node.kind === 'alt') return node.optional || node.operands.some(isPossible);
+  if (node.kind === 'guarded') return isPossible(node.body);
   return node.kind !== 'seq' || node.items.every(isPossible);
 }
 

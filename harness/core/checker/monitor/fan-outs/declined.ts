@@ -1,26 +1,38 @@
-/** The combinations that the search does not model. They are inconclusive. */
+/** The combinations that the search does not model. The quick monitor decides them if it can. */
 import { lateMessages, nodesOf, type Contract } from '../../../contract/index.ts';
-import type { Finding } from '../../../verdict/index.ts';
+import { limitExceeded, type Finding } from '../../../verdict/index.ts';
 import type { Step } from './steps.ts';
+import type { InstanceContext } from '../trace-facts.ts';
+import type { PlacedRun } from './placed-runs.ts';
+import { isExpanded } from './unexpanded.ts';
+import type { Program } from './compile.ts';
+import { hasFanOuts } from '../members/layout.ts';
 
 interface Declined {
-  readonly applies: (contract: Contract, steps: readonly Step[]) => boolean;
+  readonly applies: (program: Program, steps: readonly Step[]) => boolean;
   readonly finding: Finding;
 }
 
+/** Each `break` or `option` doubles the paths through the fragments that it is nested in. */
+const SIZE_MAX = 100_000;
+
 export const DECLINED: readonly Declined[] = [
+  {
+    applies: ({ size }) => size > SIZE_MAX,
+    finding: limitExceeded(`${SIZE_MAX} steps on all paths through the diagram; split it`),
+  },
   {
     applies: hasPipeline,
     finding: {
       kind: 'needs-review',
-      text: 'a fan-out cannot be checked beside `concurrent` loops that have the key; draw it in a diagram of its own',
+      text: 'a fan-out, a condition or a reply without "replyTo" cannot be checked beside `concurrent` loops that have the key; draw it in a diagram of its own',
     },
   },
   {
-    applies: lacksDrawnEnd,
+    applies: ({ machine: { contract } }, steps) => needsSearch(contract) && lacksDrawnEnd(contract, steps),
     finding: {
       kind: 'missing-evidence',
-      text: 'beside a fan-out, an arrow that is overtaken, or that creates or destroys a participant, needs both its send and its receipt in the trace',
+      text: 'beside a fan-out or a condition, an arrow that is overtaken, or that creates or destroys a participant, needs both its send and its receipt in the trace',
     },
   },
   {
@@ -30,12 +42,36 @@ export const DECLINED: readonly Declined[] = [
 ];
 
 /** Why the search declines an instance, if it does. */
-export const reasonToDecline = (contract: Contract, steps: readonly Step[]): Finding | undefined =>
-  DECLINED.find(({ applies }) => applies(contract, steps))?.finding;
+export const reasonToDecline = (program: Program, steps: readonly Step[]): Finding | undefined =>
+  DECLINED.find(({ applies }) => applies(program, steps))?.finding;
+
+/** Only the search knows fan-outs, conditions and lists. */
+export const needsSearch = (contract: Contract): boolean => hasFanOuts(contract) || contract.values?.fragments[0] !== undefined;
+
+/** An instance, with the best reading of its steps. */
+interface Placed extends InstanceContext {
+  readonly steps: readonly Step[];
+  readonly runs: readonly PlacedRun[];
+}
+
+/** Where the search is more lenient than the rules, so that a reading which fits does not refute the quick monitor. */
+const BLIND_SPOTS: Readonly<Record<string, (placed: Placed) => boolean>> = {
+  'the placeholders and calls in the copies of an `each` loop': isExpanded,
+  'the time of a send that is not recorded': ({ steps }) => steps.some(({ letter }) => letter.end === 'only-receive'),
+  'an unrecorded end that overtakes, creates or destroys': ({ machine, steps }) => lacksDrawnEnd(machine.contract, steps),
+  'whether an unfinished run can still keep its lifetimes and the order of the binding': ({ machine, runs }) => {
+    const { ordered = [], unordered, lifetimes = [] } = machine.contract;
+    return ordered.length + unordered.length + lifetimes.length > 0 && runs.some(({ pending }) => pending.length > 0);
+  },
+  'whether another instance takes an event that was left to it': ({ slice, runs }) =>
+    runs.flatMap(({ events }) => events).length < slice.events.length,
+};
+
+export const mayMissFaults = (placed: Placed): boolean => Object.values(BLIND_SPOTS).some((applies) => applies(placed));
 
 /** The search runs concurrent loops side by side, and does not know that an instance passes from one to the next. */
-function hasPipeline({ term }: Contract): boolean {
-  const stages = nodesOf(term).flatMap((node) => (node.kind === 'concurrent' ? node.loops : []));
+function hasPipeline({ machine }: Program): boolean {
+  const stages = nodesOf(machine.contract.term).flatMap((node) => (node.kind === 'concurrent' ? node.loops : []));
   return stages.some((loop) => loop.kind === 'loop' && loop.keyed);
 }
 

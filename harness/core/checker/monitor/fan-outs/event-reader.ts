@@ -1,6 +1,6 @@
 /** Reads what the trace records about an event, for each message that it may be. Nothing here is inferred. */
 import type { Contract } from '../../../contract/index.ts';
-import { getOrCompute } from '../../../base/collections/index.ts';
+import { getOrCompute, groupsOf } from '../../../base/collections/index.ts';
 import { receiptOf, sendOf } from '../../algebra/occurrence.ts';
 import { baseOf } from '../../automaton/step.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../../matching/matcher.ts';
@@ -10,8 +10,9 @@ import { messageAt, scopeOf, type PlacedFanOut } from '../members/layout.ts';
 import { memberAt, memberOn, NO_CAST, type Cast } from '../members/nodes.ts';
 import type { Program } from './compile.ts';
 import { maskOf, originalOf } from './orderings.ts';
-import type { Value, Variable } from './variables.ts';
+import { nameIn, type Value, type Variable } from './variables.ts';
 import type { EventAs } from './steps.ts';
+import { fieldOf } from '../values/run-values.ts';
 
 /** The value of a call that no event is linked to. Such calls are all alike. */
 const UNLINKED = '';
@@ -22,6 +23,7 @@ export class EventReader {
   readonly #indexes = new Map<string | undefined, number>();
   readonly #causes = new Set<number>();
   readonly #read = new Map<number | undefined, readonly EventAs[]>();
+  readonly #ofFlights = new Map<readonly MatchedEvent[], readonly EventAs[]>();
 
   constructor(program: Program, events: readonly MatchedEvent[]) {
     this.#program = program;
@@ -44,6 +46,14 @@ export class EventReader {
     });
   }
 
+  /** The messages that any event of a flight may be. */
+  readAny(flight: readonly MatchedEvent[]): readonly EventAs[] {
+    return getOrCompute(this.#ofFlights, flight, () => {
+      const all = flight.flatMap((event) => this.read(event));
+      return groupsOf(all, ({ message }) => message).map(([first]) => first);
+    });
+  }
+
   #causeOf({ call, sourced: { event } }: MatchedEvent): number | undefined {
     return call ?? this.#indexes.get(event.replyTo ?? event.parent);
   }
@@ -62,7 +72,10 @@ export class EventReader {
     const isRival = (other: number): boolean =>
       other !== message && replyOf !== undefined && messageAt(this.#contract, other).replyOf === replyOf;
     const isAnswer = (match.status ?? match.branch) !== undefined || !isUnsuccessful(event.sourced.event);
-    return { message, cast, values, isAnswer, rivals: maskOf(all.filter(isRival).map(receiptOf)) };
+    const fields = this.#program.variables
+      .rulesOf(message)
+      .map((rule) => ({ rule, value: fieldOf(this.#contract, event, rule.constraint.field) }));
+    return { message, cast, values, fields, isAnswer, rivals: maskOf(all.filter(isRival).map(receiptOf)) };
   }
 
   /** An event that names no member has that of its cause, if it is sent by that member or drawn below in the same copy. */
@@ -77,13 +90,18 @@ export class EventReader {
 
   #valuesOf(variable: Variable, event: MatchedEvent, message: number, cast: Cast): Value[] {
     if (!variable.perMember.every((lifeline) => cast.has(lifeline))) return [];
-    const name = variable.perMember.reduce((prefix, lifeline) => `${prefix} ${cast.get(lifeline)}`, variable.name);
+    const name = nameIn(variable, cast);
     const valueOf = (text: string): Value => ({ variable, name, text, message, placeholder: undefined });
     switch (variable.kind) {
       case 'node':
         return this.#nodesOn(variable.subject, event, message, cast).map(valueOf);
       case 'call':
         return this.#linkTo(variable.subject, event, message).map(valueOf);
+      case 'field': {
+        const { field = '' } = variable;
+        const value = fieldOf(this.#contract, event, field);
+        return [{ ...valueOf(String(value)), given: { event, message, cast, field, value } }];
+      }
       case 'placeholder':
         return placeholderValues(this.#contract, originalOf(this.#program.machine, message), event.sourced.event)
           .filter(({ placeholder, forms }) => placeholder === variable.subject && forms.length > 0)

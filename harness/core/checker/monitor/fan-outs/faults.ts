@@ -7,7 +7,7 @@ import { tooManyIterationsText } from '../../violations/loop-hints.ts';
 import { describeViolation, guardText, overtakingText, wrongCallText } from '../../violations/messages.ts';
 import { wrongValueText } from '../iterations/wrong-values.ts';
 import { NO_CAST } from '../members/nodes.ts';
-import { messageAt, scopeOf } from '../members/layout.ts';
+import { messageAt, messagesOfOperand, scopeOf } from '../members/layout.ts';
 import { checkOneOfMany, otherMember } from '../members/one-of-many.ts';
 import { absenceText, forMembers, listMembers, nameMessage, violationOf } from '../members/texts.ts';
 import { arrowOf, arrowsOf } from '../message-lookup.ts';
@@ -15,10 +15,12 @@ import { belongsTo, explainByNearMatch } from '../near-match.ts';
 import type { InstanceContext } from '../trace-facts.ts';
 import { countViolation } from './count-texts.ts';
 import type { Obstacle } from './parts/part.ts';
-import type { PlacedRun } from './placed-runs.ts';
+import { hasPlace, type PlacedRun } from './placed-runs.ts';
 import type { Fault } from './search.ts';
 import type { Step } from './steps.ts';
 import type { Value } from './variables.ts';
+import { wrongField } from '../values/check-values.ts';
+import { conditionViolation, listViolation } from './value-texts.ts';
 
 /** The step that does not fit, with the message and the members that it is closest to. */
 export interface Culprit extends Pick<Step, 'event' | 'isReceipt' | 'time'> {
@@ -28,14 +30,22 @@ export interface Culprit extends Pick<Step, 'event' | 'isReceipt' | 'time'> {
 
 type Awaited = Extract<Obstacle, { readonly occurrence: unknown }>;
 
+type OfOrder = Exclude<Obstacle, { readonly kind: 'status' | 'field' | 'condition' | 'list' }>;
+
+const isOfOrder = (obstacle: Obstacle): obstacle is OfOrder => !['status', 'field', 'condition', 'list'].includes(obstacle.kind);
+
 /** The violations of a run with this fault. */
 export function describeFault(context: InstanceContext, run: PlacedRun, { step, obstacles }: Fault): Violation[] {
   const describer = new Describer(context, run);
-  const merged = groupsOf(obstacles, (one) => ('occurrence' in one ? messageOf(one.occurrence) : one.kind)).map(
+  const culprit = step && culpritOf(run, step);
+  const [ofValues] = obstacles.flatMap((obstacle) => describer.ofValues(obstacle, culprit) ?? []);
+  if (ofValues !== undefined) return [ofValues];
+  // The rules describe a wrong status.
+  if (obstacles.some(({ kind }) => kind === 'status')) return [];
+  const merged = groupsOf(obstacles.filter(isOfOrder), (one) => ('occurrence' in one ? messageOf(one.occurrence) : one.kind)).map(
     mergeMembers,
   );
-  if (step === undefined) return describer.unfinished(merged);
-  const culprit = culpritOf(run, step);
+  if (culprit === undefined) return describer.unfinished(merged);
   const late = merged.every(({ kind }) => kind === 'pending')
     ? merged.filter((one) => describer.isMerelyLate(one, culprit))
     : [];
@@ -43,7 +53,7 @@ export function describeFault(context: InstanceContext, run: PlacedRun, { step, 
   return [first === undefined ? describer.unplaced(culprit) : describer.misplaced(culprit, first)];
 }
 
-function mergeMembers(alike: readonly [Obstacle, ...Obstacle[]]): Obstacle {
+function mergeMembers(alike: readonly [OfOrder, ...OfOrder[]]): OfOrder {
   const [first] = alike;
   const members = new Set(alike.flatMap((one) => ('members' in one ? one.members : [])));
   return 'members' in first ? { ...first, members: [...members] } : first;
@@ -67,6 +77,19 @@ class Describer {
 
   get #contract() {
     return this.#context.machine.contract;
+  }
+
+  /** The violation of a drawn value, if the obstacle is one. */
+  ofValues(obstacle: Obstacle, culprit: Culprit | undefined): Violation | undefined {
+    const contract = this.#contract;
+    if (obstacle.kind === 'field') return wrongField(contract, obstacle.constraint, obstacle.difference);
+    if (obstacle.kind === 'list') return listViolation(contract, obstacle, culprit);
+    if (obstacle.kind !== 'condition') return undefined;
+    const inside = messagesOfOperand(contract, { fragment: obstacle.fragment.fragment, operand: obstacle.operand });
+    if (culprit !== undefined && inside.includes(culprit.message)) return conditionViolation(contract, obstacle, culprit);
+    // If its value came late, a branch is ruled out after it has happened. Nothing else is then in the way.
+    const earlier = this.#run.fault?.obstacles.every(({ kind }) => kind === 'condition') === true ? this.#run.events.filter(hasPlace) : [];
+    return conditionViolation(contract, obstacle, earlier.find(({ message }) => inside.includes(message)));
   }
 
   /** The run has ended, and lacks one of these. A choice lacks one of its branches. */
@@ -111,7 +134,7 @@ class Describer {
     return forMembers(this.#withText(violation), culprit.members);
   }
 
-  misplaced(culprit: Culprit, obstacle: Obstacle): Violation {
+  misplaced(culprit: Culprit, obstacle: OfOrder): Violation {
     const contract = this.#contract;
     const { members } = culprit;
     const name = nameMessage(contract, culprit.message);
@@ -259,6 +282,8 @@ class Describer {
           ? this.#surplus(culprit)
           : forMembers(violationOf(contract, 'unexpected', culprit, { text }), culprit.members);
       }
+      case 'field':
+        throw new Error('A field takes its latest value, so it has no conflict.');
       case 'placeholder': {
         const text = wrongValueText(contract, subject, earlier, later);
         return forMembers(

@@ -1,5 +1,5 @@
 /** Separates the result of a search into runs. */
-import type { Finding } from '../../../verdict/index.ts';
+import type { Finding, ValueNote } from '../../../verdict/index.ts';
 import { groupBy } from '../../../base/collections/index.ts';
 import type { MatchedEvent } from '../../matching/matcher.ts';
 import type { Cast } from '../members/nodes.ts';
@@ -14,6 +14,10 @@ export interface PlacedRun {
   readonly fault: Fault | undefined;
   /** Why the fault, or the lack of one, proves nothing. */
   readonly doubt: Doubt | undefined;
+  /** Its reading has the benefit of some doubt, and still has a fault. */
+  readonly isLoose: boolean;
+  /** The values that its reading has left unchecked. */
+  readonly notes: readonly ValueNote[];
   readonly pending: readonly Obstacle[];
 }
 
@@ -38,7 +42,7 @@ export function placedRuns(
     const placements = byRun.get(run) ?? [];
     const fault = faults.get(run);
     const events = placements.filter(({ step }) => !step.isReceipt).map(eventOf);
-    return { placements, events, fault, doubt: fault && doubtOf(fault), pending: owed.get(run) ?? [] };
+    return { placements, events, fault, isLoose: false, notes: [], doubt: fault && doubtOf(fault), pending: owed.get(run) ?? [] };
   });
 }
 
@@ -47,3 +51,6 @@ const eventOf = ({ step, candidate, cast }: Placement): PlacedEvent => ({
   message: candidate?.message,
   cast: candidate === undefined ? (step.candidates[0]?.cast ?? cast) : cast,
 });
+
+export const hasPlace = (one: PlacedEvent): one is PlacedEvent & { readonly message: number } => one.message !== undefined;
+

@@ -1,7 +1,7 @@
 /** Lists the places that a step may have in a reading: in a current run, in the background, or at the start of a run. */
 import { requiresMoreThanLoops } from '../../automaton/loop-runs.ts';
 import { getOrCompute } from '../../../base/collections/index.ts';
-import { pathTo, repeats, scopeOf } from '../members/layout.ts';
+import { hasFanOuts, pathTo, repeats, scopeOf } from '../members/layout.ts';
 import { NO_CAST } from '../members/nodes.ts';
 import { starterOf } from '../members/starters.ts';
 import type { Program } from './compile.ts';
@@ -41,6 +41,8 @@ export type Runs = 'once' | 'of-one-key' | 'in-sequence' | 'overlapping';
 /** What the placers of one instance share. */
 export interface Instance {
   readonly program: Program;
+  /** The part that each run begins with. */
+  readonly run: Part;
   readonly preferences: Preferences;
   /** By member: its lane. */
   readonly lanes: Map<string, number>;
@@ -66,6 +68,10 @@ export class Placer {
     this.#program = instance.program;
     this.#evidence = evidence;
     this.#runs = runs;
+  }
+
+  get evidence(): Evidence {
+    return this.#evidence;
   }
 
   /** The placer that describes a fault of this one's readings. */
@@ -113,7 +119,7 @@ export class Placer {
   starting(reading: Reading, step: Step): Successor[] {
     const found: Successor[] = [];
     for (const move of this.#movesOf(step).filter(({ candidate }) => this.#mayStart(candidate)))
-      for (const taken of this.#program.run.take(move, undefined)) found.push(...this.#inNewRun(reading, move, taken));
+      for (const taken of this.#instance.run.take(move, undefined)) found.push(...this.#inNewRun(reading, move, taken));
     return this.#afterEnds(found, step);
   }
 
@@ -207,13 +213,15 @@ export class Placer {
     if (this.#runs === 'once') return false;
     if (previous === DONE || this.#evidence.unobserved !== 0n) return true;
     const isRepeated = pathTo(machine.contract, move.candidate.message).some(repeats);
-    if (this.#runs === 'overlapping') return !isRepeated || this.#mayOverlapInLoop(previous);
+    if (this.#runs === 'overlapping') return this.#mayOverlap(previous, move, isRepeated);
     if (this.#runs === 'of-one-key' && (isRepeated || orderings.gates.length === 0)) return !this.#hasOptions(previous);
     return previous.take(move, undefined).every(({ obstacles }) => obstacles.length > 0);
   }
 
-  #mayOverlapInLoop(previous: Part): boolean {
-    return requiresMoreThanLoops(this.#program.machine) || this.#close(previous, 'next-run') instanceof Part;
+  #mayOverlap(previous: Part, { candidate }: Move, isRepeated: boolean): boolean {
+    const { machine, opening } = this.#program;
+    const opensRun = (candidate.bit & opening) !== 0n && (!isRepeated || requiresMoreThanLoops(machine));
+    return opensRun || this.#close(previous, this.#betweenRuns) instanceof Part;
   }
 
   #hasOptions(part: Part): boolean {
@@ -233,7 +241,7 @@ export class Placer {
     const objections = [...earlier];
     const lanes = [...reading.lanes];
     for (const { run, part: whole } of runs) {
-      const passed = this.#runs === 'overlapping' ? whole : this.#close(whole, 'next-run');
+      const passed = this.#runs === 'overlapping' ? whole : this.#close(whole, this.#betweenRuns);
       if (!(passed instanceof Part)) objections.push({ run, step: undefined, obstacles: passed });
       const part = passed instanceof Part ? passed : mayStop(whole);
       if (objections.length > 0 && !this.#evidence.isForced) return [];
@@ -243,6 +251,11 @@ export class Placer {
     }
     const current = reading.current.map((one) => (runs.includes(one) ? { ...one, part: DONE } : one));
     return [{ reading: { ...reading, current, lanes }, objections }];
+  }
+
+  /** Without fan-outs, a run is over only when all its messages have arrived. */
+  get #betweenRuns(): 'next-run' | 'end' {
+    return hasFanOuts(this.#program.machine.contract) ? 'next-run' : 'end';
   }
 
   #close(part: Part, kind: 'next-run' | 'end', onOption = (): unknown => undefined): Passed {

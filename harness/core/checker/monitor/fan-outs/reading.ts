@@ -10,6 +10,8 @@ export interface Reading {
   /** What goes on beside them, in one lane for each member. The first lane has what is not one member's alone. */
   readonly lanes: readonly (readonly Background[] | undefined)[];
   readonly runCount: number;
+  /** The balances of replies, and the replies in flight that are no arrows (pairings.ts). */
+  readonly counts: ReadonlyMap<string, number>;
   readonly last: Placement | undefined;
 }
 
@@ -38,14 +40,14 @@ export interface Placement {
   readonly before: Placement | undefined;
 }
 
-export const NOTHING_READ: Reading = { current: [], lanes: [], runCount: 0, last: undefined };
+export const NOTHING_READ: Reading = { current: [], lanes: [], runCount: 0, counts: new Map(), last: undefined };
 export const SHARED_LANE = 0;
 
 /** Readings with equal keys allow the same future. */
-export function keyOf({ current, lanes, runCount }: Reading): string {
+export function keyOf({ current, lanes, runCount, counts }: Reading): string {
   const runs = current.map(({ starter, part }) => `${starter} ${part.key}`);
   const background = lanes.flatMap((lane = [], at) => lane.map(({ part, count }) => `${at} ${count} ${part.key}`));
-  return [runCount > 0, ...runs, ...background.sort()].join('\n');
+  return [runCount > 0, ...runs, ...background.sort(), ...[...counts].map(String).sort()].join('\n');
 }
 
 /** A lane with one more remainder. */

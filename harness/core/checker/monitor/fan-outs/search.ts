@@ -3,6 +3,7 @@ import { groupsOf } from '../../../base/collections/index.ts';
 import { latestRun, unplaced, type Objection, type Placer, type Successor } from './placer.ts';
 import { keyOf, NOTHING_READ, type Reading } from './reading.ts';
 import type { Step } from './steps.ts';
+import { withoutBalance, withPairings } from './pairings.ts';
 
 /** An objection to the reading that got furthest. It is not certain if other readings were left untried. */
 export interface Fault extends Objection {
@@ -60,7 +61,7 @@ class Search {
   run(): Found {
     let { at, reading } = this.#furthestFrom({ at: 0, reading: NOTHING_READ });
     for (let step = this.#steps[at]; step !== undefined; step = this.#steps[at]) {
-      reading = this.#force(reading, step);
+      reading = this.#force(withoutBalance(reading, step, this.#placer.evidence), step);
       this.#retriesLeft = Math.min(this.#retriesLeft, SHARE_AFTER_FAULT * this.#options.retriesMax);
       // Without retries, further faults would only be guesses.
       if (this.#isCut) return { reading, faults: this.#faults, objectionCount: Infinity, pending: [] };
@@ -100,6 +101,10 @@ class Search {
   }
 
   #after(reading: Reading, step: Step): Reading[] {
+    return withPairings(reading, step, this.#placer.evidence, (paired) => this.#asArrow(paired, step));
+  }
+
+  #asArrow(reading: Reading, step: Step): Reading[] {
     const continued = this.#placer.continuing(reading, step).map(readingOf);
     const started = this.#placer.starting(reading, step).map(readingOf);
     switch (this.#options.mayLeave(step)) {
@@ -120,14 +125,15 @@ class Search {
       reading.runCount === 0 || objections.every((one) => one.step === undefined);
     const places = [...placer.continuing(reading, step), ...placer.starting(reading, step).filter(isPlausible)];
     const [closest] = places.sort((one, other) => this.#costOf(one) - this.#costOf(other));
-    this.#report(closest?.objections ?? [{ run: latestRun(reading), step, obstacles: [] }]);
+    const objections = closest?.objections ?? [];
+    this.#report(objections.length > 0 ? objections : [{ run: latestRun(reading), step, obstacles: [] }]);
     return closest?.reading ?? unplaced(reading, step);
   }
 
   /** Of two places with equally many obstacles, the one that fits the recorded values is closer. */
   #costOf({ objections }: Successor): number {
     const obstacles = objections.flatMap((one) => one.obstacles);
-    const conflicts = obstacles.filter(({ kind }) => kind === 'value').length;
+    const conflicts = obstacles.filter(({ kind }) => kind === 'value' || kind === 'field').length;
     return conflicts / 2 + new Set(obstacles.map((one) => ('occurrence' in one ? one.occurrence : one))).size;
   }
 

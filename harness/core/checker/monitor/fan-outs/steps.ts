@@ -1,12 +1,12 @@
 /** The input of the search: each send and receipt of an instance, with the ends of the diagram that it may be. */
-import { isInFlight, type ProvenOrder } from '../../../trace/index.ts';
+import { isInFlight, type Attribute, type ProvenOrder } from '../../../trace/index.ts';
 import { append, countWhile } from '../../../base/collections/index.ts';
 import type { Occurrence } from '../../algebra/occurrence.ts';
 import type { Letter } from '../../automaton/step.ts';
 import type { MatchedEvent } from '../../matching/matcher.ts';
 import type { Cast } from '../members/nodes.ts';
 import type { Mask } from './orderings.ts';
-import type { Value } from './variables.ts';
+import type { FieldRule, Value } from './variables.ts';
 
 /** One end of an event. An end that the trace does not record directly precedes or follows the other. */
 export interface Step {
@@ -17,10 +17,28 @@ export interface Step {
   readonly messages: readonly number[];
   readonly candidates: readonly Candidate[];
   readonly time: Time;
+  /** A receipt may belong to any send with the same number (flights.ts). */
+  readonly flight: number;
+  readonly choice: ReplyChoice | undefined;
+}
+
+/**
+ * A reply that need not be an arrow. `optional`: its own call has no reply arrow on some path. Otherwise it may answer an
+ * undrawn call, which is likely for a `spare`. `ofEqual` counts the replies with its text, and `ofAll` those of its route.
+ */
+export type ReplyChoice =
+  | { readonly kind: 'optional' }
+  | { readonly kind: 'matched' | 'spare'; readonly ofEqual: Balance; readonly ofAll: Balance };
+
+/** Bounds on the matched replies that a reading has left out so far, minus the spare ones that it has used. */
+export interface Balance {
+  readonly name: string;
+  readonly min: number;
+  readonly max: number;
 }
 
 /** An end of the diagram that a step may be. */
-export interface Candidate extends Pick<EventAs, 'message' | 'cast' | 'values' | 'rivals'> {
+export interface Candidate extends Pick<EventAs, 'message' | 'cast' | 'values' | 'fields' | 'rivals'> {
   readonly occurrence: Occurrence;
   readonly bit: Mask;
   readonly lifeline: number | null;
@@ -38,6 +56,8 @@ export interface EventAs {
   /** The members of the fan-outs around the message, as far as the trace names them. */
   readonly cast: Cast;
   readonly values: readonly Value[];
+  /** Its fields that must compare with earlier values. */
+  readonly fields: readonly { readonly rule: FieldRule; readonly value: Attribute | undefined }[];
   /** An error is no answer, unless the diagram draws it. */
   readonly isAnswer: boolean;
   /** The receipts of the other replies to its call that it fits, such as `Vote no` beside `Vote yes`. */

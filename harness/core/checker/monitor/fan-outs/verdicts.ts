@@ -22,9 +22,13 @@ import { countByArrow } from '../run-report.ts';
 import type { InstanceContext } from '../trace-facts.ts';
 import { describeFault } from './faults.ts';
 import type { Obstacle } from './parts/part.ts';
-import type { Doubt, PlacedEvent, PlacedRun } from './placed-runs.ts';
+import { hasPlace, type Doubt, type PlacedRun } from './placed-runs.ts';
 import { applyRules, type PlainMonitor, type RuleResult } from './rules.ts';
 import type { Step } from './steps.ts';
+import { requiredBy } from './value-texts.ts';
+import { hasEach } from '../../slicing/expand-each.ts';
+import { taggedLetters } from '../instance-letters.ts';
+import { needsSearch } from './declined.ts';
 
 /** The verdicts of an instance with these steps. Throws `LimitExceeded`. */
 export function verdictsOf(
@@ -35,7 +39,7 @@ export function verdictsOf(
   const { facts } = context;
   if (facts.runs !== undefined && runs.length > facts.runs.left)
     throw new LimitExceeded(`${facts.runs.max} runs`, 'runsMax');
-  reportSkipped(context, runs, steps);
+  reportSkipped(context, runs, steps.filter(({ choice }) => choice?.kind !== 'spare'));
   return runs.flatMap((run, at) => {
     const rules = applyRules(context, run.events, monitor);
     const verdict = { ...verdictOf(context, run, rules), run: at + 1 };
@@ -45,19 +49,16 @@ export function verdictsOf(
   });
 }
 
-const hasPlace = (one: PlacedEvent): one is PlacedEvent & { readonly message: number } => one.message !== undefined;
-
 function verdictOf(context: InstanceContext, run: PlacedRun, rules: readonly RuleResult[]): InstanceVerdict {
   const { machine, slice, facts } = context;
   const { fault, doubt, pending } = run;
   const consumed = run.events.filter(hasPlace);
-  const state = { isFinished: pending.length === 0, isComplete: facts.complete };
-  const values = fault === undefined ? checkValues(machine.contract, consumed, state) : NO_FAULTS;
-  const awaited = [...arrowsOf(machine, pending.flatMap(awaitedMessages)), ...values.awaited];
+  const values = fault === undefined ? checkValues(machine.contract, consumed) : NO_FAULTS;
+  const awaited = arrowsOf(machine, pending.flatMap(awaitedMessages));
   const counts: InstanceVerdict = {
     ...EMPTY_RUN,
     key: Object.fromEntries(slice.key),
-    outcome: pending.length + awaited.length === 0 ? 'conforms' : 'incomplete',
+    outcome: pending.length === 0 ? 'conforms' : 'incomplete',
     events: consumed.length,
     expected: fault === undefined ? awaited : [],
     taken: countByArrow(
@@ -66,8 +67,8 @@ function verdictOf(context: InstanceContext, run: PlacedRun, rules: readonly Rul
     ),
   };
   const faults = fault === undefined ? checkOneOfMany(machine.contract, consumed) : describeFault(context, run, fault);
-  const violated = withViolations(withValueNotes(counts, values.notes), [
-    ...brokenRules(machine.contract, rules),
+  const violated = withViolations(withValueNotes(counts, [...values.notes, ...run.notes]), [
+    ...brokenRules(machine.contract, rules).filter((one) => !isInDoubt(run, one)),
     ...(doubt === undefined ? [...faults, ...values.violations] : []),
   ]);
   const doubts = rules.flatMap(({ verdicts }) => verdicts).flatMap(({ finding }) => finding ?? []);
@@ -82,8 +83,15 @@ function verdictOf(context: InstanceContext, run: PlacedRun, rules: readonly Rul
   });
 }
 
+/** A reply with the wrong status may be another call's. */
+const isInDoubt = ({ doubt, placements }: PlacedRun, { kind, event }: Violation): boolean =>
+  doubt !== undefined &&
+  kind === 'wrong-status' &&
+  placements.some(({ step }) => step.choice !== undefined && step.event.sourced.event.seq === event?.seq);
+
 function awaitedMessages(obstacle: Obstacle): readonly number[] {
   if (obstacle.kind === 'count') return obstacle.gate.count.messages;
+  if ('fragment' in obstacle) return requiredBy(obstacle);
   return 'occurrence' in obstacle ? [messageOf(obstacle.occurrence)] : [];
 }
 
@@ -118,15 +126,33 @@ function brokenRules(contract: Contract, rules: readonly RuleResult[]): Violatio
 }
 
 /** Returns false if the run has no event with the key, and another instance has the same run. */
-function claimEvents({ slice, facts }: InstanceContext, run: PlacedRun, verdict: InstanceVerdict): boolean {
+function claimEvents(context: InstanceContext, run: PlacedRun, verdict: InstanceVerdict): boolean {
+  const { slice, facts } = context;
+  const report = (final: InstanceVerdict): void => { queueAlignment(context, run, final); };
   for (const { event } of run.events) facts.accounted?.add(event.index);
   const shared = run.events.filter(({ event }) => !hasFullKey(slice, event)).map(({ event }) => event.index);
   const firstOwn = run.events.find(({ event }) => hasFullKey(slice, event));
   if (firstOwn === undefined)
-    return facts.anonymousRuns?.addCandidate({ verdict, events: shared, report: () => undefined }) !== false;
+    return facts.anonymousRuns?.addCandidate({ verdict, events: shared, report }) !== false;
+  report(verdict);
   facts.anonymousRuns?.markConsumed(shared);
   for (const index of shared) facts.onConsumed?.({ index, isIdentified: index > firstOwn.event.index });
   return true;
+}
+
+/** The search for a smallest fix knows no fan-outs, conditions or parallel iterations. */
+function queueAlignment({ machine, slice, facts }: InstanceContext, run: PlacedRun, verdict: InstanceVerdict): void {
+  const { contract } = machine;
+  const isValidPrefix = verdict.outcome === 'incomplete';
+  if (needsSearch(contract) || hasEach(contract) || !(isValidPrefix || verdict.outcome === 'violates')) return;
+  const own = run.placements.filter(({ step, candidate }) => candidate !== undefined || step.choice === undefined);
+  const events = own.filter(({ step }) => !step.isReceipt).map(({ step }) => step.event);
+  facts[isValidPrefix ? 'unfinished' : 'failed']?.add(verdict, () => ({
+    contract,
+    letters: taggedLetters(machine, { ...slice, events }, facts.order),
+    mustComplete: facts.complete || run.fault?.step === undefined,
+    isValidPrefix,
+  }));
 }
 
 /** An event without the key that comes in the middle of the instance is likely to be its fault, if no other takes it. */

@@ -8,6 +8,7 @@ import { lifelineAt, messageAt, pathTo, repeats, scopeOf } from './layout.ts';
 import { addressOf, memberAt, type Cast } from './nodes.ts';
 import { nameMessage, violationOf } from './texts.ts';
 import type { Loop } from '../../algebra/paths.ts';
+import { starterOf } from './starters.ts';
 
 /** An event, the message that it was consumed as, and the members of the fan-outs around that. */
 export interface Consumed {
@@ -29,6 +30,17 @@ export const choosingLoops = (contract: Contract, lifeline: number): Loop[] =>
     .slice(0, 1)
     .flatMap((first) => pathTo(contract, first).filter(repeats).slice(-1))
     .flatMap(({ node }) => (node.kind === 'loop' ? node : []));
+
+/** The loops without bounds whose iterations choose among members. A label that was not read may ask for all of them. */
+export const loopsOverMembers = perContract((contract) =>
+  contract.lifelines.flatMap((lifeline, index) => {
+    const { members = [] } = lifeline;
+    if (members.length < 2 || starterOf(contract).lifeline === index) return [];
+    return choosingLoops(contract, index).flatMap((loop) =>
+      loop.fragment === null || (loop.max ?? loop.each) !== undefined ? [] : { lifeline, loop, fragment: loop.fragment },
+    );
+  }),
+);
 
 /** By lifeline: its first message if a loop repeats that, and whether it is only inside fan-outs. */
 const usesOf = perContract((contract) =>

@@ -6,26 +6,21 @@ import type { ValueNote, Violation } from '../../../verdict/index.ts';
 import { hasFanOuts, messageAt } from '../members/layout.ts';
 import type { Consumed } from '../members/one-of-many.ts';
 import { violationOf } from '../members/texts.ts';
-import { checkFragment, type RunState } from './check-fragments.ts';
 import { COMPARISONS, evaluate } from '../../matching/field-values.ts';
 import { showValue } from '../../matching/value-marks.ts';
-import { areOfOneMember, nameCall, RunValues, type Given, type ValueFaults } from './run-values.ts';
+import { areOfOneMember, fieldOf, nameCall, RunValues, type Given, type ValueFaults } from './run-values.ts';
 
-export const NO_FAULTS: ValueFaults = { violations: [], notes: [], awaited: [] };
+export const NO_FAULTS: ValueFaults = { violations: [], notes: [] };
 
 /** Reports the first event of each arrow that breaks a rule. */
-export function checkValues(contract: Contract, consumed: readonly Consumed[], state: RunState): ValueFaults {
-  const { constraints = [], fragments = [] } = contract.values ?? {};
-  if (constraints.length + fragments.length === 0) return NO_FAULTS;
+export function checkValues(contract: Contract, consumed: readonly Consumed[]): ValueFaults {
+  const { constraints = [] } = contract.values ?? {};
+  if (constraints.length === 0) return NO_FAULTS;
   const run = new RunValues(contract, consumed);
-  const all = [
-    ...constraints.map((constraint) => checkConstraint(run, constraint)),
-    ...fragments.map((fragment) => checkFragment(run, fragment, state)),
-  ];
+  const all = constraints.map((constraint) => checkConstraint(run, constraint));
   return {
     violations: all.flatMap(({ violations = [] }) => violations),
     notes: all.flatMap(({ notes = [] }) => notes),
-    awaited: all.flatMap(({ awaited = [] }) => awaited),
   };
 }
 
@@ -54,7 +49,7 @@ function differenceOf(
   use: Consumed,
 ): Difference | undefined {
   const { field, is, to, pairing } = constraint;
-  const own = run.valueOf(use.event, field);
+  const own = fieldOf(run.contract, use.event, field);
   const [first, ...others] = given.map((all) => visible(run, all, use, pairing));
   const candidates = first ?? [undefined];
   const latest = others.map((all) => all.at(-1)?.value);
@@ -87,7 +82,8 @@ function visible(
   return all.slice(Math.max(0, known - 1), known);
 }
 
-interface Difference {
+/** A field with another value than the diagram expects. */
+export interface Difference {
   readonly use: Consumed;
   readonly own: Attribute | undefined;
   readonly source: Given | undefined;
@@ -95,25 +91,34 @@ interface Difference {
 }
 
 function describe(contract: Contract, constraint: Constraint, difference: Difference): Violation | ValueNote {
-  const { use, own, source, expected } = difference;
+  const { use, own, expected } = difference;
   const { field, to, isStrict } = constraint;
   const [arrow, first] = [nameCall(contract, use.message), eventPlace(use.event.sourced)];
   if (own === undefined) return { key: `an event of ${arrow} has no ${field}, so it was not compared`, first };
   if (expected === undefined)
     return { key: `${to.text} has no value for ${arrow}, so its ${field} was not compared`, first };
-  const [ownText, expectedText] = [field, to.text].map((name, at) =>
-    showValue(`${field} ${name}`, at === 0 ? own : expected),
-  );
-  const earlier = source === undefined ? '' : nameCall(contract, source.message);
-  if (!isStrict)
-    return {
-      key: `${arrow} has another ${field} than ${earlier}`,
-      first: `${first}: ${ownText} after ${expectedText}`,
-      fix: `if that is a fault, write {${to.text}} in the diagram`,
-    };
-  const text = `${arrow} has ${field} ${ownText}, but ${requirementText(constraint, earlier, expectedText ?? '')}`;
+  if (isStrict) return wrongField(contract, constraint, difference);
+  const { ownText, expectedText, earlier } = textsOf(contract, constraint, difference);
+  return {
+    key: `${arrow} has another ${field} than ${earlier}`,
+    first: `${first}: ${ownText} after ${expectedText}`,
+    fix: `if that is a fault, write {${to.text}} in the diagram`,
+  };
+}
+
+/** The violation of a constraint whose two values are known. */
+export function wrongField(contract: Contract, constraint: Constraint, difference: Difference): Violation {
+  const { use, source } = difference;
+  const { ownText, expectedText, earlier } = textsOf(contract, constraint, difference);
+  const text = `${nameCall(contract, use.message)} has ${constraint.field} ${ownText}, but ${requirementText(constraint, earlier, expectedText)}`;
   return violationOf(contract, 'wrong-value', { ...use, after: source?.message }, { text });
 }
+
+const textsOf = (contract: Contract, { field, to }: Constraint, { own = '', expected = '', source }: Difference): Record<'ownText' | 'expectedText' | 'earlier', string> => ({
+  ownText: showValue(`${field} ${to.text}`, own),
+  expectedText: showValue(`${field} ${to.text}`, expected),
+  earlier: source === undefined ? '' : nameCall(contract, source.message),
+});
 
 function requirementText({ field, is, to }: Constraint, earlier: string, expected: string): string {
   if (is === '==' && to.text === field) return `${earlier} had ${expected}`;

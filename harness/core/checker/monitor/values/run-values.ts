@@ -12,11 +12,9 @@ import type { Consumed } from '../members/one-of-many.ts';
 import { nameMessage } from '../members/texts.ts';
 import { valueMark } from '../../matching/value-marks.ts';
 
-/** `awaited` has the arrows that a condition requires, and that may still come. */
 export interface ValueFaults {
   readonly violations: readonly Violation[];
   readonly notes: readonly ValueNote[];
-  readonly awaited: readonly number[];
 }
 
 /** The value that one event gives to a variable. */
@@ -31,6 +29,10 @@ const marksOf = perContract(({ values }) => {
     values?.fields.find((one) => foldValueName(one) === foldValueName(field)) ?? field;
   return (field: string): string => getOrCompute(marks, field, () => valueMark(spelling(field)));
 });
+
+/** The value that an event has for a drawn field. */
+export const fieldOf = (contract: Contract, { sourced }: MatchedEvent, field: string): Attribute | undefined =>
+  sourced.event.attributes?.[marksOf(contract)(field)];
 
 /** The marks that the check of a run reads: those that it only compares with each other, and those that it computes with. */
 export const checkedMarksOf = perContract((contract) => {
@@ -66,15 +68,11 @@ export class RunValues {
     return this.#byMessage.get(message) ?? [];
   }
 
-  valueOf({ sourced }: MatchedEvent, field: string): Attribute | undefined {
-    return sourced.event.attributes?.[marksOf(this.contract)(field)];
-  }
-
   /** The values of a variable, in trace order. */
   given(sources: readonly Pick<Definition, 'message' | 'field'>[]): Given[] {
     return sources
       .flatMap(({ message, field }) =>
-        this.of(message).map((one) => ({ ...one, field, value: this.valueOf(one.event, field) })),
+        this.of(message).map((one) => ({ ...one, field, value: fieldOf(this.contract, one.event, field) })),
       )
       .sort((one, other) => one.event.index - other.event.index);
   }

@@ -7,6 +7,8 @@ import { nodeIn, type Values } from '../variables.ts';
 import { sequence } from './sequence.ts';
 import { despite, DONE, NOT_TAKEN, Part } from './part.ts';
 import type { Handover, Move, Obstacle, Passed, Taken, Wait } from './part.ts';
+import { COMPARISONS } from '../../../matching/field-values.ts';
+import { evaluateIn } from '../expressions.ts';
 
 /** A message as the term draws it. */
 export interface Drawn {
@@ -33,15 +35,14 @@ export class Unsent extends Part {
     return `${this.#isAssumedSent ? 'a' : 'm'}${this.#drawn.entry}`;
   }
 
-  protected takeInside(move: Move): readonly Taken[] {
+  protected takeInside(move: Move, values: Values): readonly Taken[] {
     const { step, candidate } = move;
     const { message, entry, isOvertaken } = this.#drawn;
     if (isReceipt(candidate.occurrence)) return NOT_TAKEN;
     if (this.#isAssumedSent && step.letter.end !== 'only-receive') return NOT_TAKEN;
     const isOver = isOvertaken || candidate.receipt === 'unobserved';
-    const rest = isOver ? DONE : new InFlight(message, candidate.receipt === 'lost' ? 'lost' : step.event.index);
-    const obstacles: Obstacle[] = step.messages.includes(entry) ? [] : [{ kind: 'guard', entry }];
-    return despite(obstacles, move, [happened(move, rest)]);
+    const rest = isOver ? DONE : new InFlight(message, candidate.receipt === 'lost' ? 'lost' : step.flight);
+    return despite([...misfitsOf(step, entry), ...wrongFields(move, values)], move, [happened(move, rest)]);
   }
 
   protected passInside(wait: Wait, values: Values): Passed {
@@ -55,7 +56,24 @@ export class Unsent extends Part {
   }
 }
 
-/** A message that waits for the receipt of one event, or of `any`. The receipt of a `lost` one never comes. */
+/** A wrong status is left to the rules, unless the reply may be another call's. */
+function misfitsOf({ messages, choice, event }: Step, entry: number): Obstacle[] {
+  if (!messages.includes(entry)) return [{ kind: 'guard', entry }];
+  return choice !== undefined && event.messages.length === 0 ? [{ kind: 'status' }] : [];
+}
+
+function wrongFields({ candidate: { fields, cast, message }, evidence, step }: Move, values: Values): Obstacle[] {
+  return fields.flatMap(({ rule, value }) => {
+    const { constraint } = rule;
+    if (value === undefined || (evidence.namesMayDiffer && !constraint.isStrict)) return [];
+    const { result, inputs } = evaluateIn(rule, values, cast);
+    if (result === undefined || COMPARISONS[constraint.is](value, result)) return [];
+    const difference = { use: { event: step.event, message, cast }, own: value, source: inputs[0]?.given, expected: result };
+    return { kind: 'field', constraint, difference };
+  });
+}
+
+/** A message that waits for the receipt of one flight, or of `any`. The receipt of a `lost` one never comes. */
 export class InFlight extends Part {
   readonly #receipt: Occurrence;
   readonly #event: number | 'lost' | 'any';
@@ -71,7 +89,7 @@ export class InFlight extends Part {
   }
 
   protected takeInside(move: Move): readonly Taken[] {
-    return this.#event === move.step.event.index || this.#event === 'any' ? [happened(move, DONE)] : NOT_TAKEN;
+    return this.#event === move.step.flight || this.#event === 'any' ? [happened(move, DONE)] : NOT_TAKEN;
   }
 
   protected passInside(wait: Wait, values: Values): Passed {
@@ -115,7 +133,7 @@ class Past extends Part {
 function happened(move: Move, rest: Part): Taken {
   const { step, candidate, evidence } = move;
   const part = step.time.hasRivals && !evidence.isLenient ? sequence(UNORDERED, [new Past(move), rest]) : rest;
-  return { part, occurrence: candidate.occurrence, cast: candidate.cast, obstacles: [], copy: undefined };
+  return { part, occurrence: candidate.occurrence, cast: candidate.cast, obstacles: [], iterations: [], copy: undefined };
 }
 
 /** Each member has a lifeline of its own, so a move of one member does not wait for the ends of another. */

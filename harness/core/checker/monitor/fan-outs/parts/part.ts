@@ -1,10 +1,14 @@
-/** The interface that every part of a term with fan-outs has. */
+/** The interface that every part of the search's term has. */
 import type { Occurrence } from '../../../algebra/occurrence.ts';
 import type { Cast } from '../../members/nodes.ts';
 import type { Group } from '../groups.ts';
 import type { Gate, Mask, Ordering } from '../orderings.ts';
 import type { Candidate, Step } from '../steps.ts';
 import type { Value, Values } from '../variables.ts';
+import type { Constraint, DecidedFragment, ValueExpression } from '../../../../contract/index.ts';
+import type { Attribute } from '../../../../trace/index.ts';
+import type { Difference } from '../../values/check-values.ts';
+import type { Evaluated } from '../expressions.ts';
 
 /**
  * What remains of an arrow or a fragment in one reading. It is immutable. Weak sequencing is one law: a part may `take`
@@ -53,6 +57,12 @@ export interface Evidence {
   readonly unobserved: Mask;
   /** Whatever the trace leaves open counts in its favor: the order of two clocks, and which answer a reply is. */
   readonly isLenient: boolean;
+  /** A reply without `replyTo` may answer any open call, even if no equal reply takes its place. */
+  readonly pairsFreely: boolean;
+  /** A name that is no ID may have another value than above. */
+  readonly namesMayDiffer: boolean;
+  /** Collects the conditions and lists that had no usable value. */
+  readonly unevaluated: Set<ValueExpression>;
   /** A fault is being described. Obstacles are then collected, and do not stop a move. */
   readonly isForced: boolean;
 }
@@ -71,6 +81,8 @@ export interface Taken {
   occurrence: Occurrence;
   cast: Cast;
   obstacles: readonly Obstacle[];
+  /** The loops over a list in which the move begins an iteration. */
+  iterations: readonly DecidedFragment[];
   /** If the move is in a counted fan-out that had begun: what remains of its copy, as the background would have it. */
   copy: Part | undefined;
 }
@@ -108,7 +120,28 @@ export type Obstacle =
   | { readonly kind: 'count'; readonly gate: Gate; readonly answers: readonly Answer[]; readonly asked: Asked }
   | { readonly kind: 'value'; readonly earlier: Value; readonly later: Value }
   | { readonly kind: 'guard'; readonly entry: number }
+  | { readonly kind: 'field'; readonly constraint: Constraint; readonly difference: Difference }
+  /** The conditions of a fragment rule out this operand. */
+  | { readonly kind: 'condition'; readonly fragment: DecidedFragment; readonly operand: number; readonly evaluated: readonly (Evaluated & { readonly operand: number })[] }
+  /** A loop has too few or too many iterations, or one for a `stranger` that is not left in its list. */
+  | { readonly kind: 'list'; readonly fragment: DecidedFragment; readonly list: List; readonly progress: Progress; readonly stranger?: Attribute }
+  | { readonly kind: 'status' }
   | { readonly kind: 'break' };
+
+/** `places` has the positions of each element. It is undefined for objects, which are only counted. */
+export interface List {
+  readonly name: string;
+  readonly value: Attribute;
+  readonly elements: readonly string[];
+  readonly places: ReadonlyMap<string, readonly number[]> | undefined;
+}
+
+/** `used` has a bit for the position of each element that an iteration has drawn. */
+export interface Progress {
+  readonly count: number;
+  readonly used: bigint;
+  readonly hasBreak: boolean;
+}
 
 /** An answer that a gate has counted. */
 export interface Answer {

@@ -43,18 +43,25 @@ class Scope extends Part {
   }
 
   protected takeInside(move: Move, outer: Values): readonly Taken[] {
-    let own = this.#own;
     const obstacles: Obstacle[] = [];
-    for (const later of move.candidate.values) {
-      if (later.variable.scope !== this.#name) continue;
-      const earlier = own.find(({ name }) => name === later.name);
-      if (earlier === undefined) own = [...own, later];
-      else if (!agree(earlier, later)) obstacles.push({ kind: 'value', earlier, later });
-    }
+    const own = this.#valuesAfter(move, obstacles);
     if (obstacles.length > 0 && !move.evidence.isForced) return NOT_TAKEN;
     const results = despite(obstacles, move, this.#body.take(move, { own, outer }));
     for (const taken of results) taken.copy &&= scope(this.#name, own, taken.copy);
     return rebuild(results, (body) => scope(this.#name, own, body));
+  }
+
+  /** Adds the values that disagree to `obstacles`. */
+  #valuesAfter({ candidate }: Move, obstacles: Obstacle[]): readonly Value[] {
+    let own = this.#own;
+    for (const later of candidate.values) {
+      if (later.variable.scope !== this.#name) continue;
+      const earlier = own.find(({ name }) => name === later.name);
+      if (earlier === undefined) own = [...own, later];
+      else if (later.given !== undefined) own = own.with(own.indexOf(earlier), later);
+      else if (!agree(earlier, later)) obstacles.push({ kind: 'value', earlier, later });
+    }
+    return own;
   }
 
   protected passInside(wait: Wait, outer: Values): Passed {

@@ -1,0 +1,82 @@
+/** What a trace may leave open. A reading that needs one of these doubts is no proof that the run conforms. */
+import { CONTESTED_REASON } from '../../matching/contested-stretches.ts';
+import { runsMayOverlap } from '../../slicing/slices.ts';
+import { hasFanOuts } from '../members/layout.ts';
+import { loopsOverMembers } from '../members/one-of-many.ts';
+import type { InstanceContext } from '../trace-facts.ts';
+import type { Evidence } from './parts/part.ts';
+import type { Doubt } from './placed-runs.ts';
+import type { Runs } from './placer.ts';
+import type { Step } from './steps.ts';
+import { programOf } from './compile.ts';
+
+/** The choices that one pass of the search has. */
+export interface Freedom extends Pick<Evidence, 'isLenient' | 'pairsFreely' | 'namesMayDiffer'> {
+  readonly runs: Runs;
+  /** The iterations of a loop may overlap if each can go to another member. */
+  readonly membersOverlap: boolean;
+}
+
+interface OpenQuestion {
+  readonly applies: (context: InstanceContext, steps: readonly Step[]) => boolean;
+  readonly allows: Partial<Freedom>;
+  /** Without one, the run conforms with a note that `--sure` counts. */
+  readonly doubt?: Doubt;
+}
+
+export const OVERLAP_REASON = 'runs overlap, and their events have no trace ID';
+
+/** Each row allows what the rows above it allow too. */
+export const OPEN_QUESTIONS: readonly OpenQuestion[] = [
+{ applies: (_, steps) => steps.some(hasLooseName), allows: { namesMayDiffer: true } },
+  {
+    applies: ({ machine }, steps) => hasFanOuts(machine.contract) && steps.some(isUnordered),
+    allows: { isLenient: true },
+    doubt: { namesFault: true, kind: 'ambiguous', text: 'the order of some events, or which answer they are, is not recorded' },
+  },
+  {
+    applies: (_, steps) => steps.some(({ choice }) => choice !== undefined && choice.kind !== 'optional'),
+    allows: { pairsFreely: true },
+    doubt: { namesFault: true, kind: 'ambiguous', text: CONTESTED_REASON },
+  },
+  {
+    applies: ({ machine }) => loopsOverMembers(machine.contract).length > 0,
+    allows: { membersOverlap: true },
+    doubt: {
+      kind: 'needs-review',
+      text: 'the iterations of a loop overlap for several nodes, but its label was not read as a fan-out; write "for each" and the name of the participant',
+    },
+  },
+  {
+    applies: mayOverlap,
+    allows: { runs: 'overlapping' },
+    doubt: {
+      kind: 'ambiguous',
+      text: `${OVERLAP_REASON}; give the events of each request the same "traceId", or send one request at a time`,
+    },
+  },
+];
+
+/** Whether the trace leaves any of these questions open. */
+export const hasChoices = (context: InstanceContext, steps: readonly Step[]): boolean =>
+  OPEN_QUESTIONS.some(({ applies }) => applies(context, steps));
+
+function mayOverlap({ machine, slice }: InstanceContext, steps: readonly Step[]): boolean {
+  const { opening } = programOf(machine);
+  const starts = steps.filter(({ candidates }) => candidates.some(({ bit }) => (bit & opening) !== 0n));
+  return starts.length > 1 && runsMayOverlap(machine.contract, slice.events);
+}
+
+/** A correct reply may carry a higher `term`. */
+const hasLooseName = ({ candidates }: Step): boolean =>
+  candidates.some(({ fields }) => fields.some(({ rule }) => !rule.constraint.isStrict));
+
+const isUnordered = ({ time, candidates }: Step): boolean =>
+  time.hasSeveralClocks || candidates.some(({ rivals }) => rivals !== 0n);
+
+/** The choices that need no doubt. A key that values have given may be used again as soon as its run can end. */
+export function certainFreedom({ machine: { contract }, slice }: InstanceContext): Freedom {
+  const isKeyed = slice.key.size > 0 && contract.values?.findsRuns !== true;
+  const runs = contract.runs ?? (isKeyed ? 'of-one-key' : 'in-sequence');
+  return { runs, isLenient: false, pairsFreely: false, namesMayDiffer: false, membersOverlap: false };
+}

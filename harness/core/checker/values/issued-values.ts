@@ -1,0 +1,94 @@
+/** A value of one member or iteration, such as a packet ID, leads the later messages that draw it to their run. */
+import { append } from '../../base/collections/index.ts';
+import { foldName, type Contract, type Definition, type ValueRules } from '../../contract/index.ts';
+import type { TraceEvent } from '../../trace/index.ts';
+import { textOf, type Fields, type FieldValues } from '../matching/field-values.ts';
+import { messageAt, scopeOf } from '../monitor/members/layout.ts';
+import { hasEndedBefore, RIVALS_MAX, type Run } from './run-table.ts';
+
+/** One side of a pair of arrows with the same value. Members count their packets apart, so `ends` name the member. */
+interface Side {
+  readonly pair: number;
+  readonly field: number;
+  readonly ends: readonly ('from' | 'to')[];
+}
+
+interface Issue {
+  readonly run: Run;
+  readonly at: number;
+  isAnswered: boolean;
+}
+
+/** An event, as the messages that it may be. */
+export interface Read {
+  readonly at: number;
+  readonly event: TraceEvent;
+  readonly values: FieldValues;
+  readonly messages: readonly number[];
+}
+
+export class IssuedValues {
+  readonly #issuing = new Map<number, Side[]>();
+  readonly #repeating = new Map<number, Side[]>();
+  readonly #issues = new Map<string, Issue[]>();
+
+  constructor(contract: Contract, { constraints }: ValueRules, fields: Fields) {
+    const equalities = constraints.filter(({ is, to }) => is === '==' && to.cel === 'v0');
+    const pairs = equalities.flatMap((use) => use.sources.flat().filter(isIssued).map((source) => ({ source, use })));
+    for (const [pair, { source, use }] of pairs.entries()) {
+      const groups = scopeOf(contract, source.message).map(({ lifeline }) => lifeline);
+      const common = groups.filter((lifeline) => [source, use].every((one) => endOn(contract, one.message, lifeline)));
+      const sideOf = ({ message, field }: Pick<Definition, 'message' | 'field'>): Side => ({
+        pair,
+        field: fields.numberOf(field),
+        ends: common.flatMap((lifeline) => endOn(contract, message, lifeline) ?? []),
+      });
+      append(this.#issuing, source.message, sideOf(source));
+      append(this.#repeating, use.message, sideOf(use));
+    }
+  }
+
+  /** Notes the values that an event of this run issues, and those that it repeats. */
+  add(run: Run, read: Read): void {
+    if (this.#issuing.size === 0) return;
+    for (const issue of this.#issuesOf(read)) issue.isAnswered ||= issue.run === run;
+    for (const name of namesOf(this.#issuing, read)) append(this.#issues, name, { run, at: read.at, isAnswered: false });
+  }
+
+  /** The one run that waits for the event's value, or else the last that had it. A value is free again once its run has ended. */
+  runOf(read: Read): Run | undefined {
+    if (this.#issuing.size === 0) return undefined;
+    const [issues = []] = this.#issuesByName(read).sort((one, other) => waitingRuns(one).length - waitingRuns(other).length);
+    const [run = issues.at(-1)?.run, ...others] = waitingRuns(issues);
+    return others.length === 0 ? run : undefined;
+  }
+
+  #issuesOf(read: Read): Issue[] {
+    return this.#issuesByName(read).flat();
+  }
+
+  #issuesByName(read: Read): Issue[][] {
+    const all = namesOf(this.#repeating, read).map((name) => this.#issues.get(name)?.slice(-RIVALS_MAX) ?? []);
+    return all.map((issues) => issues.filter(({ at }) => at < read.at)).filter(({ length }) => length > 0);
+  }
+}
+
+function waitingRuns(issues: readonly Issue[]): Run[] {
+  const open = issues.filter(({ isAnswered }) => !isAnswered);
+  const latest = open.at(-1);
+  if (latest === undefined) return [];
+  return [...new Set(open.map(({ run }) => run))].filter((run) => run === latest.run || !hasEndedBefore(run, latest.at));
+}
+
+const isIssued = ({ isOfRun, isOfBatch }: Definition): boolean => !isOfRun && isOfBatch !== true;
+
+const endOn = (contract: Contract, message: number, lifeline: number): 'from' | 'to' | undefined =>
+  (['from', 'to'] as const).find((end) => messageAt(contract, message)[end] === lifeline);
+
+const namesOf = (sides: ReadonlyMap<number, readonly Side[]>, { event, values, messages }: Read): string[] =>
+  messages
+    .flatMap((message) => sides.get(message) ?? [])
+    .flatMap(({ pair, field, ends }) => {
+      const value = values[field];
+      return value === undefined ? [] : [pair, textOf(value), ...ends.map((end) => foldName(event[end]))].join('\0');
+    });

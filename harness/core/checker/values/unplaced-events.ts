@@ -1,0 +1,41 @@
+/** Says who assigns the events that no value has placed: the search, within one instance, or ../correlation/. */
+import { flatItems, messagesIn, nodesOf, type Contract, type ValueRules } from '../../contract/index.ts';
+import { messageAt } from '../monitor/members/layout.ts';
+import { isServed, lastMessagesOf } from './run-clues.ts';
+import type { Placement } from './run-finder.ts';
+import type { Survey } from './survey.ts';
+
+/** The placement that counts. Undefined if the search gets the whole trace, and takes the values as rules. */
+export function settlePlacement(survey: Survey, placement: Placement): Placement | undefined {
+  const { contract, rules } = survey;
+  const { unplaced, isInterleaved, hasChangedName } = placement;
+  if (unplaced.size === 0 && !hasChangedName) return placement;
+  // ../correlation/ knows no conditions. A reply needs none, since it follows its call.
+  const decided = decidedMessages(contract, rules).find((one) => unplaced.has(one) && messageAt(contract, one).kind !== 'reply');
+  if (rules.constraints.some(isServed) || placement.hasEarlierRuns) return { ...placement, guessed: placement.guessed ?? decided };
+  return decided !== undefined || (!isInterleaved && takeTurns(survey, placement)) ? undefined : placement;
+}
+
+/** The messages that give a condition or a list its value, and those that it decides. */
+function decidedMessages({ term }: Contract, { fragments }: ValueRules): number[] {
+  const nodes = nodesOf(term).filter((node) => fragments.some(({ fragment }) => 'fragment' in node && node.fragment === fragment));
+  const sources = fragments.flatMap(({ values }) => values).flatMap((value) => value.sources.flat());
+  return [...sources.map(({ message }) => message), ...nodes.flatMap(messagesIn)];
+}
+
+/** Whether a last arrow, and the plain arrows above it, lie between the start of each run and that of the next. */
+function takeTurns({ contract, reader, events }: Survey, { starts }: Placement): boolean {
+  const lasts = lastMessagesOf(contract);
+  const plain = flatItems({ kind: 'seq', items: [contract.term] }).flatMap((node) => (node.kind === 'message' ? node.message : []));
+  const later = new Set(starts.slice(1));
+  const seen = new Set<number>();
+  const isReached = (last: number): boolean => seen.has(last) && plain.every((one) => one > last || seen.has(one));
+  for (let at = 0; later.size > 0; at++) {
+    if (later.delete(at)) {
+      if (!lasts.some(isReached)) return false;
+      seen.clear();
+    }
+    for (const message of reader.read(events.eventAt(at).event).messages) seen.add(message);
+  }
+  return true;
+}
