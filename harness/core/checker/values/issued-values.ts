@@ -1,5 +1,5 @@
-/** A value of one member or iteration, such as a packet ID, leads the later messages that draw it to their run. */
-import { append } from '../../base/collections/index.ts';
+/** A value of one member or iteration, such as a packet ID, leads the later messages that have it to their run. */
+import { append, getOrCompute } from '../../base/collections/index.ts';
 import { foldName, type Contract, type Definition, type ValueRules } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import { textOf, type Fields, type FieldValues } from '../matching/field-values.ts';
@@ -10,8 +10,11 @@ import { hasEndedBefore, RIVALS_MAX, type Run } from './run-table.ts';
 interface Side {
   readonly pair: number;
   readonly field: number;
+  readonly isDrawnId: boolean;
   readonly ends: readonly ('from' | 'to')[];
 }
+
+type Use = Pick<Definition, 'message' | 'field' | 'isStrict'>;
 
 interface Issue {
   readonly run: Run;
@@ -32,14 +35,13 @@ export class IssuedValues {
   readonly #repeating = new Map<number, Side[]>();
   readonly #issues = new Map<string, Issue[]>();
 
-  constructor(contract: Contract, { constraints }: ValueRules, fields: Fields) {
-    const equalities = constraints.filter(({ is, to }) => is === '==' && to.cel === 'v0');
-    const pairs = equalities.flatMap((use) => use.sources.flat().filter(isIssued).map((source) => ({ source, use })));
-    for (const [pair, { source, use }] of pairs.entries()) {
+  constructor(contract: Contract, rules: ValueRules, fields: Fields) {
+    for (const [pair, { source, use }] of pairsOf(contract, rules).entries()) {
       const groups = scopeOf(contract, source.message).map(({ lifeline }) => lifeline);
       const common = groups.filter((lifeline) => [source, use].every((one) => endOn(contract, one.message, lifeline)));
-      const sideOf = ({ message, field }: Pick<Definition, 'message' | 'field'>): Side => ({
+      const sideOf = ({ message, field }: Use): Side => ({
         pair,
+        isDrawnId: use.isStrict,
         field: fields.numberOf(field),
         ends: common.flatMap((lifeline) => endOn(contract, message, lifeline) ?? []),
       });
@@ -55,12 +57,24 @@ export class IssuedValues {
     for (const name of namesOf(this.#issuing, read)) append(this.#issues, name, { run, at: read.at, isAnswered: false });
   }
 
+  /** Notes the values that an event without a run issues. They are known, but lead nowhere. */
+  addStray(read: Read): void {
+    for (const name of namesOf(this.#issuing, read)) getOrCompute(this.#issues, name, () => []);
+  }
+
   /** The one run that waits for the event's value, or else the last that had it. A value is free again once its run has ended. */
   runOf(read: Read): Run | undefined {
     if (this.#issuing.size === 0) return undefined;
     const [issues = []] = this.#issuesByName(read).sort((one, other) => waitingRuns(one).length - waitingRuns(other).length);
     const [run = issues.at(-1)?.run, ...others] = waitingRuns(issues);
     return others.length === 0 ? run : undefined;
+  }
+
+  /** The field of a drawn ID that no event has issued. Ask only after all runs have their events. */
+  unknownField(read: Read): number | undefined {
+    const isUnknown = (side: Side): boolean => side.isDrawnId && nameOf(side, read).some((name) => !this.#issues.has(name));
+    const unknown = read.messages.map((message) => this.#repeating.get(message)?.find(isUnknown));
+    return unknown.includes(undefined) || this.#issuesOf(read).length > 0 ? undefined : unknown[0]?.field;
   }
 
   #issuesOf(read: Read): Issue[] {
@@ -71,6 +85,20 @@ export class IssuedValues {
     const all = namesOf(this.#repeating, read).map((name) => this.#issues.get(name)?.slice(-RIVALS_MAX) ?? []);
     return all.map((issues) => issues.filter(({ at }) => at < read.at)).filter(({ length }) => length > 0);
   }
+}
+
+/** A later arrow of the same fan-out may have a member's ID without drawing it. */
+function pairsOf(contract: Contract, { definitions, constraints }: ValueRules): { source: Definition; use: Use }[] {
+  const equalities = constraints.filter(({ is, to }) => is === '==' && to.cel === 'v0');
+  return definitions.filter(isIssued).flatMap((source) => {
+    const drawn = equalities.filter(({ sources }) => sources.flat().includes(source));
+    const drawing = [...definitions, ...constraints].filter(({ field }) => field === source.field).map(({ message }) => message);
+    const undrawn = (source.isStrict ? scopeOf(contract, source.message).slice(-1) : [])
+      .flatMap(({ messages }) => [...messages])
+      .filter((message) => message > source.message && !drawing.includes(message))
+      .map((message) => ({ message, field: source.field, isStrict: false }));
+    return [...drawn, ...undrawn].map((use) => ({ source, use }));
+  });
 }
 
 function waitingRuns(issues: readonly Issue[]): Run[] {
@@ -85,10 +113,11 @@ const isIssued = ({ isOfRun, isOfBatch }: Definition): boolean => !isOfRun && is
 const endOn = (contract: Contract, message: number, lifeline: number): 'from' | 'to' | undefined =>
   (['from', 'to'] as const).find((end) => messageAt(contract, message)[end] === lifeline);
 
-const namesOf = (sides: ReadonlyMap<number, readonly Side[]>, { event, values, messages }: Read): string[] =>
-  messages
-    .flatMap((message) => sides.get(message) ?? [])
-    .flatMap(({ pair, field, ends }) => {
-      const value = values[field];
-      return value === undefined ? [] : [pair, textOf(value), ...ends.map((end) => foldName(event[end]))].join('\0');
-    });
+const namesOf = (sides: ReadonlyMap<number, readonly Side[]>, read: Read): string[] =>
+  read.messages.flatMap((message) => sides.get(message) ?? []).flatMap((side) => nameOf(side, read));
+
+/** Empty if the event lacks the field. */
+function nameOf({ pair, field, ends }: Side, { event, values }: Read): string[] {
+  const value = values[field];
+  return value === undefined ? [] : [[pair, textOf(value), ...ends.map((end) => foldName(event[end]))].join('\0')];
+}

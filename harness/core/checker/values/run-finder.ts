@@ -174,6 +174,7 @@ class RunFinder {
     if (run !== undefined && this.#isEarlyIn(run, subject)) return this.#join(run, subject);
     const id = this.#unknownId(subject);
     if (id === undefined && candidates.all.every((clues) => this.#isOfUnknownRun(subject, clues))) return 'unknown';
+    if (id === undefined) this.#issued.addStray(subject);
     this.#strays.push({ ...subject, id });
     return undefined;
   }
@@ -184,15 +185,18 @@ class RunFinder {
   }
 
   /** An ID of the event that no run had before it. */
-  #unknownId({ at, values, candidates }: Subject): Stray['id'] {
-    for (const clue of candidates.clues.filter(({ isId }) => isId)) {
-      const value = values[clue.field];
-      if (value === undefined || this.#table.find(clue.expression, value, at).some(({ start }) => start < at)) continue;
-      const text = textOf(value);
-      const newRun = (): RunName => ({ namesakes: this.#newNamesakes([clue], [text]), number: this.#latest.has(text) ? 0 : 1 });
-      return { text, newRun, isDrawn: candidates.later.some(({ drawn }) => drawn.includes(clue)) };
-    }
-    return undefined;
+  #unknownId(subject: Subject): Stray['id'] {
+    const { at, values, candidates } = subject;
+    const clue = candidates.clues.find(({ field, expression, isId }) => {
+      const value = values[field];
+      return isId && value !== undefined && this.#table.find(expression, value, at).every(({ start }) => start > at);
+    });
+    const field = clue?.field ?? this.#issued.unknownField(subject);
+    const value = field === undefined ? undefined : values[field];
+    if (field === undefined || value === undefined) return undefined;
+    const text = textOf(value);
+    const newRun = (): RunName => ({ namesakes: this.#newNamesakes([{ field }], [text]), number: clue === undefined || this.#latest.has(text) ? 0 : 1 });
+    return { text, newRun, isDrawn: clue === undefined || candidates.later.some(({ drawn }) => drawn.includes(clue)) };
   }
 
   /** A wrong result of an expression is a fault, so the monitor gets that event. So it does if an earlier run lacks the arrow. */
@@ -216,7 +220,7 @@ class RunFinder {
     return run;
   }
 
-  #newNamesakes(key: readonly Clue[], texts: readonly string[]): Namesakes {
+  #newNamesakes(key: readonly Pick<Clue, 'field'>[], texts: readonly string[]): Namesakes {
     const isSecret = key.some(({ field }) => isSecretField(this.#reader.fields.names[field] ?? ''));
     return { key: isSecret ? `#${++this.#secretCount}` : texts.join(', '), count: 0, areMerged: false };
   }

@@ -17,7 +17,7 @@ export interface Namesakes {
 /** What remains of a run once all events are placed. */
 export interface RunName {
   readonly namesakes: Namesakes;
-  /** Starts at 1, or is 0 if the run began before the trace and its key is used again. */
+  /** Starts at 1, or is 0 if the run began before the trace and another may have its key. */
   readonly number: number;
 }
 

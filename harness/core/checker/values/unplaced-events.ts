@@ -1,6 +1,6 @@
 /** Says who assigns the events that no value has placed: the search, within one instance, or ../correlation/. */
 import { flatItems, messagesIn, nodesOf, type Contract, type ValueRules } from '../../contract/index.ts';
-import { messageAt } from '../monitor/members/layout.ts';
+import { messageAt, scopeOf } from '../monitor/members/layout.ts';
 import { isServed, lastMessagesOf } from './run-clues.ts';
 import type { Placement } from './run-finder.ts';
 import type { Survey } from './survey.ts';
@@ -8,13 +8,19 @@ import type { Survey } from './survey.ts';
 /** The placement that counts. Undefined if the search gets the whole trace, and takes the values as rules. */
 export function settlePlacement(survey: Survey, placement: Placement): Placement | undefined {
   const { contract, rules } = survey;
-  const { unplaced, isInterleaved, hasChangedName } = placement;
+  const { unplaced, hasChangedName } = placement;
   if (unplaced.size === 0 && !hasChangedName) return placement;
-  // ../correlation/ knows no conditions. A reply needs none, since it follows its call.
-  const decided = decidedMessages(contract, rules).find((one) => unplaced.has(one) && messageAt(contract, one).kind !== 'reply');
-  if (rules.constraints.some(isServed) || placement.hasEarlierRuns) return { ...placement, guessed: placement.guessed ?? decided };
-  return decided !== undefined || (!isInterleaved && takeTurns(survey, placement)) ? undefined : placement;
+  // ../correlation/ knows no conditions and no members. A reply needs neither, since it follows its call.
+  const requests = [...unplaced].filter((one) => messageAt(contract, one).kind !== 'reply');
+  const decided = decidedMessages(contract, rules).find((one) => requests.includes(one));
+  const ofMember = requests.find((one) => scopeOf(contract, one).length > 0);
+  const settled = { ...placement, guessed: placement.guessed ?? decided ?? ofMember };
+  if (needsKeys(rules, placement)) return settled;
+  return decided !== undefined || takeTurns(survey, placement) ? undefined : settled;
 }
+
+/** Only keys give a batch to several runs, and keep a run without a start apart. */
+const needsKeys = ({ constraints }: ValueRules, { hasEarlierRuns }: Placement): boolean => hasEarlierRuns || constraints.some(isServed);
 
 /** The messages that give a condition or a list its value, and those that it decides. */
 function decidedMessages({ term }: Contract, { fragments }: ValueRules): number[] {
@@ -24,7 +30,8 @@ function decidedMessages({ term }: Contract, { fragments }: ValueRules): number[
 }
 
 /** Whether a last arrow, and the plain arrows above it, lie between the start of each run and that of the next. */
-function takeTurns({ contract, reader, events }: Survey, { starts }: Placement): boolean {
+function takeTurns({ contract, reader, events }: Survey, { starts, isInterleaved }: Placement): boolean {
+  if (isInterleaved) return false;
   const lasts = lastMessagesOf(contract);
   const plain = flatItems({ kind: 'seq', items: [contract.term] }).flatMap((node) => (node.kind === 'message' ? node.message : []));
   const later = new Set(starts.slice(1));

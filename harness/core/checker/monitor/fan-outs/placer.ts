@@ -10,6 +10,7 @@ import { DONE, Part, type Evidence, type Move, type Obstacle, type Passed, type 
 import { isStoppable, mayStop } from './parts/wrappers.ts';
 import {
   joined,
+  joinedForAll,
   remaindersOf,
   SHARED_LANE,
   without,
@@ -50,6 +51,7 @@ export interface Instance {
 
 /** A run that has ended with a fault still takes its late events, until this many later runs have begun. */
 const FAULTY_RUNS_MAX = 4;
+const COUNTED_RUNS_MAX = 8;
 
 /** A successor, with what remains of the copy that took the step. */
 interface Place extends Successor {
@@ -166,12 +168,22 @@ export class Placer {
     for (const entry of lane)
       for (const taken of entry.part.take(move, undefined)) {
         const { part, lanes } = this.#released(taken.part, reading.lanes, entry.run, move);
-        const rest = joined(without(lane, entry), { ...entry, part });
+        const rest = this.#joined(reading, without(lane, entry), { ...entry, part });
         taken.obstacles = naming(taken.obstacles, [entry.member]);
         if (at !== SHARED_LANE) taken.copy = part;
         places.push(placed({ ...reading, lanes: lanes.with(at, rest) }, entry.run, move, taken));
       }
     return places;
+  }
+
+  /**
+   * Every overlapping run that ends in an `opt` or a `loop` may still go on, and counting them multiplies the readings. Not
+   * counting allows more readings, so a fault is still certain, and a fit was only a doubt anyway.
+   */
+  #joined({ runCount }: Reading, ...[lane, entry]: Parameters<typeof joined>): ReturnType<typeof joined> {
+    const isCounted = this.#runs !== 'overlapping' || runCount <= COUNTED_RUNS_MAX || entry.member !== undefined;
+    if (isCounted || entry.part === DONE) return joined(lane, entry);
+    return this.#close(entry.part, 'end') === DONE ? joinedForAll(lane, entry) : joined(lane, entry);
   }
 
   /** Moves the copies that nothing waits for to their lanes. */
@@ -245,7 +257,7 @@ export class Placer {
       if (!(passed instanceof Part)) objections.push({ run, step: undefined, obstacles: passed });
       const part = passed instanceof Part ? passed : mayStop(whole);
       if (objections.length > 0 && !this.#evidence.isForced) return [];
-      lanes[SHARED_LANE] = joined(lanes[SHARED_LANE], { part, run, member: undefined })?.filter(
+      lanes[SHARED_LANE] = this.#joined(reading, lanes[SHARED_LANE], { part, run, member: undefined })?.filter(
         (entry) => !isStoppable(entry.part) || entry.run > run - FAULTY_RUNS_MAX,
       );
     }

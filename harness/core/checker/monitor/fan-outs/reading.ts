@@ -27,6 +27,7 @@ export interface Background {
   /** The latest run with this remainder. `earlier` has the others. */
   readonly run: number;
   readonly earlier: Background | undefined;
+  /** Infinite if the runs are not counted, so that the entry is never used up. */
   readonly count: number;
   readonly member: string | undefined;
 }
@@ -62,9 +63,15 @@ export function joined(
   return [{ part, run, member, earlier, count }, ...others.filter((other) => other !== earlier)];
 }
 
+/** A lane that has this remainder for any number of runs. */
+export function joinedForAll(lane: readonly Background[] | undefined, { part, run }: Pick<Background, 'part' | 'run'>): readonly Background[] {
+  const others = (lane ?? []).filter((other) => other.part.key !== part.key);
+  return [{ part, run, member: undefined, earlier: undefined, count: Infinity }, ...others];
+}
+
 /** A lane without the latest run of one entry. */
 export const without = (lane: readonly Background[], entry: Background): Background[] =>
-  lane.flatMap((other) => (other === entry ? (entry.earlier ?? []) : other));
+  lane.flatMap((other) => (other === entry && entry.count < Infinity ? (entry.earlier ?? []) : other));
 
 /** Every remainder of every run. */
 export function* remaindersOf({ current, lanes }: Reading): Generator<Pick<Background, 'part' | 'run' | 'member'>> {

@@ -38,6 +38,15 @@ interface Position {
   readonly reading: Reading;
 }
 
+/** The first few readings that have got equally far. */
+type Furthest = [Position, ...Position[]];
+
+const RIVALS_MAX = 8;
+
+function addRival(furthest: Furthest, position: Position): void {
+  if (position.at === furthest[0].at && furthest.length < RIVALS_MAX) furthest.push(position);
+}
+
 /** Where no reading fits, the step gets its closest place, and the search goes on from there. */
 export const findReading = (placer: Placer, steps: readonly Step[], options: SearchOptions): Found =>
   new Search(placer, steps, options).run();
@@ -76,20 +85,32 @@ class Search {
   #furthestFrom(start: Position): Position {
     const untried = [start];
     const tried = new Set<string>();
-    let furthest = start;
+    let furthest: Furthest = [start];
     for (let position = untried.pop(); position !== undefined; position = untried.pop()) {
       const { at, reading } = position;
-      if (at > furthest.at) furthest = position;
-      if (position !== furthest) {
+      if (at > furthest[0].at) furthest = [position];
+      if (position !== furthest[0]) {
         if (--this.#retriesLeft < 0) break;
-        if (tried.size === tried.add(`${at} ${keyOf(reading)}`).size) continue;
+        const key = `${at} ${keyOf(reading)}`;
+        if (tried.has(key)) continue;
+        tried.add(key);
+        addRival(furthest, position);
       }
-      const step = this.#steps[at];
-      if (step === undefined && this.#isFinished(reading)) return position;
-      for (const next of step === undefined ? [] : this.#after(reading, step).reverse())
-        untried.push({ at: at + 1, reading: next });
+      if (at === this.#steps.length && this.#isFinished(reading)) return position;
+      untried.push(...this.#successorsOf(position).reverse());
     }
-    return furthest;
+    return furthest.find((position) => this.#hasArrow(position)) ?? furthest[0];
+  }
+
+  #successorsOf({ at, reading }: Position): Position[] {
+    const step = this.#steps[at];
+    return step === undefined ? [] : this.#after(reading, step).map((next) => ({ at: at + 1, reading: next }));
+  }
+
+  /** The paths with and without a `break` are separate readings. The one that has the next step explains its fault. */
+  #hasArrow({ at, reading }: Position): boolean {
+    const step = this.#steps[at];
+    return step === undefined || this.#placer.forced().continuing(reading, step).length > 0;
   }
 
   get #isCut(): boolean {
