@@ -1,7 +1,7 @@
 import { checkLogs as searchLogs, type CheckLogsOptions } from '../../core/checker/index.ts';
 import { lifelinesOfLog } from '../../core/checker/separate-logs/events.ts';
 import { foldName, type Contract } from '../../core/contract/index.ts';
-import { mergeTraces, type Trace } from '../../core/trace/index.ts';
+import { mergeTraces, readForContract, type Trace } from '../../core/trace/index.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
 import { check } from './check.ts';
 import { needsOneClock } from './merged-logs.ts';
@@ -14,9 +14,10 @@ import { needsOneClock } from './merged-logs.ts';
  */
 export function checkLogs(
   contract: Contract,
-  logs: ReadonlyMap<string, Trace>,
+  given: ReadonlyMap<string, Trace>,
   options: CheckLogsOptions = {},
 ): SpecVerdict {
+  const logs = new Map([...given].map(([name, trace]) => [name, readForContract(trace, contract)]));
   const merged = options.cut === true || needsOneClock(contract) ? undefined : mergeOf(contract, logs);
   const verdict = merged && check(contract, merged, { complete: true });
   const isDecided = verdict?.outcome === 'conforms' || verdict?.outcome === 'violates';

@@ -1,5 +1,6 @@
 import type { Contract } from '../../core/contract/index.ts';
 import {
+  sourceForContract,
   type EventSource,
   type SourcedEvent,
   type SourceSummary,
@@ -68,6 +69,24 @@ export async function checkStream(
 ): Promise<StreamedCheck> {
   if (!('read' in source))
     return checkIndexed(contracts, await indexBytes(source, indexOptions(contracts, options)), options);
+  if (contracts.every((one) => sourceForContract(source, one) === source))
+    return checkSource(contracts, source, options);
+  const checks: StreamedCheck[] = [];
+  for (const one of contracts) checks.push(await checkSource([one], sourceForContract(source, one), options));
+  return {
+    verdicts: checks.flatMap(({ verdicts }) => verdicts),
+    get results() {
+      return checks.flatMap(({ results }) => results);
+    },
+    summary: checks.map(({ summary }) => summary).find(hasErrors) ?? source.summary(),
+  };
+}
+
+async function checkSource(
+  contracts: readonly Contract[],
+  source: EventSource,
+  options: StreamOptions,
+): Promise<StreamedCheck> {
   if ((source.bytes ?? source.files) !== undefined)
     return checkIndexed(contracts, await indexSource(source, indexOptions(contracts, options)), options);
   if (source.summary().calls !== undefined) return checkRecording(contracts, source, options);
@@ -112,7 +131,7 @@ async function checkRecording(
 }
 
 const indexOptions = (contracts: readonly Contract[], options: StreamOptions): IndexOptions =>
-  indexOptionsFor(projectionOf(contracts), options);
+  indexOptionsFor(projectionOf(contracts), { contracts, ...options });
 
 /** The options for an index that has the limits and the progress reports of a check. */
 export const indexOptionsFor = (projection: Projection, options: StreamOptions): IndexOptions => ({

@@ -3,6 +3,7 @@ import type { Contract } from '../../core/contract/index.ts';
 import {
   collectTrace,
   createTraceReader,
+  readForContract,
   sourceOfTrace,
   type EventSource,
   type Trace,
@@ -33,7 +34,8 @@ const HEAD_EVENTS = 1000;
  * Checks a trace that is in memory against a contract. It has no side effects, and does not throw for any contract from
  * `compileContract` and any trace from a reader. For large traces, use `checkStream`.
  */
-export function check(contract: Contract, trace: Trace, options: CheckOptions = {}): SpecVerdict {
+export function check(contract: Contract, given: Trace, options: CheckOptions = {}): SpecVerdict {
+  const trace = readForContract(given, contract);
   const read = traceFor(contract, trace);
   const verdict = checkAsRecorded(contract, read, options);
   return read === trace
@@ -52,7 +54,9 @@ export async function checkStream(
 ): Promise<StreamedCheck> {
   if (!contracts.some(({ isOfControlPlane }) => isOfControlPlane) || !isInOwnWords(await headOf(source, options)))
     return checkStreamAsRecorded(contracts, source, options);
-  const { value: trace, diagnostics } = await ('read' in source ? collectTrace(source) : readBytes(source, options));
+  const { value: trace, diagnostics } = await ('read' in source
+    ? collectTrace(source)
+    : readBytes(source, { contracts, ...options }));
   const summary = sourceOfTrace(trace, source.name, diagnostics).summary();
   const { complete = trace.ended } = options;
   const isComplete = typeof complete === 'boolean' ? complete : complete(summary);

@@ -53,6 +53,7 @@ export const traceReadOptions = (
   { partial, timeUnit, field }: NativeTraceFlags,
   contracts: readonly Contract[],
 ): TraceReadOptions => ({
+  contracts,
   partial: partial === true,
   hasTimeRules: contracts.some(({ timings = [] }) => timings.length > 0),
   ...(timeUnit === undefined ? {} : { timeUnit }),

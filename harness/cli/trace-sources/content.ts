@@ -1,7 +1,14 @@
 import type { Diagnostic, Read } from '../../core/base/diagnostics/index.ts';
 import { canReadZstd, contentOf, headOf, isZstd, type ByteInput } from '../../files/index.ts';
 import { holdsSpans, openSpanSource, type SpanFormat } from '../../sources/spans/reading/index.ts';
-import { collectTrace, namesEventFields, readTraceText, type EventSource, type Trace } from '../../core/trace/index.ts';
+import {
+  collectTrace,
+  namesEventFields,
+  readTraceText,
+  type EventSource,
+  type Trace,
+  type TraceReadOptions,
+} from '../../core/trace/index.ts';
 import { fileError, problem, type Problem } from '../files.ts';
 import { traceReadOptions } from '../input/trace-flags.ts';
 import type { Io } from '../io.ts';
@@ -10,7 +17,7 @@ import { formatProblems, openNative } from './native-content.ts';
 import { temporaryFileProblem } from './spool.ts';
 import { withTableAsEvents } from './table-input.ts';
 import { unreadable } from './trace-files.ts';
-import { MEBIBYTE, type OpenContext, type RawTrace, type TraceContent } from './types.ts';
+import { MEBIBYTE, type OpenContext, type RawTrace, type TraceContent, type TraceOptions } from './types.ts';
 import { watchForUnnamedServices } from './unnamed-services.ts';
 
 const SAMPLE_EVENTS = 20_000;
@@ -35,11 +42,10 @@ export async function openContent(
     io,
   );
   if (spans === undefined)
-    return openNative(
-      native === undefined ? inputs : found.native,
-      options.readOptions ?? traceReadOptions(options, []),
-      [...diagnostics, ...unknown],
-    );
+    return openNative(native === undefined ? inputs : found.native, options.readOptions ?? sampleReadOptions(options), [
+      ...diagnostics,
+      ...unknown,
+    ]);
   if (native === undefined) return openSpans(found.spans, diagnostics, await formatsOf(io), context);
   if (unknown[0] !== undefined) return { problem: unknown[0] };
   return problem(
@@ -48,6 +54,12 @@ export async function openContent(
     `this is not a span file, so it cannot be combined with ${spans.name}`,
     'check native traces and span files in separate runs',
   );
+}
+
+/** A sample is read with the drawn fields, but its times need no unit. */
+function sampleReadOptions(options: TraceOptions): TraceReadOptions {
+  const { callsRequest: request = { contracts: [] } } = options;
+  return { ...traceReadOptions(options, 'contracts' in request ? request.contracts : []), hasTimeRules: false };
 }
 
 type InputKind = 'spans' | 'native' | 'empty';

@@ -1,4 +1,6 @@
 import type { Diagnostic, Read } from '../base/diagnostics/index.ts';
+import type { Contract } from '../contract/index.ts';
+import { readForContract } from './read-for-contract.ts';
 import type { SourcedEvent, Trace } from './types.ts';
 
 /** Everything about a trace except its events, and the problems found while reading it. */
@@ -22,10 +24,12 @@ export interface EventSource {
   readonly isBatchedByTrace?: boolean;
 }
 
+const tracesInMemory = new WeakMap<EventSource, Trace>();
+
 /** Presents a trace that is already in memory as a source. */
 export function sourceOfTrace(trace: Trace, name: string, diagnostics: readonly Diagnostic[] = []): EventSource {
   const { events, ...facts } = trace;
-  return {
+  const source: EventSource = {
     name,
     // oxlint-disable-next-line typescript/require-await -- the interface requires an async iterable
     async *read() {
@@ -33,6 +37,15 @@ export function sourceOfTrace(trace: Trace, name: string, diagnostics: readonly 
     },
     summary: () => ({ ...facts, diagnostics }),
   };
+  tracesInMemory.set(source, trace);
+  return source;
+}
+
+/** Like `readForContract`, for the result of `sourceOfTrace`. Any other source stays as it is. */
+export function sourceForContract(source: EventSource, contract: Contract): EventSource {
+  const trace = tracesInMemory.get(source);
+  const read = trace && readForContract(trace, contract);
+  return read === undefined || read === trace ? source : sourceOfTrace(read, source.name, source.summary().diagnostics);
 }
 
 /**

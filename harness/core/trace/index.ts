@@ -1,6 +1,7 @@
 export type * from './types.ts';
 export { CAPTURE_SOURCE, describeOmission } from './omissions.ts';
 export { createTraceReader, LINE_CHARS_MAX, readTraceText } from './read-trace.ts';
+export { readForContract } from './read-for-contract.ts';
 export { mergeTraces } from './merge-traces.ts';
 export { readTraceTexts, type TraceText } from './read-logs.ts';
 export type { TraceLimits, TraceReader, TraceReadOptions } from './read-trace.ts';
@@ -37,7 +38,7 @@ export {
   receivedDomainOf,
 } from './proven-order.ts';
 export type { Proof, ProvenOrder, Receipt } from './proven-order.ts';
-export { collectTrace, sourceOfTrace } from './event-source.ts';
+export { collectTrace, sourceForContract, sourceOfTrace } from './event-source.ts';
 export type { EventSource, SourceSummary } from './event-source.ts';
 export { createFindings } from './findings.ts';
 export type { Findings } from './findings.ts';

@@ -1,9 +1,9 @@
 import type { Finding } from './findings.ts';
-import { isInexact, isTooDeep, normalizeRecord, quoteLargeIntegers } from './normalize-record.ts';
+import { flatEntries, isInexact, isTooDeep, normalizeRecord, quoteLargeIntegers } from './normalize-record.ts';
 import { earlyReceipt, invalidRecordFindings, notAnObject, syntaxFinding, tooDeep } from './record-findings.ts';
 import type { TraceRecord } from './records.ts';
 import type { TimeUnit } from './time-units.ts';
-import type { TraceEvent } from './types.ts';
+import type { Attribute, TraceEvent } from './types.ts';
 import { hasMarkerKind, invalidFields, isEvent, isObject, type JsonObject } from './validate-record.ts';
 
 /** A record that describes the trace itself. `problem` means that the source lost events. */
@@ -47,6 +47,14 @@ export function parseValue(
   const numbered = hasSeq ? value : { seq: defaultSeq, ...value };
   if (isEvent(numbered)) return parsedEvent(record, numbered, hasSeq);
   return { kind: 'bad', findings: invalidRecordFindings(record, value) };
+}
+
+/** These fields of a valid record, as attributes. The text is parsed again, so that large integers are exact. */
+export function attributesIn({ text }: TraceRecord, names: readonly string[]): Record<string, Attribute> {
+  const written = Object.entries(JSON.parse(quoteLargeIntegers(text)) as JsonObject);
+  const wanted = written.filter(([name, value]) => names.includes(name) && !isTooDeep(value));
+  // Flattened JSON has only strings, numbers and booleans.
+  return Object.fromEntries(flatEntries(Object.fromEntries(wanted), '')) as Record<string, Attribute>;
 }
 
 const isMarker = (value: JsonObject): value is Marker => hasMarkerKind(value) && invalidFields(value).length === 0;

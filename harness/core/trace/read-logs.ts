@@ -3,6 +3,7 @@ import { hasErrors, type Diagnostic, type Read } from '../base/diagnostics/index
 import { createFindings, toDiagnostic, type Findings } from './findings.ts';
 import { linearise } from './linearise.ts';
 import { decideReadings, mergeRows, Rows, type Arrangement, type Decision } from './plain/index.ts';
+import { rememberOrigin } from './read-for-contract.ts';
 import {
   arranged,
   createRecordReader,
@@ -42,10 +43,12 @@ export function readTraceTexts(texts: readonly TraceText[], options: TraceReadOp
   if (first !== undefined && texts.length === 1) return readTraceText(first.text, first.source, options);
   const files = new TraceFiles(texts, options);
   const read: SourcedEvent[] = [];
+  const interpreted: string[] = [];
   for (const [number, { text }] of texts.entries()) {
     const reader = files.open(number, (sourced) => read.push(sourced));
     reader.push(text);
     reader.end();
+    interpreted.push(...reader.taker.interpreted);
   }
   const { arrangement, diagnostics, ...facts } = files.end();
   const { events, ...merged } = arranged(read, arrangement);
@@ -53,6 +56,8 @@ export function readTraceTexts(texts: readonly TraceText[], options: TraceReadOp
   const linear = hasErrors(diagnostics) ? events : withKinds(linearise(events, findings), findings);
   // Files may interleave, so the warning that events were sorted does not apply.
   const errors = findings.all().filter(({ severity }) => severity === 'error');
+  if (options.contracts === undefined)
+    rememberOrigin(linear, interpreted, (contracts) => readTraceTexts(texts, { ...options, contracts }));
   return { value: { events: linear, ...facts, ...merged }, diagnostics: [...diagnostics, ...errors] };
 }
 
@@ -74,7 +79,7 @@ export class TraceFiles {
     this.#options = options;
     this.#decisions = decideReadings(
       firsts.map(({ pieces }) => pieces),
-      options.fields ?? {},
+      options,
       hasMore,
     );
   }

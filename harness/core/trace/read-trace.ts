@@ -16,6 +16,7 @@ import {
   type Arrangement,
   type SharedFile,
 } from './plain/index.ts';
+import { rememberOrigin } from './read-for-contract.ts';
 import { createRecordSplitter } from './records.ts';
 import { type RecordOptions, RecordTaker } from './take-records.ts';
 import type { SourcedEvent, Trace } from './types.ts';
@@ -48,13 +49,23 @@ export const LINE_CHARS_MAX = 1_000_000;
  * to use in diagnostics and verdicts. If there are errors, the trace contains the events that could be read.
  */
 export function readTraceText(text: string, source: string, options: TraceReadOptions = {}): Read<Trace> {
-  const reader = createTraceReader(source, options);
-  reader.push(text);
-  return reader.end();
+  const { push, end, interpreted } = openReader(source, options);
+  push(text);
+  const read = end();
+  if (options.contracts === undefined)
+    rememberOrigin(read.value.events, [...interpreted], (contracts) =>
+      readTraceText(text, source, { ...options, contracts }),
+    );
+  return read;
 }
 
-/** Like `readTraceText`, for text that arrives in chunks. */
+/** Like `readTraceText`, for text that arrives in chunks. It keeps no text, so only `contracts` can say which fields are drawn. */
 export function createTraceReader(source: string, options: TraceReadOptions = {}): TraceReader {
+  const { push, end } = openReader(source, options);
+  return { push, end };
+}
+
+function openReader(source: string, options: TraceReadOptions): TraceReader & Pick<RecordTaker, 'interpreted'> {
   const { eventsMax = EVENTS_MAX, lineCharsMax = LINE_CHARS_MAX } = options;
   const findings = createFindings(source);
   const events: SourcedEvent[] = [];
@@ -65,6 +76,7 @@ export function createTraceReader(source: string, options: TraceReadOptions = {}
   );
   const reader = createRecordReader(taker, findings, { ...options, lineCharsMax });
   return {
+    interpreted: taker.interpreted,
     push: reader.push,
     end() {
       const { events: final, ...merged } = arranged(events, reader.end());

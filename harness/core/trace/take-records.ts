@@ -1,8 +1,10 @@
 import { hasErrors } from '../base/diagnostics/index.ts';
+import type { Contract } from '../contract/index.ts';
+import { drawnFieldsOf, type DrawnFields } from './drawn-fields.ts';
 import type { Findings } from './findings.ts';
-import { MistypedFields } from './mistyped.ts';
+import { isField, MistypedFields } from './mistyped.ts';
 import { isInexact } from './normalize-record.ts';
-import { hasInexactAttribute, parseRecord } from './parse-record.ts';
+import { attributesIn, hasInexactAttribute, parseRecord } from './parse-record.ts';
 import type { Marker, ParsedRecord } from './parse-record.ts';
 import type { FieldMap } from './plain/field-map.ts';
 import { placeOfField, splitFinding } from './record-findings.ts';
@@ -16,6 +18,8 @@ export interface RecordOptions {
   readonly partial?: boolean;
   /** Says which field of a plain event is which, by its path or a CEL expression: `{ text: 'body.type' }`. */
   readonly fields?: FieldMap;
+  /** The diagrams that the trace is read for. A field that they draw is a value, whatever its name suggests. */
+  readonly contracts?: readonly Contract[];
   /** The unit of numeric times. Default: milliseconds. */
   readonly timeUnit?: TimeUnit;
   /**
@@ -32,6 +36,8 @@ export interface TakerLimits extends RecordOptions {
 
 /** The most attributes that are reported for inexact numbers. */
 const INEXACT_MAX = 100;
+/** The most unknown fields that are remembered. Some traces put IDs into names. */
+const UNKNOWN_MAX = 10_000;
 /** The most characters of a name that a message quotes. */
 const NAME_SHOWN = 60;
 
@@ -53,7 +59,10 @@ export class RecordTaker {
   hasSeq = true;
   /** Set by a `problem` marker; see `Trace.losses`. */
   losses: readonly string[] = [];
-  readonly mistyped = new MistypedFields();
+  /** The names of the fields that would be read differently if a diagram drew them. */
+  readonly interpreted = new Set<string>();
+  readonly #mistyped = new MistypedFields();
+  readonly #drawn: DrawnFields;
   #toldAfterEnd = false;
   #latestLine = 0;
   #checksTimeUnit: boolean;
@@ -67,6 +76,7 @@ export class RecordTaker {
     this.#findings = findings;
     this.#limits = limits;
     this.#sink = sink;
+    this.#drawn = drawnFieldsOf(limits.contracts);
     this.#checksTimeUnit = limits.timeUnit === undefined && limits.hasTimeRules !== false;
   }
 
@@ -81,8 +91,13 @@ export class RecordTaker {
   take(record: TraceRecord): void {
     if (this.isFull) return;
     const parsed = parseRecord(record, this.events + 1, this.#limits.timeUnit);
-    if (parsed.kind === 'event') this.#tellMistyped(parsed.event, record);
-    this.takeParsed(record, parsed);
+    if (parsed.kind === 'event') this.#takeEvent(this.#withUnknownFields(parsed.event, record), record, parsed.hasSeq);
+    else this.takeParsed(record, parsed);
+  }
+
+  /** Whether an event with this unknown field must go through `take`. */
+  needsField(name: string): boolean {
+    return this.#drawn.has(name) || this.#mistyped.meantBy(name) !== undefined;
   }
 
   /** Takes a record that was converted from another form. Its field names need no check. */
@@ -170,11 +185,26 @@ export class RecordTaker {
     });
   }
 
-  #tellMistyped(event: TraceEvent, record: TraceRecord): void {
-    for (const name of Object.keys(event)) {
-      const meant = this.mistyped.meantBy(name);
+  /** An unknown field of a native event is an attribute if a diagram draws it, and is otherwise ignored. */
+  #withUnknownFields(event: TraceEvent, record: TraceRecord): TraceEvent {
+    const unknown = Object.keys(event).filter((name) => !isField(name));
+    if (unknown.length === 0) return event;
+    for (const name of unknown) if (this.interpreted.size < UNKNOWN_MAX) this.interpreted.add(name);
+    const drawn = unknown.filter((name) => this.#drawn.has(name));
+    this.#tellMistyped(
+      unknown.filter((name) => !drawn.includes(name)),
+      record,
+    );
+    return drawn.length === 0
+      ? event
+      : { ...event, attributes: { ...attributesIn(record, drawn), ...event.attributes } };
+  }
+
+  #tellMistyped(names: readonly string[], record: TraceRecord): void {
+    for (const name of names) {
+      const meant = this.#mistyped.meantBy(name);
       if (meant === undefined) continue;
-      this.mistyped.markTold(name);
+      this.#mistyped.markTold(name);
       this.#findings.add({
         code: 'TRC117',
         severity: 'warning',

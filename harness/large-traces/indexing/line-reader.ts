@@ -30,9 +30,7 @@ export class LineReader {
     this.#writer = writer;
     this.#taker = taker;
     this.#lineCharsMax = lineCharsMax;
-    this.#scanner = new LineScanner(
-      new Segments(writer.attributeNumber, (name) => taker.mistyped.meantBy(name) !== undefined),
-    );
+    this.#scanner = new LineScanner(new Segments(writer.attributeNumber, (name) => taker.needsField(name)));
   }
 
   push(chunk: Uint8Array): void {

@@ -72,15 +72,15 @@ export class Segments {
   readonly #known = new Map<string, Segment>();
   readonly #wants = new Map<string, number>();
   readonly #wantOf: (name: string) => number;
-  readonly #needsWarning: (field: string) => boolean;
+  readonly #needsField: (field: string) => boolean;
 
   /**
-   * `wantOf` gives the number of an attribute. A line with an unknown field for which `needsWarning` is true goes
+   * `wantOf` gives the number of an attribute. A line with an unknown field for which `needsField` is true goes
    * to the JSON parser.
    */
-  constructor(wantOf: (name: string) => number, needsWarning: (field: string) => boolean) {
+  constructor(wantOf: (name: string) => number, needsField: (field: string) => boolean) {
     this.#wantOf = wantOf;
-    this.#needsWarning = needsWarning;
+    this.#needsField = needsField;
   }
 
   /** The segment at this offset, or null if the line needs the JSON parser. */
@@ -145,7 +145,7 @@ export class Segments {
       const offset = field === KIND ? 0 : EVENT_KINDS.length;
       return index < 0 ? null : segment(NOTHING, offset + index, at + (words[index] ?? '').length + 2);
     }
-    if (field === OTHER) return this.#needsWarning(name.text) ? null : unwanted(segment, bytes, at, true);
+    if (field === OTHER) return this.#needsField(name.text) ? null : unwanted(segment, bytes, at, true);
     if (field !== ATTRIBUTES || bytes[at] !== OPEN) return null;
     const inside = blanksEnd(bytes, at + 1);
     return bytes[inside] === CLOSE

@@ -1,5 +1,7 @@
 /** Rewrites one plain event as a native record, which the native reader then validates. */
 import { getOrCompute } from '../../base/collections/index.ts';
+import { foldValueName } from '../../contract/index.ts';
+import { drawnFieldsOf, type DrawnFields } from '../drawn-fields.ts';
 import type { Finding } from '../findings.ts';
 import { KIND_WORDS } from '../normalize-record.ts';
 import type { RecordOptions } from '../take-records.ts';
@@ -21,6 +23,8 @@ interface Recipe {
   readonly labelOf: (text: string) => string;
   /** The other native fields that these events have. */
   readonly optional: readonly Mapping[];
+  /** The field with the status, if only its name says so, and some arrow draws it. */
+  readonly drawnStatus: string | undefined;
   /** The IDs and links. One that names no event is an attribute. */
   readonly links: readonly (Mapping & { readonly name: string })[];
   readonly attributes: readonly { readonly name: string; readonly at: number }[];
@@ -56,6 +60,9 @@ const LINK_ROLES = ['ID', 'parent', 'call'] as const;
 export class Converter {
   /** The names of the fields that were read, by role. */
   readonly used = new Map<Role, Set<string>>();
+  /** The names of all fields that had a part in the reading. */
+  readonly interpreted = new Set<string>();
+  readonly #drawn: DrawnFields;
   readonly #reading: Reading;
   readonly #times: TimeReader;
   readonly #recipes = new WeakMap<Layout, Known>();
@@ -63,6 +70,7 @@ export class Converter {
   #latest: Known | undefined;
 
   constructor(reading: Reading, options: RecordOptions) {
+    this.#drawn = drawnFieldsOf(options.contracts);
     this.#reading = reading;
     this.#times = new TimeReader(reading, options);
   }
@@ -70,6 +78,12 @@ export class Converter {
   /** The roles that a record lacks to be a message. */
   missingIn({ layout }: Row): readonly Role[] {
     return this.#recipeOf(layout).missing;
+  }
+
+  /** The label of a message. */
+  textOf({ layout, texts }: Row): string {
+    const { labelOf, text } = this.#recipeOf(layout);
+    return labelOf(textAt(texts, text) ?? '');
   }
 
   /** The roles in which a message is read as blank. */
@@ -111,12 +125,13 @@ export class Converter {
       from: texts[recipe.sender],
       to: texts[recipe.receiver],
       kind: 'call',
-      label: recipe.labelOf(textAt(texts, recipe.text) ?? ''),
+      label: this.textOf(row),
       attributes,
     };
     if (this.#reading.hasPositions) event['seq'] = null;
     if (recipe.optional[0]?.role !== 'kind') event['isKindInferred'] = true;
-    for (const { role, field, at } of recipe.optional) event[field] = this.#valueOf(role, texts[at] ?? '');
+    for (const { role, field, at } of this.#optionalOf(row, recipe))
+      event[field] = this.#valueOf(role, texts[at] ?? '');
     const time = this.#times.timeOf(row);
     if (time !== undefined) event['time'] = time;
     if (recipe.links.length > 0) this.#addLinks(event, attributes, row, recipe);
@@ -128,6 +143,12 @@ export class Converter {
     const { seq, status = 0, time = 0 } = event;
     const hasNumbers = Number.isSafeInteger(seq) && typeof status === 'number' && typeof time === 'number';
     return hasNumbers && !this.#recipeOf(layout).hasNativeEnds;
+  }
+
+  /** The 3 of `stock(status)` is no gRPC error, but the 500 of another reply is still an HTTP status. */
+  #optionalOf(row: Row, { optional, drawnStatus }: Recipe): readonly Mapping[] {
+    const isValue = drawnStatus !== undefined && this.#drawn.isArgumentOf(this.textOf(row), drawnStatus);
+    return isValue ? optional.filter(({ role }) => role !== 'status') : optional;
   }
 
   #addLinks(event: JsonObject, attributes: JsonObject, row: Row, { links }: Recipe): void {
@@ -161,7 +182,7 @@ export class Converter {
   }
 
   #createRecipe(layout: Layout): Recipe {
-    const { names, fields, placeOf } = layout;
+    const { names, placeOf } = layout;
     const candidates = REQUIRED_ROLES.map((role) => this.#candidatesFor(role, layout));
     const missing = REQUIRED_ROLES.filter(
       (role, at) => candidates[at]?.length === 0 && (role !== 'text' || !this.#mayLackText(layout)),
@@ -181,15 +202,17 @@ export class Converter {
     const used = missing.length === 0 ? [...read.slice(0, 3), time, ...optional].filter(({ at }) => at >= 0) : [];
     for (const { role, at } of used) this.#noteUse(role, this.#nameAt(at, layout));
     const taken = [...read, ...links, { at: placeOf('time') }].map(({ at }) => at);
-    const kept = this.#reading.isOfControlPlane ? fields.find(isName)?.at : undefined;
+    this.#noteInterpreted(taken, layout);
+    const kept = this.#keptIn(layout, [sender, receiver, text]);
     return {
       sender,
       receiver,
       text: text < 0 ? placeOf('status') : text,
       labelOf: this.#labelReaderOf(text, layout),
       optional,
+      drawnStatus: kept.find(({ at }) => at === placeOf('status'))?.name,
       links,
-      attributes: attributesOf(names, new Set(taken.filter((at) => at !== kept))),
+      attributes: attributesOf(names, new Set(taken.filter((at) => !kept.some((one) => one.at === at)))),
       rivals: REQUIRED_ROLES.flatMap((role, at) => rivalsOf(role, candidates[at] ?? [])),
       missing,
       blank: this.#blankRolesOf(layout, text, time.at),
@@ -197,6 +220,19 @@ export class Converter {
       problems: this.#findChanges(layout),
       hasNativeEnds: hasNativeEnds(names),
     };
+  }
+
+  /** The fields that are attributes even if they have a role. */
+  #keptIn({ fields }: Layout, required: readonly number[]): readonly Column[] {
+    const { kept, isOfControlPlane } = this.#reading;
+    const drawn = fields.filter(({ name, at }) => kept.has(foldValueName(name)) && !required.includes(at));
+    return isOfControlPlane ? [...drawn, ...fields.filter(isName)] : drawn;
+  }
+
+  #noteInterpreted(places: readonly number[], layout: Layout): void {
+    const all = [...places, this.#times.placeIn(layout), layout.endField?.at ?? -1];
+    // A method and a path are one field with both names.
+    for (const name of all.flatMap((at) => this.#nameAt(at, layout).split(' + '))) this.interpreted.add(name);
   }
 
   #labelReaderOf(text: number, layout: Layout): Recipe['labelOf'] {

@@ -1,11 +1,14 @@
 /** Decides from the first records how a trace is read, or why it is refused. */
 
 import { groupBy, pick } from '../../base/collections/index.ts';
+import { drawnFieldsOf } from '../drawn-fields.ts';
 import type { Finding } from '../findings.ts';
 import { quoteLargeIntegers } from '../normalize-record.ts';
 import type { Piece, TraceRecord } from '../records.ts';
+import type { RecordOptions } from '../take-records.ts';
 import { hasMarkerKind, type JsonObject } from '../validate-record.ts';
 import { isNative, objectOf, resemblesEvent } from './detect.ts';
+import { yieldToDiagrams, type Sample } from './drawn-roles.ts';
 import { problemOfField, readsField, type FieldMap, type MappedField } from './field-map.ts';
 
 import { adviceFor, hasGoodTexts } from './guess-fields.ts';
@@ -44,7 +47,7 @@ interface Entry {
  */
 export function decideReadings(
   heads: readonly (readonly Piece[])[],
-  given: FieldMap,
+  { fields: given = {}, contracts }: RecordOptions,
   hasMore: boolean,
 ): readonly (Decision | undefined)[] {
   const byFile = heads.map(entriesOf);
@@ -53,7 +56,12 @@ export function decideReadings(
   );
   const entries = byFile.filter((_, file) => arePlain[file]).flat();
   const objects = entries.map(({ object }) => object);
-  const trial = tryShapes(objects, given, hasMore);
+  const sample: Sample = {
+    read: (values) => tryShapes(objects, given, hasMore, values),
+    fileOf: (record) => entries[record ?? -1]?.file,
+    hasMore,
+  };
+  const { trial, kept } = yieldToDiagrams(sample, drawnFieldsOf(contracts));
   const advice: Advice = (fields = given) => adviceFor(objects, fields);
   const entryOf = (row: Row | undefined): Entry | undefined => entries[(row && trial.rows.get(row)) ?? 0];
   const findings = findingsOf(trial, given, advice).map(({ row, ...finding }) => {
@@ -63,7 +71,7 @@ export function decideReadings(
   const routed = groupBy(trial.routed, (row) => entryOf(row)?.file);
   const readings = logReadings(
     heads.map((_, file) => routed.get(file) ?? []),
-    trial.reading,
+    { ...trial.reading, kept },
   );
   const shared = {
     sort: trial.sort,

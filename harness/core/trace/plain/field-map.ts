@@ -3,6 +3,7 @@ import { pick } from '../../base/collections/index.ts';
 import {
   compileExpression,
   ExpressionErrors,
+  foldValueName,
   namesRead,
   type CompiledExpression,
   type ExpressionScope,
@@ -69,6 +70,20 @@ export const compileFields = (fields: FieldMap): readonly MappedField[] =>
     const source: unknown = Reflect.get(fields, key);
     return typeof source === 'string' ? [{ key, role, source, ...compileSource(source) }] : [];
   });
+
+/** Says that a field has no role by its name, in any spelling. */
+export const valueField = (name: string): MappedField => ({
+  key: foldValueName(name),
+  role: 'value',
+  source: '',
+  expression: undefined,
+  syntaxError: undefined,
+  reads: [],
+});
+
+/** Whether a field is one of those that `valueField` has named. */
+export const isValueField = (name: string, mapped: readonly MappedField[]): boolean =>
+  mapped.some(({ role, key }) => role === 'value' && key === foldValueName(name));
 
 function compileSource(source: string): Pick<MappedField, 'expression' | 'syntaxError' | 'reads'> {
   const path = { expression: undefined, syntaxError: undefined, reads: [celName(source)] };

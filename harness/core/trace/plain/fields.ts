@@ -48,6 +48,7 @@ const NAMES = {
   node: ['(?:node self local)(?:id name addr address)?', 'service actor component', 'logcontainer'],
   peer: ['(?:peer remote)(?:node)?(?:id name addr address)?'],
   filter: [],
+  value: [],
 };
 
 /** What a field says about its event. */

@@ -2,7 +2,7 @@
 import { isInexact, KIND_WORDS, NESTING_MAX, isTooDeep } from '../normalize-record.ts';
 import { parseIsoTime } from '../time-units.ts';
 import { isObject, type JsonObject } from '../validate-record.ts';
-import { valuesOf, type MappedField } from './field-map.ts';
+import { isValueField, valuesOf, type MappedField } from './field-map.ts';
 import {
   candidatesFor,
   endIn,
@@ -25,7 +25,7 @@ export interface Column extends Field {
 export interface Layout {
   /** All names, also those without a value. */
   readonly names: readonly string[];
-  /** The fields that have a value. A method and a path also count as one, which comes last in `Row.texts`. */
+  /** The fields with a value that may have a role. A method and a path also count as one, the last in `Row.texts`. */
   readonly fields: readonly Column[];
   readonly end: End | undefined;
   /** The sender and the receiver are the node that wrote the event, and its peer. */
@@ -194,10 +194,8 @@ function layoutOf(names: readonly string[], texts: readonly string[], mapped: re
     value: texts[at] ?? '',
     at,
   }));
-  const fields = withRequest(columns.slice(0, names.length).filter(hasValue)).map((one) => ({
-    at: texts.length,
-    ...one,
-  }));
+  const written = columns.slice(0, names.length).filter((one) => hasValue(one) && !isValueField(one.name, mapped));
+  const fields = withRequest(written).map((one) => ({ at: texts.length, ...one }));
   const named = namedBy(mapped, columns.slice(names.length), fields);
   const endOf = ({ at, value }: Column): End | undefined => (at < names.length ? endIn : endWithin)(value);
   const endField = named('kind').find(endOf);

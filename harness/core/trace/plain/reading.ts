@@ -11,6 +11,8 @@ export { textNamed };
 export interface Reading {
   /** The fields whose role the user or a known shape of log has given. */
   readonly mapped: readonly MappedField[];
+  /** The folded names of the drawn fields. They stay attributes, even if they have an optional role. */
+  readonly kept: ReadonlySet<string>;
   readonly timeField: TimeField | undefined;
   /** The fields that a logger adds with one value to all events, such as its `name`. */
   readonly constants: ReadonlyMap<string, string>;
@@ -47,6 +49,7 @@ export function readingOf(rows: readonly Row[], hasMore: boolean, mapped: readon
   let ended: ReadonlySet<string> | undefined;
   return {
     mapped,
+    kept: new Set(),
     timeField: timeFieldOf(rows, mapped),
     endName: rows.find(({ layout }) => hasBothEnds && layout.endField)?.layout.endField?.name,
     isListedByEnds(row) {

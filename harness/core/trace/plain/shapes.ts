@@ -12,12 +12,17 @@ import { tryFields, type Trial } from './trial.ts';
 type Shape = (trial: Trial) => FieldMap;
 
 /** Adds the known shapes to the user's fields, which win. A shape counts only if it loses no message. */
-export function tryShapes(objects: readonly JsonObject[], given: FieldMap, hasMore = false): Trial {
-  let trial = tryFields(objects, given, hasMore);
-  for (const shape of [endsInAnotherField, fieldOfAll, nestedType, packetList, timeOfPrefix]) {
+export function tryShapes(
+  objects: readonly JsonObject[],
+  given: FieldMap,
+  hasMore = false,
+  values: readonly string[] = [],
+): Trial {
+  let trial = tryFields(objects, given, hasMore, values);
+  for (const shape of [endsInAnotherField, fieldOfAll, nameOfSubject, nestedType, packetList, timeOfPrefix]) {
     const fields = { ...shape(trial), ...trial.fields };
     if (Object.keys(fields).length === Object.keys(trial.fields).length) continue;
-    const next = tryFields(objects, fields, hasMore);
+    const next = tryFields(objects, fields, hasMore, values);
     if (next.messages.length >= trial.messages.length) trial = next;
   }
   return trial;
@@ -44,7 +49,7 @@ function namesBothEnds(name: string, rows: readonly Row[]): boolean {
   if (values.every(endIn)) return true;
   // `order_sent` and an `order_received` in the other direction are two messages.
   const rests = new Set(values.map((value) => String(wordsOf(value).filter((word) => !endIn(word)))));
-  const routes = groupBy(rows, (row) => `${textFor('sender', row)}\n${textFor('receiver', row)}`);
+  const routes = groupBy(rows, routeOf);
   return (
     rests.size === 1 && [...routes.values()].every((all) => new Set(all.map((row) => textNamed(name, row))).size > 1)
   );
@@ -60,6 +65,21 @@ const fieldOfAll: Shape = ({ routed, converter }) => {
     .filter(({ name }) => routed.every((one) => textNamed(name, one)));
   return only === undefined || second !== undefined ? {} : { [role]: only.name };
 };
+
+/** A `name` that stays the same along several routes, while the other text changes, says what the messages are about. */
+const nameOfSubject: Shape = ({ routed, converter }) => {
+  const row = routed.find((one) => converter.rivalsIn(one)?.[0] === 'text');
+  const texts = row?.layout.candidatesFor('text') ?? [];
+  const subject = texts.find(({ folded }) => folded === 'name');
+  const [text, rival] = texts.filter((one) => one !== subject);
+  if (subject === undefined || text === undefined || rival !== undefined) return {};
+  const routesPerValue = (name: string): number =>
+    new Set(routed.map((one) => `${routeOf(one)}\n${textNamed(name, one)}`)).size /
+    new Set(routed.map((one) => textNamed(name, one))).size;
+  return routesPerValue(subject.name) > routesPerValue(text.name) ? { text: text.name } : {};
+};
+
+const routeOf = (row: Row): string => `${textFor('sender', row)}\n${textFor('receiver', row)}`;
 
 const NESTED_TYPE = /^(?:(?:msg|message)?type|method)$/;
 

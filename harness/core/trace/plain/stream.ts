@@ -66,9 +66,7 @@ export class PlainStream {
 
   #decide(pieces: readonly Piece[], hasMore: boolean): void {
     const { shared, options } = this.#destination;
-    const [decision] = shared
-      ? [shared.decide(pieces, hasMore)]
-      : decideReadings([pieces], options.fields ?? {}, hasMore);
+    const [decision] = shared ? [shared.decide(pieces, hasMore)] : decideReadings([pieces], options, hasMore);
     if (decision !== undefined) this.#conversion = new Conversion(decision, this.#destination);
     this.#first = undefined;
     for (const piece of pieces) this.take(piece);
@@ -113,6 +111,7 @@ class Conversion {
 
   end(): Arrangement | undefined {
     const { findings, taker, options } = this.#destination;
+    for (const name of this.#converter.interpreted) taker.interpreted.add(name);
     if (this.#hasFailed) return undefined;
     return this.#order.arrange(findings, options.partial === true && !taker.isEnded, (counts) => {
       findings.add(howRead(this.#converter.used, counts));

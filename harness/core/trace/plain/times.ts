@@ -23,6 +23,8 @@ export interface TimeField {
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
 const TIMESTAMP_NAME = /^(?:time|ts|datetime)/;
+/** `slot-2` is no time in any format. */
+const IDENTIFIER = /^\p{L}+[-_]?\d+$/u;
 const KEEP_LIST = 'if the list is in the order in which the events happened, add --field time=';
 const USE_ISO = `write times as in 2026-03-14T09:05:10; ${KEEP_LIST}`;
 
@@ -49,7 +51,7 @@ export function timeFieldOf(rows: readonly Row[], mapped: readonly MappedField[]
 const TIME_TESTS: readonly ((field: Column) => boolean)[] = [
   ({ value }) => Number.isFinite(numberOfTime(value)),
   ({ value }) => localTimeOf(value) !== undefined,
-  ({ value, folded }) => TIMESTAMP_NAME.test(folded) && /\d/.test(value),
+  ({ value, folded }) => TIMESTAMP_NAME.test(folded) && /\d/.test(value) && !IDENTIFIER.test(value),
 ];
 
 const placeNamed = ({ candidatesFor }: Layout, name: string): number =>

@@ -3,7 +3,7 @@ import { getOrCompute } from '../../base/collections/index.ts';
 import type { JsonObject } from '../validate-record.ts';
 import { Converter } from './convert.ts';
 import { isEvent, namesEventFields } from './detect.ts';
-import { celName, compileFields, readsField, type FieldMap, type MappedField } from './field-map.ts';
+import { celName, compileFields, readsField, valueField, type FieldMap, type MappedField } from './field-map.ts';
 import { candidatesFor, foldField, lastPartOf, type Role } from './fields.ts';
 import { isFilteredOut, RowReader, textFor, textNamed, type Layout, type Row } from './layout.ts';
 import { PREFIX_FIELDS } from './log-lines.ts';
@@ -38,9 +38,14 @@ export const WRITER_NAME =
 const OTHER: Sort = { kind: 'other' };
 const MESSAGE: Sort = { kind: 'message' };
 
-/** `hasMore`: further records follow. */
-export function tryFields(objects: readonly JsonObject[], fields: FieldMap, hasMore = false): Trial {
-  const mapped = compileFields(fields);
+/** `hasMore`: further records follow. `values`: the fields that get no role by their names. */
+export function tryFields(
+  objects: readonly JsonObject[],
+  fields: FieldMap,
+  hasMore = false,
+  values: readonly string[] = [],
+): Trial {
+  const mapped = [...compileFields(fields), ...values.map(valueField)];
   const reader = new RowReader(new Map(), mapped);
   const rows = new Map<Row, number>();
   objects.forEach((written, number) => {

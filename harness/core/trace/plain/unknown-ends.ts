@@ -34,6 +34,8 @@ export function findUnknownEnds({ messages, reading, converter }: Trial): Unknow
 function pairsUp(name: string, rows: readonly Row[]): boolean {
   const [first, second, third] = new Set(rows.map((row) => textNamed(name, row)));
   if (!first || !second || third !== undefined) return false;
+  // `job-1` and `job-2` are two requests with the same messages.
+  if (/\p{L}/u.test(first) && first.replace(/\d+$/, '') === second.replace(/\d+$/, '')) return false;
   const pairCounts = [...groupBy(rows, routeAndTextOf).values()].map((all) => {
     const count = all.filter((row) => textNamed(name, row) === first).length;
     return Math.min(count, all.length - count);

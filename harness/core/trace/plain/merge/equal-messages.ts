@@ -38,6 +38,25 @@ const SUM_MAX = 2 ** 50;
  * and `node` or `thread` does not.
  */
 export function findEqualMessages(rows: Rows): EqualMessages {
+  const { messages, agreeing, differing } = compareEnds(rows, new Set());
+  // With few messages, the threads of one route may agree by chance.
+  const local = [...agreeing].filter(([name, count]) => (differing.get(name) ?? 0) >= Math.max(2, count));
+  return local.length === 0 ? messages : compareEnds(rows, new Set(local.map(([name]) => name))).messages;
+}
+
+/** By field: a number of routes. */
+type RouteCounts = Map<number, number>;
+
+function countRoute(counts: RouteCounts, names: Iterable<number>): void {
+  for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
+}
+
+/** The `local` fields belong to the writer of each end, and are not compared. */
+function compareEnds(
+  rows: Rows,
+  local: ReadonlySet<number>,
+): { messages: EqualMessages; agreeing: RouteCounts; differing: RouteCounts } {
+  const counts = { agreeing: new Map<number, number>(), differing: new Map<number, number>() };
   const classes = new Int32Array(rows.size).fill(NO_ROW);
   const hasReceiptFields = new Uint8Array(rows.routes.length);
   const differences: { field: string; row: number }[] = [];
@@ -48,14 +67,16 @@ export function findEqualMessages(rows: Rows): EqualMessages {
     const uses = usesOf(rows.fields, ends);
     const differing = differingFields(rows.fields, ends, uses);
     const repeated = [...uses].filter(([name, use]) => isOnBothEnds(use) && !differing.has(name));
-    const compared = new Set([TRACE_ID, ...repeated.map(([name]) => name)]);
+    const compared = new Set([TRACE_ID, ...repeated.map(([name]) => name).filter((name) => !local.has(name))]);
+    countRoute(counts.agreeing, compared);
+    countRoute(counts.differing, differing);
     classCount += classify(rows.fields, ends, compared, (row, own) => (classes[row] = classCount + own));
     for (const name of differing) differences.push({ field: rows.fields.nameOf(name), row: cell(ends.receipts, 0) });
     hasReceiptFields[number] = Number([...uses.values()].some((use) => isAddedByReceipt(use, ends)));
     showsDelivery ||= from !== to && ends.sends.length > 0 && ends.receipts.length > 0;
   }
   const hasSends = classes.some((_, row) => rows.endAt(row) === 'send');
-  return { classes, classCount, showsDelivery, hasSends, differences, hasReceiptFields };
+  return { ...counts, messages: { classes, classCount, showsDelivery, hasSends, differences, hasReceiptFields } };
 }
 
 const isOnBothEnds = ({ sends, receipts }: FieldUse): boolean => sends > 0 && receipts > 0;
