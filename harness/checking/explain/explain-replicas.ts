@@ -51,7 +51,8 @@ function fanOutLines(contract: Contract, fanOut: FanOut): string[] {
 }
 
 function countLine(contract: Contract, fanOut: FanOut, count: AnswerCount): string {
-  const waiting = count.branch === undefined ? 'the arrows below wait' : 'this branch waits';
+  const below = count.waiting === undefined ? 'the arrows below wait' : 'the arrows that need it wait';
+  const waiting = count.branch === undefined ? below : 'this branch waits';
   const members =
     { majority: 'a majority', all: 'every member' }[String(count.needed)] ?? `${count.needed} of the members`;
   const verb = count.end === 'send' ? 'is sent to' : 'is received from';

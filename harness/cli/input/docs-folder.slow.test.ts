@@ -70,7 +70,7 @@ test.each<[string, Record<string, string>, RegExp]>([
   ['other PlantUML types are not an error', { 'c.pu': '@startuml\nclass A\n@enduml' }, /^exit 0(?!.*c\.pu)/s],
   [
     'a reply that cannot be checked is named',
-    { 'p.puml': 'X -> Y: a\nopt\nX -> Y: b\nend\nY --> X' },
+    { 'p.puml': 'opt\nX -> Y: a\nend\nopt\nX -> Y: b\nend\nY --> X' },
     /^exit 0.*CON105 warning: this reply/s,
   ],
   ['broken PlantUML is an error', { 'p.wsd': 'A -> B ping' }, /^exit 2.*p\.wsd:1:8 PUM101/s],

@@ -19,6 +19,7 @@ export { errorBranches, repliesAfterLoops, retriedCalls } from './compile/error-
 export { isRetryLabel } from './patterns/branch-labels.ts';
 export {
   callsOfReply,
+  isSharedReply,
   childrenOf,
   flatItems,
   holdsConcurrent,
@@ -81,11 +82,13 @@ export type * from './values/types.ts';
 export { drawnValuesOf } from './values/drawn-values.ts';
 export {
   CONSTANT,
+  isFieldOrConstant,
   EXPRESSION_CHARS_MAX,
   foldValueName,
   isConditionTooLong,
   splitCall,
   unquoted,
 } from './values/grammar.ts';
-export { COMPARISON_WORDS, isWord, valueReadings, WORD_ADVICE } from './values/readings.ts';
+export { COMPARISON_WORDS, IN_TEXT, isWord, valueReadings, WORD_ADVICE } from './values/readings.ts';
 export { valueRulesOf } from './values/rules.ts';
+export { recordedField, unrecordedFieldNotes } from './replicas/counted-fields.ts';

@@ -210,7 +210,7 @@ export interface ContractMessage {
   readonly kind: 'call' | 'reply' | 'send';
   /** For a reply, the message of its call. */
   readonly replyOf?: number;
-  /** For a reply below an `alt`, its calls in the other branches. `replyOf` is the last one. */
+  /** For a reply below an `alt` or an optional call, its other possible calls. `replyOf` is the last one. */
   readonly otherCalls?: readonly number[];
   /** The arrowhead expects no reply: `-)` or `-x`. */
   readonly oneWay?: true;

@@ -121,3 +121,9 @@ export function nameMessage(contract: Contract, message: number): string {
   const text = contract.drawn[contract.messages[message]?.drawn ?? -1]?.text ?? '';
   return `${lineName(contract, message)} (${text.trim() === '' ? 'no text' : clean(text)})`;
 }
+
+/** Whether one reply arrow stands for several calls of a path, such as a call and its resends. Each may get a reply. */
+export function isSharedReply({ messages }: Pick<Contract, 'messages'>, reply: number): boolean {
+  const message = messages[reply];
+  return message?.otherCalls !== undefined && callsOfReply(message).some((call) => messages[call]?.kind === 'send');
+}

@@ -60,12 +60,17 @@ export class Fields {
     const values: FieldValues = [];
     if (status !== undefined && this.#status !== NO_FIELD) values[this.#status] = status;
     this.#readAttributes(attributes, values);
+    if (this.#status !== NO_FIELD) values[this.#status] ??= attributes['status.text'];
     for (const { field, list, member } of this.#members) values[field] ??= membersOf(values[list], member);
-    for (const text of label.endsWith(')') ? (splitCall(label)?.texts ?? []) : []) {
+    if (label.endsWith(')')) this.#readArguments(label, values);
+    return values;
+  }
+
+  #readArguments(label: string, values: FieldValues): void {
+    for (const text of splitCall(label)?.texts ?? []) {
       const [, name = '', value = ''] = NAMED.exec(text) ?? [];
       if (this.numberOf(name) !== NO_FIELD) values[this.numberOf(name)] = unquoted(value);
     }
-    return values;
   }
 
   #readAttributes(attributes: Readonly<Record<string, Attribute>>, values: FieldValues): void {
@@ -189,4 +194,14 @@ export function evaluate({ cel }: ValueExpression, values: FieldValues): Attribu
   const known = values.flatMap((value, at) => (value === undefined ? [] : [[`v${at}`, typedValue(value)] as const]));
   if ('error' in compiled || known.length < values.length) return undefined;
   return compiled.value({ ...NO_EVENT, attributes: Object.fromEntries(known) });
+}
+
+/** Serializers leave out fields with these values. */
+const DEFAULTS: ReadonlySet<string> = new Set(['false', '0', '', 'null', 'nil', 'none']);
+
+/** Whether a field has a drawn constant. A list has each of its elements, as in `flags=ACK`. */
+export function isConstant(value: Attribute | undefined, constant: string): boolean {
+  const drawn = textOf(constant).toLowerCase();
+  if (value === undefined) return DEFAULTS.has(drawn);
+  return [value, ...(elementsOf(value) ?? [])].some((one) => textOf(one).toLowerCase() === drawn);
 }

@@ -2,6 +2,7 @@
 import {
   callsOfReply,
   childrenOf,
+  isSharedReply,
   mentionsError,
   mentionsSilence,
   type Contract,
@@ -76,6 +77,7 @@ export function optionalReplies(contract: Contract, events: readonly MatchedEven
   return events.filter((reply) => {
     const candidates = alignmentCandidates(reply);
     if (candidates.length === 0 || candidates.some((one) => messages[one]?.replyOf === undefined)) return false;
+    if (candidates.every((one) => isSharedReply(contract, one))) return true;
     if (reply.sourced.event.kind !== 'reply' || candidates.some((one) => counted.has(one))) return false;
     const own = (reply.answers ?? [reply.call ?? reply.closes ?? -1]).flatMap((call) => calls.get(call) ?? []);
     return own.some((call) => !reply.messages.some((message) => isDecisive(contract, reply, message, call)));

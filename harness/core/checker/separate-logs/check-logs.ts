@@ -29,6 +29,7 @@ import { matchLogs, type MatchedLog, lifelinesOfLog } from './events.ts';
 import { InstanceChecker, POSSIBLE } from './instance.ts';
 import { misplacedText, separateMisplaced } from './misplaced.ts';
 import type { CheckLogsOptions } from './model.ts';
+import { allowForValues, declinedValues, valueNotes } from './values.ts';
 import { runWarnings, logWarnings } from './warnings.ts';
 
 export type { CheckLogsOptions };
@@ -63,6 +64,7 @@ export function checkLogs(
   const { instances, reason, shared = [] } = checkInstances(contract, matchedLogs, inside, options);
   const recheck = (kept: readonly MatchedEvent[]): readonly InstanceVerdict[] =>
     checkInstances(contract, matchedLogs, kept, options).instances;
+  const values = declinedValues(contract, logs.values());
   const verdict = assemble(
     withExpressionErrors(
       {
@@ -76,7 +78,9 @@ export function checkLogs(
         unmatched,
         standing: longestLists(matchedLogs.map(({ standing }) => standing)),
         instances: [
-          ...allowForContestedReplies({ contract, inside, instances }, [...logs.values()], recheck),
+          ...allowForContestedReplies({ contract, inside, instances }, [...logs.values()], recheck).map((one) =>
+            allowForValues(one, values),
+          ),
           ...anonymousViolations(contract, shared),
           ...notDrawn(contract, unmatched),
           ...notConnected(contract, unconnected),
@@ -88,7 +92,11 @@ export function checkLogs(
       errors.remarks(),
     ),
   );
-  const notes = [...logWarnings(contract, logs, matchedLogs), ...asNotes(runWarnings(contract, instances))];
+  const notes = [
+    ...logWarnings(contract, logs, matchedLogs),
+    ...valueNotes(values),
+    ...asNotes(runWarnings(contract, instances)),
+  ];
   if (verdict.outcome !== 'vacuous' || misplaced.length === 0)
     return withFinding(withNotes(verdict, [...asNotes(misplaced), ...notes]), POSSIBLE);
   // Nothing at all was checked, so no note counts as an unchecked part.

@@ -9,6 +9,7 @@ import {
   operandPlace,
   stemOf,
   unreadAdvice,
+  unrecordedFieldNotes,
   type Contract,
   type FanOut,
 } from '../../contract/index.ts';
@@ -77,6 +78,7 @@ export const uncheckedMemberNotes = (findings: Findings): string[] => [
   ...undrawnNodes(findings),
   ...unknownMembers(findings).flatMap(({ text, isLikely }) => (isLikely ? [] : text)),
   ...emptyGroups(findings).flatMap(({ kind, text }) => (kind === 'unanswered' ? [] : text)),
+  ...unrecordedFieldNotes(findings.contract),
   ...unreadLoops(findings.contract),
   ...pluralsWithoutFanOut(findings.contract),
   ...unreadNotes(findings.contract, ['fan-out', 'count', 'answer']),

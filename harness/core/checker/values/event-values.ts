@@ -3,6 +3,7 @@ import {
   drawnValuesOf,
   foldName,
   foldValueName,
+  isFieldOrConstant,
   isWord,
   splitCall,
   unquoted,
@@ -11,12 +12,13 @@ import {
   type DrawnCall,
 } from '../../contract/index.ts';
 import { getOrCompute } from '../../base/collections/index.ts';
-import type { Attribute, SourcedEvent, TraceEvent } from '../../trace/index.ts';
+import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { BoundedMap } from '../base/bounded-map.ts';
 import { TraceMatcher } from '../matching/matcher.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { testOf } from '../matching/selectors.ts';
-import { COMPARISONS, elementsOf, evaluate, Fields, textOf, type FieldValues } from '../matching/field-values.ts';
+import { COMPARISONS, evaluate, Fields, isConstant, type FieldValues } from '../matching/field-values.ts';
+import { addByPlace } from '../matching/positional-values.ts';
 
 /** The events of a trace, in memory or in an index. */
 export interface EventList {
@@ -73,10 +75,22 @@ export class ValueReader {
     const call = event.label.endsWith(')') ? splitCall(event.label) : undefined;
     const { typed, others, all, hasConstants } = this.#routeOf(event, call?.type ?? event.label);
     const values = this.fields.read(event);
-    if (call !== undefined) for (const message of typed) this.#forgetDrawn(message, call.texts, values);
+    if (call !== undefined) this.#readText(typed, call.texts, values);
     if (!hasConstants) return { typed, messages: all, values };
     const fitting = typed.filter((message) => this.#hasConstants(message, values, call?.texts ?? []));
     return { typed, messages: [...fitting, ...others], values };
+  }
+
+  #readText(typed: readonly number[], texts: readonly string[], values: FieldValues): void {
+    for (const message of typed) this.#forgetDrawn(message, texts, values);
+    // If the trace has the drawn `Vote(granted)` itself, its `Vote(denied)` is another message.
+    if (typed.some((message) => this.#contract.messages[message]?.match.usedAs === 'verbatim')) return;
+    addByPlace(
+      values,
+      this.fields,
+      typed.flatMap((message) => this.#calls.get(message) ?? []),
+      texts,
+    );
   }
 
   /** An event that repeats the drawn `ack=seq+1` has no value for it. */
@@ -95,7 +109,13 @@ export class ValueReader {
       if (field === undefined || !this.#hasField(message, field)) return isConstant(byPlace ?? value, value);
       return isConstant(values[this.fields.numberOf(field)] ?? byPlace, value);
     };
-    return this.#calls.get(message)?.arguments.every(fits) === true;
+    return this.#calls.get(message)?.arguments.every((one, at) => fits(this.#meaningOf(message, one), at)) === true;
+  }
+
+  #meaningOf(message: number, argument: DrawnArgument): DrawnArgument {
+    const { text } = argument;
+    const isValue = isFieldOrConstant(text) && !this.#hasField(message, text);
+    return isValue ? { kind: 'constant', text, field: undefined, value: text } : argument;
   }
 
   /** A relation to a variable depends on the run, and is tested later. */
@@ -127,7 +147,7 @@ export class ValueReader {
         .filter((message) => !this.#calls.has(message));
     const named = matching('call');
     const others = typed.length + named.length > 0 ? named : matching('reply');
-    const hasConstants = typed.some((one) => this.#calls.get(one)?.arguments.some(({ kind }) => kind !== 'name'));
+    const hasConstants = typed.some((one) => this.#calls.get(one)?.arguments.some(mayBeConstant));
     return { typed, others, all: [...typed, ...others], hasConstants };
   }
 
@@ -140,12 +160,4 @@ export class ValueReader {
   }
 }
 
-/** Serializers leave out fields with these values. */
-const DEFAULTS: ReadonlySet<string> = new Set(['false', '0', '', 'null', 'nil', 'none']);
-
-/** Whether a field has a drawn constant. A list has each of its elements, as in `flags=ACK`. */
-export function isConstant(value: Attribute | undefined, constant: string): boolean {
-  const drawn = textOf(constant).toLowerCase();
-  if (value === undefined) return DEFAULTS.has(drawn);
-  return [value, ...(elementsOf(value) ?? [])].some((one) => textOf(one).toLowerCase() === drawn);
-}
+const mayBeConstant = ({ kind, text }: DrawnArgument): boolean => kind !== 'name' || isFieldOrConstant(text);

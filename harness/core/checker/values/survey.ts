@@ -2,6 +2,7 @@
 import {
   drawnValuesOf,
   foldValueName,
+  IN_TEXT,
   valueRulesOf,
   WORD_ADVICE,
   type Contract,
@@ -9,10 +10,11 @@ import {
   type ValueRules,
 } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
+import { isConstant } from '../matching/field-values.ts';
 import { withMembers } from '../matching/members.ts';
 import { withUsedTexts } from '../matching/used-texts.ts';
 import { nameCall } from '../monitor/values/run-values.ts';
-import { isConstant, ValueReader, type EventList } from './event-values.ts';
+import { ValueReader, type EventList } from './event-values.ts';
 import { withoutResends } from './resends.ts';
 import { fieldName, fieldTest } from './value-plan.ts';
 
@@ -56,19 +58,20 @@ export function surveyOf(drawn: Contract, trace: ValueTrace): Survey | undefined
   return { drawn, contract, found, rules, reader, events, examples, hasTraceIds, unknownWords };
 }
 
+const BY_PLACE = /\([^=]+\)$/u;
+
 function fieldsFound(reader: ValueReader, examples: readonly SourcedEvent[]): Pick<Survey, 'found' | 'hasTraceIds'> {
-  const byMessage = new Map<number, Set<number>>();
+  const byMessage = new Map<number, Set<string>>();
   let hasTraceIds = true;
   for (const { event } of examples) {
     const { typed, messages, values } = reader.read(event);
-    const fields = [...values.keys()].filter((field) => values[field] !== undefined);
+    const fields = reader.fields.names.filter((_, field) => values[field] !== undefined);
+    if (BY_PLACE.test(event.label)) fields.push(IN_TEXT);
     for (const message of [...typed, ...messages])
       byMessage.set(message, new Set([...(byMessage.get(message) ?? []), ...fields]));
     if (messages.length > 0) hasTraceIds &&= (event.traceId ?? event.parent ?? event.replyTo) !== undefined;
   }
-  const found = [...byMessage].flatMap(([message, fields]) =>
-    [...fields].map((field) => fieldName(message, reader.fields.names[field] ?? '')),
-  );
+  const found = [...byMessage].flatMap(([message, fields]) => [...fields].map((field) => fieldName(message, field)));
   return { found: found.sort(), hasTraceIds };
 }
 

@@ -1,11 +1,13 @@
-import { callsOfReply, type Contract, type ContractMessage } from '../../contract/index.ts';
+import { callsOfReply, foldValueName, type Contract, type ContractMessage } from '../../contract/index.ts';
 import { RECORDED_TEXT, type SourcedEvent, type TraceEvent } from '../../trace/index.ts';
+import { nameOfLabel } from '../matching/arguments.ts';
 import { compare, patternOf, wordsInCommon } from '../matching/compare.ts';
 import { frameDifference } from '../matching/frames.ts';
 import { contentOf, statusOf, testOf, type Values } from '../matching/matcher.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { acceptsAnyText, hasReplyText } from '../matching/reply-texts.ts';
 import { parameterValues } from '../matching/selectors.ts';
+import { isMark } from '../matching/value-marks.ts';
 
 /**
  * An event that nearly matches a message. It has one wrong participant, was lost, fails the `when` condition `unmet`,
@@ -19,7 +21,7 @@ export interface Misdirected {
   readonly lacksJoin?: true;
   /** The binding's label, if the event differs only in having another, and how many words the two share. */
   readonly wanted?: { readonly label: string; readonly wordsShared: number };
-  /** How a stream message differs from the drawn JSON. */
+  /** How a message differs from the drawn JSON or values. */
   readonly difference?: string;
   readonly sourced: SourcedEvent;
   readonly values: Values;
@@ -44,12 +46,20 @@ export function misdirectedEvents(contract: Contract, unmatched: readonly Source
     return candidates.flatMap(({ message, content }) => {
       const found = acceptsAnyText(message)
         ? otherReply(contract, message, event)
-        : (differenceOf(contract, message, event) ?? otherLabel(contract, message, event));
+        : (nearMatchOf(contract, message, event) ?? otherLabel(contract, message, event));
       return found
         ? { message: message.index, ...found, sourced, values: new Map([...(content(event) ?? []), ...own]) }
         : [];
     });
   });
+}
+
+/** The condition that values give an arrow is not the user's, and such an arrow is identified by its type alone. */
+function nearMatchOf(contract: Contract, message: ContractMessage, event: TraceEvent): ReturnType<typeof differenceOf> {
+  const found = differenceOf(contract, message, event);
+  if (found?.unmet === undefined || !isMark(found.unmet)) return found;
+  const hasType = foldValueName(nameOfLabel(event.label)) === foldValueName(message.match.label ?? '');
+  return hasType ? { calls: null, difference: 'other values' } : undefined;
 }
 
 /** For a reply whose text the trace uses: that text in a lost event, or a similar text, as `vote no` is to `vote yes`. */

@@ -6,15 +6,15 @@ import { pairKey, type Arrow, type Drawing, type Visit } from './drawing.ts';
 
 /** The call of each reply, and the call that each arrow is nested in. Keys and values are arrow indexes. */
 export interface Pairing {
-  /** Maps a reply to its call, or to one for each branch above it. A dashed arrow without an entry is an ordinary message. */
+  /** Maps a reply to its call, or to each call that it may answer. A dashed arrow without an entry is an ordinary message. */
   readonly callsOf: ReadonlyMap<number, readonly number[]>;
-  /** The calls that have a reply. */
+  /** The calls that have a reply of their own. */
   readonly answered: ReadonlySet<number>;
   /**
    * Maps an arrow to the call that its sender is handling. No entry if there is none, or if it differs between paths.
    */
   readonly servedCallOf: ReadonlyMap<number, number>;
-  /** Replies whose possible calls are not alternatives. They are missing from `callsOf`, and are not checked. */
+  /** Replies with several possible calls, and with none on some path. They are missing from `callsOf`, and are not checked. */
   readonly ambiguous: readonly number[];
   /** Some pair of participants had more than `PATHS_MAX` different stacks of open calls. */
   readonly isTooBranched: boolean;
@@ -92,6 +92,8 @@ class Follower {
   readonly #followed: Followed;
   readonly #opens: (arrow: Arrow) => boolean;
   readonly #callsOf = new Map<number, readonly number[]>();
+  /** By reply: its calls, if one path has several of them. It answers one, so none of them needs a reply of its own. */
+  readonly #shared = new Map<number, readonly number[]>();
   /** By call: the calls that are open when it is made, on some path. */
   readonly #openAt = new Map<number, readonly number[]>();
   readonly #servedCallOf = new Map<number, number>();
@@ -117,7 +119,7 @@ class Follower {
       else this.#leave();
     }
     return {
-      callsOf: this.#callsOf,
+      callsOf: new Map([...this.#callsOf, ...this.#shared]),
       answered: new Set([...this.#callsOf.values()].flat()),
       servedCallOf: this.#servedCallOf,
       ambiguous: this.#ambiguous,
@@ -172,6 +174,7 @@ class Follower {
     const calls = [...new Set(stacks.flatMap((stack) => stack.slice(0, 1)))].sort((a, b) => a - b);
     if (calls.length === 0) return;
     if (calls.length === 1 || this.#areAlternatives(calls, stacks)) this.#callsOf.set(reply.index, calls);
+    else if (stacks.every(({ length }) => length > 0)) this.#shared.set(reply.index, calls);
     else this.#ambiguous.push(reply.index);
     const closed = stacks.map((stack) => stack.slice(1));
     this.#state.set(key, this.#distinct(key, closed));

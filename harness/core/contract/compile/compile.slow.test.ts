@@ -137,9 +137,9 @@ describe('a dashed arrow is the reply to the latest open call in the opposite di
     expect(kinds(contractOf(lines))).toEqual(expected);
   });
 
-  test('a reply that may be meant for either of two calls on one path is left unchecked, with a warning', () => {
-    expect(compile('A->>B: x\nopt b\nA->>B: y\nend\nB-->>A: z').told).toEqual([
-      expect.stringMatching(/^d 6:1 CON105 this reply belongs to different calls on different paths/),
+  test('a reply with two possible calls, and none on some path, is left unchecked, with a warning', () => {
+    expect(compile('opt a\nA->>B: x\nend\nopt b\nA->>B: y\nend\nB-->>A: z').told).toEqual([
+      expect.stringMatching(/^d 8:1 CON105 this reply belongs to different calls on different paths/),
     ]);
   });
 

@@ -1,6 +1,7 @@
-/** Reads what waits for the answers of a fan-out: its own label, and the branches directly below it. */
+/** Reads what waits for the answers of a fan-out: its own label, and the branches below it. */
 import type { Contract, ContractMessage, DrawnOperand, Node } from '../types.ts';
 import { messagesIn } from '../walk-term.ts';
+import { asksForValues, countedField, ownFields } from './counted-fields.ts';
 import {
   choosesAnswer,
   isNegated,
@@ -15,9 +16,12 @@ import {
 import { singular, wordsOf } from './member-names.ts';
 import { outerMessages } from './outer-messages.ts';
 import type { AnswerCount, FanOut, UnreadText } from './types.ts';
+import { areSameCount, branchesIn, excludedBy, isForShortfall, type Branch } from './waiting.ts';
 
 type Drawn = Pick<Contract, 'messages' | 'drawn' | 'fragments'>;
 type Found = Omit<FanOut, 'counts'>;
+/** `unread`: the label seems to count. Undefined: it does not. */
+type Count = AnswerCount | 'unread' | undefined;
 
 /** The messages of a fan-out that a label may count. */
 interface Answers extends Pick<AnswerCount, 'end'> {
@@ -25,6 +29,10 @@ interface Answers extends Pick<AnswerCount, 'end'> {
   readonly last: readonly number[];
   /** Those have different texts, as `yes` and `no` do. */
   readonly areDifferent: boolean;
+  /** Every copy has an answer that arrives. */
+  readonly areRequired: boolean;
+  /** The texts of the arrows above the first answer that members do not send. */
+  readonly earlier: readonly string[];
   /** By its text, each message that a member sends. */
   readonly texts: readonly (readonly [message: number, text: string])[];
 }
@@ -37,32 +45,69 @@ export function countsOf(
   unread: UnreadText[],
 ): AnswerCount[] {
   const answers = answersOf(contract, fanOut, body);
-  const end = below.findIndex(({ kind }) => !['alt', 'opt', 'break'].includes(kind));
-  const branches = below
-    .slice(0, end < 0 ? undefined : end)
-    .flatMap((node) => ('fragment' in node ? (node.fragment ?? []) : []));
-  const readings = [fanOut.fragment, ...branches].flatMap((fragment) =>
-    (contract.fragments?.[fragment]?.operands ?? []).map((label, operand) => ({
-      label,
-      count:
-        fragment === fanOut.fragment
-          ? ownCount(operand === fanOut.operand ? label.text : '', answers)
-          : branchCount(label, { fragment, operand }, fanOut, answers),
-    })),
-  );
-  for (const { label, count } of readings) {
-    const kind = unreadPartOf(label.text, count, answers);
-    if (kind !== undefined) unread.push({ kind, text: label.text, line: label.line });
-  }
-  return readings.flatMap(({ count }) => (typeof count === 'object' ? count : []));
+  const read = (label: DrawnOperand, count: Count): AnswerCount[] => {
+    const { text, line } = label;
+    const kind = unreadPartOf(text, count, answers);
+    if (kind !== undefined) unread.push({ kind, text, line });
+    if (typeof count !== 'object') return [];
+    const fields = fieldsOf(count, answers);
+    const field = countedField(text, fields);
+    const full = { ...count, ...(field && { field }) };
+    if (kind === undefined && asksForValues(withoutNames(text, answers), fields, full))
+      unread.push({ kind: 'answer', isOfValues: true, text, line });
+    return [full];
+  };
+  const label = contract.fragments?.[fanOut.fragment]?.operands[fanOut.operand];
+  const [own] = label === undefined ? [] : read(label, ownCount(label.text, answers));
+  const branches = branchesIn(contract, below).filter((branch) => mayCount(contract, branch, fanOut, answers));
+  const counts = branches.flatMap((one) => read(one.label, branchCount(one.label, one.place, fanOut, answers)));
+  if (own === undefined) return [...impliedCounts(counts, branches, answers), ...counts];
+  const shortfall = branches.find((branch) => isForShortfall(branch, own));
+  if (shortfall === undefined) return withOwnCount(own, counts);
+  const waiting = excludedBy(shortfall, below);
+  if (waiting.length === 0) read(shortfall.label, 'unread');
+  return [{ ...own, waiting }, ...counts];
 }
 
+/** A branch that repeats the fan-out's count shows that it may not be reached, so only that branch waits. */
+function withOwnCount(own: AnswerCount, counts: readonly AnswerCount[]): AnswerCount[] {
+  if (!counts.some((count) => areSameCount(count, own))) return [own, ...counts];
+  return counts.map((count) => (areSameCount(count, own) ? { ...own, ...count } : count));
+}
+
+/** The arrows between a fan-out and the first branch that counts still wait for every answer. */
+function impliedCounts([first]: readonly AnswerCount[], branches: readonly Branch[], answers: Answers): AnswerCount[] {
+  const isDistant = branches.some(({ place, between }) => place === first?.branch && between.length > 0);
+  return isDistant && answers.areRequired ? [{ needed: 'all', messages: answers.last, end: answers.end }] : [];
+}
+
+/** Below later answers, `all succeeded` may be about those. A label must then name an arrow of this fan-out only. */
+function mayCount({ messages, drawn }: Drawn, { label, between }: Branch, fanOut: Found, answers: Answers): boolean {
+  const later = between.flatMap((index) => messages[index] ?? []).filter(({ from }) => from !== fanOut.hub);
+  if (later.length === 0) return true;
+  const texts = later.map((message) => drawn[message.drawn]?.text ?? '');
+  const named = namedTexts(label.text, [...answers.texts.map(([, text]) => text), ...texts]);
+  return named.length > 0 && !named.some((text) => texts.includes(text));
+}
+
+/** Beside `Vote(denied)`, the argument of `Vote(granted)` only tells the two arrows apart. */
+function fieldsOf({ messages }: Pick<AnswerCount, 'messages'>, { texts, earlier }: Answers): string[] {
+  const counted = texts.flatMap(([message, text]) => (messages.includes(message) ? text : []));
+  const isAlone = (text: string): boolean =>
+    texts.every(([, other]) => other === text || typeOf(other) !== typeOf(text));
+  return ownFields(counted.filter(isAlone), earlier);
+}
+
+const typeOf = (text: string): string => text.replace(/\(.*/su, '');
+
+const withoutNames = (label: string, { texts }: Answers): string =>
+  withoutTexts(
+    label,
+    texts.map(([, text]) => typeOf(text)),
+  );
+
 /** With `Promise` and `Nack`, `until a majority accepts` counts both, which its author did not mean. */
-function unreadPartOf(
-  label: string,
-  count: AnswerCount | 'unread' | undefined,
-  answers: Answers,
-): UnreadText['kind'] | undefined {
+function unreadPartOf(label: string, count: Count, answers: Answers): UnreadText['kind'] | undefined {
   if (count === undefined) return undefined;
   if (count === 'unread') return 'count';
   if (count.branch !== undefined || !answers.areDifferent) return undefined;
@@ -79,10 +124,16 @@ function answersOf({ messages, drawn }: Drawn, { lifeline, hub }: Found, body: N
     waiter === undefined ? to === lifeline : from === lifeline && to === waiter;
   const counted = new Set(own.filter(isAnswer).map(({ index }) => index));
   const last = outerMessages(body, 'last', (message) => counted.has(message)).messages;
+  const arrives = (message: number): boolean => last.includes(message) && messages[message]?.receipt === undefined;
   const textOf = ({ drawn: arrow }: ContractMessage): string => drawn[arrow]?.text ?? '';
   return {
     end: waiter === undefined ? 'send' : 'receipt',
     last,
+    areRequired: !outerMessages(body, 'last', arrives).mayBeEmpty,
+    earlier: messages
+      .slice(0, Math.min(...counted))
+      .filter(({ from }) => from !== lifeline)
+      .map(textOf),
     areDifferent: new Set(own.filter(({ index }) => last.includes(index)).map(textOf)).size > 1,
     texts: sent.map((message) => [message.index, textOf(message)]),
   };
@@ -100,7 +151,7 @@ function readNames(label: string, { texts }: Answers): { readonly named: number[
   };
 }
 
-function ownCount(label: string, answers: Answers): AnswerCount | 'unread' | undefined {
+function ownCount(label: string, answers: Answers): Count {
   const clause = waitingClause(label);
   if (clause === undefined) return undefined;
   const { named, rest } = readNames(clause, answers);
@@ -116,15 +167,18 @@ function branchCount(
   branch: NonNullable<AnswerCount['branch']>,
   { noun }: Found,
   answers: Answers,
-): AnswerCount | 'unread' | undefined {
+): Count {
   const { named, rest } = readNames(text, answers);
   const threshold = readThreshold(rest);
   if (isNegated(rest.replace(/\bnot (?:including|counting)\b/u, ''))) return undefined;
-  if (named.length === 0 && !speaksOfMembers(text, noun)) return undefined;
+  if (named.length === 0 && !speaksOfMembers(text, noun, answers)) return undefined;
   if (threshold === undefined) return mentionsMajority(text) || mentionsAmount(rest) ? 'unread' : undefined;
   if (named.length > 0) return { ...threshold, messages: named, end: 'receipt', branch };
   return answers.areDifferent ? 'unread' : { ...threshold, messages: answers.last, end: answers.end, branch };
 }
 
-const speaksOfMembers = (label: string, noun: string): boolean =>
-  mentionsMajority(label) || mentionsAnswers(label) || wordsOf(label).map(singular).includes(noun);
+const speaksOfMembers = (label: string, noun: string, answers: Answers): boolean =>
+  countedField(label, fieldsOf({ messages: answers.last }, answers)) !== undefined ||
+  mentionsMajority(label) ||
+  mentionsAnswers(label) ||
+  wordsOf(label).map(singular).includes(noun);

@@ -17,12 +17,14 @@ export const operandPlace = (
 
 /** `"Vote yes" or "Vote no"`. */
 export const answersText = ({ messages, drawn }: Contract, count: AnswerCount): string =>
-  [...new Set(count.messages.map((message) => quoted(drawn[messages[message]?.drawn ?? -1]?.text ?? '')))].join(' or ');
+  [...new Set(count.messages.map((message) => quoted(drawn[messages[message]?.drawn ?? -1]?.text ?? '')))].join(
+    ' or ',
+  ) + (count.field === undefined ? '' : ` with ${count.field.name}=${count.field.value}`);
 
 /** What to write so that a text is checked. `lifeline` is the one that the text is probably about. */
 export function unreadAdvice(
   contract: Contract,
-  { kind, text, ...at }: UnreadText,
+  { kind, text, isOfValues, ...at }: UnreadText,
   lifeline: Lifeline | undefined,
 ): string {
   const noun = lifeline === undefined ? 'replica' : nounOf(lifeline);
@@ -34,6 +36,8 @@ export function unreadAdvice(
     case 'count':
       return `the count in ${subject} is not checked; write "loop for each ${noun}, until ${amount}", or "alt ${amount} sent ANSWER" directly below that loop`;
     case 'answer':
+      if (isOfValues)
+        return `${subject} counts answers whatever their values are; only a constant is checked, as in "${amount} sent ANSWER(FIELD=true)"`;
       return `${subject} names none of the answers, so each of them counts; write "sent" and the text of one arrow, as in "until ${amount} sent ANSWER"`;
     case 'prose':
       return `${subject} is not checked; to require a majority, put the arrows of ${lifeline?.label ?? 'the replicas'} in "loop for each ${noun}, until a majority sent ANSWER"`;

@@ -4,7 +4,7 @@ import type { Diagram } from '../../diagram/index.ts';
 import type { Contract, ContractMessage, Node } from '../types.ts';
 import { childrenOf, flatItems, messagesIn } from '../walk-term.ts';
 import { countsOf } from './counts.ts';
-import { countedNouns, isNodeWord, mentionsMajority, saysInTurn, waitingClause } from './labels.ts';
+import { countedNouns, isNegated, isNodeWord, mentionsMajority, saysInTurn, waitingClause } from './labels.ts';
 import { nounOf, singular, wordsOf } from './member-names.ts';
 import type { FanOut, UnreadText } from './types.ts';
 
@@ -108,9 +108,11 @@ function otherTexts(
       .flatMap((one) => [one, ...one.counts.flatMap(({ branch }) => branch ?? [])])
       .map(({ fragment }) => fragment),
   );
+  const hasShortfall = fanOuts.some(({ counts }) => counts.some(({ waiting }) => waiting !== undefined));
   const labels = fragments.flatMap(({ kind, file, operands }, index) =>
     operands
       .filter(({ line }) => !read.has(index) && !known.some((one) => one.line === line))
+      .filter(({ text }) => !hasShortfall || !isNegated(text.toLowerCase()))
       .flatMap(({ text, line }): UnreadText[] => {
         if (kind === 'loop' || kind === 'par') return seemsFanOut(text) ? [{ kind: 'fan-out', text, line, file }] : [];
         const isBranch = kind === 'alt' || kind === 'opt' || kind === 'break';

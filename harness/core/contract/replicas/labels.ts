@@ -72,7 +72,8 @@ function neededIn(text: string): Threshold['needed'] | undefined {
 }
 
 /** `voted`, `votes` and `vote` are one word. */
-const rootsOf = (text: string): string[] => wordsOf(text).map((word) => word.replace(/(?<=...)(?:ed|es|e|s)$/u, ''));
+export const rootsOf = (text: string): string[] =>
+  wordsOf(text).map((word) => word.replace(/(?<=...)(?:ed|es|e|s)$/u, ''));
 
 /**
  * The texts that a label names, by all their words or by one that no other text has: `yes` names `Vote yes`. Arguments

@@ -40,6 +40,10 @@ export interface AnswerCount extends Threshold {
   readonly end: 'send' | 'receipt';
   /** The branch that waits. Without it, everything below the fan-out does. */
   readonly branch?: { readonly fragment: number; readonly operand: number };
+  /** Without `branch`: only these messages wait, because another branch is drawn for too few answers. */
+  readonly waiting?: readonly number[];
+  /** An answer counts only if this field has this value. */
+  readonly field?: { readonly name: string; readonly value: string };
 }
 
 /**
@@ -48,6 +52,8 @@ export interface AnswerCount extends Threshold {
  */
 export interface UnreadText {
   readonly kind: 'fan-out' | 'count' | 'answer' | 'prose';
+  /** With `answer`: the label asks for values of the answers, such as `the same checksum`. */
+  readonly isOfValues?: true;
   readonly text: string;
   readonly line: number;
   readonly file?: string;

@@ -32,6 +32,9 @@ const LITERAL = new RegExp(String.raw`^(?:-?\d[\d.]*|${STRING}|true|false|null)$
 export const CONSTANT =
   /^(?:-?\d[\d.]*|".*"|'.*'|yes|no|true|false|null|nil|none|ok|Yes|No|True|False|None|\p{Lu}{3,})$/u;
 
+/** `ok` is a field if the event has one of that name, and otherwise a constant in the event's text. */
+export const isFieldOrConstant = (text: string): boolean => text === 'ok';
+
 /** A field's name without case and punctuation. */
 export const foldValueName = (name: string): string => name.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
 
@@ -71,7 +74,8 @@ export const namesAmongArguments = (label: string): string[] =>
 
 function readArgument(text: string, isVariable: (name: string) => boolean): DrawnArgument {
   if (text.length > EXPRESSION_CHARS_MAX) return { kind: 'too-long', text };
-  if (CONSTANT.test(text)) return { kind: 'constant', text, field: undefined, value: unquoted(text) };
+  if (CONSTANT.test(text) && !isFieldOrConstant(text))
+    return { kind: 'constant', text, field: undefined, value: unquoted(text) };
   const name = BRACED.exec(text)?.[1] ?? text;
   if (IS_FIELD.test(name)) return { kind: 'name', text, field: name, name, isBraced: name !== text };
   return readAssignment(text, isVariable) ?? readRelation(text, isVariable) ?? { kind: 'prose', text };

@@ -1,15 +1,19 @@
 /** Says how each argument, condition and list was read. */
+import { countedReading } from '../replicas/counted-fields.ts';
 import type { TextReading } from '../text-readings.ts';
 import type { Contract } from '../types.ts';
 import { lineNames } from '../walk-term.ts';
 import { drawnValuesOf } from './drawn-values.ts';
-import { EXPRESSION_CHARS_MAX } from './grammar.ts';
+import { EXPRESSION_CHARS_MAX, isFieldOrConstant } from './grammar.ts';
 import type { Constraint, Definition, DrawnArgument, ValueRules } from './types.ts';
 
 type Reading = Pick<TextReading, 'isChecked' | 'how'>;
 
 /** Whether an argument is a constant only if some event has its value. */
 export const isWord = (argument: DrawnArgument): boolean => argument.kind === 'constant' && argument.isWord === true;
+
+/** Stands among the fields of a message if its events have their arguments in their text, as `Vote(yes, 7)` does. */
+export const IN_TEXT = '0 arguments in text';
 
 /** Why a word was not checked. */
 export const WORD_ADVICE = 'no event has this value; write a constant in quotes, and a variable in braces';
@@ -27,17 +31,34 @@ interface Usage {
 export function valueReadings(contract: Contract, rules: ValueRules, { hasField, keys }: Usage): TextReading[] {
   const ofArguments = rules.calls.flatMap(([message, call]) =>
     call.arguments.map((argument): TextReading => {
+      const place = { kind: 'argument', drawn: contract.messages[message]?.drawn ?? -1, text: argument.text } as const;
+      if (isConstantInText(message, argument, hasField))
+        return { ...place, ...checked("the event's text must have this value") };
       const isAbsent = argument.field !== undefined && !hasField(message, argument.field);
       const isKey = keys.some((one) => one.message === message && one.field === argument.field);
       const found = isKey
         ? checked(`the field "${argument.field}" finds the run`)
-        : readingOf(contract, rules, message, argument);
+        : (countReading(contract, message, argument) ?? readingOf(contract, rules, message, argument));
       const isName = isWord(argument) && !hasField(message, argument.text);
       const reading = isAbsent ? unchecked('no event has this field') : isName ? unchecked(WORD_ADVICE) : found;
-      return { kind: 'argument', drawn: contract.messages[message]?.drawn ?? -1, text: argument.text, ...reading };
+      return { ...place, ...reading };
     }),
   );
   return [...ofArguments, ...operandReadings(contract, rules)];
+}
+
+function isConstantInText(message: number, argument: DrawnArgument, hasField: Usage['hasField']): boolean {
+  const isConstant = (argument.kind === 'constant' && !isWord(argument)) || isFieldOrConstant(argument.text);
+  return (
+    isConstant && hasField(message, IN_TEXT) && (argument.field === undefined || !hasField(message, argument.field))
+  );
+}
+
+function countReading({ fanOuts = [] }: Contract, message: number, { field }: DrawnArgument): Reading | undefined {
+  const counts = fanOuts.flatMap((fanOut) => fanOut.counts).filter(({ messages }) => messages.includes(message));
+  return field !== undefined && counts.some((count) => count.field?.name === field)
+    ? checked(countedReading(field))
+    : undefined;
 }
 
 function readingOf(contract: Contract, rules: ValueRules, message: number, argument: DrawnArgument): Reading {

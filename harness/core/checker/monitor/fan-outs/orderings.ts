@@ -1,9 +1,12 @@
 /** The order of a contract (../../algebra/ordering.ts) as bit masks, with a further bit for each count. */
-import type { AnswerCount } from '../../../contract/index.ts';
+import { foldValueName, recordedField, type AnswerCount, type Contract } from '../../../contract/index.ts';
 import { getOrCompute } from '../../../base/collections/index.ts';
 import { messageOf, receiptOf, sendOf, type Occurrence } from '../../algebra/occurrence.ts';
 import { isParallel, waitsForCriticals, type Relation } from '../../algebra/ordering.ts';
 import { baseOf, type Machine } from '../../automaton/step.ts';
+import type { TraceEvent } from '../../../trace/index.ts';
+import { isConstant } from '../../matching/field-values.ts';
+import { valueMark } from '../../matching/value-marks.ts';
 import { fanOutsOf, messagesOfOperand, type PlacedFanOut } from '../members/layout.ts';
 
 /** A set of sends, receipts and gates. */
@@ -37,6 +40,8 @@ export interface Gate {
   readonly bit: Mask;
   /** The ends that are counted. */
   readonly answers: Mask;
+  /** Whether an answer has the value that the count asks for. */
+  readonly accepts: (answer: TraceEvent) => boolean;
   /** The ends of the branch that waits, or else `EVERYTHING`. */
   readonly branch: Mask;
 }
@@ -88,7 +93,6 @@ export const originalOf = ({ originals }: Machine, message: number): number => o
 
 function gateOf(machine: Machine, fanOut: PlacedFanOut, count: AnswerCount, bit: Mask): Gate {
   const { contract } = machine;
-  const { branch } = count;
   const counted = [...fanOut.messages].filter((message) => count.messages.includes(originalOf(machine, message)));
   const answers = maskOf(counted.map(count.end === 'send' ? sendOf : receiptOf));
   return {
@@ -96,6 +100,25 @@ function gateOf(machine: Machine, fanOut: PlacedFanOut, count: AnswerCount, bit:
     count,
     bit,
     answers,
-    branch: branch === undefined ? EVERYTHING : endsOf(messagesOfOperand(contract, branch)),
+    accepts: valueTestOf(contract, count),
+    branch: waitingEnds(machine, count),
   };
+}
+
+function waitingEnds(machine: Machine, { branch, waiting }: AnswerCount): Mask {
+  const { contract } = machine;
+  if (branch !== undefined) return endsOf(messagesOfOperand(contract, branch));
+  if (waiting === undefined) return EVERYTHING;
+  return endsOf([...contract.messages.keys()].filter((message) => waiting.includes(originalOf(machine, message))));
+}
+
+/** A flag is true unless it says no or is left out, so `1` and `yes` count too. */
+function valueTestOf(contract: Contract, count: AnswerCount): Gate['accepts'] {
+  const field = recordedField(contract, count);
+  if (field === undefined) return () => true;
+  const mark = valueMark(
+    contract.values?.fields.find((one) => foldValueName(one) === foldValueName(field.name)) ?? field.name,
+  );
+  if (field.value !== 'true') return ({ attributes }) => isConstant(attributes?.[mark], field.value);
+  return ({ attributes }) => !['false', '0', 'no', ''].some((no) => isConstant(attributes?.[mark], no));
 }

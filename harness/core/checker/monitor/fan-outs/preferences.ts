@@ -61,7 +61,7 @@ export class Preferences {
       return kinds.every((kind) => kind === 'seq' || kind === 'message') ? 'step' : 'other';
     const counting = gates.filter(({ answers }) => (answers & endsOf([message])) !== 0n);
     if (counting.length === 0) return 'refusal';
-    return counting.length === gates.length ? 'answer' : 'other';
+    return counting.filter(({ count }) => count.field === undefined).length === gates.length ? 'answer' : 'other';
   }
 }
 

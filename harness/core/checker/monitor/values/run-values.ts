@@ -44,6 +44,9 @@ export const checkedMarksOf = perContract((contract) => {
     ...constraints.filter((one) => !isEquality(one)).flatMap(usesOf),
     ...fragments.flatMap(({ values }) => values).flatMap(({ sources }) => sources.flat()),
     ...fragments.flatMap(({ element }) => element ?? []),
+    ...(contract.fanOuts ?? [])
+      .flatMap(({ counts }) => counts)
+      .flatMap(({ field }) => (field ? { field: field.name } : [])),
   ]);
   return { computed, compared: marks(constraints.flatMap(usesOf)).filter((mark) => !computed.includes(mark)) };
 });

@@ -19,6 +19,7 @@ export function counted(counter: Counter, { step, candidate, evidence }: Move, m
   const { gate, latest, length } = counter;
   const isCertain = (candidate.rivals & ~gate.answers) === 0n;
   if (!isAnswer(gate, candidate) || !(isCertain || evidence.isLenient)) return counter;
+  if (!gate.accepts(step.event.sourced.event)) return counter;
   return { gate, latest: { member, step, earlier: latest }, length: length + 1 };
 }
 
