@@ -26,6 +26,7 @@ import { readStatus, statusFits } from './status.ts';
 import { requiresOnlyStatus, preferLabelledReplies, type ReplyInterpretation } from './statusless-replies.ts';
 import { readReply, replyArrowsOf, type ReplyArrow } from './unlinked-replies.ts';
 import { NO_VALUES, ValueSets, type Values } from './value-sets.ts';
+import { RUN_MARK } from './value-marks.ts';
 
 export { contentOf } from './content.ts';
 export * from './match-result.ts';
@@ -176,7 +177,7 @@ export class TraceMatcher {
   #pair(possible: readonly CompiledMessage[], event: TraceEvent, label: MatchResult): MatchResult {
     const [caller, callee] = [this.#fold(event.to), this.#fold(event.from)];
     // A reply that matches no arrow still closes a call, and its key values decide which one.
-    const traits = { traceId: event.traceId, values: label === NO_MATCH ? this.#ownValues(event) : label.values };
+    const traits = { traceId: this.#runOf(event), values: label === NO_MATCH ? this.#ownValues(event) : label.values };
     const open = this.#openCalls.possibleCalls(caller, callee, traits);
     const overlapping = this.#openCalls.overlappingCalls(caller, callee, traits);
     const arrows = replyArrowsOf(this.#contract, possible, event, label);
@@ -189,6 +190,11 @@ export class TraceMatcher {
     const kept = excluded.length === 0 ? label : this.#without(label, excluded);
     const mayAnswerUndrawn = reading.call === undefined && open.some(({ reply }) => reply === 'undrawn');
     return mayAnswerUndrawn ? { ...kept, mayAnswerUndrawn } : kept;
+  }
+
+  /** If all events of a run have its key, a reply without one most likely answers a call without one. */
+  #runOf({ traceId, attributes }: TraceEvent): string | undefined {
+    return this.#contract.values?.hasAllKeys === true ? attributes?.[RUN_MARK]?.toString() : traceId;
   }
 
   #without(label: MatchResult, excluded: readonly ReplyArrow[]): MatchResult {
@@ -522,7 +528,8 @@ export class TraceMatcher {
     if (this.#options.hasReplyTo === true && this.#options.hasParents) return;
     if (event.kind === 'call') {
       if (this.#options.unanswered?.has(this.#matchedEvent) === true && this.#isOneWay(label)) return;
-      const { id, traceId, label: text } = event;
+      const { id, label: text } = event;
+      const traceId = this.#runOf(event);
       const [from, to] = [this.#fold(event.from), this.#fold(event.to)];
       const [number, reply] = [this.#matchedEvent, this.#replyDrawnFor(label)];
       this.#openCalls.open({

@@ -79,14 +79,22 @@ function placementOf(survey: Survey): Placement | undefined {
 function planOf({ found, contract }: Survey, placement: Placement | undefined): ValuePlan {
   if (placement === undefined) return { found, runsBy: 'sequence', comparesAll: false };
   const { hasMergedRuns, guessed } = placement;
-  const plan = { found, runsBy: hasMergedRuns ? 'repeated-values' : 'values', comparesAll: false } as const;
+  const plan = { found, runsBy: hasMergedRuns ? 'repeated-values' : 'values', comparesAll: false, hasAllKeys: placement.unplaced.size === 0 } as const;
   return guessed === undefined ? plan : { ...plan, doubt: overlapDoubt(contract, guessed) };
 }
+
+/** In a short log in which no run ends, the IDs that seem to be each hop's may be those of earlier runs. */
+function doubtOfOwnIds({ contract }: Survey, { withOwnIds: [message], hasEndedRuns, starts }: Placement): Pick<ValuePlan, 'doubt'> {
+  if (message === undefined || hasEndedRuns || starts.length > FEW_RUNS_MAX) return {};
+  return { doubt: `${nameMessage(contract, message)} never has the ID of a run, so it may belong to one that began before the trace` };
+}
+
+const FEW_RUNS_MAX = 10;
 
 function checkSurveyed<Result>(survey: Survey, check: Check<Result>): ValueResult<Result> {
   const placed = placementOf(survey);
   const placement = placed && settlePlacement(survey, placed);
-  const plan = planOf(survey, placement);
+  const plan = { ...planOf(survey, placement), ...(placed && doubtOfOwnIds(survey, placed)) };
   const { drawn, rules, events, examples } = survey;
   const warnings = new Warnings();
   for (const key of survey.unknownWords) warnings.add({ key, isUnchecked: true });

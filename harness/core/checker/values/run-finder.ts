@@ -30,6 +30,8 @@ export interface Placement {
   readonly unplaced: ReadonlySet<number>;
   /** Those whose events have IDs of their own. */
   readonly withOwnIds: ReadonlySet<number>;
+  /** Some run has its last arrow. */
+  readonly hasEndedRuns: boolean;
   /** Some run has no start. */
   readonly hasEarlierRuns: boolean;
   /** An event of some run came after the start of the next. */
@@ -109,10 +111,16 @@ class RunFinder {
       places.push(run && this.#join(run, subject));
       if (run !== undefined) continue;
       if (subject.messages.length > 0) later.push(at);
-      else undrawnCounts.set(routeOf(subject.event), (undrawnCounts.get(routeOf(subject.event)) ?? 0) + 1);
+      for (const route of this.#undrawnCallOf(subject)) undrawnCounts.set(route, (undrawnCounts.get(route) ?? 0) + 1);
     }
     for (const at of later) places[at] = this.#placeLater(this.#subjectAt(at));
     return this.#withStrays(places, undrawnCounts);
+  }
+
+  /** The route of an undrawn call that an event without a run shows. An arrow's first reply may answer one before the trace. */
+  #undrawnCallOf({ event, messages }: Subject): string[] {
+    if (messages.length === 0) return [routeOf(event)];
+    return messages.some((message) => this.#placed.has(message)) ? [] : [routeOf({ from: event.to, to: event.from })];
   }
 
   #withStrays(places: Place[], undrawnCounts: ReadonlyMap<string, number>): Placement {
@@ -127,6 +135,7 @@ class RunFinder {
       shares: this.#served.shares,
       unplaced: new Set(uncorrelated.flatMap(({ messages }) => messages)),
       withOwnIds: new Set(uncorrelated.filter(({ id }) => id !== undefined).flatMap(({ messages }) => messages)),
+      hasEndedRuns: this.#table.runs.some(({ end }) => end < Infinity),
       hasEarlierRuns: runs.size > 0,
       guessed: this.#found.guessed ?? guessed,
     };
@@ -241,14 +250,14 @@ class RunFinder {
     return runs.length < 2 ? runs[0] : this.#best(runs, subject);
   }
 
-  /** None has the event if it has a key that no run has, whatever else it shares with them. */
+  /** None has the event if it has a key that no run has had, whatever else it shares with them. */
   #rarest({ at, values, candidates }: Subject): Rivals | undefined {
     let rarest: Rivals | undefined;
     for (const { field, expression, isStrict, isKey } of candidates.clues) {
       const value = values[field];
       if (value === undefined || (rarest?.isStrict === true && !isStrict)) continue;
       const runs = this.#table.find(expression, value, at);
-      if (isKey && runs.length === 0) return undefined;
+      if (isKey && runs.every(({ start }) => start > at)) return { runs, isStrict };
       rarest = better({ runs, isStrict }, rarest);
     }
     return rarest;

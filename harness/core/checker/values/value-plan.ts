@@ -75,6 +75,7 @@ function variantOf(drawn: Contract, plan: ValuePlan): Contract {
     textReadings: valueReadings(drawn, rules, { hasField, keys: findsRuns ? keyDefinitions(drawn, rules) : [] }),
     values: {
       findsRuns,
+      hasAllKeys: plan.hasAllKeys === true,
       needsOwnEvents: findsRuns && !rules.constraints.some(isServed),
       doubt: plan.doubt,
       fields: fieldsOf(drawn).names,

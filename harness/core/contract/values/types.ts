@@ -110,6 +110,8 @@ export interface ValueRules {
 export interface CheckedValues extends Omit<ValueRules, 'calls' | 'definitions'> {
   /** Values have given each event its key. */
   readonly findsRuns: boolean;
+  /** As in `ValuePlan`. */
+  readonly hasAllKeys?: boolean;
   /** An event without a key belongs to exactly one run. Beside a batch, it may serve several, or none. */
   readonly needsOwnEvents?: boolean;
   /** Why a violation may come from an event in the wrong run. */
@@ -124,6 +126,8 @@ export interface ValuePlan {
   readonly found: readonly string[];
   /** `sequence`: trace IDs, a declared key or the order separate the runs. `repeated-values`: some runs share a key. */
   readonly runsBy: 'sequence' | 'values' | 'repeated-values';
+  /** Every event that is likely to be an arrow has the key of its run. */
+  readonly hasAllKeys?: boolean;
   /** Always false. Stored results have it, and earlier releases read it. */
   readonly comparesAll: boolean;
   /** Why a violation may come from an event in the wrong run. */

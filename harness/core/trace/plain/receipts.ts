@@ -37,6 +37,10 @@ export class Receipts {
   readonly #details = new Map<number, string>();
   /** By the row of a send: that of an equal one which had not been received yet. */
   readonly #repeated = new Map<number, number>();
+  /** By message and details: the latest receipt that was listed before its send. */
+  readonly #early = new Map<string, number>();
+  /** By the row of a receipt that had to wait: such a receipt of an equal message before it. */
+  readonly #earlyBefore = new Map<number, number>();
   /** The participants that recorded an end of their own. */
   readonly #recording = new Set<string>();
 
@@ -45,6 +49,7 @@ export class Receipts {
     const message = [from, to, label, traceId].join('\0');
     this.#recording.add(end === 'send' ? from : to);
     const partner = this.#take(this.#unpaired[end === 'send' ? 'receive' : 'send'], message, details);
+    this.#noteEarly(message, { row, end, details }, partner);
     if (partner !== undefined) {
       this.showsDelivery ||= from !== to;
       return partner;
@@ -73,6 +78,23 @@ export class Receipts {
     }
   }
 
+  /** Each receipt without a send, followed by the equal receipts before it that were listed before their sends. */
+  *surplusReceipts(): Generator<readonly number[]> {
+    for (const row of [...this.#unpaired.receive.values()].flat()) {
+      const rows = [row];
+      for (let at = this.#earlyBefore.get(row); at !== undefined; at = this.#earlyBefore.get(at)) rows.push(at);
+      yield rows;
+    }
+  }
+
+  #noteEarly(message: string, { row, end, details }: RecordedEnd, partner: number | undefined): void {
+    if (end === 'send' && partner !== undefined && this.#early.size < OVERTAKEN_MAX) this.#early.set(message + details, partner);
+    const early = end === 'receive' && partner === undefined ? this.#early.get(message + details) : undefined;
+    if (early === undefined) return;
+    this.#earlyBefore.set(row, early);
+    this.#early.delete(message + details);
+  }
+
   #repeat(waiting: number[], row: number, details: string): void {
     const last = waiting.at(-1) ?? row;
     if ((this.#details.get(last) ?? '') === details) this.#repeated.set(row, last);
@@ -84,6 +106,8 @@ export class Receipts {
     if (rows === undefined) return undefined;
     const same =
       details === '' ? 0 : rows.slice(0, OVERTAKEN_MAX).findIndex((row) => this.#details.get(row) === details);
+    // The other end of this message lies outside the log, or is still to come.
+    if (same < 0 && rows.length <= OVERTAKEN_MAX) return undefined;
     const [row = 0] = same > 0 ? rows.splice(same, 1) : [rows.shift()];
     if (rows.length === 0) unpaired.delete(message);
     this.#details.delete(row);

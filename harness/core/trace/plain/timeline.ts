@@ -84,6 +84,7 @@ export class Timeline {
     const rows = Array.from({ length: this.size }, (_, row) => row);
     if (earlierLine !== undefined) this.#renumberByTime(rows);
     const firsts = rows.filter((row) => this.#cell(row, PARTNER) === NO_ROW || this.#cell(row, PARTNER) > row);
+    this.#moveSendsForward();
     const sentAt = Float64Array.from(firsts, (row) => this.#cell(this.#endsOf(row)[0], SEQ));
     const order = firsts.map((_, number) => number);
     if (!this.#hasPositions) order.sort((a, b) => (sentAt[a] ?? 0) - (sentAt[b] ?? 0));
@@ -99,13 +100,29 @@ export class Timeline {
   #loseEarliest([last = NO_ROW, ...earlier]: readonly number[]): void {
     let lost = last;
     for (const send of earlier) {
-      const receipt = this.#cell(send, PARTNER);
-      if (receipt < lost) continue;
-      this.#cells[lost * WIDTH + PARTNER] = receipt;
-      this.#cells[receipt * WIDTH + PARTNER] = lost;
-      this.#cells[send * WIDTH + PARTNER] = NO_ROW;
+      if (this.#cell(send, PARTNER) < lost) continue;
+      this.#movePartner(send, lost);
       lost = send;
     }
+  }
+
+  /** If one of equal receipts has no send, it is the first, whose message was sent before the log began. */
+  #moveSendsForward(): void {
+    if (this.#hasPositions || this.#earlierLine !== undefined) return;
+    for (const [last = NO_ROW, ...earlier] of this.receipts.surplusReceipts()) {
+      let later = last;
+      for (const receipt of earlier) {
+        this.#movePartner(receipt, later);
+        later = receipt;
+      }
+    }
+  }
+
+  #movePartner(from: number, to: number): void {
+    const partner = this.#cell(from, PARTNER);
+    this.#cells[to * WIDTH + PARTNER] = partner;
+    this.#cells[partner * WIDTH + PARTNER] = to;
+    this.#cells[from * WIDTH + PARTNER] = NO_ROW;
   }
 
   #finish(event: Draft, row: number, { unrecorded, mayArrive }: Unpaired): TraceEvent {

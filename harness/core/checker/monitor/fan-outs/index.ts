@@ -7,7 +7,7 @@ import { isUnsuccessful } from '../../matching/outcome.ts';
 import { hasFullKey } from '../../slicing/slices.ts';
 import { fanOutsOf, isCounted, scopeOf } from '../members/layout.ts';
 import type { InstanceContext } from '../trace-facts.ts';
-import { programOf } from './compile.ts';
+import { programOf, type Program } from './compile.ts';
 import { doubtOfMembers, groupsOfRun, groupsOfTrace } from './groups.ts';
 import { placeSteps } from './place-steps.ts';
 import type { PlacedRun } from './placed-runs.ts';
@@ -80,11 +80,13 @@ const isFailedCopy = (contract: Contract, { messages, wrongStatus, rules, source
 /** Without a begin marker, a first event that cannot start the diagram may be of a run that the trace has cut. */
 function beganEarlier(
   { machine, slice, facts }: InstanceContext,
-  runs: readonly PlacedRun[],
+  [run]: readonly PlacedRun[],
   steps: readonly Step[],
 ): boolean {
-  const first = steps.find(({ candidates }) => candidates.length > 0);
-  if (facts.begun || first === undefined || runs[0]?.fault?.step?.event !== first.event) return false;
+  const first = run?.placements.find(({ step }) => step.candidates.length > 0)?.step;
+  if (facts.begun || first === undefined || run?.fault === undefined) return false;
+  if (lacksStart(programOf(machine), steps)) return true;
+  if (run.fault.step?.event !== first.event) return false;
   const instance = {
     machine,
     complete: facts.complete,
@@ -93,6 +95,10 @@ function beganEarlier(
   };
   return !startsLate(instance, first.letter, [...new Set(steps.map(({ letter }) => letter))]);
 }
+
+/** Its first step may have fitted only because a send was assumed, or a reply was left out. */
+const lacksStart = ({ first }: Program, steps: readonly Step[]): boolean =>
+  steps.every(({ candidates }) => candidates.every(({ bit }) => (bit & first) === 0n));
 
 /** With `per: run`, the first search has only separated the runs. Each is searched again with the nodes that it has. */
 function withOwnGroups(context: InstanceContext, run: PlacedRun): PlacedRun[] {
