@@ -25,7 +25,8 @@ export function readForContract(trace: Trace, contract: Contract): Trace {
   if (origin === undefined) return trace;
   if (!drawnValuesOf(contract).fields.some((field) => origin.names.has(foldValueName(field)))) return trace;
   const { value, diagnostics } = getOrCompute(origin.byContract, contract, () => origin.read([contract]));
-  const { merge: _merge, ...facts } = trace;
+  const facts = { ...trace };
+  delete facts.merge;
   const error = diagnostics.find(({ severity }) => severity === 'error');
   if (error === undefined) return { ...facts, ...value, begun: trace.begun, ended: trace.ended };
   return { ...facts, events: [], losses: [`with the drawn fields as values, ${error.message}`] };

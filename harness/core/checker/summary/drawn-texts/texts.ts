@@ -1,5 +1,5 @@
 /** Says of each argument, condition and loop label whether it is checked. docs/reference/verdicts.md has the rules. */
-import { valueReadings, valueRulesOf, type Contract } from '../../../contract/index.ts';
+import { IN_TEXT, valueReadings, valueRulesOf, type Contract } from '../../../contract/index.ts';
 import { listUnchecked, type DrawnText, type SpecVerdict } from '../../../verdict/index.ts';
 import { readArguments } from './arguments.ts';
 import { subjectOf, type Evidence } from './evidence.ts';
@@ -9,7 +9,7 @@ import { readLabels } from './labels.ts';
 export function readTexts(contract: Contract): DrawnText[] {
   const texts = readWithoutTrace(contract);
   if (contract.textReadings !== undefined) return texts;
-  const hasField = (): boolean => true;
+  const hasField = (_message: number, field: string): boolean => field !== IN_TEXT;
   const textReadings = valueReadings(contract, valueRulesOf(contract, hasField), { hasField, keys: [] });
   const byFields = new Map(
     readWithoutTrace({ ...contract, textReadings })
