@@ -93,13 +93,13 @@ function resultOf(trial: Trial, contract: Contract, execution: Execution): Resul
     format.flag === '--logs'
       ? checkLogs(contract, traces)
       : check(contract, cyclic([...traces.values()], 0), CHECK_OPTIONS);
+  return { execution, oracle, outcome: outcomeOf(verdict), reasons: reasonsOf(verdict) };
+}
+
+/** The texts that explain a verdict. */
+export function reasonsOf(verdict: SpecVerdict): string[] {
   const reasons = verdict.instances.flatMap(({ reason, violations }) => reason ?? violations.map(({ text }) => text));
-  return {
-    execution,
-    oracle,
-    outcome: outcomeOf(verdict),
-    reasons: [verdict.reason ?? [], reasons, verdict.remarks].flat(),
-  };
+  return [verdict.reason ?? [], reasons, verdict.remarks].flat();
 }
 
 /**
@@ -127,14 +127,18 @@ function knownMembers({ members }: Program, { messages }: Execution): Members {
   return { Replica: known(members.Replica), Shard: known(members.Shard) };
 }
 
-function outcomeOf({ outcome, unchecked = 0 }: SpecVerdict): Result['outcome'] {
+/** The outcome of a verdict, which tells a pass with `--sure` from one without. */
+export function outcomeOf({ outcome, unchecked = 0 }: SpecVerdict): Result['outcome'] {
   if (outcome === 'conforms') return unchecked > 0 ? 'passes with a note' : 'passes';
   return outcome === 'violates' ? outcome : 'inconclusive';
 }
 
+/** A generated diagram or trace has an error. */
+export class RefusedInput extends Error {}
+
 /** The value of an input that must be valid. */
 export function valueOf<Value>({ value, diagnostics }: Read<Value>): Value {
   const error = diagnostics.find(({ severity }) => severity === 'error');
-  if (error !== undefined) throw new Error(`A generated input was refused: ${error.code} ${error.message}`);
+  if (error !== undefined) throw new RefusedInput(`A generated input was refused: ${error.code} ${error.message}`);
   return value;
 }

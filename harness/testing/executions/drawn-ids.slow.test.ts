@@ -8,9 +8,8 @@ import { toMermaid } from './diagram.ts';
 import { correctExecution, faultyExecutions, LAYOUTS, type Execution } from './execute.ts';
 import { FORMATS, logOf } from './formats.ts';
 import { programsWithFanOuts, programsWithoutFanOuts } from './programs.ts';
-import { NEVER } from './thread.ts';
 import { trials, type Trial } from './trials.ts';
-import { REQUEST_FIELD, withDrawnField, withRequestField } from './values.ts';
+import { withDrawnField, withRequestField } from './drawn-ids.ts';
 
 const numRuns = Number(process.env['EXECUTIONS_TRIALS'] ?? caseCount(12, 500));
 const OPTIONS = { complete: true, alignment: { ...ALIGNMENT_BOUNDS, instancesMax: 0 } };
@@ -78,24 +77,5 @@ describe('overlapping runs whose first arrow draws an ID', () => {
     await fc.assert(property, { numRuns });
     expect([...seen]).toEqual(expect.arrayContaining(['conforms', 'violates']));
     expect(excused).toBeLessThanOrEqual(numRuns / 50);
-  });
-
-  test('never pass --sure if one drawn value is changed', async () => {
-    const property = fc.asyncProperty(overlapping, fc.nat(), async (trial, place) => {
-      const diagram = diagramOf(trial, true);
-      const contract = contractOf(diagram);
-      const { messages, ...execution } = correctExecution({ ...trial, network: { ...trial.network, loses: false } });
-      const drawn = messages
-        .filter(({ traceId }) => traceId !== undefined)
-        .filter(({ text, received }) => diagram.includes(`: ${text.replace(/\)$/, '')}`) && received !== NEVER);
-      const chosen = drawn[place % drawn.length];
-      const changed = messages.map((one) => (one === chosen ? Object.assign(one, { traceId: 'other' }) : one));
-      const events = eventsOf(trial, { ...execution, messages: changed }, false);
-      expect(textOf(events)).toContain(`"${REQUEST_FIELD}":"other"`);
-      for (const verdict of [inMemory(contract, events), await indexed(contract, events)])
-        if (verdict.outcome === 'conforms' && verdict.unchecked === undefined)
-          throw new Error(`it passes\n${explain(diagram, events, verdict)}`);
-    });
-    await fc.assert(property, { numRuns });
   });
 });

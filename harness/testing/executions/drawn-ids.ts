@@ -2,7 +2,7 @@
 import { type Arrow, type Item } from './diagram.ts';
 
 /** The field that tells requests apart. */
-export const REQUEST_FIELD = 'orderId';
+const REQUEST_FIELD = 'orderId';
 
 const withArgument = (text: string): string =>
   text.endsWith(')') ? `${text.slice(0, -1)}, ${REQUEST_FIELD})` : `${text}(${REQUEST_FIELD})`;
