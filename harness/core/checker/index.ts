@@ -1,5 +1,11 @@
 export { ALIGNMENT_BOUNDS } from './alignment/align.ts';
-export { PARTITION_EVENTS_MAX, type CheckOptions, type PartitionOptions, type Progress } from './in-memory/options.ts';
+export {
+  BATCH_EVENTS,
+  PARTITION_EVENTS_MAX,
+  type CheckOptions,
+  type PartitionOptions,
+  type Progress,
+} from './in-memory/options.ts';
 export { emptyResult, type PartitionResult } from './results/partition-result.ts';
 export { mergeResults, ResultBuilder } from './results/result-builder.ts';
 export { drawingOf, type Drawing } from './planning/drawing.ts';
@@ -8,6 +14,8 @@ export { checkLogs, problemOfLogs, type CheckLogsOptions } from './separate-logs
 export { isUnsuccessful, outcomeOf } from './matching/outcome.ts';
 export { presumedSuccessReplies } from './matching/error-replies.ts';
 export { EventMatcher } from './matching/pattern.ts';
+export { parameterValues } from './matching/selectors.ts';
+export { TRACE_KEY } from './slicing/slices.ts';
 export { labelTestOf } from './planning/label-test.ts';
 export { valuesOf } from './correlation/echoed-values.ts';
 export { isUndrawnWrite, undrawnWriteOf } from './summary/undrawn-writes.ts';

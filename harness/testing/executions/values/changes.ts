@@ -1,5 +1,5 @@
 /** Changes to a diagram and its log that must not reverse the verdict. */
-import { BATCH_EVENTS } from '../../../core/checker/in-memory/options.ts';
+import { BATCH_EVENTS } from '../../../core/checker/index.ts';
 import { Dice } from './dice.ts';
 import { nodeOf } from './logs.ts';
 import { byTime, entriesOf, type Entry, type Message } from './model.ts';

@@ -1,17 +1,7 @@
 /** Gives a trial to the checker, and describes the result. */
 import { Readable } from 'node:stream';
-import { getOrCompute } from '../../../core/base/collections/index.ts';
-import { BoundedMap } from '../../../core/checker/base/bounded-map.ts';
 import type { CheckOptions } from '../../../core/checker/index.ts';
-import {
-  check,
-  checkStream,
-  compileContract,
-  readDocument,
-  readTraceText,
-  readTraceTexts,
-  sourceOfTrace,
-} from '../../../index.ts';
+import { check, checkStream, compileContract, readDocument, readTraceTexts, sourceOfTrace } from '../../../index.ts';
 import type { Contract, SpecVerdict } from '../../../index.ts';
 import { CHECK_OPTIONS, outcomeOf, reasonsOf, RefusedInput, valueOf, type Result } from '../trials.ts';
 import { itemAt } from './dice.ts';
@@ -40,7 +30,8 @@ export async function checkTrial(trial: Trial, options: CheckOptions = {}): Prom
   }
 }
 
-const contracts = new BoundedMap<Contract>(50);
+/** Successive trials often have the same diagram. */
+let latest: { readonly diagram: string; readonly contract: Contract } | undefined;
 
 function compile(diagram: string): Contract {
   const diagrams = valueOf(readDocument(diagram, 'flow.mmd'));
@@ -48,12 +39,14 @@ function compile(diagram: string): Contract {
 }
 
 async function verdictOf({ diagram, logs, change }: Trial, options: CheckOptions): Promise<SpecVerdict> {
-  const contract = getOrCompute(contracts, diagram, () => compile(diagram));
+  if (latest?.diagram !== diagram) latest = { diagram, contract: compile(diagram) };
+  const { contract } = latest;
   const { source: name, text } = itemAt(logs, 0);
-  const trace = valueOf(logs.length > 1 ? readTraceTexts(logs) : readTraceText(text, name));
+  const trace = valueOf(readTraceTexts(logs));
   const batchEvents = change?.batchEvents;
   if (batchEvents === undefined) return check(contract, trace, options);
-  const source = logs.length > 1 ? sourceOfTrace(trace) : { name, bytes: () => Readable.from([Buffer.from(text)]) };
+  const source =
+    logs.length > 1 ? sourceOfTrace(trace, name) : { name, bytes: () => Readable.from([Buffer.from(text)]) };
   const { verdicts, summary } = await checkStream([contract], source, { ...options, batchEvents });
   return itemAt(valueOf({ value: verdicts, diagnostics: summary.diagnostics }), 0);
 }
