@@ -1,6 +1,7 @@
 import type { IndexedTrace } from './indexing/index.ts';
-import type { InstanceVerdict, QuotedEvent } from '../core/verdict/index.ts';
+import type { InstanceVerdict } from '../core/verdict/index.ts';
 import { groupBy } from '../core/base/collections/index.ts';
+import { quotesOf } from '../core/checker/results/quotes.ts';
 
 /** An index keeps only the attributes that contracts read. This reads the others, and the column, back into the events that verdicts quote. */
 export async function restoreQuotes(
@@ -20,11 +21,4 @@ export async function restoreQuotes(
       else Object.assign(quote, { attributes });
     }
   });
-}
-
-function quotesOf({ violations, excerpt, timeline = [], alignment }: InstanceVerdict): QuotedEvent[] {
-  const edits = alignment?.kind === 'found' ? alignment.edits : [];
-  return [...violations, ...excerpt, ...timeline, ...edits].flatMap(
-    (item) => ('before' in item ? item.before : item.event) ?? [],
-  );
 }

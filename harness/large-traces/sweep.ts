@@ -1,4 +1,4 @@
-import type { InstanceVerdict } from '../core/verdict/index.ts';
+import type { InstanceVerdict, Outcome } from '../core/verdict/index.ts';
 import { blockingCalls, findUnawaited } from '../core/checker/review/unawaited.ts';
 import { ALIGNMENT_BOUNDS } from '../core/checker/alignment/align.ts';
 import type { Signatures } from './fast-path/signature.ts';
@@ -11,6 +11,7 @@ import { createDfaChecker, type DfaResult } from './dfa-checker.ts';
 import { partitionLimitReason } from '../core/checker/in-memory/options.ts';
 import type { PartitionChecker } from './partition-checker.ts';
 import { confirmedViolation } from './recheck.ts';
+import { isRepeatableFailure, quotePositionsOf, withOwnEvents, withShortExcerpt } from './repeated-failures.ts';
 import { findSegments } from './segmenter.ts';
 import { summarize, type Checked, type Variant, type VariantCache } from './variants.ts';
 
@@ -21,6 +22,10 @@ export const FULL_CHECK_EVENTS = 50_000;
  * first. For fewer, building the DFA costs more than it saves.
  */
 const FULL_CHECK_VARIANT_EVENTS = 600;
+/** The failures that get a full excerpt: the runs that JSON lists, and more repeats than a report has examples. */
+const SHOWN_MAX = { runs: 1_000, repeats: 20 };
+
+const conforms = ({ outcome }: InstanceVerdict): boolean => outcome === 'conforms';
 
 /** One pass over the partitions of an index. It chooses how to check each, and accumulates the result. */
 export class Sweep {
@@ -63,22 +68,35 @@ export class Sweep {
     }
     const signature = this.#signatures.variantOf(events, cache.signatures);
     const variant = cache.get(signature);
-    if (variant !== undefined && this.#mayReuse(variant) && !this.#hasUnawaitedSpan(events, variant)) {
-      this.#reuse(events, variant);
-      return variant;
+    if (variant === undefined) return this.#addNewVariant(events, signature);
+    if (!this.#mayReuse(variant) || this.#hasUnawaitedSpan(events, variant)) return this.#check(events);
+    this.#reuse(events, variant);
+    return variant;
+  }
+
+  #addNewVariant(events: readonly number[], signature: number): Checked {
+    const isAligned = this.#needsAlignment;
+    const checked = this.#checkNewVariant(events);
+    if (checked.dependencies.conforms) {
+      if (!this.#hasUnawaitedSpan(events, checked)) this.#cache.set(signature, this.#variantOf(checked), events.length);
+    } else if (!isAligned && isRepeatableFailure(this.#checker, checked)) {
+      const quotes = quotePositionsOf(this.#checker, events, checked.instances);
+      this.#cache.set(signature, { ...this.#variantOf(checked), quotes }, events.length);
     }
-    const checked = variant === undefined ? this.#checkNewVariant(events) : this.#check(events);
-    if (variant === undefined && checked.dependencies.conforms && !this.#hasUnawaitedSpan(events, checked))
-      cache.set(signature, this.#variantOf(checked), events.length);
     return checked;
   }
 
-  #mayReuse({ instances }: Variant): boolean {
-    return !this.#needsTimeline || instances.length === 0;
+  /** A partition is checked again if a report needs more of it than the variant has. */
+  #mayReuse(variant: Variant): boolean {
+    if (this.#needsTimeline && variant.instances.some(conforms)) return false;
+    if (variant.dependencies.conforms) return true;
+    // The variant may come from an earlier batch, which had no near misses.
+    if (this.#needsAlignment || this.#checker.context.hasNearMisses) return false;
+    return variant.quotes !== undefined || !this.#mayList('violates');
   }
 
-  get #mayListConforming(): boolean {
-    return this.#builder.hasRoomFor('conforms') && this.#checker.input.earlier.hasRoomFor('conforms');
+  #mayList(outcome: Outcome): boolean {
+    return this.#builder.hasRoomFor(outcome) && this.#checker.input.earlier.hasRoomFor(outcome);
   }
 
   result(): PartitionResult {
@@ -155,7 +173,7 @@ export class Sweep {
       keys,
       ...checked,
       matched: this.#checker.input.plan.spans === null ? [] : checked.matched,
-      instances: checked.instances.map(withoutTimeline),
+      instances: checked.instances.map((instance) => (conforms(instance) ? withoutTimeline(instance) : instance)),
     };
   }
 
@@ -166,15 +184,25 @@ export class Sweep {
     this.#addEvents(events, variant);
     // In a partial trace, the last segment may list an unfinished run, whose number depends on all earlier ones.
     const needsRunNumbers = this.#isInSegment && !this.#checker.input.complete;
-    if (!needsRunNumbers && !this.#mayListConforming) {
+    if (!needsRunNumbers && !variant.instances.some(({ outcome }) => this.#mayList(outcome))) {
       reuses.unlisted++;
       return;
     }
+    this.#listRepeat(events, variant, reuses.all);
+  }
+
+  /** Lists the instances of a variant with the keys and events of its nth repeat. */
+  #listRepeat(events: readonly number[], { instances, keys, quotes }: Variant, nth: number): void {
+    const { partitions, options } = this.#checker;
     const valueOf = (number: number): string =>
-      this.#checker.partitions.index.values.decode(this.#signatures.values.values[number] ?? 0);
-    variant.instances.forEach((instance, at) => {
-      const key = Object.fromEntries((variant.keys[at] ?? []).map(([name, number]) => [name, valueOf(number)]));
-      this.#addInstance({ ...instance, key });
+      partitions.index.values.decode(this.#signatures.values.values[number] ?? 0);
+    const mayBeShown =
+      options.listAll === true || nth <= SHOWN_MAX.repeats || this.#listed('violates') < SHOWN_MAX.runs;
+    instances.forEach((instance, at) => {
+      const key = Object.fromEntries((keys[at] ?? []).map(([name, number]) => [name, valueOf(number)]));
+      const run = { ...instance, key };
+      if (quotes === undefined) this.#addInstance(run);
+      else this.#addInstance(withOwnEvents(this.#checker, events, mayBeShown ? run : withShortExcerpt(run), quotes));
     });
   }
 
@@ -184,6 +212,11 @@ export class Sweep {
       if (unlisted > 0) for (const instance of instances) this.#builder.addUnlisted(instance, unlisted);
     }
     this.#reuses.clear();
+  }
+
+  get #needsAlignment(): boolean {
+    const { alignment = ALIGNMENT_BOUNDS } = this.#checker.options;
+    return this.#listed('violates') < alignment.instancesMax;
   }
 
   get #needsTimeline(): boolean {

@@ -1,5 +1,5 @@
 import { NumberLists } from './indexing/index.ts';
-import type { InstanceVerdict } from '../core/verdict/index.ts';
+import type { InstanceVerdict, QuotedEvent } from '../core/verdict/index.ts';
 import type { MatchedEvent } from '../core/checker/matching/matcher.ts';
 import type { PartitionResult } from '../core/checker/results/partition-result.ts';
 import { tabulate } from '../core/checker/results/tabulate.ts';
@@ -7,6 +7,9 @@ import { arrowsOf } from '../core/checker/summary/latencies.ts';
 import type { PartitionFindings } from '../core/checker/in-memory/check-partition.ts';
 import { dependenciesOf, type Dependencies } from './dependencies.ts';
 import type { PartitionChecker } from './partition-checker.ts';
+
+/** The position in its partition of each event that the instances quote. */
+export type QuotePositions = ReadonlyMap<QuotedEvent, number>;
 
 /** What checking a partition found. Events are given by their position in the partition. */
 export interface Checked {
@@ -18,17 +21,19 @@ export interface Checked {
   readonly timed: readonly { readonly positions: readonly number[]; readonly arrows: readonly number[] }[];
 }
 
-/** A conforming partition, whose result holds for every partition with the same signature. */
+/** A partition whose result holds for every partition with the same signature. */
 export interface Variant extends Checked {
   /** For each instance, its key parameters with the numbers that the signature gave their values. */
   readonly keys: readonly (readonly (readonly [string, number])[])[];
+  /** Present if it fails, and its descriptions also hold for the other partitions. */
+  readonly quotes?: QuotePositions | undefined;
 }
 
 /** The cache is emptied when its variants hold this many events, or its signatures this many numbers. */
 const EVENTS_MAX = 100_000;
 const NUMBERS_MAX = 8_000_000;
 
-/** The conforming variants of one contract. It can outlive an index, so batches share it. */
+/** The variants of one contract. It can outlive an index, so batches share it. */
 export class VariantCache {
   readonly classIds = new Map<string, number>();
   signatures = new NumberLists();

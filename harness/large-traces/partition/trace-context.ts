@@ -28,6 +28,11 @@ export class TraceContext {
     if (contract.timings !== undefined) this.#findLatestTimes();
   }
 
+  get hasNearMisses(): boolean {
+    this.#nearMisses ??= this.#findNearMisses();
+    return this.#nearMisses.size > 0;
+  }
+
   /** The events outside all partitions that nearly match an arrow, and may belong to the instances of these events. */
   nearMissesOf(matched: readonly MatchedEvent[]): readonly SourcedEvent[] {
     const byValue = (this.#nearMisses ??= this.#findNearMisses());

@@ -1,13 +1,14 @@
 /** Applies the result of one trace to another trace that is known to give the same result. */
 import type { Contract } from '../../core/contract/index.ts';
 import type { SourcedEvent } from '../../core/trace/index.ts';
-import type { AlignmentEdit, InstanceVerdict, QuotedEvent, UndrawnWrite } from '../../core/verdict/index.ts';
+import type { InstanceVerdict, QuotedEvent, UndrawnWrite } from '../../core/verdict/index.ts';
 import type { Prepared } from '../../sources/spans/adaptation/index.ts';
 import type { PartitionResult, Row } from '../../core/checker/results/partition-result.ts';
 import type { Shape, ShapedTrace } from './trace-shapes.ts';
 import { TRACE_KEY } from '../../core/checker/slicing/slices.ts';
 import { isUndrawnWrite, undrawnWriteKey, undrawnWriteOf } from '../../core/checker/summary/undrawn-writes.ts';
 import { isQuoted, quote } from '../../core/checker/violations/excerpt.ts';
+import { quotesOf, withQuotes } from '../../core/checker/results/quotes.ts';
 
 /** The result of checking one trace alone. */
 export interface TraceResult extends PartitionResult {
@@ -72,7 +73,9 @@ export function knownResultOf(
     writes: rows.filter(({ row }) => isUndrawnWrite(row.first.event)),
     instance,
     timed,
-    quotes: new Map(quotesIn(instance).map((quoted) => [quoted, prepared.findIndex((one) => isQuoted(one, quoted))])),
+    quotes: new Map(
+      instances.flatMap(quotesOf).map((quoted) => [quoted, prepared.findIndex((one) => isQuoted(one, quoted))]),
+    ),
     codeSites: instance?.outcome === 'violates' ? codeSitesIn(prepared) : undefined,
   };
   // As a safety check, the known result is applied to the trace that it came from. It must reproduce that trace's
@@ -135,13 +138,6 @@ function isTransferable(
   );
 }
 
-function quotesIn(instance: InstanceVerdict | undefined): QuotedEvent[] {
-  if (instance === undefined) return [];
-  const { violations, excerpt, timeline = [], alignment } = instance;
-  const items = [...violations, ...excerpt, ...timeline, ...(alignment?.kind === 'found' ? alignment.edits : [])];
-  return items.flatMap((item) => ('before' in item ? item.before : item.event) ?? []);
-}
-
 /**
  * The code locations and exceptions of the events, as a text to compare. Equal texts give a failing instance the same
  * code sites.
@@ -155,26 +151,11 @@ export function instanceOf({ known: { instance, quotes }, trace, prepared }: Rep
   const key = { [TRACE_KEY]: trace.traceId ?? '' };
   if (quotes.size === 0) return { ...instance, key };
   const own: QuotedEvent[] = [];
-  const ownQuote = (quoted: QuotedEvent | null): QuotedEvent | null => {
-    const at = quoted === null ? -1 : (quotes.get(quoted) ?? -1);
+  return withQuotes({ ...instance, key }, (quoted) => {
+    const at = quotes.get(quoted) ?? -1;
     const sourced = prepared[at];
     return sourced === undefined ? null : (own[at] ??= quote(sourced));
-  };
-  const requote = <Item extends { readonly event: QuotedEvent | null }>(item: Item): Item => ({
-    ...item,
-    event: ownQuote(item.event),
   });
-  const requoteEdit = (edit: AlignmentEdit): AlignmentEdit =>
-    edit.kind === 'missing' ? { ...edit, before: ownQuote(edit.before) } : requote(edit);
-  const { violations, excerpt, timeline, alignment } = instance;
-  return {
-    ...instance,
-    key,
-    violations: violations.map(requote),
-    excerpt: excerpt.map(requote),
-    ...(alignment?.kind === 'found' && { alignment: { ...alignment, edits: alignment.edits.map(requoteEdit) } }),
-    ...(timeline && { timeline: timeline.map(requote) }),
-  };
 }
 
 /** The unmatched events of a repeat, with their own labels. */
