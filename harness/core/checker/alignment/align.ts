@@ -1,10 +1,10 @@
-import type { Alignment, InstanceVerdict } from '../../verdict/index.ts';
+import type { Alignment } from '../../verdict/index.ts';
 import { machineOf, withinLimits } from '../automaton/compile.ts';
 import { candidatesOf, type Letter, type Machine } from '../automaton/step.ts';
 import { LimitExceeded } from '../algebra/terms.ts';
 import type { AlignmentStep, SearchBudget } from './a-star.ts';
 import { alignmentOf } from './edits.ts';
-import { hasKeyOf, type FailedRun, type FailedRuns } from './failed-runs.ts';
+import { hasKeyOf, type FailedRun } from './failed-runs.ts';
 import { cheapestAlignment } from './lower-bound.ts';
 
 /** Limits of the search for the smallest fix. An instance that exceeds one gets the reason instead of an alignment. */
@@ -36,10 +36,7 @@ const SEARCH_TERMS_MAX = 200_000;
  *
  * The contract is compiled again, so that the search does not use up the term limit of the check.
  */
-export function alignRuns(
-  { runs, others }: FailedRuns,
-  bounds: AlignmentBounds,
-): ReadonlyMap<InstanceVerdict, Alignment> {
+export function alignRuns(runs: readonly FailedRun[], bounds: AlignmentBounds): ReadonlyMap<FailedRun, Alignment> {
   let [statesLeft, stepsLeft] = [TOTAL_BUDGET_FACTOR * bounds.statesMax, TOTAL_BUDGET_FACTOR * bounds.stepsMax];
   let machine: Machine | undefined;
   const align = (run: FailedRun): Alignment | null => {
@@ -64,13 +61,11 @@ export function alignRuns(
       ? notComputed(`${statesMax} states of the search`)
       : { kind: 'not-computed', reason: steps.message };
   };
-  const alignments = new Map<InstanceVerdict, Alignment>();
+  const alignments = new Map<FailedRun, Alignment>();
   for (const run of runs) {
     const alignment = align(run);
-    if (alignment !== null) alignments.set(run.verdict, alignment);
+    if (alignment !== null) alignments.set(run, alignment);
   }
-  for (const verdict of others)
-    alignments.set(verdict, notComputed(`${bounds.instancesMax} failing instances of one diagram are aligned`));
   return alignments;
 }
 

@@ -1,5 +1,5 @@
 import type { Contract } from '../../contract/index.ts';
-import type { InstanceVerdict } from '../../verdict/index.ts';
+import type { Alignment, InstanceVerdict } from '../../verdict/index.ts';
 import type { Letter } from '../automaton/step.ts';
 
 /** A run to align. Alignment is deferred until all instances are checked. */
@@ -35,22 +35,32 @@ export class BufferedRuns implements RunCollector {
   }
 }
 
-/** Keeps the first `max` runs for alignment, and only the verdicts of the others. */
-export class FailedRuns {
-  readonly #max: number;
-  readonly runs: FailedRun[] = [];
-  readonly others = new Set<InstanceVerdict>();
+/** By placeholder, because that survives when a later stage copies the verdict. */
+const deferredRuns = new WeakMap<Alignment, FailedRun>();
 
-  constructor(max: number) {
-    this.#max = max;
+/** Gives each run a placeholder for its alignment. `explainRuns` replaces those of the runs within the limit. */
+export class FailedRuns {
+  readonly placeholders = new Map<InstanceVerdict, Alignment>();
+  readonly #reason: string;
+  readonly #room: number;
+
+  /** `aligned` counts the runs of earlier partitions. */
+  constructor(max: number, aligned = 0) {
+    this.#reason = `limit exceeded: ${max} failing instances of one diagram are aligned`;
+    this.#room = max - aligned;
   }
 
   /** `run` is called only if the run is kept, because a trace may have 100,000 failing instances. */
   add(verdict: InstanceVerdict, run: () => Omit<FailedRun, 'verdict'>): void {
-    if (this.runs.length < this.#max) this.runs.push({ verdict, ...run() });
-    else this.others.add(verdict);
+    const placeholder: Alignment = { kind: 'not-computed', reason: this.#reason };
+    if (this.placeholders.size < this.#room) deferredRuns.set(placeholder, { verdict, ...run() });
+    this.placeholders.set(verdict, placeholder);
   }
 }
+
+/** The run behind a verdict whose alignment is still to be computed. */
+export const runToAlign = ({ alignment }: InstanceVerdict): FailedRun | undefined =>
+  alignment && deferredRuns.get(alignment);
 
 /** Returns a test for whether a letter carries the full key of the verdict's instance. */
 export function hasKeyOf({ key }: InstanceVerdict): (letter: Letter) => boolean {

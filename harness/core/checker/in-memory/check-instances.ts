@@ -1,6 +1,6 @@
 import type { Contract } from '../../contract/index.ts';
 import { limitExceeded, type InstanceVerdict } from '../../verdict/index.ts';
-import { ALIGNMENT_BOUNDS, alignRuns } from '../alignment/align.ts';
+import { ALIGNMENT_BOUNDS } from '../alignment/align.ts';
 import { FailedRuns } from '../alignment/failed-runs.ts';
 import { explainByAlignment } from '../alignment/explain.ts';
 import { downgradeAmbiguousRetries, type RetryableErrors } from '../correlation/ambiguous-retries.ts';
@@ -37,10 +37,7 @@ export type CheckedInstances = Pick<
 
 export const NO_INSTANCES: CheckedInstances = { instances: [], reason: null, isUncorrelated: false, shareable: [] };
 
-/** After this many searches have exceeded their limit, later partitions are not aligned. */
-const ABANDONED_MAX = 2;
-
-/** Assigns matched events to instances, monitors each, and aligns the failed runs. */
+/** Assigns matched events to instances, and monitors each. Pass the instances that are reported to `explainRuns`. */
 export function checkInstances(input: InstanceInput, options: CheckOptions): CheckedInstances {
   if (input.matched.length === 0) return NO_INSTANCES;
   const { contract, facts } = input;
@@ -49,10 +46,7 @@ export function checkInstances(input: InstanceInput, options: CheckOptions): Che
   const first = monitorSlices(input, false, options);
   const { checked, criticalIntervals, runs } =
     first.hasOrphans && !isClean(first.checked) ? monitorSlices(input, true, options) : first;
-  const { alignment: limits = ALIGNMENT_BOUNDS } = options;
-  const bounds = (input.aligned?.abandoned ?? 0) < ABANDONED_MAX ? limits : { ...limits, statesMax: 0 };
-  // Each group has its own search budget, so incomplete runs cannot use up that of failed runs.
-  const alignments = new Map(runs.flatMap((group) => [...alignRuns(group, bounds)]));
+  const alignments = new Map(runs.flatMap(({ placeholders }) => [...placeholders]));
   const reported = new Set(checked.instances);
   const entered = criticalIntervals.filter(({ verdict }) => reported.has(verdict));
   const instances = checkMutualExclusion(contract, checked.instances, entered, facts.order?.proven ?? null).map(
@@ -81,8 +75,8 @@ function monitorSlices(input: InstanceInput, separatesOrphans: boolean, options:
   const { contract, matched, parentIndex, retried, aligned } = input;
   const { instancesMax, alignment = ALIGNMENT_BOUNDS } = options;
   const criticalIntervals: RunInterval[] = [];
-  const failed = new FailedRuns(alignment.instancesMax - (aligned?.failed ?? 0));
-  const unfinished = new FailedRuns(alignment.instancesMax - (aligned?.incomplete ?? 0));
+  const failed = new FailedRuns(alignment.instancesMax, aligned?.failed);
+  const unfinished = new FailedRuns(alignment.instancesMax, aligned?.incomplete);
   const [accounted, rejected] = [new Set<number>(), new Set<number>()];
   const facts: TraceFacts = {
     failed,

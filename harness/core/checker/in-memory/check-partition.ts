@@ -11,6 +11,7 @@ import { matcherOptions, type MatchedEvent, type MatcherOptions } from '../match
 import { requiresNesting } from '../matching/nested-calls.ts';
 import { latestTimes } from '../monitor/time-limits.ts';
 import { orderOfTrace, traceOrder } from '../partial-order/decide.ts';
+import { explainRuns } from '../results/explain-runs.ts';
 import { reviewFindings } from '../review/review.ts';
 import type { FoundRuns } from '../../source.ts';
 import { parentIndexOf } from '../slicing/key-propagation.ts';
@@ -83,6 +84,8 @@ export function checkPartition(
   }
   found = { ...found, instances: allowForOverlap(found, runCheckOf(contract, surroundings, options)) };
   found = { ...found, instances: acceptLinkedRuns(found, runCheckOf(contract, surroundings, options)) };
+  const abandoned = surroundings.aligned?.abandoned;
+  found = { ...found, instances: explainRuns(contract, found.instances, options.alignment, abandoned) };
   found = { ...found, ...settleValues(found) };
   return { ...found, ...reviewFindings(prepared, found) };
 }

@@ -2,7 +2,6 @@
 import { getOrCompute } from '../../base/collections/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import { excusedBy, limitExceeded, withFinding, type InstanceVerdict } from '../../verdict/index.ts';
-import { ALIGNMENT_BOUNDS } from '../alignment/align.ts';
 import { withinLimits } from '../automaton/compile.ts';
 import { cachedMachine } from '../automaton/machine-cache.ts';
 import { BoundedMap } from '../base/bounded-map.ts';
@@ -14,6 +13,7 @@ import { undecidedRun } from '../monitor/instance.ts';
 import { placeEvents, READINGS_MAX } from '../monitor/place-events.ts';
 import type { SourceRun } from '../monitor/source-run.ts';
 import type { TraceFacts } from '../monitor/trace-facts.ts';
+import { explainRuns } from '../results/explain-runs.ts';
 import { NO_PARENTS } from '../slicing/key-propagation.ts';
 import { LimitExceeded } from '../algebra/terms.ts';
 import { checkInstances } from './check-instances.ts';
@@ -29,31 +29,38 @@ export interface MonitoredRun {
   readonly events: SourceRun['events'];
 }
 
-/**
- * An excuse with a reason applies only to a run that does not conform without it, so
- * that the verdict names no cause that made no difference.
- */
+/** Decides a run, and then explains it. */
 export function checkRun(
   contract: Contract,
   run: SourceRun,
   surroundings: RunSurroundings,
   options: CheckOptions,
 ): MonitoredRun {
-  const attempt = (variant: SourceRun, limits: CheckOptions): MonitoredRun => {
-    const checked = withinLimits(() => placeAndMonitor(contract, variant, surroundings, limits));
+  const { verdict, events } = decideRun(contract, run, surroundings, options);
+  return { verdict: verdict && explainRuns(contract, [verdict], options.alignment)[0], events };
+}
+
+/**
+ * An excuse with a reason applies only to a run that does not conform without it, so
+ * that the verdict names no cause that made no difference.
+ */
+function decideRun(
+  contract: Contract,
+  run: SourceRun,
+  surroundings: RunSurroundings,
+  options: CheckOptions,
+): MonitoredRun {
+  const attempt = (variant: SourceRun): MonitoredRun => {
+    const checked = withinLimits(() => placeAndMonitor(contract, variant, surroundings, options));
     return checked instanceof LimitExceeded
       ? { verdict: undecidedRun(run, checked.finding), events: run.events }
       : checked;
   };
   const silent = new Map([...run.excuses].filter(([, { reason }]) => reason === ''));
-  if (silent.size === run.excuses.size) return attempt(run, options);
-  // The first attempt is discarded if it fails, so it needs no alignment.
-  const plain = attempt(
-    { ...run, excuses: silent },
-    { ...options, alignment: { ...ALIGNMENT_BOUNDS, instancesMax: 0 } },
-  );
+  if (silent.size === run.excuses.size) return attempt(run);
+  const plain = attempt({ ...run, excuses: silent });
   if (plain.verdict?.outcome === 'conforms') return plain;
-  const { verdict, events } = attempt(run, options);
+  const { verdict, events } = attempt(run);
   return { verdict: verdict?.outcome === 'conforms' ? withReason(contract, run, verdict) : verdict, events };
 }
 

@@ -18,6 +18,7 @@ import { ASSIGNMENT_DEPENDENT_KINDS } from '../violations/downgrade.ts';
 import { LimitExceeded } from '../algebra/terms.ts';
 import { hasFanOuts } from '../monitor/members/layout.ts';
 import { runsMayOverlap } from '../slicing/slices.ts';
+import { withExcerpt } from '../violations/excerpt.ts';
 
 /** Checks some of the events on their own. */
 export type RunCheck = (events: readonly SourcedEvent[]) => readonly InstanceVerdict[];
@@ -127,7 +128,7 @@ const dependsOnSplit = (verdict: InstanceVerdict): boolean =>
 function undecided(verdict: InstanceVerdict, reason: string): InstanceVerdict {
   if (!dependsOnSplit(verdict)) return verdict;
   const { key, run, events, taken } = verdict;
-  const excerpt = verdict.excerpt.map((line) => ({ ...line, violating: false }));
+  const excerpt = withExcerpt(verdict).excerpt.map((line) => ({ ...line, violating: false }));
   return {
     key,
     run,

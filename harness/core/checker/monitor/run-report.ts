@@ -2,7 +2,7 @@ import type { Excerpt, Violation } from '../../verdict/index.ts';
 import type { Machine } from '../automaton/step.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { hasFullKey, type Slice } from '../slicing/slices.ts';
-import { excerptAround, timelineOf } from '../violations/excerpt.ts';
+import { deferExcerpt, excerptAround, timelineOf } from '../violations/excerpt.ts';
 import type { Run } from './run.ts';
 import type { InstanceContext } from './trace-facts.ts';
 
@@ -25,25 +25,26 @@ export function countByArrow(
   return byArrow;
 }
 
-/** The instance's events around the violation, or its last events. */
-export function runExcerpt({ machine, slice }: InstanceContext, run: Run, violation?: Violation): Excerpt[] {
-  return excerptAround(ownEvents(slice, run, slice.events), violation?.event ?? null, arrowLookup(machine, run));
+/** The instance's events around the violation, or its last events. It is empty until `explainRuns`. */
+export function runExcerpt({ machine, slice }: InstanceContext, { assigned }: Run, violation?: Violation): Excerpt[] {
+  const arrowOf = arrowLookup(machine, assigned);
+  return deferExcerpt(() => excerptAround(ownEvents(slice, assigned, slice.events), violation?.event ?? null, arrowOf));
 }
 
 /** The timeline of a run that spans `events`. */
 export function runTimeline(
   { machine, slice }: InstanceContext,
-  run: Run,
+  { assigned }: Run,
   events: readonly MatchedEvent[],
   violation?: Violation,
 ): Excerpt[] {
-  return timelineOf(ownEvents(slice, run, events), violation?.event ?? null, arrowLookup(machine, run));
+  return timelineOf(ownEvents(slice, assigned, events), violation?.event ?? null, arrowLookup(machine, assigned));
 }
 
 /** Omits the events that other instances may have consumed. */
-const ownEvents = (slice: Slice, run: Run, events: readonly MatchedEvent[]): readonly MatchedEvent[] =>
-  slice.key.size === 0 ? events : events.filter((event) => run.assigned.has(event.index) || hasFullKey(slice, event));
+const ownEvents = (slice: Slice, assigned: Run['assigned'], events: readonly MatchedEvent[]): readonly MatchedEvent[] =>
+  slice.key.size === 0 ? events : events.filter((event) => assigned.has(event.index) || hasFullKey(slice, event));
 
-function arrowLookup({ contract }: Machine, run: Run): (event: MatchedEvent) => number | null {
-  return ({ index }) => contract.messages[run.assigned.get(index) ?? -1]?.drawn ?? null;
+function arrowLookup({ contract }: Machine, assigned: Run['assigned']): (event: MatchedEvent) => number | null {
+  return ({ index }) => contract.messages[assigned.get(index) ?? -1]?.drawn ?? null;
 }

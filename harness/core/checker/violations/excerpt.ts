@@ -1,5 +1,5 @@
 import type { SourcedEvent } from '../../trace/index.ts';
-import type { Excerpt, QuotedEvent } from '../../verdict/index.ts';
+import type { Excerpt, InstanceVerdict, QuotedEvent } from '../../verdict/index.ts';
 import { statusOf, type MatchedEvent } from '../matching/matcher.ts';
 import { withoutMarks } from '../matching/value-marks.ts';
 
@@ -24,6 +24,22 @@ export function excerptAround(
     { event: culprit, arrow: null, violating: true },
     ...events.slice(insertAt, insertAt + EXCERPT_EACH_SIDE).map(excerptOf({ culprit, arrowOf })),
   ];
+}
+
+/** By placeholder, because that survives when a later stage copies the verdict. */
+const deferredExcerpts = new WeakMap<readonly Excerpt[], () => Excerpt[]>();
+
+/** An empty placeholder, which `withExcerpt` replaces if the run is reported. */
+export function deferExcerpt(compute: () => Excerpt[]): Excerpt[] {
+  const placeholder: Excerpt[] = [];
+  deferredExcerpts.set(placeholder, compute);
+  return placeholder;
+}
+
+/** Computes the excerpt of a run, if it was deferred. */
+export function withExcerpt(verdict: InstanceVerdict): InstanceVerdict {
+  const compute = deferredExcerpts.get(verdict.excerpt);
+  return compute === undefined ? verdict : { ...verdict, excerpt: compute() };
 }
 
 interface RowContext {
