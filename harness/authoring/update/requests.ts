@@ -1,5 +1,5 @@
 /** Checks a trace, and measures how far each request is from the diagram. */
-import { getOrCompute } from '../../core/base/collections/index.ts';
+import { getOrCompute, groupsOf } from '../../core/base/collections/index.ts';
 import { checkWithUnmatched } from '../../checking/driver/index.ts';
 import { isUndrawnWrite, undrawnWriteOf, type CheckOptions } from '../../core/checker/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
@@ -31,6 +31,8 @@ export interface Request {
   readonly runs: readonly InstanceVerdict[];
   readonly undrawn: readonly Undrawn[];
   readonly conforms: boolean;
+  /** How many requests it stands for. */
+  readonly weight: number;
   /** The number of differences from the diagram. */
   readonly distance: number;
   /** A failed run has no alignment, so `distance` is an estimate. */
@@ -53,26 +55,36 @@ export interface MeasureOptions {
   readonly labelOf: Labeller;
   /** The `keyOf` an undrawn write that counts as a difference, although the binding allows it. */
   readonly wanted?: string;
+  /** If the trace is a sample: how many requests the one with this key stands for. */
+  readonly weightOf?: ((key: InstanceVerdict['key']) => number) | undefined;
 }
 
 const ALIGNMENT = { instancesMax: 200, lettersMax: 5_000, statesMax: 40_000, stepsMax: 40_000 };
 /** An alignment does not count these violations. */
 const RULES: ReadonlySet<ViolationKind> = new Set(['wrong-value', 'too-late', 'forbidden', 'after-destruction']);
 
+interface Group {
+  readonly runs: InstanceVerdict[];
+  readonly undrawn: Undrawn[];
+  readonly weight: number;
+}
+
 /** Checks the trace, and groups the runs and the unmatched events by instance. */
-export function measure(contract: Contract, trace: Trace, { check, labelOf, wanted }: MeasureOptions): Measurement {
+export function measure(contract: Contract, trace: Trace, options: MeasureOptions): Measurement {
+  const { check, labelOf, wanted, weightOf = () => 1 } = options;
   const { verdict, unmatched } = checkWithUnmatched(contract, trace, {
     ...check,
     alignment: ALIGNMENT,
     timelines: true,
   });
-  const groups = new Map<string, { readonly runs: InstanceVerdict[]; readonly undrawn: Undrawn[] }>();
+  const groups = new Map<string, Group>();
   const owners = new Map<string | undefined, string>();
   for (const run of verdict.instances) {
     // `closed` reports all unmatched events as one instance. They count for their own requests instead.
     if (run.violations[0]?.kind === 'not-drawn') continue;
     const key = JSON.stringify(run.key);
-    groups.set(key, { runs: [...(groups.get(key)?.runs ?? []), run], undrawn: [] });
+    const group = getOrCompute(groups, key, (): Group => ({ runs: [], undrawn: [], weight: weightOf(run.key) }));
+    group.runs.push(run);
     owners.set(run.key['trace'], key);
     for (const { event } of run.timeline ?? []) owners.set(event.traceId, key).set(event.id, key);
   }
@@ -87,7 +99,7 @@ export function measure(contract: Contract, trace: Trace, { check, labelOf, want
       contract.closed || (undrawn.isWrite && (contract.closedToWrites === true || keyOf(undrawn) === wanted));
     groups.get(key ?? '')?.undrawn.push({ ...undrawn, isWanted });
   }
-  return { verdict, requests: new Map([...groups].map(([key, { runs, undrawn }]) => [key, requestOf(runs, undrawn)])) };
+  return { verdict, requests: new Map([...groups].map(([key, group]) => [key, requestOf(group)])) };
 }
 
 /** An event without a trace ID belongs to the only instance that was active, if there is exactly one. */
@@ -98,11 +110,12 @@ function nearestOwner(groups: ReadonlyMap<string, Pick<Request, 'runs'>>, { even
   return active.length > 1 ? undefined : (active[0] ?? begun.at(-1))?.[0];
 }
 
-function requestOf(runs: readonly InstanceVerdict[], undrawn: readonly Undrawn[]): Request {
+function requestOf({ runs, undrawn, weight }: Group): Request {
   const failed = runs.filter(({ outcome }) => outcome !== 'conforms');
   return {
     runs,
     undrawn,
+    weight,
     conforms: failed.length === 0,
     distance: failed.reduce((sum, run) => sum + distanceOf(run), undrawn.filter(({ isWanted }) => isWanted).length),
     isEstimated: failed.some(({ alignment }) => alignment?.kind === 'not-computed'),
@@ -117,7 +130,7 @@ function distanceOf({ outcome, alignment, violations }: InstanceVerdict): number
   return Math.max(1, alignment.cost + violations.filter(({ kind }) => RULES.has(kind)).length);
 }
 
-/** By instance key: how much closer an edit brought each request that it helped. Null if it harmed any. */
+/** By instance key: how much closer an edit brought each request that it helped, times its weight. Null if it harmed any. */
 export function gainsOf(before: Measurement, after: Measurement): ReadonlyMap<string, number> | null {
   const gains = new Map<string, number>();
   for (const [key, old] of before.requests) {
@@ -126,7 +139,7 @@ export function gainsOf(before: Measurement, after: Measurement): ReadonlyMap<st
     const isComparable = !old.isEstimated && !now.isEstimated;
     const gain = isComparable ? old.distance - now.distance : violationCount(old) - violationCount(now);
     if (gain < 0 && (isComparable || old.distance === 0)) return null;
-    if (gain > 0) gains.set(key, gain);
+    if (gain > 0) gains.set(key, gain * old.weight);
   }
   const isNewFailure = [...after.requests].some(([key, { conforms }]) => !conforms && !before.requests.has(key));
   return isNewFailure ? null : gains;
@@ -135,18 +148,23 @@ export function gainsOf(before: Measurement, after: Measurement): ReadonlyMap<st
 const violationCount = ({ runs, undrawn }: Request): number =>
   runs.flatMap(({ violations }) => violations).length + undrawn.filter(({ isWanted }) => isWanted).length;
 
+/** The number of requests that these stand for. */
+export const requestCount = (requests: readonly Request[]): number =>
+  requests.reduce((sum, { weight }) => sum + weight, 0);
+
 /** Groups the keys of requests that behaved alike. Those that differ from the diagram come first, the most frequent first. */
 export function variantsOf({ requests }: Measurement): string[][] {
-  const variants = new Map<string, string[]>();
-  for (const [key, { runs, undrawn }] of requests) {
-    const signature = JSON.stringify([
+  const variants = groupsOf([...requests], ([, { runs, undrawn }]) =>
+    JSON.stringify([
       runs.map(({ taken, violations }) => [taken, violations.map((one) => [one.kind, one.arrow, one.event?.status])]),
       undrawn.map(keyOf),
-    ]);
-    getOrCompute(variants, signature, () => []).push(key);
-  }
-  const differs = ([key = '']: readonly string[]): number => Math.sign(requests.get(key)?.distance ?? 0);
-  return [...variants.values()].sort((a, b) => differs(b) - differs(a) || b.length - a.length);
+    ]),
+  ).map((entries) => {
+    const [[, { distance }]] = entries;
+    const count = requestCount(entries.map(([, request]) => request));
+    return { keys: entries.map(([key]) => key), differs: Math.sign(distance), count };
+  });
+  return variants.sort((a, b) => b.differs - a.differs || b.count - a.count).map(({ keys }) => keys);
 }
 
 /** The first exception that the spans of these runs recorded, such as `KeyError in worker`. */

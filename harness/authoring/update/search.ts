@@ -5,7 +5,15 @@ import { deviationOf } from './deviation.ts';
 import type { Draft, Subject } from './draft.ts';
 import { sharedContext, type Context, type Edit } from './edits/edit.ts';
 import type { Tiers } from './edits/tiers.ts';
-import { gainsOf, measure, variantsOf, type Measurement, type MeasureOptions, type Request } from './requests.ts';
+import {
+  gainsOf,
+  measure,
+  requestCount,
+  variantsOf,
+  type Measurement,
+  type MeasureOptions,
+  type Request,
+} from './requests.ts';
 import type { StepLimit } from './step-limit.ts';
 import { Lines } from './text/lines.ts';
 
@@ -70,7 +78,7 @@ export const addedLines = (before: State, after: State): number =>
 interface Sample {
   readonly trace: Trace;
   readonly measurement: Measurement;
-  /** By instance key: how many requests it stands for. */
+  /** By instance key: the factor from its own weight to that of its variant. */
   readonly weights: ReadonlyMap<string, number>;
 }
 
@@ -101,7 +109,12 @@ function sampleOf(search: Search, state: State): Sample {
   const variants = variantsOf(state);
   const failing = variants.filter(([key = '']) => state.requests.get(key)?.distance !== 0).slice(0, SAMPLED_MAX / 2);
   const passing = variants.filter(([key = '']) => state.requests.get(key)?.distance === 0);
-  const weights = new Map([...failing, ...passing].slice(0, SAMPLED_MAX).map((keys) => [keys[0] ?? '', keys.length]));
+  const countOf = (keys: string[]): number => requestCount(keys.flatMap((key) => state.requests.get(key) ?? []));
+  const weights = new Map(
+    [...failing, ...passing]
+      .slice(0, SAMPLED_MAX)
+      .map((keys) => [keys[0] ?? '', countOf(keys) / countOf(keys.slice(0, 1))]),
+  );
   const ids = new Set([...weights.keys()].map((key) => state.requests.get(key)?.runs[0]?.key['trace']));
   const trace = { ...search.trace, events: search.trace.events.filter(({ event }) => ids.has(event.traceId)) };
   const measurement = ids.has(undefined) ? state : measure(state.draft.contract, trace, search);
@@ -157,11 +170,12 @@ function confirm(search: Search, before: State, edit: Edit, draft: Draft): Progr
   const gains = gainsOf(before, state);
   if (gains === null || gains.size === 0 || uncheckedCount(state) > uncheckedCount(before)) return null;
   const requests = [...before.requests];
+  const unhelped = requests.filter(([key]) => !gains.has(key)).map(([, request]) => request);
   const reaches = ({ runs }: Request): boolean => runs.some(({ taken }) => edit.arrows.some((arrow) => arrow in taken));
   return {
     edit,
     state,
     helped: requests.flatMap(([key, request]) => (gains.has(key) ? [request] : [])),
-    others: requests.filter(([key, request]) => !gains.has(key) && reaches(request)).length,
+    others: requestCount(unhelped.filter(reaches)),
   };
 }

@@ -9,7 +9,7 @@ import { isEditable } from './edits/labels.ts';
 import { RETRY_TIERS, tiersFor } from './edits/tiers.ts';
 import { lossesOf } from './losses.ts';
 import { refuseSize, refuseTrace, refuseViolation, type Refusal } from './refusals.ts';
-import { measure, recordedError, type Labeller } from './requests.ts';
+import { measure, recordedError, requestCount, type Labeller, type MeasureOptions } from './requests.ts';
 import { addedLines, hasBudget, improve, type Progress, type Search, type State } from './search.ts';
 import { StepLimit } from './step-limit.ts';
 import { Lines } from './text/lines.ts';
@@ -17,7 +17,7 @@ import type { SupportedEdit, Update } from './update-types.ts';
 import { addWrites } from './writes.ts';
 
 /** Options for `updateDiagram`. */
-export interface UpdateOptions {
+export interface UpdateOptions extends Pick<MeasureOptions, 'weightOf'> {
   readonly check?: CheckOptions;
   readonly labelOf?: Labeller;
   /** With recorded calls: the other diagrams, which may describe some of the runs. */
@@ -36,6 +36,7 @@ export interface UpdateOptions {
 export function updateDiagram(subject: Subject, texts: Texts, trace: Trace, options: UpdateOptions = {}): Update {
   const {
     check = {},
+    weightOf,
     writes = true,
     candidatesMax = CANDIDATES_MAX,
     limit = new StepLimit(Infinity),
@@ -55,7 +56,7 @@ export function updateDiagram(subject: Subject, texts: Texts, trace: Trace, opti
           facts: trace.calls,
         })
       : updateDiagram(subject, texts, withoutCalls(trace), options);
-  const search: Search = { subject, trace, check, budget, limit, labelOf, tiers: tiersFor(draft) };
+  const search: Search = { subject, trace, check, budget, limit, labelOf, weightOf, tiers: tiersFor(draft) };
   const start: State = { ...measure(draft.contract, trace, search), draft };
   const refusal = refuseTrace(start, trace);
   if (refusal !== null) return { kind: 'refused', refusal };
@@ -111,14 +112,15 @@ function supportOf(
   lineWarnings: readonly string[],
 ): SupportedEdit {
   const error = recordedError(helped.flatMap(({ runs }) => runs));
+  const requests = requestCount(helped);
   const warnings = [
-    ...(helped.length < others ? ['only a minority of the requests does this, which is often a bug'] : []),
+    ...(requests < others ? ['only a minority of the requests does this, which is often a bug'] : []),
     ...(edit.isFailure === true ? ['the new status is an error; make sure that the system was healthy'] : []),
     ...(error === undefined ? [] : [`these requests recorded an error, which is often a bug: ${error}`]),
     ...lineWarnings,
   ];
   const stopsChecking = lossesOf(before.draft, edit, state.draft);
-  return { summary: edit.summary, requests: helped.length, reached: helped.length + others, warnings, stopsChecking };
+  return { summary: edit.summary, requests, reached: requests + others, warnings, stopsChecking };
 }
 
 /** One line for each edit, and one for each of its warnings. */

@@ -4,8 +4,9 @@ import type { UpdateOptions } from '../../authoring/update/index.ts';
 import type { Remedy, SpecVerdict } from '../../core/verdict/index.ts';
 import { changesBetween, diffOf, withoutLock, type FileChange } from './changes.ts';
 import { acceptCommandOf, updateCommandOf } from './commands.ts';
+import { withDistinctRuns } from './distinct-runs.ts';
 import { failureOf } from './failure.ts';
-import { fails, type CheckedProject } from './project.ts';
+import { checkInPartitions, fails, type CheckedProject } from './project.ts';
 import { SET_ASIDE, setAside } from './set-aside.ts';
 import { tryOut, type Trial } from './try-out.ts';
 
@@ -46,9 +47,10 @@ export async function remediesOf(project: CheckedProject, at: number, options: U
   const isCut = (): boolean => options.limit?.isReached() === true;
   const failure = isCut() ? undefined : await failureOf(project, at, options);
   if (failure === undefined) return { tried: [], isCut: isCut() };
+  const sample = withDistinctRuns(failure);
   const tried: TriedRemedy[] = [];
   for (const rule of REMEDY_RULES) {
-    const one = isCut() ? undefined : await tryRule(project, failure, rule);
+    const one = isCut() ? undefined : await tryOnSample(project, failure, rule, sample);
     if (one === undefined || tried.some((other) => isSame(one, other))) continue;
     const command = updateCommandOf(project, failure.verdict.spec, rule.name, tried.length === 0);
     tried.push({ ...one, remedy: { ...one.remedy, command } });
@@ -83,6 +85,22 @@ export async function tryRule(
 ): Promise<TriedRemedy | undefined> {
   const proposal = propose(failure);
   return proposal && describe(project, failure.verdict, name, await tryOut(project, failure, proposal));
+}
+
+/** Like `tryRule`. The rule searches in the sample, and only its proposal is checked against the whole log. */
+async function tryOnSample(
+  project: CheckedProject,
+  failure: Failure,
+  rule: RemedyRule,
+  sample: Failure | undefined,
+): Promise<TriedRemedy | undefined> {
+  if (sample === undefined) return tryRule(project, failure, rule);
+  const proposal = rule.propose(sample);
+  if (proposal === undefined) return undefined;
+  const trial = await tryOut(project, failure, proposal, checkInPartitions);
+  // A run that the sample lacks may need a further change.
+  if (trial.result === 'fails') return tryRule(project, failure, rule);
+  return describe(project, failure.verdict, rule.name, trial);
 }
 
 /** Undefined if the diagram cannot be set aside. */

@@ -1,13 +1,24 @@
 /** Checks a project against a recording in memory, as `check` would, with edits that are not saved yet. */
 import type { StepLimit } from '../../authoring/update/index.ts';
+import { checkStream } from '../../checking/driver/index.ts';
 import { pick } from '../../core/base/collections/index.ts';
 import type { PartitionOptions } from '../../core/checker/index.ts';
+import { sourceOfTrace } from '../../core/trace/index.ts';
 import { gateOutcome, type SpecVerdict } from '../../core/verdict/index.ts';
+import { adjustedVerdicts } from '../input/conclude.ts';
 import type { Rerun } from '../next-commands.ts';
-import { diagramsFor, loadDiagrams, type DiagramSettings } from '../steps/diagrams.ts';
+import type { LoadedSpecs } from '../specs.ts';
+import { contractsOf, diagramsFor, loadDiagrams, type DiagramSettings } from '../steps/diagrams.ts';
 import type { Recorded } from '../steps/recording.ts';
 import type { Settings } from '../steps/settings.ts';
-import { checkerOptions, checkRecorded, GATE_KEYS, type Result, type VerdictSettings } from '../steps/verdict.ts';
+import {
+  applyGate,
+  checkerOptions,
+  checkRecorded,
+  GATE_KEYS,
+  type Result,
+  type VerdictSettings,
+} from '../steps/verdict.ts';
 
 /** A recording, and what is needed to check it again. `diagrams.editedTexts` has the unsaved edits. */
 export interface Project extends Recorded {
@@ -37,9 +48,21 @@ export const checkOptionsOf = (project: Project): PartitionOptions => checkerOpt
 
 /** Loads the project's files, and checks the recording against them. */
 export async function checkProject(project: Project): Promise<CheckedProject> {
+  return { ...project, ...checkRecorded(await loadForCheck(project), project, project.gate) };
+}
+
+/** Like `checkProject`, but a large log is checked in partitions, and so each distinct run only once. */
+export async function checkInPartitions(project: Project): Promise<CheckedProject> {
+  const loaded = await loadForCheck(project);
+  const source = sourceOfTrace(project.trace, 'trace');
+  const { verdicts } = await checkStream(contractsOf(loaded), source, checkOptionsOf(project));
+  return { ...project, ...applyGate(loaded, adjustedVerdicts(loaded, verdicts, project.diagnostics), project.gate) };
+}
+
+async function loadForCheck(project: Project): Promise<LoadedSpecs> {
   const loaded = await diagramsFor(project.trace, await loadDiagrams(project.diagrams));
   for (const { contract } of loaded.specs) project.limit?.count(contract, project.trace);
-  return { ...project, ...checkRecorded(loaded, project, project.gate) };
+  return loaded;
 }
 
 /** The project with other settings for its diagrams. */

@@ -29,7 +29,12 @@ export interface Trial extends Omit<Proposal, 'texts' | 'lock'> {
 }
 
 /** `stopsChecking` of the result also has what the lock loses. */
-export async function tryOut(before: CheckedProject, failure: Failure, proposed: Proposal): Promise<Trial> {
+export async function tryOut(
+  before: CheckedProject,
+  failure: Failure,
+  proposed: Proposal,
+  check = checkProject,
+): Promise<Trial> {
   const proposal = withDueRules(failure, proposed);
   const { subject, draft, verdict } = failure;
   const { document, binding } = proposal.texts;
@@ -40,7 +45,7 @@ export async function tryOut(before: CheckedProject, failure: Failure, proposed:
   const locked = draft.contract.lock?.entry;
   const needsLock = verdict.isOfCalls === true && (locked !== undefined || proposal.lock !== undefined);
   const unlocked = proposal.lock === 'replace' ? withoutEntry(edited, before.loaded, locked) : edited;
-  const project = await checkProject(needsLock ? await withUpdatedLock(unlocked, verdict.spec) : edited);
+  const project = await check(needsLock ? await withUpdatedLock(unlocked, verdict.spec) : edited);
   const at = positionIn(project, verdict.spec);
   const contract = project.loaded.specs[at]?.contract;
   const entry = needsLock ? contract?.lock?.entry : undefined;

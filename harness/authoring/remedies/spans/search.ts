@@ -3,8 +3,16 @@ import { withoutCalls } from '../../../sources/calls/checker/index.ts';
 import { lostArrows } from '../../../core/verdict/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
 import { improve } from '../../bind/index.ts';
-import { applyEdit, deviationOf, measure, refuseReplicas, sharedContext, variantsOf } from '../../update/index.ts';
-import type { Context, Draft, Measurement } from '../../update/index.ts';
+import {
+  applyEdit,
+  deviationOf,
+  measure,
+  refuseReplicas,
+  requestCount,
+  sharedContext,
+  variantsOf,
+} from '../../update/index.ts';
+import type { Context, Draft, Measurement, Request } from '../../update/index.ts';
 import type { Failure, Proposal } from '../types.ts';
 import type { Change, Move, Situation } from './change.ts';
 
@@ -67,13 +75,14 @@ function startOf(failure: Failure): { readonly trace: Trace; readonly start: Sta
 function stateOf({ options }: Failure, draft: Draft, trace: Trace): State {
   const { contract } = draft;
   options.limit?.count(contract, trace);
-  const measured = measure(contract, trace, { check: options.check ?? {}, labelOf: (_, listed) => listed });
+  const { check = {}, weightOf } = options;
+  const measured = measure(contract, trace, { check, weightOf, labelOf: (_, listed) => listed });
   options.limit?.countAlignments(measured.verdict);
   const { outcome, arrows } = measured.verdict;
   // An undecided run counts as one that has every arrow wrong.
-  const distances = [...measured.requests.values()].map(({ distance, runs }) =>
-    runs.every((run) => run.outcome === 'conforms' || run.outcome === 'violates') ? distance : arrows.length + 1,
-  );
+  const distanceOf = ({ distance, runs }: Request): number =>
+    runs.every((run) => run.outcome === 'conforms' || run.outcome === 'violates') ? distance : arrows.length + 1;
+  const distances = [...measured.requests.values()].map((request) => request.weight * distanceOf(request));
   const differences = distances.reduce((sum, distance) => sum + distance, Number(outcome !== 'conforms'));
   const cost = outcome === 'vacuous' ? Infinity : differences + lostArrows(contract, arrows).length;
   return { ...measured, draft, cost, merit: [-cost], steps: [] };
@@ -122,7 +131,8 @@ const keepsOtherArrows = (before: State, after: State, { arrows }: Change): bool
   );
 
 function warningsAbout({ requests }: State): string[] {
-  const failing = [...requests.values()].filter(({ distance }) => distance > 0).length;
-  const isMinority = failing > 0 && failing * 2 < requests.size;
-  return isMinority ? [`only ${failing} of ${requests.size} runs differ from the diagram, which is often a bug`] : [];
+  const all = requestCount([...requests.values()]);
+  const failing = requestCount([...requests.values()].filter(({ distance }) => distance > 0));
+  const isMinority = failing > 0 && failing * 2 < all;
+  return isMinority ? [`only ${failing} of ${all} runs differ from the diagram, which is often a bug`] : [];
 }
