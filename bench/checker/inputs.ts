@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { WORKLOADS, writeCheckouts } from './checkouts.ts';
 import { writeReferenceTrace } from './reference.ts';
 import { writeQuorumWrites } from './replicas.ts';
+import { VALUES_DIAGRAM, writeLogWithValues } from './values.ts';
 
 export interface Input {
   readonly specs: readonly string[];
@@ -42,6 +43,11 @@ function plainArray(folder: string, events: number): Input {
 function members(count: number, folder: string, events: number): Input {
   const text = ` ${writeQuorumWrites(count, events, folder)} instances`;
   return { specs: [join(folder, 'spec.mmd')], trace: traceIn(folder), baseline: parsing(folder), code: 0, text };
+}
+
+function values(folder: string, events: number): Input {
+  const text = ` ${writeLogWithValues(traceIn(folder), events)} instances`;
+  return { specs: [VALUES_DIAGRAM], trace: traceIn(folder), baseline: parsing(folder), code: 0, text };
 }
 
 /** The workload `keyed` with 19 more diagrams, which `edit` makes from its own. */
@@ -87,6 +93,7 @@ const WRITERS: Readonly<Record<string, Writer>> = {
   'members-3': (folder, events) => members(3, folder, events),
   'members-5': (folder, events) => members(5, folder, events),
   'members-1000': (folder, events) => members(1_000, folder, events),
+  values,
   'twenty-specs': (folder, events) => twenty(folder, events, (diagram) => diagram),
   'twenty-flows': twentyFlows,
   'control-plane': controlPlane,
