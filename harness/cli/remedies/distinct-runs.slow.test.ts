@@ -7,7 +7,7 @@ import { readTraceText } from '../../core/trace/index.ts';
 import { projectOfTrace } from '../../testing/project-of-trace.ts';
 import { withDistinctRuns } from './distinct-runs.ts';
 import { failureOf } from './failure.ts';
-import { remediesOf, tryRule } from './find.ts';
+import { remediesOf } from './find.ts';
 import { checkProject } from './project.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'asdrawn-distinct-'));
@@ -48,18 +48,12 @@ test('there is no sample if events without an ID would lose their runs', async (
 test('a remedy and its warnings are those of the whole log', async () => {
   const { project, failure } = await failing([...CORRECT, ...times(5, order, bill, charge)]);
   const remedies = (await remediesOf(project, 0, {})).tried.map(({ remedy }) => remedy);
-  expect([...new Set(remedies.flatMap(({ warnings }) => warnings))]).toEqual([
+  expect(remedies.flatMap(({ warnings }) => warnings)).toEqual([
     expect.stringContaining('only a minority'),
     expect.stringContaining('only 5 of 75 runs'),
   ]);
-  for (const { rule, diff } of remedies) {
-    const whole = await tryRule(
-      project,
-      failure,
-      REMEDY_RULES.find(({ name }) => name === rule)!,
-    );
-    expect(whole?.remedy.diff).toBe(diff);
-  }
+  const sample = withDistinctRuns(failure)!;
+  for (const { propose } of REMEDY_RULES) expect(propose(sample)).toEqual(propose(failure));
 });
 
 test('a remedy that works only for the sample is not listed', async () => {

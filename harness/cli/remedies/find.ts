@@ -47,10 +47,9 @@ export async function remediesOf(project: CheckedProject, at: number, options: U
   const isCut = (): boolean => options.limit?.isReached() === true;
   const failure = isCut() ? undefined : await failureOf(project, at, options);
   if (failure === undefined) return { tried: [], isCut: isCut() };
-  const sample = withDistinctRuns(failure);
   const tried: TriedRemedy[] = [];
   for (const rule of REMEDY_RULES) {
-    const one = isCut() ? undefined : await tryOnSample(project, failure, rule, sample);
+    const one = isCut() ? undefined : await tryRule(project, failure, rule);
     if (one === undefined || tried.some((other) => isSame(one, other))) continue;
     const command = updateCommandOf(project, failure.verdict.spec, rule.name, tried.length === 0);
     tried.push({ ...one, remedy: { ...one.remedy, command } });
@@ -77,30 +76,36 @@ const neverHeld = ({ draft, verdict }: Failure): boolean =>
   (draft.contract.checked ?? []).length === 0 &&
   verdict.instances.every(({ outcome }) => outcome !== 'conforms');
 
-/** Undefined if the rule proposes nothing, or if its proposal does not work. */
+/** All rules start from the same sample. */
+const samples = new WeakMap<Failure, Failure | undefined>();
+
+/**
+ * Undefined if the rule proposes nothing, or if its proposal does not work. The rule searches among the distinct runs,
+ * and only its proposal is checked against the whole recording.
+ */
 export async function tryRule(
+  project: CheckedProject,
+  failure: Failure,
+  rule: RemedyRule,
+): Promise<TriedRemedy | undefined> {
+  if (!samples.has(failure)) samples.set(failure, withDistinctRuns(failure));
+  const sample = samples.get(failure);
+  if (sample === undefined) return tryOnAllRuns(project, failure, rule);
+  const proposal = rule.propose(sample);
+  if (proposal === undefined) return undefined;
+  const trial = await tryOut(project, failure, proposal, checkInPartitions);
+  // A run that the sample lacks may need a further change.
+  if (trial.result === 'fails') return tryOnAllRuns(project, failure, rule);
+  return describe(project, failure.verdict, rule.name, trial);
+}
+
+async function tryOnAllRuns(
   project: CheckedProject,
   failure: Failure,
   { name, propose }: RemedyRule,
 ): Promise<TriedRemedy | undefined> {
   const proposal = propose(failure);
   return proposal && describe(project, failure.verdict, name, await tryOut(project, failure, proposal));
-}
-
-/** Like `tryRule`. The rule searches in the sample, and only its proposal is checked against the whole log. */
-async function tryOnSample(
-  project: CheckedProject,
-  failure: Failure,
-  rule: RemedyRule,
-  sample: Failure | undefined,
-): Promise<TriedRemedy | undefined> {
-  if (sample === undefined) return tryRule(project, failure, rule);
-  const proposal = rule.propose(sample);
-  if (proposal === undefined) return undefined;
-  const trial = await tryOut(project, failure, proposal, checkInPartitions);
-  // A run that the sample lacks may need a further change.
-  if (trial.result === 'fails') return tryRule(project, failure, rule);
-  return describe(project, failure.verdict, rule.name, trial);
 }
 
 /** Undefined if the diagram cannot be set aside. */

@@ -12,7 +12,7 @@ import {
   sharedContext,
   variantsOf,
 } from '../../update/index.ts';
-import type { Context, Draft, Measurement, Request } from '../../update/index.ts';
+import type { Context, Draft, Measurement } from '../../update/index.ts';
 import type { Failure, Proposal } from '../types.ts';
 import type { Change, Move, Situation } from './change.ts';
 
@@ -80,9 +80,10 @@ function stateOf({ options }: Failure, draft: Draft, trace: Trace): State {
   options.limit?.countAlignments(measured.verdict);
   const { outcome, arrows } = measured.verdict;
   // An undecided run counts as one that has every arrow wrong.
-  const distanceOf = ({ distance, runs }: Request): number =>
-    runs.every((run) => run.outcome === 'conforms' || run.outcome === 'violates') ? distance : arrows.length + 1;
-  const distances = [...measured.requests.values()].map((request) => request.weight * distanceOf(request));
+  // Weights are left out, because a change of the key would lose them, and so look like progress.
+  const distances = [...measured.requests.values()].map(({ distance, runs }) =>
+    runs.every((run) => run.outcome === 'conforms' || run.outcome === 'violates') ? distance : arrows.length + 1,
+  );
   const differences = distances.reduce((sum, distance) => sum + distance, Number(outcome !== 'conforms'));
   const cost = outcome === 'vacuous' ? Infinity : differences + lostArrows(contract, arrows).length;
   return { ...measured, draft, cost, merit: [-cost], steps: [] };
