@@ -4,8 +4,9 @@ import type { UpdateOptions } from '../../authoring/update/index.ts';
 import type { Remedy, SpecVerdict } from '../../core/verdict/index.ts';
 import { changesBetween, diffOf, withoutLock, type FileChange } from './changes.ts';
 import { acceptCommandOf, updateCommandOf } from './commands.ts';
+import { withDistinctRuns } from './distinct-runs.ts';
 import { failureOf } from './failure.ts';
-import { fails, type CheckedProject } from './project.ts';
+import { checkInPartitions, fails, type CheckedProject } from './project.ts';
 import { SET_ASIDE, setAside } from './set-aside.ts';
 import { tryOut, type Trial } from './try-out.ts';
 
@@ -75,8 +76,30 @@ const neverHeld = ({ draft, verdict }: Failure): boolean =>
   (draft.contract.checked ?? []).length === 0 &&
   verdict.instances.every(({ outcome }) => outcome !== 'conforms');
 
-/** Undefined if the rule proposes nothing, or if its proposal does not work. */
+/** All rules start from the same sample. */
+const samples = new WeakMap<Failure, Failure | undefined>();
+
+/**
+ * Undefined if the rule proposes nothing, or if its proposal does not work. The rule searches among the distinct runs,
+ * and only its proposal is checked against the whole recording.
+ */
 export async function tryRule(
+  project: CheckedProject,
+  failure: Failure,
+  rule: RemedyRule,
+): Promise<TriedRemedy | undefined> {
+  if (!samples.has(failure)) samples.set(failure, withDistinctRuns(failure));
+  const sample = samples.get(failure);
+  if (sample === undefined) return tryOnAllRuns(project, failure, rule);
+  const proposal = rule.propose(sample);
+  if (proposal === undefined) return undefined;
+  const trial = await tryOut(project, failure, proposal, checkInPartitions);
+  // A run that the sample lacks may need a further change.
+  if (trial.result === 'fails') return tryOnAllRuns(project, failure, rule);
+  return describe(project, failure.verdict, rule.name, trial);
+}
+
+async function tryOnAllRuns(
   project: CheckedProject,
   failure: Failure,
   { name, propose }: RemedyRule,
