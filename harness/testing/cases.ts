@@ -19,7 +19,9 @@ export function testCases(cases: string): void {
     const folder = join(cases, name);
     const { args, exit, says = '' } = JSON.parse(readFileSync(join(folder, 'case.json'), 'utf8')) as Case;
     const io = captureIo();
-    const paths = args.map((arg) => arg.replace(/[^=]+$/, (file) => (existsSync(join(folder, file)) ? join(folder, file) : file)));
+    const paths = args.map((arg) =>
+      arg.replace(/[^=]+$/, (file) => (existsSync(join(folder, file)) ? join(folder, file) : file)),
+    );
     const code = await runProgram(io, paths, '0.0.0');
     // The name of the case must not satisfy the pattern.
     const output = (io.printed() + io.complained()).replaceAll(folder, '.');

@@ -37,7 +37,11 @@ export const resultOf = ({ outcome, unchecked }: SpecVerdict): string =>
   outcome === 'conforms' && unchecked ? 'noted' : outcome;
 
 /** The verdict in memory, which that of an index and that of the search alone must agree with. */
-export async function verdictOf(arrows: string, events: string, { binding = '', complete = true } = {}): Promise<SpecVerdict> {
+export async function verdictOf(
+  arrows: string,
+  events: string,
+  { binding = '', complete = true } = {},
+): Promise<SpecVerdict> {
   const [contract, text] = [contractOf(arrows, binding), textOf(events)];
   const bytes = async function* () {
     yield await Promise.resolve(Buffer.from(text));
@@ -48,7 +52,9 @@ export async function verdictOf(arrows: string, events: string, { binding = '', 
   expect(verdicts.map(resultOf)).toEqual([resultOf(verdict)]);
   expect(verdicts[0]!.remarks.join()).not.toMatch(/asdrawn_|check its expression/);
   expect(verdicts[0]!.counts.events).toBe(verdict.counts.events);
-  expect(check(contract, readTraceText(text, 't').value, { complete, usesQuickMonitor: false }).outcome).toBe(verdict.outcome);
+  expect(check(contract, readTraceText(text, 't').value, { complete, usesQuickMonitor: false }).outcome).toBe(
+    verdict.outcome,
+  );
   return verdict;
 }
 
@@ -71,4 +77,3 @@ export function table(
     });
   });
 }
-

@@ -131,7 +131,7 @@ async function checkRecording(
 }
 
 const indexOptions = (contracts: readonly Contract[], options: StreamOptions): IndexOptions =>
-  indexOptionsFor(projectionOf(contracts), { contracts, ...options });
+  indexOptionsFor(projectionOf(contracts), { contracts, partial: options.complete === false, ...options });
 
 /** The options for an index that has the limits and the progress reports of a check. */
 export const indexOptionsFor = (projection: Projection, options: StreamOptions): IndexOptions => ({

@@ -3,7 +3,7 @@ import { someAndMore } from '../../core/base/text/index.ts';
 import { TraceMatcher } from '../../core/checker/matching/matcher.ts';
 import { withMembers } from '../../core/checker/matching/members.ts';
 import { withUsedTexts } from '../../core/checker/matching/used-texts.ts';
-import { ordersOnlyLifelines } from '../../core/checker/monitor/fan-outs/clocks.ts';
+import { ordersOnlyLifelines } from '../../core/checker/monitor/search/clocks.ts';
 import { foldName, plainLabel, type Contract } from '../../core/contract/index.ts';
 import { withLogDomains, type MergeDoubt, type MergeFacts, type Trace } from '../../core/trace/index.ts';
 import {

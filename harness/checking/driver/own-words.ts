@@ -4,6 +4,7 @@ import {
   collectTrace,
   createTraceReader,
   readForContract,
+  withMessagesInFlight,
   sourceOfTrace,
   type EventSource,
   type Trace,
@@ -35,7 +36,8 @@ const HEAD_EVENTS = 1000;
  * `compileContract` and any trace from a reader. For large traces, use `checkStream`.
  */
 export function check(contract: Contract, given: Trace, options: CheckOptions = {}): SpecVerdict {
-  const trace = readForContract(given, contract);
+  const recorded = readForContract(given, contract);
+  const trace = options.complete === false && !given.ended ? withMessagesInFlight(recorded) : recorded;
   const read = traceFor(contract, trace);
   const verdict = checkAsRecorded(contract, read, options);
   return read === trace

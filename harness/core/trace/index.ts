@@ -45,3 +45,4 @@ export type { Findings } from './findings.ts';
 export { linearise } from './linearise.ts';
 export type { Block, ExitOutline, FileOutline, FunctionOutline, Outlines, SiteOutline } from './outline.ts';
 export { eventPlace } from '../base/text/index.ts';
+export { withMessagesInFlight } from './plain/undelivered.ts';

@@ -1,7 +1,7 @@
 import { compileExpression, namesRead, type Contract } from '../../core/contract/index.ts';
 import { FIELDS_MARK, hashOfAttributes } from '../../core/trace/index.ts';
 import type { Projection } from '../indexing/index.ts';
-import { isPairedInOrder } from '../../core/checker/monitor/fan-outs/flights.ts';
+import { isPairedInOrder } from '../../core/checker/monitor/search/flights.ts';
 import { MATCHED_ATTRIBUTES } from '../../core/checker/matching/content.ts';
 import { frameAttributes } from '../../core/checker/matching/frames.ts';
 import { mayUseValues } from '../../core/checker/values/check-by-values.ts';

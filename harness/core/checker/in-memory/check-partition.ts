@@ -28,7 +28,7 @@ import type { CheckOptions } from './options.ts';
 import { withSeparatingField, type RunCheck } from './separating-field.ts';
 import { OpenReplies } from '../matching/open-replies.ts';
 import type { SearchFacts } from '../monitor/trace-facts.ts';
-import { downgradeAmbiguousReceipts } from '../correlation/ambiguous-receipts.ts';
+import { downgradeAmbiguousPairs } from '../correlation/ambiguous-pairs.ts';
 
 /** Facts about the trace around a partition. An absent one is derived from the partition, which is then the entire trace. */
 export interface Surroundings {
@@ -154,7 +154,7 @@ function findingsOf(
     isSingleTrace: true,
     ...checked,
     instances: [
-      ...downgradeAmbiguousReceipts(contract, inside, checked.instances),
+      ...downgradeAmbiguousPairs(input, checked.instances),
       ...notDrawn(contract, unexplained, inside, checked.instances),
       ...notConnected(contract, unconnected, inside),
     ],

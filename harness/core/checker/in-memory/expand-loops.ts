@@ -76,7 +76,9 @@ export function conformsInParallel(
       term: rewrite(contract.term, marked),
     }));
     const { machine, part } = expanded(variant, slice, facts.order, { ...limits, termsMax });
-    return checkInstance(machine, part, { ...trialFacts(facts), search: undefined, outcomeOnly: true }).every(conformsSoFar);
+    return checkInstance(machine, part, { ...trialFacts(facts), search: undefined, outcomeOnly: true }).every(
+      conformsSoFar,
+    );
   };
   return (loop) =>
     slice.events.length <= HINT_EVENTS_MAX &&

@@ -45,4 +45,3 @@ function linkedGroups(events: readonly SourcedEvent[]): readonly number[] {
     return group;
   });
 }
-

@@ -26,7 +26,12 @@ export function withOtherIds({ contract, instances, inside }: Findings): readonl
   });
 }
 
-function wrongId(contract: Contract, missing: Violation, own: readonly MatchedEvent[], strays: readonly MatchedEvent[]): Violation | undefined {
+function wrongId(
+  contract: Contract,
+  missing: Violation,
+  own: readonly MatchedEvent[],
+  strays: readonly MatchedEvent[],
+): Violation | undefined {
   const end = missing.event?.seq ?? Infinity;
   const stray = strays.find(
     ({ index, messages, sourced }) =>
@@ -35,6 +40,8 @@ function wrongId(contract: Contract, missing: Violation, own: readonly MatchedEv
       sourced.event.seq < end,
   );
   if (stray === undefined) return undefined;
-  const consumed = [...own, stray].flatMap((event) => event.messages.map((message) => ({ event, message, cast: NO_CAST })));
+  const consumed = [...own, stray].flatMap((event) =>
+    event.messages.map((message) => ({ event, message, cast: NO_CAST })),
+  );
   return checkValues(contract, consumed).violations.find(({ event }) => event?.seq === stray.sourced.event.seq);
 }

@@ -3,7 +3,7 @@ import { groupBy } from '../../base/collections/index.ts';
 import { FIELDS_MARK, type SourcedEvent, type TraceEvent } from '../../trace/index.ts';
 import { withFinding, type Finding, type InstanceVerdict } from '../../verdict/index.ts';
 import { withDrawnKinds } from '../matching/drawn-kinds.ts';
-import { OVERLAP_REASON } from '../monitor/fan-outs/doubts.ts';
+import { OVERLAP_REASON } from '../monitor/search/doubts.ts';
 import type { Findings } from '../summary/findings.ts';
 
 /** Checks some of the events on their own. */

@@ -37,7 +37,9 @@ function doubtOfReplies({ contract, inside }: Findings): string | undefined {
     ...values.flatMap(({ sources }) => sources.flat()).map(({ message }) => message),
     ...operands.flatMap(({ messages }) => messages),
   ]);
-  const open = inside.filter(({ answers = [], values }) => answers.length > 1 && !contract.key.every((name) => values.has(name)));
+  const open = inside.filter(
+    ({ answers = [], values }) => answers.length > 1 && !contract.key.every((name) => values.has(name)),
+  );
   const message = open.flatMap(({ messages }) => messages).find((one) => deciding.includes(one));
   return message === undefined ? undefined : overlapDoubt(contract, message);
 }
@@ -45,16 +47,23 @@ function doubtOfReplies({ contract, inside }: Findings): string | undefined {
 /** If every run needs an arrow, and there are fewer events than runs, one is missing however they are assigned. */
 function shortageTest({ contract, instances, inside, trace }: Findings): (violation: Violation) => boolean {
   const [name = ''] = contract.key;
-  const startless = new Set(instances.filter(({ finding }) => finding?.kind === 'begun-before').map(({ key }) => key[name]));
+  const startless = new Set(
+    instances.filter(({ finding }) => finding?.kind === 'begun-before').map(({ key }) => key[name]),
+  );
   const events = inside.filter(({ values }) => !startless.has(values.get(name)));
   const isShort = (message: number): boolean =>
     events.filter((event) => candidatesOfEvent(event).includes(message)).length < instances.length - startless.size;
   const short = trace.ended ? unconditionalMessages(contract).filter(isShort) : [];
-  return ({ kind, arrow }) => kind === 'missing' && short.some((message) => messageAt(contract, message).drawn === arrow);
+  return ({ kind, arrow }) =>
+    kind === 'missing' && short.some((message) => messageAt(contract, message).drawn === arrow);
 }
 
 function unconditionalMessages({ term }: Contract): number[] {
-  const end = Math.min(...nodesOf(term).filter(({ kind }) => kind === 'break').flatMap(messagesIn));
+  const end = Math.min(
+    ...nodesOf(term)
+      .filter(({ kind }) => kind === 'break')
+      .flatMap(messagesIn),
+  );
   const items = flatItems({ kind: 'seq', items: [term] });
   return items.flatMap((node) => (node.kind === 'message' && node.message < end ? node.message : []));
 }
@@ -66,7 +75,9 @@ function surplusRuns({ contract, instances, inside, ignored = [], unmatched, tra
   if (event === undefined || message === undefined) return [];
   if (contract.values?.needsOwnEvents !== true || !instances.every(conformsSoFar)) return [];
   if (!trace.begun && comesFirst(inside, event))
-    return [undecidedRun({ key: new Map(), events: [event] }, { kind: 'begun-before', text: 'begun before the trace' })];
+    return [
+      undecidedRun({ key: new Map(), events: [event] }, { kind: 'begun-before', text: 'begun before the trace' }),
+    ];
   const text = `${nameMessage(contract, message)} happened when no run could have it`;
   const violation = violationOf(contract, 'unexpected', { message, event }, { text });
   const excerpt = excerptAround([event], violation.event, () => violation.arrow);

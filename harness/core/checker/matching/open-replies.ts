@@ -21,7 +21,7 @@ export interface UndrawnCall {
 export interface OpenReply {
   readonly event: MatchedEvent;
   readonly route: string;
-  /** If the matcher gave it to an undrawn call, or to another instance: an undrawn call that was open. */
+  /** If the matcher took it for the answer to an undrawn call: that call. */
   readonly spareOf: UndrawnCall | undefined;
   /** The calls of its route that are still open after it. */
   readonly undrawn: readonly UndrawnCall[];
@@ -67,8 +67,18 @@ export class OpenReplies {
     const calls = events.filter((one) => this.#hasReplyArrow(one));
     const routes = new Set(calls.map(({ sourced }) => this.#routeOf(sourced.event)));
     const spares = [...routes].flatMap((route) => sparesBetween(route.spares, first.index, last.index));
-    const known = new Set(own.map(({ event }) => event.index));
-    return [...own, ...spares.filter((one) => !known.has(one.event.index) && isReplaceable(one))].sort((one, other) => one.event.index - other.event.index);
+    return [...own, ...spares].sort((one, other) => one.event.index - other.event.index);
+  }
+
+  /** The replies that came while a drawn and an undrawn call were open, if the latter gets a reply that fits an arrow. */
+  contested(): MatchedEvent[] {
+    const matched = [...this.#matched.values()].filter(({ undrawn }) =>
+      undrawn.some(({ reply }) => typeof reply === 'object'),
+    );
+    const spares = [...this.#routes.values()]
+      .flatMap((route) => route.spares)
+      .filter(({ drawnCount }) => drawnCount > 0);
+    return [...matched, ...spares].map(({ event }) => event);
   }
 
   #addMatched(known: MatchedEvent): void {
@@ -76,17 +86,9 @@ export class OpenReplies {
     if (event.kind === 'reply') {
       const route = this.#routeOf(backOf(event));
       route.drawnCount = Math.max(0, route.drawnCount - 1);
-      if (isUnlinked(event)) this.#addUnlinked(known, route);
+      if (isUnlinked(event)) this.#matched.set(known.index, this.#replyOf(known, undefined));
     } else if (this.#hasReplyArrow(known)) this.#routeOf(event).drawnCount++;
     else if (this.#mayGetUndrawnReply(known)) this.#open(event, known.index);
-  }
-
-  /** An instance may take another's reply without a key, if that one can take an undrawn call's. */
-  #addUnlinked(known: MatchedEvent, { undrawn: [call], spares }: Route): void {
-    const reply = this.#replyOf(known, undefined);
-    this.#matched.set(known.index, reply);
-    const lacksKey = this.#contract.key.some((name) => !known.values.has(name));
-    if (call !== undefined && lacksKey) spares.push({ ...reply, spareOf: call });
   }
 
   #addUnmatched(sourced: SourcedEvent, index: number): void {
@@ -110,7 +112,10 @@ export class OpenReplies {
     const { event } = sourced;
     const arrows = isUnlinked(event) ? this.#matcher.candidates(event).filter(({ isAsDrawn }) => isAsDrawn) : [];
     if (arrows.length === 0) return undefined;
-    const values = new Map([...arrows.flatMap(({ captures }) => [...captures]), ...parameterValues(this.#contract, event)]);
+    const values = new Map([
+      ...arrows.flatMap(({ captures }) => [...captures]),
+      ...parameterValues(this.#contract, event),
+    ]);
     const messages = arrows.map(({ message }) => message.index);
     const spare = this.#replyOf({ index, sourced, messages, wrongStatus: [], values }, call);
     this.#routeOf(backOf(event)).spares.push(spare);
@@ -145,8 +150,6 @@ export class OpenReplies {
 type Ends = Pick<TraceEvent, 'from' | 'to'> & { readonly traceId?: string | undefined };
 
 const backOf = ({ from, to, traceId }: TraceEvent): Ends => ({ from: to, to: from, traceId });
-const isReplaceable = (spare: OpenReply): boolean =>
-  spare.spareOf?.reply === spare || spare.undrawn.some(({ reply }) => typeof reply === 'object');
 const isUnlinked = ({ kind, replyTo }: TraceEvent): boolean => kind === 'reply' && replyTo === undefined;
 
 /** A plain message that nothing seems to answer has been made one-way. */
@@ -157,5 +160,7 @@ const mayBeCall = ({ kind, isKindInferred }: TraceEvent): boolean =>
 function sparesBetween(spares: readonly OpenReply[], first: number, last: number): OpenReply[] {
   const start = countWhile(spares, ({ event }) => event.index < first);
   const end = countWhile(spares, ({ event }) => event.index < last);
-  return spares.slice(start, end + OVERLAPPING_CALLS_MAX).filter(({ spareOf }) => spareOf !== undefined && spareOf.index < last);
+  return spares
+    .slice(start, end + OVERLAPPING_CALLS_MAX)
+    .filter(({ spareOf }) => spareOf !== undefined && spareOf.index < last);
 }

@@ -139,11 +139,13 @@ function namesOtherReply(contract: Contract, message: ContractMessage, event: Tr
 const alternativesOf = perContract((contract) => {
   const textOf = (message: ContractMessage | undefined): string =>
     (message && contract.drawn[message.drawn]?.text) ?? '';
-  const replies = contract.messages.filter((one) => acceptsAnyText(one) || hasDrawnFields(one)).map((message) => ({
-    ...message,
-    prose: proseOf(textOf(message)),
-    call: [message.from, message.to, textOf(contract.messages.find(({ index }) => index === message.replyOf))].join(),
-  }));
+  const replies = contract.messages
+    .filter((one) => acceptsAnyText(one) || hasDrawnFields(one))
+    .map((message) => ({
+      ...message,
+      prose: proseOf(textOf(message)),
+      call: [message.from, message.to, textOf(contract.messages.find(({ index }) => index === message.replyOf))].join(),
+    }));
   const pairs = replies.filter(acceptsAnyText).map((one) => {
     const others = replies
       .filter(({ prose, call }) => call === one.call && prose !== one.prose && prose !== '')
@@ -153,7 +155,8 @@ const alternativesOf = perContract((contract) => {
   return new Map(pairs.filter(([, others]) => others.length > 0));
 });
 
-const hasDrawnFields = ({ kind, index, match }: ContractMessage): boolean => kind === 'reply' && match.when === allowsMessage(index);
+const hasDrawnFields = ({ kind, index, match }: ContractMessage): boolean =>
+  kind === 'reply' && match.when === allowsMessage(index);
 
 const areInOtherBranches = ({ fragments = [] }: Contract, one: number, other: number): boolean =>
   fragments.some(

@@ -5,13 +5,13 @@ import { withinLimits } from '../automaton/compile.ts';
 import type { Machine } from '../automaton/step.ts';
 import type { Slice } from '../slicing/slices.ts';
 import { draftOf, type Draft } from './draft.ts';
-import { searchInstance, type Searched } from './fan-outs/index.ts';
+import { searchInstance, type Searched } from './search/index.ts';
 import { VIOLATIONS_MAX } from './instance-monitor.ts';
 import { hasFanOuts } from './members/layout.ts';
 import { checkPlainTerm, monitorInstance, undecidedRun } from './quick-monitor.ts';
 import type { InstanceContext, TraceFacts } from './trace-facts.ts';
-import { withoutGuessedIterations } from './fan-outs/unexpanded.ts';
-import { needsSearch } from './fan-outs/declined.ts';
+import { withoutGuessedIterations } from './search/unexpanded.ts';
+import { needsSearch } from './search/declined.ts';
 
 export { undecidedRun };
 

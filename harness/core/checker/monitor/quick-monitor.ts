@@ -40,7 +40,8 @@ export const undecidedRun = ({ key, events }: Slice, finding: Finding): Instance
   excerpt: excerptAround(events, null, () => null),
 });
 
-const checkWithinLimits = (context: InstanceContext): InstanceVerdict[] => checkWithShortBursts(context, checkPlainTerm);
+const checkWithinLimits = (context: InstanceContext): InstanceVerdict[] =>
+  checkWithShortBursts(context, checkPlainTerm);
 
 /** Like `monitorInstance`, with all events of the slice. */
 export function checkPlainTerm(context: InstanceContext): InstanceVerdict[] {

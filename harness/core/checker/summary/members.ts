@@ -119,7 +119,8 @@ const pluralsWithoutFanOut = ({ lifelines, fanOuts = [] }: Contract): string[] =
 function unreadLoops(contract: Contract): string[] {
   const { fragments = [], unreadTexts = [] } = contract;
   return loopsOverMembers(contract).flatMap(({ lifeline, fragment }) => {
-    return fragments.slice(fragment, fragment + 1)
+    return fragments
+      .slice(fragment, fragment + 1)
       .flatMap(({ file, operands }) =>
         operands.map(({ text, line }) => ({ kind: 'fan-out' as const, text, line, file })),
       )

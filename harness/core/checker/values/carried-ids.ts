@@ -5,7 +5,12 @@ import type { EventList, ValueReader } from './event-values.ts';
 import { carriedName } from './value-plan.ts';
 
 /** The entries of `ValuePlan.found` for such an ID, if the first arrow draws none. */
-export function carriedIds({ term }: Contract, { definitions }: ValueRules, reader: ValueReader, events: EventList): string[] {
+export function carriedIds(
+  { term }: Contract,
+  { definitions }: ValueRules,
+  reader: ValueReader,
+  events: EventList,
+): string[] {
   const [first, ...others] = outerMessages(term, 'first').messages;
   const ids = definitions.filter(({ isStrict }) => isStrict);
   if (first === undefined || others.length > 0 || ids.some(({ message }) => message === first)) return [];

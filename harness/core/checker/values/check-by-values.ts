@@ -59,7 +59,8 @@ function withCarriedIds(survey: Survey): Survey {
 }
 
 /** Trace IDs and declared keys win. */
-const isSeparated = ({ drawn, rules, hasTraceIds }: Survey): boolean => hasTraceIds || keepsKey(drawn, rules) || drawn.runs === 'once';
+const isSeparated = ({ drawn, rules, hasTraceIds }: Survey): boolean =>
+  hasTraceIds || keepsKey(drawn, rules) || drawn.runs === 'once';
 
 /** Whether the diagram or its binding says anything about values. */
 export const mayUseValues = (contract: Contract): boolean =>
@@ -79,14 +80,21 @@ function placementOf(survey: Survey): Placement | undefined {
 function planOf({ found, contract }: Survey, placement: Placement | undefined): ValuePlan {
   if (placement === undefined) return { found, runsBy: 'sequence', comparesAll: false };
   const { hasMergedRuns, guessed } = placement;
-  const plan = { found, runsBy: hasMergedRuns ? 'repeated-values' : 'values', comparesAll: false, hasAllKeys: placement.unplaced.size === 0 } as const;
+  const plan = {
+    found,
+    runsBy: hasMergedRuns ? 'repeated-values' : 'values',
+    comparesAll: false,
+    hasAllKeys: placement.unplaced.size === 0,
+  } as const;
   return guessed === undefined ? plan : { ...plan, doubt: overlapDoubt(contract, guessed) };
 }
 
-/** In a short log in which no run ends, the IDs that seem to be each hop's may be those of earlier runs. */
-function doubtOfOwnIds({ contract }: Survey, { withOwnIds: [message], hasEndedRuns, starts }: Placement): Pick<ValuePlan, 'doubt'> {
-  if (message === undefined || hasEndedRuns || starts.length > FEW_RUNS_MAX) return {};
-  return { doubt: `${nameMessage(contract, message)} never has the ID of a run, so it may belong to one that began before the trace` };
+/** In a short log, the IDs that seem to be each hop's may be those of earlier runs. */
+function doubtOfOwnIds({ contract }: Survey, { withOwnIds: [message], starts }: Placement): Pick<ValuePlan, 'doubt'> {
+  if (message === undefined || starts.length > FEW_RUNS_MAX) return {};
+  return {
+    doubt: `${nameMessage(contract, message)} never has the ID of a run, so it may belong to one that began before the trace`,
+  };
 }
 
 const FEW_RUNS_MAX = 10;

@@ -1,7 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import { faultsOf, resultOf, table, verdictOf } from '../../../testing/log-tables.ts';
 
-
 const published = (topic: string, one: number, two: number): string =>
   `P>B publish topic=${topic}; B>sub-1 deliver topic=${topic} packetId=${one}; B>sub-2 deliver topic=${topic} packetId=${two}`;
 const completed = (member: number, id: number): string =>
@@ -14,25 +13,53 @@ describe.each(['packetId', 'packet'])('each member counts its own %s', (name) =>
   const rows = [
     ['conforms', 'in the order of the runs', `${CROSSED}; ${FIRST}; B>P done topic=a; ${SECOND}; B>P done topic=b`],
     ['conforms', 'the later run ends first', `${CROSSED}; ${SECOND}; B>P done topic=b; ${FIRST}; B>P done topic=a`],
-    ['conforms', 'the numbers are used again', `${CROSSED}; ${FIRST}; B>P done topic=a; ${published('c', 1, 2)}; ${FIRST}; B>P done topic=c; ${SECOND}; B>P done topic=b`],
-    ['violates', "a run ends on the other's packets", `${CROSSED}; ${SECOND}; B>P done topic=a; ${FIRST}; B>P done topic=b`],
-    ['violates', 'one packet is completed twice, and another never', `${CROSSED}; ${FIRST}; B>P done topic=a; ${completed(1, 1)}; ${completed(2, 1)}; B>P done topic=b`],
-    ['violates', 'a number that was never sent', `${CROSSED}; ${FIRST}; B>P done topic=a; ${completed(1, 9)}; ${completed(2, 1)}; B>P done topic=b`],
+    [
+      'conforms',
+      'the numbers are used again',
+      `${CROSSED}; ${FIRST}; B>P done topic=a; ${published('c', 1, 2)}; ${FIRST}; B>P done topic=c; ${SECOND}; B>P done topic=b`,
+    ],
+    [
+      'violates',
+      "a run ends on the other's packets",
+      `${CROSSED}; ${SECOND}; B>P done topic=a; ${FIRST}; B>P done topic=b`,
+    ],
+    [
+      'violates',
+      'one packet is completed twice, and another never',
+      `${CROSSED}; ${FIRST}; B>P done topic=a; ${completed(1, 1)}; ${completed(2, 1)}; B>P done topic=b`,
+    ],
+    [
+      'violates',
+      'a number that was never sent',
+      `${CROSSED}; ${FIRST}; B>P done topic=a; ${completed(1, 9)}; ${completed(2, 1)}; B>P done topic=b`,
+    ],
   ] as const;
   table(
     'overlapping runs',
-    'P->>B: publish(topic); loop for each sub; B->>Sub: deliver(topic, {packetId}); Sub-->>B: received(packetId); B->>Sub: release(packetId); Sub-->>B: complete(packetId); end; B-->>P: done(topic)'.replaceAll('packetId', name),
+    'P->>B: publish(topic); loop for each sub; B->>Sub: deliver(topic, {packetId}); Sub-->>B: received(packetId); B->>Sub: release(packetId); Sub-->>B: complete(packetId); end; B-->>P: done(topic)'.replaceAll(
+      'packetId',
+      name,
+    ),
     rows.map(([result, why, events]) => [result, why, events.replaceAll('packetId', name)]),
   );
 });
 
-const FOLLOWED = 'P>B put docId=a; P>B put docId=b; B>sub-1 copy docId=a packetId=1; B>sub-2 copy docId=a packetId=2; B>sub-1 copy docId=b packetId=2; B>sub-2 copy docId=b packetId=1; sub-1>B got packetId=1; sub-2>B got packetId=2';
+const FOLLOWED =
+  'P>B put docId=a; P>B put docId=b; B>sub-1 copy docId=a packetId=1; B>sub-2 copy docId=a packetId=2; B>sub-1 copy docId=b packetId=2; B>sub-2 copy docId=b packetId=1; sub-1>B got packetId=1; sub-2>B got packetId=2';
 table(
   "a member's ID that its later arrow does not draw",
   'P-)B: put(docId); loop for each sub; B-)Sub: copy(docId, packetId); Sub-)B: got; end; B-)P: done(docId)',
   [
-    ['conforms', 'each run waits for its own', `${FOLLOWED}; B>P done docId=a; sub-1>B got packetId=2; sub-2>B got packetId=1; B>P done docId=b`],
-    ['violates', "a run takes the other's", `${FOLLOWED}; B>P done docId=b; sub-1>B got packetId=2; sub-2>B got packetId=1; B>P done docId=a`],
+    [
+      'conforms',
+      'each run waits for its own',
+      `${FOLLOWED}; B>P done docId=a; sub-1>B got packetId=2; sub-2>B got packetId=1; B>P done docId=b`,
+    ],
+    [
+      'violates',
+      "a run takes the other's",
+      `${FOLLOWED}; B>P done docId=b; sub-1>B got packetId=2; sub-2>B got packetId=1; B>P done docId=a`,
+    ],
   ],
 );
 
@@ -69,28 +96,44 @@ table('a condition at the start of a loop', 'A-)B: go(kg); loop; opt kg > 20; B-
   ['violates', 'only in the first', 'A>B go kg=30; B>C cart; B>D tag; B>D tag'],
 ]);
 
-table('a condition whose value comes on other lifelines', 'A-)B: go; A-)D: note(n); opt n > 1; B-)C: flag; end; B-)C: end', [
-  ['conforms', 'it turns out true', 'A>B go; B>C flag; B>C end; A>D note n=2'],
-  ['violates', 'it turns out false', 'A>B go; B>C flag; B>C end; A>D note n=0'],
-  ['violates', 'the branch was skipped', 'A>B go; B>C end; A>D note n=2'],
-]);
+table(
+  'a condition whose value comes on other lifelines',
+  'A-)B: go; A-)D: note(n); opt n > 1; B-)C: flag; end; B-)C: end',
+  [
+    ['conforms', 'it turns out true', 'A>B go; B>C flag; B>C end; A>D note n=2'],
+    ['violates', 'it turns out false', 'A>B go; B>C flag; B>C end; A>D note n=0'],
+    ['violates', 'the branch was skipped', 'A>B go; B>C end; A>D note n=2'],
+  ],
+);
 
 const ASKED = 'T>node-1 ask; T>node-2 ask; node-1>T state lag=9; node-2>T state lag=0';
-table('a condition for each member', 'loop for each node; T->>Node: ask; Node-->>T: state(lag); opt lag > 5; T-)Node: repair; end; end', [
-  ['conforms', 'the right one is repaired', `${ASKED}; T>node-1 repair`],
-  ['violates', 'the other is', `${ASKED}; T>node-2 repair`],
-  ['violates', 'none is', ASKED],
-]);
+table(
+  'a condition for each member',
+  'loop for each node; T->>Node: ask; Node-->>T: state(lag); opt lag > 5; T-)Node: repair; end; end',
+  [
+    ['conforms', 'the right one is repaired', `${ASKED}; T>node-1 repair`],
+    ['violates', 'the other is', `${ASKED}; T>node-2 repair`],
+    ['violates', 'none is', ASKED],
+  ],
+);
 
-table('a list with a break', 'A-)B: ship(items); loop for each item; B-)C: load(item); break full; B-)A: sorry; end; end; B-)D: log', [
-  ['conforms', 'it spares the rest', 'A>B ship items=[1,2,3]; B>C load item=2; B>A sorry; B>D log'],
-  ['violates', 'without it, an element is missing', 'A>B ship items=[1,2,3]; B>C load item=2; B>D log'],
-]);
+table(
+  'a list with a break',
+  'A-)B: ship(items); loop for each item; B-)C: load(item); break full; B-)A: sorry; end; end; B-)D: log',
+  [
+    ['conforms', 'it spares the rest', 'A>B ship items=[1,2,3]; B>C load item=2; B>A sorry; B>D log'],
+    ['violates', 'without it, an element is missing', 'A>B ship items=[1,2,3]; B>C load item=2; B>D log'],
+  ],
+);
 
-table('a list whose iterations begin with two arrows', 'A-)B: ship(items); loop for each item; par; B-)C: load; and; B-)D: bill; end; end', [
-  ['conforms', 'both count as one', 'A>B ship items=[1,2]; B>C load; B>D bill; B>D bill; B>C load'],
-  ['violates', 'one iteration', 'A>B ship items=[1,2]; B>C load; B>D bill'],
-]);
+table(
+  'a list whose iterations begin with two arrows',
+  'A-)B: ship(items); loop for each item; par; B-)C: load; and; B-)D: bill; end; end',
+  [
+    ['conforms', 'both count as one', 'A>B ship items=[1,2]; B>C load; B>D bill; B>D bill; B>C load'],
+    ['violates', 'one iteration', 'A>B ship items=[1,2]; B>C load; B>D bill'],
+  ],
+);
 
 table('a name that changes within a run', 'L->>F: Append(term); F-->>L: Answer(term)', [
   ['noted', 'to that of the next run', 'L>F Append term=3; F>L Answer term=4; L>F Append term=4; F>L Answer term=4'],
@@ -99,7 +142,8 @@ table('a name that changes within a run', 'L->>F: Append(term); F-->>L: Answer(t
   ['violates', 'and a reply is missing', 'L>F Append term=3; F>L Answer term=4; L>F Append term=4'],
 ]);
 
-const hops = (own: number, next: number): string => `A>B get requestId=${own}; B>C read requestId=${next}; B>A got requestId=${own}`;
+const hops = (own: number, next: number): string =>
+  `A>B get requestId=${own}; B>C read requestId=${next}; B>A got requestId=${own}`;
 table('an undrawn ID', 'A-)B: get(requestId); B-)C: read; B-)A: got', [
   ['noted', 'each hop has its own', `${hops(1, 71)}; ${hops(2, 72)}`],
   ['violates', 'one run has another', `${hops(1, 1)}; ${hops(2, 72)}`],
@@ -107,15 +151,31 @@ table('an undrawn ID', 'A-)B: get(requestId); B-)C: read; B-)A: got', [
 
 table('an ID that the first event carries without drawing it', 'A-)B: get; B-)C: read(requestId); B-)A: got', [
   ['conforms', 'it separates runs', `A>B get requestId=1; ${hops(2, 2)}; B>C read requestId=1; B>A got requestId=1`],
-  ['violates', 'it shows a fault', 'A>B get requestId=1; A>B get requestId=2; B>C read requestId=2; B>A got requestId=1; B>C read requestId=1; B>A got requestId=2'],
+  [
+    'violates',
+    'it shows a fault',
+    'A>B get requestId=1; A>B get requestId=2; B>C read requestId=2; B>A got requestId=1; B>C read requestId=1; B>A got requestId=2',
+  ],
   ['conforms', 'each hop has its own', `${hops(1, 71)}; ${hops(2, 72)}`],
 ]);
 
 table('an event without an ID', 'A-)B: go(jobId); B-)C: save; B-)A: done(jobId)', [
-  ['conforms', 'one for each run', 'A>B go jobId=1; A>B go jobId=2; B>C save; B>A done jobId=2; B>C save; B>A done jobId=1'],
+  [
+    'conforms',
+    'one for each run',
+    'A>B go jobId=1; A>B go jobId=2; B>C save; B>A done jobId=2; B>C save; B>A done jobId=1',
+  ],
   ['violates', 'one for two runs', 'A>B go jobId=1; A>B go jobId=2; B>C save; B>A done jobId=2; B>A done jobId=1'],
-  ['violates', 'three for two runs', 'A>B go jobId=1; A>B go jobId=2; B>C save; B>C save; B>C save; B>A done jobId=2; B>A done jobId=1'],
-  ['inconclusive', 'one of a run that began before the log', 'A>B go jobId=2; B>C save; B>C save; B>A done jobId=1; B>A done jobId=2'],
+  [
+    'violates',
+    'three for two runs',
+    'A>B go jobId=1; A>B go jobId=2; B>C save; B>C save; B>C save; B>A done jobId=2; B>A done jobId=1',
+  ],
+  [
+    'inconclusive',
+    'one of a run that began before the log',
+    'A>B go jobId=2; B>C save; B>C save; B>A done jobId=1; B>A done jobId=2',
+  ],
 ]);
 
 describe('a violation of a condition names its value', () => {

@@ -54,7 +54,8 @@ export class IssuedValues {
   add(run: Run, read: Read): void {
     if (this.#issuing.size === 0) return;
     for (const issue of this.#issuesOf(read)) issue.isAnswered ||= issue.run === run;
-    for (const name of namesOf(this.#issuing, read)) append(this.#issues, name, { run, at: read.at, isAnswered: false });
+    for (const name of namesOf(this.#issuing, read))
+      append(this.#issues, name, { run, at: read.at, isAnswered: false });
   }
 
   /** Notes the values that an event without a run issues. They are known, but lead nowhere. */
@@ -65,14 +66,17 @@ export class IssuedValues {
   /** The one run that waits for the event's value, or else the last that had it. A value is free again once its run has ended. */
   runOf(read: Read): Run | undefined {
     if (this.#issuing.size === 0) return undefined;
-    const [issues = []] = this.#issuesByName(read).sort((one, other) => waitingRuns(one).length - waitingRuns(other).length);
+    const [issues = []] = this.#issuesByName(read).sort(
+      (one, other) => waitingRuns(one).length - waitingRuns(other).length,
+    );
     const [run = issues.at(-1)?.run, ...others] = waitingRuns(issues);
     return others.length === 0 ? run : undefined;
   }
 
   /** The field of a drawn ID that no event has issued. Ask only after all runs have their events. */
   unknownField(read: Read): number | undefined {
-    const isUnknown = (side: Side): boolean => side.isDrawnId && nameOf(side, read).some((name) => !this.#issues.has(name));
+    const isUnknown = (side: Side): boolean =>
+      side.isDrawnId && nameOf(side, read).some((name) => !this.#issues.has(name));
     const unknown = read.messages.map((message) => this.#repeating.get(message)?.find(isUnknown));
     return unknown.includes(undefined) || this.#issuesOf(read).length > 0 ? undefined : unknown[0]?.field;
   }
@@ -92,7 +96,9 @@ function pairsOf(contract: Contract, { definitions, constraints }: ValueRules): 
   const equalities = constraints.filter(({ is, to }) => is === '==' && to.cel === 'v0');
   return definitions.filter(isIssued).flatMap((source) => {
     const drawn = equalities.filter(({ sources }) => sources.flat().includes(source));
-    const drawing = [...definitions, ...constraints].filter(({ field }) => field === source.field).map(({ message }) => message);
+    const drawing = [...definitions, ...constraints]
+      .filter(({ field }) => field === source.field)
+      .map(({ message }) => message);
     const undrawn = (source.isStrict ? scopeOf(contract, source.message).slice(-1) : [])
       .flatMap(({ messages }) => [...messages])
       .filter((message) => message > source.message && !drawing.includes(message))
@@ -105,7 +111,9 @@ function waitingRuns(issues: readonly Issue[]): Run[] {
   const open = issues.filter(({ isAnswered }) => !isAnswered);
   const latest = open.at(-1);
   if (latest === undefined) return [];
-  return [...new Set(open.map(({ run }) => run))].filter((run) => run === latest.run || !hasEndedBefore(run, latest.at));
+  return [...new Set(open.map(({ run }) => run))].filter(
+    (run) => run === latest.run || !hasEndedBefore(run, latest.at),
+  );
 }
 
 const isIssued = ({ isOfRun, isOfBatch }: Definition): boolean => !isOfRun && isOfBatch !== true;

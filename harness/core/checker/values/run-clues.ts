@@ -86,7 +86,10 @@ export function cluesOf(contract: Contract, rules: ValueRules, fields: Fields, t
   const lasts = lastMessagesOf(contract);
   const needed = new Set(rules.constraints.filter(isOfRunFinder).flatMap(({ sources }) => sources.flat()));
   const isKey = (definition: Definition): boolean => definition.isStrict && keys.includes(definition);
-  const ofDefinition = (definition: Definition): Clue => ({ ...clueOf(definition, fields, table), isKey: isKey(definition) });
+  const ofDefinition = (definition: Definition): Clue => ({
+    ...clueOf(definition, fields, table),
+    isKey: isKey(definition),
+  });
   // A binding says itself what its arrow matches, so another ID does not rule an event out.
   const ofBoundArrow = (definition: Definition): Clue => ({ ...clueOf(definition, fields, table), isId: false });
   const ofConstraint = ({ field, to, isStrict, is, sources }: Constraint): Relation => ({
@@ -115,7 +118,9 @@ export function cluesOf(contract: Contract, rules: ValueRules, fields: Fields, t
       drawn,
       identifies: [
         ...drawn,
-        ...undrawn.map(pattern === undefined ? ofDefinition : ofBoundArrow).filter(({ isStrict }) => isStrict || !drawn.some((one) => one.isStrict)),
+        ...undrawn
+          .map(pattern === undefined ? ofDefinition : ofBoundArrow)
+          .filter(({ isStrict }) => isStrict || !drawn.some((one) => one.isStrict)),
       ],
       relations: compared.filter(({ is }) => is !== '=='),
       isLast: lasts.includes(message),

@@ -30,8 +30,6 @@ export interface Placement {
   readonly unplaced: ReadonlySet<number>;
   /** Those whose events have IDs of their own. */
   readonly withOwnIds: ReadonlySet<number>;
-  /** Some run has its last arrow. */
-  readonly hasEndedRuns: boolean;
   /** Some run has no start. */
   readonly hasEarlierRuns: boolean;
   /** An event of some run came after the start of the next. */
@@ -67,7 +65,12 @@ interface Subject extends Read {
 }
 
 class RunFinder {
-  readonly #found: Pick<Placement, 'guessed' | 'hasMergedRuns' | 'isInterleaved' | 'hasChangedName'> = { guessed: undefined, hasMergedRuns: false, isInterleaved: false, hasChangedName: false };
+  readonly #found: Pick<Placement, 'guessed' | 'hasMergedRuns' | 'isInterleaved' | 'hasChangedName'> = {
+    guessed: undefined,
+    hasMergedRuns: false,
+    isInterleaved: false,
+    hasChangedName: false,
+  };
   /** The latest run with each key. */
   readonly #latest = new Map<string, Run>();
   readonly #candidates = new Map<string, Candidates>();
@@ -135,14 +138,14 @@ class RunFinder {
       shares: this.#served.shares,
       unplaced: new Set(uncorrelated.flatMap(({ messages }) => messages)),
       withOwnIds: new Set(uncorrelated.filter(({ id }) => id !== undefined).flatMap(({ messages }) => messages)),
-      hasEndedRuns: this.#table.runs.some(({ end }) => end < Infinity),
       hasEarlierRuns: runs.size > 0,
       guessed: this.#found.guessed ?? guessed,
     };
   }
 
   #noteOlder({ candidates: { all, clues } }: Subject): void {
-    const isByName = ({ message, drawn }: MessageClues): boolean => drawn.length > 0 && scopeOf(this.#contract, message).length === 0;
+    const isByName = ({ message, drawn }: MessageClues): boolean =>
+      drawn.length > 0 && scopeOf(this.#contract, message).length === 0;
     if (this.#found.isInterleaved || all.length === 0) return;
     if (all.every(isByName) && !clues.some(({ isStrict }) => isStrict)) this.#found.hasChangedName = true;
     else this.#found.isInterleaved = true;
@@ -204,7 +207,10 @@ class RunFinder {
     const value = field === undefined ? undefined : values[field];
     if (field === undefined || value === undefined) return undefined;
     const text = textOf(value);
-    const newRun = (): RunName => ({ namesakes: this.#newNamesakes([{ field }], [text]), number: clue === undefined || this.#latest.has(text) ? 0 : 1 });
+    const newRun = (): RunName => ({
+      namesakes: this.#newNamesakes([{ field }], [text]),
+      number: clue === undefined || this.#latest.has(text) ? 0 : 1,
+    });
     return { text, newRun, isDrawn: clue === undefined || candidates.later.some(({ drawn }) => drawn.includes(clue)) };
   }
 
@@ -281,7 +287,8 @@ class RunFinder {
       return this.#reusing(best, last, subject) ?? this.#guess(best, subject);
     if (best.length === 1 || later.length === 0) return last;
     const defining = later.find(({ isNeeded }) => isNeeded);
-    return best.find(({ seen }) => seen.every((message) => message < (defining?.message ?? 0))) ?? this.#merge(last);
+    const open = best.filter((run) => !hasEndedBefore(run, last.start));
+    return open.find(({ seen }) => seen.every((message) => message < (defining?.message ?? 0))) ?? this.#merge(last);
   }
 
   /** Runs that use one ID after each other are one instance, since only the search can tell whose a late event is. */

@@ -86,7 +86,14 @@ export class RunTable {
   }
 
   start(namesakes: Namesakes, at: number): Run {
-    const run = { name: { namesakes, number: ++namesakes.count }, start: at, end: Infinity, values: [], nodes: [], seen: [] };
+    const run = {
+      name: { namesakes, number: ++namesakes.count },
+      start: at,
+      end: Infinity,
+      values: [],
+      nodes: [],
+      seen: [],
+    };
     this.runs.push(run);
     return run;
   }

@@ -38,12 +38,14 @@ export function placeStrays(strays: readonly Stray[], around: Surroundings): Pla
   const byId = new Map<string, RunName>();
   const runs = new Map<number, RunName>();
   for (const stray of strays)
-    if (stray.id !== undefined && !isOfHop(stray)) runs.set(stray.at, getOrCompute(byId, stray.id.text, stray.id.newRun));
+    if (stray.id !== undefined && !isOfHop(stray))
+      runs.set(stray.at, getOrCompute(byId, stray.id.text, stray.id.newRun));
   const others = strays.filter(({ at }) => !runs.has(at));
   const uncorrelated = areUndrawnAnswers(others, around) ? [] : others;
   // An event without an ID may be that of an earlier run, as long as one of those goes on.
   const end = [...runs.keys()].at(-1) ?? -Infinity;
-  const doubtful = uncorrelated.find(({ at }) => at < end) ?? strays.find((one) => runs.has(one.at) && isUnproven(one, around));
+  const doubtful =
+    uncorrelated.find(({ at }) => at < end) ?? strays.find((one) => runs.has(one.at) && isUnproven(one, around));
   return { runs, uncorrelated, guessed: doubtful?.messages[0] };
 }
 
@@ -53,15 +55,22 @@ const isUnproven = ({ id, messages }: Stray, { placed }: Surroundings): boolean 
 
 /** If that is so in every run, each hop has its own `requestId`. */
 function hopTest(strays: readonly Stray[], around: Surroundings): (stray: Stray) => boolean {
-  const unproven = groupsOf(strays.filter((one) => isUnproven(one, around)), ({ messages }) => messages.join());
+  const unproven = groupsOf(
+    strays.filter((one) => isUnproven(one, around)),
+    ({ messages }) => messages.join(),
+  );
   const ofHops = new Set(unproven.filter(({ length }) => length >= around.runCount).flat());
   return (stray) => ofHops.has(stray);
 }
 
 /** If the other replies of an arrow have an ID, and undrawn calls can explain those without one, that is their likeliest reading. */
 function areUndrawnAnswers(strays: readonly Stray[], { contract, placed, undrawnCounts }: Surroundings): boolean {
-  const hasIdElsewhere = (message: number): boolean => placed.has(message) && messageAt(contract, message).kind === 'reply';
-  const mayBeUndrawn = ({ messages, values }: Stray): boolean => messages.every(hasIdElsewhere) && values.every((one) => one === undefined);
+  const hasIdElsewhere = (message: number): boolean =>
+    placed.has(message) && messageAt(contract, message).kind === 'reply';
+  const mayBeUndrawn = ({ messages, values }: Stray): boolean =>
+    messages.every(hasIdElsewhere) && values.every((one) => one === undefined);
   const byRoute = groupBy(strays, ({ event }) => routeOf({ from: event.to, to: event.from }));
-  return strays.every(mayBeUndrawn) && [...byRoute].every(([route, own]) => own.length <= (undrawnCounts.get(route) ?? 0));
+  return (
+    strays.every(mayBeUndrawn) && [...byRoute].every(([route, own]) => own.length <= (undrawnCounts.get(route) ?? 0))
+  );
 }

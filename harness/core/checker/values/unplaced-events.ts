@@ -20,11 +20,14 @@ export function settlePlacement(survey: Survey, placement: Placement): Placement
 }
 
 /** Only keys give a batch to several runs, and keep a run without a start apart. */
-const needsKeys = ({ constraints }: ValueRules, { hasEarlierRuns }: Placement): boolean => hasEarlierRuns || constraints.some(isServed);
+const needsKeys = ({ constraints }: ValueRules, { hasEarlierRuns }: Placement): boolean =>
+  hasEarlierRuns || constraints.some(isServed);
 
 /** The messages that give a condition or a list its value, and those that it decides. */
 function decidedMessages({ term }: Contract, { fragments }: ValueRules): number[] {
-  const nodes = nodesOf(term).filter((node) => fragments.some(({ fragment }) => 'fragment' in node && node.fragment === fragment));
+  const nodes = nodesOf(term).filter((node) =>
+    fragments.some(({ fragment }) => 'fragment' in node && node.fragment === fragment),
+  );
   const sources = fragments.flatMap(({ values }) => values).flatMap((value) => value.sources.flat());
   return [...sources.map(({ message }) => message), ...nodes.flatMap(messagesIn)];
 }
@@ -33,7 +36,9 @@ function decidedMessages({ term }: Contract, { fragments }: ValueRules): number[
 function takeTurns({ contract, reader, events }: Survey, { starts, isInterleaved }: Placement): boolean {
   if (isInterleaved) return false;
   const lasts = lastMessagesOf(contract);
-  const plain = flatItems({ kind: 'seq', items: [contract.term] }).flatMap((node) => (node.kind === 'message' ? node.message : []));
+  const plain = flatItems({ kind: 'seq', items: [contract.term] }).flatMap((node) =>
+    node.kind === 'message' ? node.message : [],
+  );
   const later = new Set(starts.slice(1));
   const seen = new Set<number>();
   const isReached = (last: number): boolean => seen.has(last) && plain.every((one) => one > last || seen.has(one));

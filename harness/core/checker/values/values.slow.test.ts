@@ -328,7 +328,11 @@ table(
   'equal arrows under two conditions',
   'A-)B: go(n); opt n > 1; B-)C: log; end; opt n <= 1; B-)C: log; end; B-)D: end',
   [
-    ['conforms', 'each run takes the one whose condition is true', 'A>B go n=0; B>C log; B>D end; A>B go n=2; B>C log; B>D end'],
+    [
+      'conforms',
+      'each run takes the one whose condition is true',
+      'A>B go n=0; B>C log; B>D end; A>B go n=2; B>C log; B>D end',
+    ],
     ['violates', 'neither happens', 'A>B go n=0; B>D end'],
   ],
 );

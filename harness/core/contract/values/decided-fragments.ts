@@ -52,7 +52,8 @@ function valueOf(label: OperandLabel, variables: Variables, first: number): Frag
   const expression = label.kind === 'condition' ? label.expression : listOf(label, variables);
   const { scopes } = variables;
   const hasOneValue = ({ message, isOfRun }: Definition): boolean =>
-    isOfRun || scopes.loopsAround(message).every((loop) => scopes.contains(loop, first) || scopes.hasLastIteration(loop));
+    isOfRun ||
+    scopes.loopsAround(message).every((loop) => scopes.contains(loop, first) || scopes.hasLastIteration(loop));
   const sources = (expression?.names ?? []).map((name) => {
     const drawn = variables.sourcesOf(name, first);
     return (drawn.length > 0 ? drawn : variables.fieldSourcesOf(name, first)).filter(hasOneValue);

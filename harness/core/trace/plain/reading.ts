@@ -1,5 +1,5 @@
 /** What the first events of a trace say about the fields of all its events. */
-import { groupBy } from '../../base/collections/index.ts';
+import { getOrCompute, groupBy } from '../../base/collections/index.ts';
 import type { MappedField } from './field-map.ts';
 import { REQUIRED_ROLES, type Role } from './fields.ts';
 import { textFor, textNamed, type Row } from './layout.ts';
@@ -145,7 +145,22 @@ function repeatedFieldsOf(rows: readonly Row[]): readonly string[] {
   return [...new Set(names)]
     .filter((name) => rivals.some((all) => new Set(all.map((row) => textNamed(name, row))).size > 1))
     .slice(0, REPEATED_FIELDS_MAX)
-    .filter((name) => pairCountBy((row) => textNamed(name, row)) === pairCount);
+    .filter((name) => {
+      const count = pairCountBy((row) => textNamed(name, row));
+      return count === pairCount || (count > pairCount / 2 && isOnlyCut(ended, name));
+    });
+}
+
+/** Whether the ends that this field leaves without a partner are early receipts and late sends, as in a cut log. */
+function isOnlyCut(rows: readonly Row[], name: string): boolean {
+  const inFlight = new Map<string, number[]>();
+  let lastUnsent = -1;
+  for (const [at, row] of rows.entries()) {
+    const sends = getOrCompute(inFlight, `${messageOf(row)}\n${textNamed(name, row)}`, () => []);
+    if (row.layout.end === 'send') sends.push(at);
+    else if (sends.shift() === undefined) lastUnsent = at;
+  }
+  return [...inFlight.values()].flat().every((at) => at > lastUnsent);
 }
 
 function pairCountOf(rows: readonly Row[]): number {

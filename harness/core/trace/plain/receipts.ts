@@ -88,7 +88,8 @@ export class Receipts {
   }
 
   #noteEarly(message: string, { row, end, details }: RecordedEnd, partner: number | undefined): void {
-    if (end === 'send' && partner !== undefined && this.#early.size < OVERTAKEN_MAX) this.#early.set(message + details, partner);
+    if (end === 'send' && partner !== undefined && this.#early.size < OVERTAKEN_MAX)
+      this.#early.set(message + details, partner);
     const early = end === 'receive' && partner === undefined ? this.#early.get(message + details) : undefined;
     if (early === undefined) return;
     this.#earlyBefore.set(row, early);

@@ -7,6 +7,7 @@ import { hashOfText } from './merge/field-hashes.ts';
 import { cell } from './merge/number-list.ts';
 import { sortedByTime } from './messages.ts';
 import { IN_FLIGHT, Receipts } from './receipts.ts';
+import { undelivered } from './undelivered.ts';
 
 /** The last changes to the events that were read. They are numbered from 0, in the order of the list. */
 export interface Arrangement {
@@ -133,8 +134,7 @@ export class Timeline {
     if (point === undefined || !this.receipts.showsDelivery || event.from === event.to) return event;
     if (point === 'receive' || unrecorded.has(event.to)) return Object.assign(event, { point });
     if (mayArrive) return Object.assign(event, IN_FLIGHT);
-    delete event.isKindInferred;
-    return { ...event, kind: 'lost' };
+    return undelivered(event);
   }
 
   /** A receipt that comes before its send on one clock says nothing about the order. */

@@ -2,7 +2,7 @@
 import type { Contract } from '../../../contract/index.ts';
 import type { Excerpt, InstanceVerdict, QuotedEvent } from '../../../verdict/index.ts';
 import { candidatesOfEvent } from '../../matching/matcher.ts';
-import { excerptAround, timelineOf } from '../../violations/excerpt.ts';
+import { deferExcerpt, excerptAround, timelineOf } from '../../violations/excerpt.ts';
 import { messageAt } from './layout.ts';
 import { memberAt } from './nodes.ts';
 import type { Consumed } from './one-of-many.ts';
@@ -36,7 +36,7 @@ export function withMemberRows(
     });
   return {
     ...verdict,
-    excerpt: verdict.outcome === 'conforms' ? [] : rowsOf(excerptAround),
+    excerpt: verdict.outcome === 'conforms' ? [] : deferExcerpt(() => rowsOf(excerptAround)),
     ...(hasTimeline && { timeline: rowsOf(timelineOf) }),
   };
 }

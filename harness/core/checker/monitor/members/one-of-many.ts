@@ -37,7 +37,9 @@ export const loopsOverMembers = perContract((contract) =>
     const { members = [] } = lifeline;
     if (members.length < 2 || starterOf(contract).lifeline === index) return [];
     return choosingLoops(contract, index).flatMap((loop) =>
-      loop.fragment === null || (loop.max ?? loop.each) !== undefined ? [] : { lifeline, loop, fragment: loop.fragment },
+      loop.fragment === null || (loop.max ?? loop.each) !== undefined
+        ? []
+        : { lifeline, loop, fragment: loop.fragment },
     );
   }),
 );

@@ -114,7 +114,11 @@ export function wrongField(contract: Contract, constraint: Constraint, differenc
   return violationOf(contract, 'wrong-value', { ...use, after: source?.message }, { text });
 }
 
-const textsOf = (contract: Contract, { field, to }: Constraint, { own = '', expected = '', source }: Difference): Record<'ownText' | 'expectedText' | 'earlier', string> => ({
+const textsOf = (
+  contract: Contract,
+  { field, to }: Constraint,
+  { own = '', expected = '', source }: Difference,
+): Record<'ownText' | 'expectedText' | 'earlier', string> => ({
   ownText: showValue(`${field} ${to.text}`, own),
   expectedText: showValue(`${field} ${to.text}`, expected),
   earlier: source === undefined ? '' : nameCall(contract, source.message),

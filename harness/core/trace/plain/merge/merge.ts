@@ -10,6 +10,7 @@ import { DOUBTS, unknownReceivers } from './messages.ts';
 import { cell } from './number-list.ts';
 import { pairEnds, type Pairs } from './pairing.ts';
 import { NO_ROW, type Rows } from './rows.ts';
+import { undelivered } from '../undelivered.ts';
 
 /** How many doubtful events are kept for one route, and in all. Beyond the second limit, any diagram is in doubt. */
 const ROUTE_DOUBTS_MAX = 20;
@@ -116,8 +117,7 @@ export class Merge implements Arrangement {
     if (!this.#setting.messages.showsDelivery || event.from === event.to) return event;
     if (point === 'receive' || this.#unlogged.has(event.to)) return Object.assign(event, { point } as const);
     if (this.#setting.mayArrive) return Object.assign(event, IN_FLIGHT);
-    delete event.isKindInferred;
-    return { ...event, kind: 'lost' };
+    return undelivered(event);
   }
 
   #review(row: number): void {

@@ -1,5 +1,12 @@
 /** Turns a contract into the part that a run begins with. */
-import { childrenOf, mapChildren, messagesIn, type Contract, type ContractMessage, type Node } from '../../../contract/index.ts';
+import {
+  childrenOf,
+  mapChildren,
+  messagesIn,
+  type Contract,
+  type ContractMessage,
+  type Node,
+} from '../../../contract/index.ts';
 import { getOrCompute } from '../../../base/collections/index.ts';
 import { withDecidedFragments } from '../../algebra/decided-fragments.ts';
 import { withoutBreaks } from '../../algebra/desugar.ts';
@@ -128,7 +135,11 @@ class Compiler implements Program {
   #guarded({ guard, body: node }: Of<'guarded'>): Part {
     const marker = this.#markers.of(guard);
     const body = this.#build(node);
-    if (marker === undefined) return guarded(body, this.#entries('guard', ({ guards }) => guards[0] === guard));
+    if (marker === undefined)
+      return guarded(
+        body,
+        this.#entries('guard', ({ guards }) => guards[0] === guard),
+      );
     const { fragment } = marker;
     const formulas = this.variables.formulasOf(fragment);
     switch (marker.kind) {
@@ -137,7 +148,10 @@ class Compiler implements Program {
       case 'iteration':
         return iteration(fragment, body);
       case 'list':
-        return formulas.reduce((inner, formula) => listLoop({ contract: this.#contract, fragment, formula }, inner), body);
+        return formulas.reduce(
+          (inner, formula) => listLoop({ contract: this.#contract, fragment, formula }, inner),
+          body,
+        );
     }
   }
 
@@ -189,7 +203,10 @@ class Compiler implements Program {
     const own = fanOuts.find((one) => one.node.fanOut === node.fanOut);
     if (own !== undefined) return this.#fanOut(own, this.#build(node.body));
     // A loop inside a counted fan-out may send again before it has an answer.
-    const isResend = fanOuts.some((one) => isCounted(one) && one.loops.has(node.fragment) && messagesIn(node).some((message) => one.messages.has(message)));
+    const isResend = fanOuts.some(
+      (one) =>
+        isCounted(one) && one.loops.has(node.fragment) && messagesIn(node).some((message) => one.messages.has(message)),
+    );
     const body = scope(scopeName(node), [], isResend ? mustBegin(this.#build(node.body)) : this.#build(node.body));
     return loop(node.parallel ? UNORDERED : this.#betweenIterations, body, node.min, node.max ?? Infinity);
   }

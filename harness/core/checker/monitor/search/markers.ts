@@ -28,7 +28,10 @@ export class Markers {
     const fragment = this.#fragments.find((one) => 'fragment' in node && one.fragment === node.fragment);
     if (fragment === undefined) return node;
     if (node.kind !== 'loop') return this.#branches(node, fragment);
-    return this.#mark({ kind: 'list', fragment }, { ...node, body: this.#mark({ kind: 'iteration', fragment }, node.body) });
+    return this.#mark(
+      { kind: 'list', fragment },
+      { ...node, body: this.#mark({ kind: 'iteration', fragment }, node.body) },
+    );
   }
 
   #branches(node: Node, fragment: DecidedFragment): Node {
@@ -37,7 +40,8 @@ export class Markers {
       items: [this.#mark({ kind: 'branch', fragment, operand }, NOTHING), body],
     });
     const choice = { kind: 'alt', fragment: fragment.fragment, optional: false, keyed: false } as const;
-    if (node.kind === 'break') return { kind: 'seq', items: [{ ...node, body: branch(node.body, 0) }, branch(NOTHING, 1)] };
+    if (node.kind === 'break')
+      return { kind: 'seq', items: [{ ...node, body: branch(node.body, 0) }, branch(NOTHING, 1)] };
     if (node.kind === 'opt') return { ...choice, operands: [node.body, NOTHING].map(branch) };
     if (node.kind !== 'alt') return node;
     return { ...choice, operands: [...node.operands, ...(node.optional ? [NOTHING] : [])].map(branch) };

@@ -46,7 +46,8 @@ export const reasonToDecline = (program: Program, steps: readonly Step[]): Findi
   DECLINED.find(({ applies }) => applies(program, steps))?.finding;
 
 /** Only the search knows fan-outs, conditions and lists. */
-export const needsSearch = (contract: Contract): boolean => hasFanOuts(contract) || contract.values?.fragments[0] !== undefined;
+export const needsSearch = (contract: Contract): boolean =>
+  hasFanOuts(contract) || contract.values?.fragments[0] !== undefined;
 
 /** An instance, with the best reading of its steps. */
 interface Placed extends InstanceContext {
@@ -58,7 +59,8 @@ interface Placed extends InstanceContext {
 const BLIND_SPOTS: Readonly<Record<string, (placed: Placed) => boolean>> = {
   'the placeholders and calls in the copies of an `each` loop': isExpanded,
   'the time of a send that is not recorded': ({ steps }) => steps.some(({ letter }) => letter.end === 'only-receive'),
-  'an unrecorded end that overtakes, creates or destroys': ({ machine, steps }) => lacksDrawnEnd(machine.contract, steps),
+  'an unrecorded end that overtakes, creates or destroys': ({ machine, steps }) =>
+    lacksDrawnEnd(machine.contract, steps),
   'whether an unfinished run can still keep its lifetimes and the order of the binding': ({ machine, runs }) => {
     const { ordered = [], unordered, lifetimes = [] } = machine.contract;
     return ordered.length + unordered.length + lifetimes.length > 0 && runs.some(({ pending }) => pending.length > 0);

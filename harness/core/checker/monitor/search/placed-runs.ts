@@ -42,7 +42,15 @@ export function placedRuns(
     const placements = byRun.get(run) ?? [];
     const fault = faults.get(run);
     const events = placements.filter(({ step }) => !step.isReceipt).map(eventOf);
-    return { placements, events, fault, isLoose: false, notes: [], doubt: fault && doubtOf(fault), pending: owed.get(run) ?? [] };
+    return {
+      placements,
+      events,
+      fault,
+      isLoose: false,
+      notes: [],
+      doubt: fault && doubtOf(fault),
+      pending: owed.get(run) ?? [],
+    };
   });
 }
 
@@ -52,5 +60,5 @@ const eventOf = ({ step, candidate, cast }: Placement): PlacedEvent => ({
   cast: candidate === undefined ? (step.candidates[0]?.cast ?? cast) : cast,
 });
 
-export const hasPlace = (one: PlacedEvent): one is PlacedEvent & { readonly message: number } => one.message !== undefined;
-
+export const hasPlace = (one: PlacedEvent): one is PlacedEvent & { readonly message: number } =>
+  one.message !== undefined;

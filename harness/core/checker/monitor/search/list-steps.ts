@@ -42,8 +42,8 @@ export function stepsOf(program: Program, { events, choices }: ReplyChoices, ord
         messages: candidatesOfEvent(event),
         candidates: read.map((one) => candidateOf(program, letter, end, one)),
         time: new Time(timeline, letter.position),
-flight: flight[0].index,
-choice: choices.get(event.index),
+        flight: flight[0].index,
+        choice: choices.get(event.index),
       });
     }
   if (timeline.order !== undefined) findRivals(contract, steps);
@@ -62,7 +62,19 @@ function candidateOf(program: Program, letter: Letter, end: 'from' | 'to', read:
       : nodeOf(program, lifeline, cast.get(lifeline) ?? memberAt(contract, letter.matchedEvent, lifeline, end));
   const receipt = letter.end === 'only-send' ? absentReceipt(program, letter, message) : 'recorded';
   const ends = arrivesUnseen(letter) ? bit | bitOf(receiptOf(message)) : bit;
-  return { message, cast, values, fields, rivals, occurrence, bit, lifeline, node, receipt, countsAs: isAnswer ? ends : 0n };
+  return {
+    message,
+    cast,
+    values,
+    fields,
+    rivals,
+    occurrence,
+    bit,
+    lifeline,
+    node,
+    receipt,
+    countsAs: isAnswer ? ends : 0n,
+  };
 }
 
 function nodeOf({ machine, lifelines }: Program, lifeline: number, name: string | undefined): Candidate['node'] {

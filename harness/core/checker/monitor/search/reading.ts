@@ -64,7 +64,10 @@ export function joined(
 }
 
 /** A lane that has this remainder for any number of runs. */
-export function joinedForAll(lane: readonly Background[] | undefined, { part, run }: Pick<Background, 'part' | 'run'>): readonly Background[] {
+export function joinedForAll(
+  lane: readonly Background[] | undefined,
+  { part, run }: Pick<Background, 'part' | 'run'>,
+): readonly Background[] {
   const others = (lane ?? []).filter((other) => other.part.key !== part.key);
   return [{ part, run, member: undefined, earlier: undefined, count: Infinity }, ...others];
 }

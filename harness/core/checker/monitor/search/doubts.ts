@@ -28,11 +28,15 @@ export const OVERLAP_REASON = 'runs overlap, and their events have no trace ID';
 
 /** Each row allows what the rows above it allow too. */
 export const OPEN_QUESTIONS: readonly OpenQuestion[] = [
-{ applies: (_, steps) => steps.some(hasLooseName), allows: { namesMayDiffer: true } },
+  { applies: (_, steps) => steps.some(hasLooseName), allows: { namesMayDiffer: true } },
   {
     applies: ({ machine }, steps) => hasFanOuts(machine.contract) && steps.some(isUnordered),
     allows: { isLenient: true },
-    doubt: { namesFault: true, kind: 'ambiguous', text: 'the order of some events, or which answer they are, is not recorded' },
+    doubt: {
+      namesFault: true,
+      kind: 'ambiguous',
+      text: 'the order of some events, or which answer they are, is not recorded',
+    },
   },
   {
     applies: (_, steps) => steps.some(({ choice }) => choice !== undefined && choice.kind !== 'optional'),

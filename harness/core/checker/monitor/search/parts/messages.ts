@@ -68,7 +68,12 @@ function wrongFields({ candidate: { fields, cast, message }, evidence, step }: M
     if (value === undefined || (evidence.namesMayDiffer && !constraint.isStrict)) return [];
     const { result, inputs } = evaluateIn(rule, values, cast);
     if (result === undefined || COMPARISONS[constraint.is](value, result)) return [];
-    const difference = { use: { event: step.event, message, cast }, own: value, source: inputs[0]?.given, expected: result };
+    const difference = {
+      use: { event: step.event, message, cast },
+      own: value,
+      source: inputs[0]?.given,
+      expected: result,
+    };
     return { kind: 'field', constraint, difference };
   });
 }
@@ -133,7 +138,14 @@ class Past extends Part {
 function happened(move: Move, rest: Part): Taken {
   const { step, candidate, evidence } = move;
   const part = step.time.hasRivals && !evidence.isLenient ? sequence(UNORDERED, [new Past(move), rest]) : rest;
-  return { part, occurrence: candidate.occurrence, cast: candidate.cast, obstacles: [], iterations: [], copy: undefined };
+  return {
+    part,
+    occurrence: candidate.occurrence,
+    cast: candidate.cast,
+    obstacles: [],
+    iterations: [],
+    copy: undefined,
+  };
 }
 
 /** Each member has a lifeline of its own, so a move of one member does not wait for the ends of another. */

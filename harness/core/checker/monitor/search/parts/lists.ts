@@ -72,14 +72,20 @@ class ListLoop extends Part {
     const progress = { ...this.#progress, count: this.#progress.count + 1 };
     const fault = { kind: 'list', fragment: this.#rules.fragment, list, progress } as const;
     const element = this.#elementOf(move);
-    if (element === undefined || list.places === undefined) return progress.count > list.elements.length ? fault : progress;
+    if (element === undefined || list.places === undefined)
+      return progress.count > list.elements.length ? fault : progress;
     const position = list.places.get(textOf(element))?.find((at) => !isUsed(progress, at));
     if (position === undefined) return { ...fault, stranger: element };
-    return progress.count > list.elements.length ? fault : { ...progress, used: progress.used | (1n << BigInt(position)) };
+    return progress.count > list.elements.length
+      ? fault
+      : { ...progress, used: progress.used | (1n << BigInt(position)) };
   }
 
   #elementOf({ step, candidate }: Move): Attribute | undefined {
-    const { contract, fragment: { element } } = this.#rules;
+    const {
+      contract,
+      fragment: { element },
+    } = this.#rules;
     return element?.message === candidate.message ? fieldOf(contract, step.event, element.field) : undefined;
   }
 

@@ -33,7 +33,9 @@ export function replyChoicesOf({ machine: { contract }, slice, facts }: Instance
       choices.set(reply.event.index, { kind: isSpare(reply) ? 'spare' : 'matched', ofEqual, ofAll });
     }
   for (const { index } of optionalReplies(contract, slice.events)) choices.set(index, OPTIONAL);
-  const spares = replies.filter(isSpare).map(({ event }) => ({ ...event, values: new Map([...event.values, ...slice.key]) }));
+  const spares = replies
+    .filter(isSpare)
+    .map(({ event }) => ({ ...event, values: new Map([...event.values, ...slice.key]) }));
   return { events: spares.length === 0 ? slice.events : withEvents(slice, spares).events, choices };
 }
 

@@ -122,9 +122,20 @@ export type Obstacle =
   | { readonly kind: 'guard'; readonly entry: number }
   | { readonly kind: 'field'; readonly constraint: Constraint; readonly difference: Difference }
   /** The conditions of a fragment rule out this operand. */
-  | { readonly kind: 'condition'; readonly fragment: DecidedFragment; readonly operand: number; readonly evaluated: readonly (Evaluated & { readonly operand: number })[] }
+  | {
+      readonly kind: 'condition';
+      readonly fragment: DecidedFragment;
+      readonly operand: number;
+      readonly evaluated: readonly (Evaluated & { readonly operand: number })[];
+    }
   /** A loop has too few or too many iterations, or one for a `stranger` that is not left in its list. */
-  | { readonly kind: 'list'; readonly fragment: DecidedFragment; readonly list: List; readonly progress: Progress; readonly stranger?: Attribute }
+  | {
+      readonly kind: 'list';
+      readonly fragment: DecidedFragment;
+      readonly list: List;
+      readonly progress: Progress;
+      readonly stranger?: Attribute;
+    }
   | { readonly kind: 'status' }
   | { readonly kind: 'break' };
 

@@ -21,7 +21,11 @@ export function requiredBy(obstacle: Of<'condition' | 'list'>): readonly number[
 }
 
 /** Undefined if the obstacle is only a branch that the run did not take, and need not. `entry` is an event in that branch. */
-export function conditionViolation(contract: Contract, obstacle: Of<'condition'>, entry: Placed | undefined): Violation | undefined {
+export function conditionViolation(
+  contract: Contract,
+  obstacle: Of<'condition'>,
+  entry: Placed | undefined,
+): Violation | undefined {
   const holding = obstacle.evaluated.filter(({ result }) => result === true);
   const facts = factsText(holding.length > 0 ? holding : obstacle.evaluated);
   const [required] = requiredBy(obstacle);

@@ -38,8 +38,13 @@ export function placeSteps(context: InstanceContext, steps: readonly Step[], gro
     const evidence = { ...freedom, groupOf, unobserved, unevaluated, isForced: false };
     return findReading(new Placer({ ...instance, run }, evidence, freedom.runs), steps, options);
   });
-  const keys = [...unevaluated].map(({ text }) => `${text} has no usable value in a run, so its fragment was not checked`);
-  return withNotes(runs, keys.map((key) => ({ key })));
+  const keys = [...unevaluated].map(
+    ({ text }) => `${text} has no usable value in a run, so its fragment was not checked`,
+  );
+  return withNotes(
+    runs,
+    keys.map((key) => ({ key })),
+  );
 }
 
 /**
@@ -55,7 +60,8 @@ function bestRuns(context: InstanceContext, steps: readonly Step[], search: (fre
   for (const { allows, doubt } of OPEN_QUESTIONS.filter(({ applies }) => applies(context, steps))) {
     freedom = { ...freedom, ...allows };
     const lenient = search(freedom);
-    if (lenient.faults.size === 0) return doubt === undefined ? noted(context, closest, lenient) : doubted(closest, lenient, doubt);
+    if (lenient.faults.size === 0)
+      return doubt === undefined ? noted(context, closest, lenient) : doubted(closest, lenient, doubt);
     if (![...lenient.faults.values()].some(({ isCertain }) => isCertain)) return placedRuns(closest, () => limit);
     if (lenient.objectionCount < closest.objectionCount) closest = lenient;
   }
@@ -75,13 +81,18 @@ function doubted(closest: Found, fitting: Found, doubt: Doubt): PlacedRun[] {
 }
 
 function noted(context: InstanceContext, strict: Found, fitting: Found): PlacedRun[] {
-  const faults = placedRuns(strict, () => undefined).flatMap((run) => (run.fault ? describeFault(context, run, run.fault) : []));
+  const faults = placedRuns(strict, () => undefined).flatMap((run) =>
+    run.fault ? describeFault(context, run, run.fault) : [],
+  );
   const notes = faults.slice(0, 1).map(({ text }) => ({
     key: 'a run conforms only if a name may change its value',
     first: text,
     fix: 'if that is a fault, write the name in braces',
   }));
-  return withNotes(placedRuns(fitting, () => undefined), notes);
+  return withNotes(
+    placedRuns(fitting, () => undefined),
+    notes,
+  );
 }
 
 /** The first run carries the notes of its instance. */
@@ -110,4 +121,3 @@ function leaveRule({ slice, facts }: InstanceContext, steps: readonly Step[]): S
     return time.offset < firstOwn && latest.get(messages.join()) !== event ? 'likely' : 'if-unplaced';
   };
 }
-

@@ -61,5 +61,12 @@ function narrowed({ event, message }: PlacedEvent): MatchedEvent {
   const { index, sourced, values, rules } = event;
   const messages = event.messages.filter((one) => one === message);
   const wrongStatus = event.wrongStatus.filter((one) => one === message);
-  return { index, sourced, values, messages, wrongStatus, ...(rules && { rules: { ...rules, ends: false, denied: [] } }) };
+  return {
+    index,
+    sourced,
+    values,
+    messages,
+    wrongStatus,
+    ...(rules && { rules: { ...rules, ends: false, denied: [] } }),
+  };
 }

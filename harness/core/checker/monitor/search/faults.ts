@@ -32,7 +32,8 @@ type Awaited = Extract<Obstacle, { readonly occurrence: unknown }>;
 
 type OfOrder = Exclude<Obstacle, { readonly kind: 'status' | 'field' | 'condition' | 'list' }>;
 
-const isOfOrder = (obstacle: Obstacle): obstacle is OfOrder => !['status', 'field', 'condition', 'list'].includes(obstacle.kind);
+const isOfOrder = (obstacle: Obstacle): obstacle is OfOrder =>
+  !['status', 'field', 'condition', 'list'].includes(obstacle.kind);
 
 /** The violations of a run with this fault. */
 export function describeFault(context: InstanceContext, run: PlacedRun, { step, obstacles }: Fault): Violation[] {
@@ -42,9 +43,9 @@ export function describeFault(context: InstanceContext, run: PlacedRun, { step, 
   if (ofValues !== undefined) return [ofValues];
   // The rules describe a wrong status.
   if (obstacles.some(({ kind }) => kind === 'status')) return [];
-  const merged = groupsOf(obstacles.filter(isOfOrder), (one) => ('occurrence' in one ? messageOf(one.occurrence) : one.kind)).map(
-    mergeMembers,
-  );
+  const merged = groupsOf(obstacles.filter(isOfOrder), (one) =>
+    'occurrence' in one ? messageOf(one.occurrence) : one.kind,
+  ).map(mergeMembers);
   if (culprit === undefined) return describer.unfinished(merged);
   const late = merged.every(({ kind }) => kind === 'pending')
     ? merged.filter((one) => describer.isMerelyLate(one, culprit))
@@ -86,10 +87,18 @@ class Describer {
     if (obstacle.kind === 'list') return listViolation(contract, obstacle, culprit);
     if (obstacle.kind !== 'condition') return undefined;
     const inside = messagesOfOperand(contract, { fragment: obstacle.fragment.fragment, operand: obstacle.operand });
-    if (culprit !== undefined && inside.includes(culprit.message)) return conditionViolation(contract, obstacle, culprit);
+    if (culprit !== undefined && inside.includes(culprit.message))
+      return conditionViolation(contract, obstacle, culprit);
     // If its value came late, a branch is ruled out after it has happened. Nothing else is then in the way.
-    const earlier = this.#run.fault?.obstacles.every(({ kind }) => kind === 'condition') === true ? this.#run.events.filter(hasPlace) : [];
-    return conditionViolation(contract, obstacle, earlier.find(({ message }) => inside.includes(message)));
+    const earlier =
+      this.#run.fault?.obstacles.every(({ kind }) => kind === 'condition') === true
+        ? this.#run.events.filter(hasPlace)
+        : [];
+    return conditionViolation(
+      contract,
+      obstacle,
+      earlier.find(({ message }) => inside.includes(message)),
+    );
   }
 
   /** The run has ended, and lacks one of these. A choice lacks one of its branches. */

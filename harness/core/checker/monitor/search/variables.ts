@@ -200,7 +200,10 @@ export class Variables {
   }
 
   /** The innermost of these loops that contains all users, and those inside it. */
-  #scopeOf(loops: readonly Loop[], users: readonly number[]): Pick<Variable, 'scope' | 'perMember'> & { inner: Loop[] } {
+  #scopeOf(
+    loops: readonly Loop[],
+    users: readonly number[],
+  ): Pick<Variable, 'scope' | 'perMember'> & { inner: Loop[] } {
     const { contract } = this.#machine;
     const common = loops.filter((loop) => hasScope(loop) && users.every((one) => this.#loopsOf(one).includes(loop)));
     const inner = loops.slice(loops.findLastIndex((loop) => common.includes(loop)) + 1);

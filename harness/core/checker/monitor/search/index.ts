@@ -46,7 +46,11 @@ export function searchInstance(context: InstanceContext, monitor: PlainMonitor):
   const { events, choices } = replyChoicesOf(context);
   const failed = new Set(events.filter((event) => isFailedCopy(contract, event)));
   for (const { index } of failed) facts.accounted?.add(index);
-  const steps = stepsOf(programOf(machine), { events: events.filter((event) => !failed.has(event)), choices }, facts.order);
+  const steps = stepsOf(
+    programOf(machine),
+    { events: events.filter((event) => !failed.has(event)), choices },
+    facts.order,
+  );
   const groups = groupsOfTrace(contract);
   const declined = doubtOfMembers(contract, groups, steps) ?? reasonToDecline(programOf(machine), steps);
   if (declined !== undefined) return { kind: 'declined', finding: declined, hasChoices: hasChoices(context, steps) };

@@ -18,7 +18,14 @@ export function evaluateIn({ expression, sources }: Formula, values: Values, cas
     const known = variables.flatMap((variable) => lookUp(values, nameIn(variable, cast)) ?? []);
     return known.findLast(({ given }) => given?.value !== undefined) ?? known.at(-1);
   });
-  return { expression, inputs, result: evaluate(expression, inputs.map((input) => input?.given?.value)) };
+  return {
+    expression,
+    inputs,
+    result: evaluate(
+      expression,
+      inputs.map((input) => input?.given?.value),
+    ),
+  };
 }
 
 function lookUp(values: Values, name: string): Value | undefined {

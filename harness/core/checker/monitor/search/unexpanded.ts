@@ -10,7 +10,9 @@ export function withoutGuessedIterations(context: InstanceContext): InstanceCont
   const { unexpanded } = facts;
   if (unexpanded === undefined || !isExpanded(context)) return context;
   if (unexpanded.exceptions !== undefined || nodesOf(unexpanded.term).some((node) => 'each' in node)) return context;
-  const originals = (messages: readonly number[]): number[] => [...new Set(messages.map((one) => originalOf(machine, one)))];
+  const originals = (messages: readonly number[]): number[] => [
+    ...new Set(messages.map((one) => originalOf(machine, one))),
+  ];
   const events = slice.events.map((event) => ({
     ...event,
     messages: originals(event.messages),

@@ -39,7 +39,11 @@ export function verdictsOf(
   const { facts } = context;
   if (facts.runs !== undefined && runs.length > facts.runs.left)
     throw new LimitExceeded(`${facts.runs.max} runs`, 'runsMax');
-  reportSkipped(context, runs, steps.filter(({ choice }) => choice?.kind !== 'spare'));
+  reportSkipped(
+    context,
+    runs,
+    steps.filter(({ choice }) => choice?.kind !== 'spare'),
+  );
   return runs.flatMap((run, at) => {
     const rules = applyRules(context, run.events, monitor);
     const verdict = { ...verdictOf(context, run, rules), run: at + 1 };
@@ -128,12 +132,13 @@ function brokenRules(contract: Contract, rules: readonly RuleResult[]): Violatio
 /** Returns false if the run has no event with the key, and another instance has the same run. */
 function claimEvents(context: InstanceContext, run: PlacedRun, verdict: InstanceVerdict): boolean {
   const { slice, facts } = context;
-  const report = (final: InstanceVerdict): void => { queueAlignment(context, run, final); };
+  const report = (final: InstanceVerdict): void => {
+    queueAlignment(context, run, final);
+  };
   for (const { event } of run.events) facts.accounted?.add(event.index);
   const shared = run.events.filter(({ event }) => !hasFullKey(slice, event)).map(({ event }) => event.index);
   const firstOwn = run.events.find(({ event }) => hasFullKey(slice, event));
-  if (firstOwn === undefined)
-    return facts.anonymousRuns?.addCandidate({ verdict, events: shared, report }) !== false;
+  if (firstOwn === undefined) return facts.anonymousRuns?.addCandidate({ verdict, events: shared, report }) !== false;
   report(verdict);
   facts.anonymousRuns?.markConsumed(shared);
   for (const index of shared) facts.onConsumed?.({ index, isIdentified: index > firstOwn.event.index });

@@ -1,0 +1,57 @@
+/** The search chooses the call of a reply, and the send of a receipt, within one instance. Between instances, they stay as guessed. */
+import type { Contract } from '../../contract/index.ts';
+import type { InstanceVerdict, Violation } from '../../verdict/index.ts';
+import type { MatchedEvent } from '../matching/matcher.ts';
+import { flightsOf, isPairedInOrder, type Flight } from '../monitor/search/flights.ts';
+import { messageAt } from '../monitor/members/layout.ts';
+import { downgradeToInconclusive } from '../violations/downgrade.ts';
+import { violates } from './trial.ts';
+import { CONTESTED_REASON } from '../matching/contested-stretches.ts';
+import type { TraceFacts } from '../monitor/trace-facts.ts';
+import { groupsOf } from '../../base/collections/index.ts';
+
+const OVERTAKING_REASON = 'equal messages of several runs were on their way at once (record the ID of the run on them)';
+
+interface Matched {
+  readonly contract: Contract;
+  readonly matched: readonly MatchedEvent[];
+  readonly facts: TraceFacts;
+}
+
+/** A violation is inconclusive if it concerns such messages without a key. */
+export function downgradeAmbiguousPairs(
+  { contract, matched, facts }: Matched,
+  instances: readonly InstanceVerdict[],
+): readonly InstanceVerdict[] {
+  if (instances.length < 2 || facts.search === undefined || !instances.some(violates)) return instances;
+  const keyless = matched.filter(({ values }) => contract.key.some((name) => !values.has(name)));
+  const flights = [...new Set(flightsOf(keyless).values()), ...flightsOfMergedLogs(matched, keyless)].filter(
+    ({ length }) => length > 1,
+  );
+  const haveRivals = keyless.some(({ answers = [] }) => answers.length > 1);
+  const replies = haveRivals ? facts.search.openReplies().contested() : [];
+  return instances.map((run) => {
+    const [first] = run.violations;
+    if (first === undefined) return run;
+    if (concerns(contract, first, replies)) return downgradeToInconclusive(run, CONTESTED_REASON);
+    const mayOvertake = flights.some((flight) => isDuring(first, flight) && concerns(contract, first, flight));
+    return mayOvertake ? downgradeToInconclusive(run, OVERTAKING_REASON) : run;
+  });
+}
+
+/** Merged logs do not show what was on its way at once, so the replies to overlapping calls may have been. */
+function flightsOfMergedLogs(matched: readonly MatchedEvent[], keyless: readonly MatchedEvent[]): Flight[] {
+  if (new Set(matched.map(({ sourced }) => sourced.source)).size < 2) return [];
+  const replies = keyless.filter(({ answers = [], sourced }) => answers.length > 1 && isPairedInOrder(sourced.event));
+  return groupsOf(replies, ({ answers }) => answers?.[0]).map((equal) => [...equal]);
+}
+
+const concerns = (contract: Contract, { arrow, mustFollow }: Violation, events: readonly MatchedEvent[]): boolean =>
+  events.some(({ messages }) =>
+    messages.some((message) => [arrow, mustFollow].includes(messageAt(contract, message).drawn)),
+  );
+
+function isDuring({ event }: Violation, flight: Flight): boolean {
+  if (event === null || event.seq < flight[0].sourced.event.seq) return false;
+  return flight.some(({ sourced }) => event.seq < (sourced.event.receivedSeq ?? sourced.event.seq));
+}
