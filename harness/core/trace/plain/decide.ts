@@ -9,10 +9,10 @@ import { isNative, objectOf, resemblesEvent } from './detect.ts';
 import { problemOfField, readsField, type FieldMap, type MappedField } from './field-map.ts';
 
 import { adviceFor, hasGoodTexts } from './guess-fields.ts';
-import { textFor, textNamed, type Row } from './layout.ts';
+import { textFor, type Row } from './layout.ts';
 import { logReadings, type LogReading } from './merge/shared-reading.ts';
 import { listed, NAME_THE_FIELDS, optionText, quoted, twoReadings } from './messages.ts';
-import { findUnturned } from './reply-routes.ts';
+import { swappedEnds } from './reply-routes.ts';
 import { namesIn, tryShapes } from './shapes.ts';
 import type { Trial } from './trial.ts';
 import { findUnknownEnds } from './unknown-ends.ts';
@@ -53,7 +53,9 @@ export function decideReadings(
   );
   const entries = byFile.filter((_, file) => arePlain[file]).flat();
   const objects = entries.map(({ object }) => object);
-  const trial = tryShapes(objects, given, hasMore);
+  const asWritten = tryShapes(objects, given, hasMore);
+  const swapped = swappedEnds(asWritten, heads.length);
+  const trial = 'sender' in swapped ? tryShapes(objects, { ...asWritten.fields, ...swapped }, hasMore) : asWritten;
   const advice: Advice = (fields = given) => adviceFor(objects, fields);
   const entryOf = (row: Row | undefined): Entry | undefined => entries[(row && trial.rows.get(row)) ?? 0];
   const findings = findingsOf(trial, given, advice).map(({ row, ...finding }) => {
@@ -97,12 +99,7 @@ const isNativeWithEnds = (object: JsonObject): boolean => 'from' in object && is
 function findingsOf(trial: Trial, given: FieldMap, advice: Advice): readonly Refusal[] {
   const wrong = wrongFields(trial, given, advice);
   if (wrong.some(({ severity }) => severity === undefined)) return wrong;
-  const refusal =
-    twoFields(trial, advice) ??
-    noMessage(trial, advice) ??
-    unknownEnds(trial) ??
-    unturnedReplies(trial, advice) ??
-    blankPosition(trial);
+  const refusal = twoFields(trial, advice) ?? noMessage(trial, advice) ?? unknownEnds(trial) ?? blankPosition(trial);
   return refusal === undefined ? [...wrong, ...poorTexts(trial, advice)] : [refusal];
 }
 
@@ -186,18 +183,6 @@ function unknownEnds(trial: Trial): Refusal | undefined {
     message: `each message is listed twice, with the unknown kinds ${listed(found.values)} in ${quoted(found.name)}`,
     hint: `if those are its two ends, add${optionText({ kind: found.kind })}; if they are two messages, add --field kind=`,
     row: trial.messages[0],
-  };
-}
-
-/** No drawn reply could match, and a diagram with the wrong direction would pass. */
-function unturnedReplies(trial: Trial, advice: Advice): Refusal | undefined {
-  const turn = findUnturned(trial);
-  if (turn === undefined) return undefined;
-  return {
-    code: 'TRC126',
-    message: `the replies go in the same direction as their calls (${quoted(turn.name)} says which are replies), so the sender and the receiver may be the ends of a connection`,
-    hint: `${advice() ?? 'swap them for replies with --field sender=EXPRESSION --field receiver=EXPRESSION'}; if the directions are right, add --field kind=`,
-    row: trial.routed.find((row) => turn.back.includes(textNamed(turn.name, row))),
   };
 }
 

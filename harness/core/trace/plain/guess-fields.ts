@@ -8,7 +8,7 @@ import { PREFIX_FIELDS } from './log-lines.ts';
 import { optionText, quoted } from './messages.ts';
 import { requestText } from './other-texts.ts';
 import { bestOf, hasLetters, isTime, namesEnds, profilesOf, shareOf, weigh, type Profile } from './profiles.ts';
-import { findUnturned, isCallOrReply, swappedEnds, turnIn } from './reply-routes.ts';
+import { isCallOrReply, turnIn } from './reply-routes.ts';
 import { namesIn, tryShapes } from './shapes.ts';
 import type { Trial } from './trial.ts';
 import { findUnknownEnds } from './unknown-ends.ts';
@@ -34,14 +34,13 @@ export function adviceFor(objects: readonly JsonObject[], given: FieldMap): stri
     guessTime,
     guessFilter,
   ];
-  // A later option replaces an earlier one, so the ends that the user gave can be swapped too.
-  for (const guess of [...guesses.map(ifNew), swappedEnds]) {
+  for (const guess of guesses.map(ifNew)) {
     const more = Object.entries(guess(trial));
     added = { ...added, ...Object.fromEntries(more) };
     if (more.length > 0) trial = tryShapes(objects, { ...given, ...added });
   }
   const [first] = trial.messages;
-  const isRefused = trial.routed.some((row) => trial.converter.rivalsIn(row)) || findUnturned(trial) !== undefined;
+  const isRefused = trial.routed.some((row) => trial.converter.rivalsIn(row));
   if (first === undefined || isRefused || Object.keys(added).length === 0) return undefined;
   const { from, to, label } = trial.converter.convert(first, {}, 1);
   const example = `${quoted(String(label))} from ${quoted(String(from))} to ${quoted(String(to))}`;

@@ -184,24 +184,22 @@ describe('the ends of a connection', () => {
       isReply(text)
         ? { [opener]: to, [other]: from, [name]: back, func: text }
         : { [opener]: from, [other]: to, [name]: forth, func: text };
-  const optionFor = (log: string, fields: FieldMap = {}): FieldMap =>
-    fieldsIn(resultOf(log, { fields }).replace(/; if the directions.*/, ''));
+  const optionFor = (log: string, fields: FieldMap = {}): FieldMap => fieldsIn(resultOf(log, { fields }));
 
   test.each([
     ['way', 'request', 'response'],
     ['way', 'REQ', 'RSP'],
     ['is_orig', 'T', 'F'],
     ['isReply', false, true],
-  ])('are swapped for replies by the printed option: %s is %s or %s', (name, forth, back) => {
+  ])('are swapped for replies: %s is %s or %s', (name, forth, back) => {
     const write = byConnection(name, forth, back);
     expect(resultsOf(write, optionFor(logOf(CORRECT, write)))).toEqual(RIGHT);
   });
 
-  test('get no verdict if the user names them as sender and receiver', () => {
+  test('are swapped if the user names them as sender and receiver, except with an empty kind', () => {
     const write = byConnection('way', 'request', 'response', ['a', 'b']);
     const [log, fields] = [logOf(CORRECT, write), { sender: 'a', receiver: 'b.trim()', text: 'func' }];
-    expect(resultOf(log, { fields })).toContain('TRC126 the replies go in the same direction as their calls');
-    expect(resultsOf(write, { ...fields, ...optionFor(log, fields) })).toEqual(RIGHT);
+    expect(resultsOf(write, fields)).toEqual(RIGHT);
     expect(resultOf(log, { fields: { ...fields, kind: '' } })).toBe('violates');
   });
 
@@ -212,8 +210,37 @@ describe('the ends of a connection', () => {
     expect(events.map(({ event }) => event.from)).toEqual(both.map(({ from }) => from));
   });
 
-  test('one reply in the wrong direction is still a violation', () => {
-    const messages = [PUBLISH, UPLOAD, { ...UPLOAD, text: 'uploaded' }, PUBLISHED];
+  test.each([
+    ['a third kind', { from: 'Editor', to: 'Index', type: 'watch', text: 'changed' }],
+    ['no kind', { from: 'Editor', to: 'Index', text: 'changed' }],
+    ['no ends', { level: 'info', note: 'started' }],
+  ])('are swapped beside a record with %s', (_, other) => {
+    const write: Writer = ({ from, to, text }) =>
+      isReply(text) ? { from: to, to: from, text, type: 'response' } : [{ from, to, text, type: 'request' }, other];
+    expect(resultsOf(write)).toEqual(RIGHT);
+  });
+
+  test.each([true, false])('are known by the open calls if each side calls the other (swapped: %s)', (isSwapped) => {
+    const both = [...CORRECT, ...CORRECT.map(({ from, to, text }) => ({ from: to, to: from, text }))];
+    const log = logOf(both, ({ from, to, text }) => ({
+      ...(isSwapped && isReply(text) ? { from: to, to: from } : { from, to }),
+      type: isReply(text) ? 'response' : 'request',
+      text,
+    }));
+    expect(readTraceText(log, 't').value.events.map(({ event }) => event.from)).toEqual(both.map(({ from }) => from));
+  });
+
+  test('may be those of one route only', () => {
+    const write: Writer = (one) => ({
+      ...one,
+      ...(one === UPLOADED && { from: one.to, to: one.from }),
+      type: isReply(one.text) ? 'response' : 'request',
+    });
+    expect(resultsOf(write)).toEqual(RIGHT);
+  });
+
+  test('a reply to the wrong participant is still a violation', () => {
+    const messages = [PUBLISH, UPLOAD, UPLOADED, { ...PUBLISHED, to: 'Mirror' }];
     const write: Writer = (one) => ({ ...one, type: isReply(one.text) ? 'response' : 'request' });
     expect([messages, CORRECT].map((all) => resultOf(logOf(all, write)))).toEqual(RIGHT);
   });

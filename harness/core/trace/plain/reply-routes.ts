@@ -1,4 +1,4 @@
-/** Finds the logs whose two ends are those of the connection, so that a reply has the same ends as its call. */
+/** Turns the replies that are logged with the ends of their calls, as middleware and packet monitors do. */
 import { groupBy } from '../../base/collections/index.ts';
 import { KIND_WORDS } from '../normalize-record.ts';
 import { celName, type FieldMap } from './field-map.ts';
@@ -36,9 +36,12 @@ function goesBack(name: string, value: string): boolean | undefined {
 /** The field with `request` and `response`, or a flag such as Zeek's `is_orig`. Among other texts, `return` is just a text. */
 export function turnIn(rows: readonly Row[]): Turn | undefined {
   const says = (name: string, row: Row): boolean | undefined => goesBack(name, textNamed(name, row));
+  const isReturn = (name: string, row: Row): boolean => textNamed(name, row).toLowerCase() === 'return';
+  const hasOtherValues = (name: string): boolean =>
+    rows.some((row) => says(name, row) === undefined && textNamed(name, row) !== '');
   const name = namesIn(rows)
-    .filter((one) => rows.every((row) => says(one, row) !== undefined || textNamed(one, row) === ''))
-    .find((one) => [true, false].every((way) => rows.some((row) => says(one, row) === way)));
+    .filter((one) => [true, false].every((way) => rows.some((row) => says(one, row) === way)))
+    .find((one) => !hasOtherValues(one) || !rows.some((row) => isReturn(one, row)));
   if (name === undefined) return undefined;
   return { name, back: [...new Set(rows.filter((row) => says(name, row)).map((row) => textNamed(name, row)))] };
 }
@@ -47,18 +50,36 @@ const routeOf = (row: Row, roles: readonly Role[] = ['sender', 'receiver']): str
   roles.map((role) => textFor(role, row)).join('\n');
 const wayBack = (row: Row): string => routeOf(row, ['receiver', 'sender']);
 
-/** The field that marks the replies, if they go in the direction of their calls. `--field kind=` turns this off. */
-export function findUnturned({ routed, fields }: Trial): Turn | undefined {
-  const turn = fields.kind === '' ? undefined : turnIn(routed);
-  if (turn === undefined) return undefined;
+/** The replies that can only have the ends of their calls, and those that can only go back. Others may be either. */
+function sortReplies(routed: readonly Row[], { name }: Turn): Record<'along' | 'back', readonly Row[]> {
   const rows = routed.filter((row) => routeOf(row) !== wayBack(row));
-  const byWay = groupBy(rows, (row) => goesBack(turn.name, textNamed(turn.name, row)));
+  const byWay = groupBy(rows, (row) => goesBack(name, textNamed(name, row)));
   const calls = new Set(byWay.get(false)?.map((row) => routeOf(row)));
   const replies = byWay.get(true) ?? [];
-  const along = replies.filter((row) => calls.has(routeOf(row)));
   // Where each side also calls the other, only the name of the sender's field shows that it is the connection's.
-  const mayGoBack = replies.some((row) => calls.has(wayBack(row)) && !isOpener(row));
-  return 2 * along.length > replies.length && !mayGoBack ? turn : undefined;
+  const mayGoBack = (row: Row): boolean => calls.has(wayBack(row)) && !isOpener(row);
+  const back = replies.filter((row) => !calls.has(routeOf(row)));
+  // A caller whose calls get replies in the usual way is answering something else.
+  const answered = new Set(back.map(wayBack));
+  const unanswered = new Set([...calls].filter((route) => !answered.has(route)));
+  return { along: replies.filter((row) => unanswered.has(routeOf(row)) && !mayGoBack(row)), back };
+}
+
+/** Where both sides call each other: whether each reply follows an open call with its own ends, and not one the other way. */
+const isShownByOrder = (rows: readonly Row[], turn: Turn): boolean =>
+  answersOpenCalls(rows, turn, routeOf) && !answersOpenCalls(rows, turn, wayBack);
+
+function answersOpenCalls(rows: readonly Row[], { name }: Turn, routeOfCall: (reply: Row) => string): boolean {
+  const open: string[] = [];
+  for (const row of rows) {
+    const isReply = goesBack(name, textNamed(name, row));
+    if (isReply === false) open.push(routeOf(row));
+    if (isReply !== true) continue;
+    const call = open.lastIndexOf(routeOfCall(row));
+    if (call < 0) return false;
+    open.splice(call, 1);
+  }
+  return true;
 }
 
 function isOpener({ layout }: Row): boolean {
@@ -66,15 +87,23 @@ function isOpener({ layout }: Row): boolean {
   return layout.names.includes(name) && OPENER.test(name);
 }
 
-/** The fields that swap the ends of each reply. Empty unless the replies go in the direction of their calls. */
-export function swappedEnds(trial: Trial): FieldMap {
-  const turn = findUnturned(trial);
-  const [row] = trial.routed;
-  if (turn === undefined || row === undefined) return {};
+/** The fields that swap the ends of those replies. Empty if there are none, or with `--field kind=`. */
+export function swappedEnds({ routed, fields }: Trial, fileCount: number): FieldMap {
+  const turn = fields.kind === '' ? undefined : turnIn(routed);
+  if (turn === undefined) return {};
+  const { along, back } = sortReplies(routed, turn);
+  // The records of several files are not in the order in which they happened.
+  const [row] = fileCount === 1 && isShownByOrder(routed, turn) ? routed : along;
+  if (row === undefined) return {};
   const [from, to] = (['sender', 'receiver'] as const).map((role) => {
     const name = String(row.layout.candidatesFor(role)[0]?.name);
     return row.layout.names.includes(name) ? celName(name) : `(${name})`;
   });
-  const isBack = turn.back.map((value) => `string(${celName(turn.name)}) == ${JSON.stringify(value)}`).join(' || ');
-  return { sender: `${isBack} ? ${to} : ${from}`, receiver: `${isBack} ? ${from} : ${to}` };
+  const field = celName(turn.name);
+  const conditions = [`has(${field})`, `string(${field}) in ${JSON.stringify(turn.back)}`];
+  // In a log with both styles, each route keeps its own.
+  const routes = JSON.stringify([...new Set(along.map((one) => routeOf(one)))]);
+  if (back.length > 0) conditions.push(`string(${from}) + "\\n" + string(${to}) in ${routes}`);
+  const isTurned = conditions.join(' && ');
+  return { sender: `${isTurned} ? ${to} : ${from}`, receiver: `${isTurned} ? ${from} : ${to}` };
 }
