@@ -45,7 +45,18 @@ export function namesSituation(words: string, { naming }: Situation): boolean {
 
 /** Whether the words state that the situation happens. */
 export const statesSituation = (words: string, situation: Situation): boolean =>
-  namesSituation(words, situation) && !CONDITION.test(words);
+  namesSituation(words, situation) && !CONDITION.test(words) && !isRoutine(words, situation);
+
+const LOOKS_FOR =
+  /\b(((re)?check|monitor|poll|prob|scan|test|evaluat|inspect|measur|assess)(e|e?s|ing)?( for| on)?|(watch|look|listen)(e?s|ing)? for)( (the|an?|any|its|nodes?|pods?|memory|disk|and))* $/;
+const NAME_OF_CHECK = /^s? (check|monitor|probe|scan|test)(s|ing)?$/;
+
+/** `check for memory pressure` happens in every run, whereas `detect memory pressure` has found some. */
+function isRoutine(words: string, { naming }: Situation): boolean {
+  const found = naming?.words.exec(words) ?? null;
+  if (found === null) return false;
+  return LOOKS_FOR.test(words.slice(0, found.index)) || NAME_OF_CHECK.test(words.slice(found.index + found[0].length));
+}
 
 /** The mentions, with those of the first arrow first. An arrow that the binding has an entry for names nothing. */
 export function mentionsIn(labels: readonly Label[], diagram: Diagram): readonly Mention[] {

@@ -50,7 +50,8 @@ export function replicasIn(text: string): ReplicaCounts | undefined {
 
 /** Whether a loop's body happens once for each pod. */
 export const isForEachPod = (label: string): boolean =>
-  /\b(each|every|all|per|foreach)\b( [\w-]+){0,3} (pod|replica|container)s?\b/.test(normalized(label));
+  /\b(each|every|all|per|foreach)\b( [\w-]+){0,3} (pod|replica|container)s?\b/.test(normalized(label)) ||
+  /^(\w+ )?(the )?(missing|excess|surplus|extra) (pod|replica)s$/.test(normalized(label).trim());
 
 /** The number of iterations that a loop's label states. */
 export function timesOf(label: string): number | undefined {
