@@ -26,6 +26,10 @@ function differenceOf(arrow: ArrowVerdict): UsedDifference {
   return { arrow, drawn: `${drawn} from ${from}`, sent: `"${sent}" from ${via.at(-1)}`, why };
 }
 
+/** The differences that need no declaration, such as a watcher that overtakes a reply. */
+export const allowedDifferences = ({ notes = [] }: SpecVerdict): readonly string[] =>
+  notes.filter(({ isDifference }) => isDifference).map(({ text }) => text);
+
 /** Two lines for each difference: what is drawn, then what was sent and why that is allowed. */
 export const differenceLines = (spec: SpecVerdict): readonly string[] =>
   usedDifferences(spec).flatMap(({ arrow, drawn, sent, why }) => [

@@ -2,7 +2,7 @@
 import { planSpans, foundRunsOf, spanSource, type CheckPlan, type Prepared } from './spans/adaptation/index.ts';
 import { nativeSource } from '../core/check.ts';
 import { objectSource } from './kubernetes/objects/index.ts';
-import { withoutUnrecorded } from './kubernetes/own-words/index.ts';
+import { contractForTranslation } from './kubernetes/own-words/index.ts';
 import { withMembers } from '../core/checker/matching/members.ts';
 import type { PlannedTrace } from '../core/checker/planning/plan.ts';
 import type { FoundRuns, Source } from '../core/source.ts';
@@ -23,7 +23,7 @@ export const sourceOf = (contract: Contract, trace: Events): Source<CheckPlan> =
 /** A control plane whose events were translated is not held to the values that it does not record. */
 const planeSource: Source<CheckPlan> = {
   ...nativeSource,
-  plan: (contract, trace) => nativeSource.plan(withoutUnrecorded(contract, trace), trace),
+  plan: (contract, trace) => nativeSource.plan(contractForTranslation(contract, trace), trace),
 };
 
 const eventSourceOf = ({ isOfControlPlane }: Contract): Source<CheckPlan> =>

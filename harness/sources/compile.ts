@@ -19,9 +19,6 @@ export function needsVocabulary(diagram: Diagram): boolean {
   return mayBe && isInKubernetesWords(diagram);
 }
 
-// The CLI loads a source when one of its exports is first read, so `readKubernetes` is read only inside a call.
-const words: Vocabulary = { isNeededBy: needsVocabulary, read: (...given) => readKubernetes(...given) };
-
 /**
  * Compiles a diagram with the binding that applies to it, if any. Do not check the contract if the diagnostics include
  * an error.
@@ -31,5 +28,7 @@ export function compileContract(
   bindings: readonly Binding[],
   options: CompileOptions = {},
 ): Read<Contract> {
+  // The CLI loads a source when one of its exports is first read, so `readKubernetes` is read only inside a call.
+  const words: Vocabulary = { isNeededBy: needsVocabulary, read: (...given) => readKubernetes(options)(...given) };
   return compileDiagram(diagram, bindings, { ...options, words });
 }

@@ -12,6 +12,7 @@ import type { CheckOptions } from '../../core/checker/in-memory/options.ts';
 import { specWithMissingEvidence, withUncheckedNotes, type SpecVerdict } from '../../core/verdict/index.ts';
 import type { ByteSource } from '../../large-traces/indexing/index.ts';
 import {
+  contractForTranslation,
   describeTranslation,
   doubtOfPass,
   doubtOfViolation,
@@ -19,7 +20,7 @@ import {
   translateControlPlane,
   uncountedNotes,
   unrecordedNotes,
-  withoutUnrecorded,
+  withDifferences,
 } from '../../sources/kubernetes/own-words/index.ts';
 import { checkStream as checkStreamAsRecorded, type StreamedCheck, type StreamOptions } from './check-stream.ts';
 import { check as checkAsRecorded } from './check.ts';
@@ -35,7 +36,8 @@ const HEAD_EVENTS = 1000;
  */
 export function check(contract: Contract, trace: Trace, options: CheckOptions = {}): SpecVerdict {
   const read = traceFor(contract, trace);
-  const verdict = checkAsRecorded(contract, read, options);
+  const checked = checkAsRecorded(contract, read, options);
+  const verdict = contract.isOfControlPlane === true ? withDifferences(checked, contract, read) : checked;
   return read === trace
     ? unlessUnread(verdict, contract, trace)
     : withDoubts(verdict, contract, trace, options.complete ?? trace.ended);
@@ -62,9 +64,10 @@ export async function checkStream(
     const read = traceFor(contract, trace);
     const inMemory = sourceOfTrace(read, source.name, diagnostics);
     // The results come from an index, whose events no longer show that they were translated.
-    const relaxed = withoutUnrecorded(contract, read);
+    const relaxed = contractForTranslation(contract, read);
     const own = await checkStreamAsRecorded([relaxed], inMemory, { ...options, batchEvents: Infinity });
-    verdicts.push(...own.verdicts.map((verdict) => withDoubts(verdict, contract, trace, isComplete)));
+    const noted = own.verdicts.map((verdict) => withDifferences(verdict, contract, read));
+    verdicts.push(...noted.map((verdict) => withDoubts(verdict, contract, trace, isComplete)));
     checks.push(own);
   }
   return {

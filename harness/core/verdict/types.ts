@@ -369,6 +369,8 @@ export interface Note {
   readonly isUnchecked?: boolean | undefined;
   /** It only gives background, which short output may leave out. */
   readonly isBackground?: boolean | undefined;
+  /** It names a way in which the trace may differ from the diagram, and does. */
+  readonly isDifference?: boolean | undefined;
   /** `entry-status`: it advises to leave failed requests out. `unreached`: it names arrows that this trace did not check. `uncounted`: a drawn number of replicas was not compared. */
   readonly topic?: 'entry-status' | 'unreached' | 'uncounted' | undefined;
 }

@@ -3,6 +3,7 @@ import { pick } from '../../../core/base/collections/index.ts';
 import { RECORDED_TEXT, type Attribute, type SourcedEvent, type TraceEvent } from '../../../core/trace/index.ts';
 import { isNamed, kindNamed, KINDS, type Message } from './message.ts';
 import { outcomeOf } from './replies.ts';
+import { TIMER_SYNC } from './timer-syncs.ts';
 import { namespaceOf, valuesOf } from './values.ts';
 
 /** `OBJECTS` is the path of the resource, `KEY` the object's key in the store, and `TYPE` that of a watch event. */
@@ -80,6 +81,7 @@ function eventOf(message: Message, content: Content, namespace: string | undefin
     ...Object.fromEntries(KINDS.map((kind) => [`k8s.${kind}.name`, message.names[kind]])),
     'k8s.namespace.name': namespace,
     ...content.attributes,
+    [TIMER_SYNC]: message.timerSync,
     'recorded.from': event.from,
     'recorded.to': event.to,
     [RECORDED_TEXT]: recordedText(message),

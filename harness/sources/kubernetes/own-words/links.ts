@@ -10,7 +10,7 @@ const OPEN_CALLS_MAX = 2000;
 
 /** Sets `isReply` and `cause`, and completes `names`. */
 export function linkMessages(messages: readonly Message[]): void {
-  const linker = new Linker();
+  const linker = new Linker(messages);
   for (const message of messages) linker.add(message);
   // A request may learn its name from its reply, when its write has already been linked.
   for (const message of messages) if (message.cause !== undefined) shareObject(message, message.cause);
@@ -28,7 +28,15 @@ class Linker {
   /** By object: the latest request to change it. */
   readonly #latest = new Map<string, Message>();
 
+  readonly #messages: readonly Message[];
+  #addedCount = 0;
+
+  constructor(messages: readonly Message[]) {
+    this.#messages = messages;
+  }
+
   add(message: Message): void {
+    this.#addedCount++;
     if (!this.#takeReply(message)) this.#takeMessage(message);
     this.#context.add(message);
   }
@@ -42,7 +50,7 @@ class Linker {
     if (evidence === 'none') return false;
     const open = this.#callsFrom(message.to.name, message.from.name);
     const calls = this.#candidates(message, open, message.sourced.event.replyTo);
-    const call = calls.at(-1) ?? this.#replied.get(replyKey(message));
+    const call = this.#mostUrgentWrite(calls) ?? calls.at(-1) ?? this.#replied.get(replyKey(message));
     if (call === undefined && evidence === 'direction') return false;
     message.isAmbiguous = areRivals(calls);
     // The answer to a watch or a poll is the notification.
@@ -50,6 +58,20 @@ class Linker {
     message.action = message.isReply ? undefined : 'watch';
     if (call !== undefined && message.isReply && !message.isAmbiguous) this.#answer(call, message, open);
     return true;
+  }
+
+  /**
+   * Writes of one object overlap if a watcher overtakes the store's reply, and their replies look alike. If any pairing
+   * lets each request wait for its write, then so does the one that serves the request which is answered first.
+   */
+  #mostUrgentWrite(calls: readonly Message[]): Message | undefined {
+    const writes = calls.filter(({ to, cause }) => to.role === 'etcd' && cause && !this.#answered.has(cause));
+    if (writes.length < 2) return undefined;
+    for (const later of this.#messages.slice(this.#addedCount, this.#addedCount + OPEN_CALLS_MAX)) {
+      const write = writes.find((one) => later.to.name === one.cause?.from.name && objectKey(later) === objectKey(one));
+      if (write !== undefined && replyEvidence(later) !== 'none') return write;
+    }
+    return undefined;
   }
 
   #answer(call: Message, reply: Message, open: Message[]): void {

@@ -38,6 +38,11 @@ export interface Message {
   /** It may be about any of several objects. */
   isAmbiguous?: boolean;
   watchType?: 'ADDED' | 'MODIFIED' | 'DELETED';
+  /**
+   * Set for the hand-over and the list of a sync that no notification has caused. `working`: a list that the controller
+   * acted on. `unnotified`: the controller has handled no notification of the last change, so nothing excuses the sync.
+   */
+  timerSync?: 'idle' | 'working' | 'unnotified' | undefined;
 }
 
 /** The participant that a name such as `kubelet-1` stands for. In a trace, a node is its kubelet. */

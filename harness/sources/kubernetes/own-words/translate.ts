@@ -7,6 +7,7 @@ import { isNamed, messagesOf, type Message } from './message.ts';
 import { readObjects } from './objects.ts';
 import { addOwners, addOwnWrites, separateNamesakes } from './owners.ts';
 import { isInOwnWords } from './recognize.ts';
+import { readTimerSyncs } from './timer-syncs.ts';
 import { readVerbs, settleVerbs } from './verbs.ts';
 import { readWatches } from './watches.ts';
 
@@ -20,6 +21,7 @@ const PASSES = [
   addOwners,
   addOwnWrites,
   readWatches,
+  readTimerSyncs,
 ];
 
 /** The messages of a trace, and the event of each. */

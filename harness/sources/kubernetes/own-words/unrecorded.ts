@@ -9,15 +9,11 @@ const IS_RUNNING = 'k8s.pod.phase == "Running"';
 const IS_NO_ERROR = 'label != "error"';
 const STATUS_CODES = /^status == 2\d\d(?: \|\| status == \d+)*$/;
 
-const relaxed = new WeakMap<Contract, Contract>();
-
-/** The contract for this trace. A phase or a status that is recorded must still be the right one. */
-export function withoutUnrecorded(contract: Contract, { events }: Events): Contract {
-  if (events[0] === undefined || !isTranslated(events[0].event)) return contract;
-  const own = relaxed.get(contract) ?? { ...withOurNames(contract), messages: contract.messages.map(relax) };
-  relaxed.set(contract, own);
-  return own;
-}
+/** A phase or a status that is recorded must still be the right one. */
+export const withoutUnrecorded = (contract: Contract): Contract => ({
+  ...withOurNames(contract),
+  messages: contract.messages.map(relax),
+});
 
 /** The vocabulary wrote the conditions and the translation the attributes, so a missing name is no typo of the user's. */
 const withOurNames = (contract: Contract): Contract =>

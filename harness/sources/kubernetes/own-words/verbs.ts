@@ -72,8 +72,12 @@ function settleObject(message: Message): void {
   if (from.name !== 'ReplicaSetController') return;
   if (action === 'create' || action === 'delete') message.kind = 'pod';
   if (action === 'list') message.names = { ...(names.replicaset !== undefined && { replicaset: names.replicaset }) };
-  if (action === 'list') message.kind = 'replicaset';
+  if (action === 'list') message.kind = listsWorkloads(message) ? 'other' : 'replicaset';
 }
+
+/** A periodic loop lists the ReplicaSets themselves before it lists the pods of each. */
+const listsWorkloads = (message: Message): boolean =>
+  message.names.replicaset === undefined && /^(?!.*\bpods?\b).*\breplica ?sets\b/.test(wordsIn(message));
 
 /** `pods.get` has a plural, but reads one pod. */
 const isGetOfPod = (message: Message): boolean =>

@@ -1,17 +1,31 @@
 /** Reads a diagram in the words of Kubernetes, and adds the exceptions and runs that go with them. */
 import type { Sources, Vocabulary } from '../../../core/contract/compile/sources.ts';
+import type { CompileOptions } from '../../../core/contract/index.ts';
 import type { Contract } from '../../../core/contract/types.ts';
 import { withVocabulary } from './entries.ts';
 import { sharedExceptions } from './exceptions.ts';
 import { withFlow, type DiagramReading } from './flow.ts';
+import { overtakingNotes } from './overtaking.ts';
 import { readingsOf } from './readings.ts';
 
 /** A list of steps has no arrows to read, and gets only the exceptions. */
-export const readKubernetes: Vocabulary['read'] = (own, content, diagram) => {
-  const { meanings, situations, ...read } =
-    diagram.dialect === 'steps' ? { ...own, meanings: [], situations: [] } : withVocabulary(own, content, diagram);
-  return { ...read, withRules: (contract, sources) => withRules(contract, sources, { meanings, situations }) };
-};
+export const readKubernetes =
+  (options: CompileOptions): Vocabulary['read'] =>
+  (own, content, diagram) => {
+    const { meanings, situations, ...read } =
+      diagram.dialect === 'steps' ? { ...own, meanings: [], situations: [] } : withVocabulary(own, content, diagram);
+    return {
+      ...read,
+      withRules: (contract, sources) =>
+        withOvertakingNotes(withRules(contract, sources, { meanings, situations }), sources, options),
+    };
+  };
+
+/** An order that the user has given holds as it is, and so does the diagram with `--no-errata`. */
+function withOvertakingNotes(contract: Contract, { content }: Sources, options: CompileOptions): Contract {
+  if ((options.order ?? content.order) !== undefined || options.errata === false) return contract;
+  return { ...contract, notes: [...contract.notes, ...overtakingNotes(contract)] };
+}
 
 /** Adds the vocabulary's exceptions and, unless the binding says what an instance is, its runs. */
 function withRules(own: Contract, sources: Sources, reading: DiagramReading): Contract {
