@@ -62,15 +62,19 @@ export async function interruptible<T>(work: (interruption: Interruption) => Pro
   }
 }
 
-/** Like `interruptible`, but exits if the clean-up takes longer than the grace period. */
-export function interruptibleWithDeadline<T>(io: Io, work: (interruption: Interruption) => Promise<T>): Promise<T> {
+/** Like `interruptible`, but exits if the clean-up takes longer than the grace period and `extraMs`. */
+export function interruptibleWithDeadline<T>(
+  io: Io,
+  work: (interruption: Interruption) => Promise<T>,
+  extraMs = 0,
+): Promise<T> {
   let deadline: NodeJS.Timeout | undefined;
   return interruptible(async (interruption) => {
     const giveUp = (): void => {
       io.err(`asdrawn: interrupted; ${overdueText('the system')}, so its processes or objects may remain\n`);
       process.exit(interruption.code());
     };
-    interruption.signal.addEventListener('abort', () => (deadline = setTimeout(giveUp, graceMs())));
+    interruption.signal.addEventListener('abort', () => (deadline = setTimeout(giveUp, graceMs() + extraMs)));
     return work(interruption);
   }).finally(() => {
     clearTimeout(deadline);

@@ -52,7 +52,7 @@ together('the correct plane passes', () =>
 );
 
 for (const [bug, smallest] of [
-  ['one-short', /smallest failure: creating a ReplicaSet, replicas: 4, no delays/],
+  ['one-short', /line 28 creates pods.*smallest failure: creating a ReplicaSet, replicas: 4, no delays/s],
   ['impatient-kubelet', /smallest failure: creating a ReplicaSet, replicas: 1, slow Docker → Kubelet/],
 ] as const)
   together(`${bug} is reported with its smallest scenario, which fails again`, () =>

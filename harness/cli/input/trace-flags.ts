@@ -8,6 +8,8 @@ import { flagsText } from '../shell-word.ts';
 /** The parsed options for native traces and trace endpoints. */
 export interface NativeTraceFlags {
   readonly header?: Readonly<Record<string, string>>;
+  /** By name: each header as a printed command may repeat it, without its secret. */
+  readonly shownHeaders?: Readonly<Record<string, string>>;
   /** Milliseconds. */
   readonly timeout?: number;
   readonly timeUnit?: TimeUnit;
@@ -88,7 +90,15 @@ function parseHeader(text: string, command: Command): Record<string, string> {
     .trim();
   if (/[^\t\x20-\x7e\x80-\xff]/.test(value))
     command.error(`error: the value of --header ${name} contains a line break or another character that HTTP forbids`);
+  const { shownHeaders } = command.opts<NativeTraceFlags>();
+  command.setOptionValue('shownHeaders', { ...shownHeaders, [name.toLowerCase()]: shownHeader(name, template.trim()) });
   return { [name.toLowerCase()]: value };
+}
+
+/** A value that was written out is replaced by a variable, which the user must set. */
+function shownHeader(name: string, template: string): string {
+  const isVariable = /^(?:(?:[Bb]earer|[Bb]asic|[Tt]oken) )?\$(?:\{\w+\}|[A-Z_][A-Z\d_]*)$/.test(template);
+  return `${name}: ${isVariable ? template : `\${${name.toUpperCase().replace(/\W/g, '_')}}`}`;
 }
 
 const TIMEOUT_MAX_MS = 24 * 3_600_000;

@@ -38,6 +38,7 @@ import { judgementFlags } from '../../cli/judgement-flags.ts';
 import { withShippedSpecs } from './target/default-specs.ts';
 import { printDiagnostics } from '../../cli/print-diagnostics.ts';
 import { gridCommand, type GridFlags } from './grid/command.ts';
+import { isAboutControlPlane, NO_CONTROL_PLANE } from './grid/subject.ts';
 import { report, reportFiles } from '../../cli/write-reports.ts';
 
 export type ConformanceOptions = GridFlags;
@@ -85,6 +86,7 @@ const isGridAlone = ({ grid, level, scenario, replay }: Partial<ConformanceOptio
 
 async function runCommand(inputs: Omit<Context, 'system'>, mode: { readonly isGridAlone: boolean }): Promise<number> {
   const { io, options, loaded } = inputs;
+  if (options.grid === true && !loaded.specs.some(isAboutControlPlane)) return fail(io, NO_CONTROL_PLANE);
   const scenario = await loadScenario(io, options);
   if (!('steps' in scenario)) return fail(io, scenario);
   const blocked = await blockedOutput(loaded, options);

@@ -5,7 +5,7 @@ import type { RunResult } from '../../report/index.ts';
 import type { Filled } from './fill.ts';
 import { failingVerdict, mergeVerdicts } from './merge-verdicts.ts';
 import type { Player } from './player.ts';
-import { bySize, mostReliable } from './smallest.ts';
+import { bySize, candidatesAmong } from './smallest.ts';
 import { resultOf, whereItHolds } from './sometimes.ts';
 import type { Cell, Row } from './types.ts';
 import { isFailure } from './verdicts.ts';
@@ -17,7 +17,7 @@ export interface DiagramGrid {
   /** Where the diagram holds, such as `holds for 2 replicas, fails for 1`. */
   readonly summary: string;
   readonly smallestFailure?: Cell;
-  /** Whether that scenario failed again when it was played alone. */
+  /** Whether that scenario failed again when it was played alone. Unknown if the grid ended early. */
   readonly failsAgain?: boolean;
   /** The operations that the system cannot perform, each with the reason. */
   readonly notPlayed: readonly string[];
@@ -30,8 +30,7 @@ export interface DiagramGrid {
 export async function conclude(filled: Filled, player: Player): Promise<DiagramGrid> {
   const rows = [...filled.rows, ...filled.generated];
   const cells = rows.flatMap((row) => row.cells);
-  const failures = cells.filter(({ verdict }) => isFailure(verdict));
-  const smallest = player.stage.isSimulated ? failures.toSorted(bySize)[0] : mostReliable(failures);
+  const { smallest, ...repetition } = await chooseFailure(filled, cells, player);
   const notPlayed = player.notPlayed(filled.contract);
   const verdict = await (smallest === undefined
     ? passingVerdict(filled, cells, notPlayed)
@@ -46,8 +45,26 @@ export async function conclude(filled: Filled, player: Player): Promise<DiagramG
     })),
   };
   if (smallest === undefined) return { ...result, summary: 'no scenario contradicts the diagram' };
-  const failsAgain = cells.length === 1 || (await player.failsAgain(filled.contract, smallest));
-  return { ...result, smallestFailure: smallest, failsAgain, summary: whereItHolds(rows, violation) };
+  return { ...result, smallestFailure: smallest, ...repetition, summary: whereItHolds(rows, violation) };
+}
+
+/** Prefers a failure that its replay command will show. */
+async function chooseFailure(
+  { contract }: Filled,
+  cells: readonly Cell[],
+  player: Player,
+): Promise<{ readonly smallest: Cell | undefined; readonly failsAgain?: boolean }> {
+  const failures = cells.filter(({ verdict }) => isFailure(verdict));
+  if (player.stage.isSimulated || cells.length === 1)
+    return { smallest: failures.toSorted(bySize)[0], failsAgain: true };
+  const candidates = candidatesAmong(failures);
+  for (const smallest of candidates) {
+    // One more failure could be jitter too.
+    const failsAgain = (await player.failsAgain(contract, smallest)) && (await player.failsAgain(contract, smallest));
+    if (failsAgain === undefined) return { smallest };
+    if (failsAgain) return { smallest, failsAgain };
+  }
+  return { smallest: candidates[0], failsAgain: false };
 }
 
 async function passingVerdict(

@@ -51,7 +51,7 @@ export async function fillGrid(
   for (const [at, contract] of contracts.entries()) {
     options.onPhase(`replica counts of diagram ${at + 1} of ${contracts.length}`);
     const plan = await new Planner(contract, player).plan();
-    sheets.push({ ...plan, routes: await routesOf(contract, plan.own, player), played: [...plan.own] });
+    sheets.push({ ...plan, routes: await player.routesOf(contract, plan.own), played: [...plan.own] });
   }
   const columns = columnsOf(sheets, player, options);
   for (const [at, column] of columns.entries()) {
@@ -76,13 +76,9 @@ export async function fillGrid(
 /** Plays one square. A scenario without delays comes first, which shows the names of the routes. */
 export async function fillSquare(contract: Contract, player: Player, square: Square): Promise<Filled> {
   const plain = await player.cell(contract, { ...square, schedule: PLAIN });
-  if (plain !== undefined && square.schedule !== PLAIN) await routesOf(contract, [{ ...square, cell: plain }], player);
+  if (plain !== undefined && square.schedule !== PLAIN) await player.routesOf(contract, [{ cell: plain }]);
   const cell = await player.cell(contract, square);
   return { contract, rows: rowsOf(cell === undefined ? [] : [{ ...square, cell }]), generated: [] };
-}
-
-async function routesOf(contract: Contract, trials: readonly Trial[], { stage }: Player): Promise<readonly string[]> {
-  return stage.routesOf(contract, await Promise.all(trials.map(({ cell }) => cell.recording())));
 }
 
 function columnsOf(

@@ -1,7 +1,8 @@
 export type { DiagramGrid } from './conclude.ts';
 export { countsIn, namedSizes } from './operations.ts';
-export { playGrid, type GridOptions, type GridResult } from './play-grid.ts';
+export { playGrid, playUntilStopped, type GridOptions, type GridResult } from './play-grid.ts';
 export { GENERAL_ID } from './player.ts';
 export { delaysText } from './schedules.ts';
 export type { Cell, GridServer } from './types.ts';
 export { isFailure, problemsOf, quickCheck } from './verdicts.ts';
+export { CLEAN_UP_MS } from './types.ts';

@@ -2,7 +2,7 @@
 import { arrowsForCoverage } from '../../core/checker/summary/call-statuses.ts';
 import { coverageOf } from '../../core/checker/summary/coverage.ts';
 import type { Contract } from '../../core/contract/index.ts';
-import { withArrows, withoutNotes, type ArrowVerdict, type SpecVerdict } from '../../core/verdict/index.ts';
+import { withArrows, withNotes, withoutNotes, type ArrowVerdict, type SpecVerdict } from '../../core/verdict/index.ts';
 import type { Cell } from './types.ts';
 import { explainedVerdict } from './verdicts.ts';
 
@@ -26,9 +26,13 @@ export async function mergeVerdicts(contract: Contract, cells: readonly Cell[]):
     ),
   );
   const instances = verdicts.filter(({ outcome }) => outcome === 'conforms').flatMap((verdict) => verdict.instances);
+  const differences = verdicts.flatMap(({ notes = [] }) => notes.filter(({ isDifference }) => isDifference));
+  const distinct = new Map(differences.map((note) => [note.text, note]));
+  for (const text of shown.remarks) distinct.delete(text);
+  const noted = withNotes(shown, [...distinct.values()]);
   return {
     // The merged arrows say which of them no scenario has reached.
-    ...withArrows(withoutNotes(shown, 'unreached'), arrows),
+    ...withArrows(withoutNotes(noted, 'unreached'), arrows),
     coverage: coverageOf(contract, arrowsForCoverage(arrows), instances),
     unlisted: instances.length - shown.instances.length,
   };

@@ -116,7 +116,9 @@ export class Planner {
     await this.#player.prepare(rows);
     const played: Trial[] = [];
     for (const { operation, size } of rows) played.push(...(await this.#try(operation, size)));
-    return played;
+    // A grid that has stopped keeps the trials that it has.
+    const isLost = ({ cell }: Trial): boolean => played.every((one) => one.cell.id !== cell.id);
+    return this.#player.stoppedBy === undefined ? played : [...played, ...trials.filter(isLost)];
   }
 
   /** No trial if the operation cannot be performed. */

@@ -1,6 +1,7 @@
 /** Checks a control plane against diagrams, for many replica counts and timings. */
+import { FuzzError } from '../../core/base/diagnostics/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
-import { judgeRun, type Outcome } from '../../core/verdict/index.ts';
+import { judgeRun, withFinding, type Outcome } from '../../core/verdict/index.ts';
 import type { Condition, Level, Scenario, SystemUnderTest } from '../scenario-runner/index.ts';
 import { conclude, type DiagramGrid } from './conclude.ts';
 import { fillGrid, fillSquare, type Filled } from './fill.ts';
@@ -43,6 +44,8 @@ export interface GridResult extends StageReport {
   readonly broken: Cell | undefined;
   /** One condition of interest for each invariant that was put to the test. */
   readonly reached: readonly Condition[];
+  /** Why the grid ended early, if it did. No diagram conforms then. */
+  readonly stoppedBy?: Error | undefined;
 }
 
 /** Longer than a pod takes to start, so that everything which does not wait for the slow route overtakes it. */
@@ -50,9 +53,16 @@ const SLOW_MS = { simulated: 200, real: 150 };
 
 /**
  * Plays what the diagrams draw, for 0 to 5 replicas and under each schedule. Throws `FuzzError` if the system cannot be
- * used. The delays are ended and the objects deleted in any case.
+ * used; its `result` then has what was played before. The delays are ended and the objects deleted in any case.
  */
 export async function playGrid(options: GridOptions): Promise<GridResult> {
+  const { stoppedBy, ...result } = await playUntilStopped(options);
+  if (stoppedBy === undefined) return result;
+  throw stoppedBy instanceof FuzzError ? Object.assign(stoppedBy, { result }) : stoppedBy;
+}
+
+/** Like `playGrid`, but returns the results so far if the system fails or the signal fires. */
+export async function playUntilStopped(options: GridOptions): Promise<GridResult> {
   const stage = await openStage(options);
   try {
     return { ...(await playOn(stage, options)), ...(await stage.close()) };
@@ -72,18 +82,25 @@ async function openStage(options: GridOptions): Promise<Stage> {
 }
 
 async function playOn(stage: Stage, options: GridOptions): Promise<Omit<GridResult, keyof StageReport>> {
-  const { seed = 1, level, onProgress } = options;
+  const { seed = 1, level, signal, onProgress } = options;
   let phase = 'replay';
-  const player = new Player(stage, { level, onPlayed: () => onProgress?.(phase) });
+  const player = new Player(stage, { level, signal, onPlayed: () => onProgress?.(phase) });
   const filled = await fill(player, { ...options, seed }, (next) => {
     phase = next;
   });
-  const diagrams: DiagramGrid[] = [];
-  for (const one of filled) diagrams.push(await conclude(await withGeneral(one, player, options), player));
+  const concluded: DiagramGrid[] = [];
+  for (const one of filled) concluded.push(await conclude(await withGeneral(one, player, options), player));
+  const { stoppedBy } = player;
+  const diagrams = stoppedBy === undefined ? concluded : concluded.map((one) => asUnfinished(one, stoppedBy));
   const cells = diagrams.flatMap(({ rows }) => rows.flatMap((row) => row.cells));
   const [broken = player.firstBroken] = cells.filter(({ problems }) => problems.length > 0).sort(bySize);
   const outcome = await outcomeOf(diagrams, broken);
-  return { outcome, seed, diagrams, broken, reached: [...player.reached.values()] };
+  return { outcome, seed, diagrams, broken, reached: [...player.reached.values()], stoppedBy };
+}
+
+function asUnfinished(diagram: DiagramGrid, stoppedBy: Error): DiagramGrid {
+  const text = `the grid ended early: ${stoppedBy instanceof FuzzError ? stoppedBy.message : 'it was interrupted'}`;
+  return { ...diagram, verdict: withFinding(diagram.verdict, { kind: 'missing-evidence', text }) };
 }
 
 async function fill(
@@ -121,7 +138,7 @@ async function withGeneral(
 ): Promise<Filled> {
   if (general === undefined || !player.stage.isSimulated || replay !== GENERAL_ID) return filled;
   const cell = await player.generalCell(filled.contract, general);
-  if (namedSizes(filled.contract) !== undefined) return filled;
+  if (cell === undefined || namedSizes(filled.contract) !== undefined) return filled;
   const row = { operation: 'the conformance scenario', replicas: 'several', cells: [cell] };
   return { ...filled, rows: [...filled.rows, row] };
 }

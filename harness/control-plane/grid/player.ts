@@ -3,7 +3,7 @@ import { getOrCompute, groupBy } from '../../core/base/collections/index.ts';
 import { FuzzError } from '../../core/base/diagnostics/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import { operationName } from '../../sources/kubernetes/situations/index.ts';
-import { isStepInLevel, type Condition, type Level, type Scenario } from '../scenario-runner/index.ts';
+import { asError, isStepInLevel, type Condition, type Level, type Scenario } from '../scenario-runner/index.ts';
 import { PLAIN, type Schedule } from './schedules.ts';
 import { idOf, scenarioOf } from './squares.ts';
 import type { Cell, NotPlayed, Recording, Square, Stage } from './types.ts';
@@ -16,6 +16,7 @@ const NO_RESULT = 'a stage yields a result for each scenario';
 
 export interface PlayerOptions {
   readonly level?: Level | undefined;
+  readonly signal?: AbortSignal | undefined;
   readonly onPlayed: () => void;
 }
 
@@ -32,8 +33,10 @@ export class Player {
   readonly reached = new Map<string, Condition>();
   /** The first scenario that got stuck or broke an invariant. */
   firstBroken: Cell | undefined;
+  /** Why the grid has ended early. Nothing is played from then on, and the results so far remain. */
+  stoppedBy: Error | undefined;
   readonly #options: PlayerOptions;
-  readonly #results = new Map<string, Promise<Recording | NotPlayed>>();
+  readonly #results = new Map<string, Promise<Recording | NotPlayed | undefined>>();
   readonly #lacks = new Map<Contract, Map<string, string>>();
 
   constructor(stage: Stage, options: PlayerOptions) {
@@ -44,7 +47,8 @@ export class Player {
   /** Plays a square alone. Undefined if the system cannot perform it. */
   async cell(contract: Contract, square: Square): Promise<Cell | undefined> {
     const id = idOf(square);
-    const result = await getOrCompute(this.#results, id, () => this.#playAlone(scenarioOf(square), square.schedule));
+    const result = await getOrCompute(this.#results, id, () => this.#tryAlone(scenarioOf(square), square.schedule));
+    if (result === undefined) return undefined;
     if (!('lack' in result)) return this.#check(contract, { id, schedule: square.schedule }, result);
     const lacks = getOrCompute(this.#lacks, contract, () => new Map<string, string>());
     lacks.set(operationName(square.operation), result.lack);
@@ -56,32 +60,41 @@ export class Player {
     const squares = rows
       .map((row) => ({ ...row, schedule: PLAIN }))
       .filter((square) => !this.#results.has(idOf(square)));
-    const results: (Recording | NotPlayed)[] = [];
-    for await (const result of this.stage.play(squares.map(scenarioOf), PLAIN)) {
-      this.#options.onPlayed();
-      results.push(result);
-    }
-    for (const square of squares) {
-      const result = results.shift();
-      if (result === undefined) throw new Error(NO_RESULT);
-      this.#results.set(idOf(square), Promise.resolve(result));
-    }
+    await this.#unlessStopped(async () => {
+      for await (const result of this.stage.play(squares.map(scenarioOf), PLAIN)) {
+        this.#options.onPlayed();
+        const square = squares.shift();
+        if (square === undefined) throw new Error(NO_RESULT);
+        this.#results.set(idOf(square), Promise.resolve(result));
+      }
+    });
   }
 
-  /** Whether a failed scenario fails again when it is played alone, as its replay command does. */
-  async failsAgain(contract: Contract, { scenario, schedule }: Cell): Promise<boolean> {
-    if (this.stage.isSimulated) return true;
-    return isFailure(squareVerdict(contract, recordingOf(await this.#playAlone(scenario, schedule))));
+  /** Whether a failed scenario fails again when it is played alone, as its replay command does. Undefined after a stop. */
+  async failsAgain(contract: Contract, { scenario, schedule }: Cell): Promise<boolean | undefined> {
+    return this.#unlessStopped(async () =>
+      isFailure(squareVerdict(contract, recordingOf(await this.#playAlone(scenario, schedule)))),
+    );
   }
 
   /** Plays the fixed scenario. */
-  async generalCell(contract: Contract, scenario: Scenario): Promise<Cell> {
-    const result = await getOrCompute(this.#results, GENERAL_ID, () => this.#playAlone(scenario, PLAIN));
-    return this.#check(contract, { id: GENERAL_ID, schedule: PLAIN }, recordingOf(result));
+  async generalCell(contract: Contract, scenario: Scenario): Promise<Cell | undefined> {
+    const result = await getOrCompute(this.#results, GENERAL_ID, () => this.#tryAlone(scenario, PLAIN));
+    return result && this.#check(contract, { id: GENERAL_ID, schedule: PLAIN }, recordingOf(result));
+  }
+
+  /** The routes to delay for a diagram with these scenarios. */
+  async routesOf(contract: Contract, trials: readonly { readonly cell: Cell }[]): Promise<readonly string[]> {
+    const recordings = await Promise.all(trials.map(({ cell }) => cell.recording()));
+    return (await this.#unlessStopped(() => this.stage.routesOf(contract, recordings))) ?? [];
   }
 
   /** Plays squares that have this schedule, and that the system has performed under another. */
   async column(requests: readonly Request[], schedule: Schedule): Promise<void> {
+    await this.#unlessStopped(() => this.#playColumn(requests, schedule));
+  }
+
+  async #playColumn(requests: readonly Request[], schedule: Schedule): Promise<void> {
     const groups = [...groupBy(requests, ({ square }) => idOf(square)).values()];
     const scenarios = groups.flatMap((group) => group.slice(0, 1)).map(({ square }) => scenarioOf(square));
     for await (const result of this.stage.play(scenarios, schedule)) {
@@ -100,6 +113,24 @@ export class Player {
 
   #replayer(square: Square): Cell['recording'] {
     return async () => recordingOf(await this.#playAlone(scenarioOf(square), square.schedule));
+  }
+
+  async #unlessStopped<Result>(play: () => Promise<Result>): Promise<Result | undefined> {
+    if (this.stoppedBy !== undefined) return undefined;
+    const { signal } = this.#options;
+    try {
+      signal?.throwIfAborted();
+      return await play();
+    } catch (error) {
+      if (signal?.aborted === true) this.stoppedBy = asError(signal.reason);
+      else if (error instanceof FuzzError) this.stoppedBy = error;
+      else throw error;
+      return undefined;
+    }
+  }
+
+  #tryAlone(scenario: Scenario, schedule: Schedule): Promise<Recording | NotPlayed | undefined> {
+    return this.#unlessStopped(() => this.#playAlone(scenario, schedule));
   }
 
   async #playAlone(scenario: Scenario, schedule: Schedule): Promise<Recording | NotPlayed> {

@@ -1,3 +1,4 @@
+import { groupsOf } from '../../core/base/collections/index.ts';
 import { countsIn } from './operations.ts';
 import type { Cell } from './types.ts';
 
@@ -16,12 +17,31 @@ export function bySize(one: Cell, other: Cell): number {
 }
 
 /**
- * The failure to report. A server's own jitter can lose a race under any schedule, and such a square would not fail
+ * A server's own jitter can lose a race under any schedule, and such a square would not fail
  * again. So the schedules with most failures come first, and among them those with fewest delays.
  */
-export function mostReliable(failures: readonly Cell[]): Cell | undefined {
+function byReliability(failures: readonly Cell[]): readonly Cell[] {
   const simple = failures.filter(({ schedule }) => Object.keys(schedule.delaysMs).length <= 1);
   const countOf = ({ schedule }: Cell): number =>
     simple.filter((cell) => cell.verdict.outcome === 'violates' && cell.schedule.name === schedule.name).length;
-  return failures.toSorted((one, other) => countOf(other) - countOf(one) || bySize(one, other))[0];
+  return failures.toSorted((one, other) => countOf(other) - countOf(one) || bySize(one, other));
+}
+
+const CANDIDATES_MAX = 6;
+
+/**
+ * The failures to play again, until one repeats: the likeliest, then the smallest of the row with most failures, then the
+ * smallest and the largest of each schedule.
+ */
+export function candidatesAmong(failures: readonly Cell[]): readonly Cell[] {
+  const violations = failures.filter(({ verdict }) => verdict.outcome === 'violates');
+  const sorted = byReliability(violations.length > 0 ? violations : failures);
+  const rows = groupsOf(sorted, ({ id }) => id.split('/')[0]).toSorted((one, other) => other.length - one.length);
+  const columns = groupsOf(sorted, ({ schedule }) => schedule.name);
+  const candidates = new Set([
+    ...sorted.slice(0, 1),
+    ...rows.slice(0, 1).flatMap((row) => row.toSorted(bySize).slice(0, 1)),
+    ...columns.flatMap((column) => [column[0], ...column.slice(-1)]),
+  ]);
+  return [...candidates].slice(0, CANDIDATES_MAX);
 }

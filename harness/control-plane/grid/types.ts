@@ -4,6 +4,9 @@ import type { Played, Scenario } from '../scenario-runner/index.ts';
 import type { Operation, Size } from '../../sources/kubernetes/situations/index.ts';
 import type { Schedule } from './schedules.ts';
 
+/** The longest time for ending the delays and deleting the objects. */
+export const CLEAN_UP_MS = 10_000;
+
 /** A control plane that is already running: the base URL of its API, and its trace endpoint. */
 export interface GridServer {
   readonly target: string;

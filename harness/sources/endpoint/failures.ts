@@ -23,7 +23,7 @@ const STATUS_HINTS: ReadonlyMap<number, string> = new Map([
 ]);
 
 function causeOf(status: number): Failure['cause'] {
-  if (status >= 500 || [408, 425, 429].includes(status)) return 'temporary';
+  if (status >= 500 || [408, 409, 425, 429].includes(status)) return 'temporary';
   return [400, 404, 405, 406, 416, 422].includes(status) ? 'not-understood' : undefined;
 }
 
@@ -32,7 +32,7 @@ export const badStatus = (source: string, status: number): Failure =>
   status === 410
     ? {
         code: 'TRC210',
-        message: `${source} no longer holds the requested events (410 Gone)`,
+        message: `GET ${source} returned 410: it no longer holds the requested events`,
         hint: 'make the system keep more events, or start the check earlier',
       }
     : {

@@ -1,13 +1,13 @@
 // Requests pages of a trace. It uses node:http, because fetch accepts a truncated gzip body without an error, and
 // forwards custom headers to other origins.
-import { get as httpGet, type IncomingMessage } from 'node:http';
-import { get as httpsGet } from 'node:https';
+import type { IncomingMessage } from 'node:http';
 import { pipeline } from 'node:stream';
 import { createBrotliDecompress, createUnzip } from 'node:zlib';
 import { maskText } from '../../core/base/secrets/index.ts';
 import type { Finding } from '../../core/trace/findings.ts';
 import { badStatus, type Failure, interrupted, notATrace, timedOut, tooBig, transportFailure } from './failures.ts';
 import { type NextLink, nextLinkIn } from './next-link.ts';
+import { retryAfterMsOf, sendRequest } from './request.ts';
 import type { FetchTraceOptions } from './types.ts';
 
 export const TIMEOUT_MS = 10_000;
@@ -104,7 +104,7 @@ interface Answer {
 
 async function readAnswer({ response, url }: Answer, target: Target, bytesMax: number, sink: PageSink): Promise<Page> {
   const { headers, statusCode = 0 } = response;
-  const retryAfterMs = parseRetryAfter(headers['retry-after']);
+  const retryAfterMs = retryAfterMsOf(response);
   if (![200, 204, 304].includes(statusCode)) return { failure: badStatus(target.source, statusCode), retryAfterMs };
   const failure = statusCode === 200 ? await readBody(response, target, bytesMax, sink) : null;
   if (failure !== null) return { failure, retryAfterMs: null };
@@ -117,23 +117,14 @@ async function get(first: URL, target: Target, signal: AbortSignal): Promise<Ans
   const { origin } = new URL(target.source);
   let url = first;
   for (let redirects = 0; redirects <= REDIRECTS_MAX; redirects++) {
-    const send = url.protocol === 'https:' ? httpsGet : httpGet;
     const headers = { ...DEFAULT_HEADERS, ...(url.origin === origin ? target.headers : {}) };
-    const response = await new Promise<IncomingMessage>((resolve, reject) => {
-      send(url, { headers: { connection: 'close', ...headers }, signal }, resolve).on('error', reject);
-    });
+    const response = await sendRequest(url, { headers, signal });
     const { location } = response.headers;
     if (location === undefined || !REDIRECTS.has(response.statusCode)) return { response, url };
     response.destroy();
     url = new URL(location, url);
   }
   throw new Error(`more than ${REDIRECTS_MAX} redirects`);
-}
-
-/** Seconds or an HTTP date (RFC 9110, section 10.2.3). */
-function parseRetryAfter(header = ''): number | null {
-  const ms = /^\d+(?:\.\d+)?$/.test(header) ? Number(header) * 1000 : Date.parse(header) - Date.now();
-  return Number.isNaN(ms) ? null : Math.max(0, ms);
 }
 
 function decompressed(response: IncomingMessage): AsyncIterable<Buffer> {

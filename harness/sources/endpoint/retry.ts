@@ -1,5 +1,7 @@
+import type { IncomingMessage } from 'node:http';
 import { setTimeout } from 'node:timers/promises';
-import type { Page } from './http.ts';
+import type { Failure } from './failures.ts';
+import { retryAfterMsOf } from './request.ts';
 import type { Clock, PollTraceOptions } from './types.ts';
 
 /** The pause between polls, and the shortest one after `Retry-After`. */
@@ -14,15 +16,20 @@ export const SYSTEM_CLOCK: Clock = {
 /** The pauses before the second and each later attempt, if the server asks for none. */
 const BACKOFF_MS = [100, 300, 900];
 
+interface Attempt {
+  readonly failure: Pick<Failure, 'cause'> | null;
+  readonly retryAfterMs: number | null;
+}
+
 /**
  * Repeats a request after a temporary failure, as long as the wait ends before the deadline. Waits that the server asks
  * for with `Retry-After` have no other limit.
  */
-export async function withRetries(
-  request: () => Promise<Page>,
+export async function withRetries<Result extends Attempt>(
+  request: () => Promise<Result>,
   deadline: number,
   { clock = SYSTEM_CLOCK, signal }: PollTraceOptions,
-): Promise<Page> {
+): Promise<Result> {
   const backoff = [...BACKOFF_MS];
   for (;;) {
     const page = await request();
@@ -31,4 +38,22 @@ export async function withRetries(
     if (pauseMs === undefined || clock.now() + pauseMs >= deadline) return page;
     await clock.wait(pauseMs, signal);
   }
+}
+
+/** Repeats a request that gets one of these statuses, for at most `timeoutMs`. Returns the last response. */
+export async function retryOn(
+  statuses: readonly number[],
+  request: () => Promise<IncomingMessage>,
+  options: { readonly timeoutMs: number; readonly signal?: AbortSignal },
+): Promise<IncomingMessage> {
+  let previous: IncomingMessage | undefined;
+  const attempt = async (): Promise<Attempt & { readonly response: IncomingMessage }> => {
+    previous?.destroy();
+    const response = await request();
+    previous = response;
+    const isRetried = statuses.some((status) => status === response.statusCode);
+    return { response, failure: isRetried ? { cause: 'temporary' } : null, retryAfterMs: retryAfterMsOf(response) };
+  };
+  const { response } = await withRetries(attempt, SYSTEM_CLOCK.now() + options.timeoutMs, options);
+  return response;
 }

@@ -12,6 +12,10 @@ export interface Habits {
   readonly podsFor?: (replicas: number) => number;
   readonly podName?: (owner: string, number: number) => string;
   readonly dockerMs?: number;
+  /** The kubelet also reads each of its pods at this interval. */
+  readonly pollMs?: number;
+  /** Whether the kubelet reports a pod before it starts it. It is asked once for each Deployment. */
+  readonly isHasty?: (replicas: number) => boolean;
   /** The body of `GET /trace`. */
   readonly traceOf?: (events: readonly object[]) => unknown;
   /** Adds routes, which come before the usual ones. */
@@ -81,18 +85,29 @@ export class SmallPlane {
       this.#habits;
     this.objects.add(deployment);
     await this.#store('client', 'create deployment', { deployment });
+    const isHasty = this.#habits.isHasty?.(replicas) === true;
     for (let left = podsFor(replicas); left > 0; left--)
-      void this.#start({ pod: podName(deployment, ++this.#podCount) });
+      void this.#start({ pod: podName(deployment, ++this.#podCount) }, isHasty);
   }
 
-  async #start(about: object): Promise<void> {
+  async #poll(about: object, pollMs: number): Promise<void> {
+    for (let left = 8; left > 0; left--) {
+      await this.#send('kubelet-1', 'apiserver', 'get pod', about);
+      await this.#send('apiserver', 'kubelet-1', 'return pod', about);
+      await sleep(pollMs);
+    }
+  }
+
+  async #start(about: object, isHasty: boolean): Promise<void> {
     await this.#send('apiserver', 'scheduler', 'new pod', about);
     await this.#store('scheduler', 'bind pod', about);
     await this.#send('apiserver', 'kubelet-1', 'bound pod', about);
+    if (this.#habits.pollMs !== undefined) void this.#poll(about, this.#habits.pollMs);
+    if (isHasty) await this.#store('kubelet-1', 'update pod status', about);
     await this.#send('kubelet-1', 'dockerd', 'docker run', about);
     await sleep(this.#habits.dockerMs ?? 0);
     await this.#send('dockerd', 'kubelet-1', 'OK', about);
-    await this.#store('kubelet-1', 'update pod status', about);
+    if (!isHasty) await this.#store('kubelet-1', 'update pod status', about);
   }
 
   async #store(sender: string, request: string, about: object): Promise<void> {

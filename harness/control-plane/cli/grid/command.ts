@@ -1,5 +1,6 @@
 /** `asdrawn conformance --grid`: plays the diagrams for many replica counts and timings. */
 import { FuzzError, printable } from '../../../core/base/diagnostics/index.ts';
+import { counted } from '../../../core/base/text/index.ts';
 import { withUncheckedNotes, type SpecVerdict } from '../../../core/verdict/index.ts';
 import type { RunGrid } from '../../../report/index.ts';
 import { toNdjson } from '../../../core/trace/index.ts';
@@ -7,14 +8,14 @@ import { writeText, type Problem } from '../../../cli/files.ts';
 import { applySure } from '../../../cli/gate/sure.ts';
 import { settleVerdicts } from '../../../cli/input/conclude.ts';
 import { endpointOptions, traceReadOptions } from '../../../cli/input/trace-flags.ts';
-import { interruptibleWithDeadline } from '../../../cli/interrupt.ts';
+import { interruptibleWithDeadline, type Interruption } from '../../../cli/interrupt.ts';
 import { printDiagnostics } from '../../../cli/print-diagnostics.ts';
 import { EXIT_AUTHOR_ERROR, refuse, type Io } from '../../../cli/io.ts';
 import { flagsText } from '../../../cli/shell-word.ts';
 import type { LoadedSpecs, SpecOptions } from '../../../cli/specs.ts';
 import type { Gate } from '../../../cli/steps/verdict.ts';
 import { report, type ReportFiles } from '../../../cli/write-reports.ts';
-import { playGrid, type GridOptions, type GridResult } from '../../grid/index.ts';
+import { CLEAN_UP_MS, playUntilStopped, type GridOptions, type GridResult } from '../../grid/index.ts';
 import { loadSystem, type Scenario } from '../../scenario-runner/index.ts';
 import type { RunOptions } from '../conformance/run.ts';
 import { DEFAULT_IMAGE, DEFAULT_ROLLOUT_IMAGE, targetFlags } from '../target/options.ts';
@@ -44,15 +45,39 @@ const delaysAdvice = (path = '/trace/delays'): string[] => [
 export async function gridCommand(io: Io, loaded: LoadedSpecs, flags: GridFlags, general: Scenario): Promise<number> {
   try {
     const system = await systemOf(flags);
-    const result = await playUntilInterrupted(io, { ...gridOptions(loaded, flags), system, general });
-    if (typeof result === 'number') return result;
+    const { result, signalCode } = await playUntilInterrupted(io, { ...gridOptions(loaded, flags), system, general });
     const systemName = 'name' in system ? `"${system.name}"` : system.target;
     const context = { loaded, options: flags, command: io.command, systemFlags: systemFlags(flags), systemName };
-    return await publish(io, result, context, flags);
+    if (result !== undefined && hasReport(result)) {
+      const exitCode = await publish(io, result, context, flags);
+      if (result.stoppedBy instanceof FuzzError) printError(io, result.stoppedBy);
+      return signalCode ?? exitCode;
+    }
+    return endWithoutReport(io, { result, signalCode });
   } catch (error) {
     if (!(error instanceof FuzzError)) throw error;
-    return refuse(io, `asdrawn: ${printable(error.message)}\nhint: ${printable(error.hint)}`);
+    return printError(io, error);
   }
+}
+
+/** How a grid ended. It has no result if a signal came before its system was ready. */
+interface Ending {
+  readonly result: GridResult | undefined;
+  /** The exit code for the signal, if there was one. */
+  readonly signalCode: number | null;
+}
+
+const printError = (io: Io, { message, hint }: FuzzError): number =>
+  refuse(io, `asdrawn: ${printable(message)}\nhint: ${printable(hint)}`);
+
+const hasReport = ({ stoppedBy, diagrams }: GridResult): boolean =>
+  stoppedBy === undefined || diagrams.flatMap(cellsOf).length > 0;
+
+function endWithoutReport(io: Io, { result, signalCode }: Ending): number {
+  for (const line of result?.notes ?? []) io.err(`${printable(line)}\n`);
+  if (result?.stoppedBy instanceof FuzzError) printError(io, result.stoppedBy);
+  else io.err('asdrawn: interrupted; the grid was stopped and nothing was checked\n');
+  return signalCode ?? EXIT_AUTHOR_ERROR;
 }
 
 async function systemOf({ system: module, target, endpoint = target }: GridFlags): Promise<GridOptions['system']> {
@@ -94,19 +119,18 @@ function systemFlags(flags: GridFlags): string {
   return targetFlags(flags) + flagsText(others);
 }
 
-/** Returns the exit code after a signal. */
-function playUntilInterrupted(io: Io, options: GridOptions): Promise<GridResult | number> {
+function playUntilInterrupted(io: Io, options: GridOptions): Promise<Ending> {
   const progress = gridProgress(io);
-  return interruptibleWithDeadline(io, async ({ signal, code }) => {
+  const play = async ({ signal, code }: Interruption): Promise<Ending> => {
     try {
-      return await playGrid({ ...options, signal, onProgress: progress.update }).finally(progress.end);
+      const result = await playUntilStopped({ ...options, signal, onProgress: progress.update }).finally(progress.end);
+      return { result, signalCode: code() };
     } catch (error) {
-      const exitCode = code();
-      if (exitCode === null) throw error;
-      io.err('asdrawn: interrupted; the grid was stopped and nothing was checked\n');
-      return exitCode;
+      if (code() === null) throw error;
+      return { result: undefined, signalCode: code() };
     }
-  });
+  };
+  return interruptibleWithDeadline(io, play, CLEAN_UP_MS);
 }
 
 async function publish(io: Io, result: GridResult, context: GridContext, flags: GridFlags): Promise<number> {
@@ -121,7 +145,10 @@ async function publish(io: Io, result: GridResult, context: GridContext, flags: 
   const advice = result.fixedTiming === undefined ? [] : delaysAdvice(result.delaysPath);
   for (const line of [...result.notes, ...advice]) io.err(`${printable(line)}\n`);
   const footer = input.run.exitCode === 0 ? [] : failureLines(result, input.grids, context);
-  return report(io, { ...input, text: { footer } }, flags);
+  if (result.stoppedBy === undefined) return report(io, { ...input, text: { footer } }, flags);
+  const played = `the grid ended early, after ${counted(result.diagrams.flatMap(cellsOf).length, 'scenario')}`;
+  const exitCode = await report(io, { ...input, text: { footer: [played, ...footer] } }, flags);
+  return input.run.outcome === 'violates' ? exitCode : EXIT_AUTHOR_ERROR;
 }
 
 async function saveTrace(result: GridResult, { saveTrace: file }: GridFlags): Promise<Problem | null> {

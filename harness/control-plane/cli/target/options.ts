@@ -79,6 +79,8 @@ export function targetFlags(options: TargetOptions): string {
     'rollout-image': options.rolloutImage,
     endpoint,
     trace,
+    header: Object.values({ ...options.shownHeaders }),
+    timeout: inMs(options.timeout),
     'quiet-period': inMs(options.quietPeriod),
     'max-wait': inMs(options.maxWait),
     'max-spans': options.maxSpans?.toString(),

@@ -13,19 +13,19 @@ import { errorOf, TraceWindow } from './trace-window.ts';
 
 /** Throws `FuzzError` if an address is invalid, or the endpoint serves no trace. */
 export async function connect({ target, endpoint }: GridServer, options: ServerOptions): Promise<Stage> {
-  const { namespace = 'default', images = ['pause', 'pause:2'], signal, trace } = options;
+  const { namespace = 'default', images = ['pause', 'pause:2'], signal = new AbortController().signal } = options;
+  const trace = { timeoutMs: REQUEST_MS, pollMs: REQUEST_MS, ...options.trace, signal };
   const server = await serverUrl(target);
-  const follower = await followTrace(endpoint, {
-    timeoutMs: REQUEST_MS,
-    pollMs: 2 * REQUEST_MS,
-    ...trace,
-    ...(signal && { signal }),
-  });
+  const follower = await followTrace(endpoint, trace);
   if ('code' in follower) throw errorOf(follower);
   const window = new TraceWindow(follower, options);
   await window.poll();
-  const delays = new Delays(follower.target.source, { ...follower.target.headers, ...trace?.headers });
-  const client = new Client({ server, namespace, images });
+  const { source, headers } = follower.target;
+  const access = { headers: { ...headers, ...trace.headers }, timeoutMs: trace.timeoutMs, signal };
+  const delays = new Delays(source, access);
+  // The headers may hold credentials, which are meant for the endpoint's server alone.
+  const isOneServer = new URL(server).origin === new URL(source).origin;
+  const client = new Client({ server, namespace, images }, isOneServer ? access : { ...access, headers: {} });
   return new ServerStage({ client, window, delays, fixedTiming: await delays.reset() }, options);
 }
 

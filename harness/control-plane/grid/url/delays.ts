@@ -5,10 +5,11 @@ import { compare } from '../../../core/checker/index.ts';
 import type { Contract } from '../../../core/contract/index.ts';
 import type { Trace, TraceEvent } from '../../../core/trace/index.ts';
 import type { Schedule } from '../schedules.ts';
-import { isSuccess, send } from './http.ts';
+import { describeReply, isSuccess, send, type Access } from './http.ts';
 import { isAboutObject } from './own-events.ts';
 
-const routeOf = ({ from, to }: TraceEvent): string => `${from}:${to}`;
+/** The name of an event's route in a schedule. */
+export const routeOf = ({ from, to }: TraceEvent): string => `${from}:${to}`;
 
 /** The routes of these traces that join two participants of the diagram, in the order of their first use. */
 export function drawnRoutes(contract: Contract, traces: readonly Trace[]): readonly string[] {
@@ -26,16 +27,16 @@ export class Delays {
   readonly url: string;
   /** The routes of a replay that have no message. A schedule is made for a whole column, so that is no error. */
   readonly unused = new Set<string>();
-  readonly #headers: Readonly<Record<string, string>>;
+  readonly #access: Access;
   /** By route: the server's own names of its ends. A kubelet may have one for each node. */
   readonly #ends = new Map<string, Map<string, readonly [from: string, to: string]>>();
   #areSet = false;
 
-  constructor(traceUrl: string, headers: Readonly<Record<string, string>>) {
+  constructor(traceUrl: string, access: Access) {
     const url = new URL(traceUrl);
     url.pathname = `${url.pathname.replace(/\/$/, '')}/delays`;
     this.url = url.href;
-    this.#headers = headers;
+    this.#access = access;
   }
 
   /** Notes what the server calls the participants. */
@@ -50,16 +51,16 @@ export class Delays {
   /** Ends any delays, also those of a grid that was killed. Returns why the server has no such route, if it has none. */
   async reset(): Promise<string | undefined> {
     // A server without the route may drop the connection.
-    return this.#put({}).catch(() => `PUT ${this.url} got no reply`);
+    return this.#put({}, this.#access.signal).catch(() => `PUT ${this.url} got no reply`);
   }
 
   /** Replaces the delays. */
-  async set(delaysMs: Schedule['delaysMs']): Promise<void> {
+  async set(delaysMs: Schedule['delaysMs'], signal = this.#access.signal): Promise<void> {
     const hasDelays = Object.keys(delaysMs).length > 0;
     if (!hasDelays && !this.#areSet) return;
     const body = this.#inOwnNames(delaysMs);
     this.#areSet = true;
-    const refusal = await this.#put(body);
+    const refusal = await this.#put(body, signal);
     if (refusal !== undefined) throw new FuzzError(refusal, 'see "Vary the timing" in docs/kubernetes/implementers.md');
     this.#areSet = hasDelays;
   }
@@ -74,8 +75,9 @@ export class Delays {
     return Object.fromEntries(bySender);
   }
 
-  async #put(body: object): Promise<string | undefined> {
-    const status = await send({ method: 'PUT', url: this.url, body, headers: this.#headers });
-    return isSuccess(status) ? undefined : `PUT ${this.url} returned ${status}`;
+  async #put(body: object, signal: AbortSignal): Promise<string | undefined> {
+    const request = { method: 'PUT', url: this.url, body };
+    const status = await send(request, { ...this.#access, signal });
+    return isSuccess(status) ? undefined : describeReply(request, status);
   }
 }

@@ -2,6 +2,7 @@
 import type { Contract } from '../../../core/contract/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
 import type { Finding } from '../../../core/verdict/index.ts';
+import { awaitsNotification } from '../../../sources/kubernetes/own-words/index.ts';
 import { checkHistory, type BrokenInvariant, type Scenario, type Step } from '../../scenario-runner/index.ts';
 import { drawnKinds } from '../drawn-operations.ts';
 import type { NotPlayed, Recording } from '../types.ts';
@@ -10,6 +11,7 @@ import type { Client, Refusal } from './client.ts';
 import { isAboutObject } from './own-events.ts';
 import { hasItsPods, livePods, miscount, withAskedCounts } from './pods.ts';
 import type { ApiStep } from './requests.ts';
+import { Sightings } from './sightings.ts';
 
 type PlayableStep = ApiStep | Extract<Step, { do: 'evict' }>;
 
@@ -33,6 +35,7 @@ interface Progress {
 
 export class LiveScenario {
   readonly name: string;
+  readonly sightings = new Sightings();
   trace: Trace = { events: [], begun: true, ended: true };
   /** The diagrams that may be about its object. */
   readonly #contracts: readonly Contract[];
@@ -66,14 +69,17 @@ export class LiveScenario {
     // An unchanged trace keeps its verdicts.
     if (own.events.length === this.trace.events.length && own.losses?.length === this.trace.losses?.length) return;
     this.trace = withAskedCounts(own, this.#done);
+    this.sightings.add(own);
   }
 
   /** Whether waiting can add nothing: the pods are there, and each diagram holds, or fails whatever may follow. */
   isWhole(): boolean {
     const { trace } = this;
+    // The notification that excuses a timer's sync may still come.
+    const mayBeExcused = trace.events.some(({ event }) => awaitsNotification(event));
     const lacksEvents = (contract: Contract): boolean =>
       isFailure(quickCheck(contract, { trace, stuck: null })) &&
-      quickCheck(contract, { trace, stuck: 'not over' }).outcome !== 'violates';
+      (mayBeExcused || quickCheck(contract, { trace, stuck: 'not over' }).outcome !== 'violates');
     return (
       trace.events.some(isAboutObject) &&
       hasItsPods(trace, this.#done, { mustRun: this.#pending.length > 0 }) &&

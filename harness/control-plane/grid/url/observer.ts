@@ -2,7 +2,7 @@
 import type { Trace } from '../../../core/trace/index.ts';
 import { translateControlPlane } from '../../../sources/kubernetes/own-words/index.ts';
 import type { LiveScenario } from './live-scenario.ts';
-import { progressIn, splitByObject } from './own-events.ts';
+import { progressIn, splitByObject, withoutRetried } from './own-events.ts';
 import type { TraceWindow } from './trace-window.ts';
 
 /** Reading the events of many scenarios is slow. So for this many polls after progress, any new record counts as more. */
@@ -28,6 +28,11 @@ export class Observer {
     return this.#live.length;
   }
 
+  /** The objects of earlier scenarios that the latest poll had events about. */
+  get otherObjects(): ReadonlySet<string> {
+    return this.#window.otherObjects;
+  }
+
   /** Polls the endpoint. Returns whether a scenario has advanced. */
   async hasAdvanced(): Promise<boolean> {
     const { size } = this.#window;
@@ -48,7 +53,7 @@ export class Observer {
     if (trace === this.#read) return;
     this.#read = trace;
     const byName = splitByObject(
-      translateControlPlane(trace),
+      withoutRetried(translateControlPlane(trace)),
       this.#live.map(({ name }) => name),
     );
     for (const one of this.#live) one.observe(byName.get(one.name) ?? one.trace);

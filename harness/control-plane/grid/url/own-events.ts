@@ -1,6 +1,8 @@
 /** Finds the events of one scenario among those of a server that has other objects too. */
 import { getOrCompute } from '../../../core/base/collections/index.ts';
 import type { SourcedEvent, Trace, TraceEvent } from '../../../core/trace/index.ts';
+import { isOfTimerSync } from '../../../sources/kubernetes/own-words/index.ts';
+import { RETRIED } from './http.ts';
 
 const OBJECT_NAMES = ['k8s.deployment.name', 'k8s.replicaset.name', 'k8s.pod.name'];
 /** A controller may repeat a message for ever, as a periodic list does. So only its first few count as progress. */
@@ -38,11 +40,26 @@ export function splitByObject(trace: Trace, names: readonly string[]): ReadonlyM
   return new Map([...events].map(([name, own]) => [name, { ...trace, events: own }]));
 }
 
+/** The trace without those of our own requests that we had to repeat, and without their replies and writes. */
+export function withoutRetried(trace: Trace): Trace {
+  const refusals = trace.events.filter(({ event }) => event.to === 'User' && RETRIED.includes(Number(event.status)));
+  const ids = new Set(refusals.flatMap(({ event }) => event.replyTo ?? []));
+  const isRetried = ({ id, parent, replyTo }: TraceEvent): boolean =>
+    [id, parent, replyTo].some((one) => one !== undefined && ids.has(one));
+  for (const { event } of trace.events) if (isRetried(event) && event.id !== undefined) ids.add(event.id);
+  return { ...trace, events: trace.events.filter(({ event }) => !isRetried(event)) };
+}
+
+/** Equal for an event and its repetitions. */
+export const messageOf = (event: TraceEvent): string =>
+  [event.from, event.to, event.label, ...objectsOf(event)].join('\n');
+
 /** A number that grows while the server works on the objects of this trace. */
 export function progressIn({ events }: Trace): number {
   const counts = new Map<string, number>();
   for (const { event } of events.filter(isAboutObject)) {
-    const message = [event.from, event.to, event.label, ...objectsOf(event)].join('\n');
+    if (isOfTimerSync(event)) continue;
+    const message = messageOf(event);
     counts.set(message, Math.min(REPEATS_MAX, (counts.get(message) ?? 0) + 1));
   }
   return [...counts.values()].reduce((total, count) => total + count, 0);

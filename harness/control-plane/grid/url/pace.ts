@@ -4,6 +4,7 @@ import type { Observer } from './observer.ts';
 import type { ServerOptions } from './options.ts';
 
 const POLL_MS = 100;
+const POLL_MAX_MS = 1000;
 const QUIET_MIN_MS = 200;
 /** The first scenario of an operation waits this long, to learn how long the server pauses between two messages. */
 const FIRST_QUIET_MS = 1000;
@@ -23,8 +24,8 @@ export interface Work {
 }
 
 export class Pace {
-  /** When the latest wait last saw progress. */
-  changedAt = 0;
+  /** When the current wait gives up. */
+  #deadline = 0;
   readonly #options: ServerOptions;
   /** The longest silence, apart from delays, after which a message still came. */
   #pauseMs = 0;
@@ -38,21 +39,24 @@ export class Pace {
   async waitFor(work: Work): Promise<string | undefined> {
     // A server may work on one scenario after the other.
     const waitMaxMs = (this.#options.waitMaxMs ?? WAIT_MAX_MS) * work.observer.scenarioCount;
-    const deadline = performance.now() + waitMaxMs;
+    this.#deadline = performance.now() + waitMaxMs;
     await this.#pause(POLL_MS);
     await work.observer.hasAdvanced();
     do {
-      this.changedAt = performance.now();
-      if (this.changedAt > deadline) return `events are still arriving after ${waitMaxMs / 1000} s (--max-wait)`;
+      if (performance.now() > this.#deadline)
+        return `events are still arriving after ${waitMaxMs / 1000} s (--max-wait)`;
     } while (await this.#advances(work));
     return undefined;
   }
 
   /** Polls until the work advances, or the silence has lasted long enough. */
   async #advances(work: Work): Promise<boolean> {
+    const visited = new Set<string>();
+    const startedAt = performance.now();
+    let changedAt = startedAt;
     let silentMs = 0;
     let isWhole: boolean | undefined;
-    for (let pollAt = this.changedAt + POLL_MS + Math.min(work.delayMs, POLL_MS); ;) {
+    for (let pollAt = changedAt + POLL_MS + Math.min(work.delayMs, POLL_MS); ;) {
       await this.#pause(Math.max(0, pollAt - performance.now()));
       // A slow response proves no silence, so the time of the request counts.
       const askedAt = performance.now();
@@ -60,9 +64,14 @@ export class Pace {
         if (work.delayMs === 0) this.#pauseMs = Math.max(this.#pauseMs, silentMs);
         return true;
       }
-      silentMs = askedAt - this.changedAt - work.delayMs;
-      pollAt = askedAt + POLL_MS + (askedAt - this.changedAt) / 4;
       isWhole ??= work.isWhole();
+      const waitedMs = askedAt - startedAt;
+      if (!isWhole && visitsMore(work, visited)) {
+        this.#deadline += askedAt - changedAt;
+        changedAt = askedAt;
+      }
+      silentMs = askedAt - changedAt - work.delayMs;
+      pollAt = askedAt + POLL_MS + Math.min(waitedMs / 4, POLL_MAX_MS);
       if (silentMs >= Math.max(this.#quietMs(work), isWhole ? 0 : this.#timeoutMs())) break;
     }
     this.#hasWaitedInVain ||= !isWhole;
@@ -84,4 +93,14 @@ export class Pace {
     const shortMs = Math.max(FIRST_QUIET_MS, 3 * this.#pauseMs);
     return this.#options.waitTimeoutMs ?? (this.#hasWaitedInVain ? shortMs : WAIT_TIMEOUT_MS);
   }
+}
+
+/**
+ * A periodic loop also visits the objects that the server did not delete, and a delay holds it up at each. Our scenarios
+ * may wait behind them, so nothing is missing until the loop has been round once.
+ */
+function visitsMore({ observer }: Work, visited: Set<string>): boolean {
+  const { size } = visited;
+  for (const name of observer.otherObjects) visited.add(name);
+  return visited.size > size;
 }

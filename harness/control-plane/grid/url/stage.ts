@@ -1,14 +1,14 @@
 /** Plays scenarios on a running server, with nothing but the requests of the user and the trace. */
 import { randomBytes } from 'node:crypto';
 import { FuzzError } from '../../../core/base/diagnostics/index.ts';
-import { counted } from '../../../core/base/text/index.ts';
+import { counted, someAndMore } from '../../../core/base/text/index.ts';
 import type { Contract } from '../../../core/contract/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
 import { describeTranslation } from '../../../sources/kubernetes/own-words/index.ts';
 import type { Scenario } from '../../scenario-runner/index.ts';
 import { countsIn } from '../operations.ts';
 import type { Schedule } from '../schedules.ts';
-import type { NotPlayed, Recording, Stage, StageReport } from '../types.ts';
+import { CLEAN_UP_MS, type NotPlayed, type Recording, type Stage, type StageReport } from '../types.ts';
 import type { Client } from './client.ts';
 import { drawnRoutes, type Delays } from './delays.ts';
 import { hostOf } from './hosts.ts';
@@ -25,6 +25,7 @@ const SCENARIOS_AT_ONCE = 20;
 /** Far above the jitter of a loaded machine. */
 const PROBE_MS = 800;
 const PROBE_ATTEMPTS = 3;
+const LISTED_MAX = 6;
 
 /** The three routes of a server. */
 export interface Server {
@@ -48,14 +49,14 @@ export class ServerStage implements Stage {
   #namesObjects = true;
   #fixedTiming: string | undefined;
   #isProbed = false;
+  /** The latest scenarios. They are cleaned up after their results are taken, which a failure would otherwise lose. */
+  #finished: readonly LiveScenario[] = [];
 
   constructor(server: Server, options: ServerOptions) {
     this.#server = server;
     this.#options = options;
     this.#pace = new Pace(options);
     this.#fixedTiming = server.fixedTiming;
-    // A delayed request may outlast the time that is left after Ctrl-C. `close` tries again, and reports a failure.
-    options.signal?.addEventListener('abort', () => void server.delays.set({}).catch(() => undefined), { once: true });
   }
 
   async *play(scenarios: readonly Scenario[], { delaysMs }: Schedule): AsyncIterable<Recording | NotPlayed> {
@@ -66,9 +67,7 @@ export class ServerStage implements Stage {
     for (const { scenario, host } of hosted) {
       const batch = batches.find((one) => one.includes(host) && !played.has(host));
       if (batch !== undefined) {
-        await this.#server.delays.set(delaysMs);
-        const live = await this.#playTogether(batch, Math.max(0, ...Object.values(delaysMs)));
-        await this.#cleanUp(live);
+        const live = await this.#playTogether(batch, delaysMs);
         for (const [at, one] of batch.entries()) played.set(one, live[at]);
       }
       const result = played.get(host)?.resultOf(scenario);
@@ -90,7 +89,9 @@ export class ServerStage implements Stage {
 
   async close(): Promise<StageReport> {
     const { client, delays } = this.#server;
-    await delays.set({}).finally(() => client.cleanUp());
+    const deadline = AbortSignal.timeout(CLEAN_UP_MS);
+    const [reset] = await Promise.allSettled([delays.set({}, AbortSignal.timeout(CLEAN_UP_MS / 2))]);
+    await client.cleanUp(deadline);
     const samples = [...this.#samples.values()];
     const events = samples.flatMap((sample) => sample.events);
     const notes = samples
@@ -101,14 +102,24 @@ export class ServerStage implements Stage {
       notes.push('the scenarios were played one at a time, because some events do not name their workload');
     if (delays.unused.size > 0)
       notes.push(`not delayed, because no message took them: ${[...delays.unused].join(', ')}`);
-    if (client.leftBehind > 0)
-      notes.push(`the server did not delete ${counted(client.leftBehind, 'object')}, named grid-${this.#token}-*`);
+    if (reset.status === 'rejected') notes.push(`the delays may still be set; to end them, PUT {} to ${delays.url}`);
+    const left = client.leftBehind;
+    if (left.length > 0)
+      notes.push(
+        `the server did not delete ${counted(left.length, 'object')}, named grid-${this.#token}-*: ${someAndMore(left, LISTED_MAX)}`,
+      );
     return { notes, fixedTiming: this.#fixedTiming, delaysPath: new URL(delays.url).pathname };
   }
 
   /** Each scenario takes its next step when the trace of all is quiet. */
-  async #playTogether(scenarios: readonly Scenario[], delayMs: number): Promise<readonly LiveScenario[]> {
+  async #playTogether(
+    scenarios: readonly Scenario[],
+    delaysMs: Schedule['delaysMs'],
+  ): Promise<readonly LiveScenario[]> {
     const { window, delays } = this.#server;
+    await this.#cleanUp();
+    await delays.set(delaysMs);
+    const delayMs = Math.max(0, ...Object.values(delaysMs));
     const live = scenarios.map(
       (one) => new LiveScenario(one, objectName(this.#token, ++this.#objectCount), this.#options.contracts),
     );
@@ -129,6 +140,7 @@ export class ServerStage implements Stage {
       }
       for (const operation of unseen) this.#samples.set(operation, window.trace);
     }
+    this.#finished = live;
     return live;
   }
 
@@ -137,18 +149,21 @@ export class ServerStage implements Stage {
     const active: LiveScenario[] = [];
     for (const chunk of chunks(live, REQUESTS_AT_ONCE)) {
       this.#options.signal?.throwIfAborted();
-      const accepted = await Promise.all(chunk.map((one) => one.advance(this.#server.client)));
+      const requests = chunk.map((one) => one.advance(this.#server.client));
+      // If one fails, the clean-up must not overtake the others.
+      await Promise.allSettled(requests);
+      const accepted = await Promise.all(requests);
       active.push(...chunk.filter((_, at) => accepted[at]));
     }
     return active;
   }
 
   #inspect({ name, trace }: LiveScenario): void {
-    const { window } = this.#server;
+    const { window, client } = this.#server;
     const own = trace.events.filter(isAboutObject);
     if (own.length === 0)
       throw new FuzzError(
-        `the server has accepted "${name}", but none of the ${counted(window.trace.events.length, 'new event')} in its trace is about that object`,
+        `${String(client.replies.get(name))} for "${name}", but none of the ${counted(window.trace.events.length, 'new event')} in the trace is about that object`,
         'check that the endpoint is this server\'s and serves all events, and that each event names its object, as in {"pod": NAME}',
       );
     const naming = window.linesLinkedTo(name);
@@ -156,14 +171,18 @@ export class ServerStage implements Stage {
   }
 
   /** Waits for the deletions too, because the next scenario may need the nodes' capacity. */
-  async #cleanUp(live: readonly LiveScenario[]): Promise<void> {
-    await this.#server.delays.set({});
-    if (!(await this.#server.client.cleanUp())) return;
-    const observer = new Observer(this.#server.window, live);
+  async #cleanUp(): Promise<void> {
+    const { client, delays, window } = this.#server;
+    await delays.set({});
+    const timeout = AbortSignal.timeout(CLEAN_UP_MS);
+    const { signal = timeout } = this.#options;
+    const hasDeleted = await client.cleanUp(AbortSignal.any([timeout, signal]));
+    if (!hasDeleted || timeout.aborted) return;
+    const observer = new Observer(window, this.#finished);
     await this.#pace.waitFor({ observer, isWhole: () => true, delayMs: 0, isFirst: false });
   }
 
-  /** Times a creation without delays, and then with some routes held up. Returns a reason if that changes nothing. */
+  /** Times some routes in a creation, without and with delays. Returns a reason if that changes nothing. */
   async #probe(example: Scenario, routes: readonly string[]): Promise<string | undefined> {
     const { delays } = this.#server;
     const scenario = { ...example, steps: example.steps.slice(0, 1) };
@@ -171,26 +190,20 @@ export class ServerStage implements Stage {
     // A server may send one message at a time, so the delays should affect few.
     const ofRuntime = routes.filter((route) => route.includes('Docker'));
     const probed = ofRuntime.length > 0 ? ofRuntime : routes.slice(0, 2);
-    let usualMs = Infinity;
+    const delaysMs = Object.fromEntries(probed.map((route) => [route, PROBE_MS]));
+    const usual: LiveScenario[] = [];
     // A busy machine can stretch the creation without delays, which would hide their effect.
     for (let attempt = 0; attempt < PROBE_ATTEMPTS; attempt++) {
-      usualMs = Math.min(usualMs, await this.#duration(scenario, 0));
-      await delays.set(Object.fromEntries(probed.map((route) => [route, PROBE_MS])));
-      const slowMs = await this.#duration(scenario, PROBE_MS);
-      if (slowMs < PROBE_MS) break;
-      if (slowMs >= usualMs + PROBE_MS / 2) return undefined;
+      usual.push(...(await this.#playTogether([scenario], {})));
+      const slow = await this.#playTogether([scenario], delaysMs);
+      if (probed.some((route) => leastLagMs(slow, route) >= leastLagMs(usual, route) + PROBE_MS / 2)) return undefined;
     }
     return `PUT ${delays.url} has no effect`;
   }
-
-  async #duration(scenario: Scenario, delayMs: number): Promise<number> {
-    const start = performance.now();
-    const live = await this.#playTogether([scenario], delayMs);
-    const durationMs = this.#pace.changedAt - start;
-    await this.#cleanUp(live);
-    return durationMs;
-  }
 }
+
+const leastLagMs = (played: readonly LiveScenario[], route: string): number =>
+  Math.min(...played.map(({ sightings }) => sightings.lagMsOf(route)));
 
 const operationOf = ({ steps }: Scenario): string =>
   steps.flatMap((step) => ('kind' in step ? [step.do, step.kind] : [])).join(' ');

@@ -28,6 +28,8 @@ function throwFirst([first]: readonly Diagnostic[]): void {
 }
 
 export class TraceWindow {
+  /** The objects of other scenarios that the latest poll had events about. */
+  readonly otherObjects = new Set<string>();
   readonly #follower: TraceFollower;
   readonly #options: ServerOptions;
   #names: readonly string[] = [];
@@ -58,9 +60,13 @@ export class TraceWindow {
   async poll(): Promise<void> {
     const { value: texts, diagnostics } = await this.#follower.readNew();
     throwFirst(diagnostics);
+    this.otherObjects.clear();
     for (const text of texts) {
       this.#lineCount++;
-      if (this.#isOfOtherScenario(text)) continue;
+      if (this.#isOfOtherScenario(text)) {
+        for (const [name] of text.matchAll(GRID_NAME)) this.otherObjects.add(name);
+        continue;
+      }
       this.#lines.push({ text, number: this.#lineCount });
       this.#trace = undefined;
     }

@@ -1,6 +1,6 @@
-import { type IncomingMessage, request as httpRequest } from 'node:http';
-import { request as httpsRequest, type RequestOptions } from 'node:https';
+import type { RequestOptions } from 'node:https';
 import { Readable } from 'node:stream';
+import { retryOn, sendRequest } from '../../../sources/endpoint/index.ts';
 import { messageOf, TargetError } from './target-error.ts';
 
 /** What identifies the user to the API server. */
@@ -20,6 +20,8 @@ export interface Connection {
 }
 
 const PROBE_MS = 15_000;
+/** Less than the callers' time limits, so that they report the status. */
+const RETRY_MS = 8000;
 const STATUSES_WITHOUT_BODY = [204, 205, 304];
 
 /** Validates the URL of an API server. The error does not repeat the URL, which may hold a password. */
@@ -53,9 +55,9 @@ export async function fetchFrom({ tls, credentials }: Connection, url: string, i
       ...identity?.headers,
     },
   };
-  const response = await new Promise<IncomingMessage>((resolve, reject) => {
-    (isSecure ? httpsRequest : httpRequest)(url, options, resolve).on('error', reject).end(body);
-  });
+  // A scenario may expect a conflict, so its driver decides what follows a 409.
+  const limits = { timeoutMs: RETRY_MS, ...(init.signal && { signal: init.signal }) };
+  const response = await retryOn([429], () => sendRequest(new URL(url), options, body), limits);
   const status = response.statusCode ?? 500;
   if (!STATUSES_WITHOUT_BODY.includes(status)) return new Response(Readable.toWeb(response), { status });
   response.resume();
@@ -86,7 +88,7 @@ export async function checkConnection(connection: Connection): Promise<void> {
   if (response.status === 401 || response.status === 403) {
     throw new TargetError(
       'KUB206',
-      `${server} denied access (${response.status})`,
+      `${server} denied access (${response.status}) to GET ${server}/api`,
       'use --kubeconfig with a valid token or client certificate; credentials are sent over https only',
     );
   }

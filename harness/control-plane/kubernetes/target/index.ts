@@ -1,3 +1,3 @@
-export { checkConnection, fetchFrom, parseServerUrl } from './connection.ts';
+export { checkConnection, parseServerUrl } from './connection.ts';
 export { readKubeconfig } from './kubeconfig.ts';
 export { createTargetSystem } from './system.ts';

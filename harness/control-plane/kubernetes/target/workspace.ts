@@ -15,6 +15,8 @@ const NOT_IMPLEMENTED = [404, 405, 501];
 class NoNamespaces extends Error {}
 
 interface Reply {
+  /** The method and the URL. */
+  readonly request: string;
   readonly status: number;
   readonly body: unknown;
 }
@@ -141,13 +143,14 @@ export class Workspace {
   }
 
   async #send(method: string, path: string, body?: object): Promise<Reply> {
-    const response = await this.fetch(this.#connection.server + path, {
+    const url = this.#connection.server + path;
+    const response = await this.fetch(url, {
       method,
       headers: { 'user-agent': 'asdrawn-driver', 'content-type': 'application/json' },
       body: body === undefined ? null : JSON.stringify(body),
       signal: AbortSignal.timeout(REQUEST_MS),
     });
-    return { status: response.status, body: parseJson(await response.text()) };
+    return { request: `${method} ${url}`, status: response.status, body: parseJson(await response.text()) };
   }
 }
 
@@ -157,8 +160,8 @@ async function waitUntil(isMet: () => Promise<boolean>): Promise<void> {
   while (!(await isMet()) && performance.now() < deadline) await sleep(POLL_MS);
 }
 
-function describe({ status, body }: Reply): string {
-  return `${status} ${textAt(body, 'message')?.slice(0, 300) ?? ''}`.trim();
+function describe({ request, status, body }: Reply): string {
+  return `${request} returned ${status} ${textAt(body, 'message')?.slice(0, 300) ?? ''}`.trim();
 }
 
 function parseJson(text: unknown): unknown {

@@ -1,0 +1,22 @@
+/** Sends one HTTP request. The clients of a trace endpoint and of a control plane's API both use it. */
+import { request as httpRequest, type IncomingMessage } from 'node:http';
+import { request as httpsRequest, type RequestOptions } from 'node:https';
+
+/**
+ * Resolves when the response begins. Each request has its own connection, because a small server may refuse one without
+ * reading its body. Node's shared agent would reuse a connection that we asked to close, unless the response says so too.
+ */
+export function sendRequest(url: URL, options: RequestOptions, body?: string): Promise<IncomingMessage> {
+  const request = url.protocol === 'https:' ? httpsRequest : httpRequest;
+  return new Promise((resolve, reject) => {
+    request(url, { ...options, agent: false }, resolve)
+      .on('error', reject)
+      .end(body);
+  });
+}
+
+/** How long the server asks us to wait, given in seconds or as an HTTP date (RFC 9110, section 10.2.3). */
+export function retryAfterMsOf({ headers: { 'retry-after': header = '' } }: IncomingMessage): number | null {
+  const ms = /^\d+(?:\.\d+)?$/.test(header) ? Number(header) * 1000 : Date.parse(header) - Date.now();
+  return Number.isNaN(ms) ? null : Math.max(0, ms);
+}
