@@ -2,6 +2,7 @@
 import { describe, expect, test } from '@jest/globals';
 import type { CompileOptions } from '../../harness/core/contract/index.ts';
 import { check, compileContract, readBinding, readDocument, type Contract } from '../../harness/index.ts';
+import { translateControlPlane } from '../../harness/sources/kubernetes/own-words/index.ts';
 import { deploymentFlow, podFlow, replicaSetFlow, type Step } from './flows.ts';
 import { STYLES } from './styles.ts';
 import { CONTRACTS, traceOf, UNBOUND } from './verdicts.ts';
@@ -147,6 +148,13 @@ test("a later request's write does not count for an earlier request", () => {
   expect(verdictOf(compiled([CREATE, REPLY, STORE]), podFlow(1)).outcome).toBe('violates');
   expect(verdictOf(compiled([CREATE, STORE]), podFlow(1).toSpliced(1, 2)).outcome).toBe('violates');
   expect(verdictOf(compiled([CREATE, STORE, REPLY]), podFlow(1)).outcome).toBe('conforms');
+});
+
+test('that also holds for standard events without a parent', () => {
+  const trace = translateControlPlane(traceOf(podFlow(1).map(STYLES["the arrows' text"])));
+  for (const { event } of trace.events) Reflect.deleteProperty(event, 'parent');
+  expect(check(compiled([CREATE, REPLY, STORE]), trace, { complete: true }).outcome).toBe('violates');
+  expect(check(compiled([CREATE, STORE, REPLY]), trace, { complete: true }).outcome).toBe('conforms');
 });
 
 test.each(['check for memory pressure', 'monitor disk pressure', 'memory pressure check', 'watch for node failure'])(

@@ -9,6 +9,7 @@ import { CRASH, DELETION, isFromOutside, POD_CREATION } from './patterns.ts';
 import { recordPod } from './pods.ts';
 import { disturb } from './rest.ts';
 import { isUpdateWithSameCount, numberOf, recordSpec } from './specs.ts';
+import { requestsOfWrites } from './write-requests.ts';
 
 /** What is known about a request or message. */
 export interface Fact {
@@ -35,6 +36,8 @@ export interface Fact {
   readonly keepsCount: boolean;
   /** The store's revision that it wrote or delivers. */
   readonly revision: Attribute | undefined;
+  /** For a write to the store: the indexes of the requests that it may belong to, if the trace has any. */
+  readonly requests: readonly number[] | undefined;
   /** The desired count that it writes. */
   readonly desired: number | undefined;
   /** How many pods its sender found missing. Negative if there were too many. */
@@ -59,14 +62,19 @@ const histories = new WeakMap<readonly SourcedEvent[], readonly (Fact | undefine
 
 /** By event index. A reply and an event without an object have no fact. */
 export function historyOf(events: readonly SourcedEvent[]): readonly (Fact | undefined)[] {
-  const families = new Map<string, Family>();
-  const history =
-    histories.get(events) ?? exchangesOf(events.map(({ event }) => event)).map((one) => one && record(one, families));
-  histories.set(events, history);
-  return history;
+  return getOrCompute(histories, events, () => {
+    const families = new Map<string, Family>();
+    const plain = events.map(({ event }) => event);
+    const exchanges = exchangesOf(plain);
+    const requests = requestsOfWrites(
+      plain,
+      exchanges.filter((one) => one !== undefined),
+    );
+    return exchanges.map((one) => one && record(one, families, requests.get(one.index)));
+  });
 }
 
-function record(exchange: Exchange, families: Map<string, Family>): Fact | undefined {
+function record(exchange: Exchange, families: Map<string, Family>, requests: Fact['requests']): Fact | undefined {
   const { values, text, isFailed } = exchange;
   const names = namesIn(values);
   const keys = Object.entries(names).map((name) => [values.namespace, ...name].join('/'));
@@ -115,6 +123,7 @@ function record(exchange: Exchange, families: Map<string, Family>): Fact | undef
     change,
     keepsCount,
     revision,
+    requests,
     desired: numberOf(values.desired),
     shortfall: numberOf(Number(values.desired) - Number(values.current)),
   };

@@ -75,8 +75,7 @@ function objectClaims(flow: Flow, run: TriggeredRun, message: number, step: Flow
 }
 
 /** One link, or `undefined` if the event needs none. Empty if it goes with no event of the run. */
-function linksOf(own: ObjectEvent, run: RunObjects, message: number, step: FlowStep): (Link | undefined)[] {
-  const { fact } = own;
+function linksOf({ fact }: ObjectEvent, run: RunObjects, message: number, step: FlowStep): (Link | undefined)[] {
   const linkTo = (other: number, isSame: (event: ObjectEvent) => boolean): Link[] =>
     (run.events.get(other) ?? [])
       .filter(isSame)
@@ -85,7 +84,7 @@ function linksOf(own: ObjectEvent, run: RunObjects, message: number, step: FlowS
   const causes = run.events.get(step.cause) ?? [];
   // A request that was refused is neither stored nor delivered.
   if (causes.length > 0 && causes.every((cause) => Number(cause.fact.status) >= 400)) return [];
-  const isOwnRequest = requestTest(own, causes, step);
+  const isOwnRequest = requestTest(fact, causes);
   if (isOwnRequest !== undefined) return linkTo(step.cause ?? message, isOwnRequest);
   const choice = run.anyPodOf[step.objects] ?? message;
   if (choice >= message || fact.names.pod === undefined || step.isOfAnother === true) return [undefined];
@@ -94,16 +93,15 @@ function linksOf(own: ObjectEvent, run: RunObjects, message: number, step: FlowS
 
 /** Recognizes the request that an event stores or delivers. Undefined if the trace does not show it. */
 function requestTest(
-  { fact, matched }: ObjectEvent,
+  fact: ObjectEvent['fact'],
   causes: readonly ObjectEvent[],
-  step: FlowStep,
 ): ((cause: ObjectEvent) => boolean) | undefined {
   // A write and a watch event have the revision of their request.
   if (fact.revision !== undefined && causes.some((cause) => cause.fact.revision !== undefined))
     return (cause) => cause.fact.revision === fact.revision;
-  const { parent } = matched.sourced.event;
-  if (!isWrite(step) || parent === undefined || causes.length === 0) return undefined;
-  return (cause) => cause.matched.sourced.event.id === parent;
+  const { requests } = fact;
+  if (requests === undefined || causes.length === 0) return undefined;
+  return (cause) => requests.includes(cause.matched.index);
 }
 
 interface Subject extends ObjectEvent {
