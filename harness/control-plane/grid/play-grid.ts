@@ -11,6 +11,7 @@ import { simulatedStage } from './simulated-stage.ts';
 import { bySize } from './smallest.ts';
 import { squareOf } from './squares.ts';
 import type { Cell, GridServer, Stage, StageReport } from './types.ts';
+import { UnreliableTrace } from './unreliable-trace.ts';
 import type { ServerOptions } from './url/options.ts';
 
 export interface GridOptions extends ServerOptions {
@@ -91,6 +92,8 @@ async function playOn(stage: Stage, options: GridOptions): Promise<Omit<GridResu
   const concluded: DiagramGrid[] = [];
   for (const one of filled) concluded.push(await conclude(await withGeneral(one, player, options), player));
   const { stoppedBy } = player;
+  if (stoppedBy instanceof UnreliableTrace)
+    return { outcome: 'inconclusive', seed, diagrams: [], broken: undefined, reached: [], stoppedBy };
   const diagrams = stoppedBy === undefined ? concluded : concluded.map((one) => asUnfinished(one, stoppedBy));
   const cells = diagrams.flatMap(({ rows }) => rows.flatMap((row) => row.cells));
   const [broken = player.firstBroken] = cells.filter(({ problems }) => problems.length > 0).sort(bySize);

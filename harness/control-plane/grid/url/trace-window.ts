@@ -2,6 +2,7 @@
 import { FuzzError, type Diagnostic } from '../../../core/base/diagnostics/index.ts';
 import { readTraceText, type Trace } from '../../../core/trace/index.ts';
 import type { TraceFollower } from '../../../sources/endpoint/index.ts';
+import { UnreliableTrace } from '../unreliable-trace.ts';
 import type { ServerOptions } from './options.ts';
 
 /** A record of the endpoint, and its position among them, from 1. */
@@ -20,8 +21,10 @@ const GRID_NAME = /grid-[\da-f]{6}-\d{4,}/g;
 export const objectName = (token: string, number: number): string => `grid-${token}-${String(number).padStart(4, '0')}`;
 
 /** A problem of the trace, which ends the grid. */
-export const errorOf = ({ file, code, message, hint }: Diagnostic): FuzzError =>
-  new FuzzError(`${file}: ${code} ${message}`, hint);
+export function errorOf({ file, code, message, hint }: Diagnostic): FuzzError {
+  const text = `${file}: ${code} ${message}`;
+  return code === 'TRC305' ? new UnreliableTrace(text, hint) : new FuzzError(text, hint);
+}
 
 function throwFirst([first]: readonly Diagnostic[]): void {
   if (first !== undefined) throw errorOf(first);
