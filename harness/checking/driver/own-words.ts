@@ -14,6 +14,7 @@ import type { CheckOptions } from '../../core/checker/in-memory/options.ts';
 import { specWithMissingEvidence, withUncheckedNotes, type SpecVerdict } from '../../core/verdict/index.ts';
 import type { ByteSource } from '../../large-traces/indexing/index.ts';
 import {
+  contractForTranslation,
   describeTranslation,
   doubtOfPass,
   doubtOfViolation,
@@ -21,7 +22,7 @@ import {
   translateControlPlane,
   uncountedNotes,
   unrecordedNotes,
-  withoutUnrecorded,
+  withDifferences,
 } from '../../sources/kubernetes/own-words/index.ts';
 import { checkStream as checkStreamAsRecorded, type StreamedCheck, type StreamOptions } from './check-stream.ts';
 import { check as checkAsRecorded } from './check.ts';
@@ -39,7 +40,8 @@ export function check(contract: Contract, given: Trace, options: CheckOptions = 
   const recorded = readForContract(given, contract);
   const trace = options.complete === false && !given.ended ? withMessagesInFlight(recorded) : recorded;
   const read = traceFor(contract, trace);
-  const verdict = checkAsRecorded(contract, read, options);
+  const checked = checkAsRecorded(contract, read, options);
+  const verdict = contract.isOfControlPlane === true ? withDifferences(checked, contract, read) : checked;
   return read === trace
     ? unlessUnread(verdict, contract, trace)
     : withDoubts(verdict, contract, trace, options.complete ?? trace.ended);
@@ -68,9 +70,10 @@ export async function checkStream(
     const read = traceFor(contract, trace);
     const inMemory = sourceOfTrace(read, source.name, diagnostics);
     // The results come from an index, whose events no longer show that they were translated.
-    const relaxed = withoutUnrecorded(contract, read);
+    const relaxed = contractForTranslation(contract, read);
     const own = await checkStreamAsRecorded([relaxed], inMemory, { ...options, batchEvents: Infinity });
-    verdicts.push(...own.verdicts.map((verdict) => withDoubts(verdict, contract, trace, isComplete)));
+    const noted = own.verdicts.map((verdict) => withDifferences(verdict, contract, read));
+    verdicts.push(...noted.map((verdict) => withDoubts(verdict, contract, trace, isComplete)));
     checks.push(own);
   }
   return {

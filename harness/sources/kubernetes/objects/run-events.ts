@@ -84,12 +84,24 @@ function linksOf({ fact }: ObjectEvent, run: RunObjects, message: number, step: 
   const causes = run.events.get(step.cause) ?? [];
   // A request that was refused is neither stored nor delivered.
   if (causes.length > 0 && causes.every((cause) => Number(cause.fact.status) >= 400)) return [];
-  // A write and a watch event have the revision of their request.
-  if (fact.revision !== undefined && causes.some((cause) => cause.fact.revision !== undefined))
-    return linkTo(step.cause ?? message, (cause) => cause.fact.revision === fact.revision);
+  const isOwnRequest = requestTest(fact, causes);
+  if (isOwnRequest !== undefined) return linkTo(step.cause ?? message, isOwnRequest);
   const choice = run.anyPodOf[step.objects] ?? message;
   if (choice >= message || fact.names.pod === undefined || step.isOfAnother === true) return [undefined];
   return linkTo(choice, (chosen) => chosen.fact.names.pod === fact.names.pod);
+}
+
+/** Recognizes the request that an event stores or delivers. Undefined if the trace does not show it. */
+function requestTest(
+  fact: ObjectEvent['fact'],
+  causes: readonly ObjectEvent[],
+): ((cause: ObjectEvent) => boolean) | undefined {
+  // A write and a watch event have the revision of their request.
+  if (fact.revision !== undefined && causes.some((cause) => cause.fact.revision !== undefined))
+    return (cause) => cause.fact.revision === fact.revision;
+  const { requests } = fact;
+  if (requests === undefined || causes.length === 0) return undefined;
+  return (cause) => requests.includes(cause.matched.index);
 }
 
 interface Subject extends ObjectEvent {
