@@ -20,7 +20,7 @@ export interface SliceBounds {
   readonly runsMax?: number;
   /** Maximum number of states of a compiled contract. Default: 500,000. */
   readonly termsMax?: number;
-  /** Maximum number of states in one search: through the orders that several clocks allow, or the readings of a fan-out. Default: 50,000. */
+  /** Maximum number of states in one search: through the orders that several clocks allow, or the readings of a run. Default: 50,000. */
   readonly orderStatesMax?: number;
   /** Maximum number of messages of one instance after expanding its `each` loops. Default: 20,000. */
   readonly messagesMax?: number;
