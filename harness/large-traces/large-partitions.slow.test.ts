@@ -110,7 +110,12 @@ describe('a partition above the limit', () => {
   });
 
   test.each<[string, string, string, string[]]>([
-    ['a finished run would consume the next one', 'A-)B: a;opt;A-)B: a;A-)B: b;end', '', times(45, () => ['A -> B a'])],
+    [
+      'a run ends inside a branch that begins like a run',
+      'A-)B: a;opt;A-)B: a;A-)B: b;A-)B: c;end',
+      '',
+      [...times(45, () => ['A -> B a']), 'A -> B b'],
+    ],
     ['an instance may run only once', ORDER, `${KEY}\nruns: once`, orders('job=1')],
     ['an uncorrelated event is left over among active instances', LOGGED, KEY, logged.toSpliced(20, 0, 'B -> C log')],
     [

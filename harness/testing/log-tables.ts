@@ -9,10 +9,8 @@ import type { SpecVerdict } from '../core/verdict/index.ts';
 
 function contractOf(arrows: string, binding?: string): Contract {
   const [diagram] = readDocument(`sequenceDiagram\n${arrows.replaceAll('; ', '\n')}\n`, 'd.mmd').value;
-  const { value, diagnostics } = compileContract(
-    diagram!,
-    binding ? readBinding(binding, 'd.bindings.yaml').value : [],
-  );
+  if (diagram === undefined) throw new Error('The arrows form no diagram.');
+  const { value, diagnostics } = compileContract(diagram, binding ? readBinding(binding, 'd.bindings.yaml').value : []);
   expect(diagnostics).toEqual([]);
   return value;
 }
@@ -22,7 +20,9 @@ function eventOf(text: string): object {
   const [ends = '', type, ...fields] = text.split(' ');
   const [from, to] = ends.split('>');
   const valueOf = (value: string): unknown => (/^(?:[-\d[{"]|true$|false$)/.test(value) ? JSON.parse(value) : value);
-  const pairs = fields.map((field) => [field.split('=')[0]!, valueOf(field.slice(field.indexOf('=') + 1))] as const);
+  const pairs = fields.map(
+    (field) => [field.slice(0, field.indexOf('=')), valueOf(field.slice(field.indexOf('=') + 1))] as const,
+  );
   return { from, to, type, ...Object.fromEntries(pairs) };
 }
 
@@ -48,10 +48,10 @@ export async function verdictOf(
   };
   const verdict = check(contract, readTraceText(text, 't').value, { complete });
   const { verdicts, results } = await checkStream([contract], { name: 't', bytes }, { complete });
-  expect(JSON.stringify(results[0]!.tables)).not.toContain('"asdrawn_value.');
+  expect(JSON.stringify(results[0]?.tables)).not.toContain('"asdrawn_value.');
   expect(verdicts.map(resultOf)).toEqual([resultOf(verdict)]);
-  expect(verdicts[0]!.remarks.join()).not.toMatch(/asdrawn_|check its expression/);
-  expect(verdicts[0]!.counts.events).toBe(verdict.counts.events);
+  expect(verdicts[0]?.remarks.join()).not.toMatch(/asdrawn_|check its expression/);
+  expect(verdicts[0]?.counts.events).toBe(verdict.counts.events);
   expect(check(contract, readTraceText(text, 't').value, { complete, usesQuickMonitor: false }).outcome).toBe(
     verdict.outcome,
   );

@@ -23,17 +23,22 @@ export function downgradeAmbiguousPairs(
   { contract, matched, facts }: Matched,
   instances: readonly InstanceVerdict[],
 ): readonly InstanceVerdict[] {
-  if (instances.length < 2 || facts.search === undefined || !instances.some(violates)) return instances;
-  const keyless = matched.filter(({ values }) => contract.key.some((name) => !values.has(name)));
+  if (facts.search === undefined || !instances.some(violates)) return instances;
+  const keyless = (instances.length < 2 ? [] : matched).filter(({ values }) =>
+    contract.key.some((name) => !values.has(name)),
+  );
   const flights = [...new Set(flightsOf(keyless).values()), ...flightsOfMergedLogs(matched, keyless)].filter(
     ({ length }) => length > 1,
   );
   const haveRivals = keyless.some(({ answers = [] }) => answers.length > 1);
-  const replies = haveRivals ? facts.search.openReplies().contested() : [];
+  const contested = facts.search.openReplies().contested();
+  const replies = haveRivals ? contested : [];
+  const crossing = isMerged(matched) ? contested.filter(({ sourced }) => isPairedInOrder(sourced.event)) : [];
   return instances.map((run) => {
     const [first] = run.violations;
     if (first === undefined) return run;
-    if (concerns(contract, first, replies)) return downgradeToInconclusive(run, CONTESTED_REASON);
+    const overtaken = crossing.filter((reply) => mayBeOvertaken(reply, first, matched));
+    if (concerns(contract, first, [...replies, ...overtaken])) return downgradeToInconclusive(run, CONTESTED_REASON);
     const mayOvertake = flights.some((flight) => isDuring(first, flight) && concerns(contract, first, flight));
     return mayOvertake ? downgradeToInconclusive(run, OVERTAKING_REASON) : run;
   });
@@ -41,9 +46,28 @@ export function downgradeAmbiguousPairs(
 
 /** Merged logs do not show what was on its way at once, so the replies to overlapping calls may have been. */
 function flightsOfMergedLogs(matched: readonly MatchedEvent[], keyless: readonly MatchedEvent[]): Flight[] {
-  if (new Set(matched.map(({ sourced }) => sourced.source)).size < 2) return [];
+  if (!isMerged(matched)) return [];
   const replies = keyless.filter(({ answers = [], sourced }) => answers.length > 1 && isPairedInOrder(sourced.event));
   return groupsOf(replies, ({ answers }) => answers?.[0]).map((equal) => [...equal]);
+}
+
+const isMerged = (matched: readonly MatchedEvent[]): boolean =>
+  matched.some(({ sourced }) => sourced.source !== matched[0]?.sourced.source);
+
+/** Whether the violation lies between the receipt of a reply and that of the next equal one. */
+function mayBeOvertaken(
+  { sourced: { event: reply } }: MatchedEvent,
+  { event }: Violation,
+  matched: readonly MatchedEvent[],
+): boolean {
+  const { from, to, label, seq, receivedSeq = seq } = reply;
+  if (event === null || event.seq < receivedSeq) return false;
+  const next = matched.find(
+    ({ sourced: { event: other } }) =>
+      other.seq > seq && other.from === from && other.to === to && other.label === label,
+  );
+  const end = next?.sourced.event.receivedSeq;
+  return end !== undefined && event.seq < end;
 }
 
 const concerns = (contract: Contract, { arrow, mustFollow }: Violation, events: readonly MatchedEvent[]): boolean =>

@@ -3,7 +3,7 @@ import { groupBy } from '../../base/collections/index.ts';
 import { FIELDS_MARK, type SourcedEvent, type TraceEvent } from '../../trace/index.ts';
 import { withFinding, type Finding, type InstanceVerdict } from '../../verdict/index.ts';
 import { withDrawnKinds } from '../matching/drawn-kinds.ts';
-import { OVERLAP_REASON } from '../monitor/search/doubts.ts';
+import { OVERLAP_REASON, OVERLAPPING } from '../monitor/search/doubts.ts';
 import type { Findings } from '../summary/findings.ts';
 
 /** Checks some of the events on their own. */
@@ -26,7 +26,7 @@ export function withSeparatingField(found: Findings, check: RunCheck): readonly 
   return instances.map((one) => (overlaps(one) ? withFinding(one, finding) : one));
 }
 
-const overlaps = ({ reason = '' }: InstanceVerdict): boolean => reason.startsWith(OVERLAP_REASON);
+const overlaps = ({ finding }: InstanceVerdict): boolean => finding === OVERLAPPING;
 
 /** Checks the events of each run on their own. */
 const checkBy = (

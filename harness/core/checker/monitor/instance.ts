@@ -62,7 +62,7 @@ function stands(context: InstanceContext, { verdicts }: Draft, searched: Searche
     case 'undecided':
       return verdicts.some(({ finding }) => finding?.text === searched.finding.text);
     case 'runs':
-      return verdicts.some(violates) && isConfirmed(verdicts, searched);
+      return verdicts.some(violates) ? isConfirmed(verdicts, searched) : searched.mayAddFaults();
   }
 }
 

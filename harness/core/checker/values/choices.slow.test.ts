@@ -200,3 +200,8 @@ test('a fault after many runs with optional ends is certain', async () => {
   const runs = 'A>B order; B>C save; A>B order; B>C save; B>D mail; A>B order; B>C save; B>E log; '.repeat(100);
   expect(resultOf(await verdictOf(arrows, `${runs}A>B order; B>C save; B>C save`))).toBe('violates');
 });
+
+table('a branch that begins like a run', 'A-)B: a; opt; A-)B: a; A-)B: b; end', [
+  ['conforms', 'two runs skip it', 'A>B a; A>B a'],
+  ['violates', 'it lacks its first arrow', 'A>B a; A>B b'],
+]);

@@ -85,7 +85,12 @@ describe(`generated diagrams with values (seed ${SEED})`, () => {
     const correct = decided.filter(({ fault }) => fault === undefined);
     const constructs = new Set(correct.flatMap(({ blocks }) => flatten(blocks)).map(({ construct }) => construct));
     expect(CONSTRUCTS.filter((construct) => !constructs.has(construct))).toEqual([]);
-    const flags = new Set(results.filter(isRight).flatMap(({ trial }) => trial.flags));
+    // A run that began before its log is rightly undecided.
+    const flags = new Set(
+      results
+        .filter((result) => (isWhole(result.trial) ? isRight(result) : !isReversed(result)))
+        .flatMap(({ trial }) => trial.flags),
+    );
     expect(FLAGS.filter(([flag]) => !flags.has(flag))).toEqual([]);
   });
 

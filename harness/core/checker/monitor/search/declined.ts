@@ -77,7 +77,8 @@ function hasPipeline({ machine }: Program): boolean {
   return stages.some((loop) => loop.kind === 'loop' && loop.keyed);
 }
 
-function lacksDrawnEnd(contract: Contract, steps: readonly Step[]): boolean {
+/** Whether an arrow that is overtaken, or that creates or destroys a participant, has only one end in the trace. */
+export function lacksDrawnEnd(contract: Contract, steps: readonly Step[]): boolean {
   const exact = new Set([
     ...lateMessages(contract),
     ...(contract.lifetimes ?? []).flatMap(({ created, destroyed }) => [created, destroyed]),

@@ -25,6 +25,10 @@ interface OpenQuestion {
 }
 
 export const OVERLAP_REASON = 'runs overlap, and their events have no trace ID';
+export const OVERLAPPING: Doubt = {
+  kind: 'ambiguous',
+  text: `${OVERLAP_REASON}; give the events of each request the same "traceId", or send one request at a time`,
+};
 
 /** Each row allows what the rows above it allow too. */
 export const OPEN_QUESTIONS: readonly OpenQuestion[] = [
@@ -54,10 +58,7 @@ export const OPEN_QUESTIONS: readonly OpenQuestion[] = [
   {
     applies: mayOverlap,
     allows: { runs: 'overlapping' },
-    doubt: {
-      kind: 'ambiguous',
-      text: `${OVERLAP_REASON}; give the events of each request the same "traceId", or send one request at a time`,
-    },
+    doubt: OVERLAPPING,
   },
 ];
 

@@ -15,7 +15,7 @@ import type { PlainMonitor } from './rules.ts';
 import { stepsOf } from './list-steps.ts';
 import type { Step } from './steps.ts';
 import { verdictsOf } from './verdicts.ts';
-import { mayMissFaults, reasonToDecline } from './declined.ts';
+import { lacksDrawnEnd, mayMissFaults, reasonToDecline } from './declined.ts';
 import { draftOf, type Draft } from '../draft.ts';
 import { hasChoices } from './doubts.ts';
 import { hasLikeliestPairs } from './pairings.ts';
@@ -34,6 +34,8 @@ export type Searched =
       readonly isAsGuessed: () => boolean;
       /** The reading may fit, and still break a rule that only the quick monitor knows (declined.ts). */
       readonly mayMissFaults: () => boolean;
+      /** The reverse: it may have a fault only because it needs an end that the trace does not record. */
+      readonly mayAddFaults: () => boolean;
     }
   | { readonly kind: 'undecided'; readonly finding: Finding }
   /** The search does not model this instance. `hasChoices`: it would have had more than the quick monitor. */
@@ -62,6 +64,7 @@ export function searchInstance(context: InstanceContext, monitor: PlainMonitor):
     kind: 'runs',
     draft: draftOf(context, (own) => verdictsOf(own, runs, { steps, monitor })),
     isAsGuessed: () => runs.every(isAsGuessed),
+    mayAddFaults: () => lacksDrawnEnd(contract, steps),
     mayMissFaults: () => mayMissFaults({ ...context, steps, runs }),
   };
 }

@@ -104,10 +104,13 @@ const countedEvents = ({ fault }: PlacedRun): number[] =>
     .flatMap((one) => (one.kind === 'count' ? one.answers : []))
     .map(({ step }) => step.event.index);
 
-const withClosestFault = ({ namesFault, ...doubt }: Doubt, [first]: readonly Violation[]): Finding =>
-  first === undefined || namesFault === undefined
-    ? doubt
-    : { ...doubt, text: `${doubt.text}; in the likeliest reading, ${first.text}` };
+function withClosestFault(doubt: Doubt, [first]: readonly Violation[]): Finding {
+  const { namesFault, ...finding } = doubt;
+  if (namesFault === undefined) return doubt;
+  return first === undefined
+    ? finding
+    : { ...finding, text: `${finding.text}; in the likeliest reading, ${first.text}` };
+}
 
 /** Equal violations of several members are one, which names them. */
 function brokenRules(contract: Contract, rules: readonly RuleResult[]): Violation[] {

@@ -1,0 +1,3 @@
+module miniplane
+
+go 1.22
