@@ -4,6 +4,7 @@ import { readTraceText, type Trace } from '../../../core/trace/index.ts';
 import type { TraceFollower } from '../../../sources/endpoint/index.ts';
 import { UnreliableTrace } from '../unreliable-trace.ts';
 import type { ServerOptions } from './options.ts';
+import { openedWatches } from './watches.ts';
 
 /** A record of the endpoint, and its position among them, from 1. */
 interface Line {
@@ -12,9 +13,6 @@ interface Line {
 }
 
 const NO_EVENTS: Trace = { events: [], begun: true, ended: true };
-/** A watch that was opened at start-up serves every scenario. */
-const OPENS_WATCH = /[?&]watch\b/;
-const WATCHES_MAX = 200;
 const GRID_NAME = /grid-[\da-f]{6}-\d{4,}/g;
 
 /** The name of a scenario's object. None begins with another, so the name of a pod shows its owner. */
@@ -47,7 +45,7 @@ export class TraceWindow {
 
   /** Forgets the events so far. */
   restart(): void {
-    this.#lines = this.#lines.filter(({ text }) => OPENS_WATCH.test(text)).slice(-WATCHES_MAX);
+    this.#lines = openedWatches(this.#lines, this.#options.trace);
     this.#trace = undefined;
   }
 

@@ -6,5 +6,5 @@ export { doubtOfViolation } from './doubts.ts';
 export { doubtOfPass, uncountedNotes } from './pod-counts.ts';
 export { hasKubernetesAttributes, isInOwnWords, isTranslated } from './recognize.ts';
 export { awaitsNotification, isOfTimerSync } from './timer-syncs.ts';
-export { translateControlPlane } from './translate.ts';
+export { translate, translateControlPlane } from './translate.ts';
 export { unrecordedNotes } from './unrecorded.ts';

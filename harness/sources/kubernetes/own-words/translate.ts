@@ -41,7 +41,8 @@ export function translationOf(trace: Trace): Translation | undefined {
   return translations.get(events);
 }
 
-function translate(events: Trace['events']): Translation {
+/** Translates these events without asking whether they are a control plane's. */
+export function translate(events: Trace['events']): Translation {
   const messages = messagesOf(events);
   for (const pass of PASSES) pass(messages);
   const translation = { messages, events: eventsOf(messages), unplaced: messages.filter(isUnplaced) };
