@@ -1,7 +1,7 @@
 /**
  * Shortens a burst of one arrow with `times: 1+`, as in `loop { notify+, handle }`. While n notifications are in flight,
- * the monitor keeps every way to split them among iterations, and a dozen can exhaust its states. If their receiver
- * does nothing in between, they are all of one iteration, and their number does not matter.
+ * the monitor and the search try every way to split them among iterations, and a dozen can exhaust their states. If
+ * their receiver does nothing in between, they are all of one iteration, and their number does not matter.
  */
 import { getOrCompute } from '../../base/collections/index.ts';
 import type { Contract, ContractMessage, Node } from '../../contract/index.ts';

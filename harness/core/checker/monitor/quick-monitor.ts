@@ -7,7 +7,6 @@ import { findOrderAmbiguity, ambiguousVerdict, type PartiallyOrderedInstance } f
 import { hasFullKey, type Slice } from '../slicing/slices.ts';
 import { excerptAround } from '../violations/excerpt.ts';
 import { LimitExceeded } from '../algebra/terms.ts';
-import { checkWithShortBursts } from './bursts.ts';
 import { taggedLetters } from './instance-letters.ts';
 import { InstanceMonitor } from './instance-monitor.ts';
 import { searchEarlierSends } from './send-search.ts';
@@ -21,11 +20,11 @@ export function monitorInstance({ machine, slice, facts }: InstanceContext): Ins
       ? slice
       : { ...slice, events: slice.events.flatMap((one) => (replies.has(one) ? withoutArrows(one) : one)) };
   const tryWithout = (replies: ReadonlySet<MatchedEvent>): InstanceVerdict[] =>
-    checkWithinLimits({ machine, slice: without(replies), facts: { ...trialFacts(facts), outcomeOnly: true } });
+    checkPlainTerm({ machine, slice: without(replies), facts: { ...trialFacts(facts), outcomeOnly: true } });
   const undrawn = withinLimits(() => undrawnReplies(machine, slice, tryWithout));
   if (undrawn instanceof LimitExceeded) return [undecidedRun(slice, undrawn.finding)];
   for (const { index } of undrawn) facts.accounted?.add(index);
-  return checkWithinLimits({ machine, slice: without(undrawn), facts });
+  return checkPlainTerm({ machine, slice: without(undrawn), facts });
 }
 
 /** An event stays in its slice only for the rules of the binding that it breaks. */
@@ -39,9 +38,6 @@ export const undecidedRun = ({ key, events }: Slice, finding: Finding): Instance
   ...decide([finding]),
   excerpt: excerptAround(events, null, () => null),
 });
-
-const checkWithinLimits = (context: InstanceContext): InstanceVerdict[] =>
-  checkWithShortBursts(context, checkPlainTerm);
 
 /** Like `monitorInstance`, with all events of the slice. */
 export function checkPlainTerm(context: InstanceContext): InstanceVerdict[] {
