@@ -205,3 +205,17 @@ table('a branch that begins like a run', 'A-)B: a; opt; A-)B: a; A-)B: b; end', 
   ['conforms', 'two runs skip it', 'A>B a; A>B a'],
   ['violates', 'it lacks its first arrow', 'A>B a; A>B b'],
 ]);
+
+describe('a heartbeat that looks like the reply to another undrawn message', () => {
+  const arrows = 'A-)B: go(jobId); B->>C: save(jobId); C-->>B: Ack(jobId); B-)A: done(jobId)';
+  const begun = 'A>B go jobId=1; A>B go jobId=2; C>B metrics; B>C ping; B>C save jobId=1; B>C save jobId=2; C>B Ack';
+  const rest = (id: number): string => `C>B Ack jobId=${id}; B>A done jobId=${id}`;
+
+  test('does not make its answer a repeat', async () => {
+    expect((await verdictOf(arrows, `${begun}; ${rest(1)}; ${rest(2)}`)).outcome).toBe('conforms');
+  });
+
+  test('does not hide a real one', async () => {
+    expect((await verdictOf(arrows, `${begun}; C>B Ack jobId=1; ${rest(1)}; ${rest(2)}`)).outcome).toBe('violates');
+  });
+});

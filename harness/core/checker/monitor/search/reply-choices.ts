@@ -32,12 +32,19 @@ export function replyChoicesOf({ machine: { contract }, slice, facts }: Instance
       const ofAll = { name: reply.route, min: -Infinity, max: roomFor(contract, reply) };
       choices.set(reply.event.index, { kind: isSpare(reply) ? 'spare' : 'matched', ofEqual, ofAll });
     }
-  for (const { index } of optionalReplies(contract, slice.events)) choices.set(index, OPTIONAL);
+  for (const { index } of [...optionalReplies(contract, slice.events), ...keylessReplies(contract, slice)])
+    choices.set(index, OPTIONAL);
   const spares = replies
     .filter(isSpare)
     .map(({ event }) => ({ ...event, values: new Map([...event.values, ...slice.key]) }));
   return { events: spares.length === 0 ? slice.events : withEvents(slice, spares).events, choices };
 }
+
+/** If all events of a run have its key, a reply without one may answer an undrawn message that was not taken for a call. */
+const keylessReplies = ({ values }: Contract, slice: Slice): MatchedEvent[] =>
+  values?.hasAllKeys === true
+    ? slice.events.filter((one) => one.sourced.event.kind === 'reply' && !hasFullKey(slice, one))
+    : [];
 
 const isSpare = ({ spareOf }: OpenReply): boolean => spareOf !== undefined;
 
