@@ -205,6 +205,22 @@ describe("a heartbeat's OK that crosses a call", () => {
   });
 });
 
+describe('the equal replies to two drawn calls', () => {
+  const contract = contractOf('par; A->>B: sign; B-->>A: OK; A-)C: log; and; A->>B: pack; B-->>A: OK; end');
+  const logsOf = (...rest: readonly string[]): Logs => ({
+    A: ['A>B pack send', 'A>B sign send', ...rest],
+    B: ['A>B pack recv', 'B>A OK send', 'A>B sign recv', 'B>A OK send'],
+    C: ['A>C log recv'],
+  });
+
+  test.each([
+    [['B>A OK recv', 'A>C log send', 'B>A OK recv'], /^(?:conforms|inconclusive)/],
+    [['A>C log send', 'B>A OK recv', 'B>A OK recv'], /^violates/],
+  ])('may overtake each other, but not a step: %j', async (rest, expected) => {
+    expect(summaryOf(await verdictOf(contract, logsOf(...rest)))).toMatch(expected);
+  });
+});
+
 describe('fields', () => {
   const eventsOf = (logs: Logs): unknown[] =>
     readTraceTexts(textsOf(logs)).value.events.map(({ event: { attributes, kind, receivedSeq } }) =>

@@ -2,7 +2,7 @@
 import type { Contract } from '../../contract/index.ts';
 import type { InstanceVerdict, Violation } from '../../verdict/index.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
-import { flightsOf, isPairedInOrder, type Flight } from '../monitor/search/flights.ts';
+import { contentOf, flightsOf, isPairedInOrder, type Flight } from '../monitor/search/flights.ts';
 import { messageAt } from '../monitor/members/layout.ts';
 import { downgradeToInconclusive } from '../violations/downgrade.ts';
 import { violates } from './trial.ts';
@@ -33,7 +33,11 @@ export function downgradeAmbiguousPairs(
   const haveRivals = keyless.some(({ answers = [] }) => answers.length > 1);
   const contested = facts.search.openReplies().contested();
   const replies = haveRivals ? contested : [];
-  const crossing = isMerged(matched) ? contested.filter(({ sourced }) => isPairedInOrder(sourced.event)) : [];
+  const crossing = isMerged(matched)
+    ? [...contested, ...matched.filter((one) => hasSeveralCalls(contract, one))].filter(({ sourced }) =>
+        isPairedInOrder(sourced.event),
+      )
+    : [];
   return instances.map((run) => {
     const [first] = run.violations;
     if (first === undefined) return run;
@@ -51,6 +55,10 @@ function flightsOfMergedLogs(matched: readonly MatchedEvent[], keyless: readonly
   return groupsOf(replies, ({ answers }) => answers?.[0]).map((equal) => [...equal]);
 }
 
+/** Whether a reply fits the arrows of several calls that were open. */
+const hasSeveralCalls = (contract: Contract, { messages }: MatchedEvent): boolean =>
+  new Set(messages.flatMap((message) => messageAt(contract, message).replyOf ?? [])).size > 1;
+
 const isMerged = (matched: readonly MatchedEvent[]): boolean =>
   matched.some(({ sourced }) => sourced.source !== matched[0]?.sourced.source);
 
@@ -60,11 +68,11 @@ function mayBeOvertaken(
   { event }: Violation,
   matched: readonly MatchedEvent[],
 ): boolean {
-  const { from, to, label, seq, receivedSeq = seq } = reply;
+  const { seq, receivedSeq = seq } = reply;
   if (event === null || event.seq < receivedSeq) return false;
   const next = matched.find(
     ({ sourced: { event: other } }) =>
-      other.seq > seq && other.from === from && other.to === to && other.label === label,
+      other.seq > seq && other.label === reply.label && contentOf(other) === contentOf(reply),
   );
   const end = next?.sourced.event.receivedSeq;
   return end !== undefined && event.seq < end;

@@ -31,5 +31,6 @@ export function flightsOf(events: readonly MatchedEvent[]): ReadonlyMap<MatchedE
   return flights;
 }
 
-const contentOf = ({ from, to, label, status, traceId, id, replyTo, parent, attributes }: TraceEvent): string =>
+/** Equal for messages that nothing in the trace tells apart. */
+export const contentOf = ({ from, to, label, status, traceId, id, replyTo, parent, attributes }: TraceEvent): string =>
   JSON.stringify([from, to, label, status, traceId, isInferredId(id) ? undefined : id, replyTo, parent, attributes]);
