@@ -4,6 +4,7 @@ import { simulatedSpans } from '../../../testing/index.ts';
 import type { Action } from '../../../testing/simulated-spans.ts';
 import { draftOf, type Subject } from '../../update/index.ts';
 import { BINDING_RULES, RUN_RULES } from './rules.ts';
+import { readShorthand } from '../../../testing/shorthand.ts';
 
 const { http, par, publish, sql, traceOf } = simulatedSpans;
 const SUBJECT: Subject = { file: 'order.mmd', name: 'order.mmd', bindingFile: 'order.bindings.yaml' };
@@ -178,4 +179,23 @@ test('changes of several kinds are combined only if none is enough', () => {
 test('a diagram that passes, or that nothing matches, gets no proposal', () => {
   expect(remediesFor(ORDER, [order(hold, charge)])).toEqual({});
   expect(remediesFor(ORDER, [http('mail POST /letters')])).toEqual({});
+});
+
+test.each([
+  [
+    'a list',
+    'A-)B: go(skus); loop for each sku in skus; B-)C: hold(sku); end',
+    'A -> B go skus=[1,2]; B -> C hold sku=1',
+  ],
+  [
+    'a condition',
+    'A-)B: go; loop retry; C-)B: got(n); end; opt n < 4; B-)A: done; end',
+    'A -> B go; C -> B got n=5; B -> A done',
+  ],
+])('parallel iterations are no remedy if they only switch off %s', (_, arrows, events) => {
+  const draft = draftOf(SUBJECT, { document: `sequenceDiagram\n${arrows.replaceAll('; ', '\n')}\n`, binding: null })!;
+  const trace = readShorthand(`begin; ${events}; end`.replaceAll('; ', '\n'));
+  const failure = { subject: SUBJECT, draft, trace, verdict: check(draft.contract, trace), options: {} };
+  expect(failure.verdict.outcome).toBe('violates');
+  expect(BINDING_RULES.flatMap(({ propose }) => propose(failure)?.steps ?? []).join()).not.toContain('parallel');
 });

@@ -15,6 +15,7 @@ import {
 import type { Context, Draft, Measurement } from '../../update/index.ts';
 import type { Failure, Proposal } from '../types.ts';
 import type { Change, Move, Situation } from './change.ts';
+import { drawnValuesOf } from '../../../core/contract/index.ts';
 
 /** Changes are proposed for this many kinds of failing run. */
 const VARIANTS_MAX = 6;
@@ -47,7 +48,7 @@ export function searchBinding(failure: Failure, moves: readonly Move[]): Found |
     editsOf: (before) => stepsFrom(failure, before, trace, moves),
     judge(step: Step) {
       const after = { ...stateOf(failure, step.draft, trace), steps: [...step.before.steps, step] };
-      return keepsOtherArrows(step.before, after, step.change) ? after : undefined;
+      return keepsOtherArrows(step.before, after, step.change) && keepsValues(step.before, after) ? after : undefined;
     },
   });
   const { steps } = state;
@@ -130,6 +131,17 @@ const keepsOtherArrows = (before: State, after: State, { arrows }: Change): bool
       arrows.includes(index) ||
       before.verdict.arrows[index]?.events === 0,
   );
+
+/** Nor may it succeed by switching off a condition or a list that the diagram draws. */
+function keepsValues(before: State, after: State): boolean {
+  const { contract } = before.draft;
+  const labels = drawnValuesOf(contract).labels.map(
+    ({ fragment, operand }) => contract.fragments?.[fragment]?.operands[operand],
+  );
+  const isUnchecked = ({ verdict: { uncheckedTexts = [] } }: State, line: number | undefined): boolean =>
+    uncheckedTexts.some((text) => text.line === line);
+  return labels.every((label) => isUnchecked(before, label?.line) || !isUnchecked(after, label?.line));
+}
 
 function warningsAbout({ requests }: State): string[] {
   const all = requestCount([...requests.values()]);

@@ -108,6 +108,7 @@ export const uncheckedIn = (findings: Findings, memberNotes: readonly string[]):
  */
 const untiedNotes = ({ contract, inside }: Findings, isCounted: boolean): readonly string[] =>
   (contract.untied ?? [])
+    .filter(({ fragment }) => contract.values?.fragments.some((decided) => decided.fragment === fragment) !== true)
     .filter(
       ({ reply, listsStatuses }) => listsStatuses === isCounted && inside.some((one) => one.messages.includes(reply)),
     )

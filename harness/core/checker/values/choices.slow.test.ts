@@ -219,3 +219,18 @@ describe('a heartbeat that looks like the reply to another undrawn message', () 
     expect((await verdictOf(arrows, `${begun}; C>B Ack jobId=1; ${rest(1)}; ${rest(2)}`)).outcome).toBe('violates');
   });
 });
+
+test.each([
+  [
+    'A->>B: pay; B-->>A: receipt(status); alt status == "ok"; A-)C: ship; else; A-)C: drop; end',
+    'A>B pay; B>A receipt status=ok; A>C drop',
+  ],
+  [
+    'A-)B: go(skus); loop for each sku in skus; B-)C: hold(sku); end; B-)A: done',
+    'A>B go skus=[1,2]; B>C hold sku=1; B>A done',
+  ],
+])('no note says that the violated fragment was not checked: %s', async (arrows, events) => {
+  const { outcome, remarks } = await verdictOf(arrows, events);
+  expect(outcome).toBe('violates');
+  expect(remarks.join()).not.toContain('not checked');
+});
