@@ -47,7 +47,7 @@ function doubtOfReplies({ contract, inside }: Findings): string | undefined {
 /** If every run needs an arrow, and there are fewer events than runs, one is missing however they are assigned. */
 function shortageTest({ contract, instances, inside, trace }: Findings): (violation: Violation) => boolean {
   const [name = ''] = contract.key;
-  const startless = new Set(
+  const startless = new Set<string | undefined>(
     instances.filter(({ finding }) => finding?.kind === 'begun-before').map(({ key }) => key[name]),
   );
   const events = inside.filter(({ values }) => !startless.has(values.get(name)));
