@@ -31,12 +31,12 @@ export function downgradeAmbiguousPairs(
     ({ length }) => length > 1,
   );
   const haveRivals = keyless.some(({ answers = [] }) => answers.length > 1);
-  const contested = facts.search.openReplies().contested();
-  const replies = haveRivals ? contested : [];
+  const replies = haveRivals ? facts.search.openReplies().contested() : [];
   const crossing = isMerged(matched)
-    ? [...contested, ...matched.filter((one) => hasSeveralCalls(contract, one))].filter(({ sourced }) =>
-        isPairedInOrder(sourced.event),
-      )
+    ? [
+        ...facts.search.openReplies().contestedSpares(),
+        ...matched.filter((one) => hasSeveralCalls(contract, one)),
+      ].filter(({ sourced }) => isPairedInOrder(sourced.event))
     : [];
   return instances.map((run) => {
     const [first] = run.violations;

@@ -75,10 +75,13 @@ export class OpenReplies {
     const matched = [...this.#matched.values()].filter(({ undrawn }) =>
       undrawn.some(({ reply }) => typeof reply === 'object'),
     );
-    const spares = [...this.#routes.values()]
-      .flatMap((route) => route.spares)
-      .filter(({ drawnCount }) => drawnCount > 0);
-    return [...matched, ...spares].map(({ event }) => event);
+    return [...matched.map(({ event }) => event), ...this.contestedSpares()];
+  }
+
+  /** Those of them that the matcher gave to the undrawn call. */
+  contestedSpares(): MatchedEvent[] {
+    const spares = [...this.#routes.values()].flatMap((route) => route.spares);
+    return spares.filter(({ drawnCount }) => drawnCount > 0).map(({ event }) => event);
   }
 
   #addMatched(known: MatchedEvent): void {
