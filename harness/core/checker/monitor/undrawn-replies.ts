@@ -5,6 +5,7 @@ import { stepTerm, type Machine } from '../automaton/step.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import { optionalReplies } from '../matching/optional-replies.ts';
 import type { Slice } from '../slicing/slices.ts';
+import { isSharedReply } from '../../contract/index.ts';
 
 /** With at most this many optional replies, every choice is tried. */
 const EXHAUSTIVE_MAX = 5;
@@ -29,7 +30,7 @@ export function undrawnReplies(
     check(without).reduce((worst, { outcome }) => Math.max(worst, FAULTS.indexOf(outcome)), 0);
   const plain = faultOf(none);
   if (plain === 0) return none;
-  const likely = likelyUndrawn(machine, events, new Set(optional));
+  const likely = likelyUndrawn(machine, events, new Set(optional), candidatesOfEvent);
   const fault = faultOf(likely);
   let best = fault <= plain ? { without: likely, fault } : { without: none, fault: plain };
   for (let mask = 1; best.fault > 0 && optional.length <= EXHAUSTIVE_MAX && mask < 2 ** optional.length; mask++) {
@@ -37,7 +38,22 @@ export function undrawnReplies(
     const found = { without, fault: faultOf(without) };
     if (found.fault < best.fault) best = found;
   }
-  return best.without;
+  return FAULTS[best.fault] === 'violates' ? withEarlierShared(machine, events, optional, best.without) : best.without;
+}
+
+/** In a run that violates anyway, the reply below several calls is the last one. An earlier one would skip the real fault. */
+function withEarlierShared(
+  machine: Machine,
+  events: readonly MatchedEvent[],
+  optional: readonly MatchedEvent[],
+  without: ReadonlySet<MatchedEvent>,
+): ReadonlySet<MatchedEvent> {
+  const isShared = (message: number): boolean => isSharedReply(machine.contract, message);
+  const earlier = new Set(optional.filter(({ messages }) => messages.some(isShared)).slice(0, -1));
+  if (earlier.size === 0) return without;
+  const messagesOf = (event: MatchedEvent): readonly number[] =>
+    candidatesOfEvent(event).filter((message) => !earlier.has(event) || !isShared(message));
+  return likelyUndrawn(machine, events, new Set(optional), messagesOf);
 }
 
 const FAULTS: readonly string[] = ['conforms', 'incomplete', 'inconclusive', 'violates'];
@@ -53,6 +69,7 @@ function likelyUndrawn(
   machine: Machine,
   events: readonly MatchedEvent[],
   optional: ReadonlySet<MatchedEvent>,
+  messagesOf: (event: MatchedEvent) => readonly number[],
 ): Set<MatchedEvent> {
   let readings: (readonly [Term, Reading])[] = [[machine.initial, { cost: 0 }]];
   for (const event of events) {
@@ -63,7 +80,7 @@ function likelyUndrawn(
     for (const [term, reading] of readings) {
       const cost = reading.cost + (event.messages.length === 0 ? WRONG_STATUS_COST : 0);
       for (const from of machine.deriver.accepts(term) ? [term, machine.initial] : [term])
-        for (const message of candidatesOfEvent(event))
+        for (const message of messagesOf(event))
           add(stepTerm(machine, from, message, { end: 'both', tag: 0 }), { ...reading, cost });
       if (optional.has(event)) add(term, { cost: reading.cost + 1, left: { event, earlier: reading } });
     }
