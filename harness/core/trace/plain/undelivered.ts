@@ -1,4 +1,4 @@
-/** A reader takes a send without a receipt for a lost message, unless it is told that the trace goes on. */
+/** A reader takes a send without a receipt for a lost message, unless its `partial` option is set. */
 import type { Trace, TraceEvent } from '../types.ts';
 import { IN_FLIGHT } from './receipts.ts';
 
