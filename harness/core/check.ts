@@ -9,7 +9,7 @@
  * partition at a time, and recorded calls one run at a time (checker/in-memory/check-run.ts).
  */
 import { ExpressionErrors, type Contract } from './contract/index.ts';
-import type { Trace } from './trace/index.ts';
+import { hasSeveralLogs, type Trace } from './trace/index.ts';
 import type { SpecVerdict } from './verdict/index.ts';
 import { checkPartition } from './checker/in-memory/check-partition.ts';
 import type { CheckOptions } from './checker/in-memory/options.ts';
@@ -59,7 +59,7 @@ function findRuns(contract: Contract, recorded: Trace, source: Source, options: 
  *   checker/monitor/diagnosis.ts changes it to `missing`.
  */
 export function monitorRuns(found: FoundRuns, trace: Omit<Trace, 'events'>, options: CheckOptions): Findings {
-  const surroundings = { begun: trace.begun, complete: options.complete ?? trace.ended };
+  const surroundings = { begun: trace.begun, complete: options.complete ?? trace.ended, isMerged: hasSeveralLogs(trace.merge) };
   const errors = new ExpressionErrors();
   const findings = errors.collect(() => checkPartition(found, surroundings, options));
   return withExpressionErrors(withFewTimelines(findings), errors.remarks());

@@ -1,7 +1,7 @@
 import type { Contract } from '../core/contract/index.ts';
 import { LimitExceeded } from '../core/checker/algebra/terms.ts';
 import { indexEvents, type Projection, type TraceIndex } from './indexing/index.ts';
-import type { SourcedEvent, Trace } from '../core/trace/index.ts';
+import { hasSeveralLogs, type SourcedEvent, type Trace } from '../core/trace/index.ts';
 import type { Outcome } from '../core/verdict/index.ts';
 import { arrowIndexOf } from '../core/checker/planning/arrow-index.ts';
 import { nativePlanningKeyOf } from '../core/checker/planning/planning-key.ts';
@@ -40,7 +40,7 @@ import { indexOfReading, resultByValues, traceOfIndex } from './values.ts';
 import { VariantCache } from './variants.ts';
 
 type TraceFacts = Omit<Trace, 'events'>;
-type Indexed = Omit<IndexedInput, 'plan' | 'begun' | 'complete'>;
+type Indexed = Omit<IndexedInput, 'plan' | 'begun' | 'complete' | 'isMerged'>;
 
 /** A part of a trace, whose events are also grouped by trace ID. */
 export interface ShapedBatch extends Trace {
@@ -285,8 +285,8 @@ export class ContractChecker {
     );
   }
 
-  #check(indexed: Indexed, { begun, ended, losses = [] }: TraceFacts, cache: VariantCache): PartitionResult {
-    const input = { ...indexed, plan: { ...this.plan, losses }, begun, complete: this.#options.complete ?? ended };
+  #check(indexed: Indexed, { begun, ended, merge, losses = [] }: TraceFacts, cache: VariantCache): PartitionResult {
+    const input = { ...indexed, plan: { ...this.plan, losses }, begun, complete: this.#options.complete ?? ended, isMerged: hasSeveralLogs(merge) };
     const result = withinLimits(() =>
       checkIndex(new PartitionChecker({ ...input, latestTimes: this.#latestTimes }, this.#options), cache),
     );

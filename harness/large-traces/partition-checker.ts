@@ -17,7 +17,7 @@ import { LatestTimes } from './latest-times.ts';
 import { PARTITION_EVENTS_MAX, type PartitionOptions } from '../core/checker/in-memory/options.ts';
 
 /** An indexed trace, or one batch of it, ready to be checked against one contract. */
-export interface IndexedInput extends Pick<Surroundings, 'begun' | 'complete'> {
+export interface IndexedInput extends Pick<Surroundings, 'begun' | 'complete' | 'isMerged'> {
   readonly plan: CheckPlan;
   readonly classes: EventClasses;
   /**
@@ -49,7 +49,7 @@ export class PartitionChecker {
   readonly #surroundings: Surroundings;
 
   constructor(input: IndexedInput, options: PartitionOptions) {
-    const { plan, classes, begun, complete } = input;
+    const { plan, classes, begun, complete, isMerged } = input;
     this.input = input;
     this.options = options;
     this.eventsMax = options.partitionEventsMax ?? PARTITION_EVENTS_MAX;
@@ -61,6 +61,7 @@ export class PartitionChecker {
     this.#surroundings = {
       begun,
       complete,
+      isMerged,
       // With several clocks, all events form one partition. It contains the precondition events itself, so none are
       // passed in.
       preconditions: this.partitions.hasSeveralClocks

@@ -185,10 +185,15 @@ describe('a lost message, in requests that overtake each other', () => {
   });
 });
 
-describe("a heartbeat's OK that crosses a call", () => {
+const LAYOUTS = [
+  ['a file for each node', (logs: Logs): Logs => logs],
+  ['one file with domains', withDomains],
+] as const;
+
+describe.each(LAYOUTS)("in %s, a heartbeat's OK that crosses a call", (_, laidOut) => {
   const contract = contractOf('A->>B: lock; B-->>A: OK; A-)C: log');
   const B = ['A>B ping recv', 'B>A OK send', 'A>B lock recv', 'B>A OK send'];
-  const logsOf = (...rest: readonly string[]): Logs => ({
+  const logsOf = (...rest: readonly string[]): Logs => laidOut({
     A: ['A>B ping send', 'A>B lock send', ...rest],
     B,
     C: ['A>C log recv'],
@@ -205,9 +210,9 @@ describe("a heartbeat's OK that crosses a call", () => {
   });
 });
 
-describe('the equal replies to two drawn calls', () => {
+describe.each(LAYOUTS)('in %s, the equal replies to two drawn calls', (_, laidOut) => {
   const contract = contractOf('par; A->>B: sign; B-->>A: OK; A-)C: log; and; A->>B: pack; B-->>A: OK; end');
-  const logsOf = (...rest: readonly string[]): Logs => ({
+  const logsOf = (...rest: readonly string[]): Logs => laidOut({
     A: ['A>B pack send', 'A>B sign send', ...rest],
     B: ['A>B pack recv', 'B>A OK send', 'A>B sign recv', 'B>A OK send'],
     C: ['A>C log recv'],

@@ -27,12 +27,13 @@ export function downgradeAmbiguousPairs(
   const keyless = (instances.length < 2 ? [] : matched).filter(({ values }) =>
     contract.key.some((name) => !values.has(name)),
   );
-  const flights = [...new Set(flightsOf(keyless).values()), ...flightsOfMergedLogs(matched, keyless)].filter(
+  const possible = facts.search.isMerged ? flightsOfMergedLogs(keyless) : [];
+  const flights = [...new Set(flightsOf(keyless).values()), ...possible].filter(
     ({ length }) => length > 1,
   );
   const haveRivals = keyless.some(({ answers = [] }) => answers.length > 1);
   const replies = haveRivals ? facts.search.openReplies().contested() : [];
-  const crossing = isMerged(matched)
+  const crossing = facts.search.isMerged
     ? [
         ...facts.search.openReplies().contestedSpares(),
         ...matched.filter((one) => hasSeveralCalls(contract, one)),
@@ -49,8 +50,7 @@ export function downgradeAmbiguousPairs(
 }
 
 /** Merged logs do not show what was on its way at once, so the replies to overlapping calls may have been. */
-function flightsOfMergedLogs(matched: readonly MatchedEvent[], keyless: readonly MatchedEvent[]): Flight[] {
-  if (!isMerged(matched)) return [];
+function flightsOfMergedLogs(keyless: readonly MatchedEvent[]): Flight[] {
   const replies = keyless.filter(({ answers = [], sourced }) => answers.length > 1 && isPairedInOrder(sourced.event));
   return groupsOf(replies, ({ answers }) => answers?.[0]).map((equal) => [...equal]);
 }
@@ -58,9 +58,6 @@ function flightsOfMergedLogs(matched: readonly MatchedEvent[], keyless: readonly
 /** Whether a reply fits the arrows of several calls that were open. */
 const hasSeveralCalls = (contract: Contract, { messages }: MatchedEvent): boolean =>
   new Set(messages.flatMap((message) => messageAt(contract, message).replyOf ?? [])).size > 1;
-
-const isMerged = (matched: readonly MatchedEvent[]): boolean =>
-  matched.some(({ sourced }) => sourced.source !== matched[0]?.sourced.source);
 
 /** Whether the violation lies between the receipt of a reply and that of the next equal one. */
 function mayBeOvertaken(

@@ -34,6 +34,8 @@ import { downgradeAmbiguousPairs } from '../correlation/ambiguous-pairs.ts';
 export interface Surroundings {
   readonly begun: boolean;
   readonly complete: boolean;
+  /** The order between the logs of several nodes was chosen by the reader. */
+  readonly isMerged: boolean;
   readonly matching?: MatcherOptions;
   readonly preconditions?: ReadonlyMap<number, readonly number[]> | undefined;
   readonly latestTimes?: ReadonlyMap<string, number>;
@@ -90,11 +92,11 @@ export function checkPartition(
 }
 
 /** Without a begin marker, a part that does not start like a run is inconclusive. The runs share the limit on alignments. */
-function runCheckOf(contract: Contract, { complete }: Surroundings, options: CheckOptions): RunCheck {
+function runCheckOf(contract: Contract, { complete, isMerged }: Surroundings, options: CheckOptions): RunCheck {
   const aligned = { failed: 0, incomplete: 0, abandoned: 0 };
   return (events) => {
     const matching = matcherOptions({ begun: false, events });
-    const { instances } = findingsOf(contract, events, { begun: false, complete, matching, aligned }, options);
+    const { instances } = findingsOf(contract, events, { begun: false, complete, isMerged, matching, aligned }, options);
     aligned.failed += instances.filter(violates).length;
     return instances;
   };
@@ -121,7 +123,7 @@ function findingsOf(
     begun,
     complete,
     order: proven && traceOrder(contract, events, { proven, labels, statesMax: options.orderStatesMax }),
-    search: searchFactsOf(contract, events, matched, options),
+    search: searchFactsOf(contract, events, matched, { ...options, isMerged: surroundings.isMerged }),
     eventAt: (index) => events[index],
     preconditions:
       surroundings.preconditions ?? new Map([...preconditions].map(([message, own]) => [message, own.map(positionOf)])),
@@ -165,11 +167,11 @@ function searchFactsOf(
   contract: Contract,
   events: readonly SourcedEvent[],
   matched: readonly MatchedEvent[],
-  { usesQuickMonitor = true }: CheckOptions,
+  { usesQuickMonitor = true, isMerged }: CheckOptions & Pick<Surroundings, 'isMerged'>,
 ): SearchFacts | undefined {
   if (events.some(({ event }) => event.span !== undefined)) return undefined;
   let replies: OpenReplies | undefined;
-  return { usesQuickMonitor, openReplies: () => (replies ??= new OpenReplies(contract, events, matched)) };
+  return { usesQuickMonitor, isMerged, openReplies: () => (replies ??= new OpenReplies(contract, events, matched)) };
 }
 
 /** Adds near misses from outside the partition, in trace order. An ancestor can be in both lists, and must count once. */

@@ -80,6 +80,8 @@ export interface TraceFacts extends RunFacts {
 export interface SearchFacts {
   readonly openReplies: () => OpenReplies;
   readonly usesQuickMonitor: boolean;
+  /** The trace was merged from the logs of several nodes, so it does not show what was on its way at once. */
+  readonly isMerged: boolean;
 }
 
 /** The events that a run consumed, each with its message, and those that it reported as surplus. */
