@@ -59,7 +59,11 @@ function findRuns(contract: Contract, recorded: Trace, source: Source, options: 
  *   checker/monitor/diagnosis.ts changes it to `missing`.
  */
 export function monitorRuns(found: FoundRuns, trace: Omit<Trace, 'events'>, options: CheckOptions): Findings {
-  const surroundings = { begun: trace.begun, complete: options.complete ?? trace.ended, isMerged: hasSeveralLogs(trace.merge) };
+  const surroundings = {
+    begun: trace.begun,
+    complete: options.complete ?? trace.ended,
+    isMerged: hasSeveralLogs(trace.merge),
+  };
   const errors = new ExpressionErrors();
   const findings = errors.collect(() => checkPartition(found, surroundings, options));
   return withExpressionErrors(withFewTimelines(findings), errors.remarks());

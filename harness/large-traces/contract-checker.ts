@@ -286,7 +286,13 @@ export class ContractChecker {
   }
 
   #check(indexed: Indexed, { begun, ended, merge, losses = [] }: TraceFacts, cache: VariantCache): PartitionResult {
-    const input = { ...indexed, plan: { ...this.plan, losses }, begun, complete: this.#options.complete ?? ended, isMerged: hasSeveralLogs(merge) };
+    const input = {
+      ...indexed,
+      plan: { ...this.plan, losses },
+      begun,
+      complete: this.#options.complete ?? ended,
+      isMerged: hasSeveralLogs(merge),
+    };
     const result = withinLimits(() =>
       checkIndex(new PartitionChecker({ ...input, latestTimes: this.#latestTimes }, this.#options), cache),
     );

@@ -17,6 +17,7 @@ function contractOf(arrows: string, binding?: string): Contract {
 
 /** `A>B save n=1` goes from A to B, and has the field `n`. A value is JSON, or else a string. */
 function eventOf(text: string): object {
+  if (text === 'begin') return { kind: text };
   const [ends = '', type, ...fields] = text.split(' ');
   const [from, to] = ends.split('>');
   const valueOf = (value: string): unknown => (/^(?:[-\d[{"]|true$|false$)/.test(value) ? JSON.parse(value) : value);

@@ -193,11 +193,12 @@ const LAYOUTS = [
 describe.each(LAYOUTS)("in %s, a heartbeat's OK that crosses a call", (_, laidOut) => {
   const contract = contractOf('A->>B: lock; B-->>A: OK; A-)C: log');
   const B = ['A>B ping recv', 'B>A OK send', 'A>B lock recv', 'B>A OK send'];
-  const logsOf = (...rest: readonly string[]): Logs => laidOut({
-    A: ['A>B ping send', 'A>B lock send', ...rest],
-    B,
-    C: ['A>C log recv'],
-  });
+  const logsOf = (...rest: readonly string[]): Logs =>
+    laidOut({
+      A: ['A>B ping send', 'A>B lock send', ...rest],
+      B,
+      C: ['A>C log recv'],
+    });
 
   test('may have been overtaken by the drawn OK', async () => {
     const logs = logsOf('B>A OK recv', 'A>C log send', 'B>A OK recv');
@@ -212,11 +213,12 @@ describe.each(LAYOUTS)("in %s, a heartbeat's OK that crosses a call", (_, laidOu
 
 describe.each(LAYOUTS)('in %s, the equal replies to two drawn calls', (_, laidOut) => {
   const contract = contractOf('par; A->>B: sign; B-->>A: OK; A-)C: log; and; A->>B: pack; B-->>A: OK; end');
-  const logsOf = (...rest: readonly string[]): Logs => laidOut({
-    A: ['A>B pack send', 'A>B sign send', ...rest],
-    B: ['A>B pack recv', 'B>A OK send', 'A>B sign recv', 'B>A OK send'],
-    C: ['A>C log recv'],
-  });
+  const logsOf = (...rest: readonly string[]): Logs =>
+    laidOut({
+      A: ['A>B pack send', 'A>B sign send', ...rest],
+      B: ['A>B pack recv', 'B>A OK send', 'A>B sign recv', 'B>A OK send'],
+      C: ['A>C log recv'],
+    });
 
   test.each([
     [['B>A OK recv', 'A>C log send', 'B>A OK recv'], /^(?:conforms|inconclusive)/],

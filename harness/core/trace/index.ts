@@ -46,3 +46,4 @@ export { linearise } from './linearise.ts';
 export type { Block, ExitOutline, FileOutline, FunctionOutline, Outlines, SiteOutline } from './outline.ts';
 export { eventPlace } from '../base/text/index.ts';
 export { withMessagesInFlight } from './plain/undelivered.ts';
+export { KIND_WORDS } from './normalize-record.ts';

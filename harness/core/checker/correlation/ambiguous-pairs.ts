@@ -28,9 +28,7 @@ export function downgradeAmbiguousPairs(
     contract.key.some((name) => !values.has(name)),
   );
   const possible = facts.search.isMerged ? flightsOfMergedLogs(keyless) : [];
-  const flights = [...new Set(flightsOf(keyless).values()), ...possible].filter(
-    ({ length }) => length > 1,
-  );
+  const flights = [...new Set(flightsOf(keyless).values()), ...possible].filter(({ length }) => length > 1);
   const haveRivals = keyless.some(({ answers = [] }) => answers.length > 1);
   const replies = haveRivals ? facts.search.openReplies().contested() : [];
   const crossing = facts.search.isMerged

@@ -96,7 +96,12 @@ function runCheckOf(contract: Contract, { complete, isMerged }: Surroundings, op
   const aligned = { failed: 0, incomplete: 0, abandoned: 0 };
   return (events) => {
     const matching = matcherOptions({ begun: false, events });
-    const { instances } = findingsOf(contract, events, { begun: false, complete, isMerged, matching, aligned }, options);
+    const { instances } = findingsOf(
+      contract,
+      events,
+      { begun: false, complete, isMerged, matching, aligned },
+      options,
+    );
     aligned.failed += instances.filter(violates).length;
     return instances;
   };

@@ -1,14 +1,14 @@
 /** Completes the verdicts of the runs that values have found. */
 import { EMPTY_RUN, withViolations, type InstanceVerdict, type Violation } from '../../verdict/index.ts';
 import { flatItems, messagesIn, nodesOf, type Contract } from '../../contract/index.ts';
-import { conformsSoFar } from '../correlation/trial.ts';
+import { conformsSoFar, violates } from '../correlation/trial.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import { undecidedRun } from '../monitor/instance.ts';
 import { messageAt } from '../monitor/members/layout.ts';
 import { nameMessage, violationOf } from '../monitor/members/texts.ts';
 import { Warnings } from '../summary/counted.ts';
 import type { Findings } from '../summary/findings.ts';
-import { overlapDoubt } from '../values/value-plan.ts';
+import { doubtOfGuessedRuns, type DoubtOf } from './guessed-runs.ts';
 import { ASSIGNMENT_DEPENDENT_KINDS, downgradeToInconclusive } from '../violations/downgrade.ts';
 import { excerptAround } from '../violations/excerpt.ts';
 import { withOtherIds } from './other-ids.ts';
@@ -18,30 +18,22 @@ import type { SourcedEvent } from '../../trace/index.ts';
 export function settleValues(found: Findings): Pick<Findings, 'instances' | 'counted'> {
   const { contract, instances, counted = [] } = found;
   if (contract.values === undefined) return { instances };
-  const doubt = contract.values.doubt ?? doubtOfReplies(found);
-  const isShort = doubt === undefined ? undefined : shortageTest(found);
   const warnings = new Warnings();
-  const settle = ({ valueNotes = [], ...run }: InstanceVerdict): InstanceVerdict => {
+  const runs = [...instances, ...surplusRuns(found)].map(({ valueNotes = [], ...run }) => {
     for (const note of valueNotes) warnings.merge({ ...note, count: 1, isUnchecked: true });
-    if (doubt === undefined || run.violations.some((one) => isShort?.(one))) return run;
-    return downgradeToInconclusive(run, doubt, [...ASSIGNMENT_DEPENDENT_KINDS, 'wrong-value', 'wrong-branch']);
-  };
-  const settled = [...instances, ...surplusRuns(found)].map(settle);
+    return run;
+  });
+  const settled = runs.some(violates) ? withoutGuesses(runs, found, doubtOfGuessedRuns(found, contract.values)) : runs;
   return { instances: withOtherIds({ ...found, instances: settled }), counted: [...counted, ...warnings.list] };
 }
 
-/** A reply that several runs wait for gets its run without regard to its values, or to the condition of its branch. */
-function doubtOfReplies({ contract, inside }: Findings): string | undefined {
-  const { fragments = [] } = contract.values ?? {};
-  const deciding = fragments.flatMap(({ values, operands }) => [
-    ...values.flatMap(({ sources }) => sources.flat()).map(({ message }) => message),
-    ...operands.flatMap(({ messages }) => messages),
-  ]);
-  const open = inside.filter(
-    ({ answers = [], values }) => answers.length > 1 && !contract.key.every((name) => values.has(name)),
-  );
-  const message = open.flatMap(({ messages }) => messages).find((one) => deciding.includes(one));
-  return message === undefined ? undefined : overlapDoubt(contract, message);
+function withoutGuesses(runs: readonly InstanceVerdict[], found: Findings, doubtOf: DoubtOf): InstanceVerdict[] {
+  const isShort = shortageTest(found);
+  return runs.map((run) => {
+    const [doubt] = run.violations.slice(0, 1).map(doubtOf);
+    if (doubt === undefined || run.violations.some(isShort)) return run;
+    return downgradeToInconclusive(run, doubt, [...ASSIGNMENT_DEPENDENT_KINDS, 'wrong-value', 'wrong-branch']);
+  });
 }
 
 /** If every run needs an arrow, and there are fewer events than runs, one is missing however they are assigned. */

@@ -8,7 +8,7 @@ import {
   type ContractMessage,
   type Matcher,
 } from '../../contract/index.ts';
-import type { TraceEvent } from '../../trace/index.ts';
+import { KIND_WORDS, type TraceEvent } from '../../trace/index.ts';
 import { argumentsTest, hasDrawnConstant, nameOfLabel } from './arguments.ts';
 import { contentOf, messageContentOf, type ContentTest } from './content.ts';
 import { perContract } from './per-contract.ts';
@@ -79,12 +79,16 @@ export type TextFit = 'same' | 'other' | 'uncompared';
 export function textFitOf(contract: Contract, index: number, event: TraceEvent): TextFit {
   const message = event.span === undefined ? repliesWithText(contract).get(index) : undefined;
   if (message === undefined) return 'uncompared';
-  if (!hasReplyText(contract, message, event)) return isDecidedByText(message, event) ? 'other' : 'uncompared';
+  if (!hasReplyText(contract, message, event))
+    return isDecidedByText(message, event) && !isKindWord(event) ? 'other' : 'uncompared';
   const { orMessage = '' } = message.match;
   if (!event.label.includes('(') && hasDrawnConstant(orMessage)) return 'other';
   // `Created` lacks the code of `201 Created`.
   return LEADING_STATUS.test(orMessage) ? 'uncompared' : 'same';
 }
+
+/** A plain event of the type `reply` says no more than one without a text. */
+const isKindWord = ({ label }: TraceEvent): boolean => KIND_WORDS.get(label.toLowerCase()) === 'reply';
 
 const repliesWithText = perContract(({ messages }): ReadonlyMap<number, ContractMessage> => {
   const replies = messages.filter((message) => acceptsAnyText(message) && hasOwnText(message.match));

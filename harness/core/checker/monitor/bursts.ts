@@ -49,7 +49,7 @@ function surplusOf(
   let length = 0;
   for (const [at, event] of own.entries()) {
     const before = own[at - 1];
-    const isInBurst = before !== undefined && previous.get(event) === before && hasSameValues(before, event);
+    const isInBurst = before !== undefined && previous.get(event) === before && areAlike(contract, before, event);
     length = isInBurst ? length + 1 : 1;
     // The first and the last event stay, so whatever must come before or after the burst is still checked.
     if (isInBurst && length > KEPT_PER_BURST) surplus.push(before);
@@ -71,7 +71,7 @@ function burstArrowsOf(contract: Contract): readonly ContractMessage[] {
 }
 
 const hasOverlappingIterations = (node: Node): boolean =>
-  node.kind === 'loop' && (node.parallel === true || node.each !== undefined);
+  node.kind === 'loop' && (node.parallel === true || (node.each ?? node.fanOut) !== undefined);
 
 /** Whether the arrow has an unbounded `times`, and its receiver must send the next message before any further iteration. */
 function endsAtReceiver(arrow: ContractMessage, contract: Contract): boolean {
@@ -106,6 +106,13 @@ function isPlainEventOf({ index }: ContractMessage, { messages, wrongStatus, rul
   const { point, receivedSeq } = sourced.event;
   const isOnlyArrow = messages.length === 1 && messages.includes(index) && wrongStatus.length === 0;
   return isOnlyArrow && rules === undefined && point === undefined && receivedSeq !== undefined;
+}
+
+/** With drawn values, every field may be compared. */
+function areAlike({ values }: Contract, one: MatchedEvent, other: MatchedEvent): boolean {
+  const contentOf = ({ sourced: { event } }: MatchedEvent): string =>
+    JSON.stringify([event.from, event.to, values && event.attributes]);
+  return hasSameValues(one, other) && contentOf(one) === contentOf(other);
 }
 
 const hasSameValues = (one: MatchedEvent, other: MatchedEvent): boolean =>

@@ -19,9 +19,7 @@ export { undecidedRun };
 /** Checks one instance, and returns a verdict for each of its runs through the diagram. */
 export function checkInstance(machine: Machine, slice: Slice, facts: TraceFacts): InstanceVerdict[] {
   const context = { machine, slice, facts };
-  const verdicts = hasFanOuts(machine.contract)
-    ? commit(context, search(context))
-    : checkWithShortBursts(context, decideInstance);
+  const verdicts = checkWithShortBursts(context, decideInstance);
   // If the check stopped early, all events are marked as accounted for. Otherwise the unchecked ones would be reported
   // as events that no instance consumed.
   if (verdicts.some(stoppedEarly)) for (const { index } of slice.events) facts.accounted?.add(index);
@@ -32,6 +30,7 @@ const stoppedEarly = ({ reason, violations }: InstanceVerdict): boolean =>
   reason !== undefined || violations.length >= VIOLATIONS_MAX;
 
 function decideInstance(context: InstanceContext): InstanceVerdict[] {
+  if (hasFanOuts(context.machine.contract)) return commit(context, search(context));
   // Spans, calls and Kubernetes objects record their links and runs, which leaves nothing to search.
   if (context.facts.search === undefined) return monitorInstance(context);
   const quick = draftOf(context, monitorInstance);

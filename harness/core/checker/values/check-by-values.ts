@@ -22,6 +22,7 @@ import { surveyOf, type Survey, type ValueTrace } from './survey.ts';
 import { keepsKey, overlapDoubt, rulesWith, withValues } from './value-plan.ts';
 import { carriedIds } from './carried-ids.ts';
 import { settlePlacement } from './unplaced-events.ts';
+import { earlierRunsOf } from './earlier-runs.ts';
 
 /** A trace as its values read it. */
 export interface ValueReading {
@@ -102,7 +103,10 @@ const FEW_RUNS_MAX = 10;
 function checkSurveyed<Result>(survey: Survey, check: Check<Result>): ValueResult<Result> {
   const placed = placementOf(survey);
   const placement = placed && settlePlacement(survey, placed);
-  const plan = { ...planOf(survey, placement), ...(placed && doubtOfOwnIds(survey, placed)) };
+  const plan = {
+    ...planOf(survey, placement),
+    ...(placed && { ...doubtOfOwnIds(survey, placed), ...earlierRunsOf(survey, placed) }),
+  };
   const { drawn, rules, events, examples } = survey;
   const warnings = new Warnings();
   for (const key of survey.unknownWords) warnings.add({ key, isUnchecked: true });

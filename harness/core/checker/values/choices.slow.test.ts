@@ -234,3 +234,17 @@ test.each([
   expect(outcome).toBe('violates');
   expect(remarks.join()).not.toContain('not checked');
 });
+
+const burst = (ids: readonly number[]): string => {
+  const ends = ['send', 'recv'].flatMap((end) => ids.map((id) => `A>B changed jobId=${id} kind=${end}`));
+  return ['A>C open jobId=1', ...ends, 'B>D handle'].map((event) => `${event} traceId=t`).join('; ');
+};
+table(
+  'a burst of notifications',
+  'A-)C: open(jobId); loop watch; A-)B: changed(jobId); B-)D: handle; end',
+  [
+    ['conforms', 'all have the ID', burst([1, 1, 1, 1, 1, 1, 1, 1])],
+    ['violates', 'one in the middle has another', burst([1, 1, 1, 1, 2, 1, 1, 1])],
+  ],
+  'messages: { changed: { times: 1+ } }',
+);

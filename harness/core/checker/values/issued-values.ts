@@ -63,6 +63,11 @@ export class IssuedValues {
     for (const name of namesOf(this.#issuing, read)) getOrCompute(this.#issues, name, () => []);
   }
 
+  /** Whether some run has issued the same value as this event. */
+  isIssuedByRun(read: Read): boolean {
+    return namesOf(this.#issuing, read).some((name) => this.#issues.get(name)?.[0] !== undefined);
+  }
+
   /** The one run that waits for the event's value, or else the last that had it. A value is free again once its run has ended. */
   runOf(read: Read): Run | undefined {
     if (this.#issuing.size === 0) return undefined;

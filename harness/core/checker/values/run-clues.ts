@@ -13,6 +13,8 @@ export interface Clue {
   readonly isId: boolean;
   /** It is an ID of the first arrow. */
   readonly isKey: boolean;
+  /** An event with another value is not the run's. That holds for such an ID, or without IDs, for a drawn name that is the whole key. */
+  readonly rulesOut: boolean;
 }
 
 /** `name` is the text of its expression. */
@@ -78,6 +80,7 @@ const clueOf = ({ field, name, isStrict }: Definition, fields: Fields, table: Ru
   isStrict,
   isId: isStrict,
   isKey: false,
+  rulesOut: false,
 });
 
 export function cluesOf(contract: Contract, rules: ValueRules, fields: Fields, table: RunTable): MessageClues[] {
@@ -86,9 +89,12 @@ export function cluesOf(contract: Contract, rules: ValueRules, fields: Fields, t
   const lasts = lastMessagesOf(contract);
   const needed = new Set(rules.constraints.filter(isOfRunFinder).flatMap(({ sources }) => sources.flat()));
   const isKey = (definition: Definition): boolean => definition.isStrict && keys.includes(definition);
+  const hasIds = ofRun.some(({ isStrict }) => isStrict);
+  const isWholeKey = (definition: Definition): boolean => !hasIds && keys.every(({ name }) => name === definition.name);
   const ofDefinition = (definition: Definition): Clue => ({
     ...clueOf(definition, fields, table),
     isKey: isKey(definition),
+    rulesOut: isKey(definition),
   });
   // A binding says itself what its arrow matches, so another ID does not rule an event out.
   const ofBoundArrow = (definition: Definition): Clue => ({ ...clueOf(definition, fields, table), isId: false });
@@ -98,6 +104,7 @@ export function cluesOf(contract: Contract, rules: ValueRules, fields: Fields, t
     isStrict,
     isId: isStrict && to.cel === 'v0',
     isKey: to.cel === 'v0' && sources.flat().every(isKey),
+    rulesOut: to.cel === 'v0' && sources.flat().every((one) => isKey(one) || isWholeKey(one)),
     is,
     name: to.text,
   });

@@ -32,6 +32,10 @@ export interface Placement {
   readonly withOwnIds: ReadonlySet<number>;
   /** Some run has no start. */
   readonly hasEarlierRuns: boolean;
+  /** The number of the last drawn event that precedes all runs, or whose values none of them had. */
+  readonly lastOfNoRun: number | undefined;
+  /** With such an event: some runs seem to have the same key. */
+  readonly reusesKeys: boolean;
   /** An event of some run came after the start of the next. */
   isInterleaved: boolean;
   /** The same, if only a drawn name that is no ID says so. That may just have changed its value. */
@@ -117,7 +121,29 @@ class RunFinder {
       for (const route of this.#undrawnCallOf(subject)) undrawnCounts.set(route, (undrawnCounts.get(route) ?? 0) + 1);
     }
     for (const at of later) places[at] = this.#placeLater(this.#subjectAt(at));
-    return this.#withStrays(places, undrawnCounts);
+    const lastOfNoRun = later.findLast((at) => this.#isOfNoRun(this.#subjectAt(at)));
+    const reusesKeys = lastOfNoRun !== undefined && this.#reusesKeys(places);
+    return { ...this.#withStrays(places, undrawnCounts), lastOfNoRun, reusesKeys };
+  }
+
+  /** Whether two runs have one key, or an event of no run has a value that leads to one. */
+  #reusesKeys(places: readonly Place[]): boolean {
+    const isMisleading = (subject: Subject): boolean =>
+      subject.messages.length > 0 &&
+      this.#isOfNoRun(subject) &&
+      (this.#byValues(subject) !== undefined || this.#issued.isIssuedByRun(subject));
+    return this.#latest.size < this.#table.runs.length || places.some((_, at) => isMisleading(this.#subjectAt(at)));
+  }
+
+  #isOfNoRun(subject: Subject): boolean {
+    const isFirst = this.#table.runs.every(({ start }) => start > subject.at);
+    return isFirst || subject.candidates.clues.some((clue) => this.#isUnknown(clue, subject));
+  }
+
+  /** Whether the event has a value there that no run had before it. */
+  #isUnknown({ field, expression }: Clue, { at, values }: Subject): boolean {
+    const value = values[field];
+    return value !== undefined && this.#table.find(expression, value, at).every(({ start }) => start > at);
   }
 
   /** The route of an undrawn call that an event without a run shows. An arrow's first reply may answer one before the trace. */
@@ -126,7 +152,10 @@ class RunFinder {
     return messages.some((message) => this.#placed.has(message)) ? [] : [routeOf({ from: event.to, to: event.from })];
   }
 
-  #withStrays(places: Place[], undrawnCounts: ReadonlyMap<string, number>): Placement {
+  #withStrays(
+    places: Place[],
+    undrawnCounts: ReadonlyMap<string, number>,
+  ): Omit<Placement, 'lastOfNoRun' | 'reusesKeys'> {
     const starts = this.#table.runs.map(({ start }) => start);
     const around = { contract: this.#contract, runCount: starts.length, placed: this.#placed, undrawnCounts };
     const { runs, uncorrelated, guessed } = placeStrays(this.#strays, around);
@@ -198,18 +227,16 @@ class RunFinder {
 
   /** An ID of the event that no run had before it. */
   #unknownId(subject: Subject): Stray['id'] {
-    const { at, values, candidates } = subject;
-    const clue = candidates.clues.find(({ field, expression, isId }) => {
-      const value = values[field];
-      return isId && value !== undefined && this.#table.find(expression, value, at).every(({ start }) => start > at);
-    });
+    const { values, candidates } = subject;
+    const clue = candidates.clues.find((one) => one.isId && this.#isUnknown(one, subject));
     const field = clue?.field ?? this.#issued.unknownField(subject);
     const value = field === undefined ? undefined : values[field];
     if (field === undefined || value === undefined) return undefined;
     const text = textOf(value);
+    const key = clue?.isKey === true ? text : `? (${this.#reader.fields.names[field]} ${text})`;
     const newRun = (): RunName => ({
-      namesakes: this.#newNamesakes([{ field }], [text]),
-      number: clue === undefined || this.#latest.has(text) ? 0 : 1,
+      namesakes: this.#newNamesakes([{ field }], [key]),
+      number: this.#latest.has(key) ? 0 : 1,
     });
     return { text, newRun, isDrawn: clue === undefined || candidates.later.some(({ drawn }) => drawn.includes(clue)) };
   }
@@ -259,11 +286,11 @@ class RunFinder {
   /** None has the event if it has a key that no run has had, whatever else it shares with them. */
   #rarest({ at, values, candidates }: Subject): Rivals | undefined {
     let rarest: Rivals | undefined;
-    for (const { field, expression, isStrict, isKey } of candidates.clues) {
+    for (const { field, expression, isStrict, rulesOut } of candidates.clues) {
       const value = values[field];
       if (value === undefined || (rarest?.isStrict === true && !isStrict)) continue;
       const runs = this.#table.find(expression, value, at);
-      if (isKey && runs.every(({ start }) => start > at)) return { runs, isStrict };
+      if (rulesOut && runs.every(({ start }) => start > at)) return { runs, isStrict };
       rarest = better({ runs, isStrict }, rarest);
     }
     return rarest;

@@ -42,10 +42,7 @@ export function placeStrays(strays: readonly Stray[], around: Surroundings): Pla
       runs.set(stray.at, getOrCompute(byId, stray.id.text, stray.id.newRun));
   const others = strays.filter(({ at }) => !runs.has(at));
   const uncorrelated = areUndrawnAnswers(others, around) ? [] : others;
-  // An event without an ID may be that of an earlier run, as long as one of those goes on.
-  const end = [...runs.keys()].at(-1) ?? -Infinity;
-  const doubtful =
-    uncorrelated.find(({ at }) => at < end) ?? strays.find((one) => runs.has(one.at) && isUnproven(one, around));
+  const doubtful = strays.find((one) => runs.has(one.at) && isUnproven(one, around));
   return { runs, uncorrelated, guessed: doubtful?.messages[0] };
 }
 

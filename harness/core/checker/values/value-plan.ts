@@ -77,6 +77,13 @@ function variantOf(drawn: Contract, plan: ValuePlan): Contract {
       findsRuns,
       hasAllKeys: plan.hasAllKeys === true,
       needsOwnEvents: findsRuns && !rules.constraints.some(isServed),
+      hasOneId:
+        new Set(
+          keyDefinitions(drawn, rules)
+            .filter(({ isStrict }) => isStrict)
+            .map(({ name }) => name),
+        ).size === 1,
+      earlierRuns: plan.earlierRuns,
       doubt: plan.doubt,
       fields: fieldsOf(drawn).names,
       constraints: rules.constraints.filter((one) => !(findsRuns && isServed(one))),

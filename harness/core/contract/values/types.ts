@@ -107,7 +107,9 @@ export interface ValueRules {
 }
 
 /** The rules that a contract checks in each run of one trace. */
-export interface CheckedValues extends Omit<ValueRules, 'calls' | 'definitions'> {
+export interface CheckedValues extends Omit<ValueRules, 'calls' | 'definitions'>, Pick<ValuePlan, 'earlierRuns'> {
+  /** The key is one ID, instead of other names or a combination. */
+  readonly hasOneId?: boolean;
   /** Values have given each event its key. */
   readonly findsRuns: boolean;
   /** As in `ValuePlan`. */
@@ -128,6 +130,8 @@ export interface ValuePlan {
   readonly runsBy: 'sequence' | 'values' | 'repeated-values';
   /** Every event that is likely to be an arrow has the key of its run. */
   readonly hasAllKeys?: boolean;
+  /** Set if runs that began before the trace overlap those in it. `any-key`: their events may have the keys of those. */
+  readonly earlierRuns?: 'other-keys' | 'any-key' | undefined;
   /** Always false. Stored results have it, and earlier releases read it. */
   readonly comparesAll: boolean;
   /** Why a violation may come from an event in the wrong run. */

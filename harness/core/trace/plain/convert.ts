@@ -188,9 +188,9 @@ export class Converter {
       (role, at) => candidates[at]?.length === 0 && (role !== 'text' || !this.#mayLackText(layout)),
     );
     const [sender = -1, receiver = -1, text = -1] = candidates.map(([first]) => first?.at ?? -1);
-    const optional = ROLES.filter(
-      (role) => placeOf(role) >= 0 && (role !== 'position' || this.#reading.hasPositions),
-    ).map((role) => ({ role, field: OPTIONAL[role], at: placeOf(role) }));
+    const optional = ROLES.filter((role) => placeOf(role) >= 0 && (role !== 'position' || this.#reading.hasPositions))
+      .filter((role) => role !== 'kind' || placeOf(role) !== text)
+      .map((role) => ({ role, field: OPTIONAL[role], at: placeOf(role) }));
     const links = LINK_ROLES.filter((role) => placeOf(role) >= 0).map((role) => ({
       role,
       field: LINKS[role],
@@ -266,8 +266,8 @@ export class Converter {
 
   /** A constant of the logger, or a word such as `send`, is the text only if the event has no other. */
   #textsOf({ fields, candidatesFor }: Pick<Layout, 'fields' | 'candidatesFor'>): readonly Column[] {
-    const { constants, hasBothEnds } = this.#reading;
-    const possible = fields.filter((field) => !isKind(field));
+    const { constants, hasBothEnds, typeName } = this.#reading;
+    const possible = fields.filter((field) => !isKind(field) || field.name === typeName);
     const isEnd = ({ folded, value }: Column): boolean =>
       hasBothEnds && hasRole(folded, 'kind') && endIn(value) !== undefined;
     const varying = possible.filter((field) => constants.get(field.name) !== field.value && !isEnd(field));

@@ -1,7 +1,7 @@
 /** What the first events of a trace say about the fields of all its events. */
 import { getOrCompute, groupBy } from '../../base/collections/index.ts';
 import type { MappedField } from './field-map.ts';
-import { REQUIRED_ROLES, type Role } from './fields.ts';
+import { endIn, isKind, REQUIRED_ROLES, type Field, type Role } from './fields.ts';
 import { textFor, textNamed, type Row } from './layout.ts';
 import { timeFieldOf, type TimeField } from './times.ts';
 
@@ -16,6 +16,8 @@ export interface Reading {
   readonly timeField: TimeField | undefined;
   /** The fields that a logger adds with one value to all events, such as its `name`. */
   readonly constants: ReadonlyMap<string, string>;
+  /** The field that names the messages, so that its `REQUEST` or `REPLY` is a text and no kind. */
+  readonly typeName: string | undefined;
   /** A counter that restarts for each request gives no order. */
   readonly hasPositions: boolean;
   /** Some events are sends and others are receipts, so those words are not the text. */
@@ -46,6 +48,7 @@ export function readingOf(rows: readonly Row[], hasMore: boolean, mapped: readon
   const positions = new Set(rows.flatMap((row) => textFor('position', row) ?? []));
   const hasBothEnds = listsBothEnds(rows);
   const idAt = isNumberedByNode(rows, mapped) ? idOfNode : textFor;
+  const constants = constantsOf(rows, mapped);
   let ended: ReadonlySet<string> | undefined;
   return {
     mapped,
@@ -57,7 +60,8 @@ export function readingOf(rows: readonly Row[], hasMore: boolean, mapped: readon
       return ended.has(routeAndTextOf(row));
     },
     idAt,
-    constants: constantsOf(rows, mapped),
+    constants,
+    typeName: typeNameOf(rows, constants),
     hasPositions: positions.size === rows.length || rows.some(({ layout }) => hasNativeEnds(layout.names)),
     hasBothEnds,
     hasLinks,
@@ -65,6 +69,18 @@ export function readingOf(rows: readonly Row[], hasMore: boolean, mapped: readon
     isId: idTest(hasLinks ? rows : [], hasMore, idAt),
     repeatedFields: hasBothEnds ? repeatedFieldsOf(rows) : [],
   };
+}
+
+/** The one field from which events have their texts, if there is no other. */
+function typeNameOf(rows: readonly Row[], constants: Reading['constants']): string | undefined {
+  const layouts = [...new Set(rows.map(({ layout }) => layout))];
+  const isText = (field: Field): boolean =>
+    !isKind(field) && endIn(field.value) === undefined && !constants.has(field.name);
+  const textNames = layouts.flatMap(({ fields, candidatesFor }) =>
+    candidatesFor('text', fields.filter(isText)).slice(0, 1),
+  );
+  const [name, other] = new Set(textNames.map((field) => field.name));
+  return other === undefined ? name : undefined;
 }
 
 /** A shop's `send` and a carrier's `deliver` are two texts. So that word is a receipt only on the route of a send. */

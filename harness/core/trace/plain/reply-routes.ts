@@ -2,7 +2,7 @@
 import { groupBy } from '../../base/collections/index.ts';
 import { KIND_WORDS } from '../normalize-record.ts';
 import { celName, type FieldMap } from './field-map.ts';
-import { foldField, lastPartOf, type Role } from './fields.ts';
+import { foldField, hasRole, lastPartOf, type Role } from './fields.ts';
 import { textFor, textNamed, type Row } from './layout.ts';
 import { namesIn } from './shapes.ts';
 import type { Trial } from './trial.ts';
@@ -12,6 +12,8 @@ interface Turn {
   readonly name: string;
   /** Its values in the messages that go back. */
   readonly back: readonly string[];
+  /** Undefined if the record does not say. */
+  readonly isReply: (row: Row) => boolean | undefined;
 }
 
 const FORTH_FLAG = /^(?:isorig|isrequest|fromclient|toserver)$/;
@@ -35,15 +37,23 @@ function goesBack(name: string, value: string): boolean | undefined {
 
 /** The field with `request` and `response`, or a flag such as Zeek's `is_orig`. Among other texts, `return` is just a text. */
 export function turnIn(rows: readonly Row[]): Turn | undefined {
-  const says = (name: string, row: Row): boolean | undefined => goesBack(name, textNamed(name, row));
   const isReturn = (name: string, row: Row): boolean => textNamed(name, row).toLowerCase() === 'return';
-  const hasOtherValues = (name: string): boolean =>
-    rows.some((row) => says(name, row) === undefined && textNamed(name, row) !== '');
-  const name = namesIn(rows)
-    .filter((one) => [true, false].every((way) => rows.some((row) => says(one, row) === way)))
-    .find((one) => !hasOtherValues(one) || !rows.some((row) => isReturn(one, row)));
-  if (name === undefined) return undefined;
-  return { name, back: [...new Set(rows.filter((row) => says(name, row)).map((row) => textNamed(name, row)))] };
+  const hasOtherValues = ({ name, isReply }: Turn): boolean =>
+    rows.some((row) => isReply(row) === undefined && textNamed(name, row) !== '');
+  return namesIn(rows)
+    .map((name) => turnOf(name, rows))
+    .filter(({ isReply }) => [true, false].every((way) => rows.some((row) => isReply(row) === way)))
+    .find((turn) => !hasOtherValues(turn) || !rows.some((row) => isReturn(turn.name, row)));
+}
+
+/** If only the replies have a kind or a flag, the other records are the calls. */
+function turnOf(name: string, rows: readonly Row[]): Turn {
+  const values = [...new Set(rows.map((row) => textNamed(name, row)))].filter((value) => value !== '');
+  const back = values.filter((value) => goesBack(name, value));
+  const folded = foldField(lastPartOf(name));
+  const marksReplies = back.length === values.length && (hasRole(folded, 'kind') || BACK_FLAG.test(folded));
+  const otherwise = marksReplies ? false : undefined;
+  return { name, back, isReply: (row) => goesBack(name, textNamed(name, row)) ?? otherwise };
 }
 
 const routeOf = (row: Row, roles: readonly Role[] = ['sender', 'receiver']): string =>
@@ -51,9 +61,9 @@ const routeOf = (row: Row, roles: readonly Role[] = ['sender', 'receiver']): str
 const wayBack = (row: Row): string => routeOf(row, ['receiver', 'sender']);
 
 /** The replies that can only have the ends of their calls, and those that can only go back. Others may be either. */
-function sortReplies(routed: readonly Row[], { name }: Turn): Record<'along' | 'back', readonly Row[]> {
+function sortReplies(routed: readonly Row[], { isReply }: Turn): Record<'along' | 'back', readonly Row[]> {
   const rows = routed.filter((row) => routeOf(row) !== wayBack(row));
-  const byWay = groupBy(rows, (row) => goesBack(name, textNamed(name, row)));
+  const byWay = groupBy(rows, isReply);
   const calls = new Set(byWay.get(false)?.map((row) => routeOf(row)));
   const replies = byWay.get(true) ?? [];
   // Where each side also calls the other, only the name of the sender's field shows that it is the connection's.
@@ -69,10 +79,10 @@ function sortReplies(routed: readonly Row[], { name }: Turn): Record<'along' | '
 const isShownByOrder = (rows: readonly Row[], turn: Turn): boolean =>
   answersOpenCalls(rows, turn, routeOf) && !answersOpenCalls(rows, turn, wayBack);
 
-function answersOpenCalls(rows: readonly Row[], { name }: Turn, routeOfCall: (reply: Row) => string): boolean {
+function answersOpenCalls(rows: readonly Row[], turn: Turn, routeOfCall: (reply: Row) => string): boolean {
   const open: string[] = [];
   for (const row of rows) {
-    const isReply = goesBack(name, textNamed(name, row));
+    const isReply = turn.isReply(row);
     if (isReply === false) open.push(routeOf(row));
     if (isReply !== true) continue;
     const call = open.lastIndexOf(routeOfCall(row));

@@ -9,12 +9,16 @@ import type { Doubt } from './placed-runs.ts';
 import type { Runs } from './placer.ts';
 import type { Step } from './steps.ts';
 import { programOf } from './compile.ts';
+import { EARLIER_RUN_REASON, stepsOfEarlierRuns } from './earlier-runs.ts';
+import type { Found } from './search.ts';
 
 /** The choices that one pass of the search has. */
 export interface Freedom extends Pick<Evidence, 'isLenient' | 'pairsFreely' | 'namesMayDiffer'> {
   readonly runs: Runs;
   /** The iterations of a loop may overlap if each can go to another member. */
   readonly membersOverlap: boolean;
+  /** The steps that may be left to a run that began before the log. */
+  readonly ofEarlierRuns: ReadonlySet<Step>;
 }
 
 interface OpenQuestion {
@@ -31,7 +35,7 @@ export const OVERLAPPING: Doubt = {
 };
 
 /** Each row allows what the rows above it allow too. */
-export const OPEN_QUESTIONS: readonly OpenQuestion[] = [
+const OPEN_QUESTIONS: readonly OpenQuestion[] = [
   { applies: (_, steps) => steps.some(hasLooseName), allows: { namesMayDiffer: true } },
   {
     applies: ({ machine }, steps) => hasFanOuts(machine.contract) && steps.some(isUnordered),
@@ -62,6 +66,19 @@ export const OPEN_QUESTIONS: readonly OpenQuestion[] = [
   },
 ];
 
+const EARLIER_RUN: Doubt = { namesFault: true, kind: 'ambiguous', text: EARLIER_RUN_REASON };
+
+/** The questions that an instance leaves open, given its best reading without any. The start of the log comes last. */
+export function openQuestions(
+  context: InstanceContext,
+  steps: readonly Step[],
+  strict: Found,
+): Omit<OpenQuestion, 'applies'>[] {
+  const questions = OPEN_QUESTIONS.filter(({ applies }) => applies(context, steps));
+  const ofEarlierRuns = stepsOfEarlierRuns(context, steps, strict);
+  return ofEarlierRuns.size === 0 ? questions : [...questions, { allows: { ofEarlierRuns }, doubt: EARLIER_RUN }];
+}
+
 /** Whether the trace leaves any of these questions open. */
 export const hasChoices = (context: InstanceContext, steps: readonly Step[]): boolean =>
   OPEN_QUESTIONS.some(({ applies }) => applies(context, steps));
@@ -83,5 +100,12 @@ const isUnordered = ({ time, candidates }: Step): boolean =>
 export function certainFreedom({ machine: { contract }, slice }: InstanceContext): Freedom {
   const isKeyed = slice.key.size > 0 && contract.values?.findsRuns !== true;
   const runs = contract.runs ?? (isKeyed ? 'of-one-key' : 'in-sequence');
-  return { runs, isLenient: false, pairsFreely: false, namesMayDiffer: false, membersOverlap: false };
+  return {
+    runs,
+    isLenient: false,
+    pairsFreely: false,
+    namesMayDiffer: false,
+    membersOverlap: false,
+    ofEarlierRuns: new Set(),
+  };
 }

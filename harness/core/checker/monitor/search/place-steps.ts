@@ -6,7 +6,7 @@ import { sendOf } from '../../algebra/occurrence.ts';
 import { hasFullKey } from '../../slicing/slices.ts';
 import type { InstanceContext } from '../trace-facts.ts';
 import { programOf } from './compile.ts';
-import { certainFreedom, OPEN_QUESTIONS, type Freedom } from './doubts.ts';
+import { certainFreedom, openQuestions, type Freedom } from './doubts.ts';
 import { describeFault } from './faults.ts';
 import type { Groups } from './groups.ts';
 import { maskOf, type Mask } from './orderings.ts';
@@ -27,8 +27,8 @@ export function placeSteps(context: InstanceContext, steps: readonly Step[], gro
   const options = {
     isComplete: facts.complete,
     retriesMax: readingsMax + READINGS_PER_STEP * steps.length,
-    mayLeave: leaveRule(context, steps),
   };
+  const mayLeaveToOthers = leaveRule(context, steps);
   const program = programOf(machine);
   const instance = { program, preferences: new Preferences(program, steps), lanes: new Map<string, number>() };
   const unobserved = unobservedSends(context, steps);
@@ -36,7 +36,9 @@ export function placeSteps(context: InstanceContext, steps: readonly Step[], gro
   const runs = bestRuns(context, steps, (freedom) => {
     const run = freedom.membersOverlap ? program.looseRun() : program.run;
     const evidence = { ...freedom, groupOf, unobserved, unevaluated, isForced: false };
-    return findReading(new Placer({ ...instance, run }, evidence, freedom.runs), steps, options);
+    const mayLeave: SearchOptions['mayLeave'] = (step) =>
+      freedom.ofEarlierRuns.has(step) ? 'unlikely' : mayLeaveToOthers(step);
+    return findReading(new Placer({ ...instance, run }, evidence, freedom.runs), steps, { ...options, mayLeave });
   });
   const keys = [...unevaluated].map(
     ({ text }) => `${text} has no usable value in a run, so its fragment was not checked`,
@@ -57,13 +59,14 @@ function bestRuns(context: InstanceContext, steps: readonly Step[], search: (fre
   if (strict.faults.size === 0) return placedRuns(strict, () => undefined);
   const limit = limitOf(context);
   let closest = strict;
-  for (const { allows, doubt } of OPEN_QUESTIONS.filter(({ applies }) => applies(context, steps))) {
+  for (const { allows, doubt } of openQuestions(context, steps, strict)) {
     freedom = { ...freedom, ...allows };
     const lenient = search(freedom);
     if (lenient.faults.size === 0)
       return doubt === undefined ? noted(context, closest, lenient) : doubted(closest, lenient, doubt);
     if (![...lenient.faults.values()].some(({ isCertain }) => isCertain)) return placedRuns(closest, () => limit);
-    if (lenient.objectionCount < closest.objectionCount) closest = lenient;
+    // A reading that leaves events out has few faults, but does not explain them.
+    if (lenient.objectionCount < closest.objectionCount && freedom.ofEarlierRuns.size === 0) closest = lenient;
   }
   const runs = placedRuns(closest, ({ isCertain }) => (isCertain ? undefined : limit));
   return runs.map((run) => ({ ...run, isLoose: closest !== strict }));

@@ -25,8 +25,8 @@ export interface SearchOptions {
   readonly isComplete: boolean;
   /** How many readings may be tried after a likelier one has failed. */
   readonly retriesMax: number;
-  /** Whether a step may be another instance's, either if it has no place here or rather than this one's. */
-  readonly mayLeave: (step: Step) => 'no' | 'if-unplaced' | 'likely';
+  /** Whether a step may be another instance's, either only if it has no place here, or as a choice. */
+  readonly mayLeave: (step: Step) => 'no' | 'if-unplaced' | 'unlikely' | 'likely';
 }
 
 /** The first fault decides the outcome, so the search for further ones gets only this share of the retries. */
@@ -134,6 +134,8 @@ class Search {
       case 'if-unplaced':
         if (continued.length > 0) return continued;
         return reading.runCount === 0 ? [...started, reading] : [reading, ...started];
+      case 'unlikely':
+        return [...continued, ...started, reading];
       case 'likely':
         return [reading, ...continued, ...started];
     }
