@@ -9,6 +9,7 @@ import { violates } from './trial.ts';
 import { CONTESTED_REASON } from '../matching/contested-stretches.ts';
 import type { TraceFacts } from '../monitor/trace-facts.ts';
 import { groupsOf } from '../../base/collections/index.ts';
+import type { Findings } from '../summary/findings.ts';
 
 const OVERTAKING_REASON = 'equal messages of several runs were on their way at once (record the ID of the run on them)';
 
@@ -21,7 +22,7 @@ interface Matched {
 /** A violation is inconclusive if it concerns such messages without a key. */
 export function downgradeAmbiguousPairs(
   { contract, matched, facts }: Matched,
-  instances: readonly InstanceVerdict[],
+  { instances, ignored = [] }: Pick<Findings, 'instances' | 'ignored'>,
 ): readonly InstanceVerdict[] {
   if (facts.search === undefined || !instances.some(violates)) return instances;
   const keyless = (instances.length < 2 ? [] : matched).filter(({ values }) =>
@@ -37,13 +38,15 @@ export function downgradeAmbiguousPairs(
         ...matched.filter((one) => hasSeveralCalls(contract, one)),
       ].filter(({ sourced }) => isPairedInOrder(sourced.event))
     : [];
+  // An event that seemed too early for every run is reported as missing.
+  const early = ignored.filter(({ sourced }) => flights.some((flight) => isDuring(sourced, flight)));
   return instances.map((run) => {
     const [first] = run.violations;
     if (first === undefined) return run;
     const overtaken = crossing.filter((reply) => mayBeOvertaken(reply, first, matched));
     if (concerns(contract, first, [...replies, ...overtaken])) return downgradeToInconclusive(run, CONTESTED_REASON);
     const mayOvertake = flights.some((flight) => isDuring(first, flight) && concerns(contract, first, flight));
-    return mayOvertake ? downgradeToInconclusive(run, OVERTAKING_REASON) : run;
+    return mayOvertake || concerns(contract, first, early) ? downgradeToInconclusive(run, OVERTAKING_REASON) : run;
   });
 }
 
@@ -78,7 +81,7 @@ const concerns = (contract: Contract, { arrow, mustFollow }: Violation, events: 
     messages.some((message) => [arrow, mustFollow].includes(messageAt(contract, message).drawn)),
   );
 
-function isDuring({ event }: Violation, flight: Flight): boolean {
+function isDuring({ event }: { readonly event: { readonly seq: number } | null }, flight: Flight): boolean {
   if (event === null || event.seq < flight[0].sourced.event.seq) return false;
   return flight.some(({ sourced }) => event.seq < (sourced.event.receivedSeq ?? sourced.event.seq));
 }

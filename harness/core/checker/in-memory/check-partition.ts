@@ -161,7 +161,7 @@ function findingsOf(
     isSingleTrace: true,
     ...checked,
     instances: [
-      ...downgradeAmbiguousPairs(input, checked.instances),
+      ...downgradeAmbiguousPairs(input, checked),
       ...notDrawn(contract, unexplained, inside, checked.instances),
       ...notConnected(contract, unconnected, inside),
     ],

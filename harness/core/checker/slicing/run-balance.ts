@@ -26,8 +26,13 @@ export function changeOfOpenRuns(contract: Contract, messages: readonly number[]
   return messages.length > 0 && messages.every((message) => closing.has(message)) ? -1 : 0;
 }
 
+/** If this many runs have two ends each, that is a fault and no coincidence. */
+const DOUBLED_RUNS_MIN = 5;
+
 /** Whether, at some point after the first start, more runs have ended than started. */
 export function endsMoreThanStart(changes: readonly number[]): boolean {
+  const countOf = (change: number): number => changes.filter((one) => one === change).length;
+  if (countOf(1) >= DOUBLED_RUNS_MIN && countOf(-1) === 2 * countOf(1)) return false;
   let open = 0;
   for (const change of changes.slice(changes.indexOf(1))) {
     open += change;

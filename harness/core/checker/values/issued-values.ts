@@ -19,7 +19,8 @@ type Use = Pick<Definition, 'message' | 'field' | 'isStrict'>;
 interface Issue {
   readonly run: Run;
   readonly at: number;
-  isAnswered: boolean;
+  /** The first event that repeats the value. */
+  answer?: { readonly message: number | undefined; readonly receivedSeq: number };
 }
 
 /** An event, as the messages that it may be. */
@@ -31,6 +32,8 @@ export interface Read {
 }
 
 export class IssuedValues {
+  /** The message of an answer that was on its way when another run issued its value, so that run's may have overtaken it. */
+  crossed: number | undefined;
   readonly #issuing = new Map<number, Side[]>();
   readonly #repeating = new Map<number, Side[]>();
   readonly #issues = new Map<string, Issue[]>();
@@ -53,9 +56,13 @@ export class IssuedValues {
   /** Notes the values that an event of this run issues, and those that it repeats. */
   add(run: Run, read: Read): void {
     if (this.#issuing.size === 0) return;
-    for (const issue of this.#issuesOf(read)) issue.isAnswered ||= issue.run === run;
-    for (const name of namesOf(this.#issuing, read))
-      append(this.#issues, name, { run, at: read.at, isAnswered: false });
+    const { seq, receivedSeq = seq } = read.event;
+    for (const issue of this.#issuesOf(read).filter((one) => one.run === run))
+      issue.answer ??= { message: read.messages[0], receivedSeq };
+    for (const name of namesOf(this.#issuing, read)) {
+      this.crossed ??= answerOnItsWay(this.#issues.get(name)?.at(-1), run, seq);
+      append(this.#issues, name, { run, at: read.at });
+    }
   }
 
   /** Notes the values that an event without a run issues. They are known, but lead nowhere. */
@@ -112,8 +119,11 @@ function pairsOf(contract: Contract, { definitions, constraints }: ValueRules): 
   });
 }
 
+const answerOnItsWay = (earlier: Issue | undefined, run: Run, seq: number): number | undefined =>
+  earlier?.answer !== undefined && earlier.run !== run && earlier.answer.receivedSeq > seq ? earlier.answer.message : undefined;
+
 function waitingRuns(issues: readonly Issue[]): Run[] {
-  const open = issues.filter(({ isAnswered }) => !isAnswered);
+  const open = issues.filter(({ answer }) => answer === undefined);
   const latest = open.at(-1);
   if (latest === undefined) return [];
   return [...new Set(open.map(({ run }) => run))].filter(

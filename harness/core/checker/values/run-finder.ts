@@ -168,7 +168,7 @@ class RunFinder {
       unplaced: new Set(uncorrelated.flatMap(({ messages }) => messages)),
       withOwnIds: new Set(uncorrelated.filter(({ id }) => id !== undefined).flatMap(({ messages }) => messages)),
       hasEarlierRuns: runs.size > 0,
-      guessed: this.#found.guessed ?? guessed,
+      guessed: this.#found.guessed ?? this.#issued.crossed ?? guessed,
     };
   }
 
@@ -298,7 +298,7 @@ class RunFinder {
 
   /**
    * Runs with one key are alike until an event gives them a
-   * new value, so the oldest that waits gets such an event. After any other, only the monitor can tell them apart.
+   * new value, so the one that has waited longest gets such an event. After any other, only the monitor can tell them apart.
    */
   #best(runs: readonly Run[], subject: Subject): Run | undefined {
     const { clues, later } = subject.candidates;
@@ -315,7 +315,13 @@ class RunFinder {
     if (best.length === 1 || later.length === 0) return last;
     const defining = later.find(({ isNeeded }) => isNeeded);
     const open = best.filter((run) => !hasEndedBefore(run, last.start));
+    open.sort((one, other) => this.#arrivalOf(one) - this.#arrivalOf(other));
     return open.find(({ seen }) => seen.every((message) => message < (defining?.message ?? 0))) ?? this.#merge(last);
+  }
+
+  #arrivalOf({ start }: Run): number {
+    const { seq, receivedSeq = seq } = this.#events.eventAt(start).event;
+    return receivedSeq;
   }
 
   /** Runs that use one ID after each other are one instance, since only the search can tell whose a late event is. */
