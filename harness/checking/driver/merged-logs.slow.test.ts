@@ -333,3 +333,22 @@ describe('checkLogs', () => {
     expect(summaryOfLogs({ A: B, B: A })).not.toMatch(/^conforms/);
   });
 });
+
+describe('the equal replies of two runs', () => {
+  const contract = contractOf('A->>B: start(taskId); B-->>A: started; A-)C: log(taskId)');
+  const starts = ['A>B start send taskId=1 @1', 'A>B start send taskId=2 @5'];
+  const logsOf = (...rest: readonly string[]): Logs => ({
+    A: [...starts, ...rest.map((line, at) => `${line} @${10 + at}`), 'A>C log send taskId=1 @20'],
+    B: ['A>B start recv taskId=1 @2', 'B>A started send @3', 'A>B start recv taskId=2 @6', 'B>A started send @7'],
+    C: ['A>C log recv taskId=2 @21', 'A>C log recv taskId=1 @22'],
+  });
+
+  test.each([
+    [['B>A started recv', 'A>C log send taskId=2', 'B>A started recv'], false],
+    [['B>A started recv', 'B>A started recv'], true],
+  ])('may overtake each other: %j', async (rest, violates) => {
+    const logs = logsOf(...rest);
+    const { outcome } = await verdictOf(contract, violates ? { ...logs, C: ['A>C log recv taskId=1 @22'] } : logs);
+    expect(outcome === 'violates').toBe(violates);
+  });
+});

@@ -8,7 +8,7 @@ import { downgradeToInconclusive } from '../violations/downgrade.ts';
 import { violates } from './trial.ts';
 import { CONTESTED_REASON } from '../matching/contested-stretches.ts';
 import type { TraceFacts } from '../monitor/trace-facts.ts';
-import { groupsOf } from '../../base/collections/index.ts';
+import type { TraceEvent } from '../../trace/index.ts';
 import type { Findings } from '../summary/findings.ts';
 
 const OVERTAKING_REASON = 'equal messages of several runs were on their way at once (record the ID of the run on them)';
@@ -28,8 +28,8 @@ export function downgradeAmbiguousPairs(
   const keyless = (instances.length < 2 ? [] : matched).filter(({ values }) =>
     contract.key.some((name) => !values.has(name)),
   );
-  const possible = facts.search.isMerged ? flightsOfMergedLogs(keyless) : [];
-  const flights = [...new Set(flightsOf(keyless).values()), ...possible].filter(({ length }) => length > 1);
+  const byEvent = flightsOf(keyless, facts.search.isMerged ? (event) => earliestCallOf(event, facts) : undefined);
+  const flights = [...new Set(byEvent.values())].filter(({ length }) => length > 1);
   const haveRivals = keyless.some(({ answers = [] }) => answers.length > 1);
   const replies = haveRivals ? facts.search.openReplies().contested() : [];
   const crossing = facts.search.isMerged
@@ -50,11 +50,9 @@ export function downgradeAmbiguousPairs(
   });
 }
 
-/** Merged logs do not show what was on its way at once, so the replies to overlapping calls may have been. */
-function flightsOfMergedLogs(keyless: readonly MatchedEvent[]): Flight[] {
-  const replies = keyless.filter(({ answers = [], sourced }) => answers.length > 1 && isPairedInOrder(sourced.event));
-  return groupsOf(replies, ({ answers }) => answers?.[0]).map((equal) => [...equal]);
-}
+/** Merged logs do not show what was on its way at once, so a reply may have been since its call. */
+const earliestCallOf = ({ index, answers = [], sourced }: MatchedEvent, facts: TraceFacts): TraceEvent =>
+  (facts.eventAt?.(Math.min(index, ...answers)) ?? sourced).event;
 
 /** Whether a reply fits the arrows of several calls that were open. */
 const hasSeveralCalls = (contract: Contract, { messages }: MatchedEvent): boolean =>
@@ -76,9 +74,13 @@ function mayBeOvertaken(
   return end !== undefined && event.seq < end;
 }
 
-const concerns = (contract: Contract, { arrow, mustFollow }: Violation, events: readonly MatchedEvent[]): boolean =>
+const concerns = (
+  contract: Contract,
+  { arrow, mustFollow, expected }: Violation,
+  events: readonly MatchedEvent[],
+): boolean =>
   events.some(({ messages }) =>
-    messages.some((message) => [arrow, mustFollow].includes(messageAt(contract, message).drawn)),
+    messages.some((message) => [arrow, mustFollow, ...expected].includes(messageAt(contract, message).drawn)),
   );
 
 function isDuring({ event }: { readonly event: { readonly seq: number } | null }, flight: Flight): boolean {

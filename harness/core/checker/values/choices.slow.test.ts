@@ -260,14 +260,40 @@ const withEnds = (events: string): string =>
 const granted = (token: number): string => `L>C granted lockId=l token=${token}; C>S write token=${token}`;
 const OVERTAKEN = 'C>L take lockId=l owner=a !; C>L take lockId=l owner=b';
 const ARRIVED = 'C>L take lockId=l owner=a ?';
-table('two requests with one key overtake each other', 'C->>L: take(lockId, owner); L-->>C: granted(lockId, token); C-)S: write(token)', [
-  ['conforms', 'the first to arrive is answered first', withEnds(`${OVERTAKEN}; ${granted(1)}; ${ARRIVED}; ${granted(2)}`)],
-  ['violates', 'both are answered before the second arrives', withEnds(`${OVERTAKEN}; ${granted(1)}; ${granted(2)}; ${ARRIVED}`)],
-]);
+table(
+  'two requests with one key overtake each other',
+  'C->>L: take(lockId, owner); L-->>C: granted(lockId, token); C-)S: write(token)',
+  [
+    [
+      'conforms',
+      'the first to arrive is answered first',
+      withEnds(`${OVERTAKEN}; ${granted(1)}; ${ARRIVED}; ${granted(2)}`),
+    ],
+    [
+      'violates',
+      'both are answered before the second arrives',
+      withEnds(`${OVERTAKEN}; ${granted(1)}; ${granted(2)}; ${ARRIVED}`),
+    ],
+  ],
+);
 
 const PUT = 'C>S open fileId=a; C>S open fileId=b; C>S put fileId=a partId=1';
 const STORED = 'S>C stored partId=1';
-table('two runs issue the same value', 'C-)S: open(fileId); loop; C->>S: put(fileId, partId); S-->>C: stored(partId); end; C-)S: close(fileId)', [
-  ['inconclusive', 'their answers may overtake each other', withEnds(`${PUT}; ${STORED} !; C>S put fileId=b partId=1; ${STORED}; C>S close fileId=b; ${STORED} ?; C>S close fileId=a`)],
-  ['violates', 'the first answer had arrived', withEnds(`${PUT}; ${STORED}; C>S put fileId=b partId=1; C>S close fileId=b; ${STORED}; C>S close fileId=a`)],
-]);
+table(
+  'two runs issue the same value',
+  'C-)S: open(fileId); loop; C->>S: put(fileId, partId); S-->>C: stored(partId); end; C-)S: close(fileId)',
+  [
+    [
+      'inconclusive',
+      'their answers may overtake each other',
+      withEnds(
+        `${PUT}; ${STORED} !; C>S put fileId=b partId=1; ${STORED}; C>S close fileId=b; ${STORED} ?; C>S close fileId=a`,
+      ),
+    ],
+    [
+      'violates',
+      'the first answer had arrived',
+      withEnds(`${PUT}; ${STORED}; C>S put fileId=b partId=1; C>S close fileId=b; ${STORED}; C>S close fileId=a`),
+    ],
+  ],
+);

@@ -120,7 +120,9 @@ function pairsOf(contract: Contract, { definitions, constraints }: ValueRules): 
 }
 
 const answerOnItsWay = (earlier: Issue | undefined, run: Run, seq: number): number | undefined =>
-  earlier?.answer !== undefined && earlier.run !== run && earlier.answer.receivedSeq > seq ? earlier.answer.message : undefined;
+  earlier?.answer !== undefined && earlier.run !== run && earlier.answer.receivedSeq > seq
+    ? earlier.answer.message
+    : undefined;
 
 function waitingRuns(issues: readonly Issue[]): Run[] {
   const open = issues.filter(({ answer }) => answer === undefined);

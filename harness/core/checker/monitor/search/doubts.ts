@@ -68,15 +68,15 @@ const OPEN_QUESTIONS: readonly OpenQuestion[] = [
 
 const EARLIER_RUN: Doubt = { namesFault: true, kind: 'ambiguous', text: EARLIER_RUN_REASON };
 
-/** The questions that an instance leaves open, given its best reading without any. The start of the log comes last. */
-export function openQuestions(
+/** The questions that an instance leaves open. The start of the log comes last, and depends on the `closest` reading until then. */
+export function* openQuestions(
   context: InstanceContext,
   steps: readonly Step[],
-  strict: Found,
-): Omit<OpenQuestion, 'applies'>[] {
-  const questions = OPEN_QUESTIONS.filter(({ applies }) => applies(context, steps));
-  const ofEarlierRuns = stepsOfEarlierRuns(context, steps, strict);
-  return ofEarlierRuns.size === 0 ? questions : [...questions, { allows: { ofEarlierRuns }, doubt: EARLIER_RUN }];
+  closest: () => Found,
+): Generator<Omit<OpenQuestion, 'applies'>> {
+  yield* OPEN_QUESTIONS.filter(({ applies }) => applies(context, steps));
+  const ofEarlierRuns = stepsOfEarlierRuns(context, steps, closest());
+  if (ofEarlierRuns.size > 0) yield { allows: { ofEarlierRuns }, doubt: EARLIER_RUN };
 }
 
 /** Whether the trace leaves any of these questions open. */

@@ -11,9 +11,13 @@ export const EARLIER_RUN_REASON =
 const OVERLAPPED_RUNS_MAX = 10;
 
 /** The steps that may be an earlier run's. There are none unless the log shows that it began during one. */
-export function stepsOfEarlierRuns(context: InstanceContext, steps: readonly Step[], strict: Found): ReadonlySet<Step> {
+export function stepsOfEarlierRuns(
+  context: InstanceContext,
+  steps: readonly Step[],
+  closest: Found,
+): ReadonlySet<Step> {
   const changes = steps.map((step) => (step.isReceipt ? 0 : changeOfOpenRuns(context.machine.contract, step.messages)));
-  const isShownByCount = mayShareKey(context) && endsMoreThanStart(changes) && isFaultEarly(strict, changes);
+  const isShownByCount = mayShareKey(context) && endsMoreThanStart(changes) && mayBeLateEvent(closest, changes);
   if (context.facts.begun || !(isShownByCount || isShownByValues(context))) return new Set();
   const ends = [...changes.keys()].filter((at) => changes[at] === -1);
   const early = steps.slice(0, ends[OVERLAPPED_RUNS_MAX]).filter((step, at) => changes[at] !== 1 && isUnlinked(step));
@@ -30,9 +34,13 @@ function isShownByValues({ machine, slice }: InstanceContext): boolean {
 const mayShareKey = ({ machine: { contract }, slice }: InstanceContext): boolean =>
   contract.values?.hasOneId !== true && (slice.key.size === 0 || contract.values?.findsRuns === true);
 
-/** Once a run has ended as drawn, a second end is rather its fault. */
-const isFaultEarly = ({ faults }: Found, changes: readonly number[]): boolean =>
-  (faults.get(0)?.step?.time.offset ?? -1) <= changes.indexOf(-1) && faults.has(0);
+/** Once a run has ended, a surplus event is rather a repeat: if it is only another end, or if the first runs take turns. */
+function mayBeLateEvent({ faults }: Found, changes: readonly number[]): boolean {
+  const at = [...faults.values()].find(({ step }) => step !== undefined)?.step?.time.offset ?? Infinity;
+  const firstEnd = changes.indexOf(-1);
+  const isBusy = changes.slice(0, firstEnd).filter((change) => change === 1).length > 1;
+  return at <= firstEnd || (isBusy && changes[at] === 0);
+}
 
 const isUnlinked = ({ isReceipt, event: { sourced } }: Step): boolean =>
   !isReceipt && (sourced.event.parent ?? sourced.event.replyTo) === undefined;

@@ -13,8 +13,11 @@ export type Flight = [MatchedEvent, ...MatchedEvent[]];
 export const isPairedInOrder = ({ isKindInferred, receivedSeq }: TraceEvent): boolean =>
   isKindInferred === true && receivedSeq !== undefined;
 
-/** The flight of each event whose receipt is a guess. */
-export function flightsOf(events: readonly MatchedEvent[]): ReadonlyMap<MatchedEvent, Flight> {
+/** The flight of each event whose receipt is a guess. `startOf` gives the event from whose send on it may be on its way. */
+export function flightsOf(
+  events: readonly MatchedEvent[],
+  startOf = ({ sourced }: MatchedEvent): TraceEvent => sourced.event,
+): ReadonlyMap<MatchedEvent, Flight> {
   const flights = new Map<MatchedEvent, Flight>();
   const guessed = events.filter(({ sourced }) => isPairedInOrder(sourced.event));
   for (const [first, ...others] of groupsOf(guessed, ({ sourced }) => contentOf(sourced.event))) {
@@ -22,7 +25,7 @@ export function flightsOf(events: readonly MatchedEvent[]): ReadonlyMap<MatchedE
     let flight: Flight = [first];
     flights.set(first, flight);
     for (const event of others) {
-      if (isSentBeforeReceipt(event.sourced.event, previous.sourced.event)) flight.push(event);
+      if (isSentBeforeReceipt(startOf(event), previous.sourced.event)) flight.push(event);
       else flight = [event];
       flights.set(event, flight);
       previous = event;

@@ -59,7 +59,7 @@ function bestRuns(context: InstanceContext, steps: readonly Step[], search: (fre
   if (strict.faults.size === 0) return placedRuns(strict, () => undefined);
   const limit = limitOf(context);
   let closest = strict;
-  for (const { allows, doubt } of openQuestions(context, steps, strict)) {
+  for (const { allows, doubt } of openQuestions(context, steps, () => closest)) {
     freedom = { ...freedom, ...allows };
     const lenient = search(freedom);
     if (lenient.faults.size === 0)
