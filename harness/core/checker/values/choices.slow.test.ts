@@ -297,3 +297,30 @@ table(
     ],
   ],
 );
+
+describe.each([
+  ['error > 50', 'error=60', 'error=40'],
+  ['timeout < 9', 'timeout=1', 'timeout=10'],
+  ['state == "failed"', 'state=failed', 'state=done'],
+  ['state != "error"', 'state=done', 'state=error'],
+  ['status == "failed"', 'status=failed', 'status=done'],
+  ['status != "failed"', 'status=done', 'status=failed'],
+  ['status != 404', 'status=200', 'status=404'],
+  ['status >= 500', 'status=503', 'status=404'],
+  ['errors == 0', 'errors=0 status=200', 'errors=2 status=200'],
+])('the condition %s reads like an error of the reply above it', (condition, isTrue, isFalse) => {
+  const log = (fields: string, step: string): string => `A>B ask; B>A answer ${fields}; A>C ${step}`;
+  describe.each(['alt', 'break'])('%s', (keyword) => {
+    const rest = keyword === 'alt' ? 'else; A-)C: two; end' : 'end; A-)C: two';
+    table(
+      'and is checked',
+      `A->>B: ask; B-->>A: answer(${condition.split(' ')[0]}); ${keyword} ${condition}; A-)C: one; ${rest}`,
+      [
+        ['conforms', 'it is true', log(isTrue, 'one')],
+        ['conforms', 'it is false', log(isFalse, 'two')],
+        ['violates', 'its branch is skipped', log(isTrue, 'two')],
+        ['violates', 'its branch is taken anyway', log(isFalse, 'one')],
+      ],
+    );
+  });
+});

@@ -55,8 +55,10 @@ const isAsDrawn = ({ pattern, match: { when, template, frame, via, or } }: Contr
 const BRANCHES: ReadonlySet<string> = new Set(['alt', 'opt', 'break']);
 
 function labelsOf({ fragments = [], guards = [], valueSettings }: Contract): OperandLabel[] {
+  // A status comes from the labels, and not from the binding. Its fragment has a guard for each other branch too.
+  const byLabels = new Set(guards.filter(({ status }) => status !== undefined).map(({ fragment }) => fragment));
   const bound = new Set([
-    ...guards.flatMap(({ fragment, status }) => (status ? [] : fragment)),
+    ...guards.map(({ fragment }) => fragment).filter((fragment) => !byLabels.has(fragment)),
     ...(valueSettings?.loops ?? []),
   ]);
   return fragments.flatMap(({ kind, operands }, fragment) =>
