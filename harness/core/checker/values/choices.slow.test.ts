@@ -324,3 +324,14 @@ describe.each([
     );
   });
 });
+
+describe.each(['for each replica', 'for each replica, until a majority'])('a condition above "%s"', (label) => {
+  table(
+    'without members',
+    `A-)B: go(kg); opt kg > 20; loop ${label}; B->>Replica: copy; Replica-->>B: kept; end; end; B-)A: done`,
+    [
+      ['conforms', 'it is false', 'A>B go kg=1; B>A done'],
+      ['noted', 'it is true', 'A>B go kg=30; B>A done'],
+    ],
+  );
+});

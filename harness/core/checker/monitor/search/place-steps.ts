@@ -15,6 +15,8 @@ import { Placer } from './placer.ts';
 import { Preferences } from './preferences.ts';
 import { findReading, type Found, type SearchOptions } from './search.ts';
 import type { Step } from './steps.ts';
+import type { Evidence } from './parts/part.ts';
+import { skippedFanOuts } from './skipped-fan-outs.ts';
 
 /** The default limit on the readings that one search tries after the likeliest. A long instance gets more. */
 const READINGS_MAX = 50_000;
@@ -33,9 +35,10 @@ export function placeSteps(context: InstanceContext, steps: readonly Step[], gro
   const instance = { program, preferences: new Preferences(program, steps), lanes: new Map<string, number>() };
   const unobserved = unobservedSends(context, steps);
   const unevaluated = new Set<ValueExpression>();
+  const entered: Evidence['entered'] = new Set();
   const runs = bestRuns(context, steps, (freedom) => {
     const run = freedom.membersOverlap ? program.looseRun() : program.run;
-    const evidence = { ...freedom, groupOf, unobserved, unevaluated, isForced: false };
+    const evidence = { ...freedom, groupOf, unobserved, unevaluated, entered, isForced: false };
     const mayLeave: SearchOptions['mayLeave'] = (step) =>
       freedom.ofEarlierRuns.has(step) ? 'unlikely' : mayLeaveToOthers(step);
     return findReading(new Placer({ ...instance, run }, evidence, freedom.runs), steps, { ...options, mayLeave });
@@ -45,7 +48,7 @@ export function placeSteps(context: InstanceContext, steps: readonly Step[], gro
   );
   return withNotes(
     runs,
-    keys.map((key) => ({ key })),
+    [...keys, ...skippedFanOuts(machine.contract, entered, steps)].map((key) => ({ key })),
   );
 }
 

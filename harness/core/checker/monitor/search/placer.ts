@@ -78,7 +78,11 @@ export class Placer {
 
   /** The placer that describes a fault of this one's readings. */
   forced(): Placer {
-    return new Placer(this.#instance, { ...this.#evidence, isForced: true, unevaluated: new Set() }, this.#runs);
+    return new Placer(
+      this.#instance,
+      { ...this.#evidence, isForced: true, unevaluated: new Set(), entered: new Set() },
+      this.#runs,
+    );
   }
 
   /** The readings in which the step belongs to a run that has begun, the likeliest first. */

@@ -42,6 +42,7 @@ export class Condition extends Part {
     const own = all.find(({ operand }) => operand === this.#operand);
     const isExcluded = own === undefined ? all.some(({ result }) => result === true) : own.result === false;
     if (isExcluded) return [{ kind: 'condition', fragment: this.#fragment, operand: this.#operand, evaluated: all }];
+    wait.evidence.entered.add(this.#fragment.operands[this.#operand]);
     const unknown = (own === undefined ? all : [own]).find(({ result }) => typeof result !== 'boolean');
     if (unknown === undefined) return DONE;
     // The value may still come, from an arrow on other lifelines.

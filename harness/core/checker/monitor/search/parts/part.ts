@@ -63,6 +63,8 @@ export interface Evidence {
   readonly namesMayDiffer: boolean;
   /** Collects the conditions and lists that had no usable value. */
   readonly unevaluated: Set<ValueExpression>;
+  /** Collects the branches whose conditions held. Undefined stands for skipping a fragment. */
+  readonly entered: Set<DecidedFragment['operands'][number] | undefined>;
   /** A fault is being described. Obstacles are then collected, and do not stop a move. */
   readonly isForced: boolean;
 }
