@@ -16,7 +16,7 @@ export { compileExpression } from './expressions/expression.ts';
 export { namesDemanded, namesRead } from './expressions/expression-names.ts';
 export { lateMessages, overtakenPairs } from './ordering/overtaking.ts';
 export { errorBranches, repliesAfterLoops, retriedCalls } from './compile/error-branches.ts';
-export { isRetryLabel } from './patterns/branch-labels.ts';
+export { isRetryLabel, readBranchStatus } from './patterns/branch-labels.ts';
 export {
   callsOfReply,
   isSharedReply,

@@ -305,6 +305,8 @@ describe.each([
   ['state != "error"', 'state=done', 'state=error'],
   ['status == "failed"', 'status=failed', 'status=done'],
   ['status != "failed"', 'status=done', 'status=failed'],
+  ['code == 404', 'code=404 status=200', 'code=0 status=200'],
+  ['result == "NOT_FOUND"', 'result=NOT_FOUND status=200', 'result=FOUND status=200'],
   ['status != 404', 'status=200', 'status=404'],
   ['status >= 500', 'status=503', 'status=404'],
   ['errors == 0', 'errors=0 status=200', 'errors=2 status=200'],

@@ -2,10 +2,12 @@
 import {
   drawnValuesOf,
   foldValueName,
+  readBranchStatus,
   valueReadings,
   valueRulesOf,
   type Contract,
   type ContractMessage,
+  type Guard,
   type SharedPlaceholder,
   type ValuePlan,
   type ValueRules,
@@ -72,6 +74,7 @@ function variantOf(drawn: Contract, plan: ValuePlan): Contract {
     ...(findsRuns && keyOf(contract, rules, plan)),
     ...(replaced !== undefined && { placeholders }),
     messages: contract.messages.map((message) => withFields(message, rules)),
+    ...(contract.guards && { guards: contract.guards.map((guard) => withoutStatus(guard, contract, rules)) }),
     textReadings: valueReadings(drawn, rules, { hasField, keys: findsRuns ? keyDefinitions(drawn, rules) : [] }),
     values: {
       findsRuns,
@@ -90,6 +93,18 @@ function variantOf(drawn: Contract, plan: ValuePlan): Contract {
       fragments: rules.fragments,
     },
   };
+}
+
+/** If a field decides `code == 404`, the status of the reply does not, since that may well be 200. */
+function withoutStatus(guard: Guard, { guards = [] }: Contract, { fragments }: ValueRules): Guard {
+  const copy = { ...guard };
+  const decided = fragments.find(({ fragment }) => fragment === guard.fragment)?.values ?? [];
+  const naming = guards.filter(
+    ({ fragment, text }) => fragment === guard.fragment && readBranchStatus(text) !== undefined,
+  );
+  const isDecided = ({ operand }: Guard): boolean => decided.some((one) => one.operand === operand);
+  if (decided.length > 0 && naming.every(isDecided)) delete copy.status;
+  return copy;
 }
 
 /** Whether the contract has a key of its own. One that was guessed from a `{name}` among the arguments is replaced. */
