@@ -26,8 +26,8 @@ function differenceOf(arrow: ArrowVerdict): UsedDifference {
   return { arrow, drawn: `${drawn} from ${from}`, sent: `"${sent}" from ${via.at(-1)}`, why };
 }
 
-/** The differences that need no declaration, such as a watcher that overtakes a reply. */
-export const allowedDifferences = ({ notes = [] }: SpecVerdict): readonly string[] =>
+/** For a pass, the differences that need no declaration. For a violation, what the trace lacks and how to record it. */
+export const differenceNotes = ({ notes = [] }: SpecVerdict): readonly string[] =>
   notes.filter(({ isDifference }) => isDifference).map(({ text }) => text);
 
 /** Two lines for each difference: what is drawn, then what was sent and why that is allowed. */

@@ -71,6 +71,7 @@ messages:
   create container from pod spec:
     drawn: create container from pod spec docker run ...
     match: CreateContainer
+    or: docker run
     when: has(k8s.pod.name)
   return container id: { status: OK }
   start container:

@@ -4,6 +4,7 @@ import { printable } from '../../core/base/diagnostics/index.ts';
 import { someOf } from '../../core/base/text/index.ts';
 import { unsettledArrows, type ArrowVerdict, type SpecVerdict, type Violation } from '../../core/verdict/index.ts';
 import type { Cause } from '../causes.ts';
+import { differenceNotes } from '../differences.ts';
 import { adviceOn } from '../likely-cause.ts';
 import type { TextContext } from './context.ts';
 import { noRemedyLines, remedyLines } from './remedy-lines.ts';
@@ -60,7 +61,7 @@ function adviceFor(spec: SpecVerdict, causes: readonly Cause[], { options }: Tex
       const steps = [...byCause].flatMap(([{ text, command }, own]) =>
         step(text + (byCause.size > 1 ? lines(own.map(({ arrow }) => arrow)) : ''), command && commands[command]),
       );
-      return [...hint, ...steps];
+      return [...hint, ...differenceNotes(spec).map(printable), ...steps];
     }
     case 'incomplete':
       if (spec.hasLostCalls === true)

@@ -1,7 +1,7 @@
 /** The terminal report of a scenario that passed. It fits on one screen; `--verbose` prints the full report instead. */
 import { displayWidth, printable } from '../../core/base/diagnostics/index.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
-import { allowedDifferences, differenceLines } from '../differences.ts';
+import { differenceNotes, differenceLines } from '../differences.ts';
 import { checkedText, invariantsText } from '../scenario-pass.ts';
 import { OUTCOME_GLYPH, shortSpecNames, specHead } from '../summary.ts';
 import { indent, padded, type Paint } from '../terminal.ts';
@@ -18,11 +18,11 @@ export function passLines(specs: readonly SpecVerdict[], paint: Paint): readonly
       remarks.map((one) => one.replace(/^line \d+/u, (line) => `${line} of ${spec.name}`)),
     ),
   );
-  for (const text of specs.flatMap(allowedDifferences)) notes.delete(text);
+  for (const text of specs.flatMap(differenceNotes)) notes.delete(text);
   const rows = specs.flatMap((spec, index) => {
     const { glyph, word, tone } = specHead(spec);
     const row = `${paint(tone, `${glyph} ${word.padEnd(12)}`)} ${padded(names[index] ?? '', columns)}   ${checkedText(spec)}`;
-    const differences = [...differenceLines(spec), ...allowedDifferences(spec).map((text) => `≠ ${text}`)];
+    const differences = [...differenceLines(spec), ...differenceNotes(spec).map((text) => `≠ ${text}`)];
     return [row, ...indent(2, differences.map(printable))];
   });
   return [...rows, ...[...notes].map((note) => `note: ${printable(note)}`)];

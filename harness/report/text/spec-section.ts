@@ -26,6 +26,7 @@ import {
   waiverText,
   withoutBreaks,
 } from '../summary.ts';
+import { differenceNotes } from '../differences.ts';
 import { cut, indent, padded, type Paint } from '../terminal.ts';
 import { uncheckedTextLine } from '../unchecked-texts.ts';
 import { firstPlaceText, UNDRAWN_WRITES_HINT, undrawnWritesOf, writeText } from '../undrawn-writes.ts';
@@ -52,7 +53,10 @@ export interface Section {
 
 /** The lines below a diagram's heading. */
 export function sectionBody({ spec, causes }: Section, context: TextContext): readonly string[] {
-  const notes = [...noteLines(spec, context), ...(context.detail.isVerbose ? stageLines(spec) : [])];
+  const notes = [
+    ...noteLines(withoutAdvice(spec, context), context),
+    ...(context.detail.isVerbose ? stageLines(spec) : []),
+  ];
   if (spec.waiver !== undefined)
     return [
       ...notes,
@@ -82,6 +86,13 @@ export function sectionBody({ spec, causes }: Section, context: TextContext): re
     ...unmatchedLines(spec, causes, context),
     ...(next.length === 0 ? [] : ['', ...next]),
   ];
+}
+
+/** The next step has those notes. */
+function withoutAdvice(spec: SpecVerdict, { options }: TextContext): SpecVerdict {
+  if (spec.outcome !== 'violates' || options.hasOwnNextStep === true) return spec;
+  const advice = differenceNotes(spec);
+  return { ...spec, remarks: spec.remarks.filter((remark) => !advice.includes(remark)) };
 }
 
 /** The file of a failing diagram and its main cause, on one line. */

@@ -18,6 +18,13 @@ test("a watch is kept, also if it was opened in the server's own words", () => {
   expect(openedWatches(OPENINGS, {})).toEqual(OPENINGS);
 });
 
+test("a scheduler's list is kept once, and a controller's is not", () => {
+  const lists = ['scheduler', 'scheduler', 'replicaset-controller'].map((from) =>
+    lineOf(from, 'apiserver', 'list pods'),
+  );
+  expect(openedWatches(lists, {})).toEqual(lists.slice(0, 1));
+});
+
 test('a notification does not stand in for a watch that was never opened', () => {
   expect(openedWatches(OTHERS, {})).toEqual([]);
   expect(openedWatches([], {})).toEqual([]);

@@ -1,10 +1,11 @@
-/** Says which of the allowances for threads a passing trace has used. */
+/** Says how a trace differs from its diagram: the allowances that a pass has used, or the events that a failure lacks. */
 import { groupBy } from '../../../core/base/collections/index.ts';
 import { foldName, type Contract } from '../../../core/contract/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
 import { withNotes, type SpecVerdict } from '../../../core/verdict/index.ts';
-import { MAY_BE_OVERTAKEN, routedMessages } from '../vocabulary/index.ts';
-import { notificationsOfSync } from './allowances.ts';
+import { isNotification, MAY_BE_OVERTAKEN, routedMessages } from '../vocabulary/index.ts';
+import { adviceTexts } from './advice.ts';
+import { allowedRepeats, notificationsOfSync } from './allowances.ts';
 import { KINDS, type Message } from './message.ts';
 import { translationBehind } from './translate.ts';
 import { isWrite } from './verbs.ts';
@@ -12,14 +13,47 @@ import { isWrite } from './verbs.ts';
 /** Adds a note for each. `--sure` does not count them, because nothing was left unchecked. */
 export function withDifferences(verdict: SpecVerdict, contract: Contract, translated: Trace): SpecVerdict {
   const translation = translationBehind(translated);
-  if (translation === undefined || verdict.outcome !== 'conforms') return verdict;
-  const checked = new Set(verdict.instances.flatMap(({ key }) => Object.values(key)));
-  const messages = translation.messages.filter(({ names }) => Object.values(names).some((name) => checked.has(name)));
-  const texts = new Set([...overtakingTexts(contract, messages), ...timerTexts(contract, messages)]);
+  if (translation === undefined) return verdict;
   return withNotes(
     verdict,
-    [...texts].map((text) => ({ text, isDifference: true })),
+    textsFor(verdict, contract, translation.messages).map((text) => ({ text, isDifference: true })),
   );
+}
+
+function textsFor(verdict: SpecVerdict, contract: Contract, all: readonly Message[]): readonly string[] {
+  if (verdict.outcome === 'violates') return adviceTexts(verdict, contract, all);
+  if (verdict.outcome !== 'conforms') return [];
+  const checked = new Set(verdict.instances.flatMap(({ key }) => Object.values(key)));
+  return allowancesUsed(
+    contract,
+    all.filter(({ names }) => Object.values(names).some((name) => checked.has(name))),
+  );
+}
+
+/** One sentence for each allowance that these messages need. */
+export const allowancesUsed = (contract: Contract, messages: readonly Message[]): readonly string[] => [
+  ...new Set([overtakingTexts, timerTexts, lateTexts, repeatTexts].flatMap((textsOf) => textsOf(contract, messages))),
+];
+
+function lateTexts(contract: Contract, messages: readonly Message[]): readonly string[] {
+  const notified = new Set(
+    routedMessages(contract)
+      .filter(isNotification)
+      .map(({ to }) => to),
+  );
+  return messages
+    .filter(({ timerSync, to }) => timerSync === 'late' && notified.has(to.role))
+    .map(({ to }) => `${to.name} found a pod by listing before the drawn notification, as on a timer`);
+}
+
+function repeatTexts(contract: Contract, messages: readonly Message[]): readonly string[] {
+  const allowed = allowedRepeats(contract);
+  return messages
+    .filter(({ repeat, cause }) => allowed.includes(String(repeat)) && cause === undefined)
+    .map(
+      ({ from, action }) =>
+        `${from.name} ${action === 'get' ? 'read a pod' : 'reported a status'} more often than drawn`,
+    );
 }
 
 function timerTexts(contract: Contract, messages: readonly Message[]): readonly string[] {

@@ -2,6 +2,7 @@
 import { pick } from '../../../core/base/collections/index.ts';
 import { RECORDED_TEXT, type Attribute, type SourcedEvent, type TraceEvent } from '../../../core/trace/index.ts';
 import { isNamed, kindNamed, KINDS, type Message } from './message.ts';
+import { REPEAT } from './repeats.ts';
 import { outcomeOf } from './replies.ts';
 import { TIMER_SYNC } from './timer-syncs.ts';
 import { namespaceOf, valuesOf } from './values.ts';
@@ -82,6 +83,7 @@ function eventOf(message: Message, content: Content, namespace: string | undefin
     'k8s.namespace.name': namespace,
     ...content.attributes,
     [TIMER_SYNC]: message.timerSync,
+    [REPEAT]: message.repeat,
     'recorded.from': event.from,
     'recorded.to': event.to,
     [RECORDED_TEXT]: recordedText(message),
@@ -147,7 +149,8 @@ function labelOf(message: Message, template: string, namespace = 'default'): str
 function attributesOf(message: Message, label: string): Attributes {
   const { action, names, route, watchType, cause } = message;
   const resource = { 'k8s.resource': `${kindNamed(names)}s` };
-  if (route === 'api>etcd') return { ...resource, 'db.operation.name': label.split(' ')[0] };
+  // With its resource, a write would be reported as similar to a missing notification.
+  if (route === 'api>etcd') return { ...(action === 'load' && resource), 'db.operation.name': label.split(' ')[0] };
   if (!ONE_WAY.includes(action)) return {};
   // The bindings join the two hops of a notification by this attribute.
   const firstHop = action === 'report change' ? message : cause;

@@ -41,8 +41,11 @@ export interface Message {
   /**
    * Set for the hand-over and the list of a sync that no notification has caused. `working`: a list that the controller
    * acted on. `unnotified`: the controller has handled no notification of the last change, so nothing excuses the sync.
+   * `late` is for the notification of a pod that its receiver had already found by listing.
    */
-  timerSync?: 'idle' | 'working' | 'unnotified' | undefined;
+  timerSync?: 'idle' | 'working' | 'unnotified' | 'late' | undefined;
+  /** Set for a further read or status report of a pod, with its write and replies: the sender's role and the action. */
+  repeat?: string | undefined;
 }
 
 /** The participant that a name such as `kubelet-1` stands for. In a trace, a node is its kubelet. */

@@ -55,6 +55,8 @@ const HOUSEKEEPING = [
   /^(?!etcd)\w+>(?:api|etcd) (?:(?:write|persist|store|put)(?: registry)? )?events?\b/,
   /^(?:kubelet>api|api>etcd) (?:\w+ )?node status\b/,
   /^\w+>api (?:(?:get|list|watch) nodes?|nodes? (?:get|list))\b/,
+  // The grid's own request, which a server without that route may record.
+  /^user>api put .*\bdelays$/,
   // `write skipped` records that nothing was sent.
   /\b(?:skip\w*|dropped|ignored|omitted|never|dry run|cannot|(?:could|will) not|not (?:sent|stored|written|done))\b/,
   /^(?!kubelet>api)\S+ (?:failed|unable) to\b/,

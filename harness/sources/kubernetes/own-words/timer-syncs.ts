@@ -8,7 +8,7 @@ import { isWrite } from './verbs.ts';
 export const TIMER_SYNC = 'inferred.timer_sync';
 
 /** Whether the event belongs to such a sync, and so may repeat for ever. */
-export const isOfTimerSync = ({ attributes }: TraceEvent): boolean => attributes?.[TIMER_SYNC] !== undefined;
+export const isOfTimerSync = ({ attributes }: TraceEvent): boolean => (attributes?.[TIMER_SYNC] ?? 'late') !== 'late';
 
 /** Whether the event belongs to such a sync of a controller that has yet to handle its notification. */
 export const awaitsNotification = ({ attributes }: TraceEvent): boolean => attributes?.[TIMER_SYNC] === 'unnotified';

@@ -2,11 +2,13 @@
 import { counted } from '../../../core/base/text/index.ts';
 import type { SourcedEvent, Trace } from '../../../core/trace/index.ts';
 import { eventsOf } from './events.ts';
+import { readLateNotifications } from './late-notifications.ts';
 import { linkMessages } from './links.ts';
 import { isNamed, messagesOf, type Message } from './message.ts';
 import { readObjects } from './objects.ts';
 import { addOwners, addOwnWrites, separateNamesakes } from './owners.ts';
 import { isInOwnWords } from './recognize.ts';
+import { readRepeats } from './repeats.ts';
 import { readTimerSyncs } from './timer-syncs.ts';
 import { readVerbs, settleVerbs } from './verbs.ts';
 import { readWatches } from './watches.ts';
@@ -20,8 +22,10 @@ const PASSES = [
   settleVerbs,
   addOwners,
   addOwnWrites,
+  readRepeats,
   readWatches,
   readTimerSyncs,
+  readLateNotifications,
 ];
 
 /** The messages of a trace, and the event of each. */

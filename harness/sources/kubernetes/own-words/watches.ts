@@ -12,7 +12,10 @@ const AWAITED: Readonly<Partial<Record<string, RegExp>>> = {
 
 /** Sets `watchType`, and the `cause` of what a notification sets off. */
 export function readWatches(messages: readonly Message[]): void {
-  for (const own of groupBy(messages, objectKey).values()) {
+  for (const own of groupBy(
+    messages.filter(({ repeat }) => repeat === undefined),
+    objectKey,
+  ).values()) {
     const notifications = own.filter(({ action }) => action === 'watch');
     for (const message of notifications)
       message.watchType = DELETION_WORDS.test(wordsIn(message)) ? 'DELETED' : 'MODIFIED';
@@ -31,12 +34,19 @@ function additions(watcher: string, received: readonly Message[], all: readonly 
   const toActor = received.filter(({ sourced }) => sourced.event.to === act?.sourced.event.from);
   const own = toActor.length > 0 ? toActor : received;
   const stated = own.filter((message) => awaited.test(wordsIn(message)));
-  if (stated.length > 0) return stated;
+  if (stated.length > 0) return ofSameChange(stated, all);
   const before = act === undefined ? own : own.filter((message) => all.indexOf(message) < all.indexOf(act));
   const last = before.at(-1);
   if (last === undefined) return own.slice(0, 1);
   // A component that does not hear of later changes got the same notification twice.
   return before.length === own.length ? own.filter((message) => wordsIn(message) === wordsIn(last)) : [last];
+}
+
+/** A kubelet may hear of a `bound pod` again when its own status has been stored. That is no second addition. */
+function ofSameChange(notifications: readonly Message[], all: readonly Message[]): readonly Message[] {
+  const since = all.slice(all.findIndex((message) => message === notifications[0]));
+  const write = since.find(({ action }) => action === 'persist');
+  return since.slice(0, write && since.indexOf(write)).filter((message) => notifications.includes(message));
 }
 
 /** By the route and action of a message: the action that causes it. */

@@ -231,10 +231,24 @@ function watched(label: Label, context: Context): Partial<Meaning> {
   const watcher = isReversed ? label.from : label.to;
   // `new Deployment` is no event for a scheduler, but `new Deployment with pending Pods` is.
   const isOfPods = [label.from.watches, watcher.watches].includes('pods') && !namesOnlyWorkload(label);
-  const { cause, noun = watcher.watches } = causedBy(isOfPods ? 'pods' : subjectOf(label), context.above);
+  const { cause, noun = watcher.watches } = causedBy(
+    isOfPods ? 'pods' : subjectOf(label),
+    possibleCauses(label, context),
+  );
   if (isReversed && opensWatch(label, context)) return { action: 'open watch', noun };
   const isOnNode = ['kubelet', 'node'].includes(watcher.role);
   return { isReversed, noun, ...deliveryOf({ ...label, noun }, cause, isOnNode) };
+}
+
+/** The ReplicaSet's diagram assigns a node by patching the pod's status. */
+const isPlacement = ({ action, from, words }: Label): boolean =>
+  action === 'bind' || (from.role === 'scheduler' && /\b(assign|bind)/.test(words));
+
+/** The event on which a scheduler binds a pod is not that of a deletion, which may be drawn in between. */
+function possibleCauses({ to, words }: Label, { above, below }: Context): readonly Meaning[] {
+  const nextWrite = below.filter((one) => kindOf(one) === 'write').slice(0, 1);
+  const leadsToBinding = to.role === 'scheduler' && nextWrite.some(isPlacement) && !DELETION_WORDS.test(words);
+  return leadsToBinding ? above.filter((one) => !has([one], 'delete', 'evict')) : above;
 }
 
 /** `Current Pods: 0, desired: 3` is the state after the change above it, whichever kind that changed. */
@@ -260,7 +274,8 @@ function deliveryOf(label: Label, cause: Meaning | undefined, isOnNode: boolean)
   if (has(causes, 'delete', 'evict')) return ADDED.test(label.words) ? { watchType: 'ADDED' } : { cause };
   if (DELETION_WORDS.test(label.words))
     return label.noun === 'pods' ? { isTerminating: true } : { watchType: 'DELETED' };
-  if (has(causes, 'update status', 'update', 'scale', 'set image'))
+  const changes = causes.filter((one) => !isPlacement(one));
+  if (has(changes, 'update status', 'update', 'scale', 'set image'))
     return { cause, phase: statedPhase(label, label.noun) };
   if (isOnNode) return { watchType: 'ADDED' };
   return eventWithoutRequest(label, causes);
@@ -269,7 +284,7 @@ function deliveryOf(label: Label, cause: Meaning | undefined, isOnNode: boolean)
 function eventWithoutRequest(label: Label, causes: readonly Meaning[]): Partial<Meaning> {
   const phase = label.noun === 'pods' ? phaseRow(label)?.[1] : undefined;
   if (phase !== undefined && phase !== 'Pending') return { phase };
-  if (has(causes, 'bind')) return { cause: causes[0] };
+  if (causes.some(isPlacement)) return { cause: causes[0] };
   return anyOf('change|update|modified|status|ready').test(label.words) && causes.length === 0
     ? {}
     : { watchType: 'ADDED', cause: causes[0] };
