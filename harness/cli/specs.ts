@@ -45,6 +45,8 @@ export interface LoadedSpecs {
   readonly passedOver: readonly string[];
   /** For each copy of a document in the package that has no binding of its own: the package's binding that it uses. */
   readonly borrowed?: ReadonlyMap<string, string>;
+  /** For each diagram of such a copy that was edited too much for it: the binding that it does not use. */
+  readonly unfitted?: ReadonlyMap<Diagram, string>;
   /** The text of each file that a diagnostic or report may quote. */
   readonly sources: ReadonlyMap<string, string>;
   readonly lock?: Lock | undefined;
@@ -102,6 +104,7 @@ export async function loadSpecs(paths: readonly string[], options: SpecOptions):
     diagnostics: unique(withoutPrivateText([...diagnostics, ...compiled.flatMap((read) => read.diagnostics)])),
     passedOver,
     borrowed: bindingFiles.borrowed,
+    unfitted: bindingFiles.unfitted,
     sources,
   };
 }
@@ -162,7 +165,7 @@ async function select(
   for (const diagram of found.diagrams)
     entries.push({
       ...diagram,
-      bindings: await bindingFiles.of(diagram.value.file, originals?.get(diagram.value.file)),
+      bindings: await bindingFiles.of(diagram.value, originals?.get(diagram.value.file)),
     });
   const prose = new Set(entries.filter((entry) => isProse(entry, entries, options)));
   const all = entries.filter((entry) => !prose.has(entry)).map(review);

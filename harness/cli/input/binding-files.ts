@@ -2,8 +2,12 @@ import { readdir } from 'node:fs/promises';
 import { basename, dirname, join, parse } from 'node:path';
 import { type Binding, readBinding } from '../../core/contract/index.ts';
 import { type Diagnostic, editDistance, type Read } from '../../core/base/diagnostics/index.ts';
+import type { Diagram } from '../../core/diagram/index.ts';
+import { readDocument } from '../../notations/index.ts';
 import { bindingFileOf, findBindingFile } from '../binding-file.ts';
 import { fileError, readText, warning } from '../files.ts';
+import { fittedBinding } from './fitted-binding.ts';
+import type { Original } from './shipped-copies.ts';
 
 /** Options that choose binding files. */
 export interface BindingOptions {
@@ -28,6 +32,8 @@ const NO_BINDINGS: BindingsRead = { file: null, value: [], diagnostics: [] };
 export class BindingFiles {
   /** The binding of its original, for each copy that has none of its own. */
   readonly borrowed = new Map<string, string>();
+  /** The same for each diagram that was edited so that this binding no longer fits. */
+  readonly unfitted = new Map<Diagram, string>();
   readonly #options: BindingOptions;
   readonly #sources: Map<string, string>;
   readonly #byFile = new Map<string, BindingsRead>();
@@ -39,14 +45,17 @@ export class BindingFiles {
     this.#sources = sources;
   }
 
-  /** The bindings that apply to a spec file: its own, or else those of the file that it is a copy of. */
-  async of(spec: string, original?: string): Promise<BindingsRead> {
-    this.#specs.add(spec);
-    const own = await this.#beside(spec);
+  /** The bindings that apply to a diagram: those of its file, or else those of the document that it is a copy of. */
+  async of(diagram: Diagram, original?: Original): Promise<BindingsRead> {
+    this.#specs.add(diagram.file);
+    const own = await this.#beside(diagram.file);
     if (own.file !== null || original === undefined) return own;
-    const lent = await this.#beside(original);
-    if (lent.file !== null) this.borrowed.set(spec, lent.file);
-    return lent;
+    const lent = await this.#beside(original.file);
+    if (lent.file === null) return lent;
+    const read = original.isEdited ? fitted(lent, diagram, original) : lent;
+    if (read.file === null) this.unfitted.set(diagram, lent.file);
+    else this.borrowed.set(diagram.file, lent.file);
+    return read;
   }
 
   async #beside(spec: string): Promise<BindingsRead> {
@@ -103,6 +112,11 @@ export class BindingFiles {
     this.#sources.set(file, text);
     return { file, ...readBinding(text, file) };
   }
+}
+
+function fitted(lent: BindingsRead, copy: Diagram, { text, file }: Original): BindingsRead {
+  const binding = fittedBinding(copy, readDocument(text, file).value, lent.value);
+  return binding === undefined ? NO_BINDINGS : { ...lent, value: [binding] };
 }
 
 function isNearMiss(candidate: string, spec: string, used: string, siblings: readonly string[]): boolean {

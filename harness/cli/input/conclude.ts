@@ -2,6 +2,7 @@ import { printable, type Diagnostic } from '../../core/base/diagnostics/index.ts
 import { someAndMore } from '../../core/base/text/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
 import { specWithMissingEvidence, withUncheckedNotes, type SpecVerdict } from '../../core/verdict/index.ts';
+import { bindingFileOf } from '../binding-file.ts';
 import type { Io } from '../io.ts';
 import type { LoadedSpecs } from '../specs.ts';
 
@@ -27,6 +28,10 @@ export function settleVerdicts(
     io.err(`skipped numbered lists without a binding: ${someAndMore(loaded.passedOver, LISTED_FILES_MAX)}\n`);
   for (const [copy, binding] of loaded.borrowed ?? [])
     io.err(`${printable(copy)} is a copy of a diagram in the package, so it is checked with ${binding}\n`);
+  for (const [{ name, file }, binding] of loaded.unfitted ?? []) {
+    const text = `${name} differs from the package's diagram, so ${binding} is not used; to use it, copy it to ${bindingFileOf(file)} and edit it`;
+    io.err(`${printable(text)}\n`);
+  }
   return adjustedVerdicts(loaded, verdicts, traceDiagnostics);
 }
 

@@ -14,8 +14,10 @@ export async function specsForTrace(
   sample: () => Promise<Trace>,
   options: SpecOptions,
 ): Promise<LoadedSpecs> {
-  const isCopy = ({ diagram }: LoadedSpec): boolean =>
-    loaded.borrowed?.has(diagram.file) === true && options.bindings === undefined && diagram.dialect !== 'steps';
+  const isCopy = ({ diagram, contract }: LoadedSpec): boolean =>
+    loaded.borrowed?.get(diagram.file) === contract.binding &&
+    options.bindings === undefined &&
+    diagram.dialect !== 'steps';
   if (!loaded.specs.some((spec) => isUnread(spec) || isCopy(spec))) return loaded;
   const trace = await sample();
   const specs = loaded.specs.map((spec) => {

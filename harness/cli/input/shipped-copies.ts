@@ -5,19 +5,40 @@ import { shippedSpecs } from './shipped-specs.ts';
 
 const DOCUMENTS = ['create-pod/diagram.txt', 'k8s-diagram-collection/diagrams.md', 'pod-scheduling/steps.md'];
 
-const normalized = (text: string): string => text.replaceAll('\r\n', '\n').trim();
+/** An edited copy has this share of its lines in common with the original, and the original with it. */
+const SHARED_LINES_MIN = 0.7;
 
-/** Maps each copy among the texts to the package's document. */
-export async function shippedOriginals(texts: ReadonlyMap<string, string>): Promise<ReadonlyMap<string, string>> {
+/** The package's document that a file is a copy of. */
+export interface Original {
+  readonly file: string;
+  readonly text: string;
+  /** The copy has another text. */
+  readonly isEdited: boolean;
+}
+
+/** Maps each copy among the texts to its original. */
+export async function shippedOriginals(texts: ReadonlyMap<string, string>): Promise<ReadonlyMap<string, Original>> {
   const candidates = [...texts].filter(([, text]) => /kubelet/i.test(text));
   if (candidates.length === 0) return new Map();
-  const originals = new Map<string, string>();
-  for (const document of DOCUMENTS.map((name) => join(shippedSpecs(), name))) {
-    const original = await readText(document);
-    const copies = candidates.filter(
-      ([, text]) => typeof original === 'string' && normalized(text) === normalized(original),
-    );
-    for (const [file] of copies) originals.set(file, document);
+  const originals = new Map<string, Original>();
+  for (const file of DOCUMENTS.map((name) => join(shippedSpecs(), name))) {
+    const text = await readText(file);
+    if (typeof text !== 'string') continue;
+    for (const [copy, own] of candidates.filter(([, other]) => areSimilar(other, text)))
+      originals.set(copy, { file, text, isEdited: normalized(own) !== normalized(text) });
   }
   return originals;
+}
+
+const normalized = (text: string): string => text.replaceAll('\r\n', '\n').trim();
+
+/** Without spaces and the numbers of steps. */
+const linesOf = (text: string): ReadonlySet<string> =>
+  new Set(text.split('\n').map((line) => line.replace(/^\d+\.|\s/g, '')));
+
+function areSimilar(copy: string, original: string): boolean {
+  const own = linesOf(copy);
+  const theirs = linesOf(original);
+  const shared = [...theirs].filter((line) => own.has(line));
+  return shared.length >= SHARED_LINES_MIN * Math.max(own.size, theirs.size);
 }
