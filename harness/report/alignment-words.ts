@@ -1,3 +1,4 @@
+import { groupBy } from '../core/base/collections/index.ts';
 import { eventPlace, counted, ellipsized } from '../core/base/text/index.ts';
 import type { Alignment, AlignmentEdit, ArrowVerdict, QuotedEvent, SpecVerdict } from '../core/verdict/index.ts';
 import { arrowName } from './summary.ts';
@@ -16,15 +17,20 @@ export function alignmentWords(spec: SpecVerdict, alignment: Alignment): Alignme
   const { cost, edits } = alignment;
   const moves = movesOf(edits);
   const more = cost > edits.length ? [`and ${counted(cost - edits.length, 'more edit')}`] : [];
-  const isAlone = moves.length + more.length === 1;
+  // An arrow or a step may stand for several messages, whose edits read alike.
+  const alike = groupBy(moves, (move) => sentenceOf(spec.arrows, move));
+  const isAlone = alike.size + more.length === 1;
   return {
     head: counted(cost, 'edit'),
-    sentences: [...moves.map((move) => sentenceOf(spec.arrows, move) + (isAlone ? '' : countOf(move))), ...more],
+    sentences: [...[...alike].map(([sentence, own]) => sentence + (isAlone ? '' : countOf(own))), ...more],
   };
 }
 
 /** A move counts as two edits. Saying so makes the sentences add up to the total in the heading. */
-const countOf = ({ kind }: Move): string => (kind === 'move' ? ' (2 edits)' : '');
+function countOf(moves: readonly Move[]): string {
+  const count = moves.length + moves.filter(({ kind }) => kind === 'move').length;
+  return count > 1 ? ` (${count} edits)` : '';
+}
 
 /** An edit, or a removal and an insertion of the same arrow combined into a move. */
 export type Move =

@@ -324,7 +324,8 @@ export const waiverText = ({ kind, reason }: Waiver): string =>
     : `${WAIVER_HEADS[kind].word}: ${reason}`;
 
 /** The exit code of the process that writes this report. */
-export const reportExitCode = ({ run, errors = [] }: ReportInput): number => (errors.length > 0 ? 2 : run.exitCode);
+export const reportExitCode = ({ run, errors = [], signalCode }: ReportInput): number =>
+  signalCode ?? (errors.length > 0 ? 2 : run.exitCode);
 
 /** `2 diagrams: 1 violates, 1 conforms`, followed by any other reason why the run fails. */
 export function resultSentence({ run, errors = [] }: ReportInput): string {

@@ -26,6 +26,8 @@ export interface ReportInput {
   readonly showSecrets?: boolean;
   /** Errors that prevented part of the check, such as a broken diagram. With any, the report fails with exit code 2. */
   readonly errors?: readonly Diagnostic[];
+  /** The exit code of a run that a signal has ended, such as 130. JSON keeps that of the verdict. */
+  readonly signalCode?: number | null;
   /** An http or https URL containing `{traceId}`. The HTML report uses it to link to a trace viewer. */
   readonly traceUrl?: string;
   /** Converts a spec's path to one relative to the repository root, for SARIF and GitHub annotations. */

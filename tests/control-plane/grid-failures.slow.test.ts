@@ -118,7 +118,7 @@ for (const [what, answer, message] of [
 ] as const)
   for (const [isHasty, code, verdict] of [
     [true, 1, /violates.*ended early, after 1 scenario.*replay: /s],
-    [false, 2, /inconclusive.*ended early, after 1 scenario/s],
+    [false, 2, /inconclusive.*ended early, after 1 scenario.*exit code 2/s],
   ] as const)
     together(`a server that ${what} keeps its result, with exit code ${code}`, async () => {
       const found = await grid(planeWith(afterFirst, answer, { isHasty: () => isHasty }), '--timeout=5s');
@@ -135,7 +135,7 @@ together('Ctrl-C reports the violation so far, although the server hangs', async
     const child = spawn(process.execPath, ['dist/asdrawn.js', ...GRID, '--target', url]);
     interrupt = () => child.kill('SIGINT');
     const [out, err] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'exit')]);
-    expect({ code: child.exitCode, out }).toEqual(result(130, /violates.*ended early/s));
+    expect({ code: child.exitCode, out }).toEqual(result(130, /violates.*ended early.*exit code 130/s));
     expect(err).toMatch(LEFT);
   });
 });

@@ -51,7 +51,9 @@ async function tryRules(client: UserClient): Promise<Probed> {
         : `the status is ${statusInWords(response.status)}${reason}, but should be ${statusInWords(status)}`;
     if (problem !== undefined)
       return {
-        broken: [{ invariant: 'api-rules', message: `${claim}: in the reply to ${method} ${path}, ${problem}` }],
+        broken: [
+          { invariant: 'api-rules', message: `${claim}: in the reply to ${client.describe(method, path)}, ${problem}` },
+        ],
       };
     next = rules.next(reply);
   }

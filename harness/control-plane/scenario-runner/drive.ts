@@ -216,7 +216,11 @@ async function increment(driver: Driver, path: string, object: unknown, backoffM
     await wait(driver, backoffMs);
     const current = await client.get(path);
     if (resourceVersion !== undefined && versionOf(current) === resourceVersion)
-      throw new RejectedRequest(`${method} ${path}`, 409, "a conflict, although it had the object's current version");
+      throw new RejectedRequest(
+        client.describe(method, path),
+        409,
+        "a conflict, although it had the object's current version",
+      );
     await increment(driver, path, current, backoffMs * 2);
   }
 }

@@ -52,12 +52,17 @@ export class UserClient {
     return name === undefined ? collection : `${collection}/${encodeURIComponent(name)}`;
   }
 
+  /** A request as messages name it. */
+  describe(method: string, path: string): string {
+    return `${method} ${this.#system.apiUrl}${path}`;
+  }
+
   async get(path: string): Promise<unknown> {
     const text = await this.send('GET', path);
     try {
       return JSON.parse(text);
     } catch {
-      throw new Error(`GET ${path} returned a body that is not JSON`);
+      throw new Error(`${this.describe('GET', path)} returned a body that is not JSON`);
     }
   }
 
@@ -69,7 +74,7 @@ export class UserClient {
   /** Returns the response body. Throws `RejectedRequest` for an error status. */
   async send(method: string, path: string, body?: unknown): Promise<string> {
     const { status, text } = await this.exchange(method, path, body === undefined ? undefined : JSON.stringify(body));
-    if (status < 200 || status >= 300) throw new RejectedRequest(`${method} ${path}`, status, text);
+    if (status < 200 || status >= 300) throw new RejectedRequest(this.describe(method, path), status, text);
     return text;
   }
 
@@ -81,7 +86,7 @@ export class UserClient {
     type = method === 'PATCH' ? 'application/merge-patch+json' : 'application/json',
   ): Promise<Reply> {
     const url = this.#system.apiUrl + path;
-    const what = `${method} ${url}`;
+    const what = this.describe(method, path);
     const abandoned = new AbortController();
     const init: RequestInit = {
       method,

@@ -1,10 +1,10 @@
 /** `asdrawn conformance --grid`: plays the diagrams for many replica counts and timings. */
-import { FuzzError, printable } from '../../../core/base/diagnostics/index.ts';
+import { FuzzError, printable, type Diagnostic } from '../../../core/base/diagnostics/index.ts';
 import { counted } from '../../../core/base/text/index.ts';
-import { withUncheckedNotes, type SpecVerdict } from '../../../core/verdict/index.ts';
+import { withUncheckedNotes, type RunVerdict, type SpecVerdict } from '../../../core/verdict/index.ts';
 import type { RunGrid } from '../../../report/index.ts';
 import { toNdjson } from '../../../core/trace/index.ts';
-import { writeText, type Problem } from '../../../cli/files.ts';
+import { fileError, writeText, type Problem } from '../../../cli/files.ts';
 import { applySure } from '../../../cli/gate/sure.ts';
 import { settleVerdicts } from '../../../cli/input/conclude.ts';
 import { endpointOptions, traceReadOptions } from '../../../cli/input/trace-flags.ts';
@@ -49,7 +49,7 @@ export async function gridCommand(io: Io, loaded: LoadedSpecs, flags: GridFlags,
     const systemName = 'name' in system ? `"${system.name}"` : system.target;
     const context = { loaded, options: flags, command: io.command, systemFlags: systemFlags(flags), systemName };
     if (result !== undefined && hasReport(result)) {
-      const exitCode = await publish(io, result, context, flags);
+      const exitCode = await publish(io, { result, signalCode }, context, flags);
       if (result.stoppedBy instanceof FuzzError) printError(io, result.stoppedBy);
       return signalCode ?? exitCode;
     }
@@ -133,7 +133,12 @@ function playUntilInterrupted(io: Io, options: GridOptions): Promise<Ending> {
   return interruptibleWithDeadline(io, play, CLEAN_UP_MS);
 }
 
-async function publish(io: Io, result: GridResult, context: GridContext, flags: GridFlags): Promise<number> {
+async function publish(
+  io: Io,
+  { result, signalCode }: Ending & { readonly result: GridResult },
+  context: GridContext,
+  flags: GridFlags,
+): Promise<number> {
   const { loaded } = context;
   const unsaved = await saveTrace(result, flags);
   if (unsaved !== null) {
@@ -147,8 +152,18 @@ async function publish(io: Io, result: GridResult, context: GridContext, flags: 
   const footer = input.run.exitCode === 0 ? [] : failureLines(result, input.grids, context);
   if (result.stoppedBy === undefined) return report(io, { ...input, text: { footer } }, flags);
   const played = `the grid ended early, after ${counted(result.diagrams.flatMap(cellsOf).length, 'scenario')}`;
-  const exitCode = await report(io, { ...input, text: { footer: [played, ...footer] } }, flags);
-  return input.run.outcome === 'violates' ? exitCode : EXIT_AUTHOR_ERROR;
+  const errors = [...(input.errors ?? []), ...errorsOfEnd(result, input.run, context)];
+  return report(io, { ...input, errors, signalCode, text: { footer: [played, ...footer] } }, flags);
+}
+
+/** A violation that was found before the system failed keeps its exit code. */
+function errorsOfEnd(
+  { stoppedBy }: GridResult,
+  { outcome }: RunVerdict,
+  { systemName }: GridContext,
+): readonly Diagnostic[] {
+  if (outcome === 'violates' || !(stoppedBy instanceof FuzzError)) return [];
+  return [fileError('CLI418', systemName, stoppedBy.message, stoppedBy.hint)];
 }
 
 async function saveTrace(result: GridResult, { saveTrace: file }: GridFlags): Promise<Problem | null> {

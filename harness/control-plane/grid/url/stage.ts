@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { FuzzError } from '../../../core/base/diagnostics/index.ts';
 import { counted, someAndMore } from '../../../core/base/text/index.ts';
 import type { Contract } from '../../../core/contract/index.ts';
-import type { Trace } from '../../../core/trace/index.ts';
+import { RECORDED_TEXT, type SourcedEvent, type Trace } from '../../../core/trace/index.ts';
 import { describeTranslation } from '../../../sources/kubernetes/own-words/index.ts';
 import type { Scenario } from '../../scenario-runner/index.ts';
 import { countsIn } from '../operations.ts';
@@ -45,8 +45,8 @@ export class ServerStage implements Stage {
   /** By operation: its first trace, in the server's own words. */
   readonly #samples = new Map<string, Trace>();
   #objectCount = 0;
-  /** Every event so far has named its scenario's object, so scenarios can be separated when they overlap. */
-  #namesObjects = true;
+  /** The first event that did not name its scenario's object. Scenarios that overlap could then not be separated. */
+  #unnamed: SourcedEvent | undefined;
   #fixedTiming: string | undefined;
   #isProbed = false;
   /** The latest scenarios. They are cleaned up after their results are taken, which a failure would otherwise lose. */
@@ -62,7 +62,7 @@ export class ServerStage implements Stage {
   async *play(scenarios: readonly Scenario[], { delaysMs }: Schedule): AsyncIterable<Recording | NotPlayed> {
     const hosted = scenarios.map((scenario) => ({ scenario, host: hostOf(scenario, scenarios) }));
     const hosts = [...new Set(hosted.map(({ host }) => host))];
-    const batches = chunks(hosts, this.#namesObjects ? SCENARIOS_AT_ONCE : 1);
+    const batches = chunks(hosts, this.#unnamed === undefined ? SCENARIOS_AT_ONCE : 1);
     const played = new Map<Scenario, LiveScenario | undefined>();
     for (const { scenario, host } of hosted) {
       const batch = batches.find((one) => one.includes(host) && !played.has(host));
@@ -98,8 +98,7 @@ export class ServerStage implements Stage {
       .slice(0, 1)
       .flatMap((first) => describeTranslation({ ...first, events }))
       .map((note) => `in a sample, ${note}`);
-    if (!this.#namesObjects)
-      notes.push('the scenarios were played one at a time, because some events do not name their workload');
+    if (this.#unnamed !== undefined) notes.push(oneAtATimeNote(this.#unnamed));
     if (delays.unused.size > 0)
       notes.push(`not delayed, because no message took them: ${[...delays.unused].join(', ')}`);
     if (reset.status === 'rejected') notes.push(`the delays may still be set; to end them, PUT {} to ${delays.url}`);
@@ -167,7 +166,7 @@ export class ServerStage implements Stage {
         'check that the endpoint is this server\'s and serves all events, and that each event names its object, as in {"pod": NAME}',
       );
     const naming = window.linesLinkedTo(name);
-    this.#namesObjects &&= own.every(({ line }) => naming.has(line));
+    this.#unnamed ??= own.find(({ line }) => !naming.has(line));
   }
 
   /** Waits for the deletions too, because the next scenario may need the nodes' capacity. */
@@ -200,6 +199,11 @@ export class ServerStage implements Stage {
     }
     return `PUT ${delays.url} has no effect`;
   }
+}
+
+function oneAtATimeNote({ event, line }: SourcedEvent): string {
+  const text = JSON.stringify(event.attributes?.[RECORDED_TEXT] ?? event.label);
+  return `the scenarios were played one at a time, because some events do not name their workload, such as ${event.from} → ${event.to} ${text} (event ${line})`;
 }
 
 const leastLagMs = (played: readonly LiveScenario[], route: string): number =>
