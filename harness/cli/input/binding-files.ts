@@ -1,12 +1,13 @@
 import { readdir } from 'node:fs/promises';
 import { basename, dirname, join, parse } from 'node:path';
 import { type Binding, readBinding } from '../../core/contract/index.ts';
-import { type Diagnostic, editDistance, type Read } from '../../core/base/diagnostics/index.ts';
+import { type Diagnostic, editDistance, hasErrors, type Read } from '../../core/base/diagnostics/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
 import { readDocument } from '../../notations/index.ts';
+import { compileContract } from '../../sources/index.ts';
+import { fittedBinding } from '../../sources/kubernetes/vocabulary/index.ts';
 import { bindingFileOf, findBindingFile } from '../binding-file.ts';
 import { fileError, readText, warning } from '../files.ts';
-import { fittedBinding } from './fitted-binding.ts';
 import type { Original } from './shipped-copies.ts';
 
 /** Options that choose binding files. */
@@ -116,7 +117,8 @@ export class BindingFiles {
 
 function fitted(lent: BindingsRead, copy: Diagram, { text, file }: Original): BindingsRead {
   const binding = fittedBinding(copy, readDocument(text, file).value, lent.value);
-  return binding === undefined ? NO_BINDINGS : { ...lent, value: [binding] };
+  if (binding === undefined || hasErrors(compileContract(copy, [binding]).diagnostics)) return NO_BINDINGS;
+  return { ...lent, value: [binding] };
 }
 
 function isNearMiss(candidate: string, spec: string, used: string, siblings: readonly string[]): boolean {

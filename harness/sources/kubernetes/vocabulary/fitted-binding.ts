@@ -1,7 +1,6 @@
 /** Fits a binding of the package to an edited copy of its diagram, so that an edit changes only the edited arrows. */
-import { hasErrors } from '../../core/base/diagnostics/index.ts';
-import { detailsOf } from '../../core/contract/arrows/bound-arrows.ts';
-import { isList, type MessageBinding, type StepBinding } from '../../core/contract/binding/binding.ts';
+import { detailsOf } from '../../../core/contract/arrows/bound-arrows.ts';
+import { isList, type MessageBinding, type StepBinding } from '../../../core/contract/binding/binding.ts';
 import {
   addressesOf,
   chooseBinding,
@@ -10,12 +9,11 @@ import {
   NEEDS_REVIEW,
   type Binding,
   type BindingContent,
-} from '../../core/contract/index.ts';
-import { findRequest } from '../../core/contract/patterns/request-line.ts';
-import type { Diagram, Message } from '../../core/diagram/index.ts';
-import { compileContract } from '../../sources/index.ts';
+} from '../../../core/contract/index.ts';
+import { findRequest } from '../../../core/contract/patterns/request-line.ts';
+import type { Diagram, Message } from '../../../core/diagram/index.ts';
 
-/** Undefined if no binding of the originals fits the copy, which the vocabulary then reads alone. */
+/** Undefined if no binding of the originals is meant for the copy. One that names a removed loop does not compile. */
 export function fittedBinding(
   copy: Diagram,
   originals: readonly Diagram[],
@@ -28,8 +26,7 @@ export function fittedBinding(
   // A binding without entries has nothing to keep, and without it the vocabulary reads more kinds of edits.
   if ((content.messages ?? content.steps) === undefined && shapeOf(copy) !== shapeOf(original)) return undefined;
   const entries = copy.dialect === 'steps' ? forSteps(content, copy, original) : forArrows(content, copy);
-  const fitted = { ...binding, content: { ...content, ...entries, diagram: copy.name } };
-  return hasErrors(compileContract(copy, [fitted]).diagnostics) ? undefined : fitted;
+  return { ...binding, content: { ...content, ...entries, diagram: copy.name } };
 }
 
 const labelOf = ({ text }: Pick<Message, 'text'>): string => foldLabel(text);
