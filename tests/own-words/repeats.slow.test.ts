@@ -103,3 +103,12 @@ test("the grid's request for delays is not listed as unknown", () => {
   const probe = eventOf('client>api PUT /debug/messages/delays', {});
   expect(describeTranslation(traceOf([probe, ...eventsOf('create', 'api')]))).toHaveLength(1);
 });
+
+test.each([
+  [false, 'inconclusive'],
+  [true, 'violates'],
+])('a sync without its notification, if the trace is complete: %s', (complete, outcome) => {
+  const onTimer = SYNC.filter((line) => !line.includes('ControllerManager'));
+  const events = [...onTimer.map((line) => eventOf(line, { replicaset: 'web' })), ...eventsOf('replica', 'etcd')];
+  expect(check(CONTRACTS[1]!, traceOf(events), { complete }).outcome).toBe(outcome);
+});

@@ -17,6 +17,7 @@ import {
   contractForTranslation,
   describeTranslation,
   doubtOfPass,
+  doubtOfPrefix,
   doubtOfViolation,
   isInOwnWords,
   translateControlPlane,
@@ -92,7 +93,12 @@ const traceFor = ({ isOfControlPlane }: Contract, trace: Trace): Trace =>
 
 function withDoubts(verdict: SpecVerdict, contract: Contract, recorded: Trace, isComplete: boolean): SpecVerdict {
   if (contract.isOfControlPlane !== true || verdict.outcome === 'vacuous') return verdict;
-  if (verdict.outcome === 'violates') return unlessUnread(verdict, contract, translateControlPlane(recorded));
+  if (verdict.outcome === 'violates') {
+    const translated = translateControlPlane(recorded);
+    const doubt = isComplete ? undefined : doubtOfPrefix(verdict, contract, translated);
+    if (doubt === undefined) return unlessUnread(verdict, contract, translated);
+    return specWithMissingEvidence(checkAsRecorded(contract, { ...translated, events: [] }), doubt);
+  }
   const noted = withUncheckedNotes(verdict, [
     ...unrecordedNotes(contract, translateControlPlane(recorded)),
     ...uncountedNotes(verdict, recorded),

@@ -197,7 +197,7 @@ export class RequestSession {
       return this.#perform(again, attempts - 1);
     const [expected, reason] = write.refusals[0] ?? [];
     const wanted = expected === undefined ? 'succeed' : `get ${expected}, because ${reason ?? ''}`;
-    return `${write.method} ${write.path} got ${status} (${reasonIn(text)}), but should ${wanted}`;
+    return `${this.#client.describe(write.method, write.path)} got ${status} (${reasonIn(text)}), but should ${wanted}`;
   }
 
   /** A restart of the API server ends a watch early, so its result then says nothing. */
@@ -216,10 +216,10 @@ export class RequestSession {
       step.verb === 'create' && (isDeleted(before) || step.resource === 'pod' || ownersOf(before).length > 0);
     const [status, reason] = write.refusals.find(([code]) => code !== 409 || !mayBeGone) ?? [];
     if (status !== undefined)
-      return `${write.method} ${write.path} succeeded, but should get ${status}, because ${reason ?? ''}`;
+      return `${this.#client.describe(write.method, write.path)} succeeded, but should get ${status}, because ${reason ?? ''}`;
     this.#record(subject, reply);
     const problem = write.check(reply).find((one) => one !== undefined);
-    return problem && `in the reply to ${write.method} ${write.path}, ${problem}`;
+    return problem && `in the reply to ${this.#client.describe(write.method, write.path)}, ${problem}`;
   }
 
   #record({ step, before, context }: Subject, reply: unknown): void {

@@ -36,6 +36,12 @@ export function notificationsOfSync(contract: Contract): readonly Routed[] {
   return routedMessages(contract).filter((one) => isNotification(one) && isController(one.to));
 }
 
+/** The arrows to a controller that are no replies: its notifications and hand-overs. */
+export const promptsOfSync = (contract: Contract): readonly number[] =>
+  routedMessages(contract)
+    .filter(({ to, message }) => isController(to) && message.kind !== 'reply')
+    .map(({ message }) => message.drawn);
+
 /** The contract for a trace in which a controller syncs on a timer. A sync that changes nothing then matches no arrow. */
 export function withTimerSyncs(contract: Contract): Contract {
   const notifications = indexesOf(notificationsOfSync(contract));

@@ -2,7 +2,7 @@ export { isReadAsDrawn } from './as-drawn.ts';
 export { contractForTranslation } from './contract.ts';
 export { describeTranslation } from './describe.ts';
 export { withDifferences } from './differences.ts';
-export { doubtOfViolation } from './doubts.ts';
+export { doubtOfPrefix, doubtOfViolation } from './doubts.ts';
 export { doubtOfPass, uncountedNotes } from './pod-counts.ts';
 export { hasKubernetesAttributes, isInOwnWords, isTranslated } from './recognize.ts';
 export { awaitsNotification, isOfTimerSync } from './timer-syncs.ts';
