@@ -9,7 +9,6 @@ import { violates } from './trial.ts';
 import { CONTESTED_REASON } from '../matching/contested-stretches.ts';
 import type { TraceFacts } from '../monitor/trace-facts.ts';
 import type { TraceEvent } from '../../trace/index.ts';
-import type { Findings } from '../summary/findings.ts';
 
 const OVERTAKING_REASON = 'equal messages of several runs were on their way at once (record the ID of the run on them)';
 
@@ -19,10 +18,16 @@ interface Matched {
   readonly facts: TraceFacts;
 }
 
+interface Checked {
+  readonly instances: readonly InstanceVerdict[];
+  /** The events that no instance consumed. */
+  readonly ignored?: readonly MatchedEvent[];
+}
+
 /** A violation is inconclusive if it concerns such messages without a key. */
 export function downgradeAmbiguousPairs(
   { contract, matched, facts }: Matched,
-  { instances, ignored = [] }: Pick<Findings, 'instances' | 'ignored'>,
+  { instances, ignored = [] }: Checked,
 ): readonly InstanceVerdict[] {
   if (facts.search === undefined || !instances.some(violates)) return instances;
   const keyless = (instances.length < 2 ? [] : matched).filter(({ values }) =>
