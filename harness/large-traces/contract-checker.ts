@@ -212,7 +212,7 @@ export class ContractChecker {
     );
     if (byValues !== undefined) return byValues;
     const dispatch = dispatchOf();
-    const { index, contract, examples } = drawnIndex(this.#contract, recorded, dispatch);
+    const { index, contract, examples, routes } = drawnIndex(this.#contract, recorded, dispatch);
     // The classes are needed to make the plan, so they use a plan made without events. That is safe: for native events
     // the plan can differ only in its key, which the classes do not depend on.
     const classes = new EventClasses(
@@ -223,7 +223,7 @@ export class ContractChecker {
     );
     this.#observe({
       ...facts,
-      events: [...classes.all.map(({ firstEvent }) => index.eventAt(firstEvent)), ...examples],
+      events: [...routes, ...classes.all.map(({ firstEvent }) => index.eventAt(firstEvent)), ...examples],
     });
     const builder = new ResultBuilder(this.#options.listAll);
     builder.add(this.#check({ classes, earlier: builder }, facts, new VariantCache()));

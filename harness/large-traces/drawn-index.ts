@@ -2,11 +2,12 @@
 import type { Contract } from '../core/contract/index.ts';
 import { drawnAsIn, sharedNamesOf } from '../core/checker/matching/drawn-kinds.ts';
 import { getOrCompute } from '../core/base/collections/index.ts';
-import { memberValuesOf, withMembers } from '../core/checker/matching/members.ts';
+import { memberValuesOf, needsRoutes, withMembers } from '../core/checker/matching/members.ts';
 import { dependsOnTexts, textsUsedBy, withUsedTexts } from '../core/checker/matching/used-texts.ts';
 import type { DrawnAs, SourcedEvent, TraceEvent } from '../core/trace/index.ts';
 import { SHAPE, withKinds, type TraceIndex } from './indexing/index.ts';
 import { asTemplate, type Dispatch, type Template } from './partition/dispatch.ts';
+import { routeKeyOf } from '../core/checker/matching/roles/index.ts';
 
 export interface DrawnIndex {
   readonly index: TraceIndex;
@@ -14,11 +15,13 @@ export interface DrawnIndex {
   readonly contract: Contract;
   /** One event for each of those. */
   readonly examples: readonly SourcedEvent[];
+  /** If roles were assumed, the events that show them. Their order matters. */
+  readonly routes: readonly SourcedEvent[];
 }
 
 /** The counterpart of `withMembers`, `withUsedTexts` and `withDrawnKinds` for an index. It reads one event of each template. */
 export function drawnIndex(given: Contract, recorded: TraceIndex, dispatch: Dispatch): DrawnIndex {
-  const namers = eventsNamingNodes(given, recorded, dispatch);
+  const namers = eventsShowingNodes(given, recorded, dispatch);
   const drawn = withMembers(
     given,
     namers.map((event) => recorded.eventAt(event)),
@@ -36,6 +39,7 @@ export function drawnIndex(given: Contract, recorded: TraceIndex, dispatch: Disp
     index,
     contract,
     examples: [...users, ...(drawn === given ? [] : namers)].map((event) => index.eventAt(event)),
+    routes: (drawn.roles === undefined ? [] : namers).map((event) => index.eventAt(event)),
   };
 }
 
@@ -51,6 +55,15 @@ function byTemplate(
     const drawn = getOrCompute(known, template, () => drawnAs(asTemplate(event, template)));
     return { ...drawn, values: drawn.values.map((value) => value && dispatch.withValues(value, at)) };
   };
+}
+
+/** The events that `withMembers` needs. */
+function eventsShowingNodes(contract: Contract, index: TraceIndex, dispatch: Dispatch): readonly number[] {
+  const namers = eventsNamingNodes(contract, index, dispatch);
+  if (!needsRoutes(contract, namers.map((event) => index.eventAt(event)))) return namers;
+  const byRoute = new Map<string, number>();
+  for (const event of dispatch.examples) getOrCompute(byRoute, routeKeyOf(contract, index.contentAt(event)), () => event);
+  return [...new Set([...byRoute.values(), ...namers])];
 }
 
 /** For each name, and for each member that an attribute names, an event that has it. */

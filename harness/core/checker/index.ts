@@ -33,3 +33,5 @@ export { TERMS_MAX } from './algebra/terms.ts';
 export { machineOf } from './automaton/compile.ts';
 export { Automaton, DEAD } from './automaton/lazy-dfa.ts';
 export type { Machine } from './automaton/step.ts';
+export { rolesIn, withMembers } from './matching/members.ts';
+export { familyOf, isBlank, roleEntries, roleEntry, type RoleEntry } from './matching/roles/index.ts';

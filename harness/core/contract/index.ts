@@ -69,8 +69,10 @@ export {
   namePatternTest,
   nounOf,
   patternOf,
+  singular,
   stemOf,
   stemsOf,
+  wordsOf,
 } from './replicas/member-names.ts';
 export { outerMessages } from './replicas/outer-messages.ts';
 export { neededAnswers } from './replicas/thresholds.ts';

@@ -6,7 +6,7 @@
 import type { Diagram, FragmentKind } from '../diagram/index.ts';
 import type { LockState } from './lock-types.ts';
 import type { ArrowReading, Flow } from './flow-types.ts';
-import type { FanOut, Group, UnreadText } from './replicas/types.ts';
+import type { FanOut, Group, Roles, UnreadText } from './replicas/types.ts';
 import type { CheckedValues, ValueSettings } from './values/types.ts';
 import type { TextReading } from './text-readings.ts';
 
@@ -522,6 +522,8 @@ export interface Contract {
   readonly textReadings?: readonly TextReading[];
   /** Set for one trace, if some lifeline has `members`. */
   readonly hasMembers?: true;
+  /** Set for one trace, if some nodes were assumed to be a participant. */
+  readonly roles?: Roles;
   readonly guards?: readonly Guard[];
   readonly untied?: readonly UntiedFragment[];
   readonly exceptions?: readonly ContractException[];

@@ -23,6 +23,7 @@ const SUPPORT: Readonly<Record<Part, 'supported' | 'declined' | ((contract: Cont
   'message.receipt': ({ messages }) => messages.every(({ receipt }) => receipt !== 'never'),
 
   isOfControlPlane: 'supported',
+  roles: 'supported',
   ...forParts('declined', ['isBindingShipped', 'readings', 'isRecorded', 'outdated', 'uncompared', 'flow', 'join']),
   ...forParts('declined', ['entryStatus', 'tests', 'lock', 'checked', 'unawaited', 'closed', 'closedToWrites']),
   ...forParts('declined', ['connections', 'hasMembers', 'exceptions', 'timings', 'forbidden', 'ends', 'runs']),

@@ -14,11 +14,14 @@ import {
   type ContractMessage,
   type Lifeline,
   type Node,
+  type Role,
+  type Roles,
 } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { getOrCompute } from '../../base/collections/index.ts';
 import { perContract } from './per-contract.ts';
 import { parameterValues } from './selectors.ts';
+import { absentAmong, findRoles, type KnownNodes } from './roles/index.ts';
 
 /** The variants of one contract that are kept. */
 const VARIANTS_MAX = 64;
@@ -26,9 +29,31 @@ const VARIANTS_MAX = 64;
 /** One sender or receiver: its name, and the other names that a span gives it. */
 type Names = readonly string[];
 
-/** The contract with the members that these events show, in which the fan-outs over them are parallel loops. */
+/** The contract with the nodes that these events show, in which the fan-outs over members are parallel loops. */
 export function withMembers(contract: Contract, events: readonly SourcedEvent[]): Contract {
-  if (contract.hasMembers === true || contract.flow !== undefined) return contract;
+  if ((contract.hasMembers ?? contract.roles ?? contract.flow) !== undefined) return contract;
+  const { members, known } = nodesByName(contract, events);
+  const roles = findRoles(contract, known, events);
+  const assumed = roles.found.filter(({ isProposed }) => !isProposed);
+  for (const { lifeline, nodes } of assumed.filter(({ isGroup }) => isGroup)) members[lifeline] = nodes.toSorted(byNumber);
+  const variants = variantsOf(contract);
+  if (variants.size >= VARIANTS_MAX) variants.clear();
+  if (assumed.length === 0) return getOrCompute(variants, JSON.stringify(members), () => variantOf(contract, members));
+  return getOrCompute(variants, JSON.stringify([members, roles]), () =>
+    variantOf({ ...contract, lifelines: withAssumedNames(contract, assumed), roles }, members),
+  );
+}
+
+/** Who the participants are that these events lack by name, with the roles that only a binding can give. */
+export const rolesIn = (contract: Contract, events: readonly SourcedEvent[]): Roles =>
+  findRoles(contract, nodesByName(contract, events).known, events);
+
+/** Whether `withMembers` needs an event of each route, and not only one with each name. */
+export const needsRoutes = (contract: Contract, events: readonly SourcedEvent[]): boolean =>
+  contract.roles !== undefined || absentAmong(contract, nodesByName(contract, events).known).length > 0;
+
+/** What the names and the binding say: the members of each lifeline, and the lifelines of each node. */
+function nodesByName(contract: Contract, events: readonly SourcedEvent[]): { members: (string[] | undefined)[]; known: KnownNodes } {
   const nodes = nodesIn(events);
   const members = contract.lifelines.map((lifeline, index) =>
     (lifeline.group?.expression === undefined
@@ -36,11 +61,16 @@ export function withMembers(contract: Contract, events: readonly SourcedEvent[])
       : valuesIn(contract, lifeline, events)
     )?.sort(byNumber),
   );
-  if (members.every((names) => names === undefined)) return contract;
-  const variants = variantsOf(contract);
-  if (variants.size >= VARIANTS_MAX) variants.clear();
-  return getOrCompute(variants, JSON.stringify(members), () => variantOf(contract, members));
+  const names = contract.lifelines.map((lifeline, index) => new Set([...literalNames([lifeline]), ...(members[index] ?? []).map(foldName)]));
+  const lifelinesOf = (name: string): number[] => [...names.keys()].filter((index) => names[index]?.has(foldName(name)));
+  return { members, known: new Map(nodes.flat().map((name) => [name, lifelinesOf(name)])) };
 }
+
+const withAssumedNames = ({ lifelines }: Contract, roles: readonly Role[]): Lifeline[] =>
+  lifelines.map((lifeline, index) => {
+    const own = roles.find((role) => role.lifeline === index && !role.isGroup);
+    return own === undefined ? lifeline : { ...lifeline, traced: own.nodes.map((name) => ({ name })) };
+  });
 
 const variantsOf = perContract(() => new Map<string, Contract>());
 
@@ -143,6 +173,7 @@ function valueIn(contract: Contract, lifeline: Lifeline, event: TraceEvent): str
 }
 
 function variantOf(contract: Contract, members: readonly (readonly string[] | undefined)[]): Contract {
+  if (members.every((names) => names === undefined)) return contract;
   const literal = literalNames(contract.lifelines.filter((_, index) => members[index] === undefined));
   const lifelines = contract.lifelines.map((lifeline, index): Lifeline => {
     const own = members[index];

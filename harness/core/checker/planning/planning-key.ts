@@ -3,9 +3,13 @@ import type { TraceEvent } from '../../trace/index.ts';
 import { memberValuesOf } from '../matching/members.ts';
 import { textsUsedBy } from '../matching/used-texts.ts';
 import type { ArrowIndex } from './arrow-index.ts';
+import { routeKeyOf } from '../matching/roles/index.ts';
 
 /** The key of a native event. */
-export function nativePlanningKeyOf(arrows: ArrowIndex, event: TraceEvent): string {
+export const nativePlanningKeyOf = (arrows: ArrowIndex, event: TraceEvent): string =>
+  keyByArrows(arrows, event) + (arrows.contract.roles === undefined ? '' : routeKeyOf(arrows.contract, event));
+
+function keyByArrows(arrows: ArrowIndex, event: TraceEvent): string {
   const texts = textsUsedBy(arrows.contract, event).flat().join();
   if (event.kind === 'reply') return `true${texts}`;
   const known = (name: string): string | null => (arrows.lifelinesNamed(name).length > 0 ? name : null);

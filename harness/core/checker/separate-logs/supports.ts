@@ -43,6 +43,7 @@ const SUPPORT: Readonly<Record<Part, 'supported' | 'ignored' | Declined>> = {
   ...forParts('ignored', ['exceptions', 'entryStatus', 'node.parallel', 'message.mayFail', 'message.isLossUndrawn']),
   // A source, or the review of a single trace, applies these.
   isOfControlPlane: 'ignored',
+  roles: 'ignored',
   ...forParts('ignored', ['flow', 'join', 'tests', 'lock', 'checked', 'unawaited', 'uncompared']),
   ...forParts('ignored', ['message.isNeverRetried']),
 

@@ -34,6 +34,7 @@ import { unknownNameWarnings } from './unknown-names.ts';
 import { UNMATCHED_ROWS } from './unmatched.ts';
 import { hasUnsettledEntry, unreadNotes, unsettledNotes } from './unsettled.ts';
 import { neverSeenNotes, warningsOf, uncheckedIn } from './warnings.ts';
+import { allowForOtherRoles } from './assumed-roles.ts';
 
 interface AssembleOptions {
   /** False omits advice that affects no outcome or count. */
@@ -49,7 +50,7 @@ export function assemble(
   monitored: Findings,
   { hints = true, isOfCalls = false, knownMissing = [] }: AssembleOptions = {},
 ): SpecVerdict {
-  const findings = { ...monitored, instances: allowForUnknownMembers(monitored) };
+  const findings = { ...monitored, instances: allowForOtherRoles(monitored.contract, allowForUnknownMembers(monitored)) };
   const { contract, trace, instances, tally } = findings;
   const unlisted = tally?.unlisted ?? [];
   const left = unlisted.reduce((sum, { count }) => sum + count, 0);

@@ -20,6 +20,7 @@ import { participantNames } from './trace-names.ts';
 import { loopsOverMembers } from '../monitor/members/one-of-many.ts';
 import { emptyGroups } from './empty-groups.ts';
 import { drawnNames, unknownMembers } from './unknown-members.ts';
+import { assumedRoleNotes, doubtOfRoles } from './assumed-roles.ts';
 
 /** The most members that a verdict lists. */
 const LISTED_MAX = 20;
@@ -66,6 +67,8 @@ function majorityTexts(contract: Contract, fanOut: FanOut, size: number): string
 
 /** Why a trace cannot pass although its runs do: some members were not recognized, or none was recorded. */
 export function doubtOfGroups(findings: Findings): Finding | undefined {
+  const ofRoles = doubtOfRoles(findings.contract);
+  if (ofRoles !== undefined) return ofRoles;
   const unknown = unknownMembers(findings).find(({ isLikely }) => isLikely);
   if (unknown !== undefined) return { kind: 'unused-evidence', text: unknown.text };
   const empty = emptyGroups(findings).find(({ kind }) => kind === 'unanswered');
@@ -74,6 +77,7 @@ export function doubtOfGroups(findings: Findings): Finding | undefined {
 
 /** The notes that `--sure` counts. */
 export const uncheckedMemberNotes = (findings: Findings): string[] => [
+  ...assumedRoleNotes(findings.contract),
   ...undrawnNodes(findings),
   ...unknownMembers(findings).flatMap(({ text, isLikely }) => (isLikely ? [] : text)),
   ...emptyGroups(findings).flatMap(({ kind, text }) => (kind === 'unanswered' ? [] : text)),

@@ -3,9 +3,7 @@ import {
   foldName,
   isNamePattern,
   messagesIn,
-  namePatternTest,
   nodesOf,
-  patternOf,
   stemOf,
   type Contract,
   type Lifeline,
@@ -18,6 +16,7 @@ import { firstOf, messageText, NAMED_MAX } from './arrow-names.ts';
 import type { Findings } from './findings.ts';
 import { missingParticipants, participantNames } from './trace-names.ts';
 import { getOrCompute } from '../../base/collections/index.ts';
+import { entryLines, roleEntry } from '../matching/roles/index.ts';
 
 /** Nodes that may be members of a participant. Unless they are `isLikely`, they get only a note. */
 export interface UnknownMembers {
@@ -66,9 +65,10 @@ function mayExplain(contract: Contract, { index, messages, isAbsent }: Looped, v
   return isAbsent && kind === 'missing' && arrowsOf(own).includes(arrow);
 }
 
-/** A participant under its own name is one node, and a binding that names the members has left the others out. */
-const isGroupOpen = ({ lifeline: { members, group, traced }, isAbsent }: Looped): boolean =>
-  isAbsent || (members !== undefined && group?.listed === undefined && !traced.some(({ name }) => isNamePattern(name)));
+/** A participant under its own name is one node, and a pattern or a list of members has left the others out. */
+const isGroupOpen = ({ lifeline: { members, group, traced, isMapped }, isAbsent }: Looped): boolean =>
+  isAbsent ||
+  ((members ?? isMapped) !== undefined && group?.listed === undefined && !traced.some(({ name }) => isNamePattern(name)));
 
 function loopedParticipants({ contract, trace }: Findings): Looped[] {
   const { fanOuts = [], lifelines, term } = contract;
@@ -148,24 +148,16 @@ function describe(
   names: readonly string[],
   message: number,
 ): string {
-  const { label, members = [] } = lifeline;
+  const { label, members = [], isMapped, traced } = lifeline;
+  const single = isMapped ? traced.map(({ name }) => name) : [label];
   const [have, are, them] = names.length === 1 ? ['has', 'is', 'it'] : ['have', 'are', 'them'];
   const problem = isAbsent ? `${label} does not occur in this trace` : `${are} not among the members of ${label}`;
-  const known = isAbsent || members.length > 0 ? members : [label];
+  const known = isAbsent || members.length > 0 ? members : single;
   const fix = findings.isSingleTrace
     ? `to check ${them}, add \`${bindingLine(findings, label, [...known, ...names])}\` to the binding`
     : 'separate logs have no members, so check these files with --trace';
   return `${firstOf(names, NAMED_MAX)} ${have} the message of ${messageText(findings.contract, message)}, but ${problem}; ${fix}`;
 }
 
-/** A pattern holds for other traces too, so it is preferred if it fits these names and no others. */
-function bindingLine({ trace }: Findings, label: string, names: readonly string[]): string {
-  const others = participantNames(trace.events).filter((name) => !names.includes(name));
-  const patterns = names.slice(0, 1).flatMap((name) => [name.replace(/(?<=\p{L}[-_.:]).*/u, '*'), patternOf(name)]);
-  const pattern = patterns
-    .filter(isNamePattern)
-    .find((one) => names.every(namePatternTest(one)) && !others.some(namePatternTest(one)));
-  return pattern === undefined
-    ? `groups: { ${label}: [${names.map((name) => JSON.stringify(name)).join(', ')}] }`
-    : `participants: { ${label}: ${JSON.stringify(pattern)} }`;
-}
+const bindingLine = ({ trace }: Findings, label: string, nodes: readonly string[]): string =>
+  entryLines([roleEntry(label, { nodes, isGroup: true }, participantNames(trace.events))]).join();

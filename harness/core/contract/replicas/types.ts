@@ -58,3 +58,32 @@ export interface UnreadText {
   readonly line: number;
   readonly file?: string;
 }
+
+/** The nodes that have the messages of a participant which a trace lacks by name. */
+export interface Role {
+  readonly lifeline: number;
+  readonly nodes: readonly string[];
+  /** The nodes are members. Otherwise they are the names of one node. */
+  readonly isGroup: boolean;
+  /** The nodes have names of their own, such as `mail` for `Bank`, so only a binding can give them this role. */
+  readonly isProposed: boolean;
+}
+
+/** Why assumed roles may be wrong. */
+export type RoleDoubt =
+  /** One node has two roles. */
+  | { readonly kind: 'double'; readonly lifeline: number; readonly other: number; readonly node: string }
+  /** A node has the participant's first message, but was not assumed to be it. */
+  | { readonly kind: 'unplayed'; readonly lifeline: number }
+  /** Another participant has the same messages. */
+  | { readonly kind: 'tied'; readonly lifeline: number }
+  /** A member has no drawn message, and only a loose likeness to the others. */
+  | { readonly kind: 'silent'; readonly lifeline: number; readonly node: string };
+
+/** Who the absent participants are in one trace. */
+export interface Roles {
+  readonly found: readonly Role[];
+  /** The names of all nodes in the trace. */
+  readonly nodes: readonly string[];
+  readonly doubt?: RoleDoubt | undefined;
+}

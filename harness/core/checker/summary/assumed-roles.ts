@@ -1,0 +1,58 @@
+/** Says which nodes were assumed to be which participants, and withdraws a verdict that rests on a doubtful assumption. */
+import type { Contract, RoleDoubt, Roles } from '../../contract/index.ts';
+import { withoutViolations, type Finding, type InstanceVerdict } from '../../verdict/index.ts';
+import { entryLines, roleEntries } from '../matching/roles/index.ts';
+import { lifelineAt } from '../monitor/members/layout.ts';
+import { firstOf, NAMED_MAX } from './arrow-names.ts';
+
+/** The note that `--sure` counts. */
+export function assumedRoleNotes(contract: Contract): string[] {
+  const { roles } = contract;
+  if (roles === undefined) return [];
+  const found = roles.found.filter(({ isProposed }) => !isProposed);
+  const claims = found.map(({ lifeline, nodes }) => `${lifelineAt(contract, lifeline).label} is ${firstOf(nodes, NAMED_MAX)}`);
+  return [`assumed from their messages: ${claims.join('; ')}; to confirm that, ${adviceFor(contract, { ...roles, found })}`];
+}
+
+function adviceFor(contract: Contract, { found, nodes }: Roles): string {
+  const lines = entryLines(roleEntries(contract, found, nodes));
+  return `add ${lines.map((line) => `\`${line}\``).join(' and ')} to the binding`;
+}
+
+/** Why the trace cannot pass, although its runs may. */
+export function doubtOfRoles(contract: Contract): Finding | undefined {
+  const { roles } = contract;
+  const isDecisive = roles?.doubt?.kind === 'double' || roles?.doubt?.kind === 'unplayed';
+  return isDecisive ? findingOf(contract) : undefined;
+}
+
+/** Withdraws the violations if other roles are possible. A node with two roles only makes the check more lenient. */
+export function allowForOtherRoles(contract: Contract, runs: readonly InstanceVerdict[]): readonly InstanceVerdict[] {
+  const finding = findingOf(contract);
+  if (finding === undefined || contract.roles?.doubt?.kind === 'double') return runs;
+  return runs.map((run) => (run.violations.length === 0 ? run : withoutViolations(run, finding)));
+}
+
+function findingOf(contract: Contract): Finding | undefined {
+  const { roles } = contract;
+  return roles?.doubt && { kind: 'missing-evidence', text: describe(contract, roles, roles.doubt) };
+}
+
+function describe(contract: Contract, roles: Roles, doubt: RoleDoubt): string {
+  const { label } = lifelineAt(contract, doubt.lifeline);
+  const advice = adviceFor(contract, roles);
+  switch (doubt.kind) {
+    case 'double':
+      return `${doubt.node} has the messages of both ${label} and ${lifelineAt(contract, doubt.other).label}, so one may have gone to the wrong node; name their nodes under \`participants\` in the binding`;
+    case 'tied':
+      return `another participant has the same messages as ${label}, so their nodes may be swapped; if they are not, ${advice}`;
+    case 'silent':
+      return `${doubt.node} has no drawn message, so it may not be a member of ${label}; if it is, ${advice}, and otherwise list the members under \`groups\``;
+    case 'unplayed': {
+      const proposed = roles.found.find(({ lifeline }) => lifeline === doubt.lifeline);
+      return proposed === undefined
+        ? `only the nodes of other participants have the messages of ${label}; name each participant's node under \`participants\` in the binding`
+        : `${label} does not occur in this trace, but ${firstOf(proposed.nodes, NAMED_MAX)} had its messages; if that is ${label}, ${advice}`;
+    }
+  }
+}
