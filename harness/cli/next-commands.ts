@@ -3,7 +3,6 @@ import type { Diagram } from '../core/diagram/index.ts';
 import type { TextOptions } from '../report/index.ts';
 import type { SpecVerdict } from '../core/verdict/index.ts';
 import type { KeptFlags } from './commands/kept-flags.ts';
-import { fieldFlags } from './input/trace-flags.ts';
 import { flagsText, shellWord } from './shell-word.ts';
 import type { LoadedSpecs, SpecOptions } from './specs.ts';
 import { traceArguments, type TraceOptions } from './trace-input.ts';
@@ -22,7 +21,7 @@ interface SourceText {
   readonly given: string;
   /** Has a placeholder for standard input, which cannot be read again. */
   readonly repeatable: string;
-  /** The flags that say how to read it, each after a space. */
+  /** The flags on its reading that only `check` and `update` have, each after a space. */
   readonly readFlags: string;
   readonly runsCommand: boolean;
 }
@@ -65,8 +64,8 @@ export function sourceTextOf(options: TraceOptions): SourceText {
   const given = traceArguments(options);
   return {
     given,
-    repeatable: [options.trace].flat().includes('-') ? '--trace FILE' : given,
-    readFlags: flagsText({ 'time-unit': options.timeUnit, partial: options.partial }) + fieldFlags(options),
+    repeatable: [options.trace].flat().includes('-') ? traceArguments({ ...options, trace: ['FILE'] }) : given,
+    readFlags: flagsText({ partial: options.partial }),
     runsCommand: options.command !== undefined && options.saveTrace === undefined,
   };
 }

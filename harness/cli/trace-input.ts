@@ -1,9 +1,9 @@
 /** Opens the trace that a command line names: files, standard input, an endpoint, or the spans of a command. */
 import { hasErrors, type Diagnostic } from '../core/base/diagnostics/index.ts';
 import { pollRecords } from '../sources/endpoint/index.ts';
-import { endpointOptions } from './input/trace-flags.ts';
+import { endpointOptions, fieldFlags } from './input/trace-flags.ts';
 import { EXIT_AUTHOR_ERROR, refuse, Stopped, type Io } from './io.ts';
-import { shellWord } from './shell-word.ts';
+import { flagsText, shellWord } from './shell-word.ts';
 import { printDiagnostics } from './print-diagnostics.ts';
 import { testCommand } from './test-command.ts';
 import { commandArguments } from './trace-sources/command-arguments.ts';
@@ -59,7 +59,10 @@ export async function withTrace(
 export const hasTraceSource = (options: TraceOptions): boolean => sourceFlags(options).length > 0;
 
 /** The arguments that select the same trace again, for the end of a suggested command. */
-export function traceArguments(options: TraceOptions): string {
+export const traceArguments = (options: TraceOptions): string =>
+  `${flagsText({ 'time-unit': options.timeUnit })}${fieldFlags(options)} ${sourceArguments(options)}`.trimStart();
+
+function sourceArguments(options: TraceOptions): string {
   const { trace, saveTrace, endpoint, command } = options;
   const files = [saveTrace ?? trace ?? []].flat();
   if (files.length > 0) return files.map((file) => `--trace ${shellWord(file)}`).join(' ');

@@ -14,7 +14,7 @@ import type { Trace } from '../core/trace/index.ts';
 import { neverSeen, type RunVerdict } from '../core/verdict/index.ts';
 import { bindingFileOf } from './binding-file.ts';
 import type { Rerun } from './next-commands.ts';
-import { shellWord } from './shell-word.ts';
+import { flagsText, shellWord } from './shell-word.ts';
 import type { LoadedSpec, LoadedSpecs, SpecOptions } from './specs.ts';
 
 /**
@@ -48,7 +48,7 @@ export function suggestBindings(
   const suggestions = unmatched.slice(0, limit).flatMap(({ diagram, contract, index, unseen, conforms }) => {
     if (contract.binding === null && matchesAllRequests(contract, unbound)) return [];
     const file = contract.spec.file;
-    const command = `${program} bind ${shellWord(file)} ${source.given}`;
+    const command = `${program} bind ${shellWord(file)}${flagsText({ diagram: options.diagram })} ${source.given}`;
     const found = describeUnmatched(diagram, contract, contract.binding === null ? unbound : trace, {
       unseen,
       ...(names[index] === undefined ? {} : { name: names[index] }),

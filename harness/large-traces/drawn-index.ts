@@ -60,9 +60,16 @@ function byTemplate(
 /** The events that `withMembers` needs. */
 function eventsShowingNodes(contract: Contract, index: TraceIndex, dispatch: Dispatch): readonly number[] {
   const namers = eventsNamingNodes(contract, index, dispatch);
-  if (!needsRoutes(contract, namers.map((event) => index.eventAt(event)))) return namers;
+  if (
+    !needsRoutes(
+      contract,
+      namers.map((event) => index.eventAt(event)),
+    )
+  )
+    return namers;
   const byRoute = new Map<string, number>();
-  for (const event of dispatch.examples) getOrCompute(byRoute, routeKeyOf(contract, index.contentAt(event)), () => event);
+  for (const event of dispatch.examples)
+    getOrCompute(byRoute, routeKeyOf(contract, index.contentAt(event)), () => event);
   return [...new Set([...byRoute.values(), ...namers])];
 }
 

@@ -9,7 +9,7 @@ import { hasEvidence } from './evidence.ts';
 import { knownPartOf } from './known.ts';
 import { inferFromProposals } from './proposals.ts';
 import { withRacesProposed } from './races.ts';
-import { inferFromRoles } from './role-patterns.ts';
+import { withRoles } from './roles.ts';
 import { RULES_PENDING } from './rules/pending-rules.ts';
 import { GUESSED, REVIEW } from './rules/rule.ts';
 import { withStrictRules } from './rules/strict-rules.ts';
@@ -298,12 +298,8 @@ function isBetterFlow(flow: Inferred, byStructure: Inferred, hasExchanges: boole
   return lead > 0 || (lead === 0 && hasExchanges) || (lead >= -1 && byStructure.sample.conforming === 0);
 }
 
-/** Infers a binding with the method that fits best. Numbered nodes that play several roles win, unless fewer arrows match. */
-export function inferBest(task: Task): Inferred {
-  const byNames = infer(task);
-  const byRoles = task.sample.hasSpans ? null : inferFromRoles(task.diagram, task.sample.trace);
-  return byRoles !== null && byRoles.matched.size >= byNames.matched.size ? byRoles : byNames;
-}
+/** Infers a binding with the method that fits best. */
+export const inferBest = (task: Task): Inferred => (task.sample.hasSpans ? infer(task) : withRoles(task, infer(task)));
 
 /**
  * Gives each participant its own names. The call structure is preferred if the sample has one. Without trace

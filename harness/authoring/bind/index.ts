@@ -40,3 +40,4 @@ export { describeSample, hasSpanArrows, sampleCheckOf, verify, type SampleCheck 
 export { scalar } from './yaml-text.ts';
 export { completeBinding, judgeTogether, type Completed, type Judged } from './checked-arrows.ts';
 export { bindScenarios, emptyBinding, type Bound } from './scenarios.ts';
+export { keyAttributesOf } from './key-attribute.ts';

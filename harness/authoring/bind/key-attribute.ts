@@ -11,13 +11,16 @@ const ALWAYS_ANOTHER = 0.9;
 const KEYS_MAX = 200;
 
 /** The attribute whose values each occur about once in many groups of events, and the number of its values. */
-export function keyAttributeOf(trace: Trace): { readonly key: string; readonly values: number } | undefined {
+export const keyAttributeOf = (trace: Trace): KeyFacts | undefined => keyAttributesOf(trace)[0];
+
+/** All such attributes, the likeliest first. */
+export function keyAttributesOf(trace: Trace): KeyFacts[] {
   const facts = factsOf(trace);
   const through = facts.filter(({ share, spread }) => share >= ONCE_PER_VALUE && spread >= 2);
   // The fallback is an ID that only one group of events has, such as the first request. That is enough, because the
   // checker can correlate the other events.
   const first = facts.filter(({ key, share }) => share >= ALWAYS_ANOTHER && isNamingKey(key));
-  return (through.length > 0 ? through : first).sort(byScore)[0];
+  return (through.length > 0 ? through : first).sort(byScore);
 }
 
 /** Whether an attribute could be the instance key. Paths cannot, and numbers need a name that suggests an ID. */

@@ -1,8 +1,8 @@
 import { counted } from '../../core/base/text/index.ts';
 import { arrowsSeen, nearMisses, type NearMiss } from '../../checking/driver/index.ts';
-import { drawingOf } from '../../core/checker/index.ts';
+import { drawingOf, withMembers } from '../../core/checker/index.ts';
 import { fitEvents } from '../../sources/spans/adaptation/index.ts';
-import type { Contract, DrawnArrow } from '../../core/contract/index.ts';
+import { isFannedOut, type Contract, type DrawnArrow } from '../../core/contract/index.ts';
 import { printable } from '../../core/base/diagnostics/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
 import { EXTERNAL_CALLER } from '../../sources/spans/events/index.ts';
@@ -65,7 +65,11 @@ export function describeUnmatched(
   const asDrawn = arrowsSeen(contract, begun);
   // If a binding matches nothing, the trace may have other names throughout, which only its structure shows.
   const suggestion = !isBound || asDrawn.size === 0 ? suggestBinding(diagram, { contract, unseen }, trace) : undefined;
-  const made = proposeFor(contract, isBound ? asChecked(contract, begun) : begun, suggestion?.names);
+  const made = proposeFor(
+    withMembers(contract, begun.events),
+    isBound ? asChecked(contract, begun) : begun,
+    suggestion?.names,
+  );
   const nearly = nearMisses(contract, begun, unseen);
   const nearTo = ({ index }: DrawnArrow): readonly NearMiss[] => nearly.filter(({ arrow }) => arrow === index);
   // The unmatched calls that keep the arrows nested in them from matching. These are listed first, even without a
@@ -180,7 +184,8 @@ function entriesToAdd(contract: Contract, made: Proposals, options: UnmatchedOpt
       contract.bound?.includes(index) !== true &&
       !hidesFinding({ contract, unseen: options.unseen }, index, first?.example),
   );
-  const names = new Map([...made.names].filter(([, name]) => name !== EXTERNAL_CALLER));
+  // The verdict has the line for a group.
+  const names = new Map([...made.names].filter(([at, name]) => name !== EXTERNAL_CALLER && !isFannedOut(contract, at)));
   const entries = proposedLines(contract, { ...made, names }, sureNodes({ ...made, proposals }));
   const rest = names.size > 0 ? ', replacing its entries for these participants' : '';
   return { advice: entries.length === 0 ? [] : [`add to ${options.bindingFile}${rest}`], entries };

@@ -275,5 +275,9 @@ function replyText(reply: TraceEvent): string {
   const hidesErrors = ['graphql', 'mcp', 'rpc'].includes(conventionOf(span).name) && label === '200';
   if (label === '200' && span !== undefined && isUnsuccessful(reply)) return 'error';
   if (span !== undefined) return hidesErrors ? 'OK' : label;
-  return status === undefined ? 'reply' : (GRPC_STATUS_NAMES[status] ?? String(status));
+  return status === undefined ? typeOfReply(reply) : (GRPC_STATUS_NAMES[status] ?? String(status));
 }
+
+/** In a plain log, a label of words alone is the type of the reply. */
+const typeOfReply = ({ label, isKindInferred }: TraceEvent): string =>
+  isKindInferred && /^[\p{L}_. -]+(?:\([\w.]+\))?$/u.test(label) ? label : 'reply';

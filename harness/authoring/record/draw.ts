@@ -11,6 +11,7 @@ import type { EntryPoint } from './entry-points.ts';
 import { oddRequestsOf } from './odd-requests.ts';
 import { fanOutVersions } from './groups.ts';
 import { labelled, toDiagram, type Drawing } from './to-diagram.ts';
+import type { Contract } from '../../core/contract/index.ts';
 
 export interface Drawn {
   readonly text: string;
@@ -55,7 +56,7 @@ export function draw(entry: EntryPoint, options: DrawOptions): Drawn {
       titled(one, entry, options),
     )) {
       const text = printMermaid(diagram);
-      const sample = checkSample(text, trace);
+      const sample = checkSample(text, (contract) => verify(contract, trace).sample);
       if (sample.outcome === 'conforms') return { text, sample, notes: [...notes, ...countNotes(text, entry, unit)] };
       if (!isCut && sample.conforming > (best?.sample.conforming ?? -1)) best = { text, sample, notes };
     }
@@ -152,11 +153,12 @@ function nameOf({ events }: CallTree, { roots: [root = -1] }: Request): string {
   return id === undefined ? `the request at position ${events[root]?.seq ?? 0}` : `the request with trace ID ${id}`;
 }
 
-function checkSample(text: string, trace: Trace): SampleCheck {
+/** Reads a drawn diagram back, and checks the sample against it. */
+export function checkSample(text: string, check: (contract: Contract) => SampleCheck): SampleCheck {
   const read = readDocument(text, 'recorded.mmd');
   const [compiled] = read.value.map((diagram) => compileContract(diagram, []));
   const error = [...read.diagnostics, ...(compiled?.diagnostics ?? [])].find(({ severity }) => severity === 'error');
-  if (compiled !== undefined && error === undefined) return verify(compiled.value, trace).sample;
+  if (compiled !== undefined && error === undefined) return check(compiled.value);
   return {
     outcome: 'inconclusive',
     instances: 0,

@@ -1,5 +1,5 @@
 import { conventionOf } from '../../core/operations/index.ts';
-import { isHealthCheck, sampleOf, type CallTree, type Sample, type SampleCheck } from '../bind/index.ts';
+import { isHealthCheck, sampleOf, type CallTree, type Sample } from '../bind/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import type { Request } from './discover.ts';
 import { draw } from './draw.ts';
@@ -7,46 +7,15 @@ import { alsoMatchedBy, entryPointsOf, fileNamesOf, requestsOf, type EntryPoint 
 import { flowsOf } from './flows.ts';
 import { withGroupNames } from './groups.ts';
 import { withInferredParents } from './inferred-parents.ts';
+import { recordLog } from './log.ts';
+import { CALLS_MAX, DIAGRAMS_MAX, type RecordedDiagram, type Recording, type RecordOptions } from './types.ts';
 
-/** Options for `recordDiagrams`. */
-export interface RecordOptions {
-  /** Record only the entry points whose service or label contains this text, and no flows. */
-  readonly entry?: string | undefined;
-  /** Also draw internal spans, as self-messages. */
-  readonly internal?: boolean | undefined;
-  /** How many events to read from the start of the trace. Default: 50,000. */
-  readonly sampleEvents?: number | undefined;
-  /** How many entry points to record, the most frequent first. Default: 50. */
-  readonly maxDiagrams?: number | undefined;
-  /** Skip an entry point with more distinct calls than this. Default: 200. */
-  readonly maxCalls?: number | undefined;
-}
-
-/** The diagram of one entry point or flow. */
-export interface RecordedDiagram {
-  /** A file name without extension, such as `post-checkout`. */
-  readonly name: string;
-  /** The Mermaid source. */
-  readonly text: string;
-  readonly requests: number;
-  /** For a flow of several requests: how many runs they form. */
-  readonly runs?: number;
-  /** The result of checking the trace against this diagram. */
-  readonly sample: SampleCheck;
-}
-
-/** The result of `recordDiagrams`. */
-export interface Recording {
-  readonly diagrams: readonly RecordedDiagram[];
-  /** What was left out or needs review, one sentence each. */
-  readonly notes: readonly string[];
-}
-
-const CALLS_MAX = 200;
+export type { RecordedDiagram, Recording, RecordOptions };
 
 /** Draws a Mermaid diagram for each flow and entry point of a trace, and checks the trace against it. */
 export function recordDiagrams(trace: Trace, options: RecordOptions = {}): Recording {
   const sample = sampleOf(trace, options.sampleEvents);
+  if (!sample.hasStructure && !sample.hasSpans) return recordLog(sample, options);
   const nested = withInferredParents(sample.trace);
   const drawnFrom = (events: Trace): Sample =>
     events === sample.trace ? sample : { ...sampleOf(events, Infinity), trace: sample.trace };
@@ -59,13 +28,11 @@ export function recordDiagrams(trace: Trace, options: RecordOptions = {}): Recor
 }
 
 function recordFrom(sample: Sample, groups: readonly string[], options: RecordOptions): Recording {
-  const { maxDiagrams = 50, maxCalls = CALLS_MAX } = options;
+  const { maxDiagrams = DIAGRAMS_MAX, maxCalls = CALLS_MAX } = options;
   const tree = sample.tree();
   const requests = requestsOf(tree);
   const entries = entryPointsOf(tree, requests);
   const notes: string[] = [];
-  if (!sample.hasStructure && requests.length > 1)
-    notes.push('no event has a "parent" or "traceId", so each call counts as an entry point; record those fields');
   const isHousekeeping = ({ requests: [first] }: EntryPoint): boolean =>
     options.entry === undefined && tree.events[first?.entry ?? -1]?.span?.isHousekeeping === true;
   if (entries.some(isHousekeeping)) notes.push(housekeepingNote(entries.filter(isHousekeeping)));

@@ -4,6 +4,7 @@ import { EDIT } from './edit.ts';
 import { BINDING_RULES, RUN_RULES } from './spans/rules.ts';
 import type { RemedyRule } from './types.ts';
 import { UNTESTED } from './untested.ts';
+import { RESENDS } from './resends.ts';
 
 /** The lock accepts no wrong order and no repeated call, so these need no trial. */
 const mayBeAPath = ({ violations: [first], isAcceptable }: InstanceVerdict): boolean =>
@@ -19,4 +20,4 @@ export const ACCEPT: RemedyRule = {
 };
 
 /** The most exact first. `update` applies the first that works. */
-export const REMEDY_RULES: readonly RemedyRule[] = [...RUN_RULES, EDIT, ...BINDING_RULES, ACCEPT, UNTESTED];
+export const REMEDY_RULES: readonly RemedyRule[] = [...RUN_RULES, EDIT, ...BINDING_RULES, RESENDS, ACCEPT, UNTESTED];

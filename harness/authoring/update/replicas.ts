@@ -1,8 +1,8 @@
 /** An edit that passes would weaken a fan-out, or make one member stand for its group. So none is offered. */
-import { foldName, messagesIn, nodesOf, patternOf, stemOf, type Contract } from '../../core/contract/index.ts';
+import { messagesIn, nodesOf, type Contract } from '../../core/contract/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import type { GroupVerdict, SpecVerdict } from '../../core/verdict/index.ts';
-import { alikeNodes } from '../bind/index.ts';
+import { entryLines, roleEntries, rolesIn } from '../../core/checker/index.ts';
 
 interface NoEdit {
   readonly kind: 'no-edit';
@@ -17,7 +17,7 @@ export function refuseReplicas(contract: Contract, verdict: SpecVerdict, trace: 
     isFannedOut(contract, group) || failsInLoop(contract, verdict, group);
   const [first] =
     verdict.groups?.some(isAboutMembers) === true ? violations : violations.filter(({ members }) => members);
-  if (first === undefined) return verdict.groups === undefined ? refuseUndrawnGroup(contract, verdict, trace) : null;
+  if (first === undefined) return refuseUndrawnGroup(contract, verdict, trace);
   return {
     kind: 'no-edit',
     reason: `only its author can say what a diagram requires of replicas: ${first.text}`,
@@ -39,23 +39,18 @@ function failsInLoop(
   return size > 1 && own.some(({ index }) => looped.some((message) => messages[message]?.drawn === index));
 }
 
-/** A participant that no event has, and numbered nodes that no participant has. */
-function refuseUndrawnGroup({ lifelines }: Contract, { arrows }: SpecVerdict, trace: Trace): NoEdit | null {
-  const drawn = new Set(lifelines.flatMap(({ traced }) => traced.map(({ name }) => foldName(name))));
-  const absent = lifelines.find(({ label }) => {
-    const own = arrows.filter(({ from, to }) => from === label || to === label);
-    return own.some(({ violations }) => violations > 0) && own.every(({ events }) => events === 0);
-  });
-  const [[first] = []] =
-    absent === undefined
-      ? []
-      : alikeNodes(trace).filter((names) =>
-          names.every((name) => stemOf(name) !== undefined && !drawn.has(foldName(name))),
-        );
-  if (absent === undefined || first === undefined) return null;
+/** Several nodes have the messages of a participant, but the check did not take them as its members. */
+function refuseUndrawnGroup(contract: Contract, { groups = [] }: SpecVerdict, trace: Trace): NoEdit | null {
+  const { found, nodes } = rolesIn(contract, trace.events);
+  const entry = roleEntries(
+    contract,
+    found.filter(({ isGroup }) => isGroup),
+    nodes,
+  ).find(({ participant }) => groups.every((one) => one.participant !== participant));
+  if (entry === undefined) return null;
   return {
     kind: 'no-edit',
-    reason: `${absent.label} does not occur in the trace, but several nodes such as ${first} do`,
-    hint: `if they are its members, add \`participants: { ${absent.label}: "${patternOf(first)}" }\` to the binding`,
+    reason: `${entry.participant} does not occur in the trace, but other nodes have its messages`,
+    hint: `if they are its members, add \`${entryLines([entry]).join()}\` to the binding`,
   };
 }

@@ -31,7 +31,7 @@ export async function recordCommand(io: Io, options: RecordFlags, print: Io['out
     if (drawn.diagrams.length === 0) {
       const hint =
         options.entry === undefined ? 'use a trace with complete requests' : 'omit --entry to see all entry points';
-      return fail(io, problem('CLI504', target, 'the trace has no entry point to record', hint));
+      return fail(io, problem('CLI504', target, 'the trace has no entry point that can be drawn', hint));
     }
     if (out !== '-') return writeFiles(io, drawn, { ...options, out }, inputs);
     print(drawn.diagrams.map(({ name, text }) => `## ${name}\n\n\`\`\`mermaid\n${text}\`\`\`\n`).join('\n'));

@@ -2,7 +2,6 @@
 import { bindingLine, type Review } from '../../authoring/review/index.ts';
 import { NOT_A_CALL } from '../../core/contract/index.ts';
 import type { SampleOptions } from '../generate/sample-input.ts';
-import { fieldFlags } from '../input/trace-flags.ts';
 import type { Io } from '../io.ts';
 import { flagsText, shellWord } from '../shell-word.ts';
 import type { SpecOptions } from '../specs.ts';
@@ -14,15 +13,14 @@ type Flags = Pick<SpecOptions, 'diagram'> & SampleOptions;
 
 /** `review` with these diagrams. A test command is not repeated, since its recording is kept. */
 export function reviewCommandLine(io: Io, named: readonly string[], flags: Flags): string {
-  const { config, diagram, timeUnit, sampleEvents, trace, endpoint } = flags;
+  const { config, diagram, sampleEvents, trace, endpoint } = flags;
   const settings = {
     diagram,
     'no-config': config === false,
     config,
-    'time-unit': timeUnit,
     'sample-events': sampleEvents,
   };
-  const source = (trace ?? endpoint) === undefined ? '' : `${fieldFlags(flags)} ${traceArguments(flags)}`;
+  const source = (trace ?? endpoint) === undefined ? '' : ` ${traceArguments(flags)}`;
   return [io.command, 'review', ...named.map(shellWord)].join(' ') + flagsText(settings) + source;
 }
 

@@ -34,4 +34,4 @@ export { machineOf } from './automaton/compile.ts';
 export { Automaton, DEAD } from './automaton/lazy-dfa.ts';
 export type { Machine } from './automaton/step.ts';
 export { rolesIn, withMembers } from './matching/members.ts';
-export { familyOf, isBlank, roleEntries, roleEntry, type RoleEntry } from './matching/roles/index.ts';
+export { entryLines, familyOf, isBlank, roleEntries, type RoleEntry } from './matching/roles/index.ts';

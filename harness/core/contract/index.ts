@@ -62,6 +62,7 @@ export type * from './text-readings.ts';
 export { enclosingOperands, type PlacedOperand } from './drawn-operands.ts';
 export type * from './replicas/types.ts';
 export {
+  isFannedOut,
   isNamePattern,
   isPlural,
   memberParameter,

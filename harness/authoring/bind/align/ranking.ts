@@ -1,6 +1,6 @@
 /** Ranks the operations that each arrow may mean, given the answers that a binding already has. */
-import { labelTestOf } from '../../../core/checker/index.ts';
-import { NOT_A_CALL, type Contract } from '../../../core/contract/index.ts';
+import { isBlank, labelTestOf, withMembers } from '../../../core/checker/index.ts';
+import { isFannedOut, NOT_A_CALL, type Contract } from '../../../core/contract/index.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
 import { uniqueName, type EntryDetails } from '../entry-lines.ts';
 import type { ArrowContext } from '../flows/entries.ts';
@@ -47,6 +47,7 @@ export function rankCandidates(
   const isTrusted = !guess.isRefused || pins.some((nodes) => (nodes?.length ?? 0) > 0);
   const replies = new Set(problem.contract.messages.flatMap(({ kind, drawn }) => (kind === 'reply' ? drawn : [])));
   const mayBe = nameTestOf(problem, contract);
+  const withNodes = withMembers(contract, sample.masked.events);
   const settled = problem.arrows.flatMap((arrow, at) => {
     const choice = mapping?.choices[at];
     if (choice?.kind !== 'message') return [];
@@ -68,7 +69,7 @@ export function rankCandidates(
       return {
         node,
         details: details ?? { match: patternOf(node) },
-        participants: participantsFor(problem, contract, arrow, node),
+        participants: participantsFor(problem, withNodes, arrow, node),
         isSingledOut,
       };
     });
@@ -86,7 +87,7 @@ export function participantsOfNode(
 ): Ranked['participants'] {
   const problem = guess.best.search?.problem ?? problems.get(guess) ?? problemFor(diagram, sample);
   const arrow = problem.arrows.find(({ drawn }) => drawn.index === index);
-  return arrow === undefined ? [] : participantsFor(problem, contract, arrow, node);
+  return arrow === undefined ? [] : participantsFor(problem, withMembers(contract, sample.masked.events), arrow, node);
 }
 
 /** A participant may have a second name, such as another RPC service, but not the name of another participant. */
@@ -159,14 +160,23 @@ function participantsFor(
     [arrow.to, node.to],
   ]);
   const mayBe = nameTestOf(problem, contract);
-  return [...ends].flatMap(([index, name]) => {
-    if (!mayBe(index, name)) return [];
-    const [lifeline, plain] = [contract.lifelines[index], problem.contract.lifelines[index]];
-    if (lifeline === undefined || plain === undefined || hasName(lifeline, name) || !isLasting(name)) return [];
-    const others =
-      lifeline.isMapped === true
-        ? lifeline.traced.map((one) => one.name)
-        : problem.names.filter((one) => hasName(lifeline, one));
-    return [[uniqueName(problem.contract, plain), [...others, ...(problem.pools.get(name) ?? [name])]] as const];
-  });
+  return [...ends]
+    .filter((end) => !isLeftToChecker(problem, contract, end))
+    .flatMap(([index, name]) => {
+      if (!mayBe(index, name)) return [];
+      const [lifeline, plain] = [contract.lifelines[index], problem.contract.lifelines[index]];
+      if (lifeline === undefined || plain === undefined || hasName(lifeline, name) || !isLasting(name)) return [];
+      const others =
+        lifeline.isMapped === true
+          ? lifeline.traced.map((one) => one.name)
+          : problem.names.filter((one) => hasName(lifeline, one));
+      return [[uniqueName(problem.contract, plain), [...others, ...(problem.pools.get(name) ?? [name])]] as const];
+    });
 }
+
+/** A list of names would merge members. Once the arrow has its text, the rule for absent participants finds them. */
+const isLeftToChecker = (
+  { hasSpans }: MappingProblem,
+  contract: Contract,
+  [index, name]: readonly [number, string],
+): boolean => isFannedOut(contract, index) || (!hasSpans && isBlank(name));

@@ -1,7 +1,7 @@
 /** The change that gives a participant a further name in the trace. */
 import { arrowsOfEvents } from '../../../checking/driver/index.ts';
-import { compare } from '../../../core/checker/index.ts';
-import { foldName, type Contract, type ContractMessage } from '../../../core/contract/index.ts';
+import { compare, withMembers } from '../../../core/checker/index.ts';
+import { foldName, isFannedOut, type Contract, type ContractMessage } from '../../../core/contract/index.ts';
 import type { TraceEvent } from '../../../core/trace/index.ts';
 import { isLasting, uniqueName } from '../../bind/index.ts';
 import { setInBinding, type Draft } from '../../update/index.ts';
@@ -22,7 +22,10 @@ export const addServices: Move = ({ draft, verdict, trace, runs }) => {
   const others = trace.events
     .filter(({ event }, at) => event.kind !== 'reply' && arrows[at]?.length === 0)
     .flatMap(({ event }) => missing.flatMap((message) => otherEnds(contract, message, event)));
+  const { lifelines } = withMembers(contract, trace.events);
+  // A further name would make one node of a group.
   return distinct(others)
+    .filter(([index]) => !isFannedOut(contract, index) && lifelines[index]?.members === undefined)
     .filter(([, name]) => isLasting(name) && known.every(([, taken]) => taken !== name))
     .flatMap((end) => changesFor(draft, end, known));
 };

@@ -6,6 +6,7 @@ import type { Draft } from '../draft.ts';
 import { Lines, type Splice } from '../text/lines.ts';
 import { Outline } from '../text/outline.ts';
 import { Syntax } from '../text/syntax.ts';
+import { withMembers } from '../../../core/checker/index.ts';
 
 /** A change that may bring the diagram closer to a request. Only the checker decides whether it does. */
 export interface Edit {
@@ -57,7 +58,11 @@ export function sharedContext(
 ): Omit<Context, keyof Deviation | 'all'> {
   const lines = new Lines(draft.texts.document);
   const [outline, syntax] = [new Outline(draft.diagram, lines), new Syntax(draft.diagram, lines)];
-  return { draft, verdict, trace, lines, outline, syntax };
+  // An edit draws a participant, and not the node that it was in this trace.
+  const { lifelines } = withMembers(draft.contract, trace.events);
+  const named =
+    lifelines === draft.contract.lifelines ? draft : { ...draft, contract: { ...draft.contract, lifelines } };
+  return { draft: named, verdict, trace, lines, outline, syntax };
 }
 
 /** Proposes edits of one kind. Of two equally good ones, the first wins. */

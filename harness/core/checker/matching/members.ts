@@ -21,7 +21,7 @@ import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { getOrCompute } from '../../base/collections/index.ts';
 import { perContract } from './per-contract.ts';
 import { parameterValues } from './selectors.ts';
-import { absentAmong, findRoles, type KnownNodes } from './roles/index.ts';
+import { absentAmong, findRoles, NO_ROLES, type KnownNodes } from './roles/index.ts';
 
 /** The variants of one contract that are kept. */
 const VARIANTS_MAX = 64;
@@ -33,9 +33,11 @@ type Names = readonly string[];
 export function withMembers(contract: Contract, events: readonly SourcedEvent[]): Contract {
   if ((contract.hasMembers ?? contract.roles ?? contract.flow) !== undefined) return contract;
   const { members, known } = nodesByName(contract, events);
-  const roles = findRoles(contract, known, events);
+  // Spans have their own rules for names.
+  const roles = events[0]?.event.span === undefined ? findRoles(contract, known, events) : NO_ROLES;
   const assumed = roles.found.filter(({ isProposed }) => !isProposed);
-  for (const { lifeline, nodes } of assumed.filter(({ isGroup }) => isGroup)) members[lifeline] = nodes.toSorted(byNumber);
+  for (const { lifeline, nodes } of assumed.filter(({ isGroup }) => isGroup))
+    members[lifeline] = nodes.toSorted(byNumber);
   const variants = variantsOf(contract);
   if (variants.size >= VARIANTS_MAX) variants.clear();
   if (assumed.length === 0) return getOrCompute(variants, JSON.stringify(members), () => variantOf(contract, members));
@@ -53,7 +55,10 @@ export const needsRoutes = (contract: Contract, events: readonly SourcedEvent[])
   contract.roles !== undefined || absentAmong(contract, nodesByName(contract, events).known).length > 0;
 
 /** What the names and the binding say: the members of each lifeline, and the lifelines of each node. */
-function nodesByName(contract: Contract, events: readonly SourcedEvent[]): { members: (string[] | undefined)[]; known: KnownNodes } {
+function nodesByName(
+  contract: Contract,
+  events: readonly SourcedEvent[],
+): { members: (string[] | undefined)[]; known: KnownNodes } {
   const nodes = nodesIn(events);
   const members = contract.lifelines.map((lifeline, index) =>
     (lifeline.group?.expression === undefined
@@ -61,8 +66,11 @@ function nodesByName(contract: Contract, events: readonly SourcedEvent[]): { mem
       : valuesIn(contract, lifeline, events)
     )?.sort(byNumber),
   );
-  const names = contract.lifelines.map((lifeline, index) => new Set([...literalNames([lifeline]), ...(members[index] ?? []).map(foldName)]));
-  const lifelinesOf = (name: string): number[] => [...names.keys()].filter((index) => names[index]?.has(foldName(name)));
+  const names = contract.lifelines.map(
+    (lifeline, index) => new Set([...literalNames([lifeline]), ...(members[index] ?? []).map(foldName)]),
+  );
+  const lifelinesOf = (name: string): number[] =>
+    [...names.keys()].filter((index) => names[index]?.has(foldName(name)));
   return { members, known: new Map(nodes.flat().map((name) => [name, lifelinesOf(name)])) };
 }
 

@@ -50,7 +50,10 @@ export function assemble(
   monitored: Findings,
   { hints = true, isOfCalls = false, knownMissing = [] }: AssembleOptions = {},
 ): SpecVerdict {
-  const findings = { ...monitored, instances: allowForOtherRoles(monitored.contract, allowForUnknownMembers(monitored)) };
+  const findings = {
+    ...monitored,
+    instances: allowForOtherRoles(monitored.contract, allowForUnknownMembers(monitored)),
+  };
   const { contract, trace, instances, tally } = findings;
   const unlisted = tally?.unlisted ?? [];
   const left = unlisted.reduce((sum, { count }) => sum + count, 0);

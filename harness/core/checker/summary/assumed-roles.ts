@@ -4,14 +4,20 @@ import { withoutViolations, type Finding, type InstanceVerdict } from '../../ver
 import { entryLines, roleEntries } from '../matching/roles/index.ts';
 import { lifelineAt } from '../monitor/members/layout.ts';
 import { firstOf, NAMED_MAX } from './arrow-names.ts';
+import { groupsOf } from '../../base/collections/index.ts';
 
 /** The note that `--sure` counts. */
 export function assumedRoleNotes(contract: Contract): string[] {
   const { roles } = contract;
   if (roles === undefined) return [];
   const found = roles.found.filter(({ isProposed }) => !isProposed);
-  const claims = found.map(({ lifeline, nodes }) => `${lifelineAt(contract, lifeline).label} is ${firstOf(nodes, NAMED_MAX)}`);
-  return [`assumed from their messages: ${claims.join('; ')}; to confirm that, ${adviceFor(contract, { ...roles, found })}`];
+  const claims = groupsOf(found, ({ nodes }) => nodes.join()).map((alike) => {
+    const labels = alike.map(({ lifeline }) => lifelineAt(contract, lifeline).label);
+    return `${labels.join(' or ')} is ${firstOf(alike[0].nodes, NAMED_MAX)}`;
+  });
+  // A binding would make a message to the wrong node pass.
+  const advice = doubtOfRoles(contract) ? [] : [`to confirm that, ${adviceFor(contract, { ...roles, found })}`];
+  return [`assumed from their messages: ${[...claims, ...advice].join('; ')}`];
 }
 
 function adviceFor(contract: Contract, { found, nodes }: Roles): string {
@@ -26,10 +32,10 @@ export function doubtOfRoles(contract: Contract): Finding | undefined {
   return isDecisive ? findingOf(contract) : undefined;
 }
 
-/** Withdraws the violations if other roles are possible. A node with two roles only makes the check more lenient. */
+/** Withdraws the violations if other roles are possible. */
 export function allowForOtherRoles(contract: Contract, runs: readonly InstanceVerdict[]): readonly InstanceVerdict[] {
   const finding = findingOf(contract);
-  if (finding === undefined || contract.roles?.doubt?.kind === 'double') return runs;
+  if (finding === undefined) return runs;
   return runs.map((run) => (run.violations.length === 0 ? run : withoutViolations(run, finding)));
 }
 

@@ -10,13 +10,14 @@ import {
 } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { withoutViolations, type InstanceVerdict, type Violation } from '../../verdict/index.ts';
-import { TraceMatcher } from '../matching/matcher.ts';
+import { testOf } from '../matching/selectors.ts';
+import { arrowIndexOf } from '../planning/arrow-index.ts';
 import { lifelineAt, messageAt, messagesOfOperand } from '../monitor/members/layout.ts';
 import { firstOf, messageText, NAMED_MAX } from './arrow-names.ts';
 import type { Findings } from './findings.ts';
 import { missingParticipants, participantNames } from './trace-names.ts';
 import { getOrCompute } from '../../base/collections/index.ts';
-import { entryLines, roleEntry } from '../matching/roles/index.ts';
+import { entryLines, messagesWithText, roleEntry } from '../matching/roles/index.ts';
 
 /** Nodes that may be members of a participant. Unless they are `isLikely`, they get only a note. */
 export interface UnknownMembers {
@@ -68,7 +69,9 @@ function mayExplain(contract: Contract, { index, messages, isAbsent }: Looped, v
 /** A participant under its own name is one node, and a pattern or a list of members has left the others out. */
 const isGroupOpen = ({ lifeline: { members, group, traced, isMapped }, isAbsent }: Looped): boolean =>
   isAbsent ||
-  ((members ?? isMapped) !== undefined && group?.listed === undefined && !traced.some(({ name }) => isNamePattern(name)));
+  ((members ?? isMapped) !== undefined &&
+    group?.listed === undefined &&
+    !traced.some(({ name }) => isNamePattern(name)));
 
 function loopedParticipants({ contract, trace }: Findings): Looped[] {
   const { fanOuts = [], lifelines, term } = contract;
@@ -115,26 +118,23 @@ export function unknownMemberTest(contract: Contract): (event: TraceEvent) => bo
 
 type StandInFinder = (event: TraceEvent) => { readonly name: string; readonly message: number }[];
 
-/** Finds the undrawn ends of an event that would make it one of these messages. A reply in prose would fit anything. */
+/** Finds the undrawn ends of an event that would make it one of these messages. An undrawn request may get a drawn reply. */
 function standInFinder(contract: Contract, lifeline: number, messages: readonly number[]): StandInFinder {
-  const matcher = new TraceMatcher(contract, { hasParents: false });
-  const { traced } = lifelineAt(contract, lifeline);
-  const drawn = drawnNames(contract);
-  const undrawn = new Map<string, boolean>();
-  const isUndrawn = (name: string): boolean => getOrCompute(undrawn, name, () => !drawn.has(foldName(name)));
+  const arrows = arrowIndexOf(contract);
+  const isInScope = testOf(contract.only);
+  const fits = (drawn: number | null, name: string): boolean => {
+    const named = arrows.lifelinesNamed(name);
+    return drawn === null || named.includes(drawn) || (drawn === lifeline && named.length === 0);
+  };
   return (event) =>
-    ENDS.filter((end) => isUndrawn(event[end])).flatMap((end) =>
-      matcher
-        .candidates({ ...asRequest(event), [end]: traced[0]?.name })
-        .filter(
-          ({ message }) => message[end] === lifeline && message.kind !== 'reply' && messages.includes(message.index),
-        )
-        .map(({ message }) => ({ name: event[end], message: message.index })),
+    ENDS.filter((end) => arrows.lifelinesNamed(event[end]).length === 0 && isInScope?.(event) !== false).flatMap(
+      (end) =>
+        messagesWithText(contract, event)
+          .filter((one) => one[end] === lifeline && one.kind !== 'reply' && messages.includes(one.index))
+          .filter((one) => fits(one.from, event.from) && fits(one.to, event.to))
+          .map(({ index }) => ({ name: event[end], message: index })),
     );
 }
-
-/** A request that was lost, or a plain one that got no answer, is not recorded as a call. */
-const asRequest = (event: TraceEvent): TraceEvent => (event.kind === 'reply' ? event : { ...event, kind: 'call' });
 
 const ENDS = ['to', 'from'] as const;
 

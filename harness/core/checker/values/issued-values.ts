@@ -37,6 +37,7 @@ export class IssuedValues {
   readonly #issuing = new Map<number, Side[]>();
   readonly #repeating = new Map<number, Side[]>();
   readonly #issues = new Map<string, Issue[]>();
+  readonly #leftOut = new Set<string>();
 
   constructor(contract: Contract, rules: ValueRules, fields: Fields) {
     for (const [pair, { source, use }] of pairsOf(contract, rules).entries()) {
@@ -68,6 +69,21 @@ export class IssuedValues {
   /** Notes the values that an event without a run issues. They are known, but lead nowhere. */
   addStray(read: Read): void {
     for (const name of namesOf(this.#issuing, read)) getOrCompute(this.#issues, name, () => []);
+  }
+
+  /** Notes the values of an event that is not checked, such as an undrawn `ping` with its own packet ID. */
+  leaveOut(read: Read): void {
+    for (const sides of this.#issuing.values())
+      for (const name of sides.flatMap((side) => nameOf({ ...side, ends: ['from', 'to'] }, read)))
+        this.#leftOut.add(name);
+  }
+
+  /** Whether the event brings such a value back. */
+  answersLeftOut(read: Read): boolean {
+    const sides = read.messages.flatMap((message) => this.#repeating.get(message) ?? []);
+    return sides
+      .flatMap((side) => nameOf({ ...side, ends: ['to', 'from'] }, read))
+      .some((name) => this.#leftOut.has(name));
   }
 
   /** Whether some run has issued the same value as this event. */

@@ -118,6 +118,7 @@ class RunFinder {
       places.push(run && this.#join(run, subject));
       if (run !== undefined) continue;
       if (subject.messages.length > 0) later.push(at);
+      else this.#issued.leaveOut(subject);
       for (const route of this.#undrawnCallOf(subject)) undrawnCounts.set(route, (undrawnCounts.get(route) ?? 0) + 1);
     }
     for (const at of later) places[at] = this.#placeLater(this.#subjectAt(at));
@@ -213,11 +214,27 @@ class RunFinder {
     if (served.length > 0 || candidates.serving.length === candidates.all.length) return 'other';
     const run = this.#byValues(subject);
     if (run !== undefined && this.#isEarlyIn(run, subject)) return this.#join(run, subject);
+    return this.#issued.answersLeftOut(subject) ? 'unknown' : this.#placeStray(subject);
+  }
+
+  #placeStray(subject: Subject): Place {
     const id = this.#unknownId(subject);
-    if (id === undefined && candidates.all.every((clues) => this.#isOfUnknownRun(subject, clues))) return 'unknown';
+    if (id === undefined && subject.candidates.all.every((clues) => this.#isOfUnknownRun(subject, clues)))
+      return this.#leaveOut(subject);
     if (id === undefined) this.#issued.addStray(subject);
     this.#strays.push({ ...subject, id });
     return undefined;
+  }
+
+  #leaveOut(subject: Subject): Place {
+    this.#issued.leaveOut(subject);
+    return 'unknown';
+  }
+
+  /** After a run has ended, another node may pass its key on to the same group. That is no copy of the run's fan-out. */
+  #isOtherNodesFanOut(run: Run, subject: Subject): boolean {
+    const isFannedOut = (message: number): boolean => scopeOf(this.#contract, message).length > 0;
+    return run.end < subject.at && subject.messages.every(isFannedOut) && !this.#hasNodes(run, subject);
   }
 
   /** An event before the start of a run is that run's only if the run has no other. */
@@ -372,6 +389,7 @@ class RunFinder {
   #join(run: Run, subject: Subject): Place {
     const { at, event, values, candidates } = subject;
     if (event.from === event.to && !this.#hasNodes(run, subject)) return 'other';
+    if (this.#isOtherNodesFanOut(run, subject)) return this.#leaveOut(subject);
     if (event.id !== undefined) this.#byId.set(event.id, run);
     this.#issued.add(run, subject);
     for (const { message, defines, isLast } of candidates.all) {

@@ -1,6 +1,6 @@
 /** Says which names in a trace are members of a lifeline, and which words in a label name it. */
 import { foldName, onOneLine } from '../patterns/names.ts';
-import type { Lifeline } from '../types.ts';
+import type { Contract, Lifeline } from '../types.ts';
 
 /** A longer name is not read as a numbered one, which keeps the expression below cheap. */
 const NAME_MAX = 200;
@@ -73,3 +73,7 @@ export function stemsOf(lifeline: Lifeline): string[] {
 
 /** The name of the parameter that holds the member of a lifeline, for a group with an expression. */
 export const memberParameter = ({ label }: Lifeline): string => `groups: ${label}`;
+
+/** Whether a loop of the diagram is over the members of the lifeline with this index. */
+export const isFannedOut = ({ fanOuts = [] }: Contract, index: number): boolean =>
+  fanOuts.some(({ lifeline }) => lifeline === index);

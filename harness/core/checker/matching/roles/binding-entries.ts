@@ -9,7 +9,11 @@ export interface RoleEntry {
 }
 
 /** A list under `participants` would merge the members of a group. `all` has the names of all nodes in the trace. */
-export function roleEntry(participant: string, { nodes, isGroup }: Pick<Role, 'nodes' | 'isGroup'>, all: readonly string[]): RoleEntry {
+export function roleEntry(
+  participant: string,
+  { nodes, isGroup }: Pick<Role, 'nodes' | 'isGroup'>,
+  all: readonly string[],
+): RoleEntry {
   if (!isGroup) return { section: 'participants', participant, value: nodes.length > 1 ? nodes : nodes.join() };
   const pattern = patternFor(nodes, all);
   if (pattern === undefined) return { section: 'groups', participant, value: nodes };
@@ -20,7 +24,9 @@ export function roleEntry(participant: string, { nodes, isGroup }: Pick<Role, 'n
 export const roleEntries = ({ lifelines }: Contract, roles: readonly Role[], all: readonly string[]): RoleEntry[] =>
   lifelines.flatMap(({ id, label }, index) => {
     const isUnique = lifelines.filter((other) => other.label === label).length === 1;
-    return roles.filter(({ lifeline }) => lifeline === index).map((role) => roleEntry(isUnique ? label : id, role, all));
+    return roles
+      .filter(({ lifeline }) => lifeline === index)
+      .map((role) => roleEntry(isUnique ? label : id, role, all));
   });
 
 /** A pattern holds for other traces too, so it is preferred if it fits these names and no others. */

@@ -4,13 +4,20 @@ import { hasCloseFamily } from './node-names.ts';
 import type { Casting, Player } from './players.ts';
 
 /** The first reason, with those that rule out a pass before the others. */
-export function doubtAbout(contract: Contract, roles: readonly Role[], casting: Casting, absent: readonly number[]): RoleDoubt | undefined {
+export function doubtAbout(
+  contract: Contract,
+  roles: readonly Role[],
+  casting: Casting,
+  absent: readonly number[],
+): RoleDoubt | undefined {
   const playersOf = ({ lifeline }: Role): readonly Player[] => casting.players.get(lifeline) ?? [];
   const assumed = roles.filter(({ isProposed }) => !isProposed);
   const playing = new Set(assumed.flatMap(playersOf).map(({ node }) => node.name));
   const unplayed = absent
     .filter((lifeline) => assumed.every((role) => role.lifeline !== lifeline))
-    .filter((lifeline) => firstMessagesOf(contract, lifeline).some(({ index }) => casting.shown.get(lifeline)?.has(index)));
+    .filter((lifeline) =>
+      firstMessagesOf(contract, lifeline).some(({ index }) => casting.shown.get(lifeline)?.has(index)),
+    );
   const tied = assumed.filter((role) => playersOf(role).some(({ isTied }) => isTied));
   const doubts: RoleDoubt[] = [
     ...doubleRoles(contract, assumed),

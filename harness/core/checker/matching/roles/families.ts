@@ -1,7 +1,7 @@
 /** Completes the groups of a trace. A node that is never asked still counts toward a majority. */
 import type { Contract, Role } from '../../../contract/index.ts';
 import type { Candidate } from './candidates.ts';
-import { familyOf } from './node-names.ts';
+import { familyOf, isTemporary } from './node-names.ts';
 
 /** A group gets its whole family, except for other participants. A node of that family that waits for it is in it too. */
 export function withFamilies(contract: Contract, roles: readonly Role[], nodes: readonly Candidate[]): Role[] {
@@ -28,7 +28,18 @@ export function withFamilies(contract: Contract, roles: readonly Role[], nodes: 
 
 /** `vault-east` and `vault-west` are related by the participant's word. */
 function relativesOf(names: ReadonlySet<string>, lifeline: number, nodes: readonly Candidate[]): Candidate[] {
-  const keyOf = ({ name, reasons }: Candidate): string => familyOf(name) ?? (reasons.get(lifeline) === 'word' ? '' : name);
+  const keyOf = ({ name, reasons }: Candidate): string =>
+    familyOf(name) ?? (reasons.get(lifeline) === 'word' ? '' : name);
   const families = new Set(nodes.filter(({ name }) => names.has(name)).map(keyOf));
   return nodes.filter((node) => families.has(keyOf(node)));
 }
+
+/** If two participants have a node in common, any of their nodes may be either one. */
+export const withPeers = (roles: readonly Role[]): Role[] =>
+  roles.map((role) => {
+    const own = new Set(role.nodes.filter((node) => !isTemporary(node)));
+    const peers = roles.filter(({ nodes }) => nodes.some((node) => own.has(node)));
+    return peers.length < 2
+      ? role
+      : { ...role, nodes: [...new Set(peers.flatMap(({ nodes }) => nodes))], isGroup: true };
+  });

@@ -6,23 +6,24 @@ import type { Contract, Lifeline, Role, Roles } from '../../../contract/index.ts
 import type { SourcedEvent } from '../../../trace/index.ts';
 import { candidatesAmong, REASONS, type KnownNodes } from './candidates.ts';
 import { doubtAbout, firstMessagesOf } from './doubts.ts';
-import { withFamilies } from './families.ts';
+import { withFamilies, withPeers } from './families.ts';
 import { isTemporary } from './node-names.ts';
 import { castPlayers, type Player } from './players.ts';
 import { routesIn } from './routes.ts';
 
-const NO_ROLES: Roles = { found: [], nodes: [] };
+/** The result if no participant is absent. */
+export const NO_ROLES: Roles = { found: [], nodes: [] };
 
 /** The nodes of the absent participants. One event of each `routeKeyOf` is enough. */
 export function findRoles(contract: Contract, known: KnownNodes, events: readonly SourcedEvent[]): Roles {
   const absent = absentAmong(contract, known);
-  if (absent.length === 0 || events.some(({ event }) => event.span !== undefined)) return NO_ROLES;
+  if (absent.length === 0) return NO_ROLES;
   const candidates = candidatesAmong(contract, known, absent);
   if (candidates.every(({ reasons }) => reasons.size === 0)) return NO_ROLES;
   const casting = castPlayers(candidates, routesIn(contract, events));
   const played = absent.flatMap((lifeline) => rolesOf(contract, lifeline, casting.players.get(lifeline) ?? []));
   const found = withFamilies(contract, played, candidates);
-  return { found, nodes: [...known.keys()], doubt: doubtAbout(contract, found, casting, absent) };
+  return { found: withPeers(found), nodes: [...known.keys()], doubt: doubtAbout(contract, found, casting, absent) };
 }
 
 /** The participants that the rule applies to. The Kubernetes vocabulary has its own names for components. */

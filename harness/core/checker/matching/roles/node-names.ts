@@ -3,12 +3,18 @@ import { singular, wordsOf, type Lifeline } from '../../../contract/index.ts';
 
 /** A longer name is in no family, which keeps the expressions below cheap. */
 const NAME_MAX = 200;
-const IP_ADDRESS = /(?<![\p{L}\d])\d{1,3}(?:\.\d{1,3}){3}|^\[?[\da-f]*:[\da-f]*:[\da-f:]+|(?:^|\/\/)(?:localhost)?:\d+/iu;
+const IP_ADDRESS =
+  /(?<![\p{L}\d])\d{1,3}(?:\.\d{1,3}){3}|^\[?[\da-f]*:[\da-f]*:[\da-f:]+|(?:^|\/\/)(?:localhost)?:\d+/iu;
 const PORT = /(?:^[^:]*|\]|\/\/[^:]*)[:,] ?(\d+)[)/]?$/u;
 /** A number, a letter, a hash or a UUID. */
 const BARE_ID = /^(?:#?\d+|\p{L}|(?:0x)?(?=.*\d)[\da-f-]{6,})$/iu;
 /** The ends of `db-7f9c6-xkcdz`, `db2.local:5432`, `db-a` and `dbA`. */
-const SUFFIXES = [/[-_]\p{L}*\d.*$/u, /[\s.#/[(]*\d+(?:[-_.:@/\])].*)?$/u, /[-_. ]\p{L}(?:[.:@].*)?$/u, /(?<=\p{Ll})\p{Lu}$/u];
+const SUFFIXES = [
+  /[-_]\p{L}*\d.*$/u,
+  /[\s.#/[(]*\d+(?:[-_.:@/\])].*)?$/u,
+  /[-_. ]\p{L}(?:[.:@].*)?$/u,
+  /(?<=\p{Ll})\p{Lu}$/u,
+];
 /** The families that any kind of node may be in. */
 const BLANK_FAMILY = /^(?:address .*|id|\p{L}|node|peer|host|member|instance|pod|process|proc|vm)$/u;
 /** These words do not tell `Payment Service` from `mail-service`. */

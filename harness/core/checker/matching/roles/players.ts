@@ -62,7 +62,10 @@ function withMost(lifelines: readonly number[], scoreOf: (lifeline: number) => n
 const ENDS = ['from', 'to'] as const;
 
 /** The distinct sightings of each node that has any. */
-function sightingsOf(candidates: readonly Candidate[], routes: readonly Route[]): Map<Candidate, Map<string, Sighting>> {
+function sightingsOf(
+  candidates: readonly Candidate[],
+  routes: readonly Route[],
+): Map<Candidate, Map<string, Sighting>> {
   const byName = new Map(candidates.map((node) => [node.name, node]));
   const nodeNamed = (name: string): Candidate => byName.get(name) ?? noSuchNode();
   const sightings = new Map<Candidate, Map<string, Sighting>>();

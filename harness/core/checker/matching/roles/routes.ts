@@ -24,8 +24,8 @@ export function routesIn(contract: Contract, events: readonly SourcedEvent[]): R
   return examples.map((event) => {
     const { from, to } = event;
     // An undrawn request may get a drawn `ok` too, so a reply counts only if its request went elsewhere, as a broadcast does.
-    const messages = textsOf(contract)(event)
-      .messages.filter(({ kind }) => kind !== 'reply' || !directions.has(`${to}\n${from}`))
+    const messages = messagesWithText(contract, event)
+      .filter(({ kind }) => kind !== 'reply' || !directions.has(`${to}\n${from}`))
       .filter((message) => (message.from === message.to) === (from === to));
     return { from, to, messages };
   });
@@ -34,6 +34,10 @@ export function routesIn(contract: Contract, events: readonly SourcedEvent[]): R
 /** Events with equal keys are on one route, so a large trace keeps one example for each key. */
 export const routeKeyOf = (contract: Contract, event: TraceEvent): string =>
   `${event.from}\n${event.to}\n${textsOf(contract)(event).key}`;
+
+/** The messages whose text an event has, whatever its ends and arguments. */
+export const messagesWithText = (contract: Contract, event: TraceEvent): readonly ContractMessage[] =>
+  textsOf(contract)(event).messages;
 
 interface Texts {
   readonly messages: readonly ContractMessage[];
@@ -50,7 +54,8 @@ const textsOf = perContract((contract): ((event: TraceEvent) => Texts) => {
   };
   if (contract.messages.some(({ match }) => (match.when ?? match.template) !== undefined)) return find;
   const byLabel = new BoundedMap<Texts>(LABELS_CACHED_MAX);
-  return (event) => getOrCompute(byLabel, event.label, () => find(event));
+  // A span has further labels.
+  return (event) => (event.span === undefined ? getOrCompute(byLabel, event.label, () => find(event)) : find(event));
 });
 
 const typeOf = (text: string): string => foldValueName(splitCall(text)?.type ?? text);
