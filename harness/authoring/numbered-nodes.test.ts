@@ -48,6 +48,6 @@ test('bind gives one pattern to the roles that numbered nodes share', () => {
     diagramOf(`sequenceDiagram\n${arrows}\nChair-->>client: done\n`),
     writes('site-0', 'site'),
   );
-  expect(text).toContain('participants:\n  Chair: site-*\n  Delegate: site-*\n');
+  expect(text).toMatch(/participants:\n {2}Chair: site-\* .*\n {2}Delegate: site-\* /);
   expect(sample?.outcome).toBe('conforms');
 });

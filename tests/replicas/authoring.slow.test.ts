@@ -113,7 +113,7 @@ describe('update', () => {
       'does not rename a participant to one of several nodes',
       withoutLoops,
       traceOf('paxos', 3, undefined, 'db'),
-      'Acceptor: \\"db-*\\"',
+      'loop for each acceptor',
     ],
   ])('%s', (_, document, trace, advice) => {
     const update = updated(document, trace);

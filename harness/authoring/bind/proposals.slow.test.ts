@@ -509,9 +509,9 @@ describe('a participant with several names in the trace', () => {
   ];
   const trace = traced(...run(11, 'worker-1'), ...run(12, 'worker-2'), ...run(13, 'worker-1'));
 
-  test('is bound to all of them, and the variable parts of their requests become wildcards', () => {
+  test('keeps them as members, and the variable parts of their requests become wildcards', () => {
     const text = bound(SHOP, trace);
-    expect(text).toContain('  Worker: [worker-1, worker-2] # ');
+    expect(text).not.toContain('Worker:');
     expect(text).toContain('  job: do job # line 2: 3 events; REVIEW: guessed\n');
     expect(text).toContain('DELETE /picks/*');
     expect(text).not.toContain('-cup');

@@ -49,7 +49,7 @@ function describe(contract: Contract, roles: Roles, doubt: RoleDoubt): string {
   const advice = adviceFor(contract, roles);
   switch (doubt.kind) {
     case 'double':
-      return `${doubt.node} has the messages of both ${label} and ${lifelineAt(contract, doubt.other).label}, so one may have gone to the wrong node; name their nodes under \`participants\` in the binding`;
+      return `${doubt.node} has the messages of both ${label} and ${lifelineAt(contract, doubt.other).label}, so one may have gone to the wrong node; name their nodes under \`participants\` in the binding, where they may share a pattern such as node-*`;
     case 'tied':
       return `another participant has the same messages as ${label}, so their nodes may be swapped; if they are not, ${advice}`;
     case 'silent':

@@ -23,11 +23,19 @@ export type KnownNodes = ReadonlyMap<string, readonly number[]>;
 export function candidatesAmong(contract: Contract, nodes: KnownNodes, absent: readonly number[]): Candidate[] {
   const families = groupBy([...nodes.keys()], (name) => familyOf(name) ?? name);
   const inFamily = new Set([...families.values()].filter(({ length }) => length > 1).flat());
+  const drawnFamilies = contract.lifelines.map(({ label }) => familyOf(label));
+  const knownFamilies = new Set(
+    [...nodes].flatMap(([name, known]) => (known.length > 0 ? (familyOf(name) ?? []) : [])),
+  );
+  // If `node1` is the drawn `Node1`, the numbers matter, so `node3` is not `Node2`.
+  const isOtherNumber = (name: string, lifeline: number): boolean =>
+    knownFamilies.has(familyOf(name) ?? '') && familyOf(name) === drawnFamilies[lifeline];
   return Array.from(nodes, ([name, known]) => {
     const owners = known.length > 0 ? known : namedAfter(contract.lifelines, name);
     const saysNothing = isBlank(name) || (owners.length === 0 && inFamily.has(name));
     const unnamed: Reason = saysNothing ? 'blank' : 'other';
     const reasons = absent
+      .filter((one) => !isOtherNumber(name, one))
       .filter((one) => owners.includes(one) || owners.every((owner) => areInFanOut(contract, one, owner)))
       .map((lifeline) => [lifeline, owners.includes(lifeline) ? 'word' : unnamed] as const);
     return { name, known, reasons: new Map(reasons) };

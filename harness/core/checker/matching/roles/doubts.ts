@@ -12,7 +12,8 @@ export function doubtAbout(
 ): RoleDoubt | undefined {
   const playersOf = ({ lifeline }: Role): readonly Player[] => casting.players.get(lifeline) ?? [];
   const assumed = roles.filter(({ isProposed }) => !isProposed);
-  const playing = new Set(assumed.flatMap(playersOf).map(({ node }) => node.name));
+  const namesOf = (role: Role): string[] => playersOf(role).map(({ node }) => node.name);
+  const playing = new Set(assumed.flatMap(namesOf));
   const unplayed = absent
     .filter((lifeline) => assumed.every((role) => role.lifeline !== lifeline))
     .filter((lifeline) =>
@@ -20,7 +21,10 @@ export function doubtAbout(
     );
   const tied = assumed.filter((role) => playersOf(role).some(({ isTied }) => isTied));
   const doubts: RoleDoubt[] = [
-    ...doubleRoles(contract, assumed),
+    ...doubleRoles(
+      contract,
+      assumed.map((role) => ({ ...role, nodes: namesOf(role) })),
+    ),
     ...unplayed.map((lifeline) => ({ kind: 'unplayed' as const, lifeline })),
     ...tied.map(({ lifeline }) => ({ kind: 'tied' as const, lifeline })),
     ...assumed.flatMap(({ lifeline, nodes }) =>

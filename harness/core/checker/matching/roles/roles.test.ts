@@ -106,6 +106,11 @@ table('two participants have the same messages', 'Boss-)Left: stop; Boss-)Right:
   ['noted', 'each gets one', 'boss>n2 stop; boss>n1 stop; boss>log stopped'],
 ]);
 
+table('participants are drawn with numbers', 'Node1-)Node2: hello', [
+  ['vacuous', 'the trace uses the same numbering', 'node1>node3 hello'],
+  ['noted', 'it uses another', 'node-a>node-b hello'],
+]);
+
 table('peers take turns', 'Prober->>Target: ping; Target-->>Prober: pong', [
   ['violates', 'another node answers', 'begin; n1>n2 ping; n2>n1 pong; n2>n3 ping; n1>n2 pong'],
   ['noted', 'each answers', 'n1>n2 ping; n2>n1 pong; n2>n3 ping; n3>n2 pong'],
