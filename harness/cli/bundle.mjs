@@ -55,7 +55,7 @@ const lazyModules = {
     bundler.onResolve(
       {
         filter:
-          /^(?:node:(?:https?|crypto|child_process|zlib)|re2js|luxon|fast-xml-parser|@babel\/parser|@lezer\/python)$/,
+          /^(?:node:(?:https?|crypto|child_process|zlib)|re2js|luxon|decimal\.js|fast-xml-parser|@babel\/parser|@lezer\/python)$/,
       },
       ({ path, namespace, kind }) =>
         namespace === 'lazy' || kind === 'dynamic-import' ? { path, external: true } : { path, namespace: 'lazy' },

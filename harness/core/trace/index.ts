@@ -25,7 +25,7 @@ export {
 } from './plain/index.ts';
 export { FIELDS_MARK, RECORDED_TEXT } from './added-attributes.ts';
 export { TOLERANCES } from './tolerances.ts';
-export type { TimeUnit } from './time-units.ts';
+export { parseIsoTime, type TimeUnit } from './time-units.ts';
 export { createRecorder, toNdjson } from './recorder.ts';
 export type { MessageDraft, Recorder, ReplyDraft } from './recorder.ts';
 export { traceEventSchema } from './schema.ts';
@@ -46,4 +46,4 @@ export { linearise } from './linearise.ts';
 export type { Block, ExitOutline, FileOutline, FunctionOutline, Outlines, SiteOutline } from './outline.ts';
 export { eventPlace } from '../base/text/index.ts';
 export { withMessagesInFlight } from './plain/undelivered.ts';
-export { KIND_WORDS } from './normalize-record.ts';
+export { KIND_WORDS, quoteLargeIntegers } from './normalize-record.ts';

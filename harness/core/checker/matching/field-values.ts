@@ -1,15 +1,9 @@
 /** Reads the fields that a diagram names from events, and compares their values. */
-import {
-  compileExpression,
-  foldValueName,
-  splitCall,
-  unquoted,
-  type Comparison,
-  type ValueExpression,
-} from '../../contract/index.ts';
+import { foldValueName, splitCall, unquoted, type Comparison } from '../../contract/index.ts';
 import { getOrCompute } from '../../base/collections/index.ts';
-import type { Attribute, TraceEvent } from '../../trace/index.ts';
+import { quoteLargeIntegers, type Attribute, type TraceEvent } from '../../trace/index.ts';
 import { BoundedMap } from '../base/bounded-map.ts';
+import { areEqual, isInDoubt, order, sizeOf, textOf } from './numbers.ts';
 
 /** The values of an event, by the number of their field. */
 export type FieldValues = (Attribute | undefined)[];
@@ -92,23 +86,12 @@ export class Fields {
   }
 }
 
-const NUMBER_OR_BOOLEAN = /^(?:-?(?:0|[1-9]\d{0,14})(?:\.\d{1,6})?|true|false)$/iu;
-
-/** CSV and text have only strings, so `"5"` is 5 and `"true"` is true. `"007"` stays a string. */
-export function typedValue(value: Attribute): Attribute {
-  if (typeof value !== 'string' || !NUMBER_OR_BOOLEAN.test(value)) return value;
-  return /^[tf]/iu.test(value) ? value.toLowerCase() === 'true' : Number(value);
-}
-
-/** Equal values have the same text. */
-export const textOf = (value: Attribute): string => String(typedValue(value));
-
 /** The elements of a list, which an attribute holds as JSON. Undefined for any other value. */
 export function elementsOf(value: Attribute): readonly Attribute[] | undefined {
   if (typeof value !== 'string' || !value.startsWith('[')) return undefined;
   try {
     // JSON that starts with a bracket is a list.
-    const list = JSON.parse(value) as readonly unknown[];
+    const list = JSON.parse(quoteLargeIntegers(value)) as readonly unknown[];
     return list.map((one) => (isScalar(one) ? one : JSON.stringify(one)));
   } catch {
     return value.endsWith(']')
@@ -152,15 +135,6 @@ function membersOf(list: Attribute | undefined, name: string): string | undefine
 export const isTooLong = (value: Attribute | undefined): boolean =>
   typeof value === 'string' && value.length > 2 * LIST_MAX && (elementsOf(value)?.length ?? 0) > LIST_MAX;
 
-/** Numbers compare by size, also those that are too large for a double. Other values compare as text. */
-export function order(one: Attribute, other: Attribute): number {
-  const [first, second] = [comparable(one), comparable(other)];
-  return Number(first > second) - Number(first < second);
-}
-
-const comparable = (value: Attribute): Attribute | bigint =>
-  typeof value === 'string' && /^-?\d{16,}$/u.test(value) ? BigInt(value) : typedValue(value);
-
 const contains = (list: Attribute, element: Attribute): boolean =>
   (elementsOf(list) ?? [list]).some((one) => scalarsOf(one).some((scalar) => textOf(scalar) === textOf(element)));
 
@@ -172,36 +146,37 @@ export const scalarsOf = (element: Attribute): Attribute[] =>
         .filter(isScalar)
     : [element];
 
+/** A value in doubt may be on either side. `checkByValues` keeps such a trace from passing. */
+const hasOrder =
+  (...signs: readonly number[]) =>
+  (field: Attribute, other: Attribute): boolean =>
+    signs.includes(order(field, other)) || isInDoubt(field) || isInDoubt(other);
+
 /** Whether a field's value compares with another value. */
 export const COMPARISONS: Readonly<Record<Comparison, (field: Attribute, other: Attribute) => boolean>> = {
-  '==': (field, other) => field === other || textOf(field) === textOf(other),
-  '!=': (field, other) => textOf(field) !== textOf(other),
-  '<': (field, other) => order(field, other) < 0,
-  '<=': (field, other) => order(field, other) < 0 || textOf(field) === textOf(other),
-  '>': (field, other) => order(field, other) > 0,
-  '>=': (field, other) => order(field, other) > 0 || textOf(field) === textOf(other),
+  '==': areEqual,
+  '!=': (field, other) => !areEqual(field, other),
+  '<': hasOrder(-1),
+  '<=': hasOrder(-1, 0),
+  '>': hasOrder(1),
+  '>=': hasOrder(0, 1),
   has: contains,
   in: (field, other) => contains(other, field),
 };
 
-const evaluators = new BoundedMap<ReturnType<typeof compileExpression>>(NAMES_CACHED_MAX);
-const NO_EVENT = { seq: 0, from: '', to: '', kind: '', label: '' };
-
-/** The value of an expression, given those of its names. Undefined if one is missing or has the wrong type. */
-export function evaluate({ cel }: ValueExpression, values: FieldValues): Attribute | undefined {
-  if (cel === 'v0') return values[0];
-  const compiled = getOrCompute(evaluators, cel, () => compileExpression(cel));
-  const known = values.flatMap((value, at) => (value === undefined ? [] : [[`v${at}`, typedValue(value)] as const]));
-  if ('error' in compiled || known.length < values.length) return undefined;
-  return compiled.value({ ...NO_EVENT, attributes: Object.fromEntries(known) });
-}
-
 /** Serializers leave out fields with these values. */
 const DEFAULTS: ReadonlySet<string> = new Set(['false', '0', '', 'null', 'nil', 'none']);
 
-/** Whether a field has a drawn constant. A list has each of its elements, as in `flags=ACK`. */
-export function isConstant(value: Attribute | undefined, constant: string): boolean {
-  const drawn = textOf(constant).toLowerCase();
-  if (value === undefined) return DEFAULTS.has(drawn);
-  return [value, ...(elementsOf(value) ?? [])].some((one) => textOf(one).toLowerCase() === drawn);
+/**
+ * Whether a field has a drawn constant. A list has each of its elements, as in `flags=ACK`. If the `argument` has it in
+ * quotes, it is text, so `"1.10"` is not `"1.1"`.
+ */
+export function isConstant(value: Attribute | undefined, constant: string, argument = ''): boolean {
+  if (value === undefined) return DEFAULTS.has(textOf(constant).toLowerCase());
+  const isNumber = !/["']$/u.test(argument) && sizeOf(constant) !== undefined;
+  return [value, ...(elementsOf(value) ?? [])].some((one) =>
+    isNumber || typeof one === 'number'
+      ? order(one, constant) === 0
+      : String(one).toLowerCase() === constant.toLowerCase(),
+  );
 }

@@ -2,7 +2,8 @@
 import { drawnValuesOf, foldValueName, splitCall, type Contract } from '../../contract/index.ts';
 import type { Trace, TraceEvent } from '../../trace/index.ts';
 import { asNotes, type InstanceVerdict, type Note } from '../../verdict/index.ts';
-import { Fields, textOf, type FieldValues } from '../matching/field-values.ts';
+import { Fields, type FieldValues } from '../matching/field-values.ts';
+import { textOf } from '../matching/numbers.ts';
 import { addByPlace } from '../matching/positional-values.ts';
 import { downgradeToInconclusive } from '../violations/downgrade.ts';
 

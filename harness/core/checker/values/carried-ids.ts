@@ -1,6 +1,6 @@
 /** An ID that the first event carries separates runs, even if only later arrows draw it. */
 import { outerMessages, type Contract, type Definition, type ValueRules } from '../../contract/index.ts';
-import { textOf } from '../matching/field-values.ts';
+import { textOf } from '../matching/numbers.ts';
 import type { EventList, ValueReader } from './event-values.ts';
 import { carriedName } from './value-plan.ts';
 

@@ -23,6 +23,7 @@ import { keepsKey, overlapDoubt, rulesWith, withValues } from './value-plan.ts';
 import { carriedIds } from './carried-ids.ts';
 import { settlePlacement } from './unplaced-events.ts';
 import { earlierRunsOf } from './earlier-runs.ts';
+import { showValue } from '../matching/value-marks.ts';
 
 /** A trace as its values read it. */
 export interface ValueReading {
@@ -37,6 +38,7 @@ export interface ValueResult<Result> {
   readonly result: Result;
   readonly plan: ValuePlan;
   readonly warnings: readonly Counted[];
+  /** Why some value could not be checked. */
   readonly limit: Finding | undefined;
 }
 
@@ -115,6 +117,12 @@ function checkSurveyed<Result>(survey: Survey, check: Check<Result>): ValueResul
   const omissions: Omissions = {
     leftOut(why, sourced) {
       warnings.add(LEFT_OUT[why], sourced);
+    },
+    inDoubt(field, value, sourced) {
+      limit ??= {
+        kind: 'unused-evidence',
+        text: `"${field}" is ${showValue(field, value)} in ${eventPlace(sourced)}, which has no certain size, so it was not compared; record a plain number such as 1250.5`,
+      };
     },
     tooLong(field, sourced) {
       limit ??= limitExceeded(

@@ -17,7 +17,8 @@ import { BoundedMap } from '../base/bounded-map.ts';
 import { TraceMatcher } from '../matching/matcher.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { testOf } from '../matching/selectors.ts';
-import { COMPARISONS, evaluate, Fields, isConstant, type FieldValues } from '../matching/field-values.ts';
+import { COMPARISONS, Fields, isConstant, type FieldValues } from '../matching/field-values.ts';
+import { evaluate } from '../matching/value-expressions.ts';
 import { addByPlace } from '../matching/positional-values.ts';
 
 /** The events of a trace, in memory or in an index. */
@@ -104,10 +105,10 @@ export class ValueReader {
     const fits = (argument: DrawnArgument, at: number): boolean => {
       if (argument.kind === 'relation') return this.#fitsRelation(message, argument, values);
       if (argument.kind !== 'constant' || (isWord(argument) && !this.#hasField(message, argument.text))) return true;
-      const { field, value } = argument;
+      const { field, value, text } = argument;
       const byPlace = texts[at]?.includes('=') === false ? unquoted(texts[at]) : undefined;
-      if (field === undefined || !this.#hasField(message, field)) return isConstant(byPlace ?? value, value);
-      return isConstant(values[this.fields.numberOf(field)] ?? byPlace, value);
+      if (field === undefined || !this.#hasField(message, field)) return isConstant(byPlace ?? value, value, text);
+      return isConstant(values[this.fields.numberOf(field)] ?? byPlace, value, text);
     };
     return this.#calls.get(message)?.arguments.every((one, at) => fits(this.#meaningOf(message, one), at)) === true;
   }

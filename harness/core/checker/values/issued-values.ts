@@ -2,7 +2,8 @@
 import { append, getOrCompute } from '../../base/collections/index.ts';
 import { foldName, type Contract, type Definition, type ValueRules } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
-import { textOf, type Fields, type FieldValues } from '../matching/field-values.ts';
+import type { Fields, FieldValues } from '../matching/field-values.ts';
+import { textOf } from '../matching/numbers.ts';
 import { messageAt, scopeOf } from '../monitor/members/layout.ts';
 import { hasEndedBefore, RIVALS_MAX, type Run } from './run-table.ts';
 

@@ -5,15 +5,19 @@ import { withFields } from '../../base/collections/index.ts';
 import { rulesOf } from '../matching/rules.ts';
 import { NO_VALUES } from '../matching/value-sets.ts';
 import type { EventList, EventValues, ValueReader } from './event-values.ts';
-import { isTooLong, typedValue } from '../matching/field-values.ts';
+import { isTooLong } from '../matching/field-values.ts';
+import { isInDoubt } from '../matching/numbers.ts';
 import { deliveredEvent } from './first-delivery.ts';
 import { MESSAGES_MARK, RUN_MARK, showValue, TRACE_MARK, valueMark } from '../matching/value-marks.ts';
 import type { Place, Placement } from './run-finder.ts';
 import { keyOfRun, type RunName } from './run-table.ts';
+import { measuredFieldsOf } from './measured-fields.ts';
 
 /** What was left out or could not be read. */
 export interface Omissions {
   readonly leftOut: (why: 'other' | 'unknown', sourced: SourcedEvent) => void;
+  /** The diagram needs the size of a value such as `1,250`. */
+  readonly inDoubt: (field: string, value: string, sourced: SourcedEvent) => void;
   readonly tooLong: (field: string, sourced: SourcedEvent) => void;
 }
 
@@ -28,7 +32,9 @@ interface Marking {
 
 interface MarkedField {
   readonly field: number;
+  readonly name: string;
   readonly mark: string;
+  readonly isMeasured: boolean;
 }
 
 export class EventMarker {
@@ -59,11 +65,13 @@ export class EventMarker {
     );
     const tested = rules.fragments.flatMap(({ values }) => values).flatMap(({ sources }) => sources.flat());
     const { fields } = reader;
+    const measured = measuredFieldsOf(rules).map((field) => fields.numberOf(field));
     this.#fields = contract.messages.map(({ index }) =>
       [...drawn, ...rules.definitions, ...tested]
         .filter(({ message, field }) => message === index && field !== '')
         .map(({ field }) => fields.numberOf(field))
-        .map((field) => ({ field, mark: valueMark(fields.names[field] ?? '') })),
+        .map((field) => ({ field, name: fields.names[field] ?? '', isMeasured: measured.includes(field) }))
+        .map((one) => ({ ...one, mark: valueMark(one.name) })),
     );
   }
 
@@ -126,10 +134,11 @@ export class EventMarker {
   }
 
   #addValues(attributes: Record<string, Attribute>, message: number, { values }: EventValues, at: SourcedEvent): void {
-    for (const { field, mark } of this.#fields[message] ?? []) {
+    for (const { field, name, mark, isMeasured } of this.#fields[message] ?? []) {
       const value = values[field];
-      if (isTooLong(value)) this.#omissions.tooLong(this.#reader.fields.names[field] ?? '', at);
-      else if (value !== undefined) attributes[mark] = typedValue(value);
+      if (isTooLong(value)) this.#omissions.tooLong(name, at);
+      else if (value !== undefined) attributes[mark] = value;
+      if (isMeasured && isInDoubt(value)) this.#omissions.inDoubt(name, value, at);
     }
   }
 }

@@ -4,7 +4,9 @@ import { append, countWhile, getOrCompute } from '../../base/collections/index.t
 import type { Attribute, TraceEvent } from '../../trace/index.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { choosingLoops, messagesAsOne } from '../monitor/members/one-of-many.ts';
-import { evaluate, textOf, type FieldValues } from '../matching/field-values.ts';
+import type { FieldValues } from '../matching/field-values.ts';
+import { textOf } from '../matching/numbers.ts';
+import { evaluate } from '../matching/value-expressions.ts';
 
 /** The runs whose first arrows have the same values. */
 export interface Namesakes {

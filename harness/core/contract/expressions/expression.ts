@@ -60,6 +60,15 @@ export function compileExpression(cel: string): CompiledExpression | ExpressionE
   };
 }
 
+/** Compiles one node of a valid expression. Its value is undefined if it fails, and that is not reported. */
+export function compilePart(cel: string, node: ASTNode): CompiledExpression['value'] {
+  const compiled = compile(node, { cel, isSlow: false });
+  return (scope) => {
+    const result = compiled(scope);
+    return typeof result === 'object' ? undefined : result;
+  };
+}
+
 /** The outer logical operators are evaluated here, so that each operand uses the library only if it needs to. */
 function compile(node: ASTNode, compilation: Compilation): Evaluate {
   const part = (child: ASTNode): Evaluate => compile(child, compilation);

@@ -1,7 +1,7 @@
 /** Evaluates the drawn expressions over the values that a reading has so far. */
 import type { ValueExpression } from '../../../contract/index.ts';
 import type { Attribute } from '../../../trace/index.ts';
-import { evaluate } from '../../matching/field-values.ts';
+import { evaluate } from '../../matching/value-expressions.ts';
 import { NO_CAST, type Cast } from '../members/nodes.ts';
 import { nameIn, type Formula, type Value, type Values } from './variables.ts';
 

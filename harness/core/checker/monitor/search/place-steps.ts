@@ -17,6 +17,7 @@ import { findReading, type Found, type SearchOptions } from './search.ts';
 import type { Step } from './steps.ts';
 import type { Evidence } from './parts/part.ts';
 import { skippedFanOuts } from './skipped-fan-outs.ts';
+import { divisionHint } from '../../matching/value-expressions.ts';
 
 /** The default limit on the readings that one search tries after the likeliest. A long instance gets more. */
 const READINGS_MAX = 50_000;
@@ -44,7 +45,7 @@ export function placeSteps(context: InstanceContext, steps: readonly Step[], gro
     return findReading(new Placer({ ...instance, run }, evidence, freedom.runs), steps, { ...options, mayLeave });
   });
   const keys = [...unevaluated].map(
-    ({ text }) => `${text} has no usable value in a run, so its fragment was not checked`,
+    (one) => `${one.text} has no usable value in a run, so its fragment was not checked${divisionHint(one)}`,
   );
   return withNotes(
     runs,

@@ -6,7 +6,8 @@ import type { ValueNote, Violation } from '../../../verdict/index.ts';
 import { hasFanOuts, messageAt } from '../members/layout.ts';
 import type { Consumed } from '../members/one-of-many.ts';
 import { violationOf } from '../members/texts.ts';
-import { COMPARISONS, evaluate } from '../../matching/field-values.ts';
+import { COMPARISONS } from '../../matching/field-values.ts';
+import { divisionHint, expectedFor } from '../../matching/value-expressions.ts';
 import { showValue } from '../../matching/value-marks.ts';
 import { areOfOneMember, fieldOf, nameCall, RunValues, type Given, type ValueFaults } from './run-values.ts';
 
@@ -48,13 +49,13 @@ function differenceOf(
   given: readonly Given[][],
   use: Consumed,
 ): Difference | undefined {
-  const { field, is, to, pairing } = constraint;
+  const { field, is, pairing } = constraint;
   const own = fieldOf(run.contract, use.event, field);
   const [first, ...others] = given.map((all) => visible(run, all, use, pairing));
   const candidates = first ?? [undefined];
   const latest = others.map((all) => all.at(-1)?.value);
   const expectedOf = (source: Given | undefined): Attribute | undefined =>
-    evaluate(to, source ? [source.value, ...latest] : []);
+    expectedFor(own, constraint, source ? [source.value, ...latest] : []);
   const match = candidates.findIndex((source) => {
     const expected = expectedOf(source);
     return own !== undefined && expected !== undefined && COMPARISONS[is](own, expected);
@@ -96,7 +97,7 @@ function describe(contract: Contract, constraint: Constraint, difference: Differ
   const [arrow, first] = [nameCall(contract, use.message), eventPlace(use.event.sourced)];
   if (own === undefined) return { key: `an event of ${arrow} has no ${field}, so it was not compared`, first };
   if (expected === undefined)
-    return { key: `${to.text} has no value for ${arrow}, so its ${field} was not compared`, first };
+    return { key: `${to.text} has no value for ${arrow}, so its ${field} was not compared${divisionHint(to)}`, first };
   if (isStrict) return wrongField(contract, constraint, difference);
   const { ownText, expectedText, earlier } = textsOf(contract, constraint, difference);
   return {

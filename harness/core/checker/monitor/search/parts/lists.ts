@@ -2,7 +2,8 @@
 import { getOrCompute, groupBy } from '../../../../base/collections/index.ts';
 import type { Contract, DecidedFragment } from '../../../../contract/index.ts';
 import type { Attribute } from '../../../../trace/index.ts';
-import { elementsOf, textOf } from '../../../matching/field-values.ts';
+import { elementsOf } from '../../../matching/field-values.ts';
+import { textOf } from '../../../matching/numbers.ts';
 import { fieldOf } from '../../values/run-values.ts';
 import { evaluateIn } from '../expressions.ts';
 import type { Formula, Value, Values } from '../variables.ts';

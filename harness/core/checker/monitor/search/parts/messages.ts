@@ -8,6 +8,7 @@ import { sequence } from './sequence.ts';
 import { despite, DONE, NOT_TAKEN, Part } from './part.ts';
 import type { Handover, Move, Obstacle, Passed, Taken, Wait } from './part.ts';
 import { COMPARISONS } from '../../../matching/field-values.ts';
+import { expectedFor } from '../../../matching/value-expressions.ts';
 import { evaluateIn } from '../expressions.ts';
 
 /** A message as the term draws it. */
@@ -68,6 +69,9 @@ function wrongFields({ candidate: { fields, cast, message }, evidence, step }: M
     if (value === undefined || (evidence.namesMayDiffer && !constraint.isStrict)) return [];
     const { result, inputs } = evaluateIn(rule, values, cast);
     if (result === undefined || COMPARISONS[constraint.is](value, result)) return [];
+    const operands = inputs.map((input) => input?.given?.value);
+    // The program may have rounded its result.
+    if (expectedFor(value, constraint, operands) !== result) return [];
     const difference = {
       use: { event: step.event, message, cast },
       own: value,
