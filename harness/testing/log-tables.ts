@@ -38,12 +38,19 @@ export const resultOf = ({ outcome, unchecked }: SpecVerdict): string =>
   outcome === 'conforms' && unchecked ? 'noted' : outcome;
 
 /** The verdict in memory, which that of an index and that of the search alone must agree with. */
-export async function verdictOf(
+export const verdictOf = (
   arrows: string,
   events: string,
+  options?: Parameters<typeof verdictOfLog>[2],
+): Promise<SpecVerdict> => verdictOfLog(arrows, textOf(events), options);
+
+/** The same for the text of a log. */
+export async function verdictOfLog(
+  arrows: string,
+  text: string,
   { binding = '', complete = true } = {},
 ): Promise<SpecVerdict> {
-  const [contract, text] = [contractOf(arrows, binding), textOf(events)];
+  const contract = contractOf(arrows, binding);
   const bytes = async function* () {
     yield await Promise.resolve(Buffer.from(text));
   };

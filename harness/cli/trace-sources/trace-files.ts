@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { contentOf, headOf, type ByteInput } from '../../files/index.ts';
 import { holdsSpans, type SpanFormat } from '../../sources/spans/reading/index.ts';
-import { namesEventFields } from '../../core/trace/index.ts';
+import { hasEventLine, namesEventFields } from '../../core/trace/index.ts';
 import { filesBelow, problem, reasonOf, warning, type Problem } from '../files.ts';
 import { hasTraceExtension } from './file-names.ts';
 import { formatsOf } from './formats.ts';
@@ -100,7 +100,8 @@ async function openFolder(
 const NATIVE_FIELD = /"(?:seq|from)"\s*:|"kind"\s*:\s*"(?:begin|end)"/;
 
 /** Whether the start of a file looks like native or plain events. */
-export const holdsEvents = (head: string): boolean => NATIVE_FIELD.test(head) || namesEventFields(head);
+export const holdsEvents = (head: string): boolean =>
+  NATIVE_FIELD.test(head) || namesEventFields(head) || hasEventLine(head);
 
 /** Verdicts and results quote events, and are often written next to the traces. */
 const OWN_OUTPUT = /"specs"\s*:/;
@@ -108,6 +109,15 @@ const OWN_OUTPUT = /"specs"\s*:/;
 async function classify(input: ByteInput, formats: readonly SpanFormat[]): Promise<'trace' | 'other-json' | 'other'> {
   const head = (await headOf(contentOf(input), HEAD_BYTES)).toString('latin1', 0, HEAD_BYTES);
   if (/\.[ct]sv(?:\.gz)?$/i.test(input.name)) return findHeader(head) === undefined ? 'other' : 'trace';
+  if (/\.log(?:\.\d+)?(?:\.gz)?$/i.test(input.name) && hasEventLine(head)) return 'trace';
+  return classifyByContent(input, head, formats);
+}
+
+async function classifyByContent(
+  input: ByteInput,
+  head: string,
+  formats: readonly SpanFormat[],
+): ReturnType<typeof classify> {
   if (!/^\s*[[{]/.test(head)) return (await isBinaryOrDamagedTrace(input, head)) ? 'trace' : 'other';
   if ((await holdsSpans(input, { formats })) || (holdsEvents(head) && !OWN_OUTPUT.test(head))) return 'trace';
   return head.includes(':') || /[\]}]\s*$/.test(head) || !hasTraceExtension(input.name) ? 'other-json' : 'trace';

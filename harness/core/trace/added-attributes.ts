@@ -6,3 +6,6 @@ export const RECORDED_TEXT = 'recorded.text';
  * No verdict shows an attribute with this prefix.
  */
 export const FIELDS_MARK = 'asdrawn_fields';
+
+/** The attribute `status.text` of a JSON-RPC response that has an `error` instead of a `result`. */
+export const RPC_ERROR = 'JSON-RPC error';

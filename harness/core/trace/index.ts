@@ -7,6 +7,7 @@ export { readTraceTexts, type TraceText } from './read-logs.ts';
 export type { TraceLimits, TraceReader, TraceReadOptions } from './read-trace.ts';
 export {
   FIELD_KEYS,
+  hasEventLine,
   hashOfAttributes,
   hasSeveralLogs,
   HEAD_CHARS,
@@ -23,7 +24,7 @@ export {
   type DrawnAs,
   type FieldMap,
 } from './plain/index.ts';
-export { FIELDS_MARK, RECORDED_TEXT } from './added-attributes.ts';
+export { FIELDS_MARK, RECORDED_TEXT, RPC_ERROR } from './added-attributes.ts';
 export { TOLERANCES } from './tolerances.ts';
 export { parseIsoTime, type TimeUnit } from './time-units.ts';
 export { createRecorder, toNdjson } from './recorder.ts';

@@ -107,7 +107,13 @@ export function createRecordReader(
   };
   const splitter = splitByFormat(
     createRecordSplitter(lineCharsMax, taker.takePiece.bind(taker), 1),
-    createPlainSplitter(lineCharsMax, { take, takeLine: others.before(take), takeEnvelope, findings, fields }),
+    createPlainSplitter(lineCharsMax, {
+      take,
+      forLines: (head) => others.before(take, head, fields),
+      takeEnvelope,
+      findings,
+      fields,
+    }),
     fields,
   );
   return {

@@ -15,9 +15,12 @@ interface Call {
   readonly values: readonly Argument[];
 }
 
+/** A name without case, and without the spaces between its words: `Open Session` is `OpenSession`. */
+export const foldSpaces = (name: string): string => foldLabel(name).replace(/(?<=\p{L}) (?=\p{L})/gu, '');
+
 function readCall(label: string): Call | undefined {
   const [, name, list = ''] = CALL.exec(label) ?? [];
-  return name === undefined ? undefined : { name: foldLabel(name), values: list.split(',').map(readArgument) };
+  return name === undefined ? undefined : { name: foldSpaces(name), values: list.split(',').map(readArgument) };
 }
 
 function readArgument(text: string): Argument {
@@ -25,8 +28,8 @@ function readArgument(text: string): Argument {
   return { name, value };
 }
 
-/** A label without its arguments and case: `ballot` for both `Ballot` and `Ballot(no)`. */
-export const nameOfLabel = (label: string): string => readCall(label)?.name ?? foldLabel(label);
+/** A label without its arguments, case and spaces: `ballot` for both `Ballot` and `Ballot(no)`. */
+export const nameOfLabel = (label: string): string => readCall(label)?.name ?? foldSpaces(label);
 
 /** Whether the text of an arrow requires a value, as `Ballot(yes)` does. */
 export const hasDrawnConstant = (text: string): boolean =>

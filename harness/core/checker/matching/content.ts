@@ -76,7 +76,7 @@ function textTest(match: Matcher): ContentTest {
   if ((words ?? label) === undefined)
     return ({ kind, span }) =>
       span?.isHousekeeping === true && kind !== 'reply' && match.when === undefined ? null : NO_VALUES;
-  const fitOf = withAnyArguments(match, labelFit(match));
+  const fitOf = withAnyArguments(match, withSpaces(match, labelFit(match)));
   const { rivals = [], rankMin = 0 } = match.asDrawn ?? {};
   let others: readonly LabelFit[] | undefined;
   return (event) => {
@@ -86,6 +86,17 @@ function textTest(match: Matcher): ContentTest {
     others ??= rivals.map((rival) => labelFit({ ...matcherOf(rival), asDrawn: { rivals: [] } }));
     return others.some((other) => (other(event)?.rank ?? 0) > fit.rank) ? null : fit.values;
   };
+}
+
+const BY_SPACED_NAME: Fit = { rank: IN_FULL, values: NO_VALUES };
+
+/** A drawn `OpenSession` also fits a native `Open Session`. Other separators matter, because the label may be a topic. */
+function withSpaces({ label = '' }: Matcher, fitOf: LabelFit): LabelFit {
+  const name = foldLabel(plainLabel(label));
+  if (!/^[\p{L}\p{N}]+$/u.test(name)) return fitOf;
+  const isSpaced = ({ label: own, span }: TraceEvent): boolean =>
+    span === undefined && own.includes(' ') && own.replaceAll(' ', '').toLowerCase() === name;
+  return (event) => fitOf(event) ?? (isSpaced(event) ? BY_SPACED_NAME : null);
 }
 
 const BY_ARGUMENTS: Fit = { rank: BY_NAME, values: NO_VALUES };

@@ -9,12 +9,13 @@ import {
   type Matcher,
 } from '../../contract/index.ts';
 import { KIND_WORDS, type TraceEvent } from '../../trace/index.ts';
-import { argumentsTest, hasDrawnConstant, nameOfLabel } from './arguments.ts';
+import { argumentsTest, foldSpaces, hasDrawnConstant, nameOfLabel } from './arguments.ts';
 import { contentOf, messageContentOf, type ContentTest } from './content.ts';
 import { perContract } from './per-contract.ts';
 import { LEADING_STATUS, readStatus, statusFits } from './status.ts';
 import { NO_VALUES } from './value-sets.ts';
 import { allowsMessage } from './value-marks.ts';
+import { refusesDrawn } from './refusals.ts';
 
 /** A label without its status code, markup and case. */
 export const proseOf = (label: string): string => foldLabel(plainLabel(label).replace(LEADING_STATUS, '').trim());
@@ -42,7 +43,7 @@ function nameTest(text: string): (label: string) => boolean {
   const name = nameOfLabel(plainLabel(text));
   const hasArguments = argumentsTest(text);
   if (hasArguments === undefined) return (label) => name !== '' && nameOfLabel(label) === name;
-  return (label) => foldLabel(label) === name || hasArguments(label);
+  return (label) => foldSpaces(label) === name || hasArguments(label);
 }
 
 const textTestsOf = perContract(({ messages }) =>
@@ -103,7 +104,14 @@ export const replyTextKey = (contract: Contract, index: number, event: TraceEven
 export const hasOtherText = (contract: Contract, message: ContractMessage, event: TraceEvent): boolean =>
   event.kind === 'reply' &&
   event.span === undefined &&
-  (lacksUsedText(contract, message, event) || namesOtherReply(contract, message, event));
+  (lacksUsedText(contract, message, event) ||
+    namesOtherReply(contract, message, event) ||
+    isRefusal(contract, message, event));
+
+const isRefusal = (contract: Contract, message: ContractMessage, event: TraceEvent): boolean =>
+  refusesDrawn(event, message.match.orMessage ?? '') &&
+  acceptsAnyText(message) &&
+  !hasReplyText(contract, message, event);
 
 const isStatusPhrase = (prose: string): boolean => prose === 'ok' || statusOfPhrase(prose) !== undefined;
 

@@ -10,17 +10,24 @@ import type { JsonObject } from '../validate-record.ts';
 import { endIn, hasRole, isKind, REQUIRED_ROLES, type Role } from './fields.ts';
 import { textAt, type Column, type Layout, type Row } from './layout.ts';
 import { changedReading, twoReadings, unknownKind } from './messages.ts';
-import { isPacketList, packetText } from './packet-texts.ts';
+import { isPacketList, packetColumns, packetText } from './packet-texts.ts';
 import { hasNativeEnds, type Reading } from './reading.ts';
 import { TimeReader } from './times.ts';
+import { READS_NAMES } from '../drawn-names.ts';
+import { rpcPathOf } from './messages-of/json-rpc.ts';
+
+/** What a record holds. `protocol` is the name of a column, and `path` is as in `rpcPathOf`. */
+type Form =
+  | { readonly kind: 'text' }
+  | { readonly kind: 'packet'; readonly protocol: string }
+  | { readonly kind: 'rpc'; readonly path: string };
 
 /** How the events of one layout are converted. Numbers are places in a row, or -1. */
 interface Recipe {
   readonly sender: number;
   readonly receiver: number;
   readonly text: number;
-  /** Makes the label from the text. */
-  readonly labelOf: (text: string) => string;
+  readonly form: Form;
   /** The other native fields that these events have. */
   readonly optional: readonly Mapping[];
   /** The field with the status, if only its name says so, and some arrow draws it. */
@@ -82,8 +89,13 @@ export class Converter {
 
   /** The label of a message. */
   textOf({ layout, texts }: Row): string {
-    const { labelOf, text } = this.#recipeOf(layout);
-    return labelOf(textAt(texts, text) ?? '');
+    const { form, text } = this.#recipeOf(layout);
+    const written = textAt(texts, text) ?? '';
+    return form.kind === 'packet' ? packetText(written) : written;
+  }
+
+  formOf({ layout }: Row): Form {
+    return this.#recipeOf(layout).form;
   }
 
   /** The roles in which a message is read as blank. */
@@ -208,7 +220,7 @@ export class Converter {
       sender,
       receiver,
       text: text < 0 ? placeOf('status') : text,
-      labelOf: this.#labelReaderOf(text, layout),
+      form: this.#findForm(text, layout),
       optional,
       drawnStatus: kept.find(({ at }) => at === placeOf('status'))?.name,
       links,
@@ -235,17 +247,37 @@ export class Converter {
     for (const name of all.flatMap((at) => this.#nameAt(at, layout).split(' + '))) this.interpreted.add(name);
   }
 
-  #labelReaderOf(text: number, layout: Layout): Recipe['labelOf'] {
-    return isPacketList(layout.names) && this.#nameAt(text, layout) === 'Info' ? packetText : String;
+  #findForm(text: number, layout: Layout): Form {
+    const { names } = layout;
+    const path = this.#rpcPathOf(layout);
+    const isPacket = isPacketList(names) && packetColumns('text', names).includes(this.#nameAt(text, layout));
+    if (path === undefined && !isPacket) return { kind: 'text' };
+    this.interpreted.add(READS_NAMES);
+    return path === undefined
+      ? { kind: 'packet', protocol: packetColumns('protocol', names).join() }
+      : { kind: 'rpc', path };
+  }
+
+  #rpcPathOf(layout: Layout): string | undefined {
+    return rpcPathOf(layout, this.#reading.mapped);
+  }
+
+  /** The text of JSON-RPC is its method, whatever the logger says about it. */
+  #methodOf(layout: Layout): readonly Column[] | undefined {
+    const path = this.#rpcPathOf(layout);
+    if (path === undefined) return undefined;
+    return layout.fields.filter(({ name }) => name === `${path}method`);
   }
 
   #nameAt(at: number, { names, fields }: Layout): string {
     return this.#reading.mapped[at - names.length]?.source ?? fields.find((one) => one.at === at)?.name ?? '';
   }
 
-  #blankRolesOf({ placeOf }: Layout, text: number, time: number): readonly Role[] {
-    const { isOfControlPlane, timeField, hasPositions } = this.#reading;
-    const lacksText = !isOfControlPlane && Math.max(text, placeOf('status'), placeOf('kind'), placeOf('call')) < 0;
+  #blankRolesOf(layout: Layout, text: number, time: number): readonly Role[] {
+    const { placeOf } = layout;
+    const { timeField, hasPositions } = this.#reading;
+    const lacksText =
+      !this.#hasOtherContent(layout) && Math.max(text, placeOf('status'), placeOf('kind'), placeOf('call')) < 0;
     const lacksTime = time < 0 && timeField !== undefined && !hasPositions;
     return [...(lacksText ? (['text'] as const) : []), ...(lacksTime ? (['time'] as const) : [])];
   }
@@ -258,7 +290,7 @@ export class Converter {
 
   /** In a control plane's `{ action, name }`, the name is the object's. Its `{ component, node }` is one participant. */
   #candidatesFor(role: Role, layout: Layout): readonly Column[] {
-    const all = role === 'text' ? this.#textsOf(layout) : layout.candidatesFor(role);
+    const all = role === 'text' ? (this.#methodOf(layout) ?? this.#textsOf(layout)) : layout.candidatesFor(role);
     if (!this.#reading.isOfControlPlane) return all;
     const isDetail = ({ folded }: Column): number => Number(/(?:name|node)$/.test(folded));
     return all.toSorted((one, other) => isDetail(one) - isDetail(other)).slice(0, 1);
@@ -275,9 +307,15 @@ export class Converter {
     return texts.length > 0 ? texts : candidatesFor('text', possible);
   }
 
+  /** The Kubernetes vocabulary and JSON-RPC tell a message by other fields than its text. */
+  #hasOtherContent(layout: Layout): boolean {
+    return this.#reading.isOfControlPlane || this.#rpcPathOf(layout) !== undefined;
+  }
+
   /** A reply needs no text, and a text may be empty. */
-  #mayLackText({ names, candidatesFor, placeOf, fields }: Layout): boolean {
-    if (this.#reading.isOfControlPlane) return true;
+  #mayLackText(layout: Layout): boolean {
+    const { names, candidatesFor, placeOf, fields } = layout;
+    if (this.#hasOtherContent(layout)) return true;
     return (
       [...(this.used.get('text') ?? [])].some((name) => names.includes(name)) ||
       candidatesFor('status').length > 0 ||

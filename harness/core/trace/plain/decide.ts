@@ -7,7 +7,8 @@ import { quoteLargeIntegers } from '../normalize-record.ts';
 import type { Piece, TraceRecord } from '../records.ts';
 import type { RecordOptions } from '../take-records.ts';
 import { hasMarkerKind, type JsonObject } from '../validate-record.ts';
-import { isNative, objectOf, resemblesEvent } from './detect.ts';
+import { isNative } from './detect.ts';
+import { objectOf, resemblesEvent } from './event-signs.ts';
 import { yieldToDiagrams, type Sample } from './drawn-roles.ts';
 import { problemOfField, readsField, type FieldMap, type MappedField } from './field-map.ts';
 
@@ -19,10 +20,13 @@ import { swappedEnds } from './reply-routes.ts';
 import { namesIn, tryShapes } from './shapes.ts';
 import type { Trial } from './trial.ts';
 import { findUnknownEnds } from './unknown-ends.ts';
+import { doubtOfOrder } from './other-times.ts';
 
 /** How the records of one trace are read. */
 export interface Decision extends Pick<Trial, 'sort'> {
   readonly reading: LogReading;
+  /** The texts of the first messages. */
+  readonly firstTexts: ReadonlySet<string>;
   /** Some file has an error, so nothing is read. */
   readonly isRefused: boolean;
   readonly findings: readonly Finding[];
@@ -68,7 +72,8 @@ export function decideReadings(
   const { trial, kept } = yieldToDiagrams(sample, drawnFieldsOf(contracts));
   const advice: Advice = (fields = given) => adviceFor(objects, fields);
   const entryOf = (row: Row | undefined): Entry | undefined => entries[(row && trial.rows.get(row)) ?? 0];
-  const findings = findingsOf(trial, given, advice).map(({ row, ...finding }) => {
+  const doubts = heads.length === 1 ? doubtOfOrder(trial, kept) : [];
+  const findings = [...findingsOf(trial, given, advice), ...doubts].map(({ row, ...finding }) => {
     const { file, record } = entryOf(row) ?? {};
     return { file, finding: { ...finding, ...(record && pick(record, ['line', 'column'])) } };
   });
@@ -79,6 +84,7 @@ export function decideReadings(
   );
   const shared = {
     sort: trial.sort,
+    firstTexts: new Set(trial.messages.map((row) => trial.converter.textOf(row))),
     isRefused: findings.some(({ finding }) => finding.severity === undefined),
     hintForUnread: () =>
       `complete the record, or ${advice() ?? 'say which records are messages with --field isMessage=CONDITION'}`,

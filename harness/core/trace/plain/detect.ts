@@ -3,10 +3,12 @@ import { isField, meantBy } from '../mistyped.ts';
 import type { Piece } from '../records.ts';
 import { traceEventSchema } from '../schema.ts';
 import { hasMarkerKind, isObject, type JsonObject } from '../validate-record.ts';
-import { compileFields, type FieldMap } from './field-map.ts';
-import { candidatesFor, fieldsOf, REQUIRED_ROLES, type Field } from './fields.ts';
-import { RowReader, type Row } from './layout.ts';
-import { createLogSplitter, PREFIX_FIELDS, withoutPrefix } from './log-lines.ts';
+import type { FieldMap } from './field-map.ts';
+import { candidatesFor, fieldsOf } from './fields.ts';
+import type { Row } from './layout.ts';
+import { createLogSplitter, PREFIX_FIELDS } from './log-lines.ts';
+import { namesEventFields, objectOf, resemblesEvent } from './event-signs.ts';
+import { Unwrapper } from './lines/unwrap.ts';
 
 /** How much of a text decides its format. */
 export const HEAD_CHARS = 65_536;
@@ -18,37 +20,6 @@ const HOLDS_LIST = /^\s*\{(?:(?!"from"\s*:)[^])*?(?:"\s*:\s*\[\s*[{\]]|"events"\
 
 const LIST_START = /"\s*:\s*\[\s*[{\]]/;
 
-/** The object that a JSON text holds. Empty if it holds something else, or is not JSON. */
-export function objectOf(text: string): JsonObject {
-  try {
-    const value: unknown = JSON.parse(text);
-    return isObject(value) ? value : {};
-  } catch {
-    return {};
-  }
-}
-
-/** Whether a value has two of a sender, a receiver and a text. The reader reports a missing third. */
-export function resemblesEvent(value: unknown): boolean {
-  const fields = isObject(value) ? fieldsOf(value) : [];
-  return REQUIRED_ROLES.filter((role) => candidatesFor(role, fields).length > 0).length > 1 || isOwnView(fields);
-}
-
-const isOwnView = (fields: readonly Field[]): boolean =>
-  candidatesFor('node', fields).length > 0 && candidatesFor('peer', fields).length > 0;
-
-/** Like `resemblesEvent`, but the user's fields count too. */
-export function eventTest(fields: FieldMap): (value: unknown) => boolean {
-  const mapped = compileFields(fields);
-  if (mapped.length === 0) return resemblesEvent;
-  const rows = new RowReader(new Map(), mapped);
-  return (value) => {
-    const layout = isObject(value) ? rows.read(value)?.layout : undefined;
-    const hasEnds = layout !== undefined && Math.min(layout.placeOf('sender'), layout.placeOf('receiver')) >= 0;
-    return hasEnds || resemblesEvent(value);
-  };
-}
-
 /** Markers and invalid records go to the native reader as they are. An event with too many levels has no row. */
 export const isEvent = (written: JsonObject, row: Row | undefined): boolean =>
   row === undefined || (row.layout.fields.length > 0 && !isMarker(written, row));
@@ -56,13 +27,6 @@ export const isEvent = (written: JsonObject, row: Row | undefined): boolean =>
 /** A sender that is mapped to a constant does not make a marker an event. */
 const isMarker = (written: JsonObject, { layout: { fields } }: Row): boolean =>
   hasMarkerKind(written) && candidatesFor('sender', fields).length === 0;
-
-/** Whether a piece of JSON has names for a sender, a receiver and a text, at any depth. */
-export function namesEventFields(text: string): boolean {
-  const names = text.match(/(?<=")[\w.-]+(?="\s*:)/g) ?? [];
-  const fields = fieldsOf(Object.fromEntries(names.map((name) => [name, name])));
-  return REQUIRED_ROLES.every((role) => candidatesFor(role, fields).length > 0) || isOwnView(fields);
-}
 
 /** Whether a record is meant as a native event: it has a native `kind`, and no required field under another name. */
 export function isNative(record: JsonObject): boolean {
@@ -80,7 +44,8 @@ export function isNative(record: JsonObject): boolean {
 function piecesOf(head: string, isAll: boolean, charsMax = HEAD_CHARS): readonly Piece[] {
   const pieces: Piece[] = [];
   const take = (piece: Piece): unknown => pieces.push(piece);
-  const splitter = createLogSplitter(head, charsMax, { take, takeLine: (piece) => take(withoutPrefix(piece)) });
+  const lines = new Unwrapper(head);
+  const splitter = createLogSplitter(head, charsMax, { take, forLines: () => (piece) => take(lines.unwrap(piece)) });
   splitter.push(head);
   if (isAll) splitter.end();
   return pieces;
@@ -99,6 +64,10 @@ const recordsOf = (head: string, isAll: boolean): readonly JsonObject[] =>
 
 /** Start-up text and other log entries say nothing about the format of the events. */
 const showsFormat = (object: JsonObject): boolean => resemblesEvent(object) || isNative(object);
+
+/** Whether the start of a log has a line with an event, in any wrapping. */
+export const hasEventLine = (head: string): boolean =>
+  recordsOf(head, true).some((record) => namesEventFields(JSON.stringify(record)));
 
 /** Whether a text needs the reader of plain events: it has such events, lines with a prefix, or an object with a list. */
 export function holdsPlainEvents(text: string, fields: FieldMap = {}): boolean {

@@ -4,7 +4,7 @@ import { foldValueName } from '../../contract/index.ts';
 import type { DrawnFields } from '../drawn-fields.ts';
 import { foldField, hasRole, lastPartOf, REQUIRED_ROLES, type Role } from './fields.ts';
 import { numberOfTime, textFor, textNamed, type Row } from './layout.ts';
-import { isTime } from './profiles.ts';
+import { isTime } from './times.ts';
 import { hasNativeEnds } from './reading.ts';
 import { namesIn } from './shapes.ts';
 import type { Trial } from './trial.ts';
@@ -66,7 +66,9 @@ type Evidence = (name: string, trial: Trial, sample: Sample) => boolean;
 
 const hasGuessedRole: Evidence = (name, trial, sample) => {
   const [, isConfirmed] = GUESSES.find(([role]) => hasRole(foldField(name), role)) ?? [];
-  return isConfirmed === undefined ? trial.fields.kind === name : !isConfirmed(name, trial, sample);
+  return isConfirmed === undefined
+    ? [trial.fields.kind, trial.fields.time].includes(name)
+    : !isConfirmed(name, trial, sample);
 };
 
 /** Every message has a timestamp there, and each file is sorted by it. */

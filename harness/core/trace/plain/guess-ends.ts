@@ -1,7 +1,8 @@
 /** Guesses which fields have the sender and the receiver. */
 import { celName, type FieldMap } from './field-map.ts';
 import { endWithin, foldField, lastPartOf, wordsOf } from './fields.ts';
-import { bestOf, hasBothEnds, isTime, namesEnds, profilesOf, shareOf, weigh, type Profile } from './profiles.ts';
+import { bestOf, hasBothEnds, namesEnds, profilesOf, shareOf, weigh, type Profile } from './profiles.ts';
+import { isTime } from './times.ts';
 import { WRITER_NAME, type Trial } from './trial.ts';
 
 const SENDER_WORD = /source|sender|src|origin|caller|client|producer|publisher|\b(?:from|orig|snd|tx|saddr)\b/;

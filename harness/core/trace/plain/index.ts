@@ -1,12 +1,5 @@
-export {
-  HEAD_CHARS,
-  holdsPlainEvents,
-  namesEventFields,
-  objectOf,
-  resemblesEvent,
-  splitByFormat,
-  type TextSink,
-} from './detect.ts';
+export { hasEventLine, HEAD_CHARS, holdsPlainEvents, splitByFormat, type TextSink } from './detect.ts';
+export { namesEventFields, objectOf, resemblesEvent } from './event-signs.ts';
 export {
   cluesOf,
   decideKinds,

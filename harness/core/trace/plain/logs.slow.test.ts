@@ -383,9 +383,9 @@ describe('other lines', () => {
     ['{"from":"Editor","text":"delete"}', 'this event has no receiver'],
     ['{"level":"info","text":"upload"}', 'this event has no sender and no receiver'],
     ['{"data":{"from":"Editor","to":"Mirror"}}', 'this event has no sender'],
-    ['{"log":"{\\"from\\":\\"A\\",\\"to\\":\\"B\\",\\"text\\":\\"x\\"}"}', 'this event has no sender'],
-    ['dropped {"from":"Editor","to":"Mirror","text":"upload"}', 'its JSON follows the text "dropped"'],
-    ['from=Editor to=Mirror msg=upload', 'it is not valid JSON'],
+    ['{"log":"{\\"from\\":\\"A\\",\\"to\\":\\"B\\",\\"text\\":\\"x"}', 'this event has no sender'],
+    ['dropped {"from":"Editor","to":"Mirror","text":"upload"}', 'its record follows the text "dropped"'],
+    ['from: Editor, to: Mirror, msg: upload', 'it is not valid JSON'],
     ["{'from': 'Editor', 'to': 'Mirror', 'text': 'upload'}", 'it is not valid JSON'],
   ])('%s may be a message', (line, why) => {
     expect(resultOf(withLine(line))).toBe('inconclusive');

@@ -1,7 +1,7 @@
 /** The fields with which an object, or the headers of a response, say that a list is not the entire trace. */
 import type { Piece } from '../records.ts';
 import { isObject, type JsonObject } from '../validate-record.ts';
-import { objectOf } from './detect.ts';
+import { objectOf } from './event-signs.ts';
 import { foldField } from './fields.ts';
 
 interface Entry {

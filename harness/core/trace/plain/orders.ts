@@ -10,6 +10,7 @@ import { tooManyUnpaired } from './messages.ts';
 import { textNamed } from './reading.ts';
 import { UNPAIRED_MAX } from './receipts.ts';
 import { Timeline, type Arrangement } from './timeline.ts';
+import { fineTimeOf } from './fine-times.ts';
 
 /** How many messages have two ends, and how many only one. */
 interface Counts {
@@ -43,10 +44,13 @@ export function orderFor(reading: LogReading, source: string, shared: Shared | u
 
 function orderOfList({ hasPositions, repeatedFields }: LogReading): Order {
   const timeline = new Timeline(hasPositions);
+  let latest: Row | undefined;
   return {
     add(event, line, row) {
+      timeline.hasSharedPositions ||= row === latest;
+      latest = row;
       const details = repeatedFields.length === 0 ? '' : repeatedFields.map((name) => textNamed(name, row)).join('\n');
-      return timeline.add(event, line, row.layout.end, details);
+      return timeline.add(event, { line, end: row.layout.end, details, fineTime: fineTimeOf(row, event.time) });
     },
     problem: () => (timeline.receipts.unpairedCount > UNPAIRED_MAX ? tooManyUnpaired(UNPAIRED_MAX) : undefined),
     arrange(findings, mayArrive, tell) {
@@ -61,7 +65,14 @@ function orderOfFile({ hasPositions, hasNodeDomains }: LogReading, { file, rows 
   return {
     add(event, line, row) {
       const domain = event.domain ?? (hasNodeDomains ? domainOf(row) : undefined);
-      rows?.add(event, { file, line, end: row.layout.end, domain, isNumbered: hasPositions });
+      rows?.add(event, {
+        file,
+        line,
+        end: row.layout.end,
+        domain,
+        isNumbered: hasPositions,
+        fineTime: fineTimeOf(row, event.time),
+      });
       return true;
     },
     arrange(_findings, _mayArrive, tell) {

@@ -6,10 +6,12 @@ import type { RecordTaker } from '../take-records.ts';
 import { hasMarkerKind, type JsonObject } from '../validate-record.ts';
 import type { Converter } from './convert.ts';
 import type { Decision } from './decide.ts';
-import { isNative, namesEventFields, objectOf } from './detect.ts';
+import { isNative } from './detect.ts';
+import { namesEventFields, objectOf } from './event-signs.ts';
 import type { Role } from './fields.ts';
 import type { Row } from './layout.ts';
-import { withoutPrefix } from './log-lines.ts';
+import type { FieldMap } from './field-map.ts';
+import { Unwrapper } from './lines/unwrap.ts';
 import { lossesIn, problemMarker, signsOfMorePages } from './more-pages.ts';
 
 /** A record that may be a message, and why it was not read. */
@@ -24,7 +26,10 @@ const BLANK: Partial<Record<Role, string>> = {
   time: 'the list gives the order, because a time is blank or cannot be read',
 };
 const LOG_ENTRY = /"@?(?:msg|message|level|severity|event|time|timestamp|ts)"\s*:/i;
-const DAMAGED = { why: 'it is not valid JSON', hint: () => 'repair the line, or remove it if it is no message' };
+const DAMAGED = {
+  why: 'it is not valid JSON or key=value pairs',
+  hint: () => 'repair the line, or remove it if it is no message',
+};
 
 /** Counts the lines of one trace that are not read. */
 export class OtherLines {
@@ -43,11 +48,12 @@ export class OtherLines {
     this.#findings = findings;
   }
 
-  /** Returns a sink for the lines of a log, which passes on those that have JSON, without their prefixes. */
-  before(take: (piece: Piece) => void): (line: Piece) => void {
+  /** Returns a sink for the lines of a log, which passes on their records as JSON. `head` is its start. */
+  before(take: (piece: Piece) => void, head: string, fields: FieldMap | undefined): (line: Piece) => void {
+    const lines = new Unwrapper(head, fields);
     return (line) => {
       this.#isLog = true;
-      const piece = withoutPrefix(line);
+      const piece = lines.unwrap(line);
       if (piece.kind !== 'record' || piece.record.text.startsWith('{')) take(piece);
       else this.#takeText(piece.record, piece.isLast === true);
     };
@@ -137,7 +143,7 @@ const SIGNS_OF_MESSAGE: readonly ((text: string) => boolean)[] = [
   (text) => /\S\}$/.test(text.trimEnd()) && text.includes('"') && countOf('{', text) < countOf('}', text),
   // One line of an indented event.
   (text) => /"(?:from|to|src|dest|dst|sender|receiver|peer)\\?"\s*:/.test(text),
-  // An event in another notation, such as `from=A to=B msg=hi`.
+  // An event in another notation, such as `from: A, to: B, msg: hi`.
   (text) => namesEventFields(text.slice(0, NAMED_CHARS_MAX).replace(/\b(\w+)\\?["']?[:=]/g, '"$1":')),
 ];
 

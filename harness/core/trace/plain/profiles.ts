@@ -1,7 +1,6 @@
 /** Describes the fields of a log by their names and values, for the guesses that a refusal prints. */
 import { endWithin, wordsOf } from './fields.ts';
-import { numberOfTime, textNamed, type Row } from './layout.ts';
-import { localTimeOf } from './local-times.ts';
+import { textNamed, type Row } from './layout.ts';
 import { namesIn } from './shapes.ts';
 
 /** What some records have in one field. */
@@ -59,9 +58,6 @@ export const shareOf = ({ values }: Profile, test: (value: string) => unknown): 
 
 /** Whether a value has a word, as the type of a message does. */
 export const hasLetters = (value: string): boolean => /\p{L}{2}/u.test(value) && !/^(?:true|false|\[.*)$/.test(value);
-/** Whether a value is a date or a time of day. A MAC address is neither. */
-export const isTime = (value: string): boolean =>
-  localTimeOf(value) !== undefined && value.length > 7 ? !/^[\da-f:]{17}$/i.test(value) : numberOfTime(value) > 1e9;
 
 /** Whether some values name a send, and others a receipt. */
 export const hasBothEnds = ({ values }: Profile): boolean =>

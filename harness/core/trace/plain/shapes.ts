@@ -5,8 +5,9 @@ import type { FieldMap } from './field-map.ts';
 import { endIn, endWithin, foldField, lastPartOf, wordsOf } from './fields.ts';
 import { textFor, textNamed, type Row } from './layout.ts';
 import { PREFIX_FIELDS } from './log-lines.ts';
-import { isPacketList } from './packet-texts.ts';
+import { isPacketList, packetColumns } from './packet-texts.ts';
 import { tryFields, type Trial } from './trial.ts';
+import { timeUnderOtherName } from './other-times.ts';
 
 /** Empty unless the records have this shape. */
 type Shape = (trial: Trial) => FieldMap;
@@ -19,7 +20,16 @@ export function tryShapes(
   values: readonly string[] = [],
 ): Trial {
   let trial = tryFields(objects, given, hasMore, values);
-  for (const shape of [endsInAnotherField, fieldOfAll, nameOfSubject, nestedType, packetList, timeOfPrefix]) {
+  const shapes = [
+    endsInAnotherField,
+    fieldOfAll,
+    nameOfSubject,
+    nestedType,
+    packetList,
+    timeOfPrefix,
+    timeUnderOtherName,
+  ];
+  for (const shape of shapes) {
     const fields = { ...shape(trial), ...trial.fields };
     if (Object.keys(fields).length === Object.keys(trial.fields).length) continue;
     const next = tryFields(objects, fields, hasMore, values);
@@ -97,9 +107,14 @@ const nestedType: Shape = (trial) => {
 
 /** Wireshark's list of packets, which may be sorted by any column. */
 const packetList: Shape = (trial) => {
-  const names = namesIn(trial.routed);
-  if (!lacksText(trial) || !isPacketList(names)) return {};
-  return names.includes('No.') ? { text: 'Info', seq: 'No.' } : { text: 'Info' };
+  const names = namesIn([...trial.rows.keys()]);
+  if (!isPacketList(names)) return {};
+  const entries = (['sender', 'receiver', 'text', 'seq', 'time'] as const).flatMap((role) => {
+    const [name, other] = packetColumns(role, names);
+    if (name === undefined) return [];
+    return [[role, other === undefined ? name : `has(${name}) ? ${name} : ${other}`] as const];
+  });
+  return trial.messages.length > 0 && !lacksText(trial) ? {} : Object.fromEntries(entries);
 };
 
 /** `kubectl logs --prefix --timestamps` lists one pod after the other. */

@@ -8,13 +8,16 @@ import type { RecordOptions, RecordTaker } from '../take-records.ts';
 import type { JsonObject } from '../validate-record.ts';
 import { Converter } from './convert.ts';
 import { decideReadings, type Decision } from './decide.ts';
-import { isEvent, objectOf } from './detect.ts';
+import { isEvent } from './detect.ts';
+import { objectOf } from './event-signs.ts';
 import { RowReader, type Row } from './layout.ts';
 import type { Rows } from './merge/rows.ts';
 import { howRead } from './messages.ts';
 import { orderFor, type Order } from './orders.ts';
 import type { OtherLines } from './other-lines.ts';
 import type { Arrangement } from './timeline.ts';
+import type { TraceEvent } from '../types.ts';
+import { MessageFinder } from './messages-of/records.ts';
 
 /** The first events decide how all are read: this many, or those in this many characters. */
 const FIRST_EVENTS = 10_000;
@@ -78,6 +81,7 @@ class Conversion {
   readonly #decision: Decision;
   readonly #rows: RowReader;
   readonly #converter: Converter;
+  readonly #finder: MessageFinder;
   readonly #order: Order;
   #count = 0;
   /** Only the first event without a reading is reported. The others usually have the same fields. */
@@ -91,6 +95,7 @@ class Conversion {
     this.#destination = destination;
     this.#rows = new RowReader(reading.constants, reading.mapped);
     this.#converter = new Converter(reading, destination.options);
+    this.#finder = new MessageFinder(this.#converter, decision, destination.options);
     this.#order = orderFor(reading, destination.findings.source, destination.shared);
   }
 
@@ -113,8 +118,10 @@ class Conversion {
     const { findings, taker, options } = this.#destination;
     for (const name of this.#converter.interpreted) taker.interpreted.add(name);
     if (this.#hasFailed) return undefined;
+    taker.losses = [...taker.losses, ...this.#finder.doubts()];
     return this.#order.arrange(findings, options.partial === true && !taker.isEnded, (counts) => {
       findings.add(howRead(this.#converter.used, counts));
+      this.#finder.findings().forEach(findings.add);
     });
   }
 
@@ -125,10 +132,21 @@ class Conversion {
     const parsed: ParsedRecord = this.#converter.isFinal(event, row)
       ? { kind: 'event', event, hasSeq: true }
       : parseValue(record, event, seq, options.timeUnit);
-    if (parsed.kind === 'event') this.#count++;
-    if (parsed.kind !== 'event' || this.#order.add(parsed.event, record.line, row)) taker.takeParsed(record, parsed);
+    if (parsed.kind === 'event') this.#addMessages(parsed.event, record, row, parsed.hasSeq);
+    else taker.takeParsed(record, parsed);
     const problem = this.#order.problem?.();
     if (problem !== undefined) this.#fail([problem], record);
+  }
+
+  /** The messages of a packet share its position until the order is arranged. Each gets a column of its own. */
+  #addMessages(whole: TraceEvent, record: TraceRecord, row: Row, hasSeq: boolean): void {
+    let place = record;
+    this.#count++;
+    for (const event of this.#finder.messagesOf(whole, row)) {
+      if (this.#order.add(event, record.line, row))
+        this.#destination.taker.takeParsed(place, { kind: 'event', event, hasSeq });
+      if (event !== whole) place = { ...place, column: place.column + 1 };
+    }
   }
 
   #fail(problems: readonly Finding[], { line, column }: TraceRecord): void {

@@ -40,14 +40,25 @@ export function arrangedEvent(
 }
 
 /** The numbers that are kept for each row, outside the JavaScript heap. */
-const [TIME, SEQ, END, PARTNER, DETAILS, WIDTH] = [0, 1, 2, 3, 4, 5];
+const [TIME, SEQ, END, PARTNER, DETAILS, FINE_TIME, WIDTH] = [0, 1, 2, 3, 4, 5, 6];
 const ENDS = [undefined, 'send', 'receive'] as const;
 const NO_ROW = -1;
+
+/** What the list says about a row, apart from its event. */
+interface Listing {
+  readonly line: number;
+  readonly end: End | undefined;
+  readonly details: string;
+  /** Orders rows with equal times. */
+  readonly fineTime: number;
+}
 
 /** The rows of a plain trace. A row is an event, or the second end of an earlier one. */
 export class Timeline {
   readonly receipts = new Receipts();
   size = 0;
+  /** Some record gave several rows, which have one position so far. */
+  hasSharedPositions = false;
   readonly #hasPositions: boolean;
   #cells = new Float64Array(64 * WIDTH);
   readonly #domains: (string | undefined)[] = [];
@@ -61,11 +72,12 @@ export class Timeline {
   }
 
   /** Returns false if the row is the second end of an earlier event. */
-  add(event: TraceEvent, line: number, end: End | undefined, details: string): boolean {
+  add(event: TraceEvent, { line, end, details, fineTime }: Listing): boolean {
     const row = this.size++;
     const partner = end === undefined ? undefined : this.receipts.add(event, { row, end, details });
     if (this.size * WIDTH > this.#cells.length) this.#grow();
     this.#cells[row * WIDTH + TIME] = event.time ?? NaN;
+    this.#cells[row * WIDTH + FINE_TIME] = fineTime;
     this.#cells[row * WIDTH + SEQ] = event.seq;
     this.#cells[row * WIDTH + END] = ENDS.indexOf(end);
     this.#cells[row * WIDTH + PARTNER] = partner ?? NO_ROW;
@@ -79,11 +91,11 @@ export class Timeline {
   /** Undefined if the events are final as they were read. `mayArrive`: the trace is still being written. */
   arrange(findings: Findings, mayArrive: boolean): Arrangement | undefined {
     const earlierLine = this.#hasAllTimes && !this.#hasPositions ? this.#earlierLine : undefined;
-    if (earlierLine === undefined && this.receipts.pairCount === 0) return undefined;
+    if (earlierLine === undefined && this.receipts.pairCount === 0 && !this.hasSharedPositions) return undefined;
     if (earlierLine !== undefined) findings.add(sortedByTime(earlierLine));
     for (const sends of mayArrive ? [] : this.receipts.repeatedSends()) this.#loseEarliest(sends);
     const rows = Array.from({ length: this.size }, (_, row) => row);
-    if (earlierLine !== undefined) this.#renumberByTime(rows);
+    this.#renumber(rows, earlierLine);
     const firsts = rows.filter((row) => this.#cell(row, PARTNER) === NO_ROW || this.#cell(row, PARTNER) > row);
     this.#moveSendsForward();
     const sentAt = Float64Array.from(firsts, (row) => this.#cell(this.#endsOf(row)[0], SEQ));
@@ -156,14 +168,21 @@ export class Timeline {
   }
 
   /** A list with the newest event first is reversed, so that events with one time get their order too. */
-  #renumberByTime(rows: readonly number[]): void {
-    const byTime = (a: number, b: number): number => this.#cell(a, TIME) - this.#cell(b, TIME);
-    const sorted = this.#hasLaterTime ? rows.toSorted(byTime) : rows.toReversed();
+  #renumber(rows: readonly number[], earlierLine: number | undefined): void {
+    if (earlierLine === undefined && !this.hasSharedPositions) return;
+    const byPosition = (a: number, b: number): number => this.#cell(a, SEQ) - this.#cell(b, SEQ);
+    const byTime = (a: number, b: number): number => (this.#hasLaterTime ? this.#compareTimes(a, b) : byPosition(b, a));
+    const sorted = rows.toSorted(earlierLine === undefined ? byPosition : byTime);
     sorted.forEach((row, rank) => (this.#cells[row * WIDTH + SEQ] = rank + 1));
   }
 
+  #compareTimes(one: number, other: number): number {
+    const step = this.#cell(one, TIME) - this.#cell(other, TIME);
+    return step === 0 ? this.#cell(one, FINE_TIME) - this.#cell(other, FINE_TIME) : step;
+  }
+
   #noteTime(row: number, line: number): void {
-    const step = this.#cell(row, TIME) - this.#cell(Math.max(0, row - 1), TIME);
+    const step = this.#compareTimes(row, Math.max(0, row - 1));
     this.#hasAllTimes &&= !Number.isNaN(step);
     this.#hasLaterTime ||= step > 0;
     if (step < 0) this.#earlierLine ??= line;

@@ -8,6 +8,7 @@ import { foldField } from './fields.ts';
 import { numberOfTime, textAt, textFor, type Column, type Layout, type Row } from './layout.ts';
 import { dayOf, formatsOf, localTimeOf, type LocalTime } from './local-times.ts';
 import { quoted } from './messages.ts';
+import { isPacketList } from './packet-texts.ts';
 
 /** The field that says when each event happened. */
 export interface TimeField {
@@ -41,11 +42,15 @@ export function timeFieldOf(rows: readonly Row[], mapped: readonly MappedField[]
   const dates = texts
     .filter((text) => Number.isNaN(numberOfTime(text)))
     .flatMap((text) => localTimeOf(text)?.date ?? []);
-  // Wireshark numbers its packets in "No.", and counts seconds.
-  const unit = layouts.some(({ names }) => names.includes('No.')) ? 's' : 'ms';
+  // Wireshark counts seconds.
+  const unit = layouts.some(({ names }) => names.includes('No.') || isPacketList(names)) ? 's' : 'ms';
   const distinct = [...new Set(dates)].filter(Boolean);
   return { name: field.name, unit, dates: distinct, formats: formatsOf(distinct) };
 }
+
+/** Whether a value is a date or a time of day. A MAC address is neither. */
+export const isTime = (value: string): boolean =>
+  localTimeOf(value) !== undefined && value.length > 7 ? !/^[\da-f:]{17}$/i.test(value) : numberOfTime(value) > 1e9;
 
 /** The signs of a field with times, the strongest first. */
 const TIME_TESTS: readonly ((field: Column) => boolean)[] = [

@@ -2,10 +2,11 @@
 import { getOrCompute } from '../../base/collections/index.ts';
 import type { JsonObject } from '../validate-record.ts';
 import { Converter } from './convert.ts';
-import { isEvent, namesEventFields } from './detect.ts';
+import { isEvent } from './detect.ts';
+import { namesEventFields } from './event-signs.ts';
 import { celName, compileFields, readsField, valueField, type FieldMap, type MappedField } from './field-map.ts';
 import { candidatesFor, foldField, lastPartOf, type Role } from './fields.ts';
-import { isFilteredOut, RowReader, textFor, textNamed, type Layout, type Row } from './layout.ts';
+import { isFilteredOut, RowReader, textNamed, type Layout, type Row } from './layout.ts';
 import { PREFIX_FIELDS } from './log-lines.ts';
 import { missingRoles, quoted } from './messages.ts';
 import { readingOf, type Reading } from './reading.ts';
@@ -71,14 +72,14 @@ const isBehindText = (row: Row, mapped: readonly MappedField[]): boolean =>
 
 function sorterOf(routed: readonly Row[], reading: Reading): Trial['sort'] {
   const { mapped } = reading;
-  const mayBeMessage = messageSigns(routed, mapped);
+  const mayBeMessage = messageSigns(routed, reading);
   return (row, converter) => {
     if (row.failure !== undefined) return { kind: 'unread', why: row.failure };
     if (isFilteredOut(row, mapped)) return OTHER;
     const missing = converter.missingIn(row);
     if (missing.length > 0) return mayBeMessage(row) ? { kind: 'unread', why: lackOf(missing, row) } : OTHER;
     if (isBehindText(row, mapped))
-      return { kind: 'unread', why: `its JSON follows the text ${quoted(textNamed(PREFIX_FIELDS.text, row))}` };
+      return { kind: 'unread', why: `its record follows the text ${quoted(textNamed(PREFIX_FIELDS.text, row))}` };
     return MESSAGE;
   };
 }
@@ -91,17 +92,22 @@ export const lackOf = (missing: readonly Role[], { layout }: Row): string =>
   );
 
 /** Whether a record that lacks a role has something that only messages have. */
-function messageSigns(routed: readonly Row[], mapped: readonly MappedField[]): (row: Row) => boolean {
+function messageSigns(routed: readonly Row[], { mapped, constants }: Reading): (row: Row) => boolean {
   const ends = endNamesOf(routed, mapped);
   const byLayout = new WeakMap<Layout, boolean>();
   const hasSign = (layout: Layout): boolean =>
     layout.placeOf('filter') >= 0 ||
     layout.fields.some(({ name }) => ends.has(celName(name))) ||
     hasEndsElsewhere(layout);
+  // Every line of a logger has its `name`.
+  const textOf = ({ layout: { fields, candidatesFor: named }, texts: all }: Row): string | undefined => {
+    const own = fields.filter(({ name, folded }) => folded !== 'name' || !constants.has(name));
+    return all[named('text', own)[0]?.at ?? -1];
+  };
   let texts: ReadonlySet<string | undefined> | undefined;
   return (row) => {
-    texts ??= new Set(routed.flatMap((one) => textFor('text', one) ?? []));
-    return getOrCompute(byLayout, row.layout, () => hasSign(row.layout)) || texts.has(textFor('text', row));
+    texts ??= new Set(routed.flatMap((one) => textOf(one) ?? []));
+    return getOrCompute(byLayout, row.layout, () => hasSign(row.layout)) || texts.has(textOf(row));
   };
 }
 

@@ -103,7 +103,7 @@ function joinByTime(rows: Rows, parts: readonly Log[], tiedTimes: Set<number>): 
     all.set(part.rows, start);
     start += part.rows.length;
   }
-  const sorted = Int32Array.from(Array.from(all).sort((one, other) => rows.timeAt(one) - rows.timeAt(other)));
+  const sorted = Int32Array.from(Array.from(all).sort((one, other) => rows.compareTimes(one, other)));
   for (const [first, end] of tiesIn(rows, sorted)) {
     const queues = groupsOf([...sorted.subarray(first, end)], (row) => partOf[row]);
     if (queues.length === 1) continue;
@@ -117,7 +117,7 @@ function joinByTime(rows: Rows, parts: readonly Log[], tiedTimes: Set<number>): 
 function* tiesIn(rows: Rows, sorted: Int32Array): Generator<readonly [first: number, end: number]> {
   let first = 0;
   for (let end = 1; end <= sorted.length; end++) {
-    if (end < sorted.length && rows.timeAt(cell(sorted, end)) === rows.timeAt(cell(sorted, first))) continue;
+    if (end < sorted.length && rows.compareTimes(cell(sorted, end), cell(sorted, first)) === 0) continue;
     if (end - first > 1) yield [first, end];
     first = end;
   }

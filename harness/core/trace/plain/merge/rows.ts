@@ -29,6 +29,8 @@ export interface RowOrigin {
   readonly domain: string | undefined;
   /** Its `seq` was recorded, and is not just its place in the file. */
   readonly isNumbered: boolean;
+  /** Orders rows with equal times. */
+  readonly fineTime?: number;
 }
 
 /** Stands for a row that does not exist. */
@@ -49,6 +51,7 @@ export class Rows {
   /** Three times the number of the route, plus that of the end. */
   readonly #kinds = new NumberList(Uint32Array);
   readonly #times = new NumberList(Float64Array);
+  readonly #fineTimes = new NumberList(Float64Array);
   readonly #seqs = new NumberList(Float64Array);
   readonly #lines = new NumberList(Uint32Array);
   /** Each file with its first row. */
@@ -56,11 +59,12 @@ export class Rows {
   readonly #channels = new Map<string, Map<string, Map<string, number>>>();
 
   add(event: TraceEvent, origin: RowOrigin): void {
-    const { file, line, end, isNumbered } = origin;
+    const { file, line, end, isNumbered, fineTime = 0 } = origin;
     if (this.#files.at(-1)?.file !== file) this.#files.push({ file, first: this.size });
     this.#partOf(origin).rows.push(this.size++);
     this.#kinds.push(ENDS.length * this.#routeNumberOf(event) + ENDS.indexOf(end));
     this.#times.push(event.time ?? NaN);
+    this.#fineTimes.push(fineTime);
     this.#lines.push(line);
     this.fields.add(end === undefined ? undefined : event);
     this.areNumbered &&= isNumbered;
@@ -83,6 +87,12 @@ export class Rows {
   /** NaN if the row has no time. */
   timeAt(row: number): number {
     return this.#times.at(row);
+  }
+
+  /** Negative if the first row is earlier. */
+  compareTimes(one: number, other: number): number {
+    const step = this.timeAt(one) - this.timeAt(other);
+    return step === 0 ? this.#fineTimes.at(one) - this.#fineTimes.at(other) : step;
   }
 
   /** Only if all rows `areNumbered`. */

@@ -1,0 +1,66 @@
+/** Gives the converted records of one log the names that the diagrams have for them. A packet may be several events. */
+import { foldValueName } from '../../../contract/index.ts';
+import { drawnNamesOf, type DrawnNames } from '../../drawn-names.ts';
+import type { Finding } from '../../findings.ts';
+import type { RecordOptions } from '../../take-records.ts';
+import type { TraceEvent } from '../../types.ts';
+import type { Converter } from '../convert.ts';
+import type { Decision } from '../decide.ts';
+import { textNamed, type Row } from '../layout.ts';
+import { quoted } from '../messages.ts';
+import { RpcCalls } from './json-rpc.ts';
+import { messagesOfPacket } from './packets.ts';
+
+/** Finds the messages in each record. */
+export class MessageFinder {
+  readonly #converter: Converter;
+  readonly #drawn: DrawnNames;
+  readonly #calls: RpcCalls;
+  readonly #isOfControlPlane: boolean;
+  /** A log that has `cancel order` itself means another message by `cancel`. */
+  readonly #ownTexts: ReadonlySet<string>;
+  /** By drawn label: the text that it was taken for. */
+  readonly #assumed = new Map<string, string>();
+
+  constructor(converter: Converter, { reading, firstTexts }: Decision, { contracts }: RecordOptions) {
+    this.#converter = converter;
+    this.#drawn = drawnNamesOf(contracts);
+    this.#calls = new RpcCalls(this.#drawn);
+    this.#isOfControlPlane = reading.isOfControlPlane;
+    this.#ownTexts = new Set([...firstTexts].map(foldValueName));
+  }
+
+  messagesOf(event: TraceEvent, row: Row): readonly TraceEvent[] {
+    const form = this.#converter.formOf(row);
+    switch (form.kind) {
+      case 'packet':
+        return messagesOfPacket(event, textNamed(form.protocol, row), this.#drawn);
+      case 'rpc':
+        return [this.#calls.read(event, row, form.path)];
+      case 'text':
+        return [this.#isOfControlPlane ? event : this.#withField(event)];
+    }
+  }
+
+  /** Why the log cannot pass. */
+  doubts(): readonly string[] {
+    return this.#calls.doubts();
+  }
+
+  /** Says which labels were read as a text and a field. */
+  findings(): readonly Finding[] {
+    return [...this.#assumed].map(([label, text]) => ({
+      code: 'TRC120',
+      severity: 'info',
+      message: `${quoted(text)} is read as ${quoted(label)} where the event has that field`,
+      hint: 'to compare the value of the field, draw it as an argument',
+    }));
+  }
+
+  #withField(event: TraceEvent): TraceEvent {
+    const label = this.#drawn.withField(event);
+    if (label === undefined || this.#ownTexts.has(foldValueName(label))) return event;
+    this.#assumed.set(label, event.label);
+    return { ...event, label };
+  }
+}
