@@ -70,10 +70,15 @@ const STEPS_MAX = 20_000;
 
 const newBranch = (): Branch => ({ steps: new Map(), latest: undefined, layout: undefined });
 
+/** Each record's time is read twice: to find its layout, and to order it. */
+let latestTime = { text: '', number: 0 };
+
 /** The number that a time stands for, in its own unit. NaN if the text is no time. */
 export function numberOfTime(text: string): number {
+  if (text === latestTime.text) return latestTime.number;
   const number = Number(text);
-  return Number.isNaN(number) ? (parseIsoTime(text) ?? NaN) : number;
+  latestTime = { text, number: Number.isNaN(number) ? (parseIsoTime(text) ?? NaN) : number };
+  return latestTime.number;
 }
 
 /** Flattens events into rows. */
