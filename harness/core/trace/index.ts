@@ -7,6 +7,7 @@ export { readTraceTexts, type TraceText } from './read-logs.ts';
 export type { TraceLimits, TraceReader, TraceReadOptions } from './read-trace.ts';
 export {
   FIELD_KEYS,
+  hasEventLine,
   hashOfAttributes,
   hasSeveralLogs,
   HEAD_CHARS,
@@ -23,9 +24,9 @@ export {
   type DrawnAs,
   type FieldMap,
 } from './plain/index.ts';
-export { FIELDS_MARK, RECORDED_TEXT } from './added-attributes.ts';
+export { FIELDS_MARK, RECORDED_TEXT, RPC_ERROR } from './added-attributes.ts';
 export { TOLERANCES } from './tolerances.ts';
-export type { TimeUnit } from './time-units.ts';
+export { parseIsoTime, type TimeUnit } from './time-units.ts';
 export { createRecorder, toNdjson } from './recorder.ts';
 export type { MessageDraft, Recorder, ReplyDraft } from './recorder.ts';
 export { traceEventSchema } from './schema.ts';
@@ -46,4 +47,4 @@ export { linearise } from './linearise.ts';
 export type { Block, ExitOutline, FileOutline, FunctionOutline, Outlines, SiteOutline } from './outline.ts';
 export { eventPlace } from '../base/text/index.ts';
 export { withMessagesInFlight } from './plain/undelivered.ts';
-export { KIND_WORDS } from './normalize-record.ts';
+export { KIND_WORDS, quoteLargeIntegers } from './normalize-record.ts';
