@@ -6,7 +6,16 @@ import { readShorthand } from '../testing/index.ts';
 /** An example without a diagram uses the one before it. */
 const EXAMPLE = /```mermaid\n([^`]*)```|(?:```yaml\n([^`]*)```\n\n)?```trace\n([^`]*)```/g;
 
-const EXECUTED_PAGES = ['semantics', 'instances', 'outcomes', 'exceptions', 'binding-examples', 'replicas', 'values'];
+const EXECUTED_PAGES = [
+  'semantics',
+  'instances',
+  'outcomes',
+  'exceptions',
+  'binding-examples',
+  'nodes',
+  'replicas',
+  'values',
+];
 
 const read = (name: string) => readFileSync(`docs/reference/${name}.md`, 'utf8');
 

@@ -66,5 +66,5 @@ function sectionsOf(entries: readonly RoleEntry[], kept: readonly string[]): str
 
 function lineOf({ participant, value }: RoleEntry): string {
   const names = typeof value === 'string' ? scalar(value) : `[${value.map(scalar).join(', ')}]`;
-  return `  ${scalar(participant)}: ${names} ${comment('has the drawn messages')}`;
+  return `  ${scalar(participant)}: ${names} ${comment('found by its messages')}`;
 }

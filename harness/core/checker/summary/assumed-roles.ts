@@ -53,7 +53,7 @@ function describe(contract: Contract, roles: Roles, doubt: RoleDoubt): string {
     case 'tied':
       return `another participant has the same messages as ${label}, so their nodes may be swapped; if they are not, ${advice}`;
     case 'silent':
-      return `${doubt.node} has no drawn message, so it may not be a member of ${label}; if it is, ${advice}, and otherwise list the members under \`groups\``;
+      return `${doubt.node} has no message with a drawn text, so it may not be a member of ${label}; if it is, ${advice}, and otherwise list the members under \`groups\``;
     case 'unplayed': {
       const proposed = roles.found.find(({ lifeline }) => lifeline === doubt.lifeline);
       return proposed === undefined

@@ -135,8 +135,9 @@ function unreadLoops(contract: Contract): string[] {
 
 /** `Node3` in the trace, beside the participants `Node1` and `Node2`, if it exchanges a message with any participant. */
 function undrawnNodes({ contract, trace }: Findings): string[] {
+  const assumed = (contract.roles?.found ?? []).map(({ lifeline }) => lifeline);
   const numbered = contract.lifelines
-    .filter(({ members }) => members === undefined)
+    .filter(({ members }, index) => members === undefined && !assumed.includes(index))
     .flatMap(({ label, traced }) => traced.map(({ name }) => ({ label, stem: stemOf(name) })));
   if (numbered.every(({ stem }) => stem === undefined)) return [];
   const drawn = drawnNames(contract);

@@ -299,12 +299,21 @@ export class Converter {
   /** A constant of the logger, or a word such as `send`, is the text only if the event has no other. */
   #textsOf({ fields, candidatesFor }: Pick<Layout, 'fields' | 'candidatesFor'>): readonly Column[] {
     const { constants, hasBothEnds, typeName } = this.#reading;
-    const possible = fields.filter((field) => !isKind(field) || field.name === typeName);
+    const possible = fields.filter(
+      (field) => !isKind(field) || field.name === typeName || this.#isDrawnType(field, fields),
+    );
     const isEnd = ({ folded, value }: Column): boolean =>
       hasBothEnds && hasRole(folded, 'kind') && endIn(value) !== undefined;
     const varying = possible.filter((field) => constants.get(field.name) !== field.value && !isEnd(field));
     const texts = candidatesFor('text', varying);
     return texts.length > 0 ? texts : candidatesFor('text', possible);
+  }
+
+  /** For a drawn `response(id)`, the text of `{ type: 'response', id, result }` is its type. */
+  #isDrawnType({ value, folded }: Column, fields: readonly Column[]): boolean {
+    if (!hasRole(folded, 'text')) return false;
+    for (const { name } of fields) this.interpreted.add(name);
+    return fields.some(({ name }) => this.#drawn.isArgumentOf(value, name));
   }
 
   /** The Kubernetes vocabulary and JSON-RPC tell a message by other fields than its text. */

@@ -29,7 +29,7 @@ export function doubtAbout(
     ...tied.map(({ lifeline }) => ({ kind: 'tied' as const, lifeline })),
     ...assumed.flatMap(({ lifeline, nodes }) =>
       nodes
-        .filter((node) => !playing.has(node) && !hasCloseFamily(node))
+        .filter((node) => !playing.has(node) && !(hasCloseFamily(node) && casting.players.has(lifeline)))
         .map((node) => ({ kind: 'silent' as const, lifeline, node })),
     ),
   ];

@@ -6,7 +6,7 @@ import type { Contract, Lifeline, Role, Roles } from '../../../contract/index.ts
 import type { SourcedEvent } from '../../../trace/index.ts';
 import { candidatesAmong, REASONS, type KnownNodes } from './candidates.ts';
 import { doubtAbout, firstMessagesOf } from './doubts.ts';
-import { withFamilies, withPeers } from './families.ts';
+import { unaskedGroups, withFamilies, withPeers } from './families.ts';
 import { isTemporary } from './node-names.ts';
 import { castPlayers, type Player } from './players.ts';
 import { routesIn } from './routes.ts';
@@ -20,9 +20,11 @@ export function findRoles(contract: Contract, known: KnownNodes, events: readonl
   if (absent.length === 0) return NO_ROLES;
   const candidates = candidatesAmong(contract, known, absent);
   if (candidates.every(({ reasons }) => reasons.size === 0)) return NO_ROLES;
-  const casting = castPlayers(candidates, routesIn(contract, events));
+  const routes = routesIn(contract, events);
+  const casting = castPlayers(candidates, routes);
   const played = absent.flatMap((lifeline) => rolesOf(contract, lifeline, casting.players.get(lifeline) ?? []));
-  const found = withFamilies(contract, played, candidates);
+  const unasked = unaskedGroups(contract, played, candidates, routes);
+  const found = withFamilies(contract, [...played, ...unasked], candidates);
   return { found: withPeers(found), nodes: [...known.keys()], doubt: doubtAbout(contract, found, casting, absent) };
 }
 

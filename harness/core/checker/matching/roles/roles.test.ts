@@ -42,6 +42,7 @@ test.each(NAMINGS)('a majority is counted among %s, and the printed binding keep
 table('a group has its whole family', QUORUM, [
   ['violates', 'a node is never asked', `node4>node1 hello; ${filing('clerk node1 node2 node3', 2)}`],
   ['violates', 'nor is an address', `:7004>:7001 hello; ${filing('clerk :7001 :7002 :7003', 2)}`],
+  ['inconclusive', 'no node is asked', `n1>n2 beat; n1>n3 beat; ${filing('clerk n1', 0)}`],
   ['noted', 'a distant port is no member', `:7001>:53 query; ${filing('clerk :7001 :7002 :7003', 2)}`],
   ['inconclusive', 'a host may be one', `10.0.0.4>desk hello; ${filing('clerk desk 10.0.0.2 10.0.0.3', 2)}`],
   ['noted', 'a monitor is none', `vault-monitor>desk hello; ${filing('clerk desk vault-a vault-b', 2)}`],
@@ -144,3 +145,8 @@ test.each([
 ])('%s and %s are a family without %s', (one, other, stranger) => {
   expect([other, stranger].map((name) => familyOf(name) === familyOf(one))).toEqual([true, false]);
 });
+
+table('the drawn type of a reply is a word for its kind', 'Owner->>Peer: store(rid); Peer-->>Owner: response(rid)', [
+  ['violates', 'it has another ID', 'begin; n1>n2 store rid=1; n2>n1 response rid=2 result=true'],
+  ['noted', 'it has the same', 'begin; n1>n2 store rid=1; n2>n1 response rid=1 result=true'],
+]);
