@@ -1,10 +1,13 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { runProgram } from '../cli/index.ts';
 import { captureIo } from './capture-io.ts';
 
 interface Case {
+  /** A command that runs first, and may write files. */
+  readonly before?: readonly string[];
   readonly args: readonly string[];
   readonly exit: number | readonly number[];
   readonly says?: string;
@@ -16,16 +19,39 @@ interface Case {
  */
 export function testCases(cases: string): void {
   test.each(readdirSync(cases))('%s gets its correct result', async (name) => {
-    const folder = join(cases, name);
-    const { args, exit, says = '' } = JSON.parse(readFileSync(join(folder, 'case.json'), 'utf8')) as Case;
-    const io = captureIo();
-    const paths = args.map((arg) =>
-      arg.replace(/[^=]+$/, (file) => (existsSync(join(folder, file)) ? join(folder, file) : file)),
-    );
-    const code = await runProgram(io, paths, '0.0.0');
-    // The name of the case must not satisfy the pattern.
-    const output = (io.printed() + io.complained()).replaceAll(folder, '.');
+    const { before, args, exit, says = '' } = caseIn(join(cases, name));
+    const { code, output } = await (before === undefined
+      ? runIn(join(cases, name), args)
+      : inCopyOf(join(cases, name), async (copy) => {
+          await runIn(copy, before);
+          return runIn(copy, args);
+        }));
     expect(`exit ${code}\n${output}`).toMatch(new RegExp(`^exit [${[exit].flat().join('')}]`));
     expect(output).toMatch(new RegExp(says));
   });
+}
+
+/** Reads a folder's case.json. */
+export const caseIn = (folder: string): Case => JSON.parse(readFileSync(join(folder, 'case.json'), 'utf8')) as Case;
+
+/** Runs the CLI in this process, with the arguments that name files of this folder as paths. */
+export async function runIn(folder: string, args: readonly string[]): Promise<{ code: number; output: string }> {
+  const io = captureIo();
+  const paths = args.map((arg) =>
+    arg.replace(/[^=]+$/, (file) => (existsSync(join(folder, file)) ? join(folder, file) : file)),
+  );
+  const code = await runProgram(io, paths, '0.0.0');
+  // The name of the case must not satisfy a pattern.
+  return { code, output: (io.printed() + io.complained()).replaceAll(folder, '.') };
+}
+
+/** Gives a test a temporary copy of a folder. */
+export async function inCopyOf<Result>(folder: string, use: (copy: string) => Promise<Result>): Promise<Result> {
+  const copy = mkdtempSync(join(tmpdir(), 'asdrawn-case-'));
+  try {
+    cpSync(folder, copy, { recursive: true });
+    return await use(copy);
+  } finally {
+    rmSync(copy, { recursive: true });
+  }
 }

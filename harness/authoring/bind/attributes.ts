@@ -31,3 +31,8 @@ export function nameFor(key: string): string {
   const last = stripped.split('.').at(-1) ?? '';
   return /^[A-Za-z_][\w-]*$/u.test(last) ? last : 'instance';
 }
+
+/** Whether an attribute describes single messages, and so joins none: it is their text, or like a packet's number. */
+export const isOfOneMessage = (key: string, events: readonly TraceEvent[]): boolean =>
+  events.every(({ attributes, label }) => attributes?.[key] === label) ||
+  new Set(events.flatMap(({ attributes }) => attributes?.[key] ?? [])).size === events.length;

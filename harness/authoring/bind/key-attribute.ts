@@ -2,7 +2,7 @@
 import { getOrCompute } from '../../core/base/collections/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import { groupEvents } from './align/call-tree.ts';
-import { isNamingKey, isTransport } from './attributes.ts';
+import { isNamingKey, isOfOneMessage, isTransport } from './attributes.ts';
 
 /** The minimum ratio of distinct values to events, averaged over groups, for an attribute to be the instance key. */
 const ONCE_PER_VALUE = 0.45;
@@ -54,7 +54,9 @@ function factsOf(trace: Trace): KeyFacts[] {
     const all = groups.flatMap((group) => group.values);
     const values = new Set(all).size;
     const share = groups.reduce((sum, group) => sum + group.values.length / group.size, 0) / groups.length;
-    return values < 2 ? [] : { key, values, share, spread: all.length / values, reach: groups.length };
+    return values < 2 || isOfOneMessage(key, events)
+      ? []
+      : { key, values, share, spread: all.length / values, reach: groups.length };
   });
 }
 

@@ -21,7 +21,8 @@ export function withRoles(task: Task, searched: Inferred): Inferred {
     hasDroppedArrows: false,
   });
   if (bare === undefined || bare.matched.size < bound.matched.size) return bound;
-  return bound.contract.key.length > 0 && qualityOf(bound) >= qualityOf(bare) ? bound : bare;
+  const separatesRuns = bound.contract.key.length > 0 && bound.sample.conforming > 0;
+  return separatesRuns && qualityOf(bound) >= qualityOf(bare) ? bound : bare;
 }
 
 /** The section `participants`, and the lines in it. It is a comment if it has no entries. */

@@ -32,7 +32,11 @@ function turnsOf(events: readonly TraceEvent[]): number[] {
   let openings: TraceEvent[] = [];
   let turn = 0;
   return events.map((event) => {
-    if (event.label !== events[0]?.label || event.kind === 'reply') return turn;
+    if (event.kind === 'reply') return turn;
+    if (event.label !== events[0]?.label) {
+      openings = [];
+      return turn;
+    }
     const isForwarded = openings.some(({ from, to }) => [from, to].includes(event.from));
     const isToNewNode = openings.every(({ from, to }) => ![from, to].includes(event.to));
     if (!isForwarded || !isToNewNode) {

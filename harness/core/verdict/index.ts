@@ -42,3 +42,4 @@ export {
   withArrows,
   withStatus,
 } from './checked-calls.ts';
+export { ASSUMED_ROLES } from './assumed-roles.ts';

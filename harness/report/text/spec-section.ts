@@ -2,6 +2,7 @@
 import { displayWidth, printable } from '../../core/base/diagnostics/index.ts';
 import { counted, firstOf } from '../../core/base/text/index.ts';
 import {
+  ASSUMED_ROLES,
   unconsumedArrows,
   type ArrowVerdict,
   type InstanceVerdict,
@@ -178,14 +179,15 @@ function noteLines(spec: SpecVerdict, context: TextContext): readonly string[] {
   // The background of recorded calls has the guesses, which may explain a failure.
   const remarks = spec.isOfCalls === true ? spec.remarks : foregroundOf(spec);
   const unchecked = uncheckedLines(withoutPlainlyUnseen(spec)).map(printable);
+  const assumed = remarks.filter((remark) => remark.startsWith(ASSUMED_ROLES));
   const notes = omissions.take(
-    [...remarks.map(noteLine), ...unchecked, ...textLine(spec, context)],
+    [...remarks.filter((remark) => !assumed.includes(remark)).map(noteLine), ...unchecked, ...textLine(spec, context)],
     detail.notes,
     'note',
   );
   omissions.add(notedArrows(spec).length, 'note');
   omissions.add(unseen.length, 'path never taken', 'paths never taken');
-  return notes;
+  return [...assumed.map(noteLine), ...notes];
 }
 
 function gateNotes(spec: SpecVerdict, context: TextContext): readonly string[] {

@@ -1,6 +1,6 @@
 import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { MASK } from '../../../core/base/secrets/index.ts';
-import { expressionFor, isNamingKey, isTransport, nameFor } from '../attributes.ts';
+import { expressionFor, isNamingKey, isOfOneMessage, isTransport, nameFor } from '../attributes.ts';
 import type { CallNode, CallTree } from './call-tree.ts';
 import type { Mapping } from './problem.ts';
 
@@ -46,6 +46,7 @@ export function instanceKeys(tree: CallTree, { choices }: Mapping): readonly Ins
   const parameters = groupsOf(slots)
     // If there are trace IDs, a parameter is worth trying only if it links requests to several entry points.
     .filter((group) => !hasTraceIds || reach(group) > 1)
+    .filter((group) => !group.some(({ place }) => isOfOneMessage(String(place), tree.events)))
     .slice(0, PARAMETERS_TRIED)
     .map((group) => parameterOf(tree, group));
   return hasTraceIds ? [{ kind: 'traceId' }, ...parameters] : [...parameters, { kind: 'none' }];

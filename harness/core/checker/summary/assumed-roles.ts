@@ -1,6 +1,6 @@
 /** Says which nodes were assumed to be which participants, and withdraws a verdict that rests on a doubtful assumption. */
 import type { Contract, RoleDoubt, Roles } from '../../contract/index.ts';
-import { withoutViolations, type Finding, type InstanceVerdict } from '../../verdict/index.ts';
+import { ASSUMED_ROLES, withoutViolations, type Finding, type InstanceVerdict } from '../../verdict/index.ts';
 import { entryLines, roleEntries } from '../matching/roles/index.ts';
 import { lifelineAt } from '../monitor/members/layout.ts';
 import { firstOf, NAMED_MAX } from './arrow-names.ts';
@@ -17,7 +17,7 @@ export function assumedRoleNotes(contract: Contract): string[] {
   });
   // A binding would make a message to the wrong node pass.
   const advice = doubtOfRoles(contract) ? [] : [`to confirm that, ${adviceFor(contract, { ...roles, found })}`];
-  return [`assumed from their messages: ${[...claims, ...advice].join('; ')}`];
+  return [`${ASSUMED_ROLES}: ${[...claims, ...advice].join('; ')}`];
 }
 
 function adviceFor(contract: Contract, { found, nodes }: Roles): string {

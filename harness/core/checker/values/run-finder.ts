@@ -88,6 +88,8 @@ class RunFinder {
   readonly #served: ServedRuns;
   readonly #issued: IssuedValues;
   readonly #strays: Stray[] = [];
+  /** The runs whose key another operation has used since their end. */
+  readonly #superseded = new Set<Run>();
   readonly #placed = new Set<number>();
   #secretCount = 0;
   readonly #byId = new Map<string | undefined, Run>();
@@ -117,9 +119,9 @@ class RunFinder {
       const run = subject.candidates.serving.length > 0 ? undefined : this.#runOf(subject);
       if (run !== undefined && run !== this.#table.runs.at(-1)) this.#noteOlder(subject);
       places.push(run && this.#join(run, subject));
+      this.#noteUndrawn(subject, run);
       if (run !== undefined) continue;
       if (subject.messages.length > 0) later.push(at);
-      else this.#issued.leaveOut(subject);
       for (const route of this.#undrawnCallOf(subject)) undrawnCounts.set(route, (undrawnCounts.get(route) ?? 0) + 1);
     }
     for (const at of later) places[at] = this.#placeLater(this.#subjectAt(at));
@@ -232,10 +234,20 @@ class RunFinder {
     return 'unknown';
   }
 
-  /** After a run has ended, another node may pass its key on to the same group. That is no copy of the run's fan-out. */
-  #isOtherNodesFanOut(run: Run, subject: Subject): boolean {
-    const isFannedOut = (message: number): boolean => scopeOf(this.#contract, message).length > 0;
-    return run.end < subject.at && subject.messages.every(isFannedOut) && !this.#hasNodes(run, subject);
+  /** After `set(key)` has ended, an undrawn `get(key)` on the same route begins another operation. */
+  #noteUndrawn(subject: Subject, run: Run | undefined): void {
+    if (subject.messages.length > 0) return;
+    this.#issued.leaveOut(subject);
+    if (run === undefined || run.end > subject.at) return;
+    if (routeOf(subject.event) === routeOf(this.#events.eventAt(run.start).event)) this.#superseded.add(run);
+  }
+
+  /** After a run has ended, another node or operation may send its key to the same group. Only a counted copy may be late. */
+  #isOfOtherFanOut(run: Run, subject: Subject): boolean {
+    const scopes = run.end < subject.at ? subject.messages.map((message) => scopeOf(this.#contract, message)) : [];
+    if (scopes.length === 0 || scopes.some(({ length }) => length === 0)) return false;
+    const mayBeLate = scopes.flat().some(({ counts }) => counts.length > 0);
+    return !this.#hasNodes(run, subject) || (this.#superseded.has(run) && !mayBeLate);
   }
 
   /** An event before the start of a run is that run's only if the run has no other. */
@@ -390,7 +402,7 @@ class RunFinder {
   #join(run: Run, subject: Subject): Place {
     const { at, event, values, candidates } = subject;
     if (event.from === event.to && !this.#hasNodes(run, subject)) return 'other';
-    if (this.#isOtherNodesFanOut(run, subject)) return this.#leaveOut(subject);
+    if (this.#isOfOtherFanOut(run, subject)) return this.#leaveOut(subject);
     if (event.id !== undefined) this.#byId.set(event.id, run);
     this.#issued.add(run, subject);
     for (const { message, defines, isLast } of candidates.all) {

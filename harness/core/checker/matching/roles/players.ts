@@ -35,7 +35,8 @@ export function castPlayers(candidates: readonly Candidate[], routes: readonly R
     while (open.length > 0) {
       const [lifeline, ...tied] = bestRoles(node, open, { players, shown });
       if (lifeline === undefined) throw new Error('A node is sighted only in the roles that it may have.');
-      append(players, lifeline, { node, messages: messagesOf([...own.values()], lifeline), isTied: tied.length > 0 });
+      const isTied = open.some((one) => one.has(lifeline) && tied.some((other) => one.has(other)));
+      append(players, lifeline, { node, messages: messagesOf([...own.values()], lifeline), isTied });
       open = open.filter((one) => !one.has(lifeline));
     }
   }

@@ -129,6 +129,8 @@ table(
   'Client->>Owner: set(key); loop for each peer; Owner->>Peer: store(key, rid={put}); Peer-->>Owner: stored(rid={put}); end; Owner-->>Client: done(key)',
   [
     ['violates', 'by its owner', `${SET}; n1>n2 store key=k rid=2; n2>n1 stored rid=2`],
+    ['noted', 'during a read', `${SET}; client>n1 get key=k; n1>n2 store key=k rid=2; n2>n1 stored rid=2`],
+    ['violates', 'during a read of another key', `${SET}; client>n1 get key=z; n1>n2 store key=k rid=2`],
     ['noted', 'by another node', `${SET}; n2>n1 store key=k rid=2; n1>n2 stored rid=2`],
     ['noted', 'an unknown key is answered', `${SET}; n2>n1 store key=z rid=2; n1>n2 stored rid=2`],
     ['noted', 'an undrawn request is answered', `${SET}; n2>n1 ping rid=2; n1>n2 stored rid=2`],
@@ -146,7 +148,11 @@ test.each([
   expect([other, stranger].map((name) => familyOf(name) === familyOf(one))).toEqual([true, false]);
 });
 
-table('the drawn type of a reply is a word for its kind', 'Owner->>Peer: store(rid); Peer-->>Owner: response(rid)', [
-  ['violates', 'it has another ID', 'begin; n1>n2 store rid=1; n2>n1 response rid=2 result=true'],
-  ['noted', 'it has the same', 'begin; n1>n2 store rid=1; n2>n1 response rid=1 result=true'],
-]);
+table(
+  'the drawn type of a reply is a word for its kind',
+  'Owner->>Peer: store(rid={id}); Peer-->>Owner: response(rid={id})',
+  [
+    ['violates', 'it has another ID', 'begin; n1>n2 store rid=1; n2>n1 response rid=2 result=true'],
+    ['noted', 'it has the same', 'begin; n1>n2 store rid=1; n2>n1 response rid=1 result=true'],
+  ],
+);
