@@ -2,6 +2,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 import { caseIn, inCopyOf, runIn, testCases } from '../../harness/testing/cases.ts';
+import { writeFile } from 'node:fs/promises';
 
 const CASES = join(import.meta.dirname, 'cases');
 
@@ -21,9 +22,7 @@ describe('advice on names and fields', () => {
       lines.replaceAll('` and `', '\n').slice(1, -1),
     );
     const steps = [
-      ...bindings.map((text) => (copy: string) => {
-        writeFileSync(join(copy, 'flow.bindings.yaml'), text);
-      }),
+      ...bindings.map((text) => (copy: string) => writeFile(join(copy, 'flow.bindings.yaml'), text)),
       ...found(/asdrawn (bind .*|update .*second-service.*)/g).map(
         (line) => (copy: string) => runIn(copy, line.split(' ')),
       ),

@@ -41,3 +41,4 @@ export { scalar } from './yaml-text.ts';
 export { completeBinding, judgeTogether, type Completed, type Judged } from './checked-arrows.ts';
 export { bindScenarios, emptyBinding, type Bound } from './scenarios.ts';
 export { keyAttributesOf } from './key-attribute.ts';
+export { isNamingKey } from './attributes.ts';

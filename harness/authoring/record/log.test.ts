@@ -42,7 +42,12 @@ test('overlapping runs are drawn with the field that separates them', () => {
 });
 
 test('a message that no passing diagram has is named', () => {
-  const { diagrams, notes } = recordDiagrams(logOf('web>api buy; web>api buy; api>web sold; api>web sold'));
+  const { diagrams, notes } = recordDiagrams(logOf('web>api buy; web>api buy'));
   expect(diagrams).toEqual([]);
   expect(notes).toEqual([expect.stringContaining('cannot draw "buy"')]);
+});
+
+test('pipelined requests are not paired with replies by guess', () => {
+  const { text } = recordDiagrams(logOf('app>db parse; app>db run; db>app parsed; db>app ran')).diagrams[0]!;
+  expect(text.match(/(?<=-\)\w+: )\w+/g)).toEqual(['parse', 'run', 'parsed', 'ran']);
 });

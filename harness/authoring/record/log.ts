@@ -10,6 +10,7 @@ import { entryPointsOf, fileNamesOf, requestsOf, type EntryPoint } from './entry
 import { fanOutVersions } from './groups.ts';
 import { withInferredParents } from './inferred-parents.ts';
 import { withRoleNames } from './log-roles.ts';
+import { withCertainReplies } from './log-replies.ts';
 import { divisionsOf } from './log-runs.ts';
 import { drawnArrows, labelled, toDiagram, type Drawing } from './to-diagram.ts';
 import { CALLS_MAX, DIAGRAMS_MAX, type RecordedDiagram, type Recording, type RecordOptions } from './types.ts';
@@ -55,14 +56,14 @@ export function recordLog(sample: Sample, options: RecordOptions): Recording {
   };
 }
 
-const NO_DRAWING = 'the log passes no drawing of it; record a "traceId" on each message, or draw it by hand';
+const NO_DRAWING = 'it is in no sequence that the log passes; record a "traceId" on each message, or draw it by hand';
 
 function entriesOf(division: Trace): Entry[] {
   // Requests that cross each other look like a call and its reply, until their runs are known.
   const events = inferKinds(division.events);
-  const { trace, names: groups } = withRoleNames(withInferredParents({ ...division, events }));
-  const tree = sampleOf(trace, Infinity).tree();
-  return entryPointsOf(tree, requestsOf(tree)).map((entry) => ({ ...entry, tree, groups }));
+  const named = withRoleNames({ ...division, events });
+  const tree = sampleOf(withInferredParents(withCertainReplies(named)), Infinity).tree();
+  return entryPointsOf(tree, requestsOf(tree)).map((entry) => ({ ...entry, tree, groups: named.names }));
 }
 
 function drawPassing(entry: Entry, trace: Trace, options: RecordOptions): Drawn | undefined {
@@ -79,13 +80,11 @@ function drawingsOf(
   { tree, requests, groups }: Entry,
   { internal = false, maxCalls = CALLS_MAX }: RecordOptions,
 ): Drawing[] {
-  const isReadable = (drawing: Drawing): boolean => {
-    const texts = drawnArrows(drawing).flatMap(({ kind, text }) => (kind === 'reply' ? [] : text));
-    return texts.length <= Math.min(maxCalls, REPEATS_MAX * new Set(texts).size);
-  };
-  return [false, true]
-    .map((isPlain) => discover(tree, requests, { hasInternal: internal, namesIds: false, isFlow: false, isPlain }))
-    .map((blocks) => labelled(blocks, 'request'))
-    .filter(isReadable)
-    .flatMap((drawing) => fanOutVersions(drawing, groups));
+  // The runs are a guess, so their counts are not drawn.
+  const blocks = discover(tree, requests, { hasInternal: internal, namesIds: false, isFlow: false, isPlain: true });
+  const drawing = labelled(blocks, 'request');
+  // One arrow checks nothing.
+  if (drawnArrows(drawing).length < 2) return [];
+  const texts = drawnArrows(drawing).flatMap(({ kind, text }) => (kind === 'reply' ? [] : text));
+  return texts.length > Math.min(maxCalls, REPEATS_MAX * new Set(texts).size) ? [] : fanOutVersions(drawing, groups);
 }

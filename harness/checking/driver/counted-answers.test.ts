@@ -2,6 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import { Readable } from 'node:stream';
 import { resultOf, shortContract, shortLog, shortVerdict } from '../../testing/short-logs.ts';
 import { checkStream } from './index.ts';
+import { table } from '../../testing/log-tables.ts';
 
 /** Three peers are asked, and the first ones give these answers. */
 const round = (answers: string, rest: string): string =>
@@ -98,3 +99,16 @@ test.each([
     result,
   );
 });
+
+table(
+  'a branch for all answers without a quorum',
+  'loop for each store; Api->>Store: put; alt; Store-->>Api: saved; else; Store-->>Api: full; end; end; alt 2 sent saved; Api-)Log: done; else all answered, but no quorum; Api-)Log: retry; end',
+  [
+    [
+      'violates',
+      'one answer is open',
+      'Api>store-1 put; Api>store-2 put; store-1>Api full; Api>Log retry; store-2>Api saved',
+    ],
+    ['conforms', 'both came', 'Api>store-1 put; Api>store-2 put; store-1>Api full; store-2>Api saved; Api>Log retry'],
+  ],
+);

@@ -1,5 +1,5 @@
 /** Says which nodes were assumed to be which participants, and withdraws a verdict that rests on a doubtful assumption. */
-import type { Contract, RoleDoubt, Roles } from '../../contract/index.ts';
+import { nounOf, type Contract, type RoleDoubt, type Roles } from '../../contract/index.ts';
 import { ASSUMED_ROLES, withoutViolations, type Finding, type InstanceVerdict } from '../../verdict/index.ts';
 import { entryLines, roleEntries } from '../matching/roles/index.ts';
 import { lifelineAt } from '../monitor/members/layout.ts';
@@ -50,6 +50,8 @@ function describe(contract: Contract, roles: Roles, doubt: RoleDoubt): string {
   switch (doubt.kind) {
     case 'double':
       return `${doubt.node} has the messages of both ${label} and ${lifelineAt(contract, doubt.other).label}, so one may have gone to the wrong node; name their nodes under \`participants\` in the binding, where they may share a pattern such as node-*`;
+    case 'plural':
+      return `${label} is several nodes, but the diagram does not say how many take part; put each round of its arrows in "loop for each ${nounOf(lifelineAt(contract, doubt.lifeline))}", and add ", until a majority" or ", until 2" if not all must answer`;
     case 'tied':
       return `another participant has the same messages as ${label}, so their nodes may be swapped; if they are not, ${advice}`;
     case 'silent':

@@ -11,8 +11,7 @@ import {
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { withoutViolations, type InstanceVerdict, type Violation } from '../../verdict/index.ts';
 import { testOf } from '../matching/selectors.ts';
-import { arrowIndexOf } from '../planning/arrow-index.ts';
-import { lifelineAt, messageAt, messagesOfOperand } from '../monitor/members/layout.ts';
+import { messageAt, messagesOfOperand } from '../monitor/members/layout.ts';
 import { firstOf, messageText, NAMED_MAX } from './arrow-names.ts';
 import type { Findings } from './findings.ts';
 import { missingParticipants, participantNames } from './trace-names.ts';
@@ -120,19 +119,21 @@ type StandInFinder = (event: TraceEvent) => { readonly name: string; readonly me
 
 /** Finds the undrawn ends of an event that would make it one of these messages. An undrawn request may get a drawn reply. */
 function standInFinder(contract: Contract, lifeline: number, messages: readonly number[]): StandInFinder {
-  const arrows = arrowIndexOf(contract);
+  const names = contract.lifelines.map(({ traced }) => new Set(traced.map(({ name }) => foldName(name))));
+  const known = new Map<string, number[]>();
+  const lifelinesNamed = (name: string): number[] =>
+    getOrCompute(known, name, () => [...names.keys()].filter((index) => names[index]?.has(foldName(name))));
   const isInScope = testOf(contract.only);
   const fits = (drawn: number | null, name: string): boolean => {
-    const named = arrows.lifelinesNamed(name);
+    const named = lifelinesNamed(name);
     return drawn === null || named.includes(drawn) || (drawn === lifeline && named.length === 0);
   };
   return (event) =>
-    ENDS.filter((end) => arrows.lifelinesNamed(event[end]).length === 0 && isInScope?.(event) !== false).flatMap(
-      (end) =>
-        messagesWithText(contract, event)
-          .filter((one) => one[end] === lifeline && one.kind !== 'reply' && messages.includes(one.index))
-          .filter((one) => fits(one.from, event.from) && fits(one.to, event.to))
-          .map(({ index }) => ({ name: event[end], message: index })),
+    ENDS.filter((end) => lifelinesNamed(event[end]).length === 0 && isInScope?.(event) !== false).flatMap((end) =>
+      messagesWithText(contract, event)
+        .filter((one) => one[end] === lifeline && one.kind !== 'reply' && messages.includes(one.index))
+        .filter((one) => fits(one.from, event.from) && fits(one.to, event.to))
+        .map(({ index }) => ({ name: event[end], message: index })),
     );
 }
 

@@ -60,7 +60,9 @@ export function countsOf(
   const label = contract.fragments?.[fanOut.fragment]?.operands[fanOut.operand];
   const [own] = label === undefined ? [] : read(label, ownCount(label.text, answers));
   const branches = branchesIn(contract, below).filter((branch) => mayCount(contract, branch, fanOut, answers));
-  const counts = branches.flatMap((one) => read(one.label, branchCount(one.label, one.place, fanOut, answers)));
+  const counts = branches.flatMap((one) =>
+    read(one.label, fullCount(one, answers) ?? branchCount(one.label, one.place, fanOut, answers)),
+  );
   if (own === undefined) return [...impliedCounts(counts, branches, answers), ...counts];
   const shortfall = branches.find((branch) => isForShortfall(branch, own));
   if (shortfall === undefined) return withOwnCount(own, counts);
@@ -160,6 +162,13 @@ function ownCount(label: string, answers: Answers): Count {
     ? 'unread'
     : { ...threshold, messages: named.length > 0 ? named : answers.last, end: answers.end };
 }
+
+const ALL_ANSWERED =
+  /^all (?:\w+ ){0,2}(?:answered|replied|responded)(?:,|,? (?:but|and)) (?:no|without)\b(?!.*\bor\b)/iu;
+
+/** `all answered, but no quorum` waits for an answer of any kind from every member. */
+const fullCount = ({ label, place }: Branch, { last, end }: Answers): AnswerCount | undefined =>
+  ALL_ANSWERED.test(label.text) ? { needed: 'all', messages: last, end, branch: place } : undefined;
 
 /** `all items in stock` counts nothing, and neither does `no majority`. */
 function branchCount(

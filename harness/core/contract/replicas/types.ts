@@ -77,6 +77,8 @@ export type RoleDoubt =
   | { readonly kind: 'unplayed'; readonly lifeline: number }
   /** Another participant has the same messages. */
   | { readonly kind: 'tied'; readonly lifeline: number }
+  /** The participant is drawn as several nodes, but no fan-out says how many take part. */
+  | { readonly kind: 'plural'; readonly lifeline: number }
   /** A member has no drawn message, and only a loose likeness to the others. */
   | { readonly kind: 'silent'; readonly lifeline: number; readonly node: string };
 

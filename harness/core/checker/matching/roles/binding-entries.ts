@@ -14,10 +14,19 @@ export function roleEntry(
   { nodes, isGroup }: Pick<Role, 'nodes' | 'isGroup'>,
   all: readonly string[],
 ): RoleEntry {
-  if (!isGroup) return { section: 'participants', participant, value: nodes.length > 1 ? nodes : nodes.join() };
+  if (!isGroup) return { section: 'participants', participant, value: namesOfOne(nodes, all) };
   const pattern = patternFor(nodes, all);
   if (pattern === undefined) return { section: 'groups', participant, value: nodes };
   return { section: 'participants', participant, value: pattern };
+}
+
+/** The pods of a Deployment get other names at each start. */
+const POD_SUFFIX = /(?<=-)[\da-z]{5,10}-[\da-z]{5}$/u;
+
+function namesOfOne(names: readonly string[], all: readonly string[]): RoleEntry['value'] {
+  if (names.length > 1) return names;
+  const name = names.join();
+  return /\d/u.test(POD_SUFFIX.exec(name)?.[0] ?? '') ? (patternFor(names, all) ?? name) : name;
 }
 
 /** The entries that confirm these roles. */
@@ -40,6 +49,7 @@ function patternFor(names: readonly string[], all: readonly string[]): string | 
       name.replace(/(?<=[.:])\d+$/u, '*'),
       name.replace(/.*(?=:\d+$)/u, '*'),
       name.replace(/(?<=:\d+)\d\d$/u, '*'),
+      name.replace(POD_SUFFIX, '*'),
       patternOf(name),
     ])
     .filter((one) => isNamePattern(one) && one !== '*')

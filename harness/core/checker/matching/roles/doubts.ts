@@ -1,5 +1,12 @@
 /** Finds the reasons why the assumed roles may be wrong. */
-import type { Contract, ContractMessage, Role, RoleDoubt } from '../../../contract/index.ts';
+import {
+  isFannedOut,
+  isPlural,
+  type Contract,
+  type ContractMessage,
+  type Role,
+  type RoleDoubt,
+} from '../../../contract/index.ts';
 import { hasCloseFamily } from './node-names.ts';
 import type { Casting, Player } from './players.ts';
 
@@ -26,6 +33,9 @@ export function doubtAbout(
       assumed.map((role) => ({ ...role, nodes: namesOf(role) })),
     ),
     ...unplayed.map((lifeline) => ({ kind: 'unplayed' as const, lifeline })),
+    ...assumed
+      .filter((role) => isUncounted(contract, role))
+      .map(({ lifeline }) => ({ kind: 'plural' as const, lifeline })),
     ...tied.map(({ lifeline }) => ({ kind: 'tied' as const, lifeline })),
     ...assumed.flatMap(({ lifeline, nodes }) =>
       nodes
@@ -35,6 +45,13 @@ export function doubtAbout(
   ];
   return doubts[0];
 }
+
+/** `Backups` outside a fan-out is checked as one backup. Each node that sends the first arrow has its own runs anyway. */
+const isUncounted = (contract: Contract, { lifeline, isGroup }: Role): boolean =>
+  isGroup &&
+  lifeline !== contract.messages[0]?.from &&
+  !isFannedOut(contract, lifeline) &&
+  contract.lifelines.slice(lifeline, lifeline + 1).some(isPlural);
 
 /** The first message between a participant and another, if it has one. */
 export const firstMessagesOf = ({ messages }: Contract, lifeline: number): ContractMessage[] =>

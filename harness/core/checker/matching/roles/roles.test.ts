@@ -156,3 +156,21 @@ table(
     ['noted', 'it has the same', 'begin; n1>n2 store rid=1; n2>n1 response rid=1 result=true'],
   ],
 );
+
+table(
+  'a request and its reply have one text',
+  'Primary->>Backup: prepare; Primary->>Backup: commit; Backup-->>Primary: commit',
+  [
+    ['violates', 'the reply is missing', 'n1>n2 prepare; n1>n2 commit'],
+    ['noted', 'it comes', 'n1>n2 prepare; n1>n2 commit; n2>n1 commit'],
+  ],
+);
+
+const TWO_COPIES = 'client>n1 put; n1>n2 copy; n1>n3 copy';
+table('a singular', 'Client-)Primary: put; Primary-)Backup: copy', [['violates', 'is one node', TWO_COPIES]]);
+table('a plural', 'Client-)Primary: put; Primary-)Backups: copy', [['inconclusive', 'may be all', TWO_COPIES]]);
+
+test('the confirming line for a pod holds after a restart', async () => {
+  const { remarks } = await verdictOf(SHOP, order('buyer web-shop-7f9c6-xkcdz web-bank mail'));
+  expect(remarks.join()).toContain('Shop: "web-shop-*"');
+});

@@ -23,11 +23,10 @@ export function routesIn(contract: Contract, events: readonly SourcedEvent[]): R
   const directions = new Set(examples.map(({ from, to }) => `${from}\n${to}`));
   return examples.map((event) => {
     const { from, to } = event;
+    const messages = messagesWithText(contract, event).filter((one) => (one.from === one.to) === (from === to));
     // An undrawn request may get a drawn `ok` too, so a reply counts only if its request went elsewhere, as a broadcast does.
-    const messages = messagesWithText(contract, event)
-      .filter(({ kind }) => kind !== 'reply' || !directions.has(`${to}\n${from}`))
-      .filter((message) => (message.from === message.to) === (from === to));
-    return { from, to, messages };
+    const isMereReply = messages.every(({ kind }) => kind === 'reply') && directions.has(`${to}\n${from}`);
+    return { from, to, messages: isMereReply ? [] : messages };
   });
 }
 
