@@ -1,11 +1,10 @@
-import { foldName, messagesIn, type Contract, type ContractMessage, type Matcher } from '../../contract/index.ts';
+import { messagesIn, type Contract, type ContractMessage, type Matcher } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import { contentOf, messageContentOf, type ContentTest } from '../matching/content.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { statusFits } from '../matching/status.ts';
 import { answerableBy } from '../matching/reply-limits.ts';
-
-const NAMES_CACHED_MAX = 10_000;
+import { lifelinesNamed } from '../matching/named-lifelines.ts';
 
 /**
  * Looks up the lifelines that a name in the trace stands for, and the messages that an event matches. The lookups
@@ -16,7 +15,6 @@ export class ArrowIndex {
   /** The messages that can occur, in diagram order. */
   readonly messages: readonly ContractMessage[];
   readonly #requests: readonly { readonly message: ContractMessage; readonly content: ContentTest }[];
-  readonly #lifelines = new Map<string, readonly number[]>();
 
   constructor(contract: Contract) {
     this.contract = contract;
@@ -38,15 +36,7 @@ export class ArrowIndex {
   }
 
   lifelinesNamed(name: string): readonly number[] {
-    let found = this.#lifelines.get(name);
-    if (found === undefined) {
-      const folded = foldName(name);
-      found = this.contract.lifelines.flatMap(({ traced }, index) =>
-        traced.some((one) => foldName(one.name) === folded) ? [index] : [],
-      );
-      if (this.#lifelines.size < NAMES_CACHED_MAX) this.#lifelines.set(name, found);
-    }
-    return found;
+    return lifelinesNamed(this.contract, name);
   }
 
   /** The messages that a non-reply event matches if it goes between these participants. Null stands for any participant. */

@@ -17,6 +17,7 @@ import type { Findings } from './findings.ts';
 import { missingParticipants, participantNames } from './trace-names.ts';
 import { getOrCompute } from '../../base/collections/index.ts';
 import { entryLines, messagesWithText, roleEntry } from '../matching/roles/index.ts';
+import { lifelinesNamed } from '../matching/named-lifelines.ts';
 
 /** Nodes that may be members of a participant. Unless they are `isLikely`, they get only a note. */
 export interface UnknownMembers {
@@ -119,21 +120,18 @@ type StandInFinder = (event: TraceEvent) => { readonly name: string; readonly me
 
 /** Finds the undrawn ends of an event that would make it one of these messages. An undrawn request may get a drawn reply. */
 function standInFinder(contract: Contract, lifeline: number, messages: readonly number[]): StandInFinder {
-  const names = contract.lifelines.map(({ traced }) => new Set(traced.map(({ name }) => foldName(name))));
-  const known = new Map<string, number[]>();
-  const lifelinesNamed = (name: string): number[] =>
-    getOrCompute(known, name, () => [...names.keys()].filter((index) => names[index]?.has(foldName(name))));
   const isInScope = testOf(contract.only);
   const fits = (drawn: number | null, name: string): boolean => {
-    const named = lifelinesNamed(name);
+    const named = lifelinesNamed(contract, name);
     return drawn === null || named.includes(drawn) || (drawn === lifeline && named.length === 0);
   };
   return (event) =>
-    ENDS.filter((end) => lifelinesNamed(event[end]).length === 0 && isInScope?.(event) !== false).flatMap((end) =>
-      messagesWithText(contract, event)
-        .filter((one) => one[end] === lifeline && one.kind !== 'reply' && messages.includes(one.index))
-        .filter((one) => fits(one.from, event.from) && fits(one.to, event.to))
-        .map(({ index }) => ({ name: event[end], message: index })),
+    ENDS.filter((end) => lifelinesNamed(contract, event[end]).length === 0 && isInScope?.(event) !== false).flatMap(
+      (end) =>
+        messagesWithText(contract, event)
+          .filter((one) => one[end] === lifeline && one.kind !== 'reply' && messages.includes(one.index))
+          .filter((one) => fits(one.from, event.from) && fits(one.to, event.to))
+          .map(({ index }) => ({ name: event[end], message: index })),
     );
 }
 
