@@ -7,7 +7,7 @@ import { readBinding, type Contract } from '../core/contract/index.ts';
 import { readTraceText } from '../core/trace/index.ts';
 import type { SpecVerdict } from '../core/verdict/index.ts';
 
-function contractOf(arrows: string, binding?: string): Contract {
+export function contractOf(arrows: string, binding?: string): Contract {
   const [diagram] = readDocument(`sequenceDiagram\n${arrows.replaceAll('; ', '\n')}\n`, 'd.mmd').value;
   if (diagram === undefined) throw new Error('The arrows form no diagram.');
   const { value, diagnostics } = compileContract(diagram, binding ? readBinding(binding, 'd.bindings.yaml').value : []);

@@ -94,6 +94,7 @@ const SUPPORT: Readonly<Record<Part, 'compared' | 'ignored' | Declined>> = {
   ...forParts('ignored', ['match.template', 'match.words', 'match.label', 'match.also', 'match.or', 'match.asDrawn']),
   ...forParts('ignored', ['match.frame', 'match.when', 'match.status', 'match.httpStatus', 'match.branch']),
   ...forParts('ignored', ['match.orReply', 'match.orMessage', 'match.replyWords', 'match.usedAs', 'match.via']),
+  ...forParts('ignored', ['match.stem']),
   ...forParts('ignored', ['match.inside']),
   ...forParts('ignored', ['node.fragment', 'node.fanOut']),
 };

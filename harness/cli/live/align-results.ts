@@ -1,5 +1,6 @@
 import { basename } from 'node:path';
 import type { SpecResult } from '../../checking/live/index.ts';
+import type { ContractMessage } from '../../core/contract/index.ts';
 import type { LoadedSpec } from '../specs.ts';
 import type { SavedResult } from './result-file.ts';
 
@@ -17,8 +18,16 @@ export function alignResults(saved: SavedResult, specs: readonly LoadedSpec[]): 
 
 /** Ignores folders, because each shard may have its checkout in a different place. */
 const fingerprintOf = ({ contract }: LoadedSpec): string =>
-  JSON.stringify({ ...contract, inlined: undefined }, (name, value: unknown) =>
-    (name === 'file' || name === 'binding') && typeof value === 'string'
-      ? basename(value.replaceAll('\\', '/'))
-      : value,
+  JSON.stringify(
+    { ...contract, inlined: undefined, messages: contract.messages.map(withoutStem) },
+    (name, value: unknown) =>
+      (name === 'file' || name === 'binding') && typeof value === 'string'
+        ? basename(value.replaceAll('\\', '/'))
+        : value,
   );
+
+/** A stem follows from the labels, and the results of earlier releases have none. */
+const withoutStem = (message: ContractMessage): ContractMessage => ({
+  ...message,
+  match: { ...message.match, stem: undefined },
+});

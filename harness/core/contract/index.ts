@@ -91,8 +91,18 @@ export {
   foldValueName,
   isConditionTooLong,
   splitCall,
+  withoutRemark,
   unquoted,
 } from './values/grammar.ts';
-export { COMPARISON_WORDS, IN_TEXT, isWord, valueReadings, WORD_ADVICE } from './values/readings.ts';
+export {
+  COMPARISON_WORDS,
+  IN_TEXT,
+  HAS_TYPE,
+  allConstraints,
+  asVariable,
+  isWord,
+  valueReadings,
+  WORD_ADVICE,
+} from './values/readings.ts';
 export { valueRulesOf } from './values/rules.ts';
 export { recordedField, unrecordedFieldNotes } from './replicas/counted-fields.ts';

@@ -164,6 +164,8 @@ export interface Matcher {
    * event with another text is then another message.
    */
   readonly usedAs?: 'verbatim' | 'name';
+  /** The folded `X` of a drawn pair `X.req` and `X.conf`. It matches in a log that does not use the drawn text. */
+  readonly stem?: string | undefined;
   /** Relayed: the event is the last hop; every earlier hop must exist before it with an equal `link` attribute. */
   readonly via?: {
     readonly relays: readonly (readonly Selector[])[];

@@ -45,6 +45,7 @@ const SUPPORT: Readonly<Record<Part, 'supported' | 'declined' | ((contract: Cont
   ...forParts('supported', ['match.template', 'match.words', 'match.label', 'match.also', 'match.or', 'match.asDrawn']),
   ...forParts('supported', ['match.frame', 'match.when', 'match.status', 'match.httpStatus', 'match.branch']),
   ...forParts('supported', ['match.orReply', 'match.orMessage', 'match.replyWords', 'match.usedAs', 'match.via']),
+  ...forParts('supported', ['match.stem']),
   ...forParts('supported', ['match.inside']),
   ...forParts('supported', ['node.kind', 'node.message', 'node.items', 'node.iterations', 'node.operands']),
   ...forParts('supported', ['node.optional', 'node.fragment', 'node.keyed', 'node.body', 'node.min', 'node.max']),

@@ -1,6 +1,7 @@
 /** Matches the content of an event (label, request and conditions), regardless of its participants and order. */
 import {
   foldLabel,
+  foldValueName,
   matchTemplate,
   plainLabel,
   printTemplate,
@@ -65,10 +66,16 @@ const frameTest =
   };
 
 /** The test that a reply arrow applies to a non-reply event. Without a label, it matches none. */
-export const messageContentOf = ({ orMessage, frame, when, or, inside }: Matcher): ContentTest =>
+export const messageContentOf = ({ orMessage, frame, when, or, inside, ...rest }: Matcher): ContentTest =>
   orMessage === undefined
     ? () => null
-    : contentOf({ label: orMessage, ...(frame && { frame }), ...(when && { when, ...(or && { or }) }), inside });
+    : contentOf({
+        label: orMessage,
+        stem: stemOf(rest),
+        ...(frame && { frame }),
+        ...(when && { when, ...(or && { or }) }),
+        inside,
+      });
 
 function textTest(match: Matcher): ContentTest {
   const { template, words, label, also = [] } = match;
@@ -76,7 +83,7 @@ function textTest(match: Matcher): ContentTest {
   if ((words ?? label) === undefined)
     return ({ kind, span }) =>
       span?.isHousekeeping === true && kind !== 'reply' && match.when === undefined ? null : NO_VALUES;
-  const fitOf = withAnyArguments(match, withSpaces(match, labelFit(match)));
+  const fitOf = withAnyArguments(match, withStem(match, withSpaces(match, labelFit(match))));
   const { rivals = [], rankMin = 0 } = match.asDrawn ?? {};
   let others: readonly LabelFit[] | undefined;
   return (event) => {
@@ -97,6 +104,17 @@ function withSpaces({ label = '' }: Matcher, fitOf: LabelFit): LabelFit {
   const isSpaced = ({ label: own, span }: TraceEvent): boolean =>
     span === undefined && own.includes(' ') && own.replaceAll(' ', '').toLowerCase() === name;
   return (event) => fitOf(event) ?? (isSpaced(event) ? BY_SPACED_NAME : null);
+}
+
+/** The name that a request and its response share, unless the trace uses the drawn text. */
+export const stemOf = ({ stem, usedAs }: Partial<Matcher>): string | undefined =>
+  usedAs === undefined ? stem : undefined;
+
+function withStem(match: Matcher, fitOf: LabelFit): LabelFit {
+  const stem = stemOf(match);
+  if (stem === undefined) return fitOf;
+  return (event) =>
+    fitOf(event) ?? (event.span === undefined && foldValueName(event.label) === stem ? BY_SPACED_NAME : null);
 }
 
 const BY_ARGUMENTS: Fit = { rank: BY_NAME, values: NO_VALUES };

@@ -2,7 +2,14 @@
  * A drawn text is a label, such as `vote yes`, or prose, such as `the number left`. The trace shows which: if some event
  * has the text, it is a label, and an event with another text is another message.
  */
-import { foldName, plainLabel, type Contract, type ContractMessage, type Matcher } from '../../contract/index.ts';
+import {
+  foldName,
+  foldValueName,
+  plainLabel,
+  type Contract,
+  type ContractMessage,
+  type Matcher,
+} from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { getOrCompute, groupBy } from '../../base/collections/index.ts';
 import { hasDrawnArguments, nameOfLabel } from './arguments.ts';
@@ -81,10 +88,16 @@ const testsByEnds = perContract(({ messages, lifelines }) => {
 function testsOf(message: ContractMessage): readonly TextTests[] {
   const { match } = message;
   const verbatim = { ...match, usedAs: 'verbatim' } as const;
-  if (message.kind !== 'reply')
-    return hasDrawnArguments(match.label) ? [{ message, verbatim: contentOf(verbatim), hasName: () => false }] : [];
+  if (message.kind !== 'reply') return requestTestsOf(message, verbatim);
   if (!acceptsAnyText(message) || !hasOwnText(match)) return [];
   const name = nameOfLabel(plainLabel(match.orMessage ?? ''));
   const hasName = ({ label }: TraceEvent): boolean => name !== '' && nameOfLabel(label) === name;
   return [{ message, verbatim: replyTextOf(verbatim), hasName }];
+}
+
+function requestTestsOf(message: ContractMessage, match: Matcher): readonly TextTests[] {
+  if (match.stem === undefined && !hasDrawnArguments(match.label)) return [];
+  const byText = contentOf(match);
+  const verbatim: ContentTest = (event) => (foldValueName(event.label) === match.stem ? null : byText(event));
+  return [{ message, verbatim, hasName: () => false }];
 }

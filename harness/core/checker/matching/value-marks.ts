@@ -1,7 +1,7 @@
 /** The attributes that an event gets from its values. The matcher and the monitor read them, and no verdict shows them. */
 import type { QuotedEvent } from '../../verdict/index.ts';
 import { isCustomSecretName, isSecretName, MASK } from '../../base/secrets/index.ts';
-import { splitCall } from '../../contract/index.ts';
+import { splitCall, withoutRemark } from '../../contract/index.ts';
 import type { Attribute, TraceEvent } from '../../trace/index.ts';
 
 const PREFIX = 'asdrawn_';
@@ -52,6 +52,6 @@ export function withoutMarks(event: TraceEvent): Pick<QuotedEvent, 'traceId' | '
   return {
     ...(recorded !== undefined && { traceId: String(recorded) }),
     attributes: Object.fromEntries(entries.filter(([name]) => !isMark(name))),
-    ...(drawn.length > 0 && { shown: `${splitCall(label)?.type ?? label}(${drawn.join(', ')})` }),
+    ...(drawn.length > 0 && { shown: `${splitCall(label)?.type ?? withoutRemark(label)}(${drawn.join(', ')})` }),
   };
 }

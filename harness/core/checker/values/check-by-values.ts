@@ -133,7 +133,10 @@ function checkSurveyed<Result>(survey: Survey, check: Check<Result>): ValueResul
   const marker = new EventMarker(survey, placement, omissions);
   const result = check({
     plan,
-    contract: withMembers(withValues(drawn, plan), examples),
+    contract: withMembers(
+      withValues(drawn, plan),
+      examples.map((one) => marker.markType(one)),
+    ),
     forEach: (take) => {
       marker.markAll(events, take);
     },

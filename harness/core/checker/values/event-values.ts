@@ -14,6 +14,7 @@ import {
 import { getOrCompute } from '../../base/collections/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { BoundedMap } from '../base/bounded-map.ts';
+import { stemOf } from '../matching/content.ts';
 import { TraceMatcher } from '../matching/matcher.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { testOf } from '../matching/selectors.ts';
@@ -139,17 +140,33 @@ export class ValueReader {
   /** A reply in prose takes any text, so it is a candidate only for an event that names no arrow. */
   #findRoute(event: TraceEvent, type: string): Route {
     const typed = [...this.#calls]
-      .filter(([message, call]) => foldValueName(call.type) === foldValueName(type) && this.#isOnRoute(message, event))
+      .filter(
+        ([message, call]) =>
+          this.#typesOf(message, call).includes(foldValueName(type)) && this.#isOnRoute(message, event),
+      )
       .map(([message]) => message);
     const matching = (kind: TraceEvent['kind']): number[] =>
       this.#matcher
         .candidates({ ...event, kind })
         .map(({ message }) => message.index)
-        .filter((message) => !this.#calls.has(message));
+        .filter((message) => !typed.includes(message) && this.#mayBeProse(message));
     const named = matching('call');
     const others = typed.length + named.length > 0 ? named : matching('reply');
     const hasConstants = typed.some((one) => this.#calls.get(one)?.arguments.some(mayBeConstant));
     return { typed, others, all: [...typed, ...others], hasConstants };
+  }
+
+  /** Whether the label of a message ends in what may be a remark. */
+  mayHaveRemark(message: number): boolean {
+    return this.#calls.get(message)?.label !== undefined;
+  }
+
+  #mayBeProse(message: number): boolean {
+    return !this.#calls.has(message) || this.mayHaveRemark(message);
+  }
+
+  #typesOf(message: number, { type, label = type }: DrawnCall): string[] {
+    return [type, label, stemOf({ ...this.#contract.messages[message]?.match }) ?? type].map(foldValueName);
   }
 
   #isOnRoute(message: number, event: TraceEvent): boolean {

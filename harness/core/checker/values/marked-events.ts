@@ -89,6 +89,13 @@ export class EventMarker {
     }
   }
 
+  /** Allows every message of the event's type, because a node that sends a wrong value still has its role. */
+  markType(sourced: SourcedEvent): SourcedEvent {
+    const { event } = sourced;
+    const attributes = { ...event.attributes, [MESSAGES_MARK]: `,${this.#reader.read(event).typed.join()},` };
+    return withFields(sourced, { event: withFields(event, { attributes }) });
+  }
+
   #markOne(sourced: SourcedEvent, place: Place, take: Take): void {
     const read = this.#reader.read(sourced.event);
     if (typeof place !== 'string') take(this.#marked(sourced, read, place));

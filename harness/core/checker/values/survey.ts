@@ -1,7 +1,9 @@
 /** Finds out which of a diagram's fields a trace has. */
 import {
+  asVariable,
   drawnValuesOf,
   foldValueName,
+  HAS_TYPE,
   IN_TEXT,
   valueRulesOf,
   WORD_ADVICE,
@@ -12,6 +14,7 @@ import {
 import type { SourcedEvent } from '../../trace/index.ts';
 import { isConstant } from '../matching/field-values.ts';
 import { withMembers } from '../matching/members.ts';
+import { sizeOf } from '../matching/numbers.ts';
 import { withUsedTexts } from '../matching/used-texts.ts';
 import { nameCall } from '../monitor/values/run-values.ts';
 import { ValueReader, type EventList } from './event-values.ts';
@@ -45,9 +48,15 @@ export function surveyOf(drawn: Contract, trace: ValueTrace): Survey | undefined
   const { found: fields, hasTraceIds } = fieldsFound(unfiltered, examples);
   const words = wordsOf(drawn, fields);
   const constants = constantsAmong(words, unfiltered, trace);
-  const found = [...fields, ...constants.map(({ message, text }) => fieldName(message, text))];
-  const unknownWords = words
-    .filter((word) => !constants.includes(word))
+  const others = words.filter((word) => !constants.includes(word));
+  const variables = variablesAmong(others, unfiltered, examples);
+  const found = [
+    ...fields,
+    ...constants.map(({ message, text }) => fieldName(message, text)),
+    ...variables.map(({ message, text }) => fieldName(message, asVariable(text))),
+  ];
+  const unknownWords = others
+    .filter((word) => !variables.includes(word))
     .map(({ message, text }) => `${text} in ${nameCall(contract, message)} was not checked: ${WORD_ADVICE}`);
   const hasField = fieldTest(found);
   const rules = valueRulesOf(drawn, hasField);
@@ -69,6 +78,7 @@ function fieldsFound(reader: ValueReader, examples: readonly SourcedEvent[]): Pi
     if (BY_PLACE.test(event.label)) fields.push(IN_TEXT);
     for (const message of [...typed, ...messages])
       byMessage.set(message, new Set([...(byMessage.get(message) ?? []), ...fields]));
+    for (const message of typed.filter((one) => reader.mayHaveRemark(one))) byMessage.get(message)?.add(HAS_TYPE);
     if (messages.length > 0) hasTraceIds &&= (event.traceId ?? event.parent ?? event.replyTo) !== undefined;
   }
   const found = [...byMessage].flatMap(([message, fields]) => [...fields].map((field) => fieldName(message, field)));
@@ -104,4 +114,15 @@ function constantsAmong(words: readonly Word[], reader: ValueReader, events: Eve
     if (seen !== undefined) open = open.filter(({ field }) => field !== seen.field);
   }
   return words.filter((word) => !open.includes(word));
+}
+
+/** A letter that several arrows give to a number is a variable. In a log with only `type=MX`, `type=A` is none. */
+function variablesAmong(words: readonly Word[], reader: ValueReader, examples: readonly SourcedEvent[]): Word[] {
+  const isNumber = ({ message, field }: Word): boolean =>
+    examples
+      .map(({ event }) => reader.read(event))
+      .filter(({ typed }) => typed.includes(message))
+      .some(({ values }) => sizeOf(String(values[reader.fields.numberOf(field)])) !== undefined);
+  const letters = words.filter(({ value }) => /^\p{L}\d?$/u.test(value)).filter(isNumber);
+  return letters.filter(({ message, value }) => letters.some((one) => one.value === value && one.message !== message));
 }

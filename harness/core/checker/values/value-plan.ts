@@ -1,5 +1,6 @@
 /** Compiles the values of a diagram, for one trace, to conditions, a key and placeholders. */
 import {
+  allConstraints,
   drawnValuesOf,
   foldValueName,
   readBranchStatus,
@@ -89,7 +90,7 @@ function variantOf(drawn: Contract, plan: ValuePlan): Contract {
       earlierRuns: plan.earlierRuns,
       doubt: plan.doubt,
       fields: fieldsOf(drawn).names,
-      constraints: rules.constraints.filter((one) => !(findsRuns && isServed(one))),
+      constraints: allConstraints(rules).filter((one) => !(findsRuns && isServed(one))),
       fragments: rules.fragments,
     },
   };

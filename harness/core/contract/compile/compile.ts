@@ -35,6 +35,7 @@ import { inlinedReferences, unresolvedReferences } from './references.ts';
 import { checkedArrows, forbiddenEvents, standingMessages, switches, timingsOf } from './rules.ts';
 import { hasRecordedNames, sharedPlaceholders } from './shared-placeholders.ts';
 import { sourcesOf, type Sources, type Vocabulary } from './sources.ts';
+import { withStems } from '../values/stems.ts';
 
 /** Options for `compileContract`. */
 export interface CompileOptions {
@@ -107,7 +108,7 @@ function compileSources(sources: Sources, binding: Binding | null, options: Comp
   const { diagram, content, findings, drawing, choices, steps, lifelines, parameters, plans } = sources;
   const drafts = withDrawnSpellings(draftMessages(sources), sources);
   const instance = instanceKey(binding, parameters, findings);
-  const messages = withKeys(drafts, instance.key.at(-1), sources);
+  const messages = withStems(withKeys(drafts, instance.key.at(-1), sources), drawing.drawn);
   const drawnTerm = termOf(messages, instance.key.at(-1), sources);
   const drawn = { messages, drawn: drawing.drawn, fragments: drawnFragments(diagram) };
   const decisions = findDecisions({ ...drawn, term: drawnTerm, guards: choices.guards }, findings);

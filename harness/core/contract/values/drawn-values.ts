@@ -3,7 +3,8 @@ import { getOrCompute } from '../../base/collections/index.ts';
 import type { BindingContent } from '../binding/binding.ts';
 import type { Contract, ContractMessage } from '../types.ts';
 import { messagesIn } from '../walk-term.ts';
-import { foldValueName, readCondition, readDrawnCall, readListLoop } from './grammar.ts';
+import { foldValueName, readCondition, readDrawnCall, readListLoop, readSpacedCall } from './grammar.ts';
+import { isStemOf } from './stems.ts';
 import type { DrawnCall, ValueExpression } from './types.ts';
 
 /** The label of a branch, or of a loop over a list. */
@@ -39,8 +40,7 @@ function callsOf({ term, messages, drawn }: Contract): DrawnValues['calls'] {
   const calls = new Map<number, DrawnCall>();
   const names = new Set<string>();
   for (const message of messagesIn(term).flatMap((index) => messages[index] ?? [])) {
-    const text = isAsDrawn(message) ? drawn[message.drawn]?.text : undefined;
-    const call = readDrawnCall(text ?? '', (name) => names.has(foldValueName(name)));
+    const call = callOf(message, drawn[message.drawn]?.text ?? '', (name) => names.has(foldValueName(name)));
     if (call === undefined) continue;
     calls.set(message.index, call);
     for (const one of call.arguments) if (one.kind === 'name') names.add(foldValueName(one.name));
@@ -48,9 +48,25 @@ function callsOf({ term, messages, drawn }: Contract): DrawnValues['calls'] {
   return calls;
 }
 
-/** A binding wins, and so does a request or drawn JSON. */
-const isAsDrawn = ({ pattern, match: { when, template, frame, via, or } }: ContractMessage): boolean =>
-  [pattern, when, template, frame, via, or].every((part) => part === undefined);
+/** A binding's condition wins, and so does a request or drawn JSON. A status wins over what may be a remark. */
+function callOf(
+  { pattern, match }: ContractMessage,
+  text: string,
+  isVariable: (name: string) => boolean,
+): DrawnCall | undefined {
+  const { when, template, frame, via, or, status } = match;
+  if ([when, template, frame, via, or].some((part) => part !== undefined)) return undefined;
+  const call = readDrawnCall(text, isVariable);
+  if (call !== undefined && pattern === undefined) return call;
+  return status === undefined ? renamed(call ?? readSpacedCall(text, isVariable), pattern) : undefined;
+}
+
+/** A pattern replaces the arguments, unless it only says that `X.req` is logged as `X`. */
+function renamed(call: DrawnCall | undefined, pattern: string | undefined): DrawnCall | undefined {
+  if (call === undefined || pattern === undefined) return call;
+  const isStem = /^[\p{L}\p{N}_ .-]+$/u.test(pattern) && isStemOf(pattern, call.type);
+  return isStem ? { ...call, type: pattern, label: pattern } : undefined;
+}
 
 const BRANCHES: ReadonlySet<string> = new Set(['alt', 'opt', 'break']);
 

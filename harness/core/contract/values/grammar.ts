@@ -1,8 +1,8 @@
 /**
  * Parses the values in labels. Text that does not parse is prose.
  *
- *     label     = type "(" argument { "," argument } ")"
- *     argument  = constant | name | "{" name "}" | field "=" ( constant | "{" name "}" | CEL ) | CEL comparison CEL
+ *     label     = type [ " " ] "(" argument { "," argument } ")"
+ *     argument  = constant | [ "same" ] name | "{" name "}" | field "=" ( constant | "{" name "}" | CEL ) | CEL comparison CEL
  *     condition = CEL, with a comparison
  *     loop      = "for each" name [ "in" name ]
  */
@@ -22,6 +22,9 @@ const TOKEN = new RegExp(`${STRING}|.`, 'gsu');
 const FIELD = String.raw`:?[\p{L}_][\p{L}\p{N}_.-]*`;
 const IS_FIELD = new RegExp(`^${FIELD}$`, 'u');
 const BRACED = new RegExp(String.raw`^\{(${NAME})\}$`, 'u');
+/** `same term`, `Transaction ID` and `same Transaction ID`. Other words are prose. */
+const IN_WORDS = /^(?:the )?(?:(same) |(?=.* I[Dd]$))(\p{L}[\p{L}\p{N}_ -]*)$/u;
+const SPACED_CALL = /^([\p{L}\p{N}_ ./-]+) \(.*\)$/u;
 const ASSIGNED = new RegExp(String.raw`^(${FIELD})\s*(==?|:)\s*(.+)$`, 'u');
 const COMPARED = /^([^<>!]+?)\s*(<=|>=|!=|<|>|(?<=\s)in(?=\s))\s*(.+)$/u;
 const STRING_OR_NAME = new RegExp(String.raw`${STRING}|(?<![\p{L}\p{N}_.])${NAME}(?![\p{L}\p{N}_(])`, 'gu');
@@ -62,6 +65,17 @@ export function readDrawnCall(label: string, isVariable: (name: string) => boole
   return call && { type: call.type, arguments: call.texts.map((text) => readArgument(text, isVariable)) };
 }
 
+/** `Open Request` for `Open Request (user)`. Any other label stays as it is. */
+export const withoutRemark = (label: string): string => label.replace(SPACED_CALL, '$1');
+
+/** Reads a label with a space before its bracket, if that may name a field. */
+export function readSpacedCall(text: string, isVariable: (name: string) => boolean): DrawnCall | undefined {
+  const label = plainLabel(onOneLine(text));
+  if (!SPACED_CALL.test(label)) return undefined;
+  const call = readDrawnCall(onOneLine(text).replace(/ +\(/u, '('), isVariable);
+  return call?.arguments.some(({ field }) => field !== undefined) === true ? { ...call, label } : undefined;
+}
+
 /** Quotes are markup around a label, but they make a constant among its arguments. */
 function withoutDecoration(label: string): string {
   const [list] = /(?<=[\p{L}\p{N}_])\(.*\)/su.exec(label) ?? [];
@@ -78,7 +92,13 @@ function readArgument(text: string, isVariable: (name: string) => boolean): Draw
     return { kind: 'constant', text, field: undefined, value: unquoted(text) };
   const name = BRACED.exec(text)?.[1] ?? text;
   if (IS_FIELD.test(name)) return { kind: 'name', text, field: name, name, isBraced: name !== text };
-  return readAssignment(text, isVariable) ?? readRelation(text, isVariable) ?? { kind: 'prose', text };
+  return readAssignment(text, isVariable) ?? readRelation(text, isVariable) ?? readWords(text);
+}
+
+function readWords(text: string): DrawnArgument {
+  const [, same, name] = IN_WORDS.exec(text) ?? [];
+  if (name === undefined) return { kind: 'prose', text };
+  return { kind: 'name', text, field: name, name, isBraced: same !== undefined };
 }
 
 function readAssignment(text: string, isVariable: (name: string) => boolean): DrawnArgument | undefined {

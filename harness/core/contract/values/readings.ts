@@ -15,6 +15,12 @@ export const isWord = (argument: DrawnArgument): boolean => argument.kind === 'c
 /** Stands among the fields of a message if its events have their arguments in their text, as `Vote(yes, 7)` does. */
 export const IN_TEXT = '0 arguments in text';
 
+/** Stands among the fields of a message whose bracket may be a remark, if some event has its type. */
+export const HAS_TYPE = '0 has type';
+
+/** Stands among the fields of a message if the word of this argument is a variable. */
+export const asVariable = (argument: string): string => `0 variable ${argument}`;
+
 /** Why a word was not checked. */
 export const WORD_ADVICE = 'no event has this value; write a constant in quotes, and a variable in braces';
 
@@ -27,8 +33,15 @@ interface Usage {
   readonly keys: readonly Definition[];
 }
 
+/** The constraints that a run must meet. */
+export const allConstraints = ({ constraints, concurrent = [] }: ValueRules): Constraint[] => [
+  ...constraints,
+  ...concurrent,
+];
+
 /** The readings of the labels that these rules use. */
-export function valueReadings(contract: Contract, rules: ValueRules, { hasField, keys }: Usage): TextReading[] {
+export function valueReadings(contract: Contract, own: ValueRules, { hasField, keys }: Usage): TextReading[] {
+  const rules = { ...own, constraints: allConstraints(own) };
   const ofArguments = rules.calls.flatMap(([message, call]) =>
     call.arguments.map((argument): TextReading => {
       const place = { kind: 'argument', drawn: contract.messages[message]?.drawn ?? -1, text: argument.text } as const;

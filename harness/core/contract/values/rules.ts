@@ -3,6 +3,7 @@ import type { Contract } from '../types.ts';
 import { decidedFragments } from './decided-fragments.ts';
 import { drawnValuesOf } from './drawn-values.ts';
 import { foldValueName } from './grammar.ts';
+import { asVariable, HAS_TYPE } from './readings.ts';
 import { Scopes } from './scopes.ts';
 import type { Constraint, Definition, DrawnArgument, DrawnCall, ValueRules } from './types.ts';
 import { Variables, type HasField } from './variables.ts';
@@ -15,34 +16,66 @@ export function valueRulesOf(contract: Contract, hasField: HasField, carries: Ha
   const variables = new Variables(new Scopes(contract), hasField);
   const calls = [...drawnValuesOf(contract).calls].flatMap(([message, call]): [number, DrawnCall][] => {
     const found = call.arguments.filter(({ field }) => field !== undefined && hasField(message, field));
-    return found.length === 0 ? [] : [[message, call]];
+    const isRemark = call.label !== undefined && !hasField(message, HAS_TYPE);
+    return found.length === 0 || isRemark ? [] : [[message, withVariables(call, (field) => hasField(message, field))]];
   });
   const names = calls.flatMap(([, call]) => call.arguments).filter((one) => one.kind === 'name');
   for (const message of variables.scopes.firsts) {
     const id = names.find(({ field }) => carries(message, field));
     if (id !== undefined) variables.define({ message, field: id.field, name: id.name, isStrict: true });
   }
-  const strictness = strictnessOf(contract);
+  const strictness = strictnessOf(contract, calls);
   const constraints = calls.flatMap(([message, call]) =>
     call.arguments
       .filter(({ field }) => hasField(message, field ?? ''))
       .flatMap((argument) => constraintOf(variables, [message, call], argument, strictness) ?? []),
   );
   const fragments = decidedFragments(contract, variables, calls);
-  return { calls, definitions: variables.definitions, constraints, fragments };
+  const concurrent = concurrentNames(variables, new Map(calls), strictness);
+  return { calls, definitions: variables.definitions, constraints, concurrent, fragments };
 }
 
-/** `free`: the binding says `same: false`. */
-type Strictness = (name: string) => 'strict' | 'noted' | 'free';
+/** Reads `term=T` as `term={T}`, where the trace shows that it is no constant. */
+function withVariables(call: DrawnCall, has: (field: string) => boolean): DrawnCall {
+  const read = (one: DrawnArgument): DrawnArgument =>
+    one.kind === 'constant' && has(asVariable(one.text)) && !has(one.text)
+      ? { kind: 'name', text: one.text, field: String(one.field), name: one.value, isBraced: true }
+      : one;
+  return { ...call, arguments: call.arguments.map(read) };
+}
 
-function strictnessOf(contract: Contract): Strictness {
+/** Compares a name that two branches of a `par` draw first. Two copies of one message, such as `put(key)`, may differ. */
+function concurrentNames(
+  { definitions, scopes }: Variables,
+  calls: ReadonlyMap<number, DrawnCall>,
+  strictness: Strictness,
+): Constraint[] {
+  return definitions.flatMap(({ message, field, name }): Constraint[] => {
+    const call = calls.get(message);
+    const source = definitions
+      .filter((one) => one.name === name && scopes.isBeside(one.message, message))
+      .find((one) => calls.get(one.message)?.type !== call?.type);
+    const text = call?.arguments.find((one) => one.field === field)?.text;
+    if (source === undefined || text === undefined) return [];
+    const to = { text: name, cel: 'v0', names: [name] };
+    const isStrict = strictness(name) === 'same';
+    const pairing = scopes.pairingOf(source.message, message);
+    return [{ message, text, field, is: '==', to, sources: [[source]], isStrict, pairing }];
+  });
+}
+
+/** `same`: the diagram or the binding demands one value. `id`: the name suggests that. `free`: the binding says `same: false`. */
+type Strictness = (name: string) => 'same' | 'id' | 'noted' | 'free';
+
+function strictnessOf(contract: Contract, calls: ValueRules['calls']): Strictness {
   const { same = [], free = [] } = contract.valueSettings ?? {};
-  const all = [...drawnValuesOf(contract).calls.values()].flatMap((call) => call.arguments);
+  const all = [...drawnValuesOf(contract).calls, ...calls].flatMap(([, call]) => call.arguments);
   const braced = all.flatMap((one) => (one.kind === 'name' && one.isBraced ? one.name : []));
   const strict = new Set([...same, ...braced].map(foldValueName));
   return (name) => {
     if (free.map(foldValueName).includes(foldValueName(name))) return 'free';
-    return strict.has(foldValueName(name)) || /(?:Id|ID|_id)$/u.test(name) ? 'strict' : 'noted';
+    if (strict.has(foldValueName(name))) return 'same';
+    return /(?:Id|ID|_id)$/u.test(name) ? 'id' : 'noted';
   };
 }
 
@@ -61,7 +94,7 @@ function constraintOf(
   }
   if (argument.kind !== 'name' || strictness(argument.name) === 'free') return undefined;
   const { text, field, name } = argument;
-  const [sources, isStrict] = [variables.sourcesOf(name, message), strictness(name) === 'strict'];
+  const [sources, isStrict] = [variables.sourcesOf(name, message), strictness(name) !== 'noted'];
   const to = { text: name, cel: 'v0', names: [name] };
   const pairing = variables.scopes.pairingOf(sources[0]?.message, message);
   if (isKnown(sources)) return { message, text, field, is: '==', to, sources: [sources], isStrict, pairing };

@@ -70,6 +70,13 @@ export class Scopes {
     return definition < message && !left.some(hides);
   }
 
+  /** Whether two messages are in different branches of a `par`, and the first happens once whenever that does. */
+  isBeside(definition: number, message: number): boolean {
+    const [own] = this.around(definition);
+    if (own?.fragment.kind !== 'par' || this.isFanOut(own)) return false;
+    return this.around(message).some(({ at }) => at.fragment === own.at.fragment && at.operand > own.at.operand);
+  }
+
   /** Whether a name that this message draws first has one value in a run. A first arrow may repeat that value. */
   isOncePerRun(message: number): boolean {
     const loops = this.loopsAround(message);
@@ -82,7 +89,8 @@ export class Scopes {
     const [loop] = this.loopsAround(definition ?? -1);
     if (loop === undefined || !this.contains(loop, message)) return 'any';
     const { from, to } = this.#contract.messages[definition ?? -1] ?? {};
-    if (!this.isParallel(loop) && [from, to].includes(this.#contract.messages[message]?.from)) return 'latest';
+    const isOrdered = !this.isParallel(loop) && !this.isBeside(Number(definition), message);
+    if (isOrdered && [from, to].includes(this.#contract.messages[message]?.from)) return 'latest';
     return this.loopsAround(message)[0]?.at.fragment === loop.at.fragment ? 'distinct' : 'any';
   }
 

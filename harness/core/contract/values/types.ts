@@ -29,6 +29,8 @@ export type DrawnArgument = { readonly text: string } &
 export interface DrawnCall {
   readonly type: string;
   readonly arguments: readonly DrawnArgument[];
+  /** Set if the bracket may be a remark: the whole label. It has arguments only if some event has it, or the type. */
+  readonly label?: string;
 }
 
 /** What a binding says about values. */
@@ -103,11 +105,14 @@ export interface ValueRules {
   readonly calls: readonly (readonly [message: number, DrawnCall])[];
   readonly definitions: readonly Definition[];
   readonly constraints: readonly Constraint[];
+  /** Those between the branches of a `par`. Either event may come first, so they lead none to its run. */
+  readonly concurrent?: readonly Constraint[];
   readonly fragments: readonly DecidedFragment[];
 }
 
 /** The rules that a contract checks in each run of one trace. */
-export interface CheckedValues extends Omit<ValueRules, 'calls' | 'definitions'>, Pick<ValuePlan, 'earlierRuns'> {
+export interface CheckedValues
+  extends Omit<ValueRules, 'calls' | 'definitions' | 'concurrent'>, Pick<ValuePlan, 'earlierRuns'> {
   /** The key is one ID, instead of other names or a combination. */
   readonly hasOneId?: boolean;
   /** Values have given each event its key. */
