@@ -1,5 +1,5 @@
 /** The names of messages in diagrams and bindings, for records whose text has more or less than the name. */
-import { append, getOrCompute } from '../base/collections/index.ts';
+import { append, getOrCompute, groupBy } from '../base/collections/index.ts';
 import {
   compileExpression,
   drawnValuesOf,
@@ -7,6 +7,7 @@ import {
   foldValueName,
   plainLabel,
   splitCall,
+  withoutRemark,
   wordsMatcher,
   type Contract,
   type Matcher,
@@ -22,6 +23,7 @@ const UNSET = /^(?:|false|0|no|none|null|<?nil>?|\[\])$/iu;
 /** Names are compared without case and punctuation. */
 export class DrawnNames {
   readonly #spellings = new Map<string, string>();
+  readonly #remarked = new Map<string, string>();
   readonly #withArguments = new Set<string>();
   readonly #labels: ReadonlySet<string>;
   /** The first words of the replies that are spelled as Wireshark spells a name. */
@@ -29,14 +31,23 @@ export class DrawnNames {
   readonly #patterns: readonly ((event: TraceEvent) => boolean)[];
   /** By the first words of a label: the rest, which may be a field. */
   readonly #endings = new Map<string, { readonly field: string; readonly label: string }[]>();
+  /** By the text before the last word of a label: that word, which may be the value of a field. */
+  readonly #values = new Map<string, Map<string, string>>();
+  /** Finds each drawn field in the summary of a packet, as in `Transaction ID 0x3f`. */
+  readonly #details: readonly (readonly [field: string, RegExp])[];
 
   constructor(contracts: readonly Contract[]) {
     const matchers = contracts.flatMap(matchersOf);
     const texts = matchers.flatMap(({ label, orMessage }) => label ?? orMessage ?? []);
     const calls = contracts.flatMap((contract) => [...drawnValuesOf(contract).calls.values()]);
-    for (const text of [...texts, ...calls.map(({ type }) => `${type}()`)]) this.#addName(plainLabel(text));
+    const certain = calls.filter(({ label }) => label === undefined);
+    this.#addRemarked(texts.map(plainLabel));
+    for (const text of [...texts, ...certain.map(({ type }) => `${type}()`)]) this.#addName(plainLabel(text));
     const drawn = matchers.filter(({ asDrawn }) => asDrawn !== undefined).flatMap(({ label }) => label ?? []);
     for (const label of new Set(drawn.map(plainLabel))) this.#addEndings(label);
+    for (const text of texts) this.#addValue(plainLabel(text));
+    const fields = new Set(contracts.flatMap((contract) => drawnValuesOf(contract).fields));
+    this.#details = [...fields].map((field) => [field, detailPattern(field)]);
     this.#labels = new Set(texts.map(foldLabel));
     this.#families = new Set(
       matchers.flatMap(({ orMessage }) => /^\p{Lu}\p{Ll}+(?= ?\p{Lu})/u.exec(String(orMessage)) ?? []),
@@ -47,6 +58,11 @@ export class DrawnNames {
   /** The name as it is drawn. Undefined if the text is none. */
   spellingOf(text: string): string | undefined {
     return this.#spellings.get(foldValueName(text));
+  }
+
+  /** The same, but the text may lack a drawn remark. */
+  labelOf(text: string): string | undefined {
+    return this.spellingOf(text) ?? this.#remarked.get(foldValueName(text));
   }
 
   /** Whether a text that is no drawn name is a sibling of a reply, as `Publish Received` is of `Publish Ack`. */
@@ -72,6 +88,35 @@ export class DrawnNames {
     return other === undefined ? only?.label : undefined;
   }
 
+  /** The labels `status: busy` and `status: idle` of an event `status`, by their values. One alone may be a comment. */
+  labelsByValue(event: TraceEvent): ReadonlyMap<string, string> | undefined {
+    const labels = this.#values.get(event.label.toLowerCase());
+    if (labels === undefined || labels.size < 2) return undefined;
+    return this.spellingOf(event.label) !== undefined || this.accepts(event) ? undefined : labels;
+  }
+
+  /** The drawn fields that a summary gives a number. */
+  detailsIn(summary: string): Record<string, string> {
+    return Object.fromEntries(
+      this.#details.flatMap(([field, pattern]) =>
+        [...summary.matchAll(pattern)].map(([, value]) => [field, String(value)]),
+      ),
+    );
+  }
+
+  #addValue(label: string): void {
+    const [, text, value = ''] = /^([^:=]*[^:= ]) ?[:=] ?([\p{L}\p{N}_-]+)$/u.exec(label) ?? [];
+    if (text !== undefined)
+      getOrCompute(this.#values, text.toLowerCase(), () => new Map<string, string>()).set(value.toLowerCase(), label);
+  }
+
+  /** `Offer` stands for `Offer (with an address)`. With several remarks, the matcher chooses. */
+  #addRemarked(labels: readonly string[]): void {
+    const remarked = [...new Set(labels)].filter((label) => withoutRemark(label) !== label);
+    for (const [name, all] of groupBy(remarked, withoutRemark))
+      this.#remarked.set(foldValueName(name), all.length === 1 ? all.join() : name);
+  }
+
   #addName(text: string): void {
     const name = splitCall(text)?.type ?? text;
     if (foldValueName(name) !== '') this.#spellings.set(foldValueName(name), name);
@@ -84,6 +129,11 @@ export class DrawnNames {
       append(this.#endings, label.slice(0, index).toLowerCase(), { field, label });
     }
   }
+}
+
+function detailPattern(field: string): RegExp {
+  const name = foldValueName(field).replace(/(?<=.)(?=.)/gu, '[ _-]?');
+  return new RegExp(String.raw`\b${name}(?:=|:? )(\d[^\s,;()[\]]*)`, 'giu');
 }
 
 function matchersOf({ messages, forbidden = [], exceptions = [], ends }: Contract): readonly Partial<Matcher>[] {

@@ -36,5 +36,5 @@ export function readForContract(trace: Trace, contract: Contract): Trace {
 function changesReading(contract: Contract, { events }: Trace, { names }: Origin): boolean {
   if ([READS_NAMES, ...drawnValuesOf(contract).fields].some((field) => names.has(foldValueName(field)))) return true;
   const drawn = new DrawnNames([contract]);
-  return events.some(({ event }) => drawn.withField(event) !== undefined);
+  return events.some(({ event }) => (drawn.labelsByValue(event) ?? drawn.withField(event)) !== undefined);
 }

@@ -9,7 +9,7 @@ import type { RecordOptions } from '../take-records.ts';
 import { hasMarkerKind, type JsonObject } from '../validate-record.ts';
 import { isNative } from './detect.ts';
 import { objectOf, resemblesEvent } from './event-signs.ts';
-import { yieldToDiagrams, type Sample } from './drawn-roles.ts';
+import { withDrawnEnds, yieldToDiagrams, type Sample } from './drawn-roles.ts';
 import { problemOfField, readsField, type FieldMap, type MappedField } from './field-map.ts';
 
 import { adviceFor, hasGoodTexts } from './guess-fields.ts';
@@ -62,7 +62,10 @@ export function decideReadings(
   const objects = entries.map(({ object }) => object);
   const sample: Sample = {
     read(values) {
-      const asWritten = tryShapes(objects, given, hasMore, values);
+      const asWritten = withDrawnEnds(
+        (ends) => tryShapes(objects, { ...ends, ...given }, hasMore, values),
+        drawnFieldsOf(contracts),
+      );
       const swapped = swappedEnds(asWritten, heads.length);
       return 'sender' in swapped ? tryShapes(objects, { ...asWritten.fields, ...swapped }, hasMore, values) : asWritten;
     },

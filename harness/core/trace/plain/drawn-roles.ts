@@ -2,7 +2,9 @@
 import { groupsOf } from '../../base/collections/index.ts';
 import { foldValueName } from '../../contract/index.ts';
 import type { DrawnFields } from '../drawn-fields.ts';
+import type { FieldMap } from './field-map.ts';
 import { foldField, hasRole, lastPartOf, REQUIRED_ROLES, type Role } from './fields.ts';
+import { guessEnds } from './guess-ends.ts';
 import { numberOfTime, textFor, textNamed, type Row } from './layout.ts';
 import { isTime } from './times.ts';
 import { hasNativeEnds } from './reading.ts';
@@ -38,6 +40,21 @@ export function yieldToDiagrams(sample: Sample, drawn: DrawnFields): { trial: Tr
   const unseen = later.filter(mayHaveRole);
   if (unseen.length > 0) trial = sample.read([...values, ...unseen]);
   return { trial, kept: new Set([...carried, ...later].map(foldValueName)) };
+}
+
+/** Reads a log that has no usual ends by a pair such as `src_nf` and `dst_nf`, if their values are drawn participants. */
+export function withDrawnEnds(read: (ends: FieldMap) => Trial, drawn: DrawnFields): Trial {
+  const trial = read({});
+  if (trial.routed.length > 0) return trial;
+  const { sender = '', receiver = '' } = guessEnds(trial);
+  if (
+    !/^(?:src|source|from)(\w+) (?:dst|dest|destination|target|to)\1$/u.test(
+      [sender, receiver].map(foldField).join(' '),
+    )
+  )
+    return trial;
+  const isDrawn = (row: Row): boolean => [sender, receiver].every((end) => drawn.namesParticipant(textNamed(end, row)));
+  return [...trial.rows.keys()].some(isDrawn) ? read({ sender, receiver }) : trial;
 }
 
 const mayBeRequired = (name: string): boolean =>

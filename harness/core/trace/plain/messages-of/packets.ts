@@ -27,8 +27,14 @@ export function messagesOfPacket(packet: TraceEvent, protocol: string, drawn: Dr
     const name = names[at];
     return name === undefined && !/^\d{3}\b/.test(label)
       ? oneWay({ ...packet, label })
-      : { ...packet, label: name ?? label };
+      : named({ ...packet, attributes: { ...drawn.detailsIn(label), ...packet.attributes } }, name ?? label, drawn);
   });
+}
+
+/** Beside a drawn `Standard query response`, a `Standard query` is no reply, whichever way it goes. */
+function named(packet: TraceEvent, label: string, drawn: DrawnNames): TraceEvent {
+  const isRequest = drawn.labelOf(`${label.replace(/\(.*/su, '')} response`) !== undefined;
+  return isRequest ? { ...oneWay(packet), kind: 'call', label } : { ...packet, label };
 }
 
 function oneWay(event: TraceEvent): TraceEvent {
@@ -61,7 +67,7 @@ function nameIn(part: string, protocol: string, drawn: DrawnNames): string | und
 
 /** The longest drawn name that only details follow. If its arrow has arguments, they are the details such as `id=7`. */
 function nameAtStart(text: string, drawn: DrawnNames): string | undefined {
-  const name = [...text.matchAll(DETAILS)].map(({ index }) => drawn.spellingOf(text.slice(0, index))).findLast(Boolean);
+  const name = [...text.matchAll(DETAILS)].map(({ index }) => drawn.labelOf(text.slice(0, index))).findLast(Boolean);
   if (name === undefined || !drawn.hasArguments(name)) return name;
   const pairs = [...text.matchAll(/([\p{L}_][\w.-]*)(?:=|: ?)([^\s,()[\]]+)/gu)].map(
     ([, key, value]) => `${key}=${value}`,

@@ -10,12 +10,14 @@ import { textNamed, type Row } from '../layout.ts';
 import { quoted } from '../messages.ts';
 import { RpcCalls } from './json-rpc.ts';
 import { messagesOfPacket } from './packets.ts';
+import { ValuedLabels } from './valued-labels.ts';
 
 /** Finds the messages in each record. */
 export class MessageFinder {
   readonly #converter: Converter;
   readonly #drawn: DrawnNames;
   readonly #calls: RpcCalls;
+  readonly #valued = new ValuedLabels();
   readonly #isOfControlPlane: boolean;
   /** A log that has `cancel order` itself means another message by `cancel`. */
   readonly #ownTexts: ReadonlySet<string>;
@@ -58,9 +60,10 @@ export class MessageFinder {
   }
 
   #withField(event: TraceEvent): TraceEvent {
-    const label = this.#drawn.withField(event);
+    const labels = this.#drawn.labelsByValue(event);
+    const label = labels === undefined ? this.#drawn.withField(event) : this.#valued.labelOf(event, labels);
     if (label === undefined || this.#ownTexts.has(foldValueName(label))) return event;
-    this.#assumed.set(label, event.label);
+    if (labels === undefined) this.#assumed.set(label, event.label);
     return { ...event, label };
   }
 }
