@@ -12,7 +12,7 @@ import { withFormerName } from '../core/base/text/index.ts';
 import type { Diagram } from '../core/diagram/index.ts';
 import { fileError, problem } from './files.ts';
 import { entriesFor, loadLock, withSearched, type Lock, type LockOptions } from './gate/load-lock.ts';
-import { BindingFiles, type BindingOptions, type BindingsRead } from './input/binding-files.ts';
+import { BindingFiles, type BindingOptions, type BindingsRead, NO_BINDINGS } from './input/binding-files.ts';
 import { findSpecs, type FoundDiagram, type SearchOptions } from './input/find-specs.ts';
 import { withoutPrivateText } from './input/project.ts';
 import { shippedOriginals } from './input/shipped-copies.ts';
@@ -66,10 +66,10 @@ export interface ReadDiagrams {
 }
 
 /** Finds the diagrams in the given files and folders, and compiles each with its binding. */
-export async function loadSpecs(paths: readonly string[], options: SpecOptions): Promise<LoadedSpecs> {
-  const { all, wanted, excluded, passedOver, texts, sources, bindingFiles, diagnostics } = await select(
+export async function loadSpecs(paths: readonly string[], given: SpecOptions): Promise<LoadedSpecs> {
+  const { all, wanted, excluded, passedOver, texts, sources, bindingFiles, diagnostics, options } = await select(
     paths,
-    options,
+    given,
     refuseUnboundList,
   );
   for (const bindings of new Set(wanted.map((entry) => entry.bindings))) {
@@ -141,6 +141,8 @@ interface Entry extends FoundDiagram {
 }
 
 interface Selection {
+  /** The options, in which `diagram` is a name even if a caption was given. */
+  readonly options: SpecOptions;
   readonly all: readonly Entry[];
   readonly wanted: readonly Entry[];
   readonly excluded: readonly Diagram[];
@@ -154,10 +156,11 @@ interface Selection {
 
 async function select(
   paths: readonly string[],
-  options: SpecOptions,
+  given: SpecOptions,
   review = (entry: Entry): Entry => entry,
 ): Promise<Selection> {
-  const found = await findSpecs(paths, options);
+  const found = await findSpecs(paths, given);
+  const options = withCaptionAsName(given, found.diagrams);
   const sources = new Map(found.sources);
   const bindingFiles = new BindingFiles(options, sources);
   const entries: Entry[] = [];
@@ -168,14 +171,37 @@ async function select(
       bindings: await bindingFiles.of(diagram.value, originals?.get(diagram.value.file)),
     });
   const prose = new Set(entries.filter((entry) => isProse(entry, entries, options)));
-  const all = entries.filter((entry) => !prose.has(entry)).map(review);
+  const all = entries
+    .filter((entry) => !prose.has(entry))
+    .map(review)
+    .map((entry, _, others) => withOwnBindings(entry, others, options));
   const wanted = all.filter(({ value }) => isSelected(value, options) || namesScenario(value, options));
   const diagnostics = [...found.diagnostics, ...all.flatMap((entry) => excuseUnsupported(entry, entry.diagnostics))];
   const diagrams = all.map(({ value }) => value);
   if (wanted.length === 0 && all.length > 0) diagnostics.push(noSuchDiagram(diagrams, options));
   const passedOver = [...prose].map(({ value }) => value.file);
   const { excluded = [] } = found;
-  return { all, wanted, excluded, passedOver, diagnostics, texts: found.sources, sources, bindingFiles };
+  return { options, all, wanted, excluded, passedOver, diagnostics, texts: found.sources, sources, bindingFiles };
+}
+
+/** `--diagram` may give a figure's caption, as `Figure 3`, `Log in` or `Figure 3: Log in`. A name takes precedence. */
+function withCaptionAsName(options: SpecOptions, diagrams: readonly FoundDiagram[]): SpecOptions {
+  if (diagrams.some(({ value }) => isSelected(value, options))) return options;
+  const figure = diagrams.find(({ caption }) =>
+    [caption?.number, caption?.text, `${caption?.number}: ${caption?.text}`].includes(options.diagram),
+  );
+  return figure === undefined ? options : { ...options, diagram: figure.value.name };
+}
+
+/** A binding that another diagram uses was not written for a further figure, unless `--diagram` selects that figure. */
+function withOwnBindings(entry: Entry, all: readonly Entry[], options: SpecOptions): Entry {
+  const { value, bindings, isFurther = false } = entry;
+  if (!isFurther || options.diagram === value.name) return entry;
+  const { binding } = chooseBinding(value, bindings.value);
+  const others = all.filter((other) => other.bindings === bindings && other.isFurther !== true);
+  const isTaken =
+    binding !== null && others.some((other) => chooseBinding(other.value, bindings.value).binding === binding);
+  return isTaken ? { ...entry, bindings: NO_BINDINGS } : entry;
 }
 
 const isSelected = ({ name }: Diagram, { diagram }: SpecOptions): boolean =>
@@ -186,14 +212,16 @@ const namesScenario = ({ name }: Diagram, { diagram = '' }: SpecOptions): boolea
 const UNSUPPORTED: ReadonlySet<string> = new Set(['PUM103', 'PUM104']);
 
 /** A valid diagram that we cannot check does not fail the run if it is optional. It is named as not checked. */
-function excuseUnsupported(
-  { isOptional, isPicture, isNamed, bindings }: Entry,
-  diagnostics: readonly Diagnostic[],
-): readonly Diagnostic[] {
+function excuseUnsupported(entry: Entry, diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
+  const { isOptional, isNamed, isFurther = false } = entry;
+  const isPicture = entry.isPicture || isFurther;
+  const isMeant = isFurther
+    ? chooseBinding(entry.value, entry.bindings.value).binding !== null
+    : isNamed || entry.bindings.file !== null;
   const unsupported = diagnostics.find(({ code, severity }) =>
     isPicture ? severity === 'error' : UNSUPPORTED.has(code),
   );
-  if (unsupported === undefined || !isOptional || isNamed || bindings.file !== null) return diagnostics;
+  if (unsupported === undefined || !isOptional || isMeant) return diagnostics;
   const code = isPicture ? 'DOC301' : unsupported.code;
   return [
     { ...unsupported, code, severity: 'warning', message: `this diagram was not checked: ${unsupported.message}` },

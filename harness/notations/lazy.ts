@@ -4,3 +4,4 @@ export { fileTypeOf } from './document/file-types.ts';
 export { loadDocument } from './document/load-document.ts';
 export { mentionsDiagram, overlookedDiagrams } from './document/unread-diagrams.ts';
 export type { IncludeResolver } from './plantuml/index.ts';
+export type { DocumentDiagram } from './document/document.ts';

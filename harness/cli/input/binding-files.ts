@@ -27,7 +27,8 @@ export interface BindingsRead extends Read<readonly Binding[]> {
   readonly file: string | null;
 }
 
-const NO_BINDINGS: BindingsRead = { file: null, value: [], diagnostics: [] };
+/** The bindings of a spec that has none. */
+export const NO_BINDINGS: BindingsRead = { file: null, value: [], diagnostics: [] };
 
 /** Finds and reads the binding file of each spec, and adds its text to `sources`. */
 export class BindingFiles {

@@ -4,10 +4,16 @@ import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { verdictIo } from '../../testing/capture-io.ts';
 import { runProgram } from '../index.ts';
+import { loadSpecs } from '../specs.ts';
 
 const page = (body: string, info = 'mermaid') => `\`\`\`${info}\nsequenceDiagram\n${body}\n\`\`\`\n`;
 const TRACE = '{"seq":1,"from":"A","to":"B","kind":"async","label":"ping","attributes":{"size":"12"}}\n';
 const forbid = (when: string) => `forbid:\n  big:\n    match: 'A -> B: ping'\n    when: ${when}\n`;
+
+const figure = (last = '|<-- bye ---|') =>
+  ['', 'X           Y', '|           |', '|--- hi --->|', '|<-- ho ----|', last, '', 'Figure 2: Greet\n'].join(
+    '\n    ',
+  );
 
 let folder = '';
 beforeEach(() => {
@@ -46,6 +52,13 @@ test.each<[string, Record<string, string>, RegExp]>([
     'an unused MDX diagram with a binding fails',
     { 'new.mdx': page('X-)Y: z'), 'new.bindings.yaml': 'closed: true' },
     /^exit 4/,
+  ],
+  ['an unused figure outside a fence is listed', { 'new.md': figure() }, /^exit 0.*Greet/s],
+  ['it fails if it has a binding', { 'new.md': figure(), 'new.bindings.yaml': 'closed: true' }, /^exit 4/],
+  [
+    'it does not take the binding of the diagram beside it',
+    { 'ok.md': figure() + page('A-)B: ping').replace(/^/, '\n'), 'ok.bindings.yaml': 'participants: { A: A }' },
+    /^exit 0.*Greet/s,
   ],
   ['an unused Markdown diagram fails', { 'old.md': page('X-)Y: z') }, /^exit 4/],
   ['unused diagrams alone never pass', { 'ok.md': 'Prose.', 'new.mdx': page('X-)Y: z') }, /^exit 4/],
@@ -251,3 +264,18 @@ test('--sure accepts prose, other diagram types and an include of a checked file
   write({ 'a.md': '1. a\n2. b', 'f.mmd': 'flowchart\nA-->B', 'i.md': '```mermaid\n--8<-- "./ok.md"\n```' }, 'docs');
   expect(await run('check ./docs --sure')).toMatch(/^exit 0.*DOC302/s);
 });
+
+test('an unreadable figure outside a fence fails only with --sure', async () => {
+  write({ 'docs/new.md': figure('|-----------|') });
+  expect(await run('check ./docs')).toMatch(/^exit 0.*new\.md:6.*DOC301/s);
+  expect(await run('check ./docs --sure')).toMatch(/^exit 3/);
+});
+
+test.each(['Figure 2', 'Greet', 'Figure 2: Greet'])(
+  '--diagram "%s" selects a figure, and requires it',
+  async (diagram) => {
+    write({ 'docs/new.md': figure() });
+    const { specs } = await loadSpecs([join(folder, 'docs')], { diagram });
+    expect(specs).toMatchObject([{ diagram: { name: 'Greet' }, isOptional: false }]);
+  },
+);

@@ -1,7 +1,13 @@
 import { resolve } from 'node:path';
 import { type Diagnostic, hasErrors, type Read } from '../../core/base/diagnostics/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
-import { fileTypeOf, type IncludeResolver, loadDocument, mentionsDiagram } from '../../notations/lazy.ts';
+import {
+  type DocumentDiagram,
+  fileTypeOf,
+  type IncludeResolver,
+  loadDocument,
+  mentionsDiagram,
+} from '../../notations/lazy.ts';
 import { exists, fileError, filesBelow, problem, readText, warning } from '../files.ts';
 import { createIncludeResolver } from './includes.ts';
 import { isOwnReport } from './protected-files.ts';
@@ -21,7 +27,7 @@ export interface SearchOptions {
 }
 
 /** A diagram with its parse diagnostics. */
-export interface FoundDiagram extends Read<Diagram> {
+export interface FoundDiagram extends DocumentDiagram {
   /** Its file was named by the user, not found in a folder. */
   readonly isNamed: boolean;
   /** Unless it has a binding, it may match no event. */
@@ -139,10 +145,12 @@ async function readSpecFile(
   const isAboutProse = ({ code }: Diagnostic): boolean =>
     NO_DIAGRAM.has(code) || (TOO_LARGE.has(code) && !mentionsDiagram(text));
   found.diagnostics.push(...diagnostics.filter((diagnostic) => isNamed || !isAboutProse(diagnostic)));
-  for (const diagram of diagrams) {
-    const isPicture = diagram.info?.includes('aasvg') === true;
-    const isOptional = REQUIRED_FILE.test(file) ? isPicture || diagram.value.dialect === 'plantuml' : !isNamed;
-    found.diagrams.push({ ...diagram, isNamed, isOptional, isPicture });
-  }
+  for (const diagram of diagrams) found.diagrams.push(classify(diagram, file, isNamed));
   return diagrams.length;
+}
+
+function classify(diagram: DocumentDiagram, file: string, isNamed: boolean): FoundDiagram {
+  const isPicture = diagram.info?.includes('aasvg') === true;
+  const isOptional = REQUIRED_FILE.test(file) ? isPicture || diagram.value.dialect === 'plantuml' : !isNamed;
+  return { ...diagram, isNamed, isOptional: isOptional || diagram.isFurther === true, isPicture };
 }

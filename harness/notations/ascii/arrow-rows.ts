@@ -17,7 +17,7 @@ import { unstackLabels } from './stacks.ts';
 import { cellsOf, claimUnderlines, namesOf, toLifeline, type ColumnDrawing } from './text-columns.ts';
 
 /** An arrow, with the cells of its label. */
-interface RowArrow extends Chunk {
+export interface RowArrow extends Chunk {
   readonly hasLeftHead: boolean;
   readonly hasRightHead: boolean;
   readonly isDashed: boolean;
@@ -35,6 +35,7 @@ const ARROWS_MIN = 2;
 const ROW_LENGTH_MAX = 300;
 const SHAFT = /(?<left>[<◄◀←])?[-─═=](?: ?[-─═=])+(?<right> ?[>►▶→])?/gu;
 const STEP = /^\s*(?:\(?(?:\d{1,3}|[A-Za-z])[.):]|[FM]?\d{1,3})(?=\s|$)/u;
+const STEP_MARK = /^(?:[([]?\w{1,2}[.):\]]|\d{1,2}|[^\p{L}\p{N}]+)$/u;
 /** A piece of an arrow or of a lifeline. */
 const LINE_WORK = /[-─═=][>►▶]|[<◄◀][-─═=]|[-─═=]{2}|[|│←→]/u;
 
@@ -46,15 +47,31 @@ export function readArrowRows(canvas: Canvas, reports: Reports): ColumnDrawing |
   const rows = Array.from({ length: canvas.height - first.row - 1 }, (_, at) => first.row + 1 + at);
   const arrows = rows.flatMap((row) => arrowOn(canvas, row) ?? []).map((one) => withLabelAbove(canvas, one, first.row));
   if (!isExchange(canvas, arrows)) return null;
+  canvas.claimChunks(arrows, 'shaft');
+  return drawingOf(
+    { canvas, reports },
+    names,
+    arrows.map((arrow) => withoutRemark(canvas, arrow)),
+    first.row,
+  );
+}
+
+/** Builds the diagram of some labelled arrows, and reads the other texts below row `top` as notes. */
+export function drawingOf(
+  { canvas, reports }: Omit<Figure, 'lifelines'>,
+  names: readonly Chunk[],
+  arrows: readonly RowArrow[],
+  top: number,
+): ColumnDrawing {
   const lifelines = names.map((name) => toLifeline(canvas, name));
   const figure = { canvas, reports, lifelines };
   reports.knowLifelines(lifelines);
   canvas.claimChunks(names, 'head');
-  claimUnderlines(canvas, first.row + 1);
+  claimUnderlines(canvas, top + 1);
   const messages = arrows.flatMap((arrow) => messagesOf(arrow, figure));
-  const lastRow = arrows.reduce((last, { row }) => Math.max(last, row), first.row);
-  const notes = rows.flatMap((row) => readRest(row, lastRow, figure));
-  return { top: first.row, lifelines, messages: unstackLabels(messages, figure), notes };
+  const lastRow = arrows.reduce((last, { row }) => Math.max(last, row), top);
+  const notes = [...canvas.rows.keys()].slice(top).flatMap((row) => readRest(row, lastRow, figure));
+  return { top, lifelines, messages: unstackLabels(messages, figure), notes };
 }
 
 /** A table such as `old --renamed--> new` has texts before its arrows, no step numbers and only one direction. */
@@ -67,9 +84,9 @@ function isExchange(canvas: Canvas, arrows: readonly RowArrow[]): boolean {
 }
 
 /** The pieces of line on a row are one arrow if it has a head at an end, and none elsewhere. */
-function arrowOn(canvas: Canvas, row: number): RowArrow | undefined {
+export function arrowOn(canvas: Canvas, row: number, shaft = SHAFT): RowArrow | undefined {
   const cells = cellsOf(canvas, row).trimEnd();
-  const pieces = cells.length > ROW_LENGTH_MAX ? [] : [...cells.matchAll(SHAFT)].map((match) => pieceOf(match, row));
+  const pieces = cells.length > ROW_LENGTH_MAX ? [] : [...cells.matchAll(shaft)].map((match) => pieceOf(match, row));
   const [first] = pieces;
   const last = pieces.at(-1);
   if (first === undefined || last === undefined) return undefined;
@@ -99,7 +116,7 @@ function textBetween(cells: string, end: number, next: Chunk | undefined): reado
 }
 
 /** An arrow without an inline label takes the rows of text directly above it that begin within its length. */
-function withLabelAbove(canvas: Canvas, arrow: RowArrow, namesRow: number): RowArrow {
+export function withLabelAbove(canvas: Canvas, arrow: RowArrow, namesRow: number): RowArrow {
   if (arrow.label.length > 0) return arrow;
   const label: Chunk[] = [];
   for (let row = arrow.row - 1; row > namesRow && !LINE_WORK.test(cellsOf(canvas, row)); row--) {
@@ -110,9 +127,25 @@ function withLabelAbove(canvas: Canvas, arrow: RowArrow, namesRow: number): RowA
   return { ...arrow, label };
 }
 
+/** The nearest text on each side of an arrow, beginning with the one at its tail. Step numbers do not count. */
+export function textsBeside(canvas: Canvas, arrow: RowArrow): readonly Chunk[] {
+  const texts = canvas.chunks(arrow.row).filter((chunk) => !STEP_MARK.test(canvas.textOf([chunk])));
+  const sides = [
+    ...texts.filter(({ to }) => to < arrow.from).slice(-1),
+    ...texts.filter(({ from }) => from > arrow.to).slice(0, 1),
+  ];
+  return arrow.hasRightHead ? sides : sides.reverse();
+}
+
+/** A text in parentheses above an arrow is a remark if a name stands at the arrow's tail. */
+export function withoutRemark(canvas: Canvas, arrow: RowArrow): RowArrow {
+  const above = arrow.label.filter(({ row }) => row < arrow.row);
+  const tail = textsBeside(canvas, arrow).filter(({ to }) => to < arrow.from === arrow.hasRightHead);
+  return /^\([^()]*\)$/u.test(canvas.textOf(above)) && tail.length > 0 ? { ...arrow, label: tail } : arrow;
+}
+
 function messagesOf(arrow: RowArrow, figure: Figure): readonly DrawnMessage[] {
   const { canvas, reports, lifelines } = figure;
-  canvas.claimChunks([arrow], 'shaft');
   canvas.claimChunks(arrow.label, 'label');
   const [left, right] = lifelines.length === 2 ? lifelines : [arrow.from, arrow.to].map((end) => nameAt(end, figure));
   if (left === undefined || right === undefined || left === right) {
@@ -120,6 +153,8 @@ function messagesOf(arrow: RowArrow, figure: Figure): readonly DrawnMessage[] {
     return [];
   }
   if (arrow.label.length === 0) reports.add('ASC120', arrow, 'this arrow has no label inside it or directly above it');
+  if (arrow.to < left.column || arrow.from > right.column)
+    reports.add('ASC116', arrow, 'this arrow is not between the names; read as if it were');
   const rightwards = { ...contentOf(arrow, figure), from: left, to: right };
   const leftwards = { ...rightwards, from: right, to: left };
   if (headCount(arrow) === 1) return [arrow.hasRightHead ? rightwards : leftwards];

@@ -195,10 +195,10 @@ const CASES: readonly Case[] = [
     said: ['ASC152 4:4', 'ASC152 6:5'],
   },
   {
-    what: 'an arrow that touches no lifeline is rejected if it is off center or short',
+    what: 'an arrow that touches no lifeline is rejected if it has only one dash',
     text: between('|           |', '|     --->  |', '|    ->     |', '|           |', '|---------->|'),
-    arrows: ['A -> B'],
-    said: ['ASC112 4:7', 'ASC112 5:6'],
+    arrows: ['A -> B', 'A -> B'],
+    said: ['ASC156 2:1', 'ASC112 5:6'],
   },
   {
     what: 'an arrow that stops at a cross is a lost message',
@@ -242,7 +242,7 @@ const CASES: readonly Case[] = [
   {
     what: 'frame keywords without a frame are reported once above inline labels',
     text: between('| alt: ok   |', '|--- x ---->|', '| else: bad |', '|--- y ---->|', '| end       |'),
-    arrows: ['A -> B: alt: ok / x / else: bad', 'A -> B: y / end'],
+    arrows: ['A -> B: alt: ok / x / else: bad', 'A -> B: y'],
     said: ['ASC135 3:3', 'ASC122 5:3', 'ASC122 7:3'],
   },
   {

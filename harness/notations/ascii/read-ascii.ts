@@ -23,6 +23,7 @@ import { readDrawnFrames } from './frames/drawn-frames.ts';
 import { readFrames, type Frame } from './frames/frames.ts';
 import { claimGroups } from './frames/groups.ts';
 import { isReference, readReferences } from './frames/references.ts';
+import { readMarginNotes, withLabelsBeside } from './labels/beside.ts';
 import { readLabels, type Labels } from './labels/labels.ts';
 import { readLocalTexts } from './labels/local-texts.ts';
 import { claimTimes } from './labels/margin.ts';
@@ -44,6 +45,8 @@ import { readNamesAgain } from './lifelines/names-again.ts';
 import { readDelays, readDividers, readNotes, type NoteBox } from './lifelines/notes.ts';
 import { readStates, type State } from './lifelines/states.ts';
 import { orderMessages, type DrawnMessage } from './messages.ts';
+import { readLooseRows } from './loose-rows.ts';
+import { REDRAWN_WIDTH_MAX, withPlainBody, withWholeLifelines } from './redraw/redraw.ts';
 import { Reports } from './reports.ts';
 import { isDialogue, readTallBoxes } from './tall-boxes.ts';
 import { unstackLabels } from './stacks.ts';
@@ -71,6 +74,46 @@ export function readAscii(text: string, source: TextSource): Read<Diagram> {
     reports.add('ASC102', errorPage, 'this is an error message from the diagram tool, not a diagram');
     return { value: emptyDiagram(source, 'ascii'), diagnostics: reports.inOrder() };
   }
+  const read = readAligned(text, cells, source);
+  if (errorCount(read) === 0 || cells.canvas.width > REDRAWN_WIDTH_MAX) return read;
+  // Redrawing would hide a second diagram.
+  if (read.diagnostics.some(({ code }) => ['ASC100', 'ASC107'].includes(code))) return read;
+  // The reading with the fewest errors is nearest to the cause.
+  return readRedrawn(text, cells, source).reduce(
+    (best, next) => (errorCount(next) < errorCount(best) ? next : best),
+    read,
+  );
+}
+
+/** Reads a figure without its decoration, and with labels beside its arrows. A crooked one is read twice. */
+function readRedrawn(text: string, cells: Cells, source: TextSource): readonly Read<Diagram>[] {
+  const { canvas: aligned, moved, ambiguous } = cells.straightened ?? { ...cells, moved: [], ambiguous: [] };
+  if (ambiguous.length > 0) return [];
+  const reads = [readPlain(text, cells, source, []), readLoose(cells.canvas.unclaimed(), source)];
+  if (moved.length > 0) reads.push(readPlain(text, { ...cells, canvas: aligned }, source, moved));
+  return reads.filter((read) => read !== null);
+}
+
+function readPlain(text: string, cells: Cells, source: TextSource, moved: readonly number[]): Read<Diagram> | null {
+  const whole = withWholeLifelines(cells.canvas);
+  const drawing = stages(whole, new Reports(whole));
+  if (drawing?.areBoxes !== false) return null;
+  const scan = scanOf(text, { ...cells, canvas: withPlainBody(whole, drawing.skeleton) });
+  scan.reports.knowSource(source);
+  reportStraightened(moved, scan.reports);
+  const note = 'marks without an arrowhead were ignored, and lifelines and short arrows were extended';
+  scan.reports.add('ASC156', cellAt(drawing.skeleton.bodyTop, 0), note);
+  return readScan(scan, source);
+}
+
+function readLoose(canvas: Canvas, source: TextSource): Read<Diagram> | null {
+  const reports = new Reports(canvas, source);
+  const drawing = readLooseRows(canvas, reports);
+  return drawing && { value: ofColumns(canvas, drawing, source, reports), diagnostics: reports.inOrder() };
+}
+
+/** Reads a diagram as it is drawn or, if its rows are crooked, straightened. */
+function readAligned(text: string, cells: Cells, source: TextSource): Read<Diagram> {
   const asDrawn = readScan(takeScan(text) ?? scanOf(text, cells), source);
   if (cells.straightened === null || asDrawn.diagnostics.some(({ code }) => code === 'ASC100' || code === 'ASC107'))
     return asDrawn;
@@ -361,15 +404,16 @@ function readDrawing({ canvas, reports, drawing, labels: labelsOf }: Scan, sourc
   const { skeleton, frames, crosses, bars, loops, arrows } = drawing;
   const setting = { canvas, skeleton, bars, reports };
   claimTimes(setting);
+  const texts = withLabelsBeside(setting, arrows, labels.of);
   const delays = readDelays(setting, drawing.columns);
-  const locals = readLocalTexts(setting);
+  const locals = [...readLocalTexts(setting), ...readMarginNotes(setting, texts)];
   // Without messages, PlantUML draws the footers directly below the headers. The leftover pieces are not worth
   // reporting.
   const isEmpty = arrows.length + loops.length === 0 && skeleton.bodyTop >= skeleton.bodyBottom;
   const title = isEmpty ? null : readLeftovers(setting);
   reportSwallowed(setting);
   const borders = bordersOf(frames);
-  const ordered = orderMessages([...arrows, ...loops], labels.of, borders, reports);
+  const ordered = orderMessages([...arrows, ...loops], texts, borders, reports);
   const messages = unstackLabels(ordered, setting).map((message) => withOptionalMedia(message, canvas, reports));
   // An invalid arrow already has a more specific error.
   if (messages.length === 0 && arrows.length + loops.length === 0 && !reports.has('ASC111') && !reports.has('ASC106'))

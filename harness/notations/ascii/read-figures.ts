@@ -9,8 +9,13 @@ import { type Section, sectionsOf } from './sections.ts';
 export const hasFigure = (text: string): boolean =>
   looksLikeAscii(text) || sectionsOf(text).some((section) => hasArrowsOnLifelines(section.text));
 
+/** A diagram, with the lines of the document that it was read from. */
+interface Figure extends Read<Diagram> {
+  readonly section: { readonly startLine: number; readonly endLine: number };
+}
+
 /** Reads each diagram of a text separately, so that an error in one does not affect the others. */
-export function readFigures(text: string, source: TextSource): readonly Read<Diagram>[] {
+export function readFigures(text: string, source: TextSource): readonly Figure[] {
   const sections = sectionsOf(text);
   const drawn = sections.filter(
     (one) =>
@@ -24,7 +29,12 @@ export function readFigures(text: string, source: TextSource): readonly Read<Dia
     const place: TextSource['place'] = (line, column) => source.place(start + line, column);
     const { value, diagnostics } = readAscii(figure, { ...source, place });
     const name = figures.size > 1 ? (value.title ?? value.name) : value.name;
-    return { value: { ...value, name }, diagnostics: [...(index === 0 ? skipped : []), ...firstCauses(diagnostics)] };
+    const section = { startLine: place(1, 1).line, endLine: place(figure.split('\n').length, 1).line };
+    return {
+      value: { ...value, name },
+      section,
+      diagnostics: [...(index === 0 ? skipped : []), ...firstCauses(diagnostics)],
+    };
   });
 }
 

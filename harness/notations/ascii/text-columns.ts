@@ -1,7 +1,7 @@
 import { getOrCompute, groupBy } from '../../core/base/collections/index.ts';
 import { type Line } from '../../core/diagram/index.ts';
 import { headOfName } from './boxes/heads.ts';
-import { cellAt, type Canvas, type Chunk } from './cells/canvas.ts';
+import { cellAt, type Canvas, type Chunk, type Row } from './cells/canvas.ts';
 import { quoted } from './leftovers/leftovers.ts';
 import { lifelineOf, type Lifeline } from './lifelines/lifelines.ts';
 import type { NoteBox } from './lifelines/notes.ts';
@@ -129,8 +129,11 @@ export function namesOf(canvas: Canvas): readonly Chunk[] {
 const isName = (canvas: Canvas, name: Chunk): boolean => /^[\p{L}\p{N}][^<>|│+=]*$/u.test(canvas.textOf([name]));
 
 /** A row with one character for each cell, so that offsets are columns. */
-export const cellsOf = (canvas: Canvas, row: number): string =>
-  (canvas.rows[row]?.glyphs ?? []).map((glyph) => glyph.slice(0, 1) || ' ').join('');
+export const cellsIn = ({ glyphs }: Pick<Row, 'glyphs'>): string =>
+  glyphs.map((glyph) => glyph.slice(0, 1) || ' ').join('');
+
+/** The same for a row of a canvas. */
+export const cellsOf = (canvas: Canvas, row: number): string => cellsIn(canvas.rows[row] ?? { glyphs: [] });
 
 /** A lifeline below the middle of a name. */
 export const toLifeline = (canvas: Canvas, name: Chunk): Lifeline =>

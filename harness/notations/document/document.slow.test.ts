@@ -289,7 +289,7 @@ test.each([
 });
 
 describe('fences that are not read', () => {
-  const NAMED = [' App      Shop', '  |         |', '  |  hi --> |', '  | <-- yo  |', '  |         |'].join('\n');
+  const NAMED = [' App      Shop', '  |         |', '  | --> hi  |', '  |  yo <-- |', '  |         |'].join('\n');
   const NAMELESS = ['  |         |', '  |-------->|', '  |         |', '  |<--------|'].join('\n');
   const HEADLESS = [
     '  App       Shop     Bank',
@@ -307,7 +307,7 @@ describe('fences that are not read', () => {
     ['broken PlantUML', `# H\n\n${fence('@startuml\nA -> B x\n@enduml', 'plantuml')}`, '5:8 PUM101', 'error'],
     ['another tool', fence('Alice->Bob: Hello', 'sequence'), '1:1 DOC107', 'warning'],
     ['a cat', fence(' /\\_/\\\n( o.o )', 'ascii'), '1:1 DOC109', 'info'],
-    ['arrows that touch no line', fence(NAMED, ''), '5:5 ASC126', 'error'],
+    ['arrows that touch no line', fence(NAMED, ''), '4:5 ASC120', 'error'],
     ['lines without names', `# H\n\n${fence(NAMELESS, 'text')}`, '4:3 ASC103', 'error'],
     ['a line without an arrowhead', fence(HALF, ''), '4:4 ASC112', 'error'],
     ['arrows without heads', `# H\n\n${fence(HEADLESS, 'text')}`, '3:1 DOC110', 'warning'],

@@ -5,7 +5,7 @@ import type * as mermaid from '../../core/mermaid/index.ts';
 import type * as plantuml from '../plantuml/index.ts';
 import { type FileType, fileTypeOf } from './file-types.ts';
 import { readAsciiDocPage } from './markup/asciidoc.ts';
-import { linesOf, type Page, type Refusal } from './markup/blocks.ts';
+import { type LineRange, linesOf, type Page, type Refusal } from './markup/blocks.ts';
 import { readHtmlPage } from './markup/html.ts';
 import { readRstPage } from './markup/restructured-text.ts';
 
@@ -36,6 +36,11 @@ export interface DocumentContents {
 /** A diagram with its diagnostics. `info` is the language tag of its code block, if it is in one. */
 export interface DocumentDiagram extends Read<Diagram> {
   readonly info?: string;
+  /** The lines that a text diagram was read from. */
+  readonly section?: LineRange;
+  readonly caption?: ascii.Excerpt['caption'];
+  /** It was found only by cutting the document into paragraphs. */
+  readonly isFurther?: boolean;
 }
 
 type PageReader = (lines: readonly string[]) => Page | Refusal;

@@ -11,11 +11,13 @@ import {
   type DocumentDiagram,
 } from './document.ts';
 import { baseName } from './file-types.ts';
+import { searchedLines, withFurtherFigures } from './further-figures.ts';
 import { type Block, type Caption, linesOf, type Page, withoutRanges } from './markup/blocks.ts';
 import { isDiagramSource, languageOf } from './markup/languages.ts';
 import { readTextPage } from './markup/plain-text.ts';
 import { fileNameIn } from './markup/unfenced.ts';
 import { noDiagram, noSequence, tooExpensive, tooLong } from './no-diagram.ts';
+import { UniqueNames } from './unique-names.ts';
 import { ESCAPED_FENCE, escapedDiagrams, includedFile, overlookedDiagrams, unreadBlock } from './unread-diagrams.ts';
 
 /** Options for finding the diagrams of a document. */
@@ -36,8 +38,22 @@ interface Found extends Pick<Block, 'startLine' | 'text' | 'place'> {
 
 /** Reads each sequence diagram of a document with its dialect, in document order. */
 export function findDiagrams(document: Document, dialects: Dialects, options: FindOptions): DocumentContents {
-  const { text, file, type, page } = document;
+  const { text, file } = document;
   if (text.length > DOCUMENT_LENGTH_MAX) return only(tooLong(file, text.length));
+  const excerpts = dialects.ascii?.readExcerpts(searchedLines(document), file);
+  if (excerpts === undefined) return readBlocks(document, dialects, options);
+  // Reading a whole specification as one drawing is slow, and fails if none of its figures can be read alone.
+  const isFutile =
+    document.type === 'text' &&
+    excerpts.isPagedProse &&
+    excerpts.figures.every(({ diagnostics }) => hasErrors(diagnostics));
+  const contents = readBlocks(document, isFutile ? { ...dialects, ascii: undefined } : dialects, options);
+  return withFurtherFigures(contents, document, excerpts);
+}
+
+/** Reads the diagrams that fill a code block, a comment or the file. */
+function readBlocks(document: Document, dialects: Dialects, options: FindOptions): DocumentContents {
+  const { text, file, type, page } = document;
   if (page !== null && page.kind !== 'page') return only(tooExpensive(file, page));
   const readPlantUml: Reader = (body, source) => dialects.plantuml?.readPlantUml(body, source, options.include) ?? [];
   if (type === 'plantuml' || (type === 'text' && looksLikePlantUml(text))) {
@@ -77,11 +93,12 @@ function readAmidProse({ text, file }: Document, dialects: Dialects, readPlantUm
     const read = isPlantUml(block) ? readPlantUml : readerFor(block, dialects);
     return read === undefined ? [] : { ...block, read };
   });
+  if (found.length === 0) return null;
   const rest = withoutRanges(lines, found);
   const whole = { startLine: 1, text: rest.join('\n'), place: wholeFile(file, baseName(file)).place };
   const figures =
     dialects.ascii?.hasFigure(whole.text) === true ? [{ ...whole, read: dialects.ascii.readFigures }] : [];
-  const diagrams = found.length === 0 ? [] : readAll([...figures, ...found], file, captions);
+  const diagrams = readAll([...figures, ...found], file, captions);
   return diagrams.length === 0 ? null : { diagrams, diagnostics: overlookedDiagrams(rest, file) };
 }
 
@@ -190,22 +207,4 @@ function readAll(found: readonly Found[], file: string, captions: readonly Capti
 function aliasAmong(own: readonly Caption[], all: readonly Caption[]): { readonly alias?: string } {
   const alias = fileNameIn(own.at(-2)?.text ?? '');
   return alias !== null && all.filter(({ text }) => text === alias).length === 1 ? { alias } : {};
-}
-
-/** Gives every diagram of a document its own name: the second under one heading becomes `Heading (2)`. */
-class UniqueNames {
-  readonly #given = new Set<string>();
-  readonly #counts = new Map<string, number>();
-
-  of(name: string): string {
-    let count = this.#counts.get(name) ?? 1;
-    let unique = count === 1 ? name : `${name} (${count})`;
-    while (this.#given.has(unique)) {
-      count += 1;
-      unique = `${name} (${count})`;
-    }
-    this.#given.add(unique);
-    this.#counts.set(name, count + 1);
-    return unique;
-  }
 }

@@ -3,9 +3,9 @@ import type { Diagram } from '../../core/diagram/index.ts';
 import { type Dialects, type Document, type DocumentContents, flatten, openDocument } from './document.ts';
 import { fileTypeOf } from './file-types.ts';
 import { findDiagrams, type FindOptions, isReadAsText } from './find-diagrams.ts';
+import { mayHaveFigures } from './further-figures.ts';
 import { languageOf } from './markup/languages.ts';
 import { addTopology } from './read-topology.ts';
-import { ESCAPED_FENCE } from './unread-diagrams.ts';
 
 /**
  * Like `readDocument`, and attaches to each diagram the topology of the nearest `architecture-beta` block above it (or else
@@ -33,7 +33,7 @@ async function importDialects(document: Document, options: FindOptions): Promise
   const isText = isReadAsText(document, options);
   const needsMermaid = isText || languages.has('mermaid') || /sequence-?diagram/i.test(text);
   const needsPlantUml = languages.has('plantuml') || text.includes('@startuml');
-  const needsAscii = isText || languages.has('plain') || languages.has('ascii') || ESCAPED_FENCE.test(text);
+  const needsAscii = isText || languages.has('plain') || languages.has('ascii') || mayHaveFigures(document);
   return {
     mermaid: needsMermaid ? await import('../../core/mermaid/index.ts') : undefined,
     plantuml: needsPlantUml ? await import('../plantuml/index.ts') : undefined,

@@ -30,6 +30,7 @@ export async function addTopology(
     if (read.value.services.length > 0) topologies.push({ line: startLine, topology: read.value });
   }
   const diagrams = contents.diagrams.map((read) => {
+    if (read.isFurther === true) return read;
     const value = withTopology(read.value, topologies);
     return {
       ...read,

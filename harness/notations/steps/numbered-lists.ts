@@ -24,7 +24,7 @@ interface OpenItem extends Omit<NumberedItem, 'text'> {
   readonly isHeading: boolean;
 }
 
-/** All numbered lists of a text at the outermost level, in order. Fenced code is skipped: its numbers are not prose. */
+/** All numbered lists of a text at the outermost level, in order. Fenced code and tables of contents are skipped. */
 export function findLists(text: string): NumberedList[] {
   const lists: NumberedItem[][] = [];
   let items: OpenItem[] = [];
@@ -34,7 +34,8 @@ export function findLists(text: string): NumberedList[] {
     if (items.length > 0) lists.push(items.map(closed));
     items = [];
   };
-  text.split(/\r\n|\n|\r/).forEach((raw, index) => {
+  const lines = text.split(/\r\n|\n|\r/);
+  lines.forEach((raw, index) => {
     const row = index === 0 ? raw.replace(/^\ufeff/, ' ') : raw;
     const open = items.at(-1);
     const fenced = FENCE.exec(row)?.[1];
@@ -57,7 +58,21 @@ export function findLists(text: string): NumberedList[] {
     isAfterBlank = false;
   });
   finish();
-  return lists;
+  return lists.filter((list) => !isTableOfContents(list, lines));
+}
+
+/** Dots that lead to a page number, or a link within the page. */
+const CONTENTS_ENTRY = /(?:\. ?){3} ?\d+(?: |$)|^\[[^\]]+\]\(#[^)]*\)(?:$| [-*\d])/;
+const CONTENTS_HEADING = /^[\s#*]*(?:table of )?contents[\s:*]*$/i;
+/** How many lines a heading may be above its list. */
+const HEADING_REACH = 3;
+
+function isTableOfContents(list: NumberedList, lines: readonly string[]): boolean {
+  const above = list.slice(0, 1).flatMap(({ line }) => lines.slice(Math.max(0, line - 1 - HEADING_REACH), line - 1));
+  const entries = list.filter(({ text }) => CONTENTS_ENTRY.test(text));
+  // The numbered sections themselves look like a list too.
+  const isOutline = /^introduction\b(?! of\b)/i.test(list[0]?.text ?? '');
+  return isOutline || 2 * entries.length > list.length || above.some((line) => CONTENTS_HEADING.test(line));
 }
 
 /**

@@ -5,6 +5,7 @@ import { boundsOf, cellAt, type Canvas, type Chunk } from '../cells/canvas.ts';
 import type { NoteBox } from '../lifelines/notes.ts';
 import type { Setting } from '../setting.ts';
 import { isHttpMessage } from './http-message.ts';
+import { isWrapped } from './wrapped.ts';
 import { isArrowOfSigns, reportKeyword, reportStrayLine } from './local-texts.ts';
 
 /** The text of an arrow and the cell where it starts. Several rows are joined with newlines. */
@@ -49,7 +50,7 @@ export function readLabels(given: Setting, arrows: readonly Arrow[], loops: read
   for (const loop of loops) if (rows.get(loop)?.length === 0) rows.set(loop, rowsAbove(setting, loop));
   for (const arrow of arrows) {
     const own = rows.get(arrow) ?? [];
-    own.push(...rowsBelow(setting, arrow, own.length > 0));
+    own.push(...rowsBelow(setting, arrow, own.at(-1)));
     reportBetween(setting, arrow, rows);
   }
   if (loops.length === 0 && [...rows.values()].every(({ length }) => length === 0)) readMargin(setting, arrows, rows);
@@ -200,7 +201,7 @@ function rowsAbove(setting: Labelling, message: Arrow | Loop): LabelRow[] {
   if (head.length > 0) return [...head, ...rows].map((chunks) => claimed(setting, chunks));
   if (isRemark(canvas, rows) && hasShaft(canvas, row, from, to)) return [];
   if (goesOnUnder(setting, message, row)) return [];
-  const apart = remarkRows(rows, [from, to]);
+  const apart = Math.max(remarkRows(rows, [from, to]), rowsAtTip(setting, message, rows));
   if (apart > 0) claimRemark(setting, rows.slice(0, apart));
   // A frame keyword above the actual label, such as `alt [ok]`, is not part of it.
   const hasMore =
@@ -208,6 +209,30 @@ function rowsAbove(setting: Labelling, message: Arrow | Loop): LabelRow[] {
   if (hasMore) reportKeyword(canvas, rows.slice(apart).flat(), setting.reports);
   return rows.slice(apart).map((chunks) => claimed(setting, chunks));
 }
+
+/**
+ * Counts the rows above an inline label that are a remark, because they begin at the tip of another arrow. Warns about
+ * any other text there that punctuation does not join to the label.
+ */
+function rowsAtTip(setting: Labelling, message: Arrow | Loop, rows: readonly (readonly Chunk[])[]): number {
+  const { canvas, reports } = setting;
+  const [first] = rows.flat();
+  if ('corner' in message || message.inline === null || first === undefined) return 0;
+  const inline = canvas.text(message.row, message.inline.from, message.inline.to).trim();
+  const isOnLine = /[-─]/u.test(canvas.at(first.row, first.from - 2));
+  if (isOnLine || isWrapped(canvas.textOf(rows.flat()), inline)) return 0;
+  if (reportKeyword(canvas, rows.flat(), reports)) return 0;
+  const isRemark = isAtTip(setting, first);
+  const reading = isRemark ? 'a note' : 'a part of that label';
+  reports.add('ASC148', first, `this text may be a remark, or begin the label below it; read as ${reading}`);
+  return isRemark ? rows.length : 0;
+}
+
+/** Whether an arrow points at a text, with only a lifeline between them. */
+const isAtTip = ({ canvas }: Labelling, { row, from, to }: Chunk): boolean =>
+  /[>►▶→] ?[|│] {0,2}$/u.test(canvas.text(row, from - TIP_REACH, from - 1)) ||
+  /^ {0,2}[|│] ?[<◄◀←]/u.test(canvas.text(row, to + 1, to + TIP_REACH));
+const TIP_REACH = 5;
 
 /** Whether a row marks a delay, with `~` on a lifeline. Its text describes the delay and is not a label. */
 function isBreak({ canvas }: Labelling, message: Arrow | Loop, row: number): boolean {
@@ -279,7 +304,7 @@ function claimRemark({ canvas, reports, remarks }: Labelling, rows: readonly (re
   const [first] = chunks;
   if (first === undefined) return;
   canvas.claimChunks(chunks, 'note');
-  reports.add('ASC143', first, 'this text is set apart from the label below it; read as a note');
+  reports.add('ASC143', first, 'this text is set apart from the label next to it; read as a note');
   remarks.push({ ...boundsOf(chunks), lines: rows.map((row) => canvas.textOf(row)) });
 }
 
@@ -291,7 +316,7 @@ function isRemark(canvas: Canvas, rows: readonly (readonly Chunk[])[]): boolean 
   return text.startsWith('(') && text.indexOf(')') === text.length - 1;
 }
 
-function rowsBelow(setting: Labelling, arrow: Arrow, hasLabel: boolean): LabelRow[] {
+function rowsBelow(setting: Labelling, arrow: Arrow, label: LabelRow | undefined): LabelRow[] {
   const { canvas, skeleton, reports } = setting;
   const [from, to] = span(setting, arrow);
   const rows: (readonly Chunk[])[] = [];
@@ -307,19 +332,42 @@ function rowsBelow(setting: Labelling, arrow: Arrow, hasLabel: boolean): LabelRo
       const isReply = setting.byRow
         .get(arrow.row - 1)
         ?.some(({ left, right }) => left === arrow.left && right === arrow.right);
-      if (!hasLabel && rows.length === 0 && isReply !== true)
+      if (label === undefined && rows.length === 0 && isReply !== true)
         reports.add('ASC148', first, 'this text may be the label of the arrow above it; read as a separate step');
       break;
     }
     rows.push(chunks);
   }
   if (isRemark(canvas, rows) && hasShaft(canvas, row, from, to)) return [];
-  reportKeyword(canvas, rows.flat(), reports);
+  return claimBelow(setting, rows, label);
+}
+
+/** Claims the rows below an arrow for its label, up to a remark: a text at the tip of another arrow, or off to one side. */
+function claimBelow(setting: Labelling, all: readonly (readonly Chunk[])[], label: LabelRow | undefined): LabelRow[] {
+  const { canvas, reports } = setting;
+  const end =
+    label === undefined
+      ? -1
+      : all.findIndex((chunks) => chunks.some((chunk) => isAtTip(setting, chunk)) || isOffside(canvas, chunks, label));
+  const rows = end < 0 ? all : all.slice(0, end);
+  const remark = all.slice(rows.length);
+  claimRemark(setting, remark);
+  for (const first of remark.flat().slice(0, 1))
+    reports.add('ASC148', first, 'this text may be a remark, or continue the label above it; read as a note');
+  reportKeyword(canvas, all.flat(), reports);
   return rows.map((chunks) => {
     const line = claimed(setting, chunks);
     reports.add('ASC122', cellAt(line.row, line.column), 'this text is below an arrow; read as part of its label');
     return line;
   });
+}
+
+/** Whether a text begins with a word, stands next to a lifeline, and shares no column with the label above it. */
+function isOffside(canvas: Canvas, chunks: readonly Chunk[], { text, column }: LabelRow): boolean {
+  const { top, left, right } = boundsOf(chunks);
+  const hugsLine = canvas.holds(top, left - HUG_MAX, right + HUG_MAX, 'lifeline');
+  const isApart = Math.max(left, column) > Math.min(right, column + text.length);
+  return hugsLine && isApart && !isWrapped(text, canvas.textOf(chunks));
 }
 
 /** Whether one of the arrow's lifelines is drawn on this row. Text below the lifelines is outside the diagram. */
@@ -337,7 +385,10 @@ const NUMBER = /^(\([\p{L}\p{N}]{1,3}\)|\p{N}{1,3}[).:])[-─━═]+ (?=\S)/u;
 
 /** Removes the line characters that show through the spaces of an inline label: `to─be` becomes "to be". */
 const withoutShaft = (text: string): string =>
-  text.replace(NUMBER, '$1 ').replace(/(?<=[\p{L}\p{N}])[─━]+(?=[\p{L}\p{N}])/gu, ' ');
+  text
+    .replace(/^> | <$/u, '')
+    .replace(NUMBER, '$1 ')
+    .replace(/(?<=[\p{L}\p{N}])[─━]+(?=[\p{L}\p{N}])/gu, ' ');
 
 /** Reads the label of a self-message on the left of its lifeline. The label is to the left of its corner. */
 function rowsBefore(setting: Labelling, loop: Loop): LabelRow[] {

@@ -1,0 +1,46 @@
+/** Redraws a figure in the plain style that the stages read. Each cell keeps its place in the source. */
+import { Canvas, type Row } from '../cells/canvas.ts';
+import type { Lifelines } from '../lifelines/lifelines.ts';
+import { cellsIn } from '../text-columns.ts';
+import { withoutBrackets, withoutDecoration } from './decoration.ts';
+import { withLongArrows } from './short-arrows.ts';
+
+/** A wider drawing was made by a tool, and has no decoration. The limit keeps the patterns cheap. */
+export const REDRAWN_WIDTH_MAX = 300;
+
+/** The sides of a frame look like brackets, but must stay. */
+const FRAME = /[-─+|│║] *\[?(?:alt|opt|loop|par|critical|break|group|ref)\b/iu;
+
+/** Erases the decoration of the body, and extends its short arrows. */
+export function withPlainBody({ rows }: Canvas, { lifelines, bodyTop, bodyBottom }: Lifelines): Canvas {
+  const columns = lifelines.map(({ column }) => column);
+  const hasFrame = rows.some((row) => FRAME.test(cellsIn(row)));
+  const body = rows
+    .slice(bodyTop, bodyBottom)
+    .map((row) => withLongArrows(withoutDecoration(row, columns), columns))
+    .map((row) => (hasFrame ? row : withoutBrackets(row, columns)));
+  return new Canvas([...rows.slice(0, bodyTop), ...body, ...rows.slice(bodyBottom)]);
+}
+
+/** Continues the lifelines of the first row up to their names, and down through the rows that leave them out. */
+export function withWholeLifelines({ rows }: Canvas): Canvas {
+  const lines = rows.map(cellsIn);
+  const top = lines.findIndex((line) => /[|│]/u.test(line));
+  const first = lines[top] ?? '';
+  const columns = [...first.matchAll(/[|│]/gu)].map(({ index }) => index);
+  if (/[+┌][-─]/u.test(lines[top - 1] ?? '')) return new Canvas(rows);
+  const start = lines.slice(0, top).findLastIndex((line) => line.trim() !== '') + 1;
+  const end = lines.findLastIndex((line) => /[|│<>]/u.test(line)) + 1;
+  return new Canvas(rows.map((row, index) => (index >= start && index < end ? withLines(row, columns) : row)));
+}
+
+/** How many columns on each side of a missing piece must be empty. Something nearer may be that piece, out of line. */
+const CLEARANCE = 3;
+
+function withLines(row: Row, columns: readonly number[]): Row {
+  const cells = cellsIn(row);
+  const isMissing = (at: number): boolean =>
+    columns.includes(at) && cells.slice(Math.max(0, at - CLEARANCE), at + CLEARANCE + 1).trim() === '';
+  const length = Math.max(cells.length, ...columns.map((column) => column + 1));
+  return { ...row, glyphs: Array.from({ length }, (_, at) => (isMissing(at) ? '|' : (row.glyphs[at] ?? ' '))) };
+}
