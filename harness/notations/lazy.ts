@@ -5,3 +5,4 @@ export { loadDocument } from './document/load-document.ts';
 export { mentionsDiagram, overlookedDiagrams } from './document/unread-diagrams.ts';
 export type { IncludeResolver } from './plantuml/index.ts';
 export type { DocumentDiagram } from './document/document.ts';
+export { SOURCE_FILE } from './document/source-comments.ts';

@@ -1,14 +1,11 @@
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { counted, someOf } from '../../core/base/text/index.ts';
-import { loadDocument, mentionsDiagram, overlookedDiagrams } from '../../notations/lazy.ts';
+import { loadDocument, mentionsDiagram, overlookedDiagrams, SOURCE_FILE } from '../../notations/lazy.ts';
 import { warning } from '../files.ts';
 import { readStart } from './file-start.ts';
 
 /** Documents and diagram sources in formats that we do not read. */
 const OTHER_DOCUMENT = /\.(?:ipynb|org|textile|wiki|mediawiki|typ|dox|mdoc|svx|astro|d2|diag|seqdiag|msc|uml)$/i;
-/** Source files, whose comments may contain diagrams. */
-const SOURCE_FILE =
-  /\.(?:[cm]?[jt]sx?|go|rs|py|rb|java|kts?|scala|swift|c|h|cc|cpp|cxx|hh|hpp|cs|fs|hs|ex|exs|erl|clj|lisp|el|lua|php|sh|sql|proto|tex|vue)$/i;
 
 /** Limits on the number of source files that are scanned, and on the bytes read from each. */
 export const SOURCES_MAX = 500;

@@ -140,7 +140,7 @@ const CASES: readonly Case[] = [
     what: 'an arrow of unknown characters is reported, and is not read as a label',
     text: between('|  one      |', '|---------->|', '|  two      |', '|<≈≈≈≈≈≈≈≈≈|', '|  three    |', '|<----------|'),
     arrows: ['A -> B: one / two', 'B -> A: three'],
-    said: ['ASC122 5:4', 'ASC120 6:2'],
+    said: ['ASC122 5:4', 'ASC148 5:4', 'ASC120 6:2'],
   },
   {
     what: 'a state on the right lifeline is not a label',
@@ -243,13 +243,13 @@ const CASES: readonly Case[] = [
     what: 'frame keywords without a frame are reported once above inline labels',
     text: between('| alt: ok   |', '|--- x ---->|', '| else: bad |', '|--- y ---->|', '| end       |'),
     arrows: ['A -> B: alt: ok / x / else: bad', 'A -> B: y'],
-    said: ['ASC135 3:3', 'ASC122 5:3', 'ASC122 7:3'],
+    said: ['ASC135 3:3', 'ASC122 5:3', 'ASC143 7:3', 'ASC148 7:3'],
   },
   {
     what: 'a loop keyword without a frame is reported',
     text: between('| loop 3 times', '| x         |', '|---------->|', '| end loop'),
     arrows: ['A -> B: loop 3 times / x / end loop'],
-    said: ['ASC135 3:3', 'ASC122 6:3'],
+    said: ['ASC135 3:3', 'ASC122 6:3', 'ASC148 6:3'],
   },
   {
     what: 'the word else is not read as a label',

@@ -100,11 +100,7 @@ function withRows(arrow: RowArrow, step: 1 | -1, figure: Figure): RowArrow {
     if (next === undefined) break;
     const [upper, lower] = step < 0 ? [next, edge] : [edge, next];
     if (!isWrapped(canvas.textOf([upper]), canvas.textOf([lower])))
-      reports.add(
-        'ASC148',
-        next,
-        'this text may be a remark or another message; read as a part of the label next to it',
-      );
+      reports.add('ASC148', next, 'this text may be a note or another message; read as a part of the label next to it');
     canvas.claimChunks([next], 'label');
     label.push(next);
     edge = next;

@@ -60,16 +60,24 @@ function readBlocks(document: Document, dialects: Dialects, options: FindOptions
     const contents = readFile(readPlantUml, document);
     return contents.diagrams.length > 0 ? contents : only(noSequence(file, 'PlantUML'));
   }
-  if (page !== null) {
-    const contents = readPage(document, page, dialects, readPlantUml);
-    const isFound = contents.diagrams.some(({ value }) => value.dialect !== 'steps');
-    const asText = !isFound && isReadAsText(document, options) ? readText(document, dialects) : null;
-    return asText !== null && asText.diagrams.length > 0 ? asText : contents;
-  }
+  if (page !== null) return orAsText(readPage(document, page, dialects, readPlantUml), document, dialects, options);
   if (type !== 'mermaid' || dialects.mermaid === undefined)
     return readAmidProse(document, dialects, readPlantUml) ?? readText(document, dialects);
   const kind = dialects.mermaid.otherKindOf(text);
   return kind === null ? readFile(dialects.mermaid.readMermaid, document) : only(noSequence(file, kind));
+}
+
+/** A page without a diagram in its blocks may itself be one. */
+function orAsText(
+  contents: DocumentContents,
+  document: Document,
+  dialects: Dialects,
+  options: FindOptions,
+): DocumentContents {
+  const isFound = contents.diagrams.some(({ value }) => value.dialect !== 'steps');
+  if (isFound || !isReadAsText(document, options)) return contents;
+  const asText = readText(document, dialects);
+  return asText.diagrams.length > 0 ? asText : contents;
 }
 
 /** Whether the entire file may be one diagram of any dialect. */

@@ -10,6 +10,7 @@ import { baseName } from './file-types.ts';
 import { type LineRange, linesOf, withoutRanges } from './markup/blocks.ts';
 import { isDiagramSource } from './markup/languages.ts';
 import { noDiagram } from './no-diagram.ts';
+import { commentLines, SOURCE_FILE, withoutCode } from './source-comments.ts';
 import { UniqueNames } from './unique-names.ts';
 
 const ARROW_HEAD = /[-─━═=~.╌┄] ?[>►▶▷]|[<◄◀◁] ?[-─━═=]|[→←]|>{4}/u;
@@ -19,8 +20,9 @@ const NO_DIAGRAM: ReadonlySet<string> = new Set(['DOC101', 'DOC106']);
 const NOT_READ: ReadonlySet<string> = new Set(['DOC109', 'DOC110', 'DOC301']);
 
 /** The lines in which further figures are searched. */
-export function searchedLines({ text, type, page }: Document): readonly string[] {
-  const plain = type === 'text' ? linesOf(text) : [];
+export function searchedLines({ file, text, type, page }: Document): readonly string[] {
+  const split = SOURCE_FILE.test(file) ? commentLines : linesOf;
+  const plain = type === 'text' ? split(text) : [];
   const lines =
     page?.kind === 'page'
       ? withoutRanges(
@@ -42,7 +44,7 @@ export function withFurtherFigures(
   excerpts: Excerpts,
 ): DocumentContents {
   if (contents.diagnostics.some(({ code }) => code === 'DOC111')) return contents;
-  const kept = contents.diagrams.flatMap((diagram) => withoutProse(diagram, excerpts));
+  const kept = withoutCode(contents.diagrams, document).flatMap((diagram) => withoutProse(diagram, excerpts));
   const taken = new Set(kept.flatMap((diagram) => within(excerpts.figures, extentOf(diagram))));
   const further = excerpts.figures.filter((figure) => !taken.has(figure));
   const readable = further.filter(({ diagnostics }) => !hasErrors(diagnostics));
@@ -64,7 +66,14 @@ export function withFurtherFigures(
   const warnings = further.filter((figure) => !reported.has(figure)).flatMap(notChecked);
   const lost = diagrams.length === 0 && contents.diagrams.length > 0 ? [noDiagram(document.text, document.file)] : [];
   if (readable.length > 0) diagrams.sort((a, b) => extentOf(a).startLine - extentOf(b).startLine);
-  return { diagrams, diagnostics: [...lost, ...standing, ...warnings] };
+  return { diagrams, diagnostics: withWarnings([...lost, ...standing], warnings) };
+}
+
+/** A document whose figures are unreadable is not one without a diagram. */
+function withWarnings(diagnostics: readonly Diagnostic[], warnings: readonly Diagnostic[]): readonly Diagnostic[] {
+  if (warnings.length === 0) return diagnostics;
+  const message = 'no sequence diagram in this document could be read';
+  return [...diagnostics.map((one) => (one.code === 'DOC101' ? { ...one, message } : one)), ...warnings];
 }
 
 /** How many lines a title may be above its figure. */

@@ -70,6 +70,55 @@ describe('a figure is cut out of', () => {
   });
 });
 
+test('code is no part of a figure in a comment', () => {
+  const rows = [
+    'void run(',
+    '    int          step,',
+    '    Hub hub)',
+    '{',
+    '    // Meter --- open ---> Hub',
+    '    // Meter <-- grant --- Hub',
+    '    go(step)',
+    '}',
+  ];
+  expect(read(rows, 'd.cpp')).toMatchObject(EXACT);
+});
+
+describe('a careless figure is read', () => {
+  test('with a label that is wrapped together with its line', () => {
+    const rows = [NAMES, EMPTY, '     |--- open a        |', '     |   session ------>|', GRANT];
+    expect(readIndented(rows)).toMatchObject({ arrows: [['Meter -> Hub: open a / session', ARROWS[1]]], said: [] });
+  });
+
+  test.each([
+    [
+      'with tabs of four columns',
+      [
+        'Meter\t\t\t\t\t\tHub',
+        '|\t\t\t\t\t\t\t|',
+        '|----------- open --------->|',
+        '|\t\t\t\t\t\t\t|',
+        '|<---------- grant ---------|',
+      ],
+    ],
+    ['with a plus at each tail', [NAMES, EMPTY, '     + --- open ------> |', EMPTY, '     | <-- grant ------ +']],
+    ['with arrows that end a little early', [NAMES, EMPTY, '     |--- open ----->   |', '     |   <-- grant -----|']],
+  ])('%s', (_, rows) => {
+    expect(readIndented(rows)).toMatchObject(EXACT);
+  });
+
+  test.each([
+    [
+      'a step below the last label',
+      ['     | bye              |', '     |----------------->|', '     | CLOSE            |'],
+      'ASC148 10',
+    ],
+    ['a head without a line', ['     |<-(3) Broadcast it all'], 'ASC158 8'],
+  ])('with a warning about %s', (_, rows, warning) => {
+    expect(readIndented([...FIGURE, ...rows]).said).toEqual([warning]);
+  });
+});
+
 describe('names', () => {
   test('a caption names its figure', () => {
     const rows = [...FIGURE, '', 'Figure 1: Open a', 'session', '', ...FIGURE, '', 'Figure 2'];
@@ -217,6 +266,17 @@ describe('an unreadable figure gets one warning', () => {
   test.each([
     ['without names', FIGURE.slice(1)],
     ['with a slanted arrow', [...FIGURE, '     |-------\\          |', '     |        \\-------->|']],
+    [
+      'with an arrow that bends on to another lifeline',
+      [
+        'A       B       C',
+        '|       |       |',
+        '|-- a ->|       |',
+        '|<- b --|       |',
+        '|  .------------|',
+        "|  '--->|       |",
+      ],
+    ],
     ['with an arrow that stops short', [...FIGURE, '     |--- close -->     |']],
     ['with a message that has no arrow', ['Meter      Hub', 'open ->', '', '           busy', '', '        <- grant']],
     ['with prose in its middle', [...FIGURE, '', PROSE, '', OPEN, GRANT]],

@@ -99,7 +99,8 @@ function readUnfinished({ canvas, skeleton: { lifelines }, reports }: Setting, c
   const { row, from, to } = chunk;
   // The label of an arrow on the next row may begin here, after the start of its line.
   const goesOn = /^ +[^-─|│]+[-─]{2,}[>►▶→]/u.test(canvas.text(row + 1, from, from + REST_MAX));
-  if (goesOn && /^(?:--|──) [^─>►▶]+$/u.test(canvas.text(row, from, to))) canvas.claim(row, from, from + 1, 'lifeline');
+  const [stub] = /^[-─]{2,4}(?= [^─>►▶]+$)/u.exec(canvas.text(row, from, to)) ?? [];
+  if (goesOn && stub !== undefined) canvas.claim(row, from, from + stub.length - 1, 'lifeline');
   const [, line, head] =
     /^([-─]{2,})([>►▶→] )?[\p{L}\p{N}][^─<>►▶◄◀]*(?<![-.])$/u.exec(canvas.text(row, from, to)) ?? [];
   if (line === undefined || canvas.ownerAt(row, from - 1) !== 'lifeline') return null;

@@ -177,7 +177,7 @@ function readLoop(setting: Setting, chunk: Chunk, side: Side, line: Line): Loop 
     line,
     head: headOf(canvas, back, side),
   };
-  if (back === null) {
+  if (back === null || endsElsewhere(setting, chunk, back)) {
     reports.add('ASC119', chunk, 'this line turns a corner and does not come back');
     return { ...loop, bottom: claimRest(canvas, chunk.row, corner, side), refused: true };
   }
@@ -185,6 +185,13 @@ function readLoop(setting: Setting, chunk: Chunk, side: Side, line: Line): Loop 
   for (let row = chunk.row + 1; row < back.row; row++) canvas.claim(row, corner, corner, 'shaft');
   if (lifeline === null) reports.add('ASC112', chunk, 'this self-message does not touch a lifeline');
   return { ...loop, refused: lifeline === null };
+}
+
+/** Whether one of the two lines passes a lifeline that the other does not, so that they end at different ones. */
+function endsElsewhere({ skeleton: { lifelines } }: Setting, out: Chunk, back: Chunk): boolean {
+  const passed = ({ from, to }: Chunk): number =>
+    Math.max(0, countBefore(lifelines, to - 1) - countBefore(lifelines, from + 2));
+  return passed(out) !== passed(back);
 }
 
 /** The maximum number of rows to follow the vertical line of a delayed message. */

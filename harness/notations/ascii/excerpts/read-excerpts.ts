@@ -3,9 +3,10 @@ import type { Diagram } from '../../../core/diagram/index.ts';
 import { commentSignOf } from '../cells/cells.ts';
 import { readFigures } from '../read-figures.ts';
 import { looksLikeAscii } from '../read-ascii.ts';
+import { withNarrowTabs } from '../redraw/redraw.ts';
 import { type Cut, cutFigures, type DocumentRow, rowsOf } from './cut-figures.ts';
-import { isMessage, resemblesSequence } from './resemblance.ts';
-import type { FigureCaption } from './rows.ts';
+import { CODE, isMessage, resemblesSequence } from './resemblance.ts';
+import { BARE_LIFELINES, type FigureCaption } from './rows.ts';
 
 /** A figure that was cut out of a document. It has errors if it could not be read, and no name yet. */
 export interface Excerpt extends Read<Diagram> {
@@ -36,11 +37,11 @@ export function readExcerpts(lines: readonly string[], file: string): Excerpts {
 
 /** Arrows with two heads measure something, unless some row shows bare lifelines. */
 const mayHaveMessages = ({ rows }: Cut): boolean =>
-  rows.some(({ text }) => isMessage(text) || /^(?:\s*[|│]){2,}$/u.test(text));
+  rows.some(({ text }) => isMessage(text) || BARE_LIFELINES.test(text));
 
 const COMMENT_START = /^(\s*)\/\*(?=\s+\S)/;
-/** Fewer lines with one sign are headings, bullets or a part of a figure. */
-const COMMENT_LINES_MIN = 3;
+/** A single line with a sign is a heading, a bullet or a part of a figure. */
+const COMMENT_LINES_MIN = 2;
 
 /** Replaces the signs of comments and quotes with spaces, and the lines around them with fences. */
 function withoutCommentSigns(lines: readonly string[]): readonly string[] {
@@ -65,8 +66,8 @@ function readCut({ rows, caption }: Cut, file: string): readonly Excerpt[] {
   const { text, lines } = textOf(rows);
   const [startLine = 1] = lines;
   const endLine = lines.at(-1) ?? startLine;
-  const isAlike = resemblesSequence(text);
-  if (!isAlike && !looksLikeAscii(text)) return [];
+  const isAlike = [...new Set([text, withNarrowTabs(text)])].some(resemblesSequence);
+  if (!isAlike && (CODE.test(text) || !looksLikeAscii(text))) return [];
   return readFigures(text, { file, name: '', place: (line, column) => ({ line: lines[line - 1] ?? endLine, column }) })
     .map(({ value, diagnostics }) => ({ value, diagnostics: [...diagnostics, ...doubtsAbout(value, startLine)] }))
     .filter(({ diagnostics }) => isAlike || !hasErrors(diagnostics))

@@ -3,7 +3,7 @@ import type { Canvas } from '../cells/canvas.ts';
 import { toCells } from '../cells/cells.ts';
 import { LIFELINE } from '../cells/glyphs.ts';
 import { cellsOf } from '../text-columns.ts';
-import { ARROW, BOX_EDGE, isTableRule, kindOfRow } from './rows.ts';
+import { ARROW, BARE_LIFELINES, BOX_EDGE, isTableRule, kindOfRow } from './rows.ts';
 
 const ARROWS_MIN = 2;
 /** Boxes that exchange fewer arrows are an architecture. */
@@ -14,11 +14,13 @@ const LEFTWARDS = /[<◄◀◁←] ?[-─━═=~.╌┄_/]|←|<{4}/u;
 const RIGHTWARDS = /[-─━═=~.╌┄_\\] ?[>►▶▷→]|→|>{4}/u;
 /** A single line that runs down between two columns. */
 const PARTITION = /^([^|│]*\w {2,})[|│](?=[^|│]*$)/u;
-const CODE = /[\w)] \{$|\);$| :: |<-chan |<!--|\bdo$/m;
+/** A sign that a text is source code. */
+export const CODE = /[\w)] \{$|\);$| :: |<-chan |<!--|\bdo$/m;
 const AT_LINE = /[-─━═=~.╌┄_\\] ?[>►▶▷→]+ {0,4}[|│┃├┤+]|[|│┃├┤+] {0,4}[<◄◀◁←]+ ?[-─━═=~.╌┄_/]/u;
-const FREE_ARROW = /^[^<+|│]*[-─=]{3}[>►▶]$|^ *[<◄◀][-─=]{3}[^>+|│]*$/u;
+const FREE_ARROW =
+  /^[^<+|│]*[-─=]{3}[>►▶][ .!*]*$|^[ .!*]*[<◄◀][-─=]{3}[^>+|│]*$|^[^+|│]*[-─]{2} \w[^-─<>]* [-─]+[-─>][^+|│]*$/u;
 /** The head of an arrow that points up or down. */
-const TIP = /(?<![^\s|│])[vV^▼▲↓↑](?![^\s|│])/u;
+const TIP = /(?<![^\s|│]|[\w,] )[vV^▼▲↓↑](?![^\s|│])/u;
 /** The share of the arrows that a lifeline must be visible beside. */
 const LIFELINE_SHARE_MIN = 0.7;
 
@@ -28,13 +30,14 @@ export function resemblesSequence(text: string): boolean {
   if ('tooLarge' in cells) return false;
   const { canvas } = cells.straightened ?? cells;
   const lines = canvas.rows.map((_, row) => cellsOf(canvas, row).trimEnd());
-  const arrows = [...lines.keys()].filter((row) => isMessage(cellsOf(canvas, row).trimEnd()));
+  const counts = hasNamedLifelines(lines) ? (line: string) => kindOfRow(line) === 'arrow' : isMessage;
+  const arrows = [...lines.entries()].filter(([, line]) => counts(line)).map(([row]) => row);
   const [first] = arrows;
   if (first === undefined || lines.slice(0, first).some((line, row) => isTableRule(line, lines[row - 1]))) return false;
   const body = lines.slice(first, Math.max(...arrows) + 1);
   const outline: Outline = {
     ...linesBeside(canvas, arrows),
-    arrows: body.filter(isMessage),
+    arrows: body.filter(counts),
     turns: body.filter((line) => TIP.test(line) || line.search(BOX_EDGE) >= 0).length,
     isNamed: lines.slice(0, first).some((line) => kindOfRow(line.replace(PARTITION, '$1 ')) === 'names'),
     isAnswered: [LEFTWARDS, RIGHTWARDS].every((head) => body.some((line) => head.test(line))),
@@ -43,10 +46,16 @@ export function resemblesSequence(text: string): boolean {
   return outline.lifelines >= 2 ? isLadder(outline) : outline.turns === 0 && !CODE.test(text) && isExchange(outline);
 }
 
+/** Whether a drawing has names, a row of bare lifelines and no box. Its arrows with two heads are then messages too. */
+const hasNamedLifelines = (lines: readonly string[]): boolean =>
+  kindOfRow(lines[0] ?? '') === 'names' &&
+  lines.some((line) => BARE_LIFELINES.test(line)) &&
+  !/\+-|[┌└]/u.test(lines.join());
+
 interface Outline {
   readonly lifelines: number;
   readonly walls: number;
-  /** The rows that have an arrow with one head. */
+  /** The rows that have a message. */
   readonly arrows: readonly string[];
   /** The number of rows among the arrows with the border of a box, or an arrow that points up or down. */
   readonly turns: number;
@@ -72,7 +81,7 @@ function isExchange({ walls, arrows, isNamed, isAnswered }: Outline): boolean {
 /** Whether all arrows have the same word at their left, and the same at their right. */
 function repeatsNames(arrows: readonly string[]): boolean {
   const ends = arrows.map((line) =>
-    /^\s*(?:\d+[.)] +)?(\p{L}[\w ]*?) *[-─=<◄].*[-─=>►] *(\p{L}\w*)/u.exec(line)?.slice(1).join(),
+    /^\s*(?:\d+[.)] +)?[[(]?(\p{L}[\w ]*?)[\])]? *[-─=<◄].*[-─=>►] *[[(]?(\p{L}\w*)/u.exec(line)?.slice(1).join(),
   );
   return new Set(ends).size === 1 && !ends.includes(undefined);
 }

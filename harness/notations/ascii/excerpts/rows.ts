@@ -9,6 +9,8 @@ export const ARROW =
   /[-─━═=~.╌┄_]{2} ?[>►▶▷→]|[<◄◀◁←] ?[-─━═=~.╌┄_]{2}|[-─] [-─] ?[>►▶]|[<◄◀] ?[-─] [-─]|[-─\\][>►▶] ?[|│]|[|│] ?[<◄◀][-─/]|(?: {2}|[|│] ?)(?:->|<-|→|←)(?: |$)| (?:->|<-|→|←)(?: {2}|$)|>{4} ?[|│]|[|│] ?<{4}|-- .*\w ?->|<-.*--/u;
 /** A row of lifelines, or of the sides of boxes. */
 export const BARS = /[|│┃║├┤┼┆┊].+[|│┃║├┤┼┆┊]|^\s*[|│]|\s[|│]$/u;
+/** A row that has only lifelines. */
+export const BARE_LIFELINES = /^(?:\s*[|│]){2,}$/u;
 /** The upper or lower border of a box. */
 export const BOX_EDGE = /[┌╭┏╔└╰┗╚+,.'`][-─━═=┬┴+]{3,}[┐╮┓╗┘╯┛╝+.']/gu;
 

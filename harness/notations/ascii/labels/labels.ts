@@ -224,7 +224,7 @@ function rowsAtTip(setting: Labelling, message: Arrow | Loop, rows: readonly (re
   if (reportKeyword(canvas, rows.flat(), reports)) return 0;
   const isRemark = isAtTip(setting, first);
   const reading = isRemark ? 'a note' : 'a part of that label';
-  reports.add('ASC148', first, `this text may be a remark, or begin the label below it; read as ${reading}`);
+  reports.add('ASC148', first, `this text may be a note, or begin the label below it; read as ${reading}`);
   return isRemark ? rows.length : 0;
 }
 
@@ -339,7 +339,28 @@ function rowsBelow(setting: Labelling, arrow: Arrow, label: LabelRow | undefined
     rows.push(chunks);
   }
   if (isRemark(canvas, rows) && hasShaft(canvas, row, from, to)) return [];
-  return claimBelow(setting, rows, label);
+  const lines = claimBelow(setting, rows, label);
+  reportSecondLabel(reports, arrow, label, lines);
+  return lines;
+}
+
+/** Below an arrow whose label is above it, bare words may be a step of their own. Fields and brackets are details. */
+function reportSecondLabel(
+  reports: Labelling['reports'],
+  arrow: Arrow,
+  label: LabelRow | undefined,
+  lines: readonly LabelRow[],
+): void {
+  if (label === undefined || arrow.inline !== null) return;
+  const bare = lines.find(
+    ({ text }, index) => /^\p{L}[\p{L}\w ]*$/u.test(text) && !isWrapped((lines[index - 1] ?? label).text, text),
+  );
+  if (bare !== undefined)
+    reports.add(
+      'ASC148',
+      cellAt(bare.row, bare.column),
+      'this text may be a note or another step; read as a part of the label above it',
+    );
 }
 
 /** Claims the rows below an arrow for its label, up to a remark: a text at the tip of another arrow, or off to one side. */
@@ -353,7 +374,7 @@ function claimBelow(setting: Labelling, all: readonly (readonly Chunk[])[], labe
   const remark = all.slice(rows.length);
   claimRemark(setting, remark);
   for (const first of remark.flat().slice(0, 1))
-    reports.add('ASC148', first, 'this text may be a remark, or continue the label above it; read as a note');
+    reports.add('ASC148', first, 'this text may be a note, or continue the label above it; read as a note');
   reportKeyword(canvas, all.flat(), reports);
   return rows.map((chunks) => {
     const line = claimed(setting, chunks);
@@ -381,7 +402,7 @@ function rowInside({ canvas }: Labelling, { row, inline }: Arrow): LabelRow[] {
 }
 
 /** A step number that is separated from its label by part of the line: `(A)--- grant`. */
-const NUMBER = /^(\([\p{L}\p{N}]{1,3}\)|\p{N}{1,3}[).:])[-─━═]+ (?=\S)/u;
+const NUMBER = /^(\([\p{L}\p{N}]{1,3}\)|\p{N}{1,3}[).:])(?:[-─━═]+ (?=\S)|[-─━═]{2,}(?=\p{L}))/u;
 
 /** Removes the line characters that show through the spaces of an inline label: `to─be` becomes "to be". */
 const withoutShaft = (text: string): string =>

@@ -41,7 +41,7 @@ const STRAY_LINE = /^[|│┃]|[|│┃](?:$| {2})| {2}[|│┃]|\.{5}/;
 const STRAY_BORDER = /^(?:\+[-.[]|[,.!]-|[#.,](?:$| \.$|<)|X\|$)|[┈╌]{3}|[-.]{2}\+$/;
 
 /** An arrowhead that points away from a text, as in `← 101`. One that points at it, `→ ok`, introduces a result. */
-const LOOSE_HEAD = /^(?:[←◄◀⟵]|<[-─]+ )|(?:[→►▶⟶]| [-─]>)$/u;
+const LOOSE_HEAD = /^(?:[←◄◀⟵]|<[-─]+[ (\p{L}])|(?:[→►▶⟶]|[ )\p{L}][-─]>)$/u;
 
 /** Reports a label or note that has swallowed an arrowhead, or a line of a row that is out of line with the others. */
 export function reportStrayLine({ canvas, skeleton, reports }: Setting, chunks: readonly Chunk[]): void {
@@ -55,7 +55,8 @@ export function reportStrayLine({ canvas, skeleton, reports }: Setting, chunks: 
   if (stray !== undefined) reports.add('ASC121', stray, 'this text runs into a line that is out of place');
   for (const chunk of chunks.filter(({ row, from, to }) => LOOSE_HEAD.test(canvas.text(row, from, to)))) {
     const [left, right] = gapOf(skeleton.lifelines, chunk);
-    if (left === null || right === null || left === right) continue;
+    const isAtLifeline = canvas.ownerAt(chunk.row, chunk.from - 1) === 'lifeline';
+    if (left === null || right === null || (left === right && !isAtLifeline)) continue;
     // A comment may point at a label on its left.
     if (canvas.holds(chunk.row, 0, chunk.from - 1, 'label')) continue;
     // Above an arrow that has no inline label, the head only decorates its label.

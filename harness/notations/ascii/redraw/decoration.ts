@@ -20,6 +20,8 @@ export function withoutDecoration(row: Row, columns: readonly number[]): Row {
     for (let at = from; at < from + length; at++) glyphs[at] = columns.includes(at) ? '|' : ' ';
   };
   if (PAUSE.test(cells)) erase(0, cells.length);
+  // Beside an arrow, only a single sign on the lifeline is safe to erase.
+  for (const column of columns) if (/^\W [+*o] \W$/u.test(`  ${cells}  `.slice(column, column + 5))) erase(column, 1);
   if (!HEAD.test(cells)) {
     const marks = [...cells.matchAll(MARK)].filter((mark) => isOnLifeline(mark, columns));
     for (const { 0: mark, index } of [...marks, ...cells.matchAll(ORNAMENT)]) erase(index, mark.length);

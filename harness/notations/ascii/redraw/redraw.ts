@@ -44,3 +44,11 @@ function withLines(row: Row, columns: readonly number[]): Row {
   const length = Math.max(cells.length, ...columns.map((column) => column + 1));
   return { ...row, glyphs: Array.from({ length }, (_, at) => (isMissing(at) ? '|' : (row.glyphs[at] ?? ' '))) };
 }
+
+const NARROW_TAB = 4;
+
+/** Expands tabs as an editor with stops every four columns shows them. */
+export const withNarrowTabs = (text: string): string =>
+  text.replace(/(?<![^\t\n])[^\t\n]*\t/gu, (part) =>
+    part.slice(0, -1).padEnd(NARROW_TAB * Math.ceil(part.length / NARROW_TAB)),
+  );

@@ -6,7 +6,7 @@ const GAP_MAX = 120;
 const LABEL = String.raw`(?<label>[^-─=\s<>|│\\'+](?:(?![-─=]{2}|[-─]>|<[-─]| {3})[^|│])*?)`;
 
 /**
- * `ping -->`, `--> ` and `-- ping -->`, and the same leftwards. An arrow from a lifeline that stops short may be a lost
+ * `ping -->`, `--> ` and `-- ping -->`, and the same leftwards. An arrow from a lifeline that stops far short may be a lost
  * message, and one that points at a text may be a local step, so those are left alone.
  */
 const FORMS = [
@@ -14,6 +14,8 @@ const FORMS = [
   { ends: ['━', '>'], pattern: new RegExp(`^ +[-─=]{2,}(?: *${LABEL} {0,40}[-─=]+)?[>►▶→] +$`, 'du') },
   { ends: ['<', '━'], pattern: new RegExp(`^ *[<◄◀←][-─=]+ *${LABEL} *$`, 'du') },
   { ends: ['<', '━'], pattern: new RegExp(`^ +[<◄◀←][-─=]+(?: *${LABEL} {0,40}[-─=]+)?[-─=] +$`, 'du') },
+  { ends: ['━', '>'], pattern: new RegExp(`^[-─=]+ *${LABEL} ?[-─=]{2,}[>►▶→] {2,4}$`, 'du') },
+  { ends: ['<', '━'], pattern: new RegExp(`^ {2,4}[<◄◀←][-─=]{2,} *${LABEL} ?[-─=]+$`, 'du') },
 ] as const;
 
 /** A row of the body in which each such arrow fills its gap. */
