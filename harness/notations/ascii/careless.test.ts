@@ -237,7 +237,7 @@ const CASES: readonly Case[] = [
     what: 'frame keywords in brackets without a frame are reported once',
     text: between('[alt it is]', '| x         |', '|---------->|', '[else]', '| y         |', '|<----------|', '[end]'),
     arrows: ['A -> B: x', 'B -> A: y'],
-    said: ['ASC135 3:1', 'ASC128 3:12', 'ASC128 6:7'],
+    said: ['ASC135 3:1', 'ASC128 3:12', 'ASC148 4:3', 'ASC128 6:7'],
   },
   {
     what: 'frame keywords without a frame are reported once above inline labels',

@@ -113,6 +113,11 @@ describe('a careless figure is read', () => {
       ['     | bye              |', '     |----------------->|', '     | CLOSE            |'],
       'ASC148 10',
     ],
+    [
+      'a remark that touches two arrows',
+      [OPEN, '     | (timeout)        |', '     | retry            |', '     |----------------->|'],
+      'ASC148 9',
+    ],
     ['a head without a line', ['     |<-(3) Broadcast it all'], 'ASC158 8'],
   ])('with a warning about %s', (_, rows, warning) => {
     expect(readIndented([...FIGURE, ...rows]).said).toEqual([warning]);
@@ -277,6 +282,7 @@ describe('an unreadable figure gets one warning', () => {
         "|  '--->|       |",
       ],
     ],
+    ['with an arrow of stars', [...FIGURE, '     |*****************>|']],
     ['with an arrow that stops short', [...FIGURE, '     |--- close -->     |']],
     ['with a message that has no arrow', ['Meter      Hub', 'open ->', '', '           busy', '', '        <- grant']],
     ['with prose in its middle', [...FIGURE, '', PROSE, '', OPEN, GRANT]],

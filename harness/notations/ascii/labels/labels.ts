@@ -201,6 +201,7 @@ function rowsAbove(setting: Labelling, message: Arrow | Loop): LabelRow[] {
   if (head.length > 0) return [...head, ...rows].map((chunks) => claimed(setting, chunks));
   if (isRemark(canvas, rows) && hasShaft(canvas, row, from, to)) return [];
   if (goesOnUnder(setting, message, row)) return [];
+  reportUnclearTop(setting, message, rows);
   const apart = Math.max(remarkRows(rows, [from, to]), rowsAtTip(setting, message, rows));
   if (apart > 0) claimRemark(setting, rows.slice(0, apart));
   // A frame keyword above the actual label, such as `alt [ok]`, is not part of it.
@@ -227,6 +228,20 @@ function rowsAtTip(setting: Labelling, message: Arrow | Loop, rows: readonly (re
   reports.add('ASC148', first, `this text may be a note, or begin the label below it; read as ${reading}`);
   return isRemark ? rows.length : 0;
 }
+
+/** Warns if a label may begin on another row: text from the next gap lies above it, or it opens with a detail of the arrow above. */
+function reportUnclearTop(setting: Labelling, message: Arrow | Loop, rows: readonly (readonly Chunk[])[]): void {
+  const { canvas, reports } = setting;
+  const [first] = rows.flat();
+  if (first === undefined) return;
+  const [from, to] = span(setting, message);
+  const isCut = canvas.chunksFrom(first.row - 1, 0, from - 1).some((chunk) => chunk.to >= first.to);
+  const isDetail = rows.length > 1 && DETAIL.test(canvas.textOf([first])) && hasShaft(canvas, first.row - 1, from, to);
+  if (isCut || isDetail) reports.add('ASC148', first, 'it is unclear where this label begins; read as beginning here');
+}
+
+/** Words in parentheses, or a header field. */
+const DETAIL = /^\([^()]{4,}\)$|^\p{Lu}[\p{L}-]+: /u;
 
 /** Whether an arrow points at a text, with only a lifeline between them. */
 const isAtTip = ({ canvas }: Labelling, { row, from, to }: Chunk): boolean =>

@@ -2,7 +2,7 @@
 import type { Row } from '../cells/canvas.ts';
 import { cellsIn } from '../text-columns.ts';
 
-const HEAD = /[-─━═=~._] ?[>►▶▷]|[<◄◀◁] ?[-─━═=~._]|[→←]/u;
+const HEAD = /[-─━═=~._*] ?[>►▶▷]|[<◄◀◁] ?[-─━═=~._*]|[→←]/u;
 /** `... an hour later ...`. A keyword there would open a frame. */
 const PAUSE = /^[\s|│]*[([]?([.~*/:]) ?\1(?!\W*(?:alt|else|opt|loop|par)\b)[^<>]*\p{L}[^<>]*\1 ?\1[)\]]?[\s|│]*$/u;
 /** A few signs that stand alone, such as `//`, `\|/`, `-+-` or `v`. Crosses and corners have a meaning. */
