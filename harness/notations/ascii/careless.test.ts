@@ -140,7 +140,7 @@ const CASES: readonly Case[] = [
     what: 'an arrow of unknown characters is reported, and is not read as a label',
     text: between('|  one      |', '|---------->|', '|  two      |', '|<≈≈≈≈≈≈≈≈≈|', '|  three    |', '|<----------|'),
     arrows: ['A -> B: one / two', 'B -> A: three'],
-    said: ['ASC122 5:4', 'ASC120 6:2'],
+    said: ['ASC122 5:4', 'ASC148 5:4', 'ASC120 6:2'],
   },
   {
     what: 'a state on the right lifeline is not a label',
@@ -195,10 +195,10 @@ const CASES: readonly Case[] = [
     said: ['ASC152 4:4', 'ASC152 6:5'],
   },
   {
-    what: 'an arrow that touches no lifeline is rejected if it is off center or short',
+    what: 'an arrow that touches no lifeline is rejected if it has only one dash',
     text: between('|           |', '|     --->  |', '|    ->     |', '|           |', '|---------->|'),
-    arrows: ['A -> B'],
-    said: ['ASC112 4:7', 'ASC112 5:6'],
+    arrows: ['A -> B', 'A -> B'],
+    said: ['ASC156 2:1', 'ASC112 5:6'],
   },
   {
     what: 'an arrow that stops at a cross is a lost message',
@@ -237,19 +237,19 @@ const CASES: readonly Case[] = [
     what: 'frame keywords in brackets without a frame are reported once',
     text: between('[alt it is]', '| x         |', '|---------->|', '[else]', '| y         |', '|<----------|', '[end]'),
     arrows: ['A -> B: x', 'B -> A: y'],
-    said: ['ASC135 3:1', 'ASC128 3:12', 'ASC128 6:7'],
+    said: ['ASC135 3:1', 'ASC128 3:12', 'ASC148 4:3', 'ASC128 6:7'],
   },
   {
     what: 'frame keywords without a frame are reported once above inline labels',
     text: between('| alt: ok   |', '|--- x ---->|', '| else: bad |', '|--- y ---->|', '| end       |'),
-    arrows: ['A -> B: alt: ok / x / else: bad', 'A -> B: y / end'],
-    said: ['ASC135 3:3', 'ASC122 5:3', 'ASC122 7:3'],
+    arrows: ['A -> B: alt: ok / x / else: bad', 'A -> B: y'],
+    said: ['ASC135 3:3', 'ASC122 5:3', 'ASC143 7:3', 'ASC148 7:3'],
   },
   {
     what: 'a loop keyword without a frame is reported',
     text: between('| loop 3 times', '| x         |', '|---------->|', '| end loop'),
     arrows: ['A -> B: loop 3 times / x / end loop'],
-    said: ['ASC135 3:3', 'ASC122 6:3'],
+    said: ['ASC135 3:3', 'ASC122 6:3', 'ASC148 6:3'],
   },
   {
     what: 'the word else is not read as a label',
