@@ -76,3 +76,18 @@ describe('kademlia', () => {
     expect((await runIn(folder, ['check', 'set.mmd', '--trace', `${name}.ndjson.gz`])).code).toBe(set);
   });
 });
+
+test.each([
+  ['03-thanos', 'good.log', 'bad.log', 21],
+  ['05-libocpp', 'good.jsonl', 'bad.jsonl', 12],
+  ['06-siphon-sip', 'good.csv', 'bad.csv', 16],
+  ['08-spark-kernel', 'good.jsonl', 'bad.jsonl', 12],
+  ['09-omec-smf', 'good.log', 'bad.log', 8],
+  ['10-smoltcp-dhcp', 'good.csv', 'bad.csv', 4],
+  ['11-zeo', 'good-1.jsonl', 'bad-skip.jsonl', 17],
+])('%s passes %s, and fails %s in line %d', async (name, good, bad, line) => {
+  const check = (log: string) =>
+    runIn(join(import.meta.dirname, 'trial', name), ['check', 'diagram.mmd', '--trace', log]);
+  expect(await check(bad)).toEqual({ code: 1, output: expect.stringContaining(`--> ./diagram.mmd:${line}:`) });
+  expect((await check(good)).code).toBe(0);
+});
