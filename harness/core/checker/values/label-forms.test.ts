@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { contractOf, table, verdictOf, verdictOfLog } from '../../../testing/log-tables.ts';
 import { readTraceText } from '../../trace/index.ts';
+import { check } from '../../../checking/driver/index.ts';
 
 const OPENED = 'A>B OpenRequest user=1; A>B OpenRequest user=2';
 
@@ -104,4 +105,17 @@ test.each([
     .map((packet) => `${JSON.stringify(packet)}\n`)
     .join('');
   expect((await verdictOfLog(arrows, log)).outcome).toBe(result);
+});
+
+test('diagrams that divide a packet differently are undecided together, and pass alone', () => {
+  const capture = JSON.stringify([
+    { Source: 'A', Destination: 'B', Protocol: 'TLS', Info: 'Hello' },
+    { Source: 'B', Destination: 'A', Protocol: 'TLS', Info: 'Welcome, Certificate' },
+  ]);
+  const joined = contractOf('A-)B: Hello; B-)A: Welcome, Certificate');
+  const split = contractOf('A-)B: Hello; B-)A: Welcome; B-)A: Certificate');
+  const outcomes = [[split, joined], [split]].map(
+    (contracts) => check(split, readTraceText(capture, 't', { contracts }).value, { complete: true }).outcome,
+  );
+  expect(outcomes).toEqual(['inconclusive', 'conforms']);
 });

@@ -134,7 +134,12 @@ export class TimeReader {
     const text = standard ?? localText(row, this.#field.name);
     const problem = (standard === undefined ? this.#readLocal(text) : undefined) ?? this.#problemOfOrder(text, line);
     if (problem === undefined || !this.#givesOrder) return undefined;
-    return { code: 'TRC126', message: `${quoted(this.#field.name)} gives no order: ${problem}`, hint: USE_ISO };
+    return { code: 'TRC126', message: `${quoted(this.#field.name)} gives no order: ${problem}`, hint: this.#hint() };
+  }
+
+  /** If a time is only missing, the others were read, and contradict the list. Its order could then hide a fault. */
+  #hint(): string {
+    return this.#untimed?.text === '' ? 'give every event a time, as in 2026-03-14T09:05:10' : USE_ISO;
   }
 
   /** The size of a number shows its unit. */

@@ -33,7 +33,7 @@ export function candidatesAmong(contract: Contract, nodes: KnownNodes, absent: r
   return Array.from(nodes, ([name, known]) => {
     const owners = known.length > 0 ? known : namedAfter(contract.lifelines, name);
     const saysNothing = isBlank(name) || (owners.length === 0 && inFamily.has(name));
-    const unnamed: Reason = saysNothing ? 'blank' : 'other';
+    const unnamed: Reason = saysNothing && !isOtherLetter(contract, name) ? 'blank' : 'other';
     const reasons = absent
       .filter((one) => !isOtherNumber(name, one))
       .filter((one) => owners.includes(one) || owners.every((owner) => areInFanOut(contract, one, owner)))
@@ -45,3 +45,9 @@ export function candidatesAmong(contract: Contract, nodes: KnownNodes, absent: r
 /** Whether one participant waits for the members of the other, and so may be one of them. */
 const areInFanOut = ({ fanOuts = [] }: Contract, ...pair: (number | null)[]): boolean =>
   fanOuts.some(({ lifeline, hub }) => pair.includes(lifeline) && pair.includes(hub));
+
+const LETTER = /^\p{L}$/u;
+
+/** Beside a drawn `A` and `B`, `X` is a name of its own. */
+const isOtherLetter = ({ lifelines }: Contract, name: string): boolean =>
+  LETTER.test(name) && lifelines.some(({ label }) => LETTER.test(label));

@@ -174,3 +174,12 @@ test('the confirming line for a pod holds after a restart', async () => {
   const { remarks } = await verdictOf(SHOP, order('buyer web-shop-7f9c6-xkcdz web-bank mail'));
   expect(remarks.join()).toContain('Shop: "web-shop-*"');
 });
+
+table(
+  'a request and its response have one text in the log',
+  'Meter->>Hub: Start.req; Hub-->>Meter: Start.conf(jobId); Meter-)Hub: Stop(jobId)',
+  [
+    ['violates', 'another ID', 'n1>n2 Start; n2>n1 Start jobId=1; n1>n2 Stop jobId=2'],
+    ['noted', 'the same ID', 'n1>n2 Start; n2>n1 Start jobId=1; n1>n2 Stop jobId=1'],
+  ],
+);

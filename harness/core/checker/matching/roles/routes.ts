@@ -66,5 +66,5 @@ function textTestOf(contract: Contract, { kind, match, drawn }: ContractMessage)
   if (!text) return () => false;
   const content = kind === 'reply' ? messageContentOf(match) : contentOf(match);
   const type = splitCall(text) && typeOf(text);
-  return (event) => content(event) !== null || typeOf(event.label) === type;
+  return (event) => content(event) !== null || [type, match.stem].includes(typeOf(event.label));
 }

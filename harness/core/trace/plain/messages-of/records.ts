@@ -1,5 +1,5 @@
 /** Gives the converted records of one log the names that the diagrams have for them. A packet may be several events. */
-import { foldValueName } from '../../../contract/index.ts';
+import { foldValueName, type Contract } from '../../../contract/index.ts';
 import { drawnNamesOf, type DrawnNames } from '../../drawn-names.ts';
 import type { Finding } from '../../findings.ts';
 import type { RecordOptions } from '../../take-records.ts';
@@ -23,9 +23,13 @@ export class MessageFinder {
   readonly #ownTexts: ReadonlySet<string>;
   /** By drawn label: the text that it was taken for. */
   readonly #assumed = new Map<string, string>();
+  readonly #contracts: readonly Contract[];
+  /** The drawn labels that were read as one event, although they list several messages. */
+  readonly #joined = new Set<string>();
 
   constructor(converter: Converter, { reading, firstTexts }: Decision, { contracts }: RecordOptions) {
     this.#converter = converter;
+    this.#contracts = contracts ?? [];
     this.#drawn = drawnNamesOf(contracts);
     this.#calls = new RpcCalls(this.#drawn);
     this.#isOfControlPlane = reading.isOfControlPlane;
@@ -36,7 +40,7 @@ export class MessageFinder {
     const form = this.#converter.formOf(row);
     switch (form.kind) {
       case 'packet':
-        return messagesOfPacket(event, textNamed(form.protocol, row), this.#drawn);
+        return this.#ofPacket(event, textNamed(form.protocol, row));
       case 'rpc':
         return [this.#calls.read(event, row, form.path)];
       case 'text':
@@ -46,7 +50,13 @@ export class MessageFinder {
 
   /** Why the log cannot pass. */
   doubts(): readonly string[] {
-    return this.#calls.doubts();
+    const disputed = [...this.#joined].filter((label) => this.#contracts.some((one) => drawsOnlyParts(one, label)));
+    return [
+      ...this.#calls.doubts(),
+      ...disputed.map(
+        (label) => `${quoted(label)} is one arrow in one diagram, and not in another; check them separately`,
+      ),
+    ];
   }
 
   /** Says which labels were read as a text and a field. */
@@ -59,6 +69,13 @@ export class MessageFinder {
     }));
   }
 
+  #ofPacket(packet: TraceEvent, protocol: string): readonly TraceEvent[] {
+    const messages = messagesOfPacket(packet, protocol, this.#drawn);
+    for (const { label } of messages)
+      if (label.includes(', ') && this.#drawn.spellingOf(label) !== undefined) this.#joined.add(label);
+    return messages;
+  }
+
   #withField(event: TraceEvent): TraceEvent {
     const labels = this.#drawn.labelsByValue(event);
     const label = labels === undefined ? this.#drawn.withField(event) : this.#valued.labelOf(event, labels);
@@ -66,4 +83,11 @@ export class MessageFinder {
     if (labels === undefined) this.#assumed.set(label, event.label);
     return { ...event, label };
   }
+}
+
+function drawsOnlyParts(contract: Contract, label: string): boolean {
+  const drawn = drawnNamesOf([contract]);
+  return (
+    drawn.spellingOf(label) === undefined && label.split(', ').some((part) => drawn.spellingOf(part) !== undefined)
+  );
 }
