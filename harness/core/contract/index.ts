@@ -12,7 +12,10 @@ export type { Vocabulary } from './compile/sources.ts';
 export { inlineReferences } from './arrows/inline-references.ts';
 export type { CompileOptions } from './compile/compile.ts';
 export { untiedText } from './explain-branches.ts';
-export { compileExpression, compilePart } from './expressions/expression.ts';
+export { compileExpression } from './expressions/expression.ts';
+/** @internal The shipped declarations are CommonJS, and cannot import the types of the CEL library. */
+export { compilePart } from './expressions/expression.ts';
+/** @internal */
 export { childrenOf as operandsOf, parseExpression, stringLiteralOf } from './expressions/syntax-tree.ts';
 export { namesDemanded, namesRead } from './expressions/expression-names.ts';
 export { lateMessages, overtakenPairs } from './ordering/overtaking.ts';

@@ -60,7 +60,10 @@ export function compileExpression(cel: string): CompiledExpression | ExpressionE
   };
 }
 
-/** Compiles one node of a valid expression. Its value is undefined if it fails, and that is not reported. */
+/**
+ * Compiles one node of a valid expression. Its value is undefined if it fails, and that is not reported.
+ * @internal
+ */
 export function compilePart(cel: string, node: ASTNode): CompiledExpression['value'] {
   const compiled = compile(node, { cel, isSlow: false });
   return (scope) => {
