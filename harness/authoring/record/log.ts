@@ -23,7 +23,7 @@ interface Entry extends EntryPoint {
 
 type Drawn = Entry & Pick<RecordedDiagram, 'text' | 'sample'>;
 
-/** A wrong division makes a search that nobody wants to wait for. */
+/** Low limits, because checking a diagram from a wrong division can take minutes. */
 const QUICK = { alignment: { ...ALIGNMENT_BOUNDS, instancesMax: 0 }, orderStatesMax: 2_000 };
 /** A drawing with more arrows for each distinct text mixes several runs. */
 const REPEATS_MAX = 3;
