@@ -12,7 +12,9 @@ const STAGES = {
   notations: [],
   sources: [
     'endpoint',
-    ...['situations', 'vocabulary', 'objects', 'own-words', 'audit'].map((name) => `kubernetes/${name}`),
+    ...['situations', 'vocabulary', 'objects', 'own-words', 'audit', 'any-kind', 'owners'].map(
+      (name) => `kubernetes/${name}`,
+    ),
     ...['events', 'conventions', 'reading', 'exchanges', 'receiver', 'capture'].map((name) => `spans/${name}`),
     ...['runs', 'adaptation'].map((name) => `spans/${name}`),
     ...['lock-entries', 'checker', 'recorders', 'runners'].map((name) => `calls/${name}`),
@@ -87,12 +89,12 @@ const RUN_FINDING = [
   'spans/events',
 ];
 /** The code that finds runs. */
-const RUN_FINDERS = ['kubernetes/objects', 'spans/adaptation', 'spans/runs', 'calls/checker'];
+const RUN_FINDERS = ['kubernetes/objects', 'kubernetes/owners', 'spans/adaptation', 'spans/runs', 'calls/checker'];
 /** By path: the modules whose files it may import directly, because it extends them. */
 const INSIDERS = {
   ...Object.fromEntries([...RUN_FINDERS, 'driver', 'equivalence', 'grid'].map((name) => [folder(name), ['checker']])),
   '^harness/(?:large-traces/(?!indexing/)|sources/[^/]+$)': ['checker'],
-  '^harness/sources/kubernetes/vocabulary/': ['contract'],
+  '^harness/sources/kubernetes/(?:vocabulary|any-kind)/': ['contract'],
   '^harness/checking/explain/': ['contract', 'checker'],
   '^harness/sources/kubernetes/own-words/': ['contract', 'trace'],
   '^harness/(?:sources/endpoint|large-traces/indexing)/': ['trace'],
@@ -291,7 +293,17 @@ module.exports = {
     mayOnlyUse('endpoint', 'trace', 'base/diagnostics'),
     mayOnlyUse('kubernetes/situations', 'contract', 'trace'),
     mayOnlyUse('kubernetes/vocabulary', 'kubernetes/situations', 'contract', 'diagram', 'base/diagnostics'),
-    mayOnlyUse('kubernetes/objects', 'kubernetes/situations', 'core-top', 'checker', 'contract', 'trace'),
+    mayOnlyUse('kubernetes/any-kind', 'kubernetes/vocabulary', 'kubernetes/audit', 'contract', 'diagram', 'trace'),
+    mayOnlyUse('kubernetes/owners', 'kubernetes/audit', 'core-top', 'checker', 'contract', 'trace'),
+    mayOnlyUse(
+      'kubernetes/objects',
+      'kubernetes/owners',
+      'kubernetes/situations',
+      'core-top',
+      'checker',
+      'contract',
+      'trace',
+    ),
     mayOnlyUse('kubernetes/own-words', 'kubernetes/vocabulary', 'contract', 'trace', 'verdict'),
     mayOnlyUse('kubernetes/audit', 'spans/reading', 'spans/events', 'trace', 'base/diagnostics'),
     mayOnlyUse('spans/conventions', 'operations', 'trace'),

@@ -11,7 +11,7 @@ import { callStatusWord } from '../report/index.ts';
 import { paragraph, strengthLine } from './generate/binding-summary.ts';
 import { shouldRecordCalls, withSample, type SampleOptions } from './generate/sample-input.ts';
 import type { Io } from './io.ts';
-import { specsForTrace } from './input/control-plane-trace.ts';
+import { specsForAuditLog, specsForTrace } from './input/control-plane-trace.ts';
 import type { LoadedSpecs, SpecOptions } from './specs.ts';
 
 /** Prints the explanation of each spec. The exit code does not depend on whether the sample conforms. */
@@ -24,7 +24,7 @@ export async function explainWithSample(
   const calls = options.calls ?? (await shouldRecordCalls(contracts, options)) === 'yes';
   const recording = { ...options, ...(calls && { calls }), callsRequest: { contracts } };
   return withSample(io, recording, loaded.sources.keys(), async (trace) => {
-    const read = await specsForTrace(loaded, () => Promise.resolve(trace), options);
+    const read = specsForAuditLog(await specsForTrace(loaded, () => Promise.resolve(trace), options), trace, options);
     const ofCalls = checkCalls(contracts, trace, { timelines: true });
     const all = read.specs.map(({ diagram, contract }, at) => ({
       diagram,

@@ -3,6 +3,7 @@ import {
   chooseBinding,
   inlineReferences,
   scenariosOf,
+  type Binding,
   type CompileOptions,
   type Contract,
 } from '../core/contract/index.ts';
@@ -30,6 +31,8 @@ export interface SpecOptions extends BindingOptions, SearchOptions, CompileOptio
 export interface LoadedSpec {
   readonly diagram: Diagram;
   readonly contract: Contract;
+  /** Those that it was compiled with. */
+  readonly bindings?: readonly Binding[];
   /** If it matches no event, it is listed without changing the exit code. */
   readonly isOptional?: boolean;
 }
@@ -286,7 +289,8 @@ function compileOne(entry: Entry, inlined: Read<Diagram>, options: SpecOptions):
   const isBound = binding !== null && (options.binding === undefined || binding.content.diagram !== undefined);
   const isUntested = inlined.value.scenario !== undefined && compiled.value.checked?.length === 0;
   const isOptional = (isUntested || (entry.isOptional && !isBound)) && options.diagram !== inlined.value.name;
-  return { value: { diagram: inlined.value, contract: withBindingOrigin(compiled.value), isOptional }, diagnostics };
+  const contract = withBindingOrigin(compiled.value);
+  return { value: { diagram: inlined.value, contract, bindings: bindings.value, isOptional }, diagnostics };
 }
 
 const withBindingOrigin = (contract: Contract): Contract =>

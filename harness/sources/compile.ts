@@ -8,6 +8,8 @@ import {
 } from '../core/contract/index.ts';
 import { isInKubernetesWords, readKubernetes } from './kubernetes/vocabulary/index.ts';
 import type { Diagram } from '../core/diagram/index.ts';
+import type { Trace } from '../core/trace/index.ts';
+import { vocabularyOfLog } from './kubernetes/any-kind/index.ts';
 
 /** Matches every diagram that the vocabulary could read, and few others, which then need not load it. */
 const MAY_BE_KUBERNETES = /kube|k8s|etcd|pod|replica|deployment|(?<![a-z])rs(?![a-z])/;
@@ -19,6 +21,11 @@ export function needsVocabulary(diagram: Diagram): boolean {
   return mayBe && isInKubernetesWords(diagram);
 }
 
+interface AuditOptions {
+  /** The audit log that will be checked. With it, the vocabulary reads any kind of object and any controller. */
+  readonly auditLog?: Trace;
+}
+
 /**
  * Compiles a diagram with the binding that applies to it, if any. Do not check the contract if the diagnostics include
  * an error.
@@ -26,8 +33,10 @@ export function needsVocabulary(diagram: Diagram): boolean {
 export function compileContract(
   diagram: Diagram,
   bindings: readonly Binding[],
-  options: CompileOptions = {},
+  options: CompileOptions & AuditOptions = {},
 ): Read<Contract> {
+  const ofLog = options.auditLog && vocabularyOfLog(diagram, options.auditLog);
+  if (ofLog !== undefined) return compileDiagram(diagram, bindings, { ...options, vocabulary: true, words: ofLog });
   // The CLI loads a source when one of its exports is first read, so `readKubernetes` is read only inside a call.
   const words: Vocabulary = { isNeededBy: needsVocabulary, read: (...given) => readKubernetes(options)(...given) };
   return compileDiagram(diagram, bindings, { ...options, words });

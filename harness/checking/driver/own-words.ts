@@ -28,6 +28,8 @@ import {
 import { checkStream as checkStreamAsRecorded, type StreamedCheck, type StreamOptions } from './check-stream.ts';
 import { check as checkAsRecorded } from './check.ts';
 import { resultWithDoubt } from './result-with-doubt.ts';
+import { requestsFor } from '../../sources/kubernetes/owners/index.ts';
+import { checkAuditLog, isOfAnyKind } from './audit-log.ts';
 
 /** The start of a trace shows whether it needs translation. */
 const HEAD_BYTES = 262_144;
@@ -38,6 +40,7 @@ const HEAD_EVENTS = 1000;
  * `compileContract` and any trace from a reader. For large traces, use `checkStream`.
  */
 export function check(contract: Contract, given: Trace, options: CheckOptions = {}): SpecVerdict {
+  if (isOfAnyKind(contract)) return checkAsRecorded(contract, requestsFor(contract, given), options);
   const recorded = readForContract(given, contract);
   const trace = options.complete === false && !given.ended ? withMessagesInFlight(recorded) : recorded;
   const read = traceFor(contract, trace);
@@ -57,6 +60,7 @@ export async function checkStream(
   source: EventSource | ByteSource,
   options: StreamOptions = {},
 ): Promise<StreamedCheck> {
+  if ('read' in source && contracts.some(isOfAnyKind)) return checkAuditLog(contracts, source, options);
   if (!contracts.some(({ isOfControlPlane }) => isOfControlPlane) || !isInOwnWords(await headOf(source, options)))
     return checkStreamAsRecorded(contracts, source, options);
   const { value: trace, diagnostics } = await ('read' in source

@@ -3,7 +3,7 @@ import { isOfControlPlane } from '../../sources/kubernetes/objects/index.ts';
 import { hasKubernetesAttributes, isInOwnWords, isReadAsDrawn } from '../../sources/kubernetes/own-words/index.ts';
 import { compileContract, needsVocabulary } from '../../sources/index.ts';
 import type { CompileOptions } from '../../core/contract/index.ts';
-import type { Trace } from '../../core/trace/index.ts';
+import { isAuditLog, type Trace } from '../../core/trace/index.ts';
 import type { LoadedSpec, LoadedSpecs, SpecOptions } from '../specs.ts';
 
 const isUnread = ({ diagram, contract }: LoadedSpec): boolean => contract.binding === null && needsVocabulary(diagram);
@@ -30,9 +30,15 @@ export async function specsForTrace(
   return { ...loaded, specs, borrowed: new Map(borrowed) };
 }
 
-/** It has no watch events, which the usual bindings require. */
-const isAuditLog = ({ unobservable = [] }: Trace): boolean =>
-  unobservable.some(({ participant }) => participant === 'Docker');
+/** Reads the diagrams about other kinds of object or other controllers. That takes the kinds and callers of the whole log. */
+export function specsForAuditLog(loaded: LoadedSpecs, auditLog: Trace, options: SpecOptions): LoadedSpecs {
+  if (!isAuditLog(auditLog)) return loaded;
+  const specs = loaded.specs.map((spec) => {
+    const { value } = compileContract(spec.diagram, spec.bindings ?? [], { ...options, auditLog });
+    return value.flow?.isOfAnyKind === true ? { ...spec, contract: value } : spec;
+  });
+  return { ...loaded, specs };
+}
 
 /** With any other trace, a copy of one of the package's documents is a diagram like any other. */
 const fitsShippedBinding = ({ contract }: LoadedSpec, trace: Trace): boolean =>

@@ -2,7 +2,7 @@
 import type { Contract } from '../../core/contract/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import type { ScopeOptions } from '../gate/gone-diagrams.ts';
-import { specsForTrace } from '../input/control-plane-trace.ts';
+import { specsForAuditLog, specsForTrace } from '../input/control-plane-trace.ts';
 import { loadSpecs, type LoadedSpecs, type SpecOptions } from '../specs.ts';
 
 /** Which diagrams to load, and how to compile them. */
@@ -21,8 +21,12 @@ export async function loadDiagrams(settings: DiagramSettings): Promise<Diagrams>
 }
 
 /** The diagrams as they are read for a trace in memory: with the vocabulary, if it is a control plane's. */
-export const diagramsFor = (trace: Trace, diagrams: Diagrams): Promise<LoadedSpecs> =>
-  specsForTrace(diagrams, () => Promise.resolve(trace), diagrams.settings);
+export const diagramsFor = async (trace: Trace, diagrams: Diagrams): Promise<LoadedSpecs> =>
+  specsForAuditLog(
+    await specsForTrace(diagrams, () => Promise.resolve(trace), diagrams.settings),
+    trace,
+    diagrams.settings,
+  );
 
 /** Whether only the trace gave a diagram the vocabulary. Its files alone compile to another contract. */
 export const hasImpliedVocabulary = ({ binding, flow }: Contract): boolean => binding === null && flow !== undefined;

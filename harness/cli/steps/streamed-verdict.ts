@@ -1,13 +1,13 @@
 /** Step 4 for `check`, which reads the recording batch by batch, so that its size does not matter. */
 import { printable } from '../../core/base/diagnostics/index.ts';
 import { isInOwnWords } from '../../sources/kubernetes/own-words/index.ts';
-import type { EventSource } from '../../core/trace/index.ts';
+import { collectTrace, isAuditLog, type EventSource } from '../../core/trace/index.ts';
 import { checkStream, type StreamedCheck, type StreamOptions } from '../../checking/driver/index.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import { eventsThatFit, hasRefusedPartition, partitionEventsThatFit } from '../commands/limit-options.ts';
 import { hasLostEvents, settleVerdicts } from '../input/conclude.ts';
-import { specsForTrace } from '../input/control-plane-trace.ts';
+import { specsForAuditLog, specsForTrace } from '../input/control-plane-trace.ts';
 import { isShippedSpec } from '../input/shipped-specs.ts';
 import type { Io } from '../io.ts';
 import type { RecordedPlane } from '../plane-traces.ts';
@@ -38,7 +38,7 @@ export async function checkRecording(
   recording: Recording,
   settings: VerdictSettings,
 ): Promise<StreamedResult> {
-  const loaded = await specsForTrace(diagrams, async () => (await recording.sample()).value, diagrams.settings);
+  const loaded = await specsFor(recording, diagrams);
   const contracts = contractsOf(loaded);
   const limits = { eventsMax: eventsThatFit(), partitionEventsMax: partitionEventsThatFit() };
   const options = { ...limits, ...recording.readOptions, ...checkerOptions(recording, settings) };
@@ -64,6 +64,12 @@ export async function checkRecording(
   // The test matcher checks the spans of one test.
   const gate = { ...settings, ...(diagrams.settings.configParticipantsOnly === true && { partial: true }) };
   return { ...applyGate(loaded, verdicts, gate), streamed, plane, mayNeedBinding };
+}
+
+async function specsFor({ source, sample }: Recording, diagrams: Diagrams): Promise<LoadedSpecs> {
+  const loaded = await specsForTrace(diagrams, async () => (await sample()).value, diagrams.settings);
+  if (!isAuditLog(source.summary())) return loaded;
+  return specsForAuditLog(loaded, (await collectTrace(source)).value, diagrams.settings);
 }
 
 /** The bindings of an installed package are not the user's, and a translated trace needs none. */

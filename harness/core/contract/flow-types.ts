@@ -37,6 +37,8 @@ export interface FlowStep {
   readonly action?: Action | undefined;
   readonly resource?: Resource | 'nodes' | undefined;
   readonly change?: Change | undefined;
+  /** Set for a request in a diagram about any kind of object. */
+  readonly request?: RequestStep | undefined;
   /** A run follows two sets of objects: those that it found, and those that are created or scaled up. */
   readonly objects: 'old' | 'new';
   /** The situations that it is checked in, by their IDs. All must hold. */
@@ -82,6 +84,24 @@ export interface FlowStep {
   readonly guard?: Balance | undefined;
 }
 
+/** How a run chooses among the requests of an audit log that match a message. */
+export interface RequestStep {
+  /** The plural of its kind. Absent if it is about any kind, or has its own binding entry. */
+  readonly resource: string | undefined;
+  /** The effects that happen once to an object, such as `create` or `phase=ready`. The first such request is meant. */
+  readonly once: readonly string[];
+  /** The name that its object must have, without the name of the run's own object. */
+  readonly name: string | undefined;
+  /** Words such as `migration` in `create migration Job`. They select the objects that have them in their names. */
+  readonly qualifiers: readonly string[];
+  /** The message that creates the object which this one is about. */
+  readonly follows: number | undefined;
+  /** It may stand for several objects in one run. Otherwise each has a run of its own. */
+  readonly isForAll: boolean;
+  /** No request is needed if the object is already as it should be, as for `ensure Service`. */
+  readonly isIfNeeded: boolean;
+}
+
 /** To how many objects a message happens. */
 export interface ObjectCount {
   readonly min: number;
@@ -102,6 +122,12 @@ export interface Flow {
   readonly start: number | undefined;
   /** Each pod has its own run. Otherwise the diagram draws several pods, and the first ones are followed. */
   readonly isForEachPod: boolean;
+  /** Set if a run is an object of any kind and what it owns. See docs/kubernetes/operators.md. */
+  readonly isOfAnyKind?: true;
+  /** What was assumed about the trace, or left unchecked. */
+  readonly notes?: readonly string[];
+  /** What the trace would have to record for a pass. */
+  readonly lack?: string | undefined;
   readonly situations?: readonly DrawnSituation[];
   /** The replica counts that the diagram is about, as in `replicas=3` or `scale from 3 to 5`. */
   readonly replicas?: ReplicaCounts | undefined;

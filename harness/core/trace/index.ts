@@ -48,3 +48,4 @@ export type { Block, ExitOutline, FileOutline, FunctionOutline, Outlines, SiteOu
 export { eventPlace } from '../base/text/index.ts';
 export { withMessagesInFlight } from './plain/undelivered.ts';
 export { KIND_WORDS, quoteLargeIntegers } from './normalize-record.ts';
+export { isAuditLog } from './audit-log.ts';

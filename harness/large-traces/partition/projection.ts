@@ -7,6 +7,7 @@ import { frameAttributes } from '../../core/checker/matching/frames.ts';
 import { mayUseValues } from '../../core/checker/values/check-by-values.ts';
 import { fieldsOf } from '../../core/checker/values/event-values.ts';
 import { HISTORY_ATTRIBUTES } from '../../sources/kubernetes/objects/index.ts';
+import { OBJECT_ATTRIBUTES } from '../../sources/kubernetes/owners/index.ts';
 
 const EVENT_FIELDS: readonly string[] = ['seq', 'from', 'to', 'kind', 'label', 'status', 'time'];
 
@@ -24,7 +25,9 @@ export function projectionOf(contracts: readonly Contract[]): Projection {
   const { identifiers, prefixes, ...read } = attributesRead(contracts);
   const frames = contracts.flatMap(({ messages }) => messages.flatMap(({ match }) => match.frame ?? []));
   const drawnFields = contracts.filter(mayUseValues).map(fieldsOf);
-  const followed = contracts.some(({ flow }) => flow !== undefined) ? HISTORY_ATTRIBUTES : [];
+  const followed = contracts.some(({ flow }) => flow !== undefined)
+    ? [...HISTORY_ATTRIBUTES, ...OBJECT_ATTRIBUTES]
+    : [];
   const matched = new Set([...MATCHED_ATTRIBUTES, ...followed, ...frames.flatMap(frameAttributes), ...read.matched]);
   return {
     isMatched: (attribute) => matched.has(attribute) || prefixes.some((prefix) => attribute.startsWith(prefix)),

@@ -13,7 +13,13 @@ import { latestTimes } from '../monitor/time-limits.ts';
 import type { Findings } from '../summary/findings.ts';
 import { notDrawn, withoutImplicitReplies } from '../summary/unmatched.ts';
 import { checkRun, type MonitoredRun, type RunSurroundings } from './check-run.ts';
-import { arrowsWithoutRoute, missingSituation, uncheckedClaims, withWhatHappened } from './object-findings.ts';
+import {
+  arrowsWithoutRoute,
+  missingEvidence,
+  missingSituation,
+  uncheckedClaims,
+  withWhatHappened,
+} from './object-findings.ts';
 import type { CheckOptions } from './options.ts';
 import type { RunInput } from '../../source.ts';
 
@@ -48,12 +54,13 @@ export function checkFoundRuns(input: RunsInput, options: CheckOptions): Finding
     surplusCount: others.length,
     unmatched: [],
     standing: preconditions,
-    reason: missingSituation(contract, instances),
+    reason: missingSituation(contract, instances) ?? missingEvidence(contract, instances),
     isSingleTrace: true,
     counted: uncheckedClaims(
       contract,
       instances,
       checked.flatMap(({ claims }) => claims),
+      runs,
     ),
     instances: [
       ...arrowsWithoutRoute(contract, events),

@@ -1,5 +1,6 @@
 /** What a verdict on Kubernetes objects has besides the order of each run: numbers, routes, and what happened instead. */
 import {
+  NEEDS_REVIEW,
   placeName,
   type Contract,
   type ContractMessage,
@@ -58,6 +59,16 @@ export function missingSituation(
   return { kind: 'nothing-matched', text };
 }
 
+/** Why runs that conform prove too little. The opening arrow alone proves nothing, because it selects the runs. */
+export function missingEvidence(contract: Contract, instances: readonly InstanceVerdict[]): Finding | null {
+  const { flow, messages, notes } = contract;
+  if (flow?.lack !== undefined) return { kind: 'missing-evidence', text: flow.lack };
+  const calls = messages.filter(({ kind, drawn }) => kind !== 'reply' && instances.some(({ taken }) => drawn in taken));
+  const isOnlyOpening = new Set(calls.map(({ drawn }) => drawn)).size === 1;
+  if (!isOnlyOpening || !notes.some(({ reason }) => reason === NEEDS_REVIEW)) return null;
+  return { kind: 'needs-review', text: 'only the opening arrow was checked, and others are unread' };
+}
+
 const situationsOf = (flow: Flow | undefined, steps: readonly FlowStep[]): readonly DrawnSituation[] =>
   (flow?.situations ?? []).filter(({ id }) =>
     steps.some(({ situations = [], refusal }) => id === refusal || situations.includes(id)),
@@ -84,6 +95,7 @@ export function uncheckedClaims(
   contract: Contract,
   instances: readonly InstanceVerdict[],
   claims: readonly ClaimResult[],
+  runs: readonly SourceRun[],
 ): Counted[] {
   const { flow, fragments = [], drawn, messages } = contract;
   const taken = new Set(instances.flatMap((instance) => Object.keys(instance.taken)));
@@ -106,7 +118,7 @@ export function uncheckedClaims(
   const isTrivial = new Set(messages.map((one) => one.drawn)).size < 2 && taken.size > 0;
   if (instances.length === 0) return [];
   return [
-    ...notes.map(uncheckedNote),
+    ...[...notes, ...assumptionsOf(flow, runs)].map(uncheckedNote),
     ...unreachedSituations(contract, taken),
     ...uncounted.map((key): Counted => ({ ...uncheckedNote(key), topic: 'uncounted' })),
     ...(isTrivial ? [uncheckedNote('nothing was checked beyond the arrow that starts a run')] : []),
@@ -114,3 +126,6 @@ export function uncheckedClaims(
 }
 
 const uncheckedNote = (key: string): Counted => ({ key, isUnchecked: true, count: 1 });
+
+const assumptionsOf = (flow: Flow | undefined, runs: readonly SourceRun[]): ReadonlySet<string> =>
+  new Set([flow, ...runs].flatMap((one) => one?.notes ?? []));

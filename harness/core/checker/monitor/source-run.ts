@@ -14,6 +14,8 @@ export interface SourceRun {
   readonly amounts?: ReadonlyMap<number, Amounts>;
   /** Says what the system did in place of a message that is missing. */
   readonly insteadOf?: (message: ContractMessage) => string | undefined;
+  /** What the source had to assume. `--sure` counts these notes. */
+  readonly notes?: readonly string[];
   /** No more events will come, so a required message without an event is missing. */
   readonly isComplete: boolean;
 }

@@ -24,3 +24,24 @@ export function callerOf(attributes: SpanAttributes): string {
   }
   return CONTROLLERS.get(account) ?? 'User';
 }
+
+/** The attribute with the name of the program that sent a request. */
+export const CLIENT = 'k8s.client';
+
+/** Some distributions run these as one program. */
+const COMPONENTS: ReadonlyMap<string, string> = new Map([
+  ['ApiServerLoopback', 'kube-apiserver'],
+  ['Scheduler', 'kube-scheduler'],
+  ['Kubelet', 'kubelet'],
+]);
+
+/** The service account, or else the program in the user agent. The controller manager ends that with a controller's name. */
+export function clientOf(attributes: SpanAttributes): string {
+  const component = COMPONENTS.get(callerOf(attributes));
+  if (component !== undefined) return component;
+  const user = String(attributes['user.name']);
+  const [program = '', ...rest] = String(attributes['user_agent.original'] ?? user).split('/');
+  const account = /^system:serviceaccount:[^:]+:(?!default$)(.+)/.exec(user)?.[1];
+  const controller = program === 'kube-controller-manager' && rest.length > 1 ? rest.at(-1) : undefined;
+  return account ?? controller ?? program;
+}

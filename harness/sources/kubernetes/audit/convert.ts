@@ -1,8 +1,8 @@
 import { STATUS_CODES } from 'node:http';
+import { withFields } from '../../../core/base/collections/index.ts';
 import type { Read } from '../../../core/base/diagnostics/index.ts';
-import type { Span, SpanAttributes } from '../../spans/reading/index.ts';
+import type { Span } from '../../spans/reading/index.ts';
 import type { Trace, TraceEvent } from '../../../core/trace/index.ts';
-import { callerOf } from './callers.ts';
 import { AUDIT_SCOPE } from './entries.ts';
 import { type EtcdCall, ServerSpans } from './etcd-calls.ts';
 import { coversAllCreations, findGaps } from './gaps.ts';
@@ -49,9 +49,8 @@ export function convertAuditLog(spans: readonly Span[]): Read<Trace> {
 }
 
 function requestEvents(request: AuditedRequest, etcdCalls: readonly EtcdCall[]): readonly TimedEvent[] {
-  const { received, responded, status } = request;
-  const from = callerOf(request.attributes);
-  const attributes: SpanAttributes = { ...request.attributes, 'k8s.caller': from };
+  const { received, responded, status, attributes } = request;
+  const from = String(attributes['k8s.caller']);
   const label = [attributes['http.request.method'], attributes['url.path']].join(' ');
   const call: Call = {
     id: received.traceId,
@@ -70,9 +69,9 @@ function requestEvents(request: AuditedRequest, etcdCalls: readonly EtcdCall[]):
       : {
           status,
           label: `${status} ${STATUS_CODES[status] ?? ''}`.trim(),
-          attributes: { ...attributes, 'http.response.status_code': status },
+          attributes: withFields(attributes, { 'http.response.status_code': status }),
         };
-  return [...events, { origin: responded, event: { ...replyTo(call, responded.endMs), ...outcome } }];
+  return [...events, { origin: responded, event: withFields(replyTo(call, responded.endMs), outcome) }];
 }
 
 type Call = TimedEvent['event'] & Required<Pick<TraceEvent, 'id' | 'attributes'>>;

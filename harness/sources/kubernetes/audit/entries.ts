@@ -9,6 +9,7 @@ import {
 } from '../../spans/reading/index.ts';
 import type { Attribute } from '../../../core/trace/index.ts';
 import { listAt, numberAt, textAt, valueAt } from './json.ts';
+import { bodyFields, type Fields } from './bodies.ts';
 
 /** The scope of spans that come from audit entries. */
 export const AUDIT_SCOPE = 'audit.k8s.io';
@@ -24,9 +25,7 @@ const METHODS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Kinds whose name has an attribute in OpenTelemetry's conventions, such as `k8s.pod.name`. */
-const NAMED_KINDS = ['pod', 'replicaset', 'deployment', 'statefulset', 'daemonset', 'job', 'cronjob', 'node'];
-
-type Fields = Readonly<Record<string, Attribute | undefined>>;
+export const NAMED_KINDS = ['pod', 'replicaset', 'deployment', 'statefulset', 'daemonset', 'job', 'cronjob', 'node'];
 
 /** Recognizes one line of the log backend, or one batch of the webhook backend. */
 export function isAuditDocument(document: unknown): boolean {
@@ -63,7 +62,13 @@ function toSpan(entry: unknown, origin: SpanOrigin): Span | string {
     startMs,
     endMs: Math.max(startMs, timeAt(entry, 'stageTimestamp')),
     status: 'unset',
-    attributes: merge(requestFields(entry), objectFields(entry), specFields(entry), podFields(entry)),
+    attributes: merge(
+      requestFields(entry),
+      objectFields(entry),
+      specFields(entry),
+      podFields(entry),
+      bodyFields(entry),
+    ),
     links: [],
     resource: RESOURCE,
     scope: AUDIT_SCOPE,
@@ -154,9 +159,11 @@ function podFields(entry: unknown): Fields {
 
 function merge(...parts: readonly Fields[]): SpanAttributes {
   const attributes: Record<string, Attribute> = {};
-  for (const [key, value] of parts.flatMap((part) => Object.entries(part))) {
-    if (value !== undefined) attributes[key] = value;
-  }
+  for (const part of parts)
+    for (const key in part) {
+      const value = part[key];
+      if (value !== undefined) attributes[key] = value;
+    }
   return attributes;
 }
 

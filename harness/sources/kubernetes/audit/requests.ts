@@ -1,5 +1,9 @@
 import type { Span, SpanAttributes } from '../../spans/reading/index.ts';
 import type { Attribute } from '../../../core/trace/index.ts';
+import { callerOf, CLIENT, clientOf } from './callers.ts';
+import { addEffects, type DraftRequest } from './effects.ts';
+import { SNAPSHOT } from './snapshots.ts';
+import { NAMED_KINDS } from './entries.ts';
 
 /** One API request, assembled from the stages in the audit log. */
 export interface AuditedRequest {
@@ -12,54 +16,75 @@ export interface AuditedRequest {
 }
 
 /** Attributes that describe the object rather than one request: its owners, its UID and its creation time. */
-const OBJECT_ATTRIBUTE = /^k8s\.(?:(?!node)\w+\.name|owner\.kind|pod\.uid|object\.created)$/;
+const OBJECT_ATTRIBUTES = [
+  ...NAMED_KINDS.filter((kind) => kind !== 'node').map((kind) => `k8s.${kind}.name`),
+  'k8s.namespace.name',
+  'k8s.owner.kind',
+  'k8s.pod.uid',
+  'k8s.object.created',
+];
+
+type Draft = AuditedRequest & DraftRequest;
 
 /** Groups audit entries into requests, in order of receipt. */
 export function toRequests(entries: readonly Span[]): readonly AuditedRequest[] {
-  const requests = new Map<string, AuditedRequest>();
-  for (const entry of entries.toSorted((a, b) => a.startMs - b.startMs || a.endMs - b.endMs)) {
-    const known = requests.get(entry.traceId);
-    const { 'http.response.status_code': status, ...attributes } = entry.attributes;
-    requests.set(entry.traceId, {
-      received: known?.received ?? entry,
-      responded: known?.responded ?? (entry.name === 'RequestReceived' ? undefined : entry),
-      status: known?.status ?? (typeof status === 'number' ? status : undefined),
-      attributes: { ...known?.attributes, ...attributes },
-    });
+  const drafts = new Map<string, Draft>();
+  for (const entry of entries.toSorted((a, b) => a.startMs - b.startMs || a.endMs - b.endMs))
+    drafts.set(entry.traceId, withStage(entry, drafts.get(entry.traceId)));
+  const requests = [...drafts.values()];
+  for (const own of groupByObject(requests)) {
+    addObjectAttributes(own);
+    addEffects(own);
   }
-  return withObjectAttributes([...requests.values()]);
+  for (const { attributes } of requests) addNames(attributes);
+  return requests;
+}
+
+function withStage(entry: Span, known: Partial<Draft> = {}): Draft {
+  const { 'http.response.status_code': status, [SNAPSHOT]: snapshot, ...attributes } = entry.attributes;
+  return {
+    received: known.received ?? entry,
+    responded: known.responded ?? (entry.name === 'RequestReceived' ? undefined : entry),
+    status: known.status ?? (typeof status === 'number' ? status : undefined),
+    snapshot: attributes['k8s.dry_run'] === true ? undefined : snapshot?.toString(),
+    attributes: Object.assign({}, known.attributes, attributes),
+  };
+}
+
+/** A name can be reused after a deletion, by an object with other owners. A request about a collection is alone. */
+function groupByObject(requests: readonly Draft[]): ReadonlySet<readonly Draft[]> {
+  const latest = new Map<string | undefined, Draft[]>();
+  const groups = new Set<Draft[]>();
+  for (const request of requests) {
+    const key = storeKeyOf(request);
+    const group = key === undefined || isCreation(request) ? [] : (latest.get(key) ?? []);
+    group.push(request);
+    latest.set(key, group);
+    groups.add(group);
+  }
+  return groups;
 }
 
 /**
- * Adds the attributes of each request's object, such as its owners. A pod binding or a failed request has no object in
- * its bodies, so they are taken from other requests.
+ * Adds the attributes of an object, such as its owners, to all its requests. A pod binding or a failed request has no
+ * object in its bodies.
  */
-function withObjectAttributes(requests: readonly AuditedRequest[]): readonly AuditedRequest[] {
-  const objects = new Map<string, Record<string, Attribute>>();
-  const shared = requests.map((request) => {
-    const key = storeKeyOf(request);
-    if (key === undefined) return {};
-    // A name can be reused after a deletion, by an object with other owners.
-    const object = isCreation(request) ? {} : (objects.get(key) ?? {});
-    objects.set(key, object);
-    for (const [name, value] of Object.entries(request.attributes)) {
-      if (OBJECT_ATTRIBUTE.test(name)) object[name] ??= value;
-    }
-    return object;
-  });
-  return requests.map((request, index) => ({
-    ...request,
-    attributes: withKeys({ ...shared[index], ...request.attributes }),
-  }));
+function addObjectAttributes(requests: readonly Draft[]): void {
+  for (const name of OBJECT_ATTRIBUTES) {
+    const value = requests.find(({ attributes }) => name in attributes)?.attributes[name];
+    if (value === undefined) continue;
+    for (const { attributes } of requests) attributes[name] ??= value;
+  }
 }
 
-/** Adds `k8s.pod.key` and the like, as NAMESPACE/NAME. A name alone is not unique in a cluster. */
-function withKeys(attributes: Record<string, Attribute>): SpanAttributes {
+/** Adds the caller, and `k8s.pod.key` and the like, as NAMESPACE/NAME. A name alone is not unique in a cluster. */
+function addNames(attributes: Record<string, Attribute>): void {
   for (const kind of ['pod', 'replicaset', 'deployment']) {
     const name = attributes[`k8s.${kind}.name`];
     if (name !== undefined) attributes[`k8s.${kind}.key`] = [attributes['k8s.namespace.name'], name].join('/');
   }
-  return attributes;
+  attributes['k8s.caller'] = callerOf(attributes);
+  attributes[CLIENT] = clientOf(attributes);
 }
 
 /** The etcd key of the request's object, without the `/registry` prefix. Undefined for a collection. */

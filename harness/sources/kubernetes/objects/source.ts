@@ -1,22 +1,42 @@
 /** Kubernetes objects as a source. It adds to the source that reads the trace's events. */
-import type { Flow } from '../../../core/contract/index.ts';
+import type { Contract, Flow, FlowStep } from '../../../core/contract/index.ts';
 import type { Plan, PlannedTrace } from '../../../core/checker/planning/plan.ts';
 import type { Unobservable } from '../../../core/checker/planning/unobservable.ts';
 import type { Source } from '../../../core/source.ts';
 import { findObjectRuns } from './find-runs.ts';
+import { isAuditLog } from '../../../core/trace/index.ts';
+import { findOwnerRuns } from '../owners/index.ts';
 
 /** The source for a diagram that the vocabulary has read. A run is what one change does to an object. */
 export const objectSource = <Own extends Plan>(flow: Flow, events: Source<Own>): Source<Own> => ({
-  plan: (contract, trace) => events.plan(contract, { ...trace, hidden: unrecordedWatches(flow, trace) }),
-  findRuns: (...given) => ({ ...events.findRuns(...given), runsOf: (input) => findObjectRuns(flow, input) }),
+  plan: (contract, trace) => planOf(contract, flow, trace, events),
+  findRuns: (...given) => ({
+    ...events.findRuns(...given),
+    runsOf: (input) => (flow.isOfAnyKind === true ? findOwnerRuns : findObjectRuns)(input.contract.flow ?? flow, input),
+  }),
 });
 
-/** A trace that cannot show the container runtime is an audit log, which has no watch events either. */
-function unrecordedWatches({ steps }: Flow, { unobservable = [] }: PlannedTrace): ReadonlyMap<number, Unobservable> {
-  const isAuditLog = unobservable.some(({ participant }) => participant === 'Docker');
-  return new Map(
-    (isAuditLog ? [...steps.entries()] : [])
-      .filter(([, { action = '' }]) => /^(watch|report change|message|pull image)$|container/.test(action))
+/** The arrows that are no requests to the API server. One on an impossible route stays, and violates. */
+const NOT_A_REQUEST = /^(watch|report change|pull image)$|container/;
+
+function planOf<Own extends Plan>(contract: Contract, flow: Flow, trace: PlannedTrace, events: Source<Own>): Own {
+  if (!isAuditLog(trace)) return events.plan(contract, trace);
+  const hidden = new Map(
+    [...flow.steps.entries()]
+      .filter(([, { action = '' }]) => NOT_A_REQUEST.test(action))
       .map(([message]) => [message, { reason: 'an audit log has only the requests to the API server' }]),
   );
+  const { unobservable } = events.plan(contract, { ...trace, hidden });
+  const removed = new Map([...unobservable].filter(([message]) => flow.steps[message]?.action !== 'message'));
+  return events.plan(withObservableStart(contract, flow, removed), { ...trace, unobservable: [], hidden: removed });
 }
+
+/** Starts the runs at the first arrow that the trace can show, and that every run has. */
+function withObservableStart(contract: Contract, flow: Flow, removed: ReadonlyMap<unknown, Unobservable>): Contract {
+  if (!removed.has(flow.start)) return contract;
+  const first = contract.messages.find(({ index }) => !removed.has(index) && canStart(flow.steps[index]));
+  return first === undefined ? contract : { ...contract, flow: { ...flow, start: first.index } };
+}
+
+const canStart = (step: FlowStep | undefined): boolean =>
+  step?.action !== undefined && step.isStanding !== true && !['get', 'message'].includes(step.action);

@@ -96,7 +96,7 @@ function createsOrDeletes(byArrow: readonly FlowStep[], meanings: readonly Meani
 }
 
 /** Whether an arrow is in every branch that another arrow is in. A `rect` or a loop is no branch. */
-const isWithin = (own: readonly PlacedOperand[], other: readonly PlacedOperand[]): boolean =>
+export const isWithin = (own: readonly PlacedOperand[], other: readonly PlacedOperand[]): boolean =>
   other.every(
     ({ fragment, operand }) => !BRANCHES.includes(fragment.kind) || own.some((one) => one.operand === operand),
   );

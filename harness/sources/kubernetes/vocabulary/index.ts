@@ -6,3 +6,9 @@ export { componentOf, LABEL_LENGTH_MAX, nounIn, wordsOf, type Component, type No
 export { DELETION_WORDS, EVENT_WORDS, PHASES } from './phrases.ts';
 export { isNotification, MAY_BE_OVERTAKEN, routedMessages, type Routed } from './overtaking.ts';
 export { fittedBinding } from './fitted-binding.ts';
+export { withLoopsOfRun } from './fragments.ts';
+export { isWithin } from './flow.ts';
+export { inEnglish } from './languages.ts';
+export { timesOf } from './numbers.ts';
+export { anyOf } from './phrases.ts';
+export { INTERNAL, routeOf } from './routes.ts';

@@ -1,0 +1,95 @@
+/** Finds the callers of an audit log that a participant stands for. */
+import { groupsOf } from '../../../core/base/collections/index.ts';
+import { foldName, quoted } from '../../../core/contract/patterns/names.ts';
+import { stemOf } from '../audit/index.ts';
+import { writesOf, type ReadArrow } from './arrows.ts';
+import type { Caller, Inventory } from './inventory.ts';
+import type { Request } from './labels.ts';
+import { plainName, type Party } from './parties.ts';
+
+/** The callers of one participant. */
+export interface Cast {
+  readonly callers: readonly Caller[];
+  /** Set if they were not found by their name. */
+  readonly note?: string;
+}
+
+export type Casts = ReadonlyMap<Party, Cast>;
+
+/** The effects of which a request must have one. */
+export const effectsOf = ({ verb }: Request): readonly string[] =>
+  ({ apply: ['create', 'update'], wait: ['status'] })[String(verb)] ?? [verb];
+
+/** Whether the log has such a request of this caller. */
+export const sends = ({ requests }: Caller, request: Request): boolean =>
+  effectsOf(request).some((effect) => requests.has([request.kind?.resource, effect].join(' ')));
+
+/** Whether a caller is a component of Kubernetes, other than the API server. */
+export const isComponent = ({ participant }: Caller): boolean => !['User', 'ApiServerLoopback'].includes(participant);
+
+/** The callers of each participant. In envtest, the test and the operator are often one caller. */
+export function castsOf(parties: readonly Party[], arrows: readonly ReadArrow[], { callers }: Inventory): Casts {
+  const writesBy = (party: Party): readonly Request[] => arrows.filter(({ from }) => from === party).flatMap(writesOf);
+  const programs = parties.filter(({ role }) => !['user', 'api'].includes(role));
+  const free = callers.filter((caller) => !programs.some((party) => isNamed(caller, party)));
+  const casts = new Map<Party, Cast>();
+  for (const party of programs) {
+    const named = callers.filter((caller) => isNamed(caller, party));
+    const isKnown = named.length > 0 || party.lifeline.isMapped === true;
+    casts.set(party, isKnown ? { callers: named } : assume(party, writesBy(party), free));
+  }
+  const outsiders = callers.filter(({ participant }) => participant === 'User');
+  const others = outsiders.filter((caller) => ![...casts.values()].some((cast) => cast.callers.includes(caller)));
+  for (const party of parties.filter(({ role }) => role === 'user')) {
+    const isApart = writesBy(party).some((request) => others.some((caller) => sends(caller, request)));
+    casts.set(party, { callers: isApart ? others : outsiders });
+  }
+  return casts;
+}
+
+const ROLE_WORDS = /^(kube(?!let|ctl)(rnetes)?|k8s|generic)|(operator|controller|ctrl|reconciler|manager|sa)+$/g;
+const ABBREVIATIONS: ReadonlyMap<string, string> = new Map([
+  ['gc', 'garbagecollector'],
+  ['sts', 'statefulset'],
+  ['hpa', 'horizontalpodautoscaler'],
+]);
+
+/** `Website Operator`, `WebsiteReconciler` and `website-controller-manager` have the same core. */
+function coreOf(name: string): string {
+  const core = foldName(plainName(name)).replace(ROLE_WORDS, '');
+  return core === '' ? foldName(name) : stemOf(ABBREVIATIONS.get(core) ?? core);
+}
+
+const ALL_CONTROLLERS = /controller.?manager|^kcm|controllers$/i;
+
+function isNamed(caller: Caller, { lifeline, role }: Party): boolean {
+  const names = lifeline.traced.map(({ name }) => name);
+  if (lifeline.isMapped === true) return names.some((name) => foldName(name) === foldName(caller.name));
+  if (role === 'object') return false;
+  if (role === 'component' && ALL_CONTROLLERS.test(lifeline.label))
+    return /Controller|Collector/.test(caller.participant);
+  return names.some((name) => [caller.name, caller.participant].map(coreOf).includes(coreOf(name)));
+}
+
+/** The one account that sends most of the drawn writes. It may have several user agents, as a kopf operator does. */
+function assume(party: Party, writes: readonly Request[], free: readonly Caller[]): Cast {
+  const candidates = free.filter((one) => mayPlay(one, party, writes) && writes.some((request) => sends(one, request)));
+  const accounts = groupsOf(candidates, ({ user }) => user).map((callers) => ({
+    callers,
+    count: writes.filter((request) => callers.some((one) => sends(one, request))).length,
+  }));
+  const [best, second] = accounts.sort((one, other) => other.count - one.count);
+  if (best === undefined || best.count === second?.count) return { callers: [] };
+  const names = best.callers.map(({ name }) => JSON.stringify(name));
+  const entry = `${JSON.stringify(party.lifeline.id)}: [${names.join(', ')}]`;
+  const note = `${quoted(party.lifeline.label)} was assumed to be the caller ${names.join(' and ')}; to confirm it, bind it with { vocabulary: kubernetes, participants: { ${entry} } }`;
+  return { callers: best.callers, note };
+}
+
+/** A test may write the status that a missing component of Kubernetes would write, but it does none of its other work. */
+function mayPlay({ name, participant }: Caller, party: Party, writes: readonly Request[]): boolean {
+  const { role, lifeline } = party;
+  if (participant !== 'User') return /^controller$/i.test(lifeline.label) && participant.includes('Controller');
+  if (role !== 'component' || /^controller.?manager$/i.test(lifeline.label)) return name !== 'kubectl';
+  return writes.every(({ verb, kind }) => verb === 'status' && kind?.isCustom === false);
+}

@@ -1,0 +1,75 @@
+/** Takes out the arrows that this log cannot decide, each with its reason. */
+import { quoted } from '../../../core/contract/patterns/names.ts';
+import { outside, requestsOf, writesOf, type Meaning, type ReadArrow } from './arrows.ts';
+import { isComponent, sends, type Casts } from './callers.ts';
+import type { Caller, Inventory } from './inventory.ts';
+import type { Request } from './labels.ts';
+
+interface Subject {
+  readonly one: ReadArrow;
+  readonly request: Request;
+  readonly callers: readonly Caller[];
+  readonly all: readonly ReadArrow[];
+  readonly inventory: Inventory;
+}
+
+/** The arrows, of which some are no longer requests. */
+export const withEvidence = (all: readonly ReadArrow[], casts: Casts, inventory: Inventory): readonly ReadArrow[] =>
+  all.map((one) => {
+    const { callers = [] } = casts.get(one.from) ?? {};
+    const subjects = requestsOf(one).map((request) => ({ one, request, callers, all, inventory }));
+    const [gap] = GAPS.flatMap((find) => subjects.flatMap((subject) => find(subject) ?? []));
+    return gap === undefined ? one : { ...one, ...gap };
+  });
+
+/** The first that applies gives the meaning. */
+const GAPS = [belowUnreadInput, preparation, cachedRead, missingCaller, missingKind, missingBodies];
+
+/** Nothing says which runs such an arrow is about. */
+function belowUnreadInput({ one, all }: Subject): Meaning | undefined {
+  const input = all.slice(0, all.indexOf(one) + 1).findLast(({ from, is }) => from.role === 'user' && is !== 'outside');
+  if (input?.is !== 'unread') return undefined;
+  return outside(`it follows from line ${input.arrow.at.line}, which is unread`);
+}
+
+/** In `create Secret, create Database`, the run is that of the Database. */
+function preparation({ one, request, all }: Subject): Meaning | undefined {
+  const reaction = all.findIndex((other) => other.from.role !== 'user' && writesOf(other).length > 0);
+  const inputs = all.filter((_, index) => index < reaction).flatMap(writesOf);
+  const last = inputs.findLast(({ kind }) => kind?.isCustom) ?? inputs.at(-1);
+  const isOfOther = inputs.includes(request) && writesOf(one).every(({ kind }) => kind !== last?.kind);
+  return isOfOther ? outside('it prepares another object than the one that starts a run') : undefined;
+}
+
+function cachedRead({ request, callers }: Subject): Meaning | undefined {
+  if (request.verb !== 'get' || callers.some((caller) => sends(caller, request))) return undefined;
+  return outside('the log has no such read, which a controller usually makes from its cache');
+}
+
+function missingCaller({ one: { from }, request, callers, inventory }: Subject): Meaning | undefined {
+  if (callers.length > 0 || request.verb === 'wait' || from.role === 'user' || from.lifeline.isMapped) return undefined;
+  const name = quoted(from.lifeline.label);
+  if (from.role === 'component') {
+    const reason = `${name} sent no request, and neither did another component of Kubernetes, as in envtest`;
+    return inventory.callers.some(isComponent) ? undefined : { is: 'not running', reason };
+  }
+  const known = inventory.callers.filter(({ participant }) => participant === 'User').map((one) => quoted(one.name));
+  const advice = `rename it, or bind it with { vocabulary: kubernetes, participants: { ${JSON.stringify(from.lifeline.id)}: CALLER } }`;
+  return { is: 'unrecorded', reason: `${name} is none of the callers in the log (${known.join(', ')}); ${advice}` };
+}
+
+/** Controllers watch what they write. So if a log has watches, a kind without any request may have been left out. */
+function missingKind({ one, request: { kind }, inventory }: Subject): Meaning | undefined {
+  const hasWatches = [...inventory.kinds.values()].some(({ effects }) => effects.has('watch'));
+  if (kind?.effects.size !== 0 || one.from.role === 'user' || !hasWatches) return undefined;
+  const reason = `the log has no request at all for ${kind.resource}: none was sent, or the audit policy leaves them out`;
+  return { is: 'unrecorded', reason };
+}
+
+function missingBodies({ request: { kind, verb, states = [] } }: Subject): Meaning | undefined {
+  const needsBody = states.length > 0 || verb.endsWith('finalizer');
+  if (!needsBody || kind?.hasBodies !== false || !['update', 'status'].some((one) => kind.effects.has(one)))
+    return undefined;
+  const reason = `finalizers, phases and conditions are only in the bodies; set "level: RequestResponse" for ${kind.resource} and their status in the audit policy`;
+  return { is: 'unrecorded', reason };
+}

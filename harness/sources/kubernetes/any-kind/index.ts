@@ -1,0 +1,1 @@
+export { vocabularyOfLog } from './read.ts';

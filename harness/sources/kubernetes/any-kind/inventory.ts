@@ -1,0 +1,103 @@
+/** Lists the kinds and callers of an audit log. The order of its requests plays no part, so no diagram is bent to fit it. */
+import { getOrCompute } from '../../../core/base/collections/index.ts';
+import type { Attribute, Trace } from '../../../core/trace/index.ts';
+import { CLIENT, EFFECTS, KIND, STATES, stemOf, wordsIn } from '../audit/index.ts';
+
+/** A kind of object, and what the log has of it. */
+export interface Kind {
+  /** The plural, as in a path. */
+  readonly resource: string;
+  readonly isCustom: boolean;
+  /** The effects of its requests. Empty if the log has no request for it. */
+  readonly effects: Set<string>;
+  readonly states: Set<string>;
+  hasBodies: boolean;
+}
+
+/** A program that sends requests. */
+export interface Caller {
+  readonly name: string;
+  readonly user: Attribute | undefined;
+  /** Its sender in the trace, such as `Scheduler`. That is `User` for all but Kubernetes' own components. */
+  readonly participant: string;
+  /** Each is a resource and an effect, as in `pods create`. */
+  readonly requests: Set<string>;
+}
+
+export interface Inventory {
+  /** By the stem of each spelling. */
+  readonly kinds: ReadonlyMap<string, Kind>;
+  readonly callers: readonly Caller[];
+}
+
+/** Each plural with its usual abbreviations. */
+const OWN_KINDS = `pods deployments replicasets,rs statefulsets,sts daemonsets jobs cronjobs controllerrevisions services,svc
+  endpoints endpointslices ingresses ingressclasses networkpolicies,netpol configmaps,cm secrets namespaces nodes events leases
+  persistentvolumeclaims,pvc persistentvolumes,pv storageclasses volumeattachments serviceaccounts,sa roles rolebindings
+  clusterroles clusterrolebindings resourcequotas,quota limitranges horizontalpodautoscalers,hpa poddisruptionbudgets,pdb
+  priorityclasses replicationcontrollers certificatesigningrequests,csr customresourcedefinitions,crd
+  mutatingwebhookconfigurations validatingwebhookconfigurations`;
+
+/** The groups of Kubernetes itself have no domain, or one that ends in `k8s.io`. */
+const CUSTOM_GROUP = /^\/apis\/[^/]+\.[^/]+(?<!\.k8s\.io)\//;
+
+/** A kind that the log has no request for yet. */
+export const newKind = (resource: string, isCustom: boolean): Kind => ({
+  resource,
+  isCustom,
+  effects: new Set(),
+  states: new Set(),
+  hasBodies: false,
+});
+
+const inventories = new WeakMap<Trace, Inventory>();
+
+/** The kinds are Kubernetes' own, and those that the log has. */
+export const inventoryOf = (log: Trace): Inventory => getOrCompute(inventories, log, () => collect(log));
+
+function collect({ events }: Trace): Inventory {
+  const kinds = ownKinds();
+  const callers = new Map<string, Caller>();
+  const seen = new Set<string>();
+  for (const { event } of events) {
+    const { attributes = {}, to, kind } = event;
+    if (to !== 'ApiServer' || kind !== 'call' || !('k8s.resource' in attributes)) continue;
+    const shape = ['k8s.resource', CLIENT, EFFECTS, STATES].map((name) => attributes[name]).join();
+    if (seen.has(shape)) continue;
+    seen.add(shape);
+    addKind(kinds, attributes);
+    addCaller(callers, attributes);
+  }
+  return { kinds, callers: [...callers.values()] };
+}
+
+function ownKinds(): Map<string, Kind> {
+  const entries = OWN_KINDS.split(/\s+/).flatMap((row) => {
+    const kind = newKind(row.replace(/,.*/, ''), false);
+    return row.split(',').map((spelling) => [stemOf(spelling), kind] as const);
+  });
+  return new Map(entries);
+}
+
+type Attributes = Readonly<Record<string, Attribute>>;
+
+function addKind(kinds: Map<string, Kind>, attributes: Attributes): void {
+  const resource = String(attributes['k8s.resource']);
+  const isCustom = CUSTOM_GROUP.test(String(attributes['url.path']));
+  const kind = getOrCompute(kinds, stemOf(resource), () => newKind(resource, isCustom));
+  kinds.set(stemOf(String(attributes[KIND] ?? resource)), kind);
+  for (const effect of wordsIn(attributes[EFFECTS])) kind.effects.add(effect);
+  for (const state of wordsIn(attributes[STATES])) kind.states.add(state);
+  if (STATES in attributes) kind.hasBodies = true;
+}
+
+function addCaller(callers: Map<string, Caller>, attributes: Attributes): void {
+  const name = String(attributes[CLIENT]);
+  const { requests } = getOrCompute(callers, name, () => ({
+    name,
+    user: attributes['user.name'],
+    participant: String(attributes['k8s.caller']),
+    requests: new Set<string>(),
+  }));
+  for (const effect of wordsIn(attributes[EFFECTS])) requests.add([attributes['k8s.resource'], effect].join(' '));
+}

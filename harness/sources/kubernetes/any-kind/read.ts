@@ -1,0 +1,98 @@
+/** Reads a diagram about any kind of object, with the kinds and callers of an audit log. */
+import { drawingOf } from '../../../core/contract/arrows/drawing.ts';
+import type { Interpreted, Vocabulary } from '../../../core/contract/compile/sources.ts';
+import type { Contract, Lifeline } from '../../../core/contract/types.ts';
+import type { Diagram } from '../../../core/diagram/index.ts';
+import type { Trace } from '../../../core/trace/index.ts';
+import { readArrows, writesOf, type ReadArrow } from './arrows.ts';
+import { castsOf, type Casts } from './callers.ts';
+import { arrowOf, entryOf, readingOf } from './entries.ts';
+import { withEvidence } from './evidence.ts';
+import { withFlow } from './flow.ts';
+import { inventoryOf, type Inventory } from './inventory.ts';
+import { partyOf, type Party } from './parties.ts';
+
+/** The kinds that the vocabulary for pods follows. It also knows their rollouts, replicas and containers. */
+const POD_KINDS: readonly unknown[] = ['pods', 'replicasets', 'deployments', 'nodes'];
+
+/** Each arrow is compared with all others. A longer diagram was generated. */
+const ARROWS_MAX = 500;
+
+/** Undefined unless the diagram starts with another kind than those, or draws a further controller that the log has. */
+export function vocabularyOfLog(diagram: Diagram, log: Trace): Vocabulary | undefined {
+  if (diagram.messages.length > ARROWS_MAX) return undefined;
+  const inventory = inventoryOf(log);
+  const drawing = drawingOf(diagram);
+  const { arrows, casts } = understand({ drawing, lifelines: drawing.lifelines, bound: new Map() }, inventory);
+  const [first] = arrows.flatMap(writesOf);
+  const hasOwnController = arrows.some((one) => isOfFurtherController(one, casts));
+  if (first === undefined || (POD_KINDS.includes(first.kind?.resource) && !hasOwnController)) return undefined;
+  return { isNeededBy: () => true, read: (own, { instance }) => (instance === undefined ? read(own, inventory) : own) };
+}
+
+/** A write of an operator, or one with which another controller of Kubernetes manages pods. */
+function isOfFurtherController(one: ReadArrow, casts: Casts): boolean {
+  const { role, component } = one.from;
+  const { callers = [] } = casts.get(one.from) ?? {};
+  if (role === 'controller') return writesOf(one).length > 0 && callers.some(({ participant }) => participant === 'User');
+  return role === 'component' && component.role === 'other' && writesOf(one).some(({ kind }) => kind?.resource === 'pods');
+}
+
+interface Understood {
+  readonly parties: readonly Party[];
+  readonly arrows: readonly ReadArrow[];
+  readonly casts: Casts;
+}
+
+function understand({ drawing, lifelines, bound }: Interpreted, inventory: Inventory): Understood {
+  const parties = withUser(
+    lifelines.map((lifeline) => partyOf(lifeline, inventory)),
+    drawing.arrows[0]?.from,
+  );
+  const arrows = readArrows(drawing.arrows, parties, inventory).filter(({ arrow }) => !bound.has(arrow.index));
+  return { parties, arrows, casts: castsOf(parties, arrows, inventory) };
+}
+
+/** A first sender with any other name, such as `Alice` or `Argo CD`, is the user. */
+const withUser = (parties: readonly Party[], sender: unknown): readonly Party[] =>
+  parties.map((one, index) => (index === sender && one.role === 'other' ? { ...one, role: 'user' } : one));
+
+const API_SERVER: Lifeline = { id: 'ApiServer', label: 'ApiServer', traced: [{ name: 'ApiServer' }], isMapped: true };
+
+function read(own: Interpreted, inventory: Inventory): Interpreted {
+  const { parties, casts, ...understood } = understand(own, inventory);
+  const arrows = withEvidence(understood.arrows, casts, inventory);
+  const lifelines = parties.map((party) => lifelineOf(party, casts));
+  const drawnApi = parties.findIndex(({ role }) => role === 'api');
+  if (drawnApi < 0) lifelines.push(API_SERVER);
+  const bound = new Map(own.bound);
+  const sent = [...own.drawing.arrows];
+  for (const one of arrows) {
+    const details = entryOf(one, arrows);
+    if (details !== undefined) bound.set(one.arrow.index, { details, path: ['vocabulary'] });
+    sent[one.arrow.index] = arrowOf(one, drawnApi < 0 ? parties.length : drawnApi);
+  }
+  return {
+    bound,
+    lifelines,
+    drawing: { ...own.drawing, lifelines, arrows: sent },
+    withRules: (contract, { plans }) => withNotes(withFlow(contract, arrows, plans), arrows, casts),
+  };
+}
+
+function lifelineOf(party: Party, casts: Casts): Lifeline {
+  const { lifeline, role } = party;
+  const traced = role === 'api' ? API_SERVER.traced : (casts.get(party)?.callers ?? []).map(({ name }) => ({ name }));
+  return lifeline.isMapped === true || traced.length === 0 ? lifeline : { ...lifeline, traced, isMapped: true };
+}
+
+function withNotes(contract: Contract, arrows: readonly ReadArrow[], casts: Casts): Contract {
+  const reasonsOf = (is: ReadArrow['is']): readonly string[] =>
+    arrows.flatMap((one) => (one.is === is && 'reason' in one ? one.reason : []));
+  const notes = [...[...casts.values()].flatMap(({ note }) => note ?? []), ...reasonsOf('not running')];
+  const readings = arrows.flatMap((one) =>
+    [readingOf(one) ?? []].flat().map((text) => ({ drawn: one.arrow.drawn, text })),
+  );
+  const [lack] = reasonsOf('unrecorded');
+  return { ...contract, readings, ...(contract.flow && { flow: { ...contract.flow, notes, lack } }) };
+}

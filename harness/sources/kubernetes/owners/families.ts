@@ -1,0 +1,83 @@
+/** Groups the requests of a diagram by the object that a run is about. */
+import { getOrCompute, groupBy } from '../../../core/base/collections/index.ts';
+import type { MatchedEvent } from '../../../core/checker/matching/matcher.ts';
+import { stemOf } from '../audit/index.ts';
+import { lineageOf, type ApiObject, type ObjectRequest } from './objects.ts';
+import type { Flow } from '../../../core/contract/index.ts';
+
+/** A request as one of the messages that it matches. */
+export interface Candidate extends ObjectRequest {
+  readonly matched: MatchedEvent;
+  readonly message: number;
+}
+
+/** By the object of a run. `undefined` has the requests about objects that show no owner. */
+export type Families = ReadonlyMap<ApiObject | undefined, readonly Candidate[]>;
+
+/**
+ * A run is about the opening object, or about one of its owners if that brings in more arrows: the replacement of a
+ * deleted pod belongs to its StatefulSet.
+ */
+export function familiesOf(candidates: readonly Candidate[], flow: Flow, all: readonly ApiObject[]): Families {
+  const opening = candidates.filter(({ message }) => message === flow.start).flatMap(({ object }) => lineageOf(object));
+  const choices = [...new Set(opening.map(({ resource }) => stemOf(resource)))].map((kind) => {
+    const roots = all.filter(({ resource }) => stemOf(resource) === kind);
+    const families = groupByRoot(candidates, roots);
+    return { families, reach: reachOf(families, flow) };
+  });
+  return choices.sort((one, other) => other.reach - one.reach)[0]?.families ?? new Map();
+}
+
+/** The most messages that one family has through owner references. What precedes the user's request is not due to it. */
+function reachOf(families: Families, { start, steps }: Flow): number {
+  let most = 0;
+  for (const [root, own] of families) {
+    const owned = own.filter(({ object }) => lineageOf(object).some((one) => one === root));
+    const opening = owned.find(({ message }) => message === start);
+    if (opening === undefined) continue;
+    const due = steps[opening.message]?.isInput === true ? owned.slice(owned.indexOf(opening)) : owned;
+    most = Math.max(most, new Set(due.map(({ message }) => message)).size);
+  }
+  return most;
+}
+
+function groupByRoot(candidates: readonly Candidate[], roots: readonly ApiObject[]): Families {
+  const isRoot = new Set(roots);
+  const byName = groupBy(roots, ({ name }) => name);
+  const known = new Map<ApiObject, readonly ApiObject[]>();
+  const rootOf = ({ object, index }: Candidate): ApiObject | undefined => {
+    const lineage = lineageOf(object);
+    const [top = object] = lineage.slice(-1);
+    const owner = lineage.findLast((one) => isRoot.has(one));
+    if (owner !== undefined) return owner;
+    const named = getOrCompute(known, top, () => rootsNamedBy(top, byName));
+    return named.findLast(({ since }) => since <= index);
+  };
+  const families = groupBy(candidates, rootOf);
+  const strays = (families.get(undefined) ?? []).filter(({ object }) => object.owner === undefined);
+  return families.set(undefined, strays);
+}
+
+/**
+ * An object in another namespace can have no owner, and a Secret is logged without one. It goes with the object whose
+ * name is in its labels, its name or its namespace. The longest name counts: `shop-eu-tls` is not of `shop`.
+ */
+function rootsNamedBy(object: ApiObject, byName: ReadonlyMap<string, readonly ApiObject[]>): readonly ApiObject[] {
+  const mentioned = [...object.labels, ...stretchesOf(object.name)].sort((one, other) => other.length - one.length);
+  for (const name of [...mentioned, ...stretchesOf(object.namespace)].filter(Boolean)) {
+    const roots = byName.get(name) ?? [];
+    const near = roots.filter(({ namespace }) => namespace === object.namespace || mentioned.includes(namespace));
+    const found = near.length > 0 ? near : roots;
+    const isOwnNamespace = near.length > 0 && !mentioned.includes(name);
+    if (!isOwnNamespace && new Set(found.map(({ namespace }) => namespace)).size === 1) return found;
+  }
+  return [];
+}
+
+/** Each run of whole parts of a name, the longest first: `a-b` has `a-b`, `a` and `b`. */
+function stretchesOf(name: string): readonly string[] {
+  const parts = name.split(/[-.:]/);
+  return parts
+    .flatMap((_, start) => parts.slice(start).map((__, length) => parts.slice(start, start + length + 1).join('-')))
+    .sort((one, other) => other.length - one.length);
+}

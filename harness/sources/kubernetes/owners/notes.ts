@@ -1,0 +1,60 @@
+/** The texts about a run: what could not be told apart, and what happened in place of a missing request. */
+import { append } from '../../../core/base/collections/index.ts';
+import type { Contract, Flow } from '../../../core/contract/index.ts';
+import { wordsIn } from '../audit/index.ts';
+import { objectsOf, type Claims, type Strays } from './claims.ts';
+import { did, lineageOf, type ApiObject, type ObjectRequest } from './objects.ts';
+import { rivalsOf } from './siblings.ts';
+
+/** What a pass of this run does not prove. */
+export function notesOf({ messages, drawn }: Contract, claims: Claims, strays: Strays): readonly string[] {
+  const lineOf = (message: number): unknown => drawn.find(({ index }) => index === messages[message]?.drawn)?.line;
+  const isOfSeveral = (message: number): boolean => objectsOf(claims[message] ?? []).length > 1;
+  const alike = claims.flatMap((own, message) =>
+    (isOfSeveral(message) ? rivalsOf(own, message, claims) : [])
+      .filter((other) => other > message && isOfSeveral(other))
+      .map((other) => [message, other].map(lineOf).join(' and ')),
+  );
+  return [
+    ...[...strays.keys()].map(
+      (message) =>
+        `the objects of line ${String(lineOf(message))} show neither an owner nor its name, so the request of one run may have counted for another`,
+    ),
+    ...alike.map(
+      (lines) => `lines ${lines} match the same requests, so their order was not checked; add the names of the objects`,
+    ),
+  ];
+}
+
+const EXAMPLES_MAX = 4;
+
+/** Returns a function that lists the writes of a run's objects of the kind that a message is about. */
+export function insteadOf(
+  requests: readonly ObjectRequest[],
+  { steps }: Flow,
+): (root: ApiObject, message: number) => string | undefined {
+  let byOwner: ReadonlyMap<ApiObject, readonly ObjectRequest[]> | undefined;
+  const logged = new Set(requests.map(({ object }) => object.resource));
+  const written = new Set(requests.filter((one) => !did(one, 'failed', 'get', 'list', 'watch')).map(({ object }) => object.resource));
+  return (root, message) => {
+    const resource = steps[message]?.request?.resource;
+    if (resource === undefined) return undefined;
+    if (!logged.has(resource))
+      return `the log has no request at all for ${resource}, so check that the audit policy records them`;
+    if (!written.has(resource)) return `no write of ${resource} in the log has succeeded`;
+    byOwner ??= groupByOwners(requests);
+    const writes = (byOwner.get(root) ?? []).filter(
+      (one) => one.object.resource === resource && !did(one, 'get', 'unchanged'),
+    );
+    const texts = new Set(
+      writes.map(({ caller, effects, object }) => `${wordsIn(effects).slice(0, 3).join(' ')} (${object.name}, by ${caller})`),
+    );
+    return texts.size === 0 ? undefined : `its ${resource} had: ${[...texts].slice(0, EXAMPLES_MAX).join(', ')}`;
+  };
+}
+
+function groupByOwners(requests: readonly ObjectRequest[]): ReadonlyMap<ApiObject, readonly ObjectRequest[]> {
+  const groups = new Map<ApiObject, ObjectRequest[]>();
+  for (const request of requests) for (const owner of lineageOf(request.object)) append(groups, owner, request);
+  return groups;
+}

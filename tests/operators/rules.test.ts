@@ -1,0 +1,199 @@
+import { describe, expect, test } from '@jest/globals';
+import { entriesOf, resultOf, traceOf } from './audit-logs.ts';
+
+/** Each row has the start of a result, and a log. */
+function rule(name: string, arrows: string, rows: readonly (readonly [string, string])[]): void {
+  describe(name, () => {
+    test.each(rows)('%s: %s', (result, requests) => {
+      expect(resultOf(arrows, traceOf(entriesOf(requests)))).toMatch(new RegExp(`^${result}`));
+    });
+  });
+}
+
+const NEW = 'u create Shop/a';
+const MAP = 'o create ConfigMap/x1 ^a';
+const JOB = 'o create Job/x2 ^a';
+const READY = 'o status Shop/a phase=Ready';
+const GONE = 'u delete Shop/a';
+const ALL = `${NEW}; ${MAP}; ${JOB}; ${READY}`;
+const ofB = (requests: string): string => requests.replace(/\ba\b/g, 'b').replaceAll('/x', '/y');
+const FLOW = 'U: create Shop; O: create ConfigMap; O: create Job; O: update status to Ready';
+
+rule('a run is an object and what it owns', FLOW, [
+  ['violates', `${NEW}; ${ofB(NEW)}; ${ofB(MAP)}; ${JOB}; ${MAP}; ${ofB(JOB)}; ${READY}; ${ofB(READY)}`],
+  ['conforms', `${NEW}; ${ofB(NEW)}; ${MAP}; ${JOB}; ${ofB(MAP)}; ${READY}; ${ofB(JOB)}; ${ofB(READY)}`],
+  ['violates', `${ofB(ALL)}; ${NEW}; ${JOB}; ${READY}`],
+  ['violates', `${ofB(ALL)}; ${NEW}`],
+  ['violates', `${ALL}; o create Job/x3 ^a`],
+  ['violates', `${ALL}; ${GONE}; ${NEW}; ${JOB}; ${READY}`],
+  ['conforms', `${ALL}; ${GONE}; ${ALL}`],
+  ['conforms', `${NEW}; ${MAP}; o create Job/x2 ^ConfigMap/x1; ${READY}`],
+  ['conforms', `${ALL}; o update Shop/a ^Job/x2`],
+]);
+
+rule('controllers repeat themselves', FLOW, [
+  ['violates', `${NEW}; ${MAP}; ${READY}; ${JOB}; ${READY}`],
+  ['conforms', `${NEW}; o status Shop/a phase=Pending; ${MAP}; ${JOB}; ${READY} 409; ${READY}; ${MAP} 409; ${READY}`],
+  ['violates', `${NEW}; ${MAP} 403; ${JOB}; ${READY}`],
+  ['conforms', `${NEW}; ${MAP} 500; ${MAP}; ${JOB}; ${READY}`],
+  ['violates', `${NEW}; ${MAP}; ${JOB}; o status Shop/a phase=Pending`],
+  ['violates', `${NEW}; ${MAP}; ${JOB}; o status Shop/a Ready=False`],
+  ['conforms', `${NEW}; o status Shop/a Ready=False; ${MAP}; ${JOB}; o status Shop/a Ready=True`],
+  ['conforms', `${NEW}; ${MAP}; ${JOB}; o patch Shop/a phase=Ready`],
+  ['conforms', `${ALL}; u delete ConfigMap/x1; ${MAP}`],
+  ['conforms', `${ALL}; u update Shop/a spec.size=3; o create Job/x3 ^a`],
+  ['violates', `${NEW}; o update Shop/a spec.size=3; ${MAP}; ${READY}; ${JOB}; ${READY}`],
+]);
+
+rule('a plain status update is at its place at least once', 'U: create Shop; O: create Job; O: update Shop status', [
+  ['violates', `${NEW}; ${READY}; ${JOB}`],
+  ['violates', `${NEW}; ${READY}; ${JOB}; ${GONE}; o status Shop/a phase=Deleting`],
+  ['conforms', `${NEW}; ${READY}; ${JOB}; ${READY}`],
+]);
+
+rule('a deletion excuses only the steps that were still to come', FLOW, [
+  ['violates', `${ofB(ALL)}; ${NEW}; ${JOB}; ${GONE}`],
+  ['incomplete', `${NEW}; ${MAP}; ${JOB}; ${GONE}`],
+  ['conforms', `${ofB(ALL)}; ${NEW}; ${MAP}; ${GONE}`],
+]);
+
+const [ADD, REMOVE, CLEAN] = ['o update Shop/a +F', 'o patch Shop/a -F', 'o delete Job/x2'];
+rule(
+  'finalizers are read from the bodies',
+  'U: create Shop; O: add finalizer; O: create Job; U: delete Shop; O: delete Job; O: remove finalizer',
+  [
+    ['violates', `${NEW}; o update Shop/a #x; ${JOB}; ${ADD}; ${GONE}; ${CLEAN}; ${REMOVE}`],
+    ['violates', `${NEW}; ${ADD}; ${JOB}; ${GONE}; ${REMOVE}; ${CLEAN}`],
+    ['violates', `${NEW}; ${ADD}; ${JOB}; ${GONE}; ${REMOVE}; j delete Job/x2; ${CLEAN} 404`],
+    ['violates', `${NEW}; ${ADD}; ${JOB}; ${GONE}; ${CLEAN}`],
+    ['conforms', `${NEW}; ${ADD}; ${JOB}; ${GONE}; ${CLEAN}; ${GONE}; ${REMOVE} 409; ${CLEAN} 404; ${REMOVE}`],
+    ['conforms', `${NEW}; ${ADD}; ${JOB}; ${GONE}; j delete Job/x2; ${CLEAN} 404; ${REMOVE}`],
+    ['unsure', `${NEW}; ${ADD}; ${JOB}`],
+    ['inconclusive.*RequestResponse', `${NEW} bare; ${ADD} bare; ${JOB}`],
+  ],
+);
+
+rule('a caller is found by its name, or assumed with a note', FLOW, [
+  ['violates', `${NEW}; ${MAP}; other create Job/x2 ^a; ${READY}`],
+  ['conforms', ALL.replaceAll('; o ', '; shop-controller-manager ')],
+  ['unsure.*assumed to be the caller "kopf"', ALL.replaceAll('; o ', '; kopf ')],
+  ['unsure.*"python" and "kopf"', ALL.replaceAll('; o c', '; python c').replace('; o ', '; kopf ')],
+  ['violates', `${NEW}; ${JOB}; ${MAP}; ${READY}`.replace(/\b[uo] /g, 'suite.test ')],
+  ['unsure', ALL.replace(/\b[uo] /g, 'suite.test ')],
+  ['inconclusive.*none of the callers', NEW],
+  ['inconclusive.*none of the callers', ALL.replaceAll('; o ', '; u ')],
+]);
+
+const SECRET = 'o create Secret/a-tls bare';
+rule('an object without an owner goes by its name or labels', 'U: create Shop; O: create Secret; O: create Job', [
+  ['violates', `${NEW}; ${ofB(NEW)}; ${ofB(SECRET)}; ${JOB}; ${SECRET}; ${ofB(JOB)}`],
+  ['conforms', `${NEW}; ${ofB(NEW)}; ${SECRET}; ${JOB}; ${ofB(SECRET)}; o create Job/z #b`],
+  ['violates', `${NEW}; u create Shop/a-eu; o create Secret/a-eu-tls bare; ${JOB}; o create Job/z ^a-eu`],
+  ['violates', `${NEW}; ${JOB}; o create Secret bare`],
+  ['conforms', `${NEW}; o create Secret bare; ${JOB}`],
+  ['unsure.*neither an owner', `${NEW}; ${ofB(NEW)}; o create Secret bare; ${JOB}; o create Secret bare; ${ofB(JOB)}`],
+  ['violates.*audit policy', `${NEW}; ${JOB}`],
+  ['inconclusive.*audit policy', `o watch Shop; ${NEW}; ${JOB}`],
+]);
+
+const [MIGRATE, SEED] = ['o create Job/a-migrate-k2 ^a', 'o create Job/a-seed-p9 ^a'];
+rule('words tell two objects of one kind apart', 'U: create Shop; O: create migration Job; O: create seed Job', [
+  ['violates', `${NEW}; ${SEED}; ${MIGRATE}`],
+  ['violates', `${NEW}; ${MIGRATE}`],
+  ['conforms', `${NEW}; ${MIGRATE}; ${SEED}`],
+  ['unsure.*same requests', `${NEW}; ${JOB}; o create Job/x3 ^a`],
+]);
+
+const DONE = 'j status Job/x2 Complete=True';
+for (const wait of ['A-->>O: watch: Job succeeded', 'O->>O: wait for the Job to complete'])
+  rule(wait, `U: create Shop; O: create Job; O: create ConfigMap; ${wait}; O: set phase Ready`, [
+    ['violates', `${NEW}; ${JOB}; ${MAP}; ${READY}; ${DONE}`],
+    ['violates', `${NEW}; ${JOB}; ${MAP}; ${READY}`],
+    ['conforms', `${NEW}; ${JOB}; ${MAP}; ${DONE}; ${READY}`],
+    ['conforms', `${NEW}; ${JOB}; ${DONE}; ${MAP}; ${READY}`],
+  ]);
+
+const GROW = `${ALL}; u update Shop/a spec.size=3`;
+const [SET_MAP, SET_JOB] = ['o patch ConfigMap/x1 spec.v=2', 'o patch Job/x2 spec.v=2'];
+rule('a write that changes nothing proves no order', 'U: update Shop spec.size; O: apply ConfigMap; O: apply Job', [
+  ['violates', `${GROW}; ${SET_JOB}; ${SET_MAP}; ${SET_JOB}; ${SET_MAP}`],
+  ['conforms', `${GROW}; ${SET_MAP}; ${SET_JOB}; ${SET_MAP}; u update Shop/a spec.color=red; ${SET_JOB}0; ${SET_MAP}0`],
+]);
+
+rule(
+  'a run starts at the first request',
+  `A-)O: watch event; O: get Shop; A-->>O: Shop; ${FLOW.replace('U: create Shop;', '')}`,
+  [
+    ['violates', `${NEW}; ${JOB}; ${MAP}; ${READY}`],
+    ['violates', `${ofB(ALL)}; ${NEW}; ${JOB}; ${READY}`],
+    ['conforms', `${ALL}; ${ofB(ALL)}; ${GONE}`],
+    ['conforms', `${MAP}; ${JOB}; ${READY}`],
+  ],
+);
+
+rule(
+  'fragments and replies',
+  'U: create Shop; O: get Job; alt absent; A-->>O: NotFound; O: create Job; A-->>O: created; else; A-->>O: Job; end; O: set status Ready',
+  [
+    ['violates', `${NEW}; o get Job/x2 404; ${READY}; ${JOB}`],
+    ['unsure', `${NEW}; o get Job/x2 404; ${JOB}; o get Job/x2; ${READY}; o get Job/x2`],
+    ['conforms', `${NEW}; ${JOB}; ${READY}`],
+  ],
+);
+
+const [MAP2, JOB2] = [MAP.replace('x', 'z'), JOB.replace('x', 'z')];
+rule(
+  'a loop of one controller',
+  'U: create Shop; loop for each shard; O: create ConfigMap; O: create Job; end; O: mark Ready',
+  [
+    ['violates', `${NEW}; ${MAP}; ${JOB}; ${JOB2}; ${MAP2}; ${READY}`],
+    ['violates', `${NEW}; ${MAP}; ${JOB}; ${READY}; ${MAP2}; ${JOB2}`],
+    ['conforms', `${NEW}; ${MAP}; ${JOB}; ${MAP2}; ${JOB2}; ${READY}`],
+  ],
+);
+
+rule('a component that does not run', 'U: delete Shop; O: remove finalizer; Garbage Collector: delete Job', [
+  ['violates', `${NEW}; ${ADD}; ${JOB}; ${DONE}; ${GONE}; ${REMOVE}`],
+  ['unsure.*envtest', `${NEW}; ${ADD}; ${JOB}; ${GONE}; ${REMOVE}`],
+]);
+
+rule('an opening arrow alone proves nothing', 'U: create Shop; O: frobnicate Job', [['inconclusive', ALL]]);
+rule('a kind that the log lacks starts no run', 'U: create Backup; O: create Job; O: create Secret', [
+  ['(inconclusive|vacuous)', ALL],
+]);
+rule('an operator never talks to a kubelet', `${FLOW}; O->>K: start it`, [['violates', ALL]]);
+
+describe.each([
+  ['O: Create ConfigMap <name>-config (ownerRef, generateName)', 'o create ConfigMap/a-config ^a'],
+  ['O: create config map for the Job', MAP],
+  ['O: createConfigMap()', MAP],
+  ['O: CreateOrUpdate ConfigMap', MAP],
+  ['O: r.Create(ctx, ConfigMap)', MAP],
+  ['O: Create/Update ConfigMap, owned by the Shop', MAP],
+  ['O: 3. Server-side apply ConfigMap', 'o patch ConfigMap/x1 ^a 201'],
+  ['O: create ConfigMap and set the owner reference', MAP],
+  ['O: create Service + ConfigMap', `${MAP}; o create Service/x ^a`],
+  ['O: create PVC', 'o create PersistentVolumeClaim/x ^a'],
+  ['O->>ConfigMap: create', MAP],
+  ['O: add entry to the registry ConfigMap', 'o patch ConfigMap/registry spec.a=1'],
+  ['O: remove Shop from the registry ConfigMap', 'o patch ConfigMap/registry spec.a=1'],
+  ['O: Update Shop (add finalizer)', ADD],
+  ['O: patch Shop: add finalizer example.com/shop', ADD],
+  ['O: Add cleanup finalizer to Shop', ADD],
+  ['O: controllerutil.AddFinalizer + Update', ADD],
+  ['O: Update status (phase=Provisioning)', 'o status Shop/a phase=Provisioning'],
+  ['O: status.phase = Seeding', 'o status Shop/a phase=Seeding'],
+  ['O: Status().Update(Ready=True)', 'o status Shop/a Ready=True'],
+  ['O: Patch Shop/status: Pending -> Active', 'o status Shop/a phase=Active'],
+  ['O: set condition Synced=False', 'o status Shop/a Synced=False'],
+  ['O: update status with the Service URL and ready replicas', 'o status Shop/a'],
+  ['O: report Ready or Failed', READY],
+  ['O: update status (Ready, secretName)', READY],
+])('%s', (arrow, requests) => {
+  const resultFor = (log: string): string =>
+    resultOf(`U: kubectl apply -f shop.yaml; ${arrow}; O: create Job`, traceOf(entriesOf(log)));
+  test('violates out of order, and conforms in order', () => {
+    expect(resultFor(`${NEW}; ${JOB}; ${requests}`)).toMatch(/^violates/);
+    expect(resultFor(`${NEW}; ${requests}; ${JOB}`)).toMatch(/^conforms/);
+  });
+});
