@@ -3,8 +3,8 @@ import { printableJson } from '../core/base/diagnostics/index.ts';
 import { describeSample, sampleCheckOf } from '../authoring/bind/index.ts';
 import { pick } from '../core/base/collections/index.ts';
 import { maskData } from '../core/base/secrets/index.ts';
-import { checkCalls } from '../checking/driver/index.ts';
-import { textLines } from '../checking/explain/index.ts';
+import { checkCalls, eventsFor } from '../checking/driver/index.ts';
+import { readingLines, textLines } from '../checking/explain/index.ts';
 import { explainSample, type ExplainedArrow, type SampleOperation } from '../checking/strength/index.ts';
 import { isUncheckedCall, withDrawnNotes } from '../core/verdict/index.ts';
 import { callStatusWord } from '../report/index.ts';
@@ -28,7 +28,8 @@ export async function explainWithSample(
     const ofCalls = checkCalls(contracts, trace, { timelines: true });
     const all = read.specs.map(({ diagram, contract }, at) => ({
       diagram,
-      ...explainSample(diagram, contract, trace, ofCalls?.[at]),
+      readings: contract.flow?.isOfAnyKind === true ? readingLines(contract) : [],
+      ...explainSample(diagram, contract, eventsFor(contract, trace), ofCalls?.[at]),
     }));
     const specs = maskData(
       all.map(({ diagram, verdict, arrows, strength: { caught, missed, omitted, unprotected } }) => ({
@@ -43,6 +44,11 @@ export async function explainWithSample(
       for (const [at, one] of all.entries()) {
         const heading = `${one.diagram.name}: ${describeSample(sampleCheckOf(one.verdict))}`;
         const { arrows = [], uncheckedTexts = [] } = specs[at] ?? {};
+        // Planted faults change the labels of events, by which the requests of an audit log are not matched.
+        if (one.readings.length > 0) {
+          io.out(paragraph(heading, one.readings));
+          continue;
+        }
         io.out(
           paragraph(heading, [
             ...arrows.flatMap((arrow) => arrowLines(arrow, described)),

@@ -6,9 +6,9 @@ import {
   type Contract,
   type Vocabulary,
 } from '../core/contract/index.ts';
-import { isInKubernetesWords, readKubernetes } from './kubernetes/vocabulary/index.ts';
+import { isAboutOtherKinds, isInKubernetesWords, readKubernetes } from './kubernetes/vocabulary/index.ts';
 import type { Diagram } from '../core/diagram/index.ts';
-import type { Trace } from '../core/trace/index.ts';
+import { isAuditLog, type Trace } from '../core/trace/index.ts';
 import { vocabularyOfLog } from './kubernetes/any-kind/index.ts';
 
 /** Matches every diagram that the vocabulary could read, and few others, which then need not load it. */
@@ -38,6 +38,21 @@ export function compileContract(
   const ofLog = options.auditLog && vocabularyOfLog(diagram, options.auditLog);
   if (ofLog !== undefined) return compileDiagram(diagram, bindings, { ...options, vocabulary: true, words: ofLog });
   // The CLI loads a source when one of its exports is first read, so `readKubernetes` is read only inside a call.
-  const words: Vocabulary = { isNeededBy: needsVocabulary, read: (...given) => readKubernetes(options)(...given) };
+  const words: Vocabulary = {
+    isNeededBy: (one) => needsVocabulary(one) || isAboutOtherKinds(one),
+    read: (...given) => readKubernetes(options)(...given),
+  };
   return compileDiagram(diagram, bindings, { ...options, words });
+}
+
+/** The contract for this trace, if that is an audit log and the diagram is about other kinds than the vocabulary for pods knows. */
+export function contractForAuditLog(
+  diagram: Diagram,
+  auditLog: Trace,
+  bindings: readonly Binding[] = [],
+  options: CompileOptions = {},
+): Contract | undefined {
+  if (!isAuditLog(auditLog)) return undefined;
+  const { value } = compileContract(diagram, bindings, { ...options, auditLog });
+  return value.flow?.isOfAnyKind === true ? value : undefined;
 }

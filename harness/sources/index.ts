@@ -1,4 +1,4 @@
 export { isOfSpans, planCheck, runsOfAdapted, sourceOf, planFitted } from './choose-source.ts';
 export { compileContract } from './compile.ts';
 export { verdictOfResult } from './result-verdict.ts';
-export { needsVocabulary } from './compile.ts';
+export { contractForAuditLog, needsVocabulary } from './compile.ts';

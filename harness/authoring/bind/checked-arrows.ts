@@ -1,5 +1,5 @@
 /** Completes an inferred binding: names its scenario, lists the arrows that the sample checked, and measures its strength. */
-import { compileContract } from '../../sources/index.ts';
+import { compileContract, contractForAuditLog } from '../../sources/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import { checkCalls } from '../../checking/driver/index.ts';
 import { checkRuns, strengthOf, type Strength } from '../../checking/strength/index.ts';
@@ -62,7 +62,7 @@ export function completeBinding(
     /^(?:#.*\n)?/u,
     (title) => title + head.map((line) => `${line}\n`).join(''),
   );
-  const contract = diagram.dialect === 'steps' ? null : compileLines(diagram, [text, 'checked: []']);
+  const contract = contractToList(diagram, text, trace);
   const verdict = contract && (ofCalls ?? checkRuns(contract, trace));
   if (contract === null || verdict === null) return { diagram, binding: { ...binding, text } };
   const calls = checkedCalls(verdict);
@@ -81,4 +81,10 @@ export function completeBinding(
     binding: { ...binding, text: isInLock ? updated : `${updated}${lines.join('\n')}\n`, sample },
     measure: () => strengthOf(diagram, compileLines(diagram, [text, ...lines]) ?? contract, trace, verdict),
   };
+}
+
+/** Null if the binding gets no list of checked arrows. Those of an operator's diagram depend on the audit log. */
+function contractToList(diagram: Bound['diagram'], text: string, trace: Trace): Contract | null {
+  if (diagram.dialect === 'steps' || contractForAuditLog(diagram, trace) !== undefined) return null;
+  return compileLines(diagram, [text, 'checked: []']);
 }

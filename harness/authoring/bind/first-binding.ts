@@ -33,6 +33,7 @@ import {
 } from './verify.ts';
 import { usesVocabulary, vocabularyBinding } from './vocabulary.ts';
 import { comment, scalar } from './yaml-text.ts';
+import { contractForAuditLog } from '../../sources/index.ts';
 
 /** Options for `firstBinding`. */
 export interface BindingTextOptions {
@@ -227,6 +228,7 @@ export function callsBindingFor(
  */
 export function knownBindingFor(diagram: Diagram, sample: Sample, options: BindingTextOptions): BindingText | null {
   if (diagram.dialect === 'steps') return null;
+  if (contractForAuditLog(diagram, sample.trace) !== undefined) return bindingFor(diagram, sample, options);
   const unbound: Inferred = { ...withoutBinding(diagram, sample.trace), lines: [], open: [], orderOnly: [] };
   const isAsDrawn = unbound.sample.outcome === 'conforms' && unbound.matched.size === unbound.contract.drawn.length;
   const known = isAsDrawn ? unbound : knownPartOf(diagram, sample, unbound, guessFor(diagram, sample));

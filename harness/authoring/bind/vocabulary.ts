@@ -1,18 +1,19 @@
 import { isOfControlPlane } from '../../sources/kubernetes/objects/index.ts';
-import { compileContract, needsVocabulary } from '../../sources/index.ts';
+import { compileContract, contractForAuditLog, needsVocabulary } from '../../sources/index.ts';
 import { NEEDS_REVIEW } from '../../core/contract/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import { verify, type Inferred } from './verify.ts';
 import { comment } from './yaml-text.ts';
+import { eventsFor } from '../../checking/driver/index.ts';
 
 /** Whether the vocabulary says what the diagram means, so that nothing is inferred from the sample. */
 export const usesVocabulary = (diagram: Diagram, trace: Trace): boolean =>
-  needsVocabulary(diagram) && isOfControlPlane(trace);
+  (needsVocabulary(diagram) && isOfControlPlane(trace)) || contractForAuditLog(diagram, trace) !== undefined;
 
 /** The binding that names the vocabulary, with each arrow's reading as a comment. */
 export function vocabularyBinding(diagram: Diagram, trace: Trace): Inferred {
-  const contract = compileContract(diagram, [], { vocabulary: true }).value;
+  const contract = contractForAuditLog(diagram, trace) ?? compileContract(diagram, [], { vocabulary: true }).value;
   const { drawn, notes, readings = [] } = contract;
   const lines = [
     'vocabulary: kubernetes',
@@ -21,5 +22,5 @@ export function vocabularyBinding(diagram: Diagram, trace: Trace): Inferred {
   ];
   const unread = new Set(notes.filter(({ reason }) => reason === NEEDS_REVIEW).map((note) => note.drawn));
   const open = drawn.filter(({ index }) => unread.has(index)).map(({ line }) => line);
-  return { ...verify(contract, trace), lines, open, orderOnly: [] };
+  return { ...verify(contract, eventsFor(contract, trace)), lines, open, orderOnly: [] };
 }

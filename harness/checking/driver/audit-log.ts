@@ -1,11 +1,15 @@
 /** Checks an audit log against diagrams about any kind of object. Each has its own view of the log's callers. */
 import type { Contract } from '../../core/contract/index.ts';
-import { collectTrace, sourceOfTrace, type EventSource } from '../../core/trace/index.ts';
+import { collectTrace, sourceOfTrace, type EventSource, type Trace } from '../../core/trace/index.ts';
 import { requestsFor } from '../../sources/kubernetes/owners/index.ts';
 import { checkStream, type StreamedCheck, type StreamOptions } from './check-stream.ts';
 
 /** Whether the contract was compiled for the kinds and callers of an audit log. */
 export const isOfAnyKind = ({ flow }: Contract): boolean => flow?.isOfAnyKind === true;
+
+/** The trace with the senders that the contract expects. */
+export const eventsFor = (contract: Contract, trace: Trace): Trace =>
+  isOfAnyKind(contract) ? requestsFor(contract, trace) : trace;
 
 /** An audit log is in memory already, so it is not indexed. */
 export async function checkAuditLog(

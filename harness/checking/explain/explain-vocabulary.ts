@@ -11,6 +11,7 @@ export const readingLines = (contract: Contract): string[] =>
 
 /** What a run is, if runs follow objects. */
 export function flowLines(contract: Contract): string[] | undefined {
+  if (contract.flow?.unplayable !== undefined) return [contract.flow.unplayable];
   if (contract.flow?.start === undefined) return undefined;
   const { start, steps, isForEachPod, situations = [] } = contract.flow;
   const optional = [...steps.entries()].filter(([at, { isOptional }]) => at !== start && isOptional).map(([at]) => at);

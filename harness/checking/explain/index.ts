@@ -1,2 +1,3 @@
 export { explainContract } from './explain.ts';
 export { textLines } from './explain-texts.ts';
+export { readingLines } from './explain-vocabulary.ts';

@@ -1,7 +1,7 @@
 /** Decides how diagrams of Kubernetes without a binding of their own are read, in the commands that accept any trace. */
 import { isOfControlPlane } from '../../sources/kubernetes/objects/index.ts';
 import { hasKubernetesAttributes, isInOwnWords, isReadAsDrawn } from '../../sources/kubernetes/own-words/index.ts';
-import { compileContract, needsVocabulary } from '../../sources/index.ts';
+import { compileContract, contractForAuditLog, needsVocabulary } from '../../sources/index.ts';
 import type { CompileOptions } from '../../core/contract/index.ts';
 import { isAuditLog, type Trace } from '../../core/trace/index.ts';
 import type { LoadedSpec, LoadedSpecs, SpecOptions } from '../specs.ts';
@@ -34,8 +34,8 @@ export async function specsForTrace(
 export function specsForAuditLog(loaded: LoadedSpecs, auditLog: Trace, options: SpecOptions): LoadedSpecs {
   if (!isAuditLog(auditLog)) return loaded;
   const specs = loaded.specs.map((spec) => {
-    const { value } = compileContract(spec.diagram, spec.bindings ?? [], { ...options, auditLog });
-    return value.flow?.isOfAnyKind === true ? { ...spec, contract: value } : spec;
+    const contract = contractForAuditLog(spec.diagram, auditLog, spec.bindings, options);
+    return contract === undefined ? spec : { ...spec, contract };
   });
   return { ...loaded, specs };
 }

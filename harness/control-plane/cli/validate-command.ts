@@ -14,6 +14,8 @@ import { EXIT_AUTHOR_ERROR, type Io } from '../../cli/io.ts';
 import { loadSpecs, type SpecOptions } from '../../cli/specs.ts';
 import { shippedSpecs } from '../../cli/input/shipped-specs.ts';
 import { printDiagnostics } from '../../cli/print-diagnostics.ts';
+import { eventsFor } from '../../checking/driver/index.ts';
+import { specsForAuditLog } from '../../cli/input/control-plane-trace.ts';
 
 export interface ValidateOptions extends SpecOptions, SampleOptions {
   readonly level?: Level;
@@ -58,8 +60,9 @@ export async function validateCommand(io: Io, paths: readonly string[], options:
   });
   if (printDiagnostics(io, loaded.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
   const { level = 'kubernetes' } = options;
-  const contracts = specsInLevel(loaded, level).specs.map(({ contract }) => contract);
   return withSample(io, options, loaded.sources.keys(), (trace) => {
+    const { specs } = specsInLevel(specsForAuditLog(loaded, trace, options), level);
+    const contracts = specs.map(({ contract }) => contract);
     const result = maskData(validate(contracts, translateControlPlane(trace), level));
     io.out(options.json === true ? `${printableJson(result)}\n` : validationText(result));
     return Promise.resolve(result.exitCode);
@@ -69,7 +72,7 @@ export async function validateCommand(io: Io, paths: readonly string[], options:
 function validate(contracts: readonly Contract[], trace: Trace, level: Level): Validation {
   const names = specNames(contracts);
   const specs = contracts.map((contract, index) => {
-    const { required, present, missing } = findMissing(contract, trace);
+    const { required, present, missing } = findMissing(contract, eventsFor(contract, trace));
     return { name: names[index] ?? '', file: contract.spec.file, required, present, missing: missing.map(toGap) };
   });
   const isComplete = specs.every(({ required, present }) => present === required);

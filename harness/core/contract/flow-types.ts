@@ -126,6 +126,8 @@ export interface Flow {
   readonly isOfAnyKind?: true;
   /** What was assumed about the trace, or left unchecked. */
   readonly notes?: readonly string[];
+  /** Why no run can start, if the diagram is about a kind that only an audit log shows. */
+  readonly unplayable?: string;
   /** What the trace would have to record for a pass. */
   readonly lack?: string | undefined;
   readonly situations?: readonly DrawnSituation[];

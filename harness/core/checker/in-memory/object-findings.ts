@@ -62,6 +62,7 @@ export function missingSituation(
 /** Why runs that conform prove too little. The opening arrow alone proves nothing, because it selects the runs. */
 export function missingEvidence(contract: Contract, instances: readonly InstanceVerdict[]): Finding | null {
   const { flow, messages, notes } = contract;
+  if (flow?.unplayable !== undefined) return { kind: 'nothing-matched', text: flow.unplayable };
   if (flow?.lack !== undefined) return { kind: 'missing-evidence', text: flow.lack };
   const calls = messages.filter(({ kind, drawn }) => kind !== 'reply' && instances.some(({ taken }) => drawn in taken));
   const isOnlyOpening = new Set(calls.map(({ drawn }) => drawn)).size === 1;

@@ -111,7 +111,9 @@ const LATER_RESULT = /\b(ready|running|available|completed?|succeeded|reconcile|
 function replyOf({ from, to, text, arrow }: Route, above: readonly ReadArrow[]): Meaning | undefined {
   const call = above.findLast((one) => one.from === to && one.to === from && isOnPath(one.arrow, arrow));
   if (call === undefined || from.role !== 'api' || arrow.isOneWay) return undefined;
-  const since = above.slice(above.indexOf(call) + 1).filter((one) => isOnPath(one.arrow, arrow) || isOnPath(arrow, one.arrow));
+  const since = above
+    .slice(above.indexOf(call) + 1)
+    .filter((one) => isOnPath(one.arrow, arrow) || isOnPath(arrow, one.arrow));
   if (since.some((one) => one.to === to && one.is === 'reply')) return undefined;
   const isNews = [EVENT_WORDS, LATER_RESULT].some((words) => words.test(wordsOf(text)));
   const isDirect = !isNews && since.every(({ is }) => is !== 'requests');

@@ -24,6 +24,7 @@ export function withFlow(contract: Contract, arrows: readonly ReadArrow[], plans
       return message === undefined ? [] : [{ ...request, message, read, operands: around(read.arrow.drawn) }];
     }),
   );
+  all.sort((one, other) => one.message - other.message);
   const impossible = arrows.filter(({ is }) => is === 'impossible').map(({ arrow }) => arrow.drawn);
   const steps = contract.messages.map(({ index, drawn }): FlowStep => {
     const placed = all.find(({ message }) => message === index);
@@ -49,7 +50,13 @@ const isInput = ({ read, verb }: Placed): boolean => read.from.role === 'user' &
 const startOf = (all: readonly Placed[]): Placed | undefined =>
   all.find((one) => isInput(one) || onceOf(one).length > 0) ?? all.find(({ verb }) => verb !== 'get');
 
-const ONCE: Partial<Record<Request['verb'], readonly string[]>> = { apply: ['create'], update: [], get: [], wait: [] };
+const ONCE: Partial<Record<Request['verb'], readonly string[]>> = {
+  apply: ['create'],
+  bound: ['create', 'delete', 'binding'],
+  update: [],
+  get: [],
+  wait: [],
+};
 
 const onceOf = ({ verb, states = [] }: Request): readonly string[] =>
   verb === 'status' ? states.flat() : (ONCE[verb] ?? [verb]);

@@ -6,7 +6,7 @@ import type { Inventory, Kind } from './inventory.ts';
 import { headOf, kindIn, mentionsIn, targetsIn, tokensOf, type Target } from './nouns.ts';
 import { statesIn, type States } from './states.ts';
 
-/** What a label asks for. Apart from `apply` and `wait`, each is an effect of a request in the log. */
+/** What a label asks for. Apart from `apply`, `wait` and `bound` (by the binding), each is an effect of a request in the log. */
 export type Verb =
   | 'create'
   | 'apply'
@@ -18,7 +18,8 @@ export type Verb =
   | 'binding'
   | 'get'
   | 'list'
-  | 'wait';
+  | 'wait'
+  | 'bound';
 
 /** One request that a label describes. */
 export interface Request extends Target {
@@ -51,7 +52,8 @@ const VERBS: readonly (readonly [Verb, RegExp])[] = [
   ['list', startsWith('list|watch|wait|poll|subscribe|observe')],
 ];
 
-const BEFORE_VERB = /^((kubectl|server.side|merge|json|cascade|cascading|then|finally|client|controllerutil|r)[ .-]+)+/i;
+const BEFORE_VERB =
+  /^((kubectl|server.side|merge|json|cascade|cascading|then|finally|client|controllerutil|r)[ .-]+)+/i;
 const NEGATION = /^(no|not|never|skip|do(es)?( not|n't))\b|dry.?run/i;
 const OF_STATUS = /\b(status|phase|conditions?)\b/i;
 const FINALIZERS: readonly (readonly [Verb, RegExp])[] = [
@@ -112,7 +114,8 @@ function readClause(text: string, context: LabelContext): readonly (Request | un
   return withImplied(targets, rest, context).map((target) => target && { ...target, verb });
 }
 
-const OF_CONTENT = /^(?:add|remove|(?:de|un)?register|write|store|set|update) (?!.*(?:finalizer|status|phase|condition))([^(]*?) (?:to|from|in|into|on) (.*)/i;
+const OF_CONTENT =
+  /^(?:add|remove|(?:de|un)?register|write|store|set|update) (?!.*(?:finalizer|status|phase|condition))([^(]*?) (?:to|from|in|into|on) (.*)/i;
 
 /** `add an entry to the registry ConfigMap` updates that ConfigMap. `remove Job from Namespace` deletes the Job. */
 function containerIn(text: string, inventory: Inventory): Target | undefined {

@@ -34,13 +34,18 @@ export function vocabularyOfLog(diagram: Diagram, log: Trace): Vocabulary | unde
 function isOfFurtherController(one: ReadArrow, casts: Casts): boolean {
   const { role, component } = one.from;
   const { callers = [] } = casts.get(one.from) ?? {};
-  if (role === 'controller') return writesOf(one).length > 0 && callers.some(({ participant }) => participant === 'User');
-  return role === 'component' && component.role === 'other' && writesOf(one).some(({ kind }) => kind?.resource === 'pods');
+  if (role === 'controller')
+    return writesOf(one).length > 0 && callers.some(({ participant }) => participant === 'User');
+  return (
+    role === 'component' && component.role === 'other' && writesOf(one).some(({ kind }) => kind?.resource === 'pods')
+  );
 }
 
 interface Understood {
   readonly parties: readonly Party[];
   readonly arrows: readonly ReadArrow[];
+  /** The requests that the diagram's own binding has an entry for. */
+  readonly boundRequests: readonly ReadArrow[];
   readonly casts: Casts;
 }
 
@@ -49,8 +54,12 @@ function understand({ drawing, lifelines, bound }: Interpreted, inventory: Inven
     lifelines.map((lifeline) => partyOf(lifeline, inventory)),
     drawing.arrows[0]?.from,
   );
-  const arrows = readArrows(drawing.arrows, parties, inventory).filter(({ arrow }) => !bound.has(arrow.index));
-  return { parties, arrows, casts: castsOf(parties, arrows, inventory) };
+  const all = readArrows(drawing.arrows, parties, inventory);
+  const arrows = all.filter(({ arrow }) => !bound.has(arrow.index));
+  const boundRequests = all
+    .filter(({ arrow, to }) => bound.has(arrow.index) && to.role === 'api')
+    .map((one): ReadArrow => ({ ...one, is: 'requests', requests: [{ verb: 'bound', kind: undefined }] }));
+  return { parties, arrows, boundRequests, casts: castsOf(parties, all, inventory) };
 }
 
 /** A first sender with any other name, such as `Alice` or `Argo CD`, is the user. */
@@ -76,7 +85,8 @@ function read(own: Interpreted, inventory: Inventory): Interpreted {
     bound,
     lifelines,
     drawing: { ...own.drawing, lifelines, arrows: sent },
-    withRules: (contract, { plans }) => withNotes(withFlow(contract, arrows, plans), arrows, casts),
+    withRules: (contract, { plans }) =>
+      withNotes(withFlow(contract, [...arrows, ...understood.boundRequests], plans), arrows, casts),
   };
 }
 

@@ -6,7 +6,7 @@ import type { Trace, TraceEvent } from '../../../core/trace/index.ts';
 import { AUDIT_SCOPE } from './entries.ts';
 import { type EtcdCall, ServerSpans } from './etcd-calls.ts';
 import { coversAllCreations, findGaps } from './gaps.ts';
-import { type AuditedRequest, toRequests } from './requests.ts';
+import { type AuditedRequest, compact, toRequests } from './requests.ts';
 
 const API_SERVER = 'ApiServer';
 const ETCD = 'Etcd';
@@ -69,7 +69,7 @@ function requestEvents(request: AuditedRequest, etcdCalls: readonly EtcdCall[]):
       : {
           status,
           label: `${status} ${STATUS_CODES[status] ?? ''}`.trim(),
-          attributes: withFields(attributes, { 'http.response.status_code': status }),
+          attributes: compact(attributes, { 'http.response.status_code': status }),
         };
   return [...events, { origin: responded, event: withFields(replyTo(call, responded.endMs), outcome) }];
 }

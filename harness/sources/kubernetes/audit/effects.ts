@@ -26,7 +26,7 @@ export const wordsIn = (list: Attribute = ''): readonly string[] => String(list)
 export interface DraftRequest {
   readonly status: number | undefined;
   readonly snapshot: string | undefined;
-  readonly attributes: Record<string, Attribute>;
+  attributes: Record<string, Attribute>;
 }
 
 interface Version extends Snapshot {

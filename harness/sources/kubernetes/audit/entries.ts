@@ -44,23 +44,28 @@ export function decodeAuditDocument(document: unknown, origin: SpanOrigin): Deco
   };
 }
 
+const TIME_FIELDS = ['requestReceivedTimestamp', 'stageTimestamp'];
+const NO_LINKS: Span['links'] = [];
+
 function toSpan(entry: unknown, origin: SpanOrigin): Span | string {
+  const times = TIME_FIELDS.map((field) => timeAt(entry, field));
   const invalid =
     ['auditID', 'stage', 'verb', 'requestURI'].find((field) => textAt(entry, field) === undefined) ??
-    ['requestReceivedTimestamp', 'stageTimestamp'].find((field) => Number.isNaN(timeAt(entry, field)));
+    TIME_FIELDS.find((_, at) => Number.isNaN(times[at]));
   if (invalid !== undefined) return `an audit entry has no valid "${invalid}"`;
-  const startMs = timeAt(entry, 'requestReceivedTimestamp');
+  const startMs = Number(times[0]);
   const stage = textAt(entry, 'stage') ?? '';
   // A client may choose the audit ID and reuse it, so the time of receipt is part of a request's identity.
   const traceId = hash([textAt(entry, 'auditID'), startMs].join(), 32);
   return {
-    ...origin,
+    source: origin.source,
+    line: origin.line,
     traceId,
     spanId: hash(traceId + stage, 16),
-    name: stage,
+    name: String(shared(stage)),
     kind: 'server',
     startMs,
-    endMs: Math.max(startMs, timeAt(entry, 'stageTimestamp')),
+    endMs: Math.max(...times),
     status: 'unset',
     attributes: merge(
       requestFields(entry),
@@ -69,7 +74,7 @@ function toSpan(entry: unknown, origin: SpanOrigin): Span | string {
       podFields(entry),
       bodyFields(entry),
     ),
-    links: [],
+    links: NO_LINKS,
     resource: RESOURCE,
     scope: AUDIT_SCOPE,
   };
@@ -157,14 +162,27 @@ function podFields(entry: unknown): Fields {
   };
 }
 
+/** V8 stores an object that gets this many keys one by one as a hash table, which is several times as large. */
 function merge(...parts: readonly Fields[]): SpanAttributes {
-  const attributes: Record<string, Attribute> = {};
+  const entries: [string, Attribute][] = [];
   for (const part of parts)
     for (const key in part) {
       const value = part[key];
-      if (value !== undefined) attributes[key] = value;
+      if (value !== undefined) entries.push([key, shared(value)]);
     }
-  return attributes;
+  return Object.fromEntries(entries);
+}
+
+const RECENT_MAX = 10_000;
+const recent = new Map<Attribute, Attribute>();
+
+/** Users, agents and names repeat, and each parsed line has its own copy of them. */
+function shared(value: Attribute): Attribute {
+  const known = recent.get(value);
+  if (known !== undefined) return known;
+  if (recent.size > RECENT_MAX) recent.clear();
+  recent.set(value, value);
+  return value;
 }
 
 /** `Date.parse` drops the microseconds, which order the requests within one millisecond. */
@@ -175,5 +193,8 @@ function timeAt(entry: unknown, field: string): number {
 }
 
 function hash(text: string, digits: number): string {
-  return createHash('sha256').update(text).digest('hex').slice(0, digits);
+  return createHash('sha256')
+    .update(text)
+    .digest()
+    .toString('hex', 0, digits / 2);
 }

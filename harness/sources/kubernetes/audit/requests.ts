@@ -24,7 +24,7 @@ const OBJECT_ATTRIBUTES = [
   'k8s.object.created',
 ];
 
-type Draft = AuditedRequest & DraftRequest;
+type Draft = Omit<AuditedRequest, 'attributes'> & DraftRequest;
 
 /** Groups audit entries into requests, in order of receipt. */
 export function toRequests(entries: readonly Span[]): readonly AuditedRequest[] {
@@ -35,8 +35,11 @@ export function toRequests(entries: readonly Span[]): readonly AuditedRequest[] 
   for (const own of groupByObject(requests)) {
     addObjectAttributes(own);
     addEffects(own);
+    for (const request of own) {
+      addNames(request.attributes);
+      request.attributes = compact(request.attributes);
+    }
   }
-  for (const { attributes } of requests) addNames(attributes);
   return requests;
 }
 
@@ -47,7 +50,7 @@ function withStage(entry: Span, known: Partial<Draft> = {}): Draft {
     responded: known.responded ?? (entry.name === 'RequestReceived' ? undefined : entry),
     status: known.status ?? (typeof status === 'number' ? status : undefined),
     snapshot: attributes['k8s.dry_run'] === true ? undefined : snapshot?.toString(),
-    attributes: Object.assign({}, known.attributes, attributes),
+    attributes: known.attributes === undefined ? attributes : compact(known.attributes, attributes),
   };
 }
 
@@ -110,3 +113,7 @@ export function isSuccessfulWrite({ attributes, status }: AuditedRequest): boole
 export function isCreation(request: AuditedRequest): boolean {
   return isSuccessfulWrite(request) && request.status === 201 && request.attributes['k8s.subresource'] === undefined;
 }
+
+/** Merges attributes into an object that V8 does not store as a hash table. */
+export const compact = (one: SpanAttributes, other: SpanAttributes = {}): Record<string, Attribute> =>
+  Object.fromEntries([...Object.entries(one), ...Object.entries(other)]);

@@ -18,9 +18,6 @@ export type Claims = readonly (readonly Claim[])[];
 /** By message: its requests, if none of them shows which object it was made for. */
 export type Strays = ReadonlyMap<number, readonly Candidate[]>;
 
-/** The effects that happen once, for an arrow with its own binding entry. */
-const ONCE = ['create', 'delete', 'binding'];
-
 /** The claims of a pass, for all objects that it has. */
 export function claimsOf(pass: Pass, flow: Flow, strays: Strays): Claims {
   const byMessage = groupBy(pass.family, ({ message }) => message);
@@ -35,9 +32,7 @@ export function claimsOf(pass: Pass, flow: Flow, strays: Strays): Claims {
     const shared = nearest(strays.get(message) ?? [], anchors).filter(isInPeriod);
     anchors.push(...shared.map(({ index }) => index));
     return [
-      ...groupsOf(own, ({ object }) => object).flatMap((requests) =>
-        claimsOfObject(requests, step.request, until),
-      ),
+      ...groupsOf(own, ({ object }) => object).flatMap((requests) => claimsOfObject(requests, step.request, until)),
       ...shared.map((request): Claim => ({ request, doubt: 'one-of-several' })),
     ];
   });
@@ -50,9 +45,13 @@ function nearest(strays: readonly Candidate[], anchors: readonly number[]): read
 }
 
 /** From the index `until` on, a request may have another cause than the drawn one. */
-function claimsOfObject(requests: readonly Candidate[], step: RequestStep | undefined, until: number): readonly Claim[] {
+function claimsOfObject(
+  requests: readonly Candidate[],
+  step: RequestStep | undefined,
+  until: number,
+): readonly Claim[] {
   const isDue = (one: Candidate): boolean => one.index < until && !did(one, 'failed');
-  const first = requests.find((one) => isDue(one) && did(one, ...(step?.once ?? ONCE)));
+  const first = requests.find((one) => isDue(one) && did(one, ...(step?.once ?? [])));
   // A controller that applies everything at each pass would otherwise fit any order.
   const hasChange = requests.some((one) => isDue(one) && !did(one, 'unchanged', 'status'));
   return requests

@@ -35,7 +35,9 @@ export function insteadOf(
 ): (root: ApiObject, message: number) => string | undefined {
   let byOwner: ReadonlyMap<ApiObject, readonly ObjectRequest[]> | undefined;
   const logged = new Set(requests.map(({ object }) => object.resource));
-  const written = new Set(requests.filter((one) => !did(one, 'failed', 'get', 'list', 'watch')).map(({ object }) => object.resource));
+  const written = new Set(
+    requests.filter((one) => !did(one, 'failed', 'get', 'list', 'watch')).map(({ object }) => object.resource),
+  );
   return (root, message) => {
     const resource = steps[message]?.request?.resource;
     if (resource === undefined) return undefined;
@@ -47,7 +49,9 @@ export function insteadOf(
       (one) => one.object.resource === resource && !did(one, 'get', 'unchanged'),
     );
     const texts = new Set(
-      writes.map(({ caller, effects, object }) => `${wordsIn(effects).slice(0, 3).join(' ')} (${object.name}, by ${caller})`),
+      writes.map(
+        ({ caller, effects, object }) => `${wordsIn(effects).slice(0, 3).join(' ')} (${object.name}, by ${caller})`,
+      ),
     );
     return texts.size === 0 ? undefined : `its ${resource} had: ${[...texts].slice(0, EXAMPLES_MAX).join(', ')}`;
   };

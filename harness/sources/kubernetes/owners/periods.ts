@@ -48,13 +48,19 @@ export function passesOf(root: ApiObject, family: readonly Candidate[], flow: Fl
 }
 
 /** A controller that fills in the `spec` makes no change from outside, unless it shares its name with the user. */
-function changesOf(root: ApiObject, family: readonly Candidate[], inputs: readonly Candidate[]): readonly ObjectRequest[] {
+function changesOf(
+  root: ApiObject,
+  family: readonly Candidate[],
+  inputs: readonly Candidate[],
+): readonly ObjectRequest[] {
   const drawn = new Set(family.map(({ index }) => index));
   const controllers = new Set(family.map(({ caller }) => caller));
   for (const { caller } of [...inputs, ...root.changes.slice(0, 1)]) controllers.delete(caller);
   const isFromOutside = (one: ObjectRequest): boolean =>
     did(one, 'create') || (!drawn.has(one.index) && (did(one, 'delete') || !controllers.has(one.caller)));
-  return withoutRepeats([...inputs, ...root.changes.filter(isFromOutside)].sort((one, other) => one.index - other.index));
+  return withoutRepeats(
+    [...inputs, ...root.changes.filter(isFromOutside)].sort((one, other) => one.index - other.index),
+  );
 }
 
 const NEVER = { index: Infinity, time: Infinity };
@@ -99,7 +105,10 @@ export function startedPasses(passes: readonly Pass[], flow: Flow): readonly Pas
   };
   const isOpening = (one: Candidate): boolean => {
     const { once = [] } = flow.steps[one.message]?.request ?? {};
-    return one.message === flow.start && (once.length === 0 || did(one, ...once));
+    return (
+      one.message === flow.start &&
+      (once.length === 0 || flow.steps[one.message]?.isInput === true || did(one, ...once))
+    );
   };
   const opened = new Set(passes.filter((pass) => has(pass, isOpening)));
   const causes = new Set([...opened].flatMap(causesOf));

@@ -12,3 +12,4 @@ export { inEnglish } from './languages.ts';
 export { timesOf } from './numbers.ts';
 export { anyOf } from './phrases.ts';
 export { INTERNAL, routeOf } from './routes.ts';
+export { isAboutOtherKinds } from './other-kinds.ts';

@@ -7,6 +7,7 @@ import { sharedExceptions } from './exceptions.ts';
 import { withFlow, type DiagramReading } from './flow.ts';
 import { overtakingNotes } from './overtaking.ts';
 import { readingsOf } from './readings.ts';
+import { asUnplayable, isAboutOtherKinds } from './other-kinds.ts';
 
 /** A list of steps has no arrows to read, and gets only the exceptions. */
 export const readKubernetes =
@@ -40,5 +41,7 @@ function withRules(own: Contract, sources: Sources, reading: DiagramReading): Co
     ...(exceptions.length > 0 && { exceptions }),
   };
   const hasOwnRuns = sources.content.instance !== undefined || meanings.length === 0;
-  return hasOwnRuns ? contract : withFlow(contract, reading, sources.plans);
+  if (hasOwnRuns) return contract;
+  const isUnplayable = sources.content.messages === undefined && isAboutOtherKinds(sources.diagram);
+  return isUnplayable ? asUnplayable(contract) : withFlow(contract, reading, sources.plans);
 }

@@ -36,11 +36,15 @@ export async function readSpans(input: ByteInput, options: SpanReadOptions = {})
 /** Recognizes a span file whose first document is damaged. */
 const SPAN_FIELD = /"(?:resourceSpans|resource_spans|scopeSpans|operationName|localEndpoint)"\s*:/;
 
+/** The bodies in an audit log may be Secrets. A damaged or wrapped one must not be quoted, as a plain log would be. */
+const AUDIT_FIELDS = [/"auditID\\?":/, /"requestReceivedTimestamp\\?":/];
+
 /** Detects by content whether an input holds spans. Read errors are thrown. */
 export async function holdsSpans(input: ByteInput, { formats = spanFormats }: SpanReadOptions = {}): Promise<boolean> {
   const head = await headOf(contentOf(input), HEAD_BYTES);
   if (isProtobuf(head)) return true;
   const text = head.toString('latin1', 0, HEAD_BYTES);
+  if (AUDIT_FIELDS.every((field) => field.test(text))) return true;
   if (isHarHead(text) && /"(?:creator|entries)"/.test(text)) return true;
   if (!/^\s*[[{]/.test(text)) return SPAN_FIELD.test(text);
   for await (const document of documentsOf(input, DOCUMENT_BYTES_MAX)) {

@@ -66,18 +66,16 @@ async function readIntoStore(
       ...reader.diagnostics,
       ...problems.map((problem): Diagnostic => ({ ...problem, severity: 'error', file: name, line: 1, column: 1 })),
     ]);
-  for (const input of inputs)
-    for await (const spans of reader.read(input)) {
-      if (store.traceCount + spans.length > TRACES_MAX) return failed(TOO_MANY_TRACES);
-      await store.add(spans);
-    }
+  const held = await readAll(inputs, reader, store, options.groupSpansMax ?? GROUP_SPANS_MAX);
+  if ('code' in held) return failed(held);
   if (hasErrors(reader.diagnostics)) return failed();
   await store.add(reader.finish());
-  if (store.spanCount === 0 && reader.calls === undefined)
+  const spanCount = store.spanCount + held.length;
+  if (spanCount === 0 && reader.calls === undefined)
     return failed([...reader.formatsSeen][0]?.name === 'HAR' ? NO_REQUESTS : NO_SPANS);
   const sorted = revised(await store.sort(), reader);
-  const convert = [...reader.formatsSeen].find((format) => format.convert !== undefined)?.convert;
-  const together = convert === undefined ? sorted.largestGroup : store.spanCount;
+  const convert = converterOf(reader);
+  const together = convert === undefined ? sorted.largestGroup : spanCount;
   if (together > (options.groupSpansMax ?? GROUP_SPANS_MAX)) return failed(groupTooLarge(together));
   const { diagnostics, losses, calls } = reader;
   const ended = options.partial !== true;
@@ -85,9 +83,29 @@ async function readIntoStore(
     const summary = { begun: true, ended, diagnostics, ...(losses.length > 0 && { losses }), ...(calls && { calls }) };
     return { name, read: () => eventBatches(sorted), summary: () => summary, isBatchedByTrace: true };
   }
-  const { value, diagnostics: more } = await convertTogether(sorted, convert);
+  const { value, diagnostics: more } = await convertTogether(sorted, reader.revise(held), convert);
   const trace = { ...value, ended: ended && value.ended, losses: [...losses, ...(value.losses ?? [])] };
   return sourceOfTrace(trace, name, [...diagnostics, ...more]);
+}
+
+const converterOf = ({ formatsSeen }: SpanReader): SpanFormat['convert'] =>
+  [...formatsSeen].find((format) => format.convert !== undefined)?.convert;
+
+/** Fills the store. A format with its own conversion needs its spans in memory, so up to `heldMax` are returned instead. */
+async function readAll(
+  inputs: readonly ByteInput[],
+  reader: SpanReader,
+  store: SpanStore,
+  heldMax: number,
+): Promise<readonly Span[] | SizeProblem> {
+  const held: Span[] = [];
+  for (const input of inputs)
+    for await (const spans of reader.read(input)) {
+      if (store.traceCount + spans.length > TRACES_MAX) return TOO_MANY_TRACES;
+      if (converterOf(reader) === undefined || held.length > heldMax) await store.add(spans);
+      else for (const span of spans) held.push(span);
+    }
+  return held;
 }
 
 const revised = ({ largestGroup, batches }: SortedSpans, reader: SpanReader): SortedSpans => ({
@@ -115,11 +133,12 @@ function eventsOfGroups(groups: readonly (readonly Span[])[], firstSeq: number):
 
 async function convertTogether(
   { batches }: SortedSpans,
+  held: readonly Span[],
   convert: NonNullable<SpanFormat['convert']>,
 ): Promise<Read<Trace>> {
   const all: Span[][] = [];
   for await (const groups of batches()) all.push(groups.flat());
-  return convert(all.flat());
+  return convert(all.flat().concat(held));
 }
 
 type SizeProblem = Pick<Diagnostic, 'code' | 'message' | 'hint'>;
