@@ -229,6 +229,10 @@ export function callsBindingFor(
 export function knownBindingFor(diagram: Diagram, sample: Sample, options: BindingTextOptions): BindingText | null {
   if (diagram.dialect === 'steps') return null;
   if (contractForAuditLog(diagram, sample.trace) !== undefined) return bindingFor(diagram, sample, options);
+  return bindingOfKnownArrows(diagram, sample, options);
+}
+
+function bindingOfKnownArrows(diagram: Diagram, sample: Sample, options: BindingTextOptions): BindingText | null {
   const unbound: Inferred = { ...withoutBinding(diagram, sample.trace), lines: [], open: [], orderOnly: [] };
   const isAsDrawn = unbound.sample.outcome === 'conforms' && unbound.matched.size === unbound.contract.drawn.length;
   const known = isAsDrawn ? unbound : knownPartOf(diagram, sample, unbound, guessFor(diagram, sample));

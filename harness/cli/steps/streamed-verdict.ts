@@ -105,16 +105,18 @@ function checkSource(
   // Events from spans become garbage batch by batch. A native trace keeps its index, but not the caches of each diagram.
   const leavesGarbage = 'isBatchedByTrace' in source || contracts.length > 1;
   return withProgress(io, (onProgress) =>
-    withLimitedHeapGrowth((onEvents) =>
-      checkStream(contracts, source, {
+    withLimitedHeapGrowth((onEvents) => {
+      // An audit log is in memory already, and reports no progress in reading.
+      if (isAuditLog(source.summary())) onEvents(Infinity);
+      return checkStream(contracts, source, {
         ...options,
         complete: ({ diagnostics }) => options.complete === true && !hasLostEvents(diagnostics),
         onProgress: (progress) => {
           if (progress.phase === 'reading' && leavesGarbage) onEvents(progress.events);
           onProgress(progress);
         },
-      }),
-    ),
+      });
+    }),
   );
 }
 

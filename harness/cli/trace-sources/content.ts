@@ -19,6 +19,7 @@ import { withTableAsEvents } from './table-input.ts';
 import { unreadable } from './trace-files.ts';
 import { MEBIBYTE, type OpenContext, type RawTrace, type TraceContent, type TraceOptions } from './types.ts';
 import { watchForUnnamedServices } from './unnamed-services.ts';
+import { withLimitedHeapGrowth } from '../streaming/heap-growth.ts';
 
 const SAMPLE_EVENTS = 20_000;
 const LOADED_EVENTS_MAX = 1_000_000;
@@ -108,15 +109,18 @@ async function openSpans(
   const unnamed: Diagnostic[] = [];
   try {
     const spans = own(
-      await openSpanSource(inputs, {
-        formats: watchForUnnamedServices(options.formats ?? formats, unnamed),
-        partial,
-        shareAttributes: true,
-        temporaryFolder,
-        documentBytesMax,
-        bodyBytesMax: options.maxBodyKb === undefined ? undefined : options.maxBodyKb * 1024,
-        groupSpansMax: maxSpans,
-      }),
+      await withLimitedHeapGrowth((onHeld) =>
+        openSpanSource(inputs, {
+          onHeld,
+          formats: watchForUnnamedServices(options.formats ?? formats, unnamed),
+          partial,
+          shareAttributes: true,
+          temporaryFolder,
+          documentBytesMax,
+          bodyBytesMax: options.maxBodyKb === undefined ? undefined : options.maxBodyKb * 1024,
+          groupSpansMax: maxSpans,
+        }),
+      ),
     );
     const summary = { ...spans.summary(), diagnostics: [...earlier, ...spans.summary().diagnostics, ...unnamed] };
     const source = { ...spans, summary: () => summary };

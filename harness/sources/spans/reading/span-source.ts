@@ -14,6 +14,8 @@ import { groupSpans } from './store/trace-groups.ts';
 export interface SpanSourceOptions extends SpanReadOptions, StoreOptions {
   /** The most spans in one trace, including the traces linked to it. Default: 1,000,000. */
   readonly groupSpansMax?: number | undefined;
+  /** Gets the number of spans that are held in memory while the inputs are read, as those of an audit log are. */
+  readonly onHeld?: (spans: number) => void;
 }
 
 /** An event source over span files. Its summary is valid at once. */
@@ -66,7 +68,7 @@ async function readIntoStore(
       ...reader.diagnostics,
       ...problems.map((problem): Diagnostic => ({ ...problem, severity: 'error', file: name, line: 1, column: 1 })),
     ]);
-  const held = await readAll(inputs, reader, store, options.groupSpansMax ?? GROUP_SPANS_MAX);
+  const held = await readAll(inputs, reader, store, options);
   if ('code' in held) return failed(held);
   if (hasErrors(reader.diagnostics)) return failed();
   await store.add(reader.finish());
@@ -91,19 +93,20 @@ async function readIntoStore(
 const converterOf = ({ formatsSeen }: SpanReader): SpanFormat['convert'] =>
   [...formatsSeen].find((format) => format.convert !== undefined)?.convert;
 
-/** Fills the store. A format with its own conversion needs its spans in memory, so up to `heldMax` are returned instead. */
+/** Fills the store. A format with its own conversion needs its spans in memory, so they are returned instead. */
 async function readAll(
   inputs: readonly ByteInput[],
   reader: SpanReader,
   store: SpanStore,
-  heldMax: number,
+  { groupSpansMax = GROUP_SPANS_MAX, onHeld }: SpanSourceOptions,
 ): Promise<readonly Span[] | SizeProblem> {
   const held: Span[] = [];
   for (const input of inputs)
     for await (const spans of reader.read(input)) {
       if (store.traceCount + spans.length > TRACES_MAX) return TOO_MANY_TRACES;
-      if (converterOf(reader) === undefined || held.length > heldMax) await store.add(spans);
+      if (converterOf(reader) === undefined || held.length > groupSpansMax) await store.add(spans);
       else for (const span of spans) held.push(span);
+      onHeld?.(held.length);
     }
   return held;
 }
