@@ -5,6 +5,7 @@ import { WORKLOADS, writeCheckouts } from './checkouts.ts';
 import { writeReferenceTrace } from './reference.ts';
 import { writeQuorumWrites } from './replicas.ts';
 import { VALUES_DIAGRAM, writeLogWithValues } from './values.ts';
+import { AUDIT_DIAGRAM, writeAuditLog } from './audit.ts';
 
 export interface Input {
   readonly specs: readonly string[];
@@ -48,6 +49,14 @@ function members(count: number, folder: string, events: number): Input {
 function values(folder: string, events: number): Input {
   const text = ` ${writeLogWithValues(traceIn(folder), events)} instances`;
   return { specs: [VALUES_DIAGRAM], trace: traceIn(folder), baseline: parsing(folder), code: 0, text };
+}
+
+/** An audit log is held in memory, so it has at most this many entries. */
+const AUDIT_ENTRIES_MAX = 200_000;
+
+function audit(folder: string, events: number): Input {
+  const text = ` ${writeAuditLog(traceIn(folder), Math.min(events, AUDIT_ENTRIES_MAX))} instances`;
+  return { specs: [AUDIT_DIAGRAM], trace: traceIn(folder), baseline: parsing(folder), code: 0, text };
 }
 
 /** The workload `keyed` with 19 more diagrams, which `edit` makes from its own. */
@@ -96,6 +105,7 @@ const WRITERS: Readonly<Record<string, Writer>> = {
   values,
   'twenty-specs': (folder, events) => twenty(folder, events, (diagram) => diagram),
   'twenty-flows': twentyFlows,
+  audit,
   'control-plane': controlPlane,
   small: (folder) => ({ ...checkouts({ inFlight: 10 }, folder, 1), baseline: ['-e', '0'] }),
 };

@@ -69,6 +69,21 @@ test.each([
   ['vacuous', 'U: create Ingress; Job Controller: create Pod'],
   ['violates', 'A-)S: new Pod; K: update status to Running; S: bind Pod'],
   ['conforms', `A-)S: new Pod; ${START}`],
+  ['violates', 'A-)K: Pod is terminating; K->>Runtime: stop container; K: delete Pod; K: update status'],
+  ['conforms', 'A-)K: Pod is terminating; K->>Runtime: stop container; K: update status; K: delete Pod'],
+  [
+    'violates',
+    'A-)Deployment Controller: new Deployment; ReplicaSet Controller: create Pod; Deployment Controller: create ReplicaSet',
+  ],
+  [
+    'conforms',
+    `A-)Deployment Controller: new Deployment; Deployment Controller: create ReplicaSet; A-)ReplicaSet Controller: watch event; ReplicaSet Controller: create Pod; ${START}`,
+  ],
+  ['conforms', `A->>etcd: persist Pod; ${START}`],
+  [
+    'vacuous',
+    'Runtime->>K: container exits; K->>Runtime: restart container; K: update Pod status to Running; K: delete Pod',
+  ],
   ['violates', 'U: create Pod; S->>etcd: write binding'],
   ['violates', 'U: create Pod; S->>K: run this Pod'],
   ['inconclusive', 'U: create Pod; S: reject Pod'],

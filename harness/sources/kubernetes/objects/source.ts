@@ -31,12 +31,15 @@ function planOf<Own extends Plan>(contract: Contract, flow: Flow, trace: Planned
   return events.plan(withObservableStart(contract, flow, removed), { ...trace, unobservable: [], hidden: removed });
 }
 
-/** Starts the runs at the first arrow that the trace can show, and that every run has. */
+/**
+ * Starts the runs at the first arrow that the trace can show. A read or a plain status report is passed over, because it
+ * happens in every flow. Nothing replaces a crash, without which no arrow below it is due.
+ */
 function withObservableStart(contract: Contract, flow: Flow, removed: ReadonlyMap<unknown, Unobservable>): Contract {
   if (!removed.has(flow.start)) return contract;
-  const first = contract.messages.find(({ index }) => !removed.has(index) && canStart(flow.steps[index]));
-  return first === undefined ? contract : { ...contract, flow: { ...flow, start: first.index } };
+  const start = flow.steps.findIndex((step, at) => step.isInput === true || (!removed.has(at) && isDistinctive(step)));
+  return start < 0 ? contract : { ...contract, flow: { ...flow, start } };
 }
 
-const canStart = (step: FlowStep | undefined): boolean =>
-  step?.action !== undefined && step.isStanding !== true && !['get', 'message'].includes(step.action);
+const isDistinctive = ({ action, statesPhase }: FlowStep): boolean =>
+  statesPhase === true || ['create', 'bind', 'delete', 'evict', 'scale'].includes(String(action));
