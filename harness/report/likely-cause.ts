@@ -19,7 +19,7 @@ const ADVICE = {
     text: 'no run follows the diagram here, so update it or, if it is right, fix the code',
     command: 'update',
   },
-  flow: { text: 'fix the control plane or, if it works as intended, correct the diagram' },
+  flow: { text: 'fix the implementation or, if it works as intended, correct the diagram' },
   installed: { text: 'fix the code or, if it is meant to differ, check a copy of the diagram in your own project' },
   names: {
     text: 'the trace may have this message under another name; if so, say which it is, or else fix the code',

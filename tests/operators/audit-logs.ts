@@ -1,4 +1,6 @@
 /** Writes audit logs from a shorthand, and checks diagrams against them in memory. */
+import { readFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
 import { check } from '../../harness/checking/driver/index.ts';
 import type { Trace } from '../../harness/core/trace/index.ts';
 import { onlyIfSure, type SpecVerdict } from '../../harness/core/verdict/index.ts';
@@ -31,6 +33,11 @@ export function traceOf(entries: readonly unknown[]): Trace {
   const read = auditLogFormat.convert?.(spans);
   if (read === undefined) throw new Error('the format of audit logs has its own conversion');
   return read.value;
+}
+
+export function recordedLog(file: string): Trace {
+  const lines = gunzipSync(readFileSync(file)).toString().trim().split('\n');
+  return traceOf(lines.map((line): unknown => JSON.parse(line)));
 }
 
 export function verdictOf(text: string, auditLog: Trace): SpecVerdict {

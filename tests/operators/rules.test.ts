@@ -157,6 +157,23 @@ rule('a component that does not run', 'U: delete Shop; O: remove finalizer; Garb
   ['unsure.*envtest', `${NEW}; ${ADD}; ${JOB}; ${GONE}; ${REMOVE}`],
 ]);
 
+rule('a number in words', 'U: create Shop; O: create two Jobs', [
+  ['violates', ALL],
+  ['conforms', `${ALL}; ${JOB2}`],
+]);
+rule('a state comes after its object', 'U: create Shop; A-->>O: Job is complete; O: create Job', [
+  ['violates', `${ALL}; ${DONE}`],
+]);
+rule('a wrong sender excuses nothing', FLOW.replace('O: create Job', 'U: create Job'), [
+  ['inconclusive.*sent by "shop-operator"', ALL],
+  ['conforms', ALL.replace('o create Job', 'u create Job')],
+]);
+rule('only a pod is bound', `${FLOW}; O: bind ServiceAccount to a Role`, [['unsure.*not in the vocabulary', ALL]]);
+rule(
+  'a late request is not called missing',
+  'U: create Shop; O: create ConfigMap; loop each; O: create Job; end; O: mark Ready',
+  [['violates(?!.*never happened)', `${NEW}; ${JOB}; ${JOB2}; o create Job/q ^a; ${MAP}; ${READY}`]],
+);
 rule('an opening arrow alone proves nothing', 'U: create Shop; O: frobnicate Job', [['inconclusive', ALL]]);
 rule('a kind that the log lacks starts no run', 'U: create Backup; O: create Job; O: create Secret', [
   ['(inconclusive|vacuous)', ALL],
@@ -187,6 +204,11 @@ describe.each([
   ['O: Patch Shop/status: Pending -> Active', 'o status Shop/a phase=Active'],
   ['O: set condition Synced=False', 'o status Shop/a Synced=False'],
   ['O: update status with the Service URL and ready replicas', 'o status Shop/a'],
+  ['O: set status.phase to Active', 'o status Shop/a phase=Active'],
+  ['O: update the phase and conditions', READY],
+  ['O: store the token in a Secret', SECRET],
+  ['O: publish connection Secret', SECRET],
+  ['O: create at least two ConfigMaps', `${MAP}; ${MAP2}; o create ConfigMap/q ^a`],
   ['O: report Ready or Failed', READY],
   ['O: update status (Ready, secretName)', READY],
 ])('%s', (arrow, requests) => {

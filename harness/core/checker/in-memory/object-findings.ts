@@ -9,7 +9,14 @@ import {
   type FlowStep,
 } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
-import { EMPTY_RUN, withViolations, type Finding, type InstanceVerdict, type Violation } from '../../verdict/index.ts';
+import {
+  EMPTY_RUN,
+  withFinding,
+  withViolations,
+  type Finding,
+  type InstanceVerdict,
+  type Violation,
+} from '../../verdict/index.ts';
 import { compare } from '../matching/compare.ts';
 import type { ClaimResult } from '../monitor/amounts.ts';
 import type { SourceRun } from '../monitor/source-run.ts';
@@ -18,6 +25,8 @@ import { nameArrow } from '../violations/messages.ts';
 
 /** Adds to each missing message what the system did in its place. */
 export function withWhatHappened({ messages }: Contract, run: SourceRun, verdict: InstanceVerdict): InstanceVerdict {
+  if (verdict.outcome === 'incomplete' && run.interruption !== undefined)
+    return withFinding(verdict, { kind: 'unreached', text: run.interruption });
   const explained = (violation: Violation): Violation => {
     const message = messages.find(({ drawn }) => drawn === violation.arrow);
     const instead = violation.kind === 'missing' && message !== undefined ? run.insteadOf?.(message) : undefined;

@@ -20,9 +20,12 @@ import type { InstanceContext } from './trace-facts.ts';
 export function diagnoseRun(context: InstanceContext, run: Run, isComplete: boolean): Violation[] {
   const required = requiredArrows(context.machine, run);
   const consumed = arrowsOf(context.machine, [...run.counts.keys()]);
+  // After several events that overtake a message, the run goes on without it, and its event finds no place.
+  const cameLate = run.violations.filter(({ kind }) => kind === 'unexpected').map(({ arrow }) => arrow);
   const violations = run.violations.map((violation): Violation => {
     const { kind, arrow, mustFollow } = violation;
     if (!isComplete || kind !== 'out-of-order' || mustFollow === arrow || mustFollow === null) return violation;
+    if (cameLate.includes(mustFollow)) return violation;
     const neverCame = required.includes(mustFollow) || !consumed.includes(mustFollow);
     return neverCame ? { ...violation, kind: 'missing', arrow: mustFollow, mustFollow: arrow } : violation;
   });

@@ -16,6 +16,8 @@ export interface SourceRun {
   readonly insteadOf?: (message: ContractMessage) => string | undefined;
   /** What the source had to assume. `--sure` counts these notes. */
   readonly notes?: readonly string[];
+  /** Why the run may be incomplete in a trace that is not. */
+  readonly interruption?: string | undefined;
   /** No more events will come, so a required message without an event is missing. */
   readonly isComplete: boolean;
 }

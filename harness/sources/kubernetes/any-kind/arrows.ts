@@ -96,16 +96,15 @@ function waitOf({ from, to, text }: Route, { inventory, above }: Context): Meani
   const states = awaitedStates(text);
   if (!(isNews || isWaiting) || states.length === 0 || /\b(created|20\d)\b/i.test(text)) return undefined;
   const kind = kindIn(text.replace(/\bevent\b/gi, ''), inventory);
-  const last = above
-    .filter((one) => one.from.role !== 'user')
-    .flatMap(requestsOf)
-    .findLast((one) => one.kind === kind && !['get', 'binding'].includes(one.verb));
-  if (!['create', 'apply'].includes(String(last?.verb))) return undefined;
+  const last = above.flatMap(requestsOf).findLast((one) => one.kind === kind && !['get', 'binding'].includes(one.verb));
+  // A status update that is drawn above it is that very request.
+  if (kind === undefined || !['create', 'apply', undefined].includes(last?.verb)) return undefined;
   return { is: 'requests', requests: [{ verb: 'wait', kind, states: [states] }] };
 }
 
 const STATUS_CODE = /^\W*(HTTP )?[2-5]\d\d\b/;
-const LATER_RESULT = /\b(ready|running|available|completed?|succeeded|reconcile|changed?|gone|status)\b/;
+const LATER_RESULT =
+  /\b(ready|running|available|completed?|succeeded|reconcile|changed?|gone|status|is|was|has|failed|deleted|terminating)\b/;
 
 /** A reply follows its request directly, or has a status code. Any other arrow back is a watch event. */
 function replyOf({ from, to, text, arrow }: Route, above: readonly ReadArrow[]): Meaning | undefined {

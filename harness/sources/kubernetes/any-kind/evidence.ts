@@ -1,7 +1,7 @@
 /** Takes out the arrows that this log cannot decide, each with its reason. */
 import { quoted } from '../../../core/contract/patterns/names.ts';
 import { outside, requestsOf, writesOf, type Meaning, type ReadArrow } from './arrows.ts';
-import { isComponent, sends, type Casts } from './callers.ts';
+import { effectsOf, isComponent, sends, type Casts } from './callers.ts';
 import type { Caller, Inventory } from './inventory.ts';
 import type { Request } from './labels.ts';
 
@@ -23,7 +23,16 @@ export const withEvidence = (all: readonly ReadArrow[], casts: Casts, inventory:
   });
 
 /** The first that applies gives the meaning. */
-const GAPS = [belowUnreadInput, preparation, cachedRead, missingCaller, missingKind, missingBodies];
+const GAPS = [
+  belowUnreadInput,
+  preparation,
+  olderState,
+  otherCreator,
+  cachedRead,
+  missingCaller,
+  missingKind,
+  missingBodies,
+];
 
 /** Nothing says which runs such an arrow is about. */
 function belowUnreadInput({ one, all }: Subject): Meaning | undefined {
@@ -39,6 +48,26 @@ function preparation({ one, request, all }: Subject): Meaning | undefined {
   const last = inputs.findLast(({ kind }) => kind?.isCustom) ?? inputs.at(-1);
   const isOfOther = inputs.includes(request) && writesOf(one).every(({ kind }) => kind !== last?.kind);
   return isOfOther ? outside('it prepares another object than the one that starts a run') : undefined;
+}
+
+/** An object that the flow does not create may have had its state for a long time. */
+function olderState({ one, request, all }: Subject): Meaning | undefined {
+  if (request.verb !== 'wait') return undefined;
+  const writes = all.filter(({ from }) => from.role !== 'user').flatMap(writesOf);
+  const isCreated = writes.some((other) => other.kind === request.kind && effectsOf(other).includes('create'));
+  const isOpening = all.slice(0, all.indexOf(one)).flatMap(writesOf).length === 0;
+  return isCreated && !isOpening
+    ? undefined
+    : outside('an audit log does not show when a controller learns of a state');
+}
+
+/** A further request of the user may be absent, and would excuse all arrows below it. */
+function otherCreator({ one, request, callers, all, inventory }: Subject): Meaning | undefined {
+  if (one.from.role !== 'user' || request.verb !== 'create' || all.flatMap(writesOf)[0] === request) return undefined;
+  const senders = inventory.callers.filter((caller) => sends(caller, request));
+  if (senders.length === 0 || senders.some((caller) => callers.includes(caller))) return undefined;
+  const names = senders.map(({ name }) => quoted(name)).join(', ');
+  return { is: 'unrecorded', reason: `no user sends ${quoted(one.arrow.text)} in this log; it is sent by ${names}` };
 }
 
 function cachedRead({ request, callers }: Subject): Meaning | undefined {

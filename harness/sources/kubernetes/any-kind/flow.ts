@@ -82,7 +82,7 @@ const requestStepOf = (one: Placed, all: readonly Placed[]): RequestStep => ({
   qualifiers: one.qualifiers ?? [],
   follows: creationOf(one, all)?.message,
   isForAll: isForAll(one, all),
-  isIfNeeded: one.verb === 'apply',
+  isIfNeeded: one.verb === 'apply' && /^(ensur|appl|reconcil|sync|creat|get)/i.test(one.read.text),
 });
 
 /** `<name>`, `{i}`, `$name`, `*` and `xxxxx` stand for any text. */

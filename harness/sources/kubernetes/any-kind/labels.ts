@@ -43,9 +43,9 @@ const UPDATES = 'update|patch|put|edit|modify|modifie|change|replace|annotate|la
 /** The first row that fits applies. */
 const VERBS: readonly (readonly [Verb, RegExp])[] = [
   ['apply', /^(creates? ?(or|\/) ?(update|patch)s?|get or create)/i],
-  ['apply', startsWith('apply|applie|ensure|upsert|reconcile|sync|write|store|save|ssa')],
+  ['apply', startsWith('apply|applie|ensure|upsert|reconcile|sync|write|store|save|publish|record|render|set up|ssa')],
   ['create', startsWith('create|re-?create|post|submit|add|provision|generate|deploy|launch|run|start|spawn')],
-  ['update', startsWith(`${UPDATES}|set|mark|report|record|publish`)],
+  ['update', startsWith(`${UPDATES}|set|mark|report`)],
   ['delete', startsWith('delete ?(all ?of|collection)|delete|remove|clean ?up|prune|evict|garbage.collect|tear down')],
   ['binding', startsWith('bind|assign|schedule')],
   ['get', startsWith('get|(re-?)?read|(re-?)?fetch|check|look ?up|load|retrieve|describe')],
@@ -90,6 +90,7 @@ export function requestsIn(text: string, context: LabelContext): readonly Reques
   const clauses = clausesOf(text).map((clause) => readClause(clause, context));
   const requests = clauses.flat();
   if (!requests.every((one) => one !== undefined)) return undefined;
+  if (requests.some(({ verb, kind }) => verb === 'binding' && kind?.resource !== 'pods')) return undefined;
   // In `update Website, add finalizer`, both clauses describe one request.
   const isRestated = (one: Request): boolean =>
     one.verb === 'update' && requests.some((other) => other.kind === one.kind && other.verb !== 'update');
@@ -103,7 +104,8 @@ const clausesOf = (text: string): readonly string[] => text.split(NEXT_CLAUSE);
 
 function readClause(text: string, context: LabelContext): readonly (Request | undefined)[] {
   const container = containerIn(text, context.inventory);
-  if (container !== undefined) return [{ ...container, verb: 'update' }];
+  if (container !== undefined)
+    return [{ ...container, verb: /^(remove|de|un|update|set)/i.test(text) ? 'update' : 'apply' }];
   const [verb, pattern = /^/] = VERBS.find(([, words]) => words.test(text)) ?? [];
   const rest = text.replace(pattern, '');
   const targets = targetsIn(rest, context.inventory);
@@ -115,9 +117,9 @@ function readClause(text: string, context: LabelContext): readonly (Request | un
 }
 
 const OF_CONTENT =
-  /^(?:add|remove|(?:de|un)?register|write|store|set|update) (?!.*(?:finalizer|status|phase|condition))([^(]*?) (?:to|from|in|into|on) (.*)/i;
+  /^(?:add|remove|(?:de|un)?register|write|store|save|put|persist|publish|record|render|copy|set|update) (?!.*(?:finalizer|status|phase|condition))([^(]*?) (?:to|from|in|into|on) (.*)/i;
 
-/** `add an entry to the registry ConfigMap` updates that ConfigMap. `remove Job from Namespace` deletes the Job. */
+/** `add an entry to the registry ConfigMap` writes that ConfigMap. `remove Job from Namespace` deletes the Job. */
 function containerIn(text: string, inventory: Inventory): Target | undefined {
   const [, content = '', container = ''] = OF_CONTENT.exec(text) ?? [];
   return kindIn(content, inventory)?.isCustom === false ? undefined : targetsIn(container, inventory)[0];

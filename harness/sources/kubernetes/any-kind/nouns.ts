@@ -1,4 +1,5 @@
 /** Finds the objects that a label is about: their kind, and any name or number. */
+import { normalizeLabel } from '../../../core/contract/patterns/loop-label.ts';
 import { stemOf } from '../audit/index.ts';
 import type { Inventory, Kind } from './inventory.ts';
 
@@ -8,7 +9,6 @@ export interface Target {
   readonly name?: string | undefined;
   readonly qualifiers?: readonly string[];
   readonly count?: number | undefined;
-  readonly isPlural?: boolean;
 }
 
 /** The words of a text. A name such as `db-1` or `<name>-config` is one word. */
@@ -66,16 +66,17 @@ function targetIn(text: string, aside: readonly string[], inventory: Inventory):
   const tokens = tokensOf(text);
   const mentions = mentionsIn(tokens, inventory);
   const mention = mentions.findLast((one) => /^[A-Z]/.test(one.text)) ?? mentions.at(-1);
-  if (mention === undefined) return OWNED.test(text) ? { kind: undefined, isPlural: true } : undefined;
+  if (mention === undefined) return OWNED.test(text) ? { kind: undefined } : undefined;
   const before = tokens.slice(0, mention.start);
   const after = tokens.slice(mention.end);
-  const count = /(?:^| )(\d+) |,.*\bx(\d+)/.exec(`${before.join(' ')} ,${after.join(' ')}`);
+  const count = /(?<!least|most|up to|than)(?:^| )(\d+) (?!or )|,.*\bx(\d+)/.exec(
+    `${normalizeLabel(before.join(' ').replace(/^one\b/i, ''))} ,${after.join(' ')}`,
+  );
   return {
     kind: mention.kind,
     name: after.slice(0, 2).find((word) => NAME.test(word)),
     qualifiers: [...before.filter((word) => /\D/.test(word)), ...after, ...aside].flatMap(partsOf),
     count: count === null ? undefined : Number(count.slice(1).join('')),
-    isPlural: mention.text.endsWith('s'),
   };
 }
 

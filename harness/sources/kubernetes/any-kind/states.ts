@@ -9,7 +9,8 @@ const USUAL =
   /^(ready|available|running|pending|progressing|provision(ing|ed)|completed?|succeeded|failed|degraded|deleting|terminating|bound|healthy)$/i;
 /** The word after these is a state, if it has a capital letter. */
 const BEFORE_STATE = /\b(to|as|is|or|status|phase|state|stage|conditions?)[\s:="'>→-]*$|\b(status) \($/i;
-const NOT_A_STATE = /^(status|phase|state|stage|conditions?|subresource|true|false|unknown|update|patch|observed\w*)$/i;
+const NOT_A_STATE =
+  /^(status|phase|state|stage|conditions?|subresource|true|false|unknown|update|patch|observed\w*|to|as|is|the|an?|and|or)$/i;
 /** A count, a field with another value than a state, and the earlier state of `Pending -> Running`. */
 const DETAILS =
   /\b\w+ (replicas|pods|count|at|time)\b|\b\w+ ?[=:] ?(\d+|n\b)|\bfrom \w+|\b(?!status|phase|state)\w+ ?(?=->|→)|\b(when|if|after|once|until|before)\b.*/gi;
@@ -36,7 +37,7 @@ function stateOf(word: string, before: string, { states }: Kind): string | undef
     : [phase, condition, name.replace(/^not(.+)/, '$1=false')];
   const known = [...spellings, `reason=${name}`].find((state) => states.has(state));
   const isState = USUAL.test(word) || (BEFORE_STATE.test(before) && /^[A-Z][a-z]/.test(word));
-  return known ?? (isState || /phase\W+(to )?$/i.test(before) ? spellings[0] : undefined);
+  return known ?? (isState || /phase( to | ?[=:] ?)"?$/i.test(before) ? spellings[0] : undefined);
 }
 
 /** The states that a controller may wait for, by the words of the label. Any of them may be the one that it reads. */

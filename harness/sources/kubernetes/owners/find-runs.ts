@@ -43,10 +43,14 @@ export function findOwnerRuns(flow: Flow, { contract, events, matched, isComplet
       amounts: run.amounts,
       insteadOf: ({ index }) => describe(run.root, index),
       notes: notesOf(contract, run.claims, passes.length > 1 ? strays : new Map()),
+      interruption: absent.isComplete ? undefined : UNREACHED,
       isComplete: isComplete && absent.isComplete,
     };
   });
 }
+
+const UNREACHED =
+  'its object was changed or deleted first, and no other run has that request; make a test wait for it, or correct the diagram';
 
 /** If some objects of an arrow show their owner, the others are not meant. */
 function straysOf(families: Families): Strays {

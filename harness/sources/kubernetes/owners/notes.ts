@@ -18,7 +18,7 @@ export function notesOf({ messages, drawn }: Contract, claims: Claims, strays: S
   return [
     ...[...strays.keys()].map(
       (message) =>
-        `the objects of line ${String(lineOf(message))} show neither an owner nor its name, so the request of one run may have counted for another`,
+        `the objects of line ${String(lineOf(message))} show neither an owner nor its name, so the request of one run may have counted for another; name them after their owner, or log their bodies, which have the owner and a generated name`,
     ),
     ...alike.map(
       (lines) => `lines ${lines} match the same requests, so their order was not checked; add the names of the objects`,

@@ -1,10 +1,7 @@
-import { readFileSync } from 'node:fs';
-import { gunzipSync } from 'node:zlib';
 import { expect, test } from '@jest/globals';
-import { resultOf, traceOf } from './audit-logs.ts';
+import { recordedLog, resultOf } from './audit-logs.ts';
 
-const lines = gunzipSync(readFileSync('tests/operators/workloads.audit.jsonl.gz')).toString().trim().split('\n');
-const log = traceOf(lines.map((line): unknown => JSON.parse(line)));
+const log = recordedLog('tests/operators/workloads.audit.jsonl.gz');
 
 const SET = 'StatefulSet Controller';
 const START = 'S: bind Pod; K: update Pod status to Running';

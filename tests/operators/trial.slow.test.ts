@@ -1,0 +1,54 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from '@jest/globals';
+import type { SpecVerdict } from '../../harness/core/verdict/index.ts';
+import { recordedLog, verdictOf } from './audit-logs.ts';
+
+const TRIAL = 'tests/operators/trial';
+const textOf = (file: string): string => readFileSync(`${TRIAL}/${file}`, 'utf8');
+const check = (diagram: string, log: string): SpecVerdict =>
+  verdictOf(textOf(diagram), recordedLog(`${TRIAL}/logs/${log}.log.gz`));
+
+test.each([
+  ['cache-create', 'go-ok1 go-ok2 go-guide-ok go-finalizer-early', 10],
+  ['cache-delete', 'go-ok1 go-ok2 go-guide-ok go-secret-late', 5],
+  ['runnerpool', 'kopf-ok1 kopf-ok2 kopf-guide-ok', 13],
+])('%s holds in %s', (diagram, logs, checked) => {
+  for (const log of logs.split(' ')) {
+    const { outcome, arrows } = check(`diagrams/${diagram}.mmd`, log);
+    expect([outcome, arrows.filter(({ status }) => status === 'conforms').length]).toEqual(['conforms', checked]);
+  }
+});
+
+test.each([
+  ['go-secret-late', 'cache-create', 'Create ConfigMap with valkey.conf'],
+  ['go-guide-secret-late', 'cache-create', 'Create ConfigMap with valkey.conf'],
+  ['go-ready-early', 'cache-create', 'Create warm-up Job'],
+  ['go-finalizer-early', 'cache-delete', 'Remove finalizer'],
+  ['kopf-policy-late', 'runnerpool', 'create runner Pod'],
+  ['kopf-active-early', 'runnerpool', 'create runner Pod'],
+  ['kopf-secret-first', 'runnerpool', 'delete runner Pod'],
+  ['kopf-guide-secret-first', 'runnerpool', 'delete runner Pod'],
+])('%s violates %s at "%s"', (log, diagram, text) => {
+  const verdict = check(`diagrams/${diagram}.mmd`, log);
+  const first = verdict.instances.flatMap(({ violations }) => violations.slice(0, 1));
+  expect(new Set(first.map(({ arrow }) => verdict.arrows[Number(arrow)]?.text))).toEqual(new Set([text]));
+  expect(JSON.stringify(verdict)).not.toMatch(/PLUMWALRUS|MANGOBADGER/);
+});
+
+/** These are false only in a watch event or in the type of an object, which are not checked. */
+const UNCHECKED = ['f9.mmd', 'f14.mmd', 'f15.mmd'];
+
+test.each(readdirSync(`${TRIAL}/variants`).filter((file) => !UNCHECKED.includes(file)))(
+  '%s passes only if it is true',
+  (file) => {
+    const log = textOf(`variants/${file}`).includes('kopf') ? 'kopf-ok1' : 'go-guide-ok';
+    expect(check(`variants/${file}`, log).outcome === 'conforms').toBe(file.startsWith('t'));
+  },
+);
+
+test("the Go operator's test has the settings of the guide", () => {
+  const guide = readFileSync('docs/kubernetes/operators.md', 'utf8').replaceAll('website-', 'cache-');
+  const blocks = guide.match(/(?<=```go)[^`]+/g) ?? [];
+  expect(blocks).toHaveLength(2);
+  for (const block of blocks) expect(textOf('go/suite_test.go').replace(/\s/g, '')).toContain(block.replace(/\s/g, ''));
+});
