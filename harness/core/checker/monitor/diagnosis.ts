@@ -20,12 +20,9 @@ import type { InstanceContext } from './trace-facts.ts';
 export function diagnoseRun(context: InstanceContext, run: Run, isComplete: boolean): Violation[] {
   const required = requiredArrows(context.machine, run);
   const consumed = arrowsOf(context.machine, [...run.counts.keys()]);
-  // After several events that overtake a message, the run goes on without it, and its event finds no place.
-  const cameLate = run.violations.filter(({ kind }) => kind === 'unexpected').map(({ arrow }) => arrow);
   const violations = run.violations.map((violation): Violation => {
     const { kind, arrow, mustFollow } = violation;
     if (!isComplete || kind !== 'out-of-order' || mustFollow === arrow || mustFollow === null) return violation;
-    if (cameLate.includes(mustFollow)) return violation;
     const neverCame = required.includes(mustFollow) || !consumed.includes(mustFollow);
     return neverCame ? { ...violation, kind: 'missing', arrow: mustFollow, mustFollow: arrow } : violation;
   });
@@ -35,9 +32,19 @@ export function diagnoseRun(context: InstanceContext, run: Run, isComplete: bool
     Number(kind === 'wrong-status' && event?.kind === 'async');
   return [
     ...missingPreconditions(context, run),
-    ...addTexts(context, run, violations),
+    ...addTexts(context, run, withLateEvents(violations)),
     ...(endsEarly ? missingAtEnd(context, run, new Set(violations.map(awaitedArrow))) : []),
   ].sort((one, other) => isConsumerFailure(one) - isConsumerFailure(other));
+}
+
+/** If several events overtake a message, the run goes on without it. If its event still comes, it is late and not missing. */
+function withLateEvents(violations: readonly Violation[]): readonly Violation[] {
+  return violations.map((violation, at) => {
+    const { kind, arrow, mustFollow } = violation;
+    const cameLate = violations.slice(at).some((later) => later.kind === 'unexpected' && later.arrow === arrow);
+    if (kind !== 'missing' || mustFollow === null || !cameLate) return violation;
+    return { ...violation, kind: 'out-of-order', arrow: mustFollow, mustFollow: arrow, text: '' };
+  });
 }
 
 /** The enabled arrows that the run requires. If it requires none in particular, they are alternatives: `isChoice`. */

@@ -194,7 +194,7 @@ function compare(contract: Contract, events: readonly SourcedEvent[], clocks: Cl
     if (got === 'inconclusive' && isAmbiguousMatch(reason)) continue;
     const summary = `${contract.order}; ${orders.length} orders: ${all.join()}; got ${got}: ${reason ?? ''}`;
     if (got !== expected) throw new Error(`${summary}\n${JSON.stringify(events.map(({ event }) => event))}`);
-    if (all.length > 1 && !/^nothing orders .* and .*: /u.test(reason ?? '')) throw new Error(summary);
+    if (all.length > 1 && !/^nothing orders .* and .*: |^begun before/u.test(reason ?? '')) throw new Error(summary);
   }
 }
 

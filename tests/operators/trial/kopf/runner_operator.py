@@ -1,4 +1,5 @@
 import os
+
 import kopf
 from kubernetes import client, config
 

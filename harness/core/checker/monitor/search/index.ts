@@ -20,6 +20,8 @@ import { draftOf, type Draft } from '../draft.ts';
 import { hasChoices } from './doubts.ts';
 import { hasLikeliestPairs } from './pairings.ts';
 import { replyChoicesOf } from './reply-choices.ts';
+import { FAIL, type Term } from '../../algebra/terms.ts';
+import { stepTerm, type Machine } from '../../automaton/step.ts';
 
 /**
  * What the search says about an instance. **A run violates only if no walk through the diagram explains the events that
@@ -93,7 +95,7 @@ function beganEarlier(
   const first = run?.placements.find(({ step }) => step.candidates.length > 0)?.step;
   if (facts.begun || first === undefined || run?.fault === undefined) return false;
   if (lacksStart(programOf(machine), steps)) return true;
-  if (run.fault.step?.event !== first.event) return false;
+  if (run.fault.step?.event !== first.event || canStart(machine, first, steps)) return false;
   const instance = {
     machine,
     complete: facts.complete,
@@ -101,6 +103,14 @@ function beganEarlier(
     hasFullKey: (event: MatchedEvent) => hasFullKey(slice, event),
   };
   return !startsLate(instance, first.letter, [...new Set(steps.map(({ letter }) => letter))]);
+}
+
+/** Whether both ends of the first event fit a new run. A fault at its receipt is then due to an event in between. */
+function canStart(machine: Machine, { event, messages }: Step, steps: readonly Step[]): boolean {
+  const letters = [...new Set(steps.filter((step) => step.event === event).map(({ letter }) => letter))];
+  const termAfter = (message: number): Term =>
+    letters.reduce((term, letter) => stepTerm(machine, term, message, letter), machine.initial);
+  return letters.length > 1 && messages.some((message) => termAfter(message) !== FAIL);
 }
 
 /** Its first step may have fitted only because a send was assumed, or a reply was left out. */
