@@ -1,5 +1,6 @@
 /** @jest-config-loader-options {"transpileOnly": true, "compilerOptions": {"module": "CommonJS", "moduleResolution": "Bundler"}} */
 // `npm run types` checks this file. Checking it at each start of Jest would take seconds.
+import { resolve } from 'node:path';
 import { buildArgv, type Config } from 'jest';
 
 const config: Config = {
@@ -15,7 +16,23 @@ const config: Config = {
   setupFiles: ['register-hooks.mjs', 'optimizer.ts', 'fixed-seed.ts', 'timeouts.ts'].map(
     (file) => `<rootDir>/harness/testing/${file}`,
   ),
+  testResultsProcessor: '<rootDir>/harness/testing/require-match.mjs',
   transform: {},
+};
+
+/** Those of harness/notations/document/file-types.ts, which ignores case. Jest does not. */
+const DIAGRAM_EXTENSIONS = [
+  ...['mmd', 'mermaid', 'puml', 'plantuml', 'pu', 'iuml', 'wsd', 'txt', 'utxt', 'atxt'],
+  ...['md', 'markdown', 'mdx', 'mdown', 'mkd', 'myst', 'qmd', 'rmd', 'rst', 'rest', 'adoc', 'asciidoc', 'htm', 'html'],
+].flatMap((name) => [name, name.toUpperCase(), name.charAt(0).toUpperCase() + name.slice(1)]);
+const OTHER_SPECS = process.env['ASDRAWN_SPECS'];
+
+const WATCH_CONFIG: Config = {
+  // Jest watches only the files that it takes for modules.
+  moduleFileExtensions: ['js', 'mjs', 'cjs', 'ts', 'mts', 'cts', 'json', 'yaml', 'yml', ...DIAGRAM_EXTENSIONS],
+  roots: OTHER_SPECS === undefined ? ['<rootDir>'] : ['<rootDir>', resolve(OTHER_SPECS)],
+  watchPathIgnorePatterns: ['<rootDir>/reports/', '<rootDir>/dist/'],
+  watchPlugins: ['<rootDir>/harness/testing/watch-plugin.mjs'],
 };
 
 /** External tests need third-party data that is not in the repository. `npm run test:external` runs them. */
@@ -23,7 +40,12 @@ const IGNORED = ['/node_modules/', '\\.external\\.test\\.ts$'];
 
 /** `npm test` leaves out the slow files. `npm run test:full`, `npm test -- PATH` and `--onlyFailures` include them. */
 export default async function configure(): Promise<Config> {
-  const { _: paths, testPathPatterns = paths, onlyFailures = false } = await buildArgv();
+  const { _: paths, testPathPatterns = paths, onlyFailures = false, watch, watchAll } = await buildArgv();
   const includesSlow = process.env['ASDRAWN_FULL'] === '1' || testPathPatterns.length > 0 || onlyFailures;
-  return { ...config, testPathIgnorePatterns: includesSlow ? IGNORED : [...IGNORED, '\\.slow\\.test\\.ts$'] };
+  const isWatching = watch === true || watchAll === true;
+  return {
+    ...config,
+    ...(isWatching && WATCH_CONFIG),
+    testPathIgnorePatterns: includesSlow ? IGNORED : [...IGNORED, '\\.slow\\.test\\.ts$'],
+  };
 }

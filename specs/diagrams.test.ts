@@ -1,13 +1,20 @@
-// Checks the reference control plane against every diagram in this folder. `npm run test:specs` runs only this file.
-import { appendFileSync } from 'node:fs';
+// Checks the reference control plane against every diagram in this folder, or against those that `-t` selects.
+import { appendFileSync, rmSync } from 'node:fs';
 import { beforeAll, expect, test } from '@jest/globals';
-import { checkFolder, loadFolder, type FolderResult } from '../tests/specs/testing/check-folder.ts';
-import { runOverHttp } from '../tests/specs/testing/http-run.ts';
 
-const { ASDRAWN_SPECS = 'specs', ASDRAWN_SCHEDULES = '3', ASDRAWN_GRID, ASDRAWN_SUMMARY_FILE } = process.env;
+const REPORT = 'reports/index.html';
+
+// The last report must not outlive an edit after which the code does not even load.
+rmSync(REPORT, { force: true });
+const { checkFolder, loadFolder } = await import('../tests/specs/testing/check-folder.ts');
+
+const { ASDRAWN_SPECS = 'specs', ASDRAWN_SCHEDULES = '3', ASDRAWN_GRID } = process.env;
+// harness/testing/global-setup.mjs sets these.
+const { ASDRAWN_SUMMARY_FILE, ASDRAWN_TEST_PATTERN = '', ASDRAWN_WATCH_CACHE } = process.env;
 if (!/^\d+$/.test(ASDRAWN_SCHEDULES)) throw new Error('ASDRAWN_SCHEDULES must be a whole number');
 const folder = await loadFolder(ASDRAWN_SPECS);
-let result: FolderResult;
+const pattern = new RegExp(ASDRAWN_TEST_PATTERN, 'i');
+let failures: ReadonlyMap<string, string> = new Map();
 
 /** harness/testing/global-teardown.mjs prints the text below Jest's totals. */
 function addToSummary(text: string): void {
@@ -15,24 +22,29 @@ function addToSummary(text: string): void {
 }
 
 beforeAll(async () => {
-  result = await checkFolder(folder, {
-    html: 'reports/index.html',
+  const result = await checkFolder(folder, {
+    html: REPORT,
     randomCount: Number(ASDRAWN_SCHEDULES),
     isFull: ASDRAWN_GRID === 'full',
+    pattern,
+    cache: ASDRAWN_WATCH_CACHE,
+    printProgress: (line) => process.stderr.write(line),
   });
-  addToSummary(result.summary);
+  failures = result.failures;
+  if (result.summary !== '') addToSummary(result.summary);
 }, 3_600_000);
 
 for (const [name, title] of folder.titles)
   test(title, () => {
-    const text = result.failures.get(name) ?? 'this diagram has no verdict';
+    const text = failures.get(name) ?? 'this diagram has no verdict';
     // The text marks the line of the diagram. A stack trace would point at this file instead.
     if (text !== '') throw Object.assign(new Error(text), { stack: text });
   });
 
 test('over real HTTP, the conformance scenario ends, and the invariants hold', async () => {
-  const passing = new Map([...folder.diagrams].filter(([name]) => result.failures.get(name) === ''));
-  const { problems, warnings } = await runOverHttp(passing);
+  const { runOverHttp } = await import('../tests/specs/testing/http-run.ts');
+  const passing = new Map([...folder.diagrams].filter(([name]) => failures.get(name) === ''));
+  const { problems, warnings } = await runOverHttp(passing, ASDRAWN_WATCH_CACHE);
   addToSummary(warnings.join(''));
   expect(problems).toEqual([]);
 }, 300_000);

@@ -1,9 +1,8 @@
 // Checks the reference control plane against topology.mmd, and that the vocabulary has the same routes.
 import { readFileSync, writeFileSync } from 'node:fs';
-import { beforeAll, expect, test } from '@jest/globals';
+import { beforeEach, expect, test } from '@jest/globals';
 import { foldName } from '../harness/core/contract/index.ts';
 import { readArchitecture } from '../harness/core/mermaid/index.ts';
-import { simulateLifecycle } from '../tests/specs/testing/lifecycle.ts';
 
 const FILE = 'specs/topology.mmd';
 const GENERATED = 'harness/sources/kubernetes/vocabulary/connections.ts';
@@ -13,14 +12,19 @@ const routeOf = (ends: readonly string[]): string => ends.map(foldName).sort().j
 let drawn: readonly string[];
 let used: readonly string[];
 
-beforeAll(async () => {
+// Our runner calls `beforeAll` even if `-t` skips every test of the file.
+let loading: Promise<void> | undefined;
+beforeEach(() => (loading ??= loadRoutes()));
+
+async function loadRoutes(): Promise<void> {
+  const { simulateLifecycle } = await import('../tests/specs/testing/lifecycle.ts');
   const source = { file: FILE, name: FILE, place: (line: number, column: number) => ({ line, column }) };
   const { value, diagnostics } = await readArchitecture(readFileSync(FILE, 'utf8'), source);
   expect(diagnostics).toEqual([]);
   drawn = value.connections.map(routeOf).sort();
   const messages = (await simulateLifecycle()).events.map(({ event }) => event).filter(({ from, to }) => from !== to);
   used = [...new Set(messages.map(({ from, to }) => routeOf([from, to])))];
-}, 60_000);
+}
 
 test(`${FILE}: every message follows a connection`, () => {
   expect(used.filter((route) => !drawn.includes(route))).toEqual([]);

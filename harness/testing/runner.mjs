@@ -8,11 +8,35 @@ export default class Runner extends LightRunner {
   #idle = [];
 
   /**
+   * @param {Parameters<LightRunner['runTests']>} args
+   * @returns {Promise<void>}
+   */
+  async runTests(...args) {
+    const { watch, watchAll } = this._globalConfig;
+    if (!watch && !watchAll) return super.runTests(...args);
+    // Node never loads a module again, so only a new process sees an edit.
+    this._runtime = 'child_process';
+    await super.runTests(...args);
+    const pools = this.#idle.splice(0).flatMap((worker) => [...worker._testRunners.values()]);
+    await Promise.all(pools.map(({ pool }) => pool.destroy()));
+  }
+
+  /**
    * @param {import('@jest/test-result').Test} test
    * @returns {Promise<import('@jest/test-result').TestResult>}
    */
   async _runTest(test) {
-    if (this._runtime !== 'child_process') return super._runTest(test);
+    const result = await (this._runtime === 'child_process' ? this.#runInWorker(test) : super._runTest(test));
+    // Jest would print PASS for a file in which `-t` matches nothing.
+    const isSkipped = result.numPendingTests > 0 && result.numPendingTests === result.testResults.length;
+    return { ...result, skipped: isSkipped };
+  }
+
+  /**
+   * @param {import('@jest/test-result').Test} test
+   * @returns {Promise<import('@jest/test-result').TestResult>}
+   */
+  async #runInWorker(test) {
     const worker = this.#idle.pop() ?? this.#newWorker();
     try {
       return await worker._runTest(test);

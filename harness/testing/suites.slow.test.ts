@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { expect, test } from '@jest/globals';
@@ -45,4 +45,12 @@ test('two shards have each file once, and share the slow files', () => {
   const shards = ['1/2', '2/2'].map((shard) => filesOf('test:full', `--shard=${shard}`));
   expect(shards.flat().sort()).toEqual([...full()].sort());
   for (const shard of shards) expect(shard.filter(isSlow).length).toBeGreaterThan(full().filter(isSlow).length / 3);
+});
+
+test('a -t that matches no test fails', () => {
+  const args = ['test', '-s', '--', '--runInBand', 'testing/build-state', '-t', 'no such title'];
+  const { status, stderr } = spawnSync('npm', args, { cwd: ROOT, encoding: 'utf8' });
+  expect(status).toBe(1);
+  expect(stderr).toContain('no test ran for -t "no such title"');
+  expect(stderr).not.toContain('PASS');
 });

@@ -1,11 +1,20 @@
 // Tests what diagrams.test.ts does with added and edited diagrams.
-import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { runProgram } from '../../harness/cli/index.ts';
 import { captureIo } from '../../harness/testing/index.ts';
-import { checkFolder, loadFolder } from './testing/check-folder.ts';
+import { checkFolder, loadFolder, type FolderOptions } from './testing/check-folder.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'asdrawn-'));
 afterAll(() => {
@@ -31,10 +40,10 @@ function folderOf(name: string, files: Readonly<Record<string, string>>): string
   return folder;
 }
 
-async function check(name: string, files: Readonly<Record<string, string>>) {
+async function check(name: string, files: Readonly<Record<string, string>>, options: Partial<FolderOptions> = {}) {
   const html = join(root, `${name}-report`, 'index.html');
   const folder = await loadFolder(folderOf(name, files));
-  const result = await checkFolder(folder, { html, randomCount: 1 });
+  const result = await checkFolder(folder, { html, randomCount: 1, ...options });
   const failures = Object.fromEntries(
     [...folder.titles.keys()].map((one) => [basename(one), result.failures.get(one)]).filter(([, text]) => text !== ''),
   ) as Record<string, string>;
@@ -46,29 +55,34 @@ async function cli(...args: string[]) {
   return { code: await runProgram(io, args, '0'), out: io.printed() + io.complained() };
 }
 
+const MIXED = { cache: join(root, 'mixed-cache') };
 let mixed: Awaited<ReturnType<typeof check>>;
 beforeAll(async () => {
-  mixed = await check('mixed', {
-    'a-list.md': '1. The user creates a pod.\n2. The scheduler binds it.\n3. The kubelet starts it.\n',
-    'branch.mmd': diagram(CREATE_POD, BIND, 'opt sometimes', 'Scheduler->>API server: delete Pod', 'end'),
-    'false.mmd': diagram(CREATE_POD, RUNNING, `${START} <b>`),
-    'few.mmd': diagram('kubectl->>API server: create ReplicaSet', `${CONTROLLER}: create 2 Pods`),
-    'four.mmd': diagram('kubectl->>API server: create ReplicaSet (replicas=4)', `${CONTROLLER}: create 4 Pods`),
-    'hidden.mmd': diagram('Scheduler->>ApiServer: bind (DELETE /api/v1/nodes/foo)'),
-    'hidden.bindings.yaml': `only: "!has(k8s.replicaset.name)"\n${BY_POD}messages:\n  bind: POST /api/v1/namespaces/*/pods/{pod}/binding\n`,
-    'idle.puml': '@startuml\nKubelet -> Vault: unseal\n@enduml\n',
-    'renamed.mmd': diagram('Kubelet->>Docker: PullImage'),
-    'renamed.bindings.yaml': 'messages: { fetch: PullImage }\n',
-    'story.mmd': diagram(
-      CREATE_POD,
-      START,
-      'Runtime-)Kubelet: the container exits',
-      'Kubelet->>Runtime: start the container again',
-      'kubectl->>API server: delete Pod',
-      'Kubelet->>Runtime: stop container',
-    ),
-    'true.mmd': diagram(CREATE_POD, BIND, START, RUNNING),
-  });
+  mixed = await check(
+    'mixed',
+    {
+      'a-list.md': '1. The user creates a pod.\n2. The scheduler binds it.\n3. The kubelet starts it.\n',
+      'branch.mmd': diagram(CREATE_POD, BIND, 'opt sometimes', 'Scheduler->>API server: delete Pod', 'end'),
+      'false.mmd': diagram(CREATE_POD, RUNNING, `${START} <b>`),
+      'few.mmd': diagram('kubectl->>API server: create ReplicaSet', `${CONTROLLER}: create 2 Pods`),
+      'four.mmd': diagram('kubectl->>API server: create ReplicaSet (replicas=4)', `${CONTROLLER}: create 4 Pods`),
+      'hidden.mmd': diagram('Scheduler->>ApiServer: bind (DELETE /api/v1/nodes/foo)'),
+      'hidden.bindings.yaml': `only: "!has(k8s.replicaset.name)"\n${BY_POD}messages:\n  bind: POST /api/v1/namespaces/*/pods/{pod}/binding\n`,
+      'idle.puml': '@startuml\nKubelet -> Vault: unseal\n@enduml\n',
+      'renamed.mmd': diagram('Kubelet->>Docker: PullImage'),
+      'renamed.bindings.yaml': 'messages: { fetch: PullImage }\n',
+      'story.mmd': diagram(
+        CREATE_POD,
+        START,
+        'Runtime-)Kubelet: the container exits',
+        'Kubelet->>Runtime: start the container again',
+        'kubectl->>API server: delete Pod',
+        'Kubelet->>Runtime: stop container',
+      ),
+      'true.mmd': diagram(CREATE_POD, BIND, START, RUNNING),
+    },
+    MIXED,
+  );
 });
 
 test('each bad diagram fails its own test and no other', () => {
@@ -92,9 +106,39 @@ test('the report has a grid for each diagram, and names the one that has no verd
   expect(mixed.report).not.toContain('container <b>');
 });
 
+test.each([
+  ['true.mmd', {}],
+  ['false.mmd', { 'false.mmd': expect.stringContaining('out of order') }],
+])('a pattern checks only %s, and the report says that it is partial', async (name, expected) => {
+  const { failures, summary, report } = await check('mixed', {}, { ...MIXED, pattern: new RegExp(name) });
+  expect(failures).toEqual(expected);
+  for (const text of [summary, report]) expect(text).toMatch(/Partial run .{1,80} 1 of 9 sequence diagrams/);
+  expect(report).not.toContain('few.mmd');
+});
+
+test('a selected diagram that cannot be read fails, and a pattern that matches nothing leaves no report', async () => {
+  const { failures } = await check('mixed', {}, { pattern: /renamed/ });
+  expect(failures).toEqual({ 'renamed.mmd': expect.stringContaining('BND121') });
+  const html = join(root, 'mixed-report', 'index.html');
+  await checkFolder(await loadFolder(join(root, 'mixed')), { html, randomCount: 1, pattern: /no such title/ });
+  expect(existsSync(html)).toBe(false);
+});
+
+test('a stored pass does not outlive a change to the binding', async () => {
+  const files = { 'true.bindings.yaml': 'messages: { start container: StopContainer }\n' };
+  const { failures, summary } = await check('mixed', files, { ...MIXED, pattern: /true\.mmd/ });
+  rmSync(join(root, 'mixed', 'true.bindings.yaml'));
+  expect(failures['true.mmd']).toMatch(/^(?:The diagram differs|No scenario contradicts)/);
+  expect(summary).not.toContain('reused');
+});
+
 test('both orders of a race fail alike in each run, with a par that holds and a command that replays', async () => {
-  const [first, second] = [await check('races', RACES), await check('races', RACES)];
-  expect(second).toEqual(first);
+  const cache = join(root, 'races-cache');
+  const first = await check('races', RACES, { cache });
+  // One diagram is played again, and alone. The other has its stored result.
+  rmSync(join(cache, readdirSync(cache)[0]!));
+  const summary = `${first.summary}played 1 diagram, and reused the results of 1 that did not change\n`;
+  expect(await check('races', RACES, { cache })).toEqual({ ...first, summary });
   expect(Object.keys(first.failures)).toEqual(Object.keys(RACES));
   for (const failure of Object.values(first.failures)) {
     expect(failure).toMatch(/both orders happen: \d+ of \d+ schedules/);

@@ -7,17 +7,18 @@ import { NEEDS_REVIEW, type Contract } from '../../../harness/core/contract/inde
 import { judgeRun } from '../../../harness/core/verdict/index.ts';
 import { skippedDiagrams } from '../../../harness/cli/gate/sure.ts';
 import { defaultScenario } from '../../../harness/cli/input/shipped-specs.ts';
+import type { Io } from '../../../harness/cli/io.ts';
 import { loadSpecs, type LoadedSpec, type LoadedSpecs } from '../../../harness/cli/specs.ts';
 import { report } from '../../../harness/cli/write-reports.ts';
 import { controlPlane } from '../../../harness/control-plane/cli/index.ts';
 import { brokenLines, gridReport } from '../../../harness/control-plane/cli/grid/report-input.ts';
-import { playGrid } from '../../../harness/control-plane/grid/index.ts';
+import { gridProgress } from '../../../harness/control-plane/cli/grid/progress.ts';
 import { readScenario, type Scenario } from '../../../harness/control-plane/scenario-runner/index.ts';
 import { withUniqueNames } from '../../../harness/report/unique-names.ts';
 import { specsText, type ReportInput } from '../../../harness/report/index.ts';
-import { system } from '../../../reference-impl/simulation/index.ts';
 import { withBriefDifferences } from './brief-differences.ts';
 import { withSpecsGate } from './gate.ts';
+import { playChanged } from './play-changed.ts';
 
 /** The diagrams of a folder, and their tests. */
 export interface Folder {
@@ -41,6 +42,11 @@ export interface FolderOptions {
   readonly randomCount: number;
   /** Makes each channel slow at every replica count, which takes about three times as long. */
   readonly isFull?: boolean;
+  /** Selects tests by their titles, as Jest's `-t` does. Default: all. */
+  readonly pattern?: RegExp;
+  /** A folder with the results of earlier runs of the same code. */
+  readonly cache?: string | undefined;
+  readonly printProgress?: (line: string) => void;
 }
 
 const INVARIANTS_TEST = 'the simulated scenarios end, and the invariants hold';
@@ -66,20 +72,21 @@ export async function loadFolder(folder: string): Promise<Folder> {
   return { loaded, titles, diagrams: new Map(named.map(({ name, spec }) => [name, spec])) };
 }
 
-/** Plays the grid on the simulation, and writes the HTML report. */
-export async function checkFolder(
-  { loaded, diagrams }: Folder,
-  { html, randomCount, isFull = false }: FolderOptions,
-): Promise<FolderResult> {
+/** Plays the grid of the selected diagrams on the simulation, and writes the HTML report. */
+export async function checkFolder(folder: Folder, options: FolderOptions): Promise<FolderResult> {
+  const { html, randomCount, pattern = /^/, printProgress = () => undefined } = options;
   rmSync(html, { force: true });
-  const result = await playGrid({
+  const { loaded, diagrams, titles } = select(folder, pattern);
+  if (titles.size === 0) return { failures: new Map(), summary: '' };
+  const grid = {
     contracts: loaded.specs.map(({ contract }) => contract),
-    system,
     general: generalScenario(),
     randomSchedules: randomCount,
     generated: randomCount,
-    quick: !isFull,
-  });
+    quick: options.isFull !== true,
+    onProgress: gridProgress(ioOf(printProgress)).update,
+  };
+  const result = await playChanged(grid, options.cache);
   const context = { ...REFERENCE, loaded };
   const input = await gridReport(
     result,
@@ -89,7 +96,47 @@ export async function checkFolder(
   const failures = new Map([...diagrams.keys()].map((name, at) => [name, failureText(input, at)]));
   for (const [name, text] of unreadable(loaded)) failures.set(name, text + (failures.get(name) ?? ''));
   failures.set(INVARIANTS_TEST, brokenLines(result, context).join('\n'));
-  return { failures, summary: await writeReport(loaded, input, html) };
+  const shown = titles.size < folder.titles.size ? asPartial(input, folder, pattern) : input;
+  const summary = (await writeReport(loaded, shown, html)) + reuseLine(diagrams.size, result.reusedCount);
+  return { failures: attributeToSelected(failures, titles), summary };
+}
+
+/** The part of a folder that the matching tests need. The test of the invariants needs every diagram's scenarios. */
+function select(folder: Folder, pattern: RegExp): Folder {
+  if (pattern.test(INVARIANTS_TEST)) return folder;
+  const { loaded } = folder;
+  const titles = new Map([...folder.titles].filter(([, title]) => pattern.test(title)));
+  const diagrams = new Map([...folder.diagrams].filter(([name]) => titles.has(name)));
+  // A problem without an owner, such as a misnamed binding, may concern any diagram.
+  const diagnostics = loaded.diagnostics.filter((problem) => {
+    const owner = ownerOf(problem, loaded);
+    return owner === undefined || titles.has(owner);
+  });
+  return { titles, diagrams, loaded: { ...loaded, diagnostics, specs: [...diagrams.values()] } };
+}
+
+/** A failure whose own test is skipped, such as a broken invariant, fails the selected tests instead. */
+function attributeToSelected(failures: FolderResult['failures'], titles: Folder['titles']): FolderResult['failures'] {
+  const ofSkipped = [...failures].flatMap(([name, text]) => (titles.has(name) ? [] : [text])).join('');
+  return new Map([...failures].filter(([name]) => titles.has(name)).map(([name, text]) => [name, text + ofSkipped]));
+}
+
+function asPartial(input: ReportInput, { loaded }: Folder, pattern: RegExp): ReportInput {
+  const { run, scenario, grids = [] } = input;
+  if (scenario === undefined) throw new Error("a grid's report has a scenario");
+  const share = `${run.specs.length} of ${counted(loaded.diagrams.length, 'sequence diagram')}`;
+  const subject = `Partial run (-t ${pattern.source}): testing ${REFERENCE.systemName} against ${share}`;
+  return {
+    ...input,
+    scenario: { ...scenario, subject },
+    // The report of a failure does not show the subject.
+    grids: grids.map((grid) => ({ ...grid, notes: [subject, ...grid.notes] })),
+  };
+}
+
+function reuseLine(total: number, reusedCount: number): string {
+  if (reusedCount === 0) return '';
+  return `played ${counted(total - reusedCount, 'diagram')}, and reused the results of ${reusedCount} that did not change\n`;
 }
 
 /** Empty if the diagram passes. */
@@ -128,17 +175,8 @@ function factsOf({ drawn, notes, spec }: Contract, { borrowed }: LoadedSpecs): r
 /** Returns the text of the report for a terminal. */
 async function writeReport(loaded: LoadedSpecs, input: ReportInput, html: string): Promise<string> {
   const output: string[] = [];
-  const print = (text: string): void => void output.push(text);
   const { subject, fuzzed } = input.scenario ?? {};
-  const io = {
-    out: print,
-    err: print,
-    annotate: print,
-    controlPlane,
-    openStdin: () => [],
-    isColour: false,
-    command: REFERENCE.command,
-  };
+  const io = ioOf((text) => void output.push(text));
   // Each failing test has printed its own explanation.
   const isPass = (await report(io, input, { html })) === 0;
   const skipped = loaded.passedOver.map((file) => `${file} has no test, because its numbered list has no binding\n`);
@@ -146,15 +184,33 @@ async function writeReport(loaded: LoadedSpecs, input: ReportInput, html: string
   return skipped.join('') + text;
 }
 
+const ioOf = (print: (text: string) => void): Io => ({
+  out: print,
+  err: print,
+  annotate: print,
+  controlPlane,
+  openStdin: () => [],
+  isColour: false,
+  command: REFERENCE.command,
+});
+
 /** The problems of the files and diagrams that have no verdict, by the name of their test. */
 function unreadable(loaded: LoadedSpecs): ReadonlyMap<string, string> {
   const problems = [...loaded.diagnostics.filter(({ severity }) => severity === 'error'), ...skippedDiagrams(loaded)];
-  const textOf = (problem: Diagnostic): string => renderDiagnostic(problem, loaded.sources.get(problem.file));
   const texts = new Map<string, string>();
   for (const problem of problems) {
-    const owner = [...(loaded.refused ?? [])].find(([, own]) => own.map(textOf).includes(textOf(problem)));
-    const name = owner === undefined ? problem.file : nameOf(owner[0]);
-    texts.set(name, `${texts.get(name) ?? ''}${textOf(problem)}\n`);
+    const name = ownerOf(problem, loaded) ?? problem.file;
+    texts.set(name, `${texts.get(name) ?? ''}${textOf(problem, loaded)}\n`);
   }
   return texts;
 }
+
+/** The name of the diagram that has no verdict because of this problem. */
+function ownerOf(problem: Diagnostic, loaded: LoadedSpecs): string | undefined {
+  const text = textOf(problem, loaded);
+  const owner = [...(loaded.refused ?? [])].find(([, own]) => own.some((one) => textOf(one, loaded) === text));
+  return owner && nameOf(owner[0]);
+}
+
+const textOf = (problem: Diagnostic, { sources }: LoadedSpecs): string =>
+  renderDiagnostic(problem, sources.get(problem.file));

@@ -1,0 +1,57 @@
+import { EventEmitter } from 'node:events';
+import { mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
+
+interface Plugin {
+  readonly default: new (streams: { stdin: EventEmitter }) => {
+    apply: (hooks: { onTestRunComplete: (listener: () => void) => void }) => void;
+  };
+  readonly noteRunStart: (paths: string[]) => void;
+}
+
+// The query gives this test its own copy of the module's state.
+const plugin = (await import(new URL('watch-plugin.mjs?test', import.meta.url).href)) as Plugin;
+let folder: string;
+
+beforeEach(() => {
+  jest.spyOn(console, 'error').mockImplementation(() => undefined);
+  folder = mkdtempSync(join(tmpdir(), 'asdrawn-'));
+  writeFileSync(join(folder, 'a.mmd'), 'A');
+  plugin.noteRunStart([folder]);
+});
+
+afterEach(() => {
+  jest.restoreAllMocks();
+  rmSync(folder, { recursive: true });
+});
+
+/** Ends the run, and returns the keys that the plugin presses. */
+async function endRun(): Promise<readonly string[]> {
+  const keys: string[] = [];
+  const stdin = new EventEmitter().on('data', (key: string) => keys.push(key));
+  new plugin.default({ stdin }).apply({
+    onTestRunComplete(listener) {
+      listener();
+    },
+  });
+  await Promise.resolve();
+  return keys;
+}
+
+test('a save during a run starts one more run', async () => {
+  writeFileSync(join(folder, 'a.mmd'), 'AB');
+  expect(await endRun()).toEqual(['\r']);
+  expect(await endRun()).toEqual([]);
+});
+
+test('a rename during a run starts another run', async () => {
+  renameSync(join(folder, 'a.mmd'), join(folder, 'b.mmd'));
+  expect(await endRun()).toEqual(['\r']);
+});
+
+test("an editor's swap file starts no run", async () => {
+  writeFileSync(join(folder, '.a.mmd.swp'), '');
+  expect(await endRun()).toEqual([]);
+});
