@@ -29,6 +29,20 @@ function versionsAt(path) {
   const stats = lstatSync(path, { throwIfNoEntry: false });
   if (stats === undefined) return [];
   if (!stats.isDirectory()) return [`${path} ${stats.size} ${stats.ctimeMs}`];
-  const names = readdirSync(path).filter((name) => !IGNORED.test(name));
+  const names = namesIn(path).filter((name) => !IGNORED.test(name));
   return names.flatMap((name) => versionsAt(join(path, name)));
+}
+
+/**
+ * @param {string} folder
+ * @returns {string[]}
+ */
+function namesIn(folder) {
+  try {
+    return readdirSync(folder);
+  } catch (error) {
+    // The folder was deleted a moment ago, as during a checkout.
+    if (error.code === 'ENOENT') return [];
+    throw error;
+  }
 }

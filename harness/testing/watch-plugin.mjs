@@ -1,13 +1,17 @@
-// A watch plugin (jest.config.ts). Jest ignores a file that is saved during a run, which would leave a stale result on the screen.
+// A watch plugin (jest.config.ts). Jest misses a save during a run, a moved folder, and an included file with an unusual
+// extension. Each would leave a stale result on the screen.
 import { stampOf } from './file-stamps.mjs';
 
 const ENTER = '\r';
+const POLL_MS = 2000;
 
 /** @type {{ paths: string[], stamp: string } | undefined} */
 let currentRun;
 
 export default class RerunAfterSave {
   #stdin;
+  /** @type {NodeJS.Timeout | undefined} */
+  #poll;
 
   /** @param {{ stdin: NodeJS.ReadStream }} streams */
   constructor({ stdin }) {
@@ -19,14 +23,27 @@ export default class RerunAfterSave {
    * @returns {void}
    */
   apply(hooks) {
+    // Each of these may start a run or a prompt, which our key would end.
+    hooks.onFileChange(() => clearTimeout(this.#poll));
+    this.#stdin.on('data', () => clearTimeout(this.#poll));
     hooks.onTestRunComplete(() => {
-      const run = currentRun;
+      if (currentRun !== undefined) this.#rerunWhenChanged(currentRun);
       currentRun = undefined;
-      if (run === undefined || run.stamp === stampOf(run.paths)) return;
-      console.error('A file was saved during this run, so the tests run again.');
-      // Only a key can start a run for a plugin.
-      queueMicrotask(() => this.#stdin.emit('data', ENTER));
     });
+  }
+
+  /**
+   * @param {{ paths: string[], stamp: string }} run
+   * @returns {void}
+   */
+  #rerunWhenChanged(run) {
+    if (run.stamp === stampOf(run.paths)) {
+      this.#poll = setTimeout(() => this.#rerunWhenChanged(run), POLL_MS).unref();
+      return;
+    }
+    console.error('A file has changed since this run started, so the tests run again.');
+    // Only a key can start a run for a plugin.
+    queueMicrotask(() => this.#stdin.emit('data', ENTER));
   }
 }
 

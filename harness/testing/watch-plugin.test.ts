@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
 
 interface Plugin {
   readonly default: new (streams: { stdin: EventEmitter }) => {
-    apply: (hooks: { onTestRunComplete: (listener: () => void) => void }) => void;
+    apply: (hooks: Record<'onFileChange' | 'onTestRunComplete', (listener: () => void) => void>) => void;
   };
   readonly noteRunStart: (paths: string[]) => void;
 }
@@ -16,6 +16,7 @@ const plugin = (await import(new URL('watch-plugin.mjs?test', import.meta.url).h
 let folder: string;
 
 beforeEach(() => {
+  jest.useFakeTimers();
   jest.spyOn(console, 'error').mockImplementation(() => undefined);
   folder = mkdtempSync(join(tmpdir(), 'asdrawn-'));
   writeFileSync(join(folder, 'a.mmd'), 'A');
@@ -23,35 +24,39 @@ beforeEach(() => {
 });
 
 afterEach(() => {
+  jest.useRealTimers();
   jest.restoreAllMocks();
   rmSync(folder, { recursive: true });
 });
 
 /** Ends the run, and returns the keys that the plugin presses. */
-async function endRun(): Promise<readonly string[]> {
+function endRun(): readonly string[] {
   const keys: string[] = [];
   const stdin = new EventEmitter().on('data', (key: string) => keys.push(key));
   new plugin.default({ stdin }).apply({
+    onFileChange: () => undefined,
     onTestRunComplete(listener) {
       listener();
     },
   });
-  await Promise.resolve();
+  jest.advanceTimersByTime(0);
   return keys;
 }
 
-test('a save during a run starts one more run', async () => {
+test('a save during a run starts one more run', () => {
   writeFileSync(join(folder, 'a.mmd'), 'AB');
-  expect(await endRun()).toEqual(['\r']);
-  expect(await endRun()).toEqual([]);
+  expect(endRun()).toEqual(['\r']);
+  expect(endRun()).toEqual([]);
 });
 
-test('a rename during a run starts another run', async () => {
+test('a rename that Jest misses after a run starts one more run', () => {
+  const keys = endRun();
   renameSync(join(folder, 'a.mmd'), join(folder, 'b.mmd'));
-  expect(await endRun()).toEqual(['\r']);
+  jest.advanceTimersByTime(10_000);
+  expect(keys).toEqual(['\r']);
 });
 
-test("an editor's swap file starts no run", async () => {
+test("an editor's swap file starts no run", () => {
   writeFileSync(join(folder, '.a.mmd.swp'), '');
-  expect(await endRun()).toEqual([]);
+  expect(endRun()).toEqual([]);
 });
