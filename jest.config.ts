@@ -1,6 +1,5 @@
 /** @jest-config-loader-options {"transpileOnly": true, "compilerOptions": {"module": "CommonJS", "moduleResolution": "Bundler"}} */
 // `npm run types` checks this file. Checking it at each start of Jest would take seconds.
-import { resolve } from 'node:path';
 import { buildArgv, type Config } from 'jest';
 
 const config: Config = {
@@ -25,12 +24,10 @@ const DIAGRAM_EXTENSIONS = [
   ...['mmd', 'mermaid', 'puml', 'plantuml', 'pu', 'iuml', 'wsd', 'txt', 'utxt', 'atxt'],
   ...['md', 'markdown', 'mdx', 'mdown', 'mkd', 'myst', 'qmd', 'rmd', 'rst', 'rest', 'adoc', 'asciidoc', 'htm', 'html'],
 ].flatMap((name) => [name, name.toUpperCase(), name.charAt(0).toUpperCase() + name.slice(1)]);
-const OTHER_SPECS = process.env['ASDRAWN_SPECS'];
 
 const WATCH_CONFIG: Config = {
   // Jest watches only the files that it takes for modules.
   moduleFileExtensions: ['js', 'mjs', 'cjs', 'ts', 'mts', 'cts', 'json', 'yaml', 'yml', ...DIAGRAM_EXTENSIONS],
-  roots: OTHER_SPECS === undefined ? ['<rootDir>'] : ['<rootDir>', resolve(OTHER_SPECS)],
   watchPathIgnorePatterns: ['<rootDir>/reports/', '<rootDir>/dist/'],
   watchPlugins: ['<rootDir>/harness/testing/watch-plugin.mjs'],
 };

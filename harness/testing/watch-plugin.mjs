@@ -1,8 +1,11 @@
-// A watch plugin (jest.config.ts). Jest misses a save during a run, a moved folder, and an included file with an unusual
-// extension. Each would leave a stale result on the screen.
+// A watch plugin (jest.config.ts). Jest misses a save during a run, a moved folder, a folder outside the repository, and an
+// included file with an unusual extension. Each would leave a stale result on the screen.
 import { stampOf } from './file-stamps.mjs';
 
 const ENTER = '\r';
+const ESCAPE = '\u001B';
+/** Jest's keys that start a run or open a prompt. */
+const COMMAND_KEY = /^[\racfioptu]$/;
 const POLL_MS = 2000;
 
 /** @type {{ paths: string[], stamp: string } | undefined} */
@@ -12,6 +15,8 @@ export default class RerunAfterSave {
   #stdin;
   /** @type {NodeJS.Timeout | undefined} */
   #poll;
+  /** @type {typeof currentRun} */
+  #lastRun;
 
   /** @param {{ stdin: NodeJS.ReadStream }} streams */
   constructor({ stdin }) {
@@ -23,22 +28,26 @@ export default class RerunAfterSave {
    * @returns {void}
    */
   apply(hooks) {
-    // Each of these may start a run or a prompt, which our key would end.
+    // Our key would interrupt a run, or submit a prompt.
     hooks.onFileChange(() => clearTimeout(this.#poll));
-    this.#stdin.on('data', () => clearTimeout(this.#poll));
+    this.#stdin.on('data', (key) => {
+      if (COMMAND_KEY.test(key)) clearTimeout(this.#poll);
+      if (key === ESCAPE && currentRun === undefined) this.#rerunWhenChanged();
+    });
     hooks.onTestRunComplete(() => {
-      if (currentRun !== undefined) this.#rerunWhenChanged(currentRun);
+      this.#lastRun = currentRun;
       currentRun = undefined;
+      this.#rerunWhenChanged();
     });
   }
 
-  /**
-   * @param {{ paths: string[], stamp: string }} run
-   * @returns {void}
-   */
-  #rerunWhenChanged(run) {
+  /** @returns {void} */
+  #rerunWhenChanged() {
+    clearTimeout(this.#poll);
+    const run = this.#lastRun;
+    if (run === undefined) return;
     if (run.stamp === stampOf(run.paths)) {
-      this.#poll = setTimeout(() => this.#rerunWhenChanged(run), POLL_MS).unref();
+      this.#poll = setTimeout(() => this.#rerunWhenChanged(), POLL_MS).unref();
       return;
     }
     console.error('A file has changed since this run started, so the tests run again.');
