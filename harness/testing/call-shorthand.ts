@@ -16,7 +16,7 @@
  * - `at=N`: it is made in line N, and not in a line of its own. `from=Name`: a mock was imported from `src/Name.js`.
  * - `callback`: a library or mock runs a callback of its caller, whose calls follow it. `until=N`: it ends N steps later.
  * - `limited`: the limit on repeats left out some calls inside it. `huge`: it exceeded `--max-nested-calls`.
- * - `line=N`: its function begins in line N, and not in the first. `conditions=N`: it has N conditions.
+ * - `line=N`: its function begins in line N, and not in the first. `conditions=N`: it has N conditions, and `digest=X` is their hash.
  * - `unused`: its call site does nothing with its result.
  * - `loses=NAME`: its code uses NAME in a way that the recorder cannot follow.
  */
@@ -33,7 +33,7 @@ interface Line {
 
 const fileOf = (owner: string): string => `src/${owner}.js`;
 const MARK =
-  /^(?:!\w+|&|\^|cut|limited|huge|dropped|unsent|unused|late|queued|callback|(?:awaited|loses|at|from|line|until|conditions)=\w+)$/u;
+  /^(?:!\w+|&|\^|cut|limited|huge|dropped|unsent|unused|late|queued|callback|(?:awaited|loses|at|from|line|until|conditions|digest)=\w+)$/u;
 const LATE_MS = 1000;
 
 /** The source of a recording, in which no call site is left untested. */
@@ -145,6 +145,7 @@ function markedIn(marks: readonly string[]): Partial<RecordedCall> {
     ...(marks.includes('huge') && { gap: 'too many calls (raise --max-nested-calls)' }),
     ...(valueOf(marks, 'line') && { line: Number(valueOf(marks, 'line')) }),
     ...(valueOf(marks, 'conditions') && { conditions: Number(valueOf(marks, 'conditions')) }),
+    digest: valueOf(marks, 'digest'),
     isUnused: marks.includes('unused'),
     isCut: marks.includes('limited'),
     isUnsent: marks.includes('unsent'),

@@ -160,12 +160,13 @@ test.each(locksOf(3))('the lock of %s stays as it is', (folder) => {
 });
 
 for (const folder of locksOf(2))
-  test(`the lock of ${folder} changes only in its version, and gains the counts of conditions`, () => {
+  test(`the lock of ${folder} changes only in its version, and gains its conditions and end marker`, () => {
     const cwd = mkdtempSync(join(scratch, 'gate-'));
     cpSync(join(gates, folder), cwd, { recursive: true });
     expect(runCli(['check', '-u'], { cwd })).toMatchObject({ status: 0 });
     const expected = lockIn(folder).replace('version: 2', 'version: 3').replace('    paths:', '    conditions\n$&');
-    expect(lockIn(cwd).replace(/(?<=conditions): \[\w+ \d\]/, '')).toBe(expected);
+    const migrated = lockIn(cwd).replace(/^(?:# It is complete|# End of| +digests:).*\n/gm, '');
+    expect(migrated.replace(/(?<=conditions): \[\w+ \d\]/, '')).toBe(expected);
   });
 
 test.each(locksOf(1))('the lock of %s is migrated with all its paths', (folder) => {

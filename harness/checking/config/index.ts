@@ -6,4 +6,4 @@ export type { Config } from './schema.ts';
 export { pathMatcher } from './path-matcher.ts';
 export { NEWER_LOCK, readLock } from './lock-file.ts';
 export type { LockedDiagram } from './lock-layout.ts';
-export { lockText } from './lock-text.ts';
+export { isUpToDate, lockText } from './lock-text.ts';

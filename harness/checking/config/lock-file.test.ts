@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { lockText, readLock, type LockedDiagram } from './index.ts';
+import { isUpToDate, lockText, readLock, type LockedDiagram } from './index.ts';
 
 const PIECES = [
   'a',
@@ -55,7 +55,7 @@ test('a merge may leave a file twice', () => {
 });
 
 test.each([
-  ['names a path that is gone', TEXT.replace('buys: p', 'buys: q'), 13],
+  ['names a path that is gone', TEXT.replace('buys: p', 'buys: q'), 14],
   ['has lost its tests', TEXT.slice(0, TEXT.indexOf('tests:')), 1],
 ])('a lock that %s is damaged', (_, text, line) => {
   expect(readLock(text, 'asdrawn.lock').diagnostics).toMatchObject([{ code: 'CFG109', line }]);
@@ -112,4 +112,33 @@ test.each([
   const { value, diagnostics } = readLock(TWO_PATHS.replace('    buys: p1\n', lines), 'asdrawn.lock');
   expect(diagnostics).toMatchObject([{ code: 'CFG108' }]);
   expect(value[0]!.varying).toEqual(['a.test.js#gambles']);
+});
+
+const ENTRY = {
+  ...readLock(TWO_PATHS + '    sells: p1\n', 'asdrawn.lock').value[0]!,
+  digests: ['12345678', '1e234567'],
+  handled: ['pay() by a, b: c'],
+};
+const COMPLETE = lockText([ENTRY]);
+
+test('digests and accepted guesses are read back as text', () => {
+  expect(readLock(COMPLETE, 'asdrawn.lock')).toEqual({ value: [ENTRY], diagnostics: [] });
+});
+
+test('a lock that is cut after any word is damaged', () => {
+  for (const { index } of COMPLETE.trimEnd().matchAll(/^|\s+/gu))
+    expect(readLock(COMPLETE.slice(0, index), 'asdrawn.lock').diagnostics).toMatchObject([{ code: 'CFG109' }]);
+});
+
+test.each([
+  ['a test below the end marker', `${COMPLETE}    waits: p2\n`],
+  ['two end markers', `${COMPLETE}    waits: p2\n# End of the lock.\n`],
+  ['the digests of both sides', COMPLETE.replace('    handled', '    digests: [abc]\n$&')],
+])('a merge may leave %s', (_, text) => {
+  expect(readLock(text, 'asdrawn.lock').diagnostics).toEqual([]);
+});
+
+test('a lock without an end marker or digests is up to date, unless it was cut', () => {
+  expect(isUpToDate(COMPLETE.replace(/^(?:# It is|# End| +digests| +handled).*\n/gmu, ''), COMPLETE)).toBe(true);
+  expect(isUpToDate(COMPLETE.replace(/^# End.*\n/mu, ''), COMPLETE)).toBe(false);
 });

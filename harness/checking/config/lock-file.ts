@@ -4,7 +4,7 @@ import { groupsOf } from '../../core/base/collections/index.ts';
 import { explainPastedYaml, type Diagnostic, type Read } from '../../core/base/diagnostics/index.ts';
 import { keyOfPath, PATH_KINDS } from '../../sources/calls/lock-entries/index.ts';
 import type { LockedPath } from '../../core/contract/index.ts';
-import { fieldsOf, isTexts, VERSION, type LockedDiagram } from './lock-layout.ts';
+import { END_MARKER, END_PROMISE, fieldsOf, isTexts, VERSION, type LockedDiagram } from './lock-layout.ts';
 import { readVersion2 } from './lock-version-2.ts';
 
 /** The code of the one error that rewriting the lock must not repair. */
@@ -26,8 +26,20 @@ export function readLock(source: string, file: string): Read<readonly LockedDiag
 
 function readWithoutConflict(text: string, file: string): Read<readonly LockedDiagram[]> {
   const { value, diagnostics } = readVersion(text, file);
+  if (diagnostics.length === 0) return { value, diagnostics: truncationOf(text, file) };
   const diagnose = (corrected: string): readonly Diagnostic[] => readVersion(corrected, file).diagnostics;
   return { value, diagnostics: explainPastedYaml({ text, file, code: 'CFG109' }, diagnostics, diagnose) };
+}
+
+/** A merge may leave new tests below the marker. */
+function truncationOf(text: string, file: string): Diagnostic[] {
+  const lines = text
+    .trimEnd()
+    .split('\n')
+    .map((line) => line.trim());
+  if (!lines.includes(END_PROMISE) || lines.includes(END_MARKER)) return [];
+  const message = `the lock file is damaged: the line "${END_MARKER}" is missing, so the file may have been cut`;
+  return [errorAt(file, lines.length, 'CFG109', message, `restore it from version control, or ${REPAIR}`)];
 }
 
 function readVersion(text: string, file: string): Read<readonly LockedDiagram[]> {
@@ -73,8 +85,8 @@ function plainValueOf(document: Document): unknown {
 
 function diagramOf(value: unknown): LockedDiagram | undefined {
   const { version, file, name, paths, checked = [], undrawn = [], drawn, unchecked, varying, shared } = fieldsOf(value);
-  const { reads, conditions } = fieldsOf(value);
-  const lists = { checked, undrawn, drawn, unchecked, varying, shared, reads, conditions };
+  const { reads, conditions, digests, handled } = fieldsOf(value);
+  const lists = { checked, undrawn, drawn, unchecked, varying, shared, reads, conditions, digests, handled };
   const isPath = (path: unknown): path is LockedPath => {
     const { run, calls, failed = [], tests } = fieldsOf(path);
     return PATH_KINDS.some((kind) => kind === run) && [calls, failed, tests].every(isTexts);

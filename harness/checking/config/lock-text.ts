@@ -3,10 +3,20 @@ import { Document } from 'yaml';
 import { append, groupBy } from '../../core/base/collections/index.ts';
 import { keyOfPath, stepsOfPath, readTestId } from '../../sources/calls/lock-entries/index.ts';
 import type { LockedPath } from '../../core/contract/index.ts';
-import { ELSEWHERE, NO_FILE, shortNames, VARIES, VERSION, type LockedDiagram } from './lock-layout.ts';
+import {
+  ELSEWHERE,
+  END_MARKER,
+  END_PROMISE,
+  NO_FILE,
+  shortNames,
+  VARIES,
+  VERSION,
+  type LockedDiagram,
+} from './lock-layout.ts';
 
 const HEADER = `# The paths that the tests take through each diagram. Commit this file.
 # "asdrawn check --update-lock" rewrites it, also after a merge conflict.
+${END_PROMISE}
 `;
 const STYLE = {
   lineWidth: 0,
@@ -22,7 +32,17 @@ export function lockText(diagrams: readonly LockedDiagram[]): string {
   const writer = new Writer();
   const sorted = diagrams.toSorted((one, other) => (addressOf(one) < addressOf(other) ? -1 : 1));
   const contents = { version: VERSION, diagrams: sorted.map((one) => writer.diagram(one)), tests: writer.tests() };
-  return HEADER + new Document(contents, { aliasDuplicateObjects: false }).toString(STYLE);
+  const body = new Document(contents, { aliasDuplicateObjects: false }).toString(STYLE);
+  return `${HEADER}${body}${END_MARKER}\n`;
+}
+
+/** Whether a stored lock needs no rewriting. One of 0.7.0 or 0.8.0 gains the newer lines only with its next change. */
+export function isUpToDate(stored: string, text: string): boolean {
+  const withoutNewerLines = text
+    .replace(`${END_PROMISE}\n`, '')
+    .replace(`\n${END_MARKER}`, '')
+    .replace(/^ {4}(?:digests|handled): \[.*\n/gmu, '');
+  return [text, withoutNewerLines].includes(stored.replaceAll('\r\n', '\n'));
 }
 
 const addressOf = ({ file, name }: LockedDiagram): string => `${file}\0${name}`;
@@ -60,6 +80,8 @@ class Writer {
       undrawn: listed(undrawn),
       reads: listed(diagram.reads),
       conditions: listed(diagram.conditions) && onOneLine(diagram.conditions),
+      digests: diagram.digests && onOneLine(diagram.digests),
+      handled: listed(diagram.handled) && onOneLine(diagram.handled),
       paths,
     };
   }

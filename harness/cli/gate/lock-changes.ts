@@ -37,8 +37,16 @@ export function lockChanges(before: LockEntry | undefined, after: LockEntry): st
     ...unchecked.filter((change) => !changes.has(change)),
     ...[...changes].map(([change, tests]) => `${change} (${testsText([...new Set(tests)].map(titleOfTest))})`),
     ...acceptedChanges(before, after),
+    ...acceptedHandlers(before, after),
     ...undrawn.map((call) => `left undrawn: ${call}`),
   ];
+}
+
+/** An older entry has not listed its guesses, so they are no news. */
+function acceptedHandlers(before: LockEntry | undefined, { handled = [] }: LockEntry): string[] {
+  if (before !== undefined && before.digests === undefined) return [];
+  const known = new Set(before?.handled);
+  return handled.filter((name) => !known.has(name)).map((name) => `accepted as a handled error: ${name}`);
 }
 
 function migration(before: LockEntry | undefined, after: LockEntry): string[] {

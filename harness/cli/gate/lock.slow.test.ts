@@ -180,7 +180,7 @@ describe('a gate that init has set up', () => {
 
   test.each([
     ['version: 3', 'version: 4', /:1:1 CFG110/u],
-    ['stops:', 'halts:', /:5:1 CFG109/u],
+    ['stops:', 'halts:', /:6:1 CFG109/u],
     ['tests:', 'tests: [', /CFG109/u],
   ])('refuses a lock in which "%s" became "%s"', (from, to, error) => {
     const { run, edit } = after();

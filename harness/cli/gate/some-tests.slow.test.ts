@@ -35,7 +35,7 @@ test('a filtered run passes, names what it left out, and migrates only the tests
     result(0, /partial run: 1 test in the lock did not run \("books a stay"\), so lines .*8.* not checked/u),
   );
   expect(read('asdrawn.lock')).toMatch(
-    /\(no file\):\s+books a stay.*\s+stay.test.cjs:\s+a voucher is not charged at \{time\}: \w+\n$/u,
+    /\(no file\):\s+books a stay.*\s+stay.test.cjs:\s+a voucher is not charged at \{time\}: \w+\n# End/u,
   );
 });
 

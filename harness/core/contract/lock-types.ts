@@ -46,6 +46,10 @@ export interface LockEntry {
   readonly reads?: readonly string[] | undefined;
   /** The functions around the drawn calls, each with the number of its conditions, as in `buy 2`. */
   readonly conditions?: readonly string[] | undefined;
+  /** A hash of the conditions of each such function. An entry of 0.8.0 or earlier lacks this, and `handled`. */
+  readonly digests?: readonly string[] | undefined;
+  /** The accepted guesses that a branch handles a failed call, as in `charge() by abgelehnt`. */
+  readonly handled?: readonly string[] | undefined;
   /** The tests whose paths varied between runs of the same code. */
   readonly varying?: readonly string[] | undefined;
   /** The tests with a run that another diagram describes better. */

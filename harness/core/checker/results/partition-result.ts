@@ -94,6 +94,8 @@ export interface TakenPath {
   readonly calls: readonly number[];
   /** The calls that failed while the run went on. */
   readonly failed: readonly number[];
+  /** The failed calls that a branch is guessed to handle, each with the label of that branch. */
+  readonly guessedHandlers?: readonly { readonly call: string; readonly branch: string }[] | undefined;
   /** The arrows that the run would have shown, had it made them. */
   readonly visible: readonly number[];
   /** The arrow whose inside it is a run of, or null. The results of releases up to 0.5.0 lack this and the next two. */
@@ -152,7 +154,7 @@ export type LayerFact =
     }
   | { readonly kind: 'lost' | 'unapplied'; readonly reason: string }
   | { readonly kind: 'found' | 'ran' }
-  | { readonly kind: 'reads' | 'conditions'; readonly name: string }
+  | { readonly kind: 'reads' | 'conditions' | 'digests'; readonly name: string }
   | { readonly kind: 'by-ends' | 'other-sender'; readonly arrow: number; readonly name: string }
   | { readonly kind: 'stopped' | 'other-caller'; readonly test: string };
 

@@ -3,7 +3,7 @@ import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { maskText } from '../../../core/base/secrets/index.ts';
 import { writeCall } from '../../spans/conventions/index.ts';
 import type { CallKind, SpanAttributes } from '../../spans/reading/index.ts';
-import { conditionCounter } from './conditions.ts';
+import { conditionReader } from './conditions.ts';
 import { declaredRoute } from './declared-route.ts';
 import type { CallRecord } from './protocol.ts';
 import type { RecordIndex } from './record-file.ts';
@@ -19,11 +19,11 @@ const ROLES = { internal: 'function', server: 'request', client: 'outgoing' } as
 /** The kinds of call in one recording. */
 export class CallKinds {
   readonly #byText = new Map<string, NumberedKind>();
-  readonly #conditionsAt: ReturnType<typeof conditionCounter>;
+  readonly #conditionsAt: ReturnType<typeof conditionReader>;
 
   /** `root` is the project's folder. */
   constructor(root: string) {
-    this.#conditionsAt = conditionCounter(root);
+    this.#conditionsAt = conditionReader(root);
   }
 
   get all(): CallKind[] {
@@ -53,7 +53,7 @@ function keyOf(call: CallRecord, { marks }: RecordIndex): string | number | unde
 function kindOf(
   call: CallRecord,
   { codes, marks }: RecordIndex,
-  conditionsAt: ReturnType<typeof conditionCounter>,
+  conditionsAt: ReturnType<typeof conditionReader>,
 ): CallKind {
   const { id, http, end, isUnsent, ranCallback, delayMs } = call;
   const code = codes.get(call.code);
@@ -64,7 +64,7 @@ function kindOf(
     isUnsent,
     ranCallback,
     delayMs,
-    conditions: conditionsAt(code),
+    ...conditionsAt(code),
   };
   return {
     name: code?.name ?? http?.method ?? 'call',

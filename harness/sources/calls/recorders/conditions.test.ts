@@ -1,7 +1,8 @@
 import { expect, test } from '@jest/globals';
 import { codeLinesOf, conditionsAt } from './conditions.ts';
 
-const count = (file: string, text: string, line: number) => conditionsAt(file, codeLinesOf(file, text), line);
+const count = (file: string, text: string, line: number) =>
+  conditionsAt(file, codeLinesOf(file, text), line).conditions;
 
 const JAVASCRIPT = `export async function buy(
   order,
@@ -62,4 +63,22 @@ test.each([
 
 test('a function that is not in its file has no count', () => {
   expect(count('a.js', '', 7)).toBeUndefined();
+});
+
+const digest = (file: string, body: string) => conditionsAt(file, codeLinesOf(file, `buy():\n  ${body}`), 1).digest;
+
+test.each([
+  ['a.js', 'if (kind === "OLD") return;'],
+  ['a.js', 'if (\n    a &&\n    // why\n    OLD\n  ) return;'],
+  ['a.js', 'const isFree = OLD;\n  if (isFree) return;'],
+  ['a.js', 'OLD\n    ? skip()\n    : charge();'],
+  ['a.js', 'switch (OLD) {\n    case 1: return;\n  }'],
+  ['a.py', 'if (\n    total\n    > OLD\n  ):\n    return'],
+])('a replaced condition changes the digest in %s: %j', (file, body) => {
+  expect(digest(file, body.replace('OLD', 'NEW'))).not.toBe(digest(file, body));
+});
+
+test('layout, comments and other statements do not change the digest', () => {
+  const edited = 'log("if")\r\n  if (\r\n    a &&\r\n    b === "x" // why\r\n  ) {\r\n    pay()\r\n  }';
+  expect(digest('a.js', edited)).toBe(digest('a.js', "if (a && b === 'x') {\n    charge();\n  }"));
 });

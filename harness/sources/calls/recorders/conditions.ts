@@ -1,4 +1,5 @@
-/** Counts the conditions in a function's source, so that the lock can tell a new branch from an untested one. */
+/** Counts and hashes the conditions in a function's source, so that the lock can tell a new branch from an untested one. */
+import { createHash } from 'node:crypto';
 import { getOrCompute } from '../../../core/base/collections/index.ts';
 import type { RecordedCall } from '../../spans/conventions/index.ts';
 import { textOfFile } from './source.ts';
@@ -13,30 +14,80 @@ const BRACES = {
   condition: /\b(?:if|for|while|case|catch)\b|&&|\|\||\?\?|\?\.|\s\?\s/gu,
 };
 
-/** Returns the function that counts the conditions of a recorded function, if it is the project's. It reads each file once. */
-export function conditionCounter(root: string): (code?: Pick<RecordedCall, 'file' | 'line'>) => number | undefined {
-  const files = new Map<string, readonly string[]>();
+/** A line that ends or begins like this belongs to one statement with its neighbor. */
+const OPEN_END = /(?:[([,=<>&|?\\]|\b(?:and|or|not))\s*$/u;
+const OPEN_START = /^\s*(?:[)\].?:&|<>=+*-]|!=|(?:and|or|not|in|is)\b)/u;
+const SWITCH = /^\s*match\s|\bswitch\b/u;
+const ASSIGNED_NAME = /\b(\w+)(?:: \w+)?\s*=(?![=>])/u;
+/** The characters that a formatter may add or change. */
+const LAYOUT = /[\s'"\x60;,(){}\\]/gu;
+
+type Conditions = Pick<RecordedCall, 'conditions' | 'digest'>;
+
+/** The lines of a file without its comments. `code` also lacks the strings. */
+interface SourceLines {
+  readonly code: readonly string[];
+  readonly text: readonly string[];
+}
+
+/** Returns the function that reads the conditions of a recorded function, if it is the project's. It reads each file once. */
+export function conditionReader(root: string): (code?: Pick<RecordedCall, 'file' | 'line'>) => Conditions {
+  const files = new Map<string, SourceLines>();
+  const functions = new Map<string, Conditions>();
   return ({ file, line } = {}) => {
-    if (file === undefined || line === undefined) return undefined;
+    if (file === undefined || line === undefined) return {};
     const lines = getOrCompute(files, file, () => codeLinesOf(file, textOfFile(root, file)));
-    return conditionsAt(file, lines, line);
+    return getOrCompute(functions, `${file}:${line}`, () => conditionsAt(file, lines, line));
   };
 }
 
 const syntaxOf = (file: string): typeof PYTHON => (file.endsWith('.py') ? PYTHON : BRACES);
 
-/** The lines of a file, without its comments and with empty strings. */
-export const codeLinesOf = (file: string, text: string): string[] =>
-  text.replace(syntaxOf(file).skipped, (skipped) => skipped.replace(/.+/gu, '')).split('\n');
+/** Splits a file into lines. Removing a comment or a string moves no line. */
+export function codeLinesOf(file: string, source: string): SourceLines {
+  const { skipped } = syntaxOf(file);
+  const blank = (found: string): string => found.replace(/.+/gu, '');
+  return {
+    code: source.replace(skipped, blank).split('\n'),
+    text: source.replace(skipped, (found) => (/^[#/]/u.test(found) ? blank(found) : found)).split('\n'),
+  };
+}
 
-/** A function reaches as far as its indentation. Undefined if the file has no such line. */
-export function conditionsAt(file: string, lines: readonly string[], line: number): number | undefined {
-  if (line > lines.length) return undefined;
-  const start = headerAt(file, lines, line - 1);
-  const depth = indentOf(lines[start]);
-  const end = lines.findIndex((text, at) => at > start && indentOf(text) <= depth);
-  const body = lines.slice(start, end < 0 ? undefined : end).join('\n');
-  return body.match(syntaxOf(file).condition)?.length ?? 0;
+/** A function reaches as far as its indentation. The result is empty if the file has no such line. */
+export function conditionsAt(file: string, { code, text }: SourceLines, line: number): Conditions {
+  if (line > code.length) return {};
+  const start = headerAt(file, code, line - 1);
+  const depth = indentOf(code[start]);
+  const next = code.findIndex((one, at) => at > start && indentOf(one) <= depth);
+  const end = next < 0 ? undefined : next;
+  const body = { code: code.slice(start, end), text: text.slice(start, end) };
+  const found = body.code.join('\n').match(syntaxOf(file).condition);
+  return found === null ? { conditions: 0 } : { conditions: found.length, digest: digestOf(file, body) };
+}
+
+/** Hashes the statements that have a condition or set one of its variables, so that other edits leave the lock alone. */
+function digestOf(file: string, body: SourceLines): string {
+  const statements = statementsOf(body);
+  const decides = (code: string): boolean => code.search(syntaxOf(file).condition) >= 0 || SWITCH.test(code);
+  const deciding = statements.filter(({ code }) => decides(code));
+  const names = new Set<string | undefined>(deciding.flatMap(({ code }) => code.split(/\W+/u)));
+  const assigning = statements.filter(({ code }) => names.has(ASSIGNED_NAME.exec(code)?.[1]));
+  const texts = [...deciding, ...assigning].map(({ text }) => text.replace(LAYOUT, ''));
+  return createHash('sha256').update(texts.join('\n')).digest('hex').slice(0, 8);
+}
+
+function statementsOf({ code, text }: SourceLines): { readonly code: string; readonly text: string }[] {
+  const starts: number[] = [];
+  let isOpen = false;
+  for (const [at, line] of text.entries()) {
+    if (line.trim() === '') continue;
+    if (!isOpen && !OPEN_START.test(line)) starts.push(at);
+    isOpen = OPEN_END.test(line);
+  }
+  return starts.map((start, at) => ({
+    code: code.slice(start, starts[at + 1]).join(' '),
+    text: text.slice(start, starts[at + 1]).join(' '),
+  }));
 }
 
 /** A Java method is recorded at its first statement, and another function may be recorded at its decorator. */

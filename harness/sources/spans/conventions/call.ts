@@ -15,6 +15,8 @@ export interface RecordedCall {
   readonly line?: number | undefined;
   /** How many conditions the source of that function has. */
   readonly conditions?: number | undefined;
+  /** A hash of those conditions, if it has any. */
+  readonly digest?: string | undefined;
   readonly owners?: readonly string[] | undefined;
   readonly callerFile?: string | undefined;
   readonly callerLine?: number | undefined;
@@ -69,6 +71,7 @@ const ATTRIBUTES = {
   file: ['code.file.path', 'string'],
   line: ['code.line.number', 'number'],
   conditions: ['asdrawn.call.conditions', 'number'],
+  digest: ['asdrawn.call.conditions.digest', 'string'],
   owners: ['asdrawn.call.owners', 'list'],
   callerFile: ['asdrawn.call.caller.file', 'string'],
   callerLine: ['asdrawn.call.caller.line', 'number'],

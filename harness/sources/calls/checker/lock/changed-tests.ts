@@ -18,6 +18,8 @@ export interface SuiteChanges {
   /** The tests that still run and no longer enter the diagram, each with the call by which it did. */
   readonly departed: readonly { readonly test: string; readonly call: string }[];
   readonly newWrites: ReadonlySet<string>;
+  /** The numbered cases that take each other's paths. */
+  readonly swapped: readonly string[];
 }
 
 /** A test under its name in the lock. A new test has no `locked` paths, and one that is gone has no `paths`. */
@@ -60,6 +62,7 @@ export class SuiteComparer {
         ...(isLocked ? writing : []).map((changes) => ({ changes })),
       ],
       departed: this.#isExact && !this.#tests.isPartial ? named.flatMap((test) => this.#departureOf(test)) : [],
+      swapped: [...pools.values()].flatMap((pool) => this.#swappedIn(pool)),
       newWrites: new Set(writing.flat().flatMap(({ differences }) => differences.map(({ step }) => step.name))),
     };
   }
@@ -134,6 +137,20 @@ export class SuiteComparer {
     );
   }
 
+  /** Inserting or removing rows renumbers the others, but keeps their order. */
+  #swappedIn(pool: readonly Test[]): string[] {
+    const changed = pool.filter((test) => this.#changesOf(test, test).length > 0);
+    if (changed.length === 0) return [];
+    const order = new Intl.Collator('en', { numeric: true });
+    const rows = pool.toSorted((one, other) => order.compare(one.name, other.name));
+    const before = rows.filter(({ locked }) => locked.length > 0);
+    const now = rows.filter(({ paths }) => !paths.every(this.#isExcused));
+    const keepsOrder =
+      isSubsequence(before, now, (old, test) => this.#areEqual(test, old)) ||
+      isSubsequence(now, before, (test, old) => this.#areEqual(test, old));
+    return keepsOrder ? [] : changed.map(({ name }) => name);
+  }
+
   #areEqual(test: Test, old: Test): boolean {
     const fits = (path: TakenPath, one: LockedPath): boolean => this.#comparer.areComparable(path, one);
     return (
@@ -142,4 +159,17 @@ export class SuiteComparer {
       this.#changesOf(test, old).length === 0
     );
   }
+}
+
+function isSubsequence(
+  part: readonly Test[],
+  whole: readonly Test[],
+  fits: (own: Test, other: Test) => boolean,
+): boolean {
+  let found = 0;
+  for (const other of whole) {
+    const own = part[found];
+    if (own !== undefined && fits(own, other)) found += 1;
+  }
+  return found === part.length;
 }

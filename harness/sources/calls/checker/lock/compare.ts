@@ -8,6 +8,7 @@ import type { PartitionResult, TakenPath } from '../../../../core/checker/result
 import { policyOf } from '../policy.ts';
 import { violationsOf } from './change-violations.ts';
 import { SuiteComparer } from './changed-tests.ts';
+import { acceptedHandlers, doubtfulSkips, unacceptedHandlers, type GuessedHandler } from './doubts.ts';
 import { entryOf } from './entry.ts';
 import type { KnownCode } from './known-code.ts';
 import { LockedTests } from './locked-tests.ts';
@@ -20,6 +21,12 @@ export interface Comparison extends PathReport {
   readonly otherPaths: readonly TakenPath[];
   readonly newTests: readonly string[];
   readonly tests: LockedTests;
+  /** The changes that may be harmless or bugs. `skipping` and `swapped` are tests. */
+  readonly doubts: {
+    readonly handlers: readonly GuessedHandler[];
+    readonly skipping: readonly string[];
+    readonly swapped: readonly string[];
+  };
 }
 
 const NO_ENTRY = { paths: [], undrawn: [] };
@@ -50,15 +57,23 @@ export function compareWithLock(contract: Contract, { instances, tables }: Parti
   const calls = undrawn.filter(({ step }) => step.write === undefined);
   const namesOf = (kind: keyof KnownCode): string[] =>
     (tables.layers ?? []).flatMap(({ first }) => (first.kind === kind ? first.name : []));
-  const lists = { undrawn: calls.map(({ name }) => name), reads: namesOf('reads'), conditions: namesOf('conditions') };
+  const lists = {
+    undrawn: calls.map(({ name }) => name),
+    reads: namesOf('reads'),
+    conditions: namesOf('conditions'),
+    digests: namesOf('digests'),
+    handled: acceptedHandlers(contract, paths),
+  };
   const entry = entryOf(contract, tests, { paths: judged, lacking, ...lists });
   const { locked } = policyOf(contract);
-  const changes = new SuiteComparer(contract, locked ?? NO_ENTRY, tests, judged).compare();
+  const before = locked ?? NO_ENTRY;
+  const changes = new SuiteComparer(contract, before, tests, judged).compare();
   const writes = undrawn.filter(({ step: { write = '' } }) => changes.newWrites.has(write));
   const isNew = ({ name, step }: (typeof undrawn)[number]): boolean =>
     locked?.undrawn.includes(name) === false && step.run.outcome === 'conforms' && effectOfName(step.text) !== 'read';
   const others = calls.filter((call) => isNew(call) && writes.every(({ name }) => name !== call.name));
   const otherPaths = judged.filter(({ kind, isElsewhere }) => (kind === 'stops' || kind === 'skips') && !isElsewhere);
+  const ofNewTests = otherPaths.filter(({ test }) => tests.nameOf(test) === undefined);
   const listed = new Set(entry.paths.flatMap((path) => path.tests));
   return {
     entry,
@@ -70,6 +85,11 @@ export function compareWithLock(contract: Contract, { instances, tables }: Parti
       ...violationsOf(contract, changes, made),
     ],
     otherPaths,
+    doubts: {
+      handlers: unacceptedHandlers(contract, before, paths),
+      skipping: doubtfulSkips(contract, before, ofNewTests, lists.digests),
+      swapped: changes.swapped,
+    },
     newTests: [...listed].filter((test) => tests.nameOf(test) === undefined),
   };
 }

@@ -13,6 +13,7 @@ import { lockedNames, startOfPath, stepsOf } from './paths.ts';
 interface Recorded extends KnownCode {
   readonly paths: readonly TakenPath[];
   readonly undrawn: readonly string[];
+  readonly handled: readonly string[];
   readonly lacking: readonly TakenPath[];
 }
 
@@ -64,11 +65,14 @@ export function entryOf(contract: Contract, tests: LockedTests, recorded: Record
   };
 }
 
-type Lists = Pick<LockEntry, 'undrawn' | keyof KnownCode>;
+type Lists = Pick<LockEntry, 'undrawn' | 'handled' | keyof KnownCode>;
 
 function listsOf(sources: readonly Lists[]): Lists {
   const all = (key: keyof Lists): string[] => sorted(sources.flatMap((source) => source[key] ?? []));
-  return { undrawn: all('undrawn'), reads: all('reads'), conditions: all('conditions') };
+  const lists = { undrawn: all('undrawn'), reads: all('reads'), conditions: all('conditions') };
+  // A partial run cannot complete the lists that an older entry lacks.
+  if (sources.some(({ digests }) => digests === undefined)) return lists;
+  return { ...lists, digests: all('digests'), handled: all('handled') };
 }
 
 const sorted = (names: readonly string[]): string[] => [...new Set(names)].sort();

@@ -8,7 +8,7 @@ import type { Run } from '../cut/run.ts';
 import { nameOfEffect, separateCallsOf } from './writes.ts';
 
 /** The lists of a lock's entry that describe its code. */
-export type KnownCode = Readonly<Record<'reads' | 'conditions', readonly string[]>>;
+export type KnownCode = Readonly<Record<'reads' | 'conditions' | 'digests', readonly string[]>>;
 
 /** The undrawn reads that only the use of their results tells from writes, and the functions around the drawn calls. */
 export function knownCodeOf(run: Run): KnownCode {
@@ -18,7 +18,11 @@ export function knownCodeOf(run: Run): KnownCode {
   const leadsToDrawn = (node: CallNode): boolean => drawn.has(startOf(node)) || enclosing.has(node);
   for (const node of nodes.toReversed()) if (node.children.some(leadsToDrawn)) enclosing.add(node);
   const reads = nodes.filter((node) => isReadByUse(node) && !drawn.has(startOf(node)));
-  return { reads: reads.map((node) => maskText(nameOfEffect(node))), conditions: [...enclosing].flatMap(conditionsOf) };
+  return {
+    reads: reads.map((node) => maskText(nameOfEffect(node))),
+    conditions: [...enclosing].flatMap(conditionsOf),
+    digests: [...enclosing].flatMap(({ call }) => call.digest ?? []),
+  };
 }
 
 /** Whether the run is in functions of the lock, and each has as many conditions as it had. Its branches are then not new. */

@@ -73,7 +73,7 @@ const separateArrows = (contract: Contract, { demands }: CheckedRun): number[] =
     .map(([, { drawn }]) => drawn.index);
 
 /** Whether a run that skips a call takes an accepted path, or the beginning of one. */
-function isAccepted(
+export function isAccepted(
   contract: Contract,
   entry: LockEntry,
   path: Path & { readonly elsewhere: readonly number[] },

@@ -28,6 +28,7 @@ export interface CheckedRun {
   /** The drawn calls that failed although the diagram draws no error for them. */
   readonly undrawnFailures: readonly DrawnCall[];
   readonly wrongStatus?: TakenPath['wrongStatus'];
+  readonly guessedHandlers?: TakenPath['guessedHandlers'];
 }
 
 /** A run without events. */

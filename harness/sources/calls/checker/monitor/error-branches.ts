@@ -1,6 +1,7 @@
 /** Finds the failures that a diagram draws as a branch, as `alt PaymentError` does below a call. */
 import { errorBranches, type Contract, type DrawnOperand } from '../../../../core/contract/index.ts';
 import { perContract } from '../../../../core/checker/matching/per-contract.ts';
+import { lockedName, partsOfCall } from '../../lock-entries/index.ts';
 import { anyInside, endOf, hasFailed, startOf, type CallNode } from '../call-tree.ts';
 import type { DrawnCall, Run, Step } from '../cut/run.ts';
 import { layersOf } from '../diagram/layers.ts';
@@ -117,4 +118,18 @@ export function drawnFailuresIn(contract: Contract, run: Run, evidence: Evidence
       abandoned: isInOtherBranch(call) ? run.calls.slice(1).filter(isInOtherBranch) : [],
     };
   });
+}
+
+/** Lists the failures of `run` whose branch has no error in its label. `opt a gift` after a swallowed error looks the same. */
+export function withGuessedHandlers(contract: Contract, run: Run, checked: CheckedRun, evidence: Evidence): CheckedRun {
+  const taken = { ...checked.prefix?.taken, ...checked.instance?.taken };
+  const made = contract.messages.filter(({ drawn }) => drawn in taken);
+  const failed = run.calls.filter((call) => call !== run.first && hasFailed(call.node));
+  const layers = failed.flatMap(({ messages }) => layersOf(contract).get(messages[0]) ?? []);
+  const guessedHandlers = [...new Set(layers)].flatMap(({ message, drawn }) => {
+    const [handler] = made.flatMap(({ index }) => handlerOf(contract, message.index, index, evidence) ?? []);
+    const [, , call = drawn.text] = partsOfCall(lockedName(drawn));
+    return handler?.label === 'unknown' ? { call, branch: handler.operand.text } : [];
+  });
+  return { ...checked, guessedHandlers };
 }

@@ -14,7 +14,7 @@ import type { Evidence } from '../evidence.ts';
 import type { Resolution } from '../resolve/resolution.ts';
 import { inconclusive, lastStartOf, violatedAt, type CheckedRun } from './checked-run.ts';
 import { afterEarlyReturns } from './early-returns.ts';
-import { drawnFailuresIn, errorRepliesIn } from './error-branches.ts';
+import { drawnFailuresIn, errorRepliesIn, withGuessedHandlers } from './error-branches.ts';
 import { loosened, OrderChecker, type Attempt, type Engine, type Ordered } from './order.ts';
 import { retriesIn } from './retries.ts';
 import { withWrongStatus } from './wrong-status.ts';
@@ -76,10 +76,16 @@ export class Monitor {
     const retried = attempts.length === 0 ? plain : this.#classify(merged);
     if (broken !== undefined)
       return { ...retried, kind: 'differs', instance: violatedAt(broken.call.node, broken.fault, retried.instance) };
-    const errorReplies = isClean(retried) ? [] : errorRepliesIn(this.#resolution.contract, merged.run, this.#evidence);
+    return isClean(retried) ? retried : this.#withDrawnErrors(merged, retried);
+  }
+
+  #withDrawnErrors(merged: Attempt, retried: CheckedRun): CheckedRun {
+    const errorReplies = errorRepliesIn(this.#resolution.contract, merged.run, this.#evidence);
     const replied = errorReplies.length === 0 ? retried : this.#classify({ ...merged, errorReplies });
     const best = rankOfPath(replied.kind) < rankOfPath(retried.kind) ? replied : retried;
-    return isClean(best) ? best : this.#inErrorBranch({ ...merged, errorReplies }, best);
+    const handled = isClean(best) ? best : this.#inErrorBranch({ ...merged, errorReplies }, best);
+    if (handled === retried) return retried;
+    return withGuessedHandlers(this.#resolution.contract, merged.run, handled, this.#evidence);
   }
 
   #inErrorBranch(attempt: Attempt, otherwise: CheckedRun): CheckedRun {

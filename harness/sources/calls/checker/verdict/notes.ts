@@ -1,4 +1,5 @@
 /** Words the notes of a verdict on recorded calls. */
+import { groupsOf } from '../../../../core/base/collections/index.ts';
 import { lockedName, titleOfTest } from '../../lock-entries/index.ts';
 import { NEEDS_REVIEW, type LockEntry } from '../../../../core/contract/index.ts';
 import {
@@ -8,6 +9,7 @@ import {
   type NewStep,
   type Note,
 } from '../../../../core/verdict/index.ts';
+import { swallowedText } from '../lock/doubts.ts';
 import { policyOf } from '../policy.ts';
 import { linesOf, type Suite } from './outcome.ts';
 import { notRunText } from './partial-run.ts';
@@ -22,6 +24,9 @@ const NO_LOCK =
 const STOPPED = 'stopped with an error that the diagram does not draw';
 const NEW_ARROWS = 'not in the lock yet, so a dropped call may go unnoticed ("check --update-lock" adds it)';
 const NOT_LOCKED = 'not in the lock yet, so an early return would go unnoticed ("check --update-lock" adds them)';
+const ACCEPT = '(if that is intended, run "check --update-lock")';
+const SKIPPING = `skipped a drawn call, and the conditions around the drawn calls are not in the lock ${ACCEPT}`;
+const SWAPPED = `numbered cases have swapped their paths, so either the table or the code has changed ${ACCEPT}`;
 
 /** The notes of a suite. Those about what the lock lacks are given only if its runs conform. */
 export function notesOf(suite: Suite, conforms: boolean): Note[] {
@@ -50,6 +55,7 @@ export function notesOf(suite: Suite, conforms: boolean): Note[] {
     ),
     ...asNotes(aboutTests(OTHER_CALLER, testsOf('other-caller')), unsure),
     ...asNotes(aboutTests(NO_LOCK, name === 'lock' ? [] : stopped), { isUnchecked: true }),
+    ...asNotes(aboutDoubts(suite, conforms), { isUnchecked: true }),
     ...asNotes(aboutGuesses(suite), { isUnchecked: true }),
     ...asNotes(
       aboutLines(unrecorded, (lines) => `${lines}: ${UNRECORDED}`),
@@ -72,6 +78,21 @@ function aboutPartialRun({ arrows, comparison: { tests } }: Suite): string[] {
   const consequence =
     left.length === 0 ? '' : `, so ${linesOf(left)} ${left.length === 1 ? 'was' : 'were'} not checked`;
   return tests.isPartial ? [`partial run: ${notRunText(tests)}${consequence}`] : [];
+}
+
+function aboutDoubts({ contract, comparison: { doubts } }: Suite, conforms: boolean): string[] {
+  if (!conforms || policyOf(contract).acceptsChanges) return [];
+  const handlers = groupsOf(doubts.handlers, ({ name }) => name).flatMap((same) =>
+    aboutTests(
+      `${swallowedText(same[0])} ${ACCEPT}`,
+      same.map(({ path }) => titleOfTest(path.test)),
+    ),
+  );
+  return [
+    ...handlers,
+    ...aboutTests(SKIPPING, doubts.skipping.map(titleOfTest)),
+    ...aboutTests(SWAPPED, doubts.swapped.map(titleOfTest)),
+  ];
 }
 
 function aboutLock(

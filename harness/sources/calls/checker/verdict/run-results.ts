@@ -8,6 +8,7 @@ import { ResultBuilder } from '../../../../core/checker/results/result-builder.t
 import { definitionOf, isFunctionCall, type CallNode } from '../call-tree.ts';
 import { mayBeCut } from '../cut/demands.ts';
 import { layersOf } from '../diagram/layers.ts';
+import { swallowedText } from '../lock/doubts.ts';
 import { knownCodeOf } from '../lock/known-code.ts';
 import { stepOf, stepToWrite } from '../lock/new-steps.ts';
 import { arrowsOfRun, isAllowed, type Path } from '../lock/paths.ts';
@@ -93,6 +94,7 @@ export class RunResults {
     const arrows = {
       ...made,
       wrongStatus: checked.wrongStatus,
+      guessedHandlers: checked.guessedHandlers,
       writes: writes.map(({ write }) => write),
       sites: made.calls.map((arrow) => sites.get(arrow) ?? { site: undefined, isConcurrent: false }),
     };
@@ -110,7 +112,7 @@ export class RunResults {
 
   #addKnownCode({ run }: CheckedRun): void {
     const known = knownCodeOf(run);
-    for (const kind of ['reads', 'conditions'] as const)
+    for (const kind of ['reads', 'conditions', 'digests'] as const)
       for (const name of known[kind]) addFact(this.builder, { kind, name });
   }
 
@@ -170,6 +172,7 @@ export class RunResults {
 
   #addFacts(finished: FinishedRun, isWhole: boolean, group: TestGroup): void {
     this.#addLimitNote(finished);
+    this.#addGuessNotes(finished);
     const { run, instance, prefix, demands, warnings } = finished;
     const { builder } = this;
     for (const warning of warnings) addNote(builder, warning, { isUnchecked: true });
@@ -188,6 +191,14 @@ export class RunResults {
   #addStops({ run }: CheckedRun, { tests }: TestGroup): void {
     for (const { title } of run.failures.length > 0 ? tests : [])
       addFact(this.builder, { kind: 'stopped', test: title ?? run.root.start.event.label });
+  }
+
+  /** Where paths are listed, their comparison with the lock gives these notes. */
+  #addGuessNotes({ kind, guessedHandlers = [] }: CheckedRun): void {
+    if (this.#resolution.policy.allowsOtherPaths || kind !== 'follows') return;
+    const advice = 'if the branch handles it, add "error" to its label';
+    for (const guess of guessedHandlers)
+      addNote(this.builder, `${swallowedText(guess)}; ${advice}`, { isUnchecked: true });
   }
 
   #addLimitNote({ run }: CheckedRun): void {
