@@ -130,3 +130,16 @@ test("the contributors' pages list every npm script", () => {
 test('the glossary is the only table of terms', () => {
   expect(PAGES.filter((page) => /^(\| Term +\| Meaning|#+ Terms$)/m.test(withoutBlocks(page)))).toEqual([]);
 });
+
+test('besides its upgrade steps, each release in the changelog has at most 15 short lines', () => {
+  const releases = readFileSync('CHANGELOG.md', 'utf8')
+    .split(/^(?=## )/m)
+    .slice(1);
+  expect(releases.slice(0, -1).filter((release) => !release.includes('\n### To upgrade\n'))).toEqual([]);
+  for (const release of releases) {
+    const changes = release.split(/^(?=### )/m).filter((section) => !section.startsWith('### To upgrade'));
+    const lines = captures(changes.join('').replace(/\[([^\]]*)\]\([^)]*\)/g, '$1'), /^([^#\n].*)$/gm);
+    expect(lines.slice(15)).toEqual([]);
+    expect(lines.filter(({ length }) => length > 140)).toEqual([]);
+  }
+});
