@@ -106,15 +106,17 @@ function eventRow(event: RequiredEvent, all: readonly RequiredEvent[]): readonly
   ];
 }
 
+/** The causes that no request or reply shows, so that an implementer must add an event for them. */
 function exceptionTable(contracts: readonly Contract[]): string {
   const triggers = contracts.flatMap(({ exceptions = [] }) =>
     exceptions.flatMap(({ reason, after }) =>
       after.map((pattern) => ({ reason, event: withUsualNames(describePattern(pattern)) })),
     ),
   );
+  const added = triggers.filter(({ event }) => /^(\w+) → \1:|ContainerDied/.test(event));
   return table(
     ['What happened', 'Record one of these'],
-    groupBy(triggers, ({ reason }) => reason).map(([reason, group]) => [
+    groupBy(added, ({ reason }) => reason).map(([reason, group]) => [
       reason,
       [...new Set(group.map(({ event }) => code(event)))].join('<br>'),
     ]),
