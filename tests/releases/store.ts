@@ -97,6 +97,13 @@ function storeLog(): void {
   keep('log-merge', 1, 'merge log/result.json --config log/asdrawn.config.yaml --json');
 }
 
+function storeOperator(): void {
+  const check = 'check operator/flow.mmd --trace operator';
+  keep('operator-good', 0, `${check}/good.jsonl --json`);
+  write(`${check}/bug.jsonl --save-result operator/result.json`);
+  keep('operator-merge', 1, 'merge operator/result.json --json');
+}
+
 function storeScenario(): void {
   for (const file of ['diagram.txt', 'diagram.bindings.yaml'])
     fs.cpSync(join(root, 'specs/create-pod', file), join('pod', file));
@@ -252,6 +259,7 @@ if (has('check --update-lock')) storeSuiteGate();
 else drop('suite-gate');
 storeReplicas();
 storeLog();
+storeOperator();
 drop('node_modules', 'reports', '.asdrawn', 'spans.mjs');
 
 for (const file of fs.readdirSync('.', { recursive: true, encoding: 'utf8' })) {

@@ -59,6 +59,8 @@ const fieldsOf = (event: TraceEvent): Readonly<Record<string, unknown>> => ({ ..
 /** The fields that every matched event has, with one value for each run. */
 function separatingFields({ inside }: Findings, runCount: number): readonly string[] {
   const all = inside.map(({ sourced }) => fieldsOf(sourced.event));
+  // Any counter or ID of an event would do, and it names no run.
+  if (all.length === runCount) return [];
   const separates = (name: string): boolean => {
     const values = new Set(all.map((fields) => fields[name]));
     return values.size === runCount && !values.has(undefined);

@@ -83,6 +83,15 @@ export function* openQuestions(
 export const hasChoices = (context: InstanceContext, steps: readonly Step[]): boolean =>
   OPEN_QUESTIONS.some(({ applies }) => applies(context, steps));
 
+/**
+ * The doubt that remains if no reading fits. The search follows the order of the file. Under `strict`, overlapping runs
+ * may fit another order that several clocks allow.
+ */
+export function remainingDoubt(context: InstanceContext, steps: readonly Step[]): Doubt | undefined {
+  const isOrderOpen = context.machine.contract.order === 'strict' && context.facts.order !== null;
+  return isOrderOpen && mayOverlap(context, steps) ? OVERLAPPING : undefined;
+}
+
 function mayOverlap({ machine, slice }: InstanceContext, steps: readonly Step[]): boolean {
   const { opening } = programOf(machine);
   const starts = steps.filter(({ candidates }) => candidates.some(({ bit }) => (bit & opening) !== 0n));
