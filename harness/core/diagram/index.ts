@@ -15,5 +15,6 @@ export {
 export { isParticipantKind, PARTICIPANT_KINDS } from './participant-kinds.ts';
 export { mermaidText, mermaidTextToRender } from './mermaid-spelling.ts';
 export { printAscii } from './print-ascii.ts';
+export { MarkQueue, type Mark } from './marks.ts';
 export { marksMoved, printMermaid } from './print-mermaid.ts';
 export { checkTopology, connectedParticipants, type TopologyFinding } from './topology.ts';

@@ -3,18 +3,10 @@ import { html, NOTHING, verbatim, type Markup } from '../markup.ts';
 import { isUnseen } from '../summary.ts';
 import { uncheckedAtOf } from '../unchecked-texts.ts';
 import { arrowStatuses, type ArrowStatus } from './arrow-status.ts';
+import { drawBars } from './bars.ts';
 import { checkedDiagramOf } from './checked-diagram.ts';
 import { layoutSequence, type Row } from './sequence-layout.ts';
-import {
-  drawBar,
-  drawFrame,
-  drawHead,
-  drawLabel,
-  drawLifeline,
-  drawLine,
-  drawNote,
-  textLines,
-} from './sequence-svg.ts';
+import { drawFrame, drawHead, drawLabel, drawLifeline, drawLine, drawNote, textLines } from './sequence-svg.ts';
 import { textWidth, wrapText } from './text-width.ts';
 
 /** A diagram with a symbol to the left of each arrow, and its status in words to the right. It starts at (0, 0). */
@@ -60,7 +52,7 @@ export function drawFigure(view: SpecView): Figure {
     frames.filter(({ tab }) => tab === NOTHING).map(({ box }) => box),
     bands,
     layout.columns.map(drawLifeline),
-    layout.bars.map(drawBar),
+    drawBars(layout),
     frames.filter(({ tab }) => tab !== NOTHING).flatMap(({ box, tab }) => [box, tab]),
     layout.columns.map(drawHead),
     layout.notes.map((note) => drawNote(note, uncheckedAt)),

@@ -38,11 +38,11 @@ text { font-family: -apple-system, "Segoe UI", Helvetica, Arial, sans-serif; fon
 .label, .guard { paint-order: stroke; stroke-width: 4px; stroke-linejoin: round; }
 .figure, .frame, .shaft, .stick { fill: none; }
 .figure, .shaft, .stick { stroke-width: 1.3; } .destroyed, .violated .shaft { stroke-width: 2.2; }
-.prose { font-style: italic; } .dashed { stroke-dasharray: 5 3; } .separator { stroke-dasharray: 3 3; }`;
+.fade { fill-opacity: 0.85; } .prose { font-style: italic; } .dashed { stroke-dasharray: 5 3; } .separator { stroke-dasharray: 3 3; }`;
 
 const colours = ({ card, tint, note, band, rule, line, text, muted, good, bad, open }: typeof LIGHT): string => `
 text { fill: ${text}; } .label, .guard { stroke: ${card}; }
-.card, .bar { fill: ${card}; } .box, .tab, .tint { fill: ${tint}; } .note { fill: ${note}; } .band { fill: ${band}; }
+.card, .bar, .fade { fill: ${card}; } .box, .tab, .tint { fill: ${tint}; } .note { fill: ${note}; } .band { fill: ${band}; }
 .card, .box, .lifeline, .note, .rule { stroke: ${rule}; }
 .bar, .frame, .tab, .separator, .shaft, .stick { stroke: ${line}; } .tip, .gate { fill: ${line}; }
 .figure, .destroyed { stroke: ${text}; }

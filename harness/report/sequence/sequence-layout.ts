@@ -1,15 +1,16 @@
-import { groupBy } from '../../core/base/collections/index.ts';
-import { arrivals, walkDiagram } from '../../core/diagram/index.ts';
+import { arrivals, MarkQueue, walkDiagram } from '../../core/diagram/index.ts';
 import type {
   Diagram,
   Fragment,
   FragmentKind,
+  Mark,
   Message,
   Note,
   ParticipantKind,
   Place,
 } from '../../core/diagram/index.ts';
 import { withoutBreaks } from '../summary.ts';
+import { openBars, overlap, widestGap, type Span } from './clear-labels.ts';
 import { LINE_BREAK, textWidth, wrapText } from './text-width.ts';
 
 /** The positions of a diagram's elements, in pixels, with y growing downwards. sequence-svg.ts draws them. */
@@ -120,6 +121,8 @@ const FRAME_NESTING_MAX = 24;
 const GATE_LENGTH = 56;
 const GUARD_WIDTH = 340;
 const MARGIN = 8;
+/** How far a nested bar lies to the right of the one around it. */
+const BAR_SHIFT = 4;
 
 /** Lays out a sequence diagram as a table of lifelines and rows, with frames around runs of rows. */
 export function layoutSequence(diagram: Diagram): Layout {
@@ -246,7 +249,8 @@ function placeRows(diagram: Diagram, { places, xs, heads, top }: Frames): Placed
   const frames: Frame[] = [];
   const notes: NoteBox[] = [];
   const open: OpenFrame[] = [];
-  const pendingNotes = groupBy(diagram.notes, ({ before }) => before);
+  const marks = new MarkQueue(diagram);
+  const bars = openBars(diagram).map((depths) => barSpans(depths, { places, xs }));
   const arriving = arrivals(diagram);
   let y = top;
 
@@ -256,8 +260,8 @@ function placeRows(diagram: Diagram, { places, xs, heads, top }: Frames): Placed
     frame.left = Math.min(frame.left, left);
     frame.right = Math.max(frame.right, right);
   };
-  const addNotes = (before: number): void => {
-    for (const note of pendingNotes.get(before) ?? []) {
+  const addNotes = (due: readonly Mark[]): void => {
+    for (const note of due.filter((mark) => 'text' in mark)) {
       const box = placeNote(note, places, xs, y + 4);
       notes.push(box);
       reach(box.x - 6, box.x + box.width + 6);
@@ -265,7 +269,7 @@ function placeRows(diagram: Diagram, { places, xs, heads, top }: Frames): Placed
     }
   };
   const addMessage = (message: Message, index: number): void => {
-    const row = placeMessage(message, index, y, { places, xs, heads, diagram });
+    const row = placeMessage(message, index, y, { places, xs, heads, diagram, bars: bars[index] ?? [] });
     rows.push(row);
     const label = widest(row.lines) / 2;
     reach(
@@ -286,6 +290,8 @@ function placeRows(diagram: Diagram, { places, xs, heads, top }: Frames): Placed
   const addOperand = ({ guard, at }: Fragment['operands'][number]): void => {
     const frame = open.at(-1);
     if (frame === undefined) return;
+    // The border of the first operand is the top of the frame.
+    if (frame.operands.length > 0) addNotes(marks.passBorder());
     const lines = guard === '' ? [] : wrapText(`[${guard}]`, FONT, GUARD_WIDTH, 3);
     const start = frame.operands.length === 0 ? frame.y : y + 3;
     frame.operands.push({ at, y: start, lines });
@@ -308,18 +314,21 @@ function placeRows(diagram: Diagram, { places, xs, heads, top }: Frames): Placed
 
   for (const step of walkDiagram(diagram)) {
     if (step.kind === 'message') {
-      addNotes(step.index);
+      addNotes(marks.beforeMessage(step.index));
+      marks.passMessage(step.index);
       addMessage(step.message, step.index);
     } else if (step.kind === 'enter') {
       const { fragment, index } = step;
+      addNotes(marks.passBorder());
       open.push({ fragment, index, y: y + 3, operands: [], nesting: open.length, left: Infinity, right: -Infinity });
     } else if (step.kind === 'operand') {
       addOperand(step.operand);
     } else {
+      addNotes(marks.passBorder());
       closeFrame();
     }
   }
-  addNotes(diagram.messages.length);
+  addNotes(marks.beforeMessage(diagram.messages.length));
   // Inner frames close first. Reverse the list, so that they are drawn last and lie on top.
   return { rows, frames: frames.reverse(), notes, bottom: y };
 }
@@ -341,37 +350,69 @@ function placeMessage(
   message: Message,
   index: number,
   top: number,
-  { places, xs, heads, diagram }: Omit<Frames, 'top'> & { readonly diagram: Diagram },
+  {
+    places,
+    xs,
+    heads,
+    diagram,
+    bars,
+  }: Omit<Frames, 'top'> & { readonly diagram: Diagram; readonly bars: readonly Span[] },
 ): Row {
   const from = placeOf(places, message.from);
   const to = placeOf(places, message.to);
   const start = from === null ? null : (xs[from] ?? 0);
   const end = to === null ? null : (xs[to] ?? 0);
   const isSelf = from !== null && from === to;
-  const lines = wrapText(message.text, FONT, LABEL_WIDTH, LABEL_LINES);
   // A participant that this message creates has its head at the end of the arrow.
   const created = to === null || diagram.participants[to]?.createdBy !== index ? NO_HEAD : (heads[to] ?? NO_HEAD);
-  const y = Math.round(top + 5 + Math.max(Math.max(1, lines.length) * LINE, created.height / 2 - 4));
-  const below = isSelf ? SELF_HEIGHT + 8 : Math.max(8, created.height / 2 + 6);
-  const row = {
-    index,
-    message,
-    top,
-    y,
-    tipY: y,
-    bottom: y + below,
+  const ends = {
     // A found message starts left of its receiver, and a lost one ends right of its sender.
     from: start ?? (end ?? 0) - GATE_LENGTH,
     to: end === null ? (start ?? 0) + GATE_LENGTH : end - Math.sign(end - (start ?? 0)) * (created.width / 2),
     isSelf,
-    lines,
   };
-  // A label at the edge shifts inwards instead of widening the diagram.
-  const half = widest(lines) / 2;
-  const centre = isSelf ? row.from + 4 + half : (row.from + row.to) / 2;
-  const [left, right] = [Math.min(0, row.from) - LABEL_OVERHANG, Math.max(xs.at(-1) ?? 0, row.to) + LABEL_OVERHANG];
-  return { ...row, labelX: Math.max(left + half, Math.min(centre, right - half)) };
+  const label = placeLabel(message.text, ends, xs, bars);
+  const y = Math.round(top + 5 + Math.max(Math.max(1, label.lines.length) * LINE, created.height / 2 - 4));
+  const below = isSelf ? SELF_HEIGHT + 8 : Math.max(8, created.height / 2 + 6);
+  return { index, message, top, y, tipY: y, bottom: y + below, ...ends, ...label };
 }
+
+type Ends = Pick<Row, 'from' | 'to' | 'isSelf'>;
+type Label = Pick<Row, 'lines' | 'labelX'>;
+
+/** A label that would cross a bar moves or wraps into the space beside it, unless that would split or drop a word. */
+function placeLabel(text: string, ends: Ends, xs: readonly number[], bars: readonly Span[]): Label {
+  const { from, to, isSelf } = ends;
+  // A label at the edge shifts inwards instead of widening the diagram.
+  const bounds = { left: Math.min(0, from) - LABEL_OVERHANG, right: Math.max(...xs, to) + LABEL_OVERHANG };
+  const centred = labelWithin(bounds, wrapText(text, FONT, LABEL_WIDTH, LABEL_LINES), ends);
+  if (bars.every((bar) => overlap(bar, labelSpan(centred)) <= 0)) return centred;
+  const arrow = { left: Math.min(from, to), right: isSelf ? from + SELF_WIDTH : Math.max(from, to) };
+  const gap = widestGap(bars, arrow, isSelf ? { ...bounds, right: Math.max(bounds.right, from + NOTE_WIDTH) } : bounds);
+  if (gap === undefined) return centred;
+  const lines = wrapText(text, FONT, Math.min(LABEL_WIDTH, gap.right - gap.left), LABEL_LINES);
+  return lines.join(' ') === centred.lines.join(' ') ? labelWithin(gap, lines, ends) : centred;
+}
+
+function labelWithin({ left, right }: Span, lines: readonly string[], { from, to, isSelf }: Ends): Label {
+  const half = widest(lines) / 2;
+  const centre = isSelf ? from + 4 + half : (from + to) / 2;
+  return { lines, labelX: Math.max(left + half, Math.min(centre, right - half)) };
+}
+
+/** The horizontal extent of a label. */
+export const labelSpan = ({ lines, labelX }: Label): Span => ({
+  left: labelX - widest(lines) / 2,
+  right: labelX + widest(lines) / 2,
+});
+
+/** The space that the bars of each lifeline need, with a pixel on each side. */
+const barSpans = (depths: ReadonlyMap<string, number>, { places, xs }: Pick<Frames, 'places' | 'xs'>): Span[] =>
+  [...depths].flatMap(([participant, depth]) => {
+    const x = xs[places.get(participant) ?? -1];
+    const half = BAR_WIDTH / 2 + 1;
+    return x === undefined ? [] : { left: x - half, right: x + half + (depth - 1) * BAR_SHIFT };
+  });
 
 function finishFrame(frame: OpenFrame, xs: readonly number[], bottom: number): Frame {
   const isEmpty = frame.left > frame.right;
@@ -408,7 +449,7 @@ function placeBars(diagram: Diagram, at: Omit<Frames, 'heads'> & Pick<Placed, 'r
     const start = starts?.pop();
     const x = at.xs[at.places.get(participant) ?? -1];
     if (starts === undefined || start === undefined || x === undefined) return;
-    bars.push({ x: x - BAR_WIDTH / 2 + starts.length * 4, y: start, height: Math.max(8, end - start) });
+    bars.push({ x: x - BAR_WIDTH / 2 + starts.length * BAR_SHIFT, y: start, height: Math.max(8, end - start) });
   };
   for (const { participant, on, before } of diagram.activations) {
     if (!on) close(participant, yOf(before));
@@ -437,7 +478,7 @@ function touchBars(row: Row, bars: readonly Bar[]): Row {
 /** Whether a bar, which nesting moves to the right, belongs to the lifeline at x. */
 const isOn = (bar: Bar, x: number): boolean => {
   const shift = bar.x + BAR_WIDTH / 2 - x;
-  return shift >= 0 && shift % 4 === 0;
+  return shift >= 0 && shift % BAR_SHIFT === 0;
 };
 
 function extent(

@@ -1,7 +1,6 @@
 import type { Diagram, Head } from '../../core/diagram/index.ts';
 import { html, NOTHING, type Markup } from '../markup.ts';
 import {
-  BAR_WIDTH,
   FIGURE_HEIGHT,
   HEAD_LINE,
   hasTab,
@@ -10,7 +9,6 @@ import {
   SELF_HEIGHT,
   SELF_WIDTH,
   TAB_HEIGHT,
-  type Bar,
   type Column,
   type Frame,
   type NoteBox,
@@ -18,6 +16,7 @@ import {
 } from './sequence-layout.ts';
 import { ARROW_GLYPH } from '../summary.ts';
 import type { UncheckedAt } from '../unchecked-texts.ts';
+import { drawBars } from './bars.ts';
 import { greyArguments } from './grey-arguments.ts';
 import { textWidth } from './text-width.ts';
 
@@ -73,7 +72,7 @@ export function drawSequence(styled: StyledDiagram): Markup {
   const frames = layout.frames.map((frame) => drawFrame(frame, isUnseen, uncheckedAt));
   const body = [
     columns.map(drawLifeline),
-    layout.bars.map(drawBar),
+    drawBars(layout),
     frames.map(({ tab }) => tab),
     columns.filter(({ headTop }) => headTop >= headsBottom).map(drawHead),
     layout.notes.map((note) => drawNote(note, uncheckedAt)),
@@ -102,9 +101,6 @@ export const drawLifeline = ({ x, headTop, headHeight, bottom, destroyed }: Colu
       x2="${x}"
       y2="${bottom}"
     />${destroyed ? html`<path class="destroyed" d="M${x - 9} ${bottom - 9}L${x + 9} ${bottom + 9}M${x + 9} ${bottom - 9}L${x - 9} ${bottom + 9}" />` : NOTHING}`;
-
-export const drawBar = ({ x, y, height }: Bar): Markup =>
-  html`<rect class="bar" x="${x}" y="${y}" width="${BAR_WIDTH}" height="${height}" rx="2" />`;
 
 export function drawHead(column: Column): Markup {
   const { x, kind, headTop: top, headHeight: height, headWidth: width } = column;
