@@ -1,6 +1,7 @@
 import { groupsOf } from '../core/base/collections/index.ts';
 import { counted, ellipsized } from '../core/base/text/index.ts';
 import type { ArrowVerdict, Excerpt, InstanceVerdict, Outcome, SpecVerdict, Violation } from '../core/verdict/index.ts';
+import { failingScenarioText } from './scenario-totals.ts';
 import {
   arrowName,
   instanceNoun,
@@ -60,8 +61,10 @@ function lacksEarlierArrow(spec: SpecVerdict, instances: Cause['instances']): bo
   );
 }
 
-/** `4 of 20 requests`. Messages that belong to no instance have no share. */
+/** `4 of 20 requests`, or the scenario of a grid. Messages that belong to no instance have no share. */
 export function causeShare(spec: SpecVerdict, { outcome, instances }: Cause): string {
+  const scenario = failingScenarioText(spec);
+  if (scenario !== undefined) return scenario;
   if (strayName(instances[0]) !== undefined) return 'in the trace';
   const total = instanceTotal(spec) - spec.instances.filter((one) => strayName(one) !== undefined).length;
   const bound = (spec.omitted?.[outcome] ?? 0) > 0 ? 'at least ' : '';

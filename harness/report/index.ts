@@ -34,3 +34,4 @@ export { isLargeRun } from './large-run.ts';
 export { REVIEW_SOURCES, reviewDocument } from './review/document.ts';
 export { reviewParts } from './review/parts.ts';
 export type * from './review/types.ts';
+export { withScenarioCounts } from './scenario-totals.ts';

@@ -22,6 +22,7 @@ import type { CodeSite } from '../core/trace/index.ts';
 import { callStatusWord, callCountText, reasonBeyondStatus } from './call-statuses.ts';
 import { LINE_BREAK } from './sequence/text-width.ts';
 import { usedDifferences, usesDifference } from './differences.ts';
+import { hasScenarios, scenariosText } from './scenario-totals.ts';
 import type { ReportInput } from './types.ts';
 import { listedAttributes } from './exchange-attributes.ts';
 
@@ -199,6 +200,10 @@ export function instancesLine(spec: SpecVerdict, noun = spec.isOfCalls === true 
   if (spec.outcome === 'violates' && present.join() === 'conforms') return total;
   return `${total} (${present.map((outcome) => `${counts[outcome]} ${OUTCOME_VERB[outcome]}`).join(', ')})`;
 }
+
+/** What a diagram was checked against: the scenarios of its grid, or else its instances. */
+export const totalsLine = (spec: SpecVerdict, noun?: string): string =>
+  spec.scenarios === undefined ? instancesLine(spec, noun) : scenariosText([spec]);
 
 /** The arrows that were compared with the trace, whether or not they hold. */
 export function checkedArrowCount(spec: SpecVerdict): number {
@@ -427,7 +432,8 @@ export function runSentence(run: RunVerdict): string {
     const checked = { [IN_PART.word]: checkedCount(...run.specs), conforms: fullCount(run) }[word] ?? '';
     return count === 0 ? [] : [counted(count, word, PLURALS[word] ?? word) + checked];
   });
-  return `${counted(run.specs.length, 'diagram')}: ${parts.join(', ')}`;
+  const scenarios = hasScenarios(run.specs) ? `; ${scenariosText(run.specs)}` : '';
+  return `${counted(run.specs.length, 'diagram')}: ${parts.join(', ')}${scenarios}`;
 }
 
 const PLURALS: Readonly<Record<string, string>> = {

@@ -313,6 +313,8 @@ export interface SpecVerdict {
   };
   /** Traffic between drawn participants that matched no arrow, most frequent first, at most 20 rows. */
   readonly unmatched: readonly UnmatchedTraffic[];
+  /** For a grid: the number of scenarios with each result. `instances` lists the runs of only one of them. */
+  readonly scenarios?: { readonly holds: number; readonly fails: number; readonly notReached: number };
   /** The events behind `unmatched`, in order. Collected with the timelines, and left out of JSON. */
   readonly unmatchedEvents?: readonly QuotedEvent[] | undefined;
   /** The writes among that traffic, if there are any: most frequent first, at most 100 rows. */

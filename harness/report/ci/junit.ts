@@ -12,7 +12,7 @@ import {
   coverageGate,
   instanceCounts,
   instanceName,
-  instancesLine,
+  totalsLine,
   OUTCOME_MEANING,
   siteText,
   specHead,
@@ -129,9 +129,14 @@ const suiteLines = ({ name, cases, spec }: Suite, { origin }: ReportInput): read
 
 type Property = readonly [name: string, value: string];
 
-/** The number of instances with each outcome. */
-const countProperties = (spec: SpecVerdict): readonly Property[] =>
-  Object.entries(instanceCounts([spec])).map(([outcome, count]) => [`instances.${outcome}`, String(count)]);
+/** The number of instances with each outcome, and of scenarios with each result. */
+const countProperties = (spec: SpecVerdict): readonly Property[] => [
+  ...prefixed('instances', instanceCounts([spec])),
+  ...prefixed('scenarios', spec.scenarios ?? {}),
+];
+
+const prefixed = (prefix: string, counts: Readonly<Record<string, number>>): readonly Property[] =>
+  Object.entries(counts).map(([name, count]) => [`${prefix}.${name}`, String(count)]);
 
 function propertyLines(properties: readonly Property[]): readonly string[] {
   const lines = properties.map(([name, value]) => `      <property name="${name}" value="${xml(value)}"/>`);
@@ -147,7 +152,7 @@ function caseOf(spec: SpecVerdict, isOfScenario: boolean): Case {
   const message = shortened(main === undefined ? (spec.reason ?? OUTCOME_MEANING[outcome]) : causeLine(spec, main));
   // GitLab shows only the body, so it repeats the message.
   const body = [
-    `${main === undefined ? `${message}\n` : ''}${spec.spec.file}: ${instancesLine(spec)}`,
+    `${main === undefined ? `${message}\n` : ''}${spec.spec.file}: ${totalsLine(spec)}`,
     ...causes.slice(0, CAUSES_MAX).map((cause) => causeText(spec, cause)),
     ...(causes.length > CAUSES_MAX ? [`and ${counted(causes.length - CAUSES_MAX, 'more cause')}`] : []),
   ].join('\n\n');

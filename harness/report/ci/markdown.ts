@@ -3,6 +3,7 @@ import { counted } from '../../core/base/text/index.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
 import { shortened } from '../long-text.ts';
 import { notCheckedLines } from '../scenario-causes.ts';
+import { hasScenarios, scenarioCounts } from '../scenario-totals.ts';
 import { coverageProviso, uncheckedLines } from '../call-statuses.ts';
 import { headlineShare, shareText } from '../checked-share.ts';
 import { instanceCounts, instanceTotal, resultLine, specHead, specNames } from '../summary.ts';
@@ -42,7 +43,8 @@ export function renderMarkdown(input: ReportInput): string {
 function sectionsOf(input: ReportInput): readonly Section[] {
   const { specs } = input.run;
   const names = specNames(specs);
-  const rows = specs.map((spec, index) => tableRow(spec, names[index] ?? ''));
+  const columns = hasScenarios(specs) ? SCENARIO_COLUMNS : INSTANCE_COLUMNS;
+  const rows = specs.map((spec, index) => tableRow(spec, names[index] ?? '', columns));
   const notes = [
     ...notCheckedLines(input.run).map((line) => `- ${code(line)}`),
     ...specs.flatMap((spec, index) => notesOf(spec).map((note) => `- ${code(names[index] ?? '')}: ${code(note)}`)),
@@ -54,7 +56,7 @@ function sectionsOf(input: ReportInput): readonly Section[] {
     list(findingsOf(input).map(findingItem)),
     blockList(pictures, PICTURES_MAX, 'failing diagram'),
     blockList(updates, ITEMS_MAX, 'proposed edit'),
-    { ...list(rows, `${TABLE_HEAD.join('\n')}\n`), entriesMax: ROWS_MAX },
+    { ...list(rows, tableHead(columns)), entriesMax: ROWS_MAX },
     list(writes, `#### Undrawn writes\n\nTo resolve these, ${UNDRAWN_WRITES_HINT}.\n\n`),
     list(notes, '#### Notes\n\n'),
   ];
@@ -95,15 +97,40 @@ function notesOf(spec: SpecVerdict): readonly string[] {
   return [...unchecked.filter((line) => !isRepeated(line)), ...spec.remarks, ...uncheckedTextLine(spec)];
 }
 
-const TABLE_HEAD = [
-  '| Diagram | Result | Checked | Instances | Conform | Violate | Incomplete | Inconclusive | Coverage |',
-  '| --- | --- | --: | --: | --: | --: | --: | --: | --: |',
-];
+/** The columns of the table that count what a diagram was checked against. */
+interface CountColumns {
+  readonly headings: readonly string[];
+  readonly cellsOf: (spec: SpecVerdict) => readonly (number | string)[];
+}
 
-function tableRow(spec: SpecVerdict, name: string): string {
+const INSTANCE_COLUMNS: CountColumns = {
+  headings: ['Instances', 'Conform', 'Violate', 'Incomplete', 'Inconclusive'],
+  cellsOf(spec) {
+    const counts = instanceCounts([spec]);
+    // A failure may belong to no single instance, as a wrong number of pods does.
+    const failures = (['violates', 'incomplete', 'inconclusive'] as const).map((outcome) =>
+      outcome === spec.outcome && counts[outcome] === 0 ? 'whole trace' : counts[outcome],
+    );
+    return [instanceTotal(spec), counts.conforms, ...failures];
+  },
+};
+
+const SCENARIO_COLUMNS: CountColumns = {
+  headings: ['Scenarios', 'Fail', 'Hold', 'Not reached'],
+  cellsOf(spec) {
+    const { total, fails, holds, notReached } = scenarioCounts([spec]);
+    return [total, fails, holds, notReached];
+  },
+};
+
+function tableHead({ headings }: CountColumns): string {
+  const numeric = ['Checked', ...headings, 'Coverage'];
+  return `| Diagram | Result | ${numeric.join(' | ')} |\n| --- | --- |${' --: |'.repeat(numeric.length)}\n`;
+}
+
+function tableRow(spec: SpecVerdict, name: string, { cellsOf }: CountColumns): string {
   const { glyph, word } = specHead(spec);
-  const { conforms, violates, incomplete, inconclusive } = instanceCounts([spec]);
-  const counts = [instanceTotal(spec), conforms, violates, incomplete, inconclusive].join(' | ');
+  const counts = cellsOf(spec).join(' | ');
   // Parsers disagree about a backslash before an escaped pipe, so a space separates them.
   const cell = code(name).replaceAll('\\|', '\\ |').replaceAll('|', '\\|');
   return `| ${cell} | ${glyph} ${word} | ${shareText(headlineShare(spec))} | ${counts} | ${spec.coverage.percent}%${coverageProviso(spec)} |`;

@@ -4,13 +4,13 @@ import { movesOf, type Move } from '../alignment-words.ts';
 import { shortened } from '../long-text.ts';
 import type { Mark } from '../sequence/sequence-svg.ts';
 import { RECORDED_TEXT, recordedLabel, violationWords } from '../summary.ts';
+import { UNMATCHED } from './folded-steps.ts';
 import type { Fact, Step } from './model.ts';
 import type { SpecView } from './spec-view.ts';
 
 type DrawnSpec = Pick<SpecView, 'spec' | 'diagram' | 'messages'>;
 
 const ATTRIBUTES_MAX = 64;
-const UNMATCHED: Mark = { tone: 'info', text: 'unmatched' };
 
 const EDIT_WORDS: Readonly<Record<Move['kind'], string>> = {
   missing: 'missing',

@@ -8,9 +8,11 @@ import { shareText, shareTotals, type CheckedShare } from '../checked-share.ts';
 import { usedDifferences } from '../differences.ts';
 import { html, NOTHING, type Markup } from '../markup.ts';
 import { hiddenText } from '../scenario-pass.ts';
-import { instancesLine, instanceTotal, meaningOf, OUTCOME_MEANING, specHead } from '../summary.ts';
+import { hasScenarios, scenariosText } from '../scenario-totals.ts';
+import { instanceTotal, meaningOf, OUTCOME_MEANING, specHead, totalsLine } from '../summary.ts';
 import { hrefOf } from './address.ts';
 import { cell, chips, OUTCOME_TONES, outcomeText, row, tableSection } from './elements.ts';
+import { gridThumbnail } from './grid-thumbnail.ts';
 import type { SpecView } from './spec-view.ts';
 import { thumbnail } from './thumbnail.ts';
 
@@ -33,8 +35,10 @@ function totals(views: readonly SpecView[]): Markup {
     const count = group.reduce((sum, { spec }) => sum + instanceTotal(spec), 0);
     return count === 0 ? [] : counted(count, group[0].noun);
   });
+  const specs = views.map(({ spec }) => spec);
+  const played = hasScenarios(specs) ? scenariosText(specs) : runs.join(', ');
   const bars = shareTotals(views.map(({ share }) => share)).map(shareBar);
-  return html`<div class="totals"><b>All ${views.length} diagrams</b>${bars}<span>${runs.join(', ')}</span></div>`;
+  return html`<div class="totals"><b>All ${views.length} diagrams</b>${bars}<span>${played}</span></div>`;
 }
 
 function diagramTile(view: SpecView, position: number): Markup {
@@ -48,7 +52,7 @@ function diagramTile(view: SpecView, position: number): Markup {
       <a href="${hrefOf(address)}" data-spec="${id}">${name}</a>
       <span class="muted mono">${name === file ? '' : file}</span>
       ${outcomeText(tone, word, glyph)}${shareBar(share)}
-      <span>${instancesLine(spec, noun)}</span>
+      <span>${totalsLine(spec, noun)}</span>${gridThumbnail(view.grid)}
       <span class="cause">${ellipsized(firstCause(view), CAUSE_LENGTH_MAX)}</span>
     </div>
   </li>`;

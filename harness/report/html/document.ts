@@ -144,7 +144,7 @@ function surroundings({ input, views }: Content, { causes, index }: Layout): Rec
 function header(input: ReportInput): Markup {
   return html`<header class="top">
     ${originLine(input.origin)}${resultSeal(runHead(input))}
-    <p class="muted">${resultSentence(input)} · exit code <b>${reportExitCode(input)}</b></p>
+    <p>${resultSentence(input)} · exit code <b>${reportExitCode(input)}</b></p>
     <input
       id="search"
       class="scripted"

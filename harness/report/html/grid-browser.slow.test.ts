@@ -25,7 +25,13 @@ function report(): string {
   const bad = GOOD.with(19, 'Service3>Service4 renamed');
   const rows = [
     { replicas: '0', cells: [cell('no delays', 'not reached', ['X>Y idle'])] },
-    { replicas: '1', cells: [cell('no delays', 'holds', GOOD), cell('slow disk', 'fails', bad)] },
+    {
+      replicas: '1',
+      cells: [
+        cell('no delays', 'holds', [...Array<string>(5).fill('Service1>Service0 ping'), ...GOOD]),
+        cell('slow disk', 'fails', bad),
+      ],
+    },
     { replicas: '2', cells: [cell('slow disk', 'holds', [...GOOD, ...GOOD])] },
   ].map((row) => ({ ...row, operation: 'create' }));
   return rendered('html', { ...checked(ARROWS, bad), grids: [{ summary: 'fails for 1', notes: [], rows }] });
@@ -105,6 +111,25 @@ suite('a report with a grid (needs Chromium on PATH or in CHROMIUM_PATH)', () =>
       expect(y).toBeGreaterThan(0);
       expect(y + height).toBeLessThan((await page.locator('#inspector').boundingBox())!.y);
     }
+  });
+
+  test('unmatched events appear on request, and a row opens its own event without them', async () => {
+    await open(1280);
+    await square(1).click();
+    await page.getByText('Show 5 unmatched events').click();
+    expect(await textOf('actual')).toContain('ping');
+    await page.keyboard.press('Enter');
+    expect(await textOf('actual')).not.toContain('ping');
+    await page.locator('[data-slot=actual] .label').first().click();
+    expect(await page.locator('#inspector h2').textContent()).toContain('hop0');
+  });
+
+  test('on a phone, the diagrams fit the screen until they are enlarged', async () => {
+    const cutOff = `[...document.querySelectorAll('.pane, .causes, .lines > div')].filter((one) => one.scrollWidth > one.clientWidth).length`;
+    await open(390);
+    expect(await page.evaluate(cutOff)).toBe(0);
+    await page.getByLabel('Enlarge').check();
+    expect(await page.evaluate(cutOff)).toBe(2);
   });
 
   test('on a phone, every mark is within the width of the screen', async () => {

@@ -6,7 +6,7 @@ import { arrowName, placeName, siteText, unmatchedTraffic, violationWords } from
 import { actualSteps, unmatchedSteps } from './actual-steps.ts';
 import type { Detail, Fact } from './model.ts';
 import type { SpecView } from './spec-view.ts';
-import { UNMATCHED_DRAWN_MAX, unmatchedOf } from './unmatched-rows.ts';
+import { nearestTo, UNMATCHED_DRAWN_MAX, unmatchedOf } from './unmatched-rows.ts';
 import { violationSource } from './violation-source.ts';
 
 const LISTED_MAX = 10;
@@ -25,7 +25,7 @@ export function detailOf(
   const unmatched = unmatchedOf(view.spec, instance);
   const steps = actualSteps(view, instance, {
     hasAttributes: !isBrief,
-    unmatched: unmatched.slice(0, UNMATCHED_DRAWN_MAX),
+    unmatched: nearestTo(instance, unmatched),
   });
   const explanation = explain(view.spec, instance);
   const isPartial = rows.length > 0 && (instance.timeline === undefined || rows.length < instance.events);

@@ -5,12 +5,18 @@ import { html, NOTHING, type Markup } from '../markup.ts';
 import { drawSequence } from '../sequence/sequence-svg.ts';
 import { milliseconds, withoutBreaks } from '../summary.ts';
 import { capitalized, factList, outcomeText, section, table } from './elements.ts';
+import { foldedSteps } from './folded-steps.ts';
 import type { Detail, PageInstance, PageSpec, Step } from './model.ts';
 
 const NOWHERE = { line: 0, column: 0 };
 
 /** The events of an instance as a sequence diagram, on the same lifelines as the author's. */
-export function actualDiagram(spec: PageSpec, instance: PageInstance | undefined, detail: Detail | undefined): Markup {
+export function actualDiagram(
+  spec: PageSpec,
+  instance: PageInstance | undefined,
+  detail: Detail | undefined,
+  { isUnfolded = false } = {},
+): Markup {
   if (instance === undefined && detail === undefined)
     return html`<p class="empty">No ${spec.noun} of this diagram is listed.</p>`;
   if (detail === undefined || detail.steps.length === 0)
@@ -18,17 +24,29 @@ export function actualDiagram(spec: PageSpec, instance: PageInstance | undefined
       The report does not include the events of this ${spec.noun}. To see them, run "asdrawn check" with --html on a
       small trace that contains it.
     </p>`;
-  return drawSteps(spec, detail.steps);
+  const folded = foldedSteps(detail.steps);
+  if (folded.size === 0) return drawSteps(spec, detail.steps);
+  const action = `${isUnfolded ? 'Hide' : 'Show'} ${counted(folded.size, 'unmatched event')}`;
+  return html`${drawSteps(spec, detail.steps, isUnfolded ? new Set() : folded)}
+    <p class="fold">
+      <button class="link scripted" data-fold="">${action}</button>
+      <span class="static muted">The table below also has the unmatched events.</span>
+    </p>`;
 }
 
 /** Draws events on these lifelines, and adds those that are missing. */
-export function drawSteps(spec: Pick<PageSpec, 'participants'>, steps: readonly Step[]): Markup {
+export function drawSteps(
+  spec: Pick<PageSpec, 'participants'>,
+  all: readonly Step[],
+  folded: ReadonlySet<Step> = new Set(),
+): Markup {
+  const steps = all.filter((step) => !folded.has(step));
   const participants = new Map(spec.participants.flatMap((one) => lifelinesOf(one, steps)).map((one) => [one.id, one]));
   for (const id of steps.flatMap(({ from, to }) => [from, to]))
     if (id !== null && !participants.has(id)) participants.set(id, { id, label: id, kind: 'participant' });
   const diagram = diagramOfMessages('what actually happened', [...participants.values()], steps.map(messageOf));
-  const styles = steps.map((step, index) => ({
-    attributes: html`data-step="${index}"`,
+  const styles = steps.map((step) => ({
+    attributes: html`data-step="${all.indexOf(step)}"`,
     name: stepName(spec, step) + (step.mark === null ? '' : ` (${step.mark.text})`),
     status: step.source === null ? 'placeholder' : step.arrow === null ? 'unseen' : 'matched',
     gutter: timeText(step.startMs),

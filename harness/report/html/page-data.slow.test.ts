@@ -50,6 +50,22 @@ test('the page says how many unmatched events it leaves out, and JSON has none o
   expect(rendered('json', input)).not.toContain('unmatchedEvents');
 });
 
+const NOISE = Array<string>(50).fill('B>A ping');
+const firstPicture = (events: readonly string[]): string =>
+  /data-slot="actual"[^]*?<\/figure>/.exec(rendered('html', checked(ARROWS, events)))![0];
+
+test('a passing run opens on its own messages', () => {
+  const picture = firstPicture([...NOISE, ...GOOD]);
+  expect(picture).toMatch(/ship[^]*load[^]*done[^]*Show 40 unmatched events/);
+  expect(picture).not.toContain('ping');
+});
+
+test('a renamed message stays in view after much other traffic', () => {
+  const picture = firstPicture([...NOISE, ...GOOD.with(1, 'B>C stow')]);
+  expect(picture).toContain('stow');
+  expect(picture).not.toContain('ping');
+});
+
 test.each(['text', 'html', 'junit'])('the %s report gives the column of an event in a one-line array', (format) => {
   const events = ['A>B ship', 'C>A done', 'B>C load'];
   const column = traceText(events).indexOf('{"from":"C"') + 1;

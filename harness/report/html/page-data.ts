@@ -1,8 +1,9 @@
 import { counted } from '../../core/base/text/index.ts';
-import { IN_NO_RUN, type ArrowVerdict, type InstanceVerdict } from '../../core/verdict/index.ts';
+import { IN_NO_RUN, type InstanceVerdict } from '../../core/verdict/index.ts';
 import { shortened } from '../long-text.ts';
 import { ARROW_MEANING, arrowName, instanceName, latencyText } from '../summary.ts';
 import { withUniqueNames } from '../unique-names.ts';
+import type { ArrowTotal } from './arrow-totals.ts';
 import { detailOf, detailWithoutRun } from './instance-detail.ts';
 import type { Fact, PageData, PageInstance, PageSpec } from './model.ts';
 import { clip, NAME_LENGTH_MAX, Packer } from './packer.ts';
@@ -77,13 +78,13 @@ const pageSpecOf = (view: SpecView, runs: Pick<PageSpec, 'instances' | 'scenario
   file: view.spec.spec.file,
   outcome: view.spec.outcome,
   participants: (view.diagram?.participants ?? []).map(({ id, label, kind }) => ({ id, label: clip(label), kind })),
-  arrows: view.spec.arrows.map((arrow) => ({ name: clip(arrowName(arrow)), facts: arrowFacts(view, arrow) })),
+  arrows: view.arrows.map((arrow) => ({ name: clip(arrowName(arrow)), facts: arrowFacts(view, arrow) })),
   causes: view.causes.map(({ title }) => clip(title)),
   ...runs,
 });
 
-function arrowFacts({ noun, failuresByArrow }: SpecView, arrow: ArrowVerdict): readonly Fact[] {
-  const failures = arrow.status === 'violates' ? ` in ${counted(failuresByArrow[arrow.index] ?? 0, noun)}` : '';
+function arrowFacts({ noun }: SpecView, arrow: ArrowTotal): readonly Fact[] {
+  const failures = arrow.status === 'violates' ? ` in ${counted(arrow.failures, noun)}` : '';
   const result = ARROW_MEANING[arrow.status] + failures + (arrow.reason === undefined ? '' : `: ${clip(arrow.reason)}`);
   return [
     ['Location', `${arrow.file}:${arrow.line}`],

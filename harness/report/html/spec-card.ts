@@ -1,5 +1,4 @@
 import { counted } from '../../core/base/text/index.ts';
-import type { ArrowVerdict } from '../../core/verdict/index.ts';
 import { usesDifference } from '../differences.ts';
 import { shortened } from '../long-text.ts';
 import { coverageProviso } from '../call-statuses.ts';
@@ -19,8 +18,10 @@ import {
   meaningOf,
   OUTCOMES,
   specHead,
+  totalsLine,
 } from '../summary.ts';
 import { GREY_LEGEND, uncheckedAtOf } from '../unchecked-texts.ts';
+import type { ArrowTotal } from './arrow-totals.ts';
 import { changeSection } from './change-section.ts';
 import { capitalized, chips, outcomeText, section } from './elements.ts';
 import { actualDiagram, instanceDetails, INSTANCES_PER_PAGE, instanceTable, traceLink } from './instance-view.ts';
@@ -44,7 +45,10 @@ export function specCard(view: SpecView, page: PageSpec, { tables, traceUrl }: P
     <div class="compare with-lines">
       <div data-slot="source">${violationLines(detail?.source)}</div>
       <figure>
-        <figcaption><b>Diagram</b> <span class="muted mono">${spec.spec.file}</span></figcaption>
+        <figcaption>
+          <b>Diagram</b> <span class="muted mono">${spec.spec.file}</span
+          ><label class="enlarge end"><input type="checkbox" /> Enlarge</label>
+        </figcaption>
         <div class="pane" data-slot="expected" tabindex="0">${expectedDiagram(view, marks)}</div>
       </figure>
       <figure>
@@ -68,10 +72,10 @@ function cardHeader({ spec, diagram, name, noun, share, grid }: SpecView, link: 
   return html`<header>
     ${outcomeText(tone, word, glyph)}
     <h2 tabindex="-1">${diagram?.title ?? name}</h2>
-    <span class="muted">${[`${shareText(share)} checked`, instancesLine(spec, noun), notes].flat().join(' · ')}</span>
+    <span class="muted">${[`${shareText(share)} checked`, totalsLine(spec, noun), notes].flat().join(' · ')}</span>
     ${grid === undefined ? NOTHING : html`<button class="link scripted of-verdict" data-grid="">Go to the grid ↓</button>`}
     <span class="end" data-slot="link">${link}</span>
-    ${chips('outcome', noun, counts)}
+    ${grid === undefined ? chips('outcome', noun, counts) : NOTHING}
   </header>`;
 }
 
@@ -87,7 +91,7 @@ const picker = (name: string, noun: string): Markup =>
 function expectedDiagram(view: SpecView, marks: ReadonlyMap<number, Mark>): Markup {
   const { spec, diagram, messages } = view;
   if (diagram === null || spec.arrows.some(({ style }) => style === 'step')) return stepList(view, marks);
-  const arrows = new Map(spec.arrows.map((arrow) => [messages[arrow.index], arrow]));
+  const arrows = new Map(view.arrows.map((arrow) => [messages[arrow.index], arrow]));
   const styles = diagram.messages.map((message): RowStyle | undefined => {
     const arrow = arrows.get(message);
     return (
@@ -96,7 +100,7 @@ function expectedDiagram(view: SpecView, marks: ReadonlyMap<number, Mark>): Mark
         name: `${shortened(arrowName(arrow), 500)} (line ${arrow.line}): ${meaningOf(arrow)}`,
         status: arrowClass(arrow),
         gutter: `${message.at.file === undefined ? '' : '↪'}${arrow.line}`,
-        badge: badgeText(view, arrow),
+        badge: badgeText(arrow),
         mark: marks.get(arrow.index) ?? null,
       }
     );
@@ -110,17 +114,17 @@ function expectedDiagram(view: SpecView, marks: ReadonlyMap<number, Mark>): Mark
 }
 
 /** `✗ 4` for an arrow that 4 instances violate, `✓ 20` for one seen in 20 instances. */
-function badgeText({ failuresByArrow }: SpecView, arrow: ArrowVerdict): string {
-  const { index, status, instances } = arrow;
+function badgeText(arrow: ArrowTotal): string {
+  const { status, instances, failures } = arrow;
   if (arrow.mismatch !== undefined) return '?';
-  const count = status === 'violates' ? (failuresByArrow[index] ?? 0) : instances;
+  const count = status === 'violates' ? failures : instances;
   const isCounted = status === 'conforms' || status === 'violates' || status === 'unseen';
   return `${ARROW_GLYPH[status]}${isCounted ? ` ${count}` : ''}${usesDifference(arrow) ? ' ≠' : ''}`;
 }
 
 function stepList(view: SpecView, marks: ReadonlyMap<number, Mark>): Markup {
   const numbers = new Map(view.diagram?.steps.map(({ number, at }) => [at.line, number]));
-  const items = view.spec.arrows.map(
+  const items = view.arrows.map(
     (arrow) =>
       html`<li>
         <button
@@ -129,7 +133,7 @@ function stepList(view: SpecView, marks: ReadonlyMap<number, Mark>): Markup {
           data-mark="${marks.get(arrow.index)?.tone ?? ''}"
         >
           <span class="ordinal">${numbers.get(arrow.line) ?? arrow.index + 1}</span>
-          <span class="tone ${ARROW_TONES[arrow.status]}">${badgeText(view, arrow)}</span>
+          <span class="tone ${ARROW_TONES[arrow.status]}">${badgeText(arrow)}</span>
           <span>${arrowName(arrow)} <b class="mark">${marks.get(arrow.index)?.text ?? ''}</b></span>
         </button>
       </li>`,
@@ -139,8 +143,8 @@ function stepList(view: SpecView, marks: ReadonlyMap<number, Mark>): Markup {
   </ol>`;
 }
 
-function legend({ spec, noun }: SpecView): Markup {
-  const entries = [...new Set(spec.arrows.map(({ status }) => status))].map(
+function legend({ spec, arrows, noun, grid }: SpecView): Markup {
+  const entries = [...new Set(arrows.map(({ status }) => status))].map(
     (status) =>
       html`<li><span class="tone ${ARROW_TONES[status]}">${ARROW_GLYPH[status]}</span> ${ARROW_MEANING[status]}</li>`,
   );
@@ -148,17 +152,18 @@ function legend({ spec, noun }: SpecView): Markup {
   const grey = spec.uncheckedTexts === undefined ? NOTHING : html`<li class="prose">${GREY_LEGEND}</li>`;
   return html`<ul class="facts">
     ${entries}${errata}${grey}
-    <li>Beside each arrow: its source line and a count of ${noun}s</li>
+    <li>Beside each arrow: its source line and a count of ${noun}s${grid === undefined ? '' : ' in all scenarios'}</li>
     <li class="scripted end">Click an arrow for its events</li>
   </ul>`;
 }
 
-function instanceSection({ spec, noun }: SpecView, page: PageSpec): Markup {
+function instanceSection({ spec, noun, grid }: SpecView, page: PageSpec): Markup {
   if (page.instances.length === 0) return NOTHING;
   const hidden = page.instances.length - INSTANCES_PER_PAGE;
   const unlisted = instanceTotal(spec) - page.instances.length;
+  const scope = grid !== undefined && spec.outcome === 'violates' ? ' of the smallest failure' : '';
   const list = section(
-    { title: `${capitalized(noun)}s`, note: instancesLine(spec, noun), isOpen: spec.outcome !== 'conforms' },
+    { title: `${capitalized(noun)}s${scope}`, note: instancesLine(spec, noun), isOpen: spec.outcome !== 'conforms' },
     html`<div class="instances" data-slot="instances">
         ${instanceTable(page, page.instances.slice(0, INSTANCES_PER_PAGE))}
         ${hidden > 0 ? html`<p class="muted">Enable JavaScript to see ${counted(hidden, `more ${noun}`)}.</p>` : NOTHING}

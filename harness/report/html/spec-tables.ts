@@ -82,11 +82,11 @@ function uncheckedTextTable(spec: SpecVerdict): Markup {
 }
 
 /** The diagram as text, with the numbers that do not fit beside an arrow. */
-function arrowTable({ spec, diagram, noun }: SpecView): Markup {
+function arrowTable({ spec, arrows, diagram, noun }: SpecView): Markup {
   const latencies = spec.arrows.some(({ latencyMs }) => latencyMs !== undefined)
     ? (['p50', 'p95', 'max'] as const)
     : [];
-  const rows = spec.arrows.map((arrow) => {
+  const rows = arrows.map((arrow) => {
     const { events, instances, violations, latencyMs } = arrow;
     const times = latencies.map((name) => (latencyMs === undefined ? '' : milliseconds(latencyMs[name])));
     const numbers = [events, instances, violations, ...times].map((value) => cell(value, 'number'));

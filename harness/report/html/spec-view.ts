@@ -5,18 +5,11 @@ import { causesOf, type Cause } from '../causes.ts';
 import { checkedShare, type CheckedShare } from '../checked-share.ts';
 import { shortened } from '../long-text.ts';
 import { scenarioCauses } from '../scenario-causes.ts';
-import {
-  instanceCounts,
-  instanceNoun,
-  OUTCOMES,
-  reportExitCode,
-  shortSpecNames,
-  specHead,
-  specNames,
-} from '../summary.ts';
+import { instanceNoun, OUTCOMES, reportExitCode, shortSpecNames, specHead, specNames } from '../summary.ts';
 import { updatesOf } from '../proposed-update.ts';
 import type { ProposedUpdate, ReportInput, RunGrid, SourceReader } from '../types.ts';
 import { withUniqueNames } from '../unique-names.ts';
+import { arrowTotals, type ArrowTotal } from './arrow-totals.ts';
 
 const ADDRESS_LENGTH_MAX = 500;
 
@@ -41,8 +34,8 @@ export interface SpecView {
   readonly causes: readonly Cause[];
   /** For each arrow, its message in the diagram. */
   readonly messages: readonly (Message | undefined)[];
-  /** For each arrow, the number of instances that violate it. */
-  readonly failuresByArrow: readonly number[];
+  /** The verdict's arrows, with the numbers to show. */
+  readonly arrows: readonly ArrowTotal[];
 }
 
 /** One view per spec, failures first. */
@@ -71,7 +64,7 @@ export function specViewsOf(input: ReportInput): readonly SpecView[] {
       isOfScenario,
       causes: causesOf(spec, { isOfScenario }),
       messages: messagesOf(spec, diagrams[index]?.messages ?? []),
-      failuresByArrow: countFailures(spec),
+      arrows: arrowTotals(spec, input.grids?.[index]),
     }))
     .sort((a, b) => rank(a) - rank(b) || Number(b.spec === likeliest) - Number(a.spec === likeliest));
 }
@@ -107,21 +100,4 @@ export function messagesOf(
   const keyOf = ({ file = spec.file, line, column }: Place): string => `${file}:${line}:${column}`;
   const byLocation = new Map(messages.map((message) => [keyOf(message.at), message]));
   return arrows.map((arrow) => byLocation.get(keyOf(arrow)));
-}
-
-/** One instance can violate an arrow several times, and counts once. */
-function countFailures(spec: SpecVerdict): readonly number[] {
-  const { arrows, instances } = spec;
-  const counts = arrows.map(({ violations }) => violations);
-  for (const { violations } of instances) {
-    const seen = new Set<number>();
-    for (const { arrow } of violations) {
-      if (arrow === null) continue;
-      if (seen.has(arrow)) counts[arrow] = Math.max(1, (counts[arrow] ?? 0) - 1);
-      seen.add(arrow);
-    }
-  }
-  // Repeats within unlisted instances are unknown, so the result is then an upper bound.
-  const { violates } = instanceCounts([spec]);
-  return spec.omitted === undefined ? counts : counts.map((count) => Math.min(count, violates));
 }

@@ -69,8 +69,9 @@ figcaption { display: flex; align-items: center; gap: 10px; height: 38px; paddin
 figcaption .mono { overflow: hidden; text-overflow: ellipsis; }
 .picker { display: flex; flex: 1; align-items: center; gap: 6px; min-width: 0; font-size: 12px; }
 .picker select { flex: 1; width: 0; padding: 3px 4px; text-overflow: ellipsis; } .picker button { padding: 3px 10px; }
-.pane { overflow: auto; scrollbar-width: thin; scroll-padding-top: 70px; }
+.pane { overflow: auto; scrollbar-width: thin; scroll-padding-block: 70px 30px; }
 .js .pane { max-height: max(240px, 100vh - var(--pane-top, 200px) - 12px); }
+.fold { position: sticky; bottom: 0; left: 0; padding: 4px 16px; background: var(--card); color: var(--info); font-size: 12px; text-align: center; }
 .empty { padding: 60px 40px; color: var(--muted); text-align: center; }
 .facts { display: flex; flex-wrap: wrap; gap: 2px 18px; padding: 7px 16px; list-style: none; border-top: 1px solid var(--rule); background: var(--inset); color: var(--muted); font-size: 12px; }
 .pairs { display: grid; grid-template-columns: fit-content(45%) minmax(0, 1fr); gap: 4px 18px; padding: 12px 16px; border-top: 1px solid var(--rule); overflow-wrap: anywhere; }
@@ -136,6 +137,7 @@ const INDEX = `
 .thumbnail { width: 100%; height: 250px; padding: 6px; font-size: 12px; --tone: var(--line); --soft: var(--card); } .thumbnail .shaft { stroke-width: 2; }
 .thumbnail .violates { --tone: var(--bad); --soft: var(--bad-soft); } :is(.thumbnail, .sequence) .mismatch { --tone: var(--warn); --status: var(--warn); --soft: var(--warn-soft); }
 .thumbnail .violates .band, .mismatch .band { fill-opacity: 0.16; } .thumbnail :is(.violates, .mismatch) .shaft { stroke-width: 4; }
+.squares { max-width: 100%; max-height: 160px; margin: 4px 0; } .squares path { fill: var(--tone); } .squares .ok { opacity: 0.75; } .squares .bad { stroke: var(--tone); stroke-width: 2.4; }
 .share { white-space: nowrap; font-variant-numeric: tabular-nums; }
 .share span { display: inline-block; width: 72px; height: 8px; margin-right: 8px; border-radius: 4px; background: var(--rule); overflow: hidden; print-color-adjust: exact; }
 .share i { display: block; height: 100%; background: var(--info); }
@@ -184,7 +186,7 @@ text { fill: var(--text); text-anchor: middle; }
 .box { fill: var(--tint); stroke: var(--strong-rule); }
 .figure { fill: none; stroke: var(--text); stroke-width: 1.2; stroke-linecap: round; }
 .head { font-weight: 600; } .stereotype { fill: var(--muted); font-size: 10px; }
-.bar { fill: var(--card); stroke: var(--line); }
+.bar { fill: var(--card); stroke: var(--line); } .fade { fill: var(--card); fill-opacity: 0.85; }
 .frame { fill: none; stroke: var(--frame); } .tint { fill: var(--tint); }
 .tab { fill: var(--tint); stroke: var(--frame); }
 .separator { stroke: var(--frame); stroke-dasharray: 3 3; }
@@ -216,5 +218,17 @@ text.mark { text-anchor: start; fill: var(--tone); font-size: 10px; font-weight:
 .change .gutter, .added .label { fill: var(--tone); } .added .label { font-weight: 600; } .removed .label { text-decoration: line-through; stroke: none; }
 text.mark.right { text-anchor: end; }`;
 
+// A diagram fits the screen until the reader enlarges it. Its own minimum width is an inline style.
+const PHONE = `
+.enlarge { display: none; }
+@media screen and (max-width: 700px) {
+  body { padding: 0 8px; } .enlarge { display: block; padding: 8px 0; }
+  .card:not(:has(.enlarge :checked)) .sequence { min-width: 0 !important; }
+  .causes { max-height: none; } .causes .tone { white-space: normal; }
+  figcaption:has(.picker) { flex-wrap: wrap; gap: 4px 10px; height: auto; padding-block: 6px; } .picker { flex-basis: 100%; }
+  .lines .source, .lines .source span { width: auto; white-space: pre-wrap; overflow-wrap: anywhere; } .lines > div { max-height: none; }
+  .pairs { grid-template-columns: minmax(0, 1fr); gap: 0; } dd + dt { margin-top: 6px; }
+  .thumbnail { height: auto; max-height: 200px; } th, td { padding-inline: 8px; } }`;
+
 /** The style sheet of the HTML report. */
-export const STYLE = BASE + PAGE + LINES + INDEX + SCENARIO + GRID + SEQUENCE;
+export const STYLE = BASE + PAGE + LINES + INDEX + SCENARIO + GRID + SEQUENCE + PHONE;

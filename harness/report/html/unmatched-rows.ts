@@ -30,6 +30,17 @@ export function unmatchedOf(spec: SpecVerdict, run: InstanceVerdict): readonly Q
   });
 }
 
+/** As many events as a picture holds, in their order. The first ones would often show only how the system started. */
+export function nearestTo(run: InstanceVerdict, events: readonly QuotedEvent[]): readonly QuotedEvent[] {
+  const [period] = periodOf(run);
+  if (period === undefined) return [];
+  const distance = ({ seq }: QuotedEvent): number => Math.max(0, period.first - seq, seq - period.last);
+  const nearest = new Set(
+    events.toSorted((one, other) => distance(one) - distance(other)).slice(0, UNMATCHED_DRAWN_MAX),
+  );
+  return events.filter((event) => nearest.has(event));
+}
+
 const idOf = ({ source, line, seq }: QuotedEvent): string => `${seq} ${line} ${source}`;
 
 const isWithin = ({ first, last }: Period, { seq }: QuotedEvent): boolean => seq >= first && seq <= last;

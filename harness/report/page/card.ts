@@ -34,6 +34,7 @@ export class Card {
   readonly #data: PageData;
   /** The position in `matches` of the first listed instance; null if the lists are out of date. */
   #listStart: number | null = null;
+  #isUnfolded = false;
 
   constructor(spec: PageSpec, data: PageData) {
     this.spec = spec;
@@ -65,6 +66,13 @@ export class Card {
     square.closest('details')?.setAttribute('open', '');
     square.scrollIntoView({ block: 'center' });
     square.focus();
+  }
+
+  /** Shows or hides the unmatched events, in this run and in those that are selected later. */
+  toggleUnmatched(): void {
+    this.#isUnfolded = !this.#isUnfolded;
+    this.#draw(this.selected);
+    required('[data-fold]', HTMLElement, this.element).focus({ preventScroll: true });
   }
 
   filter(passes: Filter): void {
@@ -132,7 +140,7 @@ export class Card {
     const packed = instance?.detail ?? (this.scenario ?? this.spec).unmatched;
     this.detail = packed && unpackDetail(packed, this.#data.tables);
     fill(this.#slot('source'), violationLines(this.detail?.source));
-    fill(this.#slot('actual'), actualDiagram(this.spec, instance, this.detail));
+    fill(this.#slot('actual'), actualDiagram(this.spec, instance, this.detail, { isUnfolded: this.#isUnfolded }));
     fill(this.#slot('details'), instanceDetails(this.spec, this.detail));
     fill(this.#slot('link'), traceLink(this.#data.traceUrl, this.detail));
     const marks = new Map(this.detail?.marks);

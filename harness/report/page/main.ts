@@ -46,6 +46,9 @@ function connectCard(card: Card): void {
   onClick(element, 'data-move', (offset) => {
     page.move(card, Number(offset));
   });
+  onClick(element, 'data-fold', () => {
+    card.toggleUnmatched();
+  });
   const picker = element.querySelector('select');
   picker?.addEventListener('change', () => {
     page.select(card, card.matches[Number(picker.value)]);

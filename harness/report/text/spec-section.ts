@@ -17,11 +17,11 @@ import {
   countTexts,
   inDiagramOrder,
   instanceName,
-  instancesLine,
   notedArrows,
   OUTCOME_MEANING,
   placeName,
   specHead,
+  totalsLine,
   uncheckedRows,
   unseenChoices,
   waiverText,
@@ -130,7 +130,7 @@ export function headLine(spec: SpecVerdict, name: string, paint: Paint): string 
   const qualified = spec.outcome === 'conforms' && spec.reason !== undefined ? ` (${printable(spec.reason)})` : '';
   const { glyph, word, tone } = specHead(spec);
   const outcome = paint(tone, `${glyph} ${`${word}${checkedCount(spec)}${qualified}`.padEnd(12)}`);
-  return `${outcome} ${name}   ${instancesLine(spec)}   ${headCounts(spec)}`.trimEnd();
+  return `${outcome} ${name}   ${totalsLine(spec)}   ${headCounts(spec)}`.trimEnd();
 }
 
 /** An outcome may already have the count of calls. The counts of arrows include replies. */

@@ -1,0 +1,73 @@
+import { expect, test } from '@jest/globals';
+import { judgeRun, withFinding, type SpecVerdict } from '../core/verdict/index.ts';
+import { checked, rendered } from '../testing/plain-report.ts';
+import { withScenarioCounts } from './scenario-totals.ts';
+import type { ReportInput, RunResult } from './types.ts';
+
+const ARROWS = ['A-)B: ship', 'B-)C: load', 'C-)A: done'];
+const GOOD = ['A>B ship', 'B>C load', 'C>A done'];
+const PASS = checked(ARROWS, GOOD);
+const verdictOf = (events: readonly string[]): SpecVerdict => checked(ARROWS, events).run.specs[0]!;
+const good = verdictOf(GOOD);
+const noLoad = verdictOf(GOOD.toSpliced(1, 1));
+const noDone = verdictOf(GOOD.slice(0, 2));
+const wrongCount = withFinding(good, { kind: 'violation', text: 'too many pods' });
+const RESULTS: Record<string, RunResult> = { conforms: 'holds', violates: 'fails', vacuous: 'not reached' };
+
+/** Each diagram has the verdict of its first scenario. */
+function played(...diagrams: readonly SpecVerdict[][]): ReportInput {
+  const grids = diagrams.map((verdicts) => {
+    const cells = verdicts.map((verdict, at) => ({ schedule: `s${at}`, result: RESULTS[verdict.outcome]!, verdict }));
+    return { summary: '', notes: [], rows: [{ operation: 'create', replicas: '1', cells }] };
+  });
+  const run = judgeRun(diagrams.map(([first], at) => withScenarioCounts(first!, grids[at])));
+  return { ...PASS, run, grids, diagrams: diagrams.flatMap(() => PASS.diagrams) };
+}
+
+const MIXED = played([noLoad, noLoad, noDone, good, verdictOf(['X>Y idle'])], [good, good]);
+
+test.each(['text', 'html', 'markdown', 'github'])('the %s report has the totals of all grids', (format) => {
+  const report = rendered(format, MIXED);
+  expect(report).toContain('2 diagrams: 1 violates, 1 conforms; 7 scenarios: 3 fail, 3 hold, 1 not reached');
+  expect(report).toContain('smallest of 3 failures');
+  expect(report).not.toContain('1 of 1 instance');
+});
+
+test.each(['text', 'html', 'junit'])('the %s report heads a diagram with its scenarios', (format) => {
+  expect(rendered(format, MIXED)).toContain('5 scenarios: 3 fail, 1 holds, 1 not reached');
+});
+
+test('JSON and JUnit have the totals as data', () => {
+  expect(JSON.parse(rendered('json', MIXED))).toHaveProperty('specs.0.scenarios', {
+    fails: 3,
+    holds: 1,
+    notReached: 1,
+  });
+  expect(rendered('junit', MIXED)).toContain('<property name="scenarios.fails" value="3"/>');
+});
+
+test('every arrow counts all scenarios, also one that only another scenario violates', () => {
+  const badges = [...rendered('html', MIXED).matchAll(/>([✓✗] \d+)<\/text/g)].map(([, text]) => text);
+  expect(badges).toEqual(['✓ 4', '✗ 2', '✗ 1', '✓ 2', '✓ 2', '✓ 2']);
+});
+
+test('the index has a square for each scenario', () => {
+  const paths = [...rendered('html', MIXED).matchAll(/<path class="(ok|bad|quiet)" d="(.*?)"/g)];
+  expect(paths.map(([, tone, path]) => `${path!.match(/M/g)!.length} ${tone!}`)).toEqual([
+    '3 bad',
+    '1 ok',
+    '1 quiet',
+    '2 ok',
+  ]);
+});
+
+test('the summary counts a violation that belongs to no single run', () => {
+  expect(rendered('markdown', played([wrongCount, good, good]))).toContain(
+    'violates | 3 of 3 arrows | 3 | 1 | 2 | 0 |',
+  );
+  expect(rendered('markdown', { ...PASS, run: judgeRun([wrongCount]) })).toContain('| 1 | 1 | whole trace | 0 | 0 |');
+});
+
+test('a report without a grid counts no scenarios', () => {
+  expect(rendered('markdown', PASS)).not.toMatch(/scenario|whole trace/i);
+});
