@@ -1,7 +1,7 @@
 /** Turns the result of a grid into the input of the reports. `npm test` uses it too. */
 import { counted } from '../../../core/base/text/index.ts';
 import { judgeRun, type RunVerdict, type SpecVerdict } from '../../../core/verdict/index.ts';
-import type { ReportInput, RunGrid, ScenarioView } from '../../../report/index.ts';
+import { withScenarioCounts, type ReportInput, type RunGrid, type ScenarioView } from '../../../report/index.ts';
 import { judgementFlags } from '../../../cli/judgement-flags.ts';
 import { flagsText, shellWord } from '../../../cli/shell-word.ts';
 import type { LoadedSpec, LoadedSpecs, SpecOptions } from '../../../cli/specs.ts';
@@ -68,8 +68,9 @@ export async function gridReport(
     const notes = [...notPlayed, ...timing, ...(await failureLines(diagram, spec, context))];
     grids.push({ summary: diagram.summary, notes, rows: rowsOf(diagram, spec, context) });
   }
+  const withCounts = verdicts.map((verdict, at) => withScenarioCounts(verdict, grids[at]));
   return {
-    run: await withBroken(judgeRun(verdicts, undefined, options.minCoverage), result),
+    run: await withBroken(judgeRun(withCounts, undefined, options.minCoverage), result),
     grids,
     diagrams: loaded.specs.map(({ diagram }) => diagram),
     errors: loaded.diagnostics.filter(({ severity }) => severity === 'error'),
