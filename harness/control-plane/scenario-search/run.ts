@@ -94,8 +94,12 @@ export function explainRun(run: FuzzRun, contracts: readonly Contract[]): FuzzRu
 }
 
 /** Checks a copy of the contract, so that the choice among equally good explanations cannot depend on what the checker cached. */
-export const checkAfresh = (contract: Contract, trace: Trace, complete: boolean): SpecVerdict =>
-  check({ ...contract }, trace, { complete });
+export const checkAfresh = (
+  contract: Contract,
+  trace: Trace,
+  complete: boolean,
+  { timelines = false } = {},
+): SpecVerdict => check({ ...contract }, trace, { complete, timelines });
 
 /**
  * Orders the findings by time, because the first is the likely cause. A missing message and a wrong final state have no

@@ -54,6 +54,18 @@ test('the report of a pass draws the diagram, with the instances of all runs', a
   expect(readFileSync(page, 'utf8')).toMatch(/<svg[^]*>✓ 3<[^]*>first<\/tspan>/);
 });
 
+test('the report of a failure draws every message of the run, and the one that was renamed', async () => {
+  const labels = Array.from({ length: 23 }, (_, at) => `step${at}`);
+  const sent = labels.with(20, 'renamed');
+  const events = JSON.stringify(sent.map((message) => ({ from: 'A', to: 'B', message })));
+  const [diagram, module] = [join(folder, 'long.mmd'), join(folder, 'long.mjs')];
+  writeFileSync(diagram, ['sequenceDiagram', ...labels.map((label) => `A-)B: ${label}`)].join('\n'));
+  writeFileSync(module, `export default { name: 'long', scenarios: (fc) => fc.constant(1), play: () => ${events} };`);
+  expect((await cli('fuzz', diagram, '--system', module, '--out', folder)).code).toBe(1);
+  const [picture] = /data-slot="actual"[^]*?<\/figure>/.exec(readFileSync(join(folder, 'index.html'), 'utf8'))!;
+  expect(sent.filter((label) => !picture.includes(`>${label}<`))).toEqual([]);
+});
+
 test('workflow commands in a scenario stay text, and JSON keeps their value', async () => {
   const note = '##[error]x ##vso[task.complete]';
   const trace = `[{ seq: 1, from: 'A', to: 'B', kind: 'async', label: 'first' }]`;

@@ -258,7 +258,13 @@ async function writeFailure(context: Context, failure: FuzzFailure): Promise<Fai
     files,
     verdicts: failing.map(({ contract }) => checkAfresh(contract, trace, isComplete)),
   };
-  const input = { ...failureReport(summary), diagrams: failing.map(({ diagram }) => diagram), sources: loaded.sources };
+  // Only the page has every event of a run. The summary is also printed as JSON.
+  const verdicts = failing.map(({ contract }) => checkAfresh(contract, trace, isComplete, { timelines: true }));
+  const input = {
+    ...failureReport({ ...summary, verdicts }),
+    diagrams: failing.map(({ diagram }) => diagram),
+    sources: loaded.sources,
+  };
   const origin = await originOf(context);
   const page = failing.length > 0 ? render('html', { ...input, origin }) : failureHtml(maskData(summary), origin);
   await writeReport(io, files.report, page);
