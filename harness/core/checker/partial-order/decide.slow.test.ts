@@ -174,16 +174,6 @@ const withoutOverlap = (verdict: SpecVerdict): SpecVerdict => ({
   ),
 });
 
-/** If runs overlap, nothing says which of them is still open. */
-function withoutOpenRuns(verdict: SpecVerdict): SpecVerdict {
-  const keysOf = ({ key }: SpecVerdict['instances'][number]): string => JSON.stringify(key);
-  const overlapping = verdict.instances.filter(({ reason }) => reason?.startsWith('runs overlap')).map(keysOf);
-  const instances = verdict.instances.filter(
-    (one) => one.outcome !== 'incomplete' || !overlapping.includes(keysOf(one)),
-  );
-  return { ...verdict, instances };
-}
-
 /** Asserts that the verdict is the common outcome of all linearizations, or inconclusive if they differ. */
 function compare(contract: Contract, events: readonly SourcedEvent[], clocks: Clocks, counters: Counters): void {
   const orders = allOrders(events);
@@ -253,12 +243,8 @@ describe('the verdict on a partial order', () => {
             .map(({ sourced }) => sourced);
           const [here, there] = [read(onClocks), read(shuffled)];
           fc.pre(proveOrder(here).kind === 'order');
-          const one = outcomes(
-            withoutOpenRuns(check(contract, { events: here, begun, ended: complete }, NO_ALIGNMENT)),
-          );
-          const other = outcomes(
-            withoutOpenRuns(check(contract, { events: there, begun, ended: complete }, NO_ALIGNMENT)),
-          );
+          const one = outcomes(check(contract, { events: here, begun, ended: complete }, NO_ALIGNMENT));
+          const other = outcomes(check(contract, { events: there, begun, ended: complete }, NO_ALIGNMENT));
           expect([...other].sort()).toEqual([...one].sort());
           const idsOf = (trace: readonly SourcedEvent[]): string => trace.map(({ event }) => event.id).join();
           if (idsOf(here) !== idsOf(there)) counters.add('moved');

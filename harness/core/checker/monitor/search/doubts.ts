@@ -11,6 +11,8 @@ import type { Step } from './steps.ts';
 import { programOf } from './compile.ts';
 import { EARLIER_RUN_REASON, stepsOfEarlierRuns } from './earlier-runs.ts';
 import type { Found } from './search.ts';
+import { groupsOf } from '../../../base/collections/index.ts';
+import { unorderedNeighbours } from '../../automaton/letters.ts';
 
 /** The choices that one pass of the search has. */
 export interface Freedom extends Pick<Evidence, 'isLenient' | 'pairsFreely' | 'namesMayDiffer'> {
@@ -84,12 +86,17 @@ export const hasChoices = (context: InstanceContext, steps: readonly Step[]): bo
   OPEN_QUESTIONS.some(({ applies }) => applies(context, steps));
 
 /**
- * The doubt that remains if no reading fits. The search follows the order of the file. Under `strict`, overlapping runs
- * may fit another order that several clocks allow.
+ * The search follows the order of the file. Several runs may fit that order and not another that their
+ * clocks allow, or the reverse. Only the search for fan-outs knows those clocks.
  */
-export function remainingDoubt(context: InstanceContext, steps: readonly Step[]): Doubt | undefined {
-  const isOrderOpen = context.machine.contract.order === 'strict' && context.facts.order !== null;
-  return isOrderOpen && mayOverlap(context, steps) ? OVERLAPPING : undefined;
+export function doubtOfClocks(context: InstanceContext, steps: readonly Step[]): Doubt | undefined {
+  const { contract } = context.machine;
+  const { order } = context.facts;
+  if (order === null || hasFanOuts(contract) || !mayOverlap(context, steps)) return undefined;
+  const lifelines = groupsOf(steps, ({ candidates }) => contract.order === 'strict' || candidates[0]?.lifeline);
+  const isOpen = (own: readonly Step[]): boolean =>
+    unorderedNeighbours(order.proven, [...new Set(own.map(({ letter }) => letter))]) !== null;
+  return lifelines.some(isOpen) ? OVERLAPPING : undefined;
 }
 
 function mayOverlap({ machine, slice }: InstanceContext, steps: readonly Step[]): boolean {

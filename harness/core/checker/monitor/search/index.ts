@@ -17,7 +17,7 @@ import type { Step } from './steps.ts';
 import { verdictsOf } from './verdicts.ts';
 import { lacksDrawnEnd, mayMissFaults, reasonToDecline } from './declined.ts';
 import { draftOf, type Draft } from '../draft.ts';
-import { hasChoices } from './doubts.ts';
+import { doubtOfClocks, hasChoices } from './doubts.ts';
 import { hasLikeliestPairs } from './pairings.ts';
 import { replyChoicesOf } from './reply-choices.ts';
 import { FAIL, type Term } from '../../algebra/terms.ts';
@@ -56,7 +56,10 @@ export function searchInstance(context: InstanceContext, monitor: PlainMonitor):
     facts.order,
   );
   const groups = groupsOfTrace(contract);
-  const declined = doubtOfMembers(contract, groups, steps) ?? reasonToDecline(programOf(machine), steps);
+  const declined =
+    doubtOfMembers(contract, groups, steps) ??
+    reasonToDecline(programOf(machine), steps) ??
+    doubtOfClocks(context, steps);
   if (declined !== undefined) return { kind: 'declined', finding: declined, hasChoices: hasChoices(context, steps) };
   const found = placeSteps(context, steps, groups);
   if (beganEarlier(context, found, steps)) return { kind: 'undecided', finding: BEGUN_BEFORE };

@@ -6,7 +6,7 @@ import { sendOf } from '../../algebra/occurrence.ts';
 import { hasFullKey } from '../../slicing/slices.ts';
 import type { InstanceContext } from '../trace-facts.ts';
 import { programOf } from './compile.ts';
-import { certainFreedom, openQuestions, remainingDoubt, type Freedom } from './doubts.ts';
+import { certainFreedom, openQuestions, type Freedom } from './doubts.ts';
 import { describeFault } from './faults.ts';
 import type { Groups } from './groups.ts';
 import { maskOf, type Mask } from './orderings.ts';
@@ -72,7 +72,7 @@ function bestRuns(context: InstanceContext, steps: readonly Step[], search: (fre
     // A reading that leaves events out has few faults, but does not explain them.
     if (lenient.objectionCount < closest.objectionCount && freedom.ofEarlierRuns.size === 0) closest = lenient;
   }
-  const runs = placedRuns(closest, ({ isCertain }) => (isCertain ? remainingDoubt(context, steps) : limit));
+  const runs = placedRuns(closest, ({ isCertain }) => (isCertain ? undefined : limit));
   return runs.map((run) => ({ ...run, isLoose: closest !== strict }));
 }
 
