@@ -1,8 +1,9 @@
 /** Extracts one run from the trace of a target that keeps running and may have other users. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { hasErrors, type Diagnostic, type Read } from '../../../core/base/diagnostics/index.ts';
-import type { SourcedEvent, Trace, TraceEvent } from '../../../core/trace/index.ts';
+import type { SourcedEvent, Trace } from '../../../core/trace/index.ts';
 import { namespaceOf } from '../../scenario-runner/index.ts';
+import { isAudited, isMarker, mentions } from './markers.ts';
 
 /** A run's namespace, and the names in the requests that mark its start and end. */
 export interface RunScope {
@@ -73,16 +74,23 @@ function reportOnce({ onWait }: TraceWaitOptions, after: number): (message: stri
 }
 
 function timeout(trace: Trace, own: readonly SourcedEvent[], losses: readonly string[], waitMaxMs: number): Diagnostic {
-  const isUnlabelled = trace.events.length > 0 && trace.events.every((one) => namespaceOf(one) === undefined);
   return {
     code: 'KUB208',
     severity: own.length === 0 ? 'error' : 'warning',
     message: `the trace is incomplete after ${waitMaxMs / 1000} s: ${losses.join('; ')}`,
-    hint: `check that the trace comes from this target${isUnlabelled ? `; ${LABEL_IT}` : ', or raise --max-wait'}`,
+    hint: timeoutHint(trace),
     file: trace.events[0]?.source ?? '<trace>',
     line: 1,
     column: 1,
   };
+}
+
+function timeoutHint({ events }: Trace): string {
+  const check = 'check that the trace comes from this target';
+  if (events.some(isAudited))
+    return `${check}, with the audit policy in docs/kubernetes/checking.md, or raise --max-wait`;
+  const isUnlabelled = events.length > 0 && events.every((one) => namespaceOf(one) === undefined);
+  return isUnlabelled ? `${check}; ${LABEL_IT}` : `${check}, or raise --max-wait`;
 }
 
 /** The reason why no event is in the run's namespace, if the trace shows that waiting cannot help. */
@@ -141,9 +149,12 @@ function noEventIn({ namespace }: RunScope, events: readonly SourcedEvent[]): st
 }
 
 function whatIsPending(events: readonly SourcedEvent[], countBefore: number, scope: RunScope): string | undefined {
-  // A target that does not record reads has neither marker.
-  if (events.some(mentions(scope.startMarker)) && !events.some(mentions(scope.endMarker)))
-    return "the run's last request is not in it";
+  const hasStart = events.some(mentions(scope.startMarker));
+  // A target that does not record reads has no markers. A log that lags may have only those of an earlier run.
+  if (hasStart || events.some(isMarker)) {
+    if (!events.some(mentions(scope.endMarker))) return "the run's last request is not in it";
+    if (!hasStart) return "the run's first request is not in it";
+  }
   return events.length === countBefore ? undefined : 'events are still arriving';
 }
 
@@ -160,10 +171,3 @@ function selectRun(events: readonly SourcedEvent[], { namespace, startMarker }: 
     return isKept;
   });
 }
-
-const pathOf = ({ attributes, label }: TraceEvent): string => String(attributes?.['url.path'] ?? label);
-
-const mentions =
-  (name: string) =>
-  ({ event }: SourcedEvent): boolean =>
-    pathOf(event).includes(name);

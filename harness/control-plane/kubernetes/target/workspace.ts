@@ -2,12 +2,15 @@ import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { listAt, PROBE_NAMESPACE, textAt } from '../../../sources/kubernetes/audit/index.ts';
 import { type Connection, fetchFrom } from './connection.ts';
+import { markerName } from './markers.ts';
 import { messageOf } from './target-error.ts';
 
 const NAMESPACES = '/api/v1/namespaces';
 const REQUEST_MS = 10_000;
 const WAIT_MS = 10_000;
 const POLL_MS = 100;
+/** How long a creation may still take after its caller has given up. */
+const GRACE_MS = 1000;
 
 const NOT_IMPLEMENTED = [404, 405, 501];
 
@@ -29,6 +32,7 @@ export class Workspace {
   readonly #runId = randomBytes(5).toString('hex');
   /** UIDs by path, in order of creation. */
   readonly #created = new Map<string, string | undefined>();
+  readonly #creations: Promise<Response>[] = [];
 
   constructor(connection: Connection, existingNamespace: string | undefined) {
     this.#connection = connection;
@@ -86,8 +90,16 @@ export class Workspace {
 
   /** Sends a request, and notes the object if the request creates one. */
   async fetch(url: string, init: RequestInit): Promise<Response> {
+    if (init.method !== 'POST' || url.endsWith('/binding')) return fetchFrom(this.#connection, url, init);
+    // The server may create the object although the caller has given up, and only the reply has its UID.
+    const creation = this.#create(url, { ...init, signal: afterGracePeriod(init.signal) });
+    this.#creations.push(creation);
+    return creation;
+  }
+
+  async #create(url: string, init: RequestInit): Promise<Response> {
     const response = await fetchFrom(this.#connection, url, init);
-    if (init.method !== 'POST' || !response.ok || url.endsWith('/binding')) return response;
+    if (!response.ok) return response;
     const name = textAt(parseJson(init.body), 'metadata', 'name');
     const uid = textAt(parseJson(await response.clone().text()), 'metadata', 'uid');
     if (name !== undefined) this.#created.set(`${url.slice(this.#connection.server.length)}/${name}`, uid);
@@ -102,13 +114,14 @@ export class Workspace {
 
   /** Reads a pod that does not exist, and returns its name. The request marks this moment in the trace. */
   async mark(moment: 'start' | 'end'): Promise<string> {
-    const name = `asdrawn-${moment}-${this.#runId}`;
+    const name = markerName(moment, this.#runId);
     await this.#send('GET', `${NAMESPACES}/${this.namespace}/pods/${name}`);
     return name;
   }
 
   /** Deletes what the run created, newest first. Throws an error that lists anything left behind. */
   async close(): Promise<void> {
+    await Promise.allSettled(this.#creations.splice(0));
     const created = [...this.#created].reverse();
     this.#created.clear();
     const failures: string[] = [];
@@ -152,6 +165,15 @@ export class Workspace {
     });
     return { request: `${method} ${url}`, status: response.status, body: parseJson(await response.text()) };
   }
+}
+
+function afterGracePeriod(signal: RequestInit['signal']): AbortSignal {
+  const later = new AbortController();
+  const abort = (): void => {
+    later.abort(signal?.reason);
+  };
+  signal?.addEventListener('abort', () => setTimeout(abort, GRACE_MS).unref());
+  return later.signal;
 }
 
 /** Polls a condition. It gives up silently, because the request that needed the condition will report the problem. */
