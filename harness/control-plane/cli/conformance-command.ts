@@ -32,6 +32,7 @@ import { EXIT_AUTHOR_ERROR, type Io } from '../../cli/io.ts';
 import { heldInvariants, scenarioView, withInvariants } from './scenario-view.ts';
 import { flagsText, shellWord } from '../../cli/shell-word.ts';
 import { loadSpecs, type LoadedSpecs } from '../../cli/specs.ts';
+import { auditBindingHints } from './target/audit-hint.ts';
 import { endpointHints } from './target/hints.ts';
 import { targetFiles, targetFlags } from './target/options.ts';
 import { judgementFlags } from '../../cli/judgement-flags.ts';
@@ -213,14 +214,12 @@ function subjectOf({ system, loaded, all, options }: Context): string {
 }
 
 function hintsFor({ io, loaded, options }: Context, played: Run['played'], { specs }: RunVerdict): readonly string[] {
-  const isAuditLog = played.trace.events[0]?.event.attributes?.['k8s.audit.id'] !== undefined;
-  const lacksBindings = isAuditLog && (options.bindings ?? options.binding) === undefined;
   // A reply that was a refusal is not missing from the trace.
   const isRefusal = played.broken.some(({ invariant }) => invariant === 'failures-respected');
   const contracts = loaded.specs.map(({ contract }) => contract).filter((_, at) => specs[at]?.outcome !== 'conforms');
   const mayLackEvents = options.endpoint !== undefined && !isRefusal && contracts.length > 0;
   return [
-    ...(lacksBindings ? ['the trace is an audit log; for the Kubernetes diagrams, add --bindings audit'] : []),
+    ...auditBindingHints(played.trace, options),
     ...(mayLackEvents ? maskData(endpointHints(io.command, contracts, played, options.level)) : []),
   ];
 }

@@ -10,7 +10,7 @@ import { GENERAL_ID, Player } from './player.ts';
 import { simulatedStage } from './simulated-stage.ts';
 import { bySize } from './smallest.ts';
 import { squareOf } from './squares.ts';
-import type { Cell, GridServer, Stage, StageReport } from './types.ts';
+import type { Cell, GridCluster, GridServer, Stage, StageReport } from './types.ts';
 import { UnreliableTrace } from './unreliable-trace.ts';
 import type { ServerOptions } from './url/options.ts';
 
@@ -49,6 +49,11 @@ export interface GridResult extends StageReport {
   readonly stoppedBy?: Error | undefined;
 }
 
+/** The command can also play on a cluster. */
+export interface StageOptions extends Omit<GridOptions, 'system'> {
+  readonly system: GridOptions['system'] | GridCluster;
+}
+
 /** Longer than a pod takes to start, so that everything which does not wait for the slow route overtakes it. */
 const SLOW_MS = { simulated: 200, real: 150 };
 
@@ -63,7 +68,7 @@ export async function playGrid(options: GridOptions): Promise<GridResult> {
 }
 
 /** Like `playGrid`, but returns the results so far if the system fails or the signal fires. */
-export async function playUntilStopped(options: GridOptions): Promise<GridResult> {
+export async function playUntilStopped(options: StageOptions): Promise<GridResult> {
   const stage = await openStage(options);
   try {
     return { ...(await playOn(stage, options)), ...(await stage.close()) };
@@ -74,15 +79,18 @@ export async function playUntilStopped(options: GridOptions): Promise<GridResult
   }
 }
 
-async function openStage(options: GridOptions): Promise<Stage> {
+async function openStage(options: StageOptions): Promise<Stage> {
   const { system, signal, level, waitTimeoutMs } = options;
-  if ('start' in system && system.simulated === true)
-    return simulatedStage(system, { level, awaitTimeoutMs: waitTimeoutMs, ...(signal && { signal }) });
+  const playOptions = { level, awaitTimeoutMs: waitTimeoutMs, ...(signal && { signal }) };
+  if ('start' in system && system.simulated === true) return simulatedStage(system, playOptions);
   const { connect, startAndConnect } = await import('./url/connect.ts');
-  return 'start' in system ? startAndConnect(system, options) : connect(system, options);
+  if ('start' in system) return startAndConnect(system, options);
+  if ('target' in system) return connect(system, options);
+  const { clusterStage } = await import('./cluster-stage.ts');
+  return clusterStage(system.cluster, playOptions);
 }
 
-async function playOn(stage: Stage, options: GridOptions): Promise<Omit<GridResult, keyof StageReport>> {
+async function playOn(stage: Stage, options: StageOptions): Promise<Omit<GridResult, keyof StageReport>> {
   const { seed = 1, level, signal, onProgress } = options;
   let phase = 'replay';
   const player = new Player(stage, { level, signal, onPlayed: () => onProgress?.(phase) });
@@ -108,7 +116,7 @@ function asUnfinished(diagram: DiagramGrid, stoppedBy: Error): DiagramGrid {
 
 async function fill(
   player: Player,
-  options: GridOptions & { readonly seed: number },
+  options: StageOptions & { readonly seed: number },
   onPhase: (phase: string) => void,
 ): Promise<readonly Filled[]> {
   const { contracts, replay, seed, randomSchedules = 3, generated = 3 } = options;
@@ -137,7 +145,7 @@ async function replayOne(contracts: readonly Contract[], player: Player, id: str
 async function withGeneral(
   filled: Filled,
   player: Player,
-  { general, replay = GENERAL_ID }: GridOptions,
+  { general, replay = GENERAL_ID }: StageOptions,
 ): Promise<Filled> {
   if (general === undefined || !player.stage.isSimulated || replay !== GENERAL_ID) return filled;
   const cell = await player.generalCell(filled.contract, general);

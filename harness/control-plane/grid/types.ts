@@ -1,6 +1,6 @@
 import type { Contract } from '../../core/contract/index.ts';
 import type { Finding, SpecVerdict } from '../../core/verdict/index.ts';
-import type { Played, Scenario } from '../scenario-runner/index.ts';
+import type { Played, Scenario, SystemUnderTest } from '../scenario-runner/index.ts';
 import type { Operation, Size } from '../../sources/kubernetes/situations/index.ts';
 import type { Schedule } from './schedules.ts';
 
@@ -11,6 +11,11 @@ export const CLEAN_UP_MS = 10_000;
 export interface GridServer {
   readonly target: string;
   readonly endpoint: string;
+}
+
+/** A running cluster, reached through the client of `conformance`. Its timing cannot be varied. */
+export interface GridCluster {
+  readonly cluster: SystemUnderTest;
 }
 
 /** One square of the grid: an operation, at a replica count, under a schedule. */
@@ -33,7 +38,7 @@ export interface NotPlayed {
   readonly lack: string;
 }
 
-/** Where scenarios are played: a simulation, or a server. */
+/** Where scenarios are played: a simulation, a server or a cluster. */
 export interface Stage {
   /** A simulation can perform every operation, and gives the same trace each time. */
   readonly isSimulated: boolean;

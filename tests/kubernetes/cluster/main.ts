@@ -5,10 +5,13 @@ import { mkdirSync } from 'node:fs';
 import { findProgram } from '../../../reference-impl/testing/index.ts';
 import { confirmModel } from './confirm-model.ts';
 import { ControlPlane, PROGRAMS, type Recordings } from './control-plane.ts';
+import { findLeftovers } from './leftovers.ts';
 
 const FOLDER = 'reports/kubernetes';
 const RECORDINGS: Recordings = { auditLog: `${FOLDER}/audit.log`, spans: `${FOLDER}/spans.jsonl` };
 const EXIT_INTERRUPTED = 130;
+const REPLAY_HINT =
+  'hint: this cluster stops now; give the arguments of a replay command to this script, without --kubeconfig and --trace\n';
 
 /** Flags that each command gets unless the user passes them. `up` only keeps the cluster running. */
 const DEFAULT_FLAGS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
@@ -35,7 +38,7 @@ async function main([command = '', ...flags]: readonly string[]): Promise<number
     process.stderr.write(`starting Kubernetes on loopback; its audit log and spans go to ${FOLDER}\n`);
     const kubeconfig = await cluster.start(RECORDINGS, signal);
     if (command === 'model') return await confirmModel(kubeconfig, flags, signal);
-    if (command !== 'up') return await runAsdrawn(argumentsOf(command, kubeconfig, flags), signal);
+    if (command !== 'up') return await runAndCheckCleanUp(kubeconfig, argumentsOf(command, kubeconfig, flags), signal);
     process.stdout.write(`kubectl --kubeconfig ${kubeconfig} get nodes\nPress Ctrl-C to stop the cluster.\n`);
     await once(signal, 'abort');
     return 0;
@@ -53,10 +56,24 @@ function argumentsOf(command: string, kubeconfig: string, flags: readonly string
   return [command, '--kubeconfig', kubeconfig, ...traces, ...defaults.flat(), ...flags];
 }
 
+/** The command must delete its objects, also if it fails or is interrupted. */
+async function runAndCheckCleanUp(kubeconfig: string, args: readonly string[], signal: AbortSignal): Promise<number> {
+  const code = await runAsdrawn(args, signal);
+  const left = await findLeftovers(kubeconfig).catch((error: unknown) => [`unknown (${String(error)})`]);
+  if (left.length > 0) return fail(`objects left behind: ${left.join(', ')}`);
+  process.stderr.write('no object was left behind\n');
+  if (code === 1) process.stderr.write(REPLAY_HINT);
+  return code;
+}
+
 /** A separate process, so that checking does not hold up the kubelets in this one. */
 function runAsdrawn(args: readonly string[], signal: AbortSignal): Promise<number> {
-  const child = spawn(process.execPath, ['--import', 'tsx', 'harness/main.ts', ...args], { stdio: 'inherit' });
-  signal.addEventListener('abort', () => child.kill());
+  // In its own process group it gets Ctrl-C only once. A second signal would end it before its clean-up.
+  const child = spawn(process.execPath, ['--import', 'tsx', 'harness/main.ts', ...args], {
+    stdio: 'inherit',
+    detached: true,
+  });
+  signal.addEventListener('abort', () => child.kill('SIGINT'));
   return new Promise((resolve, reject) => {
     child.once('error', reject).once('exit', (code) => {
       resolve(code ?? EXIT_INTERRUPTED);

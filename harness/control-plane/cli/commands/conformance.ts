@@ -1,4 +1,4 @@
-import { Option, type Command } from 'commander';
+import type { Command } from 'commander';
 import { addTargetOptions, levelOption } from '../target/options.ts';
 import { examples, type Run } from '../../../cli/commands/definition.ts';
 import { duration, integerBetween, once, positiveCount } from '../../../cli/commands/option-values.ts';
@@ -19,11 +19,9 @@ export function addConformanceCommand(program: Command, run: Run): void {
       '--scenario <file>',
       'scenario to run (default: that of the level; for kubernetes, specs/conformance.scenario.json)',
     )
-    .addOption(
-      new Option(
-        '--grid',
-        'play what the diagrams draw, for 0 to 5 replicas and with each route slow in turn',
-      ).conflicts(['kubeconfig', 'trace']),
+    .option(
+      '--grid',
+      'play what the diagrams draw, for 0 to 5 replicas and with each route slow in turn; with --kubeconfig or --trace, only the counts vary',
     )
     .option('--quick', 'with --grid: make the routes slow in turn only with one replica')
     .option(
@@ -37,7 +35,7 @@ export function addConformanceCommand(program: Command, run: Run): void {
     .option('--fuzz <runs>', 'then run this many random scenarios of replica counts and timings', positiveCount)
     .option(
       '--wait-timeout <duration>',
-      'time limit of each step that waits for pods (default: 20s; --grid: 10s of silence)',
+      'time limit of each step that waits for pods (default: 20s; --grid by URL: 10s of silence)',
       duration,
     )
     .option('--save-trace <file>', "save the run's trace, for `check --trace`", once)

@@ -15,12 +15,20 @@ import { flagsText } from '../../../cli/shell-word.ts';
 import type { LoadedSpecs, SpecOptions } from '../../../cli/specs.ts';
 import type { Gate } from '../../../cli/steps/verdict.ts';
 import { report, type ReportFiles } from '../../../cli/write-reports.ts';
-import { CLEAN_UP_MS, playUntilStopped, type GridOptions, type GridResult } from '../../grid/index.ts';
-import { loadSystem, type Scenario } from '../../scenario-runner/index.ts';
+import {
+  CLEAN_UP_MS,
+  playUntilStopped,
+  type GridOptions,
+  type GridResult,
+  type StageOptions,
+} from '../../grid/index.ts';
+import type { Scenario } from '../../scenario-runner/index.ts';
 import type { RunOptions } from '../conformance/run.ts';
+import { auditBindingHints } from '../target/audit-hint.ts';
 import { DEFAULT_IMAGE, DEFAULT_ROLLOUT_IMAGE, targetFlags } from '../target/options.ts';
 import { gridProgress } from './progress.ts';
 import { brokenLines, cellsOf, gridReport, shownCell, type GridContext } from './report-input.ts';
+import { chooseGridSystem } from './system.ts';
 
 export interface GridFlags extends SpecOptions, RunOptions, ReportFiles, Gate {
   readonly grid?: boolean;
@@ -34,7 +42,7 @@ export interface GridFlags extends SpecOptions, RunOptions, ReportFiles, Gate {
   readonly replay?: string;
 }
 
-const delaysAdvice = (path = '/trace/delays'): string[] => [
+const delaysAdvice = (path: string): string[] => [
   'To vary the timing, let the server delay its messages. With Express, that takes these lines:',
   '  let delays = {};',
   `  app.put('${path}', express.json(), (req, res) => res.json((delays = req.body)));`,
@@ -44,12 +52,17 @@ const delaysAdvice = (path = '/trace/delays'): string[] => [
 /** Returns the exit code. `general` is the scenario of the level, which a simulation plays too. */
 export async function gridCommand(io: Io, loaded: LoadedSpecs, flags: GridFlags, general: Scenario): Promise<number> {
   try {
-    const system = await systemOf(flags);
-    const { result, signalCode } = await playUntilInterrupted(io, { ...gridOptions(loaded, flags), system, general });
-    const systemName = 'name' in system ? `"${system.name}"` : system.target;
+    const chosen = await chooseGridSystem(io, loaded, flags);
+    if ('problem' in chosen) {
+      printDiagnostics(io, [chosen.problem], loaded.sources);
+      return EXIT_AUTHOR_ERROR;
+    }
+    const { systemName, ...stage } = chosen;
+    const { result, signalCode } = await playUntilInterrupted(io, { ...gridOptions(loaded, flags), ...stage, general });
     const context = { loaded, options: flags, command: io.command, systemFlags: systemFlags(flags), systemName };
     if (result !== undefined && hasReport(result)) {
       const exitCode = await publish(io, { result, signalCode }, context, flags);
+      if ('cluster' in stage.system) await printBindingHints(io, result, flags);
       if (result.stoppedBy instanceof FuzzError) printError(io, result.stoppedBy);
       return signalCode ?? exitCode;
     }
@@ -70,6 +83,12 @@ interface Ending {
 const printError = (io: Io, { message, hint }: FuzzError): number =>
   refuse(io, `asdrawn: ${printable(message)}\nhint: ${printable(hint)}`);
 
+async function printBindingHints(io: Io, result: GridResult, flags: GridFlags): Promise<void> {
+  const failure = await shownCell(result)?.recording();
+  if (failure === undefined) return;
+  for (const hint of auditBindingHints(failure.played.trace, flags)) io.err(`hint: ${hint}\n`);
+}
+
 const hasReport = ({ stoppedBy, diagrams }: GridResult): boolean =>
   stoppedBy === undefined || diagrams.flatMap(cellsOf).length > 0;
 
@@ -78,14 +97,6 @@ function endWithoutReport(io: Io, { result, signalCode }: Ending): number {
   if (result?.stoppedBy instanceof FuzzError) printError(io, result.stoppedBy);
   else io.err('asdrawn: interrupted; the grid was stopped and nothing was checked\n');
   return signalCode ?? EXIT_AUTHOR_ERROR;
-}
-
-async function systemOf({ system: module, target, endpoint = target }: GridFlags): Promise<GridOptions['system']> {
-  if (target !== undefined && endpoint !== undefined) return { target, endpoint };
-  if (module === undefined) throw new FuzzError('no system was given', 'add --target URL or --system MODULE');
-  const system = await loadSystem(module);
-  if (typeof system !== 'string') return system;
-  throw new FuzzError(system, 'pass a module that exports `system`; see docs/kubernetes/scenarios.md');
 }
 
 function gridOptions({ specs }: LoadedSpecs, flags: GridFlags): Omit<GridOptions, 'system'> {
@@ -119,7 +130,7 @@ function systemFlags(flags: GridFlags): string {
   return targetFlags(flags) + flagsText(others);
 }
 
-function playUntilInterrupted(io: Io, options: GridOptions): Promise<Ending> {
+function playUntilInterrupted(io: Io, options: StageOptions): Promise<Ending> {
   const progress = gridProgress(io);
   const play = async ({ signal, code }: Interruption): Promise<Ending> => {
     try {
@@ -147,7 +158,8 @@ async function publish(
   }
   const verdicts = settleVerdicts(io, loaded, notedVerdicts(result), []);
   const input = await gridReport(result, applySure(verdicts, loaded, flags), context);
-  const advice = result.fixedTiming === undefined ? [] : delaysAdvice(result.delaysPath);
+  const { fixedTiming, delaysPath } = result;
+  const advice = fixedTiming === undefined || delaysPath === undefined ? [] : delaysAdvice(delaysPath);
   for (const line of [...result.notes, ...advice]) io.err(`${printable(line)}\n`);
   const footer = input.run.exitCode === 0 ? [] : failureLines(result, input.grids, context);
   if (result.stoppedBy === undefined) return report(io, { ...input, text: { footer } }, flags);

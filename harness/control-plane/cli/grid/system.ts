@@ -1,0 +1,24 @@
+/** Chooses where the grid is played. */
+import { FuzzError } from '../../../core/base/diagnostics/index.ts';
+import type { Problem } from '../../../cli/files.ts';
+import type { Io } from '../../../cli/io.ts';
+import type { LoadedSpecs } from '../../../cli/specs.ts';
+import type { StageOptions } from '../../grid/index.ts';
+import { chooseSystem, type RunOptions } from '../conformance/run.ts';
+
+type Chosen = Pick<StageOptions, 'system' | 'randomSchedules'> & { readonly systemName: string };
+
+/** A module, a server with a trace endpoint, or a cluster. Throws `FuzzError` if the flags select none. */
+export async function chooseGridSystem(io: Io, loaded: LoadedSpecs, flags: RunOptions): Promise<Chosen | Problem> {
+  const { target, endpoint, trace } = flags;
+  if (target !== undefined && trace === undefined)
+    return { system: { target, endpoint: endpoint ?? target }, systemName: target };
+  const system = await chooseSystem(io, loaded, flags);
+  if (!('start' in system)) {
+    if ('problem' in system) return system;
+    throw new FuzzError(system.message, system.hint);
+  }
+  if (flags.system !== undefined) return { system, systemName: `"${system.name}"` };
+  // Without delays, further schedules would only repeat each scenario, which takes seconds on a cluster.
+  return { system: { cluster: system }, randomSchedules: 0, systemName: system.name.replace(/^the run on /, '') };
+}
