@@ -16,9 +16,10 @@ export interface Cast {
 
 export type Casts = ReadonlyMap<Party, Cast>;
 
+const EFFECTS: Partial<Record<Request['verb'], readonly string[]>> = { apply: ['create', 'update'], wait: ['status'] };
+
 /** The effects of which a request must have one. */
-export const effectsOf = ({ verb }: Request): readonly string[] =>
-  ({ apply: ['create', 'update'], wait: ['status'] })[String(verb)] ?? [verb];
+export const effectsOf = ({ verb }: Request): readonly string[] => EFFECTS[verb] ?? [verb];
 
 /** Whether the log has such a request of this caller. */
 export const sends = ({ requests }: Caller, request: Request): boolean =>
