@@ -97,7 +97,12 @@ function stageWith(logged: RegExp, change = (running: RunningSystem) => running)
     waitMaxMs: 200,
     readTrace(namespace) {
       const runId = namespace.replace('asdrawn-', '');
-      const attributes = { 'k8s.audit.id': '1', 'k8s.namespace.name': namespace };
+      const attributes = {
+        'k8s.audit.id': '1',
+        'http.request.method': 'GET',
+        'k8s.resource': 'pods',
+        'k8s.namespace.name': namespace,
+      };
       const events = [
         'pods/asdrawn-end-earlier',
         `pods/asdrawn-start-${runId}`,
@@ -112,8 +117,8 @@ function stageWith(logged: RegExp, change = (running: RunningSystem) => running)
               from: 'User',
               to: 'ApiServer',
               kind: 'call',
-              label: 'GET',
-              attributes: { ...attributes, 'url.path': `/${path}` },
+              label: `GET /api/v1/namespaces/${namespace}/${path}`,
+              attributes,
             }) as const,
         )
         .map((event) => ({ event, source: 'audit.log', line: event.seq + 1 }));
