@@ -46,7 +46,13 @@ import { readDelays, readDividers, readNotes, type NoteBox } from './lifelines/n
 import { readStates, type State } from './lifelines/states.ts';
 import { orderMessages, type DrawnMessage } from './messages.ts';
 import { readLooseRows } from './loose-rows.ts';
-import { REDRAWN_WIDTH_MAX, withNarrowTabs, withPlainBody, withWholeLifelines } from './redraw/redraw.ts';
+import {
+  REDRAWN_WIDTH_MAX,
+  sourceOfNarrowTabs,
+  withNarrowTabs,
+  withPlainBody,
+  withWholeLifelines,
+} from './redraw/redraw.ts';
 import { Reports } from './reports.ts';
 import { isDialogue, readTallBoxes } from './tall-boxes.ts';
 import { unstackLabels } from './stacks.ts';
@@ -79,7 +85,7 @@ export function readAscii(text: string, source: TextSource): Read<Diagram> {
   // Redrawing would hide a second diagram.
   if (read.diagnostics.some(({ code }) => ['ASC100', 'ASC107'].includes(code))) return read;
   // The reading with the fewest errors is nearest to the cause.
-  const narrow = text.includes('\t') ? [readAscii(withNarrowTabs(text), source)] : [];
+  const narrow = text.includes('\t') ? [readAscii(withNarrowTabs(text), sourceOfNarrowTabs(text, source))] : [];
   return [...narrow, ...readRedrawn(text, cells, source)].reduce(
     (best, next) => (errorCount(next) < errorCount(best) ? next : best),
     read,

@@ -4,6 +4,7 @@ import type { Lifelines } from '../lifelines/lifelines.ts';
 import { cellsIn } from '../text-columns.ts';
 import { withoutBrackets, withoutDecoration } from './decoration.ts';
 import { withLongArrows } from './short-arrows.ts';
+import type { TextSource } from '../../core/diagram/index.ts';
 
 /** A wider drawing was made by a tool, and has no decoration. The limit keeps the patterns cheap. */
 export const REDRAWN_WIDTH_MAX = 300;
@@ -52,3 +53,18 @@ export const withNarrowTabs = (text: string): string =>
   text.replace(/(?<![^\t\n])[^\t\n]*\t/gu, (part) =>
     part.slice(0, -1).padEnd(NARROW_TAB * Math.ceil(part.length / NARROW_TAB)),
   );
+
+/** The source of `withNarrowTabs(text)`, whose columns are those of the text with its tabs. */
+export function sourceOfNarrowTabs(text: string, source: TextSource): TextSource {
+  const rows = text.split('\n');
+  return { ...source, place: (line, column) => source.place(line, columnWithTabs(rows[line - 1] ?? '', column)) };
+}
+
+function columnWithTabs(row: string, expanded: number): number {
+  let width = 0;
+  for (let offset = 0; offset < row.length; offset++) {
+    width += row[offset] === '\t' ? NARROW_TAB - (width % NARROW_TAB) : 1;
+    if (width >= expanded) return offset + 1;
+  }
+  return row.length + 1;
+}
