@@ -174,9 +174,24 @@ rule(
   'U: create Shop; O: create ConfigMap; loop each; O: create Job; end; O: mark Ready',
   [['violates(?!.*never happened)', `${NEW}; ${JOB}; ${JOB2}; o create Job/q ^a; ${MAP}; ${READY}`]],
 );
+rule('the status of a read', 'U: create Shop; O: get Job; A-->>O: 200 OK; O: create Job', [
+  ['violates', `${NEW}; o get Job/x2 404; ${JOB}`],
+]);
+rule('a read may find nothing', 'U: create Shop; O: get Job; A-->>O: result; O: create Job', [
+  ['conforms', `${NEW}; o get Job/x2 404; ${JOB}`],
+]);
+rule('the count of a scaling', 'U: delete Shop; O: scale Job to 1', [
+  ['violates', `${ALL}; ${GONE}; o patch Job/x2 spec.replicas=3`],
+  ['conforms', `${ALL}; ${GONE}; o patch Job/x2 spec.replicas=1`],
+]);
+rule('a creation or a change', 'U: create or update Shop; alt new; O: create Job; else; O: update Job; end', [
+  ['violates', GROW],
+  ['conforms', `${GROW}; ${SET_JOB}`],
+]);
+rule('a resource is no particular object', `${FLOW}; O: delete resource`, [['unsure.*not in the vocabulary', ALL]]);
 rule('an opening arrow alone proves nothing', 'U: create Shop; O: frobnicate Job', [['inconclusive', ALL]]);
 rule('a kind that the log lacks starts no run', 'U: create Backup; O: create Job; O: create Secret', [
-  ['(inconclusive|vacuous)', ALL],
+  ['vacuous', ALL],
 ]);
 rule('an operator never talks to a kubelet', `${FLOW}; O->>K: start it`, [['violates', ALL]]);
 
@@ -209,6 +224,8 @@ describe.each([
   ['O: store the token in a Secret', SECRET],
   ['O: publish connection Secret', SECRET],
   ['O: create at least two ConfigMaps', `${MAP}; ${MAP2}; o create ConfigMap/q ^a`],
+  ['O: Marks the Shop as Ready', READY],
+  ['O: Stores the token in a Secret', SECRET],
   ['O: report Ready or Failed', READY],
   ['O: update status (Ready, secretName)', READY],
 ])('%s', (arrow, requests) => {

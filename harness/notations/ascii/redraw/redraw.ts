@@ -4,7 +4,7 @@ import type { Lifelines } from '../lifelines/lifelines.ts';
 import { cellsIn } from '../text-columns.ts';
 import { withoutBrackets, withoutDecoration } from './decoration.ts';
 import { withLongArrows } from './short-arrows.ts';
-import type { TextSource } from '../../core/diagram/index.ts';
+import type { TextSource } from '../../../core/diagram/index.ts';
 
 /** A wider drawing was made by a tool, and has no decoration. The limit keeps the patterns cheap. */
 export const REDRAWN_WIDTH_MAX = 300;

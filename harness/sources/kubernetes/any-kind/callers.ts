@@ -16,7 +16,11 @@ export interface Cast {
 
 export type Casts = ReadonlyMap<Party, Cast>;
 
-const EFFECTS: Partial<Record<Request['verb'], readonly string[]>> = { apply: ['create', 'update'], wait: ['status'] };
+const EFFECTS: Partial<Record<Request['verb'], readonly string[]>> = {
+  apply: ['create', 'update'],
+  'create or change': ['create', 'spec'],
+  wait: ['status'],
+};
 
 /** The effects of which a request must have one. */
 export const effectsOf = ({ verb }: Request): readonly string[] => EFFECTS[verb] ?? [verb];

@@ -12,7 +12,7 @@ import type { Request } from './labels.ts';
 export function entryOf(one: ReadArrow, all: readonly ReadArrow[]): MessageDetails | undefined {
   if (one.is === 'impossible') return { match: 'kind != "reply" && from != to' };
   if (one.is === 'reply')
-    return all.some(({ arrow, is }) => arrow === one.call && is === 'requests') ? replyEntry(one.text) : undefined;
+    return replyEntry(one.text, all.filter(({ arrow }) => arrow === one.call).flatMap(requestsOf));
   if (one.is !== 'requests') return { unobservable: one.is === 'unread' ? NEEDS_REVIEW : one.reason };
   const parts = one.requests.map(conditionOf);
   return { inside: false, ...(parts.length > 1 ? { fold: parts } : { match: parts.join() }) };
@@ -24,20 +24,23 @@ const STATUSES: readonly (readonly [RegExp, number | string])[] = [
   [/\b(error|rejected|denied|forbidden|invalid)\b/i, 'error'],
 ];
 
-function replyEntry(text: string): MessageDetails | undefined {
+/** A reply in prose stands for a success. To a read, it may also say that there is no such object. */
+function replyEntry(text: string, [request]: readonly Request[]): MessageDetails | undefined {
+  if (request === undefined) return undefined;
   if (/\bor\b|\//.test(text)) return { status: ['OK', 'error'] };
   if (/\d{3}/.test(text) && readStatusRule(text) !== undefined) return undefined;
-  return { status: STATUSES.find(([words]) => words.test(text))?.[1] ?? 'OK' };
+  return { status: STATUSES.find(([words]) => words.test(text))?.[1] ?? (request.verb === 'get' ? ['OK', 404] : 'OK') };
 }
 
 const hasAny = (attribute: string, words: readonly string[]): string =>
   `(${words.map((word) => `${attribute}.contains(${JSON.stringify(` ${word} `)})`).join(' || ')})`;
 
 function conditionOf(request: Request): string {
-  const { kind, states = [], changes = [] } = request;
+  const { kind, states = [], changes = [], replicas } = request;
   return [
     kind === undefined ? 'has(k8s.resource)' : `k8s.resource == ${JSON.stringify(kind.resource)}`,
     hasAny(EFFECTS, effectsOf(request)),
+    ...(replicas === undefined ? [] : [`(!has(k8s.replicas.desired) || k8s.replicas.desired == ${Number(replicas)})`]),
     ...changes.map((change) => hasAny(EFFECTS, [change])),
     ...states.map((alternatives) => `has(${STATES}) && ${hasAny(STATES, alternatives)}`),
   ].join(' && ');
@@ -64,7 +67,7 @@ export function readingOf(one: ReadArrow): string | undefined {
   return one.is === 'unread' ? `not in the vocabulary; ${one.reason}` : `not checked: ${one.reason}`;
 }
 
-function describe({ verb, kind, name, states = [], changes = [] }: Request): string {
-  const details = [kind?.resource ?? 'any kind', name, ...changes, ...states.map((one) => one.join(' or '))];
+function describe({ verb, kind, name, replicas, states = [], changes = [] }: Request): string {
+  const details = [kind?.resource ?? 'any kind', name, replicas, ...changes, ...states.map((one) => one.join(' or '))];
   return `${verb} (${details.filter(Boolean).join(', ')})`;
 }

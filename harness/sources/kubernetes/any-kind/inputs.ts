@@ -12,6 +12,7 @@ const DIRECTIONS: readonly (readonly [RegExp, string])[] = [
 
 /** The user's `apply` creates an object, unless it is drawn above or the label says that it changes. */
 export function asInput(request: Request, text: string, above: readonly Request[]): Request {
+  if (/^creates? ?(or|\/)/i.test(text)) return { ...request, verb: 'create or change' };
   const exists = OF_EXISTING.test(text.replace(/^create.*/i, '')) || above.some(({ kind }) => kind === request.kind);
   if (request.verb === 'apply') return asInput({ ...request, verb: exists ? 'update' : 'create' }, text, above);
   if (request.verb !== 'update' || OF_METADATA.test(text)) return request;

@@ -1,4 +1,5 @@
 /** Reads the label of a request to the API server as a verb and its objects. */
+import { normalizeLabel } from '../../../core/contract/patterns/loop-label.ts';
 import { findRequest } from '../../../core/contract/patterns/request-line.ts';
 import { plainLabel } from '../../../core/contract/patterns/spellings.ts';
 import { anyOf, inEnglish, LABEL_LENGTH_MAX } from '../vocabulary/index.ts';
@@ -6,7 +7,7 @@ import type { Inventory, Kind } from './inventory.ts';
 import { headOf, kindIn, mentionsIn, targetsIn, tokensOf, type Target } from './nouns.ts';
 import { statesIn, type States } from './states.ts';
 
-/** What a label asks for. Apart from `apply`, `wait` and `bound` (by the binding), each is an effect of a request in the log. */
+/** What a label asks for. Most are effects of a request in the log. A `bound` arrow has an entry in the binding. */
 export type Verb =
   | 'create'
   | 'apply'
@@ -18,6 +19,7 @@ export type Verb =
   | 'binding'
   | 'get'
   | 'list'
+  | 'create or change'
   | 'wait'
   | 'bound';
 
@@ -25,6 +27,8 @@ export type Verb =
 export interface Request extends Target {
   readonly verb: Verb;
   readonly states?: States;
+  /** The number in `scale Deployment to 0`. */
+  readonly replicas?: string | undefined;
   /** Further effects that it must have, such as `spec.replicas`. */
   readonly changes?: readonly string[];
 }
@@ -64,7 +68,7 @@ const FINALIZERS: readonly (readonly [Verb, RegExp])[] = [
   ['add-finalizer', /\b(add|ensur|set|attach|register)\w* ([\w./-]+ ){0,2}finalizer|finalizers? added/i],
 ];
 /** The words that stand for the object which the diagram is about. */
-const THE_OBJECT = /^\W*$|\b(cr|resource|object|spec|metadata|annotations?|labels?|replicas|up|down|it)\b|\.ya?ml/i;
+const THE_OBJECT = /^\W*$|\b(cr|custom resource|spec|metadata|annotations?|labels?|replicas|up|down|it)\b|\.ya?ml/i;
 
 /** A label in prose: `POST /apis/batch/v1/jobs` is `POST jobs`, and `createJob()` is `create Job`. */
 export function proseOf(label: string): string {
@@ -113,11 +117,12 @@ function readClause(text: string, context: LabelContext): readonly (Request | un
   const ofPart = verb === 'get' ? undefined : partRequest({ text, rest, verb, target: targets[0] }, context);
   if (ofPart !== undefined) return [ofPart];
   if (verb === undefined) return [undefined];
-  return withImplied(targets, rest, context).map((target) => target && { ...target, verb });
+  const replicas = /^scal.* to (\d+)\b/i.exec(normalizeLabel(text))?.[1];
+  return withImplied(targets, rest, context).map((target) => target && { ...target, verb, replicas });
 }
 
 const OF_CONTENT =
-  /^(?:add|remove|(?:de|un)?register|write|store|save|put|persist|publish|record|render|copy|set|update) (?!.*(?:finalizer|status|phase|condition))([^(]*?) (?:to|from|in|into|on) (.*)/i;
+  /^(?:add|remove|(?:de|un)?register|write|store|save|put|persist|publish|record|render|copy|set|update)s? (?!.*(?:finalizer|status|phase|condition))([^(]*?) (?:to|from|in|into|on) (.*)/i;
 
 /** `add an entry to the registry ConfigMap` writes that ConfigMap. `remove Job from Namespace` deletes the Job. */
 function containerIn(text: string, inventory: Inventory): Target | undefined {
@@ -169,7 +174,7 @@ function isOfStatus({ text, verb }: Clause, states: States): boolean {
   if (/\bstatus (ConfigMap|Secret)/.test(text)) return false;
   if (verb === undefined)
     return /^(\S+ )?(status|phase|condition)|^[A-Z]\w+ (\S+-\S+ )?(is )?[A-Z]\w+$/.test(text) && states.length > 0;
-  return OF_STATUS.test(text) || (states.length > 0 && /^(set|mark|report) (?!.*\bspec\b)/i.test(text));
+  return OF_STATUS.test(text) || (states.length > 0 && /^(set|mark|report|update)\w* (?!.*\bspec\b|.*\()/i.test(text));
 }
 
 const withoutKinds = (text: string, inventory: Inventory): string =>

@@ -4,12 +4,14 @@ import type { Interpreted, Vocabulary } from '../../../core/contract/compile/sou
 import type { Contract, Lifeline } from '../../../core/contract/types.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
+import { stemOf } from '../audit/index.ts';
+import { isAboutOtherKinds } from '../vocabulary/index.ts';
 import { readArrows, writesOf, type ReadArrow } from './arrows.ts';
-import { castsOf, type Casts } from './callers.ts';
+import { castsOf, sends, type Casts } from './callers.ts';
 import { arrowOf, entryOf, readingOf } from './entries.ts';
 import { withEvidence } from './evidence.ts';
 import { withFlow } from './flow.ts';
-import { inventoryOf, type Inventory } from './inventory.ts';
+import { inventoryOf, newKind, type Inventory } from './inventory.ts';
 import { partyOf, type Party } from './parties.ts';
 
 /** The kinds that the vocabulary for pods follows. It also knows their rollouts, replicas and containers. */
@@ -21,13 +23,21 @@ const ARROWS_MAX = 500;
 /** Undefined unless the diagram starts with another kind than those, or draws a further controller that the log has. */
 export function vocabularyOfLog(diagram: Diagram, log: Trace): Vocabulary | undefined {
   if (diagram.messages.length > ARROWS_MAX) return undefined;
-  const inventory = inventoryOf(log);
+  const inventory = withOpeningKind(inventoryOf(log), diagram);
   const drawing = drawingOf(diagram);
   const { arrows, casts } = understand({ drawing, lifelines: drawing.lifelines, bound: new Map() }, inventory);
   const [first] = arrows.flatMap(writesOf);
   const hasOwnController = arrows.some((one) => isOfFurtherController(one, casts));
   if (first === undefined || (POD_KINDS.includes(first.kind?.resource) && !hasOwnController)) return undefined;
   return { isNeededBy: () => true, read: (own, { instance }) => (instance === undefined ? read(own, inventory) : own) };
+}
+
+/** An operator's diagram may be about a kind that this log does not have. It then has no run. */
+function withOpeningKind(inventory: Inventory, diagram: Diagram): Inventory {
+  const [, name] = /^\w+ (?:an? |the )?([A-Z][a-z]\w+)$/.exec(diagram.messages[0]?.text ?? '') ?? [];
+  if (name === undefined || !isAboutOtherKinds(diagram)) return inventory;
+  const kind = newKind(`${name.toLowerCase()}s`, true);
+  return { ...inventory, kinds: new Map([[stemOf(name), kind], ...inventory.kinds]) };
 }
 
 /** A write of an operator, or one with which another controller of Kubernetes manages pods. */
@@ -103,6 +113,13 @@ function withNotes(contract: Contract, arrows: readonly ReadArrow[], casts: Cast
   const readings = arrows.flatMap((one) =>
     [readingOf(one) ?? []].flat().map((text) => ({ drawn: one.arrow.drawn, text })),
   );
-  const [lack] = reasonsOf('unrecorded');
+  const [lack] = isUnexercised(arrows, casts) ? [] : reasonsOf('unrecorded');
   return { ...contract, readings, ...(contract.flow && { flow: { ...contract.flow, notes, lack } }) };
+}
+
+/** Without the user's first request there is no run, so nothing that the log lacks could matter. */
+function isUnexercised(arrows: readonly ReadArrow[], casts: Casts): boolean {
+  const first = arrows.find((one) => writesOf(one).length > 0);
+  if (first?.from.role !== 'user') return false;
+  return !writesOf(first).some((request) => casts.get(first.from)?.callers.some((one) => sends(one, request)));
 }

@@ -50,7 +50,7 @@ function claimsOfObject(
   step: RequestStep | undefined,
   until: number,
 ): readonly Claim[] {
-  const isDue = (one: Candidate): boolean => one.index < until && !did(one, 'failed');
+  const isDue = (one: Candidate): boolean => one.index < until && (did(one, 'get') || !did(one, 'failed'));
   const first = requests.find((one) => isDue(one) && did(one, ...(step?.once ?? [])));
   // A controller that applies everything at each pass would otherwise fit any order.
   const hasChange = requests.some((one) => isDue(one) && !did(one, 'unchanged', 'status'));
