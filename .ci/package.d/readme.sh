@@ -31,3 +31,5 @@ set -m
 group=$!
 trap 'kill -- -$group' EXIT
 wait $group
+test -s ../report.html
+if grep -q 'delays has no effect' ../report.html; then echo "the example's timing was not varied" && exit 1; fi

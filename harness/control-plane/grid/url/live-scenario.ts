@@ -65,11 +65,11 @@ export class LiveScenario {
   }
 
   /** Takes the events so far that belong to it. */
-  observe(own: Trace): void {
+  observe(own: Trace, askedAt: number): void {
     // An unchanged trace keeps its verdicts.
     if (own.events.length === this.trace.events.length && own.losses?.length === this.trace.losses?.length) return;
     this.trace = withAskedCounts(own, this.#done);
-    this.sightings.add(own);
+    this.sightings.add(own, askedAt);
   }
 
   /** Whether waiting can add nothing: the pods are there, and each diagram holds, or fails whatever may follow. */

@@ -15,6 +15,7 @@ export class Observer {
   #unreadPolls: number;
   #read: Trace | undefined;
   #progress = 0;
+  #askedAt = performance.now();
 
   constructor(window: TraceWindow, live: readonly LiveScenario[]) {
     this.#window = window;
@@ -36,6 +37,7 @@ export class Observer {
   /** Polls the endpoint. Returns whether a scenario has advanced. */
   async hasAdvanced(): Promise<boolean> {
     const { size } = this.#window;
+    this.#askedAt = performance.now();
     await this.#window.poll();
     if (this.#window.size === size) return false;
     if (this.#unreadPolls-- > 0) return true;
@@ -56,7 +58,7 @@ export class Observer {
       withoutRetried(translateControlPlane(trace)),
       this.#live.map(({ name }) => name),
     );
-    for (const one of this.#live) one.observe(byName.get(one.name) ?? one.trace);
+    for (const one of this.#live) one.observe(byName.get(one.name) ?? one.trace, this.#askedAt);
     this.#progress = this.#live.reduce((total, one) => total + progressIn(one.trace), 0);
   }
 }
