@@ -337,3 +337,20 @@ describe.each(['for each replica', 'for each replica, until a majority'])('a con
     ],
   );
 });
+
+describe("a heartbeat's OK beside a reply that no run sends", () => {
+  const arrows =
+    'C->>A: load(orderId); loop for each replica; A->>Replica: check; alt; Replica-->>A: granted; else; Replica-->>A: withheld; end; end; A-->>C: loaded';
+  const asked = (id: number): string => `C>A load orderId=${id}; A>replica-1 check orderId=${id}`;
+  const vote = (id: number): string => `replica-1>A granted orderId=${id}`;
+  const begun = `A>replica-1 ping; ${asked(1)}; ${asked(2)}; replica-1>A OK; ${vote(1)}; ${vote(2)}`;
+  const ends = 'A>C loaded orderId=1; A>C loaded orderId=2';
+
+  test('is not that reply', async () => {
+    expect((await verdictOf(arrows, `${begun}; ${ends}`)).outcome).toBe('conforms');
+  });
+
+  test('does not hide a second vote', async () => {
+    expect((await verdictOf(arrows, `${begun}; ${vote(2)}; ${ends}`)).outcome).toBe('violates');
+  });
+});

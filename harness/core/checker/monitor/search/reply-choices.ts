@@ -32,7 +32,8 @@ export function replyChoicesOf({ machine: { contract }, slice, facts }: Instance
       const ofAll = { name: reply.route, min: -Infinity, max: roomFor(contract, reply) };
       choices.set(reply.event.index, { kind: isSpare(reply) ? 'spare' : 'matched', ofEqual, ofAll });
     }
-  for (const { index } of [...optionalReplies(contract, slice.events), ...keylessReplies(contract, slice)])
+  const foreign = replies.filter((reply) => isLikelyForeign(contract, slice, reply)).map(({ event }) => event);
+  for (const { index } of [...optionalReplies(contract, slice.events), ...keylessReplies(contract, slice), ...foreign])
     choices.set(index, OPTIONAL);
   const spares = replies
     .filter(isSpare)
@@ -45,6 +46,16 @@ const keylessReplies = ({ values }: Contract, slice: Slice): MatchedEvent[] =>
   values?.hasAllKeys === true
     ? slice.events.filter((one) => one.sourced.event.kind === 'reply' && !hasFullKey(slice, one))
     : [];
+
+/** The `OK` of a heartbeat has neither the key of the run nor the text of an arrow, and its call has no other reply. */
+function isLikelyForeign(contract: Contract, slice: Slice, reply: OpenReply): boolean {
+  const { event } = reply;
+  if (contract.values?.findsRuns !== true || isSpare(reply) || hasFullKey(slice, event)) return false;
+  const isProse = candidatesOfEvent(event).every(
+    (message) => textFitOf(contract, message, event.sourced.event) !== 'same',
+  );
+  return isProse && arrivedBefore(reply).some((call) => call.reply === undefined);
+}
 
 const isSpare = ({ spareOf }: OpenReply): boolean => spareOf !== undefined;
 
