@@ -354,3 +354,16 @@ describe("a heartbeat's OK beside a reply that no run sends", () => {
     expect((await verdictOf(arrows, `${begun}; ${vote(2)}; ${ends}`)).outcome).toBe('violates');
   });
 });
+
+describe("a heartbeat that takes an OK before replies with an arrow's own text", () => {
+  const arrows = 'A->>B: count; alt; B-->>A: OK; else; B-->>A: busy; end; A->>B: close; B-->>A: closed';
+  const outcomeOf = async (events: string): Promise<string> => (await verdictOf(arrows, events)).outcome;
+
+  test('is no violation', async () => {
+    expect(await outcomeOf('A>B ping; A>B count; B>A OK; B>A busy; A>B close; B>A closed')).not.toBe('violates');
+  });
+
+  test('does not hide a missing reply', async () => {
+    expect(await outcomeOf('A>B ping; A>B count; B>A OK; B>A busy; A>B close')).toBe('violates');
+  });
+});

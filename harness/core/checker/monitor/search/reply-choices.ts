@@ -26,13 +26,17 @@ export function replyChoicesOf({ machine: { contract }, slice, facts }: Instance
   )
     .filter((route) => route.some((reply) => isSpare(reply) || roomFor(contract, reply) > 0))
     .flat();
+  const foreign = replies.filter((reply) => isLikelyForeign(contract, slice, reply)).map(({ event }) => event);
+  const takers = firstVagueReplies(
+    contract,
+    replies.filter(({ event }) => !foreign.includes(event)),
+  );
   const choices = new Map<number, ReplyChoice>();
   for (const equal of groupsOf(replies, (reply) => exchangeOf(slice, reply)))
     for (const [reply, ofEqual] of balancesOf(slice, equal)) {
-      const ofAll = { name: reply.route, min: -Infinity, max: roomFor(contract, reply) };
+      const ofAll = { name: reply.route, min: -Infinity, max: roomFor(contract, reply, takers) };
       choices.set(reply.event.index, { kind: isSpare(reply) ? 'spare' : 'matched', ofEqual, ofAll });
     }
-  const foreign = replies.filter((reply) => isLikelyForeign(contract, slice, reply)).map(({ event }) => event);
   for (const { index } of [...optionalReplies(contract, slice.events), ...keylessReplies(contract, slice), ...foreign])
     choices.set(index, OPTIONAL);
   const spares = replies
@@ -84,11 +88,20 @@ function balancesOf(slice: Slice, equal: readonly [OpenReply, ...OpenReply[]]): 
 const arrivedBefore = ({ undrawn, event: { sourced } }: OpenReply): UndrawnCall[] =>
   undrawn.filter(({ event }) => !isSentBeforeReceipt(sourced.event, event));
 
-/** How many undrawn calls could take the reply. One that gets no other reply takes none that has an arrow's own text. */
-function roomFor(contract: Contract, open: OpenReply): number {
+/** For each undrawn call, the index of the first reply that it could take from an arrow, whatever its own reply looks like. */
+function firstVagueReplies(contract: Contract, replies: readonly OpenReply[]): ReadonlyMap<UndrawnCall, number> {
+  const vague = replies.filter((reply) => !isSpare(reply) && isVague(contract, reply.event)).reverse();
+  return new Map(vague.flatMap((reply) => arrivedBefore(reply).map((call) => [call, reply.event.index] as const)));
+}
+
+/**
+ * How many replies up to this one the undrawn calls could have taken. One that gets no other reply takes none that has
+ * an arrow's own text, but it may have taken a vague one before.
+ */
+function roomFor(contract: Contract, open: OpenReply, takers?: ReadonlyMap<UndrawnCall, number>): number {
   const calls = arrivedBefore(open).filter(({ reply }) => reply !== 'unlike-any-arrow');
   if (calls.length === 0 || isVague(contract, open.event)) return calls.length;
-  return calls.filter(({ reply }) => reply !== undefined).length;
+  return calls.filter((call) => call.reply !== undefined || Number(takers?.get(call)) < open.event.index).length;
 }
 
 /** Whether a reply was taken for an arrow as prose, with a text that any call may get, or without an open call. */
