@@ -69,6 +69,8 @@ export function compareJudges(testCase: JudgedCase): Compared {
     return { traits: [...traits, 'unassigned event with a warning'], difference: null };
   if (excusingOutcomes(contract, plain, oracleClass).includes(actual))
     return { traits: [...traits, 'another reading of a reply'], difference: null };
+  if (fitsLaterRuns(contract, plain, { complete: complete.outcome, partial: partial.outcome }))
+    return { traits: [...traits, 'an earlier start of the next run'], difference: null };
   return { traits, difference: `The oracle says ${expected}; the checker says ${actual}:\n${describeCase(testCase)}` };
 }
 
@@ -98,6 +100,28 @@ function verdictsWithoutUncorrelated(contract: Contract, events: readonly TraceE
 function excusingOutcomes(contract: Contract, events: readonly TraceEvent[], first: Class): readonly string[] {
   const readings = first === 'conforms' ? [] : [...withOtherCalls(events), asLinkedRuns(events)];
   return readings.flatMap((reading) => outcomesOfReading(contract, reading) ?? []);
+}
+
+/** A partial trace may be read as one open run, although it is also several whole ones. */
+function fitsLaterRuns(contract: Contract, events: readonly TraceEvent[], actual: Outcomes): boolean {
+  const isOpenRun = actual.complete === 'conforms' && actual.partial === 'incomplete';
+  const claimed = formatOutcomes(isOpenRun ? EXPECTED.conforms : actual);
+  return contract.key.length === 0 && outcomesOfLaterRuns(contract, events).includes(claimed);
+}
+
+/**
+ * The oracle continues a run as long as it can. Without a key, the next one may also start wherever the events so far
+ * conform and have arrived. These are the outcomes of the remaining events.
+ */
+function outcomesOfLaterRuns(contract: Contract, events: readonly TraceEvent[]): readonly string[] {
+  return events.slice(1).flatMap((next, last) => {
+    const [earlier, later] = [events.slice(0, last + 1), events.slice(last + 1)];
+    const haveArrived = earlier.every(
+      ({ label, seq, receivedSeq = seq }) => label === 'noise' || receivedSeq < next.seq,
+    );
+    if (!haveArrived || tryOracle(contract, earlier)?.conforms !== true) return [];
+    return [outcomesOfReading(contract, [later]) ?? [], outcomesOfLaterRuns(contract, later)].flat();
+  });
 }
 
 /** The oracle's outcomes for all parts together. Null if it exceeds its limit. */

@@ -77,6 +77,7 @@ const SHARES_MAX: Readonly<Record<string, number>> = {
   'reply before its call': 0.025,
   'unassigned event with a warning': 0.001,
   'another reading of a reply': 0.0005,
+  'an earlier start of the next run': 0.003,
   inconclusive: 0.005,
   'overlapping runs': 0.05,
   'unsupported by the oracle': 0.0005,

@@ -367,3 +367,13 @@ describe("a heartbeat that takes an OK before replies with an arrow's own text",
     expect(await outcomeOf('A>B ping; A>B count; B>A OK; B>A busy; A>B close')).toBe('violates');
   });
 });
+
+table(
+  'a diagram that ends in a break runs once for each key',
+  'A-)B: charge; break declined; B-)C: warn; end',
+  [
+    ['violates', 'a second charge', 'begin; A>B charge order=1; A>B charge order=1'],
+    ['conforms', 'two orders', 'begin; A>B charge order=1; A>B charge order=2; B>C warn order=2'],
+  ],
+  'instance: order\nparameters: { order: order }',
+);

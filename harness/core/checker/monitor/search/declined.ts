@@ -7,6 +7,7 @@ import type { PlacedRun } from './placed-runs.ts';
 import { isExpanded } from './unexpanded.ts';
 import type { Program } from './compile.ts';
 import { hasFanOuts } from '../members/layout.ts';
+import { certainFreedom } from './doubts.ts';
 
 interface Declined {
   readonly applies: (program: Program, steps: readonly Step[]) => boolean;
@@ -65,6 +66,9 @@ const BLIND_SPOTS: Readonly<Record<string, (placed: Placed) => boolean>> = {
     const { ordered = [], unordered, lifetimes = [] } = machine.contract;
     return ordered.length + unordered.length + lifetimes.length > 0 && runs.some(({ pending }) => pending.length > 0);
   },
+  // One reading has already chosen the path without the `break`, and so sees nothing that could still follow.
+  'whether a run could have continued, so that the same key starts no new one': (placed) =>
+    placed.runs.length > 1 && certainFreedom(placed).runs === 'of-one-key',
   'whether another instance takes an event that was left to it': ({ slice, runs }) =>
     runs.flatMap(({ events }) => events).length < slice.events.length,
 };
