@@ -37,6 +37,13 @@ export const DECLINED: readonly Declined[] = [
     },
   },
   {
+    applies: losesMessageToCreated,
+    finding: {
+      kind: 'needs-review',
+      text: 'beside a fan-out or a condition, a `critical` cannot be checked if a message to a created participant is lost',
+    },
+  },
+  {
     applies: (_, steps) => steps.some((step) => step.event.rules?.ends === true && isUnordered(step, steps)),
     finding: { kind: 'ambiguous', text: 'nothing orders the event that `ends` the run and all other events' },
   },
@@ -69,9 +76,16 @@ const BLIND_SPOTS: Readonly<Record<string, (placed: Placed) => boolean>> = {
   // One reading has already chosen the path without the `break`, and so sees nothing that could still follow.
   'whether a run could have continued, so that the same key starts no new one': (placed) =>
     placed.runs.length > 1 && certainFreedom(placed).runs === 'of-one-key',
+  'a reply whose recorded call is in another run': ({ runs }) => splitsExchange(runs),
   'whether another instance takes an event that was left to it': ({ slice, runs }) =>
     runs.flatMap(({ events }) => events).length < slice.events.length,
 };
+
+function splitsExchange(runs: readonly PlacedRun[]): boolean {
+  const placed = runs.flatMap((run) => run.events.map(({ event }) => ({ run, ...event.sourced })));
+  const runOfId = new Map(placed.map(({ run, event }) => [event.id, run]));
+  return placed.some(({ run, event: { replyTo } }) => replyTo !== undefined && (runOfId.get(replyTo) ?? run) !== run);
+}
 
 export const mayMissFaults = (placed: Placed): boolean => Object.values(BLIND_SPOTS).some((applies) => applies(placed));
 
@@ -79,6 +93,14 @@ export const mayMissFaults = (placed: Placed): boolean => Object.values(BLIND_SP
 function hasPipeline({ machine }: Program): boolean {
   const stages = nodesOf(machine.contract.term).flatMap((node) => (node.kind === 'concurrent' ? node.loops : []));
   return stages.some((loop) => loop.kind === 'loop' && loop.keyed);
+}
+
+/** Such a message has no receipt, which the search would still make a `critical` wait for. */
+function losesMessageToCreated({ machine }: Program, steps: readonly Step[]): boolean {
+  const { lifetimes = [], fragments = [], messages } = machine.contract;
+  if (!fragments.some(({ kind }) => kind === 'critical')) return false;
+  const lost = steps.filter(({ event }) => event.sourced.event.kind === 'lost').flatMap((step) => step.messages);
+  return lost.some((message) => lifetimes.some(({ lifeline }) => lifeline === messages[message]?.to));
 }
 
 /** Whether an arrow that is overtaken, or that creates or destroys a participant, has only one end in the trace. */
