@@ -67,11 +67,20 @@ export function compareJudges(testCase: JudgedCase): Compared {
       verdictsWithoutUncorrelated(contract, plain).some((one) => outcome === EXPECTED[classOf(one)][which]));
   if (agrees('complete', complete) && agrees('partial', partial))
     return { traits: [...traits, 'unassigned event with a warning'], difference: null };
-  if (excusingOutcomes(contract, plain, oracleClass).includes(actual))
-    return { traits: [...traits, 'another reading of a reply'], difference: null };
-  if (fitsLaterRuns(contract, plain, { complete: complete.outcome, partial: partial.outcome }))
-    return { traits: [...traits, 'an earlier start of the next run'], difference: null };
+  const reading = otherReading(contract, plain, oracleClass, { complete: complete.outcome, partial: partial.outcome });
+  if (reading !== undefined) return { traits: [...traits, reading], difference: null };
   return { traits, difference: `The oracle says ${expected}; the checker says ${actual}:\n${describeCase(testCase)}` };
+}
+
+/** Names the choice with which the oracle gets the checker's outcomes, if there is one. */
+function otherReading(
+  contract: Contract,
+  events: readonly TraceEvent[],
+  first: Class,
+  actual: Outcomes,
+): string | undefined {
+  if (excusingOutcomes(contract, events, first).includes(formatOutcomes(actual))) return 'another reading of a reply';
+  return fitsLaterRuns(contract, events, actual) ? 'an earlier start of the next run' : undefined;
 }
 
 const isUndecided = ({ outcome, instances }: SpecVerdict): boolean =>
