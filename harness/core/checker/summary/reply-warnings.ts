@@ -14,7 +14,7 @@ import {
 } from '../matching/error-replies.ts';
 import type { Failure } from '../matching/handled-errors.ts';
 import { TraceMatcher, type MatchedEvent } from '../matching/matcher.ts';
-import { isGeneric, textFitOf } from '../matching/reply-texts.ts';
+import { isGeneric, isNamedByReply, textFitOf } from '../matching/reply-texts.ts';
 import { httpStatusOf, isStatusChecked, readStatus } from '../matching/status.ts';
 import { arrowText, timesText } from './arrow-names.ts';
 import { countAll, type Findings } from './findings.ts';
@@ -111,22 +111,26 @@ export const proseReplyWarnings = (findings: Findings): readonly string[] => [
 ];
 
 /** Replies with the text of an arrow that were paired with another call. They may be that arrow, too early or doubled. */
-function divertedReplyWarnings({ contract, unmatched }: Findings): string[] {
+function divertedReplyWarnings({ contract, unmatched, tally }: Findings): string[] {
   const unlinked = unmatched.filter(
     ({ event }) => event.kind === 'reply' && (event.replyTo ?? event.span) === undefined,
   );
   const matcher = new TraceMatcher(contract, { hasParents: false });
   const orphans = orphanedAnswers(unmatched);
   const byRoute = groupBy(unmatched, ({ event }) => routeOf(event));
+  const counts = new Map([...byRoute].map(([route, events]) => [route, countAll(events, tally)]));
   const hasOtherAnswer = (event: TraceEvent): boolean =>
     byRoute.get(routeOf(event))?.some((other) => other.event.label !== event.label) === true;
+  // One `Saved` after a plain `Metrics` does not show that this is its usual answer, or that it gets one at all.
+  const isOnlyAnswer = (event: TraceEvent): boolean =>
+    event.isKindInferred === true && counts.get(routeOf(event)) === 1;
   // Any call may get an `OK`. But if a `pong` finds no open call, an `OK` has taken its place.
   const isSuspect = (event: TraceEvent): boolean =>
-    isGeneric(event) ? orphans.has(routeOf(event)) : hasOtherAnswer(event);
+    isGeneric(event) ? orphans.has(routeOf(event)) : hasOtherAnswer(event) || isOnlyAnswer(event);
   const arrows = unlinked.flatMap(({ event }) =>
     matcher
       .candidates(event)
-      .filter(({ message }) => textFitOf(contract, message.index, event) === 'same' && isSuspect(event))
+      .filter(({ message }) => isNamedByReply(contract, message, event) && isSuspect(event))
       .slice(0, 1)
       .map(({ message }) => message.drawn),
   );

@@ -377,3 +377,14 @@ table(
   ],
   'instance: order\nparameters: { order: order }',
 );
+
+const saved = (id: number): string => `A>B Save jobId=${id}; B>A Saved jobId=${id}`;
+const touched = (id: number): string => `A>B Touch jobId=${id}; B>A Saved jobId=${id}`;
+describe.each(['A->>B: Save(jobId); B-->>A: Saved(jobId)', 'A->>B: Save; B-->>A: Saved'])('%s', (arrows) => {
+  table('a second reply', arrows, [
+    ['violates', 'without another call', `${saved(1)}; B>A Saved jobId=1`],
+    ['noted', 'after an undrawn message', `${saved(1)}; ${touched(1)}`],
+    ['noted', 'after one that has another answer elsewhere', `${saved(1)}; ${touched(1)}; A>B Touch; B>A Touched`],
+    ['conforms', 'after one that always gets that answer', `${saved(1)}; ${touched(1)}; ${saved(2)}; ${touched(2)}`],
+  ]);
+});

@@ -19,6 +19,12 @@ const violates = ({ outcome }: TrialResult): boolean => outcome === 'violates';
 const isRight = (result: TrialResult): boolean => (isFaulty(result) ? violates(result) : passes(result));
 const isReversed = (result: TrialResult): boolean => (isFaulty(result) ? passes(result) : violates(result));
 
+/** A message that is added just before a doubled reply may really be its call. The pass must then say so. */
+const answersAddedMessage = ({ trial, outcome, reasons }: TrialResult): boolean =>
+  trial.change?.name.startsWith('add a message') === true &&
+  outcome === 'passes with a note' &&
+  reasons.some((text) => text.includes('taken as the answer to another call'));
+
 /** Correct and faulty trials take turns, so an odd step picks both. */
 const everyNth = (trials: readonly Trial[], step: number): Trial[] => trials.filter((_, at) => at % step === 0);
 
@@ -69,7 +75,7 @@ describe(`generated diagrams with values (seed ${SEED})`, () => {
 
   test('no harmless change reverses a verdict', async () => {
     const changed = await checkAll(everyNth(decided, caseCount(3, 1)).flatMap(changedTrials));
-    await expectAtMost(0, changed.filter(isReversed));
+    await expectAtMost(0, changed.filter((result) => isReversed(result) && !answersAddedMessage(result)));
   });
 
   test('checking in partitions reverses no verdict', async () => {
