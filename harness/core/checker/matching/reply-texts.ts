@@ -90,7 +90,9 @@ export function textFitOf(contract: Contract, index: number, event: TraceEvent):
 
 /** Whether a reply that matches an arrow does so by its text. The fields of `Saved(id)` are no part of that text. */
 export const isNamedByReply = (contract: Contract, message: ContractMessage, event: TraceEvent): boolean =>
-  hasDrawnFields(message) ? repeatsText(contract, message, event) : textFitOf(contract, message.index, event) === 'same';
+  hasDrawnFields(message)
+    ? repeatsText(contract, message, event)
+    : textFitOf(contract, message.index, event) === 'same';
 
 /** A plain event of the type `reply` says no more than one without a text. */
 const isKindWord = ({ label }: TraceEvent): boolean => KIND_WORDS.get(label.toLowerCase()) === 'reply';

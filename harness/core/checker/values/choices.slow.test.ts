@@ -388,3 +388,16 @@ describe.each(['A->>B: Save(jobId); B-->>A: Saved(jobId)', 'A->>B: Save; B-->>A:
     ['conforms', 'after one that always gets that answer', `${saved(1)}; ${touched(1)}; ${saved(2)}; ${touched(2)}`],
   ]);
 });
+
+const bothEnds = (message: string): string => `${message} kind=send; ${message} kind=receive`;
+describe("a heartbeat's OK that overtakes one with an ID", () => {
+  const arrows = 'A->>B: save(jobId); B-->>A: OK; A-)C: done';
+  const asked = ['A>B save jobId=1', 'B>A OK jobId=1', 'A>C done jobId=1', 'A>B save jobId=2', 'A>B ping'];
+  const sent = [...asked.map(bothEnds), 'B>A OK jobId=2 kind=send'].join('; ');
+  const arrived = `${bothEnds('B>A OK')}; B>A OK jobId=2 kind=receive`;
+  const done = bothEnds('A>C done jobId=2');
+  table('keeps its own receipt', arrows, [
+    ['conforms', 'the caller waits', `${sent}; ${arrived}; ${done}`],
+    ['violates', 'the caller does not wait', `${sent}; ${done}; ${arrived}`],
+  ]);
+});

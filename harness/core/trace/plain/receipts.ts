@@ -102,11 +102,18 @@ export class Receipts {
     waiting.push(row);
   }
 
+  /** An end without details prefers one that has none either, as the `OK` of a heartbeat does. Otherwise any may be its own. */
+  #placeOfPartner(rows: readonly number[], details: string): number {
+    const isSame = (row: number): boolean => (this.#details.get(row) ?? '') === details;
+    if (rows.slice(0, 1).some(isSame)) return 0;
+    const same = rows.slice(0, OVERTAKEN_MAX).findIndex(isSame);
+    return details === '' ? Math.max(0, same) : same;
+  }
+
   #take(unpaired: Map<string, number[]>, message: string, details: string): number | undefined {
     const rows = unpaired.get(message);
     if (rows === undefined) return undefined;
-    const same =
-      details === '' ? 0 : rows.slice(0, OVERTAKEN_MAX).findIndex((row) => this.#details.get(row) === details);
+    const same = this.#placeOfPartner(rows, details);
     // The other end of this message lies outside the log, or is still to come.
     if (same < 0 && rows.length <= OVERTAKEN_MAX) return undefined;
     const [row = 0] = same > 0 ? rows.splice(same, 1) : [rows.shift()];

@@ -75,7 +75,10 @@ describe(`generated diagrams with values (seed ${SEED})`, () => {
 
   test('no harmless change reverses a verdict', async () => {
     const changed = await checkAll(everyNth(decided, caseCount(3, 1)).flatMap(changedTrials));
-    await expectAtMost(0, changed.filter((result) => isReversed(result) && !answersAddedMessage(result)));
+    await expectAtMost(
+      0,
+      changed.filter((result) => isReversed(result) && !answersAddedMessage(result)),
+    );
   });
 
   test('checking in partitions reverses no verdict', async () => {
