@@ -236,3 +236,17 @@ describe.each([
     expect(resultFor(`${NEW}; ${requests}; ${JOB}`)).toMatch(/^conforms/);
   });
 });
+
+const INTERNAL = 'o create Service/x1 ^a spec.type=ClusterIP';
+const HEADLESS = `${INTERNAL} spec.clusterIP=None`;
+const EXTERNAL = 'o create Service/x2 ^a spec.type=LoadBalancer';
+rule(
+  'a Service has its drawn type',
+  'U: create Shop; O: create headless Service; O: create NodePort or LoadBalancer Service',
+  [
+    ['violates', `${NEW}; ${EXTERNAL}; ${HEADLESS}`],
+    ['violates', `${NEW}; ${INTERNAL}; ${EXTERNAL}`],
+    ['conforms', `${NEW}; ${HEADLESS}; ${EXTERNAL}`],
+  ],
+);
+rule('a name is no type', 'U: create Shop; O: create loadbalancer Service', [['conforms', `${NEW}; ${INTERNAL}`]]);

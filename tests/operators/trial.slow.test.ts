@@ -35,8 +35,8 @@ test.each([
   expect(JSON.stringify(verdict)).not.toMatch(/PLUMWALRUS|MANGOBADGER/);
 });
 
-/** These are false only in a watch event or in the type of an object, which are not checked. */
-const UNCHECKED = ['f9.mmd', 'f14.mmd', 'f15.mmd'];
+/** These are false only in a watch event or in the type of a Secret, which are not checked. */
+const UNCHECKED = ['f9.mmd', 'f14.mmd'];
 
 test.each(readdirSync(`${TRIAL}/variants`).filter((file) => !UNCHECKED.includes(file)))(
   '%s passes only if it is true',

@@ -3,7 +3,7 @@ import type { Arrow } from '../../../core/contract/arrows/drawing.ts';
 import { NEEDS_REVIEW } from '../../../core/contract/arrows/unsettled.ts';
 import type { MessageDetails } from '../../../core/contract/binding/binding.ts';
 import { readStatusRule } from '../../../core/contract/patterns/status-rule.ts';
-import { EFFECTS, STATES } from '../audit/index.ts';
+import { EFFECTS, SERVICE_TYPES, STATES } from '../audit/index.ts';
 import { requestsOf, type ReadArrow } from './arrows.ts';
 import { effectsOf } from './callers.ts';
 import type { Request } from './labels.ts';
@@ -36,11 +36,12 @@ const hasAny = (attribute: string, words: readonly string[]): string =>
   `(${words.map((word) => `${attribute}.contains(${JSON.stringify(` ${word} `)})`).join(' || ')})`;
 
 function conditionOf(request: Request): string {
-  const { kind, states = [], changes = [], replicas } = request;
+  const { kind, states = [], changes = [], types = [], replicas } = request;
   return [
     kind === undefined ? 'has(k8s.resource)' : `k8s.resource == ${JSON.stringify(kind.resource)}`,
     hasAny(EFFECTS, effectsOf(request)),
     ...(replicas === undefined ? [] : [`(!has(k8s.replicas.desired) || k8s.replicas.desired == ${Number(replicas)})`]),
+    ...(types.length === 0 ? [] : [`(!has(${SERVICE_TYPES}) || ${hasAny(SERVICE_TYPES, types)})`]),
     ...changes.map((change) => hasAny(EFFECTS, [change])),
     ...states.map((alternatives) => `has(${STATES}) && ${hasAny(STATES, alternatives)}`),
   ].join(' && ');
@@ -67,7 +68,14 @@ export function readingOf(one: ReadArrow): string | undefined {
   return one.is === 'unread' ? `not in the vocabulary; ${one.reason}` : `not checked: ${one.reason}`;
 }
 
-function describe({ verb, kind, name, replicas, states = [], changes = [] }: Request): string {
-  const details = [kind?.resource ?? 'any kind', name, replicas, ...changes, ...states.map((one) => one.join(' or '))];
+function describe({ verb, kind, name, types, replicas, states = [], changes = [] }: Request): string {
+  const details = [
+    kind?.resource ?? 'any kind',
+    name,
+    types?.join(' or '),
+    replicas,
+    ...changes,
+    ...states.map((one) => one.join(' or ')),
+  ];
   return `${verb} (${details.filter(Boolean).join(', ')})`;
 }

@@ -8,6 +8,8 @@ export interface Target {
   readonly kind: Kind | undefined;
   readonly name?: string | undefined;
   readonly qualifiers?: readonly string[];
+  /** A Service must have one of these types, if there are any. */
+  readonly types?: readonly string[];
   readonly count?: number | undefined;
 }
 
@@ -49,6 +51,7 @@ const DESCRIPTION =
   /\s(with|without|for|from|to|in|into|on|of|by|via|per|as|if|when|using|that|which|owned by|after|before|mounting|referencing|containing)\s.*|[:=].*|\s[-–—]\s.*/i;
 const BRACKETS = /\([^)]*\)?|\[[^\]]*\]?/g;
 const NAME = /^(?!-|x\d+$|\d+$|.*\.ya?ml$).*[-\d"]/;
+const SERVICE_TYPE = /^(ClusterIP|NodePort|LoadBalancer|ExternalName|[Hh]eadless)$/;
 const OWNED = /\b(child(ren)?|dependents?|(owned|remaining|managed) (object|resource)s)\b/i;
 
 /** The part of a label that names its objects. */
@@ -76,6 +79,7 @@ function targetIn(text: string, aside: readonly string[], inventory: Inventory):
     kind: mention.kind,
     name: after.slice(0, 2).find((word) => NAME.test(word)),
     qualifiers: [...before.filter((word) => /\D/.test(word)), ...after, ...aside].flatMap(partsOf),
+    types: tokens.filter((word) => SERVICE_TYPE.test(word)).flatMap(partsOf),
     count: count === null ? undefined : Number(count.slice(1).join('')),
   };
 }

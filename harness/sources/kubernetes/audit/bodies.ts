@@ -13,6 +13,8 @@ export const OWNER = 'k8s.owner.reference';
 export const LABELS = 'k8s.object.label_values';
 /** The kind of an object, as its body spells it. */
 export const KIND = 'k8s.object.kind';
+/** The type of a Service in lower case, and `headless` if it has no cluster IP. */
+export const SERVICE_TYPES = 'k8s.service.types';
 
 /** Only the responses to these subresources describe the object. */
 const OF_OBJECT: readonly unknown[] = [undefined, 'status', 'scale'];
@@ -32,6 +34,7 @@ export function bodyFields(entry: unknown): Fields {
     [KIND]: textAt(response, 'kind'),
     [OWNER]: owner,
     [LABELS]: owner === undefined ? labelsOf(response) : undefined,
+    [SERVICE_TYPES]: serviceTypesOf(response),
     [STATES]: wordList(statesOf(response)),
     [EFFECTS]: isPatchOfStatus ? 'status' : undefined,
     [SNAPSHOT]: snapshot,
@@ -53,4 +56,10 @@ function labelsOf(object: unknown): string | undefined {
   const labels = valueAt(object, 'metadata', 'labels');
   if (labels == null || textAt(object, 'kind') === 'Secret') return undefined;
   return wordList(Object.values(labels).map(String));
+}
+
+function serviceTypesOf(object: unknown): string | undefined {
+  const type = textAt(object, 'spec', 'type')?.toLowerCase();
+  if (type === undefined || textAt(object, 'kind') !== 'Service') return undefined;
+  return wordList(textAt(object, 'spec', 'clusterIP') === 'None' ? [type, 'headless'] : [type]);
 }
