@@ -55,7 +55,7 @@ const CASES = [
   [ALT, 'AB title, BA found, BA found, AC log', 'violates'],
   [SAVE, 'AB ping, AB save, BA pong, BA saved, AC log', 'conforms'],
   [SAVE, 'AB save, AB ping, BA saved, AC log, BA pong', 'conforms'],
-  [SAVE, 'AB save, BA saved, AB other, BA saved, AC log', 'conforms'],
+  [SAVE, 'AB save, BA saved, AB other, BA saved, AB other, BA saved, AC log', 'conforms'],
   [SAVE, 'AB ping, AB save, BA pong, AC log, BA saved', 'violates'],
   [SAVE, 'AB ping, AB save, BA saved, BA saved, AC log', 'inconclusive'],
   [SAVE, 'AB save, BA refused, AC log', 'unsure'],
