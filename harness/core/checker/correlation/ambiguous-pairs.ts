@@ -60,8 +60,8 @@ const earliestCallOf = ({ index, answers = [], sourced }: MatchedEvent, facts: T
   (facts.eventAt?.(Math.min(index, ...answers)) ?? sourced).event;
 
 /** Whether a reply fits the arrows of several calls that were open. */
-const hasSeveralCalls = (contract: Contract, { messages, answers = [] }: MatchedEvent): boolean =>
-  answers.length > 1 && new Set(messages.flatMap((message) => messageAt(contract, message).replyOf ?? [])).size > 1;
+const hasSeveralCalls = (contract: Contract, { messages }: MatchedEvent): boolean =>
+  new Set(messages.flatMap((message) => messageAt(contract, message).replyOf ?? [])).size > 1;
 
 /** Whether the violation lies between the receipt of a reply and that of the next equal one. */
 function mayBeOvertaken(
