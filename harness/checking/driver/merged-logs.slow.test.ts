@@ -228,6 +228,23 @@ describe.each(LAYOUTS)('in %s, the equal replies to two drawn calls', (_, laidOu
   });
 });
 
+describe.each(LAYOUTS)('in %s, the equal replies to calls in sequence', (_, laidOut) => {
+  const contract = contractOf('A->>B: get; B-->>A: OK; A->>B: get; B-->>A: OK; A-)C: log');
+  const [asked, served] = [
+    ['A>B get send', 'B>A OK recv'],
+    ['A>B get recv', 'B>A OK send'],
+  ];
+
+  test.each([
+    ['one is doubled', [...asked, 'B>A OK recv', ...asked], [...served, 'B>A OK send', ...served], /^violates/],
+    ['one has no call', [...asked, ...asked], [...served, 'B>A OK send'], /^violates/],
+    ['each has its call', [...asked, ...asked], [...served, ...served], /^conforms/],
+  ])('cannot overtake each other: %s', async (_name, A, B, expected) => {
+    const logs = laidOut({ A: [...A, 'A>C log send'], B, C: ['A>C log recv'] });
+    expect(summaryOf(await verdictOf(contract, logs))).toMatch(expected);
+  });
+});
+
 describe('fields', () => {
   const eventsOf = (logs: Logs): unknown[] =>
     readTraceTexts(textsOf(logs)).value.events.map(({ event: { attributes, kind, receivedSeq } }) =>

@@ -8,7 +8,7 @@ import { downgradeToInconclusive } from '../violations/downgrade.ts';
 import { violates } from './trial.ts';
 import { CONTESTED_REASON } from '../matching/contested-stretches.ts';
 import type { TraceFacts } from '../monitor/trace-facts.ts';
-import type { TraceEvent } from '../../trace/index.ts';
+import { isSentBeforeReceipt, type TraceEvent } from '../../trace/index.ts';
 
 const OVERTAKING_REASON = 'equal messages of several runs were on their way at once (record the ID of the run on them)';
 
@@ -48,7 +48,7 @@ export function downgradeAmbiguousPairs(
   return instances.map((run) => {
     const [first] = run.violations;
     if (first === undefined) return run;
-    const overtaken = crossing.filter((reply) => mayBeOvertaken(reply, first, matched));
+    const overtaken = crossing.filter((reply) => mayBeOvertaken(reply, first, { contract, matched, facts }));
     if (concerns(contract, first, [...replies, ...overtaken])) return downgradeToInconclusive(run, CONTESTED_REASON);
     const mayOvertake = flights.some((flight) => isDuring(first, flight) && concerns(contract, first, flight));
     return mayOvertake || concerns(contract, first, early) ? downgradeToInconclusive(run, OVERTAKING_REASON) : run;
@@ -59,15 +59,15 @@ export function downgradeAmbiguousPairs(
 const earliestCallOf = ({ index, answers = [], sourced }: MatchedEvent, facts: TraceFacts): TraceEvent =>
   (facts.eventAt?.(Math.min(index, ...answers)) ?? sourced).event;
 
-/** Whether a reply fits the arrows of several calls that were open. */
+/** Whether a reply fits the arrows of several calls. */
 const hasSeveralCalls = (contract: Contract, { messages }: MatchedEvent): boolean =>
   new Set(messages.flatMap((message) => messageAt(contract, message).replyOf ?? [])).size > 1;
 
-/** Whether the violation lies between the receipt of a reply and that of the next equal one. */
+/** Whether the violation lies between the receipt of a reply and that of the next equal one, which was already due. */
 function mayBeOvertaken(
   { sourced: { event: reply } }: MatchedEvent,
   { event }: Violation,
-  matched: readonly MatchedEvent[],
+  { matched, facts }: Matched,
 ): boolean {
   const { seq, receivedSeq = seq } = reply;
   if (event === null || event.seq < receivedSeq) return false;
@@ -75,8 +75,16 @@ function mayBeOvertaken(
     ({ sourced: { event: other } }) =>
       other.seq > seq && other.label === reply.label && contentOf(other) === contentOf(reply),
   );
-  const end = next?.sourced.event.receivedSeq;
+  if (next === undefined || !isDueBefore(next, reply, facts)) return false;
+  const end = next.sourced.event.receivedSeq;
   return end !== undefined && event.seq < end;
+}
+
+/** A reply without a call, or whose call was sent after the other reply's receipt, cannot have arrived in its place. */
+function isDueBefore({ closes, answers = [] }: MatchedEvent, reply: TraceEvent, facts: TraceFacts): boolean {
+  const indexes = closes === undefined ? answers : [closes];
+  const calls = indexes.flatMap((index) => facts.eventAt?.(index) ?? []);
+  return calls.some(({ event }) => isSentBeforeReceipt(event, reply));
 }
 
 const concerns = (
