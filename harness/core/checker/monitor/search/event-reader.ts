@@ -1,5 +1,5 @@
 /** Reads what the trace records about an event, for each message that it may be. Nothing here is inferred. */
-import type { Contract } from '../../../contract/index.ts';
+import { callsOfReply, type Contract } from '../../../contract/index.ts';
 import { getOrCompute, groupsOf } from '../../../base/collections/index.ts';
 import { receiptOf, sendOf } from '../../algebra/occurrence.ts';
 import { baseOf } from '../../automaton/step.ts';
@@ -127,6 +127,13 @@ export class EventReader {
     const read = this.#read.get(cause);
     // The matcher has found `event.call` to be the drawn call. Any other cause must be that message beyond doubt.
     const isLinked = event.call === undefined ? read?.length === 1 && read.every(isCall) : read?.some(isCall) !== false;
-    return isLinked ? [`${cause}`] : [];
+    return isLinked && !this.#mayBeResent(call, read) ? [`${cause}`] : [];
+  }
+
+  /** In `get`, `get`, `OK`, the reply may answer either call. So a link to the first does not make it the second. */
+  #mayBeResent(call: number, read: readonly EventAs[] = []): boolean {
+    const { messages } = this.#contract;
+    const earlier = read.filter(({ message }) => message < call);
+    return earlier.some(({ message }) => !messages.some((reply) => callsOfReply(reply).includes(message)));
   }
 }
