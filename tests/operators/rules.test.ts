@@ -247,6 +247,7 @@ rule(
     ['violates', `${NEW}; ${EXTERNAL}; ${HEADLESS}`],
     ['violates', `${NEW}; ${INTERNAL}; ${EXTERNAL}`],
     ['conforms', `${NEW}; ${HEADLESS}; ${EXTERNAL}`],
+    ['inconclusive.*RequestResponse', `${NEW}; o create Service/a-web bare; o create Service/a-peers bare`],
   ],
 );
 rule('a name is no type', 'U: create Shop; O: create loadbalancer Service', [['conforms', `${NEW}; ${INTERNAL}`]]);

@@ -32,6 +32,7 @@ const GAPS = [
   missingCaller,
   missingKind,
   missingBodies,
+  missingType,
 ];
 
 /** Nothing says which runs such an arrow is about. */
@@ -100,5 +101,11 @@ function missingBodies({ request: { kind, verb, states = [] } }: Subject): Meani
   if (!needsBody || kind?.hasBodies !== false || !['update', 'status'].some((one) => kind.effects.has(one)))
     return undefined;
   const reason = `finalizers, phases and conditions are only in the bodies; set "level: RequestResponse" for ${kind.resource} and their status in the audit policy`;
+  return { is: 'unrecorded', reason };
+}
+
+function missingType({ request: { kind, types = [] } }: Subject): Meaning | undefined {
+  if (types.length === 0 || kind?.hasBodies !== false || !kind.effects.has('create')) return undefined;
+  const reason = `the type of a Service is only in its body; set "level: RequestResponse" for ${kind.resource} in the audit policy`;
   return { is: 'unrecorded', reason };
 }
