@@ -2,7 +2,7 @@
 import { GRPC_ERRORS, placeName, type Contract } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import { unique } from '../automaton/step.ts';
-import { countWhile, getOrCompute, groupBy } from '../../base/collections/index.ts';
+import { countWhile, getOrCompute, groupBy, groupsOf } from '../../base/collections/index.ts';
 import { callsByInstance } from '../matching/call-pairs.ts';
 import {
   anyStatusReplies,
@@ -118,15 +118,13 @@ function divertedReplyWarnings({ contract, unmatched, tally }: Findings): string
   const matcher = new TraceMatcher(contract, { hasParents: false });
   const orphans = orphanedAnswers(unmatched);
   const byRoute = groupBy(unmatched, ({ event }) => routeOf(event));
-  const counts = new Map([...byRoute].map(([route, events]) => [route, countAll(events, tally)]));
+  const rare = routesWithRareAnswers(byRoute, tally);
   const hasOtherAnswer = (event: TraceEvent): boolean =>
     byRoute.get(routeOf(event))?.some((other) => other.event.label !== event.label) === true;
-  // One `Saved` after a plain `Metrics` does not show that this is its usual answer, or that it gets one at all.
-  const isOnlyAnswer = (event: TraceEvent): boolean =>
-    event.isKindInferred === true && counts.get(routeOf(event)) === 1;
+  const isRareAnswer = (event: TraceEvent): boolean => event.isKindInferred === true && rare.has(routeOf(event));
   // Any call may get an `OK`. But if a `pong` finds no open call, an `OK` has taken its place.
   const isSuspect = (event: TraceEvent): boolean =>
-    isGeneric(event) ? orphans.has(routeOf(event)) : hasOtherAnswer(event) || isOnlyAnswer(event);
+    isGeneric(event) ? orphans.has(routeOf(event)) : hasOtherAnswer(event) || isRareAnswer(event);
   const arrows = unlinked.flatMap(({ event }) =>
     matcher
       .candidates(event)
@@ -141,6 +139,23 @@ function divertedReplyWarnings({ contract, unmatched, tally }: Findings): string
 }
 
 const routeOf = ({ from, to }: TraceEvent): string => `${from}\n${to}`;
+
+/**
+ * One `Saved` after a plain `Metrics` does not show that this is its usual answer, or that it gets one at all. Neither
+ * do two, if most `Metrics` get none.
+ */
+function routesWithRareAnswers(
+  byRoute: ReadonlyMap<string, Findings['unmatched']>,
+  tally: Findings['tally'],
+): ReadonlySet<string> {
+  const rare = [...byRoute].filter(([route, answers]) => {
+    const opposite = byRoute.get(route.split('\n').reverse().join('\n')) ?? [];
+    const calls = groupsOf(opposite, ({ event }) => event.label).map((equal) => countAll(equal, tally));
+    const count = countAll(answers, tally);
+    return count === 1 || (calls.length > 0 && calls.every((sent) => sent > 2 * count));
+  });
+  return new Set(rare.map(([route]) => route));
+}
 
 /** The routes on which an undrawn text is usually a reply, but once answered no call. */
 function orphanedAnswers(unmatched: Findings['unmatched']): ReadonlySet<string> {

@@ -385,6 +385,11 @@ describe.each(['A->>B: Save(jobId); B-->>A: Saved(jobId)', 'A->>B: Save; B-->>A:
     ['violates', 'without another call', `${saved(1)}; B>A Saved jobId=1`],
     ['noted', 'after an undrawn message', `${saved(1)}; ${touched(1)}`],
     ['noted', 'after one that has another answer elsewhere', `${saved(1)}; ${touched(1)}; A>B Touch; B>A Touched`],
+    [
+      'noted',
+      'twice after one that seldom gets an answer',
+      `${saved(1)}; ${touched(1)}; ${saved(2)}; ${touched(2)}${'; A>B Touch'.repeat(3)}`,
+    ],
     ['conforms', 'after one that always gets that answer', `${saved(1)}; ${touched(1)}; ${saved(2)}; ${touched(2)}`],
   ]);
 });
