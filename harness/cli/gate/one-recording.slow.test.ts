@@ -32,6 +32,10 @@ const gateFiles = () =>
     readFileSync(file, 'utf8'),
   ]);
 
+/** `init` leaves it to the user to accept that a branch handles an error, so the first `check -u` adds that line. */
+const withoutAcceptedGuesses = (files: readonly string[][]) =>
+  files.map((file) => file.map((text) => text.replace(/^ {4}handled: .*\n/gmu, '')));
+
 /** The verdict without times, IDs and run numbers, which follow the order of the trees, and the files after `check -u`. */
 async function resultOf(source: string) {
   const { specs } = JSON.parse(await run(`check -u --json ${source}`.trim()), (key, value: unknown) =>
@@ -51,12 +55,12 @@ test.each(seeds)(
     await run(`init -- node --test-reporter=tap --test-reporter-destination=tests.log ${NODE_TEST_FILE}`);
     const files = gateFiles();
     const kept = await resultOf('--trace .asdrawn/recording.jsonl.gz');
-    expect(kept.files).toEqual(files);
+    expect(withoutAcceptedGuesses(kept.files)).toEqual(files);
     expect(await resultOf('')).toEqual(kept);
     // A saved recording has every tree, so this compares the check of distinct trees with that of all.
     expect(await resultOf('--save-trace saved.jsonl')).toEqual(kept);
     await run('update --write');
-    expect(gateFiles()).toEqual(files);
+    expect(gateFiles()).toEqual(kept.files);
   },
   120_000,
 );
