@@ -44,14 +44,15 @@ export default tseslint.config(
   },
   {
     files: ['harness/**/*.ts'],
-    ignores: ['harness/cli/**', 'harness/control-plane/cli/**', '**/testing/**', '**/*.test.ts'],
+    ignores: ['**/cli/**', '**/testing/**', '**/*.test.ts'],
     rules: { 'no-console': 'error' },
   },
   {
     files: [
-      'harness/{core,notations,large-traces,authoring/bind,report}/**/*.ts',
+      'harness/{core,notations,large-traces,authoring/{bind,review-page},report}/**/*.ts',
       'harness/checking/{driver,equivalence,explain}/**/*.ts',
-      'harness/sources/{kubernetes/{vocabulary,objects},spans/{adaptation,runs},calls/{checker,lock-entries}}/**/*.ts',
+      'harness/sources/kubernetes/{vocabulary,objects}/**/*.ts',
+      'harness/extras/{spans/{adaptation,runs,large-traces,fault-reports},calls/{checker,lock-entries}}/**/*.ts',
     ],
     ignores: ['**/*.test.ts', '**/testing/**'],
     rules: {
@@ -64,7 +65,10 @@ export default tseslint.config(
     },
   },
   {
-    files: ['harness/{core/checker,checking,large-traces,cli/gate,sources/calls/checker}/**/*.ts'],
+    files: [
+      'harness/{core/checker,checking,large-traces,cli/gate,authoring/strength}/**/*.ts',
+      'harness/extras/{calls/{checker,lock-file,cli},spans/{large-traces,live}}/**/*.ts',
+    ],
     // The monitors give the outcome from which `decide` starts.
     ignores: ['**/*.test.ts', '**/testing/**', '**/monitor/**', '**/monitor.ts'],
     rules: {
@@ -95,7 +99,7 @@ export default tseslint.config(
     },
   },
   {
-    files: ['harness/cli/**/*.ts', 'harness/control-plane/cli/**/*.ts'],
+    files: ['harness/**/cli/**/*.ts'],
     ignores: ['**/*.test.ts', '**/testing/**', '**/testdata/**', 'harness/cli/replace-file.ts'],
     rules: {
       'no-restricted-imports': [

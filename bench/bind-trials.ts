@@ -1,7 +1,7 @@
 /**
  * Measures how far `bind` depends on words: tsx bench/bind-trials.ts FOLDER... [--list]
  *
- * Each subfolder is a recorded system with `good.jsonl.gz` and `expected.tsv`, as in harness/sources/spans/reading/testdata. Every prose
+ * Each subfolder is a recorded system with `good.jsonl.gz` and `expected.tsv`, as in harness/extras/spans/testdata. Every prose
  * label of a diagram is replaced with nonsense, and the result is bound. The diagram stays right if every correct run
  * conforms, no bug passes, and four in five bugs are reported at a listed line. An entry is wrong if its arrow matches
  * other calls than it does with the original label.
@@ -19,8 +19,8 @@ import {
   type Diagram,
   type Trace,
 } from '../harness/index.ts';
-import { readSpans, traceOfSpans } from '../harness/sources/spans/reading/index.ts';
-import { withNonsense } from '../harness/testing/nonsense.ts';
+import { readSpans, traceOfSpans } from '../harness/sources/span-files/index.ts';
+import { withNonsense } from '../harness/authoring/testing/nonsense.ts';
 
 const folders = process.argv.slice(2).filter((argument) => argument !== '--list');
 if (folders.length === 0) throw new Error('Usage: tsx bench/bind-trials.ts FOLDER... [--list]');

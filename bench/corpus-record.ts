@@ -7,8 +7,8 @@ import { compileContract } from '../harness/sources/index.ts';
 import type { Contract } from '../harness/core/contract/index.ts';
 import { readDocument } from '../harness/notations/index.ts';
 import { recordDiagrams, type RecordedDiagram } from '../harness/authoring/record/index.ts';
-import { readSpans, traceOfSpans, type Span } from '../harness/sources/spans/reading/index.ts';
-import { drop, repeat } from '../harness/checking/strength/index.ts';
+import { readSpans, traceOfSpans, type Span } from '../harness/sources/span-files/index.ts';
+import { drop, repeat } from '../harness/authoring/strength/index.ts';
 
 const FOLDS = 5;
 const MUTATED_REQUESTS_MAX = 5;

@@ -2,11 +2,11 @@
  * Takes each diagram to a gate with only the answers and remedies that asdrawn offers, and prints what the gate catches:
  * tsx bench/first-gates.ts FOLDER... [--only TEXT] [--verbose]
  *
- * Each subfolder has diagrams and recordings, as in harness/cli/review/testdata.
+ * Each subfolder has diagrams and recordings, as in harness/authoring/cli/review/testdata.
  */
 import { basename, dirname, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { diagramsIn, firstGate, type FirstGate } from '../harness/testing/first-gate.ts';
+import { diagramsIn, firstGate, type FirstGate } from '../harness/authoring/testing/first-gate.ts';
 
 const { positionals: folders, values } = parseArgs({
   allowPositionals: true,

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import type { PageData } from '../harness/report/html/model.ts';
 
-const SHOP = 'harness/sources/spans/reading/testdata/shop';
+const SHOP = 'harness/extras/spans/testdata/shop';
 const REQUESTS_PER_COPY = 20;
 const requests = Number(process.argv[2] ?? 10_000);
 const folder = mkdtempSync(join(tmpdir(), 'asdrawn-report-'));

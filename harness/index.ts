@@ -87,15 +87,15 @@ export {
   traceOfSpans,
   type DecodedSpans,
   type Span,
-} from './sources/spans/reading/index.ts';
-export { startReceiver } from './sources/spans/receiver/index.ts';
+} from './sources/span-files/index.ts';
+export { startReceiver } from './extras/spans/receiver/index.ts';
 export { auditLogFormat } from './sources/kubernetes/audit/index.ts';
 export { recordDiagrams } from './authoring/record/index.ts';
 export { fuzz, FuzzError } from './control-plane/scenario-search/index.ts';
 export { playGrid, type GridOptions, type GridResult } from './control-plane/grid/index.ts';
 export type { ByteSource } from './large-traces/indexing/index.ts';
-export type { ByteInput } from './files/index.ts';
-export type { Receiver, ReceiverOptions } from './sources/spans/receiver/index.ts';
+export type { ByteInput } from './sources/files/index.ts';
+export type { Receiver, ReceiverOptions } from './extras/spans/receiver/index.ts';
 export type { RecordedDiagram, Recording, RecordOptions } from './authoring/record/index.ts';
 export type {
   CustomSystem,

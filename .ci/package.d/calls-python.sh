@@ -5,11 +5,11 @@ set -euo pipefail
 package=$(dirname "$(node -p "require.resolve('asdrawn/package.json')")")
 "${PYTHON:-python3}" -m venv --without-pip venv
 "${PYTHON:-python3}" -m pip --python venv/bin/python install -q --disable-pip-version-check --no-compile \
-  -r "$root/harness/sources/calls/recorders/python/tests/requirements.txt"
+  -r "$root/harness/extras/calls/recorders/python/tests/requirements.txt"
 export PATH=$PWD/venv/bin:$PATH
 unset PYTHONDONTWRITEBYTECODE
 
-cp -r "$root/harness/sources/calls/recorders/python/tests" recorder-tests
+cp -r "$root/harness/extras/calls/recorders/python/tests" recorder-tests
 ASDRAWN_PYTHON_RECORDER=$package/dist/python pytest -q -n 2 -p no:asyncio recorder-tests
 
 mkdir node_modules

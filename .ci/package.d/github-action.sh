@@ -18,7 +18,7 @@ grep -q '^::error file=.*my $flow.mmd,line=3,' log
 grep -q '"second" is missing' summary.md
 
 # A skipped test does not hide a deleted call, unless the job is a shard or says that it runs only some tests.
-cp -r "$root/harness/cli/gate/testdata/bookings" .
+cp -r "$root/harness/extras/calls/cli/testdata/bookings" .
 sed -i.bak "s/test('books/test.skip('books/" bookings/stay.test.cjs
 sed -i.bak '/\.charge(/d' bookings/app.cjs
 for row in 3: 0:--save-result=shard.json 0:--no-all-tests; do

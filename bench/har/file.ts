@@ -8,7 +8,7 @@ import { expectVerdict, measure } from '../otlp/measure.ts';
 
 const PARSE = "JSON.parse(require('node:fs').readFileSync(process.argv[1], 'utf8'))";
 const SPEC = 'sequenceDiagram\nBrowser->>Shop: mutation Order\nShop-->>Browser: OK\n';
-const RECORDING = 'harness/sources/spans/exchanges/testdata/browsers/chrome.har.gz';
+const RECORDING = 'harness/extras/spans/exchanges/testdata/browsers/chrome.har.gz';
 
 interface Entry {
   startedDateTime: string;

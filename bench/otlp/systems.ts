@@ -19,8 +19,8 @@ export interface System {
   readonly sharedCalls: readonly string[];
 }
 
-const SHOP = 'harness/sources/spans/reading/testdata/shop';
-const TICKETS = 'harness/sources/spans/reading/testdata/tickets';
+const SHOP = 'harness/extras/spans/testdata/shop';
+const TICKETS = 'harness/extras/spans/testdata/tickets';
 const STACKS = 'tests/stacks/recordings';
 
 export const SHOP_SPEC = `${SHOP}/technical.mmd`;

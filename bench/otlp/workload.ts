@@ -1,7 +1,7 @@
 /** Scales recordings up. Copies are patched in place, because rewriting gigabytes of text takes longer than checking them. */
 import { closeSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
-import { toOtlpProtobuf } from '../../harness/testing/otlp.ts';
+import { toOtlpProtobuf } from '../../harness/extras/spans/testing/otlp.ts';
 import type { Recording, System } from './systems.ts';
 import { vary } from './varied.ts';
 

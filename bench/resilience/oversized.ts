@@ -5,8 +5,8 @@ import { once } from 'node:events';
 import { connect as connectHttp2 } from 'node:http2';
 import { connect } from 'node:net';
 import { gzipSync } from 'node:zlib';
-import { recordedSpans, toOtlpJson, toOtlpProtobuf } from '../../harness/testing/otlp.ts';
-import { OVERSIZED } from '../../harness/testing/oversized.ts';
+import { recordedSpans, toOtlpJson, toOtlpProtobuf } from '../../harness/extras/spans/testing/otlp.ts';
+import { OVERSIZED } from '../../harness/extras/spans/testing/oversized.ts';
 import { SHOP_SPEC } from '../otlp/systems.ts';
 import { post, startListener, startServer } from './processes.ts';
 

@@ -1,4 +1,4 @@
-import { recordedRequests } from '../../harness/testing/otlp.ts';
+import { recordedRequests } from '../../harness/extras/spans/testing/otlp.ts';
 
 /** The OTLP/JSON requests of a shop recording. Each `copy` has its own trace IDs, order IDs and times. */
 export const shopCopy = (recording: string, copy: number): readonly string[] =>

@@ -68,9 +68,15 @@ const lazyModules = {
 };
 
 /** The folders that only some kinds of trace need. */
-const LAZY_FOLDER = /[\\/]harness[\\/](?:sources[\\/][^\\/]+|large-traces[\\/]routing)[\\/]/;
-/** @type {(path: string) => string | undefined} */
-const lazyFolderOf = (path) => LAZY_FOLDER.exec(path)?.[0];
+const LAZY_FOLDERS = [
+  /\/harness\/sources\/endpoint\//,
+  /\/harness\/sources\/kubernetes\//,
+  /\/harness\/extras\/calls\/(?:checker|lock-entries|recorders|runners)\//,
+  /\/harness\/extras\/spans\/large-traces\/routing\//,
+  /\/harness\/(?:sources\/span-files|extras\/spans\/(?:adaptation|capture|conventions|conversion|events|exchanges|har|receiver|runs))\//,
+];
+/** @type {(path: string) => RegExp | undefined} */
+const lazyFolderOf = (path) => LAZY_FOLDERS.find((folder) => folder.test(path.replaceAll('\\', '/')));
 
 /**
  * Initializes a source's module when other code first reads one of its exports. The library's `check` is synchronous, so
@@ -160,24 +166,24 @@ await chmod('dist/asdrawn.js', 0o755);
 await build({
   ...common,
   entryPoints: {
-    capture: 'harness/sources/spans/capture/preload/main.ts',
-    runners: 'harness/sources/calls/runners/preload/main.ts',
-    inject: 'harness/fuzzing/inject/preload/main.ts',
+    capture: 'harness/extras/spans/capture/preload/main.ts',
+    runners: 'harness/extras/calls/runners/preload/main.ts',
+    inject: 'harness/extras/spans/inject/preload/main.ts',
   },
   format: 'cjs',
   outdir: 'dist/preload',
   outExtension: { '.js': '.cjs' },
 });
-await cp('harness/sources/spans/capture/preload/node.sh', 'dist/preload/bin/node');
+await cp('harness/extras/spans/capture/preload/node.sh', 'dist/preload/bin/node');
 await chmod('dist/preload/bin/node', 0o755);
 
 // The recorder of `--calls` loads its parser and its module hooks only when it needs them.
 await build({
   ...common,
   entryPoints: {
-    calls: 'harness/sources/calls/recorders/node/preload/main.ts',
-    'calls-hooks': 'harness/sources/calls/recorders/node/preload/hooks.ts',
-    'calls-rewrite': 'harness/sources/calls/recorders/node/rewrite/main.ts',
+    calls: 'harness/extras/calls/recorders/node/preload/main.ts',
+    'calls-hooks': 'harness/extras/calls/recorders/node/preload/hooks.ts',
+    'calls-rewrite': 'harness/extras/calls/recorders/node/rewrite/main.ts',
   },
   // Without a file URL they stay out of the project's coverage, also when the package is linked.
   footer: { js: '//# sourceURL=asdrawn:calls' },
@@ -186,7 +192,7 @@ await build({
   outExtension: { '.js': '.cjs' },
 });
 // These have their own stand-ins for `node`, so that each can put its preload back.
-const standIn = await readFile('harness/sources/spans/capture/preload/node.sh', 'utf8');
+const standIn = await readFile('harness/extras/spans/capture/preload/node.sh', 'utf8');
 for (const name of ['calls', 'runners']) {
   await mkdir(`dist/preload/${name}-bin`, { recursive: true });
   const script = standIn.replaceAll('_CAPTURE_', `_${name.toUpperCase()}_`);

@@ -76,11 +76,11 @@ async function detailsOf(
   const { saveResult } = settings.output;
   const errors = [...recording.errors];
   if (saveResult !== undefined) {
-    const { saveCheckResult } = await import('./live/save-result.ts');
+    const { saveCheckResult } = await import('./shards/save-result.ts');
     errors.push(...(await saveCheckResult(io, saveResult, result.loaded, { ...result.streamed, errors })));
   }
   const remedied = async (): Promise<RunVerdict> =>
-    (await import('./remedies/for-check.ts')).withRemedies(result, recording, settings);
+    (await import('../authoring/cli/remedies/for-check.ts')).withRemedies(result, recording, settings);
   return {
     errors,
     sources: recording.sources,

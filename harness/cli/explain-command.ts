@@ -3,7 +3,7 @@ import { printableLines } from '../core/base/diagnostics/index.ts';
 import { shortenedLines } from '../report/index.ts';
 import { findConfig, loadConfig } from './gate/load-config.ts';
 import { withProjectSettings } from './gate/project-settings.ts';
-import type { SampleOptions } from './generate/sample-input.ts';
+import type { SampleOptions } from '../authoring/cli/generate/sample-input.ts';
 import { EXIT_AUTHOR_ERROR, refuse, type Io } from './io.ts';
 import { loadSpecs, type SpecOptions } from './specs.ts';
 import { printDiagnostics } from './print-diagnostics.ts';
@@ -23,7 +23,7 @@ export async function explainCommand(io: Io, paths: readonly string[], flags: Ex
   const { specs, diagnostics, sources } = loaded;
   if (hasTraceSource(options)) {
     if (printDiagnostics(io, diagnostics, sources)) return EXIT_AUTHOR_ERROR;
-    return (await import('./explain-sample.ts')).explainWithSample(io, loaded, options);
+    return (await import('../authoring/cli/explain-sample.ts')).explainWithSample(io, loaded, options);
   }
   if (options.json === true)
     return refuse(io, 'asdrawn explain: --json needs a trace\nhint: add --trace FILE, or a test command after --');

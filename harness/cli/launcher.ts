@@ -5,7 +5,7 @@ import { createRequire } from 'node:module';
 import type * as Fs from 'node:fs';
 import type * as Url from 'node:url';
 import type * as Vm from 'node:vm';
-import { delayOptimization } from '../v8/index.ts';
+import { delayOptimization } from './delay-optimization.ts';
 
 /** A hash of the bundle, defined by bundle.mjs. V8 itself compares only the length of the source with its cache. */
 declare const BUNDLE_HASH: string;

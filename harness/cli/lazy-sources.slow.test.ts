@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import { BUILT_CLI } from '../testing/built-cli.ts';
-import { recordingPath } from '../testing/otlp.ts';
+import { recordingPath } from '../extras/spans/testing/otlp.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'asdrawn-lazy-'));
 afterAll(() => {
@@ -25,7 +25,12 @@ function sourcesLoadedBy(diagram: string, trace: string): string[] {
   const names = result
     .flatMap(({ functions }) => functions)
     .filter(({ ranges }) => ranges[0]!.count > 0)
-    .flatMap(({ functionName }) => /^harness\/sources\/(\w+)\//.exec(functionName)?.[1] ?? []);
+    .flatMap(
+      ({ functionName }) =>
+        /^harness\/(?:sources(?!\/files)|extras(?=\/\w+\/(?:adaptation|checker)))\/([\w-]+)\//.exec(
+          functionName,
+        )?.[1] ?? [],
+    );
   return [...new Set(names)];
 }
 

@@ -3,7 +3,7 @@ import type { StreamOptions } from '../checking/driver/index.ts';
 import type { RunVerdict, SpecVerdict } from '../core/verdict/index.ts';
 import type { Contract } from '../core/contract/index.ts';
 import type { ReportInput } from '../report/index.ts';
-import type { SpanFormat } from '../sources/spans/reading/index.ts';
+import type { SpanFormat } from '../sources/span-files/index.ts';
 import type { EventSource, Trace } from '../core/trace/index.ts';
 
 /** The parts that read a control plane's trace. Each loads its code when it is called. */

@@ -7,7 +7,7 @@ import { verdictIo } from '../testing/index.ts';
 import { runProgram } from './program.ts';
 import { textOf } from './files.ts';
 import { Spool, STREAM_BYTES_MIN } from './trace-sources/spool.ts';
-import { decompressed } from '../files/index.ts';
+import { decompressed } from '../sources/files/index.ts';
 
 const DRAWING = `sequenceDiagram
   Client->>Shop: POST /orders

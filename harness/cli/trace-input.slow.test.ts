@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { startReceiver } from '../sources/spans/receiver/index.ts';
-import { canReadZstd } from '../files/index.ts';
+import { startReceiver } from '../extras/spans/receiver/index.ts';
+import { canReadZstd } from '../sources/files/index.ts';
 import { verdictIo } from '../testing/index.ts';
 import {
   recordedSpans,
@@ -13,7 +13,7 @@ import {
   toOtlpJson,
   toOtlpProtobuf,
   toZipkinJson,
-} from '../testing/otlp.ts';
+} from '../extras/spans/testing/otlp.ts';
 import { runProgram } from './program.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'asdrawn-test-'));

@@ -95,7 +95,8 @@ function sourceFlags({ trace = [], endpoint, command, listen }: TraceOptions): r
 
 async function obtain(context: OpenContext): Promise<RawTrace> {
   const { trace = [], endpoint, command, listen } = context.options;
-  if ((command ?? listen) !== undefined) return (await import('./trace-sources/receive.ts')).receiveSpans(context);
+  if ((command ?? listen) !== undefined)
+    return (await import('../extras/spans/cli/recording/receive.ts')).receiveSpans(context);
   return endpoint === undefined ? findTraceFiles([trace].flat(), context) : readEndpoint(endpoint, context);
 }
 

@@ -11,7 +11,7 @@ import {
   fitEvents,
   type CheckPlan,
   type Prepared,
-} from '../sources/spans/adaptation/index.ts';
+} from '../extras/spans/adaptation/index.ts';
 import { drawingOf } from '../core/checker/planning/drawing.ts';
 import { isOfSpans, planCheck, planFitted } from '../sources/index.ts';
 import { ALIGNMENT_BOUNDS } from '../core/checker/alignment/align.ts';
@@ -25,16 +25,16 @@ import { EventClasses } from './partition/event-classes.ts';
 import { projectionOf } from './partition/projection.ts';
 import { emptyResult, type PartitionResult } from '../core/checker/results/partition-result.ts';
 import { ResultBuilder, TIMELINES_MAX } from '../core/checker/results/result-builder.ts';
-import { shapeKeysOf, type ShapeKey } from './routing/shape-key.ts';
-import type { ShapedTrace } from './routing/trace-shapes.ts';
-import { addWithRepeats } from './routing/add-repeats.ts';
+import { shapeKeysOf, type ShapeKey } from '../extras/spans/large-traces/routing/shape-key.ts';
+import type { ShapedTrace } from '../extras/spans/large-traces/routing/trace-shapes.ts';
+import { addWithRepeats } from '../extras/spans/large-traces/routing/add-repeats.ts';
 import { checkIndex } from './check-index.ts';
 import { drawnIndex } from './drawn-index.ts';
 import { LatestTimes } from './latest-times.ts';
 import type { PartitionOptions } from '../core/checker/in-memory/options.ts';
 import { PartitionChecker, type IndexedInput } from './partition-checker.ts';
-import type { TraceResult } from './routing/replay.ts';
-import { Router } from './routing/router.ts';
+import type { TraceResult } from '../extras/spans/large-traces/routing/replay.ts';
+import { Router } from '../extras/spans/large-traces/routing/router.ts';
 import { listOf } from '../core/checker/values/in-memory.ts';
 import { indexOfReading, resultByValues, traceOfIndex } from './values.ts';
 import { VariantCache } from './variants.ts';

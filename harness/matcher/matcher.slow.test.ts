@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import { BUILT_CLI } from '../testing/built-cli.ts';
-import { decodeOtlpJson } from '../sources/spans/reading/index.ts';
+import { decodeOtlpJson } from '../sources/span-files/index.ts';
 import { createRecorder, readTraceText } from '../core/trace/index.ts';
 import { createMatcher } from './to-conform-to.ts';
 import { traceText } from './trace-text.ts';

@@ -1,11 +1,11 @@
 import { describe, expect, test } from '@jest/globals';
 import { check, checkCalls } from '../checking/driver/index.ts';
-import { wantedCalls } from '../sources/calls/checker/index.ts';
+import { wantedCalls } from '../extras/calls/checker/index.ts';
 import { judgeRun, unsettledArrows, type SpecVerdict } from '../core/verdict/index.ts';
 import { compileContract } from '../sources/index.ts';
 import { readBinding, type LockState } from '../core/contract/index.ts';
 import { readDocument } from '../notations/index.ts';
-import { readCalls, unitsIn } from '../testing/call-shorthand.ts';
+import { readCalls, unitsIn } from '../extras/calls/testing/call-shorthand.ts';
 import { reporters, type TextOptions } from './index.ts';
 
 function contractOf(lines: readonly string[], binding: string) {

@@ -1,5 +1,5 @@
 /** Chooses the source for a contract and a trace. A new kind of trace gets its line in `sourceOf`. */
-import { planSpans, foundRunsOf, spanSource, type CheckPlan, type Prepared } from './spans/adaptation/index.ts';
+import { planSpans, foundRunsOf, spanSource, type CheckPlan, type Prepared } from '../extras/spans/adaptation/index.ts';
 import { nativeSource } from '../core/check.ts';
 import { objectSource } from './kubernetes/objects/index.ts';
 import { contractForTranslation } from './kubernetes/own-words/index.ts';
@@ -9,7 +9,7 @@ import type { FoundRuns, Source } from '../core/source.ts';
 import type { Contract } from '../core/contract/index.ts';
 import type { Trace } from '../core/trace/index.ts';
 import { registerConventions } from '../core/operations/index.ts';
-import { CONVENTIONS } from './spans/conventions/index.ts';
+import { CONVENTIONS } from '../extras/spans/conventions/index.ts';
 
 // A saved result has span events, although no span was read.
 registerConventions(() => CONVENTIONS);

@@ -1,4 +1,4 @@
-import { verdictOfCalls } from './calls/checker/index.ts';
+import { verdictOfCalls } from '../extras/calls/checker/index.ts';
 import type { PartitionResult } from '../core/checker/results/partition-result.ts';
 import { firsts, verdictOfPlanned } from '../core/checker/results/result-verdict.ts';
 import type { SpecVerdict } from '../core/verdict/index.ts';

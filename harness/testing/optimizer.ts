@@ -1,4 +1,4 @@
 // Test processes are tuned like the CLI (jest.config.ts).
-import { delayOptimization } from '../v8/index.ts';
+import { delayOptimization } from '../cli/delay-optimization.ts';
 
 delayOptimization();

@@ -5,7 +5,7 @@ import {
   type Span,
   type SpanAttributes,
   type SpanKind,
-} from '../sources/spans/reading/index.ts';
+} from '../sources/span-files/index.ts';
 import type { Trace } from '../core/trace/index.ts';
 
 interface Context {

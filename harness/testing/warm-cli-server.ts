@@ -2,7 +2,7 @@
 import { writeSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { createInterface } from 'node:readline';
-import { delayOptimization } from '../v8/index.ts';
+import { delayOptimization } from '../cli/delay-optimization.ts';
 import { runProgram, type Io } from '../cli/index.ts';
 import { controlPlane } from '../control-plane/cli/index.ts';
 import type { CliRequest } from './warm-cli.ts';

@@ -1,4 +1,4 @@
-// The clients for harness/fuzzing/inject/testdata/requests.cjs. CLIENTS names those to run.
+// The clients for harness/extras/spans/inject/testdata/requests.cjs. CLIENTS names those to run.
 const { context } = require('@opentelemetry/api');
 const { suppressTracing } = require('@opentelemetry/core');
 const { randomUUID } = require('node:crypto');

@@ -2,7 +2,7 @@
 import { chmodSync, copyFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { tryEveryFault } from '../../harness/testing/fault-trial.ts';
+import { tryEveryFault } from '../../harness/extras/spans/testing/fault-trial.ts';
 import { runOrThrow, stopAll } from '../stacks/processes.ts';
 import { installPrograms, startPostgres, startRedis } from '../stacks/servers.ts';
 import { ROOT } from '../stacks/stacks.ts';
@@ -57,7 +57,7 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => v
 try {
   copyFileSync(join(import.meta.dirname, 'dependencies.json'), join(project, 'package.json'));
   copyFileSync(join(import.meta.dirname, 'clients.cjs'), join(project, 'clients.cjs'));
-  copyFileSync(join(ROOT, 'harness/fuzzing/inject/testdata/requests.cjs'), join(project, 'requests.cjs'));
+  copyFileSync(join(ROOT, 'harness/extras/spans/inject/testdata/requests.cjs'), join(project, 'requests.cjs'));
   await runOrThrow(['npm', 'install', '--prefer-offline', '--ignore-scripts', '--no-audit'], { cwd: project });
   for (const group of GROUPS) await testGroup(group);
 } catch (error) {

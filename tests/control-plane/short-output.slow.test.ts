@@ -28,8 +28,8 @@ async function checkBriefly(...args: string[]): Promise<string> {
   return output;
 }
 
-const SYSTEMS = ['reading/testdata', 'exchanges/testdata/flows', 'exchanges/testdata/trials']
-  .flatMap((folder) => subfolders(join('harness/sources/spans', folder)))
+const SYSTEMS = ['testdata', 'exchanges/testdata/flows', 'exchanges/testdata/trials']
+  .flatMap((folder) => subfolders(join('harness/extras/spans', folder)))
   .flatMap((folder) =>
     readdirSync(folder)
       .filter((name) => /^(?:technical|diagram)\./.test(name) || (isDeepRun && name.startsWith('prose.')))

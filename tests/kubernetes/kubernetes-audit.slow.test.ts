@@ -6,7 +6,7 @@ import { gunzipSync } from 'node:zlib';
 import { check } from '../../harness/checking/driver/index.ts';
 import { runProgram } from '../../harness/cli/index.ts';
 import { auditLogFormat } from '../../harness/sources/kubernetes/audit/index.ts';
-import { decodeOtlpJson, type Span } from '../../harness/sources/spans/reading/index.ts';
+import { decodeOtlpJson, type Span } from '../../harness/sources/span-files/index.ts';
 import { captureIo } from '../../harness/testing/capture-io.ts';
 import { loadContract } from '../specs/testing/load-specs.ts';
 

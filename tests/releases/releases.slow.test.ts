@@ -8,7 +8,7 @@ import { readLock } from '../../harness/checking/config/index.ts';
 import * as library from '../../harness/index.ts';
 import { runCli } from '../../harness/testing/warm-cli.ts';
 import { captureIo, verdictIo } from '../../harness/testing/index.ts';
-import { stableTitle, titleOfTest } from '../../harness/sources/calls/lock-entries/index.ts';
+import { stableTitle, titleOfTest } from '../../harness/extras/calls/lock-entries/index.ts';
 import { openDurableStore } from '../../reference-impl/store/index.ts';
 import { startCluster } from '../../reference-impl/cluster.ts';
 import { PLAIN_START } from '../../harness/control-plane/scenario-runner/index.ts';
@@ -142,7 +142,7 @@ test("the programs of all releases compile against today's types, which have los
 // The tests above write to their projects, so these have their own copies.
 const gates = join(scratch, 'gates');
 for (const { name } of releases) restoreProject(name, join(gates, name));
-cpSync(join(ROOT, 'harness/cli/gate/testdata/bookings'), join(gates, 'bookings'), { recursive: true });
+cpSync(join(ROOT, 'harness/extras/calls/cli/testdata/bookings'), join(gates, 'bookings'), { recursive: true });
 const locks = releases
   .flatMap(({ name }) => ['calls-gate', 'suite-gate'].map((gate) => join(name, gate)))
   .concat('bookings')

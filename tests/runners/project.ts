@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { run } from '../stacks/processes.ts';
 import { cleanEnvironment } from './tools.ts';
 
-const LAYERS = join(import.meta.dirname, '../../harness/cli/trace-sources/testdata/runners');
+const LAYERS = join(import.meta.dirname, '../../harness/extras/calls/cli/testdata/runners');
 const IGNORED = ['node_modules', 'reports', 'results', 'target', 'build', '.turbo', '.nx', '.cache', '.gradle'];
 /** Runs its arguments in a pseudo-terminal. */
 const TERMINAL = 'import os, pty, sys; sys.exit(os.waitstatus_to_exitcode(pty.spawn(sys.argv[1:])))';

@@ -2,9 +2,9 @@
 import assert from 'node:assert';
 import { cpSync, mkdtempSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { startJavaRecorder, TEST_PATTERN } from '../../harness/sources/calls/recorders/index.ts';
-import { callTrees } from '../../harness/sources/calls/recorders/testing/call-trees.ts';
-import { startReceiver } from '../../harness/sources/spans/receiver/index.ts';
+import { startJavaRecorder, TEST_PATTERN } from '../../harness/extras/calls/recorders/index.ts';
+import { callTrees } from '../../harness/extras/calls/recorders/testing/call-trees.ts';
+import { startReceiver } from '../../harness/extras/spans/receiver/index.ts';
 import { runOrThrow } from './processes.ts';
 
 const SOURCE = join(import.meta.dirname, 'java-project');

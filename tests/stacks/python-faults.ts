@@ -1,5 +1,5 @@
 /** Runs `asdrawn fuzz --proxy` on the Python example. */
-import type { FaultReport } from '../../harness/fuzzing/faults/index.ts';
+import type { FaultReport } from '../../harness/extras/spans/faults/index.ts';
 import { run } from './processes.ts';
 import { freePort } from './servers.ts';
 import type { Variant } from './stacks.ts';

@@ -1,7 +1,7 @@
 /** Makes sure that a binding only adds to what `check` does without one. */
 import { compileContract } from '../../sources/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
-import { judge, plantFaults } from '../../checking/strength/index.ts';
+import { judge, plantFaults } from '../strength/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import { verify, type Verified } from './verify.ts';
 

@@ -2,7 +2,7 @@
 import { compileContract, contractForAuditLog } from '../../sources/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import { checkCalls } from '../../checking/driver/index.ts';
-import { checkRuns, strengthOf, type Strength } from '../../checking/strength/index.ts';
+import { checkRuns, strengthOf, type Strength } from '../strength/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
 import { checkedCalls, checkedLines } from './checked-list.ts';

@@ -4,7 +4,7 @@ import { labelTestOf } from '../../core/checker/index.ts';
 import { compileContract } from '../../sources/index.ts';
 import type { Contract, ContractMessage } from '../../core/contract/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
-import { EXTERNAL_CALLER } from '../../sources/spans/events/index.ts';
+import { EXTERNAL_CALLER } from '../../extras/spans/events/index.ts';
 import type { Trace, TraceEvent } from '../../core/trace/index.ts';
 import { contentWords } from './flows/features.ts';
 import { sharedWords } from './align/label-similarity.ts';

@@ -1,6 +1,6 @@
 import { getOrCompute } from '../../core/base/collections/index.ts';
 import { readRequestLine } from '../../core/contract/index.ts';
-import { CONVENTIONS } from '../../sources/spans/conventions/index.ts';
+import { CONVENTIONS } from '../../extras/spans/conventions/index.ts';
 import { conventionOf } from '../../core/operations/index.ts';
 import { MASK } from '../../core/base/secrets/index.ts';
 import type { TraceEvent } from '../../core/trace/index.ts';

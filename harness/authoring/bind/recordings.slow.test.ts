@@ -7,11 +7,11 @@ import { compileContract } from '../../sources/index.ts';
 import { readBinding } from '../../core/contract/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
 import { readDocument } from '../../notations/index.ts';
-import { holdsSpans, readSpans, traceOfSpans } from '../../sources/spans/reading/index.ts';
-import { judge, plantFaults } from '../../checking/strength/index.ts';
+import { holdsSpans, readSpans, traceOfSpans } from '../../sources/span-files/index.ts';
+import { judge, plantFaults } from '../strength/index.ts';
 import { caseCount, isDeepRun } from '../../testing/index.ts';
-import { correctRecordings } from '../../testing/mutants/recordings.ts';
-import { withNonsense } from '../../testing/nonsense.ts';
+import { correctRecordings } from '../../extras/spans/testing/mutants/recordings.ts';
+import { withNonsense } from '../testing/nonsense.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import { firstBinding } from './index.ts';
 
@@ -50,7 +50,7 @@ describe('the unedited binding accepts the sample, and reports each bug at its a
 
 test("a click that sends no request is left out, but a browser's missing request is not", async () => {
   const sample = traceOfSpans(
-    await spansOf(join(import.meta.dirname, '../../sources/spans/exchanges/testdata/flows/code-login/good.har.gz')),
+    await spansOf(join(import.meta.dirname, '../../extras/spans/exchanges/testdata/flows/code-login/good.har.gz')),
   );
   const withStep = (label: string) => {
     const arrows = [label, 'GET /login', 'GET /callback'].map((text) => `U->>Client: ${text}`);
@@ -66,7 +66,7 @@ test("a click that sends no request is left out, but a browser's missing request
 });
 
 test('labels without a known word are mapped by their ends, nesting and order', async () => {
-  const path = (file: string) => join(import.meta.dirname, '../../sources/spans/reading/testdata/rentals', file);
+  const path = (file: string) => join(import.meta.dirname, '../../extras/spans/testdata/rentals', file);
   const { sample, contract } = bind(
     withNonsense(diagramOf(path('prose.md'))),
     traceOfSpans(await spansOf(path('good.jsonl.gz'))),

@@ -1,5 +1,5 @@
 import { getOrCompute } from '../../core/base/collections/index.ts';
-import { withoutCalls } from '../../sources/calls/checker/index.ts';
+import { withoutCalls } from '../../extras/calls/checker/index.ts';
 import { maskData } from '../../core/base/secrets/index.ts';
 import type { Trace, TraceEvent } from '../../core/trace/index.ts';
 import { callTreeOf, type CallTree } from './align/call-tree.ts';

@@ -3,7 +3,7 @@ import { valuesOf } from '../../core/checker/index.ts';
 import { compileContract } from '../../sources/index.ts';
 import { cutScenarios, ownStartsOf, storiesOf, type Story } from '../../core/contract/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
-import { callsOf, checkRuns } from '../../checking/strength/index.ts';
+import { callsOf, checkRuns } from '../strength/index.ts';
 import type { Trace, TraceEvent } from '../../core/trace/index.ts';
 import type { BindingText } from './first-binding.ts';
 import { arrowsOf, isConditional, type Arrow } from './align/arrows.ts';

@@ -1,11 +1,11 @@
 import { counted } from '../../core/base/text/index.ts';
 import { arrowsSeen, nearMisses, type NearMiss } from '../../checking/driver/index.ts';
 import { drawingOf, withMembers } from '../../core/checker/index.ts';
-import { fitEvents } from '../../sources/spans/adaptation/index.ts';
+import { fitEvents } from '../../extras/spans/adaptation/index.ts';
 import { isFannedOut, type Contract, type DrawnArrow } from '../../core/contract/index.ts';
 import { printable } from '../../core/base/diagnostics/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
-import { EXTERNAL_CALLER } from '../../sources/spans/events/index.ts';
+import { EXTERNAL_CALLER } from '../../extras/spans/events/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import { endsOf } from './entry-lines.ts';
 import type { Pools } from './pools.ts';

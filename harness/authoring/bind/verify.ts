@@ -1,6 +1,6 @@
 import { arrowsSeen, check } from '../../checking/driver/index.ts';
 import { planCheck, compileContract } from '../../sources/index.ts';
-import { SPAN_ARROW } from '../../sources/spans/adaptation/index.ts';
+import { SPAN_ARROW } from '../../extras/spans/adaptation/index.ts';
 import { readBinding, type Contract } from '../../core/contract/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
 import { maskData } from '../../core/base/secrets/index.ts';

@@ -1,5 +1,5 @@
 /** Compares the words of labels and names, in any language: `PersistPods` and `persist pod` have the same two words. */
-import { wordsOfName } from '../../sources/calls/checker/index.ts';
+import { wordsOfName } from '../../extras/calls/checker/index.ts';
 import { areOpposed, effectOfVerb } from '../../core/operations/index.ts';
 
 /** Only the beginning of a long text is compared, to keep the comparison cheap. */

@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import { check } from '../../checking/driver/index.ts';
 import { compileContract } from '../../sources/index.ts';
 import { readDocument } from '../../notations/index.ts';
-import { createResource, traceOfSpans, type Span } from '../../sources/spans/reading/index.ts';
+import { createResource, traceOfSpans, type Span } from '../../sources/span-files/index.ts';
 import { recordDiagrams } from './index.ts';
 
 function request(operation: string, path: string) {

@@ -2,7 +2,7 @@ import { getOrCompute } from '../../core/base/collections/index.ts';
 import { isUnsuccessful } from '../../core/checker/index.ts';
 import { conventionOf, GRPC_STATUS_NAMES } from '../../core/operations/index.ts';
 import { printShape, type CallTree } from '../bind/index.ts';
-import { EXTERNAL_CALLER } from '../../sources/spans/events/index.ts';
+import { EXTERNAL_CALLER } from '../../extras/spans/events/index.ts';
 import type { TraceEvent } from '../../core/trace/index.ts';
 import { runsIn, simplify, type ArrowBlock, type Run, type Sequence } from './blocks.ts';
 import { joinChoices } from './dependent-choices.ts';

@@ -5,13 +5,13 @@ import * as fc from 'fast-check';
 import { check } from '../../checking/driver/index.ts';
 import { compileContract } from '../../sources/index.ts';
 import { readDocument } from '../../notations/index.ts';
-import { exchangesToSpans, type Exchange } from '../../sources/spans/exchanges/index.ts';
-import { readSpans, traceOfSpans } from '../../sources/spans/reading/index.ts';
+import { exchangesToSpans, type Exchange } from '../../extras/spans/exchanges/index.ts';
+import { readSpans, traceOfSpans } from '../../sources/span-files/index.ts';
 import { caseCount, simulatedSpans } from '../../testing/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import { recordDiagrams } from './index.ts';
 
-const data = (path: string): string => join(import.meta.dirname, '../../sources/spans/exchanges/testdata', path);
+const data = (path: string): string => join(import.meta.dirname, '../../extras/spans/exchanges/testdata', path);
 const load = async (name: string) =>
   traceOfSpans((await readSpans({ name, read: () => createReadStream(name) })).value);
 const outcomeOf = (text: string, trace: Trace) =>

@@ -1,10 +1,10 @@
 /** Finds flows: requests with traces of their own that belong together, because they share values. */
 import { groupBy } from '../../core/base/collections/index.ts';
-import { isFromBrowser } from '../../sources/spans/adaptation/index.ts';
+import { isFromBrowser } from '../../extras/spans/adaptation/index.ts';
 import { isUnsuccessful, valuesOf } from '../../core/checker/index.ts';
-import { runsInSample } from '../../sources/spans/runs/index.ts';
+import { runsInSample } from '../../extras/spans/runs/index.ts';
 import type { CallTree } from '../bind/index.ts';
-import { EXTERNAL_CALLER } from '../../sources/spans/events/index.ts';
+import { EXTERNAL_CALLER } from '../../extras/spans/events/index.ts';
 import type { Request } from './discover.ts';
 import type { EntryPoint } from './entry-points.ts';
 import { clustersOf, entriesIn, RUNS_MIN, type Group, type Visit } from './shared-values.ts';

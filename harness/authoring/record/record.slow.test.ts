@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { check } from '../../checking/driver/index.ts';
 import { compileContract } from '../../sources/index.ts';
 import { readDocument } from '../../notations/index.ts';
-import { traceOfSpans } from '../../sources/spans/reading/index.ts';
+import { traceOfSpans } from '../../sources/span-files/index.ts';
 import { caseCount, simulatedSpans } from '../../testing/index.ts';
 import { createRecorder } from '../../core/trace/index.ts';
 import { recordDiagrams } from './index.ts';

@@ -5,7 +5,7 @@ import { check } from '../../checking/driver/index.ts';
 import { compileContract } from '../../sources/index.ts';
 import { readBinding } from '../../core/contract/index.ts';
 import { readDocument } from '../../notations/index.ts';
-import { readSpans, traceOfSpans } from '../../sources/spans/reading/index.ts';
+import { readSpans, traceOfSpans } from '../../sources/span-files/index.ts';
 import { simulatedSpans } from '../../testing/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import { recordDiagrams } from './index.ts';
@@ -22,9 +22,9 @@ function verdictOf(text: string, trace: Trace, binding = '') {
 }
 
 const system = (name: string, bug: string) =>
-  ['good', bug].map((one) => `../../sources/spans/reading/testdata/${name}/${one}.jsonl.gz`);
+  ['good', bug].map((one) => `../../extras/spans/testdata/${name}/${one}.jsonl.gz`);
 const stack = (name: string, file: string) =>
-  ['', '-bad'].map((end) => `../../cli/testdata/stacks/${name}${end}/${file}`);
+  ['', '-bad'].map((end) => `../../extras/spans/cli/testdata/stacks/${name}${end}/${file}`);
 
 test.each([
   ['shop--post-checkout.mmd', system('shop', 'bug-double-charge')],

@@ -1,5 +1,5 @@
 /** Groups requests by the values that they share, without a diagram to say where a run ends. */
-import { groupsInSample, type SampleRequest, type SharedValue } from '../../sources/spans/runs/index.ts';
+import { groupsInSample, type SampleRequest, type SharedValue } from '../../extras/spans/runs/index.ts';
 import type { Request } from './discover.ts';
 import type { EntryPoint } from './entry-points.ts';
 

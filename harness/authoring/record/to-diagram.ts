@@ -1,7 +1,7 @@
 import { counted } from '../../core/base/text/index.ts';
 import { foldName } from '../../core/contract/index.ts';
 import type { Diagram, Fragment, Item, Message, Note, Participant } from '../../core/diagram/index.ts';
-import { EXTERNAL_CALLER } from '../../sources/spans/events/index.ts';
+import { EXTERNAL_CALLER } from '../../extras/spans/events/index.ts';
 import { isFragment, requestsIn, type ArrowBlock, type FragmentBlock, type Sequence } from './blocks.ts';
 import { UNKNOWN_CALLER } from './discover.ts';
 

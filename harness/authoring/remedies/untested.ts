@@ -1,7 +1,7 @@
 /** The remedy for calls that no test reaches, as after their only test was deleted. */
 import { check } from '../../checking/driver/index.ts';
 import type { ArrowVerdict } from '../../core/verdict/index.ts';
-import { lockedCounts, lockedName } from '../../sources/calls/lock-entries/index.ts';
+import { lockedCounts, lockedName } from '../../extras/calls/lock-entries/index.ts';
 import { chain, deleteEntry, documentAt, draftOf, nameLabels, replaceFields } from '../update/index.ts';
 import type { Failure, Proposal, RemedyRule } from './types.ts';
 

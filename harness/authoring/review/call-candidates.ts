@@ -1,6 +1,6 @@
 /** Ranks the recorded operations that an arrow may mean. */
-import { wordsOfName, type CallArrow } from '../../sources/calls/checker/index.ts';
-import { storeNamed, storesOf } from '../../sources/spans/conventions/index.ts';
+import { wordsOfName, type CallArrow } from '../../extras/calls/checker/index.ts';
+import { storeNamed, storesOf } from '../../extras/spans/conventions/index.ts';
 import {
   contradicts,
   isAdapterOf,

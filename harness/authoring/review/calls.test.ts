@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import { checkCalls } from '../../checking/driver/index.ts';
 import { compileContract } from '../../sources/index.ts';
 import { readDocument } from '../../notations/index.ts';
-import { readCalls, unitsIn } from '../../testing/call-shorthand.ts';
+import { readCalls, unitsIn } from '../../extras/calls/testing/call-shorthand.ts';
 import { suggestForCalls } from './index.ts';
 
 const TEXT = 'sequenceDiagram\nactor Guest\nGuest->>Desk: checkIn()\nDesk->>Jobs: Put a job in the queue\n';

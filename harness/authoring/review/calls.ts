@@ -1,6 +1,6 @@
 /** The candidates and call trees of a diagram that is checked against recorded calls. */
 import { groupsOf } from '../../core/base/collections/index.ts';
-import { hasFailed, type CallArrow, type CallNode } from '../../sources/calls/checker/index.ts';
+import { hasFailed, type CallArrow, type CallNode } from '../../extras/calls/checker/index.ts';
 import { unsettledArrows, type ArrowVerdict } from '../../core/verdict/index.ts';
 import { isSure, memoized, operationsIn, proposalFor } from '../bind/index.ts';
 import type { Operation, Operations, Proposal, Recording } from '../bind/index.ts';

@@ -8,11 +8,11 @@ import { compileContract } from '../../sources/index.ts';
 import { readBinding } from '../../core/contract/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
 import { readDocument } from '../../notations/index.ts';
-import { readSpans, traceOfSpans } from '../../sources/spans/reading/index.ts';
+import { readSpans, traceOfSpans } from '../../sources/span-files/index.ts';
 import { knownBindingFor, sampleOf } from '../bind/index.ts';
 import { suggestForSpans, withAnswers } from './index.ts';
 
-const path = (file: string) => join(import.meta.dirname, '../../sources/spans/reading/testdata/shop', file);
+const path = (file: string) => join(import.meta.dirname, '../../extras/spans/testdata/shop', file);
 async function traceOf(name: string) {
   const file = path(`${name}.jsonl.gz`);
   return traceOfSpans((await readSpans({ name: file, read: () => createReadStream(file) })).value);

@@ -1,7 +1,7 @@
 /** Lets an edited diagram be checked against a recording that was planned for the old one. */
-import { wantedCalls } from '../../sources/calls/checker/index.ts';
+import { wantedCalls } from '../../extras/calls/checker/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
-import { readCall } from '../../sources/spans/conventions/index.ts';
+import { readCall } from '../../extras/spans/conventions/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 
 const namesByTrace = new WeakMap<Trace['events'], ReadonlySet<string | undefined>>();

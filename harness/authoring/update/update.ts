@@ -1,5 +1,5 @@
 import { check as checkTrace } from '../../checking/driver/index.ts';
-import { withoutCalls } from '../../sources/calls/checker/index.ts';
+import { withoutCalls } from '../../extras/calls/checker/index.ts';
 import type { CheckOptions } from '../../core/checker/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import type { Outlines, Trace } from '../../core/trace/index.ts';

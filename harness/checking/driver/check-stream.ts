@@ -17,7 +17,7 @@ import {
   type Projection,
 } from '../../large-traces/indexing/index.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
-import { isCallEvent, RecordingChecker } from '../../sources/calls/checker/index.ts';
+import { isCallEvent, RecordingChecker } from '../../extras/calls/checker/index.ts';
 import { verdictOfResult } from '../../sources/index.ts';
 import {
   projectionOf,

@@ -2,7 +2,7 @@ import type { Contract } from '../../core/contract/index.ts';
 import { sourceOf, verdictOfResult } from '../../sources/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
-import { withoutCalls, RecordingChecker } from '../../sources/calls/checker/index.ts';
+import { withoutCalls, RecordingChecker } from '../../extras/calls/checker/index.ts';
 import { checkTrace, findingsOfTrace } from '../../core/check.ts';
 import type { CheckOptions } from '../../core/checker/in-memory/options.ts';
 import { createBatchChecker } from '../../large-traces/index.ts';

@@ -1,4 +1,4 @@
-import { lockedCalls } from '../../sources/calls/lock-entries/index.ts';
+import { lockedCalls } from '../../extras/calls/lock-entries/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import { lostArrows, NEVER_SEEN, withFinding, type ArrowVerdict, type SpecVerdict } from '../../core/verdict/index.ts';
 

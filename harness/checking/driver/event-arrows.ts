@@ -4,7 +4,7 @@ import type { SourcedEvent, Trace } from '../../core/trace/index.ts';
 import { withDrawnKinds } from '../../core/checker/matching/drawn-kinds.ts';
 import { TraceMatcher, matcherOptions, type MatchResult } from '../../core/checker/matching/matcher.ts';
 import { planCheck } from '../../sources/index.ts';
-import { prepareEvents } from '../../sources/spans/adaptation/index.ts';
+import { prepareEvents } from '../../extras/spans/adaptation/index.ts';
 
 /** For each event of the trace, the indexes of the arrows that it matches, with any status. */
 export function arrowsOfEvents(contract: Contract, trace: Trace): readonly (readonly number[])[] {

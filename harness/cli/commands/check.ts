@@ -1,5 +1,5 @@
 import { Option, type Command } from 'commander';
-import { addResultOption } from '../live/result-option.ts';
+import { addResultOption } from './result-option.ts';
 import { examples, type Run } from './definition.ts';
 import { keepFlags } from './kept-flags.ts';
 import { addLimitOptions } from './limit-options.ts';

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { addSampleOptions } from '../generate/sample-options.ts';
+import { addSampleOptions } from './sample-options.ts';
 import { examples, type Run } from './definition.ts';
 import { addConfigOptions, addSpecOptions, SPECS_HELP } from './spec-options.ts';
 

@@ -1,9 +1,9 @@
 import { Option, type Command } from 'commander';
-import type { FaultOptions } from '../fuzz/faults/options.ts';
+import type { FaultOptions } from '../../extras/spans/cli/faults/options.ts';
 import type { SearchOptions } from '../fuzz/options.ts';
 import { EXIT_AUTHOR_ERROR, type ControlPlane, type Io } from '../io.ts';
-import { addCaptureOptions } from '../trace-sources/capture-options.ts';
-import { addReceiverOptions } from '../trace-sources/receiver-options.ts';
+import { addCaptureOptions } from './capture-options.ts';
+import { addReceiverOptions } from './receiver-options.ts';
 import { examples, type Run } from './definition.ts';
 import { append, count, duration, integerBetween, once, percent, positiveCount } from './option-values.ts';
 import { addConfigOptions, addSpecOptions, SPECS_HELP } from './spec-options.ts';
@@ -77,7 +77,7 @@ async function runFuzz(io: Io, paths: readonly string[], flags: FuzzFlags): Prom
   const options = paths.length === 0 ? flags : await withProjectSettings(io, flags, mayUseCalls);
   if (options === null) return EXIT_AUTHOR_ERROR;
   if (options.command !== undefined) {
-    const { faultsCommand } = await import('../fuzz/faults/command.ts');
+    const { faultsCommand } = await import('../../extras/spans/cli/faults/command.ts');
     return faultsCommand(io, paths, { ...options, command: options.command });
   }
   return io.controlPlane.fuzz(io, paths, options);

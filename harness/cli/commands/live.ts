@@ -1,6 +1,6 @@
 import { Option, type Command } from 'commander';
-import { addResultOption } from '../live/result-option.ts';
-import { addReceiverOptions } from '../trace-sources/receiver-options.ts';
+import { addResultOption } from './result-option.ts';
+import { addReceiverOptions } from './receiver-options.ts';
 import { examples, type Run } from './definition.ts';
 import { addLimitOptions } from './limit-options.ts';
 import { duration, positiveCount } from './option-values.ts';
@@ -37,7 +37,7 @@ export function addListenCommand(program: Command, run: Run): void {
       'after',
       examples('listen docs/ --html report.html', 'listen docs/ --listen 14317 --save-result results/1.json'),
     )
-    .action(run(async () => (await import('../live/listen-command.ts')).listenCommand));
+    .action(run(async () => (await import('../../extras/spans/cli/listen/listen-command.ts')).listenCommand));
 }
 
 /** Adds `asdrawn merge`. */
@@ -57,7 +57,7 @@ export function addMergeCommand(program: Command, run: Run): void {
         'merge results/ --min-coverage 90 --html report.html',
       ),
     )
-    .action(run(async () => (await import('../live/merge-command.ts')).mergeCommand));
+    .action(run(async () => (await import('../shards/merge-command.ts')).mergeCommand));
 }
 
 const durationOption = (flag: string, description: string, preset: string): Option =>

@@ -1,9 +1,9 @@
 import type { Command } from 'commander';
 import { existsSync } from 'node:fs';
 import { withNativeTraceFlags } from '../input/trace-flags.ts';
-import { addCaptureOptions } from '../trace-sources/capture-options.ts';
+import { addCaptureOptions } from './capture-options.ts';
 import { hasTraceExtension } from '../trace-sources/file-names.ts';
-import { addReceiverOptions } from '../trace-sources/receiver-options.ts';
+import { addReceiverOptions } from './receiver-options.ts';
 import { append, duration, once, positiveCount } from './option-values.ts';
 
 /** Adds the options that say where the trace comes from, and `-- COMMAND`. Call it after declaring the arguments. */

@@ -53,7 +53,7 @@ export async function reportFailedRun(io: Io, args: readonly string[], failure: 
   const errors = failure.errors.length > 0 ? [...failure.errors] : [usageError(failure.lastText)];
   const [result] = name === 'check' || name === 'listen' ? valuesOf('save-result') : [];
   if (result !== undefined && !result.startsWith('-')) {
-    const { markUnfinished, explainUnfinished } = await import('../live/save-result.ts');
+    const { markUnfinished, explainUnfinished } = await import('../shards/save-result.ts');
     if (failure.isUsageError) await markUnfinished(result, { keepsEarlier: name === 'listen' });
     await explainUnfinished(result, errors);
   }

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { withFormerName } from '../../core/base/text/index.ts';
 import type { LockedDiagram } from '../../checking/config/index.ts';
-import { followEdits, lockedName, readTestId, testId } from '../../sources/calls/lock-entries/index.ts';
+import { followEdits, lockedName, readTestId, testId } from '../../extras/calls/lock-entries/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import { readText } from '../files.ts';
 import { findConfig } from './load-config.ts';

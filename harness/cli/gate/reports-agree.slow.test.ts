@@ -64,7 +64,7 @@ const ROWS: readonly (readonly [name: string, exitCode: number, line: string, pr
 for (const [name, exitCode, line, prepare] of ROWS)
   test(`all reports agree with exit code ${exitCode} for ${name}`, async () => {
     process.chdir(mkdtempSync(join(scratch, 'project-')));
-    cpSync(join(import.meta.dirname, 'testdata/bookings'), '.', { recursive: true });
+    cpSync(join(import.meta.dirname, '../../extras/calls/cli/testdata/bookings'), '.', { recursive: true });
     for (const [file, text] of Object.entries(FILES)) writeFileSync(file, text);
     prepare?.();
     const io = verdictIo();

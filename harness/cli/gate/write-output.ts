@@ -1,5 +1,5 @@
 import { writeText, type Problem } from '../files.ts';
-import { writeWithBackup } from '../generate/backup.ts';
+import { writeWithBackup } from './backup.ts';
 import type { Io } from '../io.ts';
 import { isOwnOutput, startOf } from './report-files.ts';
 

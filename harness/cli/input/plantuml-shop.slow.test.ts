@@ -5,7 +5,7 @@ import { verdictIo } from '../../testing/capture-io.ts';
 import type { RunVerdict } from '../../core/verdict/index.ts';
 import { runProgram } from '../index.ts';
 
-const SHOP = fileURLToPath(new URL('../../sources/spans/reading/testdata/shop/', import.meta.url));
+const SHOP = fileURLToPath(new URL('../../extras/spans/testdata/shop/', import.meta.url));
 const PLANTUML = fileURLToPath(new URL('testdata/shop.puml', import.meta.url));
 
 test.each(readdirSync(SHOP).filter((name) => name.endsWith('.gz')))(

@@ -6,7 +6,7 @@ import type { Suggestion } from '../../report/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import { projectFolder } from '../gate/load-config.ts';
 import { reportFiles } from '../gate/report-files.ts';
-import { sourceReader } from '../input/source-lines.ts';
+import { sourceReader } from '../../extras/calls/cli/source-lines.ts';
 import type { Io } from '../io.ts';
 import { nextCommands, type Rerun } from '../next-commands.ts';
 import type { RecordedPlane } from '../plane-traces.ts';
@@ -87,7 +87,7 @@ export async function writeLock(
   { json }: OutputSettings,
 ): Promise<void> {
   if (lock === undefined) return;
-  const { updateLock } = await import('../gate/write-lock.ts');
+  const { updateLock } = await import('../../extras/calls/cli/write-lock.ts');
   stopOnProblem(io, await updateLock(json === true ? io.err : io.out, { specs, lock }, verdicts, gone), sources);
 }
 
@@ -104,7 +104,7 @@ async function suggestionsFor(
   // A binding for the wrong field would only get in the way.
   const text = exampleWith && run.exitCode !== 0 ? await suggestText(contracts, trace, exampleWith) : undefined;
   if (text !== undefined) return [text];
-  const { suggestBindings } = await import('../unmatched.ts');
+  const { suggestBindings } = await import('../../authoring/cli/unmatched.ts');
   const isEnforced = (_: unknown, index: number): boolean => run.specs[index]?.waiver === undefined;
   return suggestBindings(
     { ...loaded, specs: loaded.specs.filter(isEnforced) },

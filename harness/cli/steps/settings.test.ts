@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
 import { Command } from 'commander';
 import { addCheckCommand } from '../commands/check.ts';
-import { addReviewCommand } from '../commands/review.ts';
-import { addUpdateCommand } from '../commands/update.ts';
+import { addReviewCommand } from '../../authoring/cli/commands/review.ts';
+import { addUpdateCommand } from '../../authoring/cli/commands/update.ts';
 import { FLAGS_OF_STEP } from './flags.ts';
 import { settingsOf } from './settings.ts';
 

@@ -126,7 +126,7 @@ async function comparedWithEarlierRuns(
   verdicts: readonly SpecVerdict[],
 ): Promise<readonly SpecVerdict[]> {
   if (lock?.text === undefined || command === undefined) return verdicts;
-  const { withVaryingTests } = await import('../gate/varying-tests.ts');
+  const { withVaryingTests } = await import('../../extras/calls/cli/varying-tests.ts');
   const texts = [...sources].filter(([file]) => file !== lock.file);
   return withVaryingTests(lock.file, [command, texts, verdicts.map(({ spec }) => spec)], verdicts);
 }

@@ -1,6 +1,6 @@
 import type { Diagnostic, Read } from '../../core/base/diagnostics/index.ts';
-import { canReadZstd, contentOf, headOf, isZstd, type ByteInput } from '../../files/index.ts';
-import { holdsSpans, openSpanSource, type SpanFormat } from '../../sources/spans/reading/index.ts';
+import { canReadZstd, contentOf, headOf, isZstd, type ByteInput } from '../../sources/files/index.ts';
+import { holdsSpans, openSpanSource, type SpanFormat } from '../../sources/span-files/index.ts';
 import {
   collectTrace,
   namesEventFields,

@@ -1,4 +1,4 @@
-import { spanFormats, type SpanFormat } from '../../sources/spans/reading/index.ts';
+import { spanFormats, type SpanFormat } from '../../sources/span-files/index.ts';
 import type { Io } from '../io.ts';
 
 /** The formats that `--trace` recognizes by content. Anything else is read as native or plain events. */

@@ -1,8 +1,8 @@
 import { groupBy } from '../../core/base/collections/index.ts';
 import { someAndMore } from '../../core/base/text/index.ts';
 import { hasErrors, type Diagnostic, type Read } from '../../core/base/diagnostics/index.ts';
-import { contentOf, decompressed, headOf, type ByteInput } from '../../files/index.ts';
-import type { SpanFormat } from '../../sources/spans/reading/index.ts';
+import { contentOf, decompressed, headOf, type ByteInput } from '../../sources/files/index.ts';
+import type { SpanFormat } from '../../sources/span-files/index.ts';
 import {
   readTraceText,
   readTraceTexts,

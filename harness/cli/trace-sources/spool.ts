@@ -1,5 +1,5 @@
 import { tmpdir } from 'node:os';
-import { TemporaryFile, type ByteInput } from '../../files/index.ts';
+import { TemporaryFile, type ByteInput } from '../../sources/files/index.ts';
 import { problem, reasonOf, type Problem } from '../files.ts';
 
 /** A trace of this size or more is streamed from a file instead of being held in memory. */

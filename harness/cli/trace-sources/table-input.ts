@@ -1,6 +1,6 @@
 /** A table in CSV or TSV is a list of events. Its header has the names of their fields. */
 import { isUtf8 } from 'node:buffer';
-import { contentOf, headOf, type ByteInput } from '../../files/index.ts';
+import { contentOf, headOf, type ByteInput } from '../../sources/files/index.ts';
 import { HEAD_CHARS } from '../../core/trace/index.ts';
 import { badTable, QUOTING_HINT } from './table-errors.ts';
 import { EVENT_CELLS, findHeader, findOtherHeader, rowAbove, type Header } from './table-header.ts';

@@ -1,14 +1,14 @@
-import type { CallsRequest } from '../../sources/calls/recorders/index.ts';
-import type { ProxyTarget, startProxy } from '../../sources/spans/capture/index.ts';
+import type { CallsRequest } from '../../extras/calls/recorders/index.ts';
+import type { ProxyTarget, startProxy } from '../../extras/spans/capture/index.ts';
 import type { Diagnostic, Read } from '../../core/base/diagnostics/index.ts';
-import type { Address, Environment } from '../../sources/spans/receiver/index.ts';
-import type { ByteInput } from '../../files/index.ts';
-import type { Span, SpanFormat } from '../../sources/spans/reading/index.ts';
+import type { Address, Environment } from '../../extras/spans/receiver/index.ts';
+import type { ByteInput } from '../../sources/files/index.ts';
+import type { Span, SpanFormat } from '../../sources/span-files/index.ts';
 import type { EventSource, FieldMap, Trace, TraceReadOptions } from '../../core/trace/index.ts';
 import type { Problem } from '../files.ts';
 import type { NativeTraceFlags } from '../input/trace-flags.ts';
 import type { Io } from '../io.ts';
-import type { CommandOptions, CommandResult } from './run-command.ts';
+import type { CommandOptions, CommandResult } from '../../extras/spans/cli/recording/run-command.ts';
 
 /** The options of `addReceiverOptions`. */
 export interface ReceiverFlags {

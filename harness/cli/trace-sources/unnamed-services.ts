@@ -1,5 +1,5 @@
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
-import type { Span, SpanFormat } from '../../sources/spans/reading/index.ts';
+import type { Span, SpanFormat } from '../../sources/span-files/index.ts';
 import { warning } from '../files.ts';
 
 /** SDKs call a service without a name `unknown_service`, or `unknown_service:PROGRAM`. */

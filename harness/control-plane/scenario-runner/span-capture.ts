@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Environment } from '../../sources/spans/receiver/index.ts';
-import type { Span } from '../../sources/spans/reading/index.ts';
+import type { Environment } from '../../extras/spans/receiver/index.ts';
+import type { Span } from '../../sources/span-files/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 
 /** An OTLP receiver whose spans are divided into one trace for each scenario. */
@@ -21,8 +21,8 @@ const CHECKED_TRACES_MAX = 100_000;
 /** Starts a receiver on loopback, and points the `OTEL_*` variables of this process at it until `close`. */
 export async function captureSpans(quietMs: number, spansMax: number, port: number): Promise<SpanCapture> {
   const [{ LOOPBACK, startReceiver }, { traceOfSpans }] = await Promise.all([
-    import('../../sources/spans/receiver/index.ts'),
-    import('../../sources/spans/reading/index.ts'),
+    import('../../extras/spans/receiver/index.ts'),
+    import('../../sources/span-files/index.ts'),
   ]);
   const spans: Span[] = [];
   const losses = new Set<string>();

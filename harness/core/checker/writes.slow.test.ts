@@ -5,7 +5,7 @@ import {
   type Span,
   type SpanAttributes,
   type SpanKind,
-} from '../../sources/spans/reading/index.ts';
+} from '../../sources/span-files/index.ts';
 import { outcomesOf, tryCompile } from '../../testing/stream-cases.ts';
 import { sourceOfTrace, type Trace } from '../trace/index.ts';
 import { check, checkStream } from '../../checking/driver/index.ts';

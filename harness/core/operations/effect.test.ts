@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { TraceEvent } from '../trace/index.ts';
 import { effectOf } from './effect.ts';
-import { labelsOf, normalizeAttributes, recognize } from '../../sources/spans/conventions/index.ts';
+import { labelsOf, normalizeAttributes, recognize } from '../../extras/spans/conventions/index.ts';
 import type { Attributes, Effect } from './convention.ts';
 
 const END = { clock: 'a', tickMs: 0 };

@@ -1,4 +1,4 @@
-import { createStrictDecoder } from '../../files/index.ts';
+import { createStrictDecoder } from '../../sources/files/index.ts';
 import { hasErrors } from '../../core/base/diagnostics/index.ts';
 import { FIELDS_MARK } from '../../core/trace/added-attributes.ts';
 import type { EventSource, SourceSummary } from '../../core/trace/event-source.ts';

@@ -8,7 +8,7 @@ import { runProgram } from '../../cli/index.ts';
 import { axeViolations, CHROMIUM, launchBrowser } from '../../testing/browser.ts';
 import { captureIo, verdictIo } from '../../testing/index.ts';
 
-const SHOP = 'harness/sources/spans/reading/testdata/shop';
+const SHOP = 'harness/extras/spans/testdata/shop';
 
 const suite = CHROMIUM === undefined ? describe.skip : describe;
 suite('the HTML report in a browser (needs Chromium on PATH or in CHROMIUM_PATH)', () => {

@@ -3,7 +3,7 @@ import { rm } from 'node:fs/promises';
 import { Agent } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { startReceiver } from '../../../harness/sources/spans/receiver/index.ts';
+import { startReceiver } from '../../../harness/extras/spans/receiver/index.ts';
 import { httpTransport } from '../../../reference-impl/client/http-exchange.ts';
 import { ApiClient, type Environment, NAMESPACES, NODES, systemClock } from '../../../reference-impl/client/index.ts';
 import { Kubelet } from '../../../reference-impl/kubelet/index.ts';

@@ -1,5 +1,5 @@
 import { counted } from '../../../core/base/text/index.ts';
-import { EXTERNAL_CALLER } from '../../../sources/spans/events/index.ts';
+import { EXTERNAL_CALLER } from '../../../extras/spans/events/index.ts';
 import { isTechnical } from '../contradictions.ts';
 import { commentOn, isOpen, messageLines, participantLine, uniqueName, unmappedLines } from '../entry-lines.ts';
 import { GUESSED, REVIEW } from '../rules/rule.ts';

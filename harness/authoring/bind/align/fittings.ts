@@ -3,10 +3,10 @@
  * with `fitEvents`: skipping undrawn proxies, and turning internal spans into calls to drawn components such as tools.
  */
 import { getOrCompute } from '../../../core/base/collections/index.ts';
-import { fitEvents } from '../../../sources/spans/adaptation/index.ts';
+import { fitEvents } from '../../../extras/spans/adaptation/index.ts';
 import type { Drawing } from '../../../core/checker/index.ts';
 import type { Contract } from '../../../core/contract/index.ts';
-import { sequenceEvents, type SpanEvent } from '../../../sources/spans/events/index.ts';
+import { sequenceEvents, type SpanEvent } from '../../../extras/spans/events/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../../core/trace/index.ts';
 import { hasName, isToolbox, nameSimilarity } from './name-similarity.ts';
 

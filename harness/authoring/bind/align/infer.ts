@@ -1,7 +1,7 @@
 import { valuesOf } from '../../../core/checker/index.ts';
 import { compileContract } from '../../../sources/index.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
-import { judge, plantFaults } from '../../../checking/strength/index.ts';
+import { judge, plantFaults } from '../../strength/index.ts';
 import type { TraceEvent } from '../../../core/trace/index.ts';
 import { isOpen } from '../entry-lines.ts';
 import { runTreeOf } from '../flows/run-tree.ts';

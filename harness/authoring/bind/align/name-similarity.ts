@@ -1,5 +1,5 @@
 import { foldName, partsOfName, type Lifeline } from '../../../core/contract/index.ts';
-import { EXTERNAL_CALLER } from '../../../sources/spans/events/index.ts';
+import { EXTERNAL_CALLER } from '../../../extras/spans/events/index.ts';
 import { stem, wordsOf } from '../words.ts';
 
 /** Kinds of participant, by the words and product names used for them. The first match applies. */

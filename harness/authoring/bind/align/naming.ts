@@ -1,5 +1,5 @@
 /** Scores the participant names that mapping an arrow to a node implies. */
-import { EXTERNAL_CALLER } from '../../../sources/spans/events/index.ts';
+import { EXTERNAL_CALLER } from '../../../extras/spans/events/index.ts';
 import { isDrawnAsCall } from './arrows.ts';
 import type { CallNode } from './call-tree.ts';
 import { accessOfLabel } from './label-similarity.ts';

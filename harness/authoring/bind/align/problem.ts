@@ -1,7 +1,7 @@
 import { getOrCompute } from '../../../core/base/collections/index.ts';
 import type { Contract, Lifeline, StatusRule } from '../../../core/contract/index.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
-import { EXTERNAL_CALLER } from '../../../sources/spans/events/index.ts';
+import { EXTERNAL_CALLER } from '../../../extras/spans/events/index.ts';
 import type { TraceEvent } from '../../../core/trace/index.ts';
 import { otherReadings } from '../flows/run-tree.ts';
 import type { Pools } from '../pools.ts';

@@ -2,7 +2,7 @@
  * Tries the small edits that a user would make while the sample violates a draft binding. No edit hides a real
  * difference, such as a missing call, a doubled write or a name that is gone.
  */
-import { isFromBrowser } from '../../../sources/spans/adaptation/index.ts';
+import { isFromBrowser } from '../../../extras/spans/adaptation/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
 import { isTechnical } from '../contradictions.ts';
 import { isOpen } from '../entry-lines.ts';

@@ -1,5 +1,5 @@
 /** Explains the arrows that have no events because a trace cannot show them. */
-import { EXTERNAL_CALLER } from '../../../sources/spans/events/index.ts';
+import { EXTERNAL_CALLER } from '../../../extras/spans/events/index.ts';
 import { reasonInFlow } from '../flows/entries.ts';
 import { isConditional, type Arrow } from './arrows.ts';
 import { isTransactionControl } from './label-similarity.ts';

@@ -7,13 +7,13 @@ import { check } from '../../../checking/driver/index.ts';
 import { compileContract } from '../../../sources/index.ts';
 import { readBinding } from '../../../core/contract/index.ts';
 import { readDocument } from '../../../notations/index.ts';
-import { readSpans, traceOfSpans } from '../../../sources/spans/reading/index.ts';
-import { judge, plantFaults } from '../../../checking/strength/index.ts';
+import { readSpans, traceOfSpans } from '../../../sources/span-files/index.ts';
+import { judge, plantFaults } from '../../strength/index.ts';
 import { caseCount } from '../../../testing/case-count.ts';
 import type { CallsFacts } from '../../../core/trace/index.ts';
 import { firstBinding } from '../index.ts';
 
-const DATA = join(import.meta.dirname, '../../../sources/calls/recorders/testdata');
+const DATA = join(import.meta.dirname, '../../../extras/calls/recorders/testdata');
 const CALL = /^(\s*\w+->>\w+: ).*$/gmu;
 
 async function recording(project: string, file: string) {

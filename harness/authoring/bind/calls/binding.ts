@@ -1,7 +1,7 @@
 /** Writes a first binding from recorded calls: the strict rules that hold and, for `bind`, the best guess for each arrow. */
 import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { check } from '../../../checking/driver/index.ts';
-import { withoutCalls } from '../../../sources/calls/checker/index.ts';
+import { withoutCalls } from '../../../extras/calls/checker/index.ts';
 import { compileContract } from '../../../sources/index.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
 import type { SpecVerdict } from '../../../core/verdict/index.ts';

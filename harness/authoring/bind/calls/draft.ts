@@ -1,5 +1,5 @@
 /** A mapping of arrows to recorded calls, and its lines of YAML. */
-import type { CallArrow, Resolution } from '../../../sources/calls/checker/index.ts';
+import type { CallArrow, Resolution } from '../../../extras/calls/checker/index.ts';
 import { messageLines } from '../entry-lines.ts';
 import { REVIEW } from '../rules/rule.ts';
 import { comment, scalar, section } from '../yaml-text.ts';

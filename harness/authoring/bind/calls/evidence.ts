@@ -1,5 +1,5 @@
 /** Weighs the evidence that an arrow means an operation, whatever the other arrows are mapped to. */
-import type { CallArrow, Resolution } from '../../../sources/calls/checker/index.ts';
+import type { CallArrow, Resolution } from '../../../extras/calls/checker/index.ts';
 import { memoized } from './memoized.ts';
 import type { Operation, Operations } from './operations.ts';
 import {

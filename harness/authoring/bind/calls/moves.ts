@@ -1,5 +1,5 @@
 /** The moves of the search for recorded calls: how each operation of an arrow fits the arrows that are mapped already. */
-import { turnsOf, type CallArrow, type Resolution } from '../../../sources/calls/checker/index.ts';
+import { turnsOf, type CallArrow, type Resolution } from '../../../extras/calls/checker/index.ts';
 import type { Alignment, Move } from '../search/beam.ts';
 import { Evidence, WEIGHTS, type Candidate, type Mapped } from './evidence.ts';
 import type { Occurrence, Operation, Operations } from './operations.ts';

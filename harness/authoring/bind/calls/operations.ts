@@ -1,6 +1,6 @@
 /** Merges recorded calls into operations, and lists what happens inside each, over all tests. */
-import { testsOf } from '../../../sources/spans/conventions/index.ts';
-import { callTreesOf, hasBody, hasFailed, wordsOfName, type CallNode } from '../../../sources/calls/checker/index.ts';
+import { testsOf } from '../../../extras/spans/conventions/index.ts';
+import { callTreesOf, hasBody, hasFailed, wordsOfName, type CallNode } from '../../../extras/calls/checker/index.ts';
 import { maskText } from '../../../core/base/secrets/index.ts';
 import type { CallsFacts, SourceUnit, Trace } from '../../../core/trace/index.ts';
 import { labelShapes, printShape } from '../label-shapes.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { readDocument } from '../../../notations/index.ts';
-import { readCalls, unitsIn } from '../../../testing/call-shorthand.ts';
+import { readCalls, unitsIn } from '../../../extras/calls/testing/call-shorthand.ts';
 import { bindScenarios, firstBinding } from '../index.ts';
 
 const DIAGRAM = `sequenceDiagram

@@ -2,7 +2,7 @@
  * Maps a diagram whose first participant acts on its own, as a worker or a scheduled job does. No arrow calls it, so
  * the search gets a stand-in for that arrow, and chooses the function whose calls fit the rest.
  */
-import { Resolution, type CallArrow } from '../../../sources/calls/checker/index.ts';
+import { Resolution, type CallArrow } from '../../../extras/calls/checker/index.ts';
 import { compileContract } from '../../../sources/index.ts';
 import type { Diagram, Item } from '../../../core/diagram/index.ts';
 import type { Draft, Entry } from './draft.ts';

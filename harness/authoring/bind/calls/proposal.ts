@@ -1,5 +1,5 @@
 /** Searches for the operations that the arrows of a diagram most likely mean. */
-import { Resolution, drawnInside, type CallArrow } from '../../../sources/calls/checker/index.ts';
+import { Resolution, drawnInside, type CallArrow } from '../../../extras/calls/checker/index.ts';
 import type { Contract } from '../../../core/contract/index.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
 import type { CallsFacts, Trace } from '../../../core/trace/index.ts';

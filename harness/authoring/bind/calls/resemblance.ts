@@ -1,8 +1,8 @@
 /** Measures how much a label resembles an operation, and a participant a piece of code. */
-import type { CallArrow } from '../../../sources/calls/checker/index.ts';
+import type { CallArrow } from '../../../extras/calls/checker/index.ts';
 import type { Lifeline } from '../../../core/contract/index.ts';
 import { areOpposed, effectOfName, effectOfVerb, type Effect } from '../../../core/operations/index.ts';
-import { storeNamed } from '../../../sources/spans/conventions/index.ts';
+import { storeNamed } from '../../../extras/spans/conventions/index.ts';
 import { hasWord, likenessOfLabel, wordsOf as allWordsOf } from '../words.ts';
 import type { Operation } from './operations.ts';
 

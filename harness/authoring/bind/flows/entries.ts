@@ -1,6 +1,6 @@
 /** What a binding must say about the arrows of a flow, whose requests often differ only in their content. */
 import { isUnsuccessful } from '../../../core/checker/index.ts';
-import { EXTERNAL_CALLER } from '../../../sources/spans/events/index.ts';
+import { EXTERNAL_CALLER } from '../../../extras/spans/events/index.ts';
 import type { TraceEvent } from '../../../core/trace/index.ts';
 import type { EntryDetails } from '../entry-lines.ts';
 import { isConditional, isInLoop, type Arrow } from '../align/arrows.ts';

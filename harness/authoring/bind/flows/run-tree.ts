@@ -1,7 +1,7 @@
 /** Lays out the runs of a flow as a call tree, so that the search maps a flow as it maps a single request. */
 import { getOrCompute } from '../../../core/base/collections/index.ts';
-import { isFromBrowser, isPageRequest } from '../../../sources/spans/adaptation/index.ts';
-import { EXTERNAL_CALLER } from '../../../sources/spans/events/index.ts';
+import { isFromBrowser, isPageRequest } from '../../../extras/spans/adaptation/index.ts';
+import { EXTERNAL_CALLER } from '../../../extras/spans/events/index.ts';
 import type { TraceEvent } from '../../../core/trace/index.ts';
 import type { CallNode, CallTree, Item } from '../align/call-tree.ts';
 

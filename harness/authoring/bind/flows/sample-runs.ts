@@ -1,9 +1,9 @@
 /** Divides a sample into runs without a diagram, and lists what happened in each. */
 import { getOrCompute, groupBy } from '../../../core/base/collections/index.ts';
-import { groupsInSample, runsInSample, type SampleRequest } from '../../../sources/spans/runs/index.ts';
-import { isFromBrowser, isRedirect } from '../../../sources/spans/adaptation/index.ts';
+import { groupsInSample, runsInSample, type SampleRequest } from '../../../extras/spans/runs/index.ts';
+import { isFromBrowser, isRedirect } from '../../../extras/spans/adaptation/index.ts';
 import { isUnsuccessful, valuesOf } from '../../../core/checker/index.ts';
-import { EXTERNAL_CALLER } from '../../../sources/spans/events/index.ts';
+import { EXTERNAL_CALLER } from '../../../extras/spans/events/index.ts';
 import type { TraceEvent } from '../../../core/trace/index.ts';
 import type { CallNode, CallTree, Item } from '../align/call-tree.ts';
 import { isHealthCheck } from '../align/scoring.ts';

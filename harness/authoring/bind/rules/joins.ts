@@ -1,5 +1,5 @@
 /** Adds the joined tables of an SQL query to its pattern, so that `check` notices a missing join. */
-import { UNKNOWN_JOINS } from '../../../sources/spans/conventions/index.ts';
+import { UNKNOWN_JOINS } from '../../../extras/spans/conventions/index.ts';
 import { boundPatterns, withRewrites } from './bound-patterns.ts';
 import type { Observed } from './rule.ts';
 

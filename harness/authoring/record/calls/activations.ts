@@ -1,5 +1,5 @@
 /** Follows a call through the participants. The sender of an arrow is the participant whose own code makes the call. */
-import { hasBody } from '../../../sources/calls/checker/index.ts';
+import { hasBody } from '../../../extras/calls/checker/index.ts';
 import { endOf, isCatch, type Exit } from './exits.ts';
 import { isCalledBack, isIncomplete, type Call } from './recorded.ts';
 import { ROLE } from './roles.ts';

@@ -1,6 +1,6 @@
 /** Finds the calls that nothing waits for, and those that their caller starts first and awaits later. */
 import { groupsOf } from '../../../core/base/collections/index.ts';
-import { endOf, startOf, type CallNode } from '../../../sources/calls/checker/index.ts';
+import { endOf, startOf, type CallNode } from '../../../extras/calls/checker/index.ts';
 import type { Block } from '../../../core/trace/index.ts';
 import type { Site } from './sites.ts';
 

@@ -1,7 +1,7 @@
 /** Lists the entry points of a recording: its routes, and the functions that the tests call. */
 import { getOrCompute, groupBy, groupsOf } from '../../../core/base/collections/index.ts';
-import { callsIn, hasBody, hasFailed } from '../../../sources/calls/checker/index.ts';
-import { testsOf } from '../../../sources/spans/conventions/index.ts';
+import { callsIn, hasBody, hasFailed } from '../../../extras/calls/checker/index.ts';
+import { testsOf } from '../../../extras/spans/conventions/index.ts';
 import { exitsOf, type Exit } from './exits.ts';
 import { handlersOf } from './handlers.ts';
 import { EXAMPLE } from './naming.ts';

@@ -1,5 +1,5 @@
 /** Finds the branch in which a run ended. A `return` or `throw` is not recorded, so the calls around it must tell. */
-import { callsIn, hasBody } from '../../../sources/calls/checker/index.ts';
+import { callsIn, hasBody } from '../../../extras/calls/checker/index.ts';
 import type { Block, ExitOutline, FileOutline, SiteOutline } from '../../../core/trace/index.ts';
 import type { Call } from './recorded.ts';
 import { ROLE } from './roles.ts';

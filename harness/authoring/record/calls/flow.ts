@@ -1,6 +1,6 @@
 /** The calls of one entry point, and their diagram for any choice of messages. */
 import { getOrCompute, groupsOf } from '../../../core/base/collections/index.ts';
-import { EXTERNAL_CALLER } from '../../../sources/spans/events/index.ts';
+import { EXTERNAL_CALLER } from '../../../extras/spans/events/index.ts';
 import { CALLER, drawnArrows } from '../to-diagram.ts';
 import { activationOf, type Activation, type Sending } from './activations.ts';
 import { closed, withLastReply } from './endings.ts';

@@ -1,6 +1,6 @@
 /** Finds the function that handles a route, among all those that a framework calls for its requests. */
 import { groupBy, groupsOf } from '../../../core/base/collections/index.ts';
-import { callsIn } from '../../../sources/calls/checker/index.ts';
+import { callsIn } from '../../../extras/calls/checker/index.ts';
 import { isCalledBack, type Call } from './recorded.ts';
 
 /** A function that a framework called, and how many calls of other code enclose it. */

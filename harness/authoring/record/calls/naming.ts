@@ -1,8 +1,8 @@
 /** Names the participant and the arrow of a recorded call, as the team would and as `check` finds them again. */
 import { getOrCompute, groupBy } from '../../../core/base/collections/index.ts';
 import { MASK } from '../../../core/base/secrets/index.ts';
-import { withoutNamesakes, wordsOfName, type CallNode } from '../../../sources/calls/checker/index.ts';
-import { isQuerySet, storesOf, type RecordedCall, type Store } from '../../../sources/spans/conventions/index.ts';
+import { withoutNamesakes, wordsOfName, type CallNode } from '../../../extras/calls/checker/index.ts';
+import { isQuerySet, storesOf, type RecordedCall, type Store } from '../../../extras/spans/conventions/index.ts';
 import type { CallsFacts, SourceUnit, TraceEvent } from '../../../core/trace/index.ts';
 
 /** What a call goes to. */

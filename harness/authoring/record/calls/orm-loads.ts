@@ -1,5 +1,5 @@
 /** Finds the statements that an ORM sends of its own accord. They follow the data and its cache, and not the code. */
-import { hasBody, type CallNode } from '../../../sources/calls/checker/index.ts';
+import { hasBody, type CallNode } from '../../../extras/calls/checker/index.ts';
 import type { SiteFinder } from './sites.ts';
 
 /** JDBC is a part of the JDK, whose calls are not recorded, so only the source shows that a class sends statements. */

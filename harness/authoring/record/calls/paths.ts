@@ -1,6 +1,6 @@
 /** Describes the place of each drawn call as a path through blocks and undrawn calls. Equal paths are one arrow. */
 import { groupBy } from '../../../core/base/collections/index.ts';
-import { hasBody } from '../../../sources/calls/checker/index.ts';
+import { hasBody } from '../../../extras/calls/checker/index.ts';
 import type { Block } from '../../../core/trace/index.ts';
 import type { Activation, Sending } from './activations.ts';
 import type { Call } from './recorded.ts';

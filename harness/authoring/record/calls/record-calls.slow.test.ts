@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { afterAll } from '@jest/globals';
-import { outlineOf } from '../../../sources/calls/recorders/index.ts';
-import { readCalls, unitsIn } from '../../../testing/call-shorthand.ts';
+import { outlineOf } from '../../../extras/calls/recorders/index.ts';
+import { readCalls, unitsIn } from '../../../extras/calls/testing/call-shorthand.ts';
 import { datadriven } from '../../../testing/index.ts';
-import { NODE_TEST_FILE } from '../../../testing/programs/project.ts';
-import { ProjectRecorder } from '../../../testing/programs/recorder.ts';
+import { NODE_TEST_FILE } from '../../../extras/calls/testing/programs/project.ts';
+import { ProjectRecorder } from '../../../extras/calls/testing/programs/recorder.ts';
 import type { Outlines, Trace } from '../../../core/trace/index.ts';
 import { recordCalls, type CallsRecording } from './record-calls.ts';
 

@@ -1,6 +1,6 @@
 /** Draws diagrams of recorded calls. README.md describes the steps. */
 import { counted } from '../../../core/base/text/index.ts';
-import { callsIn, callTreesOf, type CallNode } from '../../../sources/calls/checker/index.ts';
+import { callsIn, callTreesOf, type CallNode } from '../../../extras/calls/checker/index.ts';
 import type { CallsFacts, Outlines, Trace } from '../../../core/trace/index.ts';
 import { sampleCheckOf } from '../../bind/index.ts';
 import { fileNamesOf } from '../entry-points.ts';

@@ -1,6 +1,6 @@
 /** Adds to each recorded call what a diagram needs: its participant, its place in the source and its role. */
 import { getOrCompute, groupsOf } from '../../../core/base/collections/index.ts';
-import { callsIn, hasBody, hasFailed, type CallNode } from '../../../sources/calls/checker/index.ts';
+import { callsIn, hasBody, hasFailed, type CallNode } from '../../../extras/calls/checker/index.ts';
 import type { Block } from '../../../core/trace/index.ts';
 import { addConcurrency, isDetached } from './concurrency.ts';
 import type { Namer } from './naming.ts';

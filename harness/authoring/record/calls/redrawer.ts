@@ -1,6 +1,6 @@
 /** Draws a flow again for `update`: as `record` does, but with the calls that a diagram already has. */
 import { groupsOf } from '../../../core/base/collections/index.ts';
-import type { CallNode } from '../../../sources/calls/checker/index.ts';
+import type { CallNode } from '../../../extras/calls/checker/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
 import { drawnArrows } from '../to-diagram.ts';
 import type { Sending } from './activations.ts';

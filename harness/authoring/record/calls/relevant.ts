@@ -1,6 +1,6 @@
 /** Reduces a recording to the tests that differ in what one diagram can see, so that it is quick to check. */
 import { groupsOf } from '../../../core/base/collections/index.ts';
-import { callsIn, wantedCalls, type CallNode } from '../../../sources/calls/checker/index.ts';
+import { callsIn, wantedCalls, type CallNode } from '../../../extras/calls/checker/index.ts';
 import type { Contract } from '../../../core/contract/index.ts';
 import type { CallsFacts, Trace } from '../../../core/trace/index.ts';
 import type { Entry } from './entries.ts';

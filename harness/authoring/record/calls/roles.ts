@@ -1,6 +1,6 @@
 /** Says why a call may be drawn. docs/reference/record-calls.md describes the roles. */
-import { hasBody, hasFailed, type CallNode } from '../../../sources/calls/checker/index.ts';
-import { effectOfCall, isDiagnostics } from '../../../sources/spans/conventions/index.ts';
+import { hasBody, hasFailed, type CallNode } from '../../../extras/calls/checker/index.ts';
+import { effectOfCall, isDiagnostics } from '../../../extras/spans/conventions/index.ts';
 import { effectOfName } from '../../../core/operations/index.ts';
 import type { FunctionOutline } from '../../../core/trace/index.ts';
 import type { Callee } from './naming.ts';

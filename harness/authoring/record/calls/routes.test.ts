@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
-import { callTreesOf } from '../../../sources/calls/checker/index.ts';
-import { readCalls } from '../../../testing/call-shorthand.ts';
+import { callTreesOf } from '../../../extras/calls/checker/index.ts';
+import { readCalls } from '../../../extras/calls/testing/call-shorthand.ts';
 import { routesOf, withMountPath } from './routes.ts';
 
 test('a request is labelled with its recorded route, and only the prefix of a mounted router is guessed', () => {

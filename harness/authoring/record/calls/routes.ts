@@ -1,7 +1,7 @@
 /** Finds the route of each HTTP request: the one that the framework matched, or else a guess from the paths. */
 import { groupsOf } from '../../../core/base/collections/index.ts';
-import type { CallNode } from '../../../sources/calls/checker/index.ts';
-import type { RecordedCall } from '../../../sources/spans/conventions/index.ts';
+import type { CallNode } from '../../../extras/calls/checker/index.ts';
+import type { RecordedCall } from '../../../extras/spans/conventions/index.ts';
 import type { TraceEvent } from '../../../core/trace/index.ts';
 import { labelShapes, printShape } from '../../bind/index.ts';
 

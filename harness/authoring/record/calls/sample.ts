@@ -1,6 +1,6 @@
 /** Chooses the calls of a function that a diagram is made from. All calls are checked against it afterwards. */
 import { getOrCompute } from '../../../core/base/collections/index.ts';
-import { callsIn } from '../../../sources/calls/checker/index.ts';
+import { callsIn } from '../../../extras/calls/checker/index.ts';
 import { distinct, type Call } from './recorded.ts';
 
 /** Up to this many calls, counting those inside, every distinct one is used. */

@@ -1,6 +1,6 @@
 /** Finds a recorded call in the outline of its caller's source. */
 import { getOrCompute, groupBy } from '../../../core/base/collections/index.ts';
-import type { RecordedCall } from '../../../sources/spans/conventions/index.ts';
+import type { RecordedCall } from '../../../extras/spans/conventions/index.ts';
 import type { Block, FileOutline, FunctionOutline, Outlines, SiteOutline } from '../../../core/trace/index.ts';
 
 /** Where a call is made. Without the source, only its key and its position are known. */

@@ -1,5 +1,5 @@
 /** Changes a binding one line at a time, until a trace of spans or HTTP exchanges conforms. */
-import { withoutCalls } from '../../../sources/calls/checker/index.ts';
+import { withoutCalls } from '../../../extras/calls/checker/index.ts';
 import { lostArrows } from '../../../core/verdict/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
 import { improve } from '../../bind/index.ts';

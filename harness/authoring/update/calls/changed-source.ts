@@ -1,5 +1,5 @@
 /** Tells whether the source has changed under a recorded diagram that still passes, since `check` reads no condition. */
-import { callsIn, fittingCallsIn, type CallNode, type FittingCall } from '../../../sources/calls/checker/index.ts';
+import { callsIn, fittingCallsIn, type CallNode, type FittingCall } from '../../../extras/calls/checker/index.ts';
 import type { Contract } from '../../../core/contract/index.ts';
 import { pathOf, walkDiagram, type Diagram } from '../../../core/diagram/index.ts';
 import type { FileOutline, Outlines, Trace } from '../../../core/trace/index.ts';

@@ -1,5 +1,5 @@
 /** Binding entries for calls, where no arrow or fragment can say what the runs do, or where the diagram is text art. */
-import { drawnParents } from '../../../sources/calls/checker/index.ts';
+import { drawnParents } from '../../../extras/calls/checker/index.ts';
 import type { ViolationKind } from '../../../core/verdict/index.ts';
 import { arrowsOf, type Step } from '../deviation.ts';
 import { declareTimes, declareUnordered } from '../edits/declarations.ts';

@@ -1,6 +1,6 @@
 /** What a check of the old diagram shows: the calls of each arrow, the arrows that fail, and the calls that are new. */
 import { groupBy } from '../../../core/base/collections/index.ts';
-import { lockedName, partsOfCall } from '../../../sources/calls/lock-entries/index.ts';
+import { lockedName, partsOfCall } from '../../../extras/calls/lock-entries/index.ts';
 import {
   callsIn,
   callTreesOf,
@@ -12,7 +12,7 @@ import {
   type CallArrow,
   type CallNode,
   type FittingCall,
-} from '../../../sources/calls/checker/index.ts';
+} from '../../../extras/calls/checker/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
 import type { Violation } from '../../../core/verdict/index.ts';
 import type { Context } from '../edits/edit.ts';

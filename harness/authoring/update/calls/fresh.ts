@@ -1,6 +1,6 @@
 /** Draws the flows of a diagram afresh, with its participants. */
 import { getOrCompute, groupsOf } from '../../../core/base/collections/index.ts';
-import type { CallNode } from '../../../sources/calls/checker/index.ts';
+import type { CallNode } from '../../../extras/calls/checker/index.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
 import { EMPTY_REPLY, Redrawer, type Arrow, type Drawing, type Rename, type Wanted } from '../../record/index.ts';

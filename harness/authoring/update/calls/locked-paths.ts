@@ -1,6 +1,6 @@
 /** Compares the tests with the lock, to tell the changes of the code from the paths that it has always had. */
 import type { InstanceVerdict, SpecVerdict } from '../../../core/verdict/index.ts';
-import { followEdits, lockedName, titleOfTest } from '../../../sources/calls/lock-entries/index.ts';
+import { followEdits, lockedName, titleOfTest } from '../../../extras/calls/lock-entries/index.ts';
 import type { Contract } from '../../../core/contract/index.ts';
 
 /** The verdict without the calls that a test has always skipped or stopped before, and that other tests still make. */

@@ -1,8 +1,8 @@
 /** Sorts the drawn calls that no test makes into those that the source has lost, and those that it still has. */
 import { getOrCompute } from '../../../core/base/collections/index.ts';
-import { foldIdentifier, type CallArrow, type CallNode } from '../../../sources/calls/checker/index.ts';
+import { foldIdentifier, type CallArrow, type CallNode } from '../../../extras/calls/checker/index.ts';
 import { effectOfName } from '../../../core/operations/index.ts';
-import type { RecordedCall } from '../../../sources/spans/conventions/index.ts';
+import type { RecordedCall } from '../../../extras/spans/conventions/index.ts';
 import type { Block, FileOutline, FunctionOutline, SiteOutline } from '../../../core/trace/index.ts';
 import type { Evidence } from './evidence.ts';
 

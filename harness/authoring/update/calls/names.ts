@@ -1,7 +1,7 @@
 /** The edit for a function that has a new name. */
-import { callsIn, callTreesOf, Resolution } from '../../../sources/calls/checker/index.ts';
+import { callsIn, callTreesOf, Resolution } from '../../../extras/calls/checker/index.ts';
 import type { SpecVerdict } from '../../../core/verdict/index.ts';
-import { lockedName } from '../../../sources/calls/lock-entries/index.ts';
+import { lockedName } from '../../../extras/calls/lock-entries/index.ts';
 import type { Edit } from '../edits/edit.ts';
 import { fieldsOf, setFields } from '../edits/entries.ts';
 import { isEditable, relabel } from '../edits/labels.ts';

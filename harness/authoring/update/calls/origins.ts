@@ -1,6 +1,6 @@
 /** Pairs the arrows of a fresh diagram with those of the old diagram. Text never moves to another call. */
 import { groupBy } from '../../../core/base/collections/index.ts';
-import type { FittingCall } from '../../../sources/calls/checker/index.ts';
+import type { FittingCall } from '../../../extras/calls/checker/index.ts';
 import { drawnArrows, type Arrow, type Drawing } from '../../record/index.ts';
 import { arrowsIn } from '../text/outline.ts';
 import type { Evidence, Start } from './evidence.ts';

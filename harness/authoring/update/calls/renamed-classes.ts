@@ -6,11 +6,11 @@ import {
   foldIdentifier,
   Resolution,
   type CallArrow,
-} from '../../../sources/calls/checker/index.ts';
+} from '../../../extras/calls/checker/index.ts';
 import type { SpecVerdict } from '../../../core/verdict/index.ts';
-import { lockedName, ownTitleOf, testId } from '../../../sources/calls/lock-entries/index.ts';
+import { lockedName, ownTitleOf, testId } from '../../../extras/calls/lock-entries/index.ts';
 import type { Lifeline, LockEntry } from '../../../core/contract/index.ts';
-import { testsOf, type RecordedCall } from '../../../sources/spans/conventions/index.ts';
+import { testsOf, type RecordedCall } from '../../../extras/spans/conventions/index.ts';
 import type { SourceUnit } from '../../../core/trace/index.ts';
 import { setInBinding } from '../edits/entries.ts';
 import { isEditable } from '../edits/labels.ts';

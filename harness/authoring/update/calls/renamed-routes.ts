@@ -1,5 +1,5 @@
 /** The edit for a route that has a new method or path. */
-import { callsIn, callTreesOf, isStaleRouteOf } from '../../../sources/calls/checker/index.ts';
+import { callsIn, callTreesOf, isStaleRouteOf } from '../../../extras/calls/checker/index.ts';
 import { Redrawer } from '../../record/index.ts';
 import { isEditable, relabel } from '../edits/labels.ts';
 import { hasSameTests } from './renamed-classes.ts';

@@ -1,6 +1,6 @@
 /** Checks the proposed edits of one stage, and keeps those that help. */
 import type { SpecVerdict } from '../../../core/verdict/index.ts';
-import { lockedName } from '../../../sources/calls/lock-entries/index.ts';
+import { lockedName } from '../../../extras/calls/lock-entries/index.ts';
 import { applyEdit } from '../apply.ts';
 import type { Subject } from '../draft.ts';
 import type { Edit } from '../edits/edit.ts';

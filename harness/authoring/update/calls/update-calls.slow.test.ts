@@ -4,10 +4,10 @@
 import { join } from 'node:path';
 import { expect } from '@jest/globals';
 import { checkCalls, withCheckedArrows } from '../../../checking/driver/index.ts';
-import { wantedCalls } from '../../../sources/calls/checker/index.ts';
+import { wantedCalls } from '../../../extras/calls/checker/index.ts';
 import type { Contract, LockEntry } from '../../../core/contract/index.ts';
 import { readDocument } from '../../../notations/index.ts';
-import { emptyOutlines, readCalls, unitsIn } from '../../../testing/call-shorthand.ts';
+import { emptyOutlines, readCalls, unitsIn } from '../../../extras/calls/testing/call-shorthand.ts';
 import { datadriven } from '../../../testing/index.ts';
 import { draftOf, editLines, unifiedDiff, updateDiagram, type Texts } from '../index.ts';
 

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { addSampleOptions } from '../../../cli/generate/sample-options.ts';
+import { addSampleOptions } from '../../../cli/commands/sample-options.ts';
 import { levelOption } from '../target/options.ts';
 import { examples, type Run } from '../../../cli/commands/definition.ts';
 import { addSpecOptions, SPECS_HELP } from '../../../cli/commands/spec-options.ts';

@@ -3,7 +3,7 @@ import { hasErrors, printable, type Read } from '../../../core/base/diagnostics/
 import { auditLogFormatFor } from '../../../sources/kubernetes/audit/index.ts';
 import { translateControlPlane } from '../../../sources/kubernetes/own-words/index.ts';
 import { loadTarget, TargetError } from '../../kubernetes/index.ts';
-import { spanFormats } from '../../../sources/spans/reading/index.ts';
+import { spanFormats } from '../../../sources/span-files/index.ts';
 import type { SystemUnderTest } from '../../scenario-runner/index.ts';
 import { pollTrace } from '../../../sources/endpoint/index.ts';
 import type { Trace, TraceReadOptions } from '../../../core/trace/index.ts';

@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import { compileContract } from '../../../sources/index.ts';
 import { readBinding } from '../../contract/index.ts';
 import { readDocument } from '../../../notations/index.ts';
-import { createResource, spansToEvents, type Span, type SpanKind } from '../../../sources/spans/reading/index.ts';
+import { createResource, spansToEvents, type Span, type SpanKind } from '../../../sources/span-files/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import { contentOf } from './content.ts';
 

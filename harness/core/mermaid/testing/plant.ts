@@ -131,7 +131,7 @@ function main(): number {
   for (const folder of [
     'harness/core/diagram',
     'harness/core/base',
-    'harness/v8',
+    'harness/cli/delay-optimization.ts',
     'harness/testing',
     'harness/core/mermaid',
   ]) {

@@ -1,4 +1,4 @@
-import type { SpanAttributes } from '../../spans/reading/index.ts';
+import type { SpanAttributes } from '../../span-files/index.ts';
 
 /** Controllers with a participant of their own. The names are those in the reference control plane's traces. */
 const CONTROLLERS: ReadonlyMap<string, string> = new Map([

@@ -1,7 +1,7 @@
 import { STATUS_CODES } from 'node:http';
 import { withFields } from '../../../core/base/collections/index.ts';
 import type { Read } from '../../../core/base/diagnostics/index.ts';
-import type { Span } from '../../spans/reading/index.ts';
+import type { Span } from '../../span-files/index.ts';
 import type { Trace, TraceEvent } from '../../../core/trace/index.ts';
 import { AUDIT_SCOPE } from './entries.ts';
 import { type EtcdCall, ServerSpans } from './etcd-calls.ts';

@@ -6,7 +6,7 @@ import {
   type Span,
   type SpanAttributes,
   type SpanOrigin,
-} from '../../spans/reading/index.ts';
+} from '../../span-files/index.ts';
 import type { Attribute } from '../../../core/trace/index.ts';
 import { listAt, numberAt, textAt, valueAt } from './json.ts';
 import { bodyFields, type Fields } from './bodies.ts';

@@ -1,5 +1,5 @@
 import { append } from '../../../core/base/collections/index.ts';
-import type { Span } from '../../spans/reading/index.ts';
+import type { Span } from '../../span-files/index.ts';
 import { type AuditedRequest, storeKeyOf } from './requests.ts';
 
 /** One call from the API server to etcd. */

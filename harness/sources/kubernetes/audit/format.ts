@@ -1,4 +1,4 @@
-import type { Span, SpanFormat } from '../../spans/reading/index.ts';
+import type { Span, SpanFormat } from '../../span-files/index.ts';
 import { convertAuditLog } from './convert.ts';
 import { decodeAuditDocument, isAuditDocument } from './entries.ts';
 

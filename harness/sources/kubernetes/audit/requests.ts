@@ -1,4 +1,4 @@
-import type { Span, SpanAttributes } from '../../spans/reading/index.ts';
+import type { Span, SpanAttributes } from '../../span-files/index.ts';
 import type { Attribute } from '../../../core/trace/index.ts';
 import { callerOf, CLIENT, clientOf } from './callers.ts';
 import { addEffects, type DraftRequest } from './effects.ts';

@@ -1,0 +1,152 @@
+/** Checks the user's answers and remedies against a recording, and saves them. */
+import { searchOperations, type Answer, type TestedOperation } from '../../review/index.ts';
+import { getOrCompute } from '../../../core/base/collections/index.ts';
+import type { Diagram } from '../../../core/diagram/index.ts';
+import type { Choices, Offered, PageSources, ReviewView, Round } from '../../../report/index.ts';
+import { exists, readText } from '../../../cli/files.ts';
+import type { FileChange } from '../remedies/changes.ts';
+import { withDiagrams, type Project } from '../remedies/project.ts';
+import { projectFolder } from '../../../cli/gate/load-config.ts';
+import type { LoadedSpecs } from '../../../cli/specs.ts';
+import { writeChanges } from '../update/write-changes.ts';
+import { answered, type Refusal } from './answered.ts';
+import { writeLock, type Saved } from './lock.ts';
+import { offeredFor, remedied } from './remedies.ts';
+import { sourceReader } from '../../../extras/calls/cli/source-lines.ts';
+import { diagramsFor, loadDiagrams } from '../../../cli/steps/diagrams.ts';
+import { Views, type View } from './views.ts';
+
+export interface ReviewInput {
+  readonly project: Project;
+  readonly loaded: LoadedSpecs;
+  /** The diagrams to show. The others are checked too, since they may describe some of the runs. */
+  readonly selects: (diagram: Diagram) => boolean;
+  readonly warnings: readonly string[];
+  /** The recording shows the code as it is now, and its tests passed. Only then are there remedies, and a new lock. */
+  readonly isCurrent: boolean;
+}
+
+/** A view for the page. */
+export type PageView = ReviewView & { readonly sources: PageSources };
+
+const OUTDATED: Offered = {
+  remedies: [],
+  note: 'A remedy needs a recording of the code as it is now, with tests that pass.',
+};
+
+export class Session {
+  readonly isCurrent: boolean;
+  readonly #views: Views;
+  /** By the rounds that lead to them, since a remedy takes long to apply. */
+  readonly #afterRounds = new Map<string, Promise<View | Refusal>>();
+  #operations: readonly TestedOperation[] | undefined;
+  #saved: View;
+
+  constructor({ project, loaded, selects, warnings, isCurrent }: ReviewInput) {
+    this.isCurrent = isCurrent;
+    this.#views = new Views(project.trace, warnings, selects);
+    this.#saved = this.#views.of(project, loaded);
+  }
+
+  /** The view of the files as they were at the start, or after the last write. */
+  get saved(): View {
+    return this.#saved;
+  }
+
+  /** The review as it would be with these choices. It writes nothing. */
+  readonly view = async (choices: Choices): Promise<PageView | Refusal> => {
+    const view = await this.#apply(choices);
+    if ('error' in view) return view;
+    const offers = new Map<number, Promise<Offered>>();
+    const remediesOf = (at: number): Promise<Offered> => getOrCompute(offers, at, () => this.#offered(view, at));
+    const root = projectFolder(view.project.diagrams);
+    return { ...view, sources: { search: this.search, remediesOf, excerptsAt: sourceReader(root) } };
+  };
+
+  /** The recorded operations that have these words. */
+  readonly search = (text: string): readonly TestedOperation[] =>
+    searchOperations((this.#operations ??= this.#views.operationsFor(this.#saved.specs)), text);
+
+  /** Writes the choices, and updates the lock. */
+  readonly save = async (choices: Choices): Promise<Saved> => {
+    const written = await this.write(choices);
+    if ('error' in written) return written;
+    const locked = await this.lock();
+    if ('error' in locked) return { error: [...written.lines, locked.error].join('; ') };
+    return { lines: [...new Set([...written.lines, ...locked.lines])] };
+  };
+
+  /** Writes all the files that the choices change, or none. */
+  async write(choices: Choices): Promise<Saved> {
+    // The remedies are applied again, to the files as they are now.
+    this.#afterRounds.clear();
+    const view = await this.#apply(choices);
+    if ('error' in view) return view;
+    const changes = await changesOf(view.project);
+    const failed = await writeChanges(changes);
+    if (failed !== null) return { error: `${failed.problem.file}: ${failed.problem.message}` };
+    this.#afterRounds.clear();
+    this.#saved = {
+      ...view,
+      project: withDiagrams(view.project, { editedTexts: undefined }),
+    };
+    return { lines: changes.map(({ file }) => `written: ${file}`) };
+  }
+
+  /** Brings the lock up to date with the saved files. From then on, no change is accepted. */
+  async lock(): Promise<Saved> {
+    const locked = await writeLock(this.#saved, this.isCurrent);
+    const { project } = this.#saved;
+    const view = await this.#load(withDiagrams(project, { updateLock: false }));
+    if (!('error' in view)) this.#saved = view;
+    return locked;
+  }
+
+  async #apply({ rounds = [], answers }: Choices): Promise<View | Refusal> {
+    const base = await this.#after(rounds);
+    return 'error' in base ? base : this.#withAnswers(base, answers);
+  }
+
+  async #after(rounds: readonly Round[]): Promise<View | Refusal> {
+    const last = rounds.at(-1);
+    if (last === undefined) return this.#saved;
+    return getOrCompute(this.#afterRounds, JSON.stringify(rounds), async () => {
+      const before = await this.#apply({ rounds: rounds.slice(0, -1), answers: last.answers });
+      return 'error' in before ? before : this.#withRemedy(before, last);
+    });
+  }
+
+  async #withAnswers(view: View, answers: readonly Answer[]): Promise<View | Refusal> {
+    const project = await answered(view, answers, this.#views);
+    return 'error' in project ? project : this.#load(project);
+  }
+
+  async #withRemedy(view: View, { diagram, rule }: Round): Promise<View | Refusal> {
+    const spec = view.specs[diagram];
+    if (spec === undefined) return { error: 'there is no such diagram; reload the page' };
+    const project = await remedied(view.project, spec.verdict, rule);
+    return 'error' in project ? project : this.#load(project);
+  }
+
+  async #load(project: Project): Promise<View | Refusal> {
+    const loaded = await diagramsFor(project.trace, await loadDiagrams(project.diagrams));
+    const error = loaded.diagnostics.find(({ severity }) => severity === 'error');
+    return error === undefined
+      ? this.#views.of(project, loaded)
+      : { error: `${error.file}: ${error.message}; ${error.hint}` };
+  }
+
+  async #offered({ project, specs }: View, at: number): Promise<Offered> {
+    const spec = specs[at];
+    return spec !== undefined && this.isCurrent ? offeredFor(project, spec.verdict) : OUTDATED;
+  }
+}
+
+async function changesOf({ diagrams }: Project): Promise<FileChange[]> {
+  const changes: FileChange[] = [];
+  for (const [file, after] of diagrams.editedTexts ?? []) {
+    const text = (await exists(file)) ? await readText(file) : null;
+    if (text !== after) changes.push({ file, before: typeof text === 'string' ? text : null, after });
+  }
+  return changes;
+}

@@ -1,0 +1,95 @@
+import { arrowsOfEvents, check } from '../../checking/driver/index.ts';
+import { chooseBinding, readBinding, type Contract } from '../../core/contract/index.ts';
+import { compileContract } from '../../sources/index.ts';
+import { hasErrors } from '../../core/base/diagnostics/index.ts';
+import { isLargeRun, specNames, type Suggestion } from '../../report/index.ts';
+import { bindAdvice, describeUnmatched, unmatchedLines, withFewRepeats, type Unmatched } from '../bind/index.ts';
+import type { Trace } from '../../core/trace/index.ts';
+import { neverSeen, type RunVerdict } from '../../core/verdict/index.ts';
+import { bindingFileOf } from '../../cli/binding-file.ts';
+import type { Rerun } from '../../cli/next-commands.ts';
+import { flagsText, shellWord } from '../../cli/shell-word.ts';
+import type { LoadedSpec, LoadedSpecs, SpecOptions } from '../../cli/specs.ts';
+
+/**
+ * Suggestions are made for at most this many specs. Each searches the trace, which would dominate the check of a large
+ * docs folder.
+ */
+const SPECS_MAX = 10;
+const SPECS_IN_SUMMARY_MAX = 3;
+const BRIEF_LINES_MAX = 3;
+
+/** Lists each spec's unmatched arrows, with candidate events and suggested binding entries. */
+export function suggestBindings(
+  { specs, sources }: LoadedSpecs,
+  { run, trace }: { readonly run: RunVerdict; readonly trace: Trace },
+  options: SpecOptions,
+  { program, source }: Rerun,
+): readonly Suggestion[] {
+  const names = specNames(run.specs);
+  const unmatched = specs
+    .flatMap((spec, index) => {
+      const verdict = run.specs[index];
+      const unseen = new Set(verdict === undefined ? [] : neverSeen(verdict).map((arrow) => arrow.index));
+      return unseen.size === 0 ? [] : [{ ...spec, index, unseen, conforms: verdict?.outcome === 'conforms' }];
+    })
+    // An arrow that the vocabulary read needs no guess.
+    .filter(({ contract }) => contract.flow === undefined)
+    .sort((a, b) => Number(a.conforms) - Number(b.conforms));
+  const limit = isLargeRun(specs) ? SPECS_IN_SUMMARY_MAX : SPECS_MAX;
+  // Suggestions for a diagram with a binding count the events, so they need all of them.
+  const unbound = isLargeRun(specs) ? withFewRepeats(trace) : trace;
+  const suggestions = unmatched.slice(0, limit).flatMap(({ diagram, contract, index, unseen, conforms }) => {
+    if (contract.binding === null && matchesAllRequests(contract, unbound)) return [];
+    const file = contract.spec.file;
+    const command = `${program} bind ${shellWord(file)}${flagsText({ diagram: options.diagram })} ${source.given}`;
+    const found = describeUnmatched(diagram, contract, contract.binding === null ? unbound : trace, {
+      unseen,
+      ...(names[index] === undefined ? {} : { name: names[index] }),
+      bindingFile: options.binding ?? contract.binding ?? bindingFileOf(file),
+      command,
+    });
+    const entries = conforms ? found.entries : [];
+    if (entries.length > 0 && !stillPasses({ diagram, contract }, entries, { trace, sources, options })) return [];
+    const lines = unmatchedLines(found);
+    return lines.length === 0
+      ? []
+      : [{ lines, brief: briefLines(found, contract.binding === null ? command : undefined) }];
+  });
+  if (unmatched[limit]?.conforms !== false) return suggestions;
+  const lines = [
+    `Only ${limit} diagrams were searched for binding suggestions. For the rest, run ${program} init or bind.`,
+  ];
+  return [...suggestions, { lines, brief: lines }];
+}
+
+/** If every request matches an arrow, the unseen arrows did not occur, and searching for a binding would be wasted. */
+const matchesAllRequests = (contract: Contract, trace: Trace): boolean =>
+  trace.events[0]?.event.span !== undefined &&
+  arrowsOfEvents(contract, trace).every(({ length }, at) => length > 0 || trace.events[at]?.event.kind === 'reply');
+
+/** Whether a diagram that passes would still do so with these lines added to its binding. */
+function stillPasses(
+  { diagram, contract }: LoadedSpec,
+  lines: readonly string[],
+  { trace, sources, options }: { trace: Trace; sources: LoadedSpecs['sources']; options: SpecOptions },
+): boolean {
+  const file = contract.binding ?? '';
+  const old = chooseBinding(diagram, readBinding(sources.get(file) ?? '', file).value).binding?.content;
+  const [added] = readBinding(lines.join('\n'), file).value;
+  if (added === undefined) return false;
+  const content = {
+    ...old,
+    ...added.content,
+    participants: { ...old?.participants, ...added.content.participants },
+    messages: { ...old?.messages, ...added.content.messages },
+  };
+  const { value, diagnostics } = compileContract(diagram, [{ ...added, content }], options);
+  return !hasErrors(diagnostics) && [check(contract, trace).outcome, 'conforms'].includes(check(value, trace).outcome);
+}
+
+/** A shortened suggestion. It leaves out the YAML entirely, because an excerpt of a binding would not work. */
+function briefLines({ findings }: Unmatched, command: string | undefined): readonly string[] {
+  const advice = command === undefined ? [] : [bindAdvice(command)];
+  return unmatchedLines({ findings: findings.slice(0, BRIEF_LINES_MAX), advice, entries: [] });
+}

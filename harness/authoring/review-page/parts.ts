@@ -1,0 +1,127 @@
+/** Renders the parts of the review page that change: the result, the diagram and what its selected arrow needs. */
+import type { DiagramReview, Review, ReviewedArrow } from '../review/index.ts';
+import { isUncheckedCall, type ArrowVerdict } from '../../core/verdict/index.ts';
+import { NOT_A_CALL } from '../../core/contract/arrows/unsettled.ts';
+import { callStatusWord } from '../../report/call-statuses.ts';
+import { OUTCOME_TONES, warningCard } from '../../report/html/elements.ts';
+import { html, NOTHING, type Markup } from '../../report/markup.ts';
+import { drawSequence, type RowStyle } from '../../report/sequence/sequence-svg.ts';
+import { specHead } from '../../report/summary.ts';
+import { actions } from './actions.ts';
+import { answerPanel, arrowTitle, foundList, guessList, pathList } from './calls.ts';
+import { failureParts } from './failure.ts';
+import { isGoodGuess, isRed, isUnsettled, select, selectableArrows, type Selectable } from './selection.ts';
+import type { PageParts, PageSources, PageState, ReviewView, Selection } from './types.ts';
+
+type Parts = Readonly<Record<string, Markup>>;
+
+/** The parts that depend on the selected arrow, when it needs none of them. */
+const BLANK: Parts = {
+  violation: NOTHING,
+  run: NOTHING,
+  ways: NOTHING,
+  answer: NOTHING,
+  found: NOTHING,
+  guesses: NOTHING,
+};
+const CAPTION = html`<b>Recorded calls</b> <span class="muted">Choose the one that it means</span>`;
+
+/** Renders the page for a review that already includes the state's choices. */
+export async function reviewParts(view: ReviewView, state: PageState, sources: PageSources): Promise<PageParts> {
+  const { review, specs } = view;
+  const arrows = selectableArrows(view);
+  const selection = select(arrows, state);
+  const [shown, spec] = [review.diagrams[selection.diagram], specs[selection.diagram]];
+  const common = { actions: actions(review, arrows, state), warnings: warningCard(review.warnings) };
+  if (shown === undefined || spec === undefined) return { parts: markupOf(common), selection };
+  const own = arrows.filter(({ diagram }) => diagram === selection.diagram);
+  const selected = own.find(({ arrow }) => arrow === selection.arrow);
+  const styles = spec.diagram.messages.map((_, index) => {
+    const arrow = own.find((one) => one.arrow === index);
+    return arrow && rowStyle(arrow, isAnswered(state, arrow), arrow === selected);
+  });
+  const parts = {
+    ...common,
+    ...BLANK,
+    caption: CAPTION,
+    result: html`${diagramPicker(review, selection.diagram)} <span class="muted mono">${shown.file}</span>
+      <span id="outcome" class="end tone ${OUTCOME_TONES[specHead(spec.verdict).tone]}">${shown.result}</span>
+      ${review.diagrams.length > 1 ? SET_ASIDE : NOTHING} <span id="strength" class="muted">${shown.strength}</span>`,
+    diagram: drawSequence({ diagram: spec.diagram, styles }),
+    details: detailList(shown),
+    guesses: guessList(arrows.filter(isGoodGuess)),
+    paths: pathList(shown.paths),
+    ...questionParts(selected, state, sources),
+    ...(await failureParts(spec, own, selection, sources)),
+  };
+  return { parts: markupOf(parts), selection };
+}
+
+const SET_ASIDE = html`<button id="aside" data-rule="set-aside" title="List it under exclude in the config">
+  Set aside
+</button>`;
+
+const markupOf = (parts: Parts): PageParts['parts'] =>
+  Object.fromEntries(Object.entries(parts).map(([id, { markup }]) => [id, markup]));
+
+const isAnswered = ({ answers }: PageState, { diagram, arrow }: Selection): boolean =>
+  answers.some((one) => one.diagram === diagram && one.arrow === arrow);
+
+function questionParts(selected: Selectable | undefined, state: PageState, { search }: PageSources): Parts {
+  if (selected === undefined) return { answer: html`<p class="muted">This diagram has no calls to review.</p>` };
+  if (selected.isReply) return {};
+  return {
+    answer: answerPanel(selected, isAnswered(state, selected)),
+    ...(state.search !== undefined && { found: foundList(search(state.search), state.search) }),
+  };
+}
+
+function diagramPicker({ diagrams }: Review, shown: number): Markup {
+  if (diagrams.length === 1) return html`<h2>${diagrams[0]?.name ?? ''}</h2>`;
+  const options = diagrams.map(({ name, arrows, result }, index) => {
+    const left = result === 'violates' ? 0 : arrows.filter(isUnsettled).length;
+    return html`<option value="${index}" ${index === shown ? html`selected` : NOTHING}>
+      ${index + 1} of ${diagrams.length}: ${name} (${left === 0 ? result : `${left} to review`})
+    </option>`;
+  });
+  return html`<select id="picker" aria-label="Diagram">
+    ${options}
+  </select>`;
+}
+
+const detailList = ({ details }: DiagramReview): Markup =>
+  details.length === 0
+    ? NOTHING
+    : html`<ul tabindex="0" aria-label="About the result">
+        ${details.map((text) => html`<li>${text}</li>`)}
+      </ul>`;
+
+function rowStyle(arrow: Selectable, isUnsaved: boolean, isSelected: boolean): RowStyle {
+  const isOpen = isUnsettled(arrow) && !isRed(arrow);
+  const status = isOpen ? arrow.state : arrow.status;
+  const unsettled = arrow.state === 'open' ? '! open' : arrow.isGoodGuess ? '≈ good guess' : '? guessed';
+  const badge = isOpen ? unsettled : knownBadge(arrow, arrow.status);
+  return {
+    attributes: html`id="arrow-${arrow.index}" data-arrow="${arrow.index}" aria-current="${String(isSelected)}"`,
+    name: `${arrowTitle(arrow)} (line ${arrow.line}): ${badge.slice(2)}${isUnsaved ? ', not saved' : ''}`,
+    status: isSelected ? `${status} selected` : status,
+    gutter: `${arrow.line}${isUnsaved ? '*' : ''}`,
+    badge,
+    mark: null,
+  };
+}
+
+function knownBadge(arrow: ReviewedArrow, status: ArrowVerdict['status']): string {
+  if (status !== 'violates' && isUncheckedCall(arrow))
+    return `${status === 'unseen' ? '○' : '–'} ${callStatusWord(arrow)}`;
+  return arrow.value === NOT_A_CALL ? `– ${NOT_A_CALL}` : KNOWN_BADGES[status];
+}
+
+const KNOWN_BADGES: Readonly<Record<ArrowVerdict['status'], string>> = {
+  conforms: '✓ known',
+  standing: '✓ known',
+  violates: '✗ violates',
+  unseen: '○ never seen',
+  absent: '⊘ absent',
+  unobservable: '– not checked',
+};

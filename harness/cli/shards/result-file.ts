@@ -1,0 +1,94 @@
+/** The file of `--save-result`. It holds everything that `merge` needs, so merging works without the diagrams. */
+import { createHash } from 'node:crypto';
+import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
+import type { Shard } from '../../extras/spans/live/index.ts';
+import { maskData, maskKeepingLength } from '../../core/base/secrets/index.ts';
+import { problem, readText, type Problem } from '../files.ts';
+import { skippedDiagrams } from '../gate/sure.ts';
+import type { LoadedSpec, LoadedSpecs } from '../specs.ts';
+
+/** Raise it whenever `SavedResult` changes incompatibly, including the contracts and partition results in it. */
+const FORMAT_VERSION = 1;
+const FORMAT = 'asdrawn-result';
+
+export interface RunResult extends Shard {
+  /** Identifies the run, so that it cannot be counted twice. */
+  readonly runId: string;
+  /** The runs of a restarted listener whose results are included in this one. */
+  readonly earlierRunIds?: readonly string[];
+  /** How many of the included runs had not stopped cleanly when this was written. Any prevents a pass. */
+  readonly unfinishedRuns?: number;
+  /** Warnings about the trace, and errors that fail the run. */
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+export interface SavedResult extends RunResult {
+  readonly specs: readonly LoadedSpec[];
+  /** The text of each spec file, by path. */
+  readonly sources: readonly (readonly [string, string])[];
+}
+
+/** The IDs of all runs that a result includes. */
+export const runIdsOf = ({ runId, earlierRunIds = [] }: RunResult): readonly string[] => [...earlierRunIds, runId];
+
+/** Recognizes a result file by its first bytes. */
+export const isResultText = (text: string): boolean => text.slice(0, 100).includes(`"${FORMAT}"`);
+
+export function resultText({ specs, sources, diagnostics }: LoadedSpecs, run: RunResult): string {
+  const files = new Set(specs.flatMap(({ contract }) => contract.drawn.map(({ file }) => file)));
+  const specErrors = diagnostics.filter(({ severity }) => severity === 'error');
+  return savedResultText({
+    specs,
+    sources: [...sources]
+      .filter(([file]) => files.has(file))
+      .map(([file, text]) => [file, text.split('\n').map(maskKeepingLength).join('\n')]),
+    ...maskData({
+      ...run,
+      diagnostics: [...specErrors, ...skippedDiagrams({ specs, diagnostics }), ...run.diagnostics],
+    }),
+  });
+}
+
+/** The text of a result whose secrets are already masked. */
+export function savedResultText(result: SavedResult): string {
+  const json = JSON.stringify(result);
+  return `{"v":${FORMAT_VERSION},"format":"${FORMAT}","sha256":"${checksumOf(json)}","result":${json}}\n`;
+}
+
+export async function readResult(file: string): Promise<SavedResult | Problem> {
+  const text = await readText(file);
+  if (typeof text !== 'string') return text;
+  if (!isResultText(text))
+    return problem(
+      'CLI420',
+      file,
+      'this is not a result file',
+      'write one with check --save-result FILE or listen --save-result FILE; the output of --json cannot be merged',
+    );
+  const { v = FORMAT_VERSION, sha256, result = null } = parseObject(text);
+  if (v !== FORMAT_VERSION)
+    return problem(
+      'CLI421',
+      file,
+      'this result was written by an incompatible version of asdrawn',
+      'use the same version to check and to merge',
+    );
+  // The checksum shows that this is exactly what resultText wrote.
+  if (sha256 === checksumOf(JSON.stringify(result))) return result as SavedResult;
+  return problem(
+    'CLI422',
+    file,
+    'this result is truncated or was edited',
+    'copy it again, or repeat the run that wrote it',
+  );
+}
+
+function parseObject(text: string): Readonly<Record<string, unknown>> {
+  try {
+    return { ...(JSON.parse(text) as object) };
+  } catch {
+    return {};
+  }
+}
+
+const checksumOf = (json: string): string => createHash('sha256').update(json).digest('hex');

@@ -1,0 +1,87 @@
+import type { FaultCell, FaultReport, FaultRow, FaultTable } from '../faults/index.ts';
+import { originProperties, timestampAttribute } from '../../../report/ci/junit-origin.ts';
+import { escapeText } from '../../../report/markup.ts';
+import type { Origin } from '../../../report/origin.ts';
+import { stepText } from './text.ts';
+import {
+  arrowName,
+  FAULT_HEADINGS,
+  faultsOf,
+  headOf,
+  notesOf,
+  otherFaultsOf,
+  totalsOf,
+  warningsOf,
+  type Finding,
+} from './wording.ts';
+
+/** One test case for each arrow and fault, and one for the search, which fails whenever the command does. */
+export function faultsJunit(report: FaultReport, origin?: Origin): string {
+  const { tables, findings, exitCode, seed } = report;
+  const warnings = warningsOf(report);
+  const headline = `${headOf(report).word}: ${totalsOf(report)}`;
+  const details = [...findings.flatMap(findingLines), ...warnings];
+  const cases = [
+    ...tables.flatMap((table) =>
+      table.rows.flatMap((row) => row.cells.map((cell) => cellCase(report, table, row, cell))),
+    ),
+    testCase(
+      'search',
+      'search',
+      exitCode === 0 ? element('system-out', warnings) : element('failure', details, headline),
+    ),
+  ];
+  return fuzzJunit('fuzz', Object.entries({ seed: String(seed), result: headline }), cases, origin);
+}
+
+/** The document of either kind of fuzzing. `cases` are the results of `testCase`. */
+export function fuzzJunit(
+  name: string,
+  properties: readonly (readonly [string, string])[],
+  cases: string[],
+  origin?: Origin,
+): string {
+  const countWith = (tag: string): number => cases.filter((text) => text.includes(`<${tag} `)).length;
+  const counts = `tests="${cases.length}" failures="${countWith('failure')}" errors="0"`;
+  return `<?xml version="1.0" encoding="UTF-8"?>
+<testsuites name="asdrawn" ${counts}>
+<testsuite name="${escapeText(name)}" ${counts} skipped="${countWith('skipped')}"${timestampAttribute(origin)}>
+<properties>
+${[...properties, ...originProperties(origin)].map(([key, value]) => `<property name="${escapeText(key)}" value="${escapeText(value)}"/>`).join('\n')}
+</properties>
+${cases.join('\n')}
+</testsuite>
+</testsuites>
+`;
+}
+
+function cellCase({ findings }: FaultReport, table: FaultTable, { arrow }: FaultRow, cell: FaultCell): string {
+  const { status, reason, fault } = cell;
+  const own = findings.filter(
+    ({ spec, faults, otherFaults }) =>
+      spec === table.name && [...faults, ...otherFaults].some((one) => one.arrow?.index === arrow.index),
+  );
+  const body =
+    status === 'violated'
+      ? element('failure', own.flatMap(findingLines), reason)
+      : status === 'held' || status === 'warning'
+        ? element('system-out', [`${status === 'held' ? 'conforms' : status}: ${reason}`])
+        : element('skipped', [], reason);
+  return testCase(table.name, `line ${arrow.line}, ${arrowName(arrow)}: ${FAULT_HEADINGS[fault]}`, body);
+}
+
+const findingLines = (finding: Finding): string[] => [
+  `${finding.spec}: ${finding.message}`,
+  ...faultsOf(finding).map((text) => `fault: ${text}`),
+  ...otherFaultsOf(finding).map((text) => `also with: ${text}`),
+  ...finding.steps.map((step) => [stepText(step), step.fault, step.problem].filter(Boolean).join('   # ')),
+  ...notesOf(finding),
+  `hint: ${finding.hint}`,
+  `replay: ${finding.replay}`,
+];
+
+export const element = (tag: string, lines: readonly string[], message?: string): string =>
+  `<${tag}${message === undefined ? '' : ` message="${escapeText(message)}"`}>${lines.map(escapeText).join('\n')}</${tag}>`;
+
+export const testCase = (group: string, name: string, body: string): string =>
+  `<testcase classname="fuzz.${escapeText(group)}" name="${escapeText(name)}">${body}</testcase>`;

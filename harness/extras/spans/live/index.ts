@@ -1,0 +1,10 @@
+export { GroupChecker } from './group-checker.ts';
+export type { Checked } from './group-checker.ts';
+export { LiveChecker } from './live-checker.ts';
+export type { Announcement, LiveOptions } from './live-checker.ts';
+export { countsOfShards, LISTEN_CANNOT_JOIN, sumOfShards, verdictsOfShards } from '../../../checking/shards/shards.ts';
+export type { Shard } from '../../../checking/shards/shards.ts';
+export { countsText } from '../../../checking/shards/span-counts.ts';
+export type { SpanCounts } from '../../../checking/shards/span-counts.ts';
+export { planOfResult, specResultOf, withFewerDetails } from '../../../checking/shards/spec-result.ts';
+export type { SpecResult } from '../../../checking/shards/spec-result.ts';
