@@ -1,52 +1,67 @@
 /** The import rules. Each comment is shown with a violation, so it gives the reason and the fix. */
 const rule = (name, comment, from, to) => ({ name, comment, severity: 'error', from, to });
 
-/** The stages and their modules, lowest first. A stage may import only from the stages before it. */
+/** The stages of the main job and their modules, lowest first. A stage may import only from the stages before it. */
 const STAGES = {
   core: [
     ...['base/collections', 'base/text', 'base/diagnostics', 'base/secrets'],
     ...['diagram', 'mermaid', 'contract', 'trace', 'operations', 'verdict', 'checker'],
   ],
-  v8: [],
-  files: [],
   notations: [],
   sources: [
-    'endpoint',
+    ...['files', 'endpoint', 'span-files'],
     ...['situations', 'vocabulary', 'objects', 'own-words', 'audit', 'any-kind', 'owners'].map(
       (name) => `kubernetes/${name}`,
     ),
-    ...['events', 'conventions', 'reading', 'exchanges', 'receiver', 'capture'].map((name) => `spans/${name}`),
-    ...['runs', 'adaptation'].map((name) => `spans/${name}`),
-    ...['lock-entries', 'checker', 'recorders', 'runners'].map((name) => `calls/${name}`),
   ],
   'large-traces': ['indexing'],
-  checking: ['driver', 'explain', 'equivalence', 'strength', 'requirements', 'live', 'config'],
-  authoring: ['bind', 'record', 'update', 'remedies', 'review'],
-  fuzzing: ['inject', 'faults'],
+  checking: ['driver', 'explain', 'equivalence', 'requirements', 'shards', 'config'],
   report: [],
   cli: [],
   // Its commands are in control-plane/cli.
   'control-plane': ['scenario-runner', 'scenario-search', 'kubernetes', 'grid'],
 };
 const STAGE_NAMES = Object.keys(STAGES);
+/** The features beside the main job, and their modules. The commands of each are in its folder `cli`. */
+const HOMES = {
+  extras: [
+    ...['events', 'conventions', 'conversion', 'exchanges', 'har', 'receiver', 'capture'].map(
+      (name) => `spans/${name}`,
+    ),
+    ...['runs', 'adaptation', 'large-traces', 'live', 'inject', 'faults', 'fault-reports'].map(
+      (name) => `spans/${name}`,
+    ),
+    ...['lock-entries', 'lock-file', 'checker', 'recorders', 'runners'].map((name) => `calls/${name}`),
+  ],
+  authoring: ['strength', 'bind', 'record', 'update', 'remedies', 'review', 'review-page'],
+};
+const PARENTS = { ...STAGES, ...HOMES };
 const MODULES = [
-  ...STAGE_NAMES.flatMap((stage) => STAGES[stage].map((name) => `${stage}/${name}`)),
-  ...['control-plane/cli', 'v8', 'files', 'notations', 'report', 'cli', 'matcher', 'manual', 'testing'],
-  // The files directly in these two are modules too.
+  'extras/spans/large-traces/routing',
+  ...Object.entries(PARENTS).flatMap(([parent, modules]) => modules.map((name) => `${parent}/${name}`)),
+  ...['control-plane/cli', 'authoring/cli', 'extras/calls/cli', 'extras/spans/cli'],
+  ...['notations', 'report', 'cli', 'matcher', 'testing'],
+  // The files directly in these are modules too.
   'large-traces(?!/indexing/)',
   'sources(?!/[^/]+/)',
+  'extras/calls(?!/[^/]+/)',
+  'extras/spans(?!/[^/]+/)',
 ];
 /** Matches the folder of any module, and captures it. */
 const MODULE = `^harness/(${MODULES.join('|')})/`;
 
+/** The commands of the main job, of the control plane and of each home. They share their files. */
+const ANY_CLI = '^harness/(?:control-plane/|authoring/|extras/calls/|extras/spans/)?cli/';
+
 /** The folder of a stage, of a module, or of a path that starts with a module's name. */
 function folder(path) {
-  const owns = (name) => STAGES[name].some((module) => `${path}/`.startsWith(`${module}/`));
-  const stage = STAGE_NAMES.find(owns);
-  return stage === undefined ? `^harness/${path}/` : `^harness/${stage}/${path}/`;
+  const owns = (name) => PARENTS[name].some((module) => `${path}/`.startsWith(`${module}/`));
+  const parent = Object.keys(PARENTS).find(owns);
+  return parent === undefined ? `^harness/${path}/` : `^harness/${parent}/${path}/`;
 }
 
 const TEST = '[.]test[.]ts$';
+const HOME_TESTING = '^harness/(?:authoring|extras/[^/]+)/testing/';
 /** Test code that runs Mermaid itself. It is not part of the dialect. */
 const ORACLE = '^harness/core/mermaid/testing/';
 const mayOnlyUse = (module, ...allowed) =>
@@ -63,7 +78,11 @@ const mayOnlyUse = (module, ...allowed) =>
   );
 
 /** The files that belong to a stage, but to none of its modules. */
-const FILES = { 'core-top': '^harness/core/(check|source)[.]ts$', 'source-choice': '^harness/sources/[^/]+$' };
+const FILES = {
+  'core-top': '^harness/core/(check|source)[.]ts$',
+  'source-choice': '^harness/sources/[^/]+$',
+  'source-table': '^harness/sources/table[.]ts$',
+};
 /** What a module needs to compile diagrams and check traces. */
 const CHECKING = [
   ...['diagram', 'contract', 'trace', 'operations', 'verdict', 'checker', 'source-choice', 'driver'],
@@ -75,9 +94,11 @@ const SPAN_READING = [
   'operations',
   'spans/events',
   'spans/conventions',
-  'spans/reading',
+  'span-files',
   'spans/exchanges',
+  'spans/conversion',
 ];
+const REPORTING = ['report', 'verdict', 'diagram', 'contract', 'trace', 'base/diagnostics'];
 const RUN_FINDING = [
   'core-top',
   'checker',
@@ -98,7 +119,11 @@ const INSIDERS = {
   '^harness/checking/explain/': ['contract', 'checker'],
   '^harness/sources/kubernetes/own-words/': ['contract', 'trace'],
   '^harness/(?:sources/endpoint|large-traces/indexing)/': ['trace'],
-  '^harness/testing/(?:hibou/|programs/gate|project-of-trace)': ['checker', 'cli'],
+  '^harness/testing/hibou/': ['checker'],
+  '^harness/extras/spans/(?:conversion|har)/': ['span-files'],
+  '^harness/extras/spans/large-traces/': ['checker', 'large-traces', 'spans/large-traces'],
+  '^harness/(?:extras/spans/fault-reports|authoring/review-page)/': ['report'],
+  '^harness/authoring/bind/near-misses': ['checker'],
 };
 /** What any module may import. `$1` is the importing module. */
 const PUBLIC_FILES = [
@@ -107,12 +132,15 @@ const PUBLIC_FILES = [
   FILES['core-top'],
   '/testing/',
   '^harness/notations/lazy[.]ts$',
-  // The span model: reading/ reads HAR files through exchanges/, which therefore cannot use its entry point.
-  '^harness/sources/spans/reading/span[.]ts$',
+  // These two are for span-files/, and for the modules that it uses. Through the entry points they would form a cycle.
+  '^harness/sources/span-files/span[.]ts$',
+  FILES['source-table'],
+  // For the tests' setup, which must run before the CLI is loaded.
+  '^harness/cli/delay-optimization[.]ts$',
   // For the report's script, which would otherwise bundle the compiler.
   '^harness/core/contract/arrows/unsettled[.]ts$',
   // For preloads, which would otherwise bundle the capture's proxy.
-  '^harness/sources/spans/capture/node-options[.]ts$',
+  '^harness/extras/spans/capture/node-options[.]ts$',
 ];
 
 const stageRules = STAGE_NAMES.slice(1, STAGE_NAMES.indexOf('cli')).map((stage, index) =>
@@ -135,7 +163,7 @@ const coreRules = [
     'sources-do-not-monitor',
     'A source finds runs, and only the core steps through a contract. Return the events and excuses in a SourceRun instead.',
     {
-      path: '^harness/sources/',
+      path: ['^harness/sources/', '^harness/extras/(?!.*/(?:cli|testing|large-traces)/)'],
       pathNot: [
         TEST,
         // Events with equal timestamps have no recorded order, so this tries the orders that the diagram allows.
@@ -157,7 +185,6 @@ const CONTROL_PLANE_USERS = {
   '^harness/index[.]ts$': '(scenario-runner|scenario-search|grid)/index',
   '^harness/(main|testing/(capture-io|warm-cli-server))[.]ts$': 'cli/index',
 };
-const CONTROL_PLANE_CLI = folder('control-plane/cli');
 const STAY_GENERAL =
   'General code must work without the control plane. Move the shared code out of harness/control-plane, or use `io.controlPlane`.';
 const controlPlaneRules = [
@@ -174,6 +201,45 @@ const controlPlaneRules = [
       { path },
       { path: folder('control-plane'), pathNot: `^harness/control-plane/${allowed}[.]ts$` },
     ),
+  ),
+];
+
+const IN_A_HOME = Object.keys(HOMES).map(folder);
+const SEAM_TABLES = ['^harness/cli/commands/table[.]ts$', FILES['source-table']];
+/** The other files that import from a home, each with its reason. A test keeps this list from growing. */
+const SEAM_EXCEPTIONS = Object.entries(require('./tests/seam/exceptions.json'));
+const exactly = (file) => `^${file.replaceAll('.', '[.]')}$`;
+const USE_THE_SEAM =
+  'The main job reaches authoring/ and extras/ only through cli/commands/table.ts and sources/table.ts. Use one of those, or move the shared code into the main job.';
+const seamRules = [
+  rule(
+    'one-seam',
+    USE_THE_SEAM,
+    {
+      path: '^harness/',
+      pathNot: [...IN_A_HOME, ...SEAM_TABLES, ...SEAM_EXCEPTIONS.map(([file]) => exactly(file)), TEST, '/testing/'],
+    },
+    { path: IN_A_HOME },
+  ),
+  ...SEAM_EXCEPTIONS.map(([file, { imports }]) =>
+    rule(
+      'one-seam',
+      USE_THE_SEAM,
+      { path: exactly(file) },
+      { path: IN_A_HOME, pathNot: imports.map((path) => exactly(`harness/${path}`)) },
+    ),
+  ),
+  rule(
+    'one-entry-for-each-source',
+    "The table of trace sources imports only an extra's own index.ts, so that the extra loads as one unit.",
+    { path: FILES['source-table'] },
+    { pathNot: '^harness/extras/[^/]+/index[.]ts$' },
+  ),
+  rule(
+    'extras-do-not-author',
+    'Authoring builds on the extras, and not the reverse. Move the code to harness/authoring.',
+    { path: folder('extras'), pathNot: [TEST, '/testing/'] },
+    { path: folder('authoring') },
   ),
 ];
 
@@ -231,7 +297,7 @@ module.exports = {
     rule(
       'use-the-entry-point',
       'Import another module through its index.ts.',
-      { path: MODULE, pathNot: [CONTROL_PLANE_CLI, ...Object.keys(INSIDERS)] },
+      { path: MODULE, pathNot: [ANY_CLI, ...Object.keys(INSIDERS)] },
       { path: '^harness/[^/]+/', pathNot: PUBLIC_FILES },
     ),
     ...Object.entries(INSIDERS).map(([path, modules]) =>
@@ -243,13 +309,10 @@ module.exports = {
       ),
     ),
     rule(
-      'control-plane-cli-uses-entry-points',
-      'These commands are part of the CLI, and may use its files. Import any other module through its index.ts.',
-      { path: CONTROL_PLANE_CLI },
-      {
-        path: '^harness/[^/]+/',
-        pathNot: [CONTROL_PLANE_CLI, folder('cli'), `${MODULE}index[.]ts$`, '^harness/testing/'],
-      },
+      'commands-use-entry-points',
+      "The parts of the CLI may use each other's files. Import any other module through its index.ts.",
+      { path: `(?=${ANY_CLI})${MODULE}` },
+      { path: '^harness/[^/]+/', pathNot: [ANY_CLI, ...PUBLIC_FILES] },
     ),
     rule(
       'notations-are-independent',
@@ -261,14 +324,15 @@ module.exports = {
       'flags-end-at-the-settings',
       'Only a command and its first step see all flags. Take the settings of one step instead.',
       {
-        pathNot: [TEST, '-command[.]ts$', '^harness/cli/(steps/settings|gate/merge-config|review/named-diagram)[.]ts$'],
+        pathNot: [TEST, '-command[.]ts$', '/cli/(steps/settings|gate/merge-config|review/named-diagram)[.]ts$'],
       },
       { path: '^harness/cli/steps/flags[.]ts$' },
     ),
     ...stageRules,
+    ...seamRules,
     ...controlPlaneRules,
     ...layerRules,
-    ...['partition', 'fast-path', 'routing'].map((part) =>
+    ...['partition', 'fast-path'].map((part) =>
       rule(
         `large-traces-${part}`,
         `Of large-traces, ${part} may use only partition and indexing. The files above these folders choose between the shortcuts.`,
@@ -279,6 +343,8 @@ module.exports = {
         },
       ),
     ),
+    mayOnlyUse('spans/large-traces/routing', RUN_FINDING, 'spans/adaptation', 'large-traces/partition', 'indexing'),
+    mayOnlyUse('spans/large-traces', CHECKING, 'core-top', 'large-traces'),
     mayOnlyUse('base/secrets'),
     mayOnlyUse('diagram'),
     mayOnlyUse('base/diagnostics'),
@@ -290,6 +356,7 @@ module.exports = {
     mayOnlyUse('operations', 'trace'),
     mayOnlyUse('verdict', 'diagram', 'contract', 'trace'),
     mayOnlyUse('checker', 'core-top', 'contract', 'operations', 'trace', 'verdict'),
+    mayOnlyUse('files'),
     mayOnlyUse('endpoint', 'trace', 'base/diagnostics'),
     mayOnlyUse('kubernetes/situations', 'contract', 'trace'),
     mayOnlyUse('kubernetes/vocabulary', 'kubernetes/situations', 'contract', 'diagram', 'base/diagnostics'),
@@ -305,14 +372,20 @@ module.exports = {
       'trace',
     ),
     mayOnlyUse('kubernetes/own-words', 'kubernetes/vocabulary', 'contract', 'trace', 'verdict'),
-    mayOnlyUse('kubernetes/audit', 'spans/reading', 'spans/events', 'trace', 'base/diagnostics'),
+    mayOnlyUse('kubernetes/audit', 'span-files', 'trace', 'base/diagnostics'),
     mayOnlyUse('spans/conventions', 'operations', 'trace'),
     mayOnlyUse('spans/exchanges', SPAN_READING),
-    mayOnlyUse('spans/reading', SPAN_READING, 'base/diagnostics'),
-    mayOnlyUse('spans/receiver', 'spans/reading', 'files'),
+    mayOnlyUse('span-files', 'files', 'source-table', 'operations', 'trace', 'base/diagnostics'),
+    mayOnlyUse('spans/events', 'trace'),
+    mayOnlyUse('spans/conversion', SPAN_READING),
+    mayOnlyUse('spans/har', SPAN_READING),
+    mayOnlyUse('spans/receiver', 'span-files', 'files'),
     mayOnlyUse('spans/capture', SPAN_READING),
     mayOnlyUse('spans/runs', 'checker', 'contract', 'trace'),
     mayOnlyUse('spans/adaptation', RUN_FINDING, 'spans/runs'),
+    mayOnlyUse('calls/lock-entries', 'contract', 'trace', 'verdict'),
+    mayOnlyUse('calls/lock-file', 'calls/lock-entries', 'contract', 'base/diagnostics'),
+    mayOnlyUse('calls/runners', 'spans/capture'),
     mayOnlyUse('calls/checker', RUN_FINDING, 'calls/lock-entries'),
     // It asks the call checker which functions the diagrams name, so that both read a label in the same way.
     mayOnlyUse(
@@ -334,9 +407,10 @@ module.exports = {
     mayOnlyUse('record', CHECKING, 'bind', 'notations'),
     mayOnlyUse('remedies', CHECKING, 'bind', 'update'),
     mayOnlyUse('update', CHECKING, 'bind', 'record', 'base/diagnostics', 'notations'),
-    mayOnlyUse('config', 'contract', 'trace', 'verdict', 'calls/lock-entries', 'base/diagnostics'),
+    mayOnlyUse('config', 'contract', 'trace', 'verdict', 'base/diagnostics'),
     mayOnlyUse('kubernetes', 'kubernetes/audit', SPAN_READING, 'endpoint', 'scenario-runner', 'base/diagnostics'),
-    mayOnlyUse('live', CHECKING, 'large-traces', 'spans/reading'),
+    mayOnlyUse('shards', CHECKING),
+    mayOnlyUse('spans/live', CHECKING, 'large-traces', 'shards', 'span-files', 'spans/conversion'),
     mayOnlyUse('matcher'),
     mayOnlyUse(
       'scenario-runner',
@@ -344,21 +418,23 @@ module.exports = {
       'contract',
       'indexing',
       'spans/receiver',
-      'spans/reading',
+      'span-files',
       'trace',
       'endpoint',
       'base/diagnostics',
     ),
     mayOnlyUse('scenario-search', CHECKING, 'kubernetes/situations', 'scenario-runner', 'base/diagnostics'),
-    mayOnlyUse('inject', SPAN_READING, 'spans/capture'),
-    mayOnlyUse('faults', CHECKING, 'inject'),
-    mayOnlyUse('report', 'faults', 'review', 'verdict', 'diagram', 'contract', 'trace', 'base/diagnostics'),
+    mayOnlyUse('spans/inject', SPAN_READING, 'spans/capture'),
+    mayOnlyUse('spans/faults', CHECKING, 'spans/inject'),
+    mayOnlyUse('report', REPORTING),
+    mayOnlyUse('spans/fault-reports', REPORTING, 'spans/faults'),
+    mayOnlyUse('review-page', REPORTING, 'review'),
     rule(
       'report-computes-nothing',
       "A report may name contracts and traces (import type); deciding is the checker's work.",
-      { path: folder('report'), pathNot: TEST },
+      { path: ['report', 'spans/fault-reports', 'review-page'].map(folder), pathNot: TEST },
       {
-        path: ['contract', 'trace', 'faults', 'review'].map(folder),
+        path: ['contract', 'trace', 'spans/faults', 'review'].map(folder),
         pathNot: '/unsettled[.]ts$',
         dependencyTypesNot: ['type-only'],
       },
@@ -369,11 +445,14 @@ module.exports = {
       {
         path: '^harness/',
         pathNot: [
-          ...['cli', 'control-plane/cli', 'testing', 'matcher', 'scenario-runner', 'kubernetes', 'inject'].map(folder),
+          ANY_CLI,
+          ...['testing', 'matcher', 'scenario-runner', 'kubernetes', 'spans/inject', 'spans/har'].map(folder),
+          HOME_TESTING,
           ...['spans/receiver', 'spans/capture', 'calls/recorders', 'calls/runners', 'grid/url'].map(folder),
-          ...['files', 'spans/reading', 'spans/exchanges', 'kubernetes/audit', 'endpoint'].map(folder),
+          ...['files', 'span-files', 'spans/conversion', 'spans/exchanges', 'kubernetes/audit', 'endpoint'].map(folder),
           ORACLE,
           '/oracle-[a-z]+[.]ts$',
+          '/testdata/',
           TEST,
         ],
       },
@@ -384,7 +463,7 @@ module.exports = {
       'Property tooling belongs to fuzz and to tests.',
       {
         path: '^(harness|reference-impl)/',
-        pathNot: [...['scenario-search', 'grid', 'faults', 'testing'].map(folder), ORACLE, TEST],
+        pathNot: [...['scenario-search', 'grid', 'spans/faults', 'testing'].map(folder), HOME_TESTING, ORACLE, TEST],
       },
       { path: 'node_modules/fast-check/' },
     ),
@@ -422,8 +501,16 @@ module.exports = {
     rule(
       'tests-are-leaves',
       'Nothing imports a test, and only tests, our own gate and the scripts of `test:clients`, `test:stacks` and `test:runners` import harness/testing.',
-      { pathNot: [TEST, '^harness/testing/', '^tests/clients/main\\.ts$', '^tests/(stacks|runners|own-gate)/'] },
-      { path: [TEST, '^harness/testing/'] },
+      {
+        pathNot: [
+          TEST,
+          '^harness/testing/',
+          HOME_TESTING,
+          '^tests/clients/main\\.ts$',
+          '^tests/(stacks|runners|own-gate)/',
+        ],
+      },
+      { path: [TEST, '^harness/testing/', HOME_TESTING] },
     ),
   ],
   options: {

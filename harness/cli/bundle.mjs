@@ -67,16 +67,10 @@ const lazyModules = {
   },
 };
 
-/** The folders that only some kinds of trace need. */
-const LAZY_FOLDERS = [
-  /\/harness\/sources\/endpoint\//,
-  /\/harness\/sources\/kubernetes\//,
-  /\/harness\/extras\/calls\/(?:checker|lock-entries|recorders|runners)\//,
-  /\/harness\/extras\/spans\/large-traces\/routing\//,
-  /\/harness\/(?:sources\/span-files|extras\/spans\/(?:adaptation|capture|conventions|conversion|events|exchanges|har|receiver|runs))\//,
-];
-/** @type {(path: string) => RegExp | undefined} */
-const lazyFolderOf = (path) => LAZY_FOLDERS.find((folder) => folder.test(path.replaceAll('\\', '/')));
+/** The folders that only some kinds of trace need. The commands and the routing of an extra load apart from the rest. */
+const LAZY_FOLDER = /\/harness\/(?:sources\/(?!files\/)[^/]+|extras\/[^/]+(?:\/cli|\/large-traces\/routing)?)\//;
+/** @type {(path: string) => string | undefined} */
+const lazyFolderOf = (path) => LAZY_FOLDER.exec(path.replaceAll('\\', '/'))?.[0];
 
 /**
  * Initializes a source's module when other code first reads one of its exports. The library's `check` is synchronous, so

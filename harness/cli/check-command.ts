@@ -1,4 +1,4 @@
-import type { LockedDiagram } from '../checking/config/index.ts';
+import type { LockedDiagram } from './gate/load-lock.ts';
 import type { RunVerdict } from '../core/verdict/index.ts';
 import { limitHints } from './commands/limit-options.ts';
 import { goneDiagrams, goneErrors } from './gate/gone-diagrams.ts';

@@ -3,7 +3,7 @@ import { printableLines } from '../core/base/diagnostics/index.ts';
 import { shortenedLines } from '../report/index.ts';
 import { findConfig, loadConfig } from './gate/load-config.ts';
 import { withProjectSettings } from './gate/project-settings.ts';
-import type { SampleOptions } from '../authoring/cli/generate/sample-input.ts';
+import type { SampleOptions } from './steps/sample.ts';
 import { EXIT_AUTHOR_ERROR, refuse, type Io } from './io.ts';
 import { loadSpecs, type SpecOptions } from './specs.ts';
 import { printDiagnostics } from './print-diagnostics.ts';

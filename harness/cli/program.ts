@@ -1,32 +1,13 @@
 import { Command, CommanderError } from 'commander';
 import { printableLines, withoutWorkflowCommands, type Diagnostic } from '../core/base/diagnostics/index.ts';
 import { maskOutput, setCustomSecrets } from '../core/base/secrets/index.ts';
-import { addBindCommand } from '../authoring/cli/commands/bind.ts';
-import { addCheckCommand } from './commands/check.ts';
-import { addConvertCommand } from './commands/convert.ts';
-import { addDiffCommand } from './commands/diff.ts';
-import { addExplainCommand } from './commands/explain.ts';
-import { addFuzzCommand } from './commands/fuzz.ts';
-import { addInitCommand } from '../authoring/cli/commands/init.ts';
-import { addListenCommand, addMergeCommand } from './commands/live.ts';
-import { addParseCommand } from './commands/parse.ts';
-import { addRecordCommand } from '../authoring/cli/commands/record.ts';
-import { addReviewCommand } from '../authoring/cli/commands/review.ts';
-import { addUpdateCommand } from '../authoring/cli/commands/update.ts';
 import { shortenHelp } from './commands/short-help.ts';
+import { COMMANDS, type CommandRow } from './commands/table.ts';
 import { examples, type Run } from './commands/definition.ts';
 import { VERDICT_COMMANDS } from './gate/report-files.ts';
 import { Interrupted } from './interrupt.ts';
 import { CLEAR_LINE, EXIT_AUTHOR_ERROR, Stopped, type Io } from './io.ts';
 import { WarningLog } from './warning-log.ts';
-
-/** The commands under their headings, in the order of `--help`. Each imports its implementation only when it runs. */
-const COMMANDS = {
-  'Check a trace, or set up a gate on your tests:': [addCheckCommand, addInitCommand, addReviewCommand],
-  'Write diagrams and bindings from a trace:': [addUpdateCommand, addRecordCommand, addBindCommand],
-  'Inspect diagrams:': [addExplainCommand, addParseCommand, addConvertCommand, addDiffCommand],
-  'Check more runs:': [addFuzzCommand, addListenCommand, addMergeCommand],
-};
 
 const USES = `Run the diagrams in specs/ as tests, in a checkout of asdrawn:
   npm test
@@ -101,7 +82,8 @@ async function parseAndRun(
   // Only commands have options that --help leaves out.
   const words = args[0] === '--help-all' ? ['--help'] : args;
   try {
-    await createProgram(io, run, version).parseAsync(words, { from: 'user' });
+    const program = await createProgram(io, run, version, args[0]);
+    await program.parseAsync(words, { from: 'user' });
     return code;
   } catch (error) {
     if (error instanceof Stopped) return EXIT_AUTHOR_ERROR;
@@ -119,7 +101,7 @@ async function reportInterruption(io: Io, { message, exitCode }: Interrupted): P
   return exitCode;
 }
 
-function createProgram(io: Io, run: Run, version: string): Command {
+async function createProgram(io: Io, run: Run, version: string, firstWord: string | undefined): Promise<Command> {
   const program = new Command('asdrawn')
     .description('Check a system against the sequence diagrams in your docs.')
     .version(version)
@@ -135,11 +117,17 @@ function createProgram(io: Io, run: Run, version: string): Command {
     .addHelpText('before', USES)
     .addHelpText('after', examples('check docs --trace node-1.jsonl --trace node-2.jsonl', 'init -- npm test'));
   io.controlPlane.addCommands(program.commandsGroup('Test a control plane:'), run);
-  for (const [heading, commands] of Object.entries(COMMANDS)) {
-    program.commandsGroup(heading);
-    for (const addCommand of commands) addCommand(program, run, io.controlPlane);
+  for (const { heading, load } of commandsFor(firstWord, program)) {
+    const addCommand = await load();
+    addCommand(program.commandsGroup(heading), run, io.controlPlane);
   }
   program.commandsGroup('Help:').helpCommand('help [command]', 'display the options of a command');
   for (const command of program.commands) shortenHelp(command);
   return program;
+}
+
+/** A command needs no other. The help, and the suggestion for a misspelt command, need all of them. */
+function commandsFor(firstWord: string | undefined, program: Command): readonly CommandRow[] {
+  const names = [...program.commands.map((command) => command.name()), ...COMMANDS.map(({ name }) => name)];
+  return names.some((name) => name === firstWord) ? COMMANDS.filter(({ name }) => name === firstWord) : COMMANDS;
 }

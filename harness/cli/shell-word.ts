@@ -19,3 +19,12 @@ export function windowsWord(text: string): string {
   // cmd.exe expands %NAME% even inside quotes.
   return /%[a-z_]\w*%/i.test(text) ? text.split('%').map(quote).join('^%') : quote(text);
 }
+
+/** The words before a line that cmd.exe is to run. */
+export const WINDOWS_SHELL = ['cmd.exe', '/d', '/s', '/c'];
+
+/** The command that runs a line in the platform's shell. */
+export const shellCommand = (line: string, platform = process.platform): readonly string[] => [
+  ...(platform === 'win32' ? WINDOWS_SHELL : ['sh', '-c']),
+  line,
+];

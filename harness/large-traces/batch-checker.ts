@@ -1,9 +1,9 @@
 import type { Contract } from '../core/contract/index.ts';
 import type { SourcedEvent, Trace } from '../core/trace/index.ts';
-import type { CheckPlan } from '../extras/spans/adaptation/index.ts';
+import type { CheckPlan } from '../sources/index.ts';
 import type { PartitionResult } from '../core/checker/results/partition-result.ts';
 import { ResultBuilder } from '../core/checker/results/result-builder.ts';
-import { tracesOf, TraceShapes, type ShapedTrace } from '../extras/spans/large-traces/routing/trace-shapes.ts';
+import { tracesOf, TraceShapes, type ShapedTrace } from '../extras/spans/large-traces/routing/index.ts';
 import { ContractChecker } from './contract-checker.ts';
 import type { PartitionOptions } from '../core/checker/in-memory/options.ts';
 

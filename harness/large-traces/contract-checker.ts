@@ -5,15 +5,9 @@ import { hasSeveralLogs, type SourcedEvent, type Trace } from '../core/trace/ind
 import type { Outcome } from '../core/verdict/index.ts';
 import { arrowIndexOf } from '../core/checker/planning/arrow-index.ts';
 import { nativePlanningKeyOf } from '../core/checker/planning/planning-key.ts';
-import {
-  matchingKeyOf,
-  spanPlanningKeyOf,
-  fitEvents,
-  type CheckPlan,
-  type Prepared,
-} from '../extras/spans/adaptation/index.ts';
+import { matchingKeyOf, spanPlanningKeyOf, fitEvents } from '../extras/spans/adaptation/index.ts';
+import { type CheckPlan, type Prepared, isOfSpans, planCheck, planFitted } from '../sources/index.ts';
 import { drawingOf } from '../core/checker/planning/drawing.ts';
-import { isOfSpans, planCheck, planFitted } from '../sources/index.ts';
 import { ALIGNMENT_BOUNDS } from '../core/checker/alignment/align.ts';
 import { withinLimits } from '../core/checker/automaton/compile.ts';
 import { getOrCompute } from '../core/base/collections/index.ts';
@@ -25,16 +19,19 @@ import { EventClasses } from './partition/event-classes.ts';
 import { projectionOf } from './partition/projection.ts';
 import { emptyResult, type PartitionResult } from '../core/checker/results/partition-result.ts';
 import { ResultBuilder, TIMELINES_MAX } from '../core/checker/results/result-builder.ts';
-import { shapeKeysOf, type ShapeKey } from '../extras/spans/large-traces/routing/shape-key.ts';
-import type { ShapedTrace } from '../extras/spans/large-traces/routing/trace-shapes.ts';
-import { addWithRepeats } from '../extras/spans/large-traces/routing/add-repeats.ts';
+import {
+  shapeKeysOf,
+  type ShapeKey,
+  addWithRepeats,
+  type TraceResult,
+  Router,
+  type ShapedTrace,
+} from '../extras/spans/large-traces/routing/index.ts';
 import { checkIndex } from './check-index.ts';
 import { drawnIndex } from './drawn-index.ts';
 import { LatestTimes } from './latest-times.ts';
 import type { PartitionOptions } from '../core/checker/in-memory/options.ts';
 import { PartitionChecker, type IndexedInput } from './partition-checker.ts';
-import type { TraceResult } from '../extras/spans/large-traces/routing/replay.ts';
-import { Router } from '../extras/spans/large-traces/routing/router.ts';
 import { listOf } from '../core/checker/values/in-memory.ts';
 import { indexOfReading, resultByValues, traceOfIndex } from './values.ts';
 import { VariantCache } from './variants.ts';

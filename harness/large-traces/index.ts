@@ -1,7 +1,5 @@
 export { splitterOf, createBatchChecker, type BatchChecker } from './batch-checker.ts';
-export { checkSpans } from '../extras/spans/large-traces/check-spans.ts';
 export { ContractChecker, eventsOfNewShapes } from './contract-checker.ts';
 export { Dispatch } from './partition/dispatch.ts';
 export { projectionOf } from './partition/projection.ts';
 export { restoreQuotes } from './restore-quotes.ts';
-export { findingsWithRepeats } from '../extras/spans/large-traces/routing/add-repeats.ts';

@@ -1,7 +1,6 @@
 import { HAS } from './indexing/index.ts';
 import type { SourcedEvent } from '../core/trace/index.ts';
-import type { CheckPlan, Prepared } from '../extras/spans/adaptation/index.ts';
-import { runsOfAdapted, sourceOf } from '../sources/index.ts';
+import { type CheckPlan, type Prepared, runsOfAdapted, sourceOf } from '../sources/index.ts';
 import type { MatcherOptions } from '../core/checker/matching/matcher.ts';
 import type { EventClasses } from './partition/event-classes.ts';
 import { Partitions } from './partition/partitions.ts';

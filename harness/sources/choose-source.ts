@@ -1,5 +1,4 @@
 /** Chooses the source for a contract and a trace. A new kind of trace gets its line in `sourceOf`. */
-import { planSpans, foundRunsOf, spanSource, type CheckPlan, type Prepared } from '../extras/spans/adaptation/index.ts';
 import { nativeSource } from '../core/check.ts';
 import { objectSource } from './kubernetes/objects/index.ts';
 import { contractForTranslation } from './kubernetes/own-words/index.ts';
@@ -9,16 +8,16 @@ import type { FoundRuns, Source } from '../core/source.ts';
 import type { Contract } from '../core/contract/index.ts';
 import type { Trace } from '../core/trace/index.ts';
 import { registerConventions } from '../core/operations/index.ts';
-import { CONVENTIONS } from '../extras/spans/conventions/index.ts';
+import { TRACE_SOURCES, type CheckPlan, type Prepared } from './table.ts';
 
 // A saved result has span events, although no span was read.
-registerConventions(() => CONVENTIONS);
+registerConventions(() => TRACE_SOURCES.spans().conventions);
 
 type Events = Pick<Trace, 'events'>;
 
-/** The source of any trace but a recording of calls, which serves all its diagrams at once (calls/checker/). */
+/** The source of any trace but a recording of calls, which serves all its diagrams at once (extras/calls/checker/). */
 export const sourceOf = (contract: Contract, trace: Events): Source<CheckPlan> =>
-  withObjects(contract, isOfSpans(trace) ? spanSource : eventSourceOf(contract));
+  withObjects(contract, isOfSpans(trace) ? TRACE_SOURCES.spans().source : eventSourceOf(contract));
 
 /** A control plane whose events were translated is not held to the values that it does not record. */
 const planeSource: Source<CheckPlan> = {
@@ -42,13 +41,19 @@ export const planCheck = (contract: Contract, trace: PlannedTrace): CheckPlan =>
 
 /** Like `planCheck`, for events that `fitEvents` has already rewritten. One example of each kind of event is enough. */
 export const planFitted = (contract: Contract, trace: PlannedTrace): CheckPlan =>
-  withObjects(contract, isOfSpans(trace) ? { ...spanSource, plan: planSpans } : nativeSource).plan(
+  withObjects(contract, isOfSpans(trace) ? fittedSpanSource() : nativeSource).plan(
     withMembers(contract, trace.events),
     trace,
   );
 
+function fittedSpanSource(): Source<CheckPlan> {
+  const { source, planSpans } = TRACE_SOURCES.spans();
+  return { ...source, plan: planSpans };
+}
+
 /** The runs of span events that have already been adapted, as those of a large trace are. */
 export function runsOfAdapted(prepared: Prepared): FoundRuns {
   const { plan, events } = prepared;
-  return withObjects(plan.contract, { ...spanSource, findRuns: () => foundRunsOf(prepared) }).findRuns(plan, events);
+  const { source, foundRunsOf } = TRACE_SOURCES.spans();
+  return withObjects(plan.contract, { ...source, findRuns: () => foundRunsOf(prepared) }).findRuns(plan, events);
 }

@@ -2,3 +2,4 @@ export { isOfSpans, planCheck, runsOfAdapted, sourceOf, planFitted } from './cho
 export { compileContract } from './compile.ts';
 export { verdictOfResult } from './result-verdict.ts';
 export { contractForAuditLog, needsVocabulary } from './compile.ts';
+export { TRACE_SOURCES, type CheckPlan, type Prepared } from './table.ts';

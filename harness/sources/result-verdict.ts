@@ -1,10 +1,10 @@
-import { verdictOfCalls } from '../extras/calls/checker/index.ts';
 import type { PartitionResult } from '../core/checker/results/partition-result.ts';
 import { firsts, verdictOfPlanned } from '../core/checker/results/result-verdict.ts';
 import type { SpecVerdict } from '../core/verdict/index.ts';
 import type { Contract } from '../core/contract/index.ts';
 import { withValuePlans } from '../core/checker/values/value-plan.ts';
 import { planFitted } from './choose-source.ts';
+import { TRACE_SOURCES } from './table.ts';
 
 /**
  * Turns a merged result into a verdict. Coverage, and whether nothing matched at all (`vacuous`), are decided here,
@@ -12,7 +12,7 @@ import { planFitted } from './choose-source.ts';
  */
 export function verdictOfResult(contract: Contract, result: PartitionResult): SpecVerdict {
   const { layers, planned, unobservable, values } = result.tables;
-  if (layers !== undefined) return verdictOfCalls(contract, result);
+  if (layers !== undefined) return TRACE_SOURCES.calls().verdictOfCalls(contract, result);
   const plan = planFitted(withValuePlans(contract, firsts(values)), {
     events: firsts(planned),
     unobservable: firsts(unobservable),

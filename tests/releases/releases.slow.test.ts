@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { runProgram } from '../../harness/cli/index.ts';
-import { readLock } from '../../harness/checking/config/index.ts';
+import { readLock } from '../../harness/extras/calls/lock-file/index.ts';
 import * as library from '../../harness/index.ts';
 import { runCli } from '../../harness/testing/warm-cli.ts';
 import { captureIo, verdictIo } from '../../harness/testing/index.ts';

@@ -24,7 +24,7 @@ export { isTechnical } from './contradictions.ts';
 export { labelShapes, printShape, type LabelShape } from './label-shapes.ts';
 export { alikeNodes, withPools } from './pools.ts';
 export { mergeBindings } from './merge-bindings.ts';
-export { firstEvents, SAMPLE_EVENTS, sampleOf, withFewRepeats, type Sample } from './sample.ts';
+export { SAMPLE_EVENTS, sampleOf, withFewRepeats, type Sample } from './sample.ts';
 export type { CallNode, CallTree } from './align/call-tree.ts';
 export { patternOf } from './align/entries.ts';
 export { isLasting } from './align/binding-lines.ts';

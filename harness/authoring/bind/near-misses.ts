@@ -2,7 +2,7 @@ import { mistypedFrom, type Contract, type ContractMessage } from '../../core/co
 import type { SourcedEvent, Trace, TraceEvent } from '../../core/trace/index.ts';
 import { compare } from '../../core/checker/matching/compare.ts';
 import { testOf } from '../../core/checker/matching/matcher.ts';
-import { arrowsOfEvents } from '../../checking/driver/event-arrows.ts';
+import { arrowsOfEvents } from '../../checking/driver/index.ts';
 
 /** The single way in which an event differs from a message. */
 export type Difference = 'label' | 'kind' | 'sender' | 'receiver' | 'serves';

@@ -1,7 +1,7 @@
 import { getOrCompute } from '../../core/base/collections/index.ts';
 import { withoutCalls } from '../../extras/calls/checker/index.ts';
 import { maskData } from '../../core/base/secrets/index.ts';
-import type { Trace, TraceEvent } from '../../core/trace/index.ts';
+import { firstEvents, type Trace, type TraceEvent } from '../../core/trace/index.ts';
 import { callTreeOf, type CallTree } from './align/call-tree.ts';
 import { withoutHousekeeping } from './align/fittings.ts';
 
@@ -27,17 +27,6 @@ const isRoot = ({ parent }: TraceEvent): boolean => parent === undefined;
 
 /** By default, inference reads this many events. */
 export const SAMPLE_EVENTS = 50_000;
-
-/** Takes the first events of a trace. Requests with a trace ID are kept complete. */
-export function firstEvents(trace: Trace, count = SAMPLE_EVENTS): Trace {
-  if (trace.events.length <= count) return trace;
-  const events = trace.events.slice(0, count);
-  const unfinished = new Set(trace.events.slice(count).map(({ event }) => event.traceId));
-  const complete = events.filter(({ event }) => !unfinished.has(event.traceId));
-  return unfinished.has(undefined) || complete.length === 0
-    ? { ...trace, events, ended: false }
-    : { ...trace, events: complete };
-}
 
 /** At most this many traces with the same calls are kept. Several are needed to distinguish IDs from fixed words. */
 const REPEATS_MAX = 3;

@@ -1,5 +1,6 @@
 import { counted } from '../../core/base/text/index.ts';
-import { arrowsSeen, nearMisses, type NearMiss } from '../../checking/driver/index.ts';
+import { arrowsSeen } from '../../checking/driver/index.ts';
+import { nearMisses, type NearMiss } from './near-misses.ts';
 import { drawingOf, withMembers } from '../../core/checker/index.ts';
 import { fitEvents } from '../../extras/spans/adaptation/index.ts';
 import { isFannedOut, type Contract, type DrawnArrow } from '../../core/contract/index.ts';

@@ -19,14 +19,8 @@ import { lockEntryOf } from '../../extras/calls/cli/lock-entry.ts';
 import { addToLock, type NewEntry } from '../../extras/calls/cli/write-lock.ts';
 import { writeWithBackup } from '../../cli/gate/backup.ts';
 import { bindingSummary, strengthLine, type Measured } from './generate/binding-summary.ts';
-import {
-  checkableSampleOf,
-  emptySample,
-  fail,
-  withSample,
-  type CheckableSample,
-  type SampleOptions,
-} from './generate/sample-input.ts';
+import { checkableSampleOf, emptySample, fail, type CheckableSample } from './generate/sample-input.ts';
+import { withSample, type SampleOptions } from '../../cli/steps/sample.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../../cli/io.ts';
 import { flagsText, shellWord } from '../../cli/shell-word.ts';
 import { readDiagrams } from '../../cli/specs.ts';

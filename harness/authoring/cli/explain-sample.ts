@@ -9,7 +9,8 @@ import { explainSample, type ExplainedArrow, type SampleOperation } from '../str
 import { isUncheckedCall, withDrawnNotes } from '../../core/verdict/index.ts';
 import { callStatusWord } from '../../report/index.ts';
 import { paragraph, strengthLine } from './generate/binding-summary.ts';
-import { shouldRecordCalls, withSample, type SampleOptions } from './generate/sample-input.ts';
+import { shouldRecordCalls } from './generate/sample-input.ts';
+import { withSample, type SampleOptions } from '../../cli/steps/sample.ts';
 import type { Io } from '../../cli/io.ts';
 import { specsForAuditLog, specsForTrace } from '../../cli/input/control-plane-trace.ts';
 import type { LoadedSpecs, SpecOptions } from '../../cli/specs.ts';

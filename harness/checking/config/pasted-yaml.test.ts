@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { readBinding } from '../../core/contract/index.ts';
-import { lockText, readConfig, readLock } from './index.ts';
+import { readConfig } from './index.ts';
+import { lockText, readLock } from '../../extras/calls/lock-file/index.ts';
 
 const CONFIG = '# The gate.\nversion: 1\nspecs: [docs]\n';
 const ENTRY = { file: 'a.md', name: 'A', paths: [], checked: [], undrawn: [] };

@@ -17,18 +17,17 @@ import {
   type Projection,
 } from '../../large-traces/indexing/index.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
-import { isCallEvent, RecordingChecker } from '../../extras/calls/checker/index.ts';
-import { verdictOfResult } from '../../sources/index.ts';
+import { checkSpans, checkSpansInMemory } from '../../extras/spans/large-traces/index.ts';
+import { isOfSpans, TRACE_SOURCES, verdictOfResult } from '../../sources/index.ts';
 import {
   projectionOf,
   restoreQuotes,
   createBatchChecker,
-  checkSpans,
   ContractChecker,
   Dispatch,
 } from '../../large-traces/index.ts';
 import type { PartitionResult } from '../../core/checker/results/partition-result.ts';
-import { checkSeveral } from './check-several.ts';
+import { check } from './check.ts';
 import { needsOneClock, reviewMerge, withProvenOrder } from './merged-logs.ts';
 import { resultWithDoubt } from './result-with-doubt.ts';
 import { BATCH_EVENTS, PARTITION_EVENTS_MAX, type PartitionOptions } from '../../core/checker/in-memory/options.ts';
@@ -112,6 +111,7 @@ async function checkRecording(
 ): Promise<StreamedCheck> {
   const { calls, ...summary } = source.summary();
   if (calls === undefined || hasErrors(summary)) return conclude(contracts, [], summary);
+  const { RecordingChecker, isCallEvent } = TRACE_SOURCES.calls();
   const checker = new RecordingChecker(contracts, calls, resolve(options, summary));
   let count = 0;
   do {
@@ -159,7 +159,10 @@ function checkSmall(
   if (hasErrors(summary)) return conclude(contracts, [], summary);
   const [trace, options] = [{ ...summary, events }, resolve(given, summary)];
   let results: PartitionResult[] | undefined;
-  const verdicts = checkSeveral(contracts, trace, options);
+  const verdicts =
+    contracts.length > 1 && isOfSpans(trace)
+      ? checkSpansInMemory(contracts, trace, options)
+      : contracts.map((contract) => check(contract, trace, options));
   const resultsOfMerge = (): PartitionResult[] =>
     contracts.flatMap((contract, at) =>
       createBatchChecker([contract], options)

@@ -1,8 +1,7 @@
 import type { Contract } from '../../core/contract/index.ts';
-import { sourceOf, verdictOfResult } from '../../sources/index.ts';
+import { sourceOf, TRACE_SOURCES, verdictOfResult } from '../../sources/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
-import { withoutCalls, RecordingChecker } from '../../extras/calls/checker/index.ts';
 import { checkTrace, findingsOfTrace } from '../../core/check.ts';
 import type { CheckOptions } from '../../core/checker/in-memory/options.ts';
 import { createBatchChecker } from '../../large-traces/index.ts';
@@ -49,6 +48,7 @@ export function checkCalls(
 ): SpecVerdict[] | undefined {
   const { calls } = trace;
   if (calls === undefined) return undefined;
+  const { RecordingChecker, withoutCalls } = TRACE_SOURCES.calls();
   const checker = new RecordingChecker(contracts, calls, options);
   do checker.add(trace.events);
   while (checker.beginsAnotherPass());

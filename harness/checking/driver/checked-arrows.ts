@@ -1,4 +1,4 @@
-import { lockedCalls } from '../../extras/calls/lock-entries/index.ts';
+import { TRACE_SOURCES } from '../../sources/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import { lostArrows, NEVER_SEEN, withFinding, type ArrowVerdict, type SpecVerdict } from '../../core/verdict/index.ts';
 
@@ -12,7 +12,7 @@ export function withCheckedArrows(verdict: SpecVerdict, contract: Contract, isPa
     lostArrows(list, arrows)
       .filter(({ status }) => !isPart || status === 'unobservable')
       .filter(({ index }) => verdict.partialRun?.arrows.includes(index) !== true);
-  const locked = isOfCalls ? lockedCalls(contract, verdict.paths?.entry) : [];
+  const locked = isOfCalls ? TRACE_SOURCES.calls().lockedCalls(contract, verdict.paths?.entry) : [];
   const [listed, unreached] = [lostFrom(contract), lostFrom({ checked: locked })];
   // With recorded calls, the checker has already found that no test reaches them.
   const mayPass = outcome === 'conforms' || (isOfCalls && outcome === 'incomplete');

@@ -3,8 +3,7 @@ import type { Contract } from '../../core/contract/index.ts';
 import type { SourcedEvent, Trace } from '../../core/trace/index.ts';
 import { withDrawnKinds } from '../../core/checker/matching/drawn-kinds.ts';
 import { TraceMatcher, matcherOptions, type MatchResult } from '../../core/checker/matching/matcher.ts';
-import { planCheck } from '../../sources/index.ts';
-import { prepareEvents } from '../../extras/spans/adaptation/index.ts';
+import { planCheck, TRACE_SOURCES } from '../../sources/index.ts';
 
 /** For each event of the trace, the indexes of the arrows that it matches, with any status. */
 export function arrowsOfEvents(contract: Contract, trace: Trace): readonly (readonly number[])[] {
@@ -31,7 +30,7 @@ const arrowsOf = (contract: Contract, messages: readonly number[]): number[] => 
 export function matchEvents(contract: Contract, trace: Trace): (MatchResult | undefined)[] {
   const plan = planCheck(contract, trace);
   const recorded = withDrawnKinds(contract, trace).events;
-  const { events } = plan.spans === null ? { events: recorded } : prepareEvents(plan, recorded);
+  const { events } = plan.spans === null ? { events: recorded } : TRACE_SOURCES.spans().prepareEvents(plan, recorded);
   const traceMatcher = new TraceMatcher(plan.contract, matcherOptions({ ...trace, events }));
   const matches = new Map<SourcedEvent, MatchResult | undefined>();
   const prepared: readonly (SourcedEvent & { readonly original?: SourcedEvent })[] = events;

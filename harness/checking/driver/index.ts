@@ -5,5 +5,4 @@ export { check, checkStream } from './own-words.ts';
 export { checkCalls, checkWithUnmatched, checkWithoutHints } from './check.ts';
 export { withCheckedArrows } from './checked-arrows.ts';
 export { arrowsOfEvents, arrowsSeen, matchEvents } from './event-arrows.ts';
-export { nearMisses, type NearMiss } from '../../authoring/bind/near-misses.ts';
 export { eventsFor } from './audit-log.ts';

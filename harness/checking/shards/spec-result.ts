@@ -1,6 +1,5 @@
-import { planFitted, verdictOfResult } from '../../sources/index.ts';
+import { planFitted, verdictOfResult, type CheckPlan } from '../../sources/index.ts';
 import { ResultBuilder, type PartitionResult } from '../../core/checker/index.ts';
-import type { CheckPlan } from '../../extras/spans/adaptation/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import {
   hasSelfEvidentViolation,

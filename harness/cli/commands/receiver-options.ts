@@ -1,5 +1,5 @@
 import { InvalidArgumentError, type Command } from 'commander';
-import type { Address } from '../../extras/spans/receiver/index.ts';
+import type { Address } from '../trace-sources/types.ts';
 import { integerBetween, once } from './option-values.ts';
 
 /** A larger document does not fit in a JavaScript string. */

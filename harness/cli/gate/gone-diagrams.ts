@@ -1,10 +1,9 @@
 /** Finds the entries of the lock whose diagram is no longer where the lock says. */
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
-import type { LockedDiagram } from '../../checking/config/index.ts';
+import { type LockedDiagram, addressIn, entriesFor, hasLostFile, type Lock } from './load-lock.ts';
 import { fileError } from '../files.ts';
 import type { LoadedSpecs, SpecOptions } from '../specs.ts';
-import { addressIn, entriesFor, hasLostFile, type Lock } from './load-lock.ts';
 
 /** The options that say which diagrams a check answers for. */
 export interface ScopeOptions extends Pick<SpecOptions, 'diagram' | 'includesDiagram'> {

@@ -3,12 +3,14 @@ import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { withFormerName } from '../../core/base/text/index.ts';
-import type { LockedDiagram } from '../../checking/config/index.ts';
+import type { LockedDiagram } from '../../extras/calls/lock-file/index.ts';
 import { followEdits, lockedName, readTestId, testId } from '../../extras/calls/lock-entries/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import { readText } from '../files.ts';
 import { findConfig } from './load-config.ts';
 import { relativePath } from './repository-path.ts';
+
+export type { LockedDiagram };
 
 /** A lock as it was read. It has no `text` if the file does not exist. */
 export interface Lock {
@@ -36,7 +38,7 @@ export async function loadLock({ config, updateLock = false, editedTexts }: Lock
   const text = editedTexts?.get(file) ?? (existsSync(file) ? await readText(file) : undefined);
   if (text === undefined) return { file, diagrams: [], diagnostics: [] };
   if (typeof text !== 'string') return { file, diagrams: [], diagnostics: [text.problem] };
-  const { NEWER_LOCK, readLock } = await import('../../checking/config/index.ts');
+  const { NEWER_LOCK, readLock } = await import('../../extras/calls/lock-file/index.ts');
   const { value, diagnostics } = readLock(text, file);
   return {
     file,

@@ -5,7 +5,7 @@ import { applyPolicy, pathMatcher } from '../../checking/config/index.ts';
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import type { Flags } from '../steps/flags.ts';
 import type { Gate } from '../steps/verdict.ts';
-import { shellCommand } from '../../extras/spans/cli/recording/process-group.ts';
+import { shellCommand } from '../shell-word.ts';
 import type { TraceOptions } from '../trace-sources/types.ts';
 import type { ReportFiles } from '../write-reports.ts';
 import { projectFolder, type LoadedConfig } from './load-config.ts';

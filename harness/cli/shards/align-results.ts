@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import type { SpecResult } from '../../extras/spans/live/index.ts';
+import type { SpecResult } from '../../checking/shards/index.ts';
 import type { ContractMessage } from '../../core/contract/index.ts';
 import type { LoadedSpec } from '../specs.ts';
 import type { SavedResult } from './result-file.ts';

@@ -1,6 +1,6 @@
 import type { Diagnostic, Read } from '../../core/base/diagnostics/index.ts';
 import { counted } from '../../core/base/text/index.ts';
-import { countsOfShards, countsText, verdictsOfShards, type Shard } from '../../extras/spans/live/index.ts';
+import { countsOfShards, countsText, verdictsOfShards, type Shard } from '../../checking/shards/index.ts';
 import { isLeftToOtherTests, judgeRun, type SpecVerdict } from '../../core/verdict/index.ts';
 import { fileError, filesBelow, outputProblem, problem, type Problem } from '../files.ts';
 import { loadLock, type LockOptions } from '../gate/load-lock.ts';

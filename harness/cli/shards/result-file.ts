@@ -1,7 +1,7 @@
 /** The file of `--save-result`. It holds everything that `merge` needs, so merging works without the diagrams. */
 import { createHash } from 'node:crypto';
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
-import type { Shard } from '../../extras/spans/live/index.ts';
+import type { Shard } from '../../checking/shards/index.ts';
 import { maskData, maskKeepingLength } from '../../core/base/secrets/index.ts';
 import { problem, readText, type Problem } from '../files.ts';
 import { skippedDiagrams } from '../gate/sure.ts';

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { emptyResult } from '../../core/checker/index.ts';
 import type { StreamedCheck } from '../../checking/driver/index.ts';
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
-import { planOfResult, specResultOf } from '../../extras/spans/live/index.ts';
+import { planOfResult, specResultOf } from '../../checking/shards/index.ts';
 import { maskData } from '../../core/base/secrets/index.ts';
 import { exists, problem, statOf, writeText } from '../files.ts';
 import { writeOutput } from '../gate/write-output.ts';

@@ -1,8 +1,8 @@
 /** Step 5 for the commands whose output is a verdict: writes the reports, and then the lock. */
 import type { Diagnostic, Read } from '../../core/base/diagnostics/index.ts';
-import type { LockedDiagram } from '../../checking/config/index.ts';
+import type { LockedDiagram } from '../gate/load-lock.ts';
 import { neverSeen, type RunVerdict } from '../../core/verdict/index.ts';
-import type { Suggestion } from '../../report/index.ts';
+import type { SourceReader, Suggestion } from '../../report/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import { projectFolder } from '../gate/load-config.ts';
 import { reportFiles } from '../gate/report-files.ts';
@@ -73,10 +73,16 @@ export async function writeReports(
     sources,
     errors,
     text,
-    excerptsAt: sourceReader(projectFolder(settings.diagrams)),
+    excerptsAt: lazySourceReader(projectFolder(settings.diagrams)),
     ...details.addInvariants?.(run),
   };
   return report(io, input, settings.output);
+}
+
+/** Only spans and calls name lines of code, so other traces never load the reader. */
+function lazySourceReader(root: string): SourceReader {
+  let reader: SourceReader | undefined;
+  return (places, context) => (reader ??= sourceReader(root))(places, context);
 }
 
 /** Accepts the paths of a result, and forgets the diagrams that are `gone`. Stops if the lock cannot be written. */

@@ -1,5 +1,4 @@
-import { shellWord } from '../shell-word.ts';
-import { shellCommand } from '../../extras/spans/cli/recording/process-group.ts';
+import { shellWord, shellCommand } from '../shell-word.ts';
 import type { TraceOptions } from './types.ts';
 
 /** The arguments that record the same command again. */

@@ -10,6 +10,8 @@ import type { NativeTraceFlags } from '../input/trace-flags.ts';
 import type { Io } from '../io.ts';
 import type { CommandOptions, CommandResult } from '../../extras/spans/cli/recording/run-command.ts';
 
+export type { Address };
+
 /** The options of `addReceiverOptions`. */
 export interface ReceiverFlags {
   readonly listen?: readonly Address[];

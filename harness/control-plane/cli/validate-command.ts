@@ -9,7 +9,7 @@ import { translateControlPlane } from '../../sources/kubernetes/own-words/index.
 import type { Trace } from '../../core/trace/index.ts';
 import { exitCodeOf } from '../../core/verdict/index.ts';
 import { specsInLevel } from './conformance/levels.ts';
-import { withSample, type SampleOptions } from '../../authoring/cli/generate/sample-input.ts';
+import { withSample, type SampleOptions } from '../../cli/steps/sample.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../../cli/io.ts';
 import { loadSpecs, type SpecOptions } from '../../cli/specs.ts';
 import { shippedSpecs } from '../../cli/input/shipped-specs.ts';

@@ -63,3 +63,14 @@ export async function collectTrace(source: EventSource, eventsMax = Infinity): P
   const { diagnostics, ...facts } = source.summary();
   return { value: { ...facts, events, ended: facts.ended && !isTruncated }, diagnostics };
 }
+
+/** Takes the first events of a trace. Requests with a trace ID are kept complete. */
+export function firstEvents(trace: Trace, count: number): Trace {
+  if (trace.events.length <= count) return trace;
+  const events = trace.events.slice(0, count);
+  const unfinished = new Set(trace.events.slice(count).map(({ event }) => event.traceId));
+  const complete = events.filter(({ event }) => !unfinished.has(event.traceId));
+  return unfinished.has(undefined) || complete.length === 0
+    ? { ...trace, events, ended: false }
+    : { ...trace, events: complete };
+}

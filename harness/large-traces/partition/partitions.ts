@@ -1,5 +1,5 @@
 import { DisjointSets, HAS, hasSeveralDomains, NO_EVENT, type TraceIndex } from '../indexing/index.ts';
-import type { CheckPlan } from '../../extras/spans/adaptation/index.ts';
+import type { CheckPlan } from '../../sources/index.ts';
 import { LimitExceeded } from '../../core/checker/algebra/terms.ts';
 import { requiresNesting } from '../../core/checker/matching/nested-calls.ts';
 import { ANCESTORS_MAX } from '../../core/checker/slicing/key-propagation.ts';

@@ -1,6 +1,6 @@
 /** Finds the points in a partition at which nothing is in progress, so that it can be checked in segments. */
 import { HAS, IntColumn, NO_EVENT } from '../indexing/index.ts';
-import type { CheckPlan } from '../../extras/spans/adaptation/index.ts';
+import type { CheckPlan } from '../../sources/index.ts';
 import { hasEach } from '../../core/checker/slicing/expand-each.ts';
 import type { Partitions } from './partitions.ts';
 import { relayLinksOf } from './projection.ts';

@@ -1,6 +1,6 @@
 import { hasErrors, type Diagnostic, type Read } from '../../core/base/diagnostics/index.ts';
 import { sourceOfTrace, type EventSource, type SourcedEvent, type Trace } from '../../core/trace/index.ts';
-import { convertTrace } from '../../extras/spans/conversion/index.ts';
+import { TRACE_SOURCES } from '../table.ts';
 import { resolveDuplicates } from './duplicates.ts';
 import type { SpanFormat } from './formats/table.ts';
 import type { ByteInput } from '../files/index.ts';
@@ -22,6 +22,15 @@ export interface SpanSourceOptions extends SpanReadOptions, StoreOptions {
 export interface SpanSource extends EventSource {
   /** Removes the temporary file, if there is one. */
   readonly dispose: () => Promise<void>;
+}
+
+/** Converts the spans of any number of traces. Their order does not matter, and duplicates are ignored. */
+export function spansToEvents(spans: Iterable<Span>): SourcedEvent[] {
+  const { convertTrace } = TRACE_SOURCES.spans();
+  const events: SourcedEvent[] = [];
+  for (const group of groupSpans([...spans]))
+    for (const event of convertTrace(group, 2 * events.length + 1)) events.push(event);
+  return events;
 }
 
 /** Converts spans in memory, in any order and with any duplicates, to a complete trace. `losses` lists known data loss. */
@@ -128,6 +137,7 @@ async function* eventBatches({ batches }: SortedSpans): AsyncGenerator<readonly 
 }
 
 function eventsOfGroups(groups: readonly (readonly Span[])[], firstSeq: number): SourcedEvent[] {
+  const { convertTrace } = TRACE_SOURCES.spans();
   const events: SourcedEvent[] = [];
   for (const group of groups)
     for (const event of convertTrace(resolveDuplicates(group), firstSeq + 2 * events.length)) events.push(event);

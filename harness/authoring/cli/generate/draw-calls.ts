@@ -9,7 +9,7 @@ import { withProgress } from '../../../cli/streaming/progress-line.ts';
 import { traceArguments } from '../../../cli/trace-input.ts';
 import { projectFolder } from '../../../cli/gate/load-config.ts';
 import { paragraph } from './binding-summary.ts';
-import type { SampleOptions } from './sample-input.ts';
+import type { SampleOptions } from '../../../cli/steps/sample.ts';
 
 type Options = SampleOptions & RecordCallsOptions;
 

@@ -18,7 +18,8 @@ import { setUpGate } from './init-gate.ts';
 import { selectionOf } from './init-names.ts';
 import { withoutRepeats, withQuietTests, type InitOptions } from './init-output.ts';
 import { searchProject, type Search } from './init-search.ts';
-import { emptySample, fail, readSample, shouldRecordCalls } from './sample-input.ts';
+import { emptySample, fail, shouldRecordCalls } from './sample-input.ts';
+import { readSample } from '../../../cli/steps/sample.ts';
 
 /** The error that only says that a folder has no diagram. */
 const NO_DIAGRAM = 'CLI105';

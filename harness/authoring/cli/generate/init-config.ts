@@ -3,7 +3,7 @@ import { relative, sep } from 'node:path';
 import { Document } from 'yaml';
 import { hasSecret } from '../../../core/base/secrets/index.ts';
 import { rulesText, type Rules } from './init-rules.ts';
-import type { SampleOptions } from './sample-input.ts';
+import type { SampleOptions } from '../../../cli/steps/sample.ts';
 
 /** A global installation leaves no schema in the project. */
 const SCHEMA = 'node_modules/asdrawn/specs/config.schema.json';

@@ -12,7 +12,8 @@ import { checkDrawnPage } from './init-as-drawn.ts';
 import type { Checked } from './init-gate.ts';
 import type { InitOptions } from './init-output.ts';
 import { searchProject, type Search } from './init-search.ts';
-import { fail, withSample } from './sample-input.ts';
+import { fail } from './sample-input.ts';
+import { withSample } from '../../../cli/steps/sample.ts';
 
 const PAGES = ['flows.md', 'call-flows.md'];
 

@@ -11,7 +11,7 @@ import { configPath, configText } from './init-config.ts';
 import type { Plan } from './init-plan.ts';
 import { withoutRules, type Rules } from './init-rules.ts';
 import type { Search } from './init-search.ts';
-import type { SampleOptions } from './sample-input.ts';
+import type { SampleOptions } from '../../../cli/steps/sample.ts';
 
 /** The contents of a gate. */
 export interface NewGate {

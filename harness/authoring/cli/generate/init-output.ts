@@ -1,6 +1,6 @@
 /** Keeps the output of `init` short, although it may run the tests twice. */
 import { CLEAR_LINE, type Io } from '../../../cli/io.ts';
-import type { SampleOptions } from './sample-input.ts';
+import type { SampleOptions } from '../../../cli/steps/sample.ts';
 
 /** The flags of `init`. */
 export interface InitOptions extends SampleOptions {

@@ -7,7 +7,7 @@ import type { ArrowVerdict } from '../../../core/verdict/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
 import type { Io } from '../../../cli/io.ts';
 import { entryCommand } from './draw-calls.ts';
-import type { SampleOptions } from './sample-input.ts';
+import type { SampleOptions } from '../../../cli/steps/sample.ts';
 
 /** One offer for each diagram of function calls that does not pass, and in which fewer than half of the calls hold. */
 export function redrawOffers(io: Io, specs: readonly Reviewed[], trace: Trace, options: SampleOptions): string {

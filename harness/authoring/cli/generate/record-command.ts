@@ -10,7 +10,8 @@ import { traceArguments } from '../../../cli/trace-input.ts';
 import { writeWithBackup } from '../../../cli/gate/backup.ts';
 import { paragraph, sampleLines } from './binding-summary.ts';
 import { drawCalls, drawingRequest, drawnText, moreText } from './draw-calls.ts';
-import { emptySample, fail, withSample, type SampleOptions } from './sample-input.ts';
+import { emptySample, fail } from './sample-input.ts';
+import { withSample, type SampleOptions } from '../../../cli/steps/sample.ts';
 
 export type RecordFlags = SampleOptions & RecordCallsOptions & { readonly out?: string; readonly force?: boolean };
 

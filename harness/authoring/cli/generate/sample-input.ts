@@ -1,47 +1,11 @@
 import type { Contract } from '../../../core/contract/index.ts';
-import { firstEvents, sampleOf, type Sample } from '../../bind/index.ts';
+import { sampleOf, type Sample } from '../../bind/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
 import { problem, type Problem } from '../../../cli/files.ts';
 import { projectFolder } from '../../../cli/gate/load-config.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../../../cli/io.ts';
 import { printDiagnostics } from '../../../cli/print-diagnostics.ts';
-import { openRecording, readRecording, type Recorded, type Recording } from '../../../cli/steps/recording.ts';
-import { stopOnErrors } from '../../../cli/stop.ts';
-import type { TraceOptions } from '../../../cli/trace-sources/types.ts';
-
-/** The flags of the commands that learn from a sample trace. */
-export interface SampleOptions extends TraceOptions {
-  readonly sampleEvents?: number;
-}
-
-/** Passes the start of a trace to `use`, with the files that it came from. */
-export function withSample(
-  io: Io,
-  options: SampleOptions,
-  specs: Iterable<string>,
-  use: (trace: Trace, origin: Pick<Recording, 'files'>) => Promise<number>,
-): Promise<number> {
-  return openRecording(io, [...specs], { ...options, isSample: true }, async (recording) => {
-    const { trace } = await readSample(io, recording, options.sampleEvents);
-    return use(trace, { files: recording.files.concat(options.saveTrace ?? []) });
-  });
-}
-
-/** Reads the start of a recording into memory. Stops at an error in it. */
-export async function readSample(
-  io: Io,
-  recording: Recording,
-  eventsMax = recording.kind.eventsMax.sample,
-): Promise<Recorded> {
-  const recorded = await readRecording(recording, eventsMax);
-  stopOnErrors(io, recorded.diagnostics, recording.sources);
-  const isTruncated = recorded.trace.events.length > eventsMax;
-  if (isTruncated)
-    io.err(`note: using the first ${eventsMax} events of the trace; raise --sample-events to use more\n`);
-  const ended = isTruncated ? recording.source.isBatchedByTrace === true : recording.isOver;
-  const trace = firstEvents({ ...recorded.trace, ended }, eventsMax);
-  return { ...recorded, trace, isOver: trace.ended };
-}
+import type { SampleOptions } from '../../../cli/steps/sample.ts';
 
 /** A sample, with the trace that new bindings are checked against. That has all function calls, if there are any. */
 export interface CheckableSample extends Sample {

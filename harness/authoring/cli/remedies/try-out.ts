@@ -1,7 +1,7 @@
 /** Applies a proposal in memory, with the lock that it needs, and checks the result. */
 import { withDueRules, type Failure, type Proposal } from '../../remedies/index.ts';
 import { draftOf, withRecordedNames } from '../../update/index.ts';
-import { lockText } from '../../../checking/config/index.ts';
+import { lockText } from '../../../extras/calls/lock-file/index.ts';
 import { isUncheckedCall, isUncovered, type SpecVerdict } from '../../../core/verdict/index.ts';
 import { lockedName } from '../../../extras/calls/lock-entries/index.ts';
 import type { LockEntry } from '../../../core/contract/index.ts';

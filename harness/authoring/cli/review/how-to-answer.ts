@@ -1,7 +1,7 @@
 /** The commands that a terminal review prints. They select the same diagrams and recording as the one that ran. */
 import { bindingLine, type Review } from '../../review/index.ts';
 import { NOT_A_CALL } from '../../../core/contract/index.ts';
-import type { SampleOptions } from '../generate/sample-input.ts';
+import type { SampleOptions } from '../../../cli/steps/sample.ts';
 import type { Io } from '../../../cli/io.ts';
 import { flagsText, shellWord } from '../../../cli/shell-word.ts';
 import type { SpecOptions } from '../../../cli/specs.ts';

@@ -2,7 +2,7 @@
 import { REMEDY_RULES } from '../../remedies/index.ts';
 import type { Reviewed } from '../../review/index.ts';
 import { unsettledArrows, type SpecVerdict } from '../../../core/verdict/index.ts';
-import type { Offered } from '../../../report/index.ts';
+import type { Offered } from '../../review-page/index.ts';
 import { hasLostEvents } from '../../../cli/input/conclude.ts';
 import { failureOf } from '../remedies/failure.ts';
 import { findRemedies, remediesOf, tryRule, trySetAside, type TriedRemedy } from '../remedies/find.ts';

@@ -4,8 +4,14 @@ import { once } from 'node:events';
 import { createServer, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Answer } from '../../review/index.ts';
-import { REVIEW_SOURCES, reviewDocument, reviewParts, type PageState, type PageUpdate } from '../../../report/index.ts';
-import type { Round } from '../../../report/index.ts';
+import {
+  REVIEW_SOURCES,
+  reviewDocument,
+  reviewParts,
+  type PageState,
+  type PageUpdate,
+  type Round,
+} from '../../review-page/index.ts';
 import type { PageView, Session } from './session.ts';
 
 export type ReviewSession = Pick<Session, 'view' | 'save'>;

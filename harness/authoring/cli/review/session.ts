@@ -2,7 +2,7 @@
 import { searchOperations, type Answer, type TestedOperation } from '../../review/index.ts';
 import { getOrCompute } from '../../../core/base/collections/index.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
-import type { Choices, Offered, PageSources, ReviewView, Round } from '../../../report/index.ts';
+import type { Choices, Offered, PageSources, ReviewView, Round } from '../../review-page/index.ts';
 import { exists, readText } from '../../../cli/files.ts';
 import type { FileChange } from '../remedies/changes.ts';
 import { withDiagrams, type Project } from '../remedies/project.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import { checkCalls, withCheckedArrows } from '../../../checking/driver/index.ts';
 import { wantedCalls } from '../checker/index.ts';
-import { lockText, readLock } from '../../../checking/config/index.ts';
+import { lockText, readLock } from '../lock-file/index.ts';
 import { compileContract } from '../../../sources/index.ts';
 import { lockedCounts } from '../lock-entries/index.ts';
 import type { LockEntry } from '../../../core/contract/index.ts';

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { groupBy } from '../../../core/base/collections/index.ts';
 import { checkStream, withCheckedArrows } from '../../../checking/driver/index.ts';
 import type { PartitionResult } from '../../../core/checker/index.ts';
-import { verdictsOfShards } from '../../spans/live/index.ts';
+import { verdictsOfShards } from '../../../checking/shards/index.ts';
 import { judgeRun, type SpecVerdict } from '../../../core/verdict/index.ts';
 import type { LockState } from '../../../core/contract/index.ts';
 import { statusesOfTests } from '../recorders/index.ts';

@@ -1,6 +1,6 @@
 /** Writes `asdrawn.lock`: its first entries for `init` and `bind`, and all of them for `check --update-lock`. */
 import { printable } from '../../../core/base/diagnostics/index.ts';
-import { isUpToDate, lockText, type LockedDiagram } from '../../../checking/config/index.ts';
+import { isUpToDate, lockText, type LockedDiagram } from '../lock-file/index.ts';
 import { withCheckedArrows } from '../../../checking/driver/index.ts';
 import type { SpecVerdict } from '../../../core/verdict/index.ts';
 import { followEdits } from '../lock-entries/index.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { isUpToDate, lockText, readLock, type LockedDiagram } from '../../../checking/config/index.ts';
+import { isUpToDate, lockText, readLock, type LockedDiagram } from './index.ts';
 
 const PIECES = [
   'a',

@@ -5,7 +5,7 @@ import { compileContract } from '../../../sources/index.ts';
 import { readDocument } from '../../../notations/index.ts';
 import { caseCount } from '../../../testing/index.ts';
 import { createResource, type Span } from '../../../sources/span-files/span.ts';
-import { spansToEvents } from './index.ts';
+import { spansToEvents } from '../../../sources/span-files/index.ts';
 
 const DIAGRAM = `sequenceDiagram
 User->>Api: order

@@ -3,20 +3,11 @@ import { sequenceEvents } from '../events/index.ts';
 import type { SourcedEvent } from '../../../core/trace/index.ts';
 import { operationsOf } from './operations/passes.ts';
 import type { Span } from '../../../sources/span-files/span.ts';
-import { groupSpans } from '../../../sources/span-files/store/trace-groups.ts';
 import { convertCalls, isRecordedCall } from './calls.ts';
 import { Clocks } from './clocks.ts';
 import { collectEvents } from './walk.ts';
 
 export { linkedTraceIds } from './operations/messaging.ts';
-
-/** Converts the spans of any number of traces. Their order does not matter, and duplicates are ignored. */
-export function spansToEvents(spans: Iterable<Span>): SourcedEvent[] {
-  const events: SourcedEvent[] = [];
-  for (const group of groupSpans([...spans]))
-    for (const event of convertTrace(group, 2 * events.length + 1)) events.push(event);
-  return events;
-}
 
 /**
  * Converts the spans of one trace, together with the traces that `linkedTraceIds` joins to it. The events of each trace ID are

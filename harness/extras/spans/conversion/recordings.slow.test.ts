@@ -10,7 +10,7 @@ import { caseCount } from '../../../testing/index.ts';
 import type { SpecVerdict } from '../../../core/verdict/index.ts';
 import { decodeOtlpJson } from '../../../sources/span-files/formats/otlp-json.ts';
 import type { Span } from '../../../sources/span-files/span.ts';
-import { spansToEvents } from './index.ts';
+import { spansToEvents } from '../../../sources/span-files/index.ts';
 
 const read = (file: string): Buffer => readFileSync(join(import.meta.dirname, '../testdata', file));
 

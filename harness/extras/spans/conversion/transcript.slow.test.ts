@@ -9,7 +9,7 @@ import { datadriven, type Stanza } from '../../../testing/index.ts';
 import { sourceOfTrace, type Trace } from '../../../core/trace/index.ts';
 import type { SpecVerdict } from '../../../core/verdict/index.ts';
 import { createResource, type Span, type SpanKind } from '../../../sources/span-files/span.ts';
-import { spansToEvents } from './index.ts';
+import { spansToEvents } from '../../../sources/span-files/index.ts';
 
 const checked: [Contract, Trace, SpecVerdict][] = [];
 

@@ -1,6 +1,5 @@
 import type { FaultCell, FaultReport, FaultRow, FaultTable } from '../faults/index.ts';
-import { originProperties, timestampAttribute } from '../../../report/ci/junit-origin.ts';
-import { escapeText } from '../../../report/markup.ts';
+import { element, fuzzJunit, testCase } from '../../../report/ci/fuzz-junit.ts';
 import type { Origin } from '../../../report/origin.ts';
 import { stepText } from './text.ts';
 import {
@@ -34,27 +33,6 @@ export function faultsJunit(report: FaultReport, origin?: Origin): string {
   return fuzzJunit('fuzz', Object.entries({ seed: String(seed), result: headline }), cases, origin);
 }
 
-/** The document of either kind of fuzzing. `cases` are the results of `testCase`. */
-export function fuzzJunit(
-  name: string,
-  properties: readonly (readonly [string, string])[],
-  cases: string[],
-  origin?: Origin,
-): string {
-  const countWith = (tag: string): number => cases.filter((text) => text.includes(`<${tag} `)).length;
-  const counts = `tests="${cases.length}" failures="${countWith('failure')}" errors="0"`;
-  return `<?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="asdrawn" ${counts}>
-<testsuite name="${escapeText(name)}" ${counts} skipped="${countWith('skipped')}"${timestampAttribute(origin)}>
-<properties>
-${[...properties, ...originProperties(origin)].map(([key, value]) => `<property name="${escapeText(key)}" value="${escapeText(value)}"/>`).join('\n')}
-</properties>
-${cases.join('\n')}
-</testsuite>
-</testsuites>
-`;
-}
-
 function cellCase({ findings }: FaultReport, table: FaultTable, { arrow }: FaultRow, cell: FaultCell): string {
   const { status, reason, fault } = cell;
   const own = findings.filter(
@@ -79,9 +57,3 @@ const findingLines = (finding: Finding): string[] => [
   `hint: ${finding.hint}`,
   `replay: ${finding.replay}`,
 ];
-
-export const element = (tag: string, lines: readonly string[], message?: string): string =>
-  `<${tag}${message === undefined ? '' : ` message="${escapeText(message)}"`}>${lines.map(escapeText).join('\n')}</${tag}>`;
-
-export const testCase = (group: string, name: string, body: string): string =>
-  `<testcase classname="fuzz.${escapeText(group)}" name="${escapeText(name)}">${body}</testcase>`;

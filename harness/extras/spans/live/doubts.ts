@@ -1,4 +1,5 @@
-import { linkedTraceIds, type Span } from '../../../sources/span-files/index.ts';
+import type { Span } from '../../../sources/span-files/index.ts';
+import { linkedTraceIds } from '../conversion/index.ts';
 import type { Group } from './trace-buffer.ts';
 
 export interface DoubtOptions {

@@ -4,12 +4,7 @@ import { verdictOfResult } from '../../../sources/index.ts';
 import type { Contract } from '../../../core/contract/index.ts';
 import { traceOfGroups, type Span } from '../../../sources/span-files/index.ts';
 import type { InstanceVerdict, SpecVerdict } from '../../../core/verdict/index.ts';
-import {
-  spansTraces,
-  specResultOf,
-  withSplitInstances,
-  type SpecResult,
-} from '../../../checking/shards/spec-result.ts';
+import { spansTraces, specResultOf, withSplitInstances, type SpecResult } from '../../../checking/shards/index.ts';
 
 /** The result of a few traces for one contract. It lists every instance. */
 export interface Checked extends SpecResult {

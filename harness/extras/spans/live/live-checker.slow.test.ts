@@ -6,7 +6,8 @@ import { readDocument } from '../../../notations/index.ts';
 import { createResource, type Span } from '../../../sources/span-files/index.ts';
 import { caseCount } from '../../../testing/index.ts';
 import type { SpecVerdict } from '../../../core/verdict/index.ts';
-import { GroupChecker, LiveChecker, verdictsOfShards, withFewerDetails, type LiveOptions } from './index.ts';
+import { GroupChecker, LiveChecker, type LiveOptions } from './index.ts';
+import { verdictsOfShards, withFewerDetails } from '../../../checking/shards/index.ts';
 
 const compile = (...lines: string[]): Contract =>
   compileContract(readDocument(['sequenceDiagram', ...lines].join('\n'), 'flow.mmd').value[0]!, []).value;

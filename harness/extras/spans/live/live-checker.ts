@@ -5,8 +5,7 @@ import type { Checked, GroupChecker } from './group-checker.ts';
 import { RecentSet } from './recent-set.ts';
 import { RefusedSpans } from './refused-spans.ts';
 import { ResultLedger } from './result-ledger.ts';
-import { emptyCounts, type SpanCounts } from '../../../checking/shards/span-counts.ts';
-import type { SpecResult } from '../../../checking/shards/spec-result.ts';
+import { emptyCounts, type SpanCounts, type SpecResult } from '../../../checking/shards/index.ts';
 import { TraceBuffer, type Group, type Stage } from './trace-buffer.ts';
 
 export interface LiveOptions extends DoubtOptions {

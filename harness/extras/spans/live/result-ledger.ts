@@ -1,5 +1,5 @@
 import type { GroupChecker } from './group-checker.ts';
-import { ResultSum, type SpecResult } from '../../../checking/shards/spec-result.ts';
+import { ResultSum, type SpecResult } from '../../../checking/shards/index.ts';
 import type { Group } from './trace-buffer.ts';
 
 /** The result, by contract, of one group or of several conforming groups that were checked together. */

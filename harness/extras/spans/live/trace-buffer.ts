@@ -1,4 +1,5 @@
-import { linkedTraceIds, type Span } from '../../../sources/span-files/index.ts';
+import type { Span } from '../../../sources/span-files/index.ts';
+import { linkedTraceIds } from '../conversion/index.ts';
 import { RecentSet } from './recent-set.ts';
 import { fingerprintOf } from './span-fingerprint.ts';
 import { HeldResources, weightOf } from './span-weight.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { spansToEvents } from '../../../extras/spans/conversion/index.ts';
+import { spansToEvents } from '../index.ts';
 import type { Span } from '../span.ts';
 import { decodeJaegerJson } from './jaeger.ts';
 import { decodeOtlpJson } from './otlp-json.ts';

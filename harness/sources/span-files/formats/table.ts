@@ -1,9 +1,9 @@
 import type { Read } from '../../../core/base/diagnostics/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
+import { TRACE_SOURCES } from '../../table.ts';
 import type { Span, SpanOrigin } from '../span.ts';
 import type { DecoderOptions, SpanDecoder } from './decoder.ts';
-import type { DecodedSpans } from './fields.ts';
-import { decodeHar, HarDecoder, isHar } from '../../../extras/spans/har/har.ts';
+import { isObject, objectOf, type DecodedSpans } from './fields.ts';
 import { decodeJaegerJson, isJaegerJson } from './jaeger.ts';
 import { decodeOtlpJson, isOtlpJson } from './otlp-json.ts';
 import { decodeZipkinJson, isZipkinJson } from './zipkin.ts';
@@ -21,10 +21,23 @@ export interface SpanFormat {
   readonly convert?: (spans: readonly Span[]) => Read<Trace>;
 }
 
+const HAR: SpanFormat = {
+  name: 'HAR',
+  detect(document) {
+    const log = objectOf(document)['log'];
+    return isObject(log) && ('entries' in log || 'creator' in log);
+  },
+  decode: (document, origin) => TRACE_SOURCES.spans().decodeHar(document, origin),
+  createDecoder(options) {
+    const { HarDecoder } = TRACE_SOURCES.spans();
+    return new HarDecoder(options);
+  },
+};
+
 /** The built-in formats, in detection order. OTLP protobuf is read by translating it to OTLP/JSON. */
 export const spanFormats: readonly SpanFormat[] = [
   { name: 'OTLP', detect: isOtlpJson, decode: decodeOtlpJson },
   { name: 'Jaeger', detect: isJaegerJson, decode: decodeJaegerJson },
   { name: 'Zipkin', detect: isZipkinJson, decode: decodeZipkinJson },
-  { name: 'HAR', detect: isHar, decode: decodeHar, createDecoder: (options) => new HarDecoder(options) },
+  HAR,
 ];

@@ -1,4 +1,4 @@
-import { linkedTraceIds } from '../../../extras/spans/conversion/operations/messaging.ts';
+import { TRACE_SOURCES } from '../../table.ts';
 import type { Span } from '../span.ts';
 
 /** The order in which groups are converted. A group is a trace together with the traces that span links join to it. */
@@ -29,6 +29,7 @@ export class TraceGroups {
       this.#starts[trace] = span.startMs;
       this.#hasRoot[trace] = isRoot;
     }
+    const { linkedTraceIds } = TRACE_SOURCES.spans();
     for (const linked of linkedTraceIds(span)) this.#parents[this.#find(trace)] = this.#find(this.#numberOf(linked));
     return trace;
   }

@@ -10,7 +10,7 @@ import { picks, type Pick } from '../../testing/call-programs.ts';
 import { readCalls, unitsIn } from '../../testing/call-shorthand.ts';
 import { shuffled } from '../../testing/call-suites.ts';
 import { caseCount } from '../../../../testing/case-count.ts';
-import { lockText, readLock } from '../../../../checking/config/index.ts';
+import { lockText, readLock } from '../../lock-file/index.ts';
 import { check, withCheckedArrows } from '../../../../checking/driver/index.ts';
 
 interface Statement {

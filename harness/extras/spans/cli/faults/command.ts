@@ -14,7 +14,8 @@ import {
   type FaultResult,
 } from '../../faults/index.ts';
 import type { RequestPlan } from '../../inject/index.ts';
-import { faultsHtml, faultsJunit, faultsText, specsText } from '../../../../report/index.ts';
+import { specsText } from '../../../../report/index.ts';
+import { faultsHtml, faultsJunit, faultsText } from '../../fault-reports/index.ts';
 import { maskData } from '../../../../core/base/secrets/index.ts';
 import { toNdjson } from '../../../../core/trace/index.ts';
 import { exitCodeOf, judgeRun } from '../../../../core/verdict/index.ts';

@@ -1,4 +1,4 @@
-import { countsText } from '../../live/index.ts';
+import { countsText } from '../../../../checking/shards/index.ts';
 import { outputProblem } from '../../../../cli/files.ts';
 import { removeStaleReports } from '../../../../cli/gate/report-files.ts';
 import { interruptible } from '../../../../cli/interrupt.ts';

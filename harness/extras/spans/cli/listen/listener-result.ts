@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { printable, type Diagnostic } from '../../../../core/base/diagnostics/index.ts';
-import { sumOfShards, withFewerDetails, type Shard } from '../../live/index.ts';
+import { sumOfShards, withFewerDetails, type Shard } from '../../../../checking/shards/index.ts';
 import { problem, reasonOf, statOf, writeText, type Problem } from '../../../../cli/files.ts';
 import { writeOutput } from '../../../../cli/gate/write-output.ts';
 import type { Io } from '../../../../cli/io.ts';

@@ -1,7 +1,8 @@
 import { setImmediate as nextTurn, setTimeout as delay } from 'node:timers/promises';
 import { getHeapStatistics } from 'node:v8';
 import type { Contract } from '../../../../core/contract/index.ts';
-import { GroupChecker, LiveChecker, verdictsOfShards, type Shard } from '../../live/index.ts';
+import { GroupChecker, LiveChecker } from '../../live/index.ts';
+import { verdictsOfShards, type Shard } from '../../../../checking/shards/index.ts';
 import { LOOPBACK, type Page, type Receiver } from '../../receiver/index.ts';
 import { judgeRun, onlyIfSure, type SpecVerdict } from '../../../../core/verdict/index.ts';
 import type { Origin } from '../../../../report/index.ts';

@@ -1,6 +1,7 @@
 import type { Contract } from '../../../../core/contract/index.ts';
 import { printable } from '../../../../core/base/diagnostics/index.ts';
-import { LISTEN_CANNOT_JOIN, type Announcement } from '../../live/index.ts';
+import type { Announcement } from '../../live/index.ts';
+import { LISTEN_CANNOT_JOIN } from '../../../../checking/shards/index.ts';
 import { maskData } from '../../../../core/base/secrets/index.ts';
 
 const LINES_PER_SECOND_MAX = 100;

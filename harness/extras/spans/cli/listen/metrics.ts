@@ -1,6 +1,7 @@
 import { Counter, Gauge, Registry } from 'prom-client';
 import type { Contract } from '../../../../core/contract/index.ts';
-import type { Announcement, SpanCounts, SpecResult } from '../../live/index.ts';
+import type { Announcement } from '../../live/index.ts';
+import type { SpanCounts, SpecResult } from '../../../../checking/shards/index.ts';
 
 type Counts = SpanCounts & { readonly unauthorized: number };
 

@@ -2,10 +2,10 @@
 import type { ChildProcess, SpawnOptions } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import spawn from 'cross-spawn';
+import { WINDOWS_SHELL } from '../../../../cli/shell-word.ts';
 import type { Environment } from '../../receiver/index.ts';
 
 const STDERR = 2;
-const WINDOWS_SHELL = ['cmd.exe', '/d', '/s', '/c'];
 
 /** A command and its descendants. On POSIX systems, a descendant that starts its own group, as daemons do, is not included. */
 export interface ProcessGroup {
@@ -16,12 +16,6 @@ export interface ProcessGroup {
   /** Until this is called, the group is killed if this process ends. */
   readonly release: () => void;
 }
-
-/** The command that runs a line in the platform's shell. */
-export const shellCommand = (line: string, platform = process.platform): readonly string[] => [
-  ...(platform === 'win32' ? WINDOWS_SHELL : ['sh', '-c']),
-  line,
-];
 
 /** The command's output goes to the file descriptor `output`, or else to standard error, which keeps standard output free for the verdict. */
 export function startGroup(

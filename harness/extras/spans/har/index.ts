@@ -11,20 +11,9 @@ import {
   type Exchange,
 } from '../exchanges/index.ts';
 import type { Span, SpanOrigin } from '../../../sources/span-files/span.ts';
-import {
-  isObject,
-  MalformedSpans,
-  objectOf,
-  objectsOf,
-  type DecodedSpans,
-} from '../../../sources/span-files/formats/fields.ts';
+import { MalformedSpans, objectOf, objectsOf, type DecodedSpans } from '../../../sources/span-files/formats/fields.ts';
 import type { DecoderOptions, SpanDecoder } from '../../../sources/span-files/formats/decoder.ts';
 import { HarClock } from './har-clock.ts';
-
-export const isHar = (document: unknown): boolean => {
-  const log = objectOf(document)['log'];
-  return isObject(log) && ('entries' in log || 'creator' in log);
-};
 
 /** Decodes a complete archive. */
 export function decodeHar(document: unknown, origin: SpanOrigin): DecodedSpans {

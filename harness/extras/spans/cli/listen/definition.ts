@@ -1,11 +1,11 @@
 import { Option, type Command } from 'commander';
-import { addResultOption } from './result-option.ts';
-import { addReceiverOptions } from './receiver-options.ts';
-import { examples, type Run } from './definition.ts';
-import { addLimitOptions } from './limit-options.ts';
-import { duration, positiveCount } from './option-values.ts';
-import { addReportOptions, ALL_TESTS_HELP, SURE_HELP, UPDATE_LOCK_HELP } from './report-options.ts';
-import { addConfigOptions, addSpecOptions, SPECS_HELP } from './spec-options.ts';
+import { examples, type Run } from '../../../../cli/commands/definition.ts';
+import { addLimitOptions } from '../../../../cli/commands/limit-options.ts';
+import { addVerdictOptions } from '../../../../cli/commands/merge.ts';
+import { duration, positiveCount } from '../../../../cli/commands/option-values.ts';
+import { addReceiverOptions } from '../../../../cli/commands/receiver-options.ts';
+import { addResultOption } from '../../../../cli/commands/result-option.ts';
+import { addSpecOptions, SPECS_HELP } from '../../../../cli/commands/spec-options.ts';
 
 const PAGES = `
 The same port serves /report, /report.json, /result.json, /metrics and /healthz.
@@ -37,31 +37,8 @@ export function addListenCommand(program: Command, run: Run): void {
       'after',
       examples('listen docs/ --html report.html', 'listen docs/ --listen 14317 --save-result results/1.json'),
     )
-    .action(run(async () => (await import('../../extras/spans/cli/listen/listen-command.ts')).listenCommand));
-}
-
-/** Adds `asdrawn merge`. */
-export function addMergeCommand(program: Command, run: Run): void {
-  const command = program
-    .command('merge')
-    .description('combine the results of listeners or CI shards into one verdict')
-    .argument('<result...>', 'files written by --save-result, or folders of them')
-    .option('--shards <n>', 'fail unless there are exactly this many results', positiveCount)
-    .option('-u, --update-lock', UPDATE_LOCK_HELP)
-    .option('--all-tests', ALL_TESTS_HELP);
-  addVerdictOptions(command)
-    .addHelpText(
-      'after',
-      examples(
-        'check docs/ --trace shard-1.jsonl --save-result results/1.json',
-        'merge results/ --min-coverage 90 --html report.html',
-      ),
-    )
-    .action(run(async () => (await import('../shards/merge-command.ts')).mergeCommand));
+    .action(run(async () => (await import('./listen-command.ts')).listenCommand));
 }
 
 const durationOption = (flag: string, description: string, preset: string): Option =>
   new Option(`${flag} <duration>`, description).argParser(duration).default(duration(preset), preset);
-
-const addVerdictOptions = (command: Command): Command =>
-  addConfigOptions(addReportOptions(command).option('--sure', SURE_HELP));

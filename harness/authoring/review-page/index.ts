@@ -1,0 +1,3 @@
+export { REVIEW_SOURCES, reviewDocument } from './document.ts';
+export { reviewParts } from './parts.ts';
+export type * from './types.ts';

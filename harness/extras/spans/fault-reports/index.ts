@@ -1,0 +1,3 @@
+export { faultsHtml } from './html.ts';
+export { faultsJunit } from './junit.ts';
+export { faultsText } from './text.ts';
