@@ -2,80 +2,65 @@
  * The whole way from a contract and its events to a verdict:
  *
  *     text ─▶ parse ─▶ compile ─▶ contract ─┐
- *                                           ├─▶ find runs ─▶ monitor ─▶ verdict
- *     trace ─▶ read ─▶ events ──────────────┘
+ *                                           ├─▶ find runs ─▶ monitor and search ─▶ verdict
+ *     trace ─▶ read ─▶ prepare ─▶ events ───┘
  *
- * mermaid/ parses, contract/ compiles and trace/ reads. This file does the rest. A large trace takes the same steps one
- * partition at a time, and recorded calls one run at a time (checker/in-memory/check-run.ts).
+ * mermaid/ parses, contract/ compiles, trace/ reads, and `prepareTrace` in harness/checking/driver/ prepares. This file
+ * does the rest. A large trace takes the same steps one partition at a time, and recorded calls one run at a time
+ * (checker/in-memory/check-run.ts).
  */
-import { ExpressionErrors, type Contract } from './contract/index.ts';
-import { hasSeveralLogs, type Trace } from './trace/index.ts';
+import type { Contract } from './contract/index.ts';
+import type { Trace } from './trace/index.ts';
 import type { SpecVerdict } from './verdict/index.ts';
-import { checkPartition } from './checker/in-memory/check-partition.ts';
+import { monitorRuns } from './checker/in-memory/monitor-runs.ts';
 import type { CheckOptions } from './checker/in-memory/options.ts';
+import { withUnmatchedEvents } from './checker/in-memory/unmatched-events.ts';
 import { withDrawnKinds } from './checker/matching/drawn-kinds.ts';
 import { planEvents } from './checker/planning/plan.ts';
 import { scopedEvents } from './checker/planning/scope-traces.ts';
-import { TIMELINES_MAX, withoutTimeline } from './checker/results/result-builder.ts';
-import type { FoundRuns, Source } from './source.ts';
 import { assemble } from './checker/summary/assemble.ts';
 import { Warnings } from './checker/summary/counted.ts';
-import { withExpressionErrors } from './checker/summary/expression-errors.ts';
 import type { Findings } from './checker/summary/findings.ts';
 import { withRelayHops } from './checker/summary/relay-hops.ts';
-import { findingsByValues } from './checker/values/in-memory.ts';
-import { withUnmatchedEvents } from './checker/in-memory/unmatched-events.ts';
+import { applyValues, withValueFindings } from './checker/values/in-memory.ts';
+import type { FoundRuns, Source } from './source.ts';
 
-/** Checks a trace that is in memory. Whatever the source, the same monitor decides. */
+/** Checks a prepared trace that is in memory. */
 export function checkTrace(contract: Contract, trace: Trace, source: Source, options: CheckOptions): SpecVerdict {
+  // Steps 1 to 5 are below.
   const findings = findingsOfTrace(contract, trace, source, options);
-  // 3. The worst run decides the outcome. Anything that was skipped or guessed becomes a note.
-  return withRelayHops(contract, trace, withUnmatchedEvents(assemble(findings), findings, options));
+
+  // 6. The worst run decides the outcome. Anything that was skipped or guessed becomes a note.
+  const verdict = assemble(findings);
+
+  // 7. The reports get the events that match no arrow, and the hops of relayed arrows. These decide nothing.
+  const withUnmatched = withUnmatchedEvents(verdict, findings, options);
+  return withRelayHops(contract, trace, withUnmatched);
 }
 
-/** The results of a check, before they become a verdict. Drawn values become conditions and a key for both steps. */
-export const findingsOfTrace = (drawn: Contract, trace: Trace, source: Source, options: CheckOptions): Findings =>
-  findingsByValues(drawn, trace.events, (contract, events) => {
-    // 1. The source says which events belong to a run, and which arrows may be absent.
-    const found = findRuns(contract, { ...trace, events }, source, options);
-    // 2. The monitor says of each run whether it follows the contract.
-    return monitorRuns(found, trace, options);
-  });
+/** The results of a check, before they become a verdict. */
+export function findingsOfTrace(drawn: Contract, trace: Trace, source: Source, options: CheckOptions): Findings {
+  // 1. Drawn values, as in `charge(orderId)`, become conditions and a key.
+  const values = applyValues(drawn, trace.events);
 
-/** The first step. Plain events do not say which of them are replies, so the diagram does. */
-function findRuns(contract: Contract, recorded: Trace, source: Source, options: CheckOptions): FoundRuns {
-  const trace = withDrawnKinds(contract, recorded);
-  return source.findRuns(source.plan(contract, trace), trace.events, options.orderStatesMax);
-}
+  // 2. Plain events do not say which of them are replies, so the diagram does.
+  const withKinds = withDrawnKinds(values.contract, { ...trace, events: values.events });
 
-/**
- * The second step, and the only one that checks order, counts, branches and `break`:
- *
- * - checker/matching/ lists the arrows that each event matches, without regard to order.
- * - checker/monitor/run.ts feeds the events of a run to the contract, one at a time, in `Run.step`.
- * - checker/algebra/derivative-rules.ts computes what remains of the contract after an event. If two arrows are swapped,
- *   nothing remains after the first of their events.
- * - checker/monitor/violation-log.ts records that as `out-of-order`. If the skipped arrow never comes,
- *   checker/monitor/diagnosis.ts changes it to `missing`.
- */
-export function monitorRuns(found: FoundRuns, trace: Omit<Trace, 'events'>, options: CheckOptions): Findings {
-  const surroundings = {
-    begun: trace.begun,
-    complete: options.complete ?? trace.ended,
-    isMerged: hasSeveralLogs(trace.merge),
-  };
-  const errors = new ExpressionErrors();
-  const findings = errors.collect(() => checkPartition(found, surroundings, options));
-  return withExpressionErrors(withFewTimelines(findings), errors.remarks());
-}
+  // 3. The source says which events belong to a run, and which arrows may be absent.
+  const plan = source.plan(values.contract, withKinds);
+  const runs = source.findRuns(plan, withKinds.events, options.orderStatesMax);
 
-/** A report draws only the first runs that conform. */
-function withFewTimelines(findings: Findings): Findings {
-  let conforming = 0;
-  const instances = findings.instances.map((one) =>
-    one.outcome === 'conforms' && ++conforming > TIMELINES_MAX ? withoutTimeline(one) : one,
-  );
-  return { ...findings, instances };
+  // 4. Only this step checks order, counts, branches and `break`. Its folders are in checker/.
+  //    - matching/ lists the arrows that each event matches, without regard to order.
+  //    - The quick monitor (monitor/quick-monitor.ts) follows the likeliest reading of a run, and may accept it.
+  //      algebra/derivative-rules.ts computes what remains of the contract after each event.
+  //    - Otherwise the search (monitor/search/) decides. It tries each arrow, call, branch and run that the trace leaves
+  //      open, and a run violates only if no walk through the diagram explains the events that certainly are its own.
+  //      A search that reaches its bound is inconclusive. monitor/search/declined.ts lists what it leaves to the monitor.
+  const findings = monitorRuns(runs, trace, options);
+
+  // 5. A value that could not be compared is a finding too.
+  return withValueFindings(findings, values, trace.events);
 }
 
 /** The source of native and plain events, which say themselves what they belong to: by a key, a trace ID or a parent. */

@@ -2,7 +2,7 @@
 import type { Contract } from '../core/contract/index.ts';
 import type { PartitionResult } from '../core/checker/results/partition-result.ts';
 import { ResultBuilder } from '../core/checker/results/result-builder.ts';
-import { checkByValues, type ValueReading } from '../core/checker/values/check-by-values.ts';
+import { readByValues, type ValueReading } from '../core/checker/values/read-by-values.ts';
 import type { ValueTrace } from '../core/checker/values/survey.ts';
 import { isMark, isValueMark } from '../core/checker/matching/value-marks.ts';
 import { checkedMarksOf } from '../core/checker/monitor/values/run-values.ts';
@@ -15,9 +15,11 @@ export function resultByValues(
   trace: () => ValueTrace,
   check: (reading: ValueReading) => PartitionResult,
 ): PartitionResult | undefined {
-  const checked = checkByValues(contract, trace, check);
-  if (checked === undefined) return undefined;
-  const { result, plan, warnings, limit } = checked;
+  const reading = readByValues(contract, trace);
+  if (reading === undefined) return undefined;
+  const { plan } = reading;
+  const result = check(reading);
+  const { warnings, limit } = reading.leftOut();
   const builder = new ResultBuilder(true);
   builder.add({ ...result, tables: withoutValueMarks(result.tables) });
   builder.count('values', JSON.stringify(plan), plan);

@@ -1,6 +1,8 @@
 import { copyFileSync, mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from '@jest/globals';
+import { runProgram } from '../../harness/cli/index.ts';
+import { captureIo } from '../../harness/testing/index.ts';
 import { run, scratchFiles } from '../../harness/testing/har.ts';
 import { deploymentFlow, podFlow, type Step } from './flows.ts';
 import { STYLES } from './styles.ts';
@@ -80,4 +82,19 @@ test('the advice is not to edit an installed diagram', async () => {
     traceOf(podFlow(1).filter(({ verb }) => verb !== 'run')),
   );
   expect([code, /next: .*/.exec(output)?.[0]]).toEqual([1, expect.stringContaining('a copy of the diagram')]);
+});
+
+const TRIAL = 'tests/own-words/trial/go';
+
+test('explain translates the trace as check does, and plants its faults in the translation', async () => {
+  const { output } = await run('explain', 'specs/create-pod/diagram.txt', '--trace', `${TRIAL}/correct.jsonl`);
+  expect(output).toContain('the sample conforms');
+  expect(output).toMatch(/bind pod +\[checked\]\n.*\n +catches +dropped/);
+});
+
+test('a translated trace gets no remedies, since update would refuse them', async () => {
+  const io = captureIo();
+  const args = ['check', 'specs/create-pod/diagram.txt', '--trace', `${TRIAL}/early-ack.jsonl`, '--json'];
+  expect(await runProgram(io, args, '0')).toBe(1);
+  expect(JSON.parse(io.printed())).toMatchObject({ specs: [{ outcome: 'violates', remedies: [] }] });
 });

@@ -5,7 +5,7 @@ import type { Diagram } from '../../core/diagram/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import { verify, type Inferred } from './verify.ts';
 import { comment } from './yaml-text.ts';
-import { eventsFor } from '../../checking/driver/index.ts';
+import { prepareTrace } from '../../checking/driver/index.ts';
 
 /** Whether the vocabulary says what the diagram means, so that nothing is inferred from the sample. */
 export const usesVocabulary = (diagram: Diagram, trace: Trace): boolean =>
@@ -22,5 +22,5 @@ export function vocabularyBinding(diagram: Diagram, trace: Trace): Inferred {
   ];
   const unread = new Set(notes.filter(({ reason }) => reason === NEEDS_REVIEW).map((note) => note.drawn));
   const open = drawn.filter(({ index }) => unread.has(index)).map(({ line }) => line);
-  return { ...verify(contract, eventsFor(contract, trace)), lines, open, orderOnly: [] };
+  return { ...verify(contract, prepareTrace(contract, trace).translated), lines, open, orderOnly: [] };
 }

@@ -3,7 +3,7 @@ import { printableJson } from '../../core/base/diagnostics/index.ts';
 import { describeSample, sampleCheckOf } from '../bind/index.ts';
 import { pick } from '../../core/base/collections/index.ts';
 import { maskData } from '../../core/base/secrets/index.ts';
-import { checkCalls, eventsFor } from '../../checking/driver/index.ts';
+import { checkCalls, prepareTrace } from '../../checking/driver/index.ts';
 import { readingLines, textLines } from '../../checking/explain/index.ts';
 import { explainSample, type ExplainedArrow, type SampleOperation } from '../strength/index.ts';
 import { isUncheckedCall, withDrawnNotes } from '../../core/verdict/index.ts';
@@ -30,7 +30,7 @@ export async function explainWithSample(
     const all = read.specs.map(({ diagram, contract }, at) => ({
       diagram,
       readings: contract.flow?.isOfAnyKind === true ? readingLines(contract) : [],
-      ...explainSample(diagram, contract, eventsFor(contract, trace), ofCalls?.[at]),
+      ...explainSample(diagram, contract, prepareTrace(contract, trace).translated, ofCalls?.[at]),
     }));
     const specs = maskData(
       all.map(({ diagram, verdict, arrows, strength: { caught, missed, omitted, unprotected } }) => ({

@@ -1,5 +1,5 @@
 /** Cuts a few conforming runs out of a sample, so that a fault can be tried without checking the whole sample again. */
-import { checkWithoutHints } from '../../checking/driver/index.ts';
+import { checkWithoutHints, prepareTrace } from '../../checking/driver/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import type { SourcedEvent, Trace } from '../../core/trace/index.ts';
 import type { InstanceVerdict, SpecVerdict } from '../../core/verdict/index.ts';
@@ -29,7 +29,9 @@ export const checkRuns = (contract: Contract, trace: Trace, timelines = true): S
   checkWithoutHints(contract, trace, { timelines, alignment: NO_ALIGNMENT });
 
 /** Conforming runs that together take as many arrows as possible. Those that take most come first. */
-export function coveringRuns(contract: Contract, trace: Trace, { instances }: SpecVerdict): SampleRun[] {
+export function coveringRuns(contract: Contract, given: Trace, { instances }: SpecVerdict): SampleRun[] {
+  // The verdict quotes the prepared events, and a part of a trace cannot be prepared as the whole is.
+  const trace = prepareTrace(contract, given).translated;
   const pending = instances.filter(({ outcome }) => outcome === 'conforms');
   const covered = new Set<string>();
   const gainOf = ({ taken }: InstanceVerdict): number => Object.keys(taken).filter((one) => !covered.has(one)).length;

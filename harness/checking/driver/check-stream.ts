@@ -1,6 +1,7 @@
 import type { Contract } from '../../core/contract/index.ts';
 import {
-  sourceForContract,
+  sourceOfTrace,
+  traceInMemory,
   type EventSource,
   type SourcedEvent,
   type SourceSummary,
@@ -19,6 +20,7 @@ import {
 import type { SpecVerdict } from '../../core/verdict/index.ts';
 import { checkSpans, checkSpansInMemory } from '../../extras/spans/large-traces/index.ts';
 import { isOfSpans, TRACE_SOURCES, verdictOfResult } from '../../sources/index.ts';
+import { contractForTranslation, describeTranslation } from '../../sources/kubernetes/own-words/index.ts';
 import {
   projectionOf,
   restoreQuotes,
@@ -27,8 +29,10 @@ import {
   Dispatch,
 } from '../../large-traces/index.ts';
 import type { PartitionResult } from '../../core/checker/results/partition-result.ts';
-import { check } from './check.ts';
-import { needsOneClock, reviewMerge, withProvenOrder } from './merged-logs.ts';
+import { checkPrepared } from './check.ts';
+import { prepareTrace, type PreparedTrace } from './prepare-trace.ts';
+import { wholeTraceFor } from './whole-trace.ts';
+import { needsOneClock, reviewMerge } from './merged-logs.ts';
 import { resultWithDoubt } from './result-with-doubt.ts';
 import { BATCH_EVENTS, PARTITION_EVENTS_MAX, type PartitionOptions } from '../../core/checker/in-memory/options.ts';
 
@@ -66,12 +70,17 @@ export async function checkStream(
   source: EventSource | ByteSource,
   options: StreamOptions = {},
 ): Promise<StreamedCheck> {
+  const whole = await wholeTraceFor(contracts, source, options);
+  if (whole !== undefined) {
+    const { events, ...facts } = whole.value;
+    return checkInMemory(contracts, events, { ...facts, diagnostics: whole.diagnostics }, options);
+  }
   if (!('read' in source))
     return checkIndexed(contracts, await indexBytes(source, indexOptions(contracts, options)), options);
-  if (contracts.every((one) => sourceForContract(source, one) === source))
+  if (contracts.every((one) => preparedSource(source, one, options) === source))
     return checkSource(contracts, source, options);
   const checks: StreamedCheck[] = [];
-  for (const one of contracts) checks.push(await checkSource([one], sourceForContract(source, one), options));
+  for (const one of contracts) checks.push(await checkSource([one], preparedSource(source, one, options), options));
   return {
     verdicts: checks.flatMap(({ verdicts }) => verdicts),
     get results() {
@@ -79,6 +88,13 @@ export async function checkStream(
     },
     summary: checks.map(({ summary }) => summary).find(hasErrors) ?? source.summary(),
   };
+}
+
+/** A trace in memory may be too large to check there, so it is prepared before it is indexed. */
+function preparedSource(source: EventSource, contract: Contract, options: StreamOptions): EventSource {
+  const trace = traceInMemory(source);
+  const read = trace && prepareTrace(contract, trace, options).recorded;
+  return read === undefined || read === trace ? source : sourceOfTrace(read, source.name, source.summary().diagnostics);
 }
 
 async function checkSource(
@@ -90,7 +106,7 @@ async function checkSource(
     return checkIndexed(contracts, await indexSource(source, indexOptions(contracts, options)), options);
   if (source.summary().calls !== undefined) return checkRecording(contracts, source, options);
   const { head, batches } = await peek(source, options.batchEvents ?? BATCH_EVENTS);
-  if (batches === null) return checkSmall(contracts, head, source.summary(), options);
+  if (batches === null) return checkInMemory(contracts, head, source.summary(), options);
   if (head[0]?.event.span === undefined)
     return checkIndexed(contracts, await indexBatches(source, batches, indexOptions(contracts, options)), options);
   const byTrace = source.isBatchedByTrace === true ? source : { ...source, read: () => asOneBatch(source.read()) };
@@ -149,35 +165,45 @@ const resolve = ({ complete, ...options }: StreamOptions, summary: SourceSummary
     ? options
     : { ...options, complete: typeof complete === 'boolean' ? complete : complete(summary) };
 
-/** A small trace is one partition. */
-function checkSmall(
+/** A small trace is one partition, and so is one that had to be read whole. */
+function checkInMemory(
   contracts: readonly Contract[],
   events: readonly SourcedEvent[],
   summary: SourceSummary,
   given: StreamOptions,
 ): StreamedCheck {
   if (hasErrors(summary)) return conclude(contracts, [], summary);
-  const [trace, options] = [{ ...summary, events }, resolve(given, summary)];
-  let results: PartitionResult[] | undefined;
+  const trace = { ...summary, events };
+  const options = resolve(given, summary);
+  // As for an index, only a `complete` that is false from the start keeps messages in flight.
+  const all = contracts.map((contract) => ({ contract, prepared: prepareTrace(contract, trace, given) }));
   const verdicts =
     contracts.length > 1 && isOfSpans(trace)
       ? checkSpansInMemory(contracts, trace, options)
-      : contracts.map((contract) => check(contract, trace, options));
-  const resultsOfMerge = (): PartitionResult[] =>
-    contracts.flatMap((contract, at) =>
-      createBatchChecker([contract], options)
-        .check(withProvenOrder(contract, trace))
+      : all.map(({ contract, prepared }) => checkPrepared(contract, prepared, options));
+  const isAsRead = trace.merge === undefined && all.every(({ prepared }) => prepared.trace === trace);
+  const isTranslated = all.some(({ prepared }) => prepared.translated !== prepared.recorded);
+  const ownResults = (): PartitionResult[] =>
+    all.flatMap(({ contract, prepared }, at) =>
+      createBatchChecker([indexedContract(contract, prepared)], options)
+        .check(prepared.trace)
         .map((result) => withDoubtOf(result, verdicts[at])),
     );
+  let results: PartitionResult[] | undefined;
   return {
     verdicts,
     get results() {
-      results ??= trace.merge === undefined ? createBatchChecker(contracts, options).check(trace) : resultsOfMerge();
+      results ??= isAsRead ? createBatchChecker(contracts, options).check(trace) : ownResults();
       return results;
     },
     summary,
+    ...(isTranslated && { translation: describeTranslation(trace) }),
   };
 }
+
+/** The events of an index no longer show that they were translated, so the contract is adapted first. */
+const indexedContract = (contract: Contract, { recorded, translated }: PreparedTrace): Contract =>
+  translated === recorded ? contract : contractForTranslation(contract, translated);
 
 async function checkIndexed(
   contracts: readonly Contract[],

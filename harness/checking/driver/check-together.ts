@@ -1,5 +1,5 @@
 import type { Contract } from '../../core/contract/index.ts';
-import type { Trace } from '../../core/trace/index.ts';
+import type { SourcedEvent, Trace } from '../../core/trace/index.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
 import { matchEvents } from './event-arrows.ts';
 import { assemble } from '../../core/checker/summary/assemble.ts';
@@ -8,7 +8,8 @@ import { isUndrawnWrite } from '../../core/checker/summary/undrawn-writes.ts';
 import { withUnmatchedEvents } from '../../core/checker/in-memory/unmatched-events.ts';
 import { findingsOf } from './check.ts';
 import type { CheckOptions } from '../../core/checker/in-memory/options.ts';
-import { unlessUnread } from './own-words.ts';
+import { prepareTrace } from './prepare-trace.ts';
+import { reviewVerdict } from './review-verdict.ts';
 
 interface TogetherOptions extends CheckOptions {
   /** These contracts see no events. */
@@ -22,22 +23,25 @@ interface TogetherOptions extends CheckOptions {
  */
 export function checkTogether(
   contracts: readonly Contract[],
-  trace: Trace,
+  given: Trace,
   { skipped, knownMissing = [], ...options }: TogetherOptions,
 ): readonly SpecVerdict[] {
-  const traceOf = (contract: Contract): Trace => (skipped?.has(contract) === true ? { ...trace, events: [] } : trace);
-  const matches = contracts.map((contract) => matchEvents(contract, traceOf(contract)));
-  const placeOf = ({ source, line, event }: Trace['events'][number]): string => `${event.seq} ${line} ${source}`;
-  const drawn = new Set(
-    trace.events
-      .filter(({ event }, at) => isUndrawnWrite(event) && matches.some((all) => (all[at]?.messages.length ?? 0) > 0))
-      .map(placeOf),
-  );
-  return contracts.map((contract) => {
-    const findings = findingsOf(contract, traceOf(contract), options);
-    const unmatched = findings.unmatched.filter((sourced) => !drawn.has(placeOf(sourced)));
-    const own = { ...findings, unmatched };
-    const verdict = withRelayHops(contract, trace, withUnmatchedEvents(assemble(own, { knownMissing }), own, options));
-    return unlessUnread(verdict, contract, trace);
+  const all = contracts.map((contract) => {
+    const trace = skipped?.has(contract) === true ? { ...given, events: [] } : given;
+    return { contract, prepared: prepareTrace(contract, trace, options) };
   });
+  const drawn = new Set(all.flatMap(({ contract, prepared }) => drawnWrites(contract, prepared.trace).map(placeOf)));
+  return all.map(({ contract, prepared }) => {
+    const findings = findingsOf(contract, prepared, options);
+    const own = { ...findings, unmatched: findings.unmatched.filter((sourced) => !drawn.has(placeOf(sourced))) };
+    const listed = withUnmatchedEvents(assemble(own, { knownMissing }), own, options);
+    return reviewVerdict(withRelayHops(contract, prepared.trace, listed), contract, prepared, options);
+  });
+}
+
+const placeOf = ({ source, line, event }: SourcedEvent): string => `${event.seq} ${line} ${source}`;
+
+function drawnWrites(contract: Contract, trace: Trace): readonly SourcedEvent[] {
+  const matches = matchEvents(contract, trace);
+  return trace.events.filter(({ event }, at) => isUndrawnWrite(event) && (matches[at]?.messages.length ?? 0) > 0);
 }

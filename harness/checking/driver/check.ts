@@ -7,34 +7,42 @@ import type { CheckOptions } from '../../core/checker/in-memory/options.ts';
 import { createBatchChecker } from '../../large-traces/index.ts';
 import { assemble } from '../../core/checker/summary/assemble.ts';
 import type { Findings } from '../../core/checker/summary/findings.ts';
-import { reviewMerge, withProvenOrder } from './merged-logs.ts';
+import { withDifferences } from '../../sources/kubernetes/own-words/index.ts';
+import { prepareTrace, type PreparedTrace } from './prepare-trace.ts';
+import { reviewVerdict } from './review-verdict.ts';
 
 /**
  * Checks a trace that is in memory against a contract. It has no side effects, and does not throw for any contract from
  * `compileContract` and any trace from a reader. For large traces, use `checkStream`.
  */
-export function check(contract: Contract, trace: Trace, options: CheckOptions = {}): SpecVerdict {
-  const proven = withProvenOrder(contract, trace);
-  const verdict =
-    checkCalls([contract], trace, options)?.[0] ?? checkTrace(contract, proven, sourceOf(contract, proven), options);
-  return reviewMerge(verdict, contract, trace);
+export function check(contract: Contract, given: Trace, options: CheckOptions = {}): SpecVerdict {
+  return checkPrepared(contract, prepareTrace(contract, given, options), options);
+}
+
+/** Like `check`, for a caller that also needs the result of `prepareTrace`. */
+export function checkPrepared(contract: Contract, prepared: PreparedTrace, options: CheckOptions): SpecVerdict {
+  const { trace, translated } = prepared;
+  const checked =
+    checkCalls([contract], trace, options)?.[0] ?? checkTrace(contract, trace, sourceOf(contract, trace), options);
+  const verdict = contract.isOfControlPlane === true ? withDifferences(checked, contract, translated) : checked;
+  return reviewVerdict(verdict, contract, prepared, options);
 }
 
 /** Like `check`, without advisory notes and the table of unmatched events. For callers that discard most verdicts. */
-export function checkWithoutHints(contract: Contract, trace: Trace, options: CheckOptions): SpecVerdict {
-  return (
-    checkCalls([contract], trace, options)?.[0] ?? assemble(findingsOf(contract, trace, options), { hints: false })
-  );
+export function checkWithoutHints(contract: Contract, given: Trace, options: CheckOptions): SpecVerdict {
+  return checkCalls([contract], given, options)?.[0] ?? checkWithUnmatched(contract, given, options).verdict;
 }
 
 /** Like `checkWithoutHints`, with the events between the diagram's participants that match no arrow. */
 export function checkWithUnmatched(
   contract: Contract,
-  trace: Trace,
+  given: Trace,
   options: CheckOptions,
 ): { readonly verdict: SpecVerdict; readonly unmatched: Trace['events'] } {
-  const findings = findingsOf(contract, trace, options);
-  return { verdict: assemble(findings, { hints: false }), unmatched: findings.unmatched };
+  const prepared = prepareTrace(contract, given, options);
+  const findings = findingsOf(contract, prepared, options);
+  const verdict = reviewVerdict(assemble(findings, { hints: false }), contract, prepared, options);
+  return { verdict, unmatched: findings.unmatched };
 }
 
 /**
@@ -60,7 +68,5 @@ export function checkCalls(
 }
 
 /** The results of a check, before they become a verdict. */
-export function findingsOf(contract: Contract, trace: Trace, options: CheckOptions): Findings {
-  const proven = withProvenOrder(contract, trace);
-  return findingsOfTrace(contract, proven, sourceOf(contract, proven), options);
-}
+export const findingsOf = (contract: Contract, { trace }: PreparedTrace, options: CheckOptions): Findings =>
+  findingsOfTrace(contract, trace, sourceOf(contract, trace), options);

@@ -1,8 +1,7 @@
-export { type StreamOptions, type StreamedCheck, indexOptionsFor } from './check-stream.ts';
+export { checkStream, type StreamOptions, type StreamedCheck, indexOptionsFor } from './check-stream.ts';
 export { checkLogs } from './check-logs.ts';
 export { checkTogether } from './check-together.ts';
-export { check, checkStream } from './own-words.ts';
-export { checkCalls, checkWithUnmatched, checkWithoutHints } from './check.ts';
+export { check, checkCalls, checkWithUnmatched, checkWithoutHints } from './check.ts';
 export { withCheckedArrows } from './checked-arrows.ts';
 export { arrowsOfEvents, arrowsSeen, matchEvents } from './event-arrows.ts';
-export { eventsFor } from './audit-log.ts';
+export { prepareTrace } from './prepare-trace.ts';

@@ -14,7 +14,7 @@ import { EXIT_AUTHOR_ERROR, type Io } from '../../cli/io.ts';
 import { loadSpecs, type SpecOptions } from '../../cli/specs.ts';
 import { shippedSpecs } from '../../cli/input/shipped-specs.ts';
 import { printDiagnostics } from '../../cli/print-diagnostics.ts';
-import { eventsFor } from '../../checking/driver/index.ts';
+import { prepareTrace } from '../../checking/driver/index.ts';
 import { specsForAuditLog } from '../../cli/input/control-plane-trace.ts';
 
 export interface ValidateOptions extends SpecOptions, SampleOptions {
@@ -72,7 +72,7 @@ export async function validateCommand(io: Io, paths: readonly string[], options:
 function validate(contracts: readonly Contract[], trace: Trace, level: Level): Validation {
   const names = specNames(contracts);
   const specs = contracts.map((contract, index) => {
-    const { required, present, missing } = findMissing(contract, eventsFor(contract, trace));
+    const { required, present, missing } = findMissing(contract, prepareTrace(contract, trace).translated);
     return { name: names[index] ?? '', file: contract.spec.file, required, present, missing: missing.map(toGap) };
   });
   const isComplete = specs.every(({ required, present }) => present === required);

@@ -31,6 +31,12 @@ export function quickCheck(
   return getOrCompute(verdicts, contract, () => checkWithoutHints(contract, trace, { ...QUICK, complete: true }));
 }
 
+/** Whether no later event can make the diagram pass: it violates, or would if a message had not been in unknown words. */
+export function failsWhateverFollows(contract: Contract, trace: Trace): boolean {
+  const { outcome, finding, instances } = quickCheck(contract, { trace, stuck: 'not over' });
+  return outcome === 'violates' || (finding?.kind === 'missing-evidence' && instances.length === 0);
+}
+
 /** The verdict of a square. A failing one also has the unmatched events, which the report draws. */
 export function squareVerdict(contract: Contract, recording: Recording): SpecVerdict {
   const { trace, stuck } = recording.played;

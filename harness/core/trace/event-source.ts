@@ -1,6 +1,4 @@
 import type { Diagnostic, Read } from '../base/diagnostics/index.ts';
-import type { Contract } from '../contract/index.ts';
-import { readForContract } from './read-for-contract.ts';
 import type { SourcedEvent, Trace } from './types.ts';
 
 /** Everything about a trace except its events, and the problems found while reading it. */
@@ -41,12 +39,8 @@ export function sourceOfTrace(trace: Trace, name: string, diagnostics: readonly 
   return source;
 }
 
-/** Like `readForContract`, for the result of `sourceOfTrace`. Any other source stays as it is. */
-export function sourceForContract(source: EventSource, contract: Contract): EventSource {
-  const trace = tracesInMemory.get(source);
-  const read = trace && readForContract(trace, contract);
-  return read === undefined || read === trace ? source : sourceOfTrace(read, source.name, source.summary().diagnostics);
-}
+/** The trace behind a result of `sourceOfTrace`. Undefined for any other source. */
+export const traceInMemory = (source: EventSource): Trace | undefined => tracesInMemory.get(source);
 
 /**
  * Reads a source into memory. With `eventsMax` it takes a sample: it stops after the batch that reaches that number,

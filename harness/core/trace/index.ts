@@ -39,7 +39,7 @@ export {
   receivedDomainOf,
 } from './proven-order.ts';
 export type { Proof, ProvenOrder, Receipt } from './proven-order.ts';
-export { collectTrace, firstEvents, sourceForContract, sourceOfTrace } from './event-source.ts';
+export { collectTrace, firstEvents, sourceOfTrace, traceInMemory } from './event-source.ts';
 export type { EventSource, SourceSummary } from './event-source.ts';
 export { createFindings } from './findings.ts';
 export type { Findings } from './findings.ts';

@@ -4,7 +4,7 @@ import type { Projection } from '../indexing/index.ts';
 import { isPairedInOrder } from '../../core/checker/monitor/search/flights.ts';
 import { MATCHED_ATTRIBUTES } from '../../core/checker/matching/content.ts';
 import { frameAttributes } from '../../core/checker/matching/frames.ts';
-import { mayUseValues } from '../../core/checker/values/check-by-values.ts';
+import { mayUseValues } from '../../core/checker/values/read-by-values.ts';
 import { fieldsOf } from '../../core/checker/values/event-values.ts';
 import { HISTORY_ATTRIBUTES } from '../../sources/kubernetes/objects/index.ts';
 import { OBJECT_ATTRIBUTES } from '../../sources/kubernetes/owners/index.ts';

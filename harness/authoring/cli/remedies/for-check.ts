@@ -23,6 +23,9 @@ export async function withRemedies(
   settings: Settings,
 ): Promise<RunVerdict> {
   const { run } = result;
+  // A remedy would be written in the words of the translation, and `update` refuses to edit such a diagram.
+  if (result.streamed.translation !== undefined)
+    return withFound(run, settings.output, () => ({ tried: [], isCut: false }));
   const eventsMax = recording.kind.eventsMax.remedies;
   // A large file of events can only be read into memory as a whole.
   const recorded =

@@ -6,7 +6,7 @@ import { awaitsNotification } from '../../../sources/kubernetes/own-words/index.
 import { checkHistory, type BrokenInvariant, type Scenario, type Step } from '../../scenario-runner/index.ts';
 import { drawnKinds } from '../drawn-operations.ts';
 import type { NotPlayed, Recording } from '../types.ts';
-import { isFailure, quickCheck } from '../verdicts.ts';
+import { failsWhateverFollows, isFailure, quickCheck } from '../verdicts.ts';
 import type { Client, Refusal } from './client.ts';
 import { isAboutObject } from './own-events.ts';
 import { hasItsPods, livePods, miscount, withAskedCounts } from './pods.ts';
@@ -79,7 +79,7 @@ export class LiveScenario {
     const mayBeExcused = trace.events.some(({ event }) => awaitsNotification(event));
     const lacksEvents = (contract: Contract): boolean =>
       isFailure(quickCheck(contract, { trace, stuck: null })) &&
-      (mayBeExcused || quickCheck(contract, { trace, stuck: 'not over' }).outcome !== 'violates');
+      (mayBeExcused || !failsWhateverFollows(contract, trace));
     return (
       trace.events.some(isAboutObject) &&
       hasItsPods(trace, this.#done, { mustRun: this.#pending.length > 0 }) &&

@@ -146,7 +146,7 @@ export const scalarsOf = (element: Attribute): Attribute[] =>
         .filter(isScalar)
     : [element];
 
-/** A value in doubt may be on either side. `checkByValues` keeps such a trace from passing. */
+/** A value in doubt may be on either side. `readByValues` keeps such a trace from passing. */
 const hasOrder =
   (...signs: readonly number[]) =>
   (field: Attribute, other: Attribute): boolean =>

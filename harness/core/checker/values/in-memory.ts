@@ -2,27 +2,38 @@
 import type { Contract } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import type { Findings } from '../summary/findings.ts';
-import { checkByValues, type ValueReading } from './check-by-values.ts';
+import { readByValues, type ValueReading } from './read-by-values.ts';
 import type { ValueTrace } from './survey.ts';
 
-/** The findings of `check` for the contract and events that the values give, or for those given if none applies. */
-export function findingsByValues(
-  contract: Contract,
-  events: readonly SourcedEvent[],
-  check: (contract: Contract, events: readonly SourcedEvent[]) => Findings,
+/** A contract and its events, with the drawn values as conditions and a key. */
+export interface WithValues {
+  readonly contract: Contract;
+  readonly events: readonly SourcedEvent[];
+  /** Absent if no value applies. The contract and the events are then the given ones. */
+  readonly reading?: ValueReading;
+}
+
+/** Applies the values that the diagram draws and the events have. */
+export function applyValues(contract: Contract, events: readonly SourcedEvent[]): WithValues {
+  const reading = readByValues(contract, () => listOf(events));
+  return reading === undefined
+    ? { contract, events }
+    : { contract: reading.contract, events: eventsOf(reading), reading };
+}
+
+/** Adds the values that could not be compared, and counts the events of `recorded` that the reading left out. */
+export function withValueFindings(
+  findings: Findings,
+  { reading }: WithValues,
+  recorded: readonly SourcedEvent[],
 ): Findings {
-  const checked = checkByValues(
-    contract,
-    () => listOf(events),
-    (reading) => check(reading.contract, eventsOf(reading)),
-  );
-  if (checked === undefined) return check(contract, events);
-  const { result, warnings, limit = null } = checked;
+  if (reading === undefined) return findings;
+  const { warnings, limit = null } = reading.leftOut();
   return {
-    ...result,
-    counted: [...(result.counted ?? []), ...warnings],
-    reason: result.reason ?? limit,
-    repeats: { events: events.length - result.trace.events.length, unmatched: new Set() },
+    ...findings,
+    counted: [...(findings.counted ?? []), ...warnings],
+    reason: findings.reason ?? limit,
+    repeats: { events: recorded.length - findings.trace.events.length, unmatched: new Set() },
   };
 }
 
@@ -36,7 +47,7 @@ export const listOf = (events: readonly SourcedEvent[]): ValueTrace => ({
   },
 });
 
-export function eventsOf({ forEach }: ValueReading): readonly SourcedEvent[] {
+function eventsOf({ forEach }: ValueReading): readonly SourcedEvent[] {
   const events: SourcedEvent[] = [];
   forEach((sourced) => events.push(sourced));
   return events;

@@ -5,7 +5,7 @@ import { planCheck, runsOfAdapted } from '../../../sources/index.ts';
 import { assemble } from '../../../core/checker/summary/assemble.ts';
 import { splitterOf, ContractChecker, eventsOfNewShapes } from '../../../large-traces/index.ts';
 import { findingsWithRepeats } from './routing/add-repeats.ts';
-import { monitorRuns } from '../../../core/check.ts';
+import { monitorRuns } from '../../../core/checker/in-memory/monitor-runs.ts';
 import { withUnmatchedEvents } from '../../../core/checker/in-memory/unmatched-events.ts';
 import type { PartitionOptions } from '../../../core/checker/in-memory/options.ts';
 

@@ -1,4 +1,4 @@
-/** Checks a trace whose events have the fields that a diagram names. Values find the runs, unless something else does. */
+/** Reads a trace whose events have the fields that a diagram names. Values find the runs, unless something else does. */
 import {
   drawnValuesOf,
   EXPRESSION_CHARS_MAX,
@@ -31,27 +31,21 @@ export interface ValueReading {
   readonly contract: Contract;
   /** Passes on the events for `contract`, in order. */
   readonly forEach: (take: Take) => void;
+  /** What the caller must add to its result. It is complete once `forEach` has run. */
+  readonly leftOut: () => LeftOut;
 }
 
-/** The result of the check, and what the caller must add to it. */
-export interface ValueResult<Result> {
-  readonly result: Result;
-  readonly plan: ValuePlan;
+/** What a reading could not compare. */
+interface LeftOut {
   readonly warnings: readonly Counted[];
   /** Why some value could not be checked. */
   readonly limit: Finding | undefined;
 }
 
-type Check<Result> = (reading: ValueReading) => Result;
-
 /** Undefined if no value applies, so that the trace is checked by its labels alone. */
-export function checkByValues<Result>(
-  drawn: Contract,
-  trace: () => ValueTrace,
-  check: Check<Result>,
-): ValueResult<Result> | undefined {
+export function readByValues(drawn: Contract, trace: () => ValueTrace): ValueReading | undefined {
   const survey = mayUseValues(drawn) ? surveyOf(drawn, trace()) : undefined;
-  return survey && checkSurveyed(withCarriedIds(survey), check);
+  return survey && readingOf(withCarriedIds(survey));
 }
 
 function withCarriedIds(survey: Survey): Survey {
@@ -102,7 +96,7 @@ function doubtOfOwnIds({ contract }: Survey, { withOwnIds: [message], starts }: 
 
 const FEW_RUNS_MAX = 10;
 
-function checkSurveyed<Result>(survey: Survey, check: Check<Result>): ValueResult<Result> {
+function readingOf(survey: Survey): ValueReading {
   const placed = placementOf(survey);
   const placement = placed && settlePlacement(survey, placed);
   const plan = {
@@ -131,7 +125,7 @@ function checkSurveyed<Result>(survey: Survey, check: Check<Result>): ValueResul
     },
   };
   const marker = new EventMarker(survey, placement, omissions);
-  const result = check({
+  return {
     plan,
     contract: withMembers(
       withValues(drawn, plan),
@@ -140,8 +134,8 @@ function checkSurveyed<Result>(survey: Survey, check: Check<Result>): ValueResul
     forEach: (take) => {
       marker.markAll(events, take);
     },
-  });
-  return { result, plan, warnings: warnings.list, limit };
+    leftOut: () => ({ warnings: warnings.list, limit }),
+  };
 }
 
 const ownIdNote = (contract: Contract, message: number): Omit<Counted, 'count'> => ({

@@ -1,0 +1,52 @@
+/** Keeps a verdict from relying on more than the preparation of its trace could show. Every entry point ends here. */
+import { checkTrace } from '../../core/check.ts';
+import type { CheckOptions } from '../../core/checker/in-memory/options.ts';
+import type { Contract } from '../../core/contract/index.ts';
+import type { Trace } from '../../core/trace/index.ts';
+import { specWithMissingEvidence, withUncheckedNotes, type SpecVerdict } from '../../core/verdict/index.ts';
+import { sourceOf } from '../../sources/index.ts';
+import {
+  doubtOfPass,
+  doubtOfPrefix,
+  doubtOfViolation,
+  uncountedNotes,
+  unrecordedNotes,
+} from '../../sources/kubernetes/own-words/index.ts';
+import { reviewMerge } from './merged-logs.ts';
+import type { PreparedTrace } from './prepare-trace.ts';
+
+/** Adds what a merge of logs or a translation assumed, and makes a verdict inconclusive that they cannot support. */
+export function reviewVerdict(
+  checked: SpecVerdict,
+  contract: Contract,
+  prepared: PreparedTrace,
+  { complete = prepared.recorded.ended }: CheckOptions,
+): SpecVerdict {
+  const { recorded, translated } = prepared;
+  const verdict = reviewMerge(checked, contract, translated);
+  if (contract.isOfControlPlane !== true || verdict.outcome === 'vacuous') return verdict;
+  // A system under test translates its trace when it is played, and its driver compares the counts of pods itself.
+  if (translated === recorded) return unlessUnread(verdict, contract, translated);
+  if (verdict.outcome === 'violates') {
+    const doubt = complete ? undefined : doubtOfPrefix(verdict, contract, translated);
+    return doubt === undefined ? unlessUnread(verdict, contract, translated) : withdrawn(contract, translated, doubt);
+  }
+  const noted = withUncheckedNotes(verdict, [
+    ...unrecordedNotes(contract, translated),
+    ...uncountedNotes(verdict, recorded),
+  ]);
+  const wrongCount = complete ? doubtOfPass(verdict, recorded) : undefined;
+  return wrongCount === undefined ? noted : specWithMissingEvidence(noted, wrongCount);
+}
+
+/** Drops the violations of a translated trace if they would blame the system for a message that was not understood. */
+function unlessUnread(verdict: SpecVerdict, contract: Contract, translated: Trace): SpecVerdict {
+  const doubt = verdict.outcome === 'violates' ? doubtOfViolation(verdict, contract, translated) : undefined;
+  return doubt === undefined ? verdict : withdrawn(contract, translated, doubt);
+}
+
+/** An inconclusive verdict without runs. */
+function withdrawn(contract: Contract, translated: Trace, doubt: string): SpecVerdict {
+  const empty = { ...translated, events: [] };
+  return specWithMissingEvidence(checkTrace(contract, empty, sourceOf(contract, empty), {}), doubt);
+}
