@@ -38,6 +38,8 @@ const bound = (log: string, variant: string): Case => ({
   binding: specFor(log).replace(/\w+$/, `${variant}.bindings.yaml`),
 });
 
+/** The files `repeat-*` are further runs of the same actions, so only a deep run has all of them. */
+const NATIVE = isDeepRun ? /\.ndjson\.gz$/ : /^(?!repeat-(?:a2|d[2-5])).*\.ndjson\.gz$/;
 const OPERATORS = 'tests/operators';
 /** A kubelet whose request to the runtime is in no known words. It seems to be missing. */
 const UNREAD: Case = {
@@ -46,7 +48,7 @@ const UNREAD: Case = {
   edit: (text) => text.replace(/"msg":"[^"]*"(?=.*"to":"docker)/g, '"msg":"frobnicate"'),
 };
 const CASES: readonly Case[] = [
-  ...filesIn('tests/kubernetes/recordings', /\.ndjson\.gz$/).map((log) => bound(log, 'kubernetes')),
+  ...filesIn('tests/kubernetes/recordings', NATIVE).map((log) => bound(log, 'kubernetes')),
   ...filesIn('tests/kubernetes/recordings', /\.audit\.jsonl\.gz$/).map((log) => bound(log, 'audit')),
   ...filesIn('tests/own-words', /\.json(?:l|\.gz)$/).flatMap((log) => [POD, WORKLOADS].map((spec) => ({ log, spec }))),
   ...filesIn(`${OPERATORS}/cases`, /(?<!route.)trace\.jsonl$|\.log\.gz$/).map((log) => ({

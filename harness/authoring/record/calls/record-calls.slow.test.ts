@@ -62,7 +62,7 @@ function print({ diagrams, others, notes }: CallsRecording): string {
   ].join('\n');
 }
 
-/** `source` runs a project with the real recorder. `runs` draws the calls of testing/call-shorthand.ts, without any source. */
+/** `source` runs a project with the real recorder. `runs` draws the calls of extras/calls/testing/call-shorthand.ts, without any source. */
 datadriven(join(import.meta.dirname, 'testdata'), () => async ({ command, input, args }) => {
   const limits = Object.fromEntries(
     ['maxCalls', 'maxParticipants', 'maxDiagrams', 'checkedEventsMax'].flatMap((key) =>
