@@ -126,7 +126,7 @@ async function createProgram(io: Io, run: Run, version: string, firstWord: strin
   return program;
 }
 
-/** A command needs no other. The help, and the suggestion for a misspelt command, need all of them. */
+/** Only the named command is loaded. The help, and the suggestion for a misspelt command, need all of them. */
 function commandsFor(firstWord: string | undefined, program: Command): readonly CommandRow[] {
   const names = [...program.commands.map((command) => command.name()), ...COMMANDS.map(({ name }) => name)];
   return names.some((name) => name === firstWord) ? COMMANDS.filter(({ name }) => name === firstWord) : COMMANDS;

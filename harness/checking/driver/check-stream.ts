@@ -90,7 +90,7 @@ export async function checkStream(
   };
 }
 
-/** A trace in memory may be too large to check there, so it is prepared before it is indexed. */
+/** A large trace in memory will be indexed. So it gets the steps that a reader applies to a file before that. */
 function preparedSource(source: EventSource, contract: Contract, options: StreamOptions): EventSource {
   const trace = traceInMemory(source);
   const read = trace && prepareTrace(contract, trace, options).recorded;
@@ -104,7 +104,7 @@ async function checkSource(
 ): Promise<StreamedCheck> {
   if ((source.bytes ?? source.files) !== undefined)
     return checkIndexed(contracts, await indexSource(source, indexOptions(contracts, options)), options);
-  if (source.summary().calls !== undefined) return checkRecording(contracts, source, options);
+  if (source.summary().calls !== undefined) return checkRecordedCalls(contracts, source, options);
   const { head, batches } = await peek(source, options.batchEvents ?? BATCH_EVENTS);
   if (batches === null) return checkInMemory(contracts, head, source.summary(), options);
   if (head[0]?.event.span === undefined)
@@ -120,7 +120,7 @@ async function checkSource(
 }
 
 /** Reads the source for its calls, usually once, and again if it also has other events. */
-async function checkRecording(
+async function checkRecordedCalls(
   contracts: readonly Contract[],
   source: EventSource,
   options: StreamOptions,
@@ -175,7 +175,6 @@ function checkInMemory(
   if (hasErrors(summary)) return conclude(contracts, [], summary);
   const trace = { ...summary, events };
   const options = resolve(given, summary);
-  // As for an index, only a `complete` that is false from the start keeps messages in flight.
   const all = contracts.map((contract) => ({ contract, prepared: prepareTrace(contract, trace, given) }));
   const verdicts =
     contracts.length > 1 && isOfSpans(trace)

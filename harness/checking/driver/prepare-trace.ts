@@ -1,4 +1,4 @@
-/** Turns a trace as it was read into the trace that one contract is checked against. Every entry point starts here. */
+/** Turns a trace in memory, as it was read, into the trace that one contract is checked against. */
 import type { Contract } from '../../core/contract/index.ts';
 import { readForContract, withMessagesInFlight, type Trace } from '../../core/trace/index.ts';
 import { translateControlPlane } from '../../sources/kubernetes/own-words/index.ts';
@@ -15,13 +15,16 @@ export interface PreparedTrace {
   readonly trace: Trace;
 }
 
-/** Each step returns the trace itself if it does not apply. `complete: false` says that the trace may continue. */
+/**
+ * Each step returns the trace itself if it does not apply. `complete: false` says that the trace may continue. A stream's
+ * `complete` may also be a function. That is not called, because an index must know before it reads the trace.
+ */
 export function prepareTrace(
   contract: Contract,
   given: Trace,
   { complete }: { readonly complete?: unknown } = {},
 ): PreparedTrace {
-  // An audit log has the callers that this diagram draws.
+  // Of an audit log, keep the requests to the API server, and give the drawn callers their own names.
   const requests = isOfAnyKind(contract) ? requestsFor(contract, given) : given;
   // A field that this diagram draws is a value, even if the reader gave it a role.
   const withFields = readForContract(requests, contract);

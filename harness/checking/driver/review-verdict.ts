@@ -1,4 +1,4 @@
-/** Keeps a verdict from relying on more than the preparation of its trace could show. Every entry point ends here. */
+/** Keeps a verdict from relying on more than the preparation of its trace could show. */
 import { checkTrace } from '../../core/check.ts';
 import type { CheckOptions } from '../../core/checker/in-memory/options.ts';
 import type { Contract } from '../../core/contract/index.ts';
@@ -25,7 +25,7 @@ export function reviewVerdict(
   const { recorded, translated } = prepared;
   const verdict = reviewMerge(checked, contract, translated);
   if (contract.isOfControlPlane !== true || verdict.outcome === 'vacuous') return verdict;
-  // A system under test translates its trace when it is played, and its driver compares the counts of pods itself.
+  // The trace needs no translation, or was translated when its scenario was played. The player then counts the pods.
   if (translated === recorded) return unlessUnread(verdict, contract, translated);
   if (verdict.outcome === 'violates') {
     const doubt = complete ? undefined : doubtOfPrefix(verdict, contract, translated);

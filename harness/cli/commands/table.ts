@@ -6,7 +6,7 @@ import type { ControlPlane, Run } from '../io.ts';
 export interface CommandRow {
   readonly name: string;
   readonly heading: string;
-  /** Imports the function that declares the command. That imports the implementation only when the command runs. */
+  /** Imports the function that declares the command's flags. Its implementation is imported only when it runs. */
   readonly load: () => Promise<(program: Command, run: Run, controlPlane: ControlPlane) => void>;
 }
 
