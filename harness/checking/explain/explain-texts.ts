@@ -5,7 +5,7 @@ import { arrowsAboveExits, readTexts } from '../../core/checker/summary/drawn-te
 import type { Contract } from '../../core/contract/index.ts';
 import { clean, placeName } from '../../core/contract/walk-term.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
-import { byPosition, readNotes, type UncheckedText } from '../../core/verdict/index.ts';
+import { byPosition, nameOfKind, readNotes, type UncheckedText } from '../../core/verdict/index.ts';
 
 const TEXT_MAX = 200;
 
@@ -29,5 +29,5 @@ export const textLines = (contract: Pick<Contract, 'spec'>, texts: readonly Unch
   groupsOf(texts, ({ kind, file, line, column, how }) => JSON.stringify([kind, file, line, column, how])).map((own) => {
     const [first] = own;
     const words = own.map(({ text }) => `"${ellipsized(clean(text), TEXT_MAX)}"`).join(', ');
-    return `${placeName(contract, first)}  ${first.kind}${own.length > 1 ? 's' : ''} ${words}: ${clean(first.how)}`;
+    return `${placeName(contract, first)}  ${nameOfKind(first.kind, own.length)} ${words}: ${clean(first.how)}`;
   });

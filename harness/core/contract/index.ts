@@ -33,7 +33,8 @@ export {
   placeName,
 } from './walk-term.ts';
 export { printWords, readWords, wordsMatcher } from './patterns/label-words.ts';
-export { foldLabel, foldName, mistypedFrom } from './patterns/names.ts';
+export { argumentsIn, splitLabel, type LabelPart } from './patterns/label-parts.ts';
+export { foldLabel, foldName, mistypedFrom, onOneLine } from './patterns/names.ts';
 export {
   decoded,
   hasRedactedValue,
@@ -42,7 +43,7 @@ export {
   printTemplate,
   segmentsOf,
 } from './patterns/template.ts';
-export { printStatusRule, readStatusRule } from './patterns/status-rule.ts';
+export { namesStatus, printStatusRule, readStatusRule } from './patterns/status-rule.ts';
 export { readLoopLabel } from './patterns/loop-label.ts';
 export { readPattern } from './patterns/pattern.ts';
 export { readFunction, stringsIn, type WrittenCall } from './patterns/written-call.ts';

@@ -15,6 +15,10 @@ export function listUnchecked(texts: readonly DrawnText[]): Pick<SpecVerdict, 'u
   return unchecked.length === 0 ? {} : { uncheckedTexts: unchecked.sort(byPosition) };
 }
 
+/** What several texts of one kind are called. */
+export const nameOfKind = (kind: UncheckedText['kind'], count: number): string =>
+  count > 1 && kind !== 'prose' ? `${kind}s` : kind;
+
 /** Sorts by file, and then from top to bottom. */
 export const byPosition = (one: UncheckedText, other: UncheckedText): number =>
   Number(one.file > other.file) - Number(one.file < other.file) || one.line - other.line;

@@ -10,7 +10,7 @@ export {
   type Limit,
   type LimitOption,
 } from './findings.ts';
-export { byPosition, listUnchecked, readNotes, withDrawnNotes, type DrawnText } from './drawn-texts.ts';
+export { byPosition, nameOfKind, listUnchecked, readNotes, withDrawnNotes, type DrawnText } from './drawn-texts.ts';
 export { omitTypedFields } from './json-fields.ts';
 export { asNotes, withNotes, withoutNotes, withUncheckedNotes } from './notes.ts';
 export { codeSiteText } from './code-site-text.ts';

@@ -353,9 +353,9 @@ export interface SpecVerdict {
   readonly waiver?: Waiver;
 }
 
-/** An argument, condition, loop label or note. An argument has the position of its arrow. */
+/** An argument, other words of an arrow's label, a condition, loop label or note. The first two have the position of their arrow. */
 export interface UncheckedText {
-  readonly kind: 'argument' | 'condition' | 'loop' | 'note';
+  readonly kind: 'argument' | 'prose' | 'condition' | 'loop' | 'note';
   readonly text: string;
   readonly file: string;
   readonly line: number;

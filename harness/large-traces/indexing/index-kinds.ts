@@ -76,12 +76,14 @@ function kindsIn(index: TraceIndex, { drawnAs, columns }: Drawing): InferredKind
   });
   const valueAt = (event: number, { ofEvent, ofShape }: (typeof slots)[number]): number =>
     (ofEvent?.get(event) ?? 0) || ofShape.get(index.shape.get(event));
+  const labelAt = (event: number): number => index.shapes.at(index.shape.get(event), SHAPE.label);
   return decideKinds({
     size: index.size,
     channelCount: channels.size,
     cluesAt: (event) => clues[index.shape.get(event)] ?? noSuchEvent(),
     traceAt: (event) => index.traceId.get(event),
     agree: (one, other) => slots.every((slot) => mayBeEqual(valueAt(one, slot), valueAt(other, slot))),
+    repeats: (event, earlier) => labelAt(event) === labelAt(earlier),
     crosses: (event, earlier) =>
       (index.flagsOf(earlier) & HAS.receivedSeq) !== 0 &&
       index.seq.get(event) < index.receivedSeq.get(earlier) &&
@@ -91,5 +93,5 @@ function kindsIn(index: TraceIndex, { drawnAs, columns }: Drawing): InferredKind
 
 const mayBeEqual = (one: number, other: number): boolean => one === other || one === 0 || other === 0;
 
-const keyOf = ({ drawn, kind, otherwise, isInferred, hasStatus, channel }: Clues): string =>
-  `${channel} ${kind} ${otherwise} ${isInferred} ${hasStatus} ${drawn.awaitsText} ${drawn.calls.join()} ${drawn.repliesTo.join()}`;
+const keyOf = ({ drawn, kind, otherwise, isInferred, hasStatus, isHeartbeat, channel }: Clues): string =>
+  `${channel} ${kind} ${otherwise} ${isInferred} ${hasStatus} ${isHeartbeat} ${drawn.awaitsText} ${drawn.calls.join()} ${drawn.repliesTo.join()}`;

@@ -25,7 +25,7 @@ import { differenceKey } from '../../core/checker/matching/as-drawn.ts';
 import { readStatus } from '../../core/checker/matching/status.ts';
 import { NO_VALUES } from '../../core/checker/matching/value-sets.ts';
 import { checkedMarksOf } from '../../core/checker/monitor/values/run-values.ts';
-import { argumentsKey } from '../../core/checker/summary/drawn-texts/arguments.ts';
+import { shownPartsKey } from '../../core/checker/summary/drawn-texts/shown-parts.ts';
 import { isUndrawnWrite } from '../../core/checker/summary/undrawn-writes.ts';
 import { isAttributeName, relayLinksOf } from './projection.ts';
 
@@ -121,7 +121,7 @@ export class TraitReader {
 
     let key = `${Number(isBetweenParticipants)}${Number(isStray)}${Number(this.#only?.(event) ?? true)}`;
     for (const { message, isAsDrawn, sign, captures } of candidates)
-      key += ` ${message.index}${isAsDrawn ? '+' : '-'}${sign ?? ''}${captures.size}${differenceKey(contract, message.index, event)}${replyTextKey(contract, message.index, event)}${argumentsKey(event)}`;
+      key += ` ${message.index}${isAsDrawn ? '+' : '-'}${sign ?? ''}${captures.size}${differenceKey(contract, message.index, event)}${replyTextKey(contract, message.index, event)}${shownPartsKey(contract, message.index, event)}`;
     for (const { message } of candidates)
       for (const { placeholder, forms, isOneOfSeveral } of placeholderValues(
         withUncompared(contract),

@@ -15,8 +15,6 @@ export interface MatchResult {
   readonly answers?: readonly number[];
   /** For such a reply that lacks `answers`, as in a contract without a key: the index of its likeliest call. A guess. */
   readonly closes?: number;
-  /** The reply has a drawn text and no open call for it, but a call without a reply arrow is open. */
-  readonly mayAnswerUndrawn?: true;
   /** The event index of the enclosing call, or of the call named by `replyTo`, if known. */
   readonly call?: number;
   /** The enclosing call had already been replied to. */

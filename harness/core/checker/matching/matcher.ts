@@ -182,14 +182,11 @@ export class TraceMatcher {
     const overlapping = this.#openCalls.overlappingCalls(caller, callee, traits);
     const arrows = replyArrowsOf(this.#contract, possible, event, label);
     const reading = readReply(arrows, open, event);
-    if (reading.call !== undefined)
-      this.#closed = this.#openCalls.closeByGuess(reading.call, open, reading.rivals, traits);
+    if (reading.call !== undefined) this.#closed = this.#openCalls.closeByGuess(reading.call, reading.rivals, traits);
     const excluded = arrows
       .filter((arrow) => !reading.arrows.includes(arrow))
       .filter(({ calls }) => !overlapping.some((call) => isOneOf(calls, call.label)));
-    const kept = excluded.length === 0 ? label : this.#without(label, excluded);
-    const mayAnswerUndrawn = reading.call === undefined && open.some(({ reply }) => reply === 'undrawn');
-    return mayAnswerUndrawn ? { ...kept, mayAnswerUndrawn } : kept;
+    return excluded.length === 0 ? label : this.#without(label, excluded);
   }
 
   /** If all events of a run have its key, a reply without one most likely answers a call without one. */
@@ -528,7 +525,7 @@ export class TraceMatcher {
     if (this.#options.hasReplyTo === true && this.#options.hasParents) return;
     if (event.kind === 'call') {
       if (this.#options.unanswered?.has(this.#matchedEvent) === true && this.#isOneWay(label)) return;
-      const { id, label: text } = event;
+      const { id } = event;
       const traceId = this.#runOf(event);
       const [from, to] = [this.#fold(event.from), this.#fold(event.to)];
       const [number, reply] = [this.#matchedEvent, this.#replyDrawnFor(label)];
@@ -537,13 +534,11 @@ export class TraceMatcher {
         from,
         to,
         traceId,
-        text,
         receipt: event,
         label,
         number,
         reply,
         mayBe: label.messages,
-        isPassedOver: false,
       });
     } else if (event.kind === 'reply' && event.replyTo !== undefined)
       this.#closed = this.#openCalls.closeById(this.#fold(event.to), this.#fold(event.from), event.replyTo);

@@ -1,5 +1,4 @@
 import type { Receipt } from '../../trace/index.ts';
-import { nameOfLabel } from './arguments.ts';
 import type { MatchResult } from './match-result.ts';
 import type { Values } from './value-sets.ts';
 
@@ -12,7 +11,6 @@ export interface OpenCall {
   readonly from: string;
   readonly to: string;
   readonly traceId: string | undefined;
-  readonly text: string;
   readonly receipt: Receipt;
   readonly label: CallMatch;
   /** Later calls have greater numbers. */
@@ -21,8 +19,6 @@ export interface OpenCall {
   readonly reply: 'drawn' | 'optional' | 'undrawn';
   /** Its messages, and those of each call that was closed by a reply which may have been this call's. */
   mayBe: readonly number[];
-  /** While it was open, a call of another name got its reply. */
-  isPassedOver: boolean;
 }
 
 /** A closed call, and the indexes of all calls that the reply could belong to. */
@@ -90,9 +86,7 @@ export class OpenCalls {
   }
 
   /** Closes the likeliest call of a reply without `replyTo`. If the reply was a rival's, that call is still open. */
-  closeByGuess(call: OpenCall, open: readonly OpenCall[], rivals: readonly OpenCall[], reply: ReplyTraits): ClosedCall {
-    for (const other of open)
-      other.isPassedOver ||= other !== call && nameOfLabel(other.text) !== nameOfLabel(call.text);
+  closeByGuess(call: OpenCall, rivals: readonly OpenCall[], reply: ReplyTraits): ClosedCall {
     for (const rival of rivals)
       for (const message of call.mayBe) if (!rival.mayBe.includes(message)) rival.mayBe = [...rival.mayBe, message];
     const overlapping = this.#overlapping.get(exchangeOf(call));

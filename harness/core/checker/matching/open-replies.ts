@@ -3,7 +3,7 @@
  * keeps the likelier one. This lists what else is possible, so that the search can choose.
  */
 import { countWhile, getOrCompute } from '../../base/collections/index.ts';
-import { foldName, type Contract } from '../../contract/index.ts';
+import { foldName, partsOfName, type Contract } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { TraceMatcher, type MatchedEvent } from './matcher.ts';
 import { OVERLAPPING_CALLS_MAX } from './open-calls.ts';
@@ -114,7 +114,7 @@ export class OpenReplies {
   #spareOf(sourced: SourcedEvent, index: number, call: UndrawnCall): OpenReply | undefined {
     const { event } = sourced;
     const arrows = isUnlinked(event) ? this.#matcher.candidates(event).filter(({ isAsDrawn }) => isAsDrawn) : [];
-    if (arrows.length === 0) return undefined;
+    if (arrows.length === 0 || repeatsName(event, call.event)) return undefined;
     const values = new Map([
       ...arrows.flatMap(({ captures }) => [...captures]),
       ...parameterValues(this.#contract, event),
@@ -155,8 +155,15 @@ type Ends = Pick<TraceEvent, 'from' | 'to'> & { readonly traceId?: string | unde
 const backOf = ({ from, to, traceId }: TraceEvent): Ends => ({ from: to, to: from, traceId });
 const isUnlinked = ({ kind, replyTo }: TraceEvent): boolean => kind === 'reply' && replyTo === undefined;
 
+/** `heartbeatAck` is the answer to `heartbeat`, and no drawn reply in other words. */
+const repeatsName = (reply: TraceEvent, call: TraceEvent): boolean =>
+  call.label !== '' &&
+  partsOfName(reply.label)
+    .join(' ')
+    .startsWith(`${partsOfName(call.label).join(' ')} `);
+
 /** A plain message that nothing seems to answer has been made one-way. */
-const mayBeCall = ({ kind, isKindInferred }: TraceEvent): boolean =>
+export const mayBeCall = ({ kind, isKindInferred }: TraceEvent): boolean =>
   kind === 'call' || (kind === 'async' && isKindInferred === true);
 
 /** The spares after the first of two events, whose calls came before the second. */

@@ -1,4 +1,5 @@
 /** Finds the replies that need no arrow, because their call has no drawn reply on some path. */
+import { groupsOf } from '../../base/collections/index.ts';
 import {
   callsOfReply,
   childrenOf,
@@ -74,14 +75,28 @@ export function optionalReplies(contract: Contract, events: readonly MatchedEven
     if (sourced.event.kind === 'call' && matched.some(mayLackReply)) calls.set(index, matched.filter(mayLackReply));
   if (calls.size === 0) return [];
   const counted = countedAnswers(contract);
+  const repeated = repeatedReplies(events);
   return events.filter((reply) => {
     const candidates = alignmentCandidates(reply);
     if (candidates.length === 0 || candidates.some((one) => messages[one]?.replyOf === undefined)) return false;
-    if (candidates.every((one) => isSharedReply(contract, one))) return true;
+    if (candidates.every((one) => isSharedReply(contract, one))) return !repeated.has(reply);
     if (reply.sourced.event.kind !== 'reply' || candidates.some((one) => counted.has(one))) return false;
     const own = (reply.answers ?? [reply.call ?? reply.closes ?? -1]).flatMap((call) => calls.get(call) ?? []);
     return own.some((call) => !reply.messages.some((message) => isDecisive(contract, reply, message, call)));
   });
+}
+
+/** Each reply that found no open call, and the equal one before it. Neither can be left to another call. */
+function repeatedReplies(events: readonly MatchedEvent[]): ReadonlySet<MatchedEvent | undefined> {
+  const unlinked = events.filter(({ sourced: { event } }) => event.kind === 'reply' && event.replyTo === undefined);
+  const equal = groupsOf(unlinked, ({ messages, sourced: { event } }) =>
+    [event.from, event.to, ...messages].join('\n'),
+  );
+  return new Set(
+    equal.flatMap((replies) =>
+      replies.flatMap((reply, at) => ((reply.answers ?? reply.closes) === undefined ? [replies[at - 1], reply] : [])),
+    ),
+  );
 }
 
 /**

@@ -1,32 +1,94 @@
-/** A reply arrow in prose takes any text. But `error` is not `copy_ok`, even if no event has that name. */
-import { partsOfName, plainLabel, suggestsError } from '../../contract/index.ts';
+/** A reply arrow in prose takes any text. But `error` is not `charged`, even if no event has that name. */
+import {
+  callsOfReply,
+  errorBranches,
+  partsOfName,
+  plainLabel,
+  suggestsError,
+  type Contract,
+  type ContractMessage,
+} from '../../contract/index.ts';
 import { RPC_ERROR, type TraceEvent } from '../../trace/index.ts';
-import { readStatus } from './status.ts';
+import { perContract } from './per-contract.ts';
+import { canAgree, readStatus } from './status.ts';
 
-const REFUSAL = /\b(?:err|error|fail|failed|failure|fatal|nak|nack|reject|rejected|refused|denied)\b/u;
-const NEGATION = /\b(?:no|not|without|false|null|nil|none|0|ok)\b/u;
+/** An `error` is no result at all. A `refusal` may be one, as `reject` is for `the vote`. */
+type Setback = 'error' | 'rpc-error' | 'refusal';
+
+const ERROR =
+  /\b(?:err|errors?|errored|fail|failed|failure|fatal|exception|panic|time(?:d )?out|unavailable|econn(?:refused|reset)|etimedout)\b/u;
+const REFUSAL =
+  /\b(?:nak|nack|reject|rejected|refused|denied|declined|aborted|invalid|unauthori[sz]ed|forbidden|unsuccessful)\b/u;
+/** `no error` and `error: null` report none, but `error: no stock` does. */
+const NEGATION_BEFORE = /\b(?:no|not|without|0|ok) /u;
+const NEGATION_AFTER = /^\S+ (?:false|null|nil|none|0)\b/u;
+/** A shortcut: most texts have none of these words. */
+const MAY_BE_SETBACK = /err|fa[it]|nac?k|re[jf]|de[nc]|exc|pan|time|un[as]|econn|abo|inv|forb/iu;
+/** Later words are details, which may mention anything. */
+const LEADING_WORDS = 3;
+
 const SUCCESS = /\b(?:ok|ack|success|accept|accepted|granted)\b/u;
+/** `charged`, `order paid`. */
+const ACHIEVEMENT = /\b(?:\p{L}{3,}ed|done|paid|sent)$/u;
 /** These stand for either outcome. */
 const EITHER = /\b(?:result|response|resp|res|reply|answer|status|outcome|decision)\b/u;
 /** `copy_done`, `ServerHello`, `Server Hello` and `DHCPACK`. */
 const NAME = /^(?:\w+_\w+|\p{L}\p{Ll}*(?: ?\p{Lu}\p{Ll}*)+)$/u;
-/** Later words are details, which may mention anything. */
-const LEADING_WORDS = 3;
 
-/** Whether an event's text says that its call was refused, while the arrow names a success or one certain message. */
-export function refusesDrawn(event: TraceEvent, drawn: string): boolean {
-  if (!/err|fa[it]|nac?k|re[jf]|denied/iu.test(event.label)) return false;
-  // In JSON-RPC, a result is the opposite of an error.
-  if (event.attributes?.['status.text'] === RPC_ERROR) return namesSuccess(drawn.replace(/result/iu, ' ok '));
-  const own = partsOfName(event.label);
-  const isRefusal = REFUSAL.test(own.slice(0, LEADING_WORDS).join(' ')) && !NEGATION.test(own.join(' '));
-  // The rules for statuses decide on a reply that has one.
-  return isRefusal && readStatus(event) === undefined && namesSuccess(drawn);
+/** Whether an event's text says that its call failed, while the arrow draws a success. */
+export function refusesDrawn(contract: Contract, { index }: ContractMessage, event: TraceEvent): boolean {
+  const setback = setbackOf(event);
+  return setback !== undefined && setbacksRuledOut(contract)[index]?.includes(setback) === true;
 }
 
-function namesSuccess(drawn: string): boolean {
-  const name = plainLabel(drawn).replace(/\(.*/su, '');
-  const words = partsOfName(drawn).join(' ');
-  if (REFUSAL.test(words) || suggestsError(words) || /\b(?:or|not?)\b/u.test(words)) return false;
+/** The rules for statuses decide on a reply that has one. */
+export function setbackOf(event: TraceEvent): Setback | undefined {
+  if (!MAY_BE_SETBACK.test(event.label)) return undefined;
+  if (event.attributes?.['status.text'] === RPC_ERROR) return 'rpc-error';
+  const words = partsOfName(event.label);
+  const leading = words.slice(0, LEADING_WORDS).join(' ');
+  const found = ERROR.exec(leading) ?? REFUSAL.exec(leading);
+  if (found === null || readStatus(event) !== undefined) return undefined;
+  const isNegated =
+    NEGATION_BEFORE.test(leading.slice(0, found.index)) || NEGATION_AFTER.test(words.join(' ').slice(found.index));
+  if (isNegated) return undefined;
+  return ERROR.test(leading) ? 'error' : 'refusal';
+}
+
+const ALL: readonly Setback[] = ['error', 'rpc-error', 'refusal'];
+
+/** By message. Prose may stand for an error if the diagram goes on to handle one. */
+const setbacksRuledOut = perContract((contract): readonly (readonly Setback[])[] => {
+  const isHandled = handledReplyTest(contract);
+  return contract.messages.map((message) => {
+    const { orMessage = '' } = message.match;
+    const words = partsOfName(orMessage).join(' ');
+    if (REFUSAL.test(words) || ERROR.test(words) || suggestsError(words) || /\b(?:or|not?)\b/u.test(words)) return [];
+    if (namesSuccess(message, words)) return ALL;
+    // In JSON-RPC, a result is the opposite of an error.
+    if (/result/u.test(words)) return ['rpc-error'];
+    if (words === '' || EITHER.test(words) || isHandled(message)) return [];
+    return ACHIEVEMENT.test(words) ? ALL : ['error', 'rpc-error'];
+  });
+});
+
+/** A status of success, or the name of one certain message. */
+function namesSuccess({ match: { status, orMessage = '' } }: ContractMessage, words: string): boolean {
+  if (status !== undefined) return !canAgree(status, { kind: 'error' });
+  const name = plainLabel(orMessage).replace(/\(.*/su, '');
   return SUCCESS.test(words) || (NAME.test(name) && !EITHER.test(words));
+}
+
+/** A reply in a retry loop, in a branch for an error, or directly above such a branch or a guard that tests it. */
+function handledReplyTest(contract: Contract): (reply: ContractMessage) => boolean {
+  const { messages, fragments = [], guards = [] } = contract;
+  const { branches, retried } = errorBranches(contract);
+  const handling = fragments
+    .map(({ operands }) => operands.flatMap(({ arrows }) => arrows))
+    .filter((arrows) => arrows.some((arrow) => branches.has(arrow)));
+  return (reply) =>
+    callsOfReply(reply).some((call) => retried.has(messages[call]?.drawn ?? -1)) ||
+    branches.has(reply.drawn) ||
+    guards.some((guard) => guard.reply === reply.index) ||
+    handling.some(([first]) => first === reply.drawn + 1);
 }

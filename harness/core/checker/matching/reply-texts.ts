@@ -62,11 +62,11 @@ export const repeatsText = (contract: Contract, message: ContractMessage, event:
 export const hasBoundText = ({ kind, match }: ContractMessage): boolean =>
   kind === 'reply' && (match.label ?? match.words) !== undefined;
 
-/** Whether a reply says only how its call ended, as `201 Created`, `OK` and `ack` do. Any call may get such a reply. */
+/** Whether a reply says at most how its call ended, as `201 Created`, `OK` and `response` do. Any call may get such a reply. */
 export function isGeneric(event: TraceEvent): boolean {
   const prose = proseOf(event.label);
   if (prose === '' || (isStatusPhrase(prose) && readStatus(event) !== undefined)) return true;
-  return /^\p{L}+$/u.test(prose) && readStatusRule(prose) !== undefined;
+  return /^\p{L}+$/u.test(prose) && (readStatusRule(prose) !== undefined || isKindWord(event));
 }
 
 /**
@@ -115,9 +115,7 @@ export const hasOtherText = (contract: Contract, message: ContractMessage, event
     isRefusal(contract, message, event));
 
 const isRefusal = (contract: Contract, message: ContractMessage, event: TraceEvent): boolean =>
-  refusesDrawn(event, message.match.orMessage ?? '') &&
-  acceptsAnyText(message) &&
-  !hasReplyText(contract, message, event);
+  refusesDrawn(contract, message, event) && acceptsAnyText(message) && !hasReplyText(contract, message, event);
 
 const isStatusPhrase = (prose: string): boolean => prose === 'ok' || statusOfPhrase(prose) !== undefined;
 

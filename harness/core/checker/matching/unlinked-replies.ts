@@ -77,9 +77,8 @@ function likeliestCall(
   const named = arrows.filter(({ isNamed }) => isNamed());
   const takesReply = (call: OpenCall): boolean => call.reply !== 'drawn' || isAnsweredBy(call, arrows);
   if (named.length === 0) return open.find(takesReply) ?? open[0];
-  // After `Ping`, `Motion`, `Ballot`, another `Ballot` is more likely a repeat than the answer to `Ping`.
-  const mayShareText = (call: OpenCall): boolean => call.reply === 'drawn' || !call.isPassedOver || isGeneric(event);
-  return open.find((call) => isAnsweredBy(call, named)) ?? open.find((call) => takesReply(call) && mayShareText(call));
+  // The text of a drawn reply never answers another message: after `Motion`, `Ballot`, `Ping`, a `Ballot` is a repeat.
+  return open.find((call) => isAnsweredBy(call, named)) ?? (isGeneric(event) ? open.find(takesReply) : undefined);
 }
 
 const answers = ({ calls }: ReplyArrow, { mayBe }: OpenCall): boolean => calls.some((call) => mayBe.includes(call));

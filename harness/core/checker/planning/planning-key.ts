@@ -11,7 +11,8 @@ export const nativePlanningKeyOf = (arrows: ArrowIndex, event: TraceEvent): stri
 
 function keyByArrows(arrows: ArrowIndex, event: TraceEvent): string {
   const texts = textsUsedBy(arrows.contract, event).flat().join();
-  if (event.kind === 'reply') return `true${texts}`;
+  // A member that only answers is a member too.
+  if (event.kind === 'reply') return planningKeyWith(arrows, event, []) + texts;
   const known = (name: string): string | null => (arrows.lifelinesNamed(name).length > 0 ? name : null);
   const messages = arrows.matching(event, event.point === 'receive' ? null : known(event.from), known(event.to));
   const indexes = messages.map(({ index }) => String(index));

@@ -5,7 +5,7 @@ import { differenceKey } from '../matching/as-drawn.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import { replyTextKey } from '../matching/reply-texts.ts';
 import { readStatus } from '../matching/status.ts';
-import { argumentsKey } from '../summary/drawn-texts/arguments.ts';
+import { shownPartsKey } from '../summary/drawn-texts/shown-parts.ts';
 import type { Findings } from '../summary/findings.ts';
 import { statuslessReplyCount } from '../summary/reply-warnings.ts';
 import type { MatchedExample, PartitionResult, Row } from './partition-result.ts';
@@ -45,7 +45,8 @@ export function matchedRow(contract: Contract, event: MatchedEvent): Row<Matched
   const differences = messages
     .map((message) => differenceKey(contract, message, sourced.event) + replyTextKey(contract, message, sourced.event))
     .join('');
-  const key = `${messages.join()}${differences}${argumentsKey(sourced.event)} ${wrongStatus.join()} ${parameters.join()} ${kind} ${parent === undefined}${first.isHandled === true ? ' handled' : ''}`;
+  const shown = candidatesOfEvent(event).map((message) => shownPartsKey(contract, message, sourced.event));
+  const key = `${messages.join()}${differences}${shown.join()} ${wrongStatus.join()} ${parameters.join()} ${kind} ${parent === undefined}${first.isHandled === true ? ' handled' : ''}`;
   return { key: status === undefined ? key : key + JSON.stringify(status), first, count: 1 };
 }
 

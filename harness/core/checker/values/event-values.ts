@@ -139,19 +139,18 @@ export class ValueReader {
 
   /** A reply in prose takes any text, so it is a candidate only for an event that names no arrow. */
   #findRoute(event: TraceEvent, type: string): Route {
-    const typed = [...this.#calls]
-      .filter(
-        ([message, call]) =>
-          this.#typesOf(message, call).includes(foldValueName(type)) && this.#isOnRoute(message, event),
-      )
+    const byType = [...this.#calls]
+      .filter(([message, call]) => this.#hasType(message, call, type) && this.#isOnRoute(message, event))
       .map(([message]) => message);
     const matching = (kind: TraceEvent['kind']): number[] =>
       this.#matcher
         .candidates({ ...event, kind })
         .map(({ message }) => message.index)
-        .filter((message) => !typed.includes(message) && this.#mayBeProse(message));
+        .filter((message) => !byType.includes(message) && this.#mayBeProse(message));
     const named = matching('call');
-    const others = typed.length + named.length > 0 ? named : matching('reply');
+    const matched = byType.length + named.length > 0 ? named : matching('reply');
+    const typed = [...byType, ...matched.filter((message) => this.#calls.get(message)?.isOperation)];
+    const others = matched.filter((message) => !typed.includes(message));
     const hasConstants = typed.some((one) => this.#calls.get(one)?.arguments.some(mayBeConstant));
     return { typed, others, all: [...typed, ...others], hasConstants };
   }
@@ -165,8 +164,9 @@ export class ValueReader {
     return !this.#calls.has(message) || this.mayHaveRemark(message);
   }
 
-  #typesOf(message: number, { type, label = type }: DrawnCall): string[] {
-    return [type, label, stemOf({ ...this.#contract.messages[message]?.match }) ?? type].map(foldValueName);
+  #hasType(message: number, { type, label = type, isOperation }: DrawnCall, own: string): boolean {
+    const types = [type, label, stemOf({ ...this.#contract.messages[message]?.match }) ?? type];
+    return isOperation !== true && types.map(foldValueName).includes(foldValueName(own));
   }
 
   #isOnRoute(message: number, event: TraceEvent): boolean {

@@ -8,6 +8,7 @@ import {
   valueRulesOf,
   type Contract,
   type ContractMessage,
+  type DrawnCall,
   type Guard,
   type SharedPlaceholder,
   type ValuePlan,
@@ -129,8 +130,10 @@ function keyOf(contract: Contract, rules: ValueRules, { runsBy }: ValuePlan): Pa
 /** The event's mark says whether its type and fields fit. So an empty `or` accepts its text, in any spelling. */
 function withFields(message: ContractMessage, { calls }: ValueRules): ContractMessage {
   const base = message.entry?.of ?? message.index;
-  const type = calls.find(([index]) => index === base)?.[1].type;
-  if (type === undefined) return message;
+  const call = calls.find(([index]) => index === base)?.[1];
+  if (call === undefined) return message;
+  if (call.isOperation === true) return withCondition(message, call, allowsMessage(base));
+  const { type } = call;
   const { inside, orReply } = message.match;
   const match = {
     label: type,
@@ -143,8 +146,17 @@ function withFields(message: ContractMessage, { calls }: ValueRules): ContractMe
   return { ...message, match };
 }
 
+/** A request or a status is matched as before. Only a constant or a relation can make its event another message. */
+function withCondition(message: ContractMessage, call: DrawnCall, when: string): ContractMessage {
+  const isTested = call.arguments.some(({ kind }) => kind === 'constant' || kind === 'relation');
+  return isTested ? { ...message, match: { ...message.match, when } } : message;
+}
+
 /** The placeholders of the arrows that are still matched by their text. */
 const otherPlaceholders = ({ placeholders = [] }: Contract, { calls }: ValueRules): SharedPlaceholder[] =>
   placeholders
-    .map((one) => ({ ...one, uses: one.uses.filter(({ message }) => calls.every(([index]) => index !== message)) }))
+    .map((one) => ({
+      ...one,
+      uses: one.uses.filter(({ message }) => calls.every(([index, call]) => index !== message || call.isOperation)),
+    }))
     .filter(({ uses }) => uses.length > 1);

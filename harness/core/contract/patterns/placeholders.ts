@@ -1,5 +1,5 @@
 import type { Matcher, Parameter, QueryParameter, TemplateSegment, UrlTemplate } from '../types.ts';
-import { findRequest, type RequestLine } from './request-line.ts';
+import { findRequest, withoutArguments, type RequestLine } from './request-line.ts';
 import { parametersIn, splitSegment } from './segments.ts';
 import { otherSpellings } from './spellings.ts';
 import { anyValue, decoded, printTemplate, queryOf, segmentsOf } from './template.ts';
@@ -110,10 +110,7 @@ export function templateOf({ method, path, query }: RequestLine, parameters: Par
   };
   return {
     method,
-    // `POST /login(user,password)` has an argument list.
-    segments: segmentsOf(path.replace(/(?<=[\p{L}\p{N}}])\((?:[\p{L}_]+(?:,[\p{L}_]+)+)?\)$/u, '')).map((segment) =>
-      segmentOf(segment, parameters),
-    ),
+    segments: segmentsOf(withoutArguments(path)).map((segment) => segmentOf(segment, parameters)),
     query: queryOf(query)
       .filter(({ key }) => !ELLIPSIS.test(key) && !BRACKETED.test(key.replace(/^\$/u, '')))
       .map(queryParameter),

@@ -37,6 +37,19 @@ export function findRequest(text: string): RequestLine | null {
   return requestOf(method, withoutPunctuation(balancedPrefix(rest).replace(/#.*/u, ''), ".,;:!'"));
 }
 
+/** `POST /login(user,password)` ends in a list of arguments, but `GET /orders(7)` does not. */
+export const withoutArguments = (path: string): string =>
+  path.replace(/(?<=[\p{L}\p{N}}])\((?:[\p{L}_]+(?:,[\p{L}_]+)+)?\)$/u, '');
+
+/** Where the first request of a label stands. */
+export function requestRange(text: string): { readonly start: number; readonly end: number } | undefined {
+  const found = REQUEST_IN_TEXT.exec(text);
+  const [whole, method, rest] = found ?? [];
+  if (found === null || whole === undefined || method === undefined || rest === undefined) return undefined;
+  const target = withoutArguments(withoutPunctuation(balancedPrefix(rest), ".,;:!'"));
+  return { start: found.index + whole.indexOf(method), end: found.index + whole.length - rest.length + target.length };
+}
+
 /** A URL in prose ends at a bracket that it did not open, or that it does not close. */
 function balancedPrefix(text: string): string {
   const open: number[] = [];

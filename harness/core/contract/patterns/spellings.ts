@@ -19,6 +19,10 @@ const withoutOneLayer = (text: string): string => text.replace(TAG, '$2').replac
 export const plainLabel = (text: string): string =>
   withoutMarkup(text).trim().replace(STEP_NUMBER, '').replace(STEP_LETTER, '').replace(CLOSING_PUNCTUATION, '');
 
+/** How many characters the step number or letter at the start of a label has. */
+export const stepMarkLength = (text: string): number =>
+  text.length - text.replace(STEP_NUMBER, '').replace(STEP_LETTER, '').length;
+
 /** Spellings of a label other than the label itself: its plain form, and `getUser` for `getUser(id)`. */
 export function otherSpellings(label: string): string[] {
   const plain = plainLabel(label);

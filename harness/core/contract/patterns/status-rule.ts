@@ -1,5 +1,6 @@
 import type { SingleStatusRule, StatusRule } from '../types.ts';
 import { suggestsError } from './error-words.ts';
+import { partsOfName } from './label.ts';
 import { plainLabel } from './spellings.ts';
 import { GRPC_ERRORS, REASON_PHRASES, statusOfPhrase } from './status-names.ts';
 
@@ -160,6 +161,25 @@ export function printStatusRule(rule: StatusRule): string {
     case 'anyOf':
       return rule.rules.map(printStatusRule).join(' or ');
   }
+}
+
+/** What may stand around a status without saying more. */
+const AROUND_STATUS = ['or', 'http', 'grpc', 'status', 'code', 'return', 'returns'];
+
+/** Whether a text says no more than this status does, as `Created` and `HTTP 201` do for 201. */
+export function namesStatus(text: string, rule: StatusRule): boolean {
+  const known = new Set([...AROUND_STATUS, ...(rule.kind === 'anyOf' ? rule.rules : [rule]).flatMap(wordsOfStatus)]);
+  const isSuccess = known.has('ok');
+  const isKnown = (word: string): boolean => known.has(word) || (isSuccess ? SUCCESS : ERROR).test(word);
+  return partsOfName(text.replace(/(?<=\d)XX/gu, 'xx')).every(isKnown);
+}
+
+/** Its code and its phrase. Any phrase of an error may have been read as `error`. */
+function wordsOfStatus(rule: SingleStatusRule): string[] {
+  const code = rule.kind === 'exact' ? rule.status : undefined;
+  const phrases = [...REASON_PHRASES].filter(([, status]) => (rule.kind === 'error' ? status >= 400 : status === code));
+  const outcome = /^2/u.test(printStatusRule(rule)) ? 'ok' : '';
+  return partsOfName([printStatusRule(rule), code, outcome, ...phrases.map(([phrase]) => phrase)].join(' '));
 }
 
 function numberIn(text: string): SingleStatusRule | null {

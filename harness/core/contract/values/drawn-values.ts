@@ -3,7 +3,7 @@ import { getOrCompute } from '../../base/collections/index.ts';
 import type { BindingContent } from '../binding/binding.ts';
 import type { Contract, ContractMessage } from '../types.ts';
 import { messagesIn } from '../walk-term.ts';
-import { foldValueName, readCondition, readDrawnCall, readListLoop, readSpacedCall } from './grammar.ts';
+import { foldValueName, readCondition, readDrawnCall, readListLoop, readOperation, readSpacedCall } from './grammar.ts';
 import { isStemOf } from './stems.ts';
 import type { DrawnCall, ValueExpression } from './types.ts';
 
@@ -48,22 +48,25 @@ function callsOf({ term, messages, drawn }: Contract): DrawnValues['calls'] {
   return calls;
 }
 
-/** A binding's condition wins, and so does a request or drawn JSON. A status wins over what may be a remark. */
+/** A binding's condition wins, and so does drawn JSON. `Ack(id)` is a type, although its word implies a status. */
 function callOf(
   { pattern, match }: ContractMessage,
   text: string,
   isVariable: (name: string) => boolean,
 ): DrawnCall | undefined {
   const { when, template, frame, via, or, status } = match;
-  if ([when, template, frame, via, or].some((part) => part !== undefined)) return undefined;
-  const call = readDrawnCall(text, isVariable);
-  if (call !== undefined && pattern === undefined) return call;
-  return status === undefined ? renamed(call ?? readSpacedCall(text, isVariable), pattern) : undefined;
+  if ([when, frame, via, or].some((part) => part !== undefined)) return undefined;
+  const isOperation = (template ?? status) !== undefined;
+  const call = template === undefined ? readDrawnCall(text, isVariable) : undefined;
+  if (pattern !== undefined)
+    return isOperation ? undefined : renamed(call ?? readSpacedCall(text, isVariable), pattern);
+  if (call !== undefined && !/^\d{3}\b/u.test(call.type)) return call;
+  return isOperation ? readOperation(text, isVariable) : (call ?? readSpacedCall(text, isVariable));
 }
 
 /** A pattern replaces the arguments, unless it only says that `X.req` is logged as `X`. */
-function renamed(call: DrawnCall | undefined, pattern: string | undefined): DrawnCall | undefined {
-  if (call === undefined || pattern === undefined) return call;
+function renamed(call: DrawnCall | undefined, pattern: string): DrawnCall | undefined {
+  if (call === undefined) return undefined;
   const isStem = /^[\p{L}\p{N}_ .-]+$/u.test(pattern) && isStemOf(pattern, call.type);
   return isStem ? { ...call, type: pattern, label: pattern } : undefined;
 }

@@ -7,8 +7,10 @@
  *     loop      = "for each" name [ "in" name ]
  */
 import { compileExpression } from '../expressions/expression.ts';
+import { argumentsIn } from '../patterns/label-parts.ts';
 import { onOneLine } from '../patterns/names.ts';
 import { plainLabel } from '../patterns/spellings.ts';
+import { readStatusRule } from '../patterns/status-rule.ts';
 import type { Comparison, DrawnArgument, DrawnCall, ValueExpression } from './types.ts';
 
 /** The most characters in an argument or condition. */
@@ -74,6 +76,17 @@ export function readSpacedCall(text: string, isVariable: (name: string) => boole
   if (!SPACED_CALL.test(label)) return undefined;
   const call = readDrawnCall(onOneLine(text).replace(/ +\(/u, '('), isVariable);
   return call?.arguments.some(({ field }) => field !== undefined) === true ? { ...call, label } : undefined;
+}
+
+/** Reads the brackets of a label with a request or a status, as in `POST /refunds (amount)`, if they may name a field. */
+export function readOperation(text: string, isVariable: (name: string) => boolean): DrawnCall | undefined {
+  const label = plainLabel(onOneLine(text));
+  const isStatus = (argument: string): boolean => /\d/u.test(argument) && readStatusRule(argument) !== undefined;
+  const own = argumentsIn(onOneLine(text))
+    .filter((argument) => !isStatus(argument))
+    .map((argument) => readArgument(argument, isVariable));
+  if (own.every(({ field }) => field === undefined)) return undefined;
+  return { type: label.replace(/(?<=\S) ?\(.*/su, ''), arguments: own, label, isOperation: true };
 }
 
 /** Quotes are markup around a label, but they make a constant among its arguments. */

@@ -31,6 +31,8 @@ export interface DrawnCall {
   readonly arguments: readonly DrawnArgument[];
   /** Set if the bracket may be a remark: the whole label. It has arguments only if some event has it, or the type. */
   readonly label?: string;
+  /** The label has a request or a status, which says what its events are. So `type` is only its name. */
+  readonly isOperation?: true;
 }
 
 /** What a binding says about values. */

@@ -29,6 +29,8 @@ export interface Clues {
   readonly otherwise: EventKind;
   readonly isInferred: boolean;
   readonly hasStatus: boolean;
+  /** A node sends it of its own accord, so it answers only another heartbeat. */
+  readonly isHeartbeat: boolean;
   /** Numbers for its sender and receiver, and for the opposite direction. */
   readonly channel: number;
   readonly back: number;
@@ -44,6 +46,8 @@ export interface Conversation {
   readonly traceAt: (at: number) => number;
   /** Whether two events differ in none of their `DrawnAs.values`. */
   readonly agree: (one: number, other: number) => boolean;
+  /** Whether two events have the same text. */
+  readonly repeats: (event: number, earlier: number) => boolean;
   /** Whether the trace shows that an event was sent before an earlier one arrived. */
   readonly crosses: (event: number, earlier: number) => boolean;
 }
@@ -59,6 +63,7 @@ export const NOT_DRAWN: DrawnAs = { calls: [], repliesTo: [], awaitsText: false,
 /** A request line that no status follows. */
 const REQUEST_LINE = /^(?:GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) +(?:\/|http)\S*$/;
 const STATUS_LINE = /^[1-5]\d\d(?: |$)/;
+const HEARTBEAT = /^(?:heart.?beat|keep.?alive|ping)$/i;
 /** How many open calls are considered for a reply: of its own run, and in all. */
 const OWN_CALLS_MAX = 100;
 const CALLS_MAX = 10_000;
@@ -105,6 +110,7 @@ function conversationOf(events: readonly SourcedEvent[], drawnAs: (event: TraceE
       const { values } = cluesAt(other).drawn;
       return cluesAt(one).drawn.values.every((value, at) => value === undefined || (values[at] ?? value) === value);
     },
+    repeats: (event, earlier) => eventAt(event).label === eventAt(earlier).label,
     crosses: (event, earlier) => isSentBeforeReceipt(eventAt(event), eventAt(earlier)),
   };
 }
@@ -125,6 +131,7 @@ export function cluesOf(event: TraceEvent, drawn: DrawnAs, channels: Map<string,
     otherwise: drawn.repliesTo.length > 0 ? (drawn.request ?? 'reply') : unanswering,
     isInferred: event.isKindInferred === true,
     hasStatus: status !== undefined || STATUS_LINE.test(label),
+    isHeartbeat: HEARTBEAT.test(label),
     channel: numberOf(`${from}\n${to}`),
     back: numberOf(`${to}\n${from}`),
   };
@@ -164,6 +171,13 @@ function callsWithNamedReply(conversation: Conversation): Uint8Array {
 const asIfArrived = (clues: Clues): Clues =>
   clues.kind === 'lost' && clues.drawn.repliesTo.length > 0 ? { ...clues, kind: 'reply' } : clues;
 
+/** A reply, and then its repeats. */
+interface PresumedReply {
+  readonly events: [number, ...number[]];
+  /** Its call has a reply arrow. */
+  readonly isDrawn: boolean;
+}
+
 class KindDecider implements InferredKinds {
   readonly kinds: EventKind[] = [];
   readonly links = new Map<number, number>();
@@ -174,7 +188,7 @@ class KindDecider implements InferredKinds {
   readonly #latest = new Map<number, number>();
   readonly #earlier: Int32Array;
   /** By channel and trace ID: the latest reply, if only its direction made it one. */
-  readonly #presumed = new Map<number, number>();
+  readonly #presumed = new Map<number, PresumedReply>();
   #withNamedReply: Uint8Array | undefined;
 
   constructor(events: Conversation) {
@@ -198,7 +212,7 @@ class KindDecider implements InferredKinds {
   finish(): void {
     for (const latest of this.#latest.values())
       for (let call = latest; call !== NONE; call = this.#earlier[call] ?? NONE)
-        if (this.#events.cluesAt(call).drawn.calls.length === 0) this.#makeOneWay(call);
+        if (!this.#hasReplyArrow(call)) this.#makeOneWay(call);
   }
 
   /** Closes the call that the event answers. Returns false if the event is no reply. */
@@ -207,13 +221,25 @@ class KindDecider implements InferredKinds {
     const isNamed = clues.drawn.repliesTo.length > 0;
     const call = this.#callOf(at, clues, latest);
     const isAwaited = isNamed ? latest !== NONE : call !== NONE;
-    if (!isAwaited && (clues.kind ?? clues.otherwise) !== 'reply') return false;
+    if (!isAwaited && (clues.kind ?? clues.otherwise) !== 'reply') return this.#repeatsProse(at, channel);
     // In "save", "progress", "201", the reply without an open call shows that "progress" was none.
-    if (latest === NONE) this.#makeOneWay(this.#presumed.get(channel) ?? NONE);
+    if (latest === NONE) for (const event of this.#presumed.get(channel)?.events ?? []) this.#makeOneWay(event);
     if (isNamed || clues.hasStatus) this.#presumed.delete(channel);
-    else this.#presumed.set(channel, at);
+    else this.#presumed.set(channel, { events: [at], isDrawn: this.#hasReplyArrow(call) });
     this.#close(channel, latest, call);
     return true;
+  }
+
+  /** If `17` was the drawn `the number left`, another `17` without an open call is that reply again. */
+  #repeatsProse(at: number, channel: number): boolean {
+    const presumed = this.#presumed.get(channel);
+    const isRepeat = presumed?.isDrawn === true && this.#events.repeats(at, presumed.events[0]);
+    if (isRepeat) presumed.events.push(at);
+    return isRepeat;
+  }
+
+  #hasReplyArrow(call: number): boolean {
+    return call !== NONE && this.#events.cluesAt(call).drawn.calls.length > 0;
   }
 
   /** The latest open call of the event's run that fits its text. A drawn reply that fits none gets the likeliest other. */
@@ -232,13 +258,14 @@ class KindDecider implements InferredKinds {
 
   /** A call is unlikely to get another call's reply if it has not arrived, or if it has a drawn reply of its own. */
   #doubtsAbout(reply: number, call: number): number {
-    return Number(this.#events.crosses(reply, call)) + Number(this.#events.cluesAt(call).drawn.calls.length > 0);
+    return Number(this.#events.crosses(reply, call)) + Number(this.#hasReplyArrow(call));
   }
 
-  #fits(at: number, { drawn: { repliesTo }, kind, hasStatus }: Clues, call: number): boolean {
+  #fits(at: number, { drawn: { repliesTo }, kind, hasStatus, isHeartbeat }: Clues, call: number): boolean {
     const { calls, awaitsText } = this.#events.cluesAt(call).drawn;
     if (repliesTo.length > 0) return calls.some((one) => repliesTo.includes(one));
     if (hasStatus || kind === 'reply') return true;
+    if (isHeartbeat) return this.#events.cluesAt(call).isHeartbeat;
     if (awaitsText || this.#events.crosses(at, call)) return false;
     return calls.length === 0 || !this.#getsNamedReply(call);
   }
@@ -266,7 +293,7 @@ class KindDecider implements InferredKinds {
   }
 
   #makeOneWay(at: number): void {
-    if (at === NONE || !this.#events.cluesAt(at).isInferred) return;
+    if (!this.#events.cluesAt(at).isInferred) return;
     this.kinds[at] = 'async';
     this.links.delete(at);
   }

@@ -104,10 +104,10 @@ function roomFor(contract: Contract, open: OpenReply, takers?: ReadonlyMap<Undra
   return calls.filter((call) => call.reply !== undefined || Number(takers?.get(call)) < open.event.index).length;
 }
 
-/** Whether a reply was taken for an arrow as prose, with a text that any call may get, or without an open call. */
+/** Whether a reply was taken for an arrow as prose, or with a text that any call may get. */
 function isVague(contract: Contract, reply: MatchedEvent): boolean {
   const { event } = reply.sourced;
-  if (reply.mayAnswerUndrawn === true || isGeneric(event)) return true;
+  if (isGeneric(event)) return true;
   const fits = candidatesOfEvent(reply).map((message) => textFitOf(contract, message, event));
   return fits.includes('other') && !fits.includes('same');
 }

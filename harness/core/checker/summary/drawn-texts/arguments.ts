@@ -1,6 +1,4 @@
-/** Says of each argument of an arrow whether it is checked. */
-import { groupBy } from '../../../base/collections/index.ts';
-import { MASK, maskText } from '../../../base/secrets/index.ts';
+/** Says whether an argument is checked although it is not read as a field. */
 import {
   foldValueName,
   foldLabel,
@@ -8,67 +6,13 @@ import {
   plainLabel,
   type Contract,
   type ContractMessage,
-  type DrawnArrow,
   type PlaceholderUse,
 } from '../../../contract/index.ts';
 import type { TraceEvent } from '../../../trace/index.ts';
-import type { DrawnText } from '../../../verdict/index.ts';
 import { hasDrawnArguments, hasDrawnConstant } from '../../matching/arguments.ts';
-import { operationOf } from '../../matching/named-operation.ts';
 import { placeholderValues } from '../../matching/placeholder-values.ts';
 import { checked, unchecked, type Reading, type Subject } from './evidence.ts';
-
-/** The arguments of these arrows. The contract's own readings of an arrow win. */
-export function readArguments(subject: Subject, arrows: readonly DrawnArrow[]): DrawnText[] {
-  const { messages, textReadings = [] } = subject.contract;
-  const given = groupBy(
-    textReadings.filter((one) => one.kind === 'argument'),
-    ({ drawn }) => drawn,
-  );
-  const byArrow = groupBy(
-    messages.filter(({ entry }) => entry === undefined),
-    ({ drawn }) => drawn,
-  );
-  return arrows.flatMap(({ index, text: label, file, line, column }) => {
-    const own = subject.evidence.kind === 'calls' ? undefined : given.get(index);
-    const readings =
-      own ?? argumentsIn(label).map((text) => ({ text, ...readArgument(subject, byArrow.get(index) ?? [], text) }));
-    // Only the rest of the label may show that an argument is a secret.
-    const masked = readings.length === 0 ? label : maskText(label);
-    const isSecret = (text: string): boolean => label.includes(text) && !masked.includes(text);
-    return readings.map(({ text, isChecked, how }): DrawnText => {
-      const words = isSecret(text)
-        ? { text: MASK, how: isChecked ? 'it is compared' : 'it is not compared' }
-        : { text, how };
-      return { kind: 'argument', file, line, column, isChecked, ...words };
-    });
-  });
-}
-
-/** Keeps events with arguments apart from those without, where one event is an example for many. */
-export const argumentsKey = ({ label }: TraceEvent): string => (label.endsWith(')') ? '()' : '');
-
-/** Only this many characters of a label are read. */
-const LABEL_MAX = 2_000;
-const TOKEN = /"[^"]*"|(?<![\p{L}\p{N}])'[^']*'|./gsu;
-const DEPTHS: Readonly<Partial<Record<string, number>>> = { '(': 1, '[': 1, '{': 1, ')': -1, ']': -1, '}': -1 };
-
-/** `find(id, {a, b}).save(x)` has three. Brackets after a space hold a comment, and `pod(s)` is a plural. */
-export function argumentsIn(label: string): string[] {
-  const text = label.slice(0, LABEL_MAX);
-  const found: string[] = [];
-  let [depth, start] = [0, 0];
-  for (const { 0: token, index } of text.includes('(') ? text.matchAll(TOKEN) : []) {
-    if (depth === 0 && !opensArguments(text, index)) continue;
-    if (depth === 1 && /^[,)]$/u.test(token)) found.push(text.slice(start, index).trim());
-    if (depth === 0 || (depth === 1 && token === ',')) start = index + 1;
-    depth += DEPTHS[token] ?? 0;
-  }
-  return found.filter((one) => /[\p{L}\p{N}]/u.test(one));
-}
-
-const opensArguments = (text: string, index: number): boolean =>
-  index > 0 && /^[\p{L}\p{N}_]\((?!s\))/u.test(text.slice(index - 1, index + 3));
+import { showsPart } from './shown-parts.ts';
 
 /** An argument of one of its arrow's messages. */
 interface Argument extends Subject {
@@ -85,7 +29,8 @@ const CHECKS: readonly ((argument: Argument) => string | undefined)[] = [
   byLabel,
 ];
 
-function readArgument(subject: Subject, messages: readonly ContractMessage[], text: string): Reading {
+/** How an argument is read that is no value. */
+export function readArgument(subject: Subject, messages: readonly ContractMessage[], text: string): Reading {
   const { evidence, contract } = subject;
   const [first] = messages;
   if (first === undefined) return unchecked('its arrow is not checked');
@@ -103,7 +48,8 @@ function readArgument(subject: Subject, messages: readonly ContractMessage[], te
 
 const isQuoted = (text: string): boolean => /^(["']).*\1$/su.test(text);
 
-const isReadByVocabulary = ({ readings = [] }: Contract, message: ContractMessage): boolean =>
+/** Whether the Kubernetes vocabulary says what the message is. */
+export const isReadByVocabulary = ({ readings = [] }: Contract, message: ContractMessage): boolean =>
   readings.some(({ drawn }) => drawn === message.drawn);
 
 /** `createDeployment(replicas=3)`. */
@@ -168,11 +114,8 @@ function byConstant({ contract, eventsOf, message, text }: Argument): string | u
 const hasName = ({ drawn }: Contract, message: ContractMessage, label: string): boolean =>
   foldLabel(plainLabel(drawn[message.drawn]?.text ?? '')).startsWith(foldLabel(label.slice(0, label.indexOf('(') + 1)));
 
-/** The event has the drawn text, or the argument is its table, key or topic, as in `send("orders")`. */
-function byLabel({ eventsOf, message, text }: Argument): string | undefined {
+function byLabel({ contract, eventsOf, message, text }: Argument): string | undefined {
   const events = eventsOf(message.index);
-  const [folded, bare] = [foldLabel(text), foldLabel(isQuoted(text) ? text.slice(1, -1) : text)];
-  const hasText = (event: TraceEvent): boolean =>
-    argumentsIn(event.label).map(foldLabel).includes(folded) || operationOf(event).targets?.includes(bare) === true;
+  const hasText = (event: TraceEvent): boolean => showsPart(contract, message, event, { kind: 'argument', text });
   return events.length > 0 && events.every(hasText) ? "it is matched as text in the event's label" : undefined;
 }

@@ -1,7 +1,7 @@
-/** Says of each argument, condition and loop label whether it is checked. docs/reference/verdicts.md has the rules. */
+/** Says of each part of a label, each condition and loop label whether it is checked. docs/reference/verdicts.md has the rules. */
 import { IN_TEXT, valueReadings, valueRulesOf, type Contract } from '../../../contract/index.ts';
 import { listUnchecked, type DrawnText, type SpecVerdict } from '../../../verdict/index.ts';
-import { readArguments } from './arguments.ts';
+import { readArrowLabels } from './arrow-labels.ts';
 import { subjectOf, type Evidence } from './evidence.ts';
 import { readLabels } from './labels.ts';
 
@@ -28,7 +28,7 @@ const keyOf = ({ kind, file, line, column, text }: DrawnText): string =>
 
 function readWithoutTrace(contract: Contract): DrawnText[] {
   const subject = subjectOf(contract, { kind: 'none' });
-  return [...readArguments(subject, contract.drawn), ...readLabels(subject)];
+  return [...readArrowLabels(subject, contract.drawn), ...readLabels(subject)];
 }
 
 /** The verdict's field `uncheckedTexts`. An arrow without events is reported as a whole, and so is a vacuous diagram. */
@@ -40,7 +40,7 @@ export function listUncheckedTexts(
   if (outcome === 'vacuous') return {};
   const subject = subjectOf(contract, evidence);
   const seen = arrows.filter(({ events }) => events > 0);
-  return listUnchecked([...readArguments(subject, seen), ...readLabels(subject)]);
+  return listUnchecked([...readArrowLabels(subject, seen), ...readLabels(subject)]);
 }
 
 /** The arrows below which a note, such as "returns here", ends a call. */
