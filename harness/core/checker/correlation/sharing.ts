@@ -1,6 +1,7 @@
 import type { Violation } from '../../verdict/index.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import { valuesOf } from './echoed-values.ts';
+import { needsOwnEvents } from '../slicing/guessed-key.ts';
 import { hasAnyKeyValue, withEvents, type Slice } from '../slicing/slices.ts';
 import { downgradeToInconclusive } from '../violations/downgrade.ts';
 import { filterSlice, type CorrelationContext } from './context.ts';
@@ -19,7 +20,7 @@ export function tryWithSharing(context: CorrelationContext, instanceId: number, 
   const free = withEvents(filterSlice(slice, isFree), [...nearby, ...surplus].filter(isFree));
   const alone = context.runTrial(free, runsLeft);
   if (countFaults(alone) === 0) return alone;
-  if (context.contract.values?.needsOwnEvents === true) return alone;
+  if (needsOwnEvents(context.contract) && context.facts.search !== undefined) return alone;
   const claimed = [...[...slice.events, ...nearby].filter((event) => !isFree(event)), ...(slice.borrowable ?? [])];
   const shared = claimed.length === 0 ? [] : claimed.filter(shareableWith(context, slice, alone));
   if (shared.length === 0) return alone;

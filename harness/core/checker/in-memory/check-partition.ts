@@ -18,6 +18,7 @@ import { parentIndexOf } from '../slicing/key-propagation.ts';
 import { crossInstanceCauses } from '../summary/cross-instance.ts';
 import type { Findings } from '../summary/findings.ts';
 import { notConnected, notDrawn, withoutImplicitReplies } from '../summary/unmatched.ts';
+import { surplusRuns } from './surplus-events.ts';
 import { settleValues } from './settle-values.ts';
 import { downgradeToInconclusive } from '../violations/downgrade.ts';
 import { misdirectedEvents, type Misdirected } from '../violations/misdirected.ts';
@@ -36,6 +37,8 @@ export interface Surroundings {
   readonly complete: boolean;
   /** The order between the logs of several nodes was chosen by the reader. */
   readonly isMerged: boolean;
+  /** False if the trace has matched events before these. */
+  readonly isAtStart?: boolean;
   readonly matching?: MatcherOptions;
   readonly preconditions?: ReadonlyMap<number, readonly number[]> | undefined;
   readonly latestTimes?: ReadonlyMap<string, number>;
@@ -87,6 +90,7 @@ export function checkPartition(
   found = { ...found, instances: acceptLinkedRuns(found, runCheckOf(contract, surroundings, options)) };
   const abandoned = surroundings.aligned?.abandoned;
   found = { ...found, instances: explainRuns(contract, found.instances, options.alignment, abandoned) };
+  found = { ...found, instances: [...found.instances, ...surplusRuns(found)] };
   found = { ...found, ...settleValues(found) };
   return { ...found, ...reviewFindings(prepared, found) };
 }
@@ -128,7 +132,7 @@ function findingsOf(
     begun,
     complete,
     order: proven && traceOrder(contract, events, { proven, labels, statesMax: options.orderStatesMax }),
-    search: searchFactsOf(contract, events, matched, { ...options, isMerged: surroundings.isMerged }),
+    search: searchFactsOf(contract, events, matched, { ...options, ...surroundings }),
     eventAt: (index) => events[index],
     preconditions:
       surroundings.preconditions ?? new Map([...preconditions].map(([message, own]) => [message, own.map(positionOf)])),
@@ -172,11 +176,17 @@ function searchFactsOf(
   contract: Contract,
   events: readonly SourcedEvent[],
   matched: readonly MatchedEvent[],
-  { usesQuickMonitor = true, isMerged }: CheckOptions & Pick<Surroundings, 'isMerged'>,
+  { usesQuickMonitor = true, isMerged, isAtStart = true }: CheckOptions & Surroundings,
 ): SearchFacts | undefined {
   if (events.some(({ event }) => event.span !== undefined)) return undefined;
   let replies: OpenReplies | undefined;
-  return { usesQuickMonitor, isMerged, openReplies: () => (replies ??= new OpenReplies(contract, events, matched)) };
+  const firstEvent = isAtStart ? matched[0]?.index : undefined;
+  return {
+    usesQuickMonitor,
+    isMerged,
+    firstEvent,
+    openReplies: () => (replies ??= new OpenReplies(contract, events, matched)),
+  };
 }
 
 /** Adds near misses from outside the partition, in trace order. An ancestor can be in both lists, and must count once. */

@@ -1,25 +1,21 @@
 /** Completes the verdicts of the runs that values have found. */
-import { EMPTY_RUN, withViolations, type InstanceVerdict, type Violation } from '../../verdict/index.ts';
+import type { InstanceVerdict, Violation } from '../../verdict/index.ts';
 import { flatItems, messagesIn, nodesOf, type Contract } from '../../contract/index.ts';
-import { conformsSoFar, violates } from '../correlation/trial.ts';
-import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
-import { undecidedRun } from '../monitor/instance.ts';
+import { violates } from '../correlation/trial.ts';
+import { candidatesOfEvent } from '../matching/matcher.ts';
 import { messageAt } from '../monitor/members/layout.ts';
-import { nameMessage, violationOf } from '../monitor/members/texts.ts';
 import { Warnings } from '../summary/counted.ts';
 import type { Findings } from '../summary/findings.ts';
 import { doubtOfGuessedRuns, type DoubtOf } from './guessed-runs.ts';
 import { ASSIGNMENT_DEPENDENT_KINDS, downgradeToInconclusive } from '../violations/downgrade.ts';
-import { excerptAround } from '../violations/excerpt.ts';
 import { withOtherIds } from './other-ids.ts';
-import type { SourcedEvent } from '../../trace/index.ts';
 
 /** Turns the notes of the runs into warnings, and withdraws the violations that a guessed run may explain. */
 export function settleValues(found: Findings): Pick<Findings, 'instances' | 'counted'> {
   const { contract, instances, counted = [] } = found;
   if (contract.values === undefined) return { instances };
   const warnings = new Warnings();
-  const runs = [...instances, ...surplusRuns(found)].map(({ valueNotes = [], ...run }) => {
+  const runs = instances.map(({ valueNotes = [], ...run }) => {
     for (const note of valueNotes) warnings.merge({ ...note, count: 1, isUnchecked: true });
     return run;
   });
@@ -58,30 +54,4 @@ function unconditionalMessages({ term }: Contract): number[] {
   );
   const items = flatItems({ kind: 'seq', items: [term] });
   return items.flatMap((node) => (node.kind === 'message' && node.message < end ? node.message : []));
-}
-
-/** An event that every run has passed over does not vanish. It is a fault, unless its cause may lie before the trace. */
-function surplusRuns({ contract, instances, inside, ignored = [], unmatched, trace }: Findings): InstanceVerdict[] {
-  const event = ignored.slice(0, 1).find((one) => !mayAnswerAny(unmatched, one.sourced));
-  const message = event && candidatesOfEvent(event)[0];
-  if (event === undefined || message === undefined) return [];
-  if (contract.values?.needsOwnEvents !== true || !instances.every(conformsSoFar)) return [];
-  if (!trace.begun && comesFirst(inside, event))
-    return [
-      undecidedRun({ key: new Map(), events: [event] }, { kind: 'begun-before', text: 'begun before the trace' }),
-    ];
-  const text = `${nameMessage(contract, message)} happened when no run could have it`;
-  const violation = violationOf(contract, 'unexpected', { message, event }, { text });
-  const excerpt = excerptAround([event], violation.event, () => violation.arrow);
-  return [withViolations({ ...EMPTY_RUN, isUnnamed: true, excerpt }, [violation])];
-}
-
-/** Whether an event is a reply that may answer one of these undrawn messages. It then keeps its note. */
-const mayAnswerAny = (undrawn: readonly SourcedEvent[], { event: reply }: SourcedEvent): boolean =>
-  reply.kind === 'reply' && undrawn.some(({ event }) => event.from === reply.to && event.to === reply.from);
-
-/** Whether the trace begins with an event, or it is the first reply of its arrow. */
-function comesFirst(inside: readonly MatchedEvent[], { index, messages, sourced }: MatchedEvent): boolean {
-  const isAlike = (other: MatchedEvent): boolean => other.messages.some((one) => messages.includes(one));
-  return inside.find((other) => sourced.event.kind !== 'reply' || isAlike(other))?.index === index;
 }

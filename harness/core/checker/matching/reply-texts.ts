@@ -95,7 +95,7 @@ export const isNamedByReply = (contract: Contract, message: ContractMessage, eve
     : textFitOf(contract, message.index, event) === 'same';
 
 /** A plain event of the type `reply` says no more than one without a text. */
-const isKindWord = ({ label }: TraceEvent): boolean => KIND_WORDS.get(label.toLowerCase()) === 'reply';
+export const isKindWord = ({ label }: TraceEvent): boolean => KIND_WORDS.get(label.toLowerCase()) === 'reply';
 
 const repliesWithText = perContract(({ messages }): ReadonlyMap<number, ContractMessage> => {
   const replies = messages.filter((message) => acceptsAnyText(message) && hasOwnText(message.match));

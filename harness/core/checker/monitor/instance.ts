@@ -72,8 +72,15 @@ function stands(context: InstanceContext, { verdicts }: Draft, searched: Searche
 function isConfirmed(quick: readonly InstanceVerdict[], searched: Extract<Searched, { kind: 'runs' }>): boolean {
   const { verdicts } = searched.draft;
   if (verdicts.every(fits)) return searched.mayMissFaults() && searched.isAsGuessed();
-  return verdicts.some(violates) && (searched.isAsGuessed() || faultCount(quick) <= faultCount(verdicts));
+  const isSameReading = searched.isAsGuessed() && firstFault(verdicts) <= firstFault(quick);
+  return verdicts.some(violates) && (isSameReading || faultCount(quick) <= faultCount(verdicts));
 }
+
+/** A search that gets further has made a choice, such as where a run ends, that the quick monitor did not. */
+const firstFault = (verdicts: readonly InstanceVerdict[]): number =>
+  verdicts
+    .flatMap(({ violations }) => violations)
+    .reduce((first, { event }) => Math.min(first, event?.seq ?? first), Infinity);
 
 /** The violations of one event count once. */
 const faultCount = (verdicts: readonly InstanceVerdict[]): number =>

@@ -78,6 +78,8 @@ export interface TraceFacts extends RunFacts {
 
 /** What the search needs to know about the trace around an instance. */
 export interface SearchFacts {
+  /** The index of the first matched event of the entire trace, if it is among these events. */
+  readonly firstEvent: number | undefined;
   readonly openReplies: () => OpenReplies;
   readonly usesQuickMonitor: boolean;
   /** The trace was merged from the logs of several nodes, so it does not show what was on its way at once. */

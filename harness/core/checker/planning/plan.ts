@@ -1,11 +1,12 @@
 /** Makes the decisions that depend on an entire trace: what an instance is, and which arrows are observable. */
-import { holdsConcurrent, type Contract, type ContractMessage } from '../../contract/index.ts';
+import { holdsConcurrent, mapChildren, type Contract, type ContractMessage, type Node } from '../../contract/index.ts';
 import type { Trace } from '../../trace/index.ts';
 import { enclosingLoops } from '../algebra/paths.ts';
 import { withMembers } from '../matching/members.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { maxOccurrences } from '../matching/reply-limits.ts';
 import { withUsedTexts } from '../matching/used-texts.ts';
+import { loopOfKey } from '../slicing/guessed-key.ts';
 import { arrowIndexOf } from './arrow-index.ts';
 import { drawingOf, type Drawing } from './drawing.ts';
 import { removeMessages } from './remove-messages.ts';
@@ -48,11 +49,10 @@ export function planEvents(drawn: Contract, trace: PlannedTrace): Plan & { reado
   const original = withUsedTexts(withMembers(drawn, events), events);
   const unobservable = new Map([...declaredUnobservable(arrowIndexOf(original), trace.unobservable), ...hidden]);
   const contract = removeMessages(original, unobservable);
-  const usesTraceIds =
-    (!hasDeclaredKey(original) || original.entryStatus !== undefined) &&
-    events.some(({ event }) => event.traceId !== undefined);
+  const hasTraceIds = events.some(({ event }) => event.traceId !== undefined);
+  const usesTraceIds = hasTraceIds && (!hasDeclaredKey(original) || original.entryStatus !== undefined);
   const shape = usesTraceIds ? shapeOf(original, contract, events) : 'flow';
-  const keyed = keyedByShape(contract, shape);
+  const keyed = keyedByShape(hasTraceIds ? contract : withoutKeyOfIterations(contract), shape);
   return { ...keyed, drawing: drawingOf(original), entries: entriesOf(contract), spans: null, unobservable, losses };
 }
 
@@ -115,6 +115,15 @@ export const entriesOf = perContract((contract): ReadonlySet<number> => {
       .slice(0, called < 0 ? undefined : called)
       .flatMap(({ from, index }) => (from === initiator ? [index] : [])),
   );
+});
+
+/** A guessed key that names iterations separates no runs. It only lets those iterations overlap. */
+const withoutKeyOfIterations = perContract((contract): Contract => {
+  const loop = loopOfKey(contract);
+  if (loop === undefined) return contract;
+  const overlapping = (node: Node): Node =>
+    node === loop && loop.fanOut === undefined ? { ...loop, parallel: true } : mapChildren(node, overlapping);
+  return withoutKey({ ...contract, term: overlapping(contract.term) });
 });
 
 /** The contract without its guessed key, for a trace whose IDs or shared values replace it. */

@@ -34,6 +34,7 @@ import { unknownNameWarnings } from './unknown-names.ts';
 import { UNMATCHED_ROWS } from './unmatched.ts';
 import { hasUnsettledEntry, unreadNotes, unsettledNotes } from './unsettled.ts';
 import { neverSeenNotes, warningsOf, uncheckedIn } from './warnings.ts';
+import { allowForGenericKey } from './generic-key.ts';
 import { allowForOtherRoles } from './assumed-roles.ts';
 
 interface AssembleOptions {
@@ -52,7 +53,10 @@ export function assemble(
 ): SpecVerdict {
   const findings = {
     ...monitored,
-    instances: allowForOtherRoles(monitored.contract, allowForUnknownMembers(monitored)),
+    instances: allowForGenericKey(
+      monitored.contract,
+      allowForOtherRoles(monitored.contract, allowForUnknownMembers(monitored)),
+    ),
   };
   const { contract, trace, instances, tally } = findings;
   const unlisted = tally?.unlisted ?? [];

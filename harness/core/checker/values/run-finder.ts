@@ -13,7 +13,7 @@ import { cluesOf, undrawnCluesOf, type Clue, type MessageClues } from './run-clu
 import { addNodes, hasEndedBefore, hasNodesOf, RunTable, type Namesakes, type Run, type RunName } from './run-table.ts';
 import { ServedRuns, type Share } from './served-runs.ts';
 import { IssuedValues, type Read } from './issued-values.ts';
-import { scopeOf } from '../monitor/members/layout.ts';
+import { fanOutsOf, lifelineAt, scopeOf } from '../monitor/members/layout.ts';
 import { placeStrays, routeOf, type Stray } from './stray-events.ts';
 
 /** `other`: it is part of no run that the diagram draws. `unknown`: the same, for all that its values show. */
@@ -67,6 +67,8 @@ interface Candidates {
 
 interface Subject extends Read {
   readonly candidates: Candidates;
+  /** The messages whose type it has, whatever its constants. */
+  readonly typed: readonly number[];
 }
 
 class RunFinder {
@@ -96,6 +98,7 @@ class RunFinder {
   /** By message: no run before this one in the table lacks it. */
   readonly #firstLacking: number[] = [];
   readonly #loops: ReturnType<typeof enclosingLoops>;
+  readonly #copyStarts: ReadonlySet<number>;
 
   constructor(contract: Contract, rules: ValueRules, reader: ValueReader, events: EventList) {
     this.#contract = contract;
@@ -106,6 +109,7 @@ class RunFinder {
     this.#served = new ServedRuns(contract, events, this.#table);
     this.#issued = new IssuedValues(contract, rules, reader.fields);
     this.#loops = enclosingLoops(contract.term);
+    this.#copyStarts = new Set(fanOutsOf(contract).flatMap(({ first }) => first));
     for (const { expression } of this.#clues.flatMap(({ relations }) => relations)) this.#table.keepHistory(expression);
   }
 
@@ -186,9 +190,9 @@ class RunFinder {
 
   #subjectAt(at: number): Subject {
     const { event } = this.#events.eventAt(at);
-    const { messages, values } = this.#reader.read(event);
+    const { typed, messages, values } = this.#reader.read(event);
     const candidates = getOrCompute(this.#candidates, messages.join(), () => this.#candidatesOf(messages));
-    return { at, event, values, messages, candidates };
+    return { at, event, values, typed, messages, candidates };
   }
 
   #candidatesOf(messages: readonly number[]): Candidates {
@@ -239,7 +243,16 @@ class RunFinder {
     if (subject.messages.length > 0) return;
     this.#issued.leaveOut(subject);
     if (run === undefined || run.end > subject.at) return;
-    if (routeOf(subject.event) === routeOf(this.#events.eventAt(run.start).event)) this.#superseded.add(run);
+    const isOnFirstRoute = routeOf(subject.event) === routeOf(this.#events.eventAt(run.start).event);
+    if (isOnFirstRoute && !this.#isResend(subject, run)) this.#superseded.add(run);
+  }
+
+  /** `Put(retry=true)` repeats a drawn `Put(retry=false)` if some member has not had the message of that run yet. */
+  #isResend({ typed, event }: Subject, { copyCount }: Run): boolean {
+    const members = fanOutsOf(this.#contract).flatMap(
+      ({ lifeline }) => lifelineAt(this.#contract, lifeline).members ?? [],
+    );
+    return typed.length > 0 && copyCount < members.filter((member) => member !== event.to).length;
   }
 
   /** After a run has ended, another node or operation may send its key to the same group. Only a counted copy may be late. */
@@ -405,6 +418,7 @@ class RunFinder {
     if (this.#isOfOtherFanOut(run, subject)) return this.#leaveOut(subject);
     if (event.id !== undefined) this.#byId.set(event.id, run);
     this.#issued.add(run, subject);
+    run.copyCount += Number(subject.messages.some((message) => this.#copyStarts.has(message)));
     for (const { message, defines, isLast } of candidates.all) {
       this.#placed.add(message);
       if (isLast) run.end = Math.min(run.end, at);

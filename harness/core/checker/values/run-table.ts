@@ -39,6 +39,8 @@ export interface Run {
   readonly member?: string;
   /** The messages that its events may be. */
   readonly seen: number[];
+  /** How many of its events begin a copy of a fan-out. */
+  copyCount: number;
   /** The number of its first event that may be its last arrow. */
   end: number;
 }
@@ -95,6 +97,7 @@ export class RunTable {
       values: [],
       nodes: [],
       seen: [],
+      copyCount: 0,
     };
     this.runs.push(run);
     return run;

@@ -10,7 +10,7 @@ import { messageAt, scopeOf, type PlacedFanOut } from '../members/layout.ts';
 import { memberAt, memberOn, NO_CAST, type Cast } from '../members/nodes.ts';
 import type { Program } from './compile.ts';
 import { maskOf, originalOf } from './orderings.ts';
-import { nameIn, type Value, type Variable } from './variables.ts';
+import { drawnCausesOf, nameIn, type Value, type Variable } from './variables.ts';
 import type { EventAs } from './steps.ts';
 import { fieldOf } from '../values/run-values.ts';
 
@@ -126,7 +126,8 @@ export class EventReader {
     const cause = this.#causeOf(event);
     const read = this.#read.get(cause);
     // The matcher has found `event.call` to be the drawn call. Any other cause must be that message beyond doubt.
-    const isLinked = event.call === undefined ? read?.length === 1 && read.every(isCall) : read?.some(isCall) !== false;
+    const isMatched = event.call !== undefined && drawnCausesOf(messageAt(this.#contract, message)).includes(call);
+    const isLinked = isMatched ? read?.some(isCall) !== false : read?.length === 1 && read.every(isCall);
     return isLinked && !this.#mayBeResent(call, read) ? [`${cause}`] : [];
   }
 

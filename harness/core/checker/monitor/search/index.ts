@@ -8,6 +8,7 @@ import { hasFullKey } from '../../slicing/slices.ts';
 import { fanOutsOf, isCounted, scopeOf } from '../members/layout.ts';
 import type { InstanceContext } from '../trace-facts.ts';
 import { programOf, type Program } from './compile.ts';
+import { beginsInsideFanOut } from './cut-fan-outs.ts';
 import { doubtOfMembers, groupsOfRun, groupsOfTrace } from './groups.ts';
 import { placeSteps } from './place-steps.ts';
 import type { PlacedRun } from './placed-runs.ts';
@@ -64,7 +65,10 @@ export function searchInstance(context: InstanceContext, monitor: PlainMonitor):
   const found = placeSteps(context, steps, groups);
   if (beganEarlier(context, found, steps)) return { kind: 'undecided', finding: BEGUN_BEFORE };
   const haveOwnGroups = fanOutsOf(contract).some(({ lifeline }) => !groups(lifeline).isKnown);
-  const runs = haveOwnGroups ? found.flatMap((run) => withOwnGroups(context, run)) : found;
+  const separate = haveOwnGroups ? found.flatMap((run) => withOwnGroups(context, run)) : found;
+  const runs = separate.map((run) =>
+    run.fault !== undefined && beginsInsideFanOut(context, run, groups) ? { ...run, doubt: BEGUN_BEFORE } : run,
+  );
   return {
     kind: 'runs',
     draft: draftOf(context, (own) => verdictsOf(own, runs, { steps, monitor })),

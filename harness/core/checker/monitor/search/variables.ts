@@ -234,19 +234,21 @@ const isOn = ({ from, to }: ContractMessage, lifeline: number): boolean => from 
 /** A loop that the binding adds around one arrow has no name, and so no variables. */
 const hasScope = ({ fanOut, fragment }: Loop): boolean => (fanOut ?? fragment) !== null;
 
-/** The calls that a message replies to or is nested in, and what its sender has received above it in the same copy. */
-function causesOf(contract: Contract, message: ContractMessage): number[] {
-  const {
-    index,
-    from,
-    match: { inside },
-  } = message;
+/** The calls that a message replies to or is nested in. */
+export function drawnCausesOf(message: ContractMessage): number[] {
+  const { inside } = message.match;
   const enclosing = inside.kind === 'caller' ? inside.call : null;
   const named = inside.kind === 'message' ? inside.message : null;
+  return [callOfReply(message), ...callsOfReply(message), enclosing, named].filter(
+    (cause) => typeof cause === 'number',
+  );
+}
+
+/** Those, and what its sender has received above it in the same copy. */
+function causesOf(contract: Contract, message: ContractMessage): number[] {
+  const { index, from } = message;
   const received = scopeOf(contract, index)
     .flatMap(({ messages }) => [...messages])
     .filter((other) => other < index && messageAt(contract, other).to === from);
-  return [callOfReply(message), ...callsOfReply(message), enclosing, named, ...received].filter(
-    (cause) => typeof cause === 'number',
-  );
+  return [...drawnCausesOf(message), ...received];
 }

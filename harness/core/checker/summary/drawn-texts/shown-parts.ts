@@ -17,7 +17,7 @@ import { labelFit } from '../../matching/content.ts';
 import { IN_FULL } from '../../matching/label-rule.ts';
 import { operationOf } from '../../matching/named-operation.ts';
 import { perContract } from '../../matching/per-contract.ts';
-import { hasReplyText } from '../../matching/reply-texts.ts';
+import { hasReplyText, isKindWord } from '../../matching/reply-texts.ts';
 
 const partsByArrow = perContract(() => new Map<number, readonly LabelPart[]>());
 
@@ -50,6 +50,8 @@ function hasArgument(event: TraceEvent, text: string): boolean {
 
 function hasWord(event: TraceEvent, word: string): boolean {
   const own = labelsOf(event).flatMap((label) => [...partsOfName(label), ...label.split(/\s+/u).map(foldValueName)]);
+  // A log that calls each reply `response` shows a drawn `result`.
+  if (isKindWord(event)) own.push('result', 'response', 'reply');
   return own.includes(foldValueName(word)) || partsOfName(word).every((one) => own.includes(one));
 }
 

@@ -24,6 +24,8 @@ interface Uses {
   readonly route: string;
   readonly id: string;
   isOpen: boolean;
+  /** Two were open at once, as on two connections, so the log does not say whose a response is. */
+  overlap: 'none' | 'one-method' | 'several-methods';
   /** By the end that was logged. */
   readonly requests: Partial<Record<string, number>>;
   readonly responses: Partial<Record<string, number>>;
@@ -47,6 +49,7 @@ export class RpcCalls {
     if (id === '') return { ...event, kind: 'async', label: this.#nameOf(event, 'notification') };
     const key = keyOf(event.from, event.to, id, event.traceId);
     const uses = this.#usesOf(key, `${event.from}>${event.to}`, id);
+    uses.overlap = overlapWith(uses, method, row);
     uses.method = method;
     return { ...event, kind: 'call', label: this.#nameOf(event, 'request'), id: `${key}#${count(uses.requests, row)}` };
   }
@@ -56,9 +59,18 @@ export class RpcCalls {
     const all = [...this.#uses.values()];
     const waiting = new Set(all.filter(({ isOpen }) => isOpen).map(({ route }) => route));
     const strays = all.filter(({ method, route }) => method === '' && waiting.has(route)).slice(0, 1);
-    return strays.map(
-      ({ id }) => `a JSON-RPC response has the id ${quoted(id)}, which no request has, and a request has no response`,
-    );
+    const shared = all
+      .filter((uses) => uses.overlap === 'several-methods' && most(uses.responses) >= most(uses.requests))
+      .slice(0, 1);
+    return [
+      ...strays.map(
+        ({ id }) => `a JSON-RPC response has the id ${quoted(id)}, which no request has, and a request has no response`,
+      ),
+      ...shared.map(
+        ({ id }) =>
+          `JSON-RPC requests of several methods have the id ${quoted(id)} at once; if they are of different connections, name that field with --field traceId=NAME`,
+      ),
+    ];
   }
 
   /** A log may have the drawn text beside the message. */
@@ -75,7 +87,9 @@ export class RpcCalls {
     const { method, requests, responses } = uses;
     uses.isOpen = false;
     // A node answers the request that it received. A log with only its sends lacks the requests.
-    const use = requests[row.layout.end === 'send' ? 'receive' : 'send'] ?? requests['send'] ?? count(responses, row);
+    const own = count(responses, row);
+    const use = requests[row.layout.end === 'send' ? 'receive' : 'send'] ?? requests['send'] ?? own;
+    const link = uses.overlap === 'none' ? 'replyTo' : 'likelyReplyTo';
     const [word, ...synonyms] = isError ? (['error'] as const) : (['response', 'result', 'reply'] as const);
     const name = (method === '' ? [] : [word, ...synonyms])
       .map((one) => this.#drawn.spellingOf(`${method} ${one}`))
@@ -85,7 +99,7 @@ export class RpcCalls {
       kind: 'reply',
       label: event.label || (name ?? word),
       attributes: { ...event.attributes, 'status.text': isError ? RPC_ERROR : 'ok' },
-      ...(id !== '' && { replyTo: `${key}#${use}` }),
+      ...(id !== '' && { [link]: `${key}#${use}` }),
     };
   }
 
@@ -98,9 +112,25 @@ export class RpcCalls {
   }
 
   #usesOf(key: string, route: string, id: string): Uses {
-    return getOrCompute(this.#uses, key, () => ({ method: '', route, id, isOpen: true, requests: {}, responses: {} }));
+    return getOrCompute(this.#uses, key, () => ({
+      method: '',
+      route,
+      id,
+      isOpen: true,
+      overlap: 'none',
+      requests: {},
+      responses: {},
+    }));
   }
 }
+
+/** How the requests with one `id` overlap once this one is added. A response is logged at the other end, or at both. */
+function overlapWith(uses: Uses, method: string, { layout: { end = 'send' } }: Row): Uses['overlap'] {
+  if (uses.overlap === 'several-methods' || (uses.requests[end] ?? 0) <= most(uses.responses)) return uses.overlap;
+  return uses.method === method ? 'one-method' : 'several-methods';
+}
+
+const most = (counts: Uses['requests']): number => Math.max(0, ...Object.values(counts).map(Number));
 
 const keyOf = (caller: string, callee: string, id: string, traceId = ''): string =>
   `${caller}>${callee}:${id} ${traceId}`.trim();

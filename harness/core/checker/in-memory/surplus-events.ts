@@ -1,0 +1,56 @@
+/** An event that every run has passed over does not vanish. It is a fault, unless its cause may lie before the trace. */
+import type { SourcedEvent } from '../../trace/index.ts';
+import { EMPTY_RUN, withViolations, type InstanceVerdict } from '../../verdict/index.ts';
+import { conformsSoFar } from '../correlation/trial.ts';
+import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
+import { undecidedRun } from '../monitor/instance.ts';
+import { nameMessage, violationOf } from '../monitor/members/texts.ts';
+import { hasGuessedKey } from '../slicing/guessed-key.ts';
+import type { Findings } from '../summary/findings.ts';
+import { lastMessagesOf } from '../values/run-clues.ts';
+import { excerptAround } from '../violations/excerpt.ts';
+
+/** A run for the first such event, if drawn values or a guessed key have found the runs. */
+export function surplusRuns(found: Findings): InstanceVerdict[] {
+  const { contract, instances, unmatched } = found;
+  const [event] = leftoversOf(found)
+    .slice(0, 1)
+    .filter((one) => !mayAnswerAny(unmatched, one.sourced));
+  const message = event && candidatesOfEvent(event)[0];
+  if (event === undefined || message === undefined || !instances.every(conformsSoFar)) return [];
+  if (mayBeOfEarlierRun(found, event))
+    return [
+      undecidedRun({ key: new Map(), events: [event] }, { kind: 'begun-before', text: 'begun before the trace' }),
+    ];
+  const text = `${nameMessage(contract, message)} happened when no run could have it`;
+  const violation = violationOf(contract, 'unexpected', { message, event }, { text });
+  const excerpt = excerptAround([event], violation.event, () => violation.arrow);
+  return [withViolations({ ...EMPTY_RUN, isUnnamed: true, excerpt }, [violation])];
+}
+
+/** Under a guessed key, the end of a run that the start of the trace has cut keeps its note. */
+function leftoversOf({ contract, inside, ignored = [], trace }: Findings): readonly MatchedEvent[] {
+  if (contract.values?.needsOwnEvents === true) return ignored;
+  if (!hasGuessedKey(contract)) return [];
+  const own = ignored.filter(({ sourced }) => sourced.event.span === undefined);
+  return trace.begun ? own : own.filter((event, at) => inside[at] !== event);
+}
+
+/** Whether an event is a reply that may answer one of these undrawn messages. It then keeps its note. */
+const mayAnswerAny = (undrawn: readonly SourcedEvent[], { event: reply }: SourcedEvent): boolean =>
+  reply.kind === 'reply' && undrawn.some(({ event }) => event.from === reply.to && event.to === reply.from);
+
+/** Values show whether runs from before the trace overlap those in it. Without them, any may until one run has ended. */
+function mayBeOfEarlierRun({ contract, inside, ignored = [], trace }: Findings, event: MatchedEvent): boolean {
+  if (trace.begun) return false;
+  if (contract.values?.needsOwnEvents === true) return comesFirst(inside, event);
+  const [lasts, leftovers] = [lastMessagesOf(contract), new Set(ignored)];
+  const end = inside.find((one) => !leftovers.has(one) && one.messages.some((message) => lasts.includes(message)));
+  return end === undefined || event.index < end.index;
+}
+
+/** Whether the trace begins with an event, or it is the first reply of its arrow. */
+function comesFirst(inside: readonly MatchedEvent[], { index, messages, sourced }: MatchedEvent): boolean {
+  const isAlike = (other: MatchedEvent): boolean => other.messages.some((one) => messages.includes(one));
+  return inside.find((other) => sourced.event.kind !== 'reply' || isAlike(other))?.index === index;
+}
