@@ -55,10 +55,11 @@ const CASES = [
   [ALT, 'AB title, BA found, BA found, AC log', 'violates'],
   [SAVE, 'AB ping, AB save, BA pong, BA saved, AC log', 'conforms'],
   [SAVE, 'AB save, AB ping, BA saved, AC log, BA pong', 'conforms'],
-  [SAVE, 'AB save, BA saved, AB other, BA saved, AB other, BA saved, AC log', 'conforms'],
+  [SAVE, 'AB save, BA saved, AB other, BA saved, AB other, BA saved, AC log', 'violates'],
   [SAVE, 'AB ping, AB save, BA pong, AC log, BA saved', 'violates'],
-  [SAVE, 'AB ping, AB save, BA saved, BA saved, AC log', 'inconclusive'],
-  [SAVE, 'AB save, BA refused, AC log', 'unsure'],
+  [SAVE, 'AB ping, AB save, BA saved, BA saved, AC log', 'violates'],
+  [SAVE, 'AB save, BA stored, AC log', 'unsure'],
+  [SAVE, 'AB save, BA refused, AC log', 'violates'],
   [SAVE, 'AB save, AB ping, BA 17, AC log, BA pong', 'inconclusive'],
   [NESTED, 'AB ping, AB save, BA OK, BC write, BA OK, AD log', 'conforms'],
   [NESTED, 'AB save, AB ping, AB ping, BA OK, BA OK, BC write, BA OK, AD log', 'conforms'],
@@ -93,8 +94,8 @@ describe.each([
   });
 
   test('the note on a prose reply has both texts', () => {
-    const { remarks } = verdictOf(SAVE, rowsOf('AB save, BA refused, AC log'));
-    expect(remarks).toEqual(['"refused" was taken as the reply line 3 "saved", although its text differs']);
+    const { remarks } = verdictOf(SAVE, rowsOf('AB save, BA stored, AC log'));
+    expect(remarks).toEqual(['"stored" was taken as the reply line 3 "saved", although its text differs']);
   });
 });
 
@@ -114,7 +115,8 @@ test.each([
 test.each([
   ['AB save, BB think, BA saved', 'conforms'],
   ['AB save, BA saved, BB think', 'violates'],
-  ['AB save, BB think, BA refused', 'unsure'],
+  ['AB save, BB think, BA stored', 'unsure'],
+  ['AB save, BB think, BA refused', 'violates'],
   ['AB save, BB think, BA saved, AB save, BB think, BA refused', 'violates'],
 ])('in a log for each node, %s is "%s"', (events, result) => {
   const ends = plain(events).flatMap((event) => ['send', 'receive'].map((kind) => ({ ...event, kind })));

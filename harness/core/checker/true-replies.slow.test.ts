@@ -210,8 +210,7 @@ test.each([
 test('a reply with a drawn text does not vanish as the answer to an undrawn call', async () => {
   const arrows = 'A-)C: begin; A->>B: book; opt; B-->>A: booked; end';
   const early = await verdictOf(arrows, 'AC begin, AB ping, BA booked, BA pong, AB book');
-  expect(early).toMatchObject({ outcome: 'conforms', unchecked: 1 });
-  expect(early.remarks.join()).toContain('"booked" was taken as the answer to another call');
+  expect(early.outcome).toBe('violates');
   expect((await verdictOf(arrows, 'AC begin, AB ping, BA pong, AB book, BA booked')).unchecked).toBeUndefined();
 });
 

@@ -525,7 +525,7 @@ export class TraceMatcher {
     if (this.#options.hasReplyTo === true && this.#options.hasParents) return;
     if (event.kind === 'call') {
       if (this.#options.unanswered?.has(this.#matchedEvent) === true && this.#isOneWay(label)) return;
-      const { id } = event;
+      const { id, label: text } = event;
       const traceId = this.#runOf(event);
       const [from, to] = [this.#fold(event.from), this.#fold(event.to)];
       const [number, reply] = [this.#matchedEvent, this.#replyDrawnFor(label)];
@@ -534,6 +534,7 @@ export class TraceMatcher {
         from,
         to,
         traceId,
+        text,
         receipt: event,
         label,
         number,

@@ -11,6 +11,7 @@ export interface OpenCall {
   readonly from: string;
   readonly to: string;
   readonly traceId: string | undefined;
+  readonly text: string;
   readonly receipt: Receipt;
   readonly label: CallMatch;
   /** Later calls have greater numbers. */

@@ -2,11 +2,12 @@
  * Lists the arrows that a reply without `replyTo` may be. If `read title` and `read author` are both open, an `OK` may
  * answer either, and the monitor chooses. The likeliest call is closed, but that removes no drawn call's arrow.
  */
-import type { Contract } from '../../contract/index.ts';
+import { foldValueName, plainLabel, type Contract } from '../../contract/index.ts';
 import { isSentBeforeReceipt, type TraceEvent } from '../../trace/index.ts';
 import { callsRepliedTo, type CompiledMessage } from './compiled-message.ts';
 import type { MatchResult } from './match-result.ts';
 import type { OpenCall } from './open-calls.ts';
+import { perContract } from './per-contract.ts';
 import { isGeneric, repeatsText } from './reply-texts.ts';
 import { readStatus } from './status.ts';
 
@@ -17,6 +18,8 @@ export interface ReplyArrow {
   readonly calls: readonly number[];
   /** The reply has the arrow's own text, and not only as the phrase of its status code. */
   readonly isNamed: () => boolean;
+  /** Whether one of its calls has this text, apart from the arguments. */
+  readonly hasCall: (text: string) => boolean;
 }
 
 /** The arrows that a reply may be, and the call that it closes. */
@@ -39,11 +42,22 @@ export function replyArrowsOf(
   for (const { message } of possible) {
     if (!messages.includes(message.index) && !wrongStatus.includes(message.index)) continue;
     const calls = callsRepliedTo(message, event);
-    if (calls !== null)
-      arrows.push({ message: message.index, calls, isNamed: () => hasText() && repeatsText(contract, message, event) });
+    if (calls === null) continue;
+    arrows.push({
+      message: message.index,
+      calls,
+      isNamed: () => hasText() && repeatsText(contract, message, event),
+      hasCall: (text) => calls.some((call) => typesOf(contract)[call] === typeOf(text)),
+    });
   }
   return arrows;
 }
+
+const typeOf = (text: string): string => foldValueName(plainLabel(text).replace(/\(.*/su, ''));
+
+const typesOf = perContract(({ messages, drawn }) =>
+  messages.map((one) => typeOf(one.pattern ?? drawn[one.drawn]?.text ?? '')),
+);
 
 /** `open` has the possible calls, the latest first. */
 export function readReply(arrows: readonly ReplyArrow[], open: readonly OpenCall[], event: TraceEvent): ReplyReading {
@@ -78,7 +92,9 @@ function likeliestCall(
   const takesReply = (call: OpenCall): boolean => call.reply !== 'drawn' || isAnsweredBy(call, arrows);
   if (named.length === 0) return open.find(takesReply) ?? open[0];
   // The text of a drawn reply never answers another message: after `Motion`, `Ballot`, `Ping`, a `Ballot` is a repeat.
-  return open.find((call) => isAnsweredBy(call, named)) ?? (isGeneric(event) ? open.find(takesReply) : undefined);
+  // But `Motion(urgent=true)` is the drawn message with other values, and any call may get an `OK`.
+  const mayShareText = ({ text }: OpenCall): boolean => isGeneric(event) || named.some(({ hasCall }) => hasCall(text));
+  return open.find((call) => isAnsweredBy(call, named)) ?? open.find((call) => takesReply(call) && mayShareText(call));
 }
 
 const answers = ({ calls }: ReplyArrow, { mayBe }: OpenCall): boolean => calls.some((call) => mayBe.includes(call));

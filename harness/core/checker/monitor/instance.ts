@@ -72,7 +72,8 @@ function stands(context: InstanceContext, { verdicts }: Draft, searched: Searche
 function isConfirmed(quick: readonly InstanceVerdict[], searched: Extract<Searched, { kind: 'runs' }>): boolean {
   const { verdicts } = searched.draft;
   if (verdicts.every(fits)) return searched.mayMissFaults() && searched.isAsGuessed();
-  const isSameReading = searched.isAsGuessed() && firstFault(verdicts) <= firstFault(quick);
+  const isSameReading =
+    searched.isAsGuessed() && (firstFault(verdicts) <= firstFault(quick) || searched.mayMissFaults());
   return verdicts.some(violates) && (isSameReading || faultCount(quick) <= faultCount(verdicts));
 }
 

@@ -383,14 +383,14 @@ const touched = (id: number): string => `A>B Touch jobId=${id}; B>A Saved jobId=
 describe.each(['A->>B: Save(jobId); B-->>A: Saved(jobId)', 'A->>B: Save; B-->>A: Saved'])('%s', (arrows) => {
   table('a second reply', arrows, [
     ['violates', 'without another call', `${saved(1)}; B>A Saved jobId=1`],
-    ['noted', 'after an undrawn message', `${saved(1)}; ${touched(1)}`],
-    ['noted', 'after one that has another answer elsewhere', `${saved(1)}; ${touched(1)}; A>B Touch; B>A Touched`],
+    ['violates', 'after an undrawn message', `${saved(1)}; ${touched(1)}`],
+    ['violates', 'after one that has another answer elsewhere', `${saved(1)}; ${touched(1)}; A>B Touch; B>A Touched`],
     [
-      'noted',
+      'violates',
       'twice after one that seldom gets an answer',
       `${saved(1)}; ${touched(1)}; ${saved(2)}; ${touched(2)}${'; A>B Touch'.repeat(3)}`,
     ],
-    ['conforms', 'after one that always gets that answer', `${saved(1)}; ${touched(1)}; ${saved(2)}; ${touched(2)}`],
+    ['violates', 'after each undrawn message', `${saved(1)}; ${touched(1)}; ${saved(2)}; ${touched(2)}`],
   ]);
 });
 

@@ -29,7 +29,7 @@ export interface Clues {
   readonly otherwise: EventKind;
   readonly isInferred: boolean;
   readonly hasStatus: boolean;
-  /** A node sends it of its own accord, so it answers only another heartbeat. */
+  /** A node sends it of its own accord, so it answers only a heartbeat whose reply is drawn. */
   readonly isHeartbeat: boolean;
   /** Numbers for its sender and receiver, and for the opposite direction. */
   readonly channel: number;
@@ -265,7 +265,7 @@ class KindDecider implements InferredKinds {
     const { calls, awaitsText } = this.#events.cluesAt(call).drawn;
     if (repliesTo.length > 0) return calls.some((one) => repliesTo.includes(one));
     if (hasStatus || kind === 'reply') return true;
-    if (isHeartbeat) return this.#events.cluesAt(call).isHeartbeat;
+    if (isHeartbeat) return this.#events.cluesAt(call).isHeartbeat && calls.length > 0;
     if (awaitsText || this.#events.crosses(at, call)) return false;
     return calls.length === 0 || !this.#getsNamedReply(call);
   }
