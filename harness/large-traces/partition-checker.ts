@@ -88,7 +88,12 @@ export class PartitionChecker {
         : runsOfAdapted({ plan, gaps, events, statesMax: undefined, warnings: new Warnings() });
     const matching = this.matchingOf(numbers, new Set(begun ? events.map(({ event }) => event.id ?? '') : []));
     const isAtStart = numbers.includes(this.#firstMatchable);
-    return checkPartition(prepared, { matching, isAtStart, ...this.#surroundings, ...overrides }, this.options);
+    const oneWayMessages = (): SourcedEvent[] => this.eventsAt(this.context.oneWayMessages.before(numbers));
+    return checkPartition(
+      prepared,
+      { matching, isAtStart, oneWayMessages, ...this.#surroundings, ...overrides },
+      this.options,
+    );
   }
 
   matchingOf(events: readonly number[], calls: ReadonlySet<string>): MatcherOptions {

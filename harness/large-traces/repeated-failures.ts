@@ -17,7 +17,7 @@ const ORDER_KINDS: readonly ViolationKind[] = ['out-of-order', 'missing', 'repea
  * spans, and the near misses that can change the kind of a violation.
  */
 export function isRepeatableFailure({ input, context }: PartitionChecker, { instances, tables }: Checked): boolean {
-  if (input.plan.spans !== null || context.hasNearMisses || tables.reasons !== undefined) return false;
+  if (input.plan.spans !== null || context.affectsFailures || tables.reasons !== undefined) return false;
   return instances.every(isDecidedRun);
 }
 

@@ -91,7 +91,7 @@ export class Sweep {
     if (this.#needsTimeline && variant.instances.some(conforms)) return false;
     if (variant.dependencies.conforms) return true;
     // The variant may come from an earlier batch, which had no near misses.
-    if (this.#needsAlignment || this.#checker.context.hasNearMisses) return false;
+    if (this.#needsAlignment || this.#checker.context.affectsFailures) return false;
     return variant.quotes !== undefined || !this.#mayList('violates');
   }
 

@@ -3,6 +3,7 @@ import { HAS } from '../indexing/index.ts';
 import type { SourcedEvent } from '../../core/trace/index.ts';
 import { TraceMatcher, type MatchedEvent } from '../../core/checker/matching/matcher.ts';
 import { misdirectedEvents, type Misdirected } from '../../core/checker/violations/misdirected.ts';
+import { OneWayMessages } from './one-way-messages.ts';
 import type { Partitions } from './partitions.ts';
 
 /**
@@ -17,6 +18,7 @@ export class TraceContext {
   readonly preconditions = new Map<number, { readonly first: number; count: number }>();
   /** The latest time of each clock domain, by its interned name. */
   readonly latestTimes = new Map<number, number>();
+  readonly oneWayMessages: OneWayMessages;
   readonly #contract: Contract;
   readonly #partitions: Partitions;
   #nearMisses: Map<string, number[]> | undefined;
@@ -24,13 +26,15 @@ export class TraceContext {
   constructor(contract: Contract, partitions: Partitions) {
     this.#contract = contract;
     this.#partitions = partitions;
+    this.oneWayMessages = new OneWayMessages(partitions);
     if (contract.standing.length > 0) this.#findPreconditions();
     if (contract.timings !== undefined) this.#findLatestTimes();
   }
 
-  get hasNearMisses(): boolean {
+  /** Whether events outside a partition may change what its failure means, so that equal partitions may fail differently. */
+  get affectsFailures(): boolean {
     this.#nearMisses ??= this.#findNearMisses();
-    return this.#nearMisses.size > 0;
+    return this.#nearMisses.size > 0 || this.oneWayMessages.exist;
   }
 
   /** The events outside all partitions that nearly match an arrow, and may belong to the instances of these events. */

@@ -48,7 +48,9 @@ export function downgradeAmbiguousPairs(
   return instances.map((run) => {
     const [first] = run.violations;
     if (first === undefined) return run;
-    const overtaken = crossing.filter((reply) => mayBeOvertaken(reply, first, { contract, matched, facts }));
+    const overtaken = crossing
+      .filter((reply) => !waitsForAll(contract, first, reply))
+      .filter((reply) => mayBeOvertaken(reply, first, { contract, matched, facts }));
     if (concerns(contract, first, [...replies, ...overtaken])) return downgradeToInconclusive(run, CONTESTED_REASON);
     const mayOvertake = flights.some((flight) => isDuring(first, flight) && concerns(contract, first, flight));
     return mayOvertake || concerns(contract, first, early) ? downgradeToInconclusive(run, OVERTAKING_REASON) : run;
@@ -62,6 +64,20 @@ const earliestCallOf = ({ index, answers = [], sourced }: MatchedEvent, facts: T
 /** Whether a reply fits the arrows of several calls. */
 const hasSeveralCalls = (contract: Contract, { messages }: MatchedEvent): boolean =>
   new Set(messages.flatMap((message) => messageAt(contract, message).replyOf ?? [])).size > 1;
+
+/** An arrow below a `par` waits for each of the replies in it, so it is early whichever of them has arrived. */
+function waitsForAll(contract: Contract, { arrow, mustFollow }: Violation, { messages }: MatchedEvent): boolean {
+  const replies = messages.map((message) => messageAt(contract, message).drawn);
+  const pars = (contract.fragments ?? []).filter(({ kind }) => kind === 'par' && contract.unordered.length === 0);
+  return pars
+    .map(({ operands }) => operands.flatMap(({ arrows }) => arrows))
+    .some(
+      (arrows) =>
+        [mustFollow, ...replies].every((one) => arrows.includes(one ?? -1)) &&
+        !arrows.includes(arrow ?? -1) &&
+        replies.length > 1,
+    );
+}
 
 /** Whether the violation lies between the receipt of a reply and that of the next equal one, which was already due. */
 function mayBeOvertaken(

@@ -43,6 +43,8 @@ export interface Surroundings {
   readonly preconditions?: ReadonlyMap<number, readonly number[]> | undefined;
   readonly latestTimes?: ReadonlyMap<string, number>;
   readonly nearMissesOf?: (matched: readonly MatchedEvent[]) => readonly SourcedEvent[];
+  /** The undrawn messages outside the partition that one of its replies may answer. */
+  readonly oneWayMessages?: () => readonly SourcedEvent[];
   /** How many failed and incomplete runs earlier partitions have used of the alignment limit. */
   readonly aligned?: InstanceInput['aligned'];
 }
@@ -90,7 +92,7 @@ export function checkPartition(
   found = { ...found, instances: acceptLinkedRuns(found, runCheckOf(contract, surroundings, options)) };
   const abandoned = surroundings.aligned?.abandoned;
   found = { ...found, instances: explainRuns(contract, found.instances, options.alignment, abandoned) };
-  found = { ...found, instances: [...found.instances, ...surplusRuns(found)] };
+  found = { ...found, instances: [...found.instances, ...surplusRuns(found, surroundings.oneWayMessages)] };
   found = { ...found, ...settleValues(found) };
   return { ...found, ...reviewFindings(prepared, found) };
 }
@@ -176,7 +178,7 @@ function searchFactsOf(
   contract: Contract,
   events: readonly SourcedEvent[],
   matched: readonly MatchedEvent[],
-  { usesQuickMonitor = true, isMerged, isAtStart = true }: CheckOptions & Surroundings,
+  { usesQuickMonitor = true, isMerged, isAtStart = true, oneWayMessages }: CheckOptions & Surroundings,
 ): SearchFacts | undefined {
   if (events.some(({ event }) => event.span !== undefined)) return undefined;
   let replies: OpenReplies | undefined;
@@ -185,7 +187,7 @@ function searchFactsOf(
     usesQuickMonitor,
     isMerged,
     firstEvent,
-    openReplies: () => (replies ??= new OpenReplies(contract, events, matched)),
+    openReplies: () => (replies ??= new OpenReplies(contract, events, matched, oneWayMessages?.())),
   };
 }
 

@@ -10,12 +10,12 @@ import type { Findings } from '../summary/findings.ts';
 import { lastMessagesOf } from '../values/run-clues.ts';
 import { excerptAround } from '../violations/excerpt.ts';
 
-/** A run for the first such event, if drawn values or a guessed key have found the runs. */
-export function surplusRuns(found: Findings): InstanceVerdict[] {
+/** A run for the first such event, if drawn values or a guessed key have found the runs. `outside` gives the undrawn messages of other partitions. */
+export function surplusRuns(found: Findings, outside = (): readonly SourcedEvent[] => []): InstanceVerdict[] {
   const { contract, instances, unmatched } = found;
   const [event] = leftoversOf(found)
     .slice(0, 1)
-    .filter((one) => !mayAnswerAny(unmatched, one.sourced));
+    .filter((one) => !mayAnswerAny([...unmatched, ...outside()], one.sourced));
   const message = event && candidatesOfEvent(event)[0];
   if (event === undefined || message === undefined || !instances.every(conformsSoFar)) return [];
   if (mayBeOfEarlierRun(found, event))
@@ -38,7 +38,8 @@ function leftoversOf({ contract, inside, ignored = [], trace }: Findings): reado
 
 /** Whether an event is a reply that may answer one of these undrawn messages. It then keeps its note. */
 const mayAnswerAny = (undrawn: readonly SourcedEvent[], { event: reply }: SourcedEvent): boolean =>
-  reply.kind === 'reply' && undrawn.some(({ event }) => event.from === reply.to && event.to === reply.from);
+  reply.kind === 'reply' &&
+  undrawn.some(({ event }) => event.from === reply.to && event.to === reply.from && event.seq < reply.seq);
 
 /** Values show whether runs from before the trace overlap those in it. Without them, any may until one run has ended. */
 function mayBeOfEarlierRun({ contract, inside, ignored = [], trace }: Findings, event: MatchedEvent): boolean {

@@ -2,7 +2,7 @@
  * If a drawn `save` and an undrawn `ping` are both open, nothing but `replyTo` says which `OK` is whose. The matcher
  * keeps the likelier one. This lists what else is possible, so that the search can choose.
  */
-import { countWhile, getOrCompute } from '../../base/collections/index.ts';
+import { countWhile, getOrCompute, groupBy } from '../../base/collections/index.ts';
 import { foldName, partsOfName, type Contract } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { TraceMatcher, type MatchedEvent } from './matcher.ts';
@@ -42,14 +42,26 @@ export class OpenReplies {
   readonly #routes = new Map<string, Route>();
   readonly #matched = new Map<number, OpenReply>();
 
-  constructor(contract: Contract, events: readonly SourcedEvent[], matched: readonly MatchedEvent[]) {
+  /** `outside` has the undrawn messages of the trace that are not among these events. */
+  constructor(
+    contract: Contract,
+    events: readonly SourcedEvent[],
+    matched: readonly MatchedEvent[],
+    outside: readonly SourcedEvent[] = [],
+  ) {
     this.#contract = contract;
     this.#matcher = new TraceMatcher(contract, { hasParents: false });
     this.#answerable = callsWithReplyArrow(contract);
-    if (matched.length === events.length && !matched.some((one) => this.#mayGetUndrawnReply(one))) return;
+    const hasUndrawn = matched.length < events.length + outside.length;
+    if (!hasUndrawn && !matched.some((one) => this.#mayGetUndrawnReply(one))) return;
     if (!events.some(({ event }) => isUnlinked(event))) return;
     const byIndex = new Map(matched.map((one) => [one.index, one]));
+    const before = groupBy(
+      outside.toSorted((one, other) => one.event.seq - other.event.seq),
+      (other) => countWhile(events, ({ event }) => event.seq < other.event.seq),
+    );
     for (const [index, sourced] of events.entries()) {
+      for (const other of before.get(index) ?? []) this.#addUnmatched(other, index - 1);
       const known = byIndex.get(index);
       if (known === undefined) this.#addUnmatched(sourced, index);
       else this.#addMatched(known);
@@ -163,7 +175,7 @@ const repeatsName = (reply: TraceEvent, call: TraceEvent): boolean =>
     .startsWith(`${partsOfName(call.label).join(' ')} `);
 
 /** A plain message that nothing seems to answer has been made one-way. */
-export const mayBeCall = ({ kind, isKindInferred }: TraceEvent): boolean =>
+const mayBeCall = ({ kind, isKindInferred }: TraceEvent): boolean =>
   kind === 'call' || (kind === 'async' && isKindInferred === true);
 
 /** The spares after the first of two events, whose calls came before the second. */

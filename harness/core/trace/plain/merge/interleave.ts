@@ -41,10 +41,18 @@ export function interleave(rows: Rows, logs: readonly Log[], partners: Int32Arra
     const cursor = partner === NO_ROW ? undefined : cell(cursors, cell(logNumbers, partner));
     return cursor?.rows[cursor.at] === partner ? cursor : undefined;
   };
-  const urgencyOf = (row: number): number | undefined => {
+  /** By route: the receipt of its latest send. */
+  const latestReceipts = new Map<number, number>();
+  // If two equal answers may be on their way at once, the search must see both, so that either may arrive first.
+  const mayOvertake = ({ rows: own, at }: Cursor, row: number): boolean => {
+    const [cause, receipt = NO_ROW] = [own[at - 1], latestReceipts.get(rows.routeNumberAt(row))];
+    return cause !== undefined && rows.endAt(cause) === 'receive' && positions[receipt] === 0;
+  };
+  const urgencyOf = (cursor: Cursor, row: number): number | undefined => {
     const partner = cell(partners, row);
     if (partner === NO_ROW) return URGENCY.other;
     if (rows.endAt(row) === 'receive') return positions[partner] === 0 ? undefined : URGENCY.receipt;
+    if (mayOvertake(cursor, row)) return URGENCY.receipt;
     const isAwaited = logNumbers[partner] === logNumbers[row] || partnerAt(row) !== undefined;
     return isAwaited || row === opening ? URGENCY.other : URGENCY.unawaitedSend;
   };
@@ -52,7 +60,7 @@ export function interleave(rows: Rows, logs: readonly Log[], partners: Int32Arra
     const row = cursor?.rows[cursor.at];
     if (cursor === undefined || row === undefined) return;
     if (!Number.isNaN(rows.timeAt(row))) cursor.time = rows.timeAt(row) - cursor.offset;
-    const urgency = urgencyOf(row);
+    const urgency = urgencyOf(cursor, row);
     if (urgency === undefined) enqueue(partnerAt(row));
     else turns.push({ cursor, row, urgency, time: cursor.time });
   };
@@ -62,6 +70,7 @@ export function interleave(rows: Rows, logs: readonly Log[], partners: Int32Arra
     const { cursor, row } = turns.pop() ?? noTurn();
     if (positions[row] !== 0) continue;
     positions[row] = ++count;
+    if (rows.endAt(row) === 'send') latestReceipts.set(rows.routeNumberAt(row), cell(partners, row));
     cursor.at++;
     enqueue(cursor);
     enqueue(partnerAt(row));
