@@ -16,7 +16,7 @@ export interface Dependencies {
   /** The partition's own links leave the order of some events open, and events outside it may decide that order. */
   readonly needsOrder: boolean;
   /**
-   * `offered`: the arrows for which it has a call that other instances may share. `lacking`: the arrows for which one
+   * `offered`: the arrows for which it has a call or a reply that other instances may share. `lacking`: the arrows for which one
    * of its failed instances has no event.
    */
   readonly offered: readonly number[];
@@ -47,9 +47,13 @@ export function dependenciesOf(
     hasKeyedRun: instances.some(hasKey),
     needsOrder: hasSharedClocks && failed.some(({ outcome }) => outcome === 'inconclusive'),
     offered: arrowsOf(contract, shareable),
-    lacking: [...contract.drawn.keys()].filter((arrow) => failed.some(({ taken }) => !(arrow in taken))),
+    lacking: [...contract.drawn.keys()].filter((arrow) => failed.some((run) => lacks(run, arrow))),
   };
 }
+
+/** An event that came too late was lacking too. */
+const lacks = ({ taken, violations }: InstanceVerdict, arrow: number): boolean =>
+  !(arrow in taken) || violations.some(({ mustFollow }) => mustFollow === arrow);
 
 /** The dependencies of a partition that consists of two parts. */
 export const mergeDependencies = (one: Dependencies, other: Dependencies): Dependencies => ({
@@ -67,11 +71,11 @@ export const mergeDependencies = (one: Dependencies, other: Dependencies): Depen
  * depend on another.
  */
 export function dependencyDetector(): (dependencies: Dependencies) => boolean {
-  const [offers, lacks] = [new Set<number>(), new Set<number>()];
+  const [offers, needs] = [new Set<number>(), new Set<number>()];
   return ({ isUncorrelated, needsOrder, offered, lacking }) => {
     for (const arrow of offered) offers.add(arrow);
-    for (const arrow of lacking) lacks.add(arrow);
-    return isUncorrelated || needsOrder || (lacks.size > 0 && [...offers].some((arrow) => lacks.has(arrow)));
+    for (const arrow of lacking) needs.add(arrow);
+    return isUncorrelated || needsOrder || (needs.size > 0 && [...offers].some((arrow) => needs.has(arrow)));
   };
 }
 

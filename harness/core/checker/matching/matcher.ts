@@ -21,7 +21,14 @@ import { partlyAnswered } from './optional-replies.ts';
 import { perContract } from './per-contract.ts';
 import { replyLimitOf, callsWithReplyArrow, replyLimits, closesImmediately } from './reply-limits.ts';
 import { hasOtherText } from './reply-texts.ts';
-import { compileSelector, matchesAny, parameterReaders, testOf, type CompiledSelector } from './selectors.ts';
+import {
+  compileSelector,
+  matchesAny,
+  parameterReaders,
+  selectorsFor,
+  testOf,
+  type CompiledSelector,
+} from './selectors.ts';
 import { readStatus, statusFits } from './status.ts';
 import { requiresOnlyStatus, preferLabelledReplies, type ReplyInterpretation } from './statusless-replies.ts';
 import { readReply, replyArrowsOf, type ReplyArrow } from './unlinked-replies.ts';
@@ -299,7 +306,7 @@ export class TraceMatcher {
   }
 
   #mayBe(selectors: readonly CompiledSelector[] | null, folded: string): boolean {
-    return selectors === null || selectors.some(({ name }) => name === folded);
+    return selectors === null || selectorsFor(selectors, folded) !== undefined;
   }
 
   /** The result for an event between participants that no arrow connects. Its values are still needed to infer causes. */

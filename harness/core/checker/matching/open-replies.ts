@@ -92,8 +92,12 @@ export class OpenReplies {
 
   /** Those of them that the matcher gave to the undrawn call. */
   contestedSpares(): MatchedEvent[] {
-    const spares = [...this.#routes.values()].flatMap((route) => route.spares);
-    return spares.filter(({ drawnCount }) => drawnCount > 0).map(({ event }) => event);
+    return this.spares.filter(({ drawnCount }) => drawnCount > 0).map(({ event }) => event);
+  }
+
+  /** The replies that fit an arrow, and that the matcher gave to an undrawn call. */
+  get spares(): OpenReply[] {
+    return [...this.#routes.values()].flatMap((route) => route.spares);
   }
 
   #addMatched(known: MatchedEvent): void {

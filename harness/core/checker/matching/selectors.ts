@@ -7,6 +7,7 @@ import {
   type ExpressionScope,
   type Selector,
 } from '../../contract/index.ts';
+import { getOrCompute, groupBy } from '../../base/collections/index.ts';
 import { BoundedMap } from '../base/bounded-map.ts';
 import { perContract } from './per-contract.ts';
 
@@ -21,8 +22,17 @@ export function compileSelector(selector: Selector): CompiledSelector {
   return { name: foldName(selector.name), when: testOf(selector.when) };
 }
 
+const byName = new WeakMap<readonly CompiledSelector[], ReadonlyMap<string, readonly CompiledSelector[]>>();
+
+/** The selectors with a folded name. A group may have thousands, such as the ports of its clients. */
+export const selectorsFor = (
+  selectors: readonly CompiledSelector[],
+  folded: string,
+): readonly CompiledSelector[] | undefined =>
+  getOrCompute(byName, selectors, () => groupBy(selectors, ({ name }) => name)).get(folded);
+
 export function matchesAny(selectors: readonly CompiledSelector[], folded: string, scope: ExpressionScope): boolean {
-  return selectors.some(({ name, when }) => name === folded && (when === null || when(scope)));
+  return selectorsFor(selectors, folded)?.some(({ when }) => when === null || when(scope)) === true;
 }
 
 const EXPRESSIONS_CACHED_MAX = 10_000;

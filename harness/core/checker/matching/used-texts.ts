@@ -2,18 +2,12 @@
  * A drawn text is a label, such as `vote yes`, or prose, such as `the number left`. The trace shows which: if some event
  * has the text, it is a label, and an event with another text is another message.
  */
-import {
-  foldName,
-  foldValueName,
-  plainLabel,
-  type Contract,
-  type ContractMessage,
-  type Matcher,
-} from '../../contract/index.ts';
+import { foldValueName, plainLabel, type Contract, type ContractMessage, type Matcher } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { getOrCompute, groupBy } from '../../base/collections/index.ts';
 import { hasDrawnArguments, nameOfLabel } from './arguments.ts';
 import { contentOf, type ContentTest } from './content.ts';
+import { lifelinesNamed } from './named-lifelines.ts';
 import { perContract } from './per-contract.ts';
 import { acceptsAnyText, hasOwnText, replyTextOf } from './reply-texts.ts';
 
@@ -39,16 +33,21 @@ export function withUsedTexts(contract: Contract, events: readonly SourcedEvent[
 }
 
 /** Whether `withUsedTexts` can change the contract. */
-export const dependsOnTexts = (contract: Contract): boolean => testsByEnds(contract).size > 0;
+export const dependsOnTexts = (contract: Contract): boolean => textTestsOf(contract).length > 0;
 
 /** The messages whose text an event uses. The labels of spans are generated, so they use none. */
 export function textsUsedBy(contract: Contract, event: TraceEvent): readonly (readonly [message: number, Use])[] {
-  const tests = event.span === undefined ? testsByEnds(contract).get(endsOf(event.from, event.to)) : undefined;
-  return (tests ?? []).flatMap(({ message: { index }, verbatim, hasName }): (readonly [number, Use])[] => {
-    const alike = alikeOf(contract)[index] ?? [];
-    if (verbatim(event) !== null) return alike.map((message) => [message, 'verbatim']);
-    return hasName(event) ? alike.map((message) => [message, 'name']) : [];
-  });
+  if (event.span !== undefined) return [];
+  const [senders, receivers] = [lifelinesNamed(contract, event.from), lifelinesNamed(contract, event.to)];
+  const isOnRoute = ({ message: { from, to } }: TextTests): boolean =>
+    senders.includes(from ?? -1) && receivers.includes(to ?? -1);
+  return textTestsOf(contract)
+    .filter(isOnRoute)
+    .flatMap(({ message: { index }, verbatim, hasName }): (readonly [number, Use])[] => {
+      const alike = alikeOf(contract)[index] ?? [];
+      if (verbatim(event) !== null) return alike.map((message) => [message, 'verbatim']);
+      return hasName(event) ? alike.map((message) => [message, 'name']) : [];
+    });
 }
 
 /** By message: itself, and the replies of the same text to the same participant. One cohort's `vote yes` is a label for all. */
@@ -73,17 +72,7 @@ function variantOf(contract: Contract, uses: readonly (Use | undefined)[]): Cont
 
 const variantsOf = perContract(() => new Map<string, Contract>());
 
-const endsOf = (from: string, to: string): string => `${foldName(from)}>${foldName(to)}`;
-
-const testsByEnds = perContract(({ messages, lifelines }) => {
-  const byEnds = new Map<string, TextTests[]>();
-  const namesOf = (lifeline: number | null): string[] =>
-    lifelines[lifeline ?? -1]?.traced.map(({ name }) => name) ?? [];
-  for (const tests of messages.flatMap(testsOf))
-    for (const from of namesOf(tests.message.from))
-      for (const to of namesOf(tests.message.to)) getOrCompute(byEnds, endsOf(from, to), () => []).push(tests);
-  return byEnds;
-});
+const textTestsOf = perContract(({ messages }) => messages.flatMap(testsOf));
 
 function testsOf(message: ContractMessage): readonly TextTests[] {
   const { match } = message;

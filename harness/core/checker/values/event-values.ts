@@ -1,7 +1,6 @@
 /** Lists the arrows that an event may be by its type and route, and reads its fields. */
 import {
   drawnValuesOf,
-  foldName,
   foldValueName,
   isFieldOrConstant,
   isWord,
@@ -16,6 +15,7 @@ import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { BoundedMap } from '../base/bounded-map.ts';
 import { stemOf } from '../matching/content.ts';
 import { TraceMatcher } from '../matching/matcher.ts';
+import { lifelinesNamed } from '../matching/named-lifelines.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { testOf } from '../matching/selectors.ts';
 import { COMPARISONS, Fields, isConstant, type FieldValues } from '../matching/field-values.ts';
@@ -170,10 +170,9 @@ export class ValueReader {
   }
 
   #isOnRoute(message: number, event: TraceEvent): boolean {
-    const { messages, lifelines } = this.#contract;
     return (['from', 'to'] as const).every((end) => {
-      const traced = lifelines[messages[message]?.[end] ?? -1]?.traced;
-      return traced?.some(({ name }) => foldName(name) === foldName(event[end])) ?? true;
+      const lifeline = this.#contract.messages[message]?.[end] ?? null;
+      return lifeline === null || lifelinesNamed(this.#contract, event[end]).includes(lifeline);
     });
   }
 }

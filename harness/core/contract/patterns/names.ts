@@ -18,7 +18,7 @@ export function foldName(name: string): string {
 
 /** Cached, because a trace has few names and many events. */
 const foldedNames = new Map<string, string>();
-const NAMES_CACHED_MAX = 1_000;
+const NAMES_CACHED_MAX = 100_000;
 
 /** Normalizes a label for comparison, ignoring case and differences in whitespace. */
 export const foldLabel = (label: string): string =>

@@ -6,7 +6,7 @@ import type { InstanceContext } from '../trace-facts.ts';
 import type { PlacedRun } from './placed-runs.ts';
 import { isExpanded } from './unexpanded.ts';
 import type { Program } from './compile.ts';
-import { hasFanOuts } from '../members/layout.ts';
+import { fanOutsOf, hasFanOuts, lifelineAt } from '../members/layout.ts';
 import { certainFreedom } from './doubts.ts';
 
 interface Declined {
@@ -17,10 +17,23 @@ interface Declined {
 /** Each `break` or `option` doubles the paths through the fragments that it is nested in. */
 const SIZE_MAX = 100_000;
 
+/** Each step of a fan-out copies the states of all its members. */
+const MEMBERS_MAX = 10_000;
+
+/** With `per: run`, no run needs all the members that the trace has. */
+function sizeOf(contract: Contract, lifeline: number): number {
+  const { members = [], group } = lifelineAt(contract, lifeline);
+  return group?.isPerRun === true ? 0 : members.length;
+}
+
 export const DECLINED: readonly Declined[] = [
   {
     applies: ({ size }) => size > SIZE_MAX,
     finding: limitExceeded(`${SIZE_MAX} steps on all paths through the diagram; split it`),
+  },
+  {
+    applies: ({ machine: { contract } }) => fanOutsOf(contract).some(({ lifeline }) => sizeOf(contract, lifeline) > MEMBERS_MAX),
+    finding: limitExceeded(`${MEMBERS_MAX} members in a fan-out; check a trace with fewer nodes, or set \`per: run\` for the group`),
   },
   {
     applies: hasPipeline,
