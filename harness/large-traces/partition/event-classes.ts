@@ -44,7 +44,8 @@ export class EventClasses {
   readonly #valueStarts: Int32Array;
   readonly #values = new IntColumn();
   #valueCount = 0;
-  readonly #isNamed = new Map<number, boolean>();
+  readonly #participants = new Map<number, number>();
+  readonly #firstNames = new Map<string, number>();
   /** An outline is a shape without its label and values. */
   readonly #outlines = new NumberLists();
   readonly #byOutline: Map<string, EventClass>[] = [];
@@ -144,11 +145,11 @@ export class EventClasses {
     return this.#outlines.find(outline, length);
   }
 
-  /** All names that the contract does not use count as 0, so that a trace with many clients has few classes. */
+  /** All names that the contract does not use count as 0, and the members of a group as one, so that many clients have few classes. */
   #participant(text: number): number {
-    let isNamed = this.#isNamed.get(text);
-    if (isNamed === undefined)
-      this.#isNamed.set(text, (isNamed = this.#reader.isParticipant(this.index.texts.stringOf(text))));
-    return isNamed ? text : 0;
+    return getOrCompute(this.#participants, text, () => {
+      const name = this.#reader.participantOf(this.index.texts.stringOf(text));
+      return name === '' ? 0 : getOrCompute(this.#firstNames, name, () => text);
+    });
   }
 }

@@ -14,6 +14,7 @@ import {
   type ScopedEvent,
   type Test,
 } from '../../core/checker/matching/matcher.ts';
+import { commonNameOf } from '../../core/checker/matching/named-lifelines.ts';
 import { outcomeOf, spanOutcomeKeyOf } from '../../core/checker/matching/outcome.ts';
 import { placeholderValues, withUncompared } from '../../core/checker/matching/placeholder-values.ts';
 import { allowsRetries, isRetryable } from '../../core/checker/retries/chains.ts';
@@ -93,8 +94,9 @@ export class TraitReader {
     );
   }
 
-  isParticipant(name: string): boolean {
-    return this.#participants.has(foldName(name));
+  /** What tells the classes of a node's events from those of other nodes. Empty if the contract does not use the name. */
+  participantOf(name: string): string {
+    return this.#participants.has(foldName(name)) ? commonNameOf(this.#contract, name) : '';
   }
 
   /** Classifies an event. With `hasTraceId`, the result includes the traits that are needed to scope requests. */
@@ -110,7 +112,7 @@ export class TraitReader {
       isBetweenNamed &&
       this.#relays.has(foldName(event.to));
     const slots = this.#slotsOf(event, candidates, ruled, isHop);
-    if (!isBetweenNamed)
+    if (!isBetweenNamed || this.#hasCommonName(event))
       for (const value of [event.from, event.to]) slots.push({ role: 'participant', name: '', attribute: null, value });
     const isBetweenParticipants = isBetweenNamed && this.#matcher.isBetweenDrawn(event);
     const isStray = (isClosedTo(contract, event) && isBetweenParticipants) || this.#matcher.isUnconnected(event);
@@ -159,6 +161,10 @@ export class TraitReader {
       isBetweenParticipants,
       slots,
     };
+  }
+
+  #hasCommonName({ from, to }: TraceEvent): boolean {
+    return commonNameOf(this.#contract, from) !== from || commonNameOf(this.#contract, to) !== to;
   }
 
   /** A value that is only compared gets a slot. Returns the key of those that a condition or expression uses. */

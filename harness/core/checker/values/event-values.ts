@@ -15,7 +15,7 @@ import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { BoundedMap } from '../base/bounded-map.ts';
 import { stemOf } from '../matching/content.ts';
 import { TraceMatcher } from '../matching/matcher.ts';
-import { lifelinesNamed } from '../matching/named-lifelines.ts';
+import { commonNameOf, lifelinesNamed } from '../matching/named-lifelines.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { testOf } from '../matching/selectors.ts';
 import { COMPARISONS, Fields, isConstant, type FieldValues } from '../matching/field-values.ts';
@@ -133,7 +133,7 @@ export class ValueReader {
 
   #routeOf(event: TraceEvent, type: string): Route {
     if (!this.#isCacheable) return this.#findRoute(event, type);
-    const key = `${event.from}\n${event.to}\n${type}`;
+    const key = `${commonNameOf(this.#contract, event.from)}\n${commonNameOf(this.#contract, event.to)}\n${type}`;
     return getOrCompute(this.#routes, key, () => this.#findRoute(event, type));
   }
 

@@ -32,8 +32,11 @@ export const DECLINED: readonly Declined[] = [
     finding: limitExceeded(`${SIZE_MAX} steps on all paths through the diagram; split it`),
   },
   {
-    applies: ({ machine: { contract } }) => fanOutsOf(contract).some(({ lifeline }) => sizeOf(contract, lifeline) > MEMBERS_MAX),
-    finding: limitExceeded(`${MEMBERS_MAX} members in a fan-out; check a trace with fewer nodes, or set \`per: run\` for the group`),
+    applies: ({ machine: { contract } }) =>
+      fanOutsOf(contract).some(({ lifeline }) => sizeOf(contract, lifeline) > MEMBERS_MAX),
+    finding: limitExceeded(
+      `${MEMBERS_MAX} members in a fan-out; check a trace with fewer nodes, or set \`per: run\` for the group`,
+    ),
   },
   {
     applies: hasPipeline,
