@@ -1,3 +1,4 @@
+import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { foldName, partsOfName, type Lifeline } from '../../../core/contract/index.ts';
 import { EXTERNAL_CALLER } from '../../../extras/spans/events/index.ts';
 import { stem, wordsOf } from '../words.ts';
@@ -61,7 +62,12 @@ export const isRarelyTraced = (name: string): boolean =>
 
 /** Whether the lifeline matches this traced name without a binding. */
 export const hasName = ({ traced }: Lifeline, name: string): boolean =>
-  traced.some((selector) => foldName(selector.name) === foldName(name));
+  getOrCompute(foldedNames, traced, () => new Set(traced.map((selector) => foldName(selector.name)))).has(
+    foldName(name),
+  );
+
+/** A group may have thousands of names. */
+const foldedNames = new WeakMap<Lifeline['traced'], ReadonlySet<string>>();
 
 const withoutSuffix = (name: string): string => spaced(name).replace(/(?<=.) ?(?:service|svc|server|api|tool)$/u, '');
 const isCaller = (role: Role | undefined): boolean => role === 'person' || role === 'client';
