@@ -61,6 +61,6 @@ const fitsOf = perContract(({ messages }) => messages.map(({ match }) => labelFi
 function hasWholeText(contract: Contract, message: ContractMessage, event: TraceEvent): boolean {
   if (message.kind === 'reply') return hasReplyText(contract, message, event);
   const fit = fitsOf(contract)[message.index]?.(event);
-  if (message.match.template !== undefined) return fit != null && fit.rank > IN_FULL;
-  return event.span !== undefined || fit == null || fit.rank >= IN_FULL;
+  const isSpelled = fit != null && fit.rank > IN_FULL;
+  return isSpelled || (message.match.template === undefined && (event.span !== undefined || fit == null));
 }
