@@ -46,7 +46,6 @@ export class PartitionChecker {
   /** The most events that may be checked together. */
   readonly eventsMax: number;
   readonly #surroundings: Surroundings;
-  readonly #firstMatchable: number;
 
   constructor(input: IndexedInput, options: PartitionOptions) {
     const { plan, classes, begun, complete, isMerged } = input;
@@ -54,9 +53,6 @@ export class PartitionChecker {
     this.options = options;
     this.eventsMax = options.partitionEventsMax ?? PARTITION_EVENTS_MAX;
     this.partitions = new Partitions(plan, classes, input.hasParents);
-    this.#firstMatchable = this.partitions.isMember.findIndex(
-      (isMember, event) => isMember === 1 && classes.of(event).isMatchable,
-    );
     const context = (this.context = new TraceContext(plan.contract, this.partitions));
     const { latestTimes = new LatestTimes() } = input;
     for (const [domain, time] of context.latestTimes)
@@ -87,13 +83,8 @@ export class PartitionChecker {
         ? sourceOf(plan.contract, { events }).findRuns(plan, events)
         : runsOfAdapted({ plan, gaps, events, statesMax: undefined, warnings: new Warnings() });
     const matching = this.matchingOf(numbers, new Set(begun ? events.map(({ event }) => event.id ?? '') : []));
-    const isAtStart = numbers.includes(this.#firstMatchable);
-    const oneWayMessages = (): SourcedEvent[] => this.eventsAt(this.context.oneWayMessages.before(numbers));
-    return checkPartition(
-      prepared,
-      { matching, isAtStart, oneWayMessages, ...this.#surroundings, ...overrides },
-      this.options,
-    );
+    const outside = this.context.outsideOf(numbers);
+    return checkPartition(prepared, { matching, outside, ...this.#surroundings, ...overrides }, this.options);
   }
 
   matchingOf(events: readonly number[], calls: ReadonlySet<string>): MatcherOptions {

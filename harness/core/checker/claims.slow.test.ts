@@ -52,13 +52,16 @@ const listed = ({ uncheckedTexts = [] }: SpecVerdict): string[] => uncheckedText
 
 describe('the arguments of a request or a status are values', () => {
   const asked = 'a>b refund orderId=2 amount=5';
-  table('A-)B: refund (orderId, {amount}); B->>C: POST /refunds (orderId, amount); C-->>B: 201 Created (state="done")', [
-    ['conforms', 'the same amount', `${asked}; b>c POST /refunds orderId=2 amount=5; c>b 201 state=done`],
-    ['violates', 'another amount', `${asked}; b>c POST /refunds orderId=2 amount=38; c>b 201 state=done`],
-    ['violates', 'another path', `${asked}; b>c POST /charges orderId=2 amount=5; c>b 201 state=done`],
-    ['violates', 'another constant', `${asked}; b>c POST /refunds orderId=2 amount=5; c>b 201 state=open`],
-    ['violates', 'another status', `${asked}; b>c POST /refunds orderId=2 amount=5; c>b 200 state=done`],
-  ]);
+  table(
+    'A-)B: refund (orderId, {amount}); B->>C: POST /refunds (orderId, amount); C-->>B: 201 Created (state="done")',
+    [
+      ['conforms', 'the same amount', `${asked}; b>c POST /refunds orderId=2 amount=5; c>b 201 state=done`],
+      ['violates', 'another amount', `${asked}; b>c POST /refunds orderId=2 amount=38; c>b 201 state=done`],
+      ['violates', 'another path', `${asked}; b>c POST /charges orderId=2 amount=5; c>b 201 state=done`],
+      ['violates', 'another constant', `${asked}; b>c POST /refunds orderId=2 amount=5; c>b 201 state=open`],
+      ['violates', 'another status', `${asked}; b>c POST /refunds orderId=2 amount=5; c>b 200 state=done`],
+    ],
+  );
   table('A->>B: PUT /carts/{cartId} (itemId); B->>C: GET /carts/{cartId}; B-->>A: 200 (itemId)', [
     ['conforms', 'equal values', 'a>b PUT /carts/c1 itemId=7; b>c GET /carts/c1; b>a 200 itemId=7'],
     ['violates', 'another ID in the reply', 'a>b PUT /carts/c1 itemId=7; b>c GET /carts/c1; b>a 200 itemId=8'],
@@ -270,18 +273,16 @@ describe.each([0, 1_300])('after %i correct runs', (count) => {
     expect((await verdictOf(BOOK, after(booked, `${booked(1)}; ${last}`))).outcome).toBe(outcome);
   });
 
-  const saved = (n: number, ...events: string[]): string =>
-    ['a>b save', ...events].map((event) => `${event} traceId=t${n}`).join('; ');
-  test.each([
-    [
-      'inconclusive',
-      'an early step, if a heartbeat may have the later reply',
-      saved(1, 'a>b ping', 'b>a OK', 'a>c done', 'b>a OK'),
-    ],
-    ['violates', 'the same without a heartbeat', saved(1, 'a>c done', 'b>a OK')],
-  ])('%s: %s', async (outcome, _, last) => {
-    const text = after((n) => saved(n, 'b>a OK', 'a>c done'), last);
-    expect((await verdictOf('A->>B: save; B-->>A: OK; A-)C: done', text)).outcome).toBe(outcome);
+  test('conforms: a reply without a run, if an earlier heartbeat had none', async () => {
+    const last = `${booked(1, undefined, 'd>b ping')}; ${booked(2)}; b>d OK; ${booked(3)}`;
+    expect((await verdictOf(BOOK, after(booked, last))).outcome).toBe('conforms');
+  });
+
+  test('violates: a surplus reply under a guessed key', async () => {
+    const run = (n: number, reply = 'b>d OK'): string => `g>d POST /b/${n}; d>b POST /c/${n}; ${reply}; d>g 201`;
+    const arrows = 'G->>D: POST /b/{bookingId}; D->>B: POST /c/{bookingId}; B-->>D: OK; D-->>G: 201';
+    const last = `${run(1)}; ${run(2, 'b>d OK; b>d OK')}; ${run(3)}`;
+    expect((await verdictOf(arrows, after(run, last))).outcome).toBe('violates');
   });
 
   test('a member that answers without being asked violates', async () => {

@@ -3,6 +3,7 @@ import { HAS } from '../indexing/index.ts';
 import type { SourcedEvent } from '../../core/trace/index.ts';
 import { TraceMatcher, type MatchedEvent } from '../../core/checker/matching/matcher.ts';
 import { misdirectedEvents, type Misdirected } from '../../core/checker/violations/misdirected.ts';
+import type { Outside } from '../../core/checker/in-memory/outside.ts';
 import { OneWayMessages } from './one-way-messages.ts';
 import type { Partitions } from './partitions.ts';
 
@@ -18,15 +19,20 @@ export class TraceContext {
   readonly preconditions = new Map<number, { readonly first: number; count: number }>();
   /** The latest time of each clock domain, by its interned name. */
   readonly latestTimes = new Map<number, number>();
-  readonly oneWayMessages: OneWayMessages;
+  readonly #oneWayMessages: OneWayMessages;
   readonly #contract: Contract;
   readonly #partitions: Partitions;
+  /** By message: the first event that may be it. */
+  readonly #firstEvents = new Map<number, number>();
   #nearMisses: Map<string, number[]> | undefined;
 
   constructor(contract: Contract, partitions: Partitions) {
     this.#contract = contract;
     this.#partitions = partitions;
-    this.oneWayMessages = new OneWayMessages(partitions);
+    this.#oneWayMessages = new OneWayMessages(partitions);
+    for (const { candidates, firstEvent } of partitions.classes.all)
+      for (const { message } of candidates)
+        this.#firstEvents.set(message.index, Math.min(firstEvent, this.#firstEvents.get(message.index) ?? Infinity));
     if (contract.standing.length > 0) this.#findPreconditions();
     if (contract.timings !== undefined) this.#findLatestTimes();
   }
@@ -34,7 +40,17 @@ export class TraceContext {
   /** Whether events outside a partition may change what its failure means, so that equal partitions may fail differently. */
   get affectsFailures(): boolean {
     this.#nearMisses ??= this.#findNearMisses();
-    return this.#nearMisses.size > 0 || this.oneWayMessages.exist;
+    return this.#nearMisses.size > 0 || this.#oneWayMessages.exist;
+  }
+
+  /** Answers the checker's questions about the rest of the trace, for a partition with these events. */
+  outsideOf(events: readonly number[]): Outside {
+    const { index } = this.#partitions;
+    const [first = Infinity] = events;
+    return {
+      earlierMessages: () => [...this.#firstEvents].flatMap(([message, event]) => (event < first ? message : [])),
+      oneWayMessages: () => this.#oneWayMessages.before(events).map((event) => index.eventAt(event)),
+    };
   }
 
   /** The events outside all partitions that nearly match an arrow, and may belong to the instances of these events. */

@@ -25,6 +25,7 @@ import { misdirectedEvents, type Misdirected } from '../violations/misdirected.t
 import { checkInstances, NO_INSTANCES, type CheckedInstances, type InstanceInput } from './check-instances.ts';
 import { checkFoundRuns } from './check-found-runs.ts';
 import { acceptLinkedRuns } from './linked-runs.ts';
+import { NOTHING_OUTSIDE, type Outside } from './outside.ts';
 import type { CheckOptions } from './options.ts';
 import { withSeparatingField, type RunCheck } from './separating-field.ts';
 import { OpenReplies } from '../matching/open-replies.ts';
@@ -37,14 +38,11 @@ export interface Surroundings {
   readonly complete: boolean;
   /** The order between the logs of several nodes was chosen by the reader. */
   readonly isMerged: boolean;
-  /** False if the trace has matched events before these. */
-  readonly isAtStart?: boolean;
+  readonly outside?: Outside;
   readonly matching?: MatcherOptions;
   readonly preconditions?: ReadonlyMap<number, readonly number[]> | undefined;
   readonly latestTimes?: ReadonlyMap<string, number>;
   readonly nearMissesOf?: (matched: readonly MatchedEvent[]) => readonly SourcedEvent[];
-  /** The undrawn messages outside the partition that one of its replies may answer. */
-  readonly oneWayMessages?: () => readonly SourcedEvent[];
   /** How many failed and incomplete runs earlier partitions have used of the alignment limit. */
   readonly aligned?: InstanceInput['aligned'];
 }
@@ -92,7 +90,7 @@ export function checkPartition(
   found = { ...found, instances: acceptLinkedRuns(found, runCheckOf(contract, surroundings, options)) };
   const abandoned = surroundings.aligned?.abandoned;
   found = { ...found, instances: explainRuns(contract, found.instances, options.alignment, abandoned) };
-  found = { ...found, instances: [...found.instances, ...surplusRuns(found, surroundings.oneWayMessages)] };
+  found = { ...found, instances: [...found.instances, ...surplusRuns(found, surroundings.outside ?? NOTHING_OUTSIDE)] };
   found = { ...found, ...settleValues(found) };
   return { ...found, ...reviewFindings(prepared, found) };
 }
@@ -183,16 +181,16 @@ function searchFactsOf(
   contract: Contract,
   events: readonly SourcedEvent[],
   matched: readonly MatchedEvent[],
-  { usesQuickMonitor = true, isMerged, isAtStart = true, oneWayMessages }: CheckOptions & Surroundings,
+  { usesQuickMonitor = true, isMerged, outside = NOTHING_OUTSIDE }: CheckOptions & Surroundings,
 ): SearchFacts | undefined {
   if (events.some(({ event }) => event.span !== undefined)) return undefined;
   let replies: OpenReplies | undefined;
-  const firstEvent = isAtStart ? matched[0]?.index : undefined;
+  const firstEvent = outside.earlierMessages().length === 0 ? matched[0]?.index : undefined;
   return {
     usesQuickMonitor,
     isMerged,
     firstEvent,
-    openReplies: () => (replies ??= new OpenReplies(contract, events, matched, oneWayMessages?.())),
+    openReplies: () => (replies ??= new OpenReplies(contract, events, matched, outside.oneWayMessages())),
   };
 }
 

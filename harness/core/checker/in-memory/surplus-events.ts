@@ -8,17 +8,18 @@ import { nameMessage, violationOf } from '../monitor/members/texts.ts';
 import { hasGuessedKey } from '../slicing/guessed-key.ts';
 import type { Findings } from '../summary/findings.ts';
 import { lastMessagesOf } from '../values/run-clues.ts';
+import type { Outside } from './outside.ts';
 import { excerptAround } from '../violations/excerpt.ts';
 
-/** A run for the first such event, if drawn values or a guessed key have found the runs. `outside` gives the undrawn messages of other partitions. */
-export function surplusRuns(found: Findings, outside = (): readonly SourcedEvent[] => []): InstanceVerdict[] {
+/** A run for the first such event, if drawn values or a guessed key have found the runs. */
+export function surplusRuns(found: Findings, outside: Outside): InstanceVerdict[] {
   const { contract, instances, unmatched } = found;
-  const [event] = leftoversOf(found)
+  const [event] = leftoversOf(found, outside)
     .slice(0, 1)
-    .filter((one) => !mayAnswerAny([...unmatched, ...outside()], one.sourced));
+    .filter((one) => !mayAnswerAny([...unmatched, ...outside.oneWayMessages()], one.sourced));
   const message = event && candidatesOfEvent(event)[0];
   if (event === undefined || message === undefined || !instances.every(conformsSoFar)) return [];
-  if (mayBeOfEarlierRun(found, event))
+  if (!found.trace.begun && mayBeOfEarlierRun(found, event, outside.earlierMessages()))
     return [
       undecidedRun({ key: new Map(), events: [event] }, { kind: 'begun-before', text: 'begun before the trace' }),
     ];
@@ -29,11 +30,12 @@ export function surplusRuns(found: Findings, outside = (): readonly SourcedEvent
 }
 
 /** Under a guessed key, the end of a run that the start of the trace has cut keeps its note. */
-function leftoversOf({ contract, inside, ignored = [], trace }: Findings): readonly MatchedEvent[] {
+function leftoversOf({ contract, inside, ignored = [], trace }: Findings, outside: Outside): readonly MatchedEvent[] {
   if (contract.values?.needsOwnEvents === true) return ignored;
   if (!hasGuessedKey(contract)) return [];
   const own = ignored.filter(({ sourced }) => sourced.event.span === undefined);
-  return trace.begun ? own : own.filter((event, at) => inside[at] !== event);
+  const isAtStart = !trace.begun && outside.earlierMessages().length === 0;
+  return own.filter((event, at) => !isAtStart || inside[at] !== event);
 }
 
 /** Whether an event is a reply that may answer one of these undrawn messages. It then keeps its note. */
@@ -42,16 +44,20 @@ const mayAnswerAny = (undrawn: readonly SourcedEvent[], { event: reply }: Source
   undrawn.some(({ event }) => event.from === reply.to && event.to === reply.from && event.seq < reply.seq);
 
 /** Values show whether runs from before the trace overlap those in it. Without them, any may until one run has ended. */
-function mayBeOfEarlierRun({ contract, inside, ignored = [], trace }: Findings, event: MatchedEvent): boolean {
-  if (trace.begun) return false;
-  if (contract.values?.needsOwnEvents === true) return comesFirst(inside, event);
-  const [lasts, leftovers] = [lastMessagesOf(contract), new Set(ignored)];
-  const end = inside.find((one) => !leftovers.has(one) && one.messages.some((message) => lasts.includes(message)));
-  return end === undefined || event.index < end.index;
+function mayBeOfEarlierRun(
+  { contract, inside, ignored = [] }: Findings,
+  event: MatchedEvent,
+  earlier: readonly number[],
+): boolean {
+  const leftovers = new Set(ignored);
+  const before = inside.filter(({ index }) => index < event.index);
+  const messagesOf = (events: readonly MatchedEvent[]): Set<number> =>
+    new Set([...earlier, ...events.flatMap(candidatesOfEvent)]);
+  if (contract.values?.needsOwnEvents === true) return comesFirst(event, messagesOf(before));
+  const consumed = messagesOf(before.filter((one) => !leftovers.has(one)));
+  return !lastMessagesOf(contract).some((message) => consumed.has(message));
 }
 
 /** Whether the trace begins with an event, or it is the first reply of its arrow. */
-function comesFirst(inside: readonly MatchedEvent[], { index, messages, sourced }: MatchedEvent): boolean {
-  const isAlike = (other: MatchedEvent): boolean => other.messages.some((one) => messages.includes(one));
-  return inside.find((other) => sourced.event.kind !== 'reply' || isAlike(other))?.index === index;
-}
+const comesFirst = ({ messages, sourced }: MatchedEvent, earlier: ReadonlySet<number>): boolean =>
+  sourced.event.kind === 'reply' ? !messages.some((message) => earlier.has(message)) : earlier.size === 0;
