@@ -251,3 +251,13 @@ rule(
   ],
 );
 rule('a name is no type', 'U: create Shop; O: create loadbalancer Service', [['conforms', `${NEW}; ${INTERNAL}`]]);
+
+test.each([
+  [100, READY, JOB, 'violates'],
+  [100, JOB, READY, 'conforms'],
+  [101, JOB, READY, 'inconclusive'],
+])('with %i levels of owners, "%s" before "%s" gives %s', (levels, first, second, result) => {
+  const chain = Array.from({ length: levels - 1 }, (_, at) => `o create Secret/s${at + 1} ^Secret/s${at}`);
+  const requests = [NEW, MAP, 'o create Secret/s0 ^a', ...chain, first, second].join('; ');
+  expect(resultOf(FLOW, traceOf(entriesOf(requests)))).toMatch(new RegExp(`^${result}`));
+});

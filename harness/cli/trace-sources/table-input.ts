@@ -99,12 +99,14 @@ function decoded(cell: string): string {
 class Columns {
   readonly #file: string;
   readonly #names: readonly string[];
+  readonly #places: ReadonlyMap<string, number>;
   /** The start of each field in JSON, and the position of its cell. */
   readonly #fields: readonly { readonly key: string; readonly at: number }[];
   readonly #width: number;
 
   constructor(file: string, { cells: names, line }: Cells) {
-    const repeated = names.find((name, at) => name !== '' && names.indexOf(name) < at);
+    const places = new Map(names.map((name, at) => [name, at]));
+    const repeated = names.find((name, at) => name !== '' && places.get(name) !== at);
     if (repeated !== undefined)
       throw badTable(
         file,
@@ -114,6 +116,7 @@ class Columns {
       );
     this.#file = file;
     this.#names = names;
+    this.#places = places;
     const first = names.findIndex(Boolean);
     const keyOf = (name: string, at: number): string => `${at === first ? '{' : ','}${JSON.stringify(name)}:`;
     this.#fields = names.flatMap((name, at) => (name === '' ? [] : [{ key: keyOf(name, at), at }]));
@@ -124,9 +127,9 @@ class Columns {
   isHeader({ cells, line }: Cells): boolean {
     const names = this.#names;
     if (cells.every((cell, at) => cell === names[at])) return true;
-    const known = names.filter((name) => name !== '' && cells.includes(name));
-    if (known.length < EVENT_CELLS) return false;
-    if (known.every((name) => cells.indexOf(name) === names.indexOf(name))) return false;
+    const known = cells.filter((cell) => cell !== '' && this.#places.has(cell));
+    if (known.length < EVENT_CELLS || new Set(known).size < EVENT_CELLS) return false;
+    if (known.every((name) => cells[this.#places.get(name) ?? -1] === name)) return false;
     throw badTable(this.#file, line, 'this is a second header, with other columns', 'save each table in its own file');
   }
 

@@ -15,6 +15,7 @@ import { hasNativeEnds, type Reading } from './reading.ts';
 import { TimeReader } from './times.ts';
 import { READS_NAMES } from '../drawn-names.ts';
 import { rpcPathOf } from './messages-of/json-rpc.ts';
+import { problemOfSummary } from './messages-of/packets.ts';
 
 /** What a record holds. `protocol` is the name of a column, and `path` is as in `rpcPathOf`. */
 type Form =
@@ -113,8 +114,12 @@ export class Converter {
     const { problems } = this.#recipeOf(row.layout);
     const rivals = this.rivalsIn(row);
     if (rivals !== undefined) return [twoReadings(rivals[0], rivals[1].name, rivals[2].name)];
-    const problem = this.#problemOfKind(row) ?? this.#times.follow(row, line);
+    const problem = this.#problemOfKind(row) ?? this.#problemOfText(row) ?? this.#times.follow(row, line);
     return problem === undefined ? problems : [problem];
+  }
+
+  #problemOfText(row: Row): Finding | undefined {
+    return this.formOf(row).kind === 'packet' ? problemOfSummary(this.textOf(row)) : undefined;
   }
 
   /** Without its end, one half of a message would count as a second message. */

@@ -36,6 +36,8 @@ export interface Layout {
   readonly candidatesFor: (role: Role, among?: readonly Column[]) => readonly Column[];
   /** The place of the first field that may have a role, or -1. */
   readonly placeOf: (role: Role) => number;
+  /** The place of each name. */
+  readonly placesByName: ReadonlyMap<string, number>;
 }
 
 /** A flattened event. */
@@ -215,7 +217,10 @@ function layoutOf(names: readonly string[], texts: readonly string[], mapped: re
     return place;
   };
   const placeOf = (role: Role): number => places.get(role) ?? findPlace(role);
-  return { names, fields, end, endField, isOwnView: view.sender !== undefined, candidatesFor: candidates, placeOf };
+  // Of two equal names, such as `a.b` and a nested `b`, the first counts.
+  const placesByName = new Map(names.map((name, at) => [name, at] as const).reverse());
+  const isOwnView = view.sender !== undefined;
+  return { names, fields, end, endField, isOwnView, candidatesFor: candidates, placeOf, placesByName };
 }
 
 const hasValue = ({ value }: Field): boolean => value !== '';
@@ -260,8 +265,8 @@ export const textAt = (texts: readonly string[], at: number): string | undefined
 
 /** The text of a field, or the empty string. */
 export function textNamed(name: string, { layout, texts }: Row): string {
-  const at = layout.names.indexOf(name);
-  return at < 0 ? '' : (texts[at] ?? '');
+  const at = layout.placesByName.get(name);
+  return at === undefined ? '' : (texts[at] ?? '');
 }
 
 /** Whether the mapping's `isMessage` leaves out this record. */

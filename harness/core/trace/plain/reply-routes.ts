@@ -40,11 +40,17 @@ export function turnIn(rows: readonly Row[]): Turn | undefined {
   const isReturn = (name: string, row: Row): boolean => textNamed(name, row).toLowerCase() === 'return';
   const hasOtherValues = ({ name, isReply }: Turn): boolean =>
     rows.some((row) => isReply(row) === undefined && textNamed(name, row) !== '');
+  const saying = new Set(rows.flatMap(namesOfWay));
   return namesIn(rows)
+    .filter((name) => saying.has(name))
     .map((name) => turnOf(name, rows))
     .filter(({ isReply }) => [true, false].every((way) => rows.some((row) => isReply(row) === way)))
     .find((turn) => !hasOtherValues(turn) || !rows.some((row) => isReturn(turn.name, row)));
 }
+
+/** The fields of a record that say that it goes back. */
+const namesOfWay = ({ layout, texts }: Row): readonly string[] =>
+  layout.names.filter((name, at) => goesBack(name, texts[at] ?? ''));
 
 /** If only the replies have a kind or a flag, the other records are the calls. */
 function turnOf(name: string, rows: readonly Row[]): Turn {

@@ -3,12 +3,13 @@ import { groupBy } from '../../../core/base/collections/index.ts';
 import type { Amounts, SourceRun } from '../../../core/checker/monitor/source-run.ts';
 import type { Flow } from '../../../core/contract/index.ts';
 import type { RunInput } from '../../../core/source.ts';
+import { limitExceeded } from '../../../core/verdict/index.ts';
 import { claimsOf, objectsOf, type Claims, type Strays } from './claims.ts';
 import { excusesOf, presentIn } from './excuses.ts';
 import { familiesOf, type Candidate, type Families } from './families.ts';
 import { withNamedObjects } from './names.ts';
 import { insteadOf, notesOf } from './notes.ts';
-import { did, lineageOf, objectRequestsOf, type ApiObject } from './objects.ts';
+import { did, hasTooManyOwners, lineageOf, objectRequestsOf, OWNERS_MAX, type ApiObject } from './objects.ts';
 import { passesOf, startedPasses } from './periods.ts';
 import { eventsOfRun } from './run-events.ts';
 import { splitBySibling } from './siblings.ts';
@@ -17,6 +18,8 @@ import { splitBySibling } from './siblings.ts';
 export function findOwnerRuns(flow: Flow, { contract, events, matched, isComplete }: RunInput): readonly SourceRun[] {
   const byIndex = objectRequestsOf(events);
   const requests = byIndex.filter((one) => one !== undefined);
+  const nested = requests.find(({ object }) => hasTooManyOwners(object));
+  if (nested !== undefined) return [runPastLimit(nested.object)];
   const candidates = matched.flatMap((one): Candidate[] => {
     const request = byIndex[one.index];
     return request === undefined ? [] : one.messages.map((message) => ({ matched: one, message, ...request }));
@@ -48,6 +51,14 @@ export function findOwnerRuns(flow: Flow, { contract, events, matched, isComplet
     };
   });
 }
+
+const runPastLimit = (object: ApiObject): SourceRun => ({
+  key: keyOf(object),
+  events: [],
+  excuses: new Map(),
+  isComplete: false,
+  limit: limitExceeded(`${OWNERS_MAX} levels of owners above one object`),
+});
 
 const UNREACHED =
   'its object was changed or deleted first, and no other run has that request; make a test wait for it, or correct the diagram';

@@ -100,9 +100,18 @@ class Objects {
 
 const NAMING = ['k8s.resource', 'k8s.namespace.name', 'k8s.object.name', 'url.query'];
 
-/** An object and its owners, from the nearest to the topmost. */
-export const lineageOf = (object: ApiObject): readonly ApiObject[] =>
-  object.owner === undefined ? [object] : [object, ...lineageOf(object.owner)];
+/** The most levels of owners above an object. */
+export const OWNERS_MAX = 100;
+
+/** An object and its owners, from the nearest to the topmost, or to the last one within the limit. */
+export function lineageOf(object: ApiObject): readonly ApiObject[] {
+  const lineage = [object];
+  for (let { owner } = object; owner !== undefined && lineage.length <= OWNERS_MAX; { owner } = owner) lineage.push(owner);
+  return lineage;
+}
+
+/** Whether an object has further owners above its lineage. */
+export const hasTooManyOwners = (object: ApiObject): boolean => lineageOf(object).at(-1)?.owner !== undefined;
 
 /** Kubernetes accepts a cycle of owners, which is cut here. */
 function adopt(owner: ApiObject, object: ApiObject): void {

@@ -1,6 +1,7 @@
 /** Finds the drawn messages in the summary of a packet, which may add details to a name, or list several. */
 import { foldValueName } from '../../../contract/index.ts';
 import type { DrawnNames } from '../../drawn-names.ts';
+import type { Finding } from '../../findings.ts';
 import type { TraceEvent } from '../../types.ts';
 
 /** A TCP segment without a message: `80 → 40000 [ACK] Seq=1`. One with SYN opens a connection, and may answer another. */
@@ -9,15 +10,25 @@ const BARE_SEGMENT = /^(?:\[TCP [^\]]*\] *)*[\w()-]+ +\S+ +[\w()-]+ \[(?!SYN)[A-
 const SEPARATOR = / \| |, (?=\p{Lu})(?![\p{L} -]+[:=])(?![^()]*\)|[^[\]]*\])/u;
 /** Another word continues a name, as in `Server Hello Done`. A sign, a word with a digit, or `key:` begins its details. */
 const DETAILS = /[,;([]|:(?= )| +(?=[^\p{L} ]|\S*[\d:=./])|$/gu;
-/** Names are sought in this much of a summary. */
+/** The longest summary that may list several messages. Each of their events repeats it as an attribute. */
 const SUMMARY_CHARS_MAX = 4_096;
 const NAME_CHARS_MAX = 200;
 /** One arrow may list this many messages of a packet. */
 const JOINED_MAX = 8;
 
+/** Why a summary is not split into its messages. */
+export function problemOfSummary(summary: string): Finding | undefined {
+  if (summary.length <= SUMMARY_CHARS_MAX || !/ \| |, \p{Lu}/u.test(summary)) return undefined;
+  return {
+    code: 'TRC109',
+    message: `the summary of this packet is a list of more than ${SUMMARY_CHARS_MAX} characters`,
+    hint: 'write its messages in several rows',
+  };
+}
+
 /** The events of one packet. `protocol` is its column of that name. */
 export function messagesOfPacket(packet: TraceEvent, protocol: string, drawn: DrawnNames): readonly TraceEvent[] {
-  if (packet.label.length > SUMMARY_CHARS_MAX || drawn.accepts(packet)) return [packet];
+  if (drawn.accepts(packet)) return [packet];
   if (BARE_SEGMENT.test(packet.label)) return [oneWay(packet)];
   const parts = partsOf(packet.label, drawn);
   const names = parts.map((label) => (drawn.accepts({ ...packet, label }) ? label : nameIn(label, protocol, drawn)));

@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { resultOf, table, verdictOfLog } from '../../../../testing/log-tables.ts';
+import { readTraceText } from '../../index.ts';
 
 /** `> x` goes from A to B, and `< x` goes back. */
 const logOf = (lines: string, write: (from: string, to: string, text: string, at: number) => object): string =>
@@ -110,4 +111,17 @@ test.each([
   expect(resultOf(await verdictOfLog('A->>B: OpenSession; B-->>A: SessionGranted; A-)B: UploadReadings', log))).toBe(
     result,
   );
+});
+
+const packetsOf = (...summaries: readonly string[]): string =>
+  logOf(summaries.join('; '), (Source, Destination, Info, at) => ({ 'No.': at + 1, Source, Destination, Protocol: 'TLS', Info }));
+
+test('a summary that lists too many messages is refused', () => {
+  const log = packetsOf('> Client Hello', `< Server Hello${', Certificate'.repeat(400)}`);
+  expect(readTraceText(log, 't').diagnostics).toMatchObject([{ code: 'TRC109', line: 2 }]);
+});
+
+test('long details do not hide a repeated message', async () => {
+  const log = packetsOf('> Client Hello', '< Server Hello, Certificate', `< Certificate (id=${'7'.repeat(5_000)})`);
+  expect(resultOf(await verdictOfLog(TLS, log))).toBe('violates');
 });
