@@ -30,11 +30,12 @@ export async function openContent(
   context: OpenContext,
 ): Promise<TraceContent | Problem> {
   const { io, options } = context;
+  const readOptions = options.readOptions ?? sampleReadOptions(options);
   const found: Record<InputKind, ByteInput[]> = { spans: [], native: [], empty: [] };
   for (const input of inputs) {
     const kind = await kindOf(input, io);
     if (typeof kind !== 'string') return kind;
-    found[kind].push(kind === 'native' ? await withTableAsEvents(input) : input);
+    found[kind].push(kind === 'native' ? await withTableAsEvents(input, readOptions) : input);
   }
   const [[spans], [native]] = [found.spans, found.native];
   // A table is a known format, whatever its columns are.
@@ -43,10 +44,7 @@ export async function openContent(
     io,
   );
   if (spans === undefined)
-    return openNative(native === undefined ? inputs : found.native, options.readOptions ?? sampleReadOptions(options), [
-      ...diagnostics,
-      ...unknown,
-    ]);
+    return openNative(native === undefined ? inputs : found.native, readOptions, [...diagnostics, ...unknown]);
   if (native === undefined) return openSpans(found.spans, diagnostics, await formatsOf(io), context);
   if (unknown[0] !== undefined) return { problem: unknown[0] };
   return problem(

@@ -1,7 +1,14 @@
 /** A table in CSV or TSV is a list of events. Its header has the names of their fields. */
 import { isUtf8 } from 'node:buffer';
 import { contentOf, headOf, type ByteInput } from '../../sources/files/index.ts';
-import { HEAD_CHARS } from '../../core/trace/index.ts';
+import {
+  HEAD_CHARS,
+  NumberSample,
+  SAMPLE_CHARS,
+  TextValues,
+  type TextField,
+  type TraceReadOptions,
+} from '../../core/trace/index.ts';
 import { badTable, QUOTING_HINT } from './table-errors.ts';
 import { EVENT_CELLS, findHeader, findOtherHeader, rowAbove, type Header } from './table-header.ts';
 import { RowSplitter, type Row } from './table-rows.ts';
@@ -12,21 +19,43 @@ interface Cells {
   readonly line: number;
 }
 
+interface Table {
+  readonly input: ByteInput;
+  readonly header: Header;
+  /** The line of a row above the header. */
+  readonly misplaced: number | undefined;
+  readonly split: (rows: readonly Row[]) => readonly Cells[];
+}
+
 /** Small, because several readers want only the start of a trace. */
 const CHUNK_BYTES = 32 * 1024;
-const NEEDS_ESCAPES = /[^ !#-[\]-\uffff]/;
 const NOT_ASCII = /[\u0080-\u00ff]/;
 
 /** The input as JSON lines with the same line numbers, if it is a table. Otherwise the input itself. */
-export async function withTableAsEvents(input: ByteInput): Promise<ByteInput> {
-  const head = (await headOf(contentOf(input), HEAD_CHARS)).toString('latin1', 0, HEAD_CHARS);
+export async function withTableAsEvents(input: ByteInput, options: TraceReadOptions = {}): Promise<ByteInput> {
+  const head = await textAtStart(input, HEAD_CHARS);
   const header = findHeader(head) ?? findOtherHeader(head, input.name);
-  return header === undefined
-    ? input
-    : { name: input.name, read: () => eventsOf(input, header, rowAbove(head, header)) };
+  if (header === undefined) return input;
+  const { parse } = await import('csv-parse/sync');
+  const syntax = { delimiter: header.delimiter, record_delimiter: '\n', relax_column_count: true, relax_quotes: true };
+  const split = (rows: readonly Row[]): readonly Cells[] => cellsOf(rows, header, (quoted) => parse(quoted, syntax));
+  const table = { input, header, misplaced: rowAbove(head, header), split };
+  const start = await textAtStart(input, SAMPLE_CHARS);
+  const sample = new NumberSample(() => entriesIn(start, table), header.delimiter);
+  return { name: input.name, read: () => eventsOf(table, new TextValues(options, sample)) };
 }
 
-async function* eventsOf(input: ByteInput, header: Header, misplaced: number | undefined): AsyncGenerator<Buffer> {
+const textAtStart = async (input: ByteInput, length: number): Promise<string> =>
+  (await headOf(contentOf(input), length)).toString('latin1', 0, length);
+
+/** The cells at the start of a table, each with the name of its column. */
+function entriesIn(start: string, { input, header, split }: Table): readonly (readonly [string, string])[] {
+  const splitter = new RowSplitter(input.name, header);
+  const [names, ...rows] = split([...splitter.push(start), ...(start.length < SAMPLE_CHARS ? splitter.push() : [])]);
+  return rows.flatMap(({ cells }) => cells.map((cell, at) => [String(names?.cells[at]), cell] as const));
+}
+
+async function* eventsOf({ input, header, misplaced, split }: Table, values: TextValues): AsyncGenerator<Buffer> {
   if (misplaced !== undefined)
     throw badTable(
       input.name,
@@ -34,16 +63,16 @@ async function* eventsOf(input: ByteInput, header: Header, misplaced: number | u
       `this row is above the header, which is on line ${header.line}`,
       'move the header to the first line',
     );
-  const { parse } = await import('csv-parse/sync');
-  const options = { delimiter: header.delimiter, record_delimiter: '\n', relax_column_count: true, relax_quotes: true };
   let columns: Columns | undefined;
   let reached = 1;
   for await (const rows of rowsOf(input, header)) {
     let text = '';
-    for (const row of cellsOf(rows, header, (quoted) => parse(quoted, options))) {
-      columns ??= new Columns(input.name, row);
+    for (const row of split(rows)) {
+      columns ??= new Columns(input.name, row, values);
       if (columns.isHeader(row)) continue;
       text += '\n'.repeat(row.line - reached) + columns.eventOf(row);
+      if (values.contradiction !== undefined)
+        throw badTable(input.name, row.line, values.contradiction.message, values.contradiction.hint);
       reached = row.line;
     }
     yield Buffer.from(text);
@@ -101,10 +130,10 @@ class Columns {
   readonly #names: readonly string[];
   readonly #places: ReadonlyMap<string, number>;
   /** The start of each field in JSON, and the position of its cell. */
-  readonly #fields: readonly { readonly key: string; readonly at: number }[];
+  readonly #fields: readonly { readonly key: string; readonly at: number; readonly field: TextField }[];
   readonly #width: number;
 
-  constructor(file: string, { cells: names, line }: Cells) {
+  constructor(file: string, { cells: names, line }: Cells, values: TextValues) {
     const places = new Map(names.map((name, at) => [name, at]));
     const repeated = names.find((name, at) => name !== '' && places.get(name) !== at);
     if (repeated !== undefined)
@@ -119,7 +148,9 @@ class Columns {
     this.#places = places;
     const first = names.findIndex(Boolean);
     const keyOf = (name: string, at: number): string => `${at === first ? '{' : ','}${JSON.stringify(name)}:`;
-    this.#fields = names.flatMap((name, at) => (name === '' ? [] : [{ key: keyOf(name, at), at }]));
+    this.#fields = names.flatMap((name, at) =>
+      name === '' ? [] : [{ key: keyOf(name, at), at, field: values.fieldOf(name) }],
+    );
     this.#width = names.findLastIndex(Boolean) + 1;
   }
 
@@ -138,10 +169,10 @@ class Columns {
     if (cells.findLastIndex(Boolean) >= this.#width)
       throw badTable(this.#file, line, `this row has more cells than the header's ${this.#width}`, QUOTING_HINT);
     let json = '';
-    for (const { key, at } of this.#fields) json += key + jsonOf(cells[at] ?? '');
+    for (const { key, at, field } of this.#fields) {
+      const cell = cells[at] ?? '';
+      json += key + (field.isAbsent(cell) ? 'null' : field.jsonOf(cell));
+    }
     return `${json}}`;
   }
 }
-
-/** Most cells need no escapes, and testing that is faster than `JSON.stringify`. */
-const jsonOf = (cell: string): string => (NEEDS_ESCAPES.test(cell) ? JSON.stringify(cell) : `"${cell}"`);

@@ -18,6 +18,9 @@ export { compilePart } from './expressions/expression.ts';
 /** @internal */
 export { childrenOf as operandsOf, parseExpression, stringLiteralOf } from './expressions/syntax-tree.ts';
 export { namesDemanded, namesRead } from './expressions/expression-names.ts';
+export { conditionExpressionsIn, expressionsIn } from './expressions/contract-expressions.ts';
+export { isDoubtful, withDoubtMark, withoutDoubtMark } from './expressions/doubtful-numbers.ts';
+export { textUsesOf } from './expressions/text-uses.ts';
 export { lateMessages, overtakenPairs } from './ordering/overtaking.ts';
 export { errorBranches, repliesAfterLoops, retriedCalls } from './compile/error-branches.ts';
 export { isRetryLabel, readBranchStatus } from './patterns/branch-labels.ts';

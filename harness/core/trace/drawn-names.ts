@@ -14,7 +14,7 @@ import {
 } from '../contract/index.ts';
 import type { TraceEvent } from './types.ts';
 
-/** Among the fields that had a part in a reading, this says that the drawn names had one too. */
+/** Among the fields that had a part in a reading, this says that the contracts had one too. */
 export const READS_NAMES = 'asdrawnnames';
 
 /** `payment` with `failed: false` is not `payment failed`. */

@@ -17,12 +17,16 @@ export {
   isInferredId,
   isInFlight,
   namesEventFields,
+  NumberSample,
   otherTexts,
   problemOfField,
   resemblesEvent,
+  SAMPLE_CHARS,
+  TextValues,
   withLogDomains,
   type DrawnAs,
   type FieldMap,
+  type TextField,
 } from './plain/index.ts';
 export { FIELDS_MARK, RECORDED_TEXT, RPC_ERROR } from './added-attributes.ts';
 export { TOLERANCES } from './tolerances.ts';

@@ -109,7 +109,7 @@ export function createRecordReader(
     createRecordSplitter(lineCharsMax, taker.takePiece.bind(taker), 1),
     createPlainSplitter(lineCharsMax, {
       take,
-      forLines: (head) => others.before(take, head, fields),
+      forLines: (head) => others.before(take, head, options),
       takeEnvelope,
       findings,
       fields,

@@ -1,4 +1,4 @@
-import { compileExpression, namesRead, type Contract } from '../../core/contract/index.ts';
+import { compileExpression, conditionExpressionsIn, namesRead, type Contract } from '../../core/contract/index.ts';
 import { FIELDS_MARK, hashOfAttributes } from '../../core/trace/index.ts';
 import type { Projection } from '../indexing/index.ts';
 import { isPairedInOrder } from '../../core/checker/monitor/search/flights.ts';
@@ -49,7 +49,10 @@ export function attributesRead(contracts: readonly Contract[]): {
   const identifiers = new Set([...parameters.filter(isAttributeName), ...contracts.flatMap(relayLinksOf)]);
   const matched = new Set<string>();
   const prefixes: string[] = [];
-  for (const expression of [...parameters.filter((from) => !isAttributeName(from)), ...conditionsIn(contracts)]) {
+  for (const expression of [
+    ...parameters.filter((from) => !isAttributeName(from)),
+    ...conditionExpressionsIn(contracts),
+  ]) {
     const compiled = compileExpression(expression);
     const readsPrefixes = 'error' in compiled || compiled.readsPrefixes;
     for (const { name, isOnlyAskedFor } of namesRead(expression)) {
@@ -58,22 +61,4 @@ export function attributesRead(contracts: readonly Contract[]): {
     }
   }
   return { matched, identifiers, prefixes };
-}
-
-/** The conditions of the contracts, and the expressions of their parameters. */
-export const expressionsIn = (contracts: readonly Contract[]): readonly string[] => [
-  ...contracts.flatMap(({ parameters }) => parameters.flatMap(({ from }) => from ?? [])),
-  ...conditionsIn(contracts),
-];
-
-/** Searches every field, so that the conditions of a new binding feature are found without a change here. */
-function conditionsIn(contracts: readonly Contract[]): ReadonlySet<string> {
-  const conditions = new Set<string>();
-  const pending: object[] = [...contracts];
-  for (let node = pending.pop(); node !== undefined; node = pending.pop())
-    for (const [field, value] of Object.entries(node) as [string, unknown][]) {
-      if (typeof value === 'object' && value !== null) pending.push(value);
-      else if (typeof value === 'string' && ['when', 'only', 'expression'].includes(field)) conditions.add(value);
-    }
-  return conditions;
 }

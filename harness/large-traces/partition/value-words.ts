@@ -1,7 +1,6 @@
 /** Decides which words of a label are values: names and IDs that no diagram or binding can tell apart. */
-import { namesRead, printSegment, type Contract } from '../../core/contract/index.ts';
+import { expressionsIn, namesRead, printSegment, type Contract } from '../../core/contract/index.ts';
 import { isHidden } from '../../core/checker/matching/placeholder-values.ts';
-import { expressionsIn } from './projection.ts';
 
 /** The attributes that are matched like a label. */
 export const URL_ATTRIBUTES: readonly string[] = ['url.path', 'url.query'];

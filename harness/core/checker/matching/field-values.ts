@@ -1,5 +1,5 @@
 /** Reads the fields that a diagram names from events, and compares their values. */
-import { foldValueName, splitCall, unquoted, type Comparison } from '../../contract/index.ts';
+import { foldValueName, splitCall, unquoted, withoutDoubtMark, type Comparison } from '../../contract/index.ts';
 import { getOrCompute } from '../../base/collections/index.ts';
 import { quoteLargeIntegers, type Attribute, type TraceEvent } from '../../trace/index.ts';
 import { BoundedMap } from '../base/bounded-map.ts';
@@ -174,7 +174,8 @@ const DEFAULTS: ReadonlySet<string> = new Set(['false', '0', '', 'null', 'nil', 
 export function isConstant(value: Attribute | undefined, constant: string, argument = ''): boolean {
   if (value === undefined) return DEFAULTS.has(textOf(constant).toLowerCase());
   const isNumber = !/["']$/u.test(argument) && sizeOf(constant) !== undefined;
-  return [value, ...(elementsOf(value) ?? [])].some((one) =>
+  const written = typeof value === 'string' ? withoutDoubtMark(value) : value;
+  return [written, ...(elementsOf(value) ?? [])].some((one) =>
     isNumber || typeof one === 'number'
       ? order(one, constant) === 0
       : String(one).toLowerCase() === constant.toLowerCase(),

@@ -1,5 +1,6 @@
 /** Reads the numbers in a trace, also those in strings, and compares and adds them without rounding. */
 import { Decimal } from 'decimal.js';
+import { withoutDoubtMark } from '../../contract/index.ts';
 import { parseIsoTime, type Attribute } from '../../trace/index.ts';
 
 /** A number that a double holds, or else its digits. */
@@ -10,8 +11,8 @@ const NUMBER = /^-?(?:0|[1-9]\d*)(?:\.\d+(?:e[+-]?\d{1,3})?|e[+-]\d{1,3})?$/iu;
 const ANY_NOTATION = /^(?:[+-]?(?:\d+(?:\.\d+)?|\.\d+)(?:e[+-]?\d{1,3})?|0x[\da-f]{1,64})$/iu;
 /** In `1,250`, the comma may separate thousands. */
 const DECIMAL_COMMA = /^[+-]?(?![1-9]\d{0,2},\d{3}$)\d+,\d+$/u;
-/** Digits with separators, a currency or a unit, as in `1,250`, `$9.50`, `1m30s` and `v1.10.0`. */
-const LIKE_NUMBER = /^[-+(−]?(?:\p{Sc} ?-?|v|[A-Z]{3} )?\d(?:[hm](?=\d)|[\d.,'’_/:\s-])*(?:\p{L}{1,7}|[%)\p{Sc}])?$/u;
+/** Digits with separators, a currency or a unit, as in `1,250`, `1.250?`, `$9.50`, `1m30s` and `v1.10.0`. */
+const LIKE_NUMBER = /^[-+(−]?(?:\p{Sc} ?-?|v|[A-Z]{3} )?\d(?:[hm](?=\d)|[\d.,'’_/:\s-])*(?:\p{L}{1,7}|[%)?\p{Sc}])?$/u;
 /** These sort as text. */
 const DATE_OR_CLOCK = /^(?:\d{4}[-/]\d\d(?:[-/]\d\d)?|\d\d:\d\d(?::\d\d(?:\.\d+)?)?)$/u;
 const BOOLEAN = /^(?:true|false)$/iu;
@@ -27,8 +28,8 @@ const exactly = (size: Size): Decimal => new (Exact ??= Decimal.clone({ precisio
 
 /** Equal values have the same text: `"5.0"` is 5, and `"True"` is true. `"007"` is not `"7"`. */
 export function textOf(value: Attribute): string {
-  const text = String(value);
-  if (Number.isSafeInteger(value)) return text;
+  if (Number.isSafeInteger(value)) return String(value);
+  const text = withoutDoubtMark(String(value));
   if (!NUMBER.test(text)) return BOOLEAN.test(text) ? text.toLowerCase() : text;
   if (/e/iu.test(text)) return exactly(text).toFixed();
   return text.replace(/(?:\.|(\.\d*[1-9]))0+$/u, '$1').replace(/^-0$/u, '0');

@@ -28,6 +28,9 @@ const FIELDS: ReadonlyMap<string, Reader> = new Map<string, Reader>([
   ['traceId', (scope) => scope.attributes?.traceId ?? scope.traceId],
 ]);
 
+/** Whether a name is that of a field of the event, and not of an attribute. */
+export const isEventField = (name: string): boolean => FIELDS.has(name);
+
 const isValue = (value: unknown): value is ExpressionValue =>
   typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean';
 

@@ -1,5 +1,6 @@
 import type { ASTNode } from '@marcbachmann/cel-js';
 import { compileSubset, DEFER } from './compiled-subset.ts';
+import { doubtDetectors } from './doubtful-numbers.ts';
 import { findUnsupported } from './expression-cost.ts';
 import { reportExpressionError } from './expression-errors.ts';
 import type { ExpressionScope, ExpressionValue } from './expression-scope.ts';
@@ -40,7 +41,7 @@ export function compileExpression(cel: string): CompiledExpression | ExpressionE
   if (typeof type !== 'string') return type;
   const compilation: Compilation = { cel, isSlow: false };
   const compiled = compile(tree, compilation);
-  const detectors = typeMismatchDetectors(cel, tree);
+  const detectors = [...typeMismatchDetectors(cel, tree), ...doubtDetectors(cel, source.inputs)];
   const evaluate: Evaluate = (scope) => {
     for (const detect of detectors) detect(scope);
     return compiled(scope);

@@ -12,6 +12,7 @@ import { textAt, type Column, type Layout, type Row } from './layout.ts';
 import { changedReading, twoReadings, unknownKind } from './messages.ts';
 import { isPacketList, packetColumns, packetText } from './packet-texts.ts';
 import { hasNativeEnds, type Reading } from './reading.ts';
+import type { Respell, TextValues } from './text-values/text-values.ts';
 import { TimeReader } from './times.ts';
 import { READS_NAMES } from '../drawn-names.ts';
 import { rpcPathOf } from './messages-of/json-rpc.ts';
@@ -35,7 +36,11 @@ interface Recipe {
   readonly drawnStatus: string | undefined;
   /** The IDs and links. One that names no event is an attribute. */
   readonly links: readonly (Mapping & { readonly name: string })[];
-  readonly attributes: readonly { readonly name: string; readonly at: number }[];
+  readonly attributes: readonly {
+    readonly name: string;
+    readonly at: number;
+    readonly respell?: Respell | undefined;
+  }[];
   /** Two fields with one role, which must have the same value. */
   readonly rivals: readonly (readonly [Role, Column, Column])[];
   /** The roles that every event needs, and that no field has. */
@@ -73,11 +78,14 @@ export class Converter {
   readonly #drawn: DrawnFields;
   readonly #reading: Reading;
   readonly #times: TimeReader;
+  readonly #values: TextValues | undefined;
   readonly #recipes = new WeakMap<Layout, Known>();
   /** The recipe of one event is needed several times in a row. */
   #latest: Known | undefined;
 
-  constructor(reading: Reading, options: RecordOptions) {
+  /** `values` respells the numbers in strings. */
+  constructor(reading: Reading, options: RecordOptions, values?: TextValues) {
+    this.#values = values;
     this.#drawn = drawnFieldsOf(options.contracts);
     this.#reading = reading;
     this.#times = new TimeReader(reading, options);
@@ -136,7 +144,8 @@ export class Converter {
     const { texts, values } = row;
     const recipe = this.#recipeOf(row.layout);
     const attributes: JsonObject = {};
-    for (const { name, at } of recipe.attributes) if (values[at] !== null) setOwn(attributes, name, values[at]);
+    for (const { name, at, respell } of recipe.attributes)
+      if (values[at] !== null) setOwn(attributes, name, respell?.(values[at]) ?? values[at]);
     const event: JsonObject = {
       seq,
       from: texts[recipe.sender],
@@ -229,7 +238,10 @@ export class Converter {
       optional,
       drawnStatus: kept.find(({ at }) => at === placeOf('status'))?.name,
       links,
-      attributes: attributesOf(names, new Set(taken.filter((at) => !kept.some((one) => one.at === at)))),
+      attributes: attributesOf(names, new Set(taken.filter((at) => !kept.some((one) => one.at === at)))).map((one) => ({
+        ...one,
+        respell: this.#values?.respellerOf(one.name),
+      })),
       rivals: REQUIRED_ROLES.flatMap((role, at) => rivalsOf(role, candidates[at] ?? [])),
       missing,
       blank: this.#blankRolesOf(layout, text, time.at),
@@ -358,7 +370,8 @@ const isName = ({ folded }: Column): boolean => folded === 'name';
 const rivalsOf = (role: Role, [first, ...others]: readonly Column[]): Recipe['rivals'] =>
   first === undefined ? [] : others.map((other) => [role, first, other] as const);
 
-const attributeName = (name: string): string => name.replace(/^attributes\./, '');
+/** The name of a field as an attribute. */
+export const attributeName = (name: string): string => name.replace(/^attributes\./, '');
 
 /** A nested field stays an attribute although it has a role. Those in `attributes` win, so they come last. */
 function attributesOf(names: readonly string[], read: ReadonlySet<number | undefined>): Recipe['attributes'] {

@@ -7,6 +7,7 @@ import { quoteLargeIntegers } from '../normalize-record.ts';
 import type { Piece, TraceRecord } from '../records.ts';
 import type { RecordOptions } from '../take-records.ts';
 import { hasMarkerKind, type JsonObject } from '../validate-record.ts';
+import { attributeName } from './convert.ts';
 import { isNative } from './detect.ts';
 import { objectOf, resemblesEvent } from './event-signs.ts';
 import { withDrawnEnds, yieldToDiagrams, type Sample } from './drawn-roles.ts';
@@ -18,6 +19,7 @@ import { logReadings, type LogReading } from './merge/shared-reading.ts';
 import { listed, NAME_THE_FIELDS, optionText, quoted, twoReadings } from './messages.ts';
 import { swappedEnds } from './reply-routes.ts';
 import { namesIn, tryShapes } from './shapes.ts';
+import { NumberSample } from './text-values/number-spelling.ts';
 import type { Trial } from './trial.ts';
 import { findUnknownEnds } from './unknown-ends.ts';
 import { doubtOfOrder } from './other-times.ts';
@@ -27,6 +29,8 @@ export interface Decision extends Pick<Trial, 'sort'> {
   readonly reading: LogReading;
   /** The texts of the first messages. */
   readonly firstTexts: ReadonlySet<string>;
+  /** The strings of the first records, which show how their numbers are spelled. */
+  readonly numbers: NumberSample;
   /** Some file has an error, so nothing is read. */
   readonly isRefused: boolean;
   readonly findings: readonly Finding[];
@@ -88,6 +92,7 @@ export function decideReadings(
   const shared = {
     sort: trial.sort,
     firstTexts: new Set(trial.messages.map((row) => trial.converter.textOf(row))),
+    numbers: new NumberSample(() => trial.messages.flatMap(stringsOf)),
     isRefused: findings.some(({ finding }) => finding.severity === undefined),
     hintForUnread: () =>
       `complete the record, or ${advice() ?? 'say which records are messages with --field isMessage=CONDITION'}`,
@@ -98,6 +103,11 @@ export function decideReadings(
     arePlain[file] ? { ...shared, reading, findings: findingsIn(file) } : undefined,
   );
 }
+
+const stringsOf = ({ layout, values }: Row): readonly (readonly [string, string])[] =>
+  layout.names.flatMap((name, at) =>
+    typeof values[at] === 'string' ? [[attributeName(name), values[at]] as const] : [],
+  );
 
 const entriesOf = (pieces: readonly Piece[], file: number): readonly Entry[] =>
   pieces
@@ -166,7 +176,7 @@ const prefixed = (prefix: string, text: string | undefined): string => (text ===
 /** An expression that reads no field is a constant. */
 const isAbsent = (field: MappedField, names: readonly string[]): boolean =>
   field.source !== '' &&
-  (field.expression === undefined
+  ((field.expression ?? field.parts) === undefined
     ? !names.includes(field.source)
     : field.reads.length > 1 && !names.some((name) => readsField(field, name)));
 

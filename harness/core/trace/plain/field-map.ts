@@ -9,6 +9,7 @@ import {
   type ExpressionScope,
 } from '../../contract/index.ts';
 import type { Role } from './fields.ts';
+import { joinTime, timePartsIn, type TimePart } from './time-parts.ts';
 
 const ROLES = {
   sender: 'sender',
@@ -43,6 +44,8 @@ export interface MappedField {
   readonly source: string;
   /** For a record that has no field with the name `source`. */
   readonly expression: CompiledExpression | undefined;
+  /** The fields that together hold a time, as in `ts.sec + ts.nsec`. */
+  readonly parts?: readonly TimePart[] | undefined;
   /** Why `source` can only be the name of a field. */
   readonly syntaxError: string | undefined;
   /** The names of the fields that it uses, as `celName` writes them. */
@@ -68,7 +71,9 @@ export function problemOfField(key: string, source: unknown): string | undefined
 export const compileFields = (fields: FieldMap): readonly MappedField[] =>
   Object.entries(ROLES).flatMap(([key, role]) => {
     const source: unknown = Reflect.get(fields, key);
-    return typeof source === 'string' ? [{ key, role, source, ...compileSource(source) }] : [];
+    if (typeof source !== 'string') return [];
+    const parts = role === 'time' ? timePartsIn(source) : undefined;
+    return [{ key, role, source, ...(parts === undefined ? compileSource(source) : sourceOfParts(parts)) }];
   });
 
 /** Says that a field has no role by its name, in any spelling. */
@@ -84,6 +89,13 @@ export const valueField = (name: string): MappedField => ({
 /** Whether a field is one of those that `valueField` has named. */
 export const isValueField = (name: string, mapped: readonly MappedField[]): boolean =>
   mapped.some(({ role, key }) => role === 'value' && key === foldValueName(name));
+
+const sourceOfParts = (parts: readonly TimePart[]): Omit<MappedField, 'key' | 'role' | 'source'> => ({
+  parts,
+  expression: undefined,
+  syntaxError: undefined,
+  reads: parts.map(({ name }) => celName(name)),
+});
 
 function compileSource(source: string): Pick<MappedField, 'expression' | 'syntaxError' | 'reads'> {
   const path = { expression: undefined, syntaxError: undefined, reads: [celName(source)] };
@@ -107,7 +119,9 @@ export function valuesOf(
 ): { readonly found: readonly (readonly [Role, string])[]; readonly failure: string | undefined } {
   let scope: ExpressionScope | undefined;
   let failure: string | undefined;
-  const found = mapped.map(({ role, source, expression }) => {
+  const found = mapped.map(({ role, source, expression, parts }) => {
+    if (parts !== undefined)
+      return [role, joinTime(parts, (name) => record.texts[record.names.indexOf(name)] ?? '')] as const;
     const at = source === '' ? -1 : record.names.indexOf(source);
     if (at >= 0) return [role, record.texts[at] ?? ''] as const;
     if (expression === undefined) return [role, ''] as const;

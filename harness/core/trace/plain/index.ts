@@ -26,4 +26,6 @@ export { otherTexts } from './other-texts.ts';
 export { isInFlight } from './receipts.ts';
 export { createPlainSplitter } from './split.ts';
 export { PlainStream, type SharedFile } from './stream.ts';
+export { NumberSample } from './text-values/number-spelling.ts';
+export { SAMPLE_CHARS, TextValues, type TextField } from './text-values/text-values.ts';
 export { arrangedEvent, type Arrangement } from './timeline.ts';

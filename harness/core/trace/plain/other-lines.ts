@@ -1,8 +1,9 @@
 /** Skips the lines of a log that are no messages. One that may be a message is unused evidence, and prevents a pass. */
 import { counted } from '../../base/text/index.ts';
+import { READS_NAMES } from '../drawn-names.ts';
 import type { Findings } from '../findings.ts';
 import type { Piece, TraceRecord } from '../records.ts';
-import type { RecordTaker } from '../take-records.ts';
+import type { RecordOptions, RecordTaker } from '../take-records.ts';
 import { hasMarkerKind, type JsonObject } from '../validate-record.ts';
 import type { Converter } from './convert.ts';
 import type { Decision } from './decide.ts';
@@ -10,9 +11,9 @@ import { isNative } from './detect.ts';
 import { namesEventFields, objectOf } from './event-signs.ts';
 import type { Role } from './fields.ts';
 import type { Row } from './layout.ts';
-import type { FieldMap } from './field-map.ts';
 import { Unwrapper } from './lines/unwrap.ts';
 import { lossesIn, problemMarker, signsOfMorePages } from './more-pages.ts';
+import { type TextValues } from './text-values/text-values.ts';
 
 /** A record that may be a message, and why it was not read. */
 interface Unused {
@@ -37,6 +38,8 @@ export class OtherLines {
   readonly #findings: Findings;
   /** The records are lines, and not the items of an array. */
   #isLog = false;
+  #values: TextValues | undefined;
+  #contradictedLine: number | undefined;
   #skippedCount = 0;
   #unusedCount = 0;
   #firstUnused: Unused | undefined;
@@ -49,11 +52,14 @@ export class OtherLines {
   }
 
   /** Returns a sink for the lines of a log, which passes on their records as JSON. `head` is its start. */
-  before(take: (piece: Piece) => void, head: string, fields: FieldMap | undefined): (line: Piece) => void {
-    const lines = new Unwrapper(head, fields);
+  before(take: (piece: Piece) => void, head: string, options: RecordOptions): (line: Piece) => void {
+    const lines = new Unwrapper(head, options);
+    this.#values = lines.values;
     return (line) => {
       this.#isLog = true;
       const piece = lines.unwrap(line);
+      if (lines.values.contradiction !== undefined && piece.kind === 'record')
+        this.#contradictedLine ??= piece.record.line;
       if (piece.kind !== 'record' || piece.record.text.startsWith('{')) take(piece);
       else this.#takeText(piece.record, piece.isLast === true);
     };
@@ -88,6 +94,12 @@ export class OtherLines {
     for (const message of notes.filter((note) => note !== false))
       this.#findings.add({ code: 'TRC120', severity: 'info', message, hint });
     if (this.#firstUnused !== undefined) this.#reportUnused(this.#firstUnused);
+    if (this.#values !== undefined) this.#endValues(this.#values);
+  }
+
+  #endValues({ isUsed, contradiction }: TextValues): void {
+    if (isUsed) this.#taker.interpreted.add(READS_NAMES);
+    if (contradiction !== undefined) this.#findings.add({ ...contradiction, line: this.#contradictedLine ?? 1 });
   }
 
   /** A line such as `{"hasMore":true}` is about the trace. In a logger's entry, such a field is about something else. */

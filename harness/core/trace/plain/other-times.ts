@@ -1,10 +1,12 @@
-/** Finds the times of a log in which no field has a usual name for them. */
+/** Finds the times of a log in which no single field has a usual name for them. */
+import { groupsOf } from '../../base/collections/index.ts';
 import { foldValueName } from '../../contract/index.ts';
 import type { Finding } from '../findings.ts';
 import type { FieldMap } from './field-map.ts';
-import { foldField, lastPartOf } from './fields.ts';
+import { foldField, hasRole, lastPartOf } from './fields.ts';
 import { numberOfTime, textNamed, type Row } from './layout.ts';
 import { optionText, quoted } from './messages.ts';
+import { joinTime, timePartOf, timePartsIn, type TimePart } from './time-parts.ts';
 import { isTime } from './times.ts';
 import type { Trial } from './trial.ts';
 
@@ -27,6 +29,32 @@ function timesIn({ routed, reading, fields }: Trial): readonly string[] {
 const isOfRecord = (name: string): boolean => OF_RECORD.test(foldField(lastPartOf(name)));
 /** A sentence or an address may hold something like a time of day. */
 const isTimestamp = (text: string): boolean => /^\d{1,4}[-/.:]\d|^\d+(?:\.\d+)?$/.test(text) && isTime(text);
+
+/** Maps a time that is in several fields, unless a single other field has the times. */
+export function timeInParts({ routed, reading }: Trial): FieldMap {
+  const names = new Set([...new Set(routed.map(({ layout }) => layout))].flatMap((layout) => layout.names));
+  const current = reading.timeField?.name;
+  const parts = groupsOf([...names].map(timePartOf), ({ stem }) => stem)
+    .filter((all) => current === undefined || all.some(({ name }) => name === current))
+    .find((all) => formsTime(all, routed));
+  if (parts === undefined) return {};
+  // Beside a `time` of its own, `time_ms` and `time_us` may be how long something took.
+  const hasWhole = parts.some(({ unit }) => unit === 'whole');
+  const used = parts.filter(({ name, unit }) => !hasWhole || unit === 'whole' || !/(?:ms|millis|us)$/iu.test(name));
+  return { time: sourceOf(used) };
+}
+
+const sourceOf = (parts: readonly TimePart[]): string => parts.map(({ name }) => name).join(' + ');
+
+/** Whether the parts form a time in most records. Seconds alone, or without the name of a time, may be a duration. */
+function formsTime(parts: readonly [TimePart, ...TimePart[]], rows: readonly Row[]): boolean {
+  const [{ stem, unit }] = parts;
+  const isNamed = isOfRecord(stem.replace(/^header /u, '')) || hasRole(foldField(stem), 'time');
+  const isCandidate = parts.length === 1 ? unit === 'second' : timePartsIn(sourceOf(parts)) !== undefined;
+  if (!isCandidate || !(isNamed || stem === '')) return false;
+  const wanted = isNamed && parts.length > 1 ? /./u : /^2\d{3}-/u;
+  return 2 * rows.filter((row) => wanted.test(joinTime(parts, (name) => textNamed(name, row)))).length > rows.length;
+}
 
 /** Maps the field whose name says that it is the record's time. Of several, the one with the fewest ties is the finest. */
 export function timeUnderOtherName(trial: Trial): FieldMap {

@@ -7,7 +7,7 @@ import { textFor, textNamed, type Row } from './layout.ts';
 import { PREFIX_FIELDS } from './log-lines.ts';
 import { isPacketList, packetColumns } from './packet-texts.ts';
 import { tryFields, type Trial } from './trial.ts';
-import { timeUnderOtherName } from './other-times.ts';
+import { timeInParts, timeUnderOtherName } from './other-times.ts';
 
 /** Empty unless the records have this shape. */
 type Shape = (trial: Trial) => FieldMap;
@@ -26,6 +26,7 @@ export function tryShapes(
     nameOfSubject,
     nestedType,
     packetList,
+    timeInParts,
     timeOfPrefix,
     timeUnderOtherName,
   ];

@@ -15,6 +15,7 @@ import type { Rows } from './merge/rows.ts';
 import { howRead } from './messages.ts';
 import { orderFor, type Order } from './orders.ts';
 import type { OtherLines } from './other-lines.ts';
+import { TextValues } from './text-values/text-values.ts';
 import type { Arrangement } from './timeline.ts';
 import type { TraceEvent } from '../types.ts';
 import { MessageFinder } from './messages-of/records.ts';
@@ -80,6 +81,7 @@ class Conversion {
   readonly #destination: Destination;
   readonly #decision: Decision;
   readonly #rows: RowReader;
+  readonly #values: TextValues;
   readonly #converter: Converter;
   readonly #finder: MessageFinder;
   readonly #order: Order;
@@ -94,7 +96,8 @@ class Conversion {
     this.#decision = decision;
     this.#destination = destination;
     this.#rows = new RowReader(reading.constants, reading.mapped);
-    this.#converter = new Converter(reading, destination.options);
+    this.#values = new TextValues(destination.options, decision.numbers);
+    this.#converter = new Converter(reading, destination.options, this.#values);
     this.#finder = new MessageFinder(this.#converter, decision, destination.options);
     this.#order = orderFor(reading, destination.findings.source, destination.shared);
   }
@@ -134,7 +137,7 @@ class Conversion {
       : parseValue(record, event, seq, options.timeUnit);
     if (parsed.kind === 'event') this.#addMessages(parsed.event, record, row, parsed.hasSeq);
     else taker.takeParsed(record, parsed);
-    const problem = this.#order.problem?.();
+    const problem = this.#values.contradiction ?? this.#order.problem?.();
     if (problem !== undefined) this.#fail([problem], record);
   }
 

@@ -106,7 +106,8 @@ export const OWNERS_MAX = 100;
 /** An object and its owners, from the nearest to the topmost, or to the last one within the limit. */
 export function lineageOf(object: ApiObject): readonly ApiObject[] {
   const lineage = [object];
-  for (let { owner } = object; owner !== undefined && lineage.length <= OWNERS_MAX; { owner } = owner) lineage.push(owner);
+  for (let { owner } = object; owner !== undefined && lineage.length <= OWNERS_MAX; { owner } = owner)
+    lineage.push(owner);
   return lineage;
 }
 

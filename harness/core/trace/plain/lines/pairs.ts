@@ -1,4 +1,5 @@
 /** Reads `key=value` pairs, as logfmt, Go's slog and logrus write them. */
+import type { TextValues } from '../text-values/text-values.ts';
 
 const KEY = String.raw`[A-Za-z_@][\w.@/-]*`;
 const FIRST_KEY = new RegExp(String.raw`(?<=^|\s)${KEY}=`);
@@ -8,17 +9,34 @@ const PAIR = new RegExp(
   'gy',
 );
 
-/** The pairs that end a text, as a JSON object, and where they start. Undefined if other text follows the first one. */
-export function readPairs(text: string): { readonly json: string; readonly start: number } | undefined {
+/** A key and its value. */
+export interface Pair {
+  readonly key: string;
+  readonly text: string;
+  readonly isQuoted: boolean;
+}
+
+/** The pairs that end a text, and where they start. Undefined if other text follows the first one. */
+export function readPairs(text: string): { readonly pairs: readonly Pair[]; readonly start: number } | undefined {
   const start = text.search(FIRST_KEY);
   if (start < 0) return undefined;
-  const fields: string[] = [];
+  const pairs: Pair[] = [];
   let end = start;
-  for (const [pair, key, escaped, quoted, bare] of text.slice(start).matchAll(PAIR)) {
-    fields.push(`"${key}":${JSON.stringify(escaped === undefined ? (quoted ?? bare) : unescaped(escaped))}`);
+  for (const [pair, key = '', escaped, quoted, bare] of text.slice(start).matchAll(PAIR)) {
+    const value = escaped === undefined ? String(quoted ?? bare) : unescaped(escaped);
+    pairs.push({ key, text: value, isQuoted: bare === undefined });
     end += pair.length;
   }
-  return end === text.length && fields.length > 1 ? { json: `{${fields.join()}}`, start } : undefined;
+  return end === text.length && pairs.length > 1 ? { pairs, start } : undefined;
+}
+
+/** The pairs as a JSON object. A value in quotes is never absent. */
+export function jsonOfPairs(pairs: readonly Pair[], values: TextValues): string {
+  const members = pairs.map(({ key, text, isQuoted }) => {
+    const field = values.fieldOf(key);
+    return `"${key}":${!isQuoted && field.isAbsent(text) ? 'null' : field.jsonOf(text)}`;
+  });
+  return `{${members.join()}}`;
 }
 
 /** Go has escapes that JSON lacks, such as `\x00`. A text with one stays as it is written. */

@@ -1,18 +1,27 @@
 /** Finds the record in a line of a log: behind a prefix, as `key=value` pairs, or inside a string of another record. */
 import { quoteLargeIntegers } from '../../normalize-record.ts';
 import type { Piece } from '../../records.ts';
+import type { RecordOptions } from '../../take-records.ts';
 import type { JsonObject } from '../../validate-record.ts';
 import { eventTest, namesEventFields, objectOf } from '../event-signs.ts';
-import { compileFields, readsField, type FieldMap, type MappedField } from '../field-map.ts';
+import { compileFields, readsField, type MappedField } from '../field-map.ts';
 import { candidatesFor, fieldsOf } from '../fields.ts';
 import { PREFIX_FIELDS } from '../log-lines.ts';
-import { readPairs } from './pairs.ts';
+import { NumberSample } from '../text-values/number-spelling.ts';
+import { SAMPLE_CHARS, TextValues } from '../text-values/text-values.ts';
+import { jsonOfPairs, readPairs, type Pair } from './pairs.ts';
 import { readPrefix } from './prefixes.ts';
 
 /** A record as JSON, or else the text of the line, and what was around it. */
 interface Line {
   readonly body: string;
   readonly around?: { readonly [Part in keyof typeof PREFIX_FIELDS]: unknown };
+}
+
+/** A record as JSON, and where it starts in its line. */
+interface Found {
+  readonly json: string;
+  readonly start: number;
 }
 
 const PREFIX_CHARS_MAX = 1_000;
@@ -26,13 +35,17 @@ const OWN_TEXT = /"(?:msg|message)"\s*:/;
 
 /** Rewrites the lines of one log as JSON objects, with their prefixes in `PREFIX_FIELDS`. */
 export class Unwrapper {
+  /** Reads the values of `key=value` pairs. */
+  readonly values: TextValues;
   readonly #mapped: readonly MappedField[];
   readonly #isEventLike: (value: unknown) => boolean;
   /** Among JSON events, `migrating from=1 to=2` is start-up text, so pairs must name all parts of an event. */
-  readonly #readsPairs: (json: string) => boolean = () => false;
+  readonly #readsPairs: (pairs: readonly Pair[]) => boolean = () => false;
 
   /** `head` is the start of the log. */
-  constructor(head: string, fields: FieldMap = {}) {
+  constructor(head: string, options: RecordOptions = {}) {
+    const { fields = {} } = options;
+    this.values = new TextValues(options, new NumberSample(() => new Unwrapper(head).#entriesIn(sampleOf(head))));
     this.#mapped = compileFields(fields);
     this.#isEventLike = eventTest(fields);
     const lines = head
@@ -40,7 +53,7 @@ export class Unwrapper {
       .split('\n')
       .filter((line) => line.includes('{'));
     const hasJsonEvents = lines.some((line) => this.#isEvent(objectOf(this.#read(line.trim(), LAYERS_MAX).body)));
-    this.#readsPairs = hasJsonEvents ? namesEventFields : () => true;
+    this.#readsPairs = hasJsonEvents ? nameEventFields : () => true;
   }
 
   /** A line without a record stays text. */
@@ -50,6 +63,14 @@ export class Unwrapper {
     const found = this.#read(text, LAYERS_MAX);
     if (found.body === text) return piece;
     return { ...piece, record: { text: jsonOf(found), line, column: column + Math.max(0, text.indexOf(found.body)) } };
+  }
+
+  /** The fields of all lines. Without options, no value is respelled. */
+  #entriesIn(text: string): readonly (readonly [string, string])[] {
+    const records = text.split('\n').map((line) => objectOf(this.#read(line.trim(), LAYERS_MAX).body));
+    return records.flatMap((record) =>
+      Object.entries(record).map(([name, value]) => [name, typeof value === 'string' ? value : ''] as const),
+    );
   }
 
   #read(text: string, layers: number): Line {
@@ -72,10 +93,11 @@ export class Unwrapper {
     return { body: `{"msg":${message},${found.json.slice(1)}`, around: { container, time, text: undefined } };
   }
 
-  #recordIn(text: string): ReturnType<typeof readPairs> {
-    const [object, pairs] = [objectAtEnd(text), readPairs(text)];
-    if (pairs === undefined || !this.#readsPairs(pairs.json)) return object;
-    return object !== undefined && object.start < pairs.start ? object : pairs;
+  #recordIn(text: string): Found | undefined {
+    const [object, found] = [objectAtEnd(text), readPairs(text)];
+    if (found === undefined || !this.#readsPairs(found.pairs)) return object;
+    const { pairs, start } = found;
+    return object !== undefined && object.start < start ? object : { json: jsonOfPairs(pairs, this.values), start };
   }
 
   /** The line in a string of this record. */
@@ -116,9 +138,16 @@ export class Unwrapper {
   }
 }
 
+const nameEventFields = (pairs: readonly Pair[]): boolean =>
+  namesEventFields(pairs.map(({ key }) => `"${key}":`).join());
+
+/** A number in a line that was cut would lack its end. */
+const sampleOf = (head: string): string =>
+  head.length > SAMPLE_CHARS ? head.slice(0, head.lastIndexOf('\n', SAMPLE_CHARS) + 1) : head;
+
 const mayHoldLine = (json: string): boolean => (json.includes('\\') || json.includes('=')) && json.startsWith('{');
 
-function objectAtEnd(text: string): ReturnType<typeof readPairs> {
+function objectAtEnd(text: string): Found | undefined {
   const start = text.slice(0, PREFIX_CHARS_MAX).search(/\{\s*"/);
   // A brace before the object is the rest of another one.
   const isPart = /["\d]\}|":|^\[$/.test(text.slice(0, start).replace(/\[\d+\]/g, ''));

@@ -114,7 +114,13 @@ test.each([
 });
 
 const packetsOf = (...summaries: readonly string[]): string =>
-  logOf(summaries.join('; '), (Source, Destination, Info, at) => ({ 'No.': at + 1, Source, Destination, Protocol: 'TLS', Info }));
+  logOf(summaries.join('; '), (Source, Destination, Info, at) => ({
+    'No.': at + 1,
+    Source,
+    Destination,
+    Protocol: 'TLS',
+    Info,
+  }));
 
 test('a summary that lists too many messages is refused', () => {
   const log = packetsOf('> Client Hello', `< Server Hello${', Certificate'.repeat(400)}`);
