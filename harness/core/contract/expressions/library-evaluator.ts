@@ -1,4 +1,5 @@
 import { Environment } from '@marcbachmann/cel-js';
+import { registerExactTimes } from './exact-times.ts';
 import {
   collectionOf,
   type ExpressionScope,
@@ -48,7 +49,7 @@ export function libraryEvaluator({ text, inputs }: LibrarySource): (scope: Expre
 
 function describe(error: unknown): string {
   const text = error instanceof Error ? String('summary' in error ? error.summary : error.message) : String(error);
-  return text.replaceAll(OVERRIDE_SUFFIX, '').replace(/dyn<(\w+)>/g, '$1');
+  return text.replaceAll(OVERRIDE_SUFFIX, '').replace(/\bExact(?=Timestamp|Duration)/g, 'google.protobuf.').replace(/dyn<(\w+)>/g, '$1');
 }
 
 function inputReader({ name, use }: Input): (scope: ExpressionScope) => unknown {
@@ -110,5 +111,6 @@ function environment(): Environment {
     shared
       .registerOperator(`int ${operator} double: double`, calculate)
       .registerOperator(`double ${operator} int: double`, calculate);
+  registerExactTimes(shared);
   return shared;
 }

@@ -18,9 +18,14 @@ export interface Input {
 export const STRING_FIELDS: readonly string[] = ['from', 'to', 'kind', 'label'];
 /** Appended to the functions that we replace, since the library does not let its own be overridden. */
 export const OVERRIDE_SUFFIX = '_override';
-const OVERRIDDEN: ReadonlySet<string> = new Set(['matches', 'lowerAscii']);
+const OVERRIDDEN: ReadonlySet<string> = new Set(['matches', 'lowerAscii', 'timestamp', 'duration']);
 const TYPE_NAME =
   /^(?:u?int|double|bool|string|bytes|list|map|null_type|type|google\.protobuf\.(?:Timestamp|Duration))$/;
+/** The types of `exact-times.ts` have no names in an expression. */
+const REPLACED_TYPES: ReadonlyMap<string, string> = new Map([
+  ['google.protobuf.Timestamp', `type(timestamp${OVERRIDE_SUFFIX}(0))`],
+  ['google.protobuf.Duration', `type(duration${OVERRIDE_SUFFIX}("0s"))`],
+]);
 
 /** What the parent node expects. In a comparison with `type(x)`, a name such as `string` is a type and not an attribute. */
 type Position = Exclude<Use, 'presence'> | 'type';
@@ -56,7 +61,7 @@ export class LibrarySource {
     if (name === undefined || this.#bound.includes(name.split('.', 1)[0] ?? '')) this.#printOperation(node, position);
     else if (tested !== undefined) this.#write('bool(', this.#variableFor(name, 'presence'), ')');
     else if (position !== 'type') this.#write(this.#variableFor(name, position));
-    else this.#write(TYPE_NAME.test(name) ? name : this.#variableFor(name, 'plain'));
+    else this.#write(TYPE_NAME.test(name) ? (REPLACED_TYPES.get(name) ?? name) : this.#variableFor(name, 'plain'));
   }
 
   #variableFor(name: string, use: Use): string {

@@ -53,7 +53,9 @@ test.each<[string, Writer]>([
     (ts, nanos) => ({ ts: ts + nanos / 1e9, createdAt: { seconds: 2e9 - ts, nanos } }),
   ],
 ])('the times of %s give the order', async (_, write) => {
-  const logs = ['order charge confirm', 'order confirm charge', 'charge order confirm'].map((one) => logOf(write, `open ${one}`));
+  const logs = ['order charge confirm', 'order confirm charge', 'charge order confirm'].map((one) =>
+    logOf(write, `open ${one}`),
+  );
   const verdicts = await Promise.all(logs.map((log) => verdictOfLog(ARROWS, log)));
   expect(verdicts.map(resultOf)).toEqual(['conforms', 'violates', 'violates']);
 });
