@@ -11,6 +11,7 @@ import {
   OtherLines,
   PlainStream,
   problemMarker,
+  signsOfFullPage,
   signsOfMorePages,
   splitByFormat,
   type Arrangement,
@@ -102,7 +103,9 @@ export function createRecordReader(
   const others = new OtherLines(taker, findings);
   const plain = new PlainStream({ taker, findings, options, others, shared });
   const take = plain.take.bind(plain);
+  let fullPage: readonly string[] = [];
   const takeEnvelope = (envelope: JsonObject, count: number): void => {
+    fullPage = signsOfFullPage(envelope, count);
     for (const title of [...lossesIn(envelope), ...signsOfMorePages(envelope, count)]) plain.take(problemMarker(title));
   };
   const splitter = splitByFormat(
@@ -121,6 +124,7 @@ export function createRecordReader(
     end() {
       splitter.end();
       const arrangement = plain.end();
+      for (const title of taker.isEnded ? [] : fullPage) taker.takePiece(problemMarker(title));
       others.end();
       return arrangement;
     },

@@ -1,10 +1,19 @@
 import type { Diagnostic, Read } from '../../core/base/diagnostics/index.ts';
 import { createFindings, type Finding, toDiagnostic } from '../../core/trace/findings.ts';
-import { createPlainSplitter, signsOfMorePages } from '../../core/trace/plain/index.ts';
+import { createPlainSplitter, namesLimit, signsOfFullPage, signsOfMorePages } from '../../core/trace/plain/index.ts';
 import { createTraceReader, EVENTS_MAX, LINE_CHARS_MAX, type TraceReader } from '../../core/trace/read-trace.ts';
 import type { Trace } from '../../core/trace/types.ts';
 import { badUrl, isNotFound, ONLY_FIRST_PAGE, partOfTrace } from './failures.ts';
-import { fetchPage, type Page, type PageSink, resolveTargets, type Target, TIMEOUT_MS, urlAfter } from './http.ts';
+import {
+  fetchPage,
+  type Page,
+  type PageSink,
+  queryOf,
+  resolveTargets,
+  type Target,
+  TIMEOUT_MS,
+  urlAfter,
+} from './http.ts';
 import { Poller } from './poller.ts';
 import { SYSTEM_CLOCK, withRetries } from './retry.ts';
 import type { FetchTraceOptions, PolledRecords, PollTraceOptions, RecordKeeper } from './types.ts';
@@ -30,28 +39,30 @@ export function fetchTrace(endpoint: string, options: FetchTraceOptions = {}): P
   });
 }
 
-/** What the headers of a single response say about further pages. The trace reader sees the signs in its body. */
+/** What the URL and the headers of a single response say about further pages. The trace reader sees the signs in its body. */
 function unreadPages(
-  { next, headers = {} }: Page,
+  { next, url, headers = {} }: Page,
   chunks: readonly string[],
   { fields }: FetchTraceOptions,
 ): Finding | null {
   if (next !== undefined) return ONLY_FIRST_PAGE;
   // Counting the records takes a second pass, which most responses do not need.
-  if (signsOfMorePages(headers, 0, 1).length === 0) return null;
+  const around = { headers, query: queryOf(url) };
+  if (signsOfMorePages(headers, 0, 1).length === 0 && !namesLimit(around)) return null;
   let count = 0;
+  let body = {};
   const take = (): void => {
     count++;
   };
   const splitter = createPlainSplitter(LINE_CHARS_MAX, {
     take,
     fields,
-    takeEnvelope: () => undefined,
+    takeEnvelope: (envelope) => void (body = envelope),
     findings: createFindings(''),
   });
   for (const chunk of chunks) splitter.push(chunk);
   splitter.end();
-  const [sign] = signsOfMorePages(headers, count);
+  const [sign] = [...signsOfMorePages(headers, count), ...signsOfFullPage({ ...around, body }, count)];
   return sign === undefined ? null : partOfTrace(sign);
 }
 

@@ -74,6 +74,10 @@ export function urlAfter({ source }: Target, after: number | null): URL {
   return url;
 }
 
+/** The parameters of a URL. */
+export const queryOf = (url: URL | undefined): Readonly<Record<string, string>> =>
+  Object.fromEntries(url?.searchParams ?? []);
+
 /** Requests one page. Never throws. */
 export async function fetchPage(target: Target, url: URL, options: FetchTraceOptions, sink: PageSink): Promise<Page> {
   const { source } = target;

@@ -6,6 +6,7 @@ import {
   type FieldMap,
   lossesIn,
   problemMarker,
+  signsOfFullPage,
   signsOfMorePages,
   splitByFormat,
   totalsIn,
@@ -147,8 +148,8 @@ export class PageMerger {
     return { push: (chunk) => void chunks.push(chunk), end };
   }
 
-  /** Ends a page. */
-  endPage(headers: JsonObject): PageEnd {
+  /** Ends a page. `query` is that of its URL, which may have its limit. */
+  endPage(headers: JsonObject, query: JsonObject): PageEnd {
     const { fields, count } = this.#envelope;
     if (this.#added.length <= 2 && this.#added.filter(Boolean).length === 1) this.#ownEvents += this.#added.length;
     for (const title of lossesIn(fields)) this.addLoss(title);
@@ -158,6 +159,9 @@ export class PageMerger {
     const [signOfMore = this.#total?.sign] = [
       ...signsOfMorePages(fields, known, count),
       ...signsOfMorePages(headers, known, this.eventsOnPage),
+      ...(this.endMarker === null
+        ? signsOfFullPage({ fields, headers, query }, Math.max(count, this.eventsOnPage))
+        : []),
     ];
     return { signOfMore, isLast: this.endMarker !== null || isLastPage({ fields, headers }, this.events) };
   }

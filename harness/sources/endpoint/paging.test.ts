@@ -101,6 +101,17 @@ test.each<[string, Handler]>([
   ],
   ['has a Content-Range of all events', (_, response) => withHeader(response, 'content-range', 'items 0-4/5')],
   ['has a total that is an object', () => ({ events: EVENTS, total: { value: 5, relation: 'eq' } })],
+  ['follows "after", and names its limit', (query) => ({ events: after(query).slice(0, 1), limit: 1 })],
+  ['follows "after", and names the next', (query) => ({ events: after(query).slice(0, 2), nextAfter: 2 })],
+  [
+    'links a full last page',
+    (query, response) => ({ events: pageOf([EVENTS.slice(0, 2), EVENTS.slice(2)], query, response), limit: 3 }),
+  ],
+  ['has a short page', (_, response) => withHeader(response, 'x-per-page', '6')],
+  ['has a full page and a total', (_, response) => ({ events: withHeader(response, 'x-total-count', '5'), limit: 5 })],
+  ['has a blank header for the next page', (_, response) => withHeader(response, 'x-next-page', '')],
+  ['denies a next page in a header', (_, response) => withHeader(response, 'x-next', 'false')],
+  ['runs on Next.js', (_, response) => withHeader(response, 'x-nextjs-cache', 'MISS')],
   ['has other totals', () => ({ events: EVENTS, total: { durationMs: 900 }, error: null })],
   ['has "next" in a title', (_, response) => withHeader(response, 'link', '</next>; rel=help; title="\\"; rel=next"')],
 ])('an endpoint that %s is read to its end', async (_, serve) => {
@@ -111,6 +122,9 @@ test.each<[string, Handler]>([
   ['"hasMore" is true', () => ({ events: NUMBERED, meta: { paging: { hasMore: true } } })],
   ['"next_cursor" is set', () => ({ events: EVENTS, next_cursor: 'abc' })],
   ['"x-total-count" is 9', (_, response) => withHeader(response, 'x-total-count', '9')],
+  ['"x-next-after" is 5', (_, response) => withHeader(response, 'x-next-after', '5')],
+  ['"x-per-page" is 5', (_, response) => withHeader(response, 'x-per-page', '5')],
+  ['"limit" is 5', () => ({ events: NUMBERED, limit: 5, offset: 0 })],
   ['another origin', (_, response) => withHeader(response, 'link', `<${urlOf().replace('http', 'https')}>; rel=next`)],
   ['read before', (_, response) => withHeader(response, 'link', '</trace>; rel=next')],
   ['"content-range" is items 0-4/9', (_, response) => withHeader(response, 'content-range', 'items 0-4/9')],
@@ -168,6 +182,16 @@ test.each([
 ])('a single request with the Content-Range %s has the losses %j', async (range, losses) => {
   handler = (_, response) => ({ events: withHeader(response, 'content-range', range) });
   expect((await fetchTrace(urlOf())).value.losses).toEqual(losses);
+});
+
+test.each([
+  [5, 1],
+  [6, 0],
+])('five events for a URL with the limit %i give %i losses', async (limit, count) => {
+  handler = () => EVENTS;
+  const url = `${urlOf()}?limit=${limit}`;
+  const reads = [await fetchTrace(url), await pollTrace(url, { quietMs: 0, intervalMs: 1 })];
+  expect(reads.map(({ value }) => value.losses?.length ?? 0)).toEqual([count, count]);
 });
 
 test('a single request is repeated after a temporary failure', async () => {

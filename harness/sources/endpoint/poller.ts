@@ -1,7 +1,7 @@
 import { hasErrors, type Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { createFindings, type Finding, type Findings, toDiagnostic } from '../../core/trace/findings.ts';
 import { endlessPages, stillGrowing, tooBig, tooManyEmptyPages, unreliablePaging } from './failures.ts';
-import { BYTES_MAX, fetchPage, type Page, type Target, urlAfter } from './http.ts';
+import { BYTES_MAX, fetchPage, type Page, queryOf, type Target, urlAfter } from './http.ts';
 import { EMPTY_PAGES_MAX, LinkedPages, type Step } from './linked-pages.ts';
 import { PageMerger } from './page-merger.ts';
 import { INTERVAL_MS, SYSTEM_CLOCK, withRetries } from './retry.ts';
@@ -222,7 +222,7 @@ export class Poller {
       return this.#download(url);
     };
     const page = await withRetries(request, this.#deadline, this.#options);
-    const { signOfMore, isLast } = merger.endPage(page.headers ?? {});
+    const { signOfMore, isLast } = merger.endPage(page.headers ?? {}, queryOf(url));
     // A failure is the better explanation of missing events.
     this.#unread = page.failure === null ? { sign: signOfMore } : {};
     await this.#keep(merger.drain());

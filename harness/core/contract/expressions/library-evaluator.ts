@@ -49,7 +49,10 @@ export function libraryEvaluator({ text, inputs }: LibrarySource): (scope: Expre
 
 function describe(error: unknown): string {
   const text = error instanceof Error ? String('summary' in error ? error.summary : error.message) : String(error);
-  return text.replaceAll(OVERRIDE_SUFFIX, '').replace(/\bExact(?=Timestamp|Duration)/g, 'google.protobuf.').replace(/dyn<(\w+)>/g, '$1');
+  return text
+    .replaceAll(OVERRIDE_SUFFIX, '')
+    .replace(/\bExact(?=Timestamp|Duration)/g, 'google.protobuf.')
+    .replace(/dyn<(\w+)>/g, '$1');
 }
 
 function inputReader({ name, use }: Input): (scope: ExpressionScope) => unknown {

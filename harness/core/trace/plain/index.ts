@@ -20,7 +20,16 @@ export { hashOfAttributes } from './merge/field-hashes.ts';
 export { mergeRows } from './merge/merge.ts';
 export { Rows } from './merge/rows.ts';
 export { ONLY_EXCHANGES } from './messages.ts';
-export { isLastPage, lossesIn, problemMarker, signsOfMorePages, totalsIn, type Total } from './more-pages.ts';
+export {
+  isLastPage,
+  lossesIn,
+  problemMarker,
+  namesLimit,
+  signsOfFullPage,
+  signsOfMorePages,
+  totalsIn,
+  type Total,
+} from './more-pages.ts';
 export { OtherLines } from './other-lines.ts';
 export { otherTexts } from './other-texts.ts';
 export { isInFlight } from './receipts.ts';

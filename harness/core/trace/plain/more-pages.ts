@@ -2,7 +2,7 @@
 import type { Piece } from '../records.ts';
 import { isObject, type JsonObject } from '../validate-record.ts';
 import { objectOf } from './event-signs.ts';
-import { foldField } from './fields.ts';
+import { foldField, wordsOf } from './fields.ts';
 
 interface Entry {
   readonly name: string;
@@ -28,8 +28,13 @@ const HAS_MORE =
 const IS_PARTIAL =
   /^(?:(?:has|is)?(?:partial|incomplete)(?:pages|results|items|events|data|available)?|remaining(?:item|event)s?(?:count)?)$/;
 const IS_LAST = /^(?:is)?last(?:page)?$/;
-const NEXT =
-  /^(?:(?:odata)?next(?:page|records|continuation)?(?:cursor|token|url|uri|link|offset|key|marker|id|range)?|continu(?:e|ation)(?:token)?|lastevaluatedkey)$/;
+/** The word "next", also as in `nextafter`. The headers of Next.js say nothing about pages. */
+const NEXT_WORD = /^(?:odata)?next(?!js)/;
+const CONTINUATION = /^(?:continu(?:e|ation)(?:token)?|lastevaluatedkey)$/;
+/** What servers write for no further page. */
+const NO_VALUE = /^(?:|0|-1|false|no|null|nil|none|undefined)$/i;
+const LIMIT =
+  /^(?:(?:page|query)?limit|page(?:size|len|length)|\w*perpage|max(?:results|items|events|records|count)|\$?top|take)$/;
 /** As a number, these are rather the position of the last event. */
 const CURSOR = /^(?:cursor|after|pagetoken)$/;
 const THINGS = '(?:item|element|result|record|event|hit|row|message)s?|entries';
@@ -50,14 +55,14 @@ export const lossesIn = (envelope: JsonObject): readonly string[] =>
 /** The first sign that the object has only some of the events, given how many were read in all. */
 export function signsOfMorePages(envelope: JsonObject, count: number, countOnPage = count): readonly string[] {
   const entries = entriesOf(envelope, LEVELS_MAX);
-  const page = Number(entries.find(({ folded }) => PAGE.test(folded))?.value ?? 1);
+  const page = pageIn(entries);
   // Some servers give a cursor on every page, for the events that are still to come.
   const isLast = countOnPage === 0 || entries.some(deniesMore);
   const signs: readonly ((entry: Entry) => boolean)[] = [
     ({ folded, value }) => [HAS_MORE, IS_PARTIAL].some((names) => names.test(folded)) && isSet(value),
     ({ folded, value }) => IS_LAST.test(folded) && isFalse(value),
     (entry) => totalOf(entry) > count,
-    ({ folded, value }) => PAGE_COUNT.test(folded) && Number(value) > Math.max(1, page),
+    ({ folded, value }) => PAGE_COUNT.test(folded) && Number(value) > page,
     (entry) => !isLast && (leadsOn(entry) || isOpenRange(entry)),
     (entry) => countOnPage === 0 && isError(entry),
   ];
@@ -66,6 +71,32 @@ export function signsOfMorePages(envelope: JsonObject, count: number, countOnPag
     .slice(0, 1)
     .map(describe);
 }
+
+/** The sign that a page is as long as its limit, unless the object says in some way that no page follows. */
+export function signsOfFullPage(envelope: JsonObject, countOnPage: number): readonly string[] {
+  const entries = entriesOf(envelope, LEVELS_MAX);
+  const limit = entries.find(({ folded, value }) => LIMIT.test(folded) && numberOf(value) === countOnPage);
+  if (limit === undefined || countOnPage === 0) return [];
+  const page = pageIn(entries);
+  // If one of these says that more follow, it is a sign of its own. A mere `count` may be that of the page.
+  const answers: readonly ((entry: Entry) => boolean)[] = [
+    deniesMore,
+    namesNext,
+    ({ folded, value }) => folded === 'link' && /\brel="?(?:first|prev|last)/i.test(textOf(value)),
+    ({ folded, value }) => IS_LAST.test(folded) && /^true$/i.test(textOf(value)),
+    ({ folded, value }) => PAGE_COUNT.test(folded) && Number(value) === page,
+    (entry) => entry.folded !== 'count' && totalOf(entry) > 0,
+  ];
+  const isAnswered = entries.some((entry) => answers.some((isAnswer) => isAnswer(entry)));
+  return isAnswered ? [] : [`${describe(limit)}, and the page is that long`];
+}
+
+/** Whether the object says how long a page may be. */
+export const namesLimit = (envelope: JsonObject): boolean =>
+  entriesOf(envelope, LEVELS_MAX).some(({ folded }) => LIMIT.test(folded));
+
+const pageIn = (entries: readonly Entry[]): number =>
+  Math.max(1, Number(entries.find(({ folded }) => PAGE.test(folded))?.value ?? 1));
 
 /** The numbers of events that the object announces. */
 export const totalsIn = (envelope: JsonObject): readonly Total[] =>
@@ -122,11 +153,20 @@ function isOpenRange(entry: Entry): boolean {
   return range.isOfBytes ? range.length !== range.total : Number.isNaN(range.total);
 }
 
-function leadsOn({ folded, value }: Entry): boolean {
+function leadsOn(entry: Entry): boolean {
+  const { folded, value } = entry;
   if (folded === 'rel') return value === 'next';
   if (CURSOR.test(folded)) return typeof value === 'string' && value !== '';
-  return NEXT.test(folded) && (isObject(value) ? Object.values(value).some(Boolean) : Boolean(value));
+  // An offset that is no number is a cursor.
+  if (folded === 'offset') return typeof value === 'string' && /^\p{L}/u.test(value) && hasValue(value);
+  return namesNext(entry) && hasValue(value);
 }
+
+const namesNext = ({ name, folded }: Entry): boolean =>
+  CONTINUATION.test(folded) || [folded, ...wordsOf(name)].some((word) => NEXT_WORD.test(word));
+
+const hasValue = (value: unknown): boolean =>
+  typeof value === 'object' && value !== null ? Object.values(value).some(hasValue) : !NO_VALUE.test(textOf(value));
 
 function entriesOf(value: unknown, levels: number): readonly Entry[] {
   if (typeof value !== 'object' || value === null || levels === 0) return [];

@@ -47,7 +47,7 @@ class EnvelopeSplitter implements TextSink {
   readonly #charsMax: number;
   readonly #sink: PlainSink;
   readonly #isEventLike: (value: unknown) => boolean;
-  /** The text so far, with empty lists. Null once it is too long. */
+  /** The text so far, without the items of its lists. Null once it is too long. */
   #text: string | null = '';
   #place = { line: 1, column: 0 };
   /** For each open object, its latest string. Before a list, that is the list's name. */
@@ -111,7 +111,7 @@ class EnvelopeSplitter implements TextSink {
     const token = TOKEN.exec(chunk)?.[0] ?? '';
     if (token === '[' && this.#string === undefined) {
       this.#list = this.#openList();
-      this.#keep('[]');
+      this.#keep('[');
       return at;
     }
     if (this.#string === undefined) this.#readStructure(token);
@@ -156,6 +156,8 @@ class EnvelopeSplitter implements TextSink {
     if (length < 0) return chunk.length;
     this.#place = splitter.place();
     this.#list = undefined;
+    // A list without events may be a cursor, so it keeps a sign that it had items.
+    this.#keep(held.length > 0 ? 'true]' : ']');
     if (this.#others.length < HELD_MAX) this.#others.push(...held);
     return at + length;
   }
