@@ -15,8 +15,9 @@ interface Call {
   readonly values: readonly Argument[];
 }
 
-/** A name without case, and without the spaces between its words: `Open Session` is `OpenSession`. */
-export const foldSpaces = (name: string): string => foldLabel(name).replace(/(?<=\p{L}) (?=\p{L})/gu, '');
+/** A name without case and the gaps between its words: `Open Session` and `OPEN_SESSION` are `OpenSession`. `1_2` is not `12`. */
+export const foldSpaces = (name: string): string =>
+  foldLabel(name).replace(/(?<=\p{L})[ _](?=[\p{L}\p{N}])|(?<=\p{N})[ _](?=\p{L})|(?<=[\p{L}\p{N}])-(?=\p{L})/gu, '');
 
 function readCall(label: string): Call | undefined {
   const [, name, list = ''] = CALL.exec(label) ?? [];

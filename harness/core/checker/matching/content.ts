@@ -14,9 +14,11 @@ import {
   type RequestLine,
   type UrlTemplate,
 } from '../../contract/index.ts';
+import { getOrCompute } from '../../base/collections/index.ts';
 import { conventionOf } from '../../operations/index.ts';
 import { RECORDED_TEXT, type Attribute, type TraceEvent } from '../../trace/index.ts';
-import { argumentsTest } from './arguments.ts';
+import { BoundedMap } from '../base/bounded-map.ts';
+import { argumentsTest, foldSpaces } from './arguments.ts';
 import { isFramed, unmetFields } from './frames.ts';
 import { BY_NAME, IN_FULL, labelRule, type Fit } from './label-rule.ts';
 import { testOf } from './selectors.ts';
@@ -83,7 +85,7 @@ function textTest(match: Matcher): ContentTest {
   if ((words ?? label) === undefined)
     return ({ kind, span }) =>
       span?.isHousekeeping === true && kind !== 'reply' && match.when === undefined ? null : NO_VALUES;
-  const fitOf = withAnyArguments(match, withStem(match, withSpaces(match, labelFit(match))));
+  const fitOf = withAnyArguments(match, withStem(match, withSeparators(match, labelFit(match))));
   const { rivals = [], rankMin = 0 } = match.asDrawn ?? {};
   let others: readonly LabelFit[] | undefined;
   return (event) => {
@@ -97,13 +99,22 @@ function textTest(match: Matcher): ContentTest {
 
 const BY_SPACED_NAME: Fit = { rank: IN_FULL, values: NO_VALUES };
 
-/** A drawn `OpenSession` also fits a native `Open Session`. Other separators matter, because the label may be a topic. */
-function withSpaces({ label = '' }: Matcher, fitOf: LabelFit): LabelFit {
-  const name = foldLabel(plainLabel(label));
-  if (!/^[\p{L}\p{N}]+$/u.test(name)) return fitOf;
-  const isSpaced = ({ label: own, span }: TraceEvent): boolean =>
-    span === undefined && own.includes(' ') && own.replaceAll(' ', '').toLowerCase() === name;
-  return (event) => fitOf(event) ?? (isSpaced(event) ? BY_SPACED_NAME : null);
+const NAME = /^[\p{L}\p{N} _-]+$/u;
+const JOINED = /[_-]/u;
+
+/**
+ * A drawn `OpenSession` also fits a native `Open Session` and `OPEN_SESSION`, and the reverse. Dots matter, and
+ * `order-created` is not `order_created`, because the label may be a topic.
+ */
+function withSeparators({ label = '' }: Matcher, fitOf: LabelFit): LabelFit {
+  const text = foldLabel(plainLabel(label));
+  if (!NAME.test(text)) return fitOf;
+  const name = foldSpaces(text);
+  const known = new BoundedMap<boolean>(LABELS_CACHED_MAX);
+  const isSpelling = (own: string): boolean => foldSpaces(own) === name && !(JOINED.test(text) && JOINED.test(own));
+  const fits = ({ label: own, span }: TraceEvent): boolean =>
+    span === undefined && getOrCompute(known, own, () => isSpelling(own));
+  return (event) => fitOf(event) ?? (fits(event) ? BY_SPACED_NAME : null);
 }
 
 /** The name that a request and its response share, unless the trace uses the drawn text. */

@@ -2,6 +2,7 @@
 import {
   drawnValuesOf,
   foldName,
+  foldLabel,
   foldValueName,
   isFieldOrConstant,
   isWord,
@@ -46,6 +47,14 @@ interface Route {
 
 const ROUTES_CACHED_MAX = 10_000;
 const OUTSIDE: EventValues = { typed: [], messages: [], values: [] };
+
+/** If both `PutItem(n)` and `PUT_ITEM(n)` are drawn, an event with one of those names is not the other. */
+function withoutOtherSpellings(calls: readonly [number, DrawnCall][], type: string): readonly [number, DrawnCall][] {
+  const isSame = ([, call]: [number, DrawnCall]): boolean => foldLabel(call.type) === foldLabel(type);
+  return calls.some(isSame)
+    ? calls.filter((one) => isSame(one) || foldValueName(one[1].type) !== foldValueName(type))
+    : calls;
+}
 
 /** The fields that a contract names. */
 export const fieldsOf = perContract((contract) => new Fields(drawnValuesOf(contract).fields));
@@ -139,12 +148,11 @@ export class ValueReader {
 
   /** A reply in prose takes any text, so it is a candidate only for an event that names no arrow. */
   #findRoute(event: TraceEvent, type: string): Route {
-    const typed = [...this.#calls]
-      .filter(
-        ([message, call]) =>
-          this.#typesOf(message, call).includes(foldValueName(type)) && this.#isOnRoute(message, event),
-      )
-      .map(([message]) => message);
+    const alike = [...this.#calls].filter(
+      ([message, call]) =>
+        this.#typesOf(message, call).includes(foldValueName(type)) && this.#isOnRoute(message, event),
+    );
+    const typed = withoutOtherSpellings(alike, type).map(([message]) => message);
     const matching = (kind: TraceEvent['kind']): number[] =>
       this.#matcher
         .candidates({ ...event, kind })
