@@ -11,7 +11,8 @@ import { compileContract } from '../sources/index.ts';
 import { hasErrors, type Diagnostic, type Read } from '../core/base/diagnostics/index.ts';
 import { withFormerName } from '../core/base/text/index.ts';
 import type { Diagram } from '../core/diagram/index.ts';
-import { fileError, problem } from './files.ts';
+import { bindingFileOf } from './binding-file.ts';
+import { fileError, problem, warning } from './files.ts';
 import { entriesFor, loadLock, withSearched, type Lock, type LockOptions } from './gate/load-lock.ts';
 import { BindingFiles, type BindingOptions, type BindingsRead, NO_BINDINGS } from './input/binding-files.ts';
 import { findSpecs, type FoundDiagram, type SearchOptions } from './input/find-specs.ts';
@@ -183,6 +184,7 @@ async function select(
   const diagrams = all.map(({ value }) => value);
   if (wanted.length === 0 && all.length > 0) diagnostics.push(noSuchDiagram(diagrams, options));
   const passedOver = [...prose].map(({ value }) => value.file);
+  diagnostics.push(...[...prose].flatMap(({ value }) => unfittedList(value, bindingFiles)));
   const { excluded = [] } = found;
   return { options, all, wanted, excluded, passedOver, diagnostics, texts: found.sources, sources, bindingFiles };
 }
@@ -240,6 +242,14 @@ function isProse({ value, isNamed, bindings }: Entry, entries: readonly Entry[],
   const hasOwnBinding =
     bindings.file !== null && options.binding === undefined && others.every((entry) => entry.bindings !== bindings);
   return !hasOwnBinding && !hasErrors(bindings.diagnostics);
+}
+
+/** A copy of the package's list is no prose, even if the package's binding does not fit it any more. */
+function unfittedList(list: Diagram, { unfitted }: BindingFiles): readonly Diagnostic[] {
+  const binding = unfitted.get(list);
+  if (binding === undefined) return [];
+  const message = "this list is an edited copy of the package's steps, but it was not checked";
+  return [warning('DOC301', list.file, message, `copy ${binding} to ${bindingFileOf(list.file)}, and edit it`)];
 }
 
 /** A numbered list without a binding cannot be checked, and is probably not meant as a diagram. */

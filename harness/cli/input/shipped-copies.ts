@@ -5,8 +5,8 @@ import { shippedSpecs } from './shipped-specs.ts';
 
 const DOCUMENTS = ['create-pod/diagram.txt', 'k8s-diagram-collection/diagrams.md', 'pod-scheduling/steps.md'];
 
-/** An edited copy has this share of its lines in common with the original, and the original with it. */
-const SHARED_LINES_MIN = 0.7;
+/** An edited copy has this share of its lines, or of the words of its steps, in common with the original, and the original with it. */
+const SHARE_MIN = 0.7;
 
 /** The package's document that a file is a copy of. */
 export interface Original {
@@ -36,9 +36,22 @@ const normalized = (text: string): string => text.replaceAll('\r\n', '\n').trim(
 const linesOf = (text: string): ReadonlySet<string> =>
   new Set(text.split('\n').map((line) => line.replace(/^\d+\.|\s/g, '')));
 
-function areSimilar(copy: string, original: string): boolean {
-  const own = linesOf(copy);
-  const theirs = linesOf(original);
-  const shared = [...theirs].filter((line) => own.has(line));
-  return shared.length >= SHARED_LINES_MIN * Math.max(own.size, theirs.size);
+const NUMBERED_ITEM = /^[ \t]*\d+[.)] .*(?:\r?\n(?![ \t]*\d+[.)] ).+)*/gm;
+
+/** These survive if a list loses its prose, is wrapped anew, or has an edit in every step. */
+const wordsOfLists = (text: string): ReadonlySet<string> =>
+  new Set(
+    text
+      .match(NUMBERED_ITEM)
+      ?.join('\n')
+      .toLowerCase()
+      .match(/\p{L}+/gu),
+  );
+
+const areSimilar = (copy: string, original: string): boolean =>
+  [linesOf, wordsOfLists].some((partsOf) => haveMostInCommon(partsOf(copy), partsOf(original)));
+
+function haveMostInCommon(own: ReadonlySet<string>, theirs: ReadonlySet<string>): boolean {
+  const shared = [...theirs].filter((part) => own.has(part));
+  return shared.length >= SHARE_MIN * Math.max(1, own.size, theirs.size);
 }

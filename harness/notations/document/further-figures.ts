@@ -1,6 +1,7 @@
 /**
  * Adds the figures that are found only by cutting a document into paragraphs. They must not disturb the diagrams that
- * fill a block or a file, which bindings and locks refer to. So they are named last, and their errors are warnings.
+ * fill a block or a file, which bindings and locks refer to. So they are named last, and their errors are warnings,
+ * unless a figure is past a limit.
  */
 import { countWhile } from '../../core/base/collections/index.ts';
 import { type Diagnostic, hasErrors } from '../../core/base/diagnostics/index.ts';
@@ -137,9 +138,14 @@ const notChecked = ({ diagnostics }: Excerpt): readonly Diagnostic[] =>
   diagnostics
     .filter(({ severity }) => severity === 'error')
     .slice(0, 1)
-    .map((error) => ({
-      ...error,
-      code: 'DOC301',
-      severity: 'warning',
-      message: `this looks like a sequence diagram, but it was not checked: ${error.message}`,
-    }));
+    .map((error) => (error.code === PAST_LIMIT ? error : asWarning(error)));
+
+/** The one error that does not suggest another kind of picture. */
+const PAST_LIMIT = 'ASC100';
+
+const asWarning = (error: Diagnostic): Diagnostic => ({
+  ...error,
+  code: 'DOC301',
+  severity: 'warning',
+  message: `this looks like a sequence diagram, but it was not checked: ${error.message}`,
+});

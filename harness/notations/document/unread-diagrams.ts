@@ -13,9 +13,9 @@ const HEADER = /\bsequenceDiagram(?=\s*(?:$|;|\\n))|@startuml\b|^\s*(?:seqdiag|m
 const LOOKAHEAD_LINES = 60;
 const OVERLOOKED_MAX = 1_000;
 
-/** Whether a text has the header of a sequence diagram in any notation. */
+/** Whether a text has the header of a sequence diagram in any notation, or an arrow that ends at a lifeline. */
 export const mentionsDiagram = (text: string): boolean =>
-  /sequence_?Diagram|@startuml|\bseqdiag\b|\bmsc\s*\{/i.test(text);
+  /sequence_?Diagram|@startuml|\bseqdiag\b|\bmsc\s*\{|[-─]{3}[>►▶] ?[|│]|[|│] ?[<◄◀][-─]{3}/i.test(text);
 
 /** Warns about text that looks like a sequence diagram, in lines that no dialect has read. */
 export function overlookedDiagrams(lines: readonly string[], file: string): readonly Diagnostic[] {

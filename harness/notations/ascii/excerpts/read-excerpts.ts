@@ -7,6 +7,7 @@ import { withNarrowTabs } from '../redraw/redraw.ts';
 import { type Cut, cutFigures, type DocumentRow, rowsOf } from './cut-figures.ts';
 import { CODE, isMessage, resemblesSequence } from './resemblance.ts';
 import { BARE_LIFELINES, type FigureCaption } from './rows.ts';
+import { shrinkToLimits } from './shrink.ts';
 
 /** A figure that was cut out of a document. It has errors if it could not be read, and no name yet. */
 export interface Excerpt extends Read<Diagram> {
@@ -66,11 +67,12 @@ function readCut({ rows, caption }: Cut, file: string): readonly Excerpt[] {
   const { text, lines } = textOf(rows);
   const [startLine = 1] = lines;
   const endLine = lines.at(-1) ?? startLine;
-  const isAlike = [...new Set([text, withNarrowTabs(text)])].some(resemblesSequence);
-  if (!isAlike && (CODE.test(text) || !looksLikeAscii(text))) return [];
+  const outline = shrinkToLimits(text);
+  const isAlike = [...new Set([outline, withNarrowTabs(outline)])].some(resemblesSequence);
+  if (!isAlike && (CODE.test(outline) || !looksLikeAscii(outline))) return [];
   return readFigures(text, { file, name: '', place: (line, column) => ({ line: lines[line - 1] ?? endLine, column }) })
     .map(({ value, diagnostics }) => ({ value, diagnostics: [...diagnostics, ...doubtsAbout(value, startLine)] }))
-    .filter(({ diagnostics }) => isAlike || !hasErrors(diagnostics))
+    .filter(({ diagnostics }) => isAlike || !hasErrors(diagnostics) || outline !== text)
     .map((read) => ({ ...read, startLine, endLine, caption }));
 }
 

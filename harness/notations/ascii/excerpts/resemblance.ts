@@ -3,7 +3,7 @@ import type { Canvas } from '../cells/canvas.ts';
 import { toCells } from '../cells/cells.ts';
 import { LIFELINE } from '../cells/glyphs.ts';
 import { cellsOf } from '../text-columns.ts';
-import { ARROW, BARE_LIFELINES, BOX_EDGE, isTableRule, kindOfRow } from './rows.ts';
+import { ARROW, BARE_LIFELINES, BOX_EDGE, isTableRule, kindOfRow, shortened } from './rows.ts';
 
 const ARROWS_MIN = 2;
 /** Boxes that exchange fewer arrows are an architecture. */
@@ -88,7 +88,7 @@ function repeatsNames(arrows: readonly string[]): boolean {
 
 /** Whether a line has an arrow with one head. */
 export const isMessage = (line: string): boolean =>
-  kindOfRow(line) === 'arrow' && ARROW.test(line.replace(MEASURE, 'x'));
+  kindOfRow(line) === 'arrow' && ARROW.test(shortened(line).replace(MEASURE, 'x'));
 
 /** Counts the vertical lines that pass most arrows. A wall begins at a corner, as the side of a box or a connector does. */
 function linesBeside(

@@ -1,7 +1,7 @@
 /** Classifies single lines of a document, to find where its figures begin and end. */
 import { hasLetter } from '../cells/glyphs.ts';
 
-/** A longer line is prose or data. The limit keeps the patterns cheap. */
+/** The patterns see only so much of a line, which keeps them cheap. */
 const ROW_LENGTH_MAX = 400;
 
 /** The head of an arrow with the end of its line. `a->b`, `x => y` and `<!--` are code. */
@@ -27,7 +27,6 @@ export type RowKind = 'boundary' | 'prose' | 'arrow' | 'drawn' | 'names' | 'text
 
 /** The first rule that fits decides. */
 const RULES: readonly (readonly [RowKind, (line: string) => boolean])[] = [
-  ['prose', (line) => line.length > ROW_LENGTH_MAX],
   ['boundary', (line) => BOUNDARY.test(line) || CAPTION.test(line)],
   ['prose', isSentence],
   ['arrow', (line) => ARROW.test(line)],
@@ -36,7 +35,22 @@ const RULES: readonly (readonly [RowKind, (line: string) => boolean])[] = [
 ];
 
 /** Classifies a line that has no trailing spaces. */
-export const kindOfRow = (line: string): RowKind => RULES.find(([, fits]) => fits(line))?.[0] ?? 'text';
+export function kindOfRow(line: string): RowKind {
+  if (line.length > ROW_LENGTH_MAX && !WIDE_DRAWING.test(line)) return 'prose';
+  const part = shortened(line);
+  return RULES.find(([, fits]) => fits(part))?.[0] ?? 'text';
+}
+
+/** A long line is prose or data, unless it has a gap or a shaft. */
+const WIDE_DRAWING = / {3}|[-─━═]{3}/u;
+
+/** A long line with shorter gaps and shafts, around its first arrowhead. */
+export function shortened(line: string): string {
+  if (line.length <= ROW_LENGTH_MAX) return line;
+  const squeezed = line.replace(/ {9,}|[-─━═=.]{9,}/gu, (run) => run.slice(0, 8));
+  const start = Math.max(0, squeezed.search(/[<>►▶◄◀]/u) - ROW_LENGTH_MAX / 2);
+  return squeezed.slice(start, start + ROW_LENGTH_MAX);
+}
 
 /** The texts of a line that wide gaps separate. */
 export const textsOf = (line: string): readonly string[] => line.trim().split(/\s{2,}|\t/);

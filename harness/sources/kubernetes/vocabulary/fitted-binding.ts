@@ -36,6 +36,8 @@ const shapeOf = ({ messages, fragments }: Diagram): string =>
 
 /** A binding selects the runs that the user's requests start, and knows the other spellings of the drawn paths only. */
 function hasRequestsOf(copy: Diagram, original: Diagram): boolean {
+  // A step has no sender, and `forSteps` leaves a new text to review.
+  if ([copy, original].some(({ dialect }) => dialect === 'steps')) return copy.dialect === original.dialect;
   const ofUser = ({ messages }: Diagram): string[] =>
     messages.filter(({ from }) => from === messages[0]?.from).map(labelOf);
   const known = new Set(original.messages.map(labelOf));
@@ -43,11 +45,18 @@ function hasRequestsOf(copy: Diagram, original: Diagram): boolean {
   return ofUser(copy).join() === ofUser(original).join() && added.every(({ text }) => findRequest(text) === null);
 }
 
-/** An entry follows the text of its step. The vocabulary reads no steps, so one with a new text needs review. */
+/**
+ * An entry follows the text of its step. The vocabulary reads no steps, so one with a new text needs review. A step that
+ * was reworded in its place keeps its entry, which others may refer to, and whose `drawn` then demands that review.
+ */
 function forSteps({ steps = {} }: BindingContent, copy: Diagram, original: Diagram): BindingContent {
   const byText = new Map(original.steps.map((step) => [labelOf(step), steps[step.number]]));
-  const entryOf = (step: Pick<Message, 'text'>): StepBinding =>
-    byText.get(labelOf(step)) ?? { unobservable: NEEDS_REVIEW };
+  const kept = new Set(copy.steps.map(labelOf));
+  const replaced =
+    copy.steps.length === original.steps.length ? original.steps.filter((step) => !kept.has(labelOf(step))) : [];
+  const byNumber = new Map(replaced.map(({ number }) => [number, steps[number]]));
+  const entryOf = (step: Diagram['steps'][number]): StepBinding =>
+    byText.get(labelOf(step)) ?? byNumber.get(step.number) ?? { unobservable: NEEDS_REVIEW };
   return { steps: Object.fromEntries(copy.steps.map((step) => [step.number, entryOf(step)])) };
 }
 
