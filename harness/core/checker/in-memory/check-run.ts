@@ -36,7 +36,7 @@ export function checkRun(
   surroundings: RunSurroundings,
   options: CheckOptions,
 ): MonitoredRun {
-  if (run.limit !== undefined) return { verdict: undecidedRun(run, run.limit), events: run.events };
+  if (run.limit !== undefined) return { verdict: undecidedRun(run, limitExceeded(run.limit)), events: run.events };
   const { verdict, events } = decideRun(contract, run, surroundings, options);
   return { verdict: verdict && explainRuns(contract, [verdict], options.alignment)[0], events };
 }

@@ -1,6 +1,5 @@
 /** The one type in which a source hands a run to the monitor. */
 import type { ContractMessage } from '../../contract/index.ts';
-import type { Limit } from '../../verdict/index.ts';
 import type { MatchedEvent, Values } from '../matching/matcher.ts';
 
 /** One pass through a diagram, as a source found it. The source says what belongs to it, but not whether that is right. */
@@ -20,7 +19,7 @@ export interface SourceRun {
   /** Why the run may be incomplete in a trace that is not. */
   readonly interruption?: string | undefined;
   /** The limit that kept the source from finding the run's events. The run is then inconclusive. */
-  readonly limit?: Limit;
+  readonly limit?: string;
   /** No more events will come, so a required message without an event is missing. */
   readonly isComplete: boolean;
 }

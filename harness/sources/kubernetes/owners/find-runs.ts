@@ -3,7 +3,6 @@ import { groupBy } from '../../../core/base/collections/index.ts';
 import type { Amounts, SourceRun } from '../../../core/checker/monitor/source-run.ts';
 import type { Flow } from '../../../core/contract/index.ts';
 import type { RunInput } from '../../../core/source.ts';
-import { limitExceeded } from '../../../core/verdict/index.ts';
 import { claimsOf, objectsOf, type Claims, type Strays } from './claims.ts';
 import { excusesOf, presentIn } from './excuses.ts';
 import { familiesOf, type Candidate, type Families } from './families.ts';
@@ -57,7 +56,7 @@ const runPastLimit = (object: ApiObject): SourceRun => ({
   events: [],
   excuses: new Map(),
   isComplete: false,
-  limit: limitExceeded(`${OWNERS_MAX} levels of owners above one object`),
+  limit: `${OWNERS_MAX} levels of owners above one object`,
 });
 
 const UNREACHED =
