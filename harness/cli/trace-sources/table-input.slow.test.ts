@@ -114,7 +114,7 @@ test('quoted CSV gives back its cells, wherever its chunks end', async () => {
     fc.integer({ min: 1, max: 40 }),
     async (cells, { gap, end }, size) => {
       const lines = cells.map((row) => row.map((cell) => `"${cell.replaceAll('"', '""')}"`).join(gap));
-      const expected = cells.map((row) => row.map((cell) => cell.trim())).filter((row) => row.some(Boolean));
+      const expected = cells.map((row) => row.map((cell) => cell.trim() || null)).filter((row) => row.some(Boolean));
       expect(valuesIn(await converted(inChunks(['from,to,message', ...lines].join(end), size)))).toEqual(expected);
     },
   );

@@ -15,7 +15,16 @@ export const PREFIX_FIELDS = { container: 'log.container', time: 'log.time', tex
 const ARRAY_START = /^[\s\u001e]*\[\s*(?:[[\]{"]|(?:null|true|false|-?[\d.]+)\s*(?:,|\]\s*$)|$)/;
 
 /** Splits an array into its items, and any other text into lines. `head` is the start of the text. */
-export const createLogSplitter = (head: string, charsMax: number, sink: PieceSink): RecordSplitter =>
-  ARRAY_START.test(head)
-    ? createRecordSplitter(charsMax, sink.take, 1)
-    : createLineSplitter(charsMax, sink.forLines?.(head) ?? sink.take, 1);
+export function createLogSplitter(head: string, charsMax: number, sink: PieceSink): RecordSplitter {
+  if (ARRAY_START.test(head)) return createRecordSplitter(charsMax, sink.take, 1);
+  // Beside line feeds, a carriage return is a part of the line break, or redraws a progress bar.
+  const hasOnlyReturns = /^[^\r\n]*\r[^\n]+$/.test(head);
+  const withFeeds = (text: string): string => (hasOnlyReturns ? text.replaceAll('\r', '\n') : text);
+  const { push, end } = createLineSplitter(charsMax, sink.forLines?.(withFeeds(head)) ?? sink.take, 1);
+  return {
+    push: (chunk) => {
+      push(withFeeds(chunk));
+    },
+    end,
+  };
+}

@@ -27,8 +27,12 @@ export function readPairs(text: string): { readonly pairs: readonly Pair[]; read
     pairs.push({ key, text: value, isQuoted: bare === undefined });
     end += pair.length;
   }
-  return end === text.length && pairs.length > 1 ? { pairs, start } : undefined;
+  return end === text.length && pairs.length > 1 && !startsAgain(pairs) ? { pairs, start } : undefined;
 }
+
+/** Two records that lack the line break between them repeat their first keys. The second would replace the first. */
+const startsAgain = (pairs: readonly Pair[]): boolean =>
+  pairs.some(({ key }, at) => at > 1 && key === pairs[0]?.key && pairs[at + 1]?.key === pairs[1]?.key);
 
 /** The pairs as a JSON object. A value in quotes is never absent. */
 export function jsonOfPairs(pairs: readonly Pair[], values: TextValues): string {

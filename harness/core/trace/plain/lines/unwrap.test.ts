@@ -112,3 +112,14 @@ test.each([
   const log = logOf((one, rank) => json({ [name]: `${SECOND}.${rank}Z`, ...one }), DRAWN, order);
   expect(readTraceText(log, 't').diagnostics.map(({ code }) => code)).toEqual(codes);
 });
+
+test('carriage returns alone end the lines of a log', async () => {
+  const logs = [DRAWN, SWAPPED].map((order) => logOf(pairs, order).replaceAll('\n', '\r'));
+  expect(await Promise.all(logs.map(resultFor))).toEqual(['conforms', 'violates']);
+});
+
+test('the pairs of two events in one line are not read as one', async () => {
+  const log = logOf(pairs, [0, 1, 1, 2, 3]).replace('ask job=4\n', 'ask job=4 ');
+  expect(await resultFor(log)).not.toBe('conforms');
+  expect(readTraceText(log, 't').diagnostics).toContainEqual(expect.objectContaining({ code: 'TRC125', line: 2 }));
+});

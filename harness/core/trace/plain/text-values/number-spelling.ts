@@ -12,6 +12,7 @@ const NUMBERS: Readonly<Record<DecimalSign, RegExp>> = {
 const GROUP_SIGNS: Readonly<Record<DecimalSign, RegExp>> = { '.': /[,'’\s]/gu, ',': /[.'’\s]/gu };
 const HAS_SEPARATOR = /^[+-]?\d+[.,'’\s][\d.,'’\s]*$/u;
 const AMBIGUOUS = /^[+-]?[1-9]\d{0,2}[.,]\d{3}$/u;
+const PLAIN_DECIMAL = /^-?\d+\.(?:\d\d?|\d{4,})$/;
 const IP_ADDRESS = /^\d+(?:\.\d{3}){3}$/u;
 /** A program that writes `1.500` for one and a half also writes `999.000`. A spreadsheet that groups thousands writes `999`. */
 const SIGNS_OF_GROUPING = [/^[+-]?[1-9]\d{0,2}\.\d\d0$/u, /^[+-]?[1-9]\d{0,2}$/u];
@@ -78,6 +79,8 @@ export class NumberSpelling {
   /** The next value, spelled so that it has a single reading or is visibly in doubt. Other text stays as it is. */
   read(text: string): string {
     if (!HAS_SEPARATOR.test(text)) return text;
+    // Most decimals end here, which keeps large logs fast.
+    if (this.#signs.has('.') && PLAIN_DECIMAL.test(text)) return text;
     if (AMBIGUOUS.test(text)) return this.#readAmbiguous(text);
     const shown = signIn(text);
     if (shown !== undefined) this.#learn(shown);

@@ -24,6 +24,7 @@ export type Respell = (value: unknown) => string | undefined;
 export const SAMPLE_CHARS = 1_000_000;
 
 const NO_VALUE = /^(?:|null|NULL|<nil>|\\N)$/u;
+const NO_VALUE_CHARS_MAX = '<nil>'.length;
 /** `None` and `nil` may be words, as in `compression=None`, but not where a number or a boolean belongs. */
 const NO_TYPED_VALUE = /^(?:|null|<?nil>?|\\N|none|undefined)$/iu;
 const BOOLEAN = /^(?:true|false)$/iu;
@@ -93,7 +94,7 @@ function absenceTest(name: string, uses: FieldUses): TextField['isAbsent'] {
   if (uses.isTyped(name)) return (text) => NO_TYPED_VALUE.test(text);
   const pattern = uses.isName(name) ? /^$/u : NO_VALUE;
   const literals = uses.literalsOf(name);
-  return (text) => pattern.test(text) && !literals.includes(text);
+  return (text) => text.length <= NO_VALUE_CHARS_MAX && pattern.test(text) && !literals.includes(text);
 }
 
 /** Most values need no escapes, and testing that is faster than `JSON.stringify`. */
