@@ -129,3 +129,10 @@ test('TSV without quoting keeps every row, wherever its texts have quotes', asyn
   });
   await fc.assert(property, { seed: 112, numRuns: 50 });
 });
+
+test('a table with too many columns is refused', async () => {
+  const names = Array.from({ length: 20_000 }, (_, at) => `c${at}`);
+  await expect(eventsIn(Buffer.from(`from,to,message,${names.join()}\nA,B,go\n`))).rejects.toMatchObject({
+    problem: { line: 1, message: expect.stringContaining('more than 20000 columns') },
+  });
+});

@@ -2,6 +2,7 @@
 import { isUtf8 } from 'node:buffer';
 import { contentOf, headOf, type ByteInput } from '../../sources/files/index.ts';
 import {
+  FIELDS_MAX,
   HEAD_CHARS,
   NumberSample,
   SAMPLE_CHARS,
@@ -134,6 +135,8 @@ class Columns {
   readonly #width: number;
 
   constructor(file: string, { cells: names, line }: Cells, values: TextValues) {
+    if (names.findLastIndex(Boolean) >= FIELDS_MAX)
+      throw badTable(file, line, `it has more than ${FIELDS_MAX} columns`, 'leave out those that no diagram reads');
     const places = new Map(names.map((name, at) => [name, at]));
     const repeated = names.find((name, at) => name !== '' && places.get(name) !== at);
     if (repeated !== undefined)

@@ -7,6 +7,7 @@ export { readTraceTexts, type TraceText } from './read-logs.ts';
 export type { TraceLimits, TraceReader, TraceReadOptions } from './read-trace.ts';
 export {
   FIELD_KEYS,
+  FIELDS_MAX,
   hasEventLine,
   hashOfAttributes,
   hasSeveralLogs,

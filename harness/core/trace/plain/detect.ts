@@ -20,7 +20,7 @@ const HOLDS_LIST = /^\s*\{(?:(?!"from"\s*:)[^])*?(?:"\s*:\s*\[\s*[{\]]|"events"\
 
 const LIST_START = /"\s*:\s*\[\s*[{\]]/;
 
-/** Markers and invalid records go to the native reader as they are. An event with too many levels has no row. */
+/** Markers and invalid records go to the native reader as they are. An event with too many levels or fields has no row. */
 export const isEvent = (written: JsonObject, row: Row | undefined): boolean =>
   row === undefined || (row.layout.fields.length > 0 && !isMarker(written, row));
 

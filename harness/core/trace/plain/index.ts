@@ -14,7 +14,7 @@ export {
 } from './kinds.ts';
 export { decideReadings, type Decision } from './decide.ts';
 export { FIELD_KEYS, problemOfField, type FieldMap } from './field-map.ts';
-export { RowReader, textFor } from './layout.ts';
+export { FIELDS_MAX, RowReader, textFor } from './layout.ts';
 export { domainsOf, hasSeveralLogs, withLogDomains } from './merge/domains.ts';
 export { hashOfAttributes } from './merge/field-hashes.ts';
 export { mergeRows } from './merge/merge.ts';

@@ -67,6 +67,8 @@ interface Branch {
   layout: Layout | undefined;
 }
 
+/** The most fields of one record, with the nested ones. */
+export const FIELDS_MAX = 20_000;
 /** Some traces put IDs into names. The tree is emptied at this size. */
 const STEPS_MAX = 20_000;
 
@@ -101,7 +103,7 @@ export class RowReader {
     this.#constants = constants;
   }
 
-  /** Undefined if the event has too many levels. */
+  /** Undefined if the event has too many levels or fields. */
   read(written: JsonObject): Row | undefined {
     if (this.#stepCount > STEPS_MAX) [this.#root, this.#stepCount] = [newBranch(), 0];
     this.#branch = this.#root;
@@ -131,6 +133,7 @@ export class RowReader {
       const name = prefix === '' ? key : prefix + key;
       if (typeof value === 'string') this.#add(name, value, value.trim());
       else if (!this.#addOther(name, value, levels - 1)) return false;
+      if (this.#texts.length > FIELDS_MAX) return false;
     }
     return true;
   }

@@ -60,6 +60,13 @@ export const changedReading = (name: string, why: string): Finding => ({
   hint: 'use the field in the same way from the start of the trace, or say which field is which with --field',
 });
 
+/** A record has too many fields to try a role for each. */
+export const tooManyFields = (max: number): Finding => ({
+  code: 'TRC109',
+  message: `this record has more than ${max} fields`,
+  hint: 'leave out the fields that no diagram reads, or write their values as one list',
+});
+
 /** Too many sends wait for their receipts, or receipts for their sends. */
 export const tooManyUnpaired = (max: number): Finding => ({
   code: 'TRC110',

@@ -1,6 +1,6 @@
 /** Converts plain events as they arrive, and passes them to the reader of native events. */
 import type { Finding, Findings } from '../findings.ts';
-import { quoteLargeIntegers } from '../normalize-record.ts';
+import { isTooDeep, quoteLargeIntegers } from '../normalize-record.ts';
 import { parseValue, type ParsedRecord } from '../parse-record.ts';
 import { tooDeep } from '../record-findings.ts';
 import type { Piece, TraceRecord } from '../records.ts';
@@ -10,9 +10,9 @@ import { Converter } from './convert.ts';
 import { decideReadings, type Decision } from './decide.ts';
 import { isEvent } from './detect.ts';
 import { objectOf } from './event-signs.ts';
-import { RowReader, type Row } from './layout.ts';
+import { FIELDS_MAX, RowReader, type Row } from './layout.ts';
 import type { Rows } from './merge/rows.ts';
-import { howRead } from './messages.ts';
+import { howRead, tooManyFields } from './messages.ts';
 import { orderFor, type Order } from './orders.ts';
 import type { OtherLines } from './other-lines.ts';
 import { TextValues } from './text-values/text-values.ts';
@@ -77,6 +77,10 @@ export class PlainStream {
   }
 }
 
+/** The limit that a record without a row is past. */
+const limitOf = (record: TraceRecord, written: JsonObject): Finding =>
+  isTooDeep(written) ? tooDeep(record) : tooManyFields(FIELDS_MAX);
+
 class Conversion {
   readonly #destination: Destination;
   readonly #decision: Decision;
@@ -111,7 +115,7 @@ class Conversion {
     if (exact !== record.text) row = this.#rows.read((written = objectOf(exact)));
     if (!isEvent(written, row)) return false;
     if (row !== undefined && this.#destination.others.skips(record, row, this.#converter, this.#decision)) return true;
-    const problems = row === undefined ? [tooDeep(record)] : this.#converter.problemsOf(row, record.line);
+    const problems = row === undefined ? [limitOf(record, written)] : this.#converter.problemsOf(row, record.line);
     if (row === undefined || problems.length > 0) this.#fail(problems, record);
     else this.#convert(record, row, written);
     return true;

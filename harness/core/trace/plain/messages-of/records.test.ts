@@ -131,3 +131,16 @@ test('long details do not hide a repeated message', async () => {
   const log = packetsOf('> Client Hello', '< Server Hello, Certificate', `< Certificate (id=${'7'.repeat(5_000)})`);
   expect(resultOf(await verdictOfLog(TLS, log))).toBe('violates');
 });
+
+test('a record with too many fields is refused', () => {
+  const log = logOf('> put', (from, to, message) => ({
+    from,
+    to,
+    message,
+    n: Object.fromEntries(Array.from({ length: 20_000 }, (_, at) => [at, 1])),
+  }));
+  expect(readTraceText(log, 't').diagnostics[0]).toMatchObject({
+    code: 'TRC109',
+    message: expect.stringContaining('20000 fields'),
+  });
+});
