@@ -114,7 +114,7 @@ test('quoted CSV gives back its cells, wherever its chunks end', async () => {
     fc.integer({ min: 1, max: 40 }),
     async (cells, { gap, end }, size) => {
       const lines = cells.map((row) => row.map((cell) => `"${cell.replaceAll('"', '""')}"`).join(gap));
-      const expected = cells.map((row) => row.map((cell) => cell.trim())).filter((row) => row.some(Boolean));
+      const expected = cells.map((row) => row.map((cell) => cell.trim() || null)).filter((row) => row.some(Boolean));
       expect(valuesIn(await converted(inChunks(['from,to,message', ...lines].join(end), size)))).toEqual(expected);
     },
   );
@@ -128,4 +128,11 @@ test('TSV without quoting keeps every row, wherever its texts have quotes', asyn
     expect(valuesIn(text)).toMatchObject(cells.map((_, at) => ({ 1: `A${at}`, 2: 'B' })));
   });
   await fc.assert(property, { seed: 112, numRuns: 50 });
+});
+
+test('a table with too many columns is refused', async () => {
+  const names = Array.from({ length: 20_000 }, (_, at) => `c${at}`);
+  await expect(eventsIn(Buffer.from(`from,to,message,${names.join()}\nA,B,go\n`))).rejects.toMatchObject({
+    problem: { line: 1, message: expect.stringContaining('more than 20000 columns') },
+  });
 });

@@ -7,6 +7,7 @@ export { readTraceTexts, type TraceText } from './read-logs.ts';
 export type { TraceLimits, TraceReader, TraceReadOptions } from './read-trace.ts';
 export {
   FIELD_KEYS,
+  FIELDS_MAX,
   hasEventLine,
   hashOfAttributes,
   hasSeveralLogs,
@@ -17,12 +18,16 @@ export {
   isInferredId,
   isInFlight,
   namesEventFields,
+  NumberSample,
   otherTexts,
   problemOfField,
   resemblesEvent,
+  SAMPLE_CHARS,
+  TextValues,
   withLogDomains,
   type DrawnAs,
   type FieldMap,
+  type TextField,
 } from './plain/index.ts';
 export { FIELDS_MARK, RECORDED_TEXT, RPC_ERROR } from './added-attributes.ts';
 export { TOLERANCES } from './tolerances.ts';

@@ -18,6 +18,8 @@ export interface SourceRun {
   readonly notes?: readonly string[];
   /** Why the run may be incomplete in a trace that is not. */
   readonly interruption?: string | undefined;
+  /** The limit that kept the source from finding the run's events. The run is then inconclusive. */
+  readonly limit?: string;
   /** No more events will come, so a required message without an event is missing. */
   readonly isComplete: boolean;
 }

@@ -36,6 +36,8 @@ export interface Layout {
   readonly candidatesFor: (role: Role, among?: readonly Column[]) => readonly Column[];
   /** The place of the first field that may have a role, or -1. */
   readonly placeOf: (role: Role) => number;
+  /** The place of each name. */
+  readonly placesByName: ReadonlyMap<string, number>;
 }
 
 /** A flattened event. */
@@ -65,6 +67,8 @@ interface Branch {
   layout: Layout | undefined;
 }
 
+/** The most fields of one record, with the nested ones. */
+export const FIELDS_MAX = 20_000;
 /** Some traces put IDs into names. The tree is emptied at this size. */
 const STEPS_MAX = 20_000;
 
@@ -99,7 +103,7 @@ export class RowReader {
     this.#constants = constants;
   }
 
-  /** Undefined if the event has too many levels. */
+  /** Undefined if the event has too many levels or fields. */
   read(written: JsonObject): Row | undefined {
     if (this.#stepCount > STEPS_MAX) [this.#root, this.#stepCount] = [newBranch(), 0];
     this.#branch = this.#root;
@@ -129,6 +133,7 @@ export class RowReader {
       const name = prefix === '' ? key : prefix + key;
       if (typeof value === 'string') this.#add(name, value, value.trim());
       else if (!this.#addOther(name, value, levels - 1)) return false;
+      if (this.#texts.length > FIELDS_MAX) return false;
     }
     return true;
   }
@@ -215,7 +220,10 @@ function layoutOf(names: readonly string[], texts: readonly string[], mapped: re
     return place;
   };
   const placeOf = (role: Role): number => places.get(role) ?? findPlace(role);
-  return { names, fields, end, endField, isOwnView: view.sender !== undefined, candidatesFor: candidates, placeOf };
+  // Of two equal names, such as `a.b` and a nested `b`, the first counts.
+  const placesByName = new Map(names.map((name, at) => [name, at] as const).reverse());
+  const isOwnView = view.sender !== undefined;
+  return { names, fields, end, endField, isOwnView, candidatesFor: candidates, placeOf, placesByName };
 }
 
 const hasValue = ({ value }: Field): boolean => value !== '';
@@ -260,8 +268,8 @@ export const textAt = (texts: readonly string[], at: number): string | undefined
 
 /** The text of a field, or the empty string. */
 export function textNamed(name: string, { layout, texts }: Row): string {
-  const at = layout.names.indexOf(name);
-  return at < 0 ? '' : (texts[at] ?? '');
+  const at = layout.placesByName.get(name);
+  return at === undefined ? '' : (texts[at] ?? '');
 }
 
 /** Whether the mapping's `isMessage` leaves out this record. */

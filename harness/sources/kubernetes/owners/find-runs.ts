@@ -8,7 +8,7 @@ import { excusesOf, presentIn } from './excuses.ts';
 import { familiesOf, type Candidate, type Families } from './families.ts';
 import { withNamedObjects } from './names.ts';
 import { insteadOf, notesOf } from './notes.ts';
-import { did, lineageOf, objectRequestsOf, type ApiObject } from './objects.ts';
+import { did, hasTooManyOwners, lineageOf, objectRequestsOf, OWNERS_MAX, type ApiObject } from './objects.ts';
 import { passesOf, startedPasses } from './periods.ts';
 import { eventsOfRun } from './run-events.ts';
 import { splitBySibling } from './siblings.ts';
@@ -17,6 +17,8 @@ import { splitBySibling } from './siblings.ts';
 export function findOwnerRuns(flow: Flow, { contract, events, matched, isComplete }: RunInput): readonly SourceRun[] {
   const byIndex = objectRequestsOf(events);
   const requests = byIndex.filter((one) => one !== undefined);
+  const nested = requests.find(({ object }) => hasTooManyOwners(object));
+  if (nested !== undefined) return [runPastLimit(nested.object)];
   const candidates = matched.flatMap((one): Candidate[] => {
     const request = byIndex[one.index];
     return request === undefined ? [] : one.messages.map((message) => ({ matched: one, message, ...request }));
@@ -48,6 +50,14 @@ export function findOwnerRuns(flow: Flow, { contract, events, matched, isComplet
     };
   });
 }
+
+const runPastLimit = (object: ApiObject): SourceRun => ({
+  key: keyOf(object),
+  events: [],
+  excuses: new Map(),
+  isComplete: false,
+  limit: `${OWNERS_MAX} levels of owners above one object`,
+});
 
 const UNREACHED =
   'its object was changed or deleted first, and no other run has that request; make a test wait for it, or correct the diagram';
