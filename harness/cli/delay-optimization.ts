@@ -8,5 +8,9 @@ export function delayOptimization(): void {
     { version: /^11\.3\./u, text: '--interrupt-budget=500000' },
     { version: /^1[2-4]\./u, text: '--invocation-count-for-turbofan=20000' },
   ].find(({ version }) => version.test(process.versions.v8));
-  if (flag !== undefined) process.getBuiltinModule('node:v8').setFlagsFromString(flag.text);
+  if (flag === undefined) return;
+  const v8 = process.getBuiltinModule('node:v8');
+  v8.setFlagsFromString(flag.text);
+  // By default V8 compiles a regular expression again at its second use, which takes milliseconds if it has \p{L}.
+  v8.setFlagsFromString('--regexp-tier-up-ticks=200');
 }

@@ -6,6 +6,7 @@ import type * as Fs from 'node:fs';
 import type * as Url from 'node:url';
 import type * as Vm from 'node:vm';
 import { delayOptimization } from './delay-optimization.ts';
+import { readVersion } from './version.ts';
 
 /** A hash of the bundle, defined by bundle.mjs. V8 itself compares only the length of the source with its cache. */
 declare const BUNDLE_HASH: string;
@@ -51,6 +52,18 @@ function writeCache(script: Vm.Script): void {
     // The cache is optional.
   }
 }
+
+/** Scripts and editors ask for the version often, and it needs nothing from the bundle. */
+function exitWithVersion(): void {
+  try {
+    fs.writeSync(1, `${readVersion()}\n`);
+    process.exit(0);
+  } catch {
+    // The bundle tries again, and tells a closed pipe from a full disk.
+  }
+}
+
+if (['--version', '-V'].includes(command)) exitWithVersion();
 
 // A code cache is valid only under the flags with which it was saved. On the matcher's thread they would affect the tests.
 if (process.getBuiltinModule('node:worker_threads').isMainThread) delayOptimization();

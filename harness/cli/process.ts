@@ -1,6 +1,6 @@
 /** Connects the CLI to this process: its streams, its uncaught errors and its exit code. */
 import { isatty } from 'node:tty';
-import { readFileSync, writeSync } from 'node:fs';
+import { writeSync } from 'node:fs';
 import { isMainThread } from 'node:worker_threads';
 import { printable } from '../core/base/diagnostics/index.ts';
 import { maskText } from '../core/base/secrets/index.ts';
@@ -9,21 +9,9 @@ import { startHeartbeat } from './heartbeat.ts';
 import { EXIT_AUTHOR_ERROR, type ControlPlane } from './io.ts';
 import { runProgram } from './program.ts';
 import { serveThread } from './serve-thread.ts';
+import { readVersion } from './version.ts';
 
 const EXIT_INTERNAL_ERROR = 70;
-
-/** Reads package.json, which is two folders up in a checkout and one up in the package. */
-function readVersion(): string {
-  for (const path of ['../../package.json', '../package.json']) {
-    try {
-      const json: unknown = JSON.parse(readFileSync(new URL(path, import.meta.url), 'utf8'));
-      if (typeof json === 'object' && json !== null && 'version' in json) return String(json.version);
-    } catch {
-      continue;
-    }
-  }
-  return 'unknown';
-}
 
 const messageOf = (error: unknown): string => printable(error instanceof Error ? error.message : String(error));
 const codeOf = (error: Error): string => ('code' in error ? String(error.code) : '');

@@ -1,9 +1,16 @@
 import { eastAsianWidth } from 'get-east-asian-width';
 
-const segmenter = new Intl.Segmenter(undefined, { granularity: 'grapheme' });
+const PRINTABLE_ASCII = /^[ -~]*$/u;
 
-export const graphemesOf = (text: string): readonly string[] =>
-  Array.from(segmenter.segment(text), ({ segment }) => segment);
+/** Created on first use, because it loads ICU data, which takes longer than reading most diagrams. */
+let segmenter: Intl.Segmenter | undefined;
+
+/** Splits a text into the characters that a reader sees (Unicode UAX 29). */
+export function graphemesOf(text: string): readonly string[] {
+  if (PRINTABLE_ASCII.test(text)) return text.split('');
+  segmenter ??= new Intl.Segmenter(undefined, { granularity: 'grapheme' });
+  return Array.from(segmenter.segment(text), ({ segment }) => segment);
+}
 
 /** Splits a text into terminal columns. The second column of a wide character is the empty string. */
 export const cellsOf = (text: string): readonly string[] =>
