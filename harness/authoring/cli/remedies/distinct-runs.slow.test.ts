@@ -3,11 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import { REMEDY_RULES } from '../../remedies/index.ts';
+import { StepLimit, stepsToCheck } from '../../update/index.ts';
 import { readTraceText } from '../../../core/trace/index.ts';
 import { projectOfTrace } from '../../testing/project-of-trace.ts';
 import { withDistinctRuns } from './distinct-runs.ts';
 import { failureOf } from './failure.ts';
-import { remediesOf } from './find.ts';
+import { remediesOf, tryRule } from './find.ts';
 import { checkProject } from './project.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'asdrawn-distinct-'));
@@ -66,4 +67,18 @@ test('a remedy that works only for the sample is not listed', async () => {
   expect(withDistinctRuns(failure)?.trace.events).toHaveLength(4 * 3);
   const { tried } = await remediesOf(project, 0, {});
   expect(tried.map(({ remedy }) => remedy.rule)).not.toContain('any-order');
+});
+
+test('a proposal that fails for the sample costs no check of the whole log', async () => {
+  const { project, failure } = await failing([...CORRECT, [order, bill, charge]]);
+  const resends = REMEDY_RULES.find(({ name }) => name === 'resends')!;
+  const limit = new StepLimit(stepsToCheck(failure.draft.contract, project.trace));
+  expect(resends.propose(failure)).toBeDefined();
+  expect(await tryRule({ ...project, limit }, failure, resends)).toBeUndefined();
+  expect(limit.isReached()).toBe(false);
+});
+
+test('a resend in one run of a long log has its remedy', async () => {
+  const { project } = await failing([...CORRECT, [order, charge, charge, bill]]);
+  expect((await remediesOf(project, 0, {})).tried.map(({ remedy }) => remedy.rule)).toContain('resends');
 });

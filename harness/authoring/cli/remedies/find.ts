@@ -1,12 +1,12 @@
 /** Finds the remedies of a project's failing diagrams. Each was applied in memory, and worked. */
-import { ACCEPT, REMEDY_RULES, type Failure, type RemedyRule } from '../../remedies/index.ts';
+import { ACCEPT, REMEDY_RULES, type Failure, type Proposal, type RemedyRule } from '../../remedies/index.ts';
 import type { UpdateOptions } from '../../update/index.ts';
 import type { Remedy, SpecVerdict } from '../../../core/verdict/index.ts';
 import { changesBetween, diffOf, withoutLock, type FileChange } from './changes.ts';
 import { acceptCommandOf, updateCommandOf } from './commands.ts';
 import { withDistinctRuns } from './distinct-runs.ts';
 import { failureOf } from './failure.ts';
-import { checkInPartitions, fails, type CheckedProject } from './project.ts';
+import { checkInPartitions, fails, positionIn, type CheckedProject } from './project.ts';
 import { SET_ASIDE, setAside } from './set-aside.ts';
 import { tryOut, type Trial } from './try-out.ts';
 
@@ -81,7 +81,7 @@ const samples = new WeakMap<Failure, Failure | undefined>();
 
 /**
  * Undefined if the rule proposes nothing, or if its proposal does not work. The rule searches among the distinct runs,
- * and only its proposal is checked against the whole recording.
+ * and only a proposal that works for them is checked against the whole recording.
  */
 export async function tryRule(
   project: CheckedProject,
@@ -92,11 +92,17 @@ export async function tryRule(
   const sample = samples.get(failure);
   if (sample === undefined) return tryOnAllRuns(project, failure, rule);
   const proposal = rule.propose(sample);
-  if (proposal === undefined) return undefined;
+  if (proposal === undefined || (await leavesViolation(project, sample, proposal))) return undefined;
   const trial = await tryOut(project, failure, proposal, checkInPartitions);
   // A run that the sample lacks may need a further change.
   if (trial.result === 'fails') return tryOnAllRuns(project, failure, rule);
   return describe(project, failure.verdict, rule.name, trial);
+}
+
+/** The sample's runs are among those of the recording, so a proposal that they violate needs no check of all runs. */
+async function leavesViolation(project: CheckedProject, sample: Failure, proposal: Proposal): Promise<boolean> {
+  const { project: after } = await tryOut({ ...project, trace: sample.trace }, sample, proposal);
+  return after.run.specs[positionIn(after, sample.verdict.spec)]?.outcome === 'violates';
 }
 
 async function tryOnAllRuns(
