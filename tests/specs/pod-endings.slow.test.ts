@@ -78,10 +78,10 @@ test("a released pod that is reported again is not taken for a user's pod, which
     { do: 'create', kind: 'pod', name: 'own' },
     SETTLE,
   ];
-  expect(await failedProperties(contracts, scenarioOf(steps), [])).toEqual([]);
-  expect(await failedProperties(contracts, scenarioOf(steps), ['reply-before-write'])).toContain(
-    'create-pod/diagram.txt',
-  );
+  // With the bug the system never settles. Both runs have the limit, so the limit alone cannot cause the failure.
+  const failedWith = (...mutants: string[]) => failedProperties(contracts, scenarioOf(steps), mutants, 30_000);
+  expect(await failedWith()).toEqual([]);
+  expect(await failedWith('reply-before-write')).toContain('create-pod/diagram.txt');
 });
 
 test('an unknown disruption is an error', () => {

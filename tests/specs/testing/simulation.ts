@@ -17,12 +17,17 @@ export async function simulate(steps: readonly Step[], start = PLAIN_START): Pro
   return played.trace;
 }
 
-/** The names of the specs and invariants that a scenario breaks on the simulation with these mutants. */
+/**
+ * The names of the specs and invariants that a scenario breaks on the simulation with these mutants. `waitTimeoutMs`
+ * is in virtual time, and stops a mutant that keeps the system busy for ever before the default of ten minutes.
+ */
 export async function failedProperties(
   contracts: readonly Contract[],
   scenario: Scenario,
   mutants: readonly string[],
+  waitTimeoutMs?: number,
 ): Promise<readonly string[]> {
-  const { findings } = await runScenario(createTarget({ contracts, system, start: { mutants } }), contracts, scenario);
+  const target = createTarget({ contracts, system, start: { mutants }, waitTimeoutMs });
+  const { findings } = await runScenario(target, contracts, scenario);
   return findings.map(({ name }) => name);
 }
