@@ -40,8 +40,11 @@ export default async function configure(): Promise<Config> {
   const { _: paths, testPathPatterns = paths, onlyFailures = false, watch, watchAll } = await buildArgv();
   const includesSlow = process.env['ASDRAWN_FULL'] === '1' || testPathPatterns.length > 0 || onlyFailures;
   const isWatching = watch === true || watchAll === true;
+  // The files in `specs` share one bundle and have a thread for their plays, so a worker process would only delay them.
+  const isOnlySpecs = testPathPatterns.join(' ') === 'specs/diagrams.test.ts specs/topology.test.ts';
   return {
     ...config,
+    ...(isOnlySpecs && { maxWorkers: 1 }),
     ...(isWatching && WATCH_CONFIG),
     testPathIgnorePatterns: includesSlow ? IGNORED : [...IGNORED, '\\.slow\\.test\\.ts$'],
   };

@@ -1,4 +1,4 @@
-// Tells whether the bundled CLI must be built again before the tests (global-setup.mjs).
+// Tells whether the bundled CLI must be built again before the tests (build-cli.mjs).
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 

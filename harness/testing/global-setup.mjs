@@ -1,13 +1,10 @@
-import { execFileSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { existsSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { isBuildCurrent } from './build-state.mjs';
 import { CODE, stampOf } from './file-stamps.mjs';
 import { noteRunStart } from './watch-plugin.mjs';
 
-const ROOT = join(import.meta.dirname, '../..');
 const GIVEN_DATE = process.env.SOURCE_DATE_EPOCH;
 const WATCH_CACHE = join(tmpdir(), `asdrawn-watch-${randomUUID()}`);
 
@@ -31,7 +28,6 @@ export default function setUp({ testNamePattern = '', watch, watchAll }) {
   process.env.ASDRAWN_TEST_PATTERN = testNamePattern;
   delete process.env.ASDRAWN_WATCH_CACHE;
   if (watch || watchAll) setUpWatchedRun();
-  else buildCli();
 }
 
 /** @returns {void} */
@@ -41,19 +37,4 @@ function setUpWatchedRun() {
   const cache = join(WATCH_CACHE, stampOf(CODE));
   if (!existsSync(cache)) rmSync(WATCH_CACHE, { recursive: true, force: true });
   process.env.ASDRAWN_WATCH_CACHE = cache;
-  try {
-    buildCli();
-  } catch {
-    // The bundler has printed its error. Jest would never run again if we threw it, and no test may pass on the old bundle.
-    rmSync(join(ROOT, 'dist/cli.cjs'), { force: true });
-  }
-}
-
-/**
- * Bundles the CLI if its sources have changed. Tests that need a real process start the bundle, which is several times faster than
- * starting the sources.
- * @returns {void}
- */
-function buildCli() {
-  if (!isBuildCurrent(ROOT)) execFileSync(process.execPath, ['harness/cli/bundle.mjs'], { cwd: ROOT });
 }

@@ -2,6 +2,7 @@
 // Version 0.7 sends a pool's configuration to all its workers when the first one asks, so a worker that starts later waits for ever.
 // Version 0.8 corrects that, but needs Node 22.
 import LightRunner from 'jest-light-runner/child-process';
+import { buildCliFor } from './build-cli.mjs';
 
 export default class Runner extends LightRunner {
   /** @type {LightRunner[]} */
@@ -13,7 +14,10 @@ export default class Runner extends LightRunner {
    */
   async runTests(...args) {
     const { watch, watchAll } = this._globalConfig;
-    if (!watch && !watchAll) return super.runTests(...args);
+    const isWatching = watch || watchAll;
+    const files = args[0].map(({ path }) => path);
+    buildCliFor(files, { isWatching });
+    if (!isWatching) return super.runTests(...args);
     // Node never loads a module again, so only a new process sees an edit.
     this._runtime = 'child_process';
     await super.runTests(...args);

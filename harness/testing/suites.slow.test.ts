@@ -54,3 +54,23 @@ test('a -t that matches no test fails', () => {
   expect(stderr).toContain('no test ran for -t "no such title"');
   expect(stderr).not.toContain('PASS');
 });
+
+test('no script sets a variable as only a POSIX shell can', () => {
+  const { scripts } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as { scripts: object };
+  expect(Object.values(scripts).filter((script: string) => /(?:^|[&|;] *)\w+=/.test(script))).toEqual([]);
+});
+
+test.each([
+  ['test:full', '1--'],
+  ['test:deep', '11-'],
+  ['test:accept', '1-1'],
+])('%s sets its variables, and passes its arguments on unchanged', (script, expected) => {
+  const print = `process.getBuiltinModule('fs').writeSync(1, ['ASDRAWN_FULL', 'ASDRAWN_DEEP', 'REWRITE'].map((name) => process.env[name] ?? '-').join(''))`;
+  const onExit = `if (process.argv[1].endsWith('run-suite.mjs')) process.on('exit', () => ${print})`;
+  const NODE_OPTIONS = `--import=data:text/javascript,${encodeURIComponent(onExit)}`;
+  const env = { ...process.env, NODE_OPTIONS, ASDRAWN_FULL: undefined, ASDRAWN_DEEP: undefined, REWRITE: undefined };
+  const args = ['run', '-s', script, '--', '--showConfig', '-t', "a user's pod"];
+  const output = execFileSync('npm', args, { cwd: ROOT, env, encoding: 'utf8' });
+  expect(output).toContain(`"testNamePattern": "a user's pod"`);
+  expect(output.trimEnd().split('\n').at(-1)).toBe(expected);
+});
