@@ -1,12 +1,13 @@
 // Checks the reference control plane against every diagram in this folder, or against those that `-t` selects.
 import { appendFileSync, rmSync } from 'node:fs';
 import { beforeAll, expect, test } from '@jest/globals';
+import { loadChecks } from '../tests/specs/testing/load-checks.ts';
 
 const REPORT = 'reports/index.html';
 
 // The last report must not outlive an edit after which the code does not even load.
 rmSync(REPORT, { force: true });
-const { checkFolder, loadFolder } = await import('../tests/specs/testing/check-folder.ts');
+const { checkFolder, loadFolder, loadHttpRun } = await loadChecks();
 
 const { ASDRAWN_SPECS = 'specs', ASDRAWN_SCHEDULES = '3', ASDRAWN_GRID } = process.env;
 // harness/testing/global-setup.mjs sets these.
@@ -42,7 +43,7 @@ for (const [name, title] of folder.titles)
   });
 
 test('over real HTTP, the conformance scenario ends, and the invariants hold', async () => {
-  const { runOverHttp } = await import('../tests/specs/testing/http-run.ts');
+  const { runOverHttp } = await loadHttpRun();
   const passing = new Map([...folder.diagrams].filter(([name]) => failures.get(name) === ''));
   const { problems, warnings } = await runOverHttp(passing, ASDRAWN_WATCH_CACHE);
   addToSummary(warnings.join(''));

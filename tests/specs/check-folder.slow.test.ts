@@ -13,11 +13,16 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { runProgram } from '../../harness/cli/index.ts';
+import { simulatorOf } from '../../harness/control-plane/grid/index.ts';
 import { captureIo } from '../../harness/testing/index.ts';
+import { system } from '../../reference-impl/simulation/index.ts';
 import { checkFolder, loadFolder, type FolderOptions } from './testing/check-folder.ts';
+import { StoredPlays } from './testing/stored-plays.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'asdrawn-'));
-afterAll(() => {
+const simulator = await StoredPlays.open();
+afterAll(async () => {
+  await simulator.close();
   rmSync(root, { recursive: true });
 });
 
@@ -43,7 +48,7 @@ function folderOf(name: string, files: Readonly<Record<string, string>>): string
 async function check(name: string, files: Readonly<Record<string, string>>, options: Partial<FolderOptions> = {}) {
   const html = join(root, `${name}-report`, 'index.html');
   const folder = await loadFolder(folderOf(name, files));
-  const result = await checkFolder(folder, { html, randomCount: 1, ...options });
+  const result = await checkFolder(folder, { html, simulator, randomCount: 1, ...options });
   const failures = Object.fromEntries(
     [...folder.titles.keys()].map((one) => [basename(one), result.failures.get(one)]).filter(([, text]) => text !== ''),
   ) as Record<string, string>;
@@ -120,7 +125,12 @@ test('a selected diagram that cannot be read fails, and a pattern that matches n
   const { failures } = await check('mixed', {}, { pattern: /renamed/ });
   expect(failures).toEqual({ 'renamed.mmd': expect.stringContaining('BND121') });
   const html = join(root, 'mixed-report', 'index.html');
-  await checkFolder(await loadFolder(join(root, 'mixed')), { html, randomCount: 1, pattern: /no such title/ });
+  await checkFolder(await loadFolder(join(root, 'mixed')), {
+    html,
+    simulator,
+    randomCount: 1,
+    pattern: /no such title/,
+  });
   expect(existsSync(html)).toBe(false);
 });
 
@@ -134,11 +144,13 @@ test('a stored pass does not outlive a change to the binding', async () => {
 
 test('both orders of a race fail alike in each run, with a par that holds and a command that replays', async () => {
   const cache = join(root, 'races-cache');
-  const first = await check('races', RACES, { cache });
+  // Stored plays would be equal whatever the simulation does.
+  const options = { cache, simulator: simulatorOf(system) };
+  const first = await check('races', RACES, options);
   // One diagram is played again, and alone. The other has its stored result.
   rmSync(join(cache, readdirSync(cache)[0]!));
   const summary = `${first.summary}played 1 diagram, and reused the results of 1 that did not change\n`;
-  expect(await check('races', RACES, { cache })).toEqual({ ...first, summary });
+  expect(await check('races', RACES, options)).toEqual({ ...first, summary });
   expect(Object.keys(first.failures)).toEqual(Object.keys(RACES));
   for (const failure of Object.values(first.failures)) {
     expect(failure).toMatch(/both orders happen: \d+ of \d+ schedules/);

@@ -7,10 +7,10 @@ import { conclude, type DiagramGrid } from './conclude.ts';
 import { fillGrid, fillSquare, type Filled } from './fill.ts';
 import { namedSizes } from './operations.ts';
 import { GENERAL_ID, Player } from './player.ts';
-import { simulatedStage } from './simulated-stage.ts';
+import { simulatedStage, simulatorOf } from './simulated-stage.ts';
 import { bySize } from './smallest.ts';
 import { squareOf } from './squares.ts';
-import type { Cell, GridCluster, GridServer, Stage, StageReport } from './types.ts';
+import type { Cell, GridCluster, GridServer, Simulator, Stage, StageReport } from './types.ts';
 import { UnreliableTrace } from './unreliable-trace.ts';
 import type { ServerOptions } from './url/options.ts';
 
@@ -49,9 +49,9 @@ export interface GridResult extends StageReport {
   readonly stoppedBy?: Error | undefined;
 }
 
-/** The command can also play on a cluster. */
+/** The command can also play on a cluster, and our own tests on stored plays. */
 export interface StageOptions extends Omit<GridOptions, 'system'> {
-  readonly system: GridOptions['system'] | GridCluster;
+  readonly system: GridOptions['system'] | GridCluster | Simulator;
 }
 
 /** Longer than a pod takes to start, so that everything which does not wait for the slow route overtakes it. */
@@ -82,10 +82,11 @@ export async function playUntilStopped(options: StageOptions): Promise<GridResul
 async function openStage(options: StageOptions): Promise<Stage> {
   const { system, signal, level, waitTimeoutMs } = options;
   const playOptions = { level, awaitTimeoutMs: waitTimeoutMs, ...(signal && { signal }) };
-  if ('start' in system && system.simulated === true) return simulatedStage(system, playOptions);
+  if ('start' in system && system.simulated === true) return simulatedStage(simulatorOf(system), playOptions);
   const { connect, startAndConnect } = await import('./url/connect.ts');
   if ('start' in system) return startAndConnect(system, options);
   if ('target' in system) return connect(system, options);
+  if ('playAll' in system) return simulatedStage(system, playOptions);
   const { clusterStage } = await import('./cluster-stage.ts');
   return clusterStage(system.cluster, playOptions);
 }

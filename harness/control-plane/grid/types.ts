@@ -1,6 +1,6 @@
 import type { Contract } from '../../core/contract/index.ts';
 import type { Finding, SpecVerdict } from '../../core/verdict/index.ts';
-import type { Played, Scenario, SystemUnderTest } from '../scenario-runner/index.ts';
+import type { Played, PlayOptions, Scenario, SystemUnderTest } from '../scenario-runner/index.ts';
 import type { Operation, Size } from '../../sources/kubernetes/situations/index.ts';
 import type { Schedule } from './schedules.ts';
 
@@ -16,6 +16,11 @@ export interface GridServer {
 /** A running cluster, reached through the client of `conformance`. Its timing cannot be varied. */
 export interface GridCluster {
   readonly cluster: SystemUnderTest;
+}
+
+/** Plays scenarios on a simulation. It may start later ones before the earlier ones are awaited. */
+export interface Simulator {
+  playAll(scenarios: readonly Scenario[], options: PlayOptions): Iterable<Promise<Played>>;
 }
 
 /** One square of the grid: an operation, at a replica count, under a schedule. */

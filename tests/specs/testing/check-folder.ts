@@ -13,12 +13,14 @@ import { report } from '../../../harness/cli/write-reports.ts';
 import { controlPlane } from '../../../harness/control-plane/cli/index.ts';
 import { brokenLines, gridReport } from '../../../harness/control-plane/cli/grid/report-input.ts';
 import { gridProgress } from '../../../harness/control-plane/cli/grid/progress.ts';
+import type { Simulator } from '../../../harness/control-plane/grid/index.ts';
 import { readScenario, type Scenario } from '../../../harness/control-plane/scenario-runner/index.ts';
 import { withUniqueNames } from '../../../harness/report/unique-names.ts';
 import { specsText, type ReportInput } from '../../../harness/report/index.ts';
 import { withBriefDifferences } from './brief-differences.ts';
 import { withSpecsGate } from './gate.ts';
 import { playChanged } from './play-changed.ts';
+import { StoredPlays } from './stored-plays.ts';
 
 /** The diagrams of a folder, and their tests. */
 export interface Folder {
@@ -38,6 +40,8 @@ export interface FolderResult {
 export interface FolderOptions {
   /** The report. */
   readonly html: string;
+  /** Default: the stored plays. */
+  readonly simulator?: Simulator;
   /** The number of random schedules for each row, and of generated scenarios for each diagram. */
   readonly randomCount: number;
   /** Makes each channel slow at every replica count, which takes about three times as long. */
@@ -74,6 +78,12 @@ export async function loadFolder(folder: string): Promise<Folder> {
 
 /** Plays the grid of the selected diagrams on the simulation, and writes the HTML report. */
 export async function checkFolder(folder: Folder, options: FolderOptions): Promise<FolderResult> {
+  if (options.simulator !== undefined) return checkOn(options.simulator, folder, options);
+  const plays = await StoredPlays.open();
+  return checkOn(plays, folder, options).finally(() => plays.close());
+}
+
+async function checkOn(simulator: Simulator, folder: Folder, options: FolderOptions): Promise<FolderResult> {
   const { html, randomCount, pattern = /^/, printProgress = () => undefined } = options;
   rmSync(html, { force: true });
   const { loaded, diagrams, titles } = select(folder, pattern);
@@ -86,7 +96,7 @@ export async function checkFolder(folder: Folder, options: FolderOptions): Promi
     quick: options.isFull !== true,
     onProgress: gridProgress(ioOf(printProgress)).update,
   };
-  const result = await playChanged(grid, options.cache);
+  const result = await playChanged(grid, simulator, options.cache);
   const context = { ...REFERENCE, loaded };
   const input = await gridReport(
     result,

@@ -1,14 +1,13 @@
 /** Plays the simulated grid only for the diagrams that have no result from an earlier run of watch mode. */
 import { judgeRun } from '../../../harness/core/verdict/index.ts';
 import {
-  playGrid,
+  playUntilStopped,
   type Cell,
   type DiagramGrid,
   type GridOptions,
   type GridResult,
+  type Simulator,
 } from '../../../harness/control-plane/grid/index.ts';
-import { play } from '../../../harness/control-plane/scenario-runner/index.ts';
-import { system } from '../../../reference-impl/simulation/index.ts';
 import { cacheEntry } from './result-cache.ts';
 
 /** Its cells have no `recording`, because a function cannot be stored. */
@@ -20,6 +19,7 @@ interface Stored {
 /** A diagram's scenarios do not depend on the other diagrams, so the result is that of playing them all. */
 export async function playChanged(
   options: Omit<GridOptions, 'system'>,
+  simulator: Simulator,
   cache: string | undefined,
 ): Promise<GridResult & { readonly reusedCount: number }> {
   const entries = options.contracts.map((contract) => ({
@@ -27,9 +27,11 @@ export async function playChanged(
     ...cacheEntry<Stored>(cache, { ...options, contracts: [contract], onProgress: undefined }),
   }));
   const changed = entries.filter(({ value }) => value === undefined);
-  const result = await playGrid({ ...options, system, contracts: changed.map(({ contract }) => contract) });
+  const contracts = changed.map(({ contract }) => contract);
+  const result = await playUntilStopped({ ...options, system: simulator, contracts });
+  if (result.stoppedBy !== undefined) throw result.stoppedBy;
   const diagrams = entries.map((entry) => {
-    if (entry.value !== undefined) return withRecordings(entry.value.grid, replayerOf);
+    if (entry.value !== undefined) return withRecordings(entry.value.grid, (cell) => replayerOf(cell, simulator));
     const grid = result.diagrams[changed.indexOf(entry)];
     if (grid === undefined) throw new Error('a grid has a result for each contract');
     // A broken invariant belongs to no diagram, so the next run must find it again.
@@ -55,10 +57,11 @@ function withRecordings(grid: DiagramGrid, recordingOf: (cell: Cell) => Cell['re
   };
 }
 
-function replayerOf({ scenario }: Cell): Cell['recording'] {
+function replayerOf({ scenario }: Cell, simulator: Simulator): Cell['recording'] {
   return async () => {
-    const played = await play(system, scenario, { areStepsValid: true });
-    if (played.kind === 'failed') throw new Error(`a scenario that was played before failed: ${played.message}`);
+    const [playing] = simulator.playAll([scenario], { areStepsValid: true });
+    const played = await playing;
+    if (played?.kind !== 'played') throw new Error(`a scenario that was played before failed: ${played?.message}`);
     return { scenario, played };
   };
 }

@@ -1,0 +1,11 @@
+/** The thread behind stored-plays.ts. It plays each scenario that it is sent, and replies in the same order. */
+import { on } from 'node:events';
+import { parentPort } from 'node:worker_threads';
+import { play, type PlayOptions, type Scenario } from '../../../harness/control-plane/scenario-runner/index.ts';
+import { system } from '../../../reference-impl/simulation/index.ts';
+
+if (parentPort === null) throw new Error('this module is only started as a worker thread');
+for await (const [{ scenario, options }] of on(parentPort, 'message') as AsyncIterable<
+  [{ scenario: Scenario; options: PlayOptions }]
+>)
+  parentPort.postMessage(await play(system, scenario, options));
