@@ -9,6 +9,10 @@ jobs:
   test:
     runs-on: ubuntu-latest
     timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [1, 2]
     # .ci/tools needs root on Debian, and the tests start a Docker Engine of their own.
     container:
       image: node:20.19-bookworm
@@ -23,11 +27,12 @@ jobs:
         with:
           go-version: '1.26'
           cache-dependency-path: docs/examples/go/go.sum
-      - run: bash .ci/run
+      - run: bash .ci/run ${{ matrix.part }}
         env:
           ASDRAWN_REQUIRE_TOOLS: '1'
       - if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v6
         with:
-          name: asdrawn-report
+          name: asdrawn-report-${{ matrix.part }}
           path: reports/index.html
+          if-no-files-found: ignore
