@@ -18,7 +18,8 @@ const FILES: Readonly<Record<string, string>> = {
   'd.mmd': 'sequenceDiagram\n  A->>B: first\n  B->>A: second\n',
   't.ndjson': VIOLATING,
   's.json': '{"name":"s","steps":[{"do":"pause","component":"scheduler"}]}',
-  'zstd.cjs': 'require("zlib").createZstdDecompress = () => { throw new Error("the decoder was used"); };',
+  'zstd.cjs':
+    'Object.defineProperty(require("zlib"), "createZstdDecompress", { value() { throw new Error("the decoder was used"); } });',
   'exits.mjs': 'export const system = { name: "x", start() { process.exit(0); } };',
   'late.mjs':
     'export const system = { name: "x", start(_, { signal }) { setTimeout(() => { throw new Error("late"); }); return new Promise((end) => { signal.onabort = end; }); } };',
