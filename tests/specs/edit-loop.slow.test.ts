@@ -15,6 +15,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import type * as Bundler from './testing/bundle.ts';
 
 const SOURCES = ['harness', 'reference-impl', 'specs', 'tests/specs/testing'];
 const SETTINGS = ['jest.config.ts', 'package.json', 'package-lock.json', 'tsconfig.json'];
@@ -70,9 +71,7 @@ test('an edit to the reference that makes the diagram false fails', () => {
 });
 
 test('the version of the plays changes with the lock file, and a damaged bundle is built again', async () => {
-  const { bundleOf } = (await import(
-    join(root, 'tests/specs/testing/bundle.ts')
-  )) as typeof import('./testing/bundle.ts');
+  const { bundleOf } = (await import(join(root, 'tests/specs/testing/bundle.ts'))) as typeof Bundler;
   writeFileSync(join(root, 'tests/specs/testing/small.ts'), 'export const answer = 42;');
   const first = await bundleOf('small.ts');
   writeFileSync(first.url, '');

@@ -5,7 +5,6 @@ import { play, type PlayOptions, type Scenario } from '../../../harness/control-
 import { system } from '../../../reference-impl/simulation/index.ts';
 
 if (parentPort === null) throw new Error('this module is only started as a worker thread');
-for await (const [{ scenario, options }] of on(parentPort, 'message') as AsyncIterable<
-  [{ scenario: Scenario; options: PlayOptions }]
->)
-  parentPort.postMessage(await play(system, scenario, options));
+const requests: AsyncIterable<{ scenario: Scenario; options: PlayOptions }[]> = on(parentPort, 'message');
+for await (const messages of requests)
+  for (const { scenario, options } of messages) parentPort.postMessage(await play(system, scenario, options));

@@ -14,11 +14,17 @@ import {
 import { bundleOf, STORE, type Bundle } from './bundle.ts';
 import { cacheEntry, trimCache } from './result-cache.ts';
 
-/** The plays of all diagrams take about a tenth of this. */
+/** The plays of all diagrams take about 12 MB, and the bundles 15 MB. */
 const BYTES_MAX = 100_000_000;
 
 /** How many plays the thread may be ahead. More would only keep their traces in memory for longer. */
 const LOOKAHEAD = 4;
+
+interface Thread {
+  readonly worker: Worker;
+  /** In the order of the requests. */
+  readonly replies: AsyncIterator<Played[], undefined>;
+}
 
 /** Must be closed. Tests of determinism must not use it, because they would compare a trace with itself. */
 export class StoredPlays implements Simulator {
@@ -26,7 +32,7 @@ export class StoredPlays implements Simulator {
   playedCount = 0;
   readonly #bundle: Bundle;
   readonly #folder: string;
-  #thread: { readonly worker: Worker; readonly replies: AsyncIterator<Played[], undefined> } | undefined;
+  #thread: Thread | undefined;
 
   /** The code that plays is the bundle whose version is in the key, so no source can be missing from the key. */
   static async open(folder = STORE): Promise<StoredPlays> {
@@ -73,7 +79,7 @@ export class StoredPlays implements Simulator {
     return played;
   }
 
-  #startThread() {
+  #startThread(): Thread {
     // The bundle needs none of the module hooks that this process may have been started with.
     const worker = new Worker(this.#bundle.url, { execArgv: [] });
     return { worker, replies: on(worker, 'message', { close: ['exit'] }) };
