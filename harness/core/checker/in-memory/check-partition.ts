@@ -164,7 +164,7 @@ function findingsOf(
     foreign: crossInstanceCauses(contract.key, inside),
     isSingleTrace: true,
     ...checked,
-    shareable: [...checked.shareable, ...keylessSpares(contract, facts)],
+    shareable: [...checked.shareable, ...(surroundings.outside === undefined ? [] : keylessSpares(contract, facts))],
     instances: [
       ...downgradeAmbiguousPairs(input, checked),
       ...notDrawn(contract, unexplained, inside, checked.instances),
@@ -173,9 +173,9 @@ function findingsOf(
   };
 }
 
-/** Where values find the runs, the `OK` of a heartbeat has none. The search may still give it to a run that lacks one. */
-const keylessSpares = ({ values }: Contract, { search }: InstanceInput['facts']): number[] =>
-  values?.findsRuns === true ? (search?.openReplies().spares ?? []).flatMap(({ event }) => event.messages) : [];
+/** The `OK` of a heartbeat has no key. The search may still give it to a run that lacks one, in any partition. */
+const keylessSpares = ({ key }: Contract, { search }: InstanceInput['facts']): number[] =>
+  key.length > 0 ? (search?.openReplies().spares ?? []).flatMap(({ event }) => event.messages) : [];
 
 function searchFactsOf(
   contract: Contract,
