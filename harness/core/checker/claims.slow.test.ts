@@ -131,6 +131,12 @@ describe('an error is no drawn success', () => {
     ['charged', 'PaymentError', 'violates'],
     ['201 Created', 'error', 'violates'],
     ['the receipt', 'timeout', 'violates'],
+    ['charged', 'not charged', 'violates'],
+    ['charged', 'the payment has failed', 'violates'],
+    ['charged', 'declined status=200', 'violates'],
+    ['charged', 'response error=declined', 'violates'],
+    ['charged', 'response error=false', 'conforms'],
+    ['the jobs', 'failed jobs: 0', 'conforms'],
     ['charged', 'ok', 'conforms'],
     ['charged', 'no error', 'conforms'],
     ['charged', 'error: null', 'conforms'],
@@ -142,6 +148,17 @@ describe('an error is no drawn success', () => {
     ['charged', '500', 'conforms'],
   ])('for the drawn %j, %j %s', async (reply, text, outcome) => {
     expect(await outcomeOf(reply, text)).toBe(outcome);
+  });
+
+  test.each([
+    ['get config', 'the settings', 'timeout=30 retries=3', 'conforms'],
+    ['get config', 'the settings', 'result=timeout', 'violates'],
+    ['set timeout', 'ok', 'timeout updated', 'conforms'],
+    ['reject application', 'done', 'application rejected', 'conforms'],
+    ['reject application', 'done', 'failed', 'violates'],
+  ])('after %j, for the drawn %j, %j %s', async (call, reply, message, outcome) => {
+    const text = linesOf([recordOf(`a>b ${call}`), { from: 'b', to: 'a', message }]);
+    expect((await verdictOf(`A->>B: ${call}; B-->>A: ${reply}`, text)).outcome).toBe(outcome);
   });
 
   table('A->>B: charge; B-->>A: the receipt; alt paid; A-)C: ship; else payment failed; A-)C: apologize; end', [
@@ -248,6 +265,16 @@ describe('fan-outs', () => {
     const { instances } = inMemory(contractOf('loop for each vault; Desk-)Vault: copy; end'), linesOf(records));
     expect(instances.map(({ reason }) => reason)).toEqual([expect.stringContaining('10000 members in a fan-out')]);
   });
+});
+
+test.each([
+  ['0', 'conforms', true],
+  ['f', 'conforms', true],
+  ['false', 'violates', false],
+])('a condition that compares %s with false %s, and has a note: %s', async (vip, outcome, hasNote) => {
+  const arrows = 'A-)B: order(vip); opt vip == false; B-)C: hold; end';
+  const verdict = await verdictOf(arrows, textOf(`a>b order vip=${vip}`));
+  expect([verdict.outcome, verdict.remarks.join().includes('no usable value')]).toEqual([outcome, hasNote]);
 });
 
 test('an extra message is blamed itself, and not the start of the next run', async () => {

@@ -155,5 +155,5 @@ export const asTemplate = (event: TraceEvent, { label, url }: Template): TraceEv
 function meaningOf(event: TraceEvent): string {
   const mayBeReply = event.kind === 'reply' || event.isKindInferred === true;
   const status = mayBeReply && readStatus(event) === undefined ? JSON.stringify(readStatusRule(event.label)) : '';
-  return `${effectOf({ ...event, kind: 'call' })}${isUndo(event)}${status}${setbackOf(event)}`;
+  return `${effectOf({ ...event, kind: 'call' })}${isUndo(event)}${status}${JSON.stringify(setbackOf(event))}`;
 }

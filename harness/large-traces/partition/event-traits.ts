@@ -112,8 +112,7 @@ export class TraitReader {
       isBetweenNamed &&
       this.#relays.has(foldName(event.to));
     const slots = this.#slotsOf(event, candidates, ruled, isHop);
-    if (!isBetweenNamed || this.#hasCommonName(event))
-      for (const value of [event.from, event.to]) slots.push({ role: 'participant', name: '', attribute: null, value });
+    slots.push(...this.#nodeSlotsOf(event, isBetweenNamed));
     const isBetweenParticipants = isBetweenNamed && this.#matcher.isBetweenDrawn(event);
     const isStray = (isClosedTo(contract, event) && isBetweenParticipants) || this.#matcher.isUnconnected(event);
     const scoping = hasTraceId && event.kind !== 'reply' ? arrowIndexOf(contract).matching(event) : [];
@@ -163,8 +162,10 @@ export class TraitReader {
     };
   }
 
-  #hasCommonName({ from, to }: TraceEvent): boolean {
-    return commonNameOf(this.#contract, from) !== from || commonNameOf(this.#contract, to) !== to;
+  /** The nodes of an event are values if its class does not say which they are. */
+  #nodeSlotsOf({ from, to }: TraceEvent, isBetweenNamed: boolean): Slot[] {
+    const areKnown = isBetweenNamed && [from, to].every((node) => commonNameOf(this.#contract, node) === node);
+    return areKnown ? [] : [from, to].map((value) => ({ role: 'participant', name: '', attribute: null, value }));
   }
 
   /** A value that is only compared gets a slot. Returns the key of those that a condition or expression uses. */

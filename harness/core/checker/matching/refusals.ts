@@ -18,14 +18,14 @@ type Setback = 'error' | 'rpc-error' | 'refusal';
 const ERROR =
   /\b(?:err|errors?|errored|fail|failed|failure|fatal|exception|panic|time(?:d )?out|unavailable|econn(?:refused|reset)|etimedout)\b/u;
 const REFUSAL =
-  /\b(?:nak|nack|reject|rejected|refused|denied|declined|aborted|invalid|unauthori[sz]ed|forbidden|unsuccessful)\b/u;
-/** `no error` and `error: null` report none, but `error: no stock` does. */
+  /\b(?:nak|nack|reject|rejected|refused|denied|declined|aborted|invalid|unauthori[sz]ed|forbidden|unsuccessful|unable|cannot|insufficient)\b|^(?:could )?not\b/u;
+/** `no error`, `error: null` and `failed jobs: 0` report none, but `error: no stock` does. */
 const NEGATION_BEFORE = /\b(?:no|not|without|0|ok) /u;
-const NEGATION_AFTER = /^\S+ (?:false|null|nil|none|0)\b/u;
+const NEGATION_AFTER = /^\S+ (?:false|null|nil|none|0)\b|^\S+ \S+ 0$/u;
 /** A shortcut: most texts have none of these words. */
-const MAY_BE_SETBACK = /err|fa[it]|nac?k|re[jf]|de[nc]|exc|pan|time|un[as]|econn|abo|inv|forb/iu;
+const MAY_BE_SETBACK = /err|fa[it]|nac?k|re[jf]|de[nc]|exc|pan|time|un[as]|econn|abo|in[sv]|forb|not/iu;
 /** Later words are details, which may mention anything. */
-const LEADING_WORDS = 3;
+const LEADING_WORDS = 4;
 
 const SUCCESS = /\b(?:ok|ack|success|accept|accepted|granted)\b/u;
 /** `charged`, `order paid`. */
@@ -35,24 +35,42 @@ const EITHER = /\b(?:result|response|resp|res|reply|answer|status|outcome|decisi
 /** `copy_done`, `ServerHello`, `Server Hello` and `DHCPACK`. */
 const NAME = /^(?:\w+_\w+|\p{L}\p{Ll}*(?: ?\p{Lu}\p{Ll}*)+)$/u;
 
-/** Whether an event's text says that its call failed, while the arrow draws a success. */
-export function refusesDrawn(contract: Contract, { index }: ContractMessage, event: TraceEvent): boolean {
-  const setback = setbackOf(event);
-  return setback !== undefined && setbacksRuledOut(contract)[index]?.includes(setback) === true;
+/** The fields in which a plain reply may report an error. */
+export const ERROR_ATTRIBUTES: readonly string[] = ['error', 'error.message', 'error.code'];
+const NO_ERROR = /^(?:|false|null|nil|none|0|ok|-|\{\}|\[\])$/iu;
+
+/** Whether an event says that its call failed, while the arrow draws a success. The rules for statuses come first. */
+export function refusesDrawn(contract: Contract, message: ContractMessage, event: TraceEvent): boolean {
+  const found = setbackOf(event);
+  if (found === undefined || setbacksRuledOut(contract)[message.index]?.includes(found.kind) !== true) return false;
+  const status = found.kind === 'rpc-error' ? undefined : readStatus(event);
+  const isLeftToStatus = status !== undefined && (status.failed || message.match.status !== undefined);
+  return !isLeftToStatus && !isAskedFor(contract, message, found.word);
 }
 
-/** The rules for statuses decide on a reply that has one. */
-export function setbackOf(event: TraceEvent): Setback | undefined {
-  if (!MAY_BE_SETBACK.test(event.label)) return undefined;
-  if (event.attributes?.['status.text'] === RPC_ERROR) return 'rpc-error';
-  const words = partsOfName(event.label);
+/** After `reject application`, `rejected` is the success. So is `timeout updated` after `set timeout`. */
+const isAskedFor = ({ messages, drawn }: Contract, reply: ContractMessage, word: string | undefined): boolean =>
+  word !== undefined &&
+  callsOfReply(reply).some((call) =>
+    partsOfName(drawn[messages[call]?.drawn ?? -1]?.text ?? '').some((own) => own.length > 3 && word.startsWith(own)),
+  );
+
+/** What a reply reports, and the word of its text that does so. */
+export function setbackOf({ label, attributes = {} }: TraceEvent): { kind: Setback; word?: string } | undefined {
+  if (attributes['status.text'] === RPC_ERROR) return { kind: 'rpc-error' };
+  if (ERROR_ATTRIBUTES.some((name) => !NO_ERROR.test(String(attributes[name] ?? '')))) return { kind: 'error' };
+  return MAY_BE_SETBACK.test(label) ? setbackIn(label) : undefined;
+}
+
+/** In `timeout=30`, the word is only the name of a field. */
+function setbackIn(label: string): { kind: Setback; word: string } | undefined {
+  const words = partsOfName(label.replace(/\b(?!err)\w+=/giu, ''));
   const leading = words.slice(0, LEADING_WORDS).join(' ');
   const found = ERROR.exec(leading) ?? REFUSAL.exec(leading);
-  if (found === null || readStatus(event) !== undefined) return undefined;
+  if (found === null) return undefined;
   const isNegated =
     NEGATION_BEFORE.test(leading.slice(0, found.index)) || NEGATION_AFTER.test(words.join(' ').slice(found.index));
-  if (isNegated) return undefined;
-  return ERROR.test(leading) ? 'error' : 'refusal';
+  return isNegated ? undefined : { kind: ERROR.test(leading) ? 'error' : 'refusal', word: found[0] };
 }
 
 const ALL: readonly Setback[] = ['error', 'rpc-error', 'refusal'];

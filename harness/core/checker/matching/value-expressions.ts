@@ -140,11 +140,17 @@ const sum = textsOr(
   ),
 );
 
+/** Beside `false`, a `0` or an `f` may mean the same. */
+const mayBeBooleans = (...values: readonly Attribute[]): boolean =>
+  values.some((one) => typeof one === 'boolean') && values.some((one) => /^(?:[01tfyn]|yes|no)$/iu.test(String(one)));
+
 /** `"1.10"` is not the text `1.1`. A JSON number has lost its spelling. */
 const equality = textsOr(
   binary((one, other) => (typeof one === typeof other ? one === other : areEqual(one, other))),
   binary((one, other) =>
-    typeof one !== typeof other && [one, other].some(isInDoubt) ? undefined : areEqual(one, other),
+    typeof one !== typeof other && ([one, other].some(isInDoubt) || mayBeBooleans(one, other))
+      ? undefined
+      : areEqual(one, other),
   ),
 );
 
