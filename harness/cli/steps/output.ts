@@ -1,7 +1,7 @@
 /** Step 5 for the commands whose output is a verdict: writes the reports, and then the lock. */
 import type { Diagnostic, Read } from '../../core/base/diagnostics/index.ts';
 import type { LockedDiagram } from '../gate/load-lock.ts';
-import { neverSeen, type RunVerdict } from '../../core/verdict/index.ts';
+import { neverSeen, type SpecVerdict, type RunVerdict } from '../../core/verdict/index.ts';
 import type { SourceReader, Suggestion } from '../../report/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import { projectFolder } from '../gate/load-config.ts';
@@ -97,13 +97,17 @@ export async function writeLock(
   stopOnProblem(io, await updateLock(json === true ? io.err : io.out, { specs, lock }, verdicts, gone), sources);
 }
 
+/** Runs that stopped at a limit have seen no arrow, although their events may match. */
+const mayNeedBinding = (spec: SpecVerdict): boolean =>
+  neverSeen(spec).length > 0 &&
+  (spec.instances.length === 0 || spec.instances.some(({ finding }) => finding?.kind !== 'limit'));
+
 async function suggestionsFor(
   { loaded, run }: Result,
   { example, exampleWith }: ReportDetails,
   { output, diagrams, rerun }: ReportSettings,
 ): Promise<readonly Suggestion[]> {
-  if (example === undefined || output.json === true || run.specs.every((spec) => neverSeen(spec).length === 0))
-    return [];
+  if (example === undefined || output.json === true || !run.specs.some(mayNeedBinding)) return [];
   const { value: trace } = await example();
   const { suggestText } = await import('../other-text.ts');
   const contracts = loaded.specs.map(({ contract }) => contract);

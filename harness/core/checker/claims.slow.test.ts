@@ -132,6 +132,8 @@ describe('an error is no drawn success', () => {
     ['201 Created', 'error', 'violates'],
     ['the receipt', 'timeout', 'violates'],
     ['charged', 'not charged', 'violates'],
+    ['charged(status="done")', 'declined', 'violates'],
+    ['PUBACK {packetId}', 'error', 'violates'],
     ['charged', 'the payment has failed', 'violates'],
     ['charged', 'declined status=200', 'violates'],
     ['charged', 'response error=declined', 'violates'],

@@ -79,27 +79,31 @@ const ALL: readonly Setback[] = ['error', 'rpc-error', 'refusal'];
 const setbacksRuledOut = perContract((contract): readonly (readonly Setback[])[] => {
   const isHandled = handledReplyTest(contract);
   return contract.messages.map((message) => {
-    const words = wordsOf(message);
+    const words = wordsOf(contract, message);
     if (mayBeSetback(words)) return [];
     if (namesSuccess(message, words)) return ALL;
     // In JSON-RPC, a result is the opposite of an error.
     if (/result/u.test(words)) return ['rpc-error'];
-    if (words === '' || EITHER.test(words) || isHandled(message)) return [];
+    const name = partsOfName(contract.drawn[message.drawn]?.text.replace(/[({].*/su, '') ?? '').join(' ');
+    if (name === '' || EITHER.test(name) || isHandled(message)) return [];
     // Beside `declined`, `the receipt` is the success. Of `printed` and `jammed`, either may be.
     const others = alternativesTo(contract, message);
     if (others.length > 0) return others.some(mayBeSetback) ? ALL : [];
-    return ACHIEVEMENT.test(words) ? ALL : ['error', 'rpc-error'];
+    return ACHIEVEMENT.test(name) ? ALL : ['error', 'rpc-error'];
   });
 });
 
-const wordsOf = ({ match: { orMessage = '' } }: ContractMessage): string => partsOfName(orMessage).join(' ');
+const wordsOf = ({ drawn }: Contract, message: ContractMessage): string =>
+  partsOfName(drawn[message.drawn]?.text ?? '').join(' ');
 
 const mayBeSetback = (words: string): boolean =>
   [ERROR, REFUSAL, /\b(?:or|not?|blocked|dropped|throttled)\b/u].some((one) => one.test(words)) || suggestsError(words);
 
 /** The words of the other replies to the same call. */
-const alternativesTo = ({ messages }: Contract, { drawn, replyOf }: ContractMessage): string[] =>
-  messages.filter((other) => other.kind === 'reply' && other.replyOf === replyOf && other.drawn !== drawn).map(wordsOf);
+const alternativesTo = (contract: Contract, { drawn, replyOf }: ContractMessage): string[] =>
+  contract.messages
+    .filter((other) => other.kind === 'reply' && other.replyOf === replyOf && other.drawn !== drawn)
+    .map((other) => wordsOf(contract, other));
 
 /** A status of success, or the name of one certain message. */
 function namesSuccess({ match: { status, orMessage = '' } }: ContractMessage, words: string): boolean {
