@@ -94,7 +94,13 @@ describe("a drawn reply's text answers no other message", () => {
     ['violates', 'a repeat after an open one', `${charged}; a>b ping; b>a charged; a>c done`],
     ['conforms', 'a link to another call', `${charged}; a>b retry id=r; b>a charged replyTo=r; a>c done`],
     ['violates', 'a heartbeat in place of the reply', 'a>b charge; b>a heartbeat; a>c done'],
+    ['violates', 'its answer in place of the reply', 'a>b charge; b>a heartbeatAck; a>c done'],
   ]);
+  table('A->>B: pay; B-->>A: 201 Created', [
+    ['conforms', 'a heartbeat after the status', 'a>b pay; b>a 201; a>b heartbeat; b>a heartbeatAck'],
+    ['violates', 'the status again', 'a>b pay; b>a 201; a>b heartbeat; b>a heartbeatAck; b>a 201'],
+  ]);
+  table('A->>B: health check; B-->>A: alive', [['conforms', 'a drawn heartbeat', 'a>b health check; b>a pong']]);
   table('A->>B: Append(empty=false); B-->>A: Appended; A-)C: done', [
     [
       'conforms',

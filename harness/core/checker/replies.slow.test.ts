@@ -153,9 +153,9 @@ test.each([
 });
 
 test.each([
-  ['AB ping, AB save, BA pong, BC write, BD log', 'inconclusive'],
+  ['AB ping, AB save, BA 17, BC write, BD log', 'inconclusive'],
   ['AB ping, AB save, BA pong, BD log, BC write', 'violates'],
-  ['AB save, BA pong, BC write, BD log', 'violates'],
+  ['AB save, BA 17, BC write, BD log', 'violates'],
 ])('with an optional reply in prose, the log %s is "%s"', (events, outcome) => {
   const contract = contractOf('A->>B: save; B-)C: write; opt; B-->>A: the size; end; B-)D: log');
   expect(checkLogs(contract, new Map([['B', traceOf(plain(events))]])).outcome).toBe(outcome);

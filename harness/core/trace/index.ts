@@ -14,6 +14,7 @@ export {
   HEAD_CHARS,
   holdsPlainEvents,
   inferKinds,
+  isHeartbeatAnswer,
   inferredId,
   isInferredId,
   isInFlight,

@@ -93,5 +93,14 @@ function kindsIn(index: TraceIndex, { drawnAs, columns }: Drawing): InferredKind
 
 const mayBeEqual = (one: number, other: number): boolean => one === other || one === 0 || other === 0;
 
-const keyOf = ({ drawn, kind, otherwise, isInferred, hasStatus, isHeartbeat, channel }: Clues): string =>
-  `${channel} ${kind} ${otherwise} ${isInferred} ${hasStatus} ${isHeartbeat} ${drawn.awaitsText} ${drawn.calls.join()} ${drawn.repliesTo.join()}`;
+const keyOf = ({
+  drawn,
+  kind,
+  otherwise,
+  isInferred,
+  hasStatus,
+  isHeartbeat,
+  answersHeartbeat,
+  channel,
+}: Clues): string =>
+  `${channel} ${kind} ${otherwise} ${isInferred} ${hasStatus} ${isHeartbeat} ${answersHeartbeat} ${drawn.awaitsText} ${drawn.calls.join()} ${drawn.repliesTo.join()}`;

@@ -8,7 +8,7 @@ import {
   type ContractMessage,
   type Matcher,
 } from '../../contract/index.ts';
-import { KIND_WORDS, type TraceEvent } from '../../trace/index.ts';
+import { isHeartbeatAnswer, KIND_WORDS, type TraceEvent } from '../../trace/index.ts';
 import { argumentsTest, foldSpaces, hasDrawnConstant, nameOfLabel } from './arguments.ts';
 import { contentOf, messageContentOf, type ContentTest } from './content.ts';
 import { perContract } from './per-contract.ts';
@@ -115,7 +115,19 @@ export const hasOtherText = (contract: Contract, message: ContractMessage, event
     isRefusal(contract, message, event));
 
 const isRefusal = (contract: Contract, message: ContractMessage, event: TraceEvent): boolean =>
-  refusesDrawn(contract, message, event) && acceptsAnyText(message) && !hasReplyText(contract, message, event);
+  (refusesDrawn(contract, message, event) || answersOtherHeartbeat(contract, message, event)) &&
+  acceptsAnyText(message) &&
+  !hasReplyText(contract, message, event);
+
+/** A `pong` may be the drawn `alive` of a `health check`, but it is not `charged`. */
+const answersOtherHeartbeat = (
+  { messages, drawn }: Contract,
+  { replyOf }: ContractMessage,
+  event: TraceEvent,
+): boolean =>
+  event.isKindInferred === true &&
+  isHeartbeatAnswer(event.label) &&
+  !/beat|alive|ping|health|probe|check|live|there/iu.test(drawn[messages[replyOf ?? -1]?.drawn ?? -1]?.text ?? 'ping');
 
 const isStatusPhrase = (prose: string): boolean => prose === 'ok' || statusOfPhrase(prose) !== undefined;
 

@@ -4,6 +4,7 @@ export {
   cluesOf,
   decideKinds,
   inferKinds,
+  isHeartbeatAnswer,
   inferredId,
   isInferredId,
   noSuchEvent,

@@ -31,6 +31,8 @@ export interface Clues {
   readonly hasStatus: boolean;
   /** A node sends it of its own accord, so it answers only a heartbeat whose reply is drawn. */
   readonly isHeartbeat: boolean;
+  /** Its text says that it answers one. */
+  readonly answersHeartbeat: boolean;
   /** Numbers for its sender and receiver, and for the opposite direction. */
   readonly channel: number;
   readonly back: number;
@@ -70,6 +72,10 @@ const CALLS_MAX = 10_000;
 const NONE = -1;
 /** Starts the IDs that calls get for their inferred replies. */
 const INFERRED_ID = 'inferred:';
+
+/** Whether a text is only that of a heartbeat's answer, such as `heartbeatAck` or `pong`. */
+export const isHeartbeatAnswer = (label: string): boolean =>
+  /^(?:pong|(?:heart.?beat|keep.?alive|ping).?(?:ack|ok|resp|response|reply))$/i.test(label);
 
 /** The ID of a call that has none of its own. */
 export const inferredId = (seq: number): string => `${INFERRED_ID}${seq}`;
@@ -132,6 +138,7 @@ export function cluesOf(event: TraceEvent, drawn: DrawnAs, channels: Map<string,
     isInferred: event.isKindInferred === true,
     hasStatus: status !== undefined || STATUS_LINE.test(label),
     isHeartbeat: HEARTBEAT.test(label),
+    answersHeartbeat: isHeartbeatAnswer(label),
     channel: numberOf(`${from}\n${to}`),
     back: numberOf(`${to}\n${from}`),
   };
@@ -225,7 +232,7 @@ class KindDecider implements InferredKinds {
     // In "save", "progress", "201", the reply without an open call shows that "progress" was none.
     if (latest === NONE) for (const event of this.#presumed.get(channel)?.events ?? []) this.#makeOneWay(event);
     if (isNamed || clues.hasStatus) this.#presumed.delete(channel);
-    else this.#presumed.set(channel, { events: [at], isDrawn: this.#hasReplyArrow(call) });
+    else if (!clues.answersHeartbeat) this.#presumed.set(channel, { events: [at], isDrawn: this.#hasReplyArrow(call) });
     this.#close(channel, latest, call);
     return true;
   }
