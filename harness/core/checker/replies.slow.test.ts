@@ -154,7 +154,7 @@ test.each([
 
 test.each([
   ['AB ping, AB save, BA 17, BC write, BD log', 'inconclusive'],
-  ['AB ping, AB save, BA pong, BD log, BC write', 'violates'],
+  ['AB ping, AB save, BA 17, BD log, BC write', 'violates'],
   ['AB save, BA 17, BC write, BD log', 'violates'],
 ])('with an optional reply in prose, the log %s is "%s"', (events, outcome) => {
   const contract = contractOf('A->>B: save; B-)C: write; opt; B-->>A: the size; end; B-)D: log');

@@ -41,7 +41,13 @@ export function compileExpression(cel: string): CompiledExpression | ExpressionE
   if (typeof type !== 'string') return type;
   const compilation: Compilation = { cel, isSlow: false };
   const compiled = compile(tree, compilation);
-  const detectors = [...typeMismatchDetectors(cel, tree), ...doubtDetectors(cel, source.inputs)];
+  const detectors = [
+    ...typeMismatchDetectors(cel, tree),
+    ...doubtDetectors(
+      cel,
+      source.inputs.filter(({ use }) => use === 'number').map(({ name }) => name),
+    ),
+  ];
   const evaluate: Evaluate = (scope) => {
     for (const detect of detectors) detect(scope);
     return compiled(scope);
