@@ -406,3 +406,27 @@ describe("a heartbeat's OK that overtakes one with an ID", () => {
     ['violates', 'the caller does not wait', `${sent}; ${done}; ${arrived}`],
   ]);
 });
+
+const booked = (id: number, ...between: string[]): string =>
+  [`A>B go jobId=${id}`, `B>C save jobId=${id}`, ...between].join('; ');
+const gaveUp = (id: number, ...between: string[]): string => `${booked(id, ...between)}; B>A gaveUp jobId=${id}`;
+const finished = (id: number, ...between: string[]): string =>
+  `${booked(id, ...between)}; C>B OK jobId=${id}; B>A done jobId=${id}`;
+
+table(
+  'a reply without the ID that the others have',
+  'A-)B: go(jobId); B->>C: save(jobId); alt; C-->>B: OK; B-)A: done(jobId); else; B-)A: gaveUp(jobId); end',
+  [
+    ['conforms', 'it answers a heartbeat', `${finished(1)}; ${gaveUp(2, 'B>C ping', 'C>B OK')}; ${finished(3)}`],
+    ['violates', 'the heartbeat comes after it', `${finished(1)}; ${gaveUp(2, 'C>B OK')}; B>C ping; ${finished(3)}`],
+    ['conforms', 'its call may precede the log', `${finished(1, 'C>B OK')}; ${gaveUp(2)}`],
+    ['violates', 'a whole run precedes it', `${gaveUp(1)}; ${gaveUp(2, 'C>B OK')}; ${finished(3)}`],
+    ['violates', 'it comes twice', `${gaveUp(1, 'C>B OK', 'C>B OK')}; ${finished(2)}`],
+  ],
+);
+
+test('every member is counted, although a large trace treats them alike', async () => {
+  const log = [1, 2, 3].map((id) => `client-${id}>B get jobId=${id}; B>client-${id} got jobId=${id}`).join('; ');
+  const { groups } = await verdictOf('Client->>B: get(jobId); B-->>Client: got(jobId)', log);
+  expect(groups).toMatchObject([{ participant: 'Client', size: 3 }]);
+});

@@ -3,7 +3,7 @@
  * earlier values it has. An event that no value places gets no key, so the monitor assigns it.
  */
 import type { Contract, ValueRules } from '../../contract/index.ts';
-import { getOrCompute } from '../../base/collections/index.ts';
+import { append, getOrCompute } from '../../base/collections/index.ts';
 import { enclosingLoops } from '../algebra/paths.ts';
 import type { EventList, ValueReader } from './event-values.ts';
 import { COMPARISONS, type FieldValues } from '../matching/field-values.ts';
@@ -14,7 +14,7 @@ import { addNodes, hasEndedBefore, hasNodesOf, RunTable, type Namesakes, type Ru
 import { ServedRuns, type Share } from './served-runs.ts';
 import { IssuedValues, type Read } from './issued-values.ts';
 import { fanOutsOf, lifelineAt, scopeOf } from '../monitor/members/layout.ts';
-import { placeStrays, routeOf, type Stray } from './stray-events.ts';
+import { placeStrays, routeOf, type Stray, type Surroundings } from './stray-events.ts';
 
 /** `other`: it is part of no run that the diagram draws. `unknown`: the same, for all that its values show. */
 export type Place = RunName | 'other' | 'unknown' | undefined;
@@ -93,6 +93,8 @@ class RunFinder {
   /** The runs whose key another operation has used since their end. */
   readonly #superseded = new Set<Run>();
   readonly #placed = new Set<number>();
+  /** The routes on which a reply was taken to answer a call from before the trace. */
+  readonly #earlyRoutes = new Set<string>();
   #secretCount = 0;
   readonly #byId = new Map<string | undefined, Run>();
   /** By message: no run before this one in the table lacks it. */
@@ -116,7 +118,7 @@ class RunFinder {
   /** An event may come before the one that gives its run a value, so those without a run get a second turn. */
   findAll(): Placement {
     const places: Place[] = [];
-    const undrawnCounts = new Map<string, number>();
+    const undrawnCalls = new Map<string, number[]>();
     const later: number[] = [];
     for (let at = 0; at < this.#events.size; at++) {
       const subject = this.#subjectAt(at);
@@ -126,12 +128,12 @@ class RunFinder {
       this.#noteUndrawn(subject, run);
       if (run !== undefined) continue;
       if (subject.messages.length > 0) later.push(at);
-      for (const route of this.#undrawnCallOf(subject)) undrawnCounts.set(route, (undrawnCounts.get(route) ?? 0) + 1);
+      for (const route of this.#undrawnCallOf(subject)) append(undrawnCalls, route, at);
     }
     for (const at of later) places[at] = this.#placeLater(this.#subjectAt(at));
     const lastOfNoRun = later.findLast((at) => this.#isOfNoRun(this.#subjectAt(at)));
     const reusesKeys = lastOfNoRun !== undefined && this.#reusesKeys(places);
-    return { ...this.#withStrays(places, undrawnCounts), lastOfNoRun, reusesKeys };
+    return { ...this.#withStrays(places, undrawnCalls), lastOfNoRun, reusesKeys };
   }
 
   /** Whether two runs have one key, or an event of no run has a value that leads to one. */
@@ -154,18 +156,29 @@ class RunFinder {
     return value !== undefined && this.#table.find(expression, value, at).every(({ start }) => start > at);
   }
 
-  /** The route of an undrawn call that an event without a run shows. An arrow's first reply may answer one before the trace. */
-  #undrawnCallOf({ event, messages }: Subject): string[] {
+  /** The route of an undrawn call that an event without a run shows. */
+  #undrawnCallOf(subject: Subject): string[] {
+    const { event, messages } = subject;
     if (messages.length === 0) return [routeOf(event)];
-    return messages.some((message) => this.#placed.has(message)) ? [] : [routeOf({ from: event.to, to: event.from })];
+    const route = routeOf({ from: event.to, to: event.from });
+    if (this.#earlyRoutes.has(route) || !this.#mayAnswerEarlierCall(subject)) return [];
+    this.#earlyRoutes.add(route);
+    return [route];
+  }
+
+  /** Until a run has ended, the first reply of an arrow may answer a call from before the trace. */
+  #mayAnswerEarlierCall({ at, messages }: Subject): boolean {
+    const [first] = this.#table.runs;
+    const isAtStart = first === undefined || !hasEndedBefore(first, at);
+    return isAtStart && !messages.some((message) => this.#placed.has(message));
   }
 
   #withStrays(
     places: Place[],
-    undrawnCounts: ReadonlyMap<string, number>,
+    undrawnCalls: Surroundings['undrawnCalls'],
   ): Omit<Placement, 'lastOfNoRun' | 'reusesKeys'> {
     const starts = this.#table.runs.map(({ start }) => start);
-    const around = { contract: this.#contract, runCount: starts.length, placed: this.#placed, undrawnCounts };
+    const around = { contract: this.#contract, runCount: starts.length, placed: this.#placed, undrawnCalls };
     const { runs, uncorrelated, guessed } = placeStrays(this.#strays, around);
     for (const [at, run] of runs) places[at] = run;
     return {

@@ -17,8 +17,8 @@ export interface Surroundings {
   readonly runCount: number;
   /** The messages of which some event has a run. */
   readonly placed: ReadonlySet<number>;
-  /** By route: the events that match no arrow, and have no run. */
-  readonly undrawnCounts: ReadonlyMap<string, number>;
+  /** By route: the numbers of the events that match no arrow, and have no run. */
+  readonly undrawnCalls: ReadonlyMap<string, readonly number[]>;
 }
 
 export interface PlacedStrays {
@@ -60,14 +60,14 @@ function hopTest(strays: readonly Stray[], around: Surroundings): (stray: Stray)
   return (stray) => ofHops.has(stray);
 }
 
-/** If the other replies of an arrow have an ID, and undrawn calls can explain those without one, that is their likeliest reading. */
-function areUndrawnAnswers(strays: readonly Stray[], { contract, placed, undrawnCounts }: Surroundings): boolean {
+/** If the other replies of an arrow have an ID, and earlier undrawn calls can explain those without one, that is their likeliest reading. */
+function areUndrawnAnswers(strays: readonly Stray[], { contract, placed, undrawnCalls }: Surroundings): boolean {
   const hasIdElsewhere = (message: number): boolean =>
     placed.has(message) && messageAt(contract, message).kind === 'reply';
   const mayBeUndrawn = ({ messages, values }: Stray): boolean =>
     messages.every(hasIdElsewhere) && values.every((one) => one === undefined);
   const byRoute = groupBy(strays, ({ event }) => routeOf({ from: event.to, to: event.from }));
-  return (
-    strays.every(mayBeUndrawn) && [...byRoute].every(([route, own]) => own.length <= (undrawnCounts.get(route) ?? 0))
-  );
+  const followOwnCalls = (route: string, replies: readonly Stray[]): boolean =>
+    replies.every(({ at }, nth) => (undrawnCalls.get(route)?.[nth] ?? Infinity) <= at);
+  return strays.every(mayBeUndrawn) && [...byRoute].every(([route, replies]) => followOwnCalls(route, replies));
 }
