@@ -38,7 +38,9 @@ export function drawnIndex(given: Contract, recorded: TraceIndex, dispatch: Disp
   return {
     index,
     contract,
-    examples: [...users, ...((drawn.hasMembers ?? drawn.roles) === undefined ? [] : namers)].map((event) => index.eventAt(event)),
+    examples: [...users, ...((drawn.hasMembers ?? drawn.roles) === undefined ? [] : namers)].map((event) =>
+      index.eventAt(event),
+    ),
     routes: (drawn.roles === undefined ? [] : namers).map((event) => index.eventAt(event)),
   };
 }

@@ -57,7 +57,7 @@ export { findCommand, statedCommand, statedRequest } from './patterns/stated-ope
 export { printSegment } from './patterns/segments.ts';
 export { plainLabel } from './patterns/spellings.ts';
 export { GRPC_ERRORS, REASON_PHRASES, statusOfPhrase } from './patterns/status-names.ts';
-export { ExpressionErrors, type ExpressionProblem } from './expressions/expression-errors.ts';
+export { ExpressionErrors, failureOf, type ExpressionProblem } from './expressions/expression-errors.ts';
 export { AMBIGUOUS_REPLY } from './compile/arrow-plans.ts';
 export { addressesOf, addressOf, type Addresses } from './arrows/addresses.ts';
 export { partsOfName, readClauses, type Clause, type LabelWord } from './patterns/label.ts';
@@ -95,6 +95,7 @@ export {
   CONSTANT,
   isFieldOrConstant,
   EXPRESSION_CHARS_MAX,
+  foldedTypeOf,
   foldValueName,
   isConditionTooLong,
   splitCall,

@@ -1,8 +1,6 @@
 /** What a reader needs to know about the diagrams: the fields that they draw, and the names that they use. */
 import { append, getOrCompute } from '../base/collections/index.ts';
-import { drawnValuesOf, foldValueName, plainLabel, type Contract } from '../contract/index.ts';
-
-const typeOf = (text: string): string => foldValueName(text.replace(/\(.*/su, ''));
+import { drawnValuesOf, foldedTypeOf, foldValueName, plainLabel, type Contract } from '../contract/index.ts';
 
 /** Names and texts are compared without case and punctuation. */
 export class DrawnFields {
@@ -27,16 +25,16 @@ export class DrawnFields {
 
   /** Whether an arrow with this text draws the field. */
   isArgumentOf(text: string, field: string): boolean {
-    return this.#arguments.get(foldValueName(field))?.includes(typeOf(text)) === true;
+    return this.#arguments.get(foldValueName(field))?.includes(foldedTypeOf(text)) === true;
   }
 
   /** Whether an arrow or a condition may read the field from an event with this text. */
   isReadFrom(text: string, field: string): boolean {
-    return this.#carriers.get(foldValueName(field))?.includes(typeOf(text)) === true;
+    return this.#carriers.get(foldValueName(field))?.includes(foldedTypeOf(text)) === true;
   }
 
   namesArrow(text: string): boolean {
-    return this.#types.has(typeOf(text));
+    return this.#types.has(foldedTypeOf(text));
   }
 
   /** A member such as `peer-2` counts too. */
@@ -46,14 +44,14 @@ export class DrawnFields {
 
   #add(contract: Contract): void {
     const { calls, fields } = drawnValuesOf(contract);
-    const types = contract.drawn.map(({ text }) => typeOf(plainLabel(text)));
+    const types = contract.drawn.map(({ text }) => foldedTypeOf(plainLabel(text)));
     for (const type of types) this.#types.add(type);
     for (const { name } of contract.lifelines.flatMap(({ traced }) => traced))
       this.#participants.add(foldValueName(name));
     for (const field of fields) {
       const own = [...calls.values()]
         .filter((call) => call.arguments.some((one) => one.field === field))
-        .map(({ type }) => typeOf(type));
+        .map(({ type }) => foldedTypeOf(type));
       for (const type of own) append(this.#arguments, foldValueName(field), type);
       for (const type of own.length > 0 ? own : types) append(this.#carriers, foldValueName(field), type);
     }

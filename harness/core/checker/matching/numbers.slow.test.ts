@@ -73,3 +73,12 @@ table('a relation', 'A-)B: put(a); B-)C: pay(c >= a)', [
   ['inconclusive', 'the field in doubt', 'A>B put a=900; B>C pay c="1,250"'],
   ['inconclusive', 'the variable in doubt', 'A>B put a="1,250"; B>C pay c=900'],
 ]);
+
+test.each([
+  ['inconclusive', 'A>B order; B>C review amount="1,250"; B>A ok'],
+  ['violates', 'A>B order; B>C review amount=900; B>A ok'],
+  ['violates', 'A>B order; B>C review amount="1,250"; B>A ok; A>B order; B>C review amount=1250'],
+])('an arrow whose condition failed on an event is not called missing: %s in %s', async (outcome, events) => {
+  const binding = 'messages: { review: { when: amount > 1000 } }';
+  expect((await verdictOf('A->>B: order; B-)C: review; B-->>A: ok', events, { binding })).outcome).toBe(outcome);
+});

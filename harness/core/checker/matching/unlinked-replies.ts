@@ -2,7 +2,7 @@
  * Lists the arrows that a reply without `replyTo` may be. If `read title` and `read author` are both open, an `OK` may
  * answer either, and the monitor chooses. The likeliest call is closed, but that removes no drawn call's arrow.
  */
-import { foldValueName, plainLabel, type Contract } from '../../contract/index.ts';
+import { foldedTypeOf, plainLabel, type Contract } from '../../contract/index.ts';
 import { isSentBeforeReceipt, type TraceEvent } from '../../trace/index.ts';
 import { callsRepliedTo, type CompiledMessage } from './compiled-message.ts';
 import type { MatchResult } from './match-result.ts';
@@ -53,7 +53,7 @@ export function replyArrowsOf(
   return arrows;
 }
 
-const typeOf = (text: string): string => foldValueName(plainLabel(text).replace(/\(.*/su, ''));
+const typeOf = (text: string): string => foldedTypeOf(plainLabel(text));
 
 const typesOf = perContract(({ messages, drawn }) =>
   messages.map((one) => typeOf(one.pattern ?? drawn[one.drawn]?.text ?? '')),

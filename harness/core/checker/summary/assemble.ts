@@ -21,6 +21,7 @@ import { countedNote } from './counted.ts';
 import { coverageOf } from './coverage.ts';
 import { contradictionNotes, outdatedReason, withDifferences } from './differences.ts';
 import { listUncheckedTexts } from './drawn-texts/texts.ts';
+import { allowForFailedConditions } from './expression-errors.ts';
 import type { Findings } from './findings.ts';
 import { identicalBranchesOf } from './identical-branches.ts';
 import { clockWarnings, latenciesOf, percentilesOf, type Latencies } from './latencies.ts';
@@ -51,12 +52,10 @@ export function assemble(
   monitored: Findings,
   { hints = true, isOfCalls = false, knownMissing = [] }: AssembleOptions = {},
 ): SpecVerdict {
+  const doubted = allowForOtherRoles(monitored.contract, allowForUnknownMembers(monitored));
   const findings = {
     ...monitored,
-    instances: allowForGenericKey(
-      monitored.contract,
-      allowForOtherRoles(monitored.contract, allowForUnknownMembers(monitored)),
-    ),
+    instances: allowForFailedConditions(monitored, allowForGenericKey(monitored.contract, doubted)),
   };
   const { contract, trace, instances, tally } = findings;
   const unlisted = tally?.unlisted ?? [];

@@ -59,13 +59,15 @@ export function crossInstanceNotes({ contract, foreign = [] }: Findings, key: st
 }
 
 /** Warns if no event has the key, since a typo in the binding can merge all instances into one. */
-function missingKeyWarnings({ instances }: Findings, key: string): readonly string[] {
+function missingKeyWarnings({ contract, instances }: Findings, key: string): readonly string[] {
   const hasNoKeys = instances.every(({ key: own, outcome }) => outcome === 'conforms' && Object.keys(own).length === 0);
-  return hasNoKeys && instances.length > 0
-    ? [
-        `no matching event has a "${key}" value, so all events were checked as one instance; check the parameter in the binding`,
-      ]
-    : [];
+  if (!hasNoKeys || instances.length === 0) return [];
+  const merged = 'so all events were checked as one instance';
+  return [
+    contract.binding === null
+      ? `no matching event has a value for {${key}} in its text, ${merged}; if it is a field, draw it as an argument: (${key})`
+      : `no matching event has a "${key}" value, ${merged}; check the parameter in the binding`,
+  ];
 }
 
 /** With separate logs, warns that several instances may have consumed the same uncorrelated event. */

@@ -83,3 +83,16 @@ test('an unknown ID of an iteration is not shown as the key of a run', async () 
   const { instances } = await verdictOf(UPLOAD, upload('open a; put a1; stored 2; close a'));
   expect(instances.map(({ key }) => key)).toEqual([{ fileId: 'a' }, { fileId: '? (partId 2)' }]);
 });
+
+const ASKED = 'A>B x; A>C y; B>A xx; C>A yy; A>D done';
+table('a diagram that begins with `par`', 'par; A->>B: x; B-->>A: xx; and; A->>C: y; C-->>A: yy; end; A-)D: done', [
+  ['inconclusive', 'the log begins after one request', `A>C y; B>A xx; C>A yy; A>D done; ${ASKED}`],
+  ['inconclusive', 'the log begins after one branch', `A>C y; C>A yy; A>D done; ${ASKED}`],
+  ['violates', 'the same after a begin marker', `begin; A>C y; C>A yy; A>D done; ${ASKED}`],
+  ['violates', 'a later run lacks that branch', `${ASKED}; A>C y; C>A yy; A>D done`],
+  ['violates', 'the first run has both requests, and lacks a reply', `A>C y; A>B x; C>A yy; A>D done; ${ASKED}`],
+]);
+
+table('an optional branch of that `par`', 'par; opt; A-)B: x; end; and; A-)C: y; A-)C: z; end; A-)D: done', [
+  ['violates', 'its absence excuses no other fault', 'A>C y; A>D done'],
+]);

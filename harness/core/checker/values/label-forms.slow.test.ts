@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { contractOf, table, verdictOf, verdictOfLog } from '../../../testing/log-tables.ts';
+import { contractOf, resultOf, table, verdictOf, verdictOfLog } from '../../../testing/log-tables.ts';
 import { readTraceText } from '../../trace/index.ts';
 import { check } from '../../../checking/driver/index.ts';
 
@@ -118,4 +118,11 @@ test('diagrams that divide a packet differently are undecided together, and pass
     (contracts) => check(split, readTraceText(capture, 't', { contracts }).value, { complete: true }).outcome,
   );
   expect(outcomes).toEqual(['inconclusive', 'conforms']);
+});
+
+test('a field that is drawn as a placeholder gets advice that leads to a pass', async () => {
+  const log = 'A>B charge; B>A 201 chargeId=1';
+  const { remarks } = await verdictOf('A->>B: charge; B-->>A: 201 {chargeId}', log);
+  expect(remarks.join()).toContain('draw it as an argument: (chargeId)');
+  expect(resultOf(await verdictOf('A->>B: charge; B-->>A: 201 (chargeId)', log))).toBe('conforms');
 });

@@ -31,13 +31,16 @@ export class ExpressionErrors {
   }
 }
 
+/** How the message about an expression that failed begins. */
+export const failureOf = (text: string): string => `The expression ${text} failed on some events`;
+
 /** Records an evaluation error with the running collector, if there is one. */
 export function reportExpressionError(text: string, error: string): void {
   if (active?.has(text) !== false) return;
   active.set(text, {
     kind: 'failed',
     text:
-      `The expression ${text} failed on some events (${error}), so its rule was not checked for them. ` +
+      `${failureOf(text)} (${error}), so its rule was not checked for them. ` +
       'Convert the value with int(), double() or string(), or exclude those events with &&.',
   });
 }

@@ -43,6 +43,9 @@ export const isFieldOrConstant = (text: string): boolean => text === 'ok';
 /** A field's name without case and punctuation. */
 export const foldValueName = (name: string): string => name.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
 
+/** The text before a label's bracket, folded like a field's name. */
+export const foldedTypeOf = (text: string): string => foldValueName(text.replace(/\(.*/su, ''));
+
 /** A text without the quotes around it. */
 export const unquoted = (text: string): string => text.replace(/^(["'])(.*)\1$/su, '$2');
 

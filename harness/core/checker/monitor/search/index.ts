@@ -8,7 +8,7 @@ import { hasFullKey } from '../../slicing/slices.ts';
 import { fanOutsOf, isCounted, scopeOf } from '../members/layout.ts';
 import type { InstanceContext } from '../trace-facts.ts';
 import { programOf, type Program } from './compile.ts';
-import { beginsInsideFanOut } from './cut-fan-outs.ts';
+import { beginsInsideBranches } from './cut-starts.ts';
 import { doubtOfMembers, groupsOfRun, groupsOfTrace } from './groups.ts';
 import { placeSteps } from './place-steps.ts';
 import type { PlacedRun } from './placed-runs.ts';
@@ -67,7 +67,7 @@ export function searchInstance(context: InstanceContext, monitor: PlainMonitor):
   const haveOwnGroups = fanOutsOf(contract).some(({ lifeline }) => !groups(lifeline).isKnown);
   const separate = haveOwnGroups ? found.flatMap((run) => withOwnGroups(context, run)) : found;
   const runs = separate.map((run) =>
-    run.fault !== undefined && beginsInsideFanOut(context, run, groups) ? { ...run, doubt: BEGUN_BEFORE } : run,
+    run.fault !== undefined && beginsInsideBranches(context, run, groups) ? { ...run, doubt: BEGUN_BEFORE } : run,
   );
   return {
     kind: 'runs',
