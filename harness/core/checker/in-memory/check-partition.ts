@@ -7,9 +7,10 @@ import { violates } from '../correlation/trial.ts';
 import { markDuplicateReplies } from '../matching/duplicate-replies.ts';
 import { answers } from '../matching/error-replies.ts';
 import { matchEvents } from '../matching/match-events.ts';
-import { matcherOptions, type MatchedEvent, type MatcherOptions } from '../matching/matcher.ts';
+import { candidatesOfEvent, matcherOptions, type MatchedEvent, type MatcherOptions } from '../matching/matcher.ts';
 import { requiresNesting } from '../matching/nested-calls.ts';
 import { latestTimes } from '../monitor/time-limits.ts';
+import { OPENING_EVENTS_MAX, type OpeningEvent } from '../monitor/trace-facts.ts';
 import { orderOfTrace, traceOrder } from '../partial-order/decide.ts';
 import { explainRuns } from '../results/explain-runs.ts';
 import { reviewFindings } from '../review/review.ts';
@@ -185,14 +186,19 @@ function searchFactsOf(
 ): SearchFacts | undefined {
   if (events.some(({ event }) => event.span !== undefined)) return undefined;
   let replies: OpenReplies | undefined;
-  const firstEvent = outside.earlierMessages().length === 0 ? matched[0]?.index : undefined;
   return {
     usesQuickMonitor,
     isMerged,
-    firstEvent,
+    eventsBefore: (index) => [...outside.earlierEvents(), ...openingBefore(matched, index)],
     openReplies: () => (replies ??= new OpenReplies(contract, events, matched, outside.oneWayMessages())),
   };
 }
+
+const openingBefore = (matched: readonly MatchedEvent[], end: number): OpeningEvent[] =>
+  matched
+    .slice(0, OPENING_EVENTS_MAX)
+    .filter(({ index }) => index < end)
+    .map((one) => ({ event: one.sourced.event, messages: candidatesOfEvent(one) }));
 
 /** Adds near misses from outside the partition, in trace order. An ancestor can be in both lists, and must count once. */
 function mergeInOrder(own: readonly SourcedEvent[], others: readonly SourcedEvent[]): readonly SourcedEvent[] {

@@ -7,7 +7,7 @@ import { undecidedRun } from '../monitor/instance.ts';
 import { nameMessage, violationOf } from '../monitor/members/texts.ts';
 import { hasGuessedKey } from '../slicing/guessed-key.ts';
 import type { Findings } from '../summary/findings.ts';
-import { lastMessagesOf } from '../values/run-clues.ts';
+import { lastMessagesOf } from '../monitor/last-messages.ts';
 import type { Outside } from './outside.ts';
 import { excerptAround } from '../violations/excerpt.ts';
 

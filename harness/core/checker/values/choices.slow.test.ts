@@ -419,7 +419,14 @@ table(
   [
     ['conforms', 'it answers a heartbeat', `${finished(1)}; ${gaveUp(2, 'B>C ping', 'C>B OK')}; ${finished(3)}`],
     ['violates', 'the heartbeat comes after it', `${finished(1)}; ${gaveUp(2, 'C>B OK')}; B>C ping; ${finished(3)}`],
-    ['conforms', 'its call may precede the log', `${finished(1, 'C>B OK')}; ${gaveUp(2)}`],
+    ['noted', 'the heartbeat has another answer', `${finished(1)}; ${finished(2, 'B>C ping', 'C>B pong', 'C>B OK')}`],
+    ['noted', 'that answer comes after it', `${finished(1)}; ${gaveUp(2, 'B>C ping', 'C>B OK', 'C>B pong')}`],
+    [
+      'conforms',
+      'each has its own heartbeat',
+      `${finished(1, 'B>C ping', 'C>B pong')}; ${gaveUp(2, 'B>C ping', 'C>B OK')}`,
+    ],
+    ['noted', 'its call may precede the log', `${finished(1, 'C>B OK')}; ${gaveUp(2)}`],
     ['violates', 'a whole run precedes it', `${gaveUp(1)}; ${gaveUp(2, 'C>B OK')}; ${finished(3)}`],
     ['violates', 'it comes twice', `${gaveUp(1, 'C>B OK', 'C>B OK')}; ${finished(2)}`],
   ],

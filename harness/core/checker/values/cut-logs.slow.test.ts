@@ -96,3 +96,36 @@ table('a diagram that begins with `par`', 'par; A->>B: x; B-->>A: xx; and; A->>C
 table('an optional branch of that `par`', 'par; opt; A-)B: x; end; and; A-)C: y; A-)C: z; end; A-)D: done', [
   ['violates', 'its absence excuses no other fault', 'A>C y; A>D done'],
 ]);
+
+const ROUTES: Record<string, string> = { x: 'A>B', xx: 'B>A', y: 'A>C', yy: 'C>A', done: 'A>D' };
+/** `x1` is job 1's `x`, and `x12` is its copy for peer 2. */
+const jobs = (steps: string): string =>
+  steps
+    .replaceAll(/\bxx(\d)(\d)/g, 'peer-$2>A xx jobId=$1')
+    .replaceAll(/\bx(\d)(\d)/g, 'A>peer-$2 x jobId=$1')
+    .replaceAll(/\b([a-z]+)(\d)/g, (_, type: string, id: string) => `${ROUTES[type]} ${type} jobId=${id}`);
+
+const THIRD = 'x3; y3; xx3; yy3; done3';
+table(
+  'a `par` of a run that is not the first in the log',
+  'par; A->>B: x(jobId); B-->>A: xx(jobId); and; A->>C: y(jobId); C-->>A: yy(jobId); end; A-)D: done(jobId)',
+  [
+    ['inconclusive', 'both runs are cut', jobs(`y1; y2; xx1; xx2; yy1; yy2; done1; done2; ${THIRD}`)],
+    ['inconclusive', 'the first is further on', jobs(`xx1; y2; xx2; yy1; yy2; done1; done2; ${THIRD}`)],
+    ['violates', 'after a begin marker', jobs(`begin; x1; y1; y2; xx1; yy1; yy2; done1; done2; ${THIRD}`)],
+    ['violates', 'the first has both branches', jobs(`x1; y1; y2; xx1; yy1; yy2; done1; done2; ${THIRD}`)],
+    ['violates', 'the first has ended', jobs(`y1; yy1; done1; y2; yy2; done2; ${THIRD}`)],
+    ['violates', 'no run gets past the lost branch', jobs('y1; yy1; y2; yy2; y3; yy3')],
+  ],
+);
+
+const FANNED = 'x31; x32; xx31; xx32; done3';
+table(
+  'a fan-out of a run that is not the first in the log',
+  'loop for each peer; A->>Peer: x(jobId); Peer-->>A: xx(jobId); end; A-)D: done(jobId)',
+  [
+    ['inconclusive', 'both runs are cut', jobs(`x12; x22; xx11; xx21; xx12; xx22; done1; done2; ${FANNED}`)],
+    ['violates', 'the first reaches each member', jobs(`x11; x12; x22; xx11; xx12; xx22; done1; done2; ${FANNED}`)],
+    ['violates', 'the first has ended', jobs(`x12; xx12; done1; x22; xx22; done2; ${FANNED}`)],
+  ],
+);

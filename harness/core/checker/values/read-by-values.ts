@@ -106,7 +106,7 @@ function readingOf(survey: Survey): ValueReading {
   const { drawn, rules, events, examples } = survey;
   const warnings = new Warnings();
   for (const key of survey.unknownWords) warnings.add({ key, isUnchecked: true });
-  for (const message of placed?.withOwnIds ?? []) warnings.add(ownIdNote(drawn, message));
+  for (const note of placementNotes(drawn, placed)) warnings.add(note);
   let limit = tooLongText(drawn, rules);
   const omissions: Omissions = {
     leftOut(why, sourced) {
@@ -137,6 +137,20 @@ function readingOf(survey: Survey): ValueReading {
     leftOut: () => ({ warnings: warnings.list, limit }),
   };
 }
+
+function placementNotes(contract: Contract, placement: Placement | undefined): Omit<Counted, 'count'>[] {
+  if (placement === undefined) return [];
+  return [
+    ...[...placement.withOwnIds].map((message) => ownIdNote(contract, message)),
+    ...[...placement.assumedUndrawn].map((message) => undrawnAnswerNote(contract, message)),
+  ];
+}
+
+const undrawnAnswerNote = (contract: Contract, message: number): Omit<Counted, 'count'> => ({
+  key: `${nameMessage(contract, message)} came without the ID of a run, and may answer an undrawn or earlier call, so it was not checked`,
+  fix: 'record the ID on each such reply, or `replyTo` on those that answer other calls',
+  isUnchecked: true,
+});
 
 const ownIdNote = (contract: Contract, message: number): Omit<Counted, 'count'> => ({
   key: `${nameMessage(contract, message)} never has the ID of a run, so its ID was not compared`,

@@ -1,8 +1,9 @@
 /** Says, for each message, what the fields of its events tell about their run. */
 import type { Constraint, Contract, Definition, ValueRules } from '../../contract/index.ts';
-import { flatItems, outerMessages } from '../../contract/index.ts';
+import { outerMessages } from '../../contract/index.ts';
 import type { Fields } from '../matching/field-values.ts';
 import type { RunTable } from './run-table.ts';
+import { lastMessagesOf } from '../monitor/last-messages.ts';
 
 /** A field, and the expression of the run that it is compared with or gives a value to. Both are numbers. */
 export interface Clue {
@@ -62,12 +63,6 @@ export function keyDefinitions({ term }: Contract, { definitions, constraints }:
   const starting = opening.length > 0 ? opening : fallback;
   const hasStrict = (message: number): boolean => starting.some((one) => one.message === message && one.isStrict);
   return starting.filter(({ message, isStrict }) => isStrict || !hasStrict(message));
-}
-
-/** The messages with which a run may end. */
-export function lastMessagesOf({ term }: Contract): number[] {
-  const breaks = flatItems({ kind: 'seq', items: [term] }).filter(({ kind }) => kind === 'break');
-  return [term, ...breaks].flatMap((node) => outerMessages(node, 'last').messages);
 }
 
 /** What the fields of an undrawn event may say about its run. */

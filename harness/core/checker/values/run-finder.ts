@@ -31,6 +31,8 @@ export interface Placement {
   readonly unplaced: ReadonlySet<number>;
   /** Those whose events have IDs of their own. */
   readonly withOwnIds: ReadonlySet<number>;
+  /** The messages of the replies that were left to an undrawn call, although the trace shows none that is free. */
+  readonly assumedUndrawn: ReadonlySet<number>;
   /** Some run has no start. */
   readonly hasEarlierRuns: boolean;
   /** The number of the last drawn event that precedes all runs, or whose values none of them had. */
@@ -178,8 +180,14 @@ class RunFinder {
     undrawnCalls: Surroundings['undrawnCalls'],
   ): Omit<Placement, 'lastOfNoRun' | 'reusesKeys'> {
     const starts = this.#table.runs.map(({ start }) => start);
-    const around = { contract: this.#contract, runCount: starts.length, placed: this.#placed, undrawnCalls };
-    const { runs, uncorrelated, guessed } = placeStrays(this.#strays, around);
+    const around = {
+      contract: this.#contract,
+      runCount: starts.length,
+      placed: this.#placed,
+      undrawnCalls,
+      earlyRoutes: this.#earlyRoutes,
+    };
+    const { runs, uncorrelated, assumedUndrawn, guessed } = placeStrays(this.#strays, around);
     for (const [at, run] of runs) places[at] = run;
     return {
       ...this.#found,
@@ -188,6 +196,7 @@ class RunFinder {
       shares: this.#served.shares,
       unplaced: new Set(uncorrelated.flatMap(({ messages }) => messages)),
       withOwnIds: new Set(uncorrelated.filter(({ id }) => id !== undefined).flatMap(({ messages }) => messages)),
+      assumedUndrawn: new Set(assumedUndrawn),
       hasEarlierRuns: runs.size > 0,
       guessed: this.#found.guessed ?? this.#issued.crossed ?? guessed,
     };

@@ -19,6 +19,8 @@ export interface Surroundings {
   readonly placed: ReadonlySet<number>;
   /** By route: the numbers of the events that match no arrow, and have no run. */
   readonly undrawnCalls: ReadonlyMap<string, readonly number[]>;
+  /** The routes whose list also has one call that is assumed to precede the trace. */
+  readonly earlyRoutes: ReadonlySet<string>;
 }
 
 export interface PlacedStrays {
@@ -26,6 +28,8 @@ export interface PlacedStrays {
   readonly runs: ReadonlyMap<number, RunName>;
   /** The events that may belong to any run. */
   readonly uncorrelated: readonly Stray[];
+  /** The messages of the replies that were left to an undrawn call, although the trace shows none that is free. */
+  readonly assumedUndrawn: readonly number[];
   /** A message whose events may be in the wrong run. */
   readonly guessed: number | undefined;
 }
@@ -41,9 +45,10 @@ export function placeStrays(strays: readonly Stray[], around: Surroundings): Pla
     if (stray.id !== undefined && !isOfHop(stray))
       runs.set(stray.at, getOrCompute(byId, stray.id.text, stray.id.newRun));
   const others = strays.filter(({ at }) => !runs.has(at));
-  const uncorrelated = areUndrawnAnswers(others, around) ? [] : others;
+  const [answers, uncorrelated] = areUndrawnAnswers(others, around) ? [others, []] : [[], others];
+  const assumedUndrawn = withoutFreeCalls(answers, around).flatMap(({ messages }) => messages);
   const doubtful = strays.find((one) => runs.has(one.at) && isUnproven(one, around));
-  return { runs, uncorrelated, guessed: doubtful?.messages[0] };
+  return { runs, uncorrelated, assumedUndrawn, guessed: doubtful?.messages[0] };
 }
 
 /** The arrow does not draw the ID, and none of its events has that of a run. So the field may mean something else there. */
@@ -60,13 +65,22 @@ function hopTest(strays: readonly Stray[], around: Surroundings): (stray: Stray)
   return (stray) => ofHops.has(stray);
 }
 
+const callRouteOf = ({ event }: Stray): string => routeOf({ from: event.to, to: event.from });
+
+/** A `pong` may have answered the `ping`, so each undrawn event in the direction of the replies uses up a call. */
+function withoutFreeCalls(replies: readonly Stray[], { undrawnCalls, earlyRoutes }: Surroundings): Stray[] {
+  const countOn = (route: string): number => (undrawnCalls.get(route)?.length ?? 0) - Number(earlyRoutes.has(route));
+  const freeCallsOf = (reply: Stray): number => countOn(callRouteOf(reply)) - countOn(routeOf(reply.event));
+  return groupsOf(replies, callRouteOf).flatMap((own) => own.filter((reply, nth) => nth >= freeCallsOf(reply)));
+}
+
 /** If the other replies of an arrow have an ID, and earlier undrawn calls can explain those without one, that is their likeliest reading. */
 function areUndrawnAnswers(strays: readonly Stray[], { contract, placed, undrawnCalls }: Surroundings): boolean {
   const hasIdElsewhere = (message: number): boolean =>
     placed.has(message) && messageAt(contract, message).kind === 'reply';
   const mayBeUndrawn = ({ messages, values }: Stray): boolean =>
     messages.every(hasIdElsewhere) && values.every((one) => one === undefined);
-  const byRoute = groupBy(strays, ({ event }) => routeOf({ from: event.to, to: event.from }));
+  const byRoute = groupBy(strays, callRouteOf);
   const followOwnCalls = (route: string, replies: readonly Stray[]): boolean =>
     replies.every(({ at }, nth) => (undrawnCalls.get(route)?.[nth] ?? Infinity) <= at);
   return strays.every(mayBeUndrawn) && [...byRoute].every(([route, replies]) => followOwnCalls(route, replies));

@@ -1,7 +1,8 @@
 /** Says who assigns the events that no value has placed: the search, within one instance, or ../correlation/. */
 import { flatItems, messagesIn, nodesOf, type Contract, type ValueRules } from '../../contract/index.ts';
 import { messageAt, scopeOf } from '../monitor/members/layout.ts';
-import { isServed, lastMessagesOf } from './run-clues.ts';
+import { lastMessagesOf } from '../monitor/last-messages.ts';
+import { isServed } from './run-clues.ts';
 import type { Placement } from './run-finder.ts';
 import type { Survey } from './survey.ts';
 

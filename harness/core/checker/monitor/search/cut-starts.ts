@@ -1,9 +1,10 @@
 /** A log without a begin marker may start inside a fan-out or a `par`, after some branches have had their first message. */
 import { flatItems, messagesIn, nodesOf, type Contract, type Node } from '../../../contract/index.ts';
 import { isReceipt } from '../../algebra/occurrence.ts';
+import { lastMessagesOf } from '../last-messages.ts';
 import { scopeOf } from '../members/layout.ts';
 import type { Cast } from '../members/nodes.ts';
-import type { InstanceContext } from '../trace-facts.ts';
+import { OPENING_EVENTS_MAX, type InstanceContext, type OpeningEvent } from '../trace-facts.ts';
 import type { Groups } from './groups.ts';
 import type { PlacedRun } from './placed-runs.ts';
 import type { Step } from './steps.ts';
@@ -14,31 +15,51 @@ interface Send {
   readonly cast: Cast;
 }
 
-/** Whether a run has the first event of the trace in one branch, and lacks the start of a concurrent one. */
+/** Whether a run begins in one branch at the start of the trace, and lacks a concurrent send that no run had before. */
 export function beginsInsideBranches({ machine, facts }: InstanceContext, run: PlacedRun, groups: Groups): boolean {
   const sends = run.placements.flatMap(({ step, candidate, cast }) =>
     candidate === undefined || isReceipt(candidate.occurrence) ? [] : { step, message: candidate.message, cast },
   );
   const [first] = sends;
-  if (facts.begun || first === undefined || first.step.event.index !== facts.search?.firstEvent) return false;
-  return lacksMember(machine.contract, first, sends, groups) || lacksOperand(machine.contract, first, sends);
+  if (facts.begun || first === undefined || facts.search === undefined) return false;
+  const { contract } = machine;
+  const earlier = facts.search.eventsBefore(first.step.event.index);
+  if (!isAtStart(contract, earlier, run)) return false;
+  const seen = { first, sends, earlier };
+  return lacksMember(contract, seen, groups) || lacksOperand(contract, seen);
 }
 
-function lacksMember(contract: Contract, first: Send, sends: readonly Send[], groups: Groups): boolean {
+/** The sends of a run, and the events before its first. */
+interface Seen {
+  readonly first: Send;
+  readonly sends: readonly Send[];
+  readonly earlier: readonly OpeningEvent[];
+}
+
+/** After the first event, no run may have ended yet. This one must end, or it may wait for a branch that is really lost. */
+function isAtStart(contract: Contract, earlier: readonly OpeningEvent[], { placements }: PlacedRun): boolean {
+  if (earlier.length === 0) return true;
+  const lasts = lastMessagesOf(contract);
+  const mayEnd = ({ messages }: Pick<OpeningEvent, 'messages'>): boolean => messages.some((one) => lasts.includes(one));
+  return earlier.length < OPENING_EVENTS_MAX && !earlier.some(mayEnd) && placements.some(({ step }) => mayEnd(step));
+}
+
+function lacksMember(contract: Contract, { first, sends, earlier }: Seen, groups: Groups): boolean {
   const alike = sends.filter(({ message }) => message === first.message);
+  const copies = earlier.filter(({ messages }) => messages.includes(first.message)).map(({ event }) => event);
+  const nodes = [first.step.event.sourced.event, ...copies].flatMap(({ from, to }) => [from, to]);
   return scopeOf(contract, first.message).some(({ lifeline, hub }) => {
     const { names, memberOn } = groups(lifeline);
-    const { from, to } = first.step.event.sourced.event;
     const reached = new Set([
       ...alike.map(({ cast }) => cast.get(lifeline)),
-      ...[from, to].map((node) => memberOn(hub, node)),
+      ...nodes.map((node) => memberOn(hub, node)),
     ]);
     return names.some((name) => !reached.has(name));
   });
 }
 
-function lacksOperand({ term }: Contract, first: Send, sends: readonly Send[]): boolean {
-  const sent = new Set(sends.map(({ message }) => message));
+function lacksOperand({ term }: Contract, { first, sends, earlier }: Seen): boolean {
+  const sent = new Set([...sends.map(({ message }) => message), ...earlier.flatMap(({ messages }) => messages)]);
   return nodesOf(term)
     .filter((node) => node.kind === 'par' && messagesIn(node).includes(first.message))
     .flatMap(requiredStartsOf)
