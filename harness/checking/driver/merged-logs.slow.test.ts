@@ -369,3 +369,22 @@ describe('the equal replies of two runs', () => {
     expect(outcome === 'violates').toBe(violates);
   });
 });
+
+describe('equal replies in a par whose second call is slow', () => {
+  const contract = contractOf('par; A->>B: sign; B-->>A: OK; and; A->>B: pack; B-->>A: OK; end');
+  const logsOf = (before: number, after: number): Logs => {
+    const replies = (count: number, end: string): string[] => Array.from({ length: count }, () => `B>A OK ${end}`);
+    return {
+      A: ['A>B sign send @1', 'A>B pack send @2', ...replies(before, 'recv @6'), ...replies(after, 'recv @9')],
+      B: ['A>B sign recv @3', ...replies(before, 'send @4'), 'A>B pack recv @7', ...replies(after, 'send @8')],
+    };
+  };
+
+  test.each([
+    ['each follows its call', 1, 1, /^conforms/],
+    ['the first is sent twice', 2, 1, /^violates/],
+    ['both are sent before the second call arrives', 2, 0, /^violates/],
+  ])('%s', async (_name, before, after, expected) => {
+    expect(summaryOf(await verdictOf(contract, logsOf(before, after)))).toMatch(expected);
+  });
+});

@@ -1,5 +1,5 @@
 /** The search chooses the call of a reply, and the send of a receipt, within one instance. Between instances, they stay as guessed. */
-import type { Contract } from '../../contract/index.ts';
+import { callsOfReply, type Contract } from '../../contract/index.ts';
 import type { InstanceVerdict, Violation } from '../../verdict/index.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { contentOf, flightsOf, isPairedInOrder, type Flight } from '../monitor/search/flights.ts';
@@ -50,6 +50,7 @@ export function downgradeAmbiguousPairs(
     if (first === undefined) return run;
     const overtaken = crossing
       .filter((reply) => !waitsForAll(contract, first, reply))
+      .filter((reply) => !precedesOwnCall(contract, first, reply))
       .filter((reply) => mayBeOvertaken(reply, first, { contract, matched, facts }));
     if (concerns(contract, first, [...replies, ...overtaken])) return downgradeToInconclusive(run, CONTESTED_REASON);
     const mayOvertake = flights.some((flight) => isDuring(first, flight) && concerns(contract, first, flight));
@@ -77,6 +78,15 @@ function waitsForAll(contract: Contract, { arrow, mustFollow }: Violation, { mes
         !arrows.includes(arrow ?? -1) &&
         replies.length > 1,
     );
+}
+
+/** One of the drawn replies was sent before its call arrived, so it is early in whichever order they were received. */
+function precedesOwnCall(contract: Contract, { arrow, mustFollow }: Violation, reply: MatchedEvent): boolean {
+  const calls = reply.messages
+    .map((message) => messageAt(contract, message))
+    .filter(({ drawn }) => drawn === arrow)
+    .flatMap(callsOfReply);
+  return hasSeveralCalls(contract, reply) && calls.some((call) => messageAt(contract, call).drawn === mustFollow);
 }
 
 /** Whether the violation lies between the receipt of a reply and that of the next equal one, which was already due. */
