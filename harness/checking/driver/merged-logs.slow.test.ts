@@ -388,3 +388,40 @@ describe('equal replies in a par whose second call is slow', () => {
     expect(summaryOf(await verdictOf(contract, logsOf(before, after)))).toMatch(expected);
   });
 });
+
+/** `s:go r:OK@5` is what one node sent and received, with optional times. Each message has its route in `routes`. */
+function nodeLogs(routes: Readonly<Record<string, string>>, nodes: Readonly<Record<string, string>>): Logs {
+  const lineOf = (word: string): string => {
+    const [end, type = '', time] = word.split(/[:@]/);
+    return `${routes[type]} ${type} ${end === 's' ? 'send' : 'recv'}${time === undefined ? '' : ` @${time}`}`;
+  };
+  return Object.fromEntries(Object.entries(nodes).map(([node, words]) => [node, words.split(' ').map(lineOf)]));
+}
+
+const ROUTES = { sign: 'A>B', pack: 'A>B', seal: 'A>B', ping: 'A>B', OK: 'B>A', log: 'A>C', get: 'B>D', row: 'D>B' };
+const NOT_RED = /^(?:conforms|inconclusive)/;
+
+describe.each(LAYOUTS)('in %s, a reply that was sent after other work', (_, laidOut) => {
+  const NESTED = 'A->>B: pack; B->>D: get; D-->>B: row; B-->>A: OK';
+  const others = { C: 'r:log', D: 'r:get s:row' };
+  const summaryFor = async (arrows: string, nodes: Readonly<Record<string, string>>): Promise<string> =>
+    summaryOf(await verdictOf(contractOf(arrows), laidOut(nodeLogs(ROUTES, { ...nodes, ...others }))));
+
+  test.each([
+    ['s:sign@1 s:pack@4 r:OK@12 s:seal@13 r:OK@16 r:OK@17 s:log@18', NOT_RED],
+    ['s:sign@1 s:pack@4 s:seal@5 r:OK@12 r:OK@16 r:OK@17 s:log@18', /^violates/],
+  ])('may overtake the reply of another branch: %s', async (A, expected) => {
+    const arrows = `par; A->>B: sign; B-->>A: OK; A-)C: log; and; ${NESTED}; A->>B: seal; B-->>A: OK; end`;
+    const B = 'r:sign@2 s:OK@3 r:pack@6 s:get@7 r:row@10 s:OK@11 r:seal@14 s:OK@15';
+    expect(await summaryFor(arrows, { A, B })).toMatch(expected);
+  });
+
+  test.each([
+    ['s:ping s:sign s:pack r:OK r:OK s:log r:OK', NOT_RED],
+    ['s:ping s:sign s:pack s:log r:OK r:OK r:OK', /^violates/],
+  ])("may overtake a heartbeat's OK at the end of a par: %s", async (A, expected) => {
+    const arrows = `par; A->>B: sign; B-->>A: OK; and; ${NESTED}; end; A-)C: log`;
+    const B = 'r:ping s:OK r:sign s:OK r:pack s:get r:row s:OK';
+    expect(await summaryFor(arrows, { A, B })).toMatch(expected);
+  });
+});

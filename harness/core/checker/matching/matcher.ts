@@ -189,7 +189,7 @@ export class TraceMatcher {
     const overlapping = this.#openCalls.overlappingCalls(caller, callee, traits);
     const arrows = replyArrowsOf(this.#contract, possible, event, label);
     const reading = readReply(arrows, open, event);
-    if (reading.call !== undefined) this.#closed = this.#openCalls.closeByGuess(reading.call, reading.rivals, traits);
+    if (reading.call !== undefined) this.#closed = this.#openCalls.closeByGuess(reading.call, reading, traits);
     const excluded = arrows
       .filter((arrow) => !reading.arrows.includes(arrow))
       .filter(({ calls }) => !overlapping.some((call) => isOneOf(calls, call.label)));
@@ -547,6 +547,7 @@ export class TraceMatcher {
         number,
         reply,
         mayBe: label.messages,
+        mayLeaveOpen: NO_MATCH.messages,
       });
     } else if (event.kind === 'reply' && event.replyTo !== undefined)
       this.#closed = this.#openCalls.closeById(this.#fold(event.to), this.#fold(event.from), event.replyTo);

@@ -20,6 +20,15 @@ export interface OpenCall {
   readonly reply: 'drawn' | 'optional' | 'undrawn';
   /** Its messages, and those of each call that was closed by a reply which may have been this call's. */
   mayBe: readonly number[];
+  /** The same closed calls, if this one is undrawn. They change no guess, but a later reply may be theirs. */
+  mayLeaveOpen: readonly number[];
+}
+
+/** The open calls that a reply may answer, apart from its likeliest. */
+export interface OtherCalls {
+  readonly rivals: readonly OpenCall[];
+  /** Those without a reply arrow, which may get the same text. */
+  readonly undrawn: readonly OpenCall[];
 }
 
 /** A closed call, and the indexes of all calls that the reply could belong to. */
@@ -87,9 +96,9 @@ export class OpenCalls {
   }
 
   /** Closes the likeliest call of a reply without `replyTo`. If the reply was a rival's, that call is still open. */
-  closeByGuess(call: OpenCall, rivals: readonly OpenCall[], reply: ReplyTraits): ClosedCall {
-    for (const rival of rivals)
-      for (const message of call.mayBe) if (!rival.mayBe.includes(message)) rival.mayBe = [...rival.mayBe, message];
+  closeByGuess(call: OpenCall, { rivals, undrawn }: OtherCalls, reply: ReplyTraits): ClosedCall {
+    for (const rival of rivals) rival.mayBe = withAll(rival.mayBe, call.mayBe);
+    for (const other of undrawn) other.mayLeaveOpen = withAll(other.mayLeaveOpen, call.mayBe);
     const overlapping = this.#overlapping.get(exchangeOf(call));
     if (overlapping?.instance === null && !this.#hasFullKey(reply.values)) overlapping.isGuessed = true;
     return this.#close(call);
@@ -246,6 +255,9 @@ export class OpenCalls {
     return this.#key.every((name) => a.has(name) && a.get(name) === b.get(name));
   }
 }
+
+const withAll = (own: readonly number[], others: readonly number[]): readonly number[] =>
+  others.every((message) => own.includes(message)) ? own : [...new Set([...own, ...others])];
 
 const exchangeOf = ({ from, to, traceId }: Pick<OpenCall, 'from' | 'to' | 'traceId'>): string =>
   `${from}>${to}#${traceId ?? ''}`;

@@ -87,12 +87,8 @@ export class OpenReplies {
     const matched = [...this.#matched.values()].filter(({ undrawn }) =>
       undrawn.some(({ reply }) => typeof reply === 'object'),
     );
-    return [...matched.map(({ event }) => event), ...this.contestedSpares()];
-  }
-
-  /** Those of them that the matcher gave to the undrawn call. */
-  contestedSpares(): MatchedEvent[] {
-    return this.spares.filter(({ drawnCount }) => drawnCount > 0).map(({ event }) => event);
+    const spares = this.spares.filter(({ drawnCount }) => drawnCount > 0);
+    return [...matched, ...spares].map(({ event }) => event);
   }
 
   /** The replies that fit an arrow, and that the matcher gave to an undrawn call. */

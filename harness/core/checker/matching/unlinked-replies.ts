@@ -6,7 +6,7 @@ import { foldedTypeOf, plainLabel, type Contract } from '../../contract/index.ts
 import { isSentBeforeReceipt, type TraceEvent } from '../../trace/index.ts';
 import { callsRepliedTo, type CompiledMessage } from './compiled-message.ts';
 import type { MatchResult } from './match-result.ts';
-import type { OpenCall } from './open-calls.ts';
+import type { OpenCall, OtherCalls } from './open-calls.ts';
 import { perContract } from './per-contract.ts';
 import { isGeneric, repeatsText } from './reply-texts.ts';
 import { readStatus } from './status.ts';
@@ -23,11 +23,9 @@ export interface ReplyArrow {
 }
 
 /** The arrows that a reply may be, and the call that it closes. */
-export interface ReplyReading {
+export interface ReplyReading extends OtherCalls {
   readonly arrows: readonly ReplyArrow[];
   readonly call: OpenCall | undefined;
-  /** The other open calls that it may answer. */
-  readonly rivals: readonly OpenCall[];
 }
 
 /** The arrows of a match that need a call. */
@@ -62,20 +60,26 @@ const typesOf = perContract(({ messages, drawn }) =>
 /** `open` has the possible calls, the latest first. */
 export function readReply(arrows: readonly ReplyArrow[], open: readonly OpenCall[], event: TraceEvent): ReplyReading {
   const isCertain = open.length < 2 && open.every((call) => arrows.every((arrow) => answers(arrow, call)));
-  if (isCertain) return { arrows, call: open[0], rivals: [] };
+  if (isCertain) return { arrows, call: open[0], rivals: [], undrawn: [] };
   const named = arrows.filter(({ isNamed }) => isNamed());
   const plausible = named.length === 0 || isGeneric(event) ? arrivedCalls(open, event) : open;
   const likely = plausible.find(({ id }) => id !== undefined && id === event.likelyReplyTo);
   const call = likely ?? likeliestCall(arrows, plausible, event);
   // A second `text found` is a repeat. It does not vanish as the answer to an open `copy page`.
-  if (call === undefined) return { arrows: named, call, rivals: [] };
+  if (call === undefined) return { arrows: named, call, rivals: [], undrawn: [] };
   const own = arrows.filter((arrow) => answers(arrow, call));
-  if (own.length === 0 && call.reply === 'undrawn') return { arrows: own, call, rivals: [] };
+  if (own.length === 0 && call.reply === 'undrawn') return { arrows: own, call, rivals: [], undrawn: [] };
   const possible = named.length > 0 ? named : arrows;
   const rivals = open.filter((other) => other !== call && isAnsweredBy(other, possible));
-  const others = possible.filter((arrow) => !own.includes(arrow) && rivals.some((other) => answers(arrow, other)));
-  return { arrows: [...own, ...others], call, rivals };
+  const undrawn = isGeneric(event) ? plausible.filter(({ reply }) => reply === 'undrawn') : [];
+  const others = possible.filter((arrow) => !own.includes(arrow) && mayBeOpen(arrow, { rivals, undrawn }));
+  return { arrows: [...own, ...others], call, rivals, undrawn };
 }
+
+/** After `ping`, `read title`, `OK`, the title may still be due. */
+const mayBeOpen = (arrow: ReplyArrow, { rivals, undrawn }: OtherCalls): boolean =>
+  rivals.some((other) => answers(arrow, other)) ||
+  undrawn.some(({ mayLeaveOpen }) => arrow.calls.some((call) => mayLeaveOpen.includes(call)));
 
 /** The `OK` of a heartbeat may cross a call that is on its way. If no call has arrived, the monitor reports the reply. */
 function arrivedCalls(open: readonly OpenCall[], event: TraceEvent): readonly OpenCall[] {
