@@ -425,3 +425,64 @@ describe.each(LAYOUTS)('in %s, a reply that was sent after other work', (_, laid
     expect(await summaryFor(arrows, { A, B })).toMatch(expected);
   });
 });
+
+describe.each(LAYOUTS)('in %s, equal replies that name their calls', (_, laidOut) => {
+  const contract = contractOf('par; A->>B: sign; B-->>A: OK; and; A->>B: pack; B-->>A: OK; A-)C: log; end');
+  const logsOf = (first: string, second: string): Logs =>
+    laidOut({
+      A: [
+        'A>B sign send id=s',
+        'A>B pack send id=p',
+        `B>A OK recv replyTo=${first}`,
+        'A>C log send',
+        `B>A OK recv replyTo=${second}`,
+      ],
+      B: ['A>B sign recv id=s', 'B>A OK send replyTo=s', 'A>B pack recv id=p', 'B>A OK send replyTo=p'],
+      C: ['A>C log recv'],
+    });
+
+  test.each([
+    ['conform if the awaited one overtakes the other', 'p', 's', /^conforms/],
+    ['violate if a step follows only the other', 's', 'p', /^violates/],
+  ])('%s', async (_name, first, second, expected) => {
+    expect(summaryOf(await verdictOf(contract, logsOf(first, second)))).toMatch(expected);
+  });
+});
+
+describe.each(LAYOUTS)('in %s, equal replies with IDs of their own', (_, laidOut) => {
+  const contract = contractOf('par; A->>B: sign; B-->>A: OK; A-)C: log; and; A->>B: pack; B-->>A: OK; end');
+
+  test('violate if the awaited one is overtaken, and its step does not wait', async () => {
+    const logs = laidOut({
+      A: [
+        'A>B sign send id=s',
+        'A>B pack send id=p',
+        'B>A OK recv id=2 replyTo=p',
+        'A>C log send',
+        'B>A OK recv id=1 replyTo=s',
+      ],
+      B: ['A>B sign recv id=s', 'B>A OK send id=1 replyTo=s', 'A>B pack recv id=p', 'B>A OK send id=2 replyTo=p'],
+      C: ['A>C log recv'],
+    });
+    expect(summaryOf(await verdictOf(contract, logs))).toMatch(/^violates/);
+  });
+});
+
+describe.each(LAYOUTS)('in %s, IDs that each log counts for itself', (_, laidOut) => {
+  const contract = contractOf('A->>B: sign; B-->>A: OK; A->>B: pack; B-->>A: OK; A-)C: log');
+  const B = [
+    'A>B sign recv id=b1',
+    'B>A OK send id=b2 replyTo=b1',
+    'A>B pack recv id=b3',
+    'B>A OK send id=b4 replyTo=b3',
+  ];
+  const [answer, log] = ['B>A OK recv id=a4 replyTo=a3', 'A>C log send id=a5'];
+
+  test.each([
+    ['do not disturb a correct run', [answer, log], /^conforms/],
+    ['do not hide an early step', [log, answer], /^violates/],
+  ])('%s', async (_name, rest, expected) => {
+    const A = ['A>B sign send id=a1', 'B>A OK recv id=a2 replyTo=a1', 'A>B pack send id=a3', ...rest];
+    expect(summaryOf(await verdictOf(contract, laidOut({ A, B, C: ['A>C log recv id=c1'] })))).toMatch(expected);
+  });
+});

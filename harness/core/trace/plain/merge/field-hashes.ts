@@ -7,7 +7,9 @@ const NAMES_MAX = 4096;
 
 /** The number of the trace ID among the names. */
 export const TRACE_ID = 0;
-const STATUS = 1;
+
+/** The fields of an event that are not among its attributes. Their places are their numbers. */
+const OWN_FIELDS = ['traceId', 'status', 'id', 'replyTo', 'parent'] as const;
 
 /** The number of the name in a hash. */
 export const nameIn = (hash: number): number => hash - Math.floor(hash / NAMES_MAX) * NAMES_MAX;
@@ -17,7 +19,7 @@ export const valueIn = (hash: number): number => Math.floor(hash / NAMES_MAX);
 
 /** The hashes of each row. */
 export class FieldHashes {
-  readonly names = ['traceId', 'status'];
+  readonly names: string[] = [...OWN_FIELDS];
   readonly #numbers = new Map<string, number>();
   readonly #hashes = new NumberList(Float64Array);
   /** By row: the index after its last hash. */
@@ -47,9 +49,11 @@ export class FieldHashes {
     return cell(this.names, number);
   }
 
-  #addFields({ traceId, status, attributes }: TraceEvent): void {
-    if (traceId !== undefined) this.#hashes.push(hashOf(TRACE_ID, traceId));
-    if (status !== undefined) this.#hashes.push(hashOf(STATUS, String(status)));
+  #addFields(event: TraceEvent): void {
+    const { attributes } = event;
+    OWN_FIELDS.forEach((name, number) => {
+      if (event[name] !== undefined) this.#hashes.push(hashOf(number, String(event[name])));
+    });
     for (const name in attributes) {
       const number = this.#numbers.get(name) ?? this.#addName(name);
       if (number !== undefined) this.#hashes.push(hashOf(number, String(attributes[name])));
