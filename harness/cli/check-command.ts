@@ -90,6 +90,8 @@ async function detailsOf(
   };
 }
 
-/** The shipped diagrams are not the user's to edit, and remedies cannot write in the vocabulary's words. */
-const hasRemedies = ({ run, plane, loaded }: StreamedResult): boolean =>
-  run.exitCode !== 0 && plane === undefined && loaded.specs.every(({ contract }) => contract.flow === undefined);
+/** The shipped diagrams are not the user's to edit, and remedies cannot write the vocabulary's words or a log's. */
+const hasRemedies = ({ run, plane, loaded, streamed }: StreamedResult): boolean =>
+  run.exitCode !== 0 &&
+  (plane ?? streamed.summary.lines) === undefined &&
+  loaded.specs.every(({ contract }) => contract.flow === undefined);

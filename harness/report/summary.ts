@@ -146,6 +146,13 @@ export function labelWithStatus({ label: recorded, shown, status }: QuotedEvent)
 /** The attribute in which a translated event keeps its own text. */
 export const RECORDED_TEXT = 'recorded.text';
 
+/** The attribute with the line of a log that an event was read from. */
+export const LOG_TEXT = 'log_line';
+
+/** That line, without its line breaks. */
+export const loggedLine = ({ attributes }: QuotedEvent): string | undefined =>
+  attributes?.[LOG_TEXT]?.toString().replace(/\s+/g, ' ');
+
 /** The text that a reader can search the trace for. */
 export const recordedLabel = (event: QuotedEvent): string =>
   String(event.attributes?.[RECORDED_TEXT] ?? labelWithStatus(event));

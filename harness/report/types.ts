@@ -54,6 +54,8 @@ export interface SourceExcerpt {
   readonly file: string;
   readonly first: number;
   readonly lines: readonly string[];
+  /** The number of each line, if they do not follow each other. */
+  readonly numbers?: readonly number[];
   readonly marked: readonly number[];
   /** What the reader should know about the marked lines, such as that they may have moved. */
   readonly note?: string;

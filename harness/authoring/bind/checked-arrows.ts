@@ -83,8 +83,8 @@ export function completeBinding(
   };
 }
 
-/** Null if the binding gets no list of checked arrows. Those of an operator's diagram depend on the audit log. */
+/** Null if the binding gets no list of checked arrows. Those of an operator's diagram depend on the audit log, and a `line` says it already. */
 function contractToList(diagram: Bound['diagram'], text: string, trace: Trace): Contract | null {
-  if (diagram.dialect === 'steps' || contractForAuditLog(diagram, trace) !== undefined) return null;
+  if (diagram.dialect === 'steps' || (trace.lines ?? contractForAuditLog(diagram, trace)) !== undefined) return null;
   return compileLines(diagram, [text, 'checked: []']);
 }

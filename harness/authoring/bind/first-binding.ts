@@ -32,6 +32,7 @@ import {
   type Verified,
 } from './verify.ts';
 import { usesVocabulary, vocabularyBinding } from './vocabulary.ts';
+import { bindingForLines } from './lines/binding.ts';
 import { comment, scalar } from './yaml-text.ts';
 import { contractForAuditLog } from '../../sources/index.ts';
 
@@ -102,6 +103,12 @@ export function firstBinding(
 
 /** Like `firstBinding`, for a sample that several diagrams share. */
 export function bindingFor(diagram: Diagram, sample: Sample, options: BindingTextOptions): BindingText {
+  const { trace } = sample;
+  if (trace.lines === undefined) return bindingForEvents(diagram, sample, options);
+  return bindingForLines(diagram, trace, trace.lines, options.isOneOfSeveral);
+}
+
+function bindingForEvents(diagram: Diagram, sample: Sample, options: BindingTextOptions): BindingText {
   if (diagram.dialect === 'steps') {
     const open = diagram.steps.map(({ at }) => at.line);
     return {
@@ -229,7 +236,9 @@ export function callsBindingFor(
 export function knownBindingFor(diagram: Diagram, sample: Sample, options: BindingTextOptions): BindingText | null {
   if (diagram.dialect === 'steps') return null;
   if (contractForAuditLog(diagram, sample.trace) !== undefined) return bindingFor(diagram, sample, options);
-  return bindingOfKnownArrows(diagram, sample, options);
+  if (sample.trace.lines === undefined) return bindingOfKnownArrows(diagram, sample, options);
+  const binding = bindingFor(diagram, sample, options);
+  return binding.matched === 0 ? null : binding;
 }
 
 function bindingOfKnownArrows(diagram: Diagram, sample: Sample, options: BindingTextOptions): BindingText | null {

@@ -52,7 +52,7 @@ export function withFewRepeats(trace: Trace): Trace {
 export function sampleOf(source: Trace, count = SAMPLE_EVENTS): Sample {
   const trace = firstEvents(withoutCalls(source), count);
   const hasStructure = trace.events.some(({ event }) => event.parent !== undefined || event.traceId !== undefined);
-  const masked = maskData(trace);
+  const masked = { ...trace, events: maskData(trace.events) };
   let tree: CallTree | undefined;
   return {
     trace,

@@ -122,4 +122,4 @@ function areIndependent(earlier: readonly TraceEvent[][], later: readonly TraceE
 
 /** The vocabulary reads a diagram as one flow. */
 const storiesToBind = (diagram: Diagram, trace: Trace): readonly Story[] =>
-  usesVocabulary(diagram, trace) ? [] : storiesOf(diagram);
+  usesVocabulary(diagram, trace) || trace.lines !== undefined ? [] : storiesOf(diagram);

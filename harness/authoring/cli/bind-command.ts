@@ -72,7 +72,7 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
     { ...options, callsRequest: { contracts }, keepsRecording: true },
     sources.keys(),
     async (trace, { files: traceFiles }) => {
-      if (trace.events.length === 0 && options.trace === undefined)
+      if (trace.events.length === 0 && (options.trace ?? trace.lines) === undefined)
         return fail(io, emptySample([...outputs.values()].join(', ')));
       const sample = checkableSampleOf(trace, options.sampleEvents);
       const written: Completed[] = [];

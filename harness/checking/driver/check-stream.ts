@@ -8,6 +8,7 @@ import {
   type TraceReadOptions,
 } from '../../core/trace/index.ts';
 import {
+  holdsLogLines,
   indexBatches,
   indexBytes,
   indexSource,
@@ -32,6 +33,7 @@ import type { PartitionResult } from '../../core/checker/results/partition-resul
 import { checkPrepared } from './check.ts';
 import { prepareTrace, type PreparedTrace } from './prepare-trace.ts';
 import { wholeTraceFor } from './whole-trace.ts';
+import { reviewLines } from './log-lines/review.ts';
 import { needsOneClock, reviewMerge } from './merged-logs.ts';
 import { resultWithDoubt } from './result-with-doubt.ts';
 import { BATCH_EVENTS, PARTITION_EVENTS_MAX, type PartitionOptions } from '../../core/checker/in-memory/options.ts';
@@ -75,18 +77,43 @@ export async function checkStream(
     const { events, ...facts } = whole.value;
     return checkInMemory(contracts, events, { ...facts, diagnostics: whole.diagnostics }, options);
   }
-  if (!('read' in source))
-    return checkIndexed(contracts, await indexBytes(source, indexOptions(contracts, options)), options);
-  if (contracts.every((one) => preparedSource(source, one, options) === source))
-    return checkSource(contracts, source, options);
+  // Each diagram has its own reading of a log's lines.
+  if (await holdsLogLines(filesOf(source), { contracts, ...options }))
+    return checkEach(contracts, (one) => checkFiles([one], source, { ...options, contracts: [one], isOfLines: true }));
+  if (!('read' in source) || contracts.every((one) => preparedSource(source, one, options) === source))
+    return checkFiles(contracts, source, options);
+  const each = await checkEach(contracts, (one) => checkSource([one], preparedSource(source, one, options), options));
+  return hasErrors(each.summary) ? each : Object.assign(each, { summary: source.summary() });
+}
+
+/** Empty for a source that has only events. */
+function filesOf(source: EventSource | ByteSource): readonly ByteSource[] {
+  if ('files' in source) return source.files;
+  return source.bytes === undefined ? [] : [{ name: source.name, bytes: source.bytes }];
+}
+
+async function checkFiles(
+  contracts: readonly Contract[],
+  source: EventSource | ByteSource,
+  options: StreamOptions,
+): Promise<StreamedCheck> {
+  if ('read' in source) return checkSource(contracts, source, options);
+  return checkIndexed(contracts, await indexBytes(source, indexOptions(contracts, options)), options);
+}
+
+async function checkEach(
+  contracts: readonly Contract[],
+  checkOne: (contract: Contract) => Promise<StreamedCheck>,
+): Promise<StreamedCheck> {
   const checks: StreamedCheck[] = [];
-  for (const one of contracts) checks.push(await checkSource([one], preparedSource(source, one, options), options));
+  for (const one of contracts) checks.push(await checkOne(one));
+  const summaries = checks.map(({ summary }) => summary);
   return {
     verdicts: checks.flatMap(({ verdicts }) => verdicts),
     get results() {
       return checks.flatMap(({ results }) => results);
     },
-    summary: checks.map(({ summary }) => summary).find(hasErrors) ?? source.summary(),
+    summary: summaries.reduce((first, other) => (hasErrors(first) || !hasErrors(other) ? first : other)),
   };
 }
 
@@ -180,7 +207,7 @@ function checkInMemory(
     contracts.length > 1 && isOfSpans(trace)
       ? checkSpansInMemory(contracts, trace, options)
       : all.map(({ contract, prepared }) => checkPrepared(contract, prepared, options));
-  const isAsRead = trace.merge === undefined && all.every(({ prepared }) => prepared.trace === trace);
+  const isAsRead = (trace.merge ?? trace.lines) === undefined && all.every(({ prepared }) => prepared.trace === trace);
   const isTranslated = all.some(({ prepared }) => prepared.translated !== prepared.recorded);
   const ownResults = (): PartitionResult[] =>
     all.flatMap(({ contract, prepared }, at) =>
@@ -221,10 +248,12 @@ async function checkIndexed(
     indexed,
   );
   const checked = { ...conclude(contracts, results, summary), eventCount: index.size };
-  if (summary.merge === undefined) return checked;
+  if ((summary.merge ?? summary.lines) === undefined) return checked;
   const events = Array.from({ length: index.shapes.size }, (_, shape) => index.eventAt(index.firstOfShape.get(shape)));
   const verdicts = contracts.flatMap((contract, at) =>
-    checked.verdicts.slice(at, at + 1).map((verdict) => reviewMerge(verdict, contract, { ...summary, events })),
+    checked.verdicts
+      .slice(at, at + 1)
+      .map((verdict) => reviewLines(reviewMerge(verdict, contract, { ...summary, events }), contract, summary.lines)),
   );
   return { ...checked, verdicts, results: results.map((result, at) => withDoubtOf(result, verdicts[at])) };
 }

@@ -5,3 +5,4 @@ export { check, checkCalls, checkWithUnmatched, checkWithoutHints } from './chec
 export { withCheckedArrows } from './checked-arrows.ts';
 export { arrowsOfEvents, arrowsSeen, matchEvents } from './event-arrows.ts';
 export { prepareTrace } from './prepare-trace.ts';
+export { hasInnerLines } from './log-lines/wordings.ts';

@@ -2,11 +2,18 @@ import type { PartitionResult } from '../../core/checker/results/partition-resul
 import { ResultBuilder } from '../../core/checker/results/result-builder.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
 
-/** A stored result must give the same outcome as the verdict when it is merged. */
-export function resultWithDoubt(result: PartitionResult, { finding, instances }: SpecVerdict): PartitionResult {
-  if (finding?.kind !== 'missing-evidence') return result;
+/** A stored result must give the same outcome as the verdict when it is merged, also with `--sure`. */
+export function resultWithDoubt(
+  result: PartitionResult,
+  { finding, instances, notes = [] }: SpecVerdict,
+): PartitionResult {
+  const ofLines = notes.filter(({ topic }) => topic === 'lines');
+  const isDoubted = finding?.kind === 'missing-evidence';
+  if (!isDoubted && ofLines.length === 0) return result;
   const builder = new ResultBuilder(true);
-  if (instances.length > 0) builder.add(result);
-  builder.addReason(finding);
+  if (!isDoubted || instances.length > 0) builder.add(result);
+  if (isDoubted) builder.addReason(finding);
+  for (const { text: key, isUnchecked = false } of ofLines)
+    builder.count('warnings', key, { key, count: 1, isUnchecked });
   return builder.build();
 }

@@ -12,6 +12,7 @@ import {
   uncountedNotes,
   unrecordedNotes,
 } from '../../sources/kubernetes/own-words/index.ts';
+import { reviewLines } from './log-lines/review.ts';
 import { reviewMerge } from './merged-logs.ts';
 import type { PreparedTrace } from './prepare-trace.ts';
 
@@ -23,7 +24,7 @@ export function reviewVerdict(
   { complete = prepared.recorded.ended }: CheckOptions,
 ): SpecVerdict {
   const { recorded, translated } = prepared;
-  const verdict = reviewMerge(checked, contract, translated);
+  const verdict = reviewLines(reviewMerge(checked, contract, translated), contract, recorded.lines);
   if (contract.isOfControlPlane !== true || verdict.outcome === 'vacuous') return verdict;
   // The trace needs no translation, or was translated when its scenario was played. The player then counts the pods.
   if (translated === recorded) return unlessUnread(verdict, contract, translated);

@@ -88,7 +88,7 @@ const SUPPORT: Readonly<Record<Part, 'compared' | 'ignored' | Declined>> = {
   ...forParts('ignored', ['hasMembers', 'roles', 'textReadings', 'values', 'valueSettings']),
   ...forParts('ignored', ['lifeline.traced', 'lifeline.isActor', 'lifeline.isMapped', 'lifeline.isCollection']),
   ...forParts('ignored', ['lifeline.members']),
-  ...forParts('ignored', ['message.oneWay', 'message.match', 'message.pattern', 'message.mayFail']),
+  ...forParts('ignored', ['message.oneWay', 'message.match', 'message.pattern', 'message.phrases', 'message.mayFail']),
   // Only a trace gives a diagram its members.
   ...forParts('ignored', ['message.isLossUndrawn']),
   ...forParts('ignored', ['match.template', 'match.words', 'match.label', 'match.also', 'match.or', 'match.asDrawn']),

@@ -49,7 +49,7 @@ export function adjustedVerdicts(
     );
     return length === 0 ? [] : [`no run took ${length} of this diagram's other scenarios`];
   };
-  return verdicts.map((verdict, index) => {
+  return (verdicts.length > 1 ? verdicts.map(unlessWithoutLines) : verdicts).map((verdict, index) => {
     if (loss !== undefined) return withLoss(verdict, loss);
     const { isOptional = false, diagram } = loaded.specs[index] ?? {};
     if (verdict.outcome === 'conforms') return withUncheckedNotes(verdict, untestedBeside(diagram));
@@ -61,6 +61,10 @@ export function adjustedVerdicts(
     return { ...verdict, waiver: { kind: 'unexercised', reason: `${why} and matches no event` } };
   });
 }
+
+/** One log seldom has the flows of all diagrams. */
+const unlessWithoutLines = (verdict: SpecVerdict): SpecVerdict =>
+  verdict.notes?.some(({ topic }) => topic === 'no-lines') === true ? { ...verdict, outcome: 'vacuous' } : verdict;
 
 function withLoss(verdict: SpecVerdict, { message }: Diagnostic): SpecVerdict {
   const reason = `events may be missing: ${message}`;

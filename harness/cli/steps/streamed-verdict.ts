@@ -58,6 +58,7 @@ export async function checkRecording(
   const lacksAttribute = explained.some((verdict, at) => verdict !== streamed.verdicts[at]);
   const mayNeedBinding =
     recording.kind.suggestsBindings &&
+    streamed.summary.lines === undefined &&
     canEditBindings(loaded, streamed) &&
     !lacksAttribute &&
     !verdicts.some(hasRefusedPartition);

@@ -42,6 +42,7 @@ export async function openContent(
   const unknown = await formatProblems(
     found.native.filter((input) => inputs.includes(input)),
     io,
+    readOptions,
   );
   if (spans === undefined)
     return openNative(native === undefined ? inputs : found.native, readOptions, [...diagnostics, ...unknown]);

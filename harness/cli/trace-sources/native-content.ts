@@ -84,11 +84,15 @@ export function printReading(io: Io, diagnostics: readonly Diagnostic[]): void {
 }
 
 /** An error for each input that is not a span file and does not look like a native trace either. */
-export async function formatProblems(inputs: readonly ByteInput[], io: Io): Promise<readonly Diagnostic[]> {
+export async function formatProblems(
+  inputs: readonly ByteInput[],
+  io: Io,
+  { contracts = [] }: TraceReadOptions,
+): Promise<readonly Diagnostic[]> {
   const problems: Diagnostic[] = [];
   for (const input of inputs) {
     if (holdsEvents((await headOf(bytesOf(input), HEAD_BYTES)).toString('utf8', 0, HEAD_BYTES))) continue;
-    const { value, diagnostics } = await sampleOf(input, { partial: true });
+    const { value, diagnostics } = await sampleOf(input, { partial: true, contracts });
     // TRC105 lists the fields of the records, and says how to map them.
     if (value.events.length === 0 && hasErrors(diagnostics) && !diagnostics.some(({ code }) => code === 'TRC105'))
       problems.push(

@@ -74,6 +74,7 @@ async function openFolder(
   formats: readonly SpanFormat[],
 ): Promise<RawTrace> {
   const inputs: ByteInput[] = [];
+  const logs: ByteInput[] = [];
   const diagnostics = strayLinks
     .filter(hasTraceExtension)
     .map((link) => skipped(link, 'the link is broken or leaves the folder'));
@@ -82,19 +83,25 @@ async function openFolder(
     // A file that cannot be read is kept, so that reading it reports the error.
     const kind = await classify(input, formats).catch(() => 'trace');
     if (kind === 'trace') inputs.push(input);
-    else if (kind === 'other-json') diagnostics.push(skipped(file, 'the content is not in a known trace format'));
+    else if (LOG_NAME.test(file)) logs.push(input);
+    if (kind === 'other-json') diagnostics.push(skipped(file, 'the content is not in a known trace format'));
   }
   if (inputs.length > 0) return { inputs, files: [], isOver: true, diagnostics };
+  // Beside a trace, a log without senders and receivers is just the output of some program.
+  const unread = diagnostics.filter(({ file }) => !LOG_NAME.test(file));
+  if (logs.length > 0) return { inputs: logs, files: [], isOver: true, diagnostics: unread };
   return rawTraceOf(
     problem(
       'CLI401',
       folder,
       'this folder contains no trace files',
-      'pass OTLP, Jaeger, Zipkin or native trace files to --trace',
+      'pass OTLP, Jaeger, Zipkin or native trace files to --trace, or logs whose names end in .log',
     ),
     diagnostics,
   );
 }
+
+const LOG_NAME = /\.(?:log|jsonl|ndjson)(?:[.-]\d+)?(?:\.gz)?$/i;
 
 /** Text that is typical of a native trace. */
 const NATIVE_FIELD = /"(?:seq|from)"\s*:|"kind"\s*:\s*"(?:begin|end)"/;

@@ -219,6 +219,8 @@ export interface ContractMessage {
   readonly match: Matcher;
   /** The pattern that the binding gives, as it is written there. */
   readonly pattern?: string;
+  /** The binding's `line`: the phrases by which a log without senders and receivers shows this message. */
+  readonly phrases?: readonly string[];
   /** `free` (a crossed arrow): the message may be lost. `never`: it must be lost. By default it must be received. */
   readonly receipt?: 'free' | 'never';
   /** It may be lost only because its fan-out counts answers. Unlike a crossed arrow, its copy then stops. */

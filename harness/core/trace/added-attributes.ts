@@ -9,3 +9,6 @@ export const FIELDS_MARK = 'asdrawn_fields';
 
 /** The attribute `status.text` of a JSON-RPC response that has an `error` instead of a `result`. */
 export const RPC_ERROR = 'JSON-RPC error';
+
+/** The attribute in which an event keeps the line of the log that it was read from. */
+export const LOG_TEXT = 'log_line';

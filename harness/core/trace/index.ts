@@ -30,7 +30,8 @@ export {
   type FieldMap,
   type TextField,
 } from './plain/index.ts';
-export { FIELDS_MARK, RECORDED_TEXT, RPC_ERROR } from './added-attributes.ts';
+export * from './log-lines/index.ts';
+export { FIELDS_MARK, LOG_TEXT, RECORDED_TEXT, RPC_ERROR } from './added-attributes.ts';
 export { TOLERANCES } from './tolerances.ts';
 export { parseIsoTime, type TimeUnit } from './time-units.ts';
 export { createRecorder, toNdjson } from './recorder.ts';

@@ -2,8 +2,9 @@
 import { hasErrors, type Diagnostic, type Read } from '../base/diagnostics/index.ts';
 import { createFindings, toDiagnostic, type Findings } from './findings.ts';
 import { linearise } from './linearise.ts';
+import { logOfLines, type LineSink, type LogOfLines } from './log-lines/index.ts';
 import { decideReadings, mergeRows, Rows, type Arrangement, type Decision } from './plain/index.ts';
-import { rememberOrigin } from './read-for-contract.ts';
+import { withOrigin } from './read-for-contract.ts';
 import {
   arranged,
   createRecordReader,
@@ -11,6 +12,7 @@ import {
   LINE_CHARS_MAX,
   readTraceText,
   withKinds,
+  type FileOfTrace,
   type TraceReadOptions,
 } from './read-trace.ts';
 import type { Piece } from './records.ts';
@@ -56,9 +58,8 @@ export function readTraceTexts(texts: readonly TraceText[], options: TraceReadOp
   const linear = hasErrors(diagnostics) ? events : withKinds(linearise(events, findings), findings);
   // Files may interleave, so the warning that events were sorted does not apply.
   const errors = findings.all().filter(({ severity }) => severity === 'error');
-  if (options.contracts === undefined)
-    rememberOrigin(linear, interpreted, (contracts) => readTraceTexts(texts, { ...options, contracts }));
-  return { value: { events: linear, ...facts, ...merged }, diagnostics: [...diagnostics, ...errors] };
+  const trace = { value: { events: linear, ...facts, ...merged }, diagnostics: [...diagnostics, ...errors] };
+  return withOrigin(trace, { interpreted, options }, (other) => readTraceTexts(texts, other));
 }
 
 /** The files of one trace. Each is read once, in turn, and their events are numbered from 0 in that order. */
@@ -67,13 +68,18 @@ export class TraceFiles {
   readonly #options: TraceReadOptions;
   /** By file. Undefined for one with native events. */
   readonly #decisions: readonly (Decision | undefined)[];
+  readonly #log: LogOfLines | undefined;
   readonly #rows = new Rows();
   readonly #readers: FileReader[] = [];
 
   /** The texts need only be the starts of the files: more than `headCharsOf` characters, or all. */
   constructor(heads: readonly TraceText[], options: TraceReadOptions) {
     const charsMax = headCharsOf(heads.length);
-    const firsts = heads.map(({ text }) => firstPiecesOf(text.slice(0, charsMax), options));
+    const log = logOfLines(heads, options, options.lineCharsMax ?? LINE_CHARS_MAX);
+    const firsts = heads.map(({ text }, number) =>
+      firstPiecesOf(text.slice(0, charsMax), options, log && ((sink) => log.reopen(number, sink))),
+    );
+    this.#log = log;
     const hasMore = heads.some(({ text }) => text.length > charsMax) || firsts.some((first) => first.hasMore);
     this.#names = heads.map(({ source }) => source);
     this.#options = options;
@@ -99,7 +105,7 @@ export class TraceFiles {
   end(): Omit<Trace, 'events'> & { arrangement: Arrangement | undefined; diagnostics: readonly Diagnostic[] } {
     const takers = this.#readers.map(({ taker }) => taker);
     // A node may have seen nothing, so one empty file is no error.
-    if (takers.every(({ events }) => events === 0)) takers[0]?.tellEmpty();
+    if (this.#log === undefined && takers.every(({ events }) => events === 0)) takers[0]?.tellEmpty();
     const diagnostics = this.#readers.flatMap(({ findings }) => findings.all());
     const ended = takers.some(({ isEnded }) => isEnded);
     const mayArrive = this.#options.partial === true && !takers.every(({ isEnded }) => isEnded);
@@ -110,7 +116,8 @@ export class TraceFiles {
     const arrangement = hasErrors(diagnostics) ? undefined : mergeRows(this.#rows, report, mayArrive);
     const losses = takers.flatMap((taker) => taker.losses);
     const begun = takers.some(({ isBegun }) => isBegun);
-    return { arrangement, diagnostics, begun, ended, ...(losses.length > 0 && { losses }) };
+    const lines = this.#log?.facts();
+    return { arrangement, diagnostics, begun, ended, ...(losses.length > 0 && { losses }), ...(lines && { lines }) };
   }
 
   #createReader(number: number, take: (sourced: SourcedEvent) => void, rows: Rows | undefined): FileReader {
@@ -128,7 +135,9 @@ export class TraceFiles {
     };
     const findings = createFindings(file);
     const taker = createTaker(findings, this.#options, sink);
-    const shared = { file, rows, decide: () => decision };
+    const log = this.#log;
+    const lines = log && ((one: LineSink) => (rows ? log.open(number, one) : log.reopen(number, one)));
+    const shared = { file, rows, lines, decide: () => decision };
     return { taker, findings, ...createRecordReader(taker, findings, this.#options, shared) };
   }
 }
@@ -139,14 +148,18 @@ function createTaker(findings: Findings, options: TraceReadOptions, sink: EventS
 }
 
 /** Empty unless the text has plain events. */
-function firstPiecesOf(text: string, options: TraceReadOptions): { pieces: readonly Piece[]; hasMore: boolean } {
+function firstPiecesOf(
+  text: string,
+  options: TraceReadOptions,
+  lines: FileOfTrace['lines'],
+): { pieces: readonly Piece[]; hasMore: boolean } {
   let first: ReturnType<typeof firstPiecesOf> = { pieces: [], hasMore: false };
   const findings = createFindings('');
   const taker = createTaker(findings, options, { take: () => undefined });
   // No event is needed, and none is parsed beyond the limit.
   taker.isFull = true;
   const decide = (pieces: readonly Piece[], hasMore: boolean): undefined => void (first = { pieces, hasMore });
-  const reader = createRecordReader(taker, findings, options, { file: '', rows: undefined, decide });
+  const reader = createRecordReader(taker, findings, options, { file: '', rows: undefined, lines, decide });
   reader.push(text);
   reader.end();
   return first;

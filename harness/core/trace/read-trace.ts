@@ -1,8 +1,10 @@
 import type { Read } from '../base/diagnostics/index.ts';
 import { createFindings, type Findings } from './findings.ts';
 import { linearise } from './linearise.ts';
+import { DECIDING_CHARS, logOfLines, type LineSink } from './log-lines/index.ts';
 import {
   arrangedEvent,
+  chooseByStart,
   createPlainSplitter,
   inferKinds,
   lossesIn,
@@ -16,8 +18,9 @@ import {
   splitByFormat,
   type Arrangement,
   type SharedFile,
+  type TextSink,
 } from './plain/index.ts';
-import { rememberOrigin } from './read-for-contract.ts';
+import { withOrigin } from './read-for-contract.ts';
 import { createRecordSplitter } from './records.ts';
 import { type RecordOptions, RecordTaker } from './take-records.ts';
 import type { SourcedEvent, Trace } from './types.ts';
@@ -52,21 +55,28 @@ export const LINE_CHARS_MAX = 1_000_000;
 export function readTraceText(text: string, source: string, options: TraceReadOptions = {}): Read<Trace> {
   const { push, end, interpreted } = openReader(source, options);
   push(text);
-  const read = end();
-  if (options.contracts === undefined)
-    rememberOrigin(read.value.events, [...interpreted], (contracts) =>
-      readTraceText(text, source, { ...options, contracts }),
-    );
-  return read;
+  return withOrigin(end(), { interpreted: [...interpreted], options }, (other) => readTraceText(text, source, other));
 }
 
-/** Like `readTraceText`, for text that arrives in chunks. It keeps no text, so only `contracts` can say which fields are drawn. */
+/**
+ * Like `readTraceText`, for text that arrives in chunks. Only `contracts` can say which fields are drawn, because it keeps
+ * no text, except that of a log without senders and receivers.
+ */
 export function createTraceReader(source: string, options: TraceReadOptions = {}): TraceReader {
-  const { push, end } = openReader(source, options);
-  return { push, end };
+  const reader = openReader(source, options);
+  let kept = '';
+  return {
+    push(chunk) {
+      reader.push(chunk);
+      kept = kept.length < DECIDING_CHARS || reader.isOfLines() ? kept + chunk : kept;
+    },
+    end: () => withOrigin(reader.end(), { options }, (other) => readTraceText(kept, source, other)),
+  };
 }
 
-function openReader(source: string, options: TraceReadOptions): TraceReader & Pick<RecordTaker, 'interpreted'> {
+type OpenReader = TraceReader & Pick<RecordTaker, 'interpreted'> & { readonly isOfLines: () => boolean };
+
+function openReader(source: string, options: TraceReadOptions): OpenReader {
   const { eventsMax = EVENTS_MAX, lineCharsMax = LINE_CHARS_MAX } = options;
   const findings = createFindings(source);
   const events: SourcedEvent[] = [];
@@ -78,47 +88,73 @@ function openReader(source: string, options: TraceReadOptions): TraceReader & Pi
   const reader = createRecordReader(taker, findings, { ...options, lineCharsMax });
   return {
     interpreted: taker.interpreted,
+    isOfLines: () => taker.lines !== undefined,
     push: reader.push,
     end() {
       const { events: final, ...merged } = arranged(events, reader.end());
       const linear = withKinds(linearise(final, findings), findings);
       taker.tellEmpty();
-      const { isBegun: begun, isEnded: ended, losses } = taker;
-      return {
-        value: { events: linear, begun, ended, ...merged, ...(losses.length > 0 ? { losses } : {}) },
-        diagnostics: findings.all(),
-      };
+      return { value: { events: linear, ...taker.facts(), ...merged }, diagnostics: findings.all() };
     },
   };
 }
 
-/** Passes the native or plain events of a text to `taker`. `end` returns the changes that plain events still need. */
+/** Reads the chunks of one file. `end` returns the changes that plain events still need. */
+export interface RecordReader {
+  readonly push: (chunk: string) => void;
+  readonly end: () => Arrangement | undefined;
+}
+
+/** One of several files. `lines` is present if they are a log without senders and receivers. */
+export interface FileOfTrace extends SharedFile {
+  readonly lines: ((sink: LineSink) => TextSink) | undefined;
+}
+
+/** Passes the events of a text to `taker`: native or plain ones, or those that the lines of a log stand for. */
 export function createRecordReader(
   taker: RecordTaker,
   findings: Findings,
   options: TraceReadOptions,
-  shared?: SharedFile,
-): { readonly push: (chunk: string) => void; readonly end: () => Arrangement | undefined } {
+  shared?: FileOfTrace,
+): RecordReader {
+  const { lineCharsMax = LINE_CHARS_MAX } = options;
+  const choose = (text: string): RecordReader => {
+    const log = shared ? undefined : logOfLines([{ source: findings.source, text }], options, lineCharsMax);
+    if (log !== undefined) taker.lines = () => log.facts();
+    const lines = shared?.lines ?? (log && ((sink: LineSink) => log.open(0, sink)));
+    return createEventReader(taker, findings, options, { shared, lines });
+  };
+  return chooseByStart((head) => head.length >= DECIDING_CHARS, choose);
+}
+
+function createEventReader(
+  taker: RecordTaker,
+  findings: Findings,
+  options: TraceReadOptions,
+  { shared, lines }: { readonly shared: SharedFile | undefined } & Pick<FileOfTrace, 'lines'>,
+): RecordReader {
   const { lineCharsMax = LINE_CHARS_MAX, fields } = options;
   const others = new OtherLines(taker, findings);
-  const plain = new PlainStream({ taker, findings, options, others, shared });
+  const plain = new PlainStream({ taker, findings: lines ? withoutInfo(findings) : findings, options, others, shared });
   const take = plain.take.bind(plain);
   let fullPage: readonly string[] = [];
   const takeEnvelope = (envelope: JsonObject, count: number): void => {
     fullPage = signsOfFullPage(envelope, count);
     for (const title of [...lossesIn(envelope), ...signsOfMorePages(envelope, count)]) plain.take(problemMarker(title));
   };
-  const splitter = splitByFormat(
-    createRecordSplitter(lineCharsMax, taker.takePiece.bind(taker), 1),
-    createPlainSplitter(lineCharsMax, {
-      take,
-      forLines: (head) => others.before(take, head, options),
-      takeEnvelope,
-      findings,
+  const splitter =
+    lines?.({ take, takeEnvelope, findings }) ??
+    splitByFormat(
+      createRecordSplitter(lineCharsMax, taker.takePiece.bind(taker), 1),
+      createPlainSplitter(lineCharsMax, {
+        take,
+        forLines: (head) => others.before(take, head, options),
+        takeEnvelope,
+        findings,
+        fields,
+      }),
       fields,
-    }),
-    fields,
-  );
+    );
   return {
     push: splitter.push,
     end() {
@@ -130,6 +166,14 @@ export function createRecordReader(
     },
   };
 }
+
+/** Nobody needs to know the field names of events that were made from lines. */
+const withoutInfo = (findings: Findings): Findings => ({
+  ...findings,
+  add: (finding) => {
+    if (finding.severity !== 'info') findings.add(finding);
+  },
+});
 
 /** The events in their final form and order. */
 export function arranged(

@@ -2,6 +2,9 @@
  * An event is one occurrence of a message. A trace lists events in an order that is consistent with causality.
  * JSON Schema of one line: specs/trace-event.schema.json.
  */
+import type { Read } from '../base/diagnostics/index.ts';
+import type { Contract } from '../contract/index.ts';
+import type { LineFacts } from './log-lines/types.ts';
 
 /** `call` expects a `reply`; `async` is a message without one; `lost` was sent and not received; `self` has one participant. */
 export type EventKind = 'call' | 'reply' | 'async' | 'lost' | 'self';
@@ -76,6 +79,11 @@ export interface Trace {
   readonly calls?: CallsFacts;
   /** Present if the trace was merged from several logs. */
   readonly merge?: MergeFacts;
+  /** @internal Present if the events were made from a log without senders and receivers. */
+  readonly lines?: LineFacts & {
+    /** Reads the log for one diagram. Present if its text is in memory. */
+    readonly readFor?: (contract: Contract) => Read<Trace>;
+  };
 }
 
 /** What the order of a merged trace rests on. Its positions are one of the possible orders between the logs. */

@@ -5,6 +5,9 @@ import type { ArrowVerdict, SpecVerdict, Violation } from './types.ts';
 /** The reason of an arrow that consumed no event, although the trace has one that matches it. */
 export const IN_NO_RUN = 'seen only outside its runs';
 
+/** The reason of an arrow that has lines in a log, but was not checked because others are in doubt. */
+export const UNDECIDED = 'undecided';
+
 /** Whether a violation says that its arrow did not occur. */
 const tellsAbsence = ({ kind, event }: Violation): boolean =>
   kind === 'missing' || kind === 'wrong-participant' || (kind === 'too-late' && event === null);
@@ -24,5 +27,5 @@ export function neverSeen({ arrows, instances }: Pick<SpecVerdict, 'arrows' | 'i
 export function unconsumedArrows(
   spec: Pick<SpecVerdict, 'arrows' | 'instances'>,
 ): ReadonlyMap<string, readonly ArrowVerdict[]> {
-  return groupBy(neverSeen(spec), ({ reason }) => (reason === IN_NO_RUN ? IN_NO_RUN : NEVER_SEEN));
+  return groupBy(neverSeen(spec), ({ reason }) => [IN_NO_RUN, UNDECIDED].find((one) => one === reason) ?? NEVER_SEEN);
 }

@@ -373,8 +373,8 @@ export interface Note {
   readonly isBackground?: boolean | undefined;
   /** It names a way in which the trace may differ from the diagram, and does. */
   readonly isDifference?: boolean | undefined;
-  /** `entry-status`: it advises to leave failed requests out. `unreached`: it names arrows that this trace did not check. `uncounted`: a drawn number of replicas was not compared. */
-  readonly topic?: 'entry-status' | 'unreached' | 'uncounted' | undefined;
+  /** `entry-status`: it advises to leave failed requests out. `unreached`: it names arrows that this trace did not check. `uncounted`: a drawn number of replicas was not compared. `lines`: it is about the reading of a log's lines. `open-lines`: it says how to settle which of them are the arrows. `no-lines`: the same, if no line is one. */
+  readonly topic?: 'entry-status' | 'unreached' | 'uncounted' | 'lines' | 'open-lines' | 'no-lines' | undefined;
 }
 
 /** The tests in the lock that did not run, and the unchecked arrows that this run therefore did not have to reach. */

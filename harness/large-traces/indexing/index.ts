@@ -3,6 +3,7 @@ export { DisjointSets } from './disjoint-sets.ts';
 export { hasSeveralDomains } from './event-order.ts';
 export { NumberLists } from './number-lists.ts';
 export {
+  holdsLogLines,
   indexBatches,
   indexBytes,
   indexEvents,

@@ -4,6 +4,7 @@ import { FIELDS_MARK } from '../../core/trace/added-attributes.ts';
 import type { EventSource, SourceSummary } from '../../core/trace/event-source.ts';
 import { createFindings, type Findings } from '../../core/trace/findings.ts';
 import { linearise } from '../../core/trace/linearise.ts';
+import { DECIDING_CHARS, logOfLines } from '../../core/trace/log-lines/index.ts';
 import { parseRecord } from '../../core/trace/parse-record.ts';
 import {
   arrangedEvent,
@@ -60,8 +61,21 @@ export async function indexSource(source: EventSource, options: IndexOptions): P
 
 /** Indexes native or plain events. The events, their order and the diagnostics are those of `readTraceText`. */
 export async function indexBytes(source: ByteSource, options: IndexOptions): Promise<IndexedTrace> {
-  const scanned = holdsPlainEvents(await headOf(source), options.fields) ? undefined : await scanLines(source, options);
+  const isNative = options.isOfLines !== true && !holdsPlainEvents(await headOf(source), options.fields);
+  const scanned = isNative ? await scanLines(source, options) : undefined;
   return scanned ?? indexRecords(source, options);
+}
+
+/** Whether these files are a log without senders and receivers. */
+export async function holdsLogLines(sources: readonly ByteSource[], options: TraceReadOptions): Promise<boolean> {
+  return logOfLines(await headsOf(sources), options, options.lineCharsMax ?? LINE_CHARS_MAX) !== undefined;
+}
+
+async function headsOf(sources: readonly ByteSource[]): Promise<TraceText[]> {
+  const charsMin = Math.min(headCharsOf(sources.length) + 1, sources.length === 1 ? DECIDING_CHARS : Infinity);
+  const heads: TraceText[] = [];
+  for (const one of sources) heads.push({ source: one.name, text: await headOf(one, charsMin) });
+  return heads;
 }
 
 async function headOf({ bytes }: ByteSource, charsMin = HEAD_CHARS): Promise<string> {
@@ -108,9 +122,7 @@ async function indexRecords(source: ByteSource, options: IndexOptions): Promise<
 
 /** Indexes several files. The events, their order and the diagnostics are those of `readTraceTexts`. */
 async function indexFiles(sources: readonly ByteSource[], options: IndexOptions): Promise<IndexedTrace> {
-  const heads: TraceText[] = [];
-  for (const one of sources) heads.push({ source: one.name, text: await headOf(one, headCharsOf(sources.length) + 1) });
-  const files = new TraceFiles(heads.splice(0), options);
+  const files = new TraceFiles(await headsOf(sources), options);
   const pass = beginIndex({ name: sources.map(({ name }) => name).join(', ') }, options);
   const firsts: number[] = [];
   for (const [number, source] of sources.entries()) {
@@ -255,15 +267,7 @@ function endIndex(
 ): Pick<IndexedTrace, 'index' | 'summary'> {
   checkOrder(index, findings, options);
   taker.tellEmpty();
-  return {
-    index,
-    summary: {
-      begun: taker.isBegun,
-      ended: taker.isEnded,
-      diagnostics: findings.all(),
-      ...(taker.losses.length > 0 && { losses: taker.losses }),
-    },
-  };
+  return { index, summary: { ...taker.facts(), diagnostics: findings.all() } };
 }
 
 function checkOrder(index: TraceIndex, findings: Findings, { sortMax }: IndexOptions): void {

@@ -18,6 +18,7 @@ import {
   specHead,
   specNames,
   waiverText,
+  loggedLine,
 } from '../summary.ts';
 import type { ReportInput } from '../types.ts';
 import { withUniqueNames } from '../unique-names.ts';
@@ -180,7 +181,9 @@ function bodyOf(spec: SpecVerdict, { violations, expected, alignment, codeSites 
       `${isUnawaited === true ? 'not awaited' : kind}: ${shortened(text)}`,
       ...(event === null
         ? []
-        : [`event:    ${eventPlace(event)} ${event.from} -> ${event.to}: ${shortened(event.label)}`]),
+        : [
+            `event:    ${eventPlace(event)} ${event.from} -> ${event.to}: ${shortened(loggedLine(event) ?? event.label)}`,
+          ]),
       ...(enabled.length === 0 ? [] : [`expected: ${places(enabled)}`]),
     ].join('\n'),
   );

@@ -4,10 +4,11 @@ import type { SourceExcerpt } from '../types.ts';
 import type { ViolationSource } from './model.ts';
 
 /** The lines with their numbers, below `file:line`. */
-export function excerptBlock({ file, first, lines, marked, note }: SourceExcerpt): Markup {
-  const rows = lines.map(
-    (text, at) => html`<span class="${marked.includes(first + at) ? 'marked' : ''}"><i>${first + at}</i>${text}</span>`,
-  );
+export function excerptBlock({ file, first, lines, numbers = [], marked, note }: SourceExcerpt): Markup {
+  const rows = lines.map((text, at) => {
+    const number = numbers[at] ?? first + at;
+    return html`<span class="${marked.includes(number) ? 'marked' : ''}"><i>${number}</i>${text}</span>`;
+  });
   const warning = note === undefined ? NOTHING : html` <span class="tone warn">${note}</span>`;
   return html`<div class="file mono muted">${file}:${marked.join(', ')}${warning}</div>
     <pre class="source">${rows}</pre>`;

@@ -1,14 +1,17 @@
 /** Chooses the lines that the page shows above the diagrams of a failing instance. */
+import { groupsOf } from '../../core/base/collections/index.ts';
 import type { InstanceVerdict } from '../../core/verdict/index.ts';
 import { shortened } from '../long-text.ts';
 import { excerptOf } from '../source-excerpt.ts';
 import { placeOfSite, placesAround, withAttributes } from '../source-places.ts';
+import { loggedLine } from '../summary.ts';
 import type { SourceExcerpt, SourcePlace } from '../types.ts';
 import type { Step, ViolationSource } from './model.ts';
 import type { SpecView } from './spec-view.ts';
 
 /** With more, the marked arrow would leave the first screen of a laptop. */
 const CONTEXT_LINES = 2;
+const LOGGED_LINES_MAX = 5;
 const PLACE_LENGTH_MAX = 200;
 
 /** Undefined for an instance that conforms, or that points to no line. */
@@ -18,7 +21,8 @@ export function violationSource(
   steps: readonly Step[],
 ): ViolationSource | undefined {
   if (instance.outcome === 'conforms') return undefined;
-  const { code, unread } = aroundMissingCall(view, instance, steps) ?? codeAt(view, instance, sitePlaces(instance));
+  const { code, unread } =
+    aroundMissingCall(view, instance, steps) ?? loggedLines(instance) ?? codeAt(view, instance, sitePlaces(instance));
   const diagram = diagramLines(view, instance, code.length === 0 ? 0 : CONTEXT_LINES);
   return diagram.length + code.length + unread.length === 0 ? undefined : { diagram, code, unread };
 }
@@ -36,6 +40,26 @@ function aroundMissingCall(view: SpecView, instance: InstanceVerdict, steps: rea
   const { code } = codeAt(view, instance, placesAround(steps, gap));
   const noted = code.map((excerpt) => ({ note: 'next to the missing call', ...excerpt }));
   return code.length === 0 ? undefined : { code: noted, unread: [] };
+}
+
+/** Undefined unless the events were read from the lines of a log. Each file has the lines around the violation. */
+function loggedLines({ excerpt }: InstanceVerdict): Code | undefined {
+  const at = excerpt.findIndex(({ violating }) => violating);
+  const rows = (at < 0 ? excerpt : excerpt.slice(0, at + 2)).slice(-LOGGED_LINES_MAX);
+  const code = groupsOf(rows, ({ event }) => event.source).map((own): SourceExcerpt => {
+    const byLine = new Map(own.map(({ event }) => [event.line, loggedLine(event) ?? '']));
+    const marked = (
+      own.some(({ violating }) => violating) ? own.filter(({ violating }) => violating) : own.slice(-1)
+    ).map(({ event }) => event.line);
+    return {
+      file: own[0].event.source,
+      first: own[0].event.line,
+      lines: [...byLine.values()],
+      numbers: [...byLine.keys()],
+      marked,
+    };
+  });
+  return rows.some(({ event }) => loggedLine(event) !== undefined) ? { code, unread: [] } : undefined;
 }
 
 /** The violating call comes first, and then the errors. */

@@ -15,6 +15,7 @@ import {
   eventDetails,
   eventsTaken,
   instanceName,
+  loggedLine,
   recordedLabel,
   OUTCOME_GLYPH,
   OUTCOME_MEANING,
@@ -111,7 +112,11 @@ export function eventTable(
 }
 
 const eventCells = (event: QuotedEvent, labelColumns: number): readonly string[] =>
-  [eventPlace(event), cut(`${event.from} → ${event.to}`, 50), cut(recordedLabel(event), labelColumns)].map(printable);
+  [
+    eventPlace(event),
+    cut(`${event.from} → ${event.to}`, 50),
+    loggedLine(event) ?? cut(recordedLabel(event), labelColumns),
+  ].map(printable);
 
 function excerptCells(spec: SpecVerdict, { event, arrow }: Excerpt): readonly string[] {
   const taken = spec.arrows[arrow ?? -1];

@@ -29,7 +29,22 @@ const hintsFor = ({ isOfCalls }: SpecVerdict): readonly (readonly [Violation['to
 export const nextStep: typeof adviceFor = (spec, causes, context) =>
   context.options.hasOwnNextStep === true
     ? []
-    : [...adviceFor(spec, causes, context), ...remedyLines(spec, context.options), ...noRemedyLines(spec)];
+    : [
+        ...(bindStep(spec, context) ?? adviceFor(spec, causes, context)),
+        ...remedyLines(spec, context.options),
+        ...noRemedyLines(spec),
+      ];
+
+/** Undefined unless it is open which lines of a log are the arrows. An existing binding is only compared with a new one. */
+function bindStep(spec: SpecVerdict, { options }: TextContext): readonly string[] | undefined {
+  const command = options.commandsFor?.(spec).bind;
+  if (command === undefined || spec.notes?.some(({ topic }) => topic?.endsWith('-lines')) !== true) return undefined;
+  const [text, flags] =
+    spec.binding === null
+      ? ['say which lines are which arrow', '']
+      : ['edit the binding; to list the likeliest lines again', ' --out -'];
+  return [`next: ${text}:`, printable(`  ${command.replace(/(?= --trace| --endpoint|$)/, flags)}`)];
+}
 
 function adviceFor(spec: SpecVerdict, causes: readonly Cause[], { options }: TextContext): readonly string[] {
   const commands = options.commandsFor?.(spec) ?? {};

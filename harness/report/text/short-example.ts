@@ -3,12 +3,13 @@ import { printable } from '../../core/base/diagnostics/index.ts';
 import { eventPlace } from '../../core/base/text/index.ts';
 import type { Excerpt, InstanceVerdict, SpecVerdict } from '../../core/verdict/index.ts';
 import type { Cause } from '../causes.ts';
-import { instanceName, recordedLabel, placeName, strayName } from '../summary.ts';
+import { instanceName, loggedLine, recordedLabel, placeName, strayName } from '../summary.ts';
 import { cut } from '../terminal.ts';
 import type { TextContext } from './context.ts';
 import { alignmentLines, codeLines, eventTable } from './full-example.ts';
 
 const LABEL_COLUMNS = 60;
+const LOGGED_COLUMNS = 200;
 
 /** The first instance of a cause. */
 export function shortExample(spec: SpecVerdict, cause: Cause, context: TextContext): readonly string[] {
@@ -50,6 +51,8 @@ function eventsToShow({ excerpt, violations }: InstanceVerdict, max: number): re
 
 function cellsOf(spec: SpecVerdict, { event, arrow }: Excerpt): readonly string[] {
   const drawn = spec.arrows[arrow ?? -1];
+  const logged = loggedLine(event);
+  if (logged !== undefined) return [eventPlace(event), cut(logged, LOGGED_COLUMNS)].map(printable);
   return [
     cut(`${event.from} → ${event.to}`, 40),
     cut(recordedLabel(event), LABEL_COLUMNS),

@@ -68,7 +68,7 @@ async function setUp(io: Io, search: Search, options: InitOptions, page?: Page):
   return withRecording(io, loaded, source, async (recording) => {
     const recorded = partToCheck(io, await readSample(io, recording, options.sampleEvents), choice);
     const { trace } = recorded;
-    if (trace.events.length === 0) return fail(io, emptySample(CONFIG_FILE));
+    if (trace.events.length === 0 && trace.lines === undefined) return fail(io, emptySample(CONFIG_FILE));
     io.onActivity?.(`checking ${diagrams}`);
     const checked =
       page === undefined ? { search, asDrawn: checkAsDrawn(found, trace) } : await revisePage(io, page, search, trace);

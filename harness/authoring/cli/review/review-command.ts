@@ -15,6 +15,7 @@ import type { Flags } from '../../../cli/steps/flags.ts';
 import { withRecording, type RecordingSettings } from '../../../cli/steps/recording.ts';
 import type { Settings } from '../../../cli/steps/settings.ts';
 import { stopOnErrors, stopOnProblem } from '../../../cli/stop.ts';
+import { refusalOfLines } from '../log-lines.ts';
 import { testCommand } from '../../../cli/test-command.ts';
 import { hasTraceSource } from '../../../cli/trace-input.ts';
 import { isCurrent, keptRecording, type KeptRecording } from '../../../extras/calls/cli/kept-recording.ts';
@@ -58,6 +59,7 @@ export async function reviewCommand(
   const { kept, warnings, rerun } = source;
   return withRecording(io, loaded, { ...source.recording, isSample: true }, async (recording) => {
     const recorded = await readSample(io, recording, flags.sampleEvents);
+    stopOnProblem(io, refusalOfLines('review', recorded.trace));
     const project = projectOf({ ...recorded, trace: source.prepare(recorded.trace) }, { ...settings, rerun });
     const isFresh = source.isCurrent && recording.errors.length === 0;
     const read = await diagramsFor(project.trace, loaded);

@@ -20,6 +20,7 @@ import type { Flags } from '../../../cli/steps/flags.ts';
 import { readRecording, withRecording, type Recorded, type Recording } from '../../../cli/steps/recording.ts';
 import { readSettings } from '../../../cli/steps/settings.ts';
 import { stopOnErrors, stopOnProblem } from '../../../cli/stop.ts';
+import { refusalOfLines } from '../log-lines.ts';
 import { planUpdates, type PlannedUpdate } from './plan.ts';
 import { withByteOrderMark, writeChanges } from './write-changes.ts';
 
@@ -74,6 +75,7 @@ export async function updateCommand(
     const { maxPartitionEvents = recording.kind.eventsMax.update } = flags;
     const recorded = await readRecording(recording, maxPartitionEvents);
     stopOnErrors(io, recorded.diagnostics, recording.sources);
+    stopOnProblem(io, refusalOfLines('update', recorded.trace));
     const refusal = refuseLarge(recorded, maxPartitionEvents) ?? refuseIncomplete(recording, recorded.diagnostics);
     if (refusal !== null) {
       printDiagnostics(io, [errorOf(refusal, diagrams.specs[0]?.diagram.file ?? '', 'nothing was updated')], new Map());

@@ -1,6 +1,6 @@
 /** Names a field that would tell overlapping runs apart. This is advice, and changes no outcome. */
 import { groupBy } from '../../base/collections/index.ts';
-import { FIELDS_MARK, type SourcedEvent, type TraceEvent } from '../../trace/index.ts';
+import { FIELDS_MARK, LOG_TEXT, type SourcedEvent, type TraceEvent } from '../../trace/index.ts';
 import { withFinding, type Finding, type InstanceVerdict } from '../../verdict/index.ts';
 import { withDrawnKinds } from '../matching/drawn-kinds.ts';
 import { OVERLAP_REASON, OVERLAPPING } from '../monitor/search/doubts.ts';
@@ -66,7 +66,7 @@ function separatingFields({ inside }: Findings, runCount: number): readonly stri
     return values.size === runCount && !values.has(undefined);
   };
   return Object.keys(all[0] ?? {})
-    .filter((name) => !MESSAGE_FIELDS.includes(name) && name !== FIELDS_MARK)
+    .filter((name) => ![...MESSAGE_FIELDS, FIELDS_MARK, LOG_TEXT].includes(name))
     .filter(separates)
     .slice(0, FIELDS_TRIED_MAX);
 }

@@ -55,7 +55,7 @@ const SUPPORT: Readonly<Record<Part, 'supported' | 'ignored' | Declined>> = {
   ...forParts('supported', ['lifeline.id', 'lifeline.label', 'lifeline.traced', 'lifeline.isActor']),
   ...forParts('supported', ['lifeline.isMapped']),
   ...forParts('supported', ['message.index', 'message.drawn', 'message.from', 'message.to', 'message.kind']),
-  ...forParts('supported', ['message.oneWay', 'message.match', 'message.pattern']),
+  ...forParts('supported', ['message.oneWay', 'message.match', 'message.pattern', 'message.phrases']),
   ...forParts('supported', ['message.replyOf', 'message.otherCalls']),
   ...forParts('supported', ['message.receipt', 'message.retry', 'message.idempotent', 'message.keyed']),
   ...forParts('supported', ['match.template', 'match.words', 'match.label', 'match.also', 'match.or', 'match.asDrawn']),

@@ -37,6 +37,7 @@ const excludes = (others: readonly string[]) => ({ not: { anyOf: others.map((oth
 
 const WAYS_TO_SHOW = [
   'match',
+  'line',
   'or',
   'when',
   'fold',
@@ -66,8 +67,19 @@ const retries = {
   },
 } as const;
 
+const phrase = { type: 'string', minLength: 1, maxLength: 1000 } as const;
+
 const ways = {
   match: { $ref: '#/definitions/pattern' },
+  line: {
+    ...phrase,
+    type: ['string', 'array'],
+    minItems: 1,
+    maxItems: 100,
+    items: phrase,
+    description:
+      "In a log without senders and receivers: the phrase that this arrow's lines contain, or a list of them. * is any text, and {name} is a value.",
+  },
   or: {
     $ref: '#/definitions/pattern',
     description: 'A second pattern that matches too. "as drawn" stands for the label and the sender in the diagram.',
@@ -140,7 +152,7 @@ const drawn = {
   description: 'The whole text that this entry was written for. If the diagram says anything else, it cannot pass.',
 } as const;
 
-const WAY_CONFLICTS = { fold: excludes(['match', 'via']) };
+const WAY_CONFLICTS = { fold: excludes(['match', 'via', 'line']) };
 const MESSAGE_CONFLICTS = {
   ...WAY_CONFLICTS,
   call: excludes(['reply']),

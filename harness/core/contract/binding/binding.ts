@@ -90,6 +90,7 @@ export type MessageBinding = string | MessageDetails;
 export interface MessageDetails {
   readonly drawn?: string;
   readonly match?: string;
+  readonly line?: string | readonly string[];
   readonly or?: string;
   readonly when?: string;
   readonly fold?: readonly PartBinding[];

@@ -49,7 +49,7 @@ export function planArrows(
   let first = 0;
   for (const arrow of drawing.arrows) {
     const entry = bound.get(arrow.index) ?? null;
-    const calls = pairing.callsOf.get(arrow.index) ?? [];
+    const calls = answeredCalls(pairing.callsOf.get(arrow.index) ?? [], entry, plans);
     const replyOf = calls.at(-1) ?? null;
     const omittedCall = calls.map((call) => plans[call]).find((call) => call?.omitted != null);
     const kind = replyOf !== null ? 'reply' : pairing.answered.has(arrow.index) ? 'call' : 'send';
@@ -78,6 +78,10 @@ export function planArrows(
   }
   return plans;
 }
+
+/** Many logs have only the outcome of a call. A reply with a `line` is then a message of its own. */
+const answeredCalls = (calls: readonly number[], entry: Bound | null, plans: readonly ArrowPlan[]): readonly number[] =>
+  entry?.details.line === undefined ? calls : calls.filter((call) => plans[call]?.omitted?.kind !== 'unobservable');
 
 /** The messages of these arrows. */
 export const messagesOf = (plans: readonly ArrowPlan[], arrows: readonly number[]): number[] =>

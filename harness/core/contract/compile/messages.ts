@@ -46,6 +46,7 @@ function draftsOf(plan: ArrowPlan, sources: Sources): Draft[] {
     ...answeredCalls(plan, sources),
     ...(arrow.isOneWay && kind === 'send' ? { oneWay: true as const } : {}),
     ...patternOf(bound?.details.fold?.[position] ?? bound?.details),
+    ...phrasesOf(plan),
     ...receiptOf(plan),
     ...(plan.retry === null ? {} : plan.retry.max === 0 ? { isNeverRetried: true as const } : { retry: plan.retry }),
     ...(bound?.details.idempotent === true ? { idempotent: true as const } : {}),
@@ -87,6 +88,11 @@ function withReply(match: Match, { kind, arrow, bound }: ArrowPlan, sources: Sou
 function patternOf(entry: PartBinding | MessageDetails | undefined): Pick<ContractMessage, 'pattern'> {
   const pattern = typeof entry === 'string' ? entry : entry?.match;
   return pattern === undefined ? {} : { pattern };
+}
+
+function phrasesOf({ bound }: ArrowPlan): Pick<ContractMessage, 'phrases'> {
+  const line = bound?.details.line;
+  return line === undefined ? {} : { phrases: [line].flat() };
 }
 
 const receiptOf = ({ arrow, bound }: ArrowPlan): Pick<ContractMessage, 'receipt'> => {

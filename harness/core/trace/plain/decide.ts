@@ -1,7 +1,7 @@
 /** Decides from the first records how a trace is read, or why it is refused. */
 
 import { groupBy, pick } from '../../base/collections/index.ts';
-import { drawnFieldsOf } from '../drawn-fields.ts';
+import { drawnFieldsOf, type DrawnFields } from '../drawn-fields.ts';
 import type { Finding } from '../findings.ts';
 import { quoteLargeIntegers } from '../normalize-record.ts';
 import type { Piece, TraceRecord } from '../records.ts';
@@ -77,13 +77,15 @@ export function decideReadings(
     hasMore,
   };
   const { trial, kept } = yieldToDiagrams(sample, drawnFieldsOf(contracts));
-  const advice: Advice = (fields = given) => adviceFor(objects, fields);
+  const advice: Advice = (fields = given) => adviceFor(objects, fields, contracts);
   const entryOf = (row: Row | undefined): Entry | undefined => entries[(row && trial.rows.get(row)) ?? 0];
   const doubts = heads.length === 1 ? doubtOfOrder(trial, kept) : [];
-  const findings = [...findingsOf(trial, given, advice), ...doubts].map(({ row, ...finding }) => {
-    const { file, record } = entryOf(row) ?? {};
-    return { file, finding: { ...finding, ...(record && pick(record, ['line', 'column'])) } };
-  });
+  const findings = [...findingsOf(trial, given, advice, drawnFieldsOf(contracts)), ...doubts].map(
+    ({ row, ...finding }) => {
+      const { file, record } = entryOf(row) ?? {};
+      return { file, finding: { ...finding, ...(record && pick(record, ['line', 'column'])) } };
+    },
+  );
   const routed = groupBy(trial.routed, (row) => entryOf(row)?.file);
   const readings = logReadings(
     heads.map((_, file) => routed.get(file) ?? []),
@@ -125,8 +127,8 @@ function areNative(objects: readonly JsonObject[]): boolean {
 
 const isNativeWithEnds = (object: JsonObject): boolean => 'from' in object && isNative(object);
 
-function findingsOf(trial: Trial, given: FieldMap, advice: Advice): readonly Refusal[] {
-  const wrong = wrongFields(trial, given, advice);
+function findingsOf(trial: Trial, given: FieldMap, advice: Advice, drawn: DrawnFields): readonly Refusal[] {
+  const wrong = wrongFields(trial, given, advice, drawn);
   if (wrong.some(({ severity }) => severity === undefined)) return wrong;
   const refusal = twoFields(trial, advice) ?? noMessage(trial, advice) ?? unknownEnds(trial) ?? blankPosition(trial);
   return refusal === undefined ? [...wrong, ...poorTexts(trial, advice)] : [refusal];
@@ -145,7 +147,12 @@ function poorTexts(trial: Trial, advice: Advice): readonly Refusal[] {
 const MAY_BE_ABSENT = ['status', 'traceId', 'id', 'parent', 'replyTo'];
 
 /** The entries of the user's mapping that are invalid, or that name no field of the records. */
-function wrongFields({ rows, reading }: Trial, given: FieldMap, advice: Advice): readonly Refusal[] {
+function wrongFields(
+  { rows, reading }: Trial,
+  given: FieldMap,
+  advice: Advice,
+  drawn: DrawnFields,
+): readonly Refusal[] {
   const invalid = Object.entries(given).flatMap(([key, source]) => problemOfField(key, source) ?? []);
   if (invalid.length > 0) return invalid.map((message) => ({ code: 'TRC124', message, hint: NAME_THE_FIELDS }));
   const names = [...new Set([...new Set([...rows.keys()].map(({ layout }) => layout))].flatMap((one) => one.names))];
@@ -158,7 +165,7 @@ function wrongFields({ rows, reading }: Trial, given: FieldMap, advice: Advice):
           code: 'TRC124',
           ...(MAY_BE_ABSENT.includes(key) && { severity: 'warning' }),
           message: `no record has ${quoted(source)}, which was given for ${key}; the records have ${listed(names)}`,
-          hint: `correct it${instead()}`,
+          hint: drawn.namesParticipant(source) ? asConstant(key, source) : `correct it${instead()}`,
         }
       : {
           code: 'TRC124',
@@ -167,6 +174,9 @@ function wrongFields({ rows, reading }: Trial, given: FieldMap, advice: Advice):
         },
   );
 }
+
+const asConstant = (key: string, name: string): string =>
+  `to give every record this participant, put its name in quotes:${optionText({ [key]: JSON.stringify(name) })}`;
 
 const STRING_FUNCTIONS =
   'use a function that exists for these types: a string has contains, startsWith, endsWith, matches, indexOf, substring, split, trim, lowerAscii and upperAscii, and text.split("a").join("b") replaces a part';

@@ -105,16 +105,19 @@ const holdsEvents = (holder: JsonObject, levels: number, isEventLike: (value: un
   );
 
 /** Receives a text in chunks. */
-export interface TextSink {
+export interface TextSink<Result = unknown> {
   readonly push: (chunk: string) => void;
-  readonly end: () => unknown;
+  readonly end: () => Result;
 }
 
 /** Holds the start of a text until it `isEnough` to `choose` the sink for all of it. */
-export function chooseByStart(isEnough: (head: string) => boolean, choose: (head: string) => TextSink): TextSink {
+export function chooseByStart<Result>(
+  isEnough: (head: string) => boolean,
+  choose: (head: string) => TextSink<Result>,
+): TextSink<Result> {
   let head = '';
-  let chosen: TextSink | undefined;
-  const decide = (): TextSink => {
+  let chosen: TextSink<Result> | undefined;
+  const decide = (): TextSink<Result> => {
     chosen = choose(head);
     chosen.push(head);
     head = '';

@@ -1,4 +1,6 @@
 /** Guesses the option that reads a refused log. A guess is only printed, and only if it has read the first records. */
+import type { Contract } from '../../contract/index.ts';
+import { drawnFieldsOf, type DrawnFields } from '../drawn-fields.ts';
 import type { JsonObject } from '../validate-record.ts';
 import { celName, type FieldMap } from './field-map.ts';
 import { guessEnds } from './guess-ends.ts';
@@ -18,7 +20,11 @@ import { findUnknownEnds } from './unknown-ends.ts';
 type Guess = (trial: Trial) => FieldMap;
 
 /** The option to add, and what it reads. Undefined if no guess reads a message. */
-export function adviceFor(objects: readonly JsonObject[], given: FieldMap): string | undefined {
+export function adviceFor(
+  objects: readonly JsonObject[],
+  given: FieldMap,
+  contracts: readonly Contract[] = [],
+): string | undefined {
   let added: FieldMap = {};
   let trial = tryShapes(objects, given);
   const ifNew =
@@ -43,10 +49,27 @@ export function adviceFor(objects: readonly JsonObject[], given: FieldMap): stri
   const [first] = trial.messages;
   const isRefused = trial.routed.some((row) => trial.converter.rivalsIn(row));
   if (first === undefined || isRefused || Object.keys(added).length === 0) return undefined;
+  if (contracts.length > 0 && hasGuessedEnds(added) && !hasDrawnEnds(trial, drawnFieldsOf(contracts))) return undefined;
   const { from, to, label } = trial.converter.convert(first, {}, 1);
   const example = `${quoted(String(label))} from ${quoted(String(from))} to ${quoted(String(to))}`;
   const count = `${trial.messages.length} of ${trial.rows.size} records as messages`;
   return `add${optionText(added)} (it reads ${count}, such as ${example})`;
+}
+
+const hasGuessedEnds = ({ sender, node }: FieldMap): boolean => (sender ?? node) !== undefined;
+
+/**
+ * Whether the ends are participants: by their names, or as nodes that have drawn messages. A span's ID and that of its
+ * parent are neither, because no ID receives twice.
+ */
+function hasDrawnEnds({ messages, converter }: Trial, drawn: DrawnFields): boolean {
+  const [senders = [], receivers = []] = (['sender', 'receiver'] as const).map((role) =>
+    messages.map((row) => String(textFor(role, row))),
+  );
+  const areNodes = [senders, receivers].every((names) => new Set(names).size < names.length);
+  const hasDrawnText = messages.some((row) => drawn.namesArrow(converter.textOf(row)));
+  const isNamed = [...senders, ...receivers].some((name) => drawn.namesParticipant(name));
+  return isNamed || (areNodes && hasDrawnText && senders.some((name) => receivers.includes(name)));
 }
 
 /** All the JSON follows some text, such as that of a logger. */

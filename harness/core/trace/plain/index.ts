@@ -1,4 +1,4 @@
-export { hasEventLine, HEAD_CHARS, holdsPlainEvents, splitByFormat, type TextSink } from './detect.ts';
+export { chooseByStart, hasEventLine, HEAD_CHARS, holdsPlainEvents, splitByFormat, type TextSink } from './detect.ts';
 export { namesEventFields, objectOf, resemblesEvent } from './event-signs.ts';
 export {
   cluesOf,

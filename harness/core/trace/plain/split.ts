@@ -13,6 +13,8 @@ import { noList, twoLists } from './messages.ts';
 /** Receives the parts of a plain trace. */
 export interface PlainSink extends PieceSink {
   readonly fields?: FieldMap | undefined;
+  /** Tells the list of events from other lists. Default: its items have two of a sender, a receiver and a text. */
+  readonly isEventLike?: (value: unknown) => boolean;
   /** Gets the object around the list, without the list's `count` items. */
   readonly takeEnvelope: (envelope: JsonObject, count: number) => void;
   readonly findings: Findings;
@@ -37,10 +39,17 @@ export const createPlainSplitter = (charsMax: number, sink: PlainSink): TextSink
   chooseByStart(
     (head) => head.length > charsMax,
     (head) =>
-      hasEnvelope(head.slice(0, 2 * charsMax), charsMax, eventTest(sink.fields ?? {}))
+      !isOneMappedRecord(head, sink) && hasEnvelope(head.slice(0, 2 * charsMax), charsMax, eventTestOf(sink))
         ? new EnvelopeSplitter(charsMax, sink)
         : createLogSplitter(head, charsMax, sink),
   );
+
+/** A wrong `--field` gets its own error, which an object without events would not. */
+const isOneMappedRecord = (head: string, { fields = {} }: PlainSink): boolean =>
+  'sender' in fields && !/\[|"events"/.test(head);
+
+const eventTestOf = ({ isEventLike, fields = {} }: PlainSink): ((value: unknown) => boolean) =>
+  isEventLike ?? eventTest(fields);
 
 /** Passes on the items of the list of events, and keeps the rest of the object. */
 class EnvelopeSplitter implements TextSink {
@@ -63,7 +72,7 @@ class EnvelopeSplitter implements TextSink {
   constructor(charsMax: number, sink: PlainSink) {
     this.#charsMax = charsMax;
     this.#sink = sink;
-    this.#isEventLike = eventTest(sink.fields ?? {});
+    this.#isEventLike = eventTestOf(sink);
   }
 
   push(chunk: string): void {

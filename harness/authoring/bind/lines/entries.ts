@@ -1,0 +1,131 @@
+/** The text of a binding for a log's lines. */
+import { counted } from '../../../core/base/text/index.ts';
+import { maskText } from '../../../core/base/secrets/index.ts';
+import { addressesOf, addressOf, NEEDS_REVIEW } from '../../../core/contract/index.ts';
+import type { Diagram } from '../../../core/diagram/index.ts';
+import { byShape, stampRangeIn, type LogRecord } from '../../../core/trace/index.ts';
+import { comment, scalar } from '../yaml-text.ts';
+import type { Choice, LogSample } from './choices.ts';
+import type { Plan } from './plans.ts';
+import { phraseWithKey, type RunKey } from './run-keys.ts';
+
+/** One possible binding. */
+export interface Draft {
+  readonly plans: readonly Plan[];
+  /** By plan. */
+  readonly chosen: readonly (Choice | undefined)[];
+  readonly key: RunKey | undefined;
+}
+
+const OTHERS_SHOWN = 4;
+const ANSWERED = 'the log has this request only when it is answered';
+
+/** The lines of the binding. A `trial` has the likeliest line in place of `needs review`, and no comments. */
+export function bindingLines(
+  draft: Draft,
+  diagram: Diagram,
+  sample: LogSample,
+  use: 'trial' | 'file',
+): readonly string[] {
+  const { plans, chosen, key } = draft;
+  const valueOf = (choice: Choice): string => lineValue(phraseWithKey(choice, key), sample);
+  const taken = new Set(chosen.flatMap((one, at) => (plans[at]?.kind === 'found' ? (one?.lines ?? []) : [])));
+  const belowOf = (plan: Plan, choice: Choice | undefined): readonly string[] =>
+    plan.kind === 'found' ? untakenOf(plan, taken) : plan.kind === 'open' ? candidatesOf(plan, choice, valueOf) : [];
+  const entries = plans.flatMap((plan, at) => {
+    const choice = chosen[at];
+    const value =
+      use === 'trial' ? trialValue(plan, choice && valueOf(choice)) : fileValue(plan, choice && valueOf(choice));
+    const lines = addressesFor(plan, diagram).map((address) => `  ${scalar(address)}: ${value}`);
+    return use === 'trial' ? lines : ['', ...headOf(plan, choice), ...lines, ...belowOf(plan, choice)];
+  });
+  return [...(key === undefined ? [] : keyLines(key)), 'messages:', ...entries.slice(Number(use === 'file'))];
+}
+
+const keyLines = ({ name, values }: RunKey): readonly string[] => [
+  comment(
+    `REVIEW: each value of ${name} is one run, such as ${maskText(`${name}=${[...values].slice(0, 1).join()}`)}.`,
+  ),
+  `parameters: { ${scalar(name)}: ${scalar(name)} }`,
+  `instance: ${scalar(name)}`,
+  '',
+];
+
+const trialValue = (plan: Plan, value: string | undefined): string =>
+  value ?? (plan.kind === 'open' ? '{ unobservable: not in this log }' : fileValue(plan, value));
+
+function fileValue({ kind, message }: Plan, value: string | undefined): string {
+  switch (kind) {
+    case 'found':
+      return String(value);
+    case 'open':
+      return NEEDS_REVIEW;
+    case 'unseen':
+      return `{ line: ${quotedPhrase(message.words)} }`;
+    case 'answered':
+      return `{ unobservable: ${ANSWERED} }`;
+  }
+}
+
+/** A path may have a query in other lines. */
+function lineValue(phrase: string, sample: LogSample): string {
+  const withQuery = phrase.replace(/(?<=(?:^|[\s*"])\/[^\s*"?]*)(?: \*|")/, '?*');
+  const hasQuery = withQuery !== phrase && sample.linesWith(withQuery).length > 0;
+  return `{ line: ${hasQuery ? `[${[phrase, withQuery].map(quotedPhrase).join(', ')}]` : quotedPhrase(phrase)} }`;
+}
+
+const quotedPhrase = (phrase: string): string =>
+  /\p{C}/u.test(phrase) ? scalar(phrase) : `'${phrase.replaceAll("'", "''")}'`;
+
+/** The label, if it selects only arrows of this message. */
+function addressesFor({ message: { arrows } }: Plan, diagram: Diagram): readonly string[] {
+  const addresses = addressesOf(diagram);
+  const isOwn = (address: string): boolean =>
+    addresses.find(address)?.arrows.every((one) => arrows.includes(one)) === true;
+  const addressFor = (arrow: number): string => {
+    const { text = '', at } = diagram.messages[arrow] ?? {};
+    return (
+      [text.replace(/\s+/gu, ' ').trim(), addressOf(diagram, arrow)].find((one) => one !== '' && isOwn(one)) ??
+      `line ${at?.line}`
+    );
+  };
+  return [...new Set(arrows.map(addressFor))];
+}
+
+function headOf({ kind, shown }: Plan, choice: Choice | undefined): readonly string[] {
+  if (kind === 'found' && choice !== undefined) return [comment(linesLike(choice.lines), 2)];
+  if (kind === 'unseen')
+    return [comment('REVIEW: no line of the sample has this label. Correct the phrase if the log has other words.', 2)];
+  const lines = shown.length > 0 ? 'one of the lines below, or by ' : '';
+  return kind === 'open' ? [comment(`Replace "${NEEDS_REVIEW}" by ${lines}{ unobservable: REASON }.`, 2)] : [];
+}
+
+/** The lines to choose from, each with its entry. */
+const candidatesOf = (
+  { shown }: Plan,
+  choice: Choice | undefined,
+  valueOf: (one: Choice) => string,
+): readonly string[] =>
+  [...new Set([choice ?? [], shown].flat())].slice(0, OTHERS_SHOWN).flatMap((one) => {
+    const { lines, alarmed } = one;
+    const notes = [
+      linesLike(lines),
+      ...(alarmed.length > 0 ? [`CAUTION, a negation or an error in ${linesLike(alarmed)}`] : []),
+    ];
+    return [`  #   ${valueOf(one)}`, ...notes.map((note) => comment(note, 2).replace('# ', '#       '))];
+  });
+
+/** The lines that have the label, and that no arrow takes. Those with a negation or an error come first. */
+function untakenOf({ shown }: Plan, taken: ReadonlySet<LogRecord>): readonly string[] {
+  const left = [...new Set([...shown.flatMap(({ alarmed }) => alarmed), ...shown.flatMap(({ lines }) => lines)])];
+  return byShape(left.filter((line) => !taken.has(line)))
+    .slice(0, OTHERS_SHOWN)
+    .map((lines) => comment(`REVIEW: not taken: ${linesLike(lines)}`, 2));
+}
+
+function linesLike(lines: readonly LogRecord[]): string {
+  const [{ source, line, text } = { source: '', line: 0, text: '' }] = lines;
+  const stamp = stampRangeIn(text);
+  const said = stamp !== undefined && stamp.start < 2 ? text.slice(stamp.end).replace(/^[\]:]/, '') : text;
+  return `${counted(lines.length, 'line')}${lines.length === 1 ? ',' : ' such as'} ${source}:${line}: ${maskText(said).replaceAll('\t', ' ')}`;
+}

@@ -1,0 +1,54 @@
+/** The questions about arrows and phrases that no line has. */
+import { someAndMore } from '../../../core/base/text/index.ts';
+import { childrenOf, enclosingOperands, type Contract, type Node } from '../../../core/contract/index.ts';
+import type { LineFacts, MessageLines } from '../../../core/trace/index.ts';
+import { nearestWording } from './nearest.ts';
+import { linesLike, named, quotedPhrase, type Question } from './questions.ts';
+
+const ARROWS_SHOWN = 8;
+
+/** The log may have a guessed arrow in other words. So its absence proves nothing. */
+export function absentLabelQuestions({ messages }: LineFacts, contract: Contract): readonly Question[] {
+  const absent = messages.filter(({ phrases, wordings }) => phrases.length + wordings.length === 0);
+  const arrows = new Set(absent.flatMap((one) => one.arrows));
+  if (arrows.size === 0) return [];
+  const labels = absent.map(({ text }) => named(text));
+  const text = `no line has the label ${someAndMore(labels, ARROWS_SHOWN)}`;
+  const isAbsent = (message: number): boolean => arrows.has(Number(contract.messages[message]?.drawn));
+  if (needsAny(contract.term, isAbsent)) return [{ prevents: 'any', text }];
+  const operandsOf = enclosingOperands(contract.fragments ?? []);
+  // An `opt` without any line may as well not have happened. The other branch of an `alt` would explain a missing arrow.
+  const isSkipped = (arrow: number): boolean =>
+    operandsOf(arrow)
+      .slice(0, 1)
+      .some(({ fragment, operand }) => fragment.kind === 'opt' && operand.arrows.every((one) => arrows.has(one)));
+  return [{ prevents: 'violation', arrows: [...arrows].filter((arrow) => !isSkipped(arrow)), text }];
+}
+
+/** Whether every run has one of these messages. */
+function needsAny(node: Node, isOne: (message: number) => boolean): boolean {
+  if (node.kind === 'message') return isOne(node.message);
+  const needs = (child: Node): boolean => needsAny(child, isOne);
+  if (node.kind === 'alt') return !node.optional && node.operands.every(needs);
+  if (node.kind === 'critical') return needs(node.body);
+  const isOptional = node.kind === 'loop' ? node.min === 0 : ['opt', 'break'].includes(node.kind);
+  return !isOptional && childrenOf(node).some(needs);
+}
+
+/** A phrase that is nearly in the log is mistyped or outdated. Otherwise its arrow did not happen. */
+export function absentPhraseQuestions({ text, phrases, wordings, arrows }: MessageLines, facts: LineFacts): Question[] {
+  return phrases
+    .filter((phrase) => !wordings.some((wording) => wording.phrase === phrase))
+    .map((phrase) => {
+      const nearest = nearestWording(phrase, text, facts.sample);
+      const absence = `no line has the phrase ${quotedPhrase(phrase)} of ${named(text)}`;
+      if (nearest === undefined) return { prevents: 'nothing', text: absence, isHarmless: true };
+      const lines = linesLike(nearest.count, nearest.example);
+      const said = nearest.example.isTaken
+        ? `another arrow takes each line of ${named(text)}: ${lines}; a call and its reply share a line only if they have the same phrase`
+        : `${absence}; the nearest wording has ${lines}`;
+      return nearest.isLikely
+        ? { prevents: 'violation', text: said, ...(wordings.length > 0 && { arrows }) }
+        : { prevents: 'nothing', text: said, isHarmless: true };
+    });
+}

@@ -1,0 +1,35 @@
+/** What the reading of a log's lines leaves open. */
+import { maskText } from '../../../core/base/secrets/index.ts';
+import { counted, ellipsized } from '../../../core/base/text/index.ts';
+import type { LogRecord } from '../../../core/trace/index.ts';
+
+/**
+ * One open point. `prevents` says which outcome it rules out: `any` verdict, a `pass`, a `violation`, or `nothing`. With
+ * `arrows`, it explains only a violation that is about one of them.
+ */
+export interface Question {
+  readonly prevents: 'any' | 'pass' | 'violation' | 'nothing';
+  readonly arrows?: readonly number[];
+  readonly text: string;
+  /** Further notes, such as one for each wording. */
+  readonly details?: readonly string[];
+  /** It only informs, so `--sure` does not count it. */
+  readonly isHarmless?: boolean;
+}
+
+const EXAMPLE_CHARS_MAX = 160;
+const LABEL_CHARS_MAX = 60;
+
+/** A label or a phrase in a message. */
+export const named = (text: string): string => `"${ellipsized(text, LABEL_CHARS_MAX)}"`;
+
+/** `app.log:7: 10:01:02 INFO calling capture`. */
+export const exampleOf = ({ source, line, text }: LogRecord): string =>
+  `${source}:${line}: ${ellipsized(maskText(text).replace(/\s+/g, ' '), EXAMPLE_CHARS_MAX)}`;
+
+/** `3 lines such as app.log:7: …`. */
+export const linesLike = (count: number, example: LogRecord): string =>
+  `${counted(count, 'line')}${count === 1 ? ',' : ' such as'} ${exampleOf(example)}`;
+
+/** A phrase as YAML. */
+export const quotedPhrase = (phrase: string): string => `'${phrase.replaceAll("'", "''")}'`;

@@ -1,0 +1,128 @@
+/** Keeps a verdict from relying on more than the lines of a log have shown. */
+import { someAndMore } from '../../../core/base/text/index.ts';
+import { emptyResult } from '../../../core/checker/index.ts';
+import { NEEDS_REVIEW, type Contract } from '../../../core/contract/index.ts';
+import type { LineFacts } from '../../../core/trace/index.ts';
+import {
+  specWithMissingEvidence,
+  UNDECIDED,
+  withNotes,
+  type Note,
+  type SpecVerdict,
+  type Violation,
+} from '../../../core/verdict/index.ts';
+import { verdictOfResult } from '../../../sources/index.ts';
+import { absentLabelQuestions, absentPhraseQuestions } from './absences.ts';
+import { named, type Question } from './questions.ts';
+import { doubtQuestions, guessQuestions, loggedArrowsOf, wordingQuestions } from './wordings.ts';
+
+const ARROWS_SHOWN = 8;
+
+/** Adds what was guessed, and makes a verdict inconclusive that an open question could change. */
+export function reviewLines(verdict: SpecVerdict, contract: Contract, facts: LineFacts | undefined): SpecVerdict {
+  if (facts === undefined) return verdict;
+  const questions = questionsOf(verdict, contract, facts);
+  const open = [...questions, ...unsupportedGuesses(verdict, facts)].find((question) => isOpen(question, verdict));
+  const guesses = open?.prevents === 'any' ? [] : guessQuestions(facts.messages);
+  const notes = [...questions, ...guesses].flatMap((question) => notesOf(question, question === open));
+  if (open === undefined) return withNotes(verdict, [...notes, ...adviceOnRuns(verdict, contract, guesses.length > 0)]);
+  const base = open.prevents === 'pass' ? verdict : withoutRuns(verdict, contract, facts);
+  const found = open.prevents === 'violation' ? violationsOf(verdict).slice(0, 1) : [];
+  const topic = verdict.counts.events === 0 ? 'no-lines' : 'open-lines';
+  return withNotes(specWithMissingEvidence(base, open.text), [
+    ...notes,
+    ...found.map(({ text }) => ({ text: `as the lines were read, ${text}` })),
+    { text: adviceFor(contract), topic, isBackground: contract.binding === null },
+  ]);
+}
+
+const questionsOf = (verdict: SpecVerdict, contract: Contract, facts: LineFacts): readonly Question[] => [
+  ...facts.messages.flatMap(wordingQuestions),
+  ...absentLabelQuestions(facts, contract),
+  ...doubtQuestions(facts, contract),
+  ...facts.messages.flatMap((lines) => absentPhraseQuestions(lines, facts)),
+  ...unsettledQuestions(contract),
+  ...(facts.hasMixedClocks && verdict.outcome === 'violates' ? [MIXED_CLOCKS] : []),
+  ...uncheckedRules(contract),
+];
+
+/** Runs that were made from doubtful lines would only mislead. */
+function withoutRuns({ counts }: SpecVerdict, contract: Contract, facts: LineFacts): SpecVerdict {
+  const empty = verdictOfResult(contract, emptyResult());
+  const logged = loggedArrowsOf(facts);
+  const arrows = empty.arrows.map((arrow) => (logged.has(arrow.index) ? { ...arrow, reason: UNDECIDED } : arrow));
+  return { ...empty, arrows, counts };
+}
+
+/** The checker asks for trace IDs or a marker, but most logs already have some ID. */
+function adviceOnRuns({ outcome }: SpecVerdict, { key }: Contract, hasGuesses: boolean): readonly Note[] {
+  const text = 'bind shows which lines are which arrow, and looks for a value in them that separates the runs';
+  return outcome === 'inconclusive' && (hasGuesses || key.length === 0) ? [{ text, topic: 'open-lines' }] : [];
+}
+
+const adviceFor = ({ binding }: Contract): string =>
+  binding === null
+    ? 'bind writes a "line" for each arrow, and lists the likeliest wordings where the log has other words'
+    : `in ${binding}, give each such arrow { line: PHRASE }, or { unobservable: REASON } if the log cannot show it`;
+
+const notesOf = ({ text, details = [], isHarmless }: Question, isReason: boolean): readonly Note[] =>
+  [...(isReason ? [] : [text]), ...details].map((one) => ({
+    text: one,
+    topic: 'lines',
+    isUnchecked: isHarmless !== true,
+  }));
+
+const violationsOf = ({ instances }: SpecVerdict): readonly Violation[] =>
+  instances.flatMap(({ violations }) => violations.slice(0, 1));
+
+function isOpen({ prevents, arrows }: Question, verdict: SpecVerdict): boolean {
+  const isExplained = ({ arrow, mustFollow, expected }: Violation): boolean =>
+    arrows?.some((one) => [arrow, mustFollow, ...expected].includes(one)) ?? true;
+  switch (prevents) {
+    case 'any':
+      return true;
+    case 'pass':
+      return verdict.outcome !== 'violates';
+    case 'violation':
+      return verdict.outcome !== 'conforms' && violationsOf(verdict).every(isExplained);
+    case 'nothing':
+      return false;
+  }
+}
+
+function unsettledQuestions({ notes, drawn }: Contract): readonly Question[] {
+  const labels = notes
+    .filter(({ reason }) => reason === NEEDS_REVIEW)
+    .map((note) => named(String(drawn[note.drawn]?.text)));
+  const text = `the binding says "${NEEDS_REVIEW}" for ${someAndMore(labels, ARROWS_SHOWN)}`;
+  return labels.length === 0 ? [] : [{ prevents: 'pass', text }];
+}
+
+const MIXED_CLOCKS: Question = {
+  prevents: 'violation',
+  text: 'some files have times in whole seconds and others have fractions, so the order between them is unknown',
+};
+
+/** A label that also occurs in one line at start-up looks like an arrow that every run lacks. */
+function unsupportedGuesses({ instances, unlisted }: SpecVerdict, { messages }: LineFacts): readonly Question[] {
+  const failed = instances.filter(({ outcome }) => outcome === 'violates');
+  const isSupported = unlisted !== undefined || instances.some(({ outcome }) => outcome === 'conforms');
+  const guessed = messages.flatMap(({ phrases, arrows }) => (phrases.length === 0 ? arrows : []));
+  const faults = new Set(failed.map(({ violations: [first] }) => `${first?.kind} ${first?.arrow}`));
+  const isMiscounted = faults.size === 1 && failed[0]?.violations[0]?.kind !== 'out-of-order';
+  if (isSupported || failed.length < 2 || !isMiscounted || guessed.length === 0) return [];
+  return [
+    { prevents: 'violation', arrows: guessed, text: 'no run conforms, so the guessed lines may mean something else' },
+  ];
+}
+
+/** These rules are about messages that no arrow draws, and only an arrow makes a line a message. */
+function uncheckedRules({ forbidden, closed, closedToWrites }: Contract): readonly Question[] {
+  const rules = [forbidden && 'forbid', (closedToWrites ?? closed) && 'closed'].filter(
+    (rule) => typeof rule === 'string',
+  );
+  return rules.map((rule) => ({
+    prevents: 'nothing',
+    text: `"${rule}" is not checked, because lines without an arrow are no messages`,
+  }));
+}

@@ -1,0 +1,107 @@
+/** The questions about lines that were read as an arrow. */
+import { counted, someAndMore } from '../../../core/base/text/index.ts';
+import type { Contract } from '../../../core/contract/index.ts';
+import {
+  phraseFor,
+  type LineDoubt,
+  type LineFacts,
+  type MessageLines,
+  type Wording,
+} from '../../../core/trace/index.ts';
+import { exampleOf, linesLike, named, quotedPhrase, type Question } from './questions.ts';
+
+const WORDINGS_SHOWN = 6;
+const GUESSES_SHOWN = 20;
+
+/** A guess needs one wording, which reports no failure. A binding may take any line, but an error in one is worth a look. */
+export function wordingQuestions(lines: MessageLines): readonly Question[] {
+  const { text, phrases, wordings } = lines;
+  const alarmed = wordings.find(({ alarm }) => alarm !== undefined);
+  if (phrases.length > 0) return alarmed === undefined ? [] : [alarmedPhrase(text, alarmed)];
+  const details = wordings.slice(0, WORDINGS_SHOWN).map((wording) => entryFor(wording, lines));
+  if (new Set(wordings.map(({ end }) => end)).size < wordings.length) {
+    const all = wordings.map((wording) => named(phraseOf(wording, lines)));
+    return [
+      { prevents: 'any', text: `${named(text)} has several wordings: ${someAndMore(all, WORDINGS_SHOWN)}`, details },
+    ];
+  }
+  if (alarmed === undefined) return [];
+  return [{ prevents: 'any', text: `the lines of ${named(text)} say ${named(String(alarmed.alarm))}`, details }];
+}
+
+const alarmedPhrase = (text: string, { phrase, alarm, count, example }: Wording): Question => ({
+  prevents: 'nothing',
+  text: `the phrase ${quotedPhrase(String(phrase))} of ${named(text)} also takes ${linesLike(count, example)}; if ${named(String(alarm))} means that it did not happen, make the phrase longer, and otherwise add a phrase with that word`,
+});
+
+const phraseOf = (wording: Wording, { wordings }: MessageLines): string =>
+  phraseFor(
+    wording,
+    wordings.filter((other) => other !== wording).map(({ example }) => example),
+  );
+
+const entryFor = (wording: Wording, lines: MessageLines): string =>
+  `${JSON.stringify(lines.text)}: { line: ${quotedPhrase(phraseOf(wording, lines))} } takes ${linesLike(wording.count, wording.example)}`;
+
+/** One note for all arrows without a `line`. */
+export function guessQuestions(messages: readonly MessageLines[]): readonly Question[] {
+  const guesses = messages
+    .filter(({ phrases }) => phrases.length === 0)
+    .flatMap((lines) => lines.wordings.map((one) => `${named(phraseOf(one, lines))} (${counted(one.count, 'line')})`));
+  const text = `guessed from the labels: ${someAndMore([...new Set(guesses)], GUESSES_SHOWN)}; bind writes a "line" for each`;
+  return guesses.length === 0 ? [] : [{ prevents: 'nothing', text }];
+}
+
+type Explain = (doubt: LineDoubt, facts: LineFacts, contract: Contract) => Question | undefined;
+
+const DOUBTS: Readonly<Record<LineDoubt['kind'], Explain>> = {
+  ambiguous: ({ text, other }) => ({
+    prevents: 'any',
+    text: `a line fits both ${named(text)} and ${named(other)}; give each a "line" of its own, by its key "From -> To: label"`,
+  }),
+  'late-receipt': ({ text }) => ({
+    prevents: 'any',
+    text: `both ends log ${named(text)}, but not at the start of the log; give it a "line" that only one of them writes`,
+  }),
+  'other-writer': ({ text, other, arrows }, { messages }) => ({
+    prevents: messages.some((one) => one.arrows === arrows && one.wordings.length > 0) ? 'nothing' : 'violation',
+    text: `a line is not read as ${named(text)}, because ${named(other)} wrote it, which is neither its sender nor its receiver`,
+    isHarmless: true,
+  }),
+  'no-value': ({ text, other }) => ({
+    prevents: 'violation',
+    text: `a line of ${named(text)} has no value for ${other}; put ${other} into its "line"`,
+  }),
+  'no-member': ({ text, other }) => ({
+    prevents: 'violation',
+    text: `${other} is several nodes, and the lines of ${named(text)} do not say which; put {sender} or {receiver} into its "line"`,
+  }),
+  answered: (doubt, facts, contract) =>
+    hasInnerLines(doubt.arrows, loggedArrowsOf(facts), contract)
+      ? {
+          prevents: 'violation',
+          text: `the line of ${named(doubt.text)} is written with the reply, after the arrows inside that call; mark the call unobservable, and give that "line" to its reply`,
+          isHarmless: true,
+        }
+      : undefined,
+};
+
+/** The arrows that have a line. */
+export const loggedArrowsOf = ({ messages }: LineFacts): ReadonlySet<number> =>
+  new Set(messages.flatMap(({ wordings, arrows }) => (wordings.length > 0 ? arrows : [])));
+
+/** Whether the receiver of a call sends something that has lines, before it replies. */
+export function hasInnerLines(arrows: readonly number[], logged: ReadonlySet<number>, { messages }: Contract): boolean {
+  const call = messages.find(({ drawn }) => arrows.includes(drawn));
+  const reply = messages.findLast(({ replyOf }) => replyOf === call?.index);
+  return messages
+    .slice(Number(call?.index) + 1, reply?.index)
+    .some(({ from, kind, drawn }) => from === call?.to && kind !== 'reply' && logged.has(drawn));
+}
+
+/** The questions about single records. */
+export const doubtQuestions = (facts: LineFacts, contract: Contract): readonly Question[] =>
+  facts.doubts.flatMap((doubt) => {
+    const question = DOUBTS[doubt.kind](doubt, facts, contract);
+    return question === undefined ? [] : [{ ...question, text: `${question.text} (${exampleOf(doubt.example)})` }];
+  });

@@ -1,0 +1,138 @@
+/** Turns each record of one file into the events that it is. */
+import { getOrCompute } from '../../base/collections/index.ts';
+import { callsOfReply } from '../../contract/index.ts';
+import type { End } from '../plain/fields.ts';
+import { readPrefix } from '../plain/lines/prefixes.ts';
+import type { TextValues } from '../plain/text-values/text-values.ts';
+import { allowsStatus, eventOf, missingValueIn, undrawnErrorOf, type Entry, type LineEvent } from './events.ts';
+import { fieldNamed, fieldsIn } from './fields.ts';
+import { statusIn } from './labels.ts';
+import { bestOf, endOf, type Hit, type LineMatcher } from './matcher.ts';
+import type { Tally } from './tally.ts';
+import type { Target } from './targets.ts';
+import type { LogRecord } from './types.ts';
+
+/** What the files of a log share. */
+export interface Shared {
+  readonly matcher: LineMatcher;
+  readonly tally: Tally;
+  /** The ends that have logged each message so far. */
+  readonly ends: Map<Target, Set<End>>;
+  /** The messages that both ends log at the start of the files. */
+  readonly paired: ReadonlySet<Target>;
+}
+
+/** The events of a record, and the fields that it has. */
+export interface Converted extends Pick<Entry, 'fields'> {
+  readonly events: readonly LineEvent[];
+}
+
+const WRITER_FIELD = /^(?:service(?:[._]?name)?|app|component|container(?:_name)?)$/i;
+
+/** Reads the records of one file. */
+export class LineConverter {
+  readonly #shared: Shared;
+  readonly #values: TextValues;
+  readonly #fileWriter: string | undefined;
+
+  /** `fileWriter` is the name of the file, if the log has several. */
+  constructor(shared: Shared, values: TextValues, fileWriter: string | undefined) {
+    this.#shared = shared;
+    this.#values = values;
+    this.#fileWriter = fileWriter;
+  }
+
+  /** Undefined for a record that is no arrow. */
+  convert(record: LogRecord): Converted | undefined {
+    const { matcher, tally } = this.#shared;
+    const all = matcher.hitsIn(record.text);
+    const converted = all.length === 0 ? undefined : this.#convertHits(all, this.#entryOf(record));
+    tally.addRecord(record, converted !== undefined);
+    return converted;
+  }
+
+  #entryOf(record: LogRecord): Entry {
+    const fields = fieldsIn(record, this.#values);
+    const names = [fieldNamed(fields, WRITER_FIELD), readPrefix(record.text).container?.split('/').at(-1)];
+    return { record, fields, writer: this.#shared.matcher.writerAmong([...names, this.#fileWriter]) };
+  }
+
+  #convertHits(all: readonly Hit[], entry: Entry): Converted | undefined {
+    const { tally } = this.#shared;
+    const { record, writer, fields } = entry;
+    const best = bestOf(all);
+    const [first, ...tied] = best.filter(({ target }) => writer === undefined || endOf(target, writer) !== undefined);
+    if (first === undefined) {
+      for (const { target } of best) tally.addDoubt('other-writer', target, String(writer), record);
+      return undefined;
+    }
+    // A phrase that a call shares with its reply says that one line is both.
+    const isReply = (hit: Hit): boolean => hit.phrase !== undefined && answers(hit.target, first.target);
+    const messages = [
+      [first, ...tied.filter((hit) => !isReply(hit))],
+      tied.filter(isReply),
+      this.#repliesIn(first, record),
+    ];
+    this.#noteAnswered(first.target, record);
+    return { fields, events: messages.flatMap((hits) => this.#take(hits, entry)) };
+  }
+
+  /** The line of an access log is a request and its reply. */
+  #repliesIn({ target: call, found, phrase }: Hit, { text }: LogRecord): readonly Hit[] {
+    const status = call.template === undefined || phrase !== undefined ? undefined : statusIn(text);
+    if (status === undefined) return [];
+    const values = new Map([...found.values, ['status', status], ['text', status]]);
+    const replies = this.#shared.matcher.targets.filter((one) => one.phrases.length === 0 && answers(one, call));
+    return replies.map((target) => ({ target, found: { ...found, values }, phrase }));
+  }
+
+  #noteAnswered(target: Target, record: LogRecord): void {
+    if (target.template !== undefined && statusIn(record.text) !== undefined)
+      this.#shared.tally.addDoubt('answered', target, target.to.name, record);
+  }
+
+  /** Hits that give one event agree, and the checker chooses among their arrows. */
+  #take(hits: readonly Hit[], entry: Entry): readonly LineEvent[] {
+    const { tally } = this.#shared;
+    const fitting = hits.filter((hit) => allowsStatus(hit.target, hit.found.values.get('status')));
+    const [first, ...others] = (fitting.length > 0 ? fitting : hits).map((hit) => ({
+      ...hit,
+      event: eventOf(hit, entry, this.#values),
+    }));
+    if (first === undefined) return [];
+    const { target, event } = first;
+    const rival = others.find((other) => messageOf(other.event) !== messageOf(event));
+    if (rival !== undefined) tally.addDoubt('ambiguous', target, describe(rival.target), entry.record);
+    this.#noteGaps(target, event, entry.record);
+    const kind = this.#kindOf(target, entry);
+    for (const hit of hits) tally.addHit(hit, entry.record, kind ?? '');
+    return [{ ...(kind && { kind }), ...event }, undrawnErrorOf(first, event, entry.record) ?? []].flat();
+  }
+
+  #noteGaps(target: Target, event: LineEvent, record: LogRecord): void {
+    const { tally } = this.#shared;
+    const placeholder = missingValueIn(event, target);
+    if (placeholder !== undefined) tally.addDoubt('no-value', target, placeholder, record);
+    const ends = [event.sender, event.receiver];
+    const group = [target.from, target.to].find(({ isGroup, name }, at) => isGroup && ends[at] === name);
+    if (group !== undefined) tally.addDoubt('no-member', target, group.name, record);
+  }
+
+  /** Undefined unless both ends log this message. */
+  #kindOf(target: Target, { writer, record }: Entry): End | undefined {
+    const { ends, paired, tally } = this.#shared;
+    const end = endOf(target, writer);
+    if (end === undefined || paired.has(target)) return end;
+    if (getOrCompute(ends, target, () => new Set()).add(end).size > 1)
+      tally.addDoubt('late-receipt', target, String(writer), record);
+    return undefined;
+  }
+}
+
+const answers = (reply: Target, call: Target): boolean =>
+  reply.contract === call.contract &&
+  reply.messages.flatMap(callsOfReply).some((index) => call.messages.some((one) => one.index === index));
+
+const messageOf = ({ sender, receiver, text }: LineEvent): string => [sender, receiver, text].join('\n');
+
+const describe = ({ from, to, text }: Target): string => `${from.name} -> ${to.name}: ${text}`;

@@ -1,0 +1,122 @@
+/** Writes a record as a plain event. */
+import { ellipsized } from '../../base/text/index.ts';
+import { foldValueName, matchTemplate, mentionsError, printStatusRule, readStatusRule } from '../../contract/index.ts';
+import { LOG_TEXT } from '../added-attributes.ts';
+import { FIELD_KEYS } from '../plain/field-map.ts';
+import { endIn, lastPartOf, type End } from '../plain/fields.ts';
+import type { TextValues } from '../plain/text-values/text-values.ts';
+import { addText, fieldNamed, type Fields } from './fields.ts';
+import { requestIn, statusIn } from './labels.ts';
+import { isNamed, type Hit } from './matcher.ts';
+import type { Party, Target } from './targets.ts';
+import type { LogRecord } from './types.ts';
+
+/** A record that has some arrow. */
+export interface Entry {
+  readonly record: LogRecord;
+  readonly fields: Fields;
+  /** The participant that wrote it, if that is known. */
+  readonly writer: string | undefined;
+}
+
+/** A plain event. The record's own fields are attributes, so that a mail's `from` gets no role. */
+export interface LineEvent {
+  readonly sender: string;
+  readonly receiver: string;
+  readonly text: string;
+  readonly status?: string;
+  readonly kind?: End;
+  readonly attributes: Readonly<Record<string, unknown>>;
+}
+
+const QUOTED_CHARS_MAX = 400;
+const PLACEHOLDER = /\{([^{}]+)\}/g;
+
+/** The event for a hit. A placeholder without a value stays in its text. */
+export function eventOf({ target, found, phrase }: Hit, entry: Entry, values: TextValues): LineEvent {
+  const fields = new Map<string, unknown>();
+  // A phrase for `Vote(granted=true)` says that the vote was granted, unless the record has that field.
+  for (const [name, value] of phrase === undefined ? [] : target.constants)
+    if (valueOf(entry.fields, name) === undefined) addText(fields, name, value, values);
+  for (const [name, value] of entry.fields) fields.set(name, value);
+  for (const [name, value] of found.values) addText(fields, name, value, values);
+  fields.set(LOG_TEXT, ellipsized(entry.record.text, QUOTED_CHARS_MAX));
+  const { status: captured, ...roles } = Object.fromEntries(
+    [...found.values].filter(([name]) => FIELD_KEYS.includes(name)),
+  );
+  const traceId = fieldNamed(entry.fields, /^trace[_.-]?id$/i);
+  const status = statusOf(target, captured, entry.record);
+  const isTold = status !== undefined && (target.isReply ? expectsStatus(target) : !allowsStatus(target, status));
+  return {
+    sender: nodeOf(target.from, target.to, entry.writer),
+    receiver: nodeOf(target.to, target.from, entry.writer),
+    text: isTold ? status : textOf(target, fields, entry.record),
+    ...(traceId !== undefined && { traceId }),
+    ...(status !== undefined && target.isReply && { status }),
+    ...withOwnView(roles),
+    attributes: Object.fromEntries(fields),
+  };
+}
+
+/** A request has no status. An arrow that is drawn with a code also finds it without `{status}`. */
+function statusOf(
+  { template, text: label }: Target,
+  captured: string | undefined,
+  { text }: LogRecord,
+): string | undefined {
+  if (template !== undefined) return undefined;
+  return captured ?? (/\b[1-5](?:\d\d|xx)\b/.test(label) ? statusIn(text) : undefined);
+}
+
+/** The checker does not compare the status of a reply whose call is unobservable. A label without one draws a success. */
+export function allowsStatus({ isReply, template, text, meaning }: Target, status: string | undefined): boolean {
+  if (isReply || template !== undefined || !/^[1-5]\d\d$/.test(String(status))) return true;
+  const rule = readStatusRule(text);
+  const isError = Number(status) >= 400;
+  if (rule === undefined) return isError === mentionsError(meaning);
+  const allowed = [String(status), `${String(status).charAt(0)}xx`, isError ? 'error' : 'success'];
+  return (rule.kind === 'anyOf' ? rule.rules : [rule]).some((one) =>
+    allowed.includes(one.kind === 'exact' || one.kind === 'class' ? printStatusRule(one) : one.kind),
+  );
+}
+
+/** The error that a request got, if no arrow draws its reply. The checker reports it as an undrawn one. */
+export function undrawnErrorOf({ target, found }: Hit, request: LineEvent, { text }: LogRecord): LineEvent | undefined {
+  const isUnanswered = target.template !== undefined && target.messages.every(({ kind }) => kind === 'send');
+  const status = isUnanswered ? (found.values.get('status') ?? statusIn(text)) : undefined;
+  if (status === undefined || Number(status) < 400) return undefined;
+  return { ...request, sender: request.receiver, receiver: request.sender, text: status, status };
+}
+
+/** The checker chooses among such replies by their status. */
+const expectsStatus = ({ messages }: Target): boolean =>
+  messages.every(
+    ({ match, pattern }) => (match.status ?? match.orReply?.status) !== undefined && pattern === undefined,
+  );
+
+/** The writer `follower-2` says which member of a group it is. */
+const nodeOf = (party: Party, other: Party, writer = ''): string =>
+  party.isGroup && isNamed(party, writer) && !isNamed(other, writer) ? writer : party.name;
+
+/** `{node} {kind} {peer}` has the two ends in the order that its direction gives. */
+function withOwnView({ node, peer, ...roles }: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
+  const end = endIn(String(roles['kind']));
+  const [own, other] = end === 'send' ? ['sender', 'receiver'] : ['receiver', 'sender'];
+  return end === undefined ? roles : { ...(node && { [own]: node }), ...(peer && { [other]: peer }), ...roles };
+}
+
+function textOf({ label, template }: Target, fields: Fields, { text }: LogRecord): string {
+  const request = template && requestIn(text);
+  if (template && request && matchTemplate(template, request.method, request.path, request.query) !== null)
+    return `${request.method} ${[request.path, request.query ?? []].flat().join('?')}`;
+  return label.replace(PLACEHOLDER, (whole, name: string) => valueOf(fields, name) ?? whole);
+}
+
+/** The name of a placeholder that got no value. */
+export const missingValueIn = ({ text }: LineEvent, { label }: Target): string | undefined =>
+  label.match(PLACEHOLDER)?.find((placeholder) => text.includes(placeholder));
+
+function valueOf(fields: Fields, drawn: string): string | undefined {
+  const isIt = (name: string): boolean => [name, lastPartOf(name)].map(foldValueName).includes(foldValueName(drawn));
+  return fieldNamed(new Map([...fields].filter(([name]) => isIt(name)).reverse()), /^/);
+}

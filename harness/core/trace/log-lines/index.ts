@@ -1,0 +1,10 @@
+export { DECIDING_CHARS, logOfLines } from './detect.ts';
+export { hasField } from './fields.ts';
+export { statusRangeIn } from './labels.ts';
+export type { LineSink, LogOfLines } from './log.ts';
+export { phraseFor, phraseOf, rangesFor, type KeptRange } from './phrase-writer.ts';
+export { compilePhrase, literalsOf } from './phrases.ts';
+export { byShape, tokensOf, type Token } from './shapes.ts';
+export { stampRangeIn } from './stamps.ts';
+export type * from './types.ts';
+export { alarmIn } from './wordings.ts';

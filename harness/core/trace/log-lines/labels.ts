@@ -1,0 +1,110 @@
+/** Finds the label of an arrow in a record. */
+import { matchTemplate, type UrlTemplate } from '../../contract/index.ts';
+import type { Finder, Found } from './phrases.ts';
+import type { TextRange } from './types.ts';
+
+const LETTER = String.raw`[\p{Lu}\p{Ll}\p{N}]`;
+/** Between two words, also in `captureFailed` and `HTTPRequest`, but not inside `10.0.0.200` or `10:00:01,250`. */
+const BOUNDARY = new RegExp(
+  String.raw`(?!(?<=\d[.:,/-])\d|(?<=\d)[.:,/-]\d)(?:(?<!${LETTER})|(?!${LETTER})|(?<=[\p{Ll}\p{N}])(?=\p{Lu})|(?<=\p{Lu})(?=\p{Lu}\p{Ll}))`,
+  'uy',
+);
+const SEPARATOR = String.raw`[^\p{L}\p{N}]{0,4}`;
+/** A value in the place of a label's placeholder. */
+const VALUE = String.raw`[^\s,;"'()[\]{}=#][^\s,;"'()[\]{}]{0,200}(?<![.:])`;
+/** Further words of a label are not looked for. */
+const LABEL_CHARS_MAX = 200;
+const VALUES_MAX = 2;
+
+/** The source of a pattern that every record with these words matches. Undefined if they have no letter or digit. */
+export function patternOfWords(words: string): string | undefined {
+  const parts = words.slice(0, LABEL_CHARS_MAX).split(/\{[^{}]*\}|\*/, VALUES_MAX + 1);
+  const sources = parts.map(lettersOf);
+  const between = (source: string, at: number): string => {
+    const before = sources[at - 1] === '' ? '(?<![^\\s"\'([{=])' : SEPARATOR;
+    return `${before}(${VALUE})${source === '' ? '' : `[^\\p{L}\\p{N}]{1,4}${source}`}`;
+  };
+  return sources.some(Boolean) ? sources.map((one, at) => (at === 0 ? one : between(one, at))).join('') : undefined;
+}
+
+/** The digits of a number stay together. */
+const lettersOf = (text: string): string => (text.match(/\p{N}+|\p{L}\p{M}*/gu) ?? []).join(SEPARATOR);
+
+/** Finds whole words, ignoring case and separators. `{name}` is a value. */
+export function finderOfWords(words: string): Finder {
+  const pattern = new RegExp(patternOfWords(words) ?? '(?!)', 'giu');
+  const names = (words.match(/\{[^{}]*\}|\*/g) ?? []).map((one) => one.slice(1, -1));
+  return (text) => {
+    pattern.lastIndex = 0;
+    for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) {
+      const [start, end] = [match.index, match.index + match[0].length];
+      if (isBoundary(text, start) && isBoundary(text, end))
+        return { start, end, values: new Map(match.slice(1).map((value, at) => [String(names[at]), value])) };
+      pattern.lastIndex = start + String.fromCodePoint(Number(text.codePointAt(start))).length;
+    }
+    return undefined;
+  };
+}
+
+function isBoundary(text: string, at: number): boolean {
+  BOUNDARY.lastIndex = at;
+  return BOUNDARY.test(text);
+}
+
+const METHOD = /\b(?:GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS)\b/;
+const TARGET = /(?<=^|[\s"'=])(?:https?:\/\/[^\s/"']{1,300})?(\/[^\s"'?,]*)(?:\?([^\s"']*))?/;
+
+/** A request in a record. */
+export interface RequestInText {
+  readonly method: string;
+  readonly path: string;
+  readonly query: string | null;
+  /** Where the method and the path stand. */
+  readonly parts: readonly TextRange[];
+}
+
+/** The first method, with the first path behind it. A logger may also write the two as fields, in any order. */
+export function requestIn(text: string): RequestInText | undefined {
+  const method = METHOD.exec(text);
+  if (method === null) return undefined;
+  const offset = TARGET.test(text.slice(method.index)) ? method.index : 0;
+  const target = TARGET.exec(text.slice(offset));
+  if (target === null) return undefined;
+  const [whole, path = '', query = null] = target;
+  const parts = [
+    rangeOf(method.index, method[0]),
+    rangeOf(offset + target.index + whole.lastIndexOf(path, whole.search(/\?|$/) - path.length), path),
+  ];
+  return { method: method[0], path, query, parts };
+}
+
+const rangeOf = (start: number, { length }: string): TextRange => ({ start, end: start + length });
+
+/** Finds a drawn request by its method and its whole path. */
+export const finderOfRequest =
+  (template: UrlTemplate): Finder =>
+  (text): Found | undefined => {
+    const request = text.includes(template.method) ? requestIn(text) : undefined;
+    const values = request && matchTemplate(template, request.method, request.path, request.query);
+    if (!request || !values) return undefined;
+    const { parts } = request;
+    return {
+      start: Math.min(...parts.map(({ start }) => start)),
+      end: Math.max(...parts.map(({ end }) => end)),
+      values,
+      parts,
+    };
+  };
+
+/** The status behind the request of an access log, or in a field. */
+const STATUS =
+  /(?: HTTP\/[\d.]+"?|\b(?:GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS) \S{1,2000}(?: ->)?|\b[sS]tatus(?:_?[cC]ode)?"?[=:]) ?"?([1-5]\d\d)(?![\w.]| ?ms\b)/;
+
+/** The HTTP status that a record has. */
+export const statusIn = (text: string): string | undefined => STATUS.exec(text)?.[1];
+
+/** Where it stands. */
+export function statusRangeIn(text: string): TextRange | undefined {
+  const match = STATUS.exec(text);
+  return match === null ? undefined : { start: match.index + match[0].length - 3, end: match.index + match[0].length };
+}

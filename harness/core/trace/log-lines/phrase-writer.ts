@@ -1,0 +1,64 @@
+/** Writes the phrase that takes the records of a wording. */
+import { compilePhrase } from './phrases.ts';
+import type { LogRecord, TextRange, Wording } from './types.ts';
+import { phaseIn, wordAfter, wordBefore } from './wordings.ts';
+
+/** A part of a record that a phrase keeps. With a `name`, it is a value. */
+export interface KeptRange extends TextRange {
+  readonly name?: string | undefined;
+}
+
+const LEVEL = /\b(?:TRACE|DEBUG|INFO|NOTICE|info|debug|notice)\b/;
+
+/** The kept parts of a text, with a star for each gap that has a word. */
+export function phraseOf(text: string, ranges: readonly KeptRange[]): string {
+  let phrase = '';
+  let reached: number | undefined;
+  for (const { start, end, name } of ranges.toSorted((one, other) => one.start - other.start)) {
+    const from = Math.max(start, reached ?? start);
+    phrase += gapOf(text.slice(reached ?? from, from));
+    phrase += name === undefined ? text.slice(from, Math.max(from, end)) : `{${name}}`;
+    reached = Math.max(end, from);
+  }
+  return phrase.replace(/\s+/g, ' ').replace(/\*(?: ?\*)+/g, '*');
+}
+
+function gapOf(gap: string): string {
+  const word = /[\p{L}\p{N}].*[\p{L}\p{N}]|[\p{L}\p{N}]/su.exec(gap);
+  if (word === null) return gap;
+  const [before, after] = [/^\s/.test(gap) ? ' ' : '', /\s$/.test(gap) ? ' ' : ''];
+  return `${before}*${after}`;
+}
+
+/** The label with the words next to it, and with more if that leaves out more of the `others`. */
+export function rangesFor(
+  { example: { text }, at, parts }: Wording,
+  others: readonly LogRecord[],
+): readonly KeptRange[] {
+  const level = LEVEL.exec(text.slice(0, at.start));
+  const near = [...parts, ...[wordBefore(text, at), wordAfter(text, at)].flatMap((word) => word ?? [])];
+  const withPhase = [...near, ...[phaseIn(text, parts) ?? []].flat()];
+  const withLevel = [...withPhase, ...(level ? [{ start: level.index, end: level.index + level[0].length }] : [])];
+  const takenBy = (ranges: readonly KeptRange[]): number => {
+    const find = compilePhrase(phraseOf(text, ranges));
+    return others.filter((other) => find(other.text) !== undefined).length;
+  };
+  return [withPhase, withLevel].reduce((best, ranges) => (takenBy(ranges) < takenBy(best) ? ranges : best), near);
+}
+
+/** The phrase for the binding. */
+export const phraseFor = (wording: Wording, others: readonly LogRecord[]): string =>
+  wording.phrase ?? phraseOf(wording.example.text, rangesFor(wording, others));
+
+/** Splits a range so that each of its values is a part with its name. */
+export function withValues(text: string, range: TextRange, values: ReadonlyMap<string, string>): readonly KeptRange[] {
+  const named = [...values].flatMap(([name, value]) => {
+    const start = text.lastIndexOf(value, range.end - value.length);
+    return start >= range.start ? [{ start, end: start + value.length, name }] : [];
+  });
+  const sorted = named.filter(({ name }) => /^[A-Za-z_]/.test(name)).sort((one, other) => one.start - other.start);
+  const starts = [range.start, ...sorted.map(({ end }) => end)];
+  return [...sorted, ...starts.map((start, at) => ({ start, end: sorted[at]?.start ?? range.end }))].filter(
+    ({ start, end }) => start < end,
+  );
+}

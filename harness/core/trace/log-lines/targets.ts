@@ -1,0 +1,124 @@
+/** The messages of a diagram, as the reader of log lines looks for them. */
+import { groupsOf } from '../../base/collections/index.ts';
+import {
+  drawnValuesOf,
+  enclosingOperands,
+  isFannedOut,
+  onOneLine,
+  plainLabel,
+  printTemplate,
+  printWords,
+  type Contract,
+  type ContractMessage,
+  type DrawnArgument,
+  type UrlTemplate,
+} from '../../contract/index.ts';
+import { finderOfRequest, finderOfWords, patternOfWords } from './labels.ts';
+import { compilePhrase, type Finder } from './phrases.ts';
+
+/** A sender or a receiver. */
+export interface Party {
+  /** The name that its events get. */
+  readonly name: string;
+  /** All names of the participant. */
+  readonly names: readonly string[];
+  /** It is several nodes. */
+  readonly isGroup: boolean;
+}
+
+/** Equal arrows are one target, since no line can tell them apart. */
+export interface Target {
+  readonly contract: Contract;
+  readonly messages: readonly ContractMessage[];
+  readonly arrows: readonly number[];
+  /** The label as it is drawn. */
+  readonly text: string;
+  /** The text of its events, with `{name}` for each value. */
+  readonly label: string;
+  /** The label and the branches around it, which say whether a line may report an error. */
+  readonly meaning: string;
+  readonly template: UrlTemplate | undefined;
+  readonly isReply: boolean;
+  readonly from: Party;
+  readonly to: Party;
+  readonly constants: readonly (readonly [string, string])[];
+  /** Empty unless the binding has `line`. */
+  readonly phrases: readonly string[];
+  /** One for each phrase, or else one for the label. */
+  readonly finders: readonly Finder[];
+  /** Without phrases: the source of a pattern that each of its records matches. */
+  readonly filter: string | undefined;
+}
+
+/** The vocabulary of control planes has its own rules. */
+export const readsLines = ({ flow, isOfControlPlane }: Contract): boolean => (flow ?? isOfControlPlane) === undefined;
+
+/** The targets of a diagram, from top to bottom. */
+export function targetsOf(contract: Contract): readonly Target[] {
+  const all = contract.messages.filter(({ entry }) => entry === undefined).map((one) => targetOf(one, contract));
+  const keyOf = ({ from, to, label, constants, phrases }: Target): string =>
+    JSON.stringify([from, to, label, phrases.length > 0 && constants, phrases]);
+  return groupsOf(all, keyOf).map((equal) => ({
+    ...equal[0],
+    messages: equal.flatMap(({ messages }) => messages),
+    arrows: equal.flatMap(({ arrows }) => arrows),
+  }));
+}
+
+function targetOf(message: ContractMessage, contract: Contract): Target {
+  const { phrases = [], match, drawn, pattern } = message;
+  const text = onOneLine(String(contract.drawn[drawn]?.text));
+  const own = drawnValuesOf(contract).calls.get(message.index);
+  const words = wordsOf(message, text);
+  const branches = enclosingOperands(contract.fragments ?? [])(drawn).map(({ operand }) => operand.text);
+  // Without fields, the bracket is a remark or a constant. It may be all that tells two arrows apart.
+  const isWhole = phrases.length > 0 && pattern === undefined && !words.includes('{') && !own?.arguments.some(hasField);
+  return {
+    contract,
+    messages: [message],
+    arrows: [drawn],
+    text,
+    label: match.template === undefined ? (isWhole ? text : words) : printTemplate(match.template),
+    meaning: [text, ...branches, match.status?.kind].join('\n'),
+    template: match.template,
+    isReply: message.kind === 'reply' || match.orReply?.status !== undefined,
+    from: partyOf(message.from, contract),
+    to: partyOf(message.to, contract),
+    constants: constantsOf(own?.arguments ?? []),
+    phrases,
+    ...(phrases.length > 0
+      ? { finders: phrases.map(compilePhrase), filter: undefined }
+      : guessOf(words, match.template)),
+  };
+}
+
+const hasField = ({ field }: DrawnArgument): boolean => field !== undefined;
+
+const constantsOf = (drawn: readonly DrawnArgument[]): Target['constants'] =>
+  drawn.flatMap((one) =>
+    one.kind === 'constant' && one.field !== undefined && one.isWord !== true ? [[one.field, one.value] as const] : [],
+  );
+
+const guessOf = (words: string, template: UrlTemplate | undefined): Pick<Target, 'finders' | 'filter'> =>
+  template === undefined
+    ? { finders: [finderOfWords(words)], filter: patternOfWords(words) }
+    : { finders: [finderOfRequest(template)], filter: template.method };
+
+/** The label without its bracket, or else the binding's pattern. */
+function wordsOf({ match, pattern }: ContractMessage, text: string): string {
+  const words = match.words ?? match.replyWords;
+  const label = words === undefined ? (pattern === undefined ? text : (match.label ?? text)) : printWords(words);
+  return plainLabel(label).replace(/(?<=[^\s([])\s?[([].*[)\]]$/su, '');
+}
+
+/** A found or a lost message has no participant at one end. */
+function partyOf(index: number | null, contract: Contract): Party {
+  const lifeline = contract.lifelines[index ?? -1];
+  if (index === null || lifeline === undefined) return { name: 'outside', names: [], isGroup: false };
+  const traced = lifeline.traced.map(({ name }) => name);
+  return {
+    name: traced.find((name) => !name.includes('*')) ?? lifeline.label,
+    names: [...traced, lifeline.id, lifeline.label],
+    isGroup: isFannedOut(contract, index) || (lifeline.isCollection ?? lifeline.group) !== undefined,
+  };
+}

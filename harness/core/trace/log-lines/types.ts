@@ -1,0 +1,84 @@
+/** What the reader of log lines found. docs/reference/log-lines.md has the rules. */
+import type { Contract } from '../../contract/index.ts';
+
+/** A line of a log, with the lines that continue it. */
+export interface LogRecord {
+  /** Without colors, and with the escapes of JSON strings decoded. */
+  readonly text: string;
+  /** As it was written, for the fields of its JSON. */
+  readonly raw: string;
+  readonly source: string;
+  readonly line: number;
+}
+
+/** A part of a record's text. `end` is the offset behind it. */
+export interface TextRange {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** The records of one arrow that say the same. */
+export interface Wording {
+  readonly count: number;
+  readonly example: LogRecord;
+  /** Where the example has the label or the phrase. */
+  readonly at: TextRange;
+  /** The parts of that range which a phrase for these records keeps. One with a `name` is a value. */
+  readonly parts: readonly (TextRange & { readonly name?: string | undefined })[];
+  /** The phrase of the binding that took them. Without it, they are a guess. */
+  readonly phrase: string | undefined;
+  /** A negation or an error in them, of which the arrow says nothing. */
+  readonly alarm: string | undefined;
+  /** `send` or `receive` if both ends log the message, and otherwise empty. */
+  readonly end: string;
+}
+
+/** The records that were read as one message. Equal arrows share them. */
+export interface MessageLines {
+  /** Indexes into `Contract.drawn`. */
+  readonly arrows: readonly number[];
+  readonly text: string;
+  /** The words that were looked for, unless there are phrases. */
+  readonly words: string;
+  /** The label and the branches around it, which say whether a line may report an error. */
+  readonly meaning: string;
+  /** Empty unless the binding has `line`. */
+  readonly phrases: readonly string[];
+  readonly wordings: readonly Wording[];
+}
+
+/**
+ * Why a record may not mean what it was read as.
+ *
+ * - `ambiguous`: it fits the `other` arrow as well.
+ * - `other-writer`: it was left out, because its writer is the `other` participant.
+ * - `late-receipt`: both ends log this message, but the start of the log did not show that.
+ * - `no-value`: it lacks the value of the `other` placeholder.
+ * - `no-member`: it does not say which node of the `other` participant it is about.
+ * - `answered`: it has the status of the reply, so it was written long after the request was sent.
+ */
+export interface LineDoubt {
+  readonly kind: 'ambiguous' | 'other-writer' | 'late-receipt' | 'no-value' | 'no-member' | 'answered';
+  readonly arrows: readonly number[];
+  readonly text: string;
+  readonly other: string;
+  readonly example: LogRecord;
+}
+
+/** How the lines of a log became events. */
+export interface LineFacts {
+  /** The diagrams that it was read for. Each is checked against a reading of its own. */
+  readonly contracts: readonly Contract[];
+  readonly messages: readonly MessageLines[];
+  readonly doubts: readonly LineDoubt[];
+  /** The first records of each file. */
+  readonly sample: readonly SampledRecord[];
+  readonly recordCount: number;
+  /** Some files have whole seconds and others have fractions, so their times do not order them. */
+  readonly hasMixedClocks: boolean;
+}
+
+/** A record, and whether it was read as an arrow. */
+export interface SampledRecord extends LogRecord {
+  readonly isTaken: boolean;
+}

@@ -1,0 +1,84 @@
+import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from '@jest/globals';
+import { inCopyOf, runIn, testCases } from '../../harness/testing/cases.ts';
+
+const CASES = join(import.meta.dirname, 'cases');
+const CHECK = ['check', 'flow.mmd', '--trace', 'app.log'];
+const BIND = ['bind', 'flow.mmd', '--trace', 'app.log'];
+
+describe('cases', () => {
+  testCases(CASES);
+});
+
+const bindingIn = (folder: string): string => readFileSync(join(folder, 'flow.bindings.yaml'), 'utf8');
+
+/** Replaces each `needs review` by the first line that is listed below it. */
+const withFirstCandidates = (binding: string): string => binding.replace(/needs review\n {2}# {3}(.*)/g, '$1');
+
+describe('bind', () => {
+  test.each(['access-log', 'both-ends', 'could-not-capture', 'dhcp', 'mqtt-qos2', 'ocpp', 'saga-twice', 'smtp'])(
+    'leads %s to a sure pass, and its bug to a violation',
+    (name) =>
+      inCopyOf(join(CASES, name), async (copy) => {
+        expect((await runIn(copy, BIND)).code).toBe(0);
+        writeFileSync(join(copy, 'flow.bindings.yaml'), withFirstCandidates(bindingIn(copy)));
+        const bug = await runIn(copy, ['check', 'flow.mmd', '--trace', join(CASES, `${name}-bad`, 'app.log')]);
+        expect([(await runIn(copy, [...CHECK, '--sure'])).code, bug.code]).toEqual([0, 1]);
+      }),
+  );
+
+  test('leaves a label in other words for review, and shows a line with a negation', () =>
+    inCopyOf(join(CASES, 'could-not-capture-bad'), async (copy) => {
+      await runIn(copy, BIND);
+      expect(bindingIn(copy)).toMatch(/create order \(order_id\): needs review\n {2}# {3}\{ line: 'order created' \}/);
+      expect(bindingIn(copy)).toMatch(/line: 'payments: capture payment' \}\n.*not taken: 1 line.*could not capture/);
+      expect(bindingIn(copy)).toContain('instance: order_id');
+    }));
+
+  test('takes no phrase that a line with an error has too', () =>
+    inCopyOf(join(CASES, 'could-not-capture'), async (copy) => {
+      const log = readFileSync(join(copy, 'app.log'), 'utf8');
+      writeFileSync(join(copy, 'app.log'), log.replace('ship order order_id=52', '$& failed'));
+      await runIn(copy, BIND);
+      expect(bindingIn(copy)).toMatch(/ship order \(order_id\): needs review\n.*\n.*3 lines.*\n.*CAUTION.*=52 failed/);
+    }));
+
+  test('is named by an undecided verdict, which offers no remedy', async () => {
+    const { code, output } = await runIn(join(CASES, 'saga-twice'), CHECK);
+    expect([code, output]).toEqual([3, expect.stringMatching(/next: .*\n.* bind .*flow.mmd --trace .*app.log\n/)]);
+    expect(output).not.toContain('--remedy');
+  });
+});
+
+describe('a failure', () => {
+  const LINE = 'gw dnsmasq-dhcp[812]: DHCPACK(br0) 192.0.2.2';
+
+  test('quotes the line in the terminal, the page and JUnit', () =>
+    inCopyOf(join(CASES, 'dhcp-bad'), async (copy) => {
+      const [html, junit] = [join(copy, 'report.html'), join(copy, 'junit.xml')];
+      const { output } = await runIn(copy, [...CHECK, '--html', html, '--junit', junit]);
+      expect(output).toContain(`app.log:7   Mar 4 10:02:02 ${LINE}`);
+      expect(readFileSync(html, 'utf8')).toContain(`<span class="marked"><i>7</i>Mar 4 10:02:02 ${LINE}`);
+      expect(readFileSync(junit, 'utf8')).toContain(LINE);
+    }));
+
+  test('is found in a folder', () =>
+    inCopyOf(join(CASES, 'dhcp-bad'), async (copy) => {
+      mkdirSync(join(copy, 'logs'));
+      renameSync(join(copy, 'app.log'), join(copy, 'logs/app.log'));
+      expect((await runIn(copy, ['check', 'flow.mmd', '--trace', 'logs'])).code).toBe(1);
+    }));
+
+  test.each(['update', 'review'])('gets no edit from %s', async (command) => {
+    const { code, output } = await runIn(join(CASES, 'dhcp-bad'), [command, 'flow.mmd', '--trace', 'app.log']);
+    expect([code, output]).toEqual([2, expect.stringContaining('CLI513')]);
+  });
+});
+
+test('a saved result keeps its guesses for merge --sure', () =>
+  inCopyOf(join(CASES, 'dhcp'), async (copy) => {
+    await runIn(copy, [...CHECK, '--save-result', join(copy, 'result.json')]);
+    const merged = (...flags: string[]) => runIn(copy, ['merge', 'result.json', ...flags]);
+    expect([(await merged()).code, (await merged('--sure')).code]).toEqual([0, 3]);
+  }));
