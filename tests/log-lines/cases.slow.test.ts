@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 import { inCopyOf, runIn, testCases } from '../../harness/testing/cases.ts';
@@ -74,6 +74,21 @@ describe('a failure', () => {
     const { code, output } = await runIn(join(CASES, 'dhcp-bad'), [command, 'flow.mmd', '--trace', 'app.log']);
     expect([code, output]).toEqual([2, expect.stringContaining('CLI513')]);
   });
+});
+
+test('a byte that is not UTF-8 does not stop the check', () =>
+  inCopyOf(join(CASES, 'dhcp-bad'), async (copy) => {
+    appendFileSync(join(copy, 'app.log'), Buffer.from('Mar  4 10:09:00 gw login: caf\xe9\n', 'latin1'));
+    expect((await runIn(copy, CHECK)).code).toBe(1);
+  }));
+
+test('a diagram is not its own log', async () => {
+  expect((await runIn(join(CASES, 'dhcp'), ['check', 'flow.mmd', '--trace', 'flow.mmd'])).code).toBe(2);
+});
+
+test('--logs does not pass on guessed lines', async () => {
+  const { code, output } = await runIn(join(CASES, 'dhcp'), ['check', 'flow.mmd', '--logs', 'C,S=app.log']);
+  expect([code, output]).toEqual([3, expect.stringContaining('--trace FILE')]);
 });
 
 test('a saved result keeps its guesses for merge --sure', () =>

@@ -1,10 +1,13 @@
-import { checkLogs as searchLogs, type CheckLogsOptions } from '../../core/checker/index.ts';
+import { checkLogs as searchLogs, emptyResult, type CheckLogsOptions } from '../../core/checker/index.ts';
 import { lifelinesOfLog } from '../../core/checker/separate-logs/events.ts';
 import { foldName, type Contract } from '../../core/contract/index.ts';
 import { mergeTraces, readForContract, type Trace } from '../../core/trace/index.ts';
-import type { SpecVerdict } from '../../core/verdict/index.ts';
+import { specWithMissingEvidence, type SpecVerdict } from '../../core/verdict/index.ts';
+import { verdictOfResult } from '../../sources/index.ts';
 import { check } from './check.ts';
 import { needsOneClock } from './merged-logs.ts';
+
+const ONLY_LINES = 'a log has no senders and receivers; check such logs as one trace, with --trace FILE for each';
 
 /**
  * Checks separate logs that have no common clock. Name each log after its participants: `A`, or `A,B`. Logs that record
@@ -18,6 +21,8 @@ export function checkLogs(
   options: CheckLogsOptions = {},
 ): SpecVerdict {
   const logs = new Map([...given].map(([name, trace]) => [name, readForContract(trace, contract)]));
+  if ([...logs.values()].some(({ lines }) => lines !== undefined))
+    return specWithMissingEvidence(verdictOfResult(contract, emptyResult()), ONLY_LINES);
   const merged = options.cut === true || needsOneClock(contract) ? undefined : mergeOf(contract, logs);
   const verdict = merged && check(contract, merged, { complete: true });
   const isDecided = verdict?.outcome === 'conforms' || verdict?.outcome === 'violates';

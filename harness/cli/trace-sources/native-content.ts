@@ -4,6 +4,9 @@ import { hasErrors, type Diagnostic, type Read } from '../../core/base/diagnosti
 import { contentOf, decompressed, headOf, type ByteInput } from '../../sources/files/index.ts';
 import type { SpanFormat } from '../../sources/span-files/index.ts';
 import {
+  hasTimes,
+  LINE_CHARS_MAX,
+  logOfLines,
   readTraceText,
   readTraceTexts,
   sourceOfTrace,
@@ -120,10 +123,17 @@ async function readInto(
   options: TraceReadOptions,
 ): Promise<readonly Diagnostic[]> {
   const bytes = options.partial === true ? withoutCutCharacter(bytesOf(input)) : bytesOf(input, decompressed);
-  const text = await textOf(bytes, input.name);
-  if (typeof text !== 'string') return [text.problem];
-  sources.set(input.name, text);
-  return [];
+  const strict = await textOf(bytes, input.name);
+  const text = typeof strict === 'string' ? strict : await textOfLines(input, options);
+  if (text !== undefined) sources.set(input.name, text);
+  return typeof strict === 'string' || text !== undefined ? [] : [strict.problem];
+}
+
+/** A service logs whatever bytes its clients send. Undefined unless the input is a small log without senders and receivers. */
+async function textOfLines(input: ByteInput, options: TraceReadOptions): Promise<string | undefined> {
+  const bytes = await headOf(bytesOf(input), STREAM_BYTES_MIN).catch(() => undefined);
+  const text = bytes !== undefined && bytes.length < STREAM_BYTES_MIN ? bytes.toString() : '';
+  return hasTimes(text) && logOfLines([{ source: input.name, text }], options, LINE_CHARS_MAX) ? text : undefined;
 }
 
 /** A file that is still being written may end inside a UTF-8 character. A complete event always ends in ASCII. */

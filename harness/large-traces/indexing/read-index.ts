@@ -304,7 +304,7 @@ async function readRecords<Result>(
   options: IndexOptions,
   isDone: () => boolean,
 ): Promise<Result | undefined> {
-  const decode = createStrictDecoder();
+  const decode = options.isOfLines === true ? createLenientDecoder() : createStrictDecoder();
   let line = 1;
   const push = (chunk: Uint8Array, stream: boolean): boolean => {
     let text: string;
@@ -327,6 +327,12 @@ async function readRecords<Result>(
   }
   // A partial trace may end in the middle of a character.
   return push(new Uint8Array(0), options.partial === true) ? splitter.end() : undefined;
+}
+
+/** A service logs whatever bytes its clients send. */
+function createLenientDecoder(): ReturnType<typeof createStrictDecoder> {
+  const decoder = new TextDecoder();
+  return (chunk, stream) => decoder.decode(chunk, { stream });
 }
 
 const parseLines = (source: ByteSource, lines: ReadonlySet<number>, take: Take): Promise<void> =>

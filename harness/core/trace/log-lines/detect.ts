@@ -27,6 +27,9 @@ const OBJECTS_MAX = 2_000;
 /** A user who names one of these fields says that the records are messages. */
 const MESSAGE_FIELDS = ['sender', 'receiver', 'node', 'peer', 'text'];
 
+/** A document has every label of its own diagram, in the right order. */
+const DIAGRAM = /^[ \t]*(?:sequenceDiagram|@startuml)\b/m;
+
 /** The reader for a log without senders and receivers. Undefined for any other input. */
 export function logOfLines(
   files: readonly FileHead[],
@@ -40,7 +43,7 @@ export function logOfLines(
   if (files.length === 0 || !isForLines || MESSAGE_FIELDS.some((name) => name in fields)) return undefined;
   if (hasDrawnMessage(sampleOf(startsOf(files, QUICK_CHARS), options, charsMax), options)) return undefined;
   const sample = sampleOf(heads, options, charsMax);
-  if (hasDrawnMessage(sample, options)) return undefined;
+  if (hasDrawnMessage(sample, options) || heads.some(({ text }) => DIAGRAM.test(text))) return undefined;
   const log = new LogOfLines(heads, options, charsMax);
   return isBetterAsLines(log, sample, heads, options) ? log : undefined;
 }
@@ -93,9 +96,11 @@ function hasDrawnMessage({ objects, trial }: Sample, { contracts }: RecordOption
     contracts === undefined ||
     drawn.namesArrow(trial.converter.textOf(row)) ||
     [textFor('sender', row), textFor('receiver', row)].every((end) => drawn.namesParticipant(String(end)));
-  return (
-    objects.some((object) => isNative(object) && ('from' in object || 'to' in object)) || trial.routed.some(isDrawn)
-  );
+  // A record past the limits has no row, and the reader of messages says so.
+  const read = new Set(trial.rows.values());
+  const isEvent = (object: JsonObject, at: number): boolean =>
+    ('from' in object || 'to' in object) && (isNative(object) || !read.has(at));
+  return objects.some(isEvent) || trial.routed.some(isDrawn);
 }
 
 /** A mail's `from` and `to` are no ends of a message. They do not count if the diagram is about other lines. */

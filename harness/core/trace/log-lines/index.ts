@@ -4,6 +4,7 @@ export { statusRangeIn } from './labels.ts';
 export type { LineSink, LogOfLines } from './log.ts';
 export { phraseFor, phraseOf, rangesFor, type KeptRange } from './phrase-writer.ts';
 export { compilePhrase, literalsOf } from './phrases.ts';
+export { hasTimes } from './records.ts';
 export { byShape, tokensOf, type Token } from './shapes.ts';
 export { stampRangeIn } from './stamps.ts';
 export type * from './types.ts';

@@ -115,7 +115,8 @@ export class LogOfLines {
   #split(joiner: RecordJoiner, sink: LineSink): TextSink {
     const take = (piece: Piece, isItem: boolean): void => {
       const isRecord = piece.kind === 'record' && !isMarker(piece.record.text);
-      if (isRecord) joiner.add(piece.record);
+      // The last line of a log that is still being written may end inside a value.
+      if (isRecord && !(piece.isLast && this.#options.partial)) joiner.add(piece.record);
       if (isItem || !isRecord) joiner.end();
       if (!isRecord) sink.take(piece);
     };
