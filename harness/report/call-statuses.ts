@@ -3,6 +3,7 @@ import { groupBy, groupsOf } from '../core/base/collections/index.ts';
 import { counted, someAndMore } from '../core/base/text/index.ts';
 import {
   IN_NO_RUN,
+  UNDECIDED,
   isUncheckedCall,
   type ArrowVerdict,
   type CallStatus,
@@ -27,7 +28,7 @@ export const callStatusWord = ({
   callStatus = 'checked',
   reason,
 }: Pick<ArrowVerdict, 'callStatus' | 'reason'>): string =>
-  reason === IN_NO_RUN ? IN_NO_RUN : CALL_STATUS_WORDS[callStatus];
+  [IN_NO_RUN, UNDECIDED].find((word) => word === reason) ?? CALL_STATUS_WORDS[callStatus];
 
 /** `2 of 10 calls checked`. */
 export const callCountText = ({ checked, drawn }: NonNullable<SpecVerdict['calls']>): string =>

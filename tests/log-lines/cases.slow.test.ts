@@ -51,6 +51,51 @@ describe('bind', () => {
   });
 });
 
+test('bind takes a label that has a name next to it', () =>
+  inCopyOf(join(CASES, 'dhcp'), async (copy) => {
+    const users = ['ada', 'bo', 'cy', 'di', 'ed', 'flo'];
+    writeFileSync(join(copy, 'flow.mmd'), 'sequenceDiagram\nA-)B: login\nopt\nA-)B: logout\nend\n');
+    writeFileSync(join(copy, 'app.log'), users.map((user) => `INFO login ${user}\nINFO logout ${user}\n`).join(''));
+    await runIn(copy, BIND);
+    expect(bindingIn(copy)).toMatch(/login: \{ line: 'INFO login' \}[^]*logout: \{ line: 'INFO logout' \}/);
+  }));
+
+describe('real programs', () => {
+  const TRIAL = join(import.meta.dirname, 'trial');
+  const checked = (name: string, log: string) =>
+    runIn(join(TRIAL, name), ['check', 'flow.mmd', '--trace', log, '--sure']);
+
+  // The faulty request of nginx lacks its first line, so it may have begun before the log.
+  test.each([
+    ['dnsmasq', [0, 1, 1]],
+    ['flask-shop', [0, 1, 1]],
+    ['mosquitto', [0, 1]],
+    ['nginx', [0, 3, 1]],
+    ['postgresql', [0, 1, 1]],
+  ])('%s gets the exit codes %j', async (name, expected) => {
+    const codes: number[] = [];
+    for (const log of ['good', 'bug1', 'bug2'].slice(0, expected.length))
+      codes.push((await checked(name, `${log}.log`)).code);
+    expect(codes).toEqual(expected);
+  });
+
+  test('a refused client has none of the phrases, so its line is listed', async () => {
+    expect((await checked('mosquitto', 'bug2.log')).output).toMatch(/no phrase takes them: .*bug2.log:74: .*\(0, 5\)/);
+  });
+
+  test('bind prefers the value that every line has to the thread', async () => {
+    const { output } = await runIn(join(TRIAL, 'flask-shop'), [
+      'bind',
+      'flow.mmd',
+      '--trace',
+      'good.log',
+      '--out',
+      '-',
+    ]);
+    expect(output).toMatch(/instance: orderId\n[^]*line: 'Reserved \* x \* for order \{orderId\}'/);
+  });
+});
+
 describe('a failure', () => {
   const LINE = 'gw dnsmasq-dhcp[812]: DHCPACK(br0) 192.0.2.2';
 

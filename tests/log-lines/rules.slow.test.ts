@@ -183,6 +183,21 @@ table(
 );
 
 table(
+  'only a reply',
+  'Web->>Api: POST /orders; Api-->>Web: 201',
+  `messages: { POST: { unobservable: late }, '201': ${POSTED} }`,
+  [
+    [
+      'inconclusive',
+      'an undrawn status does not vanish',
+      `${access('POST /orders', 201)}; ${access('POST /orders', 500)}`,
+      /status 500/,
+    ],
+    ['conforms', 'the drawn status', `${access('POST /orders', 201)}; ${access('POST /orders', 201)}`],
+  ],
+);
+
+table(
   'a request without a reply arrow',
   'Web->>Api: POST /orders',
   `errors: violate\nmessages: { POST: { line: POST /orders } }`,

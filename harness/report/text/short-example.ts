@@ -1,4 +1,5 @@
 /** One failing instance in a few lines: the events around the failure, and the reason. */
+import { groupsOf } from '../../core/base/collections/index.ts';
 import { printable } from '../../core/base/diagnostics/index.ts';
 import { eventPlace } from '../../core/base/text/index.ts';
 import type { Excerpt, InstanceVerdict, SpecVerdict } from '../../core/verdict/index.ts';
@@ -28,7 +29,7 @@ export function shortExample(spec: SpecVerdict, cause: Cause, context: TextConte
 
   return [
     printable(`example   ${instanceName(instance)}${place}`),
-    ...eventTable(rows),
+    ...eventTable(withoutRepeatedLines(rows)),
     ...(violation === undefined ? [] : [`because   ${printable(withShortPlaces(spec, violation.text))}`]),
     ...also.map(({ text }) => `also      ${printable(withShortPlaces(spec, text))}`),
     ...omissions.take(codeLines(spec, instance), detail.codeSites, 'code location'),
@@ -49,10 +50,17 @@ function eventsToShow({ excerpt, violations }: InstanceVerdict, max: number): re
   return excerpt.filter((_, index) => index === relatedAt || (index >= at && index < at + max - 1));
 }
 
+/** One line of a log may be a request and its reply. */
+const withoutRepeatedLines: (rows: Parameters<typeof eventTable>[0]) => typeof rows = (rows) =>
+  groupsOf(rows, (row) => (row.cells.length === 2 ? row.cells.join() : row)).map((equal) => ({
+    cells: equal[0].cells,
+    isMarked: equal.some(({ isMarked }) => isMarked),
+  }));
+
 function cellsOf(spec: SpecVerdict, { event, arrow }: Excerpt): readonly string[] {
   const drawn = spec.arrows[arrow ?? -1];
   const logged = loggedLine(event);
-  if (logged !== undefined) return [eventPlace(event), cut(logged, LOGGED_COLUMNS)].map(printable);
+  if (logged !== undefined) return [`${event.source}:${event.line}`, cut(logged, LOGGED_COLUMNS)].map(printable);
   return [
     cut(`${event.from} → ${event.to}`, 40),
     cut(recordedLabel(event), LABEL_COLUMNS),

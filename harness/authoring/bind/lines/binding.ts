@@ -1,5 +1,6 @@
 /** Writes a binding with a `line` for each arrow, from a log without senders and receivers. */
 import { groupBy } from '../../../core/base/collections/index.ts';
+import { maskText } from '../../../core/base/secrets/index.ts';
 import { check } from '../../../checking/driver/index.ts';
 import { drawnValuesOf, readBinding, type Contract } from '../../../core/contract/index.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
@@ -73,8 +74,14 @@ export function bindingForLines(
     open: arrowsOf('open'),
     unseen: arrowsOf('unseen'),
     unobservable: arrowsOf('answered'),
-    sample: sampleCheckOf(verdictOf(lines, start)),
+    sample: sampleOf(verdictOf(lines, start)),
   };
+}
+
+/** The runs of a binding that still needs review would give a misleading first problem. */
+function sampleOf(verdict: SpecVerdict): SampleCheck {
+  const { reason } = verdict;
+  return { ...sampleCheckOf(verdict), ...(reason !== undefined && { problem: maskText(reason) }) };
 }
 
 /** The first records as a trace of their own, with their line numbers. */
@@ -97,49 +104,56 @@ function textOf(records: readonly LogRecord[]): string {
     .join('');
 }
 
-/** The runs that conform, less those that violate. */
+/** The runs that conform. Of equal drafts, the one with fewer violations wins. */
 function scoreOf({ instances, unlisted = 0 }: SpecVerdict): number {
   const count = (outcome: string): number => instances.filter((one) => one.outcome === outcome).length;
-  return unlisted + count('conforms') - count('violates') / 2;
+  return unlisted + count('conforms') - count('violates') / (1 + instances.length);
 }
 
-/** Takes the key, and then each arrow's line, under which most runs conform. A key that does as well as none is better. */
+/** Takes the key, and then each label's wording, under which most runs conform. */
 function bestDraft(plans: readonly Plan[], contract: Contract, score: (draft: Draft) => number): Draft {
-  let best = { draft: { plans, chosen: firstChoices(plans), key: undefined } as Draft, score: -Infinity };
-  let tries = 0;
-  const attempt = (draft: Draft): void => {
-    const reached = ++tries > TRIES_MAX ? -Infinity : score(draft);
-    if (reached > best.score) best = { draft, score: reached };
-  };
+  let best = withBestKey({ plans, chosen: firstChoices(plans), key: undefined }, contract, score);
+  const others = plans.flatMap(({ kind, choices }, at) =>
+    (kind === 'found' ? widestFirst(choices.slice(1)).slice(0, CHOICES_TRIED) : []).map((choice) => ({ at, choice })),
+  );
+  for (const { at, choice } of others.slice(0, TRIES_MAX)) {
+    const draft = { ...best.draft, chosen: best.draft.chosen.with(at, choice) };
+    const reached = score(draft);
+    const isWider = choice.lines.length > Number(best.draft.chosen[at]?.lines.length);
+    if (reached > best.score || (reached === best.score && isWider)) best = { draft, score: reached };
+  }
+  return withBestKey(best.draft, contract, score).draft;
+}
+
+/** A name next to the label, as in `login alice`, makes a wording for each user. */
+const widestFirst = (choices: readonly Choice[]): readonly Choice[] =>
+  choices.toSorted((one, other) => other.lines.length - one.lines.length);
+
+/** Without a key, more runs may conform only because they borrow each other's lines. So any key that works is better. */
+function withBestKey(
+  start: Draft,
+  contract: Contract,
+  score: (draft: Draft) => number,
+): { draft: Draft; score: number } {
   const drawn = [...drawnValuesOf(contract).fields, ...contract.parameters.map(({ name }) => name)];
-  const tryKeys = (): void => {
-    const { draft } = best;
-    const keys = runKeysOf(
-      draft.chosen.flatMap((one) => one ?? []),
-      drawn,
-    );
-    best = { draft, score: -Infinity };
-    for (const key of [...keys, undefined]) attempt({ ...draft, key });
-  };
-  tryKeys();
-  for (const [at, { choices }] of plans.entries())
-    for (const choice of choices.slice(0, CHOICES_TRIED).filter((one) => !overlaps(one, at, best.draft)))
-      attempt({ ...best.draft, chosen: best.draft.chosen.with(at, choice) });
-  tries = 0;
-  tryKeys();
-  return best.draft;
+  const scored = (key: Draft['key']): { draft: Draft; score: number } => ({
+    draft: { ...start, key },
+    score: score({ ...start, key }),
+  });
+  const keys = runKeysOf(
+    start.chosen.flatMap((one) => one ?? []),
+    drawn,
+  );
+  const [best] = keys.map(scored).sort((one, other) => other.score - one.score);
+  return best !== undefined && best.score > 0 ? best : scored(undefined);
 }
 
-/** Whether a choice is the present one, or a guess at the lines of another arrow. */
-function overlaps(choice: Choice, at: number, { plans, chosen }: Pick<Draft, 'plans' | 'chosen'>): boolean {
-  const isTaken = (other: Choice | undefined, index: number): boolean =>
-    index !== at && plans[at]?.kind === 'open' && other?.lines.includes(choice.example) === true;
-  return chosen[at] === choice || chosen.some(isTaken);
-}
-
+/** An arrow in other words gets its likeliest line, unless another arrow is more like that line. */
 function firstChoices(plans: readonly Plan[]): readonly (Choice | undefined)[] {
   const chosen = plans.map(({ kind, choices }) => (kind === 'found' ? choices[0] : undefined));
-  for (const [at, { choices }] of plans.entries())
-    chosen[at] ??= choices.find((one) => !overlaps(one, at, { plans, chosen }));
+  const guesses = plans.flatMap(({ choices }, at) => choices.map((choice, rank) => ({ at, choice, rank })));
+  const worthOf = ({ choice, rank }: (typeof guesses)[number]): number => (choice.likeness ?? 1) - rank;
+  for (const { at, choice } of guesses.sort((one, other) => worthOf(other) - worthOf(one)))
+    if (!chosen.some((other) => other?.lines.includes(choice.example))) chosen[at] ??= choice;
   return chosen;
 }

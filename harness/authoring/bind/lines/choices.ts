@@ -12,6 +12,8 @@ export interface Choice {
   readonly lines: readonly LogRecord[];
   /** Those of them with a negation or an error. */
   readonly alarmed: readonly LogRecord[];
+  /** If the lines do not have the label: the share of its words that they have. */
+  readonly likeness?: number;
 }
 
 /** Tries phrases on the first records of a log. */

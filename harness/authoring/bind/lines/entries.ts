@@ -29,22 +29,26 @@ export function bindingLines(
 ): readonly string[] {
   const { plans, chosen, key } = draft;
   const valueOf = (choice: Choice): string => lineValue(phraseWithKey(choice, key), sample);
-  const taken = new Set(chosen.flatMap((one, at) => (plans[at]?.kind === 'found' ? (one?.lines ?? []) : [])));
+  const linesOf = (choice: Choice): readonly LogRecord[] =>
+    phrasesOf(phraseWithKey(choice, key), sample).flatMap((one) => sample.linesWith(one));
+  const taken = new Set(chosen.flatMap((one, at) => (one && plans[at]?.kind === 'found' ? linesOf(one) : [])));
   const belowOf = (plan: Plan, choice: Choice | undefined): readonly string[] =>
-    plan.kind === 'found' ? untakenOf(plan, taken) : plan.kind === 'open' ? candidatesOf(plan, choice, valueOf) : [];
+    plan.kind === 'found' ? untakenOf(plan, taken) : plan.kind === 'unseen' ? [] : candidatesOf(plan, choice, valueOf);
   const entries = plans.flatMap((plan, at) => {
     const choice = chosen[at];
     const value =
       use === 'trial' ? trialValue(plan, choice && valueOf(choice)) : fileValue(plan, choice && valueOf(choice));
     const lines = addressesFor(plan, diagram).map((address) => `  ${scalar(address)}: ${value}`);
-    return use === 'trial' ? lines : ['', ...headOf(plan, choice), ...lines, ...belowOf(plan, choice)];
+    return use === 'trial'
+      ? lines
+      : ['', ...headOf(plan, choice && linesOf(choice)), ...lines, ...belowOf(plan, choice)];
   });
   return [...(key === undefined ? [] : keyLines(key)), 'messages:', ...entries.slice(Number(use === 'file'))];
 }
 
-const keyLines = ({ name, values }: RunKey): readonly string[] => [
+const keyLines = ({ name, values, prefix }: RunKey): readonly string[] => [
   comment(
-    `REVIEW: each value of ${name} is one run, such as ${maskText(`${name}=${[...values].slice(0, 1).join()}`)}.`,
+    `REVIEW: each value of ${name} is one run, such as ${maskText(`${name}=${[...values].slice(0, 1).join().slice(prefix.length)}`)}.`,
   ),
   `parameters: { ${scalar(name)}: ${scalar(name)} }`,
   `instance: ${scalar(name)}`,
@@ -68,10 +72,14 @@ function fileValue({ kind, message }: Plan, value: string | undefined): string {
 }
 
 /** A path may have a query in other lines. */
-function lineValue(phrase: string, sample: LogSample): string {
+function phrasesOf(phrase: string, sample: LogSample): readonly string[] {
   const withQuery = phrase.replace(/(?<=(?:^|[\s*"])\/[^\s*"?]*)(?: \*|")/, '?*');
-  const hasQuery = withQuery !== phrase && sample.linesWith(withQuery).length > 0;
-  return `{ line: ${hasQuery ? `[${[phrase, withQuery].map(quotedPhrase).join(', ')}]` : quotedPhrase(phrase)} }`;
+  return withQuery !== phrase && sample.linesWith(withQuery).length > 0 ? [phrase, withQuery] : [phrase];
+}
+
+function lineValue(phrase: string, sample: LogSample): string {
+  const phrases = phrasesOf(phrase, sample).map(quotedPhrase);
+  return `{ line: ${phrases.length > 1 ? `[${phrases.join(', ')}]` : phrases.join()} }`;
 }
 
 const quotedPhrase = (phrase: string): string =>
@@ -92,12 +100,15 @@ function addressesFor({ message: { arrows } }: Plan, diagram: Diagram): readonly
   return [...new Set(arrows.map(addressFor))];
 }
 
-function headOf({ kind, shown }: Plan, choice: Choice | undefined): readonly string[] {
-  if (kind === 'found' && choice !== undefined) return [comment(linesLike(choice.lines), 2)];
-  if (kind === 'unseen')
-    return [comment('REVIEW: no line of the sample has this label. Correct the phrase if the log has other words.', 2)];
-  const lines = shown.length > 0 ? 'one of the lines below, or by ' : '';
-  return kind === 'open' ? [comment(`Replace "${NEEDS_REVIEW}" by ${lines}{ unobservable: REASON }.`, 2)] : [];
+function headOf({ kind, shown }: Plan, lines: readonly LogRecord[] = []): readonly string[] {
+  const below = shown.length > 0 ? 'one of the lines below, or by ' : '';
+  const heads = {
+    found: linesLike(lines),
+    open: `Replace "${NEEDS_REVIEW}" by ${below}{ unobservable: REASON }.`,
+    unseen: 'REVIEW: no line of the sample has this label. Correct the phrase if the log has other words.',
+    answered: 'REVIEW: if another line is written when this request arrives, use that one.',
+  };
+  return [comment(heads[kind], 2)];
 }
 
 /** The lines to choose from, each with its entry. */

@@ -17,18 +17,23 @@ import { withCapture, type Choice } from './choices.ts';
 export interface RunKey {
   readonly name: string;
   readonly values: ReadonlySet<string>;
+  /** The word that all values begin with. In a phrase, `sensor-{run}` leaves out the lines of other clients. */
+  readonly prefix: string;
 }
 
 /** A value in a record. Its `slot` is the same in all records of one logging statement. */
 interface Value extends TextRange {
   readonly text: string;
   readonly slot: string;
+  /** The word before it. */
+  readonly anchor: string;
   /** The name before its `=` or `:`. */
   readonly field: string | undefined;
 }
 
 /** The lines of one second or of one duration are no run. */
 const TIME = /^\d{4}-\d\d-\d\d|^\d\d:\d\d:\d\d(?!:)|^\d+\.\d+(?:[mµnu]?s)?$|^\d+[mµnu]?s$/u;
+const UNNAMED = 'run';
 const KEYS_MAX = 3;
 const SEEDS_MAX = 40;
 const LINES_MAX = 500;
@@ -49,8 +54,8 @@ function valuesIn({ text }: LogRecord): readonly Value[] {
     // In `m41`, the letter says what the number is.
     const letter = /^[a-z](?=\d+$)/.exec(token.text)?.[0];
     const bare = { ...token, start: token.start + 1, text: token.text.slice(1) };
-    if (token.isValue) values.push({ ...token, field, slot: field ?? `${anchor} ${count++}` });
-    if (letter !== undefined && field === undefined) values.push({ ...bare, field, slot: `letter ${letter}` });
+    if (token.isValue) values.push({ ...token, anchor, field, slot: field ?? `${anchor} ${count++}` });
+    if (letter !== undefined && field === undefined) values.push({ ...bare, anchor, field, slot: `letter ${letter}` });
   }
   return values;
 }
@@ -66,13 +71,17 @@ const slotsOf = ({ lines }: Choice): ReadonlyMap<string, readonly Value[]> =>
 
 const textsOf = (values: readonly Value[]): ReadonlySet<string> => new Set(values.map(({ text }) => text));
 
+/** One line alone may have a small number by chance, unless it is the value of a field. */
+const isTelling = (value: Value | undefined): boolean =>
+  value !== undefined && (value.text.length > 2 || value.field !== undefined);
+
 /** The values of the slot that has the key. Of several, the field of that name, or else the one with the most values. */
-function slotWith(choice: Choice, { name, values }: RunKey): readonly Value[] | undefined {
+function slotWith(choice: Choice, { name, values }: Omit<RunKey, 'prefix'>): readonly Value[] | undefined {
   const needed = SHARE_MIN * Math.min(LINES_MAX, choice.lines.length);
   const rankOf = (slot: readonly Value[]): number => textsOf(slot).size + (slot[0]?.field === name ? LINES_MAX : 0);
   return [...slotsOf(choice).values()]
     .filter((slot) => slot.filter(({ text }) => values.has(text)).length >= needed)
-    .filter((slot) => slot.length === 1 || textsOf(slot).size > 1)
+    .filter((slot) => textsOf(slot).size > 1 || isTelling(slot[0]))
     .sort((one, other) => rankOf(other) - rankOf(one))[0];
 }
 
@@ -83,25 +92,30 @@ export function runKeysOf(choices: readonly Choice[], drawn: readonly string[]):
     const values = textsOf(seed);
     const slots = choices.map((choice) => slotWith(choice, { name: String(seed[0]?.field), values }) ?? []);
     const name = nameOf(
-      slots.flatMap(([first]) => first?.field ?? []),
+      slots.flatMap(([first]) => first ?? []),
       drawn,
     );
     const arrows = slots.filter(({ length }) => length > 0).length;
-    return { name, values, arrows, rank: arrows + Number(drawn.includes(name)) / 2 + values.size / (4 * LINES_MAX) };
+    const prefix = name === UNNAMED ? prefixOf([...values]) : '';
+    return { name, values, prefix, arrows, rank: Number(drawn.includes(name)) + values.size / (2 * LINES_MAX) };
   });
-  const ranked = keys
-    .filter(({ arrows }) => arrows > 1 && 2 * arrows > choices.length)
-    .sort((one, other) => other.rank - one.rank);
+  // A line without the key may be given to any run, which hides a bug.
+  const most = Math.max(2, choices.length / 2 + 0.5, ...keys.map(({ arrows }) => arrows));
+  const ranked = keys.filter(({ arrows }) => arrows >= most).sort((one, other) => other.rank - one.rank);
   const texts = ranked.map(({ values }) => [...values].slice(0, 3).join());
   return ranked.filter((_, at) => texts.indexOf(String(texts[at])) === at).slice(0, KEYS_MAX);
 }
 
-function nameOf(fields: readonly string[], drawn: readonly string[]): string {
-  const own = drawn.find((name) => fields.map(foldValueName).includes(foldValueName(name)));
-  return (
-    [own, ...fields].find((name) => name !== undefined && /^[A-Za-z_]\w*$/.test(name) && !RESERVED.includes(name)) ??
-    'run'
-  );
+/** The drawn `orderId` is the value of `order_id=7` and of `for order 7`. */
+function nameOf(values: readonly Value[], drawn: readonly string[]): string {
+  const said = values.flatMap(({ field, anchor }) => [field ?? anchor, `${field ?? anchor}id`]).map(foldValueName);
+  const names = [drawn.find((name) => said.includes(foldValueName(name))), ...values.map(({ field }) => field)];
+  return names.find((name) => name !== undefined && /^[A-Za-z_]\w*$/.test(name) && !RESERVED.includes(name)) ?? UNNAMED;
+}
+
+function prefixOf(values: readonly string[]): string {
+  const prefix = /^\p{L}+[-_]/u.exec(String(values[0]))?.[0] ?? '';
+  return values.every((value) => value.startsWith(prefix)) ? prefix : '';
 }
 
 /** The phrase of a choice, with the key as a value unless its lines have a field of that name. */
@@ -109,8 +123,22 @@ export function phraseWithKey(choice: Choice, key: RunKey | undefined): string {
   const { example, ranges, phrase } = choice;
   if (key === undefined || hasField(example, key.name) || ranges.some(({ name }) => name === key.name)) return phrase;
   const slot = slotWith(choice, key)?.[0]?.slot;
-  const value = valuesIn(example).find((one) => one.slot === slot);
-  if (value === undefined) return phrase;
-  const others = ranges.filter(({ name, start }) => name === undefined || start !== value.start);
-  return phraseOf(example.text, withCapture(example.text, others, { ...value, name: key.name }));
+  const { text, kept, value } = [example, ...choice.lines.slice(0, LINES_MAX)]
+    .map((line) => ({
+      text: line.text,
+      kept: rangesIn(line, choice),
+      value: valuesIn(line).find((one) => one.slot === slot),
+    }))
+    .find((one) => one.kept && key.values.has(String(one.value?.text))) ?? { text: '' };
+  if (kept === undefined || value === undefined) return phrase;
+  const start = value.start + key.prefix.length;
+  const others = kept.filter((range) => range.name === undefined || range.start !== value.start);
+  return phraseOf(text, withCapture(text, others, { start, end: value.end, name: key.name }));
+}
+
+/** The example may lack the key. A phrase without stars and values is found in another line by its text. */
+function rangesIn(line: LogRecord, { example, ranges, phrase }: Choice): Choice['ranges'] | undefined {
+  const start = line.text.indexOf(phrase);
+  if (line === example) return ranges;
+  return start < 0 ? undefined : [{ start, end: start + phrase.length }];
 }

@@ -1,11 +1,12 @@
 /** The questions about arrows and phrases that no line has. */
-import { someAndMore } from '../../../core/base/text/index.ts';
+import { counted, someAndMore } from '../../../core/base/text/index.ts';
 import { childrenOf, enclosingOperands, type Contract, type Node } from '../../../core/contract/index.ts';
-import type { LineFacts, MessageLines } from '../../../core/trace/index.ts';
+import { byShape, finderOfWords, type LineFacts, type MessageLines } from '../../../core/trace/index.ts';
 import { nearestWording } from './nearest.ts';
 import { linesLike, named, quotedPhrase, type Question } from './questions.ts';
 
 const ARROWS_SHOWN = 8;
+const UNTAKEN_SHOWN = 3;
 
 /** The log may have a guessed arrow in other words. So its absence proves nothing. */
 export function absentLabelQuestions({ messages }: LineFacts, contract: Contract): readonly Question[] {
@@ -51,4 +52,17 @@ export function absentPhraseQuestions({ text, phrases, wordings, arrows }: Messa
         ? { prevents: 'violation', text: said, ...(wordings.length > 0 && { arrows }) }
         : { prevents: 'nothing', text: said, isHarmless: true };
     });
+}
+
+/** A phrase may be too narrow. The rarest wordings come first, because a failure is rare. */
+export function untakenLabelQuestions({ messages, sample }: LineFacts): readonly Question[] {
+  const finders = messages.flatMap(({ phrases, words }) =>
+    phrases.length > 0 ? finderOfWords(words.replace(/\s?\(.*/s, '')) : [],
+  );
+  const untaken = sample.filter(({ isTaken, text }) => !isTaken && finders.some((find) => find(text) !== undefined));
+  const shapes = byShape(untaken).toSorted((one, other) => one.length - other.length);
+  const examples = shapes.slice(0, UNTAKEN_SHOWN).map((lines) => linesLike(lines.length, lines[0]));
+  const more = shapes.length > UNTAKEN_SHOWN ? `; and ${counted(shapes.length - UNTAKEN_SHOWN, 'other wording')}` : '';
+  const text = `some lines have a label, but no phrase takes them: ${examples.join('; ')}${more}`;
+  return shapes.length === 0 ? [] : [{ prevents: 'nothing', text, isHarmless: true }];
 }

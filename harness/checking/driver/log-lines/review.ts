@@ -12,11 +12,12 @@ import {
   type Violation,
 } from '../../../core/verdict/index.ts';
 import { verdictOfResult } from '../../../sources/index.ts';
-import { absentLabelQuestions, absentPhraseQuestions } from './absences.ts';
+import { absentLabelQuestions, absentPhraseQuestions, untakenLabelQuestions } from './absences.ts';
 import { named, type Question } from './questions.ts';
 import { doubtQuestions, guessQuestions, loggedArrowsOf, wordingQuestions } from './wordings.ts';
 
 const ARROWS_SHOWN = 8;
+const IF_MISREAD = 'if a quoted line belongs to another flow, or is written late, see docs/guides/log.md#common-cases';
 
 /** Adds what was guessed, and makes a verdict inconclusive that an open question could change. */
 export function reviewLines(verdict: SpecVerdict, contract: Contract, facts: LineFacts | undefined): SpecVerdict {
@@ -44,6 +45,7 @@ const questionsOf = (verdict: SpecVerdict, contract: Contract, facts: LineFacts)
   ...unsettledQuestions(contract),
   ...(facts.hasMixedClocks && verdict.outcome === 'violates' ? [MIXED_CLOCKS] : []),
   ...uncheckedRules(contract),
+  ...(verdict.outcome === 'conforms' ? untakenLabelQuestions(facts) : []),
 ];
 
 /** Runs that were made from doubtful lines would only mislead. */
@@ -56,6 +58,7 @@ function withoutRuns({ counts }: SpecVerdict, contract: Contract, facts: LineFac
 
 /** The checker asks for trace IDs or a marker, but most logs already have some ID. */
 function adviceOnRuns({ outcome }: SpecVerdict, { key }: Contract, hasGuesses: boolean): readonly Note[] {
+  if (outcome === 'violates') return [{ text: IF_MISREAD }];
   const text = 'bind shows which lines are which arrow, and looks for a value in them that separates the runs';
   return outcome === 'inconclusive' && (hasGuesses || key.length === 0) ? [{ text, topic: 'open-lines' }] : [];
 }

@@ -76,6 +76,10 @@ const DOUBTS: Readonly<Record<LineDoubt['kind'], Explain>> = {
     prevents: 'violation',
     text: `${other} is several nodes, and the lines of ${named(text)} do not say which; put {sender} or {receiver} into its "line"`,
   }),
+  'other-status': ({ text, other }) => ({
+    prevents: 'pass',
+    text: `a line of ${named(text)} has the status ${other}, which the diagram does not draw`,
+  }),
   answered: (doubt, facts, contract) =>
     hasInnerLines(doubt.arrows, loggedArrowsOf(facts), contract)
       ? {

@@ -101,6 +101,7 @@ export class LineConverter {
     }));
     if (first === undefined) return [];
     const { target, event } = first;
+    if (fitting.length === 0) tally.addDoubt('other-status', target, event.text, entry.record);
     const rival = others.find((other) => messageOf(other.event) !== messageOf(event));
     if (rival !== undefined) tally.addDoubt('ambiguous', target, describe(rival.target), entry.record);
     this.#noteGaps(target, event, entry.record);

@@ -1,6 +1,6 @@
 export { DECIDING_CHARS, logOfLines } from './detect.ts';
 export { hasField } from './fields.ts';
-export { statusRangeIn } from './labels.ts';
+export { finderOfWords, statusRangeIn } from './labels.ts';
 export type { LineSink, LogOfLines } from './log.ts';
 export { phraseFor, phraseOf, rangesFor, type KeptRange } from './phrase-writer.ts';
 export { compilePhrase, literalsOf } from './phrases.ts';

@@ -55,10 +55,11 @@ export interface MessageLines {
  * - `late-receipt`: both ends log this message, but the start of the log did not show that.
  * - `no-value`: it lacks the value of the `other` placeholder.
  * - `no-member`: it does not say which node of the `other` participant it is about.
+ * - `other-status`: it has the `other` status, which no arrow with its phrase draws.
  * - `answered`: it has the status of the reply, so it was written long after the request was sent.
  */
 export interface LineDoubt {
-  readonly kind: 'ambiguous' | 'other-writer' | 'late-receipt' | 'no-value' | 'no-member' | 'answered';
+  readonly kind: 'ambiguous' | 'other-writer' | 'late-receipt' | 'no-value' | 'no-member' | 'other-status' | 'answered';
   readonly arrows: readonly number[];
   readonly text: string;
   readonly other: string;

@@ -9,8 +9,8 @@ const SEARCHED_CHARS = 2000;
 const WORD = String.raw`[\p{L}\p{N}_@./-]`;
 const BEFORE = new RegExp(String.raw`(?<!${WORD})(${WORD}*[\p{L}\p{N}])([^\p{L}\p{N}]*)$`, 'u');
 const AFTER = new RegExp(String.raw`^([^\p{L}\p{N}]*)([\p{L}\p{N}]${WORD}*)(?<![.-])`, 'u');
-/** An ID, an address or a path differs from line to line. */
-const VARIES = /[\p{N}@/]/u;
+/** An ID, an address, a host name or a path differs from line to line. */
+const VARIES = /[\p{N}@/]|\.[^.]+\./u;
 
 /** The word before a range. Undefined for a value, or for a name in brackets such as that of a thread. */
 export function wordBefore(text: string, { start }: TextRange): TextRange | undefined {
