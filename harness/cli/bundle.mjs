@@ -137,7 +137,7 @@ await build({
   lineLimit: 200,
   // Modules behind an import() are part of the bundle, and are initialized when they are first imported.
   supported: { 'dynamic-import': false },
-  external: ['fast-check', 'badge-maker', 'csv-parse'],
+  external: ['fast-check', 'badge-maker', 'csv-parse', 'tinyglobby'],
   plugins: [precompiledSchema, lazyModules, lazySources, launcherImports],
   define: { 'import.meta.url': 'launcherUrl' },
   banner: { js: "(function (require, launcherUrl, launcherImport) { 'use strict';" },

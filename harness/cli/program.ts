@@ -7,13 +7,14 @@ import { examples, type Run } from './commands/definition.ts';
 import { VERDICT_COMMANDS } from './gate/report-files.ts';
 import { Interrupted } from './interrupt.ts';
 import { CLEAR_LINE, EXIT_AUTHOR_ERROR, Stopped, type Io } from './io.ts';
+import { expandPathArguments } from './path-patterns.ts';
 import { WarningLog } from './warning-log.ts';
 
 const USES = `Run the diagrams in specs/ as tests, in a checkout of asdrawn:
   npm test
 Check another implementation by URL:
-  asdrawn conformance docs --grid --target http://127.0.0.1:8001 \\
-    --endpoint http://127.0.0.1:8001/trace
+  asdrawn conformance docs --grid --sure --target http://127.0.0.1:8001 \\
+    --endpoint http://127.0.0.1:8001/trace -- ./server
 Gate CI on the exit code, and keep the report:
   asdrawn check docs --trace run.jsonl --html report.html --junit junit.xml
 `;
@@ -75,6 +76,7 @@ async function parseAndRun(
   let code = 0;
   const run: Run = (load) =>
     async function () {
+      await expandPathArguments(this);
       // Commander has parsed these as the command declared them.
       const rest = [...(this.processedArgs as unknown[]), this.opts(), unmaskedOut] as never[];
       code = await (await load())(io, ...rest);

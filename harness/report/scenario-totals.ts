@@ -3,39 +3,57 @@ import { counted } from '../core/base/text/index.ts';
 import type { SpecVerdict } from '../core/verdict/index.ts';
 import type { RunGrid, RunResult } from './types.ts';
 
-type ScenarioCounts = NonNullable<SpecVerdict['scenarios']>;
+type ScenarioCounts = Required<NonNullable<SpecVerdict['scenarios']>>;
+
+type GridTotals = Pick<RunGrid, 'skipped' | 'varied'> & {
+  readonly rows: readonly { readonly cells: readonly { readonly result: RunResult }[] }[];
+};
 
 /** Adds the totals of its grid to a verdict, whose own instances come from one scenario. */
-export function withScenarioCounts(spec: SpecVerdict, grid: RunGrid | undefined): SpecVerdict {
+export function withScenarioCounts(spec: SpecVerdict, grid: GridTotals | undefined): SpecVerdict {
   if (grid === undefined) return spec;
   const cells = grid.rows.flatMap((row) => row.cells);
   const count = (wanted: RunResult): number => cells.filter(({ result }) => result === wanted).length;
-  return { ...spec, scenarios: { holds: count('holds'), fails: count('fails'), notReached: count('not reached') } };
+  const played = { holds: count('holds'), fails: count('fails'), notReached: count('not reached') };
+  const { skipped = 0, varied } = grid;
+  return { ...spec, scenarios: skipped === 0 ? played : { ...played, notPlayed: skipped }, ...(varied && { varied }) };
 }
 
 /** Whether these diagrams were played in a grid. */
 export const hasScenarios = (specs: readonly SpecVerdict[]): boolean =>
   specs.some(({ scenarios }) => scenarios !== undefined);
 
-/** The sums over these diagrams. */
+/** The sums over these diagrams. `total` counts the scenarios that were played. */
 export function scenarioCounts(specs: readonly SpecVerdict[]): ScenarioCounts & { readonly total: number } {
   const all = specs.flatMap(({ scenarios }) => scenarios ?? []);
-  const sum = (result: keyof ScenarioCounts): number => all.reduce((total, counts) => total + counts[result], 0);
+  const sum = (result: keyof ScenarioCounts): number => all.reduce((total, counts) => total + (counts[result] ?? 0), 0);
   const counts = { holds: sum('holds'), fails: sum('fails'), notReached: sum('notReached') };
-  return { ...counts, total: counts.holds + counts.fails + counts.notReached };
+  return { ...counts, notPlayed: sum('notPlayed'), total: counts.holds + counts.fails + counts.notReached };
 }
 
-/** `221 scenarios: 18 fail, 200 hold, 3 not reached`. */
+/** `221 scenarios: 18 fail, 200 hold, 3 not reached; 90 more not played`. */
 export function scenariosText(specs: readonly SpecVerdict[]): string {
-  const { total, holds, fails, notReached } = scenarioCounts(specs);
+  const { total, holds, fails, notReached, notPlayed } = scenarioCounts(specs);
   if (total === 0) return '0 scenarios';
   const parts = [
     fails === 0 ? [] : counted(fails, 'fails', 'fail'),
     holds === 0 ? [] : counted(holds, 'holds', 'hold'),
     notReached === 0 ? [] : `${notReached} not reached`,
   ];
-  return `${counted(total, 'scenario')}: ${parts.flat().join(', ')}`;
+  const rest = notPlayed === 0 ? '' : `; ${notPlayed} more not played`;
+  return `${counted(total, 'scenario')}: ${parts.flat().join(', ')}${rest}`;
 }
+
+const VARIED_TEXTS = {
+  'true true': 'replica counts and timings varied',
+  'true false': 'replica counts varied, timings not varied',
+  'false true': 'timings varied, replica counts not varied',
+  'false false': 'replica counts and timings not varied',
+} as const;
+
+/** Says what a grid has varied, and what it has not. Empty without a grid. */
+export const variedTexts = ({ varied }: Pick<SpecVerdict, 'varied'>): readonly string[] =>
+  varied === undefined ? [] : [VARIED_TEXTS[`${varied.replicas} ${varied.timings}`]];
 
 /** Which scenario the causes of a verdict come from. Undefined unless it is a failure among several scenarios. */
 export function failingScenarioText(spec: SpecVerdict): string | undefined {

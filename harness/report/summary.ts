@@ -22,7 +22,7 @@ import type { CodeSite } from '../core/trace/index.ts';
 import { callStatusWord, callCountText, reasonBeyondStatus } from './call-statuses.ts';
 import { LINE_BREAK } from './sequence/text-width.ts';
 import { usedDifferences, usesDifference } from './differences.ts';
-import { hasScenarios, scenariosText } from './scenario-totals.ts';
+import { hasScenarios, scenariosText, variedTexts } from './scenario-totals.ts';
 import type { ReportInput } from './types.ts';
 import { listedAttributes } from './exchange-attributes.ts';
 
@@ -432,8 +432,8 @@ export function runSentence(run: RunVerdict): string {
     const checked = { [IN_PART.word]: checkedCount(...run.specs), conforms: fullCount(run) }[word] ?? '';
     return count === 0 ? [] : [counted(count, word, PLURALS[word] ?? word) + checked];
   });
-  const scenarios = hasScenarios(run.specs) ? `; ${scenariosText(run.specs)}` : '';
-  return `${counted(run.specs.length, 'diagram')}: ${parts.join(', ')}${scenarios}`;
+  const scenarios = hasScenarios(run.specs) ? [scenariosText(run.specs), ...variedTexts(run)] : [];
+  return [`${counted(run.specs.length, 'diagram')}: ${parts.join(', ')}`, ...scenarios].join('; ');
 }
 
 const PLURALS: Readonly<Record<string, string>> = {

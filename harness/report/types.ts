@@ -140,6 +140,9 @@ export interface RunGrid {
   readonly summary: string;
   /** Lines to show as they are, such as a command. */
   readonly notes: readonly string[];
+  /** The number of squares that were left out, because they could not change the failure. `rows` lacks them. */
+  readonly skipped?: number | undefined;
+  readonly varied?: SpecVerdict['varied'];
   readonly rows: readonly {
     readonly operation: string;
     readonly replicas: string;

@@ -13,6 +13,11 @@ export interface Config extends NonNullable<CompileOptions['rules']> {
   readonly endpoint?: string;
   readonly fields?: FieldMap;
   readonly command?: string | readonly string[];
+  readonly conformance?: {
+    readonly target: string;
+    readonly endpoint?: string;
+    readonly command?: string | readonly string[];
+  };
   readonly calls?: boolean;
   readonly capture?: boolean;
   readonly proxy?: Readonly<Record<string, string>>;
@@ -67,7 +72,7 @@ export const CONFIG_SCHEMA = {
   $schema: 'http://json-schema.org/draft-07/schema#',
   title: CONFIG_FILE,
   ...mapping(
-    'Settings for "asdrawn check", as a mapping that starts with "version: 1". Paths are relative to this file.',
+    'Settings for "asdrawn check" and "asdrawn conformance", as a mapping that starts with "version: 1". Paths are relative to this file.',
     {
       version: { description: 'The version of this format. This release of asdrawn reads version 1.', const: 1 },
       specs: oneOrMore('Files, folders or globs that contain the diagrams.'),
@@ -87,6 +92,18 @@ export const CONFIG_SCHEMA = {
         ...oneOrMore('A command whose OpenTelemetry spans are checked: a shell line, or a list of arguments.'),
         items: { type: 'string' },
       },
+      conformance: mapping(
+        'The server that "asdrawn conformance" tests, for example "target: http://127.0.0.1:8001".',
+        {
+          target: text("The URL of the server's API."),
+          endpoint: text("The URL of the server's trace."),
+          command: {
+            ...oneOrMore('The command that starts the server: a shell line, or a list of arguments.'),
+            items: { type: 'string' },
+          },
+        },
+        ['target'],
+      ),
       calls: flag('Record the function calls between the participants.'),
       capture: flag("Record the HTTP requests of the command's Node.js processes."),
       proxy: {

@@ -2,6 +2,7 @@ import type { Command } from 'commander';
 import { existsSync } from 'node:fs';
 import { withNativeTraceFlags } from '../input/trace-flags.ts';
 import { addCaptureOptions } from './capture-options.ts';
+import { takeCommandAfter } from './trailing-command.ts';
 import { hasTraceExtension } from '../trace-sources/file-names.ts';
 import { addReceiverOptions } from './receiver-options.ts';
 import { append, duration, once, positiveCount } from './option-values.ts';
@@ -39,17 +40,9 @@ export function addTraceOptions(command: Command): Command {
   return command;
 }
 
-/** Commander drops `--` before a subcommand sees it, so the arguments are prepared in the parent. */
+/** Accepts `-- COMMAND`, and several files after `--trace`. */
 export function rewriteArguments(command: Command): void {
-  const { parent } = command;
-  if (parent === null) return;
-  const parseOptions = parent.parseOptions.bind(parent);
-  parent.parseOptions = (args) => {
-    if (args[0] !== command.name()) return parseOptions(args);
-    const end = commandSeparator(args);
-    if (end < args.length) command.setOptionValueWithSource('command', args.slice(end + 1), 'cli');
-    return parseOptions(repeatTraceFlag(args.slice(0, end)));
-  };
+  takeCommandAfter(command, commandSeparator, repeatTraceFlag);
 }
 
 /** In `check --trace FILE -- SPEC`, the `--` only ends the options. */

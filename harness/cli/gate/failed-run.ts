@@ -44,10 +44,9 @@ export async function reportFailedRun(io: Io, args: readonly string[], failure: 
   const outputs = FILE_REPORTS.flatMap((report) => valuesOf(report).map((path) => outputPath(report, path)));
   await removeStaleReports(outputs);
   if (!VERDICT_COMMANDS.has(name)) return;
-  const usesConfig =
-    name !== 'conformance' && !own.some((arg) => /^--(?:no-config|config-participants-only)$/.test(arg));
+  const usesConfig = !own.some((arg) => /^--(?:no-config|config-participants-only)$/.test(arg));
   const config = usesConfig ? findConfig(valuesOf('config')[0]) : undefined;
-  const configured = await reportsOfConfig(io, config);
+  const configured = await reportsOfConfig(io, config, name);
   await removeStaleReports(reportFiles(configured));
 
   const errors = failure.errors.length > 0 ? [...failure.errors] : [usageError(failure.lastText)];
@@ -81,9 +80,11 @@ export async function reportFailedRun(io: Io, args: readonly string[], failure: 
   );
 }
 
-async function reportsOfConfig(io: Io, file: string | undefined): Promise<ReportFiles> {
+async function reportsOfConfig(io: Io, file: string | undefined, command: string): Promise<ReportFiles> {
   if (file === undefined) return {};
   const { loaded, reportPaths } = await loadConfig({ ...io, err: () => undefined }, file);
+  // Without that section, the config and its reports are those of `check`.
+  if (command === 'conformance' && loaded?.config.conformance === undefined) return {};
   return loaded === null ? reportPaths : (await import('./merge-config.ts')).reportOptions(loaded);
 }
 

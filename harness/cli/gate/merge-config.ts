@@ -61,7 +61,10 @@ interface SpecSelection {
 }
 
 /** A glob becomes its base folder and a filter, so its files are treated like any others found in a folder. */
-function selectSpecs({ config, folder, locate, errorAt }: LoadedConfig, named: readonly string[]): SpecSelection {
+export function selectSpecs(
+  { config, folder, locate, errorAt }: LoadedConfig,
+  named: readonly string[],
+): SpecSelection {
   const matcher = (pattern: string): ((file: string) => boolean) => {
     const matches = pathMatcher(relativePath(folder, locate(pattern)));
     return (file) => matches(relativePath(folder, file));

@@ -31,6 +31,7 @@ import { interruptibleWithDeadline, killable } from '../../cli/interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../../cli/io.ts';
 import { heldInvariants, scenarioView, withInvariants } from './scenario-view.ts';
 import { flagsText, shellWord } from '../../cli/shell-word.ts';
+import { stopOnErrors } from '../../cli/stop.ts';
 import { loadSpecs, type LoadedSpecs } from '../../cli/specs.ts';
 import { auditBindingHints } from './target/audit-hint.ts';
 import { endpointHints } from './target/hints.ts';
@@ -40,6 +41,9 @@ import { withShippedSpecs } from './target/default-specs.ts';
 import { printDiagnostics } from '../../cli/print-diagnostics.ts';
 import { gridCommand, type GridFlags } from './grid/command.ts';
 import { isAboutControlPlane, NO_CONTROL_PLANE } from './grid/subject.ts';
+import { withConfig } from './server/config.ts';
+import { serverArguments } from './server/options.ts';
+import { withServer } from './server/start.ts';
 import { report, reportFiles } from '../../cli/write-reports.ts';
 
 export type ConformanceOptions = GridFlags;
@@ -60,7 +64,7 @@ type Result = (
   | { readonly failure: Failure | Problem; readonly hasStarted: boolean }
 ) & { readonly levels?: string };
 
-const GRID_FLAGS = ['quick', 'seed', 'slow', 'replay'];
+const GRID_FLAGS = ['bail', 'quick', 'seed', 'slow', 'replay'];
 
 /** `asdrawn conformance`: runs a scenario on a control plane and checks its trace. Returns the exit code. */
 export async function conformanceCommand(
@@ -70,14 +74,21 @@ export async function conformanceCommand(
 ): Promise<number> {
   const stray = flags.grid === true ? undefined : GRID_FLAGS.find((name) => name in flags);
   if (stray !== undefined) return fail(io, { message: `--${stray} is an option of the grid`, hint: 'add --grid' });
-  const { paths, options } = withShippedSpecs<ConformanceOptions>(specs, { level: 'kubernetes', ...flags });
+  const settings = await withConfig(io, specs, flags);
+  const { paths, options } = withShippedSpecs<ConformanceOptions>(settings.paths, {
+    level: 'kubernetes',
+    ...settings.flags,
+  });
   const all = await loadSpecs(paths, options);
+  stopOnErrors(io, settings.unmatchedGlobs());
   // As in `check`, a diagram with an error fails the run, but the others still get their verdicts.
   if (printDiagnostics(io, all.diagnostics, all.sources) && all.specs.length === 0) return EXIT_AUTHOR_ERROR;
   const loaded = specsInLevel(all, options.level);
   if (loaded.specs.length === 0 && all.specs.length > 0)
     return fail(io, { message: `every diagram is above the level ${options.level}`, hint: 'raise --level' });
-  const inputs = { io, options, all, loaded, replay: replayCommand(io, paths, options) };
+  // A replay finds the config's diagrams again, whose globs are more than their folders.
+  const replay = replayCommand(io, specs.length < settings.paths.length ? [] : paths, options);
+  const inputs = { io, options, all, loaded, replay };
   return runCommand(inputs, { isGridAlone: isGridAlone(flags) });
 }
 
@@ -92,9 +103,11 @@ async function runCommand(inputs: Omit<Context, 'system'>, mode: { readonly isGr
   if (!('steps' in scenario)) return fail(io, scenario);
   const blocked = await blockedOutput(loaded, options);
   if (blocked !== null) return fail(io, blocked);
-  if (mode.isGridAlone) return gridCommand(io, loaded, options, scenario);
-  const system = await chooseSystem(io, loaded, options);
-  return 'start' in system ? runLevel({ ...inputs, system }, scenario) : fail(io, system);
+  return withServer(io, options, async () => {
+    if (mode.isGridAlone) return gridCommand(io, loaded, options, scenario);
+    const system = await chooseSystem(io, loaded, options);
+    return 'start' in system ? runLevel({ ...inputs, system }, scenario) : fail(io, system);
+  });
 }
 
 async function runLevel(context: Context, scenario: Scenario): Promise<number> {
@@ -234,12 +247,13 @@ function withRunNotes(verdict: SpecVerdict, omissions: readonly string[], stuck:
 function replayCommand(io: Io, paths: readonly string[], options: ConformanceOptions): string {
   const { system, scenario, level, fuzz, minCoverage, waitTimeout, sure } = options;
   return [
-    `${io.command} conformance ${paths.map(shellWord).join(' ')}`,
+    [`${io.command} conformance`, ...paths.map(shellWord)].join(' '),
     targetFlags(options),
     flagsText({ system, scenario, 'wait-timeout': waitTimeout === undefined ? undefined : `${waitTimeout}ms` }),
     flagsText({ level: level === 'kubernetes' ? undefined : level, fuzz }),
     judgementFlags(options),
     flagsText({ 'min-coverage': minCoverage, sure }),
+    serverArguments(options),
   ].join('');
 }
 

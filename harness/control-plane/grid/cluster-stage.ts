@@ -34,6 +34,7 @@ export function clusterStage(cluster: SystemUnderTest, options: PlayOptions): St
       for (const scenario of scenarios) yield await playOne(system, scenario, options);
     },
     routesOf: () => Promise.resolve([]),
+    fixedTiming: () => FIXED_TIMING,
     close: () => Promise.resolve({ notes, fixedTiming: FIXED_TIMING }),
   };
 }

@@ -10,6 +10,8 @@ import { resultOf, whereItHolds } from './sometimes.ts';
 import type { Cell, Row } from './types.ts';
 import { isFailure } from './verdicts.ts';
 
+export const OTHERS_NOT_PLAYED = 'the other scenarios were not played';
+
 /** What the grid found for one diagram. */
 export interface DiagramGrid {
   /** That of the smallest failure, or else the sum of all scenarios. */
@@ -21,6 +23,8 @@ export interface DiagramGrid {
   readonly failsAgain?: boolean;
   /** The operations that the system cannot perform, each with the reason. */
   readonly notPlayed: readonly string[];
+  /** The number of squares that were left out, because they could not change the failure. */
+  readonly skipped?: number;
   readonly rows: readonly (Omit<Row, 'cells'> & {
     readonly cells: readonly (Cell & { readonly result: RunResult })[];
   })[];
@@ -28,6 +32,7 @@ export interface DiagramGrid {
 
 /** Explains the smallest failure, or sums up the scenarios if none fails. */
 export async function conclude(filled: Filled, player: Player): Promise<DiagramGrid> {
+  const { skipped = 0 } = filled;
   const rows = [...filled.rows, ...filled.generated];
   const cells = rows.flatMap((row) => row.cells);
   const { smallest, ...repetition } = await chooseFailure(filled, cells, player);
@@ -39,13 +44,15 @@ export async function conclude(filled: Filled, player: Player): Promise<DiagramG
   const result = {
     verdict,
     notPlayed,
+    skipped,
     rows: rows.map((row) => ({
       ...row,
       cells: row.cells.map((cell) => ({ ...cell, result: resultOf(cell, violation) })),
     })),
   };
   if (smallest === undefined) return { ...result, summary: 'no scenario contradicts the diagram' };
-  return { ...result, smallestFailure: smallest, ...repetition, summary: whereItHolds(rows, violation) };
+  const summary = [whereItHolds(rows, violation), ...(skipped > 0 ? [OTHERS_NOT_PLAYED] : [])].join('; ');
+  return { ...result, smallestFailure: smallest, ...repetition, summary };
 }
 
 /** Prefers a failure that its replay command will show. */

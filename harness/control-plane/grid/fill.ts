@@ -1,7 +1,9 @@
 /** Fills the grid of each diagram: its rows without delays, then one column at a time, then generated scenarios. */
 import { groupBy } from '../../core/base/collections/index.ts';
+import { counted } from '../../core/base/text/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import { operationName } from '../../sources/kubernetes/situations/index.ts';
+import { isHopeless } from './hopeless.ts';
 import { namedSizes, replicasIn } from './operations.ts';
 import { Planner, type Plan, type Trial } from './plan.ts';
 import type { Player, Request } from './player.ts';
@@ -27,6 +29,8 @@ export interface Filled {
   readonly rows: readonly Row[];
   /** Those that fast-check has generated, or tried while shrinking. */
   readonly generated: readonly Row[];
+  /** The number of squares that were left out, because they could not change the failure. */
+  readonly skipped?: number;
 }
 
 interface Sheet extends Plan {
@@ -41,36 +45,69 @@ interface Column {
   readonly rowsOf: (sheet: Sheet) => readonly Trial[];
 }
 
-/** Plays the whole grid. */
-export async function fillGrid(
+/** Plays the whole grid, and yields each diagram as soon as it needs no further scenario. */
+export async function* fillGrid(
   contracts: readonly Contract[],
   player: Player,
   options: FillOptions,
-): Promise<readonly Filled[]> {
-  const sheets: Sheet[] = [];
+): AsyncIterable<Filled> {
+  const plans: Plan[] = [];
   for (const [at, contract] of contracts.entries()) {
-    options.onPhase(`replica counts of diagram ${at + 1} of ${contracts.length}`);
+    options.onPhase(`replica counts of diagram ${at + 1} of ${contracts.length}, before any schedule`);
     const plan = await new Planner(contract, player).plan();
-    sheets.push({ ...plan, routes: await player.routesOf(contract, plan.own), played: [...plan.own] });
+    const settled = await withoutSchedules(plan, player, options);
+    if (settled === undefined) plans.push(plan);
+    else yield settled;
   }
-  const columns = columnsOf(sheets, player, options);
-  for (const [at, column] of columns.entries()) {
-    const { schedule } = column;
-    options.onPhase(`schedule ${at + 1} of ${columns.length} (${schedule.name})`);
-    const requests = sheets.flatMap((sheet) => requestsOf(sheet, column, player));
-    if (requests.length > 0) await player.column(requests, schedule);
-  }
-  options.onPhase('further counts and delays');
-  const filled: Filled[] = [];
-  for (const sheet of sheets) {
+  // Testing a server's delays takes seconds, so that waits until each diagram has had its chance to fail without them.
+  const sheets: Sheet[] = [];
+  for (const plan of plans) sheets.push(await sheetOf(plan, player));
+  await playColumns(sheets, player, options);
+  for (const [at, sheet] of sheets.entries()) {
+    options.onPhase(`further counts and delays, ${counted(sheets.length - at, 'diagram')} left`);
     const generated = rowsOf(await goBeyond(sheet, player, options));
-    filled.push({
-      contract: sheet.contract,
-      rows: rowsOf([...sheet.played, ...sheet.others]),
-      generated: generated.flatMap(asGenerated),
+    yield { ...filledOf(sheet), generated: generated.flatMap(asGenerated) };
+  }
+}
+
+const sheetOf = async (plan: Plan, player: Player): Promise<Sheet> => ({
+  ...plan,
+  routes: await player.routesOf(plan.contract, plan.own),
+  played: [...plan.own],
+});
+
+const filledOf = ({ contract, played, others }: Sheet): Filled => ({
+  contract,
+  rows: rowsOf([...played, ...others]),
+  generated: [],
+});
+
+/** The diagram as it is, if schedules would not change its verdict. A simulation is fast enough to play them anyway. */
+async function withoutSchedules(plan: Plan, player: Player, options: FillOptions): Promise<Filled | undefined> {
+  if (plan.own.length === 0) return filledOf({ ...plan, routes: [], played: [] });
+  if (player.stage.isSimulated || !plan.own.some(({ cell }) => hasFailed(cell))) return undefined;
+  const sheet = await sheetOf(plan, player);
+  if (!(await isHopeless(plan, player, { ...options, routes: sheet.routes }))) return undefined;
+  // A grid that has stopped does not know its routes.
+  const columns = player.stoppedBy === undefined ? columnsOf([sheet], player, options) : [];
+  return { ...filledOf(sheet), skipped: columns.flatMap((column) => column.rowsOf(sheet)).length };
+}
+
+async function playColumns(sheets: readonly Sheet[], player: Player, options: FillOptions): Promise<void> {
+  const columns = columnsOf(sheets, player, options)
+    .map((column) => ({ schedule: column.schedule, requests: sheets.flatMap((sheet) => requestsOf(sheet, column)) }))
+    .filter(({ requests }) => requests.length > 0);
+  let left = columns.flatMap(({ requests }) => requests).length;
+  for (const [at, { schedule, requests }] of columns.entries()) {
+    const announce = (): void => {
+      options.onPhase(`schedule ${at + 1} of ${columns.length} (${schedule.name}), ${counted(left, 'scenario')} left`);
+    };
+    announce();
+    await player.column(requests, schedule, () => {
+      left--;
+      announce();
     });
   }
-  return filled;
 }
 
 /** Plays one square. A scenario without delays comes first, which shows the names of the routes. */
@@ -105,11 +142,9 @@ function cheapestRows({ contract, own }: Sheet): readonly Trial[] {
   return own.filter(({ operation, size }) => operation.kind === 'pod' || size.replicas === 1);
 }
 
-function requestsOf(sheet: Sheet, column: Column, { stage }: Player): readonly Request[] {
-  const { contract, own, played } = sheet;
+function requestsOf(sheet: Sheet, column: Column): readonly Request[] {
+  const { contract, played } = sheet;
   const { schedule } = column;
-  // Each scenario that lacks a message costs a server's whole time limit, and delays would not explain it.
-  if (!stage.isSimulated && own.some(failsWithoutRace)) return [];
   return column.rowsOf(sheet).map(({ operation, size }) => ({
     contract,
     square: { operation, size, schedule },
@@ -117,18 +152,13 @@ function requestsOf(sheet: Sheet, column: Column, { stage }: Player): readonly R
   }));
 }
 
-const failsWithoutRace = ({ cell }: Trial): boolean =>
-  hasFailed(cell) &&
-  !cell.verdict.instances.some(({ violations }) => violations.some(({ kind }) => kind === 'out-of-order'));
-
 /** Looks for a failure if the grid has none, and shrinks one that has several delays. */
 async function goBeyond(sheet: Sheet, player: Player, { seed, generated }: FillOptions): Promise<readonly Trial[]> {
-  const { routes, played, others, own } = sheet;
+  const { routes, played, others } = sheet;
   const [smallest] = [...played, ...others]
     .filter(({ cell }) => hasFailed(cell))
     .sort((one, other) => bySize(one.cell, other.cell));
-  if (smallest === undefined)
-    return own.length === 0 || generated === 0 ? [] : search(sheet, player, { routes, seed, count: generated });
+  if (smallest === undefined) return generated === 0 ? [] : search(sheet, player, { routes, seed, count: generated });
   const hasSeveralDelays = Object.keys(smallest.cell.schedule.delaysMs).length > 1;
   return hasSeveralDelays ? search(sheet, player, { routes, seed, count: 1 }, smallest) : [];
 }

@@ -86,7 +86,7 @@ export class Planner {
     const kinds = this.#repertoire.kinds.filter((kind) => this.#named === undefined || kind !== 'pod');
     const trials: Trial[] = [];
     for (const operation of kinds.flatMap((kind) => lists.map((actions) => ({ kind, actions }))))
-      for (const size of this.#named ?? [USUAL_SIZE]) trials.push(...(await this.#try(operation, size)));
+      for (const size of this.#named ?? [USUAL_SIZE]) trials.push(...this.#kept(await this.#try(operation, size)));
     return trials;
   }
 
@@ -97,7 +97,7 @@ export class Planner {
         if (own.some(fails) || this.#reachesAll(own)) return;
         const longer = await this.#try({ ...operation, actions: [...operation.actions, action] }, size);
         const useful = longer.filter((trial) => reachesMore(trial, own));
-        own.push(...useful);
+        own.push(...this.#kept(useful));
         queue.push(...useful);
       }
   }
@@ -113,12 +113,17 @@ export class Planner {
     const rows = trials
       .flatMap((trial) => (isFixed(trial) ? [trial] : SIZES.map((size) => ({ operation: trial.operation, size }))))
       .filter(isPlayable);
-    await this.#player.prepare(rows);
+    await this.#player.prepare(this.#contract, rows);
     const played: Trial[] = [];
-    for (const { operation, size } of rows) played.push(...(await this.#try(operation, size)));
+    for (const { operation, size } of rows) played.push(...this.#kept(await this.#try(operation, size)));
     // A grid that has stopped keeps the trials that it has.
     const isLost = ({ cell }: Trial): boolean => played.every((one) => one.cell.id !== cell.id);
     return this.#player.stoppedBy === undefined ? played : [...played, ...trials.filter(isLost)];
+  }
+
+  #kept(trials: readonly Trial[]): readonly Trial[] {
+    for (const { cell } of trials) this.#player.keep(cell);
+    return trials;
   }
 
   /** No trial if the operation cannot be performed. */

@@ -3,7 +3,7 @@ import { FuzzError } from '../../core/base/diagnostics/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import { judgeRun, withFinding, type Outcome } from '../../core/verdict/index.ts';
 import type { Condition, Level, Scenario, SystemUnderTest } from '../scenario-runner/index.ts';
-import { conclude, type DiagramGrid } from './conclude.ts';
+import { conclude, OTHERS_NOT_PLAYED, type DiagramGrid } from './conclude.ts';
 import { fillGrid, fillSquare, type Filled } from './fill.ts';
 import { namedSizes } from './operations.ts';
 import { GENERAL_ID, Player } from './player.ts';
@@ -45,14 +45,27 @@ export interface GridResult extends StageReport {
   readonly broken: Cell | undefined;
   /** One condition of interest for each invariant that was put to the test. */
   readonly reached: readonly Condition[];
-  /** Why the grid ended early, if it did. No diagram conforms then. */
+  /** Why the grid ended early, if it did. Only a diagram that was finished by then can conform. */
   readonly stoppedBy?: Error | undefined;
 }
 
 /** The command can also play on a cluster, and our own tests on stored plays. */
 export interface StageOptions extends Omit<GridOptions, 'system'> {
   readonly system: GridOptions['system'] | GridCluster | Simulator;
+  /** Ends the grid at the first violation. */
+  readonly bail?: boolean | undefined;
+  readonly onFirstViolation?: (cell: Cell) => void;
+  /** Called as soon as a diagram has been played to its end, which need not be in the order of the contracts. */
+  readonly onDiagram?: (diagram: DiagramGrid, known: KnownSoFar) => void;
 }
+
+/** What is known when a diagram is finished. */
+export interface KnownSoFar extends Pick<StageReport, 'fixedTiming'> {
+  readonly contract: Contract;
+}
+
+/** Ends a grid with `bail`. */
+class Bailed extends Error {}
 
 /** Longer than a pod takes to start, so that everything which does not wait for the slow route overtakes it. */
 const SLOW_MS = { simulated: 200, real: 150 };
@@ -94,32 +107,63 @@ async function openStage(options: StageOptions): Promise<Stage> {
 async function playOn(stage: Stage, options: StageOptions): Promise<Omit<GridResult, keyof StageReport>> {
   const { seed = 1, level, signal, onProgress } = options;
   let phase = 'replay';
-  const player = new Player(stage, { level, signal, onPlayed: () => onProgress?.(phase) });
-  const filled = await fill(player, { ...options, seed }, (next) => {
+  const player: Player = new Player(stage, {
+    level,
+    signal,
+    onPlayed: () => onProgress?.(phase),
+    onFirstViolation(cell) {
+      options.onFirstViolation?.(cell);
+      if (options.bail === true) player.stoppedBy ??= new Bailed('--bail stopped it at the first violation');
+    },
+  });
+  const filled = fill(player, { ...options, seed }, (next) => {
     phase = next;
   });
-  const concluded: DiagramGrid[] = [];
-  for (const one of filled) concluded.push(await conclude(await withGeneral(one, player, options), player));
+  const diagrams = await concludeEach(filled, player, options);
   const { stoppedBy } = player;
   if (stoppedBy instanceof UnreliableTrace)
     return { outcome: 'inconclusive', seed, diagrams: [], broken: undefined, reached: [], stoppedBy };
-  const diagrams = stoppedBy === undefined ? concluded : concluded.map((one) => asUnfinished(one, stoppedBy));
   const cells = diagrams.flatMap(({ rows }) => rows.flatMap((row) => row.cells));
   const [broken = player.firstBroken] = cells.filter(({ problems }) => problems.length > 0).sort(bySize);
   const outcome = await outcomeOf(diagrams, broken);
   return { outcome, seed, diagrams, broken, reached: [...player.reached.values()], stoppedBy };
 }
 
-function asUnfinished(diagram: DiagramGrid, stoppedBy: Error): DiagramGrid {
-  const text = `the grid ended early: ${stoppedBy instanceof FuzzError ? stoppedBy.message : 'it was interrupted'}`;
-  return { ...diagram, verdict: withFinding(diagram.verdict, { kind: 'missing-evidence', text }) };
+/** Returns the results in the order of the contracts. */
+async function concludeEach(
+  filled: AsyncIterable<Filled>,
+  player: Player,
+  options: StageOptions,
+): Promise<readonly DiagramGrid[]> {
+  const diagrams = new Map<Contract, DiagramGrid>();
+  for await (const one of filled) {
+    const { contract } = one;
+    const diagram = await conclude(await withGeneral(one, player, options), player);
+    const { stoppedBy, stage } = player;
+    diagrams.set(contract, stoppedBy === undefined ? diagram : asUnfinished(diagram, stoppedBy));
+    if (stoppedBy === undefined) options.onDiagram?.(diagram, { contract, fixedTiming: stage.fixedTiming() });
+  }
+  return options.contracts.flatMap((contract) => diagrams.get(contract) ?? []);
 }
 
-async function fill(
+function asUnfinished(diagram: DiagramGrid, stoppedBy: Error): DiagramGrid {
+  const text = `the grid ended early: ${whyStopped(stoppedBy)}`;
+  return {
+    ...diagram,
+    verdict: withFinding(diagram.verdict, { kind: 'missing-evidence', text }),
+    summary: `${diagram.summary}; ${OTHERS_NOT_PLAYED}`,
+  };
+}
+
+/** Why a grid ended early, as a clause. */
+export const whyStopped = (stoppedBy: Error): string =>
+  stoppedBy instanceof FuzzError || stoppedBy instanceof Bailed ? stoppedBy.message : 'it was interrupted';
+
+function fill(
   player: Player,
   options: StageOptions & { readonly seed: number },
   onPhase: (phase: string) => void,
-): Promise<readonly Filled[]> {
+): AsyncIterable<Filled> {
   const { contracts, replay, seed, randomSchedules = 3, generated = 3 } = options;
   if (replay !== undefined) return replayOne(contracts, player, replay);
   const slowMs = options.slowMs ?? SLOW_MS[player.stage.isSimulated ? 'simulated' : 'real'];
@@ -133,13 +177,10 @@ async function fill(
   });
 }
 
-async function replayOne(contracts: readonly Contract[], player: Player, id: string): Promise<readonly Filled[]> {
-  if (id === GENERAL_ID && player.stage.isSimulated)
-    return contracts.map((contract) => ({ contract, rows: [], generated: [] }));
-  const square = squareOf(id);
-  const filled: Filled[] = [];
-  for (const contract of contracts) filled.push(await fillSquare(contract, player, square));
-  return filled;
+async function* replayOne(contracts: readonly Contract[], player: Player, id: string): AsyncIterable<Filled> {
+  const isGeneral = id === GENERAL_ID && player.stage.isSimulated;
+  for (const contract of contracts)
+    yield isGeneral ? { contract, rows: [], generated: [] } : await fillSquare(contract, player, squareOf(id));
 }
 
 /** The fixed scenario has counts of its own, so a diagram that names one is not held to it. */
@@ -151,6 +192,7 @@ async function withGeneral(
   if (general === undefined || !player.stage.isSimulated || replay !== GENERAL_ID) return filled;
   const cell = await player.generalCell(filled.contract, general);
   if (cell === undefined || namedSizes(filled.contract) !== undefined) return filled;
+  player.keep(cell);
   const row = { operation: 'the conformance scenario', replicas: 'several', cells: [cell] };
   return { ...filled, rows: [...filled.rows, row] };
 }

@@ -7,7 +7,7 @@ import { asError, isStepInLevel, type Condition, type Level, type Scenario } fro
 import { PLAIN, type Schedule } from './schedules.ts';
 import { idOf, scenarioOf } from './squares.ts';
 import type { Cell, NotPlayed, Recording, Square, Stage } from './types.ts';
-import { isFailure, problemsOf, squareVerdict } from './verdicts.ts';
+import { isFailure, isViolation, problemsOf, squareVerdict } from './verdicts.ts';
 
 /** The ID of the fixed scenario, which is no square of the grid. */
 export const GENERAL_ID = 'conformance';
@@ -18,6 +18,7 @@ export interface PlayerOptions {
   readonly level?: Level | undefined;
   readonly signal?: AbortSignal | undefined;
   readonly onPlayed: () => void;
+  readonly onFirstViolation: (cell: Cell) => void;
 }
 
 /** A diagram's request for the cell of a square. */
@@ -38,6 +39,7 @@ export class Player {
   readonly #options: PlayerOptions;
   readonly #results = new Map<string, Promise<Recording | NotPlayed | undefined>>();
   readonly #lacks = new Map<Contract, Map<string, string>>();
+  #hasViolation = false;
 
   constructor(stage: Stage, options: PlayerOptions) {
     this.stage = stage;
@@ -55,8 +57,15 @@ export class Player {
     return undefined;
   }
 
-  /** Plays squares without delays together, which saves a server's time. `cell` then finds their results. */
-  async prepare(rows: readonly Omit<Square, 'schedule'>[]): Promise<void> {
+  /** Announces a cell that will be part of a verdict. A scenario that was only tried is not. */
+  keep(cell: Cell): void {
+    if (this.#hasViolation || !isViolation(cell)) return;
+    this.#hasViolation = true;
+    this.#options.onFirstViolation(cell);
+  }
+
+  /** Plays a diagram's squares without delays together, which saves a server's time. `cell` then finds their results. */
+  async prepare(contract: Contract, rows: readonly Omit<Square, 'schedule'>[]): Promise<void> {
     const squares = rows
       .map((row) => ({ ...row, schedule: PLAIN }))
       .filter((square) => !this.#results.has(idOf(square)));
@@ -66,6 +75,10 @@ export class Player {
         const square = squares.shift();
         if (square === undefined) throw new Error(NO_RESULT);
         this.#results.set(idOf(square), Promise.resolve(result));
+        // A server that gets one scenario at a time should not have to finish the others before a violation is known.
+        const cell = await this.cell(contract, square);
+        if (cell !== undefined) this.keep(cell);
+        if (this.stoppedBy !== undefined) return;
       }
     });
   }
@@ -89,20 +102,23 @@ export class Player {
     return (await this.#unlessStopped(() => this.stage.routesOf(contract, recordings))) ?? [];
   }
 
-  /** Plays squares that have this schedule, and that the system has performed under another. */
-  async column(requests: readonly Request[], schedule: Schedule): Promise<void> {
-    await this.#unlessStopped(() => this.#playColumn(requests, schedule));
+  /** Plays squares that have this schedule, and that the system has performed under another. Calls `onEach` after each request. */
+  async column(requests: readonly Request[], schedule: Schedule, onEach: () => void): Promise<void> {
+    await this.#unlessStopped(() => this.#playColumn(requests, schedule, onEach));
   }
 
-  async #playColumn(requests: readonly Request[], schedule: Schedule): Promise<void> {
+  async #playColumn(requests: readonly Request[], schedule: Schedule, onEach: () => void): Promise<void> {
     const groups = [...groupBy(requests, ({ square }) => idOf(square)).values()];
     const scenarios = groups.flatMap((group) => group.slice(0, 1)).map(({ square }) => scenarioOf(square));
     for await (const result of this.stage.play(scenarios, schedule)) {
       this.#options.onPlayed();
       for (const { contract, square, onCell } of groups.shift() ?? []) {
         const cell = this.#check(contract, { id: idOf(square), schedule }, recordingOf(result));
+        this.keep(cell);
         onCell(this.stage.isSimulated ? { ...cell, recording: this.#replayer(square) } : cell);
+        onEach();
       }
+      if (this.stoppedBy !== undefined) return;
     }
   }
 

@@ -49,6 +49,7 @@ export async function search(
     const cell = isPlayable(square) ? await player.cell(contract, square) : undefined;
     if (cell === undefined) return true;
     if (!trials.some((one) => one.cell.id === cell.id)) trials.push({ ...square, cell });
+    player.keep(cell);
     return !hasFailed(cell);
   };
   // fast-check would take an error, such as a lost connection, for a failure to shrink.

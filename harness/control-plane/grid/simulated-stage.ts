@@ -35,5 +35,6 @@ export const simulatedStage = (simulator: Simulator, { signal, ...options }: Pla
     }
   },
   routesOf: () => Promise.resolve(ROUTES),
+  fixedTiming: () => undefined,
   close: () => Promise.resolve({ notes: [] }),
 });

@@ -51,6 +51,8 @@ export interface Stage {
   play(scenarios: readonly Scenario[], schedule: Schedule): AsyncIterable<Recording | NotPlayed>;
   /** The routes to delay for a diagram with these recordings. None if timing cannot be varied. */
   routesOf(contract: Contract, recordings: readonly Recording[]): Promise<readonly string[]>;
+  /** Why timing cannot be varied, as far as that is known. */
+  fixedTiming(): string | undefined;
   /** Ends the delays, and deletes the objects that were created. */
   close(): Promise<StageReport>;
 }

@@ -18,6 +18,12 @@ export const isFailure = ({ outcome }: SpecVerdict): boolean => outcome !== 'con
 /** Whether the scenario fails the diagram, or broke an invariant. */
 export const hasFailed = ({ verdict, problems }: Cell): boolean => isFailure(verdict) || problems.length > 0;
 
+const STUCK = 'stuck: ';
+
+/** Whether the scenario makes the exit code 1, whatever the others show. */
+export const isViolation = ({ verdict, problems }: Cell): boolean =>
+  verdict.outcome === 'violates' || problems.some((problem) => !problem.startsWith(STUCK));
+
 /** By trace. A server's trace is checked while the grid waits, and again when it is over. */
 const completeVerdicts = new WeakMap<Trace, Map<Contract, SpecVerdict>>();
 
@@ -79,4 +85,4 @@ function placesOfCount(contract: Contract): readonly string[] {
 
 /** Why the scenario did not end, and the invariants that it broke. */
 export const problemsOf = ({ stuck, broken }: Recording['played']): readonly string[] =>
-  stuck === null ? broken.map(({ invariant, message }) => `${invariant}: ${message}`) : [`stuck: ${stuck}`];
+  stuck === null ? broken.map(({ invariant, message }) => `${invariant}: ${message}`) : [STUCK + stuck];

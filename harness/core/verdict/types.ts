@@ -314,7 +314,15 @@ export interface SpecVerdict {
   /** Traffic between drawn participants that matched no arrow, most frequent first, at most 20 rows. */
   readonly unmatched: readonly UnmatchedTraffic[];
   /** For a grid: the number of scenarios with each result. `instances` lists the runs of only one of them. */
-  readonly scenarios?: { readonly holds: number; readonly fails: number; readonly notReached: number };
+  readonly scenarios?: {
+    readonly holds: number;
+    readonly fails: number;
+    readonly notReached: number;
+    /** Those that were left out, because they could not change a failure. The other counts do not include them. */
+    readonly notPlayed?: number;
+  };
+  /** For a grid: what differed between this diagram's scenarios. */
+  readonly varied?: Varied;
   /** The events behind `unmatched`, in order. Collected with the timelines, and left out of JSON. */
   readonly unmatchedEvents?: readonly QuotedEvent[] | undefined;
   /** The writes among that traffic, if there are any: most frequent first, at most 100 rows. */
@@ -420,12 +428,20 @@ export interface RunVerdict {
   readonly minCoverage?: { readonly percent: number; readonly reached: number };
   /** A command that repeats this run. */
   readonly replay?: string;
+  /** For a grid: what differed between the scenarios of any diagram. */
+  readonly varied?: Varied;
   /** For a run of a scenario: the invariants that do not hold. */
   readonly failedInvariants?: readonly FailedInvariant[];
   /** For a run of a scenario: the state that the system did not reach in time. */
   readonly stuck?: string;
   /** For a run of a scenario: the checks that need something which the system does not provide. */
   readonly notChecked?: readonly { readonly name: string; readonly needs: readonly string[] }[];
+}
+
+/** Whether scenarios were played with more than one replica count, and with more than one set of delays. */
+export interface Varied {
+  readonly replicas: boolean;
+  readonly timings: boolean;
 }
 
 /** A property of a scenario's run that diagrams cannot express, and that does not hold. */

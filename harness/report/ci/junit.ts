@@ -19,6 +19,7 @@ import {
   specNames,
   waiverText,
 } from '../summary.ts';
+import { variedTexts } from '../scenario-totals.ts';
 import type { ReportInput } from '../types.ts';
 import { withUniqueNames } from '../unique-names.ts';
 import { uncheckedTextLine } from '../unchecked-texts.ts';
@@ -197,6 +198,7 @@ const alignmentText = ({ head, sentences }: AlignmentWords): string =>
 const noteOf = (spec: SpecVerdict): string =>
   [
     ...(conformsInPart(spec) ? [specHead(spec).word + checkedCount(spec)] : []),
+    ...variedTexts(spec),
     countTexts(spec).join(', '),
     ...[...uncheckedLines(spec), ...spec.remarks, ...uncheckedTextLine(spec)].map((remark) => shortened(remark)),
   ].join('\n');

@@ -1,16 +1,22 @@
 import type { Command } from 'commander';
+import { addServerCommand } from '../server/options.ts';
 import { addTargetOptions, levelOption } from '../target/options.ts';
 import { examples, type Run } from '../../../cli/commands/definition.ts';
 import { duration, integerBetween, once, positiveCount } from '../../../cli/commands/option-values.ts';
 import { addReportOptions } from '../../../cli/commands/report-options.ts';
-import { addSpecOptions, SPECS_HELP } from '../../../cli/commands/spec-options.ts';
+import { addConfigOptions, addSpecOptions, SPECS_HELP } from '../../../cli/commands/spec-options.ts';
 
 /** Adds `asdrawn conformance`. */
 export function addConformanceCommand(program: Command, run: Run): void {
   const command = program
     .command('conformance')
     .description('run a scenario on a control plane and check its trace')
-    .argument('[diagram...]', `${SPECS_HELP} (default: the Kubernetes diagrams in this package)`);
+    .argument(
+      '[diagram...]',
+      `${SPECS_HELP} (default: "specs" in the config, or the Kubernetes diagrams in this package)`,
+    );
+  addServerCommand(command);
+  addConfigOptions(command);
   addSpecOptions(command);
   addReportOptions(command);
   command
@@ -23,6 +29,7 @@ export function addConformanceCommand(program: Command, run: Run): void {
       '--grid',
       'play what the diagrams draw, for 0 to 5 replicas and with each route slow in turn; with --kubeconfig or --trace, only the counts vary',
     )
+    .option('--bail', 'with --grid: stop at the first violation')
     .option('--quick', 'with --grid: make the routes slow in turn only with one replica')
     .option(
       '--seed <n>',
@@ -44,7 +51,7 @@ export function addConformanceCommand(program: Command, run: Run): void {
     .addHelpText(
       'after',
       examples(
-        'conformance docs --grid --target http://127.0.0.1:8001 --endpoint http://127.0.0.1:8001/trace',
+        'conformance docs --grid --sure --target http://127.0.0.1:8001 --endpoint http://127.0.0.1:8001/trace -- ./server',
         'conformance specs --system system.mjs',
         'conformance --target http://127.0.0.1:8001 --endpoint http://127.0.0.1:8002 --level pod',
         'conformance --kubeconfig test.kubeconfig --trace audit.log --html report.html',

@@ -1,7 +1,7 @@
 /** `asdrawn conformance --grid`: plays the diagrams for many replica counts and timings. */
 import { FuzzError, printable, type Diagnostic } from '../../../core/base/diagnostics/index.ts';
 import { counted } from '../../../core/base/text/index.ts';
-import { withUncheckedNotes, type RunVerdict, type SpecVerdict } from '../../../core/verdict/index.ts';
+import type { RunVerdict } from '../../../core/verdict/index.ts';
 import type { RunGrid } from '../../../report/index.ts';
 import { toNdjson } from '../../../core/trace/index.ts';
 import { fileError, writeText, type Problem } from '../../../cli/files.ts';
@@ -15,24 +15,21 @@ import { flagsText } from '../../../cli/shell-word.ts';
 import type { LoadedSpecs, SpecOptions } from '../../../cli/specs.ts';
 import type { Gate } from '../../../cli/steps/verdict.ts';
 import { report, type ReportFiles } from '../../../cli/write-reports.ts';
-import {
-  CLEAN_UP_MS,
-  playUntilStopped,
-  type GridOptions,
-  type GridResult,
-  type StageOptions,
-} from '../../grid/index.ts';
+import { CLEAN_UP_MS, playUntilStopped, whyStopped, type GridResult, type StageOptions } from '../../grid/index.ts';
 import type { Scenario } from '../../scenario-runner/index.ts';
 import type { RunOptions } from '../conformance/run.ts';
 import { auditBindingHints } from '../target/audit-hint.ts';
 import { DEFAULT_IMAGE, DEFAULT_ROLLOUT_IMAGE, targetFlags } from '../target/options.ts';
+import { serverArguments, type ServerFlags } from '../server/options.ts';
+import { earlyResults, withTimingNote } from './early-results.ts';
 import { gridProgress } from './progress.ts';
 import { brokenLines, cellsOf, gridReport, shownCell, type GridContext } from './report-input.ts';
 import { chooseGridSystem } from './system.ts';
 
-export interface GridFlags extends SpecOptions, RunOptions, ReportFiles, Gate {
+export interface GridFlags extends SpecOptions, RunOptions, ReportFiles, Gate, ServerFlags {
   readonly grid?: boolean;
   readonly quick?: boolean;
+  readonly bail?: boolean;
   readonly saveTrace?: string;
   /** The number of generated scenarios. */
   readonly fuzz?: number;
@@ -58,8 +55,10 @@ export async function gridCommand(io: Io, loaded: LoadedSpecs, flags: GridFlags,
       return EXIT_AUTHOR_ERROR;
     }
     const { systemName, ...stage } = chosen;
-    const { result, signalCode } = await playUntilInterrupted(io, { ...gridOptions(loaded, flags), ...stage, general });
-    const context = { loaded, options: flags, command: io.command, systemFlags: systemFlags(flags), systemName };
+    const options = { ...gridOptions(loaded, flags), ...earlyResults(io, loaded, flags), ...stage, general };
+    const { result, signalCode } = await playUntilInterrupted(io, options);
+    const replay = { command: io.command, systemFlags: systemFlags(flags), serverArguments: serverArguments(flags) };
+    const context = { ...replay, loaded, options: flags, systemName };
     if (result !== undefined && hasReport(result)) {
       const exitCode = await publish(io, { result, signalCode }, context, flags);
       if ('cluster' in stage.system) await printBindingHints(io, result, flags);
@@ -99,7 +98,7 @@ function endWithoutReport(io: Io, { result, signalCode }: Ending): number {
   return signalCode ?? EXIT_AUTHOR_ERROR;
 }
 
-function gridOptions({ specs }: LoadedSpecs, flags: GridFlags): Omit<GridOptions, 'system'> {
+function gridOptions({ specs }: LoadedSpecs, flags: GridFlags): Omit<StageOptions, 'system'> {
   const contracts = specs.map(({ contract }) => contract);
   const { seed, replay, level, namespace, image = DEFAULT_IMAGE, rolloutImage = DEFAULT_ROLLOUT_IMAGE } = flags;
   return {
@@ -110,6 +109,7 @@ function gridOptions({ specs }: LoadedSpecs, flags: GridFlags): Omit<GridOptions
     namespace,
     images: [image, rolloutImage],
     quick: flags.quick,
+    bail: flags.bail,
     slowMs: flags.slow,
     generated: flags.fuzz,
     quietMs: flags.quietPeriod,
@@ -156,14 +156,16 @@ async function publish(
     printDiagnostics(io, [unsaved.problem], loaded.sources);
     return EXIT_AUTHOR_ERROR;
   }
-  const verdicts = settleVerdicts(io, loaded, notedVerdicts(result), []);
+  const noted = result.diagrams.map(({ verdict }) => withTimingNote(verdict, result));
+  const verdicts = settleVerdicts(io, loaded, noted, []);
   const input = await gridReport(result, applySure(verdicts, loaded, flags), context);
   const { fixedTiming, delaysPath } = result;
   const advice = fixedTiming === undefined || delaysPath === undefined ? [] : delaysAdvice(delaysPath);
   for (const line of [...result.notes, ...advice]) io.err(`${printable(line)}\n`);
   const footer = input.run.exitCode === 0 ? [] : failureLines(result, input.grids, context);
   if (result.stoppedBy === undefined) return report(io, { ...input, text: { footer } }, flags);
-  const played = `the grid ended early, after ${counted(result.diagrams.flatMap(cellsOf).length, 'scenario')}`;
+  const count = counted(result.diagrams.flatMap(cellsOf).length, 'scenario');
+  const played = `the grid ended early, after ${count}: ${whyStopped(result.stoppedBy)}`;
   const errors = [...(input.errors ?? []), ...errorsOfEnd(result, input.run, context)];
   return report(io, { ...input, errors, signalCode, text: { footer: [played, ...footer] } }, flags);
 }
@@ -183,11 +185,6 @@ async function saveTrace(result: GridResult, { saveTrace: file }: GridFlags): Pr
   if (file === undefined || cell === undefined) return null;
   const { played } = await cell.recording();
   return writeText(file, toNdjson(played.trace));
-}
-
-function notedVerdicts({ diagrams, fixedTiming }: GridResult): readonly SpecVerdict[] {
-  const notes = fixedTiming === undefined ? [] : [`timing was not varied: ${fixedTiming}`];
-  return diagrams.map(({ verdict }) => withUncheckedNotes(verdict, notes));
 }
 
 function failureLines(result: GridResult, grids: readonly RunGrid[], context: GridContext): readonly string[] {

@@ -7,6 +7,7 @@ import { flagsText, shellWord } from '../../../cli/shell-word.ts';
 import type { LoadedSpec, LoadedSpecs, SpecOptions } from '../../../cli/specs.ts';
 import { countsIn, delaysText, GENERAL_ID, type Cell, type DiagramGrid, type GridResult } from '../../grid/index.ts';
 import { heldInvariants, scenarioView, withInvariants } from '../scenario-view.ts';
+import { gridTotals, variedIn } from './totals.ts';
 import { suggestPar } from './suggest-par.ts';
 
 /** What was checked, and how to check it again. */
@@ -18,6 +19,8 @@ export interface GridContext {
   /** The flags that select the system, each after a space. */
   readonly systemFlags: string;
   readonly systemName: string;
+  /** The arguments that start the server, after a space. They come last. */
+  readonly serverArguments?: string;
 }
 
 const PASSES_ALONE =
@@ -36,10 +39,10 @@ export const cellsOf = ({ rows }: DiagramGrid): readonly Cell[] => rows.flatMap(
 
 /** The command that plays one scenario again, and checks it against one diagram. */
 function replayCommand({ diagram: { file, name } }: LoadedSpec, { id }: Cell, context: GridContext): string {
-  const { loaded, options, command, systemFlags } = context;
+  const { loaded, options, command, systemFlags, serverArguments = '' } = context;
   const hasSiblings = loaded.diagrams.filter((other) => other.file === file).length > 1;
   const selection = judgementFlags({ ...options, ...(hasSiblings && { diagram: name }) });
-  return `${command} conformance ${shellWord(file)}${selection} --grid${systemFlags}${flagsText({ replay: id })}`;
+  return `${command} conformance ${shellWord(file)}${selection} --grid${systemFlags}${flagsText({ replay: id })}${serverArguments}`;
 }
 
 /** The lines about the scenario that got stuck or broke an invariant. None if there is no such scenario. */
@@ -66,11 +69,19 @@ export async function gridReport(
   for (const [diagram, spec] of withSpecs(result, loaded)) {
     const notPlayed = diagram.notPlayed.map((line) => `not played: ${line}`);
     const notes = [...notPlayed, ...timing, ...(await failureLines(diagram, spec, context))];
-    grids.push({ summary: diagram.summary, notes, rows: rowsOf(diagram, spec, context) });
+    grids.push({
+      ...gridTotals(diagram, result),
+      summary: diagram.summary,
+      notes,
+      rows: rowsOf(diagram, spec, context),
+    });
   }
   const withCounts = verdicts.map((verdict, at) => withScenarioCounts(verdict, grids[at]));
   return {
-    run: await withBroken(judgeRun(withCounts, undefined, options.minCoverage), result),
+    run: {
+      ...(await withBroken(judgeRun(withCounts, undefined, options.minCoverage), result)),
+      varied: variedIn(withCounts),
+    },
     grids,
     diagrams: loaded.specs.map(({ diagram }) => diagram),
     errors: loaded.diagnostics.filter(({ severity }) => severity === 'error'),

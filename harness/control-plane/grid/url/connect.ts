@@ -42,6 +42,7 @@ export async function startAndConnect(system: SystemUnderTest, options: ServerOp
       isSimulated: false,
       play: (scenarios, schedule) => stage.play(scenarios, schedule),
       routesOf: (contract, recordings) => stage.routesOf(contract, recordings),
+      fixedTiming: () => stage.fixedTiming(),
       close: () => stage.close().finally(() => running.stop()),
     };
   } catch (error) {

@@ -87,6 +87,10 @@ export class ServerStage implements Stage {
     return this.#fixedTiming === undefined ? routes : [];
   }
 
+  fixedTiming(): string | undefined {
+    return this.#fixedTiming;
+  }
+
   async close(): Promise<StageReport> {
     const { client, delays } = this.#server;
     const deadline = AbortSignal.timeout(CLEAN_UP_MS);

@@ -2,11 +2,11 @@ import { once } from 'node:events';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Environment } from '../../receiver/index.ts';
 import { TemporaryFile } from '../../../../sources/files/index.ts';
-import { problem, reasonOf, type Problem } from '../../../../cli/files.ts';
+import type { Problem } from '../../../../cli/files.ts';
 import { deliverSignals, graceMs, Interrupted, overdueText, type Interruption } from '../../../../cli/interrupt.ts';
-import { includingDetached } from './detached-processes.ts';
-import { endOfOutput } from './hidden-output.ts';
-import { startGroup, type ProcessGroup } from './process-group.ts';
+import { includingDetached } from '../../../../cli/processes/detached-processes.ts';
+import { endOfOutput } from '../../../../cli/processes/hidden-output.ts';
+import { cannotRun, startGroup, type ProcessGroup } from '../../../../cli/processes/process-group.ts';
 
 /** How long the command may clean up after the timeout. */
 const KILL_AFTER_MS = 10_000;
@@ -161,11 +161,3 @@ class Stopper {
     this.#timers.push(setTimeout(kill, killAfterMs));
   }
 }
-
-const cannotRun = ([program = '']: readonly string[], error: unknown): Problem =>
-  problem(
-    'CLI413',
-    program,
-    `cannot run the command: ${reasonOf(error)}`,
-    "check its name; for pipes, && or VAR=value, use -- sh -c '...'",
-  );

@@ -1,6 +1,6 @@
 /** Keeps a command's output off the screen, so that its end can be shown if it fails. */
 import { stripVTControlCharacters } from 'node:util';
-import type { TemporaryFile } from '../../../../sources/files/index.ts';
+import type { TemporaryFile } from '../../sources/files/index.ts';
 
 const LINES_MAX = 12;
 const BYTES_MAX = 4096;

@@ -2,10 +2,12 @@
 import type { ChildProcess, SpawnOptions } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import spawn from 'cross-spawn';
-import { WINDOWS_SHELL } from '../../../../cli/shell-word.ts';
-import type { Environment } from '../../receiver/index.ts';
+import { problem, reasonOf, type Problem } from '../files.ts';
+import { WINDOWS_SHELL } from '../shell-word.ts';
 
 const STDERR = 2;
+
+export type Environment = Readonly<NodeJS.ProcessEnv>;
 
 /** A command and its descendants. On POSIX systems, a descendant that starts its own group, as daemons do, is not included. */
 export interface ProcessGroup {
@@ -38,6 +40,15 @@ export function startGroup(
     : start(program, args, options);
   return windowsGroup(leader, start.sync);
 }
+
+/** The error for a command that could not be started. */
+export const cannotRun = ([program = '']: readonly string[], error: unknown): Problem =>
+  problem(
+    'CLI413',
+    program,
+    `cannot run the command: ${reasonOf(error)}`,
+    "check its name; for pipes, && or VAR=value, use -- sh -c '...'",
+  );
 
 function windowsGroup(leader: ChildProcess, run: typeof spawn.sync): ProcessGroup {
   const isRunning = (): boolean => leader.pid !== undefined && leader.exitCode === null && leader.signalCode === null;

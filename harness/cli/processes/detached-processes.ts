@@ -3,8 +3,7 @@
  * recognized by a variable in their environment, which only Linux shows.
  */
 import { randomUUID } from 'node:crypto';
-import type { Environment } from '../../receiver/index.ts';
-import { linuxProcesses, procFile, startGuard, type ProcessGroup } from './process-group.ts';
+import { linuxProcesses, procFile, startGuard, type Environment, type ProcessGroup } from './process-group.ts';
 
 const VARIABLE = 'ASDRAWN_RUN';
 /**

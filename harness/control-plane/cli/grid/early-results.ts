@@ -1,0 +1,46 @@
+/** Prints results to standard error while the grid is still playing. The report on standard output keeps its order. */
+import { printable } from '../../../core/base/diagnostics/index.ts';
+import type { Contract } from '../../../core/contract/index.ts';
+import { withUncheckedNotes, type SpecVerdict } from '../../../core/verdict/index.ts';
+import { applySure } from '../../../cli/gate/sure.ts';
+import { adjustedVerdicts } from '../../../cli/input/conclude.ts';
+import { CLEAR_LINE, type Io } from '../../../cli/io.ts';
+import type { LoadedSpecs } from '../../../cli/specs.ts';
+import { causeSummary, specNames, verdictLine, withScenarioCounts } from '../../../report/index.ts';
+import type { GridResult, StageOptions } from '../../grid/index.ts';
+
+/** Adds the note that `--sure` counts if the timing could not be varied. */
+export const withTimingNote = (verdict: SpecVerdict, { fixedTiming }: Pick<GridResult, 'fixedTiming'>): SpecVerdict =>
+  withUncheckedNotes(verdict, fixedTiming === undefined ? [] : [`timing was not varied: ${fixedTiming}`]);
+
+/** The callbacks that print the first violation, and each diagram's verdict as the report will have it. */
+export function earlyResults(
+  io: Io,
+  loaded: LoadedSpecs,
+  flags: Parameters<typeof applySure>[2] & Pick<StageOptions, 'replay'>,
+): Pick<StageOptions, 'onFirstViolation' | 'onDiagram'> {
+  if (flags.replay !== undefined) return {};
+  const contracts = loaded.specs.map(({ contract }) => contract);
+  const names = specNames(contracts);
+  const known = new Map<Contract, SpecVerdict>();
+  const print = (line: string): void => {
+    if (io.isErrorTerminal === true) io.err(CLEAR_LINE);
+    io.err(`${line}\n`);
+  };
+  return {
+    onFirstViolation({ verdict, scenario, problems }) {
+      const name = names[contracts.findIndex(({ spec }) => spec === verdict.spec)] ?? verdict.spec.name;
+      const cause = verdict.outcome === 'violates' ? causeSummary(verdict) : problems.join('; ');
+      print(printable(`first failure: ${name} (${scenario.name}): ${cause}`));
+    },
+    onDiagram(diagram, { contract, ...stage }) {
+      const noted = withTimingNote(withScenarioCounts(diagram.verdict, diagram), stage);
+      known.set(contract, noted);
+      // A verdict depends on the others only if they are vacuous, and those are known before any that conforms.
+      const all = contracts.map((one) => known.get(one) ?? noted);
+      const at = contracts.indexOf(contract);
+      const verdict = applySure(adjustedVerdicts(loaded, all, []), loaded, flags)[at];
+      if (verdict !== undefined) print(verdictLine(verdict, names[at] ?? ''));
+    },
+  };
+}

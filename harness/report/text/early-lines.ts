@@ -1,0 +1,18 @@
+/** Single lines about a diagram, for a command that prints results before its report. */
+import { printable } from '../../core/base/diagnostics/index.ts';
+import type { SpecVerdict } from '../../core/verdict/index.ts';
+import { causesOf } from '../causes.ts';
+import { shortened } from '../long-text.ts';
+import { specHead, totalsLine } from '../summary.ts';
+
+/** `✗ violates     pod.mmd   6 scenarios: 6 fail`. */
+export function verdictLine(spec: SpecVerdict, name: string): string {
+  const { glyph, word } = specHead(spec);
+  return `${glyph} ${word.padEnd(12)} ${printable(name)}   ${totalsLine(spec)}`;
+}
+
+/** The first cause of a failure. */
+export function causeSummary(spec: SpecVerdict): string {
+  const [cause] = causesOf(spec, { isOfScenario: true });
+  return printable(shortened(cause?.title ?? spec.reason ?? spec.outcome));
+}
