@@ -9,7 +9,7 @@ inputs:
     description: The command to run, which is check, conformance or fuzz.
     default: check
   args:
-    description: Arguments for the command, one per line. With asdrawn.config.yaml, check needs none.
+    description: Arguments for the command, without shell quoting. Put each path on a line of its own. With asdrawn.config.yaml, check needs none.
     default: ''
   working-directory:
     description: The folder of the project that has asdrawn installed.
@@ -42,6 +42,17 @@ runs:
           echo 'exit-code=2' >>"$GITHUB_OUTPUT"
           exit 2
         fi
+        # Each line is one argument, and may contain spaces. But "--trace run.jsonl" and "-- ./server --port 8001" are split.
+        ASDRAWN_ARGS="$(node -e '
+          const words = [];
+          for (const line of (process.env.ASDRAWN_ARGS ?? "").split(/\r?\n/)) {
+            const isSplit = !words.includes("--") && /^(?:--?[a-z-]* |[^-].* --[a-z])/.test(line);
+            const [options, command] = line.trim().split(/(?:^| +)(--(?: .*)?)$/);
+            const parts = options.split(/ +(?=--[a-z])/).flatMap((part) => part.split(/(?<=^--?[a-z-]+) +/));
+            words.push(...(isSplit ? [...parts, ...(command?.split(/ +/) ?? [])] : [line]));
+          }
+          console.log(words.join("\n"));
+        ')"
         folder="$(mktemp -d "$RUNNER_TEMP/asdrawn.XXXXXX")"
         case "${ASDRAWN_COMMAND:-check}" in
           check)
@@ -71,6 +82,8 @@ runs:
         if [ -n "$(ls -A "$folder" 2>/dev/null)" ]; then echo "folder=$folder" >>"$GITHUB_OUTPUT"; fi
         exit "$code"
     - if: ${{ !cancelled() && inputs.artifact-name != '' && steps.check.outputs.folder != '' }}
+      # The upload fails on GitHub Enterprise Server and Gitea, which says nothing about the diagrams.
+      continue-on-error: true
       uses: actions/upload-artifact@v6
       with:
         name: ${{ inputs.artifact-name }}

@@ -11,6 +11,15 @@ bash -eo pipefail step.sh >log
 grep -qx 'exit-code=0' outputs
 test -s "$(sed -n 's/^html=//p' outputs)"
 
+# An option may share a line with its value and with other options, and a path may be a pattern.
+cp trace.ndjson 'my run.jsonl'
+for args in $'*.mmd\n--trace my run.jsonl' $'my $flow.mmd --sure --trace *.jsonl\r\n' $'*.mmd\n--trace=my run.jsonl'; do
+  ASDRAWN_ARGS=$args bash -eo pipefail step.sh >log
+done
+
+# A failed upload does not fail the job.
+(cd "$root" && node -e "assert(require('yaml').parse(fs.readFileSync('action.yml', 'utf8')).runs.steps[1]['continue-on-error'])")
+
 event 1 first >trace.ndjson
 if bash -eo pipefail step.sh >log; then exit 1; fi
 grep -qx 'exit-code=1' outputs

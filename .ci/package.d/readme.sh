@@ -25,11 +25,14 @@ rm -r undrawn/docs
 # Only the port differs from the README, because another program may have that one.
 port=$(node -e "const s = require('net').createServer().listen(0, '127.0.0.1', () => { console.log(s.address().port + ''); s.close(); })")
 script=$(block 1)
-# The script gets a process group of its own, so that the control plane can be stopped with it.
-set -m
-(cd .. && PYTHONDONTWRITEBYTECODE=1 bash -c "${script//8001/$port}") &
-group=$!
-trap 'kill -- -$group' EXIT
-wait $group
+export PYTHONDONTWRITEBYTECODE=1
+(cd .. && bash -c "${script//8001/$port}")
 test -s ../report.html
-if grep -q 'delays has no effect' ../report.html; then echo "the example's timing was not varied" && exit 1; fi
+
+# The action uses the same port, so it also shows that the first server was stopped.
+input() { (cd "$root" && node --import tsx tests/stacks/readme-action.ts "$1"); }
+(cd "$root" && node -p "require('yaml').parse(fs.readFileSync('action.yml', 'utf8')).runs.steps[0].run") >step.sh
+args=$(input args)
+export RUNNER_TEMP=$PWD GITHUB_OUTPUT=$PWD/outputs GITHUB_STEP_SUMMARY=$PWD/summary.md
+(cd .. && ASDRAWN_COMMAND=$(input command) ASDRAWN_ARGS=${args//8001/$port} bash -eo pipefail "$RUNNER_TEMP/step.sh")
+grep -q '^### ✓ conforms.*timings varied' summary.md
