@@ -3,13 +3,14 @@ import { groupBy } from '../../core/base/collections/index.ts';
 import { counted } from '../../core/base/text/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import { operationName } from '../../sources/kubernetes/situations/index.ts';
-import { isHopeless } from './hopeless.ts';
+import { isHopeless, lastChance } from './hopeless.ts';
 import { namedSizes, replicasIn } from './operations.ts';
 import { Planner, type Plan, type Trial } from './plan.ts';
 import type { Player, Request } from './player.ts';
 import { PLAIN, randomSchedules, slowRoute, type Schedule } from './schedules.ts';
 import { search } from './search.ts';
 import { bySize } from './smallest.ts';
+import { idOf } from './squares.ts';
 import type { Row, Square } from './types.ts';
 import { hasFailed } from './verdicts.ts';
 
@@ -85,12 +86,15 @@ const filledOf = ({ contract, played, others }: Sheet): Filled => ({
 /** The diagram as it is, if schedules would not change its verdict. A simulation is fast enough to play them anyway. */
 async function withoutSchedules(plan: Plan, player: Player, options: FillOptions): Promise<Filled | undefined> {
   if (plan.own.length === 0) return filledOf({ ...plan, routes: [], played: [] });
-  if (player.stage.isSimulated || !plan.own.some(({ cell }) => hasFailed(cell))) return undefined;
+  if (player.stage.isSimulated || !isHopeless(plan)) return undefined;
   const sheet = await sheetOf(plan, player);
-  if (!(await isHopeless(plan, player, { ...options, routes: sheet.routes }))) return undefined;
-  // A grid that has stopped does not know its routes.
+  const last = lastChance(plan, sheet.routes, options.slowMs);
+  const cell = last && (await player.cell(plan.contract, last));
+  if (last && cell) sheet.played.push({ ...last, cell });
+  // A grid that has stopped may not know its routes.
   const columns = player.stoppedBy === undefined ? columnsOf([sheet], player, options) : [];
-  return { ...filledOf(sheet), skipped: columns.flatMap((column) => column.rowsOf(sheet)).length };
+  const ids = columns.flatMap((column) => requestsOf(sheet, column)).map(({ square }) => idOf(square));
+  return { ...filledOf(sheet), skipped: ids.filter((id) => id !== cell?.id).length };
 }
 
 async function playColumns(sheets: readonly Sheet[], player: Player, options: FillOptions): Promise<void> {

@@ -1,34 +1,33 @@
-/** Decides whether further schedules could add anything to a diagram's failure. Each takes seconds on a server. */
+/** Decides whether schedules could add anything to a diagram's failure. Each takes seconds on a server. */
 import type { Violation } from '../../core/verdict/index.ts';
 import type { Plan, Trial } from './plan.ts';
-import type { Player } from './player.ts';
 import { slowRoute } from './schedules.ts';
 import { bySize } from './smallest.ts';
 import { resultOf } from './sometimes.ts';
+import type { Square } from './types.ts';
 import { hasFailed } from './verdicts.ts';
 
-/**
- * Whether the diagram's scenarios without delays already show its smallest failure, and no delay would change it.
- * `routes` can be slowed by `slowMs`.
- */
-export async function isHopeless(
-  { contract, own }: Plan,
-  player: Player,
-  { routes, slowMs }: { readonly routes: readonly string[]; readonly slowMs: number },
-): Promise<boolean> {
-  const failures = own.filter(({ cell }) => hasFailed(cell)).sort((one, other) => bySize(one.cell, other.cell));
-  const [smallest] = failures;
-  if (smallest === undefined) return false;
+/** Whether the scenarios without delays show the diagram's smallest failure, and its result is no matter of timing. */
+export function isHopeless({ own }: Plan): boolean {
+  const failures = failuresAmong(own);
   // Each scenario that lacks a message costs a server's whole time limit, and delays would not explain it.
   if (!failures.every(raceIn)) return true;
-  const race = raceIn(smallest);
-  if (own.some(({ cell }) => resultOf(cell, race) === 'holds')) return false;
-  // If the early message can also come late, both orders happen, and the whole grid shows which par would hold.
-  const route = routes.find((one) => one === `${race?.event?.from}:${race?.event?.to}`);
-  if (route === undefined) return true;
-  const slowed = await player.cell(contract, { ...smallest, schedule: slowRoute(route, slowMs) });
-  return slowed === undefined || hasFailed(slowed);
+  const [race] = failures.map(raceIn);
+  return race !== undefined && own.every(({ cell }) => resultOf(cell, race) !== 'holds');
 }
+
+/** The smallest failure with its early message delayed. If that holds, both orders happen, and a `par` is suggested. */
+export function lastChance({ own }: Plan, routes: readonly string[], slowMs: number): Square | undefined {
+  const [smallest] = failuresAmong(own);
+  if (smallest === undefined) return undefined;
+  const early = raceIn(smallest)?.event;
+  const route = routes.find((one) => one === `${early?.from}:${early?.to}`);
+  const { operation, size } = smallest;
+  return route === undefined ? undefined : { operation, size, schedule: slowRoute(route, slowMs) };
+}
+
+const failuresAmong = (trials: readonly Trial[]): readonly Trial[] =>
+  trials.filter(({ cell }) => hasFailed(cell)).sort((one, other) => bySize(one.cell, other.cell));
 
 const raceIn = ({ cell }: Trial): Violation | undefined =>
   cell.verdict.instances.flatMap(({ violations }) => violations).find(({ kind }) => kind === 'out-of-order');
