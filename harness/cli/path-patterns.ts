@@ -20,10 +20,10 @@ export async function expandPatterns(paths: readonly string[]): Promise<readonly
 
 async function expand(path: string): Promise<readonly string[]> {
   if (!/[*?[{]/.test(path) || existsSync(path)) return [path];
-  const { glob } = await import('tinyglobby');
+  const tinyglobby = await import('tinyglobby');
   // Parentheses are part of a name, as in `Program Files (x86)`.
   const pattern = path.replaceAll(sep, '/').replace(/[()]/g, '\\$&');
-  const found = await glob(pattern, {
+  const found = await tinyglobby.glob(pattern, {
     absolute: isAbsolute(path),
     onlyFiles: false,
     expandDirectories: false,
