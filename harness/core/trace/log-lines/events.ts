@@ -33,14 +33,9 @@ const QUOTED_CHARS_MAX = 400;
 const PLACEHOLDER = /\{([^{}]+)\}/g;
 
 /** The event for a hit. A placeholder without a value stays in its text. */
-export function eventOf({ target, found, phrase }: Hit, entry: Entry, values: TextValues): LineEvent {
-  const fields = new Map<string, unknown>();
-  // A phrase for `Vote(granted=true)` says that the vote was granted, unless the record has that field.
-  for (const [name, value] of phrase === undefined ? [] : target.constants)
-    if (valueOf(entry.fields, name) === undefined) addText(fields, name, value, values);
-  for (const [name, value] of entry.fields) fields.set(name, value);
-  for (const [name, value] of found.values) addText(fields, name, value, values);
-  fields.set(LOG_TEXT, ellipsized(entry.record.text, QUOTED_CHARS_MAX));
+export function eventOf(hit: Hit, entry: Entry, values: TextValues): LineEvent {
+  const fields = fieldsOfEvent(hit, entry, values);
+  const { target, found } = hit;
   const { status: captured, ...roles } = Object.fromEntries(
     [...found.values].filter(([name]) => FIELD_KEYS.includes(name)),
   );
@@ -56,6 +51,17 @@ export function eventOf({ target, found, phrase }: Hit, entry: Entry, values: Te
     ...withOwnView(roles),
     attributes: Object.fromEntries(fields),
   };
+}
+
+function fieldsOfEvent({ target, found, phrase }: Hit, entry: Entry, values: TextValues): Fields {
+  const fields = new Map<string, unknown>();
+  // A phrase for `Vote(granted=true)` says that the vote was granted, unless the record has that field.
+  for (const [name, value] of phrase === undefined ? [] : target.constants)
+    if (valueOf(entry.fields, name) === undefined) addText(fields, name, value, values);
+  for (const [name, value] of entry.fields) fields.set(name, value);
+  for (const [name, value] of found.values) addText(fields, name, value, values);
+  fields.set(LOG_TEXT, ellipsized(entry.record.text, QUOTED_CHARS_MAX));
+  return fields;
 }
 
 /** A request has no status. An arrow that is drawn with a code also finds it without `{status}`. */
