@@ -225,6 +225,11 @@ table('a participant that is several nodes', VOTE, '', [
   ['inconclusive', 'the lines do not say which', 'propose; append; append; stored; done; stored', /do not say which/],
 ]);
 
+table('a time limit', ORDER, "within: { 'reserve .. ship': 2s }", [
+  ['violates', 'every run is late', `${withCapture('calling capture orderId=2')}`.replace(/calling ship/g, 'idle; $&')],
+  ['noted', 'the runs are in time', `${run(1)}; ${run(2)}`],
+]);
+
 table('other rules', ORDER, `${PHRASES}\nforbid: { refund: refund }`, [
   ['noted', 'forbid is not checked', `${run(1)}; refund orderId=1`, /"forbid" is not checked/],
 ]);
@@ -247,6 +252,17 @@ describe('a log with senders and receivers', () => {
   test('is found behind much other output', async () => {
     const log = `${'10:00:00 INFO level=info msg="warming up capture"\n'.repeat(5000)}${logOf(events('Shop'))}`;
     expect(resultOf(await verdictOfLog(ORDER, log))).toBe('conforms');
+  });
+
+  test("is not one whose only ends are a logger's caller and target", async () => {
+    const entry = (step: string): string =>
+      `|${JSON.stringify({ service: 'checkout', target: 'shop::orders', message: `calling ${step}` })}`;
+    const resultFor = async (...steps: string[]) =>
+      resultOf(await verdictOfLog(ORDER, logOf(steps.map(entry).join('; '))));
+    expect([await resultFor('reserve', 'capture', 'ship'), await resultFor('reserve', 'ship', 'capture')]).toEqual([
+      'noted',
+      'violates',
+    ]);
   });
 
   test('is not one whose only ends are those of a mail', async () => {

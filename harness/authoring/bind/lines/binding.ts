@@ -104,10 +104,10 @@ function textOf(records: readonly LogRecord[]): string {
     .join('');
 }
 
-/** The runs that conform. Of equal drafts, the one with fewer violations wins. */
-function scoreOf({ instances, unlisted = 0 }: SpecVerdict): number {
+/** The runs that conform. Of equal drafts, the one with fewer doubts and violations wins. */
+function scoreOf({ finding, instances, unlisted = 0 }: SpecVerdict): number {
   const count = (outcome: string): number => instances.filter((one) => one.outcome === outcome).length;
-  return unlisted + count('conforms') - count('violates') / (1 + instances.length);
+  return unlisted + count('conforms') - (count('violates') + Number(finding !== undefined)) / (2 + instances.length);
 }
 
 /** Takes the key, and then each label's wording, under which most runs conform. */

@@ -17,6 +17,7 @@ import { named, type Question } from './questions.ts';
 import { doubtQuestions, guessQuestions, loggedArrowsOf, wordingQuestions } from './wordings.ts';
 
 const ARROWS_SHOWN = 8;
+const MISCOUNTS = ['missing', 'repeated', 'unexpected'];
 const IF_MISREAD = 'if a quoted line belongs to another flow, or is written late, see docs/guides/log.md#common-cases';
 
 /** Adds what was guessed, and makes a verdict inconclusive that an open question could change. */
@@ -112,7 +113,7 @@ function unsupportedGuesses({ instances, unlisted }: SpecVerdict, { messages }: 
   const isSupported = unlisted !== undefined || instances.some(({ outcome }) => outcome === 'conforms');
   const guessed = messages.flatMap(({ phrases, arrows }) => (phrases.length === 0 ? arrows : []));
   const faults = new Set(failed.map(({ violations: [first] }) => `${first?.kind} ${first?.arrow}`));
-  const isMiscounted = faults.size === 1 && failed[0]?.violations[0]?.kind !== 'out-of-order';
+  const isMiscounted = faults.size === 1 && MISCOUNTS.includes(String(failed[0]?.violations[0]?.kind));
   if (isSupported || failed.length < 2 || !isMiscounted || guessed.length === 0) return [];
   return [
     { prevents: 'violation', arrows: guessed, text: 'no run conforms, so the guessed lines may mean something else' },

@@ -109,10 +109,15 @@ function isBetterAsLines(log: LogOfLines, sample: Sample, heads: readonly FileHe
   const { objects, trial } = sample;
   if (messages.some(({ wordings }) => wordings.some(({ phrase }) => phrase !== undefined))) return true;
   const taken = records.filter(({ isTaken }) => isTaken).length;
-  if (trial.routed.length > 0) return Math.min(taken, records.length / 2) > countWithEnds(trial, records);
-  if (adviceFor(objects, {}, options.contracts) !== undefined) return false;
+  if (!trial.routed.every(namesCode)) return Math.min(taken, records.length / 2) > countWithEnds(trial, records);
+  if (trial.routed.length === 0 && adviceFor(objects, {}, options.contracts) !== undefined) return false;
   return taken > 0 || messages.some(({ phrases }) => phrases.length > 0) || heads.some((head) => isLog(head, objects));
 }
+
+/** A logger's `caller` is `main.go:12`, and its `target` is `shop::orders`. */
+const namesCode = (row: Row): boolean =>
+  /\.(?:go|rs|py|rb|[jt]s|java|kt|cs|c|cpp):\d+$/.test(String(textFor('sender', row))) ||
+  /[a-z_]{2}::[a-z_]*[g-z_]/.test(String(textFor('receiver', row)));
 
 /** The records that have the field from which some message has its receiver. */
 function countWithEnds({ routed }: Trial, records: readonly LogRecord[]): number {
