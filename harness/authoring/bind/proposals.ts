@@ -6,6 +6,7 @@ import type { Trace } from '../../core/trace/index.ts';
 import { keyLines } from './align/binding-lines.ts';
 import type { CallNode } from './align/call-tree.ts';
 import { patternOf } from './align/entries.ts';
+import { qualifiedNameOf } from './align/name-similarity.ts';
 import { expressionFor, nameFor } from './attributes.ts';
 import { messageLines, participantLine, uniqueName, unmappedLines } from './entry-lines.ts';
 import { keyAttributeOf } from './key-attribute.ts';
@@ -45,8 +46,9 @@ export function proposeFor(contract: Contract, sample: Trace, likely: Names = ne
   for (let round = 1; ; round += 1) {
     const similar = new SimilarEvents(withNames(contract, names), trace);
     const [proposals, { absent, freeNames }, known] = [similar.proposals(), similar, names.size];
+    const qualified = new Map(contract.lifelines.map((one, at) => [at, qualifiedNameOf(one, freeNames)]));
     for (const lifeline of round < ROUNDS_MAX ? absent : []) {
-      const name = likely.get(lifeline) ?? sureName(lifeline, proposals);
+      const name = likely.get(lifeline) ?? qualified.get(lifeline) ?? sureName(lifeline, proposals);
       if (name !== undefined && freeNames.has(name) && ![...names.values()].includes(name)) names.set(lifeline, name);
     }
     if (names.size === known) return { proposals, names, absent, pools };

@@ -2,7 +2,8 @@
 import { roleEntries, rolesIn, withMembers, type RoleEntry } from '../../core/checker/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
 import type { Task } from './align/infer.ts';
-import { uniqueName } from './entry-lines.ts';
+import { hasName, qualifiedNameOf } from './align/name-similarity.ts';
+import { participantLine, uniqueName } from './entry-lines.ts';
 import { compileChecked, qualityOf, verify, type Inferred } from './verify.ts';
 import { comment, scalar, section } from './yaml-text.ts';
 import type { Contract } from '../../core/contract/index.ts';
@@ -15,7 +16,7 @@ export function withRoles(task: Task, searched: Inferred): Inferred {
   const bound = withEntries(task, searched) ?? searched;
   const bare = withEntries(task, {
     ...searched,
-    lines: [],
+    lines: qualifiedLines(task),
     orderOnly: [],
     isShapeOnly: false,
     hasDroppedArrows: false,
@@ -23,6 +24,19 @@ export function withRoles(task: Task, searched: Inferred): Inferred {
   if (bare === undefined || bare.matched.size < bound.matched.size) return bound;
   const separatesRuns = bound.contract.key.length > 0 && bound.sample.conforming > 0;
   return separatesRuns && qualityOf(bound) >= qualityOf(bare) ? bound : bare;
+}
+
+/** The participants whose nodes have their names, with a namespace or domain. */
+function qualifiedLines({ diagram, sample }: Task): readonly string[] {
+  const contract = compiled(diagram, []);
+  const nodes = new Set(sample.masked.events.flatMap(({ event }) => [event.from, event.to]));
+  const lines = contract.lifelines.flatMap((lifeline) => {
+    const name = qualifiedNameOf(lifeline, nodes);
+    return name === undefined || hasName(lifeline, name)
+      ? []
+      : participantLine(contract, lifeline, [name], 'similar name');
+  });
+  return section('participants', lines, []);
 }
 
 /** The section `participants`, and the lines in it. It is a comment if it has no entries. */

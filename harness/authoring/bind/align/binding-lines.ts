@@ -7,7 +7,7 @@ import { comment, scalar, section } from '../yaml-text.ts';
 import type { ArrowEntry } from './entries.ts';
 import type { InstanceKey } from './instance-key.ts';
 import { shareProcess } from './layers.ts';
-import { hasName } from './name-similarity.ts';
+import { hasName, qualifiedNameOf } from './name-similarity.ts';
 import type { Mapping, MappingProblem } from './problem.ts';
 
 /** Everything that a binding inferred from structure says. */
@@ -63,9 +63,11 @@ export function keyLines(key: InstanceKey): readonly string[] {
 function participantLines(problem: MappingProblem, mapping: Mapping): readonly string[] {
   const { contract, arrows, pools, tree } = problem;
   const { names } = mapping;
+  // A participant whose arrows were not mapped may still be known by its name.
+  const freeNames = problem.names.filter((name) => ![...names.values()].includes(name));
   const [mapped, missing]: [string[], string[]] = [[], []];
   for (const [index, lifeline] of contract.lifelines.entries()) {
-    const name = names.get(index);
+    const name = names.get(index) ?? qualifiedNameOf(lifeline, freeNames);
     if (name === undefined) {
       const isExpected = !problem.people.has(index) && arrows.some(({ from, to }) => from === index || to === index);
       if (isExpected) missing.push(comment(`${scalar(uniqueName(contract, lifeline))}: not found in the trace`, 2));

@@ -69,6 +69,18 @@ export const hasName = ({ traced }: Lifeline, name: string): boolean =>
 /** A group may have thousands of names. */
 const foldedNames = new WeakMap<Lifeline['traced'], ReadonlySet<string>>();
 
+/** Whether the traced name is the lifeline's, with or without a namespace or domain, as `reviews.shop.svc.cluster.local` is. */
+const hasQualifiedName = (lifeline: Lifeline, name: string): boolean =>
+  [name, name.replace(/\..*/su, '')].some((one) => hasName(lifeline, one));
+
+/** The one service among these names that is the lifeline with a namespace or domain, in its shortest form. */
+export function qualifiedNameOf(lifeline: Lifeline, names: Iterable<string>): string | undefined {
+  const [shortest, ...others] = [...names]
+    .filter((name) => hasQualifiedName(lifeline, name))
+    .sort((one, other) => one.length - other.length);
+  return others.every((name) => name.startsWith(`${String(shortest)}.`)) ? shortest : undefined;
+}
+
 const withoutSuffix = (name: string): string => spaced(name).replace(/(?<=.) ?(?:service|svc|server|api|tool)$/u, '');
 const isCaller = (role: Role | undefined): boolean => role === 'person' || role === 'client';
 
@@ -77,6 +89,10 @@ const isCaller = (role: Role | undefined): boolean => role === 'person' || role 
  */
 export function nameSimilarity(lifeline: Lifeline, name: string): number {
   if (hasName(lifeline, name)) return 1;
+  return hasQualifiedName(lifeline, name) ? 0.95 : similarityOfOtherName(lifeline, name);
+}
+
+function similarityOfOtherName(lifeline: Lifeline, name: string): number {
   // In `participant Pay as 決済`, only the ID can resemble a traced name.
   const label = /\p{Script=Latin}/u.test(lifeline.label) || lifeline.id.length < 3 ? lifeline.label : lifeline.id;
   const [drawn, traced] = [roleOf(label), roleOf(name)];
