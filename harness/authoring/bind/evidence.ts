@@ -72,7 +72,8 @@ function startsAsDrawn({ messages }: Contract, [first]: readonly Example[]): boo
   return match !== undefined && first !== undefined && hasName === true && labelTestOf(match)(first[1]);
 }
 
-function hasSimilarLabel({ drawn }: Contract, [message, event]: Example): boolean {
+/** Whether the event matches the message's label, or shares a specific word with its arrow. */
+export function hasSimilarLabel({ drawn }: Contract, [message, event]: Example): boolean {
   const text = drawn[message.drawn]?.text.trim() ?? '';
   if (text === '') return false;
   return (

@@ -1,8 +1,7 @@
 import { counted } from '../../core/base/text/index.ts';
 import { arrowsSeen } from '../../checking/driver/index.ts';
 import { nearMisses, type NearMiss } from './near-misses.ts';
-import { drawingOf, withMembers } from '../../core/checker/index.ts';
-import { fitEvents } from '../../extras/spans/adaptation/index.ts';
+import { withMembers } from '../../core/checker/index.ts';
 import { isFannedOut, type Contract, type DrawnArrow } from '../../core/contract/index.ts';
 import { printable } from '../../core/base/diagnostics/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
@@ -11,7 +10,7 @@ import type { Trace } from '../../core/trace/index.ts';
 import { endsOf } from './entry-lines.ts';
 import type { Pools } from './pools.ts';
 import { sampleOf } from './sample.ts';
-import { withoutHousekeeping } from './align/fittings.ts';
+import { asChecked, SIMILARITY_MIN } from './near-matches.ts';
 import { proposedLines, proposeFor, sureNodes, type Proposals } from './proposals.ts';
 import type { Candidate } from './similar-events.ts';
 import { hidesFinding, suggestBinding } from './suggestion.ts';
@@ -47,8 +46,6 @@ export const unmatchedLines = ({ findings, advice, entries }: Unmatched): string
 
 const ARROWS_MAX = 20;
 const CANDIDATES_MAX = 3;
-/** With a binding, an arrow without a candidate this similar probably just did not occur. */
-const SIMILARITY_MIN = 0.3;
 
 /** Lists the unmatched arrows with candidate events and suggested binding entries. Empty if there is nothing to suggest. */
 export function describeUnmatched(
@@ -116,22 +113,10 @@ export function describeUnmatched(
   return { findings, ...newBinding(suggestion?.lines ?? [], options) };
 }
 
-/**
- * The trace as `check` sees it, without undrawn proxies and housekeeping calls such as `PING`, so that neither is
- * suggested.
- */
-const asChecked = (contract: Contract, trace: Trace): Trace => ({
-  ...trace,
-  events: fitEvents(
-    drawingOf(contract),
-    withoutHousekeeping(trace.events, () => false),
-  ),
-});
-
 /** Spans have enough structure to suggest a complete binding. It is shown only if it matches further arrows. */
 function spanSuggestion(diagram: Diagram, contract: Contract, trace: Trace, options: UnmatchedOptions): Unmatched {
   const { lines, solved, errata } = suggestBinding(diagram, { contract, unseen: options.unseen }, trace);
-  const count = solved.filter((arrow) => contract.drawn[arrow]?.style === 'solid').length;
+  const count = solved.filter((arrow) => isRequest(contract, arrow)).length;
   if (count === 0) return NOTHING;
   const name = options.name ?? contract.spec.name;
   const findings =
@@ -143,6 +128,10 @@ function spanSuggestion(diagram: Diagram, contract: Contract, trace: Trace, opti
       : [`${name}: ${counted(count, 'arrow')} that no event matched can be matched with a binding`];
   return { findings, ...newBinding(lines, options) };
 }
+
+/** A dashed arrow is a request too, if it replies to nothing. */
+const isRequest = ({ messages }: Contract, arrow: number): boolean =>
+  messages.filter(({ drawn }) => drawn === arrow).some(({ kind }) => kind !== 'reply');
 
 /** `bind` assumes that its trace is correct, so a binding from a run with a bug would hide that bug. */
 export const bindAdvice = (command: string): string => `only if this run is correct, create a binding: ${command}`;

@@ -3,9 +3,16 @@ import { chooseBinding, readBinding, type Contract } from '../../core/contract/i
 import { compileContract } from '../../sources/index.ts';
 import { hasErrors } from '../../core/base/diagnostics/index.ts';
 import { isLargeRun, specNames, type Suggestion } from '../../report/index.ts';
-import { bindAdvice, describeUnmatched, unmatchedLines, withFewRepeats, type Unmatched } from '../bind/index.ts';
+import {
+  bindAdvice,
+  describeUnmatched,
+  isSolvedByBind,
+  unmatchedLines,
+  withFewRepeats,
+  type Unmatched,
+} from '../bind/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
-import { neverSeen, type RunVerdict } from '../../core/verdict/index.ts';
+import { isUndecided, neverSeen, type RunVerdict } from '../../core/verdict/index.ts';
 import { bindingFileOf } from '../../cli/binding-file.ts';
 import type { Rerun } from '../../cli/next-commands.ts';
 import { flagsText, shellWord } from '../../cli/shell-word.ts';
@@ -27,6 +34,8 @@ export function suggestBindings(
   { program, source }: Rerun,
 ): readonly Suggestion[] {
   const names = specNames(run.specs);
+  const commandFor = ({ spec }: Contract): string =>
+    `${program} bind ${shellWord(spec.file)}${flagsText({ diagram: options.diagram })} ${source.given}`;
   const unmatched = specs
     .flatMap((spec, index) => {
       const verdict = run.specs[index];
@@ -39,10 +48,10 @@ export function suggestBindings(
   const limit = isLargeRun(specs) ? SPECS_IN_SUMMARY_MAX : SPECS_MAX;
   // Suggestions for a diagram with a binding count the events, so they need all of them.
   const unbound = isLargeRun(specs) ? withFewRepeats(trace) : trace;
-  const suggestions = unmatched.slice(0, limit).flatMap(({ diagram, contract, index, unseen, conforms }) => {
+  const quick = unmatched.slice(0, limit).flatMap(({ diagram, contract, index, unseen, conforms }) => {
     if (contract.binding === null && matchesAllRequests(contract, unbound)) return [];
     const file = contract.spec.file;
-    const command = `${program} bind ${shellWord(file)}${flagsText({ diagram: options.diagram })} ${source.given}`;
+    const command = commandFor(contract);
     const found = describeUnmatched(diagram, contract, contract.binding === null ? unbound : trace, {
       unseen,
       ...(names[index] === undefined ? {} : { name: names[index] }),
@@ -56,11 +65,36 @@ export function suggestBindings(
       ? []
       : [{ lines, brief: briefLines(found, contract.binding === null ? command : undefined) }];
   });
+  const suggestions = quick.length > 0 ? quick : suggestBind(specs, { run, trace }, commandFor);
   if (unmatched[limit]?.conforms !== false) return suggestions;
   const lines = [
     `Only ${limit} diagrams were searched for binding suggestions. For the rest, run ${program} init or bind.`,
   ];
   return [...suggestions, { lines, brief: lines }];
+}
+
+/**
+ * Names `bind` for the undecided diagrams that it would make pass. Its search reads more events than a suggestion does,
+ * and also finds the field that separates runs.
+ */
+function suggestBind(
+  specs: readonly LoadedSpec[],
+  { run, trace }: { readonly run: RunVerdict; readonly trace: Trace },
+  commandFor: (contract: Contract) => string,
+): Suggestion[] {
+  return specs
+    .flatMap((spec, at) => {
+      const verdict = run.specs[at];
+      return verdict !== undefined && isUndecided(verdict) ? { ...spec, outcome: verdict.outcome } : [];
+    })
+    .filter(({ contract }) => contract.binding === null && contract.flow === undefined)
+    .slice(0, SPECS_IN_SUMMARY_MAX)
+    .filter(({ diagram, outcome }) => isSolvedByBind(diagram, trace, outcome))
+    .map(({ contract }) => {
+      const findings = [`${contract.spec.name}: a binding can make this trace conform`];
+      const lines = unmatchedLines({ findings, advice: [bindAdvice(commandFor(contract))], entries: [] });
+      return { lines, brief: lines };
+    });
 }
 
 /** If every request matches an arrow, the unseen arrows did not occur, and searching for a binding would be wasted. */

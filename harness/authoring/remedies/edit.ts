@@ -1,5 +1,6 @@
 /** The remedy that edits the diagram. */
 import { updateDiagram, type Update } from '../update/index.ts';
+import { heedingNearMatches } from './near-matches.ts';
 import type { Proposal, RemedyRule } from './types.ts';
 
 /** The proposal of an update, if it has edits. */
@@ -15,11 +16,11 @@ export function proposalOf(update: Update): Proposal | undefined {
   };
 }
 
-export const EDIT: RemedyRule = {
+export const EDIT: RemedyRule = heedingNearMatches({
   name: 'edit',
   sentence: 'Edits the diagram, so that it describes the runs.',
   propose: ({ subject, draft, trace, verdict, options }) =>
     verdict.outcome === 'violates' || verdict.paths !== undefined
       ? proposalOf(updateDiagram(subject, draft.texts, trace, options))
       : undefined,
-};
+});

@@ -1,6 +1,7 @@
 /** The table of remedies. */
 import type { InstanceVerdict } from '../../core/verdict/index.ts';
 import { EDIT } from './edit.ts';
+import { heedingNearMatches } from './near-matches.ts';
 import { BINDING_RULES, RUN_RULES } from './spans/rules.ts';
 import type { RemedyRule } from './types.ts';
 import { UNTESTED } from './untested.ts';
@@ -20,4 +21,11 @@ export const ACCEPT: RemedyRule = {
 };
 
 /** The most exact first. `update` applies the first that works. */
-export const REMEDY_RULES: readonly RemedyRule[] = [...RUN_RULES, EDIT, ...BINDING_RULES, RESENDS, ACCEPT, UNTESTED];
+export const REMEDY_RULES: readonly RemedyRule[] = [
+  ...RUN_RULES,
+  EDIT,
+  ...BINDING_RULES.map(heedingNearMatches),
+  RESENDS,
+  ACCEPT,
+  UNTESTED,
+];

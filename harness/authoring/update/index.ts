@@ -22,5 +22,5 @@ export {
   type Edit,
 } from './edits/edit.ts';
 export { chain, fieldsOf, replaceFields, setFields, setInBinding } from './edits/entries.ts';
-export { measure, requestCount, variantsOf, type Measurement } from './requests.ts';
+export { keyOf, measure, requestCount, variantsOf, type Measurement } from './requests.ts';
 export { refuseReplicas } from './replicas.ts';

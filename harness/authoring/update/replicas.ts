@@ -41,7 +41,9 @@ function failsInLoop(
 
 /** Several nodes have the messages of a participant, but the check did not take them as its members. */
 function refuseUndrawnGroup(contract: Contract, { groups = [] }: SpecVerdict, trace: Trace): NoEdit | null {
-  const { found, nodes } = rolesIn(contract, trace.events);
+  // Spans have their own rules for names, so the caller in a HAR file is no group.
+  const events = trace.events.filter(({ event }) => event.span === undefined);
+  const { found, nodes } = rolesIn(contract, events);
   const entry = roleEntries(
     contract,
     found.filter(({ isGroup }) => isGroup),

@@ -5,18 +5,12 @@ import { isUndrawnWrite, undrawnWriteOf, type CheckOptions } from '../../core/ch
 import type { Contract } from '../../core/contract/index.ts';
 
 import { maskText } from '../../core/base/secrets/index.ts';
-import type { SourcedEvent, Trace } from '../../core/trace/index.ts';
-import type {
-  InstanceVerdict,
-  QuotedEvent,
-  SpecVerdict,
-  UndrawnWrite,
-  ViolationKind,
-} from '../../core/verdict/index.ts';
+import type { SourcedEvent, Trace, TraceEvent } from '../../core/trace/index.ts';
+import type { InstanceVerdict, SpecVerdict, UndrawnWrite, ViolationKind } from '../../core/verdict/index.ts';
 
 /** A message between the diagram's participants that no arrow matches. */
 export interface Undrawn extends Pick<UndrawnWrite, 'from' | 'to' | 'kind' | 'label'> {
-  readonly event: Pick<QuotedEvent, 'seq' | 'from' | 'to' | 'kind' | 'id' | 'replyTo'>;
+  readonly event: TraceEvent;
   readonly isWrite: boolean;
   /** The diagram should show it. */
   readonly isWanted: boolean;

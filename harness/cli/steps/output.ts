@@ -1,7 +1,7 @@
 /** Step 5 for the commands whose output is a verdict: writes the reports, and then the lock. */
 import type { Diagnostic, Read } from '../../core/base/diagnostics/index.ts';
 import type { LockedDiagram } from '../gate/load-lock.ts';
-import { neverSeen, type SpecVerdict, type RunVerdict } from '../../core/verdict/index.ts';
+import { isUndecided, neverSeen, type SpecVerdict, type RunVerdict } from '../../core/verdict/index.ts';
 import type { SourceReader, Suggestion } from '../../report/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import { projectFolder } from '../gate/load-config.ts';
@@ -98,9 +98,11 @@ export async function writeLock(
 }
 
 /** Runs that stopped at a limit have seen no arrow, although their events may match. */
-const mayNeedBinding = (spec: SpecVerdict): boolean =>
+const hasUnmatchedArrows = (spec: SpecVerdict): boolean =>
   neverSeen(spec).length > 0 &&
   (spec.instances.length === 0 || spec.instances.some(({ finding }) => finding?.kind !== 'limit'));
+
+const mayNeedBinding = (spec: SpecVerdict): boolean => hasUnmatchedArrows(spec) || isUndecided(spec);
 
 async function suggestionsFor(
   { loaded, run }: Result,

@@ -26,7 +26,7 @@ export {
   withFailedInvariants,
   worstOf,
 } from './exit-code.ts';
-export { IN_NO_RUN, neverSeen, unconsumedArrows } from './never-seen.ts';
+export { isUndecided, IN_NO_RUN, neverSeen, unconsumedArrows } from './never-seen.ts';
 export { hasSelfEvidentViolation, instanceWithMissingEvidence, specWithMissingEvidence } from './missing-evidence.ts';
 export { BY_DIAGRAM_FIT, BY_LENIENCY, BY_RECHECK_PREFERENCE } from './outcome-orders.ts';
 export {

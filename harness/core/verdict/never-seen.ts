@@ -26,3 +26,7 @@ export function unconsumedArrows(
 ): ReadonlyMap<string, readonly ArrowVerdict[]> {
   return groupBy(neverSeen(spec), ({ reason }) => (reason === IN_NO_RUN ? IN_NO_RUN : NEVER_SEEN));
 }
+
+/** Whether a verdict is neither a pass nor a violation, for another reason than a search limit. */
+export const isUndecided = ({ outcome, instances }: SpecVerdict): boolean =>
+  ['vacuous', 'inconclusive'].includes(outcome) && instances.every(({ finding }) => finding?.kind !== 'limit');

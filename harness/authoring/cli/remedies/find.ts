@@ -1,5 +1,12 @@
 /** Finds the remedies of a project's failing diagrams. Each was applied in memory, and worked. */
-import { ACCEPT, REMEDY_RULES, type Failure, type Proposal, type RemedyRule } from '../../remedies/index.ts';
+import {
+  ACCEPT,
+  refuseNearMatch,
+  REMEDY_RULES,
+  type Failure,
+  type Proposal,
+  type RemedyRule,
+} from '../../remedies/index.ts';
 import type { UpdateOptions } from '../../update/index.ts';
 import type { Remedy, SpecVerdict } from '../../../core/verdict/index.ts';
 import { changesBetween, diffOf, withoutLock, type FileChange } from './changes.ts';
@@ -59,12 +66,13 @@ export async function remediesOf(project: CheckedProject, at: number, options: U
   return { tried: last === undefined ? tried : [...tried, last], isCut: false };
 }
 
-/** A gate that has held is not given up while a diagram can be repaired. */
+/** A gate that has held is not given up while a diagram can be repaired, and none is while an arrow has a near match. */
 async function lastResort(
   project: CheckedProject,
   failure: Failure,
   tried: readonly TriedRemedy[],
 ): Promise<TriedRemedy | undefined> {
+  if (refuseNearMatch(samples.get(failure) ?? failure) !== undefined) return undefined;
   if (tried.length === 0) return trySetAside(project, failure.verdict, ', because no true edit is known');
   return neverHeld(failure) ? trySetAside(project, failure.verdict) : undefined;
 }

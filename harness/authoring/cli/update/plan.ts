@@ -1,5 +1,12 @@
 /** Updates the diagrams of a project one after the other, in memory. Several may share a document or a binding file. */
-import { EDIT, proposalOf, REMEDY_RULES, type Failure, type RemedyRule } from '../../remedies/index.ts';
+import {
+  EDIT,
+  proposalOf,
+  refuseNearMatch,
+  REMEDY_RULES,
+  type Failure,
+  type RemedyRule,
+} from '../../remedies/index.ts';
 import { editLines, hasChangedSource, updateDiagram, type Refusal, type UpdateOptions } from '../../update/index.ts';
 import { isUncheckedCall, type Remedy, type SpecVerdict } from '../../../core/verdict/index.ts';
 import { failureOf } from '../remedies/failure.ts';
@@ -125,17 +132,20 @@ async function planNamed(project: CheckedProject, failure: Failure, name: string
     name === SET_ASIDE.name
       ? 'it needs a config file, and another diagram to check; remove entries of the config that name this one'
       : '"check" lists the remedies that work';
-  return { refusal: { kind: 'no-edit', reason: `the remedy "${name}" does not make it pass`, hint } };
+  const unhelpful: Refusal = { kind: 'no-edit', reason: `the remedy "${name}" does not make it pass`, hint };
+  return { refusal: rule === undefined ? unhelpful : (refuseNearMatch(failure) ?? unhelpful) };
 }
 
 async function planEdit(before: CheckedProject, failure: Failure): Promise<Plan> {
   const { subject, draft, trace, verdict, options } = failure;
   const update = updateDiagram(subject, draft.texts, trace, options);
-  if (update.kind === 'refused') return { refusal: update.refusal };
+  if (update.kind === 'refused') return { refusal: withNearMatch(failure, update.refusal) };
   const { writesLeft } = update;
   const proposal = proposalOf(update);
   if (update.kind === 'current' || proposal === undefined)
     return fails(verdict) ? { refusal: remainsOf(verdict) } : { writesLeft };
+  const refusal = refuseNearMatch(failure, proposal.texts);
+  if (refusal !== undefined) return { refusal };
   const { project, result, steps, stopsChecking } = await tryOut(before, failure, proposal);
   if (result === 'harms') return fails(verdict) ? { refusal: HARMFUL } : { writesLeft };
   if (result === 'needs-all-tests') return { refusal: PARTIAL };
@@ -144,6 +154,10 @@ async function planEdit(before: CheckedProject, failure: Failure): Promise<Plan>
   const after = project.run.specs[positionIn(project, verdict.spec)];
   return result === 'passes' || after === undefined ? plan : { ...plan, refusal: remainsOf(after) };
 }
+
+/** A trace whose labels all differ a little seems to show another flow. A near match is the likelier cause. */
+const withNearMatch = (failure: Failure, refusal: Refusal): Refusal =>
+  refusal.kind === 'other-flow' ? { ...refusal, ...refuseNearMatch(failure), kind: refusal.kind } : refusal;
 
 const planOf = ({ project, remedy }: TriedRemedy): Plan => ({ project, lines: linesOf(remedy) });
 

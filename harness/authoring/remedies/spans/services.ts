@@ -3,12 +3,9 @@ import { arrowsOfEvents } from '../../../checking/driver/index.ts';
 import { compare, withMembers } from '../../../core/checker/index.ts';
 import { foldName, isFannedOut, type Contract, type ContractMessage } from '../../../core/contract/index.ts';
 import type { TraceEvent } from '../../../core/trace/index.ts';
-import { isLasting, uniqueName } from '../../bind/index.ts';
+import { distinctEnds, isLasting, matchedEnds, uniqueName, type End } from '../../bind/index.ts';
 import { setInBinding, type Draft } from '../../update/index.ts';
 import type { Change, Move } from './change.ts';
-
-/** A participant, by its index, and a name in the trace. */
-type End = readonly [lifeline: number, name: string];
 
 /** A missing call happens, but one of its ends has a name that no participant has. */
 export const addServices: Move = ({ draft, verdict, trace, runs }) => {
@@ -18,13 +15,13 @@ export const addServices: Move = ({ draft, verdict, trace, runs }) => {
   const missing = contract.messages.filter((one) => one.kind !== 'reply' && hasPattern(one) && isMissing(one));
   if (missing.length === 0) return [];
   const arrows = arrowsOfEvents(contract, trace);
-  const known = distinct(trace.events.flatMap(({ event }, at) => matchedEnds(contract, event, arrows[at] ?? [])));
+  const known = matchedEnds(contract, trace, arrows);
   const others = trace.events
     .filter(({ event }, at) => event.kind !== 'reply' && arrows[at]?.length === 0)
     .flatMap(({ event }) => missing.flatMap((message) => otherEnds(contract, message, event)));
   const { lifelines } = withMembers(contract, trace.events);
   // A further name would make one node of a group.
-  return distinct(others)
+  return distinctEnds(others)
     .filter(([index]) => !isFannedOut(contract, index) && lifelines[index]?.members === undefined)
     .filter(([, name]) => isLasting(name) && known.every(([, taken]) => taken !== name))
     .flatMap((end) => changesFor(draft, end, known));
@@ -32,17 +29,6 @@ export const addServices: Move = ({ draft, verdict, trace, runs }) => {
 
 const hasPattern = ({ match }: ContractMessage): boolean =>
   (match.template ?? match.words ?? match.label) !== undefined;
-
-const distinct = (ends: readonly End[]): End[] => [...new Map(ends.map((end) => [end.join(), end])).values()];
-
-function matchedEnds({ messages }: Contract, event: TraceEvent, arrows: readonly number[]): End[] {
-  const { from = null, to = null } = messages.find(({ drawn }) => drawn === arrows[0]) ?? {};
-  if (event.kind === 'reply' || from === null || to === null) return [];
-  return [
-    [from, event.from],
-    [to, event.to],
-  ];
-}
 
 /** The end in which the event differs from the message, if it differs in nothing else. */
 function otherEnds(contract: Contract, message: ContractMessage, event: TraceEvent): End[] {
