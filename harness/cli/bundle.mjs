@@ -68,7 +68,8 @@ const lazyModules = {
 };
 
 /** The folders that only some kinds of trace need. The commands and the routing of an extra load apart from the rest. */
-const LAZY_FOLDER = /\/harness\/(?:sources\/(?!files\/)[^/]+|extras\/[^/]+(?:\/cli|\/large-traces\/routing)?)\//;
+const LAZY_FOLDER =
+  /\/harness\/(?:sources\/(?!(?:event-)?files\/)[^/]+|extras\/[^/]+(?:\/cli|\/large-traces\/routing)?)\//;
 /** @type {(path: string) => string | undefined} */
 const lazyFolderOf = (path) => LAZY_FOLDER.exec(path.replaceAll('\\', '/'))?.[0];
 

@@ -17,8 +17,8 @@ interface Coverage {
   result: { functions: { functionName: string; ranges: { count: number }[] }[] }[];
 }
 
-/** A source or an extra, or authoring. `sources/files/` is no source: every check reads files. */
-const PART = /^harness\/((?:sources|extras)\/(?!files\/)[\w-]+|authoring)\//;
+/** A source or an extra, or authoring. `files/` and `event-files/` are no sources: every check reads files. */
+const PART = /^harness\/((?:sources|extras)\/(?!(?:event-)?files\/)[\w-]+|authoring)\//;
 
 /** The parts that a passing command loads. The bundle initializes each module in a function named after its file. */
 function partsLoadedBy(...args: string[]): string[] {

@@ -7,11 +7,12 @@ import { flagsText, shellWord } from './shell-word.ts';
 import { printDiagnostics } from './print-diagnostics.ts';
 import { testCommand } from './test-command.ts';
 import { commandArguments } from './trace-sources/command-arguments.ts';
-import { openContent } from './trace-sources/content.ts';
+import { openContent, readOptionsOf } from './trace-sources/content.ts';
+import { formatsOf } from './trace-sources/formats.ts';
 import { printReading } from './trace-sources/native-content.ts';
-import { UnreadableTrace } from './trace-sources/unreadable-trace.ts';
+import { UnreadableTrace } from '../sources/event-files/index.ts';
 import { Spool, SPOOL_BYTES_MAX } from './trace-sources/spool.ts';
-import { findTraceFiles } from './trace-sources/trace-files.ts';
+import { findTraceFiles, isUrl } from './trace-sources/trace-files.ts';
 import {
   rawTraceOf,
   type OpenContext,
@@ -94,19 +95,24 @@ function sourceFlags({ trace = [], endpoint, command, listen }: TraceOptions): r
 }
 
 async function obtain(context: OpenContext): Promise<RawTrace> {
-  const { trace = [], endpoint, command, listen } = context.options;
+  const { trace = [], endpoint = urlIn([trace].flat()), command, listen } = context.options;
   if ((command ?? listen) !== undefined)
     return (await import('../extras/spans/cli/recording/receive.ts')).receiveSpans(context);
   return endpoint === undefined ? findTraceFiles([trace].flat(), context) : readEndpoint(endpoint, context);
 }
 
+/** `--trace URL` means `--endpoint URL`, unless it is one of several. */
+const urlIn = (paths: readonly string[]): string | undefined => (paths.length === 1 ? paths.find(isUrl) : undefined);
+
 async function readEndpoint(endpoint: string, { io, options, own }: OpenContext): Promise<RawTrace> {
   const spool = own(new Spool(io.temporaryFolder));
-  const { source, ended, diagnostics } = await pollRecords(
+  const reading = { eventsMax: Infinity, ...readOptionsOf(options), formats: await formatsOf(io) };
+  const { source, ended, spanPages, diagnostics } = await pollRecords(
     endpoint,
     { keep: (lines) => spool.write(Buffer.from(lines)) },
-    { bytesMax: SPOOL_BYTES_MAX, eventsMax: options.readOptions?.eventsMax ?? Infinity, ...endpointOptions(options) },
+    { bytesMax: SPOOL_BYTES_MAX, ...reading, ...endpointOptions(options, io) },
   );
+  if (spanPages.length > 0) return { inputs: spanPages, files: [], isOver: ended, diagnostics };
   return { ...rawTraceOf(await spool.finish(source), diagnostics), isOver: ended };
 }
 

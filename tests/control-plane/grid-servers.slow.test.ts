@@ -27,6 +27,13 @@ const answering = (status: number): Habits => ({
 const loadContracts = async () =>
   (await loadSpecs([FILE], { diagram: DIAGRAM, vocabulary: true })).specs.map(({ contract }) => contract);
 
+const COLUMNS = ['from', 'to', 'message', 'deployment', 'pod'];
+const asTable = (events: readonly object[]): string =>
+  [COLUMNS, ...events.map((event) => COLUMNS.map((name): unknown => Reflect.get(event, name)))].join('\n');
+const pairsOf = (event: object): string[] => Object.entries(event).map(([key, value]) => `${key}="${value}"`);
+const asLog = (events: readonly object[]): string =>
+  ['small plane 1.0', ...events.map((event) => pairsOf(event).join(' '))].join('\n');
+
 const CASES: readonly (readonly [claim: string, Habits, flags: readonly string[], code: number, output: RegExp])[] = [
   [
     'a limit above 5 replicas is found and shrunk',
@@ -58,6 +65,10 @@ const CASES: readonly (readonly [claim: string, Habits, flags: readonly string[]
     /for 0 pods, but the trace ends with 1/,
   ],
   ['a message that takes longer than the quiet period is waited for', { dockerMs: 1500 }, [TWO], 0, /16 of 16/],
+  ['a wrong order in a table violates', { traceOf: asTable, isHasty: () => true }, [TWO, IMPATIENT], 1, /violates/],
+  ['a wrong order in a log violates', { traceOf: asLog, isHasty: () => true }, [TWO, IMPATIENT], 1, /violates/],
+  ['the trace may be a table', { traceOf: asTable }, [TWO], 0, /16 of 16/],
+  ['the trace may be a log with a banner', { traceOf: asLog }, [TWO], 0, /16 of 16/],
   ['a short path and a flat body are found', { isFlat: true }, [TWO], 0, /16 of 16/],
   [
     'an empty trace may be null, as in Go',

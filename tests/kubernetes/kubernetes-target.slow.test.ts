@@ -113,7 +113,9 @@ describe('--target', () => {
     const endpoint = ['--endpoint', cluster.traceUrl];
     expect(await run(endpoint)).toEqual(result(2, /no system was given/));
     expect(await run(['--target', 'nonsense', ...endpoint])).toEqual(result(2, /KUB201/));
-    expect(await run(['--target', closed, ...endpoint])).toEqual(result(2, /KUB204/));
+    expect(await run(['--target', closed, ...endpoint, '--timeout=2s'])).toEqual(
+      result(2, /waiting up to 2 s.*KUB204/s),
+    );
     expect(await run(['--target', cluster.apiUrl])).toEqual(result(2, /KUB209/));
     expect(await run(['--target', cluster.apiUrl, '--trace', join(dir, 'absent.log')])).toEqual(
       result(2, /absent\.log/),

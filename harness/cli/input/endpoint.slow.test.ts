@@ -143,7 +143,9 @@ test('--header takes values from the environment, and they are neither printed n
     /^exit 2.*TRACE_KEY, which is empty or not set/s,
   );
   process.env['TRACE_KEY'] = 'marmalade77';
-  expect(await check(url, '--header', 'X-Team: ${TRACE_KEY}')).toMatch(/^(?!.*marmalade77)exit 2.*unknown team/s);
+  expect(await check(url, '--header', 'X-Team: ${TRACE_KEY}', '--timeout', '200ms')).toMatch(
+    /^(?!.*marmalade77)exit 2.*unknown team/s,
+  );
   expect(await check(url, '--header', 'marmalade77')).toMatch(/^(?!.*marmalade77)exit 2.*Name: value/s);
   expect(seen).toEqual(['marmalade77', undefined]);
 });

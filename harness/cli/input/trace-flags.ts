@@ -3,6 +3,7 @@ import type { Contract } from '../../core/contract/index.ts';
 import type { PollTraceOptions } from '../../sources/endpoint/index.ts';
 import { problemOfField, type FieldMap, type TimeUnit, type TraceReadOptions } from '../../core/trace/index.ts';
 import { chosenOnce, UNIT_MS } from '../commands/option-values.ts';
+import type { Io } from '../io.ts';
 import { flagsText } from '../shell-word.ts';
 
 /** The parsed options for native traces and trace endpoints. */
@@ -43,8 +44,14 @@ export function withNativeTraceFlags(command: Command): Command {
     );
 }
 
-/** The polling options that the flags ask for. */
-export const endpointOptions = ({ header, timeout, field }: NativeTraceFlags): PollTraceOptions => ({
+/** The polling options that the flags ask for. A wait for the system is announced on standard error. */
+export const endpointOptions = (
+  { header, timeout, field }: NativeTraceFlags,
+  io: Pick<Io, 'err'>,
+): PollTraceOptions => ({
+  onWait: (message) => {
+    io.err(`asdrawn: ${message}\n`);
+  },
   ...(field === undefined ? {} : { fields: field }),
   ...(header === undefined ? {} : { headers: header }),
   ...(timeout === undefined ? {} : { timeoutMs: timeout, pollMs: timeout }),

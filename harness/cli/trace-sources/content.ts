@@ -1,21 +1,14 @@
 import type { Diagnostic, Read } from '../../core/base/diagnostics/index.ts';
 import { canReadZstd, contentOf, headOf, isZstd, type ByteInput } from '../../sources/files/index.ts';
 import { holdsSpans, openSpanSource, type SpanFormat } from '../../sources/span-files/index.ts';
-import {
-  collectTrace,
-  namesEventFields,
-  readTraceText,
-  type EventSource,
-  type Trace,
-  type TraceReadOptions,
-} from '../../core/trace/index.ts';
+import { collectTrace, type EventSource, type Trace, type TraceReadOptions } from '../../core/trace/index.ts';
 import { fileError, problem, type Problem } from '../files.ts';
 import { traceReadOptions } from '../input/trace-flags.ts';
 import type { Io } from '../io.ts';
 import { formatsOf } from './formats.ts';
 import { formatProblems, openNative } from './native-content.ts';
 import { temporaryFileProblem } from './spool.ts';
-import { withTableAsEvents } from './table-input.ts';
+import { START_BYTES, startsWithEvent, withTableAsEvents } from '../../sources/event-files/index.ts';
 import { unreadable } from './trace-files.ts';
 import { MEBIBYTE, type OpenContext, type RawTrace, type TraceContent, type TraceOptions } from './types.ts';
 import { watchForUnnamedServices } from './unnamed-services.ts';
@@ -30,7 +23,7 @@ export async function openContent(
   context: OpenContext,
 ): Promise<TraceContent | Problem> {
   const { io, options } = context;
-  const readOptions = options.readOptions ?? sampleReadOptions(options);
+  const readOptions = readOptionsOf(options);
   const found: Record<InputKind, ByteInput[]> = { spans: [], native: [], empty: [] };
   for (const input of inputs) {
     const kind = await kindOf(input, io);
@@ -55,6 +48,10 @@ export async function openContent(
   );
 }
 
+/** How events are read for these options. */
+export const readOptionsOf = (options: TraceOptions): TraceReadOptions =>
+  options.readOptions ?? sampleReadOptions(options);
+
 /** A sample is read with the drawn fields, but its times need no unit. */
 function sampleReadOptions(options: TraceOptions): TraceReadOptions {
   const { callsRequest: request = { contracts: [] } } = options;
@@ -63,15 +60,8 @@ function sampleReadOptions(options: TraceOptions): TraceReadOptions {
 
 type InputKind = 'spans' | 'native' | 'empty';
 
-/** The first object has a field that no span format has there. */
-const STARTS_WITH_EVENT = /^\s*\[?\s*\{[^{}[\]]*"(?:from"\s*:|kind"\s*:\s*"begin")/;
 /** Objects and lists that each begin with another, too many for the recursion that detects span formats. */
 const THOUSAND_LEVELS = /^(?:\s*(?:\[|\{\s*"[^"]*"\s*:)){1000}/;
-const START_BYTES = 16 * 1024;
-
-/** Such a file needs none of the readers of spans, which would parse an object with all its events at once. */
-const startsWithEvent = (start: string): boolean =>
-  STARTS_WITH_EVENT.test(start) || (namesEventFields(start) && readTraceText(start, '').value.events.length > 0);
 
 async function kindOf(input: ByteInput, io: Io): Promise<InputKind | Problem> {
   try {

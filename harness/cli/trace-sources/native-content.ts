@@ -19,7 +19,7 @@ import { formatsOf } from './formats.ts';
 import { STREAM_BYTES_MIN } from './spool.ts';
 import { holdsEvents, unreadable } from './trace-files.ts';
 import type { TraceContent } from './types.ts';
-import { UnreadableTrace } from './unreadable-trace.ts';
+import { UnreadableTrace } from '../../sources/event-files/index.ts';
 
 const HEAD_BYTES = 4096;
 const FILES_SHOWN = 5;

@@ -4,7 +4,7 @@ import { check } from '../../checking/driver/index.ts';
 import { readTraceText } from '../../core/trace/index.ts';
 import { contentOf, headOf } from '../../sources/files/index.ts';
 import { contractOf, resultOf } from '../../testing/log-tables.ts';
-import { withTableAsEvents } from './table-input.ts';
+import { withTableAsEvents } from '../../sources/event-files/index.ts';
 
 /** Each row is `MESSAGE|VALUE`, and the value is that of the field `a`. */
 type Writer = (rows: readonly (readonly string[])[]) => string;

@@ -9,7 +9,7 @@ import { filesBelow, problem, reasonOf, warning, type Problem } from '../files.t
 import { hasTraceExtension } from './file-names.ts';
 import { formatsOf } from './formats.ts';
 import { CHUNK_BYTES, Spool } from './spool.ts';
-import { findHeader } from './table-header.ts';
+import { findHeader } from '../../sources/event-files/index.ts';
 import { rawTraceOf, type OpenContext, type RawTrace } from './types.ts';
 
 const STDIN = '<stdin>';
@@ -19,9 +19,11 @@ const HEAD_BYTES = 4096;
 const IS_URL = problem(
   'CLI101',
   '--trace',
-  'this option takes a file, not a URL',
-  'to read the trace of a running system, use --endpoint URL',
+  'only files can be read here, and this is a URL',
+  'to read the trace of a running system, use --endpoint URL as the only source',
 );
+
+export const isUrl = (path: string): boolean => /^https?:\/\//i.test(path);
 
 /** Finds the inputs that `--trace` names: files, folders, pipes, and `-` for standard input. */
 export async function findTraceFiles(paths: readonly string[], context: OpenContext): Promise<RawTrace> {
@@ -44,7 +46,7 @@ export const unreadable = (file: string, error: unknown): Problem =>
   );
 
 async function openPath(path: string, context: OpenContext): Promise<RawTrace> {
-  if (/^https?:\/\//i.test(path)) return rawTraceOf(IS_URL);
+  if (isUrl(path)) return rawTraceOf(IS_URL);
   const found = await filesBelow(path);
   if ('problem' in found) return rawTraceOf(found);
   try {

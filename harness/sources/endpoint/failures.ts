@@ -1,4 +1,5 @@
 import type { Finding } from '../../core/trace/findings.ts';
+import { proxyNote } from './request.ts';
 
 /** Why a page was not read. */
 export interface Failure extends Finding {
@@ -50,7 +51,7 @@ export const isNotFound = ({ hint }: { readonly hint?: string }): boolean => hin
 export const notATrace = (source: string, content: string): Finding => ({
   code: 'TRC204',
   message: `GET ${source} returned ${content}`,
-  hint: 'check the URL; the endpoint must return a JSON array of events, or JSON lines, in UTF-8',
+  hint: 'check the URL; the endpoint must return what a trace file may hold, such as JSON lines in UTF-8',
 });
 
 /** One request took too long. */
@@ -90,12 +91,22 @@ export const endlessPages = (pollMs: number): Finding => ({
   hint: 'raise --timeout, or leave out the link on the last page',
 });
 
+const LINK_PAGES = 'link each page to the next with a Link header, as in Link: <?page=2>; rel="next"';
+
+/** A log, a table or spans are not the entire trace. Events in JSON say so with a marker instead. */
+export const lostEvents = (sign: string): Finding => ({
+  code: 'TRC305',
+  severity: 'warning',
+  message: `the endpoint served only a part of the trace: ${sign}`,
+  hint: `return the entire trace in each response, raise its limit, or ${LINK_PAGES}`,
+});
+
 /** Paging may have skipped events, and the endpoint offers no way to get them. */
 export const unreliablePaging = (reason: string): Finding => ({
   code: 'TRC305',
   severity: 'warning',
   message: `paging may have skipped events: ${reason}`,
-  hint: 'return the entire trace when the request has no "after" parameter, or number all events with one seq counter',
+  hint: `return the entire trace when the request has no "after" parameter, number all events with one seq counter, or ${LINK_PAGES}`,
 });
 
 /** A single request got only a part of the trace. */
@@ -163,7 +174,9 @@ export function transportFailure(source: string, error: unknown): Failure {
     code: 'TRC201',
     cause: /^(?:ECONNRESET|ECONNABORTED|EPIPE|ETIMEDOUT|EAI_AGAIN)$/.test(reason) ? 'temporary' : undefined,
     message: `GET ${source} failed (${reason})`,
-    hint: CONNECTION_HINTS.get(reason) ?? 'check that the system is running and that the URL is correct',
+    hint:
+      (CONNECTION_HINTS.get(reason) ?? 'check that the system is running and that the URL is correct') +
+      proxyNote(source),
   };
 }
 

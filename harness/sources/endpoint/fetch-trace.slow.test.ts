@@ -63,6 +63,21 @@ describe('fetchTrace', () => {
     expect((await fetchTrace(untyped)).value.events).toHaveLength(1);
   });
 
+  test('reads a log, a table and spans', async () => {
+    const span = {
+      traceId: 'a1',
+      id: 'b2',
+      name: 'x',
+      kind: 'SERVER',
+      timestamp: 1e15,
+      localEndpoint: { serviceName: 'B' },
+    };
+    for (const body of [`INFO started\n${event(1)}`, 'from,to,label\nA,B,x\n', JSON.stringify([span])]) {
+      const { value } = await fetchTrace(await serve(answer(body)));
+      expect(value.events[0]?.event).toMatchObject({ to: 'B', label: 'x' });
+    }
+  });
+
   test('decodes a character that is split between two chunks', async () => {
     const bytes = Buffer.from(event(1, { label: 'ü' }));
     const cut = bytes.indexOf(0xc3) + 1;
@@ -94,19 +109,13 @@ describe('fetchTrace', () => {
       name: 'a page',
       handler: answer('<html>', { 'content-type': 'text/html' }),
       code: 'TRC204',
-      says: /"text\/html", which is not a trace/,
+      says: /a web page, which is not a trace/,
     },
     {
       name: 'an HTML page with the content type of a trace',
       handler: answer('\n<!DOCTYPE html>\n<html>\n'),
       code: 'TRC204',
-      says: /text that is not a trace: it begins with "<!DOCTYPE html>"$/,
-    },
-    {
-      name: 'a log',
-      handler: answer(`INFO started\n${event(1)}`),
-      code: 'TRC204',
-      says: /begins with "INFO started"$/,
+      says: /which is not a trace: it begins with "<!DOCTYPE html>"$/,
     },
     {
       name: 'invalid UTF-8 bytes',
@@ -138,7 +147,6 @@ describe('fetchTrace', () => {
       code: 'TRC205',
       says: /larger than the limit of 1000 bytes/,
     },
-    { name: 'events after null', handler: answer(`null\n${event(1)}`), code: 'TRC204', says: /begins with "null"/ },
     { name: 'nothing', handler: answer(''), code: 'TRC111', says: /no events/ },
     { name: 'bad lines', handler: answer(`${event(1)}nope\n`), code: 'TRC102', says: /not JSON/ },
   ])('$name gives a diagnostic that names the URL', async ({ handler, code, says }) => {
@@ -338,7 +346,7 @@ describe('pollRecords', () => {
     });
     const { lines, keep } = kept();
     const polled = await pollRecords(url, { keep }, { intervalMs: 0 });
-    expect(polled).toEqual({ source: `${url}/trace`, ended: true, diagnostics: [] });
+    expect(polled).toEqual({ source: `${url}/trace`, ended: true, spanPages: [], diagnostics: [] });
     const second = '{"seq":2, "from":"A","to":"B","kind":"call","label":"x"}';
     expect(lines).toEqual(linesOf(event(1), second, event(3), END));
   });
@@ -359,7 +367,38 @@ describe('pollRecords', () => {
   test('stops without diagnostics when the store is full', async () => {
     const url = await serve(answer(event(1) + event(2) + END));
     const polled = await pollRecords(url, { keep: () => Promise.resolve(false) });
-    expect(polled).toEqual({ source: `${url}/trace`, ended: false, diagnostics: [] });
+    expect(polled).toEqual({ source: `${url}/trace`, ended: false, spanPages: [], diagnostics: [] });
+  });
+
+  describe('a log in free text', () => {
+    const LINES = ['10:01:02 INFO calling capture', '  at Shop.pay', '', '10:01:02 INFO calling capture'];
+    const poll = async (handler: Handler, query = '') => {
+      let text = '';
+      const keep = (lines: string) => Promise.resolve((text += lines) !== '');
+      const { diagnostics } = await pollRecords(`${await serve(handler)}/trace${query}`, { keep }, options());
+      return { text, codes: codes(diagnostics) };
+    };
+    const options = () => {
+      let now = 0;
+      return { pollMs: 2200, clock: { now: () => now, wait: (ms: number) => Promise.resolve(void (now += ms)) } };
+    };
+    const inTurn =
+      (...pages: string[][]): Handler =>
+      (_, response) =>
+        response.end((pages.length > 1 ? pages.shift() : pages[0])?.join('\n'));
+
+    test.each<[string, Handler, string?]>([
+      ['a next page', answer(LINES.join('\n'), { 'x-next-page': '2' })],
+      ['a higher total', answer(LINES.join('\n'), { 'x-total-count': '4' })],
+      ['a banner and a full page', answer(['shop 1.0', ...LINES].join('\n')), '?limit=3'],
+      ['lines that are gone', inTurn(LINES, ['10:01:09 INFO done'])],
+    ])('with %s has lost events', async (_, handler, query = '') => {
+      expect((await poll(handler, query)).codes).toContain('TRC305');
+    });
+
+    test('is passed on as it is, with each line once', async () => {
+      expect((await poll(inTurn(LINES.slice(0, 1), LINES))).text).toBe(`${LINES.join('\n')}\n`);
+    });
   });
 
   test('leaves it to the reader of the stored lines to report an empty trace', async () => {

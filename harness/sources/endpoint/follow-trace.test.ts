@@ -49,6 +49,27 @@ describe.each(Object.entries(FORMATS))('a server that repeats its whole trace as
   });
 });
 
+test('spans are given once each, and are read together', async () => {
+  const spanOf = (id: string, service: string, parentId?: string) => ({
+    traceId: 'a1',
+    id,
+    parentId,
+    name: `call ${service}`,
+    kind: 'SERVER',
+    timestamp: 1e15,
+    localEndpoint: { serviceName: service },
+  });
+  body = JSON.stringify([spanOf('c3', 'Bank', 'b2')]);
+  const follower = await followTrace(`http://127.0.0.1:${(server.address() as AddressInfo).port}/trace`);
+  if ('code' in follower) throw new Error(follower.message);
+  body = JSON.stringify([spanOf('b2', 'Shop'), spanOf('c3', 'Bank', 'b2')]);
+  const { value: lines } = await follower.readNew();
+  expect(lines).toHaveLength(2);
+  expect(follower.traceOf(lines).value.events).toContainEqual(
+    expect.objectContaining({ line: 1, event: expect.objectContaining({ from: 'Shop', to: 'Bank' }) }),
+  );
+});
+
 test('only the first and the last of the known events are read again', () => {
   const repeated = new RepeatedEvents();
   repeated.remember(repeated.shorten('[{a},{b},{c},{d}]'), ['{a}', '{b}', '{c}', '{d}']);

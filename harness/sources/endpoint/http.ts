@@ -3,29 +3,21 @@
 import type { IncomingMessage } from 'node:http';
 import { pipeline } from 'node:stream';
 import { createBrotliDecompress, createUnzip } from 'node:zlib';
-import { maskText } from '../../core/base/secrets/index.ts';
-import type { Finding } from '../../core/trace/findings.ts';
-import { badStatus, type Failure, interrupted, notATrace, timedOut, tooBig, transportFailure } from './failures.ts';
+import { type BodyReading, type Document, readBody } from './body.ts';
+import { badStatus, type Failure, interrupted, timedOut, transportFailure } from './failures.ts';
 import { type NextLink, nextLinkIn } from './next-link.ts';
 import { retryAfterMsOf, sendRequest } from './request.ts';
-import type { FetchTraceOptions } from './types.ts';
+import type { FetchTraceOptions, Target } from './types.ts';
 
 export const TIMEOUT_MS = 10_000;
-export const BYTES_MAX = 256 * 1024 * 1024;
 const REDIRECTS_MAX = 20;
 const REDIRECTS: ReadonlySet<number | undefined> = new Set([301, 302, 303, 307, 308]);
 const DEFAULT_HEADERS = {
-  accept: 'application/x-ndjson, application/jsonl;q=0.9, application/json-seq;q=0.8, application/json;q=0.7',
+  accept:
+    'application/x-ndjson, application/jsonl;q=0.9, application/json-seq;q=0.8, application/json;q=0.7, */*;q=0.1',
   'accept-encoding': 'gzip',
   'user-agent': 'asdrawn',
 };
-const CONTENT_TYPE = /^(?:|text\/plain|application\/(?:(?:x-)?ndjson|jsonl?|x-jsonlines|json-seq|octet-stream))$/;
-
-/** A trace endpoint. `source` is its URL without user name and password. */
-export interface Target {
-  readonly source: string;
-  readonly headers: Readonly<Record<string, string>>;
-}
 
 /**
  * The URLs at which an endpoint's trace may be, in the order to try them: with `/trace` appended, and as given. There are
@@ -53,9 +45,6 @@ function percentDecoded(part: string): string {
   }
 }
 
-/** Receives the text of a page in chunks. Returning false stops the download. */
-export type PageSink = (text: string) => Promise<boolean>;
-
 /** The outcome of one request. `retryAfterMs` is how long the server asked us to wait before the next one. */
 export interface Page {
   readonly failure: Failure | null;
@@ -65,6 +54,8 @@ export interface Page {
   /** Its URL after redirects. */
   readonly url?: URL;
   readonly next?: NextLink | undefined;
+  /** Its body, unless that went to the sink. */
+  readonly document?: Document;
 }
 
 /** The URL of the events after the given `seq`, or of all events if it is null. */
@@ -78,17 +69,24 @@ export function urlAfter({ source }: Target, after: number | null): URL {
 export const queryOf = (url: URL | undefined): Readonly<Record<string, string>> =>
   Object.fromEntries(url?.searchParams ?? []);
 
+/** The target with the headers of the options too. */
+export const withOwnHeaders = ({ source, headers }: Target, options: FetchTraceOptions): Target => ({
+  source,
+  headers: { ...headers, ...options.headers },
+});
+
 /** Requests one page. Never throws. */
-export async function fetchPage(target: Target, url: URL, options: FetchTraceOptions, sink: PageSink): Promise<Page> {
+export async function fetchPage(url: URL, reading: BodyReading): Promise<Page> {
+  const { target, options } = reading;
   const { source } = target;
-  const { timeoutMs = TIMEOUT_MS, bytesMax = BYTES_MAX } = options;
+  const { timeoutMs = TIMEOUT_MS } = options;
   const timeout = AbortSignal.timeout(timeoutMs);
   const signal = options.signal === undefined ? timeout : AbortSignal.any([timeout, options.signal]);
-  const withHeaders = { source, headers: { ...target.headers, ...options.headers } };
+  const withHeaders = withOwnHeaders(target, options);
   let answer: Answer | undefined;
   try {
     answer = await get(url, withHeaders, signal);
-    const page = await readAnswer(answer, withHeaders, bytesMax, sink);
+    const page = await readAnswer(answer, { ...reading, target: withHeaders });
     // A body without a declared length ends normally when the request is aborted.
     signal.throwIfAborted();
     return page;
@@ -106,14 +104,15 @@ interface Answer {
   readonly url: URL;
 }
 
-async function readAnswer({ response, url }: Answer, target: Target, bytesMax: number, sink: PageSink): Promise<Page> {
+async function readAnswer({ response, url }: Answer, reading: BodyReading): Promise<Page> {
+  const { target } = reading;
   const { headers, statusCode = 0 } = response;
   const retryAfterMs = retryAfterMsOf(response);
   if (![200, 204, 304].includes(statusCode)) return { failure: badStatus(target.source, statusCode), retryAfterMs };
-  const failure = statusCode === 200 ? await readBody(response, target, bytesMax, sink) : null;
-  if (failure !== null) return { failure, retryAfterMs: null };
+  const body = statusCode === 200 ? await readBody(decompressed(response), reading) : { failure: null };
+  if (body.failure !== null) return { ...body, retryAfterMs: null };
   const next = nextLinkIn([headers['link']].flat().join(), url, new URL(target.source));
-  return { failure, retryAfterMs, headers, url, next };
+  return { ...body, retryAfterMs, headers, url, next };
 }
 
 /** Only the target's origin gets its headers, which may hold credentials. */
@@ -136,54 +135,4 @@ function decompressed(response: IncomingMessage): AsyncIterable<Buffer> {
   if (!/^(?:(?:x-)?gzip|deflate|br)$/.test(encoding) || response.headers['content-length'] === '0') return response;
   // Errors of either stream surface when the result is iterated.
   return pipeline(response, encoding === 'br' ? createBrotliDecompress() : createUnzip(), () => undefined);
-}
-
-async function readBody(
-  response: IncomingMessage,
-  { source, headers }: Target,
-  bytesMax: number,
-  sink: PageSink,
-): Promise<Finding | null> {
-  const type = response.headers['content-type']?.split(';')[0]?.trim().toLowerCase() ?? '';
-  const decode = createStrictDecoder();
-  const notUtf8 = notATrace(source, 'bytes that are not UTF-8');
-  let bytes = 0;
-  let hasStarted = false;
-  for await (const chunk of decompressed(response)) {
-    bytes += chunk.byteLength;
-    if (bytes > bytesMax) return tooBig(bytesMax);
-    const text = decode(chunk);
-    if (text === null) return notUtf8;
-    // Go writes an empty list as `null`.
-    if (!hasStarted && text.trim() === 'null') continue;
-    const start: string | undefined = hasStarted ? undefined : /[^\s\u001e].{0,4000}/.exec(text)?.[0];
-    hasStarted ||= start !== undefined;
-    if (start !== undefined && !/^[{[]/.test(start)) return notJson({ source, headers }, type, start);
-    if (!(await sink(text))) return null;
-  }
-  return decode() === null ? notUtf8 : null;
-}
-
-/** Only the body decides what is a trace, because many servers call any text HTML. */
-function notJson({ source, headers }: Target, type: string, start: string): Finding {
-  if (!CONTENT_TYPE.test(type)) return notATrace(source, `${JSON.stringify(type)}, which is not a trace`);
-  return notATrace(source, `text that is not a trace: it begins with ${JSON.stringify(excerpt(start, headers))}`);
-}
-
-/** The start of a response, without the credentials that a server may echo. */
-function excerpt(text: string, headers: Target['headers']): string {
-  const secrets = Object.values(headers).map((value) => value.replace(/^\w+ /, ''));
-  return maskText(text, secrets).slice(0, 40);
-}
-
-/** Decodes UTF-8 chunks, returning null for invalid bytes. Call it without a chunk at the end. */
-function createStrictDecoder(): (chunk?: Uint8Array) => string | null {
-  const decoder = new TextDecoder('utf-8', { fatal: true });
-  return (chunk) => {
-    try {
-      return decoder.decode(chunk, { stream: chunk !== undefined });
-    } catch {
-      return null;
-    }
-  };
 }

@@ -1,9 +1,8 @@
-import type { Findings } from '../../core/trace/findings.ts';
+import type { Finding, Findings } from '../../core/trace/findings.ts';
 import { type Marker, parseRecord } from '../../core/trace/parse-record.ts';
 import {
   createPlainSplitter,
   isLastPage,
-  type FieldMap,
   lossesIn,
   problemMarker,
   signsOfFullPage,
@@ -18,8 +17,13 @@ import { createRecordSplitter, type Piece, type TraceRecord } from '../../core/t
 import { splitFinding } from '../../core/trace/record-findings.ts';
 import type { TraceEvent } from '../../core/trace/types.ts';
 import type { JsonObject } from '../../core/trace/validate-record.ts';
+import type { Document, Format } from './body.ts';
+import { lostEvents } from './failures.ts';
 import { hashOf, PlainPages } from './plain-pages.ts';
 import { RepeatedEvents } from './repeated-events.ts';
+import { lineOfSpan, SpanPages } from './span-pages.ts';
+import { type Line, TextPages } from './text-pages.ts';
+import type { PollTraceOptions } from './types.ts';
 
 /** What a page says about the rest of the trace. */
 export interface PageEnd {
@@ -36,11 +40,14 @@ export class PageMerger {
   eventsOnPage = 0;
   /** Held back, because a later request may still find events that the cursor skipped. */
   endMarker: string | null = null;
+  readonly spans: SpanPages;
+  readonly #text: TextPages;
+  #format: Format = 'json';
   #isAscending = true;
   #lines: string[] = [];
   #cursor: number | null = null;
   #hasConflict = false;
-  readonly #plain = new PlainPages();
+  readonly #plain = new PlainPages((line) => this.#text.jsonOf(line));
   readonly #repeated = new RepeatedEvents();
   /** While a shortened page is read: the texts of its events, and how many are left out after the first. */
   #shortened: { readonly events: string[]; readonly skipped: number } | undefined;
@@ -51,6 +58,8 @@ export class PageMerger {
   /** The largest number of events that a page has announced. A later page need not repeat it. */
   #total: Total | undefined;
   #ownEvents = 0;
+  /** The number of spans, or of lines of a text, apart from those about our own polls. */
+  #documentActivity = 0;
   #lineCount = 0;
   #page = { number: 0, isReread: false };
   readonly #domains = new Map<string, SeenEvents>();
@@ -58,17 +67,29 @@ export class PageMerger {
   readonly #findings: Findings;
   /** The path of the endpoint. */
   readonly #path: string;
-  readonly #fields: FieldMap | undefined;
+  readonly #fields: PollTraceOptions['fields'];
 
-  constructor(findings: Findings, path: string, fields?: FieldMap) {
-    this.#fields = fields;
-    this.#path = path;
+  constructor(findings: Findings, options: PollTraceOptions) {
+    this.#fields = options.fields;
+    this.#path = new URL(findings.source).pathname;
     this.#findings = findings;
+    this.#text = new TextPages(findings.source, options);
+    this.spans = new SpanPages(findings.source, options);
+  }
+
+  /** The format of the pages so far. Until one has an event, the next may have another. */
+  get format(): Format | undefined {
+    return this.events > 0 ? this.#format : undefined;
+  }
+
+  /** The number of records in the current response. In a log without senders and receivers, each line is one. */
+  get recordsOnPage(): number {
+    return this.events > 0 ? this.eventsOnPage : this.#text.othersOnPage;
   }
 
   /** The number of events apart from our own polls and their replies. A system that records those is never quiet. */
   get activity(): number {
-    return this.events - this.#ownEvents;
+    return this.#format === 'json' ? this.events - this.#ownEvents : this.#documentActivity;
   }
 
   /** The highest `seq` so far, or null if events have none. */
@@ -76,9 +97,11 @@ export class PageMerger {
     return this.#cursor ?? this.#plain.cursor;
   }
 
-  /** Some event repeated the identity of an earlier one, with other participants or another label. */
+  /** Some event repeated the identity of an earlier one, with other participants or another label, or a line has gone. */
   get hasConflict(): boolean {
-    return this.#hasConflict || this.#plain.hasConflict;
+    const { others, othersOnPage } = this.#text;
+    const lacksLines = this.events === 0 && othersOnPage > 0 && othersOnPage < others;
+    return this.#hasConflict || this.#plain.hasConflict || lacksLines;
   }
 
   /** Whether the cursor is that of plain events, whose server need not know `after`. */
@@ -101,6 +124,8 @@ export class PageMerger {
     this.eventsOnPage = 0;
     this.#page = { number: this.#page.number + 1, isReread: after === null && this.cursor !== null };
     this.#plain.start(after);
+    this.#text.start();
+    this.spans.start();
   }
 
   /** Goes back to where the response had this many events, because a page broke off and is requested again. */
@@ -148,29 +173,76 @@ export class PageMerger {
     return { push: (chunk) => void chunks.push(chunk), end };
   }
 
+  /** Adds the response's next page, which is not events in JSON. Returns why it cannot be read. */
+  async addDocument({ format, content }: Document): Promise<Finding | null> {
+    this.#format = format;
+    if (format === 'spans') return this.#addSpans(content);
+    const lines = await this.#text.read(content);
+    if ('code' in lines) return lines;
+    for (const line of lines) this.#addTextLine(line);
+    return null;
+  }
+
+  async #addSpans(content: Buffer): Promise<Finding | null> {
+    const { added, count, envelope, errors } = await this.spans.read(content);
+    this.#envelope = { fields: envelope, count };
+    this.eventsOnPage += count;
+    this.events = Math.max(this.events, this.eventsOnPage);
+    for (const span of added) this.#addDocumentLine(lineOfSpan(span));
+    return errors[0] ?? null;
+  }
+
+  #addTextLine({ kind, text }: Line): void {
+    if (kind === 'marker') this.#addPiece({ kind: 'record', record: { text, line: this.#lineCount + 1, column: 1 } });
+    else if (kind !== 'event' || this.#addTextEvent(text)) this.#addDocumentLine(text);
+  }
+
+  /** Returns whether the event is new. */
+  #addTextEvent(text: string): boolean {
+    const isNew = this.#plain.add(text);
+    this.eventsOnPage++;
+    this.events += Number(isNew);
+    return isNew;
+  }
+
+  #addDocumentLine(text: string): void {
+    const isOwnPoll = ['"', '?', ' '].some((end) => `${text} `.includes(this.#path + end));
+    this.#documentActivity += Number(!isOwnPoll || this.#path === '/');
+    this.#addLine(`${text}\n`);
+  }
+
   /** Ends a page. `query` is that of its URL, which may have its limit. */
   endPage(headers: JsonObject, query: JsonObject): PageEnd {
     const { fields, count } = this.#envelope;
     if (this.#added.length <= 2 && this.#added.filter(Boolean).length === 1) this.#ownEvents += this.#added.length;
     for (const title of lossesIn(fields)) this.addLoss(title);
-    const known = this.events + this.#markers.size + Number(this.endMarker !== null);
+    const records = this.events || this.#text.othersOnPage;
+    const known = records + this.#markers.size + Number(this.endMarker !== null);
     const totals = [this.#total ?? [], totalsIn(fields), totalsIn(headers)].flat();
     [this.#total] = totals.filter((total) => total.count > known).sort((a, b) => b.count - a.count);
     const [signOfMore = this.#total?.sign] = [
       ...signsOfMorePages(fields, known, count),
-      ...signsOfMorePages(headers, known, this.eventsOnPage),
-      ...(this.endMarker === null
-        ? signsOfFullPage({ fields, headers, query }, Math.max(count, this.eventsOnPage))
-        : []),
+      ...signsOfMorePages(headers, known, this.recordsOnPage),
+      ...(this.endMarker === null ? this.#signsOfFullPage(headers, query) : []),
     ];
     return { signOfMore, isLast: this.endMarker !== null || isLastPage({ fields, headers }, this.events) };
   }
 
-  /** Adds a marker that says that events are missing. */
+  /** The limit of a text may count its events, or any of its other lines too. */
+  #signsOfFullPage(headers: JsonObject, query: JsonObject): readonly string[] {
+    const { fields, count } = this.#envelope;
+    const least = Math.max(count, this.eventsOnPage);
+    const numbers = [headers, query].flatMap((values) => Object.values(values).map(Number));
+    const lengths = numbers.filter((length) => length > least && length <= least + this.#text.othersOnPage);
+    return [least, ...lengths].flatMap((length) => signsOfFullPage({ fields, headers, query }, length));
+  }
+
+  /** Says that events are missing. Only JSON gets a marker, since any line may mean something in a log. */
   addLoss(title: string): void {
     if (this.#markers.has('problem')) return;
     this.#markers.add('problem');
-    this.#addLine(lineOf(problemMarker(title).record));
+    if (this.#format === 'json') this.#addLine(lineOf(problemMarker(title).record));
+    else this.#findings.add(lostEvents(title));
   }
 
   /** Removes and returns the lines that are new since the last call. */
@@ -186,6 +258,7 @@ export class PageMerger {
       return;
     }
     const line = lineOf(piece.record);
+    this.#format = 'json';
     this.eventsOnPage++;
     const isNew = this.#plain.add(line);
     this.#noteEvent(piece.record);
@@ -235,6 +308,7 @@ export class PageMerger {
   /** Returns whether the event is new. */
   #addEvent(event: TraceEvent, hasSeq: boolean): boolean {
     const { seq, domain = '' } = event;
+    this.#format = 'json';
     this.eventsOnPage++;
     const seen = this.#domains.get(domain) ?? new SeenEvents();
     this.#domains.set(domain, seen);

@@ -11,11 +11,17 @@ export class PlainPages {
   isAscending = true;
   readonly #fingerprints: number[] = [];
   readonly #rows = new RowReader();
+  readonly #jsonOf: (line: string) => string;
   /** The cursor that the current response was asked to follow. */
   #after: number | null = null;
   /** The place of the response's next event. Undefined before its first. */
   #place: number | undefined;
   #isContinued = false;
+
+  /** `jsonOf` finds the record in a line. */
+  constructor(jsonOf: (line: string) => string) {
+    this.#jsonOf = jsonOf;
+  }
 
   /** Begins a response. The pages that its links lead to continue it. */
   start(after: number | null): void {
@@ -58,7 +64,7 @@ export class PlainPages {
   }
 
   #seqOf(line: string): number {
-    const row = this.#rows.read(objectOf(line));
+    const row = this.#rows.read(objectOf(this.#jsonOf(line)));
     return Number(row && textFor('position', row));
   }
 }

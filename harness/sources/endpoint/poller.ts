@@ -1,14 +1,15 @@
 import { hasErrors, type Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { createFindings, type Finding, type Findings, toDiagnostic } from '../../core/trace/findings.ts';
+import { BYTES_MAX, type Format } from './body.ts';
 import { endlessPages, stillGrowing, tooBig, tooManyEmptyPages, unreliablePaging } from './failures.ts';
-import { BYTES_MAX, fetchPage, type Page, queryOf, type Target, urlAfter } from './http.ts';
+import { fetchPage, type Page, queryOf, urlAfter } from './http.ts';
 import { EMPTY_PAGES_MAX, LinkedPages, type Step } from './linked-pages.ts';
 import { PageMerger } from './page-merger.ts';
 import { INTERVAL_MS, SYSTEM_CLOCK, withRetries } from './retry.ts';
-import type { Clock, PolledRecords, PollTraceOptions, RecordKeeper } from './types.ts';
+import type { Clock, PolledRecords, PollTraceOptions, RecordKeeper, Target } from './types.ts';
+import { POLL_MS } from './wait.ts';
 
 const QUIET_MS = 2_000;
-const POLL_MS = 30_000;
 const CONFLICT = 'the endpoint returned different events at the same position';
 /** The events before a lost connection or a failed page can still prove a violation, so they get a verdict. */
 const CUTS_SHORT: ReadonlySet<string> = new Set(['TRC201', 'TRC203']);
@@ -49,27 +50,35 @@ export class Poller {
     this.#keeper = keeper;
     this.#options = options;
     this.#findings = createFindings(target.source);
-    this.#merger = new PageMerger(this.#findings, new URL(target.source).pathname, options.fields);
+    this.#merger = new PageMerger(this.#findings, options);
     this.#clock = options.clock ?? SYSTEM_CLOCK;
     this.#lastGrowth = this.#clock.now();
     this.#deadline = this.#lastGrowth + (options.pollMs ?? POLL_MS);
   }
 
+  /** Undefined until a page has had an event with a sender and a receiver, or a span. */
+  get format(): Format | undefined {
+    return this.#merger.format;
+  }
+
   /** Polls until the end marker, a quiet period, the time limit or a failure. */
-  async run(): Promise<PolledRecords> {
+  async run(deadline = this.#deadline): Promise<PolledRecords> {
     const { source } = this.#target;
+    const { spans } = this.#merger;
+    this.#deadline = deadline;
     const failure = (await this.#follow()) ?? this.#unread.link;
     if (this.#unread.sign !== undefined) this.#merger.addLoss(this.#unread.sign);
     // The reader of the lines reports this limit too, unless it counts fewer of them as events.
     if (this.#isOverLimit) this.#merger.addLoss('polling stopped at the limit of events');
+    if (spans.hasLostSpans) this.#merger.addLoss('no response had all of the spans');
     await this.#keep(this.#merger.drain());
     const { endMarker } = this.#merger;
     const ended = endMarker !== null && failure === undefined;
     if (ended) await this.#keep(endMarker);
     // The keeper reports its own limit.
-    if (this.#isKeeperFull) return { source, ended: false, diagnostics: [] };
+    if (this.#isKeeperFull) return { source, ended: false, spanPages: [], diagnostics: [] };
     const first = failure === undefined ? [] : [this.#diagnosticOf(failure)];
-    return { source, ended, diagnostics: [...first, ...this.#findings.all()] };
+    return { source, ended, spanPages: spans.pages, diagnostics: [...first, ...this.#findings.all()] };
   }
 
   #diagnosticOf(failure: Finding): Diagnostic {
@@ -190,14 +199,14 @@ export class Poller {
     const links = new LinkedPages();
     merger.startResponse(after);
     for (let url = urlAfter(this.#target, after); ;) {
-      const { eventsOnPage } = merger;
+      const { recordsOnPage } = merger;
       const { page, isLast } = await this.#readPage(url);
-      if (page.url === undefined || this.#mustStop()) return page;
+      if (page.url === undefined || page.failure !== null || this.#mustStop()) return page;
       if (after !== null) this.#after = 'accepted';
       const step = links.after({
         url: page.url,
         next: page.next,
-        isEmpty: merger.eventsOnPage === eventsOnPage,
+        isEmpty: merger.recordsOnPage === recordsOnPage,
         isLast,
       });
       if (step.kind !== 'follow') return this.#endResponse(page, step);
@@ -233,11 +242,13 @@ export class Poller {
   async #download(url: URL): Promise<Page> {
     const merger = this.#merger;
     const splitter = this.#buffersPages ? merger.startBufferedPage() : merger.startPage();
-    const page = await fetchPage(this.#target, url, this.#options, async (text) => {
+    const sink = async (text: string): Promise<boolean> => {
       splitter.push(text);
       await this.#keep(merger.drain());
       return !this.#mustStop();
-    });
+    };
+    const page = await fetchPage(url, { target: this.#target, options: this.#options, sink, format: merger.format });
+    if (page.document !== undefined) return { ...page, failure: await merger.addDocument(page.document) };
     // If the download stopped early, the pending text is only part of a record.
     if (page.failure === null && !this.#mustStop()) splitter.end();
     return page;

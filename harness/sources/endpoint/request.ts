@@ -20,3 +20,15 @@ export function retryAfterMsOf({ headers: { 'retry-after': header = '' } }: Inco
   const ms = /^\d+(?:\.\d+)?$/.test(header) ? Number(header) * 1000 : Date.parse(header) - Date.now();
   return Number.isNaN(ms) ? null : Math.max(0, ms);
 }
+
+const LOOPBACK = /^(?:localhost|\[::1\]|127(?:\.\d+){3})$/;
+
+/** The end of a hint about a failed connection, if the environment names a proxy that other tools would use for it. */
+export function proxyNote(url: string, env = process.env): string {
+  const { protocol, hostname } = new URL(url);
+  const names = [`${protocol.slice(0, -1)}_proxy`, 'all_proxy'].flatMap((name) => [name.toUpperCase(), name]);
+  const name = names.find((one) => Boolean(env[one]));
+  return name === undefined || LOOPBACK.test(hostname)
+    ? ''
+    : `. ${name} is set, but asdrawn uses no proxy: forward the port to this machine, as with ssh -L or kubectl port-forward`;
+}

@@ -1,5 +1,14 @@
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import type { FieldMap } from '../../core/trace/plain/index.ts';
+import type { TraceReadOptions } from '../../core/trace/read-trace.ts';
+import type { ByteInput } from '../files/index.ts';
+import type { SpanReadOptions } from '../span-files/index.ts';
+
+/** A trace endpoint. `source` is its URL without user name and password. */
+export interface Target {
+  readonly source: string;
+  readonly headers: Readonly<Record<string, string>>;
+}
 
 /** Options for reading a trace endpoint. */
 export interface FetchTraceOptions {
@@ -17,13 +26,15 @@ export interface FetchTraceOptions {
 }
 
 /** Options for polling a trace endpoint. */
-export interface PollTraceOptions extends FetchTraceOptions {
+export interface PollTraceOptions extends FetchTraceOptions, TraceReadOptions, Pick<SpanReadOptions, 'formats'> {
   /** Without an end marker, polling stops after this long without a new event. Default: 2,000. */
   readonly quietMs?: number;
   /** Pause after a page with no new events. Default: 250. */
   readonly intervalMs?: number;
   /** No request is started after this time. Default: 30,000. */
   readonly pollMs?: number;
+  /** Gets a sentence when the wait for a system that is still starting begins. */
+  readonly onWait?: (message: string) => void;
   /** Replaces the system clock in tests. */
   readonly clock?: Clock;
 }
@@ -48,6 +59,8 @@ export interface PolledRecords {
   readonly source: string;
   /** Whether the endpoint sent an end marker. */
   readonly ended: boolean;
+  /** The pages of an endpoint that serves spans. They replace the stored lines. */
+  readonly spanPages: readonly ByteInput[];
   /** Transport problems and invalid records. Reading the stored lines gives the remaining diagnostics. */
   readonly diagnostics: readonly Diagnostic[];
 }

@@ -16,7 +16,7 @@ export interface Habits {
   readonly pollMs?: number;
   /** Whether the kubelet reports a pod before it starts it. It is asked once for each Deployment. */
   readonly isHasty?: (replicas: number) => boolean;
-  /** The body of `GET /trace`. */
+  /** The body of `GET /trace`: a text, or a value to send as JSON. */
   readonly traceOf?: (events: readonly object[]) => unknown;
   /** Adds routes, which come before the usual ones. */
   readonly routes?: (app: Express) => void;
@@ -58,7 +58,10 @@ export class SmallPlane {
     const path = isFlat ? '/deployments' : '/apis/apps/v1/namespaces/default/deployments';
     const app = express().use(express.json());
     routes?.(app);
-    app.get('/trace', (_, response) => response.json(traceOf(this.events)));
+    app.get('/trace', (_, response) => {
+      const body = traceOf(this.events);
+      return typeof body === 'string' ? response.send(body) : response.json(body);
+    });
     if (delays !== 'absent')
       app.put('/trace/delays', (request, response) => {
         if (delays !== 'ignored') this.delays = request.body as typeof this.delays;

@@ -58,7 +58,11 @@ export async function gridCommand(io: Io, loaded: LoadedSpecs, flags: GridFlags,
       return EXIT_AUTHOR_ERROR;
     }
     const { systemName, ...stage } = chosen;
-    const { result, signalCode } = await playUntilInterrupted(io, { ...gridOptions(loaded, flags), ...stage, general });
+    const { result, signalCode } = await playUntilInterrupted(io, {
+      ...gridOptions(io, loaded, flags),
+      ...stage,
+      general,
+    });
     const context = { loaded, options: flags, command: io.command, systemFlags: systemFlags(flags), systemName };
     if (result !== undefined && hasReport(result)) {
       const exitCode = await publish(io, { result, signalCode }, context, flags);
@@ -99,7 +103,7 @@ function endWithoutReport(io: Io, { result, signalCode }: Ending): number {
   return signalCode ?? EXIT_AUTHOR_ERROR;
 }
 
-function gridOptions({ specs }: LoadedSpecs, flags: GridFlags): Omit<GridOptions, 'system'> {
+function gridOptions(io: Io, { specs }: LoadedSpecs, flags: GridFlags): Omit<GridOptions, 'system'> {
   const contracts = specs.map(({ contract }) => contract);
   const { seed, replay, level, namespace, image = DEFAULT_IMAGE, rolloutImage = DEFAULT_ROLLOUT_IMAGE } = flags;
   return {
@@ -115,7 +119,7 @@ function gridOptions({ specs }: LoadedSpecs, flags: GridFlags): Omit<GridOptions
     quietMs: flags.quietPeriod,
     waitTimeoutMs: flags.waitTimeout,
     waitMaxMs: flags.maxWait,
-    trace: { ...traceReadOptions(flags, contracts), ...endpointOptions(flags) },
+    trace: { ...traceReadOptions(flags, contracts), ...endpointOptions(flags, io) },
   };
 }
 

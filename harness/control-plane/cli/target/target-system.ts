@@ -5,7 +5,7 @@ import { translateControlPlane } from '../../../sources/kubernetes/own-words/ind
 import { loadTarget, TargetError } from '../../kubernetes/index.ts';
 import { spanFormats } from '../../../sources/span-files/index.ts';
 import type { SystemUnderTest } from '../../scenario-runner/index.ts';
-import { pollTrace } from '../../../sources/endpoint/index.ts';
+import { pollTrace, portIsClosed, waitWhile } from '../../../sources/endpoint/index.ts';
 import type { Trace, TraceReadOptions } from '../../../core/trace/index.ts';
 import { problem, type Problem } from '../../../cli/files.ts';
 import { hasLostEvents } from '../../../cli/input/conclude.ts';
@@ -22,15 +22,21 @@ const EMPTY_TRACE: Trace = { events: [], begun: false, ended: false };
 /** "No events" and "no spans". A running target may simply not have written any yet. */
 const EMPTY_CODES = ['TRC111', 'SPN406'];
 
+type Found = SystemUnderTest | Problem | undefined;
+
 /**
  * The system that `--target` or `--kubeconfig` selects, or undefined without them. The connection and the trace source are
- * tested here, before anything is created.
+ * tested here, before anything is created. A server with an endpoint may still be starting.
  */
-export async function targetSystem(
-  io: Io,
-  flags: TargetOptions,
-  contracts: readonly Contract[] = [],
-): Promise<SystemUnderTest | Problem | undefined> {
+export function targetSystem(io: Io, flags: TargetOptions, contracts: readonly Contract[] = []): Promise<Found> {
+  const reasonToWait = (found: Found): string | undefined =>
+    flags.endpoint !== undefined && found !== undefined && 'problem' in found
+      ? portIsClosed(found.problem.message)
+      : undefined;
+  return waitWhile(() => connectOnce(io, flags, contracts), reasonToWait, endpointOptions(flags, io));
+}
+
+async function connectOnce(io: Io, flags: TargetOptions, contracts: readonly Contract[]): Promise<Found> {
   // The target may be in the middle of writing a line.
   const options = {
     ...flags,
@@ -83,7 +89,8 @@ async function readSnapshot(
     ? readFiles(io, options, namespace)
     : pollTrace(options.endpoint, {
         ...options.readOptions,
-        ...endpointOptions(options),
+        ...endpointOptions(options, io),
+        formats: formatsFor(namespace),
         quietMs: 0,
         ...(signal && { signal }),
       }));
@@ -94,11 +101,13 @@ async function readSnapshot(
   };
 }
 
+const formatsFor = (namespace: string) => [...spanFormats, auditLogFormatFor(namespace)];
+
 async function readFiles(io: Io, options: SnapshotOptions, namespace: string): Promise<Read<Trace>> {
   const resources: { readonly dispose: () => Promise<void> }[] = [];
   const context: OpenContext = {
     io,
-    options: { ...options, partial: true, formats: [...spanFormats, auditLogFormatFor(namespace)] },
+    options: { ...options, partial: true, formats: formatsFor(namespace) },
     own: (resource) => {
       resources.push(resource);
       return resource;

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import { finished } from 'node:stream/promises';
 import { FuzzError } from '../../../core/base/diagnostics/index.ts';
-import { retryOn, sendRequest } from '../../../sources/endpoint/index.ts';
+import { proxyNote, retryOn, sendRequest } from '../../../sources/endpoint/index.ts';
 import { asError, USER_AGENT } from '../../scenario-runner/index.ts';
 
 /** A server that handles one thing at a time may first finish all of its delayed work. */
@@ -67,7 +67,7 @@ export async function send(request: HttpRequest, access: Access): Promise<number
       : `failed: ${asError(error).message}`;
     throw new FuzzError(
       `${request.method} ${request.url} ${problem}`,
-      'check the address and that the server is running; its output may show the cause',
+      `check the address and that the server is running; its output may show the cause${proxyNote(request.url)}`,
     );
   }
 }

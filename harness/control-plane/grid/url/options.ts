@@ -1,6 +1,6 @@
 import type { Contract } from '../../../core/contract/index.ts';
 import type { TraceReadOptions } from '../../../core/trace/index.ts';
-import type { FetchTraceOptions } from '../../../sources/endpoint/index.ts';
+import type { FetchTraceOptions, PollTraceOptions } from '../../../sources/endpoint/index.ts';
 
 /** How the grid uses a server. */
 export interface ServerOptions {
@@ -17,5 +17,5 @@ export interface ServerOptions {
   /** The longest wait for a quiet trace after one request. Default: 60,000. */
   readonly waitMaxMs?: number | undefined;
   /** Headers, limits and units for reading the trace endpoint. */
-  readonly trace?: FetchTraceOptions & TraceReadOptions;
+  readonly trace?: FetchTraceOptions & TraceReadOptions & Pick<PollTraceOptions, 'onWait'>;
 }

@@ -1,6 +1,6 @@
 /** Follows a server's trace, and reads only the part since the current scenarios began. */
 import { FuzzError, type Diagnostic } from '../../../core/base/diagnostics/index.ts';
-import { readTraceText, type Trace } from '../../../core/trace/index.ts';
+import type { Trace } from '../../../core/trace/index.ts';
 import type { TraceFollower } from '../../../sources/endpoint/index.ts';
 import { UnreliableTrace } from '../unreliable-trace.ts';
 import type { ServerOptions } from './options.ts';
@@ -97,8 +97,7 @@ export class TraceWindow {
   #read(): Trace {
     const lines = this.#lines;
     if (lines.length === 0) return NO_EVENTS;
-    const text = lines.map((line) => `${line.text}\n`).join('');
-    const { value, diagnostics } = readTraceText(text, this.#follower.target.source, this.#options.trace);
+    const { value, diagnostics } = this.#follower.traceOf(lines.map(({ text }) => text));
     throwFirst(diagnostics.filter(({ severity, code }) => severity === 'error' && code !== 'TRC111'));
     const losses = diagnostics.filter(({ code }) => /^TRC1(?:16|25)$/.test(code)).map(({ message }) => message);
     const events = value.events.map((one) => ({ ...one, line: lines[one.line - 1]?.number ?? one.line }));

@@ -1,6 +1,6 @@
 import type { RequestOptions } from 'node:https';
 import { Readable } from 'node:stream';
-import { retryOn, sendRequest } from '../../../sources/endpoint/index.ts';
+import { proxyNote, retryOn, sendRequest } from '../../../sources/endpoint/index.ts';
 import { messageOf, TargetError } from './target-error.ts';
 
 /** What identifies the user to the API server. */
@@ -80,7 +80,7 @@ export async function checkConnection(connection: Connection): Promise<void> {
         : new TargetError(
             'KUB204',
             `cannot connect to ${server}: ${problem}`,
-            'check the address, and that the API server is running',
+            `check the address, and that the API server is running${proxyNote(server)}`,
           );
     },
   );

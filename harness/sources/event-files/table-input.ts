@@ -1,6 +1,6 @@
 /** A table in CSV or TSV is a list of events. Its header has the names of their fields. */
 import { isUtf8 } from 'node:buffer';
-import { contentOf, headOf, type ByteInput } from '../../sources/files/index.ts';
+import { contentOf, headOf, type ByteInput } from '../files/index.ts';
 import {
   FIELDS_MAX,
   HEAD_CHARS,

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { readTraceText } from '../../core/trace/index.ts';
-import { contentOf, headOf } from '../../sources/files/index.ts';
+import { contentOf, headOf } from '../files/index.ts';
 import { withTableAsEvents } from './table-input.ts';
 
 async function converted(chunks: readonly Buffer[], name = 't.csv'): Promise<string> {
