@@ -52,6 +52,7 @@ function withoutTimelines(input: ReportInput): ReportInput {
     ...spec,
     paths: undefined,
     unmatchedEvents: undefined,
+    countRun: undefined,
     instances: spec.instances.map(strip),
   }));
   return { ...input, grids: [], run: { ...input.run, specs } };

@@ -90,8 +90,10 @@ export const VIOLATION_WORDS: Readonly<Record<ViolationKind, string>> = {
 };
 
 /** The kind of a violation, in a few words. */
-export const violationWords = ({ kind, isUnawaited }: Violation): string =>
-  isUnawaited === true ? 'not awaited' : VIOLATION_WORDS[kind];
+export const violationWords = ({ kind, isUnawaited, topic }: Violation): string => {
+  if (topic === 'pod-count') return kind === 'repeated' ? 'too many' : 'too few';
+  return isUnawaited === true ? 'not awaited' : VIOLATION_WORDS[kind];
+};
 
 /** `line 18`, or `line 18 of login.mmd` where that is not the spec's own file. */
 export const placeName = (
@@ -111,14 +113,15 @@ export function arrowName(arrow: ArrowVerdict): string {
 export const withoutBreaks = (label: string): string => label.split(LINE_BREAK).join(' ');
 
 /** Violations that belong to no instance are reported as a pseudo-instance with one of these names. */
-const STRAY_NAMES: Partial<Readonly<Record<ViolationKind, string>>> = {
+const STRAY_NAMES: Partial<Readonly<Record<ViolationKind | NonNullable<Violation['topic']>, string>>> = {
+  'pod-count': 'the number of pods',
   'not-drawn': 'messages that are not in the diagram',
   'no-such-connection': 'messages between unconnected services',
 };
 
 /** The name of such a pseudo-instance. Undefined for a real instance. */
 export const strayName = ({ violations: [first] }: InstanceVerdict): string | undefined =>
-  first === undefined ? undefined : STRAY_NAMES[first.kind];
+  first === undefined ? undefined : STRAY_NAMES[first.topic ?? first.kind];
 
 /** `2 events matched`; for a pseudo-instance, the number of events reported. */
 export const eventsTaken = (instance: InstanceVerdict): string =>

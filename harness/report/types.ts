@@ -124,11 +124,21 @@ export interface ScenarioView {
   /** What the run tests, in one line. A report of a pass starts with it. */
   readonly subject?: string;
   /** The generated scenarios that also passed: what they varied, and the steps of each. */
-  readonly fuzzed?: { readonly summary: string; readonly scenarios: readonly (readonly string[])[] } | undefined;
+  readonly fuzzed?: FuzzedScenarios | undefined;
   /** Which conformance levels pass, and what the next one needs. */
   readonly levels?: string | undefined;
   /** Only a fault has an `effect`. */
   readonly steps: readonly { readonly text: string; readonly effect?: string }[];
+}
+
+/** Further scenarios that passed. */
+export interface FuzzedScenarios {
+  readonly summary: string;
+  readonly scenarios: readonly (readonly string[])[];
+  /** Whether they had more than one replica count, and more than one set of delays. */
+  readonly varied?: { readonly replicas: boolean; readonly timings: boolean };
+  /** Why the system's timing could not be varied. */
+  readonly fixedTiming?: string | undefined;
 }
 
 /** What one scenario says about a diagram. */
@@ -145,6 +155,8 @@ export interface RunGrid {
     readonly replicas: string;
     readonly cells: readonly GridCell[];
   }[];
+  /** The smallest failure, which the diagram's verdict describes. */
+  readonly scenario?: ScenarioView | undefined;
 }
 
 /** One square of the grid: a scenario, which is one operation at one replica count under one schedule. */

@@ -1,7 +1,7 @@
 // The grid finds the bugs of a plane that was written from the diagrams alone, and false diagrams of the reference.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -64,6 +64,15 @@ for (const [bug, smallest] of [
       expect(await replay(found.out)).toEqual(result(1, smallest));
     }),
   );
+
+together('the report marks the loop that has the wrong count', () =>
+  withPlane('scale-down-creates', async (grid) => {
+    const file = join(folder, 'count.html');
+    await grid(...SETS, '--replay=replicaset=2,down=1', '--wait-timeout=1s', '--html', file);
+    const [loop] = /<g class="loop"[^>]*data-mark="bad">.*?<\/g>/s.exec(readFileSync(file, 'utf8')) ?? [];
+    expect(loop).toMatch(/>asked for 2 → 1 pod, created \d, deleted \d</);
+  }),
+);
 
 together('a fault of scaling does not fail the creation that shares its object', () =>
   withPlane('scale-down-creates', async (grid) => {

@@ -1,4 +1,5 @@
 import type { Contract } from '../../core/contract/index.ts';
+import type { SourcedEvent } from '../../core/trace/index.ts';
 import type { Finding, SpecVerdict } from '../../core/verdict/index.ts';
 import type { Played, PlayOptions, Scenario, SystemUnderTest } from '../scenario-runner/index.ts';
 import type { Operation, Size } from '../../sources/kubernetes/situations/index.ts';
@@ -35,7 +36,24 @@ export interface Recording {
   readonly scenario: Scenario;
   readonly played: Extract<Played, { kind: 'played' }>;
   /** What only the grid knows to be wrong, such as a missing pod. It overrules a diagram's pass. */
-  readonly objection?: Finding | undefined;
+  readonly objection?: Objection | undefined;
+}
+
+/** It has a `count` if the number of pods is wrong. */
+export type Objection = Finding & { readonly count?: PodCount };
+
+/** The replica counts that the user's `requests` asked for, and what the system did. */
+export interface PodCount {
+  readonly asked: readonly number[];
+  readonly requests: readonly SourcedEvent[];
+  readonly creates: PodChanges;
+  readonly deletes: PodChanges;
+}
+
+/** The pods that were created, or deleted, each with the first event that shows it. The requests needed `needed` of them. */
+export interface PodChanges {
+  readonly pods: readonly (readonly [name: string, first: SourcedEvent])[];
+  readonly needed: number;
 }
 
 /** Why the system cannot perform a scenario. */

@@ -1,12 +1,11 @@
 /** Checks one recording against one diagram. */
 import { check, checkWithoutHints } from '../../checking/driver/index.ts';
 import { getOrCompute } from '../../core/base/collections/index.ts';
-import { compare } from '../../core/checker/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import { withFinding, type SpecVerdict } from '../../core/verdict/index.ts';
 import { withDifferences } from '../../sources/kubernetes/own-words/index.ts';
-import { collectionOf } from './operations.ts';
+import { countRun, placesOfCount } from './count-run.ts';
 import type { Cell, Recording } from './types.ts';
 
 const NO_ALIGNMENT = { instancesMax: 0, lettersMax: 0, statesMax: 0, stepsMax: 0 };
@@ -60,21 +59,10 @@ export async function explainedVerdict(contract: Contract, cell: Cell): Promise<
 
 function withObjection(contract: Contract, verdict: SpecVerdict, { objection }: Recording): SpecVerdict {
   if (objection === undefined || verdict.outcome === 'vacuous') return verdict;
-  const places = objection.kind === 'violation' ? placesOfCount(contract) : [];
-  return withFinding(verdict, { ...objection, text: [objection.text, ...places].join('; ') });
-}
-
-/** Names the arrows with which a controller changes the number of pods. */
-function placesOfCount(contract: Contract): readonly string[] {
-  const requests = { creates: ['POST', ''], deletes: ['DELETE', '/web-1'] } as const;
-  return Object.entries(requests).flatMap(([verb, [method, name]]) => {
-    const label = `${method} ${collectionOf('pod', 'default')}${name}`;
-    const event = { seq: 1, from: 'ReplicaSetController', to: 'ApiServer', kind: 'call', label } as const;
-    const message = contract.messages.find((one) => compare(contract, one, event).length === 0);
-    return contract.drawn
-      .filter(({ index }) => index === message?.drawn)
-      .map(({ line }) => `line ${line} ${verb} pods`);
-  });
+  const { count, ...finding } = objection;
+  if (count === undefined) return withFinding(verdict, finding);
+  const failed = withFinding(verdict, { ...finding, text: [finding.text, ...placesOfCount(contract)].join('; ') });
+  return failed === verdict ? verdict : { ...failed, countRun: countRun(contract, count, finding.text) };
 }
 
 /** Why the scenario did not end, and the invariants that it broke. */

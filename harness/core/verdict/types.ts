@@ -85,9 +85,9 @@ export interface Violation {
   /**
    * Set if later stages treat it specially. Left out of JSON. `retry`: it is about the attempts of one call.
    * `ignored-error`: the run went on after an undrawn error. `open-iteration`: the previous iteration had not finished.
-   * `overlap-hint`: the text already says how to let iterations overlap.
+   * `overlap-hint`: the text already says how to let iterations overlap. `pod-count`: it is that of a `countRun`.
    */
-  readonly topic?: 'retry' | 'ignored-error' | 'open-iteration' | 'overlap-hint' | undefined;
+  readonly topic?: 'retry' | 'ignored-error' | 'open-iteration' | 'overlap-hint' | 'pod-count' | undefined;
   /** A readable description. Its wording may change between releases. */
   readonly text: string;
 }
@@ -317,6 +317,8 @@ export interface SpecVerdict {
   readonly scenarios?: { readonly holds: number; readonly fails: number; readonly notReached: number };
   /** The events behind `unmatched`, in order. Collected with the timelines, and left out of JSON. */
   readonly unmatchedEvents?: readonly QuotedEvent[] | undefined;
+  /** For a grid's scenario with a wrong number of pods: a run that shows it. Only the HTML report has it. */
+  readonly countRun?: InstanceVerdict | undefined;
   /** The writes among that traffic, if there are any: most frequent first, at most 100 rows. */
   readonly undrawnWrites?: readonly UndrawnWrite[];
   /** The number of further rows that were left out. */

@@ -31,7 +31,9 @@ export function actualSteps(
   if (rows.length === 0) return [];
   const moves = instance.alignment?.kind === 'found' ? movesOf(instance.alignment.edits) : missingMoves(instance, rows);
   const endsOf = participantFinder(view, rows);
-  const timesOf = timeFinder([...rows.flatMap(({ hops = [], event }) => [...hops, event]), ...unmatched]);
+  // A precondition, such as a watch that was opened at start-up, may be far older than the run.
+  const own = rows.filter(({ arrow }) => view.spec.arrows[arrow ?? -1]?.status !== 'standing');
+  const timesOf = timeFinder([...eventsOf(rows), ...unmatched], eventsOf(own));
   const plainStep = stepMaker({ endsOf, timesOf, hasAttributes });
   const unmatchedByNextRow = groupBy(unmatched, ({ seq }) => rows.find(({ event }) => event.seq > seq));
   const unmatchedBefore = (row: Excerpt | undefined): Step[] =>
@@ -59,6 +61,9 @@ export function actualSteps(
   });
   return [...steps, ...placeholdersBefore(null), ...unmatchedBefore(undefined)];
 }
+
+const eventsOf = (rows: readonly Excerpt[]): readonly QuotedEvent[] =>
+  rows.flatMap(({ hops = [], event }) => [...hops, event]);
 
 /** Unmatched events alone, for a diagram that has no run. */
 export function unmatchedSteps(view: DrawnSpec, events: readonly QuotedEvent[]): readonly Step[] {
@@ -196,12 +201,16 @@ function participantFinder(
   };
 }
 
-function timeFinder(events: readonly QuotedEvent[]): (event: QuotedEvent) => Pick<Step, 'startMs' | 'durationMs'> {
-  const origin = Math.min(...events.map(({ time }) => time ?? Infinity));
+/** Times count from the first of `own`. An earlier event gets none. */
+function timeFinder(
+  events: readonly QuotedEvent[],
+  own = events,
+): (event: QuotedEvent) => Pick<Step, 'startMs' | 'durationMs'> {
+  const origin = Math.min(...own.map(({ time }) => time ?? Infinity));
   const replies = new Map(events.map((event) => [event.replyTo, event]));
   const rounded = (ms: number): number => Math.round(ms * 100) / 100;
   return ({ id, time, receivedTime }) => {
-    if (time === undefined) return { startMs: null, durationMs: null };
+    if (time === undefined || time < origin) return { startMs: null, durationMs: null };
     const reply = id === undefined ? undefined : replies.get(id);
     const end = reply?.receivedTime ?? reply?.time ?? receivedTime;
     // A negative duration comes from two clocks that disagree.

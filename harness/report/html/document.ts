@@ -5,6 +5,7 @@ import { reportExitCode, resultSentence, runHead } from '../summary.ts';
 import type { ReportInput } from '../types.ts';
 import { fragmentOf } from './address.ts';
 import { causeList, listedCauses, type ListedCause } from './cause-list.ts';
+import { withCountRuns } from './count-runs.ts';
 import { diagramIndex, diagramLinks, differencesCard } from './diagram-index.ts';
 import { originLine, pageTitle, reportPage, resultSeal, warningCard } from './elements.ts';
 import { unpackDetail, type PageData } from './model.ts';
@@ -41,10 +42,13 @@ interface Layout {
  * One HTML file that needs no network and is readable without its script. It contains no random ID, so the same input
  * always gives the same bytes.
  */
-export function renderHtml(input: ReportInput): string {
-  const views = specViewsOf(input);
-  const data = pageDataOf(views, input.traceUrl);
-  const content = { input, views, data, causes: listedCauses(input, views, leadsWithDiagram(input, views)) };
+export function renderHtml(given: ReportInput): string {
+  const drawn = withCountRuns(given);
+  const views = specViewsOf(drawn);
+  const data = pageDataOf(views, drawn.traceUrl);
+  const causes = listedCauses(drawn, views, leadsWithDiagram(drawn, views));
+  const input = withScenarioOf(causes[0]?.view, drawn);
+  const content = { input, views, data, causes };
   const layout = views.length > 1 ? withIndex(content) : withoutIndex(content);
   const { above, below } = surroundings(content, layout);
   const { replay } = input.run;
@@ -67,6 +71,12 @@ export function renderHtml(input: ReportInput): string {
   return reportPage(pageTitle(runHead(input), layout.subject, input.origin), POLICY, STYLE, body);
 }
 
+/** In a grid, each failing diagram has a scenario of its own. */
+function withScenarioOf(view: SpecView | undefined, input: ReportInput): ReportInput {
+  const scenario = view?.grid?.scenario;
+  return scenario === undefined ? input : { ...input, scenario };
+}
+
 function withoutIndex({ views, data, causes }: Content): Layout {
   return {
     subject: views[0]?.name ?? '0 diagrams',
@@ -79,12 +89,13 @@ function withoutIndex({ views, data, causes }: Content): Layout {
 
 /** The ID of a page is its address, so that a link shows it without the script too. */
 function withIndex(content: Content): Layout {
-  const { views, data, causes } = content;
+  const { input, views, data, causes } = content;
   const cards = cardsOf(views, data);
   const pages = views.map(
     (view, position) =>
       html`<div class="page" id="${fragmentOf({ spec: view.address })}">
         ${diagramLinks(views, position)}${causeList(causes.filter((one) => one.view === view))}${cards[position] ?? NOTHING}
+        ${scenarioCard({ run: input.run, scenario: view.grid?.scenario })}
       </div>`,
   );
   return {
@@ -137,7 +148,8 @@ function surroundings({ input, views }: Content, { causes, index }: Layout): Rec
       ${causes}
       <div class="of-index">${first}</div>
       ${MATCHES}${table}`,
-    below: html`${card}${last}`,
+    below: html`<div class="${input.grids === undefined ? '' : 'of-index'}">${card}</div>
+      ${last}`,
   };
 }
 

@@ -1,30 +1,32 @@
-/** The small picture of a diagram's grid in the index. */
+/** The summary of a diagram's grid in the index: the result of each operation at each replica count. */
 import { groupBy } from '../../core/base/collections/index.ts';
+import { counted } from '../../core/base/text/index.ts';
 import { html, NOTHING, type Markup } from '../markup.ts';
 import type { RunGrid, RunResult } from '../types.ts';
 import { RESULT_LOOKS } from './scenario-banner.ts';
 
-const PITCH = 10;
+type GridRow = RunGrid['rows'][number];
 
-/** Each result has its own shape, so that colour is not the only signal. */
-const SHAPES: Readonly<Record<RunResult, string>> = {
-  holds: 'm1 1h8v8h-8z',
-  fails: 'm2 2l6 6m0 -6l-6 6',
-  'not reached': 'm2 4h6v2h-6z',
-};
+const OPERATIONS_MAX = 4;
+const WORST_FIRST: readonly RunResult[] = ['fails', 'holds', 'not reached'];
 
-/** Has the rows of the full grid, without its gaps. One path for each result keeps the file small. */
+const rankOf = (rows: readonly GridRow[]): number =>
+  Math.min(...rows.flatMap(({ cells }) => cells.map(({ result }) => WORST_FIRST.indexOf(result))));
+
+/** The operations that fail come first. */
 export function gridThumbnail(grid: RunGrid | undefined): Markup {
-  const rows = grid?.rows ?? [];
-  const squares = rows.flatMap(({ cells }, row) => cells.map(({ result }, column) => ({ result, row, column })));
-  if (squares.length === 0) return NOTHING;
-  const paths = [...groupBy(squares, ({ result }) => result)].map(([result, own]) => {
-    const shapes = own.map(({ row, column }) => `M${column * PITCH} ${row * PITCH}${SHAPES[result]}`);
-    return html`<path class="${RESULT_LOOKS[result].tone}" d="${shapes.join('')}" />`;
-  });
-  const width = PITCH * Math.max(...rows.map(({ cells }) => cells.length));
-  const box = `0 0 ${width} ${PITCH * rows.length}`;
-  return html`<svg class="squares" aria-hidden="true" width="${width}" viewBox="${box}" preserveAspectRatio="xMinYMin">
-    ${paths}
-  </svg>`;
+  const played = (grid?.rows ?? []).filter(({ cells }) => cells.length > 0);
+  const operations = [...groupBy(played, ({ operation }) => operation)].sort(([, a], [, b]) => rankOf(a) - rankOf(b));
+  const lines = operations
+    .slice(0, OPERATIONS_MAX)
+    .map(([operation, rows]) => html`<p><span>${operation}, by replicas:</span> ${rows.map(replicaCount)}</p>`);
+  const more = operations.length - OPERATIONS_MAX;
+  const rest = more > 0 ? html`<p><span>and ${counted(more, 'more operation')}</span></p>` : NOTHING;
+  return lines.length === 0 ? NOTHING : html`<div class="squares">${lines}${rest}</div>`;
+}
+
+/** A count fails if it does so under any schedule. */
+function replicaCount(row: GridRow): Markup {
+  const { tone, glyph } = RESULT_LOOKS[WORST_FIRST[rankOf([row])] ?? 'not reached'];
+  return html`<b class="run ${tone}">${glyph} ${row.replicas}</b>`;
 }

@@ -4,6 +4,7 @@ import { alignmentWords } from '../alignment-words.ts';
 import type { Mark } from '../sequence/sequence-svg.ts';
 import { arrowName, placeName, siteText, unmatchedTraffic, violationWords } from '../summary.ts';
 import { actualSteps, unmatchedSteps } from './actual-steps.ts';
+import { countMarks } from './count-runs.ts';
 import type { Detail, Fact } from './model.ts';
 import type { SpecView } from './spec-view.ts';
 import { nearestTo, UNMATCHED_DRAWN_MAX, unmatchedOf } from './unmatched-rows.ts';
@@ -33,7 +34,7 @@ export function detailOf(
     traceId: traceIdOf(view.spec, instance),
     steps,
     source: violationSource(view, instance, steps),
-    marks: [...diagramMarks(instance)],
+    marks: [...diagramMarks(view, instance)],
     explanation: [
       ...(isBrief ? [...explanation.slice(0, 1), briefNote(view.noun)] : explanation),
       ...(isPartial ? [['Note', `The events shown are an excerpt of this ${view.noun}.`] as const] : []),
@@ -74,11 +75,12 @@ function traceIdOf(
 }
 
 /** The first violation is marked, and so is every missing message. Other violations often just follow from the first. */
-function diagramMarks({ outcome, violations, expected }: InstanceVerdict): ReadonlyMap<number, Mark> {
+function diagramMarks(view: SpecView, { outcome, violations, expected }: InstanceVerdict): ReadonlyMap<number, Mark> {
   const marks = new Map<number, Mark>();
   const [first] = violations;
   if (outcome === 'incomplete') for (const arrow of expected) marks.set(arrow, { tone: 'warn', text: 'expected next' });
   if (first === undefined) return marks;
+  if (first.topic === 'pod-count') return countMarks(view, first);
   for (const { kind, arrow } of violations)
     if (kind === 'missing' && arrow !== null) marks.set(arrow, { tone: 'warn', text: 'missing' });
   if (first.kind === 'out-of-order' && first.mustFollow !== null)

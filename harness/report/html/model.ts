@@ -65,7 +65,7 @@ export interface PageInstance {
 export interface Detail {
   readonly traceId: string;
   readonly steps: readonly Step[];
-  /** The marks to put on the author's diagram, by arrow index. */
+  /** The marks to put on the author's diagram, by arrow index or `loopKey`. */
   readonly marks: readonly (readonly [arrow: number, mark: Mark])[];
   /** Violations, expected arrows, the smallest fix and notes. */
   readonly explanation: readonly Fact[];
@@ -100,7 +100,7 @@ export interface Step extends StepShape {
   readonly label: string;
   readonly line: number;
   readonly column?: number | undefined;
-  /** Measured from the earliest event of the instance. */
+  /** Measured from the earliest event of the instance, apart from its preconditions. */
   readonly startMs: number | null;
   /** Until the reply of a call; otherwise until the receipt. */
   readonly durationMs: number | null;

@@ -38,7 +38,10 @@ export function scenarioPanel(input: Pick<ReportInput, 'run' | 'scenario'>): Mar
 }
 
 /** The scenario, and the invariants that held in it. Closed unless the run failed. */
-export function scenarioCard({ scenario, run }: Pick<ReportInput, 'run' | 'scenario'>): Markup {
+export function scenarioCard({
+  scenario,
+  run,
+}: Pick<ReportInput, 'run'> & { readonly scenario?: ScenarioView | undefined }): Markup {
   if (scenario === undefined || isEmpty(scenario)) return NOTHING;
   const { untested = [] } = scenario;
   const tested = scenario.held?.filter((name) => !untested.includes(name));

@@ -40,7 +40,7 @@ export function specCard(view: SpecView, page: PageSpec, { tables, traceUrl }: P
   const detail = packed && unpackDetail(packed, tables);
   const marks = new Map(detail?.marks);
   return html`<section class="card" id="${id}">
-    ${cardHeader(view, traceLink(traceUrl, detail))}
+    ${cardHeader(view, traceLink(traceUrl, detail))} ${smallestFailure(view)}
     <div data-slot="scenario"></div>
     <div class="compare with-lines">
       <div data-slot="source">${violationLines(detail?.source)}</div>
@@ -79,6 +79,12 @@ function cardHeader({ spec, diagram, name, noun, share, grid }: SpecView, link: 
   </header>`;
 }
 
+/** Names the scenario on which the page opens. */
+const smallestFailure = ({ grid }: SpecView): Markup =>
+  grid?.scenario === undefined
+    ? NOTHING
+    : html`<p class="opening bad of-verdict"><b>Smallest failure:</b> ${grid.scenario.note}</p>`;
+
 const picker = (name: string, noun: string): Markup =>
   html`<span class="static muted mono">${name}</span
     ><span class="picker scripted">
@@ -110,6 +116,7 @@ function expectedDiagram(view: SpecView, marks: ReadonlyMap<number, Mark>): Mark
     styles,
     isUnseen: (fragment, operand) => isUnseen(spec.coverage.fragments, fragment, operand),
     uncheckedAt: uncheckedAtOf(spec),
+    loopMarks: view.grid && marks,
   });
 }
 

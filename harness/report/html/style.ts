@@ -128,16 +128,17 @@ const INDEX = `
 .lead .causes:has(+ .card) { margin-bottom: -1px; border-radius: 8px 8px 0 0; } .lead .card { border-radius: 0 0 8px 8px; }
 .index .summary, .index .totals { display: flex; flex-wrap: wrap; align-items: center; gap: 8px 20px; }
 .index .summary { justify-content: space-between; padding: 10px 16px; font-size: 13px; } details .index .summary { padding-top: 0; }
-.index ul { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(225px, 100%), 1fr)); gap: 12px; padding: 0 16px 16px; list-style: none; }
+.index ul { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(290px, 100%), 1fr)); gap: 12px; padding: 0 16px 16px; list-style: none; }
 .index li { position: relative; display: flex; flex-direction: column; border: 1px solid var(--rule); border-top: 3px solid var(--tone); border-radius: 8px; overflow: hidden; break-inside: avoid; }
 .index li:hover, .index li:focus-within { border-color: var(--tone); box-shadow: 0 0 0 1px var(--tone); }
 .index .caption { display: grid; flex: 1; align-content: start; gap: 1px; padding: 8px 10px; background: var(--inset); border-top: 1px solid var(--rule); font-size: 13px; overflow-wrap: anywhere; }
 .index li:not(.ok) .caption { background: var(--soft); } .index .caption .mono { font-size: 11px; } .caption .share { white-space: normal; } .caption .share span { width: 36px; }
 .index a { font-weight: 600; } .index a::after { content: ""; position: absolute; inset: 0; }
-.thumbnail { width: 100%; height: 250px; padding: 6px; font-size: 12px; --tone: var(--line); --soft: var(--card); } .thumbnail .shaft { stroke-width: 2; }
+.thumbnail { width: 100%; height: 200px; padding: 6px; font-size: 12px; --tone: var(--line); --soft: var(--card); } .thumbnail .shaft { stroke-width: 2; }
 .thumbnail .violates { --tone: var(--bad); --soft: var(--bad-soft); } :is(.thumbnail, .sequence) .mismatch { --tone: var(--warn); --status: var(--warn); --soft: var(--warn-soft); }
 .thumbnail .violates .band, .mismatch .band { fill-opacity: 0.16; } .thumbnail :is(.violates, .mismatch) .shaft { stroke-width: 4; }
-.squares { max-width: 100%; max-height: 160px; margin: 4px 0; } .squares path { fill: var(--tone); } .squares .ok { opacity: 0.75; } .squares .bad { stroke: var(--tone); stroke-width: 2.4; }
+.squares { margin: 2px 0 4px; font-size: 12px; } .squares span { display: block; color: var(--muted); }
+.squares .run { width: auto; height: auto; margin: 0 3px 2px 0; padding: 0 5px; line-height: 18px; white-space: nowrap; }
 .share { white-space: nowrap; font-variant-numeric: tabular-nums; }
 .share span { display: inline-block; width: 72px; height: 8px; margin-right: 8px; border-radius: 4px; background: var(--rule); overflow: hidden; print-color-adjust: exact; }
 .share i { display: block; height: 100%; background: var(--info); }
@@ -171,6 +172,7 @@ const GRID = `
 .grid thead span { max-height: 170px; writing-mode: vertical-rl; rotate: 180deg; font-size: 12px; line-height: 1.1; text-align: left; white-space: normal; }
 .grid [scope=row], .grid thead th:first-child { position: sticky; left: 0; padding-right: 10px; text-align: right; }
 .grid [scope=rowgroup] { padding-top: 8px; color: var(--text); font-weight: 600; text-align: left; } .grid [scope=rowgroup] span { position: sticky; left: 2px; }
+.opening { padding: 5px 16px; border-top: 1px solid var(--rule); background: var(--soft); font-size: 13px; }
 .banner { padding: 6px 10px 8px 16px; border-top: 1px solid var(--rule); background: var(--soft); box-shadow: inset 3px 0 0 var(--tone); font-size: 13px; overflow-wrap: anywhere; }
 .banner .title { display: flex; flex-wrap: wrap; align-items: baseline; gap: 2px 12px; } .banner h3 { outline: none; } .banner button { padding: 2px 10px; } .banner code { user-select: all; }
 .link[data-grid] { color: var(--info); } .card:has(.banner) :is(.of-verdict, .filters), .picker:has(select:empty) { display: none; }
@@ -214,6 +216,7 @@ text { fill: var(--text); text-anchor: middle; }
 .badge rect { fill: none; } .badge text { fill: var(--status); font-size: 10px; font-weight: 600; }
 .violates .badge rect { fill: var(--bad); } .violates .badge text { fill: var(--on-strong); }
 text.mark { text-anchor: start; fill: var(--tone); font-size: 10px; font-weight: 700; letter-spacing: 0.04em; text-transform: uppercase; }
+.loop rect { fill: none; } .loop[data-mark=bad] rect { fill: var(--bad); fill-opacity: 0.05; stroke: var(--bad); stroke-width: 2; } .loop text.mark { text-anchor: middle; stroke: var(--card); stroke-width: 7px; font-size: 11px; }
 .change { overflow-x: auto; } .js .change .arrow { cursor: auto; } .change .added .band { fill-opacity: 0.1; }
 .change .gutter, .added .label { fill: var(--tone); } .added .label { font-weight: 600; } .removed .label { text-decoration: line-through; stroke: none; }
 text.mark.right { text-anchor: end; }`;

@@ -3,6 +3,7 @@ import type { InstanceVerdict } from '../../core/verdict/index.ts';
 import { shortened } from '../long-text.ts';
 import { excerptOf } from '../source-excerpt.ts';
 import { placeOfSite, placesAround, withAttributes } from '../source-places.ts';
+import { arrowName } from '../summary.ts';
 import type { SourceExcerpt, SourcePlace } from '../types.ts';
 import type { Step, ViolationSource } from './model.ts';
 import type { SpecView } from './spec-view.ts';
@@ -55,11 +56,14 @@ function codeAt({ excerptsAt }: SpecView, instance: InstanceVerdict, places: rea
 }
 
 function diagramLines(
-  { spec, lines }: SpecView,
+  { spec, lines, diagram }: SpecView,
   { violations: [first], expected }: InstanceVerdict,
   context: number,
 ): SourceExcerpt[] {
   const arrow = spec.arrows[(first === undefined ? expected[0] : first.arrow) ?? -1];
   if (arrow?.file !== spec.spec.file || arrow.line > lines.length) return [];
+  // One row of a text drawing has only parts of lifelines, and often no label.
+  if (diagram?.dialect === 'ascii')
+    return [{ ...excerptOf(arrow.file, [arrowName(arrow)], [1], 0), first: arrow.line, marked: [arrow.line] }];
   return [excerptOf(arrow.file, lines, [arrow.line], context)];
 }

@@ -125,10 +125,10 @@ const MARGIN = 8;
 const BAR_SHIFT = 4;
 
 /** Lays out a sequence diagram as a table of lifelines and rows, with frames around runs of rows. */
-export function layoutSequence(diagram: Diagram): Layout {
+export function layoutSequence(diagram: Diagram, preferredWidth = PREFERRED_WIDTH): Layout {
   const places = new Map(diagram.participants.map(({ id }, index) => [id, index]));
   const heads = headsOf(diagram);
-  const xs = columnPositions(heads);
+  const xs = columnPositions(heads, preferredWidth);
   const headHeight = Math.max(0, ...heads.map(({ height }) => height));
   const placed = placeRows(diagram, { places, xs, heads, top: MARGIN + headHeight + 4 });
   const bottom = placed.bottom + 12;
@@ -194,8 +194,8 @@ const headsOf = (diagram: Diagram): readonly Head[] =>
     return { lines, width: text + 2 * HEAD_PADDING, height: lineHeights + 12 + stereotype + cap };
   });
 
-function columnPositions(heads: readonly Head[]): readonly number[] {
-  const preferred = Math.min(COLUMN_DISTANCE_MAX, PREFERRED_WIDTH / (heads.length - 1));
+function columnPositions(heads: readonly Head[], preferredWidth: number): readonly number[] {
+  const preferred = Math.min(COLUMN_DISTANCE_MAX, preferredWidth / (heads.length - 1));
   let x = 0;
   return heads.map(({ width }, index) => {
     const previous = heads[index - 1];

@@ -48,7 +48,12 @@ export interface StyledDiagram {
   readonly isUnseen?: (fragment: number, operand: number) => boolean;
   /** The texts to draw in grey. */
   readonly uncheckedAt?: UncheckedAt;
+  /** By `loopKey`. Only if this is given can the page's script mark a loop later. */
+  readonly loopMarks?: ReadonlyMap<number, Mark> | undefined;
 }
+
+/** The key of a loop among the marks. Those of the arrows are their indexes, so it is negative. */
+export const loopKey = (fragment: number): number => -1 - fragment;
 
 const GUTTER_FONT = 10;
 const GUTTER_MIN = 64;
@@ -74,6 +79,7 @@ export function drawSequence(styled: StyledDiagram): Markup {
     columns.map(drawLifeline),
     drawBars(layout),
     frames.map(({ tab }) => tab),
+    drawLoopMarks(layout.frames, styled.loopMarks),
     columns.filter(({ headTop }) => headTop >= headsBottom).map(drawHead),
     layout.notes.map((note) => drawNote(note, uncheckedAt)),
     layout.rows.map((row) => drawRow(row, styles[row.index], { left, width, gutter, badgeOffset }, uncheckedAt)),
@@ -91,6 +97,20 @@ export function drawSequence(styled: StyledDiagram): Markup {
       ${frames.map(({ box }) => box)}${body}
     </svg>
   </div>`;
+}
+
+/** The words stand on the lower edge of the loop, which no label crosses. */
+function drawLoopMarks(frames: readonly Frame[], marks: StyledDiagram['loopMarks']): readonly Markup[] {
+  if (marks === undefined) return [];
+  return frames
+    .filter(({ kind }) => kind === 'loop')
+    .map(({ index, x, y, width, height }) => {
+      const { tone = '', text = '' } = marks.get(loopKey(index)) ?? {};
+      return html`<g class="loop" data-source-of="${loopKey(index)}" data-mark="${tone}">
+        <rect x="${x}" y="${y}" width="${width}" height="${height}" rx="6" />
+        <text class="mark" x="${x + width / 2}" y="${y + height + 4}">${text}</text>
+      </g>`;
+    });
 }
 
 export const drawLifeline = ({ x, headTop, headHeight, bottom, destroyed }: Column): Markup =>

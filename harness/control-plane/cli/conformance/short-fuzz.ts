@@ -58,7 +58,12 @@ export async function shortFuzz(
     // Any further run is the exercise of a diagram, and is not random.
     const { runs } = options;
     if (outcome !== 'inconclusive')
-      return { summary: summaryOf({ ...explored, runs }), scenarios: scenarios.slice(0, runs), reached };
+      return {
+        summary: summaryOf({ ...explored, runs }),
+        scenarios: scenarios.slice(0, runs),
+        varied: variedIn(explored),
+        reached,
+      };
     const message = `a generated scenario could not be decided: ${explored.firstInconclusive?.reason ?? ''}`;
     return { message, hint: `run fuzz --level ${level}, which reports the scenario` };
   } catch (error) {
@@ -81,9 +86,16 @@ function runOf({ scenario, trace, findings, isComplete }: FuzzFailure<Scenario>)
   };
 }
 
+const DELAY = 'reply and watch delay (ms)';
+
+function variedIn({ ranges }: Exploration): NonNullable<Fuzzed['varied']> {
+  const isVaried = (name: string): boolean => ranges[name]?.min !== ranges[name]?.max;
+  return { replicas: isVaried('replicas'), timings: isVaried(DELAY) };
+}
+
 /** `5 random scenarios: 0 to 9 replicas, 1 to 4 nodes, 0 to 20 ms of delay`. */
 function summaryOf({ runs, ranges }: Exploration): string {
-  const units = { replicas: 'replicas', nodes: 'nodes', 'reply and watch delay (ms)': 'ms of delay' };
+  const units = { replicas: 'replicas', nodes: 'nodes', [DELAY]: 'ms of delay' };
   const varied = Object.entries(units).flatMap(([name, unit]) => {
     const { min, max } = ranges[name] ?? {};
     return min === max ? [] : `${min} to ${max} ${unit}`;

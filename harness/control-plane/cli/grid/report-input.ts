@@ -71,14 +71,14 @@ export async function gridReport(
   const withCounts = verdicts.map((verdict, at) => withScenarioCounts(verdict, grids[at]));
   return {
     run: await withBroken(judgeRun(withCounts, undefined, options.minCoverage), result),
-    grids,
+    grids: grids.map((grid, at) => ({ ...grid, scenario: failureView(result.diagrams[at]?.smallestFailure) })),
     diagrams: loaded.specs.map(({ diagram }) => diagram),
     errors: loaded.diagnostics.filter(({ severity }) => severity === 'error'),
     sources: loaded.sources,
     scenario: {
       ...(await shownScenario(result)),
       subject: `Testing ${context.systemName} against ${counted(grids.length, 'sequence diagram')}`,
-      fuzzed: { summary: totals(result), scenarios: [] },
+      fuzzed: { summary: totals(result), scenarios: [], ...variety(result) },
     },
   };
 }
@@ -126,11 +126,25 @@ export function shownCell({ diagrams, broken }: GridResult): Cell | undefined {
 }
 
 async function shownScenario(result: GridResult): Promise<ScenarioView> {
-  const cell = shownCell(result);
+  // Each failing diagram has its own scenario in its grid.
+  const cell = result.broken ?? shownCell(result);
   if (cell === undefined) return { note: 'see the grid of each diagram', warnings: [], settings: [], steps: [] };
   const { scenario, played } = await cell.recording();
   if (cell.id !== GENERAL_ID) return { ...scenarioView(scenario, scenario.name), settings: settingsOf(cell) };
   return { ...scenarioView(scenario, scenario.name), ...heldInvariants(played, result.reached) };
+}
+
+const failureView = (cell: Cell | undefined): ScenarioView | undefined =>
+  cell && { ...scenarioView(cell.scenario, cell.scenario.name), settings: settingsOf(cell) };
+
+function variety({
+  diagrams,
+  fixedTiming,
+}: GridResult): Pick<NonNullable<ScenarioView['fuzzed']>, 'varied' | 'fixedTiming'> {
+  const cells = diagrams.flatMap(cellsOf);
+  const counts = new Set(cells.flatMap(({ scenario }) => countsIn(scenario.steps)));
+  const timings = new Set(cells.map(({ schedule }) => delaysText(schedule)));
+  return { fixedTiming, varied: { replicas: counts.size > 1, timings: fixedTiming === undefined && timings.size > 1 } };
 }
 
 const settingsOf = ({ schedule }: Cell): ScenarioView['settings'] => [['Delays', delaysText(schedule) || 'none']];

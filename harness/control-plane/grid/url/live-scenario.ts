@@ -1,11 +1,10 @@
 /** One scenario on a server: the steps that have been performed, and the events that they have caused. */
 import type { Contract } from '../../../core/contract/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
-import type { Finding } from '../../../core/verdict/index.ts';
 import { awaitsNotification } from '../../../sources/kubernetes/own-words/index.ts';
 import { checkHistory, type BrokenInvariant, type Scenario, type Step } from '../../scenario-runner/index.ts';
 import { drawnKinds } from '../drawn-operations.ts';
-import type { NotPlayed, Recording } from '../types.ts';
+import type { NotPlayed, Objection, Recording } from '../types.ts';
 import { failsWhateverFollows, isFailure, quickCheck } from '../verdicts.ts';
 import type { Client, Refusal } from './client.ts';
 import { isAboutObject } from './own-events.ts';
@@ -30,7 +29,7 @@ interface Progress {
   readonly done: readonly Step[];
   readonly trace: Trace;
   readonly stuck: string | null;
-  readonly objection: Finding | undefined;
+  readonly objection: Objection | undefined;
 }
 
 export class LiveScenario {

@@ -1,15 +1,22 @@
 /** Compares the pods in a trace with the count that was asked for, which the trace itself need not record. */
+import { groupsOf } from '../../../core/base/collections/index.ts';
 import { counted } from '../../../core/base/text/index.ts';
 import type { SourcedEvent, Trace, TraceEvent } from '../../../core/trace/index.ts';
-import type { Finding } from '../../../core/verdict/index.ts';
 import type { Step } from '../../scenario-runner/index.ts';
 import { countsIn } from '../operations.ts';
+import type { Objection, PodCount } from '../types.ts';
 
 const POD = 'k8s.pod.name';
 const DESIRED = 'k8s.replicas.desired';
 
-const podsOf = ({ events }: Trace, isMeant: (event: TraceEvent) => boolean): ReadonlySet<string> =>
-  new Set(events.flatMap(({ event }) => (isMeant(event) ? (event.attributes?.[POD] ?? []) : [])).map(String));
+/** By name: the first of these events about each pod. */
+type Pods = ReadonlyMap<string, SourcedEvent>;
+
+function podsOf({ events }: Trace, isMeant: (event: TraceEvent) => boolean): Pods {
+  const podOf = ({ event }: SourcedEvent): string => String(event.attributes?.[POD]);
+  const named = events.filter(({ event }) => isMeant(event) && event.attributes?.[POD] !== undefined);
+  return new Map(groupsOf(named, podOf).map(([first]) => [podOf(first), first]));
+}
 
 const isDeletion = ({ label }: TraceEvent): boolean => /^DELETE \S*\/pods\//.test(label);
 
@@ -17,7 +24,7 @@ const isRunningReport = ({ from, label, attributes = {} }: TraceEvent): boolean 
   from === 'Kubelet' && label.endsWith('/status') && attributes['k8s.pod.phase'] !== 'Pending';
 
 /** The pods that the trace names, apart from those whose creation was refused. */
-function createdPods(trace: Trace): ReadonlySet<string> {
+function createdPods(trace: Trace): Pods {
   const refusals = trace.events.map(({ event }) => event).filter(({ status = 200 }) => status >= 400);
   const refused = new Set(refusals.flatMap(({ replyTo }) => replyTo ?? []));
   return podsOf(trace, ({ kind, id }) => kind !== 'reply' && (id === undefined || !refused.has(id)));
@@ -26,7 +33,7 @@ function createdPods(trace: Trace): ReadonlySet<string> {
 /** The pods that were created, and that no component has asked to delete. */
 export function livePods(trace: Trace): readonly string[] {
   const deleted = podsOf(trace, isDeletion);
-  return [...createdPods(trace)].filter((pod) => !deleted.has(pod));
+  return [...createdPods(trace).keys()].filter((pod) => !deleted.has(pod));
 }
 
 /** Whether the object has as many pods as the steps ask for. `mustRun`: a kubelet has also reported each. */
@@ -38,18 +45,36 @@ export function hasItsPods(trace: Trace, steps: readonly Step[], { mustRun }: { 
 }
 
 /** What is wrong with the number of pods after these steps. */
-export function miscount(trace: Trace, steps: readonly Step[]): Finding | undefined {
+export function miscount(trace: Trace, steps: readonly Step[]): Objection | undefined {
   const counts = countsIn(steps);
   const created = createdPods(trace).size;
   const asked = `the request was for ${counts.join(', then ')} ${counts.at(-1) === 1 ? 'pod' : 'pods'}`;
+  const wrong = (text: string): Objection => ({
+    kind: 'violation',
+    text: `${asked}, but ${text}`,
+    count: podCount(trace, steps),
+  });
   if (hasItsPods(trace, steps, { mustRun: false })) {
     // Any other step replaces pods.
     const isSurplus = counts.length === steps.length && created > creationsFor(counts);
-    return isSurplus ? { kind: 'violation', text: `${asked}, but ${counted(created, 'pod')} got created` } : undefined;
+    return isSurplus ? wrong(`${counted(created, 'pod')} got created`) : undefined;
   }
   if (created === 0 && trace.events.some(({ event }) => event.to === 'Docker'))
     return { kind: 'missing-evidence', text: 'the pods cannot be counted; record the name of the pod in its events' };
-  return { kind: 'violation', text: `${asked}, but the trace ends with ${livePods(trace).length}` };
+  return wrong(`the trace ends with ${livePods(trace).length}`);
+}
+
+function podCount(trace: Trace, steps: readonly Step[]): PodCount {
+  const asked = countsIn(steps);
+  const deleted = podsOf(trace, isDeletion);
+  // A step without a count replaces pods, so each deletion needs a creation.
+  const needed = asked.length === steps.length ? creationsFor(asked) : deleted.size + Number(asked.at(-1));
+  return {
+    asked,
+    requests: trace.events.filter(({ event }) => event.from === 'User' && !event.label.startsWith('GET ')),
+    creates: { pods: [...createdPods(trace)], needed },
+    deletes: { pods: [...deleted], needed: needed - Number(asked.at(-1)) },
+  };
 }
 
 function creationsFor(counts: readonly number[]): number {
