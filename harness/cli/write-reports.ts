@@ -15,13 +15,14 @@ export interface ReportFiles extends ReportPaths {
   readonly json?: boolean;
   readonly github?: boolean;
   readonly traceUrl?: string;
+  readonly junitNames?: 'fixed' | 'diagram';
 }
 
 /** Writes the requested reports, then prints the verdict. Returns the exit code. */
 export async function report(io: Io, verdict: ReportInput, options: ReportFiles): Promise<number> {
-  const { traceUrl } = options;
+  const { traceUrl, junitNames } = options;
   const origin = await originOf(verdict, options);
-  const input = { ...verdict, origin, repositoryPath, ...(traceUrl === undefined ? {} : { traceUrl }) };
+  const input = { ...verdict, origin, repositoryPath, junitNames, ...(traceUrl === undefined ? {} : { traceUrl }) };
   const failed =
     (await writeFiles(io, input, options)) ?? (options.github === true ? await appendJobSummary(input) : null);
   if (failed !== null) {

@@ -19,6 +19,7 @@ export interface Config extends NonNullable<CompileOptions['rules']> {
   readonly reports?: {
     readonly html?: string;
     readonly junit?: string;
+    readonly junitNames?: 'fixed' | 'diagram';
     readonly sarif?: string;
     readonly markdown?: string;
     readonly svg?: string;
@@ -101,6 +102,11 @@ export const CONFIG_SCHEMA = {
       reports: mapping('The reports to write, for example "html: reports/asdrawn.html".', {
         html: text('The path of the HTML report.'),
         junit: text('The path of the JUnit XML report.'),
+        junitNames: {
+          description:
+            'With "diagram", each test case is named after its diagram, for GitLab and Jenkins. Default: fixed.',
+          enum: ['fixed', 'diagram'],
+        },
         sarif: text('The path of the SARIF report.'),
         markdown: text('The path of the Markdown summary.'),
         svg: text('The folder for an SVG of each diagram, or a path that ends in .svg for one picture of all.'),

@@ -1,6 +1,6 @@
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { removeStaleReports, reportFiles } from '../gate/report-files.ts';
-import { once, percent } from './option-values.ts';
+import { chosenOnce, once, percent } from './option-values.ts';
 
 export const SURE_HELP = 'report inconclusive if a note says that something was not checked';
 export const UPDATE_LOCK_HELP = 'accept the paths that the tests take now, in asdrawn.lock';
@@ -17,6 +17,14 @@ export function addReportOptions(command: Command): Command {
     .option('--html <file>', 'write an HTML report', once)
     .option('--trace-url <template>', 'link the HTML report to a trace viewer: a URL containing {traceId}', urlTemplate)
     .option('--junit <file>', 'write a JUnit XML report', once)
+    .addOption(
+      chosenOnce(
+        new Option(
+          '--junit-names <style>',
+          'name each test case "as drawn" (fixed, the default), or after its diagram, for GitLab and Jenkins',
+        ).choices(['fixed', 'diagram']),
+      ),
+    )
     .option('--sarif <file>', 'write a SARIF report', once)
     .option('--markdown <file>', 'write a Markdown summary', once)
     .option('--svg <path>', 'write an SVG of each diagram to a folder, or of all to FILE.svg', once)

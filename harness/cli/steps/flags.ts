@@ -35,5 +35,5 @@ export const FLAGS_OF_STEP = {
     ...LIMIT_NAMES,
   ],
   verdict: [...GATE_KEYS, 'finish'],
-  output: [...FILE_REPORTS, 'json', 'github', 'verbose', 'traceUrl', 'saveResult'],
+  output: [...FILE_REPORTS, 'json', 'github', 'verbose', 'traceUrl', 'junitNames', 'saveResult'],
 } as const satisfies Record<string, readonly (keyof Flags)[]>;

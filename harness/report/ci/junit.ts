@@ -119,10 +119,12 @@ const countOf = (cases: readonly Case[], wanted: Case['result']): number =>
 const totals = (cases: readonly Case[]): string =>
   ` tests="${cases.length}" failures="${countOf(cases, 'failure')}" errors="${countOf(cases, 'error')}"`;
 
-const suiteLines = ({ name, cases, spec }: Suite, { origin }: ReportInput): readonly string[] => [
+const suiteLines = ({ name, cases, spec }: Suite, { origin, junitNames }: ReportInput): readonly string[] => [
   `  <testsuite name="${xml(name)}"${totals(cases)} skipped="${countOf(cases, 'skipped')}"${timestampAttribute(origin)}>`,
   ...propertyLines([...(spec === undefined ? [] : countProperties(spec)), ...originProperties(origin)]),
-  ...withUniqueNames(cases, xml).flatMap((testCase) => caseLines(name, testCase)),
+  ...withUniqueNames(cases, xml).flatMap((testCase) =>
+    caseLines(NAMINGS[junitNames ?? 'fixed']({ name, spec }, testCase), testCase),
+  ),
   ...(spec === undefined ? [] : [`    <system-out>${xml(noteOf(spec))}</system-out>`]),
   '  </testsuite>',
 ];
@@ -201,8 +203,20 @@ const noteOf = (spec: SpecVerdict): string =>
     ...[...uncheckedLines(spec), ...spec.remarks, ...uncheckedTextLine(spec)].map((remark) => shortened(remark)),
   ].join('\n');
 
-function caseLines(suite: string, { name, result, type, message, body }: Case): readonly string[] {
-  const open = `    <testcase classname="${xml(suite)}" name="${xml(name)}"`;
+type Naming = (suite: { readonly name: string; readonly spec: SpecVerdict | undefined }, testCase: Case) => string;
+
+/** The attributes that name a test case. GitLab lists `name`, and Jenkins takes the last dot of `classname` for the end of a package. */
+const NAMINGS: Readonly<Record<NonNullable<ReportInput['junitNames']>, Naming>> = {
+  fixed: (suite, { name }) => `classname="${xml(suite.name)}" name="${xml(name)}"`,
+  diagram({ name: suite, spec }, { name }) {
+    if (spec === undefined) return `classname="asdrawn.${xml(suite)}" name="${xml(name)}"`;
+    const file = xml(spec.spec.file);
+    return `classname="asdrawn.${file.replaceAll('.', '_')}" name="${xml(suite)}" file="${file}"`;
+  },
+};
+
+function caseLines(names: string, { result, type, message, body }: Case): readonly string[] {
+  const open = `    <testcase ${names}`;
   if (result === 'passed') return [`${open}/>`];
   const attributes = `${result === 'skipped' ? '' : `type="${xml(type)}" `}message="${xml(message)}"`;
   return [`${open}>`, `      <${result} ${attributes}>${xml(body)}</${result}>`, '    </testcase>'];
