@@ -172,3 +172,21 @@ test('a route that delays nothing does not pass --sure', async () => {
   const plane = new SmallPlane({ delays: 'ignored' });
   expect(await grid(plane, '--sure', '--fuzz=1')).toEqual(result(3, /timing was not varied: PUT \S+ has no effect/));
 }, 120_000);
+
+together('a server that is still starting is waited for', async () => {
+  const url = await new SmallPlane().serve((closed) => Promise.resolve(closed));
+  const io = captureIo();
+  let resolve = (): void => undefined;
+  const waiting = new Promise<void>((done) => (resolve = done));
+  const err = (text: string): void => {
+    io.err(text);
+    if (text.includes('the port is not open yet')) resolve();
+  };
+  const code = runProgram(
+    { ...io, err },
+    ['conformance', FILE, '--diagram', DIAGRAM, '--grid', '--target', url, TWO],
+    '0',
+  );
+  await Promise.race([waiting, code]);
+  expect(await new SmallPlane().serve(() => code, Number(new URL(url).port))).toBe(0);
+});

@@ -1,8 +1,8 @@
-import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { afterAll, afterEach, beforeAll, describe, expect, test } from '@jest/globals';
 import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { request as httpRequest } from 'node:http';
+import { request as httpRequest, type IncomingMessage, type ServerResponse } from 'node:http';
 import { createServer, type Server } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -127,6 +127,11 @@ describe('--target', () => {
 (findProgram('openssl') === undefined ? describe.skip : describe)('--kubeconfig (needs openssl on PATH)', () => {
   let proxy: Server;
   let url: string;
+  /** Answers a request in place of the cluster, if it returns true. */
+  let intercept: ((incoming: IncomingMessage, response: ServerResponse) => boolean) | undefined;
+  afterEach(() => {
+    intercept = undefined;
+  });
   const read = (name: string) => readFileSync(join(dir, name));
   const runWith = (file: string, ...flags: string[]) =>
     run(['--kubeconfig', file, '--endpoint', cluster.traceUrl, ...flags]);
@@ -150,7 +155,7 @@ describe('--target', () => {
         !(socket instanceof TLSSocket && socket.getPeerCertificate().fingerprint === clientFingerprint)
       )
         response.writeHead(401).end();
-      else
+      else if (intercept?.(incoming, response) !== true)
         incoming.pipe(
           httpRequest(cluster.apiUrl + incoming.url!, { method, headers }, (reply) =>
             reply.pipe(response.writeHead(reply.statusCode!)),
@@ -178,6 +183,7 @@ describe('--target', () => {
       () => ({ 'client-certificate': 'client.crt', 'client-key-data': read('client.key').toString('base64') }),
     ],
     ['a credential plugin', () => ({ exec: plugin })],
+    ['a token, beside which no plugin is run', () => ({ token: TOKEN, exec: { command: './absent' } })],
   ])('authenticates with %s', async (_, user) => {
     expect(await runAs(user())).toEqual(ONE_POD_CONFORMS);
   });
@@ -186,9 +192,66 @@ describe('--target', () => {
     [{ 'client-key': 'absent.key' }, /KUB202 cannot read/],
     [{ 'auth-provider': {} }, /KUB203/],
     [{ token: 'wrong' }, /KUB206/],
-    [{ exec: { command: './absent' } }, /KUB207 .*not found/],
+    [{ exec: { command: './absent', installHint: 'brew install it' } }, /KUB207 .*not found\nhint: brew install it/],
+    [{ exec: { command: process.execPath, args: ['-e', 'console.error("SSO expired")'] } }, /^SSO expired\n.*KUB207/],
   ])('the user %j is reported', async (user, message) => {
     expect(await runAs(user)).toEqual(result(2, message));
+  });
+
+  test("a plugin's prompt is shown while it waits, and its output is not", async () => {
+    const done = join(dir, 'logged-in');
+    const script = `console.error('Open the login page');
+      const timer = setInterval(() => fs.existsSync(process.argv[1]) && (clearInterval(timer), console.log(${plugin.args[1]})), 10);`;
+    const file = writeKubeconfig(dir, 'test', url, { exec: { ...plugin, args: ['-e', script, done] } });
+    const io = captureIo();
+    const err = (text: string): void => {
+      io.err(text);
+      if (text.includes('Open the login page')) writeFileSync(done, '');
+    };
+    const flags = ['--kubeconfig', file, '--endpoint', cluster.traceUrl, '--namespace=default'];
+    await runProgram({ ...io, err }, ['conformance', 'specs/create-pod/diagram.txt', ...flags], '0');
+    // Only a request with the token gets this far.
+    expect(io.complained()).toContain('use an empty one');
+    expect(io.complained()).not.toContain(TOKEN);
+  });
+
+  test.each(['utf16le', 'utf16be'])('a kubeconfig in %s is read', async (encoding) => {
+    const file = writeKubeconfig(dir, 'test', url, { token: TOKEN });
+    const bytes = Buffer.from(`\ufeff${readFileSync(file, 'utf8')}`, 'utf16le');
+    writeFileSync(file, encoding === 'utf16be' ? bytes.swap16() : bytes);
+    expect(await runWith(file)).toEqual(ONE_POD_CONFORMS);
+  });
+
+  test("a user who may not create namespaces gets the context's, if it is empty", async () => {
+    const inNamespace = (namespace: string | undefined) => {
+      const file = writeKubeconfig(dir, 'test', url, { token: TOKEN });
+      const contexts = [{ name: 'test', context: { cluster: 'test', user: 'test', namespace } }];
+      writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), contexts }));
+      return runWith(file);
+    };
+    // With the right, a namespace that has other workloads is left alone.
+    expect(await inNamespace('default')).toEqual(ONE_POD_CONFORMS);
+    intercept = ({ url: path }, response) =>
+      path === '/api/v1/namespaces' && response.writeHead(403).end().writableEnded;
+    expect(await inNamespace(undefined)).toEqual(result(2, /cannot create a namespace/));
+    expect(await inNamespace('default')).toEqual(result(2, /the namespace default has pods/));
+    await request(cluster.apiUrl)
+      .post('/api/v1/namespaces')
+      .send({ metadata: { name: 'team' } });
+    expect(await inNamespace('team')).toEqual(ONE_POD_CONFORMS);
+    await request(cluster.apiUrl).delete('/api/v1/namespaces/team').expect(200);
+  });
+
+  test.each([
+    [{}, result(2, /503/)],
+    [{ 'retry-after': '0' }, ONE_POD_CONFORMS],
+  ])('a 503 is repeated only if it has Retry-After: %j', async (headers, expected) => {
+    intercept = ({ method }, response) => {
+      if (method !== 'POST') return false;
+      intercept = undefined;
+      return response.writeHead(503, headers).end().writableEnded;
+    };
+    expect(await runAs({ token: TOKEN })).toEqual(expected);
   });
 
   test('an unknown context and an untrusted server are reported', async () => {

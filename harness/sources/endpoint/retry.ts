@@ -40,7 +40,7 @@ export async function withRetries<Result extends Attempt>(
   }
 }
 
-/** Repeats a request that gets one of these statuses, for at most `timeoutMs`. Returns the last response. */
+/** Repeats a request that gets one of these statuses, or a 503 with `Retry-After`, for at most `timeoutMs`. Returns the last response. */
 export async function retryOn(
   statuses: readonly number[],
   request: () => Promise<IncomingMessage>,
@@ -51,8 +51,9 @@ export async function retryOn(
     previous?.destroy();
     const response = await request();
     previous = response;
-    const isRetried = statuses.some((status) => status === response.statusCode);
-    return { response, failure: isRetried ? { cause: 'temporary' } : null, retryAfterMs: retryAfterMsOf(response) };
+    const retryAfterMs = retryAfterMsOf(response);
+    const isRetried = (retryAfterMs === null ? statuses : [...statuses, 503]).includes(Number(response.statusCode));
+    return { response, failure: isRetried ? { cause: 'temporary' } : null, retryAfterMs };
   };
   const { response } = await withRetries(attempt, SYSTEM_CLOCK.now() + options.timeoutMs, options);
   return response;

@@ -54,10 +54,15 @@ const BYTE_ORDER_MARKS = [
   ['feff', 'utf-16be'],
 ] as const;
 
+const encodingOf = (head: Buffer): string | undefined =>
+  BYTE_ORDER_MARKS.find(([mark]) => head.toString('hex', 0, 3).startsWith(mark))?.[1];
+
+/** The text of a small file: UTF-8, or what its byte order mark says. */
+export const textOfFile = (bytes: Buffer): string => new TextDecoder(encodingOf(bytes)).decode(bytes);
+
 /** Like `decompressed`, and converts text with a byte order mark, as PowerShell writes it, to plain UTF-8. */
 export async function* contentOf(input: ByteInput): AsyncGenerator<Buffer> {
-  const start = (await headOf(decompressed(input), 3)).toString('hex', 0, 3);
-  const encoding = BYTE_ORDER_MARKS.find(([mark]) => start.startsWith(mark))?.[1];
+  const encoding = encodingOf(await headOf(decompressed(input), 3));
   const decoder = encoding === undefined ? null : new TextDecoder(encoding);
   for await (const chunk of decompressed(input))
     yield decoder === null ? chunk : Buffer.from(decoder.decode(chunk, { stream: true }));

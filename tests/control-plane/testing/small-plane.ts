@@ -44,8 +44,8 @@ export class SmallPlane {
   }
 
   /** Serves on loopback while `use` runs. */
-  async serve<T>(use: (url: string) => Promise<T>): Promise<T> {
-    const server = this.#app().listen(0, '127.0.0.1');
+  async serve<T>(use: (url: string) => Promise<T>, port = 0): Promise<T> {
+    const server = this.#app().listen(port, '127.0.0.1');
     await once(server, 'listening');
     this.url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
     return use(this.url).finally(() => {

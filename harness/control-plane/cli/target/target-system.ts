@@ -1,5 +1,5 @@
 import type { Contract } from '../../../core/contract/index.ts';
-import { hasErrors, printable, type Read } from '../../../core/base/diagnostics/index.ts';
+import { hasErrors, printable, printableLines, type Read } from '../../../core/base/diagnostics/index.ts';
 import { auditLogFormatFor } from '../../../sources/kubernetes/audit/index.ts';
 import { translateControlPlane } from '../../../sources/kubernetes/own-words/index.ts';
 import { loadTarget, TargetError } from '../../kubernetes/index.ts';
@@ -26,11 +26,11 @@ type Found = SystemUnderTest | Problem | undefined;
 
 /**
  * The system that `--target` or `--kubeconfig` selects, or undefined without them. The connection and the trace source are
- * tested here, before anything is created. A server with an endpoint may still be starting.
+ * tested here, before anything is created. A `--target` may still be starting.
  */
 export function targetSystem(io: Io, flags: TargetOptions, contracts: readonly Contract[] = []): Promise<Found> {
   const reasonToWait = (found: Found): string | undefined =>
-    flags.endpoint !== undefined && found !== undefined && 'problem' in found
+    flags.kubeconfig === undefined && found !== undefined && 'problem' in found
       ? portIsClosed(found.problem.message)
       : undefined;
   return waitWhile(() => connectOnce(io, flags, contracts), reasonToWait, endpointOptions(flags, io));
@@ -54,9 +54,14 @@ async function connectOnce(io: Io, flags: TargetOptions, contracts: readonly Con
     );
   }
   const { checkConnection, createTargetSystem, parseServerUrl, readKubeconfig } = await loadTarget();
+  const onMessage = (text: string): void => {
+    io.err(printableLines(text.replaceAll('\r', '')));
+  };
   try {
     const connection =
-      kubeconfig === undefined ? { server: parseServerUrl(target ?? '') } : readKubeconfig(kubeconfig, context);
+      kubeconfig === undefined
+        ? { server: parseServerUrl(target ?? '') }
+        : readKubeconfig(kubeconfig, context, onMessage);
     await checkConnection(connection);
     const unreadable = (await readSnapshot(io, options, '')).diagnostics.find(({ severity }) => severity === 'error');
     if (unreadable !== undefined) return { problem: unreadable };

@@ -42,7 +42,9 @@ export function splitByObject(trace: Trace, names: readonly string[]): ReadonlyM
 
 /** The trace without those of our own requests that we had to repeat, and without their replies and writes. */
 export function withoutRetried(trace: Trace): Trace {
-  const refusals = trace.events.filter(({ event }) => event.to === 'User' && RETRIED.includes(Number(event.status)));
+  const refusals = trace.events.filter(
+    ({ event }) => event.to === 'User' && [...RETRIED, 503].includes(Number(event.status)),
+  );
   const ids = new Set(refusals.flatMap(({ event }) => event.replyTo ?? []));
   const isRetried = ({ id, parent, replyTo }: TraceEvent): boolean =>
     [id, parent, replyTo].some((one) => one !== undefined && ids.has(one));

@@ -15,6 +15,8 @@ export interface Connection {
   /** The base URL, without a trailing slash. */
   readonly server: string;
   readonly tls?: Pick<RequestOptions, 'ca' | 'servername' | 'rejectUnauthorized'>;
+  /** That of the kubeconfig's context. */
+  readonly namespace?: string | undefined;
   /** Called for every request, because tokens expire. */
   readonly credentials?: () => Promise<Credentials>;
 }
@@ -67,6 +69,8 @@ export async function fetchFrom({ tls, credentials }: Connection, url: string, i
 /** Throws `TargetError` unless the server can be reached and accepts the credentials. */
 export async function checkConnection(connection: Connection): Promise<void> {
   const { server } = connection;
+  // A login may take longer than the probe.
+  if (server.startsWith('https:')) await connection.credentials?.();
   const response = await fetchFrom(connection, `${server}/api`, { signal: AbortSignal.timeout(PROBE_MS) }).catch(
     (error: unknown) => {
       if (error instanceof TargetError) throw error;

@@ -2,14 +2,19 @@ import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { parseDocument } from 'yaml';
 import { listAt, textAt, valueAt } from '../../../sources/kubernetes/audit/index.ts';
+import { textOfFile } from '../../../sources/files/index.ts';
 import { type Connection, type Credentials, parseServerUrl } from './connection.ts';
-import { credentialPlugin } from './credential-plugin.ts';
+import { credentialPlugin, type PluginContext } from './credential-plugin.ts';
 import { messageOf, TargetError } from './target-error.ts';
 
 const EXPORT_HINT = 'write a complete one with: kubectl config view --minify --flatten';
 
 /** Reads one context of exactly this file. `$KUBECONFIG` and `~/.kube/config` are never consulted. */
-export function readKubeconfig(file: string, contextName?: string): Connection {
+export function readKubeconfig(
+  file: string,
+  contextName?: string,
+  onMessage: PluginContext['onMessage'] = () => undefined,
+): Connection {
   const config = parseYaml(readFile(file));
   const dir = dirname(file);
   const context = findEntry(config, 'context', contextName ?? textAt(config, 'current-context'));
@@ -27,18 +32,24 @@ export function readKubeconfig(file: string, contextName?: string): Connection {
       servername: textAt(cluster, 'tls-server-name'),
       rejectUnauthorized: valueAt(cluster, 'insecure-skip-tls-verify') !== true,
     },
-    credentials: credentialsOf(user, dir, {
-      server,
-      'certificate-authority-data': Buffer.from(ca ?? '').toString('base64'),
+    namespace: textAt(context, 'namespace'),
+    credentials: credentialsOf(user, {
+      dir,
+      onMessage,
+      cluster: { server, 'certificate-authority-data': Buffer.from(ca ?? '').toString('base64') },
     }),
   };
 }
 
-function credentialsOf(user: unknown, dir: string, cluster: object): () => Promise<Credentials> {
+function credentialsOf(user: unknown, context: PluginContext): () => Promise<Credentials> {
+  const { dir } = context;
   const [cert, key] = [readPem(user, 'client-certificate', dir), readPem(user, 'client-key', dir)];
-  const exec = valueAt(user, 'exec') ?? undefined;
-  const plugin = exec === undefined ? undefined : credentialPlugin(exec, dir, cluster);
   const tokenFile = textAt(user, 'tokenFile');
+  // As in kubectl, the plugin is run only if the user has no other credentials.
+  const exec = [cert, tokenFile, textAt(user, 'token')].some(Boolean)
+    ? undefined
+    : (valueAt(user, 'exec') ?? undefined);
+  const plugin = exec === undefined ? undefined : credentialPlugin(exec, context);
   const impersonated = textAt(user, 'as');
   return async () => {
     const issued = await plugin?.();
@@ -103,7 +114,7 @@ function readPem(entry: unknown, key: string, dir: string): string | undefined {
 
 function readFile(path: string): string {
   try {
-    return readFileSync(path, 'utf8');
+    return textOfFile(readFileSync(path));
   } catch (error) {
     throw new TargetError(
       'KUB202',

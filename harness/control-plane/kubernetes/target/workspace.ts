@@ -17,6 +17,9 @@ const NOT_IMPLEMENTED = [404, 405, 501];
 /** The target does not implement the creation of namespaces. */
 class NoNamespaces extends Error {}
 
+/** The user may not create one. */
+class NamespaceForbidden extends Error {}
+
 interface Reply {
   /** The method and the URL. */
   readonly request: string;
@@ -28,7 +31,7 @@ interface Reply {
 export class Workspace {
   namespace: string;
   readonly #connection: Connection;
-  readonly #isExisting: boolean;
+  #isExisting: boolean;
   readonly #runId = randomBytes(5).toString('hex');
   /** UIDs by path, in order of creation. */
   readonly #created = new Map<string, string | undefined>();
@@ -42,7 +45,17 @@ export class Workspace {
 
   /** Creates the namespace, or checks that the existing one has no workloads that a scenario could change. */
   async open(): Promise<void> {
-    await (this.#isExisting ? this.#requireEmpty() : this.#createNamespace(this.namespace));
+    if (this.#isExisting) return this.#requireEmpty();
+    await this.#createNamespace(this.namespace).catch((error: unknown) => this.#useContextAfter(error));
+  }
+
+  /** The context's namespace often has the user's real workloads, so it is only the second choice. */
+  async #useContextAfter(error: unknown): Promise<void> {
+    const { namespace = '' } = this.#connection;
+    if (namespace === '' || !(error instanceof NamespaceForbidden)) throw error;
+    this.namespace = namespace;
+    this.#isExisting = true;
+    await this.#requireEmpty();
   }
 
   /** Like `open`, but a target that has no namespaces is used in `default`, as the diagrams draw it. Returns whether it is. */
@@ -80,6 +93,7 @@ export class Workspace {
     const reply = await this.#send('POST', NAMESPACES, { apiVersion: 'v1', kind: 'Namespace', metadata });
     const refusal = `cannot create a namespace (${describe(reply)}); use --namespace with an empty one`;
     if (NOT_IMPLEMENTED.includes(reply.status)) throw new NoNamespaces(refusal);
+    if (reply.status === 403) throw new NamespaceForbidden(refusal);
     if (reply.status >= 300) throw new Error(refusal);
     // Kubernetes rejects pods until a controller has created the default service account. Other targets have none.
     await waitUntil(async () => {
