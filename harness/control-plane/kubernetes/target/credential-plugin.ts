@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { isatty } from 'node:tty';
 import { listAt, textAt, valueAt } from '../../../sources/kubernetes/audit/index.ts';
 import { TargetError } from './target-error.ts';
 
@@ -36,7 +37,7 @@ export function credentialPlugin(exec: unknown, context: PluginContext): () => P
 
 async function run(exec: unknown, { dir, cluster, onMessage }: PluginContext): Promise<unknown> {
   const command = textAt(exec, 'command') ?? '';
-  const interactive = Boolean(process.stdin.isTTY) && textAt(exec, 'interactiveMode') !== 'Never';
+  const interactive = isatty(0) && textAt(exec, 'interactiveMode') !== 'Never';
   const spec = { interactive, ...(valueAt(exec, 'provideClusterInfo') === true ? { cluster } : {}) };
   const env = {
     ...process.env,
