@@ -51,14 +51,8 @@ test('every arrow counts all scenarios, also one that only another scenario viol
   expect(badges).toEqual(['✓ 4', '✗ 2', '✗ 1', '✓ 2', '✓ 2', '✓ 2']);
 });
 
-test('the index has a square for each scenario', () => {
-  const paths = [...rendered('html', MIXED).matchAll(/<path class="(ok|bad|quiet)" d="(.*?)"/g)];
-  expect(paths.map(([, tone, path]) => `${path!.match(/M/g)!.length} ${tone!}`)).toEqual([
-    '3 bad',
-    '1 ok',
-    '1 quiet',
-    '2 ok',
-  ]);
+test('the index has the worst result of each replica count', () => {
+  expect(rendered('html', MIXED).match(/(?<=<b class="run )[^<]*/g)).toEqual(['bad">✗ 1', 'ok">✓ 1']);
 });
 
 test('the summary counts a violation that belongs to no single run', () => {
