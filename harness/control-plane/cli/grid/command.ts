@@ -55,7 +55,7 @@ export async function gridCommand(io: Io, loaded: LoadedSpecs, flags: GridFlags,
       return EXIT_AUTHOR_ERROR;
     }
     const { systemName, ...stage } = chosen;
-    const options = { ...gridOptions(loaded, flags), ...earlyResults(io, loaded, flags), ...stage, general };
+    const options = { ...gridOptions(io, loaded, flags), ...earlyResults(io, loaded, flags), ...stage, general };
     const { result, signalCode } = await playUntilInterrupted(io, options);
     const replay = { command: io.command, systemFlags: systemFlags(flags), serverArguments: serverArguments(flags) };
     const context = { ...replay, loaded, options: flags, systemName };
@@ -98,7 +98,7 @@ function endWithoutReport(io: Io, { result, signalCode }: Ending): number {
   return signalCode ?? EXIT_AUTHOR_ERROR;
 }
 
-function gridOptions({ specs }: LoadedSpecs, flags: GridFlags): Omit<StageOptions, 'system'> {
+function gridOptions(io: Io, { specs }: LoadedSpecs, flags: GridFlags): Omit<StageOptions, 'system'> {
   const contracts = specs.map(({ contract }) => contract);
   const { seed, replay, level, namespace, image = DEFAULT_IMAGE, rolloutImage = DEFAULT_ROLLOUT_IMAGE } = flags;
   return {
@@ -115,7 +115,7 @@ function gridOptions({ specs }: LoadedSpecs, flags: GridFlags): Omit<StageOption
     quietMs: flags.quietPeriod,
     waitTimeoutMs: flags.waitTimeout,
     waitMaxMs: flags.maxWait,
-    trace: { ...traceReadOptions(flags, contracts), ...endpointOptions(flags) },
+    trace: { ...traceReadOptions(flags, contracts), ...endpointOptions(flags, io) },
   };
 }
 
