@@ -1,7 +1,11 @@
 import type { Finding, Findings } from '../../core/trace/findings.ts';
 import { type Marker, parseRecord } from '../../core/trace/parse-record.ts';
+import { isLogEntry } from '../../core/trace/log-lines/index.ts';
 import {
+  chooseByStart,
   createPlainSplitter,
+  HEAD_CHARS,
+  namesEventFields,
   isLastPage,
   lossesIn,
   problemMarker,
@@ -31,6 +35,10 @@ export interface PageEnd {
   readonly signOfMore: string | undefined;
   readonly isLast: boolean;
 }
+
+/** An object such as `{"logs": [{"level": …}]}` has a logger's entries in place of events. */
+const listsLogEntries = (head: string): boolean =>
+  /"(?:level|severity)"\s*:/.test(head) && !namesEventFields(head.slice(0, HEAD_CHARS));
 
 /** Merges possibly overlapping pages into one trace, one record per line. Native events are identified by domain and `seq`. */
 export class PageMerger {
@@ -143,14 +151,14 @@ export class PageMerger {
     const takeEnvelope = (fields: JsonObject, count: number): void => {
       this.#envelope = { fields, count };
     };
+    const sink = { take: this.#addPlainPiece.bind(this), takeEnvelope, findings: this.#findings, fields: this.#fields };
     return splitByFormat(
       createRecordSplitter(LINE_CHARS_MAX, this.#addPiece.bind(this), this.#lineCount + 1),
-      createPlainSplitter(LINE_CHARS_MAX, {
-        take: this.#addPlainPiece.bind(this),
-        takeEnvelope,
-        findings: this.#findings,
-        fields: this.#fields,
-      }),
+      chooseByStart(
+        (head) => head.length >= HEAD_CHARS,
+        (head) =>
+          createPlainSplitter(LINE_CHARS_MAX, { ...sink, ...(listsLogEntries(head) && { isEventLike: isLogEntry }) }),
+      ),
       this.#fields,
     );
   }

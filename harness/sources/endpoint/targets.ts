@@ -36,6 +36,11 @@ export function badEndpoint(endpoint: string): Diagnostic {
   return toDiagnostic(withoutCredentials, badUrl(withoutCredentials));
 }
 
+/** With more lines, a log that has no label is probably in other words, and waiting would not help. */
+const BANNER_LINES_MAX = 10;
+
 /** Only the reader can tell a banner from a log in free text. */
-export const holdsEvents = (text: string, options: PollTraceOptions): boolean =>
-  readTraceText(text, '', options).value.events.length > 0;
+export function holdsEvents(text: string, options: PollTraceOptions): boolean {
+  const { events, lines } = readTraceText(text, '', options).value;
+  return events.length > 0 || Number(lines?.recordCount) > BANNER_LINES_MAX;
+}
