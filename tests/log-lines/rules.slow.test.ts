@@ -226,7 +226,7 @@ table('a participant that is several nodes', VOTE, '', [
 ]);
 
 table('a time limit', ORDER, "within: { 'reserve .. ship': 2s }", [
-  ['violates', 'every run is late', `${withCapture('calling capture orderId=2')}`.replace(/calling ship/g, 'idle; $&')],
+  ['violates', 'every run is late', withCapture('calling capture orderId=2').replace(/calling ship/g, 'idle; $&')],
   ['noted', 'the runs are in time', `${run(1)}; ${run(2)}`],
 ]);
 

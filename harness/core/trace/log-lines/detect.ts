@@ -93,7 +93,7 @@ function objectsIn(text: string, charsMax: number): readonly JsonObject[] {
 function hasDrawnMessage({ objects, trial }: Sample, { contracts }: RecordOptions): boolean {
   const drawn = drawnFieldsOf(contracts);
   const isDrawn = (row: Row): boolean =>
-    contracts === undefined ||
+    (contracts === undefined && !namesCode(row)) ||
     drawn.namesArrow(trial.converter.textOf(row)) ||
     [textFor('sender', row), textFor('receiver', row)].every((end) => drawn.namesParticipant(String(end)));
   // A record past the limits has no row, and the reader of messages says so.
