@@ -5,6 +5,7 @@ import { WORKLOADS, writeCheckouts } from './checkouts.ts';
 import { writeReferenceTrace } from './reference.ts';
 import { writeQuorumWrites } from './replicas.ts';
 import { VALUES_DIAGRAM, writeLogWithValues } from './values.ts';
+import { TEXT_LOG_DIAGRAM, writeAsEvents, writeTextLog } from './text-log.ts';
 import { AUDIT_DIAGRAM, writeAuditLog } from './audit.ts';
 
 export interface Input {
@@ -49,6 +50,17 @@ function members(count: number, folder: string, events: number): Input {
 function values(folder: string, events: number): Input {
   const text = ` ${writeLogWithValues(traceIn(folder), events)} instances`;
   return { specs: [VALUES_DIAGRAM], trace: traceIn(folder), baseline: parsing(folder), code: 0, text };
+}
+
+function shopEvents(folder: string, events: number): Input {
+  const text = ` ${writeAsEvents(traceIn(folder), events)} instances`;
+  return { specs: [TEXT_LOG_DIAGRAM], trace: traceIn(folder), baseline: parsing(folder), code: 0, text };
+}
+
+/** The baseline parses as many events as the log has lines. */
+function textLog(folder: string, events: number): Input {
+  const trace = join(folder, 'shop.log');
+  return { ...shopEvents(folder, events), trace, text: ` ${writeTextLog(trace, events)} instances` };
 }
 
 /** An audit log is held in memory, so it has at most this many entries. */
@@ -103,6 +115,8 @@ const WRITERS: Readonly<Record<string, Writer>> = {
   'members-5': (folder, events) => members(5, folder, events),
   'members-1000': (folder, events) => members(1_000, folder, events),
   values,
+  'text-log': textLog,
+  'text-log-as-events': shopEvents,
   'twenty-specs': (folder, events) => twenty(folder, events, (diagram) => diagram),
   'twenty-flows': twentyFlows,
   audit,

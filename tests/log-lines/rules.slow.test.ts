@@ -66,7 +66,12 @@ table('labels', ORDER, '', [
     withCapture('deferring capture orderId=2'),
     /line: 'deferring capture' } takes 1 line, t:5/,
   ],
-  ['inconclusive', 'an error at the end of the line', withCapture('calling capture orderId=2 failed')],
+  [
+    'inconclusive',
+    'an error at the end of the line',
+    withCapture('calling capture orderId=2 failed'),
+    /"calling capture" with "failed"[^]*takes 1 line of another wording/,
+  ],
   ['inconclusive', 'an error in a field', withCapture('calling capture orderId=2 err=EOF')],
   ['inconclusive', 'another level', withCapture('|10:00:14 WARN calling capture orderId=2')],
   ['inconclusive', 'a negation in every run', always('skipping capture'), /say "skipping"/],

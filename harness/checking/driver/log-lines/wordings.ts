@@ -2,6 +2,7 @@
 import { counted, someAndMore } from '../../../core/base/text/index.ts';
 import type { Contract } from '../../../core/contract/index.ts';
 import {
+  compilePhrase,
   phraseFor,
   type LineDoubt,
   type LineFacts,
@@ -20,7 +21,7 @@ export function wordingQuestions(lines: MessageLines): readonly Question[] {
   if (phrases.length > 0) return alarmed === undefined ? [] : [alarmedPhrase(text, alarmed)];
   const details = wordings.slice(0, WORDINGS_SHOWN).map((wording) => entryFor(wording, lines));
   if (new Set(wordings.map(({ end }) => end)).size < wordings.length) {
-    const all = wordings.map((wording) => named(phraseOf(wording, lines)));
+    const all = wordings.map((wording) => nameOf(wording, lines));
     return [
       { prevents: 'any', text: `${named(text)} has several wordings: ${someAndMore(all, WORDINGS_SHOWN)}`, details },
     ];
@@ -40,8 +41,22 @@ const phraseOf = (wording: Wording, { wordings }: MessageLines): string =>
     wordings.filter((other) => other !== wording).map(({ example }) => example),
   );
 
-const entryFor = (wording: Wording, lines: MessageLines): string =>
-  `${JSON.stringify(lines.text)}: { line: ${quotedPhrase(phraseOf(wording, lines))} } takes ${linesLike(wording.count, wording.example)}`;
+/** No phrase can leave out a line that only adds words, such as `failed` at its end. */
+function entryFor(wording: Wording, lines: MessageLines): string {
+  const phrase = phraseOf(wording, lines);
+  const find = compilePhrase(phrase);
+  const others = lines.wordings.filter((other) => other !== wording && find(other.example.text) !== undefined);
+  const more = others.reduce((sum, { count }) => sum + count, 0);
+  const also = more === 0 ? '' : `${counted(more, 'line')} of another wording, and `;
+  return `${JSON.stringify(lines.text)}: { line: ${quotedPhrase(phrase)} } takes ${also}${linesLike(wording.count, wording.example)}`;
+}
+
+/** The phrase, and the word that sets its lines apart if the phrase lacks it. */
+function nameOf(wording: Wording, lines: MessageLines): string {
+  const { alarm = '' } = wording;
+  const phrase = phraseOf(wording, lines);
+  return phrase.includes(alarm) ? named(phrase) : `${named(phrase)} with ${named(alarm)}`;
+}
 
 /** One note for all arrows without a `line`. */
 export function guessQuestions(messages: readonly MessageLines[]): readonly Question[] {
