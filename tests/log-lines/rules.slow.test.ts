@@ -202,6 +202,27 @@ table(
   ],
 );
 
+for (const label of ['201', 'the new order'])
+  table(
+    `the reply "${label}" without {status}`,
+    `Web->>Api: POST /orders; Api-->>Web: ${label}`,
+    `messages: { POST: { unobservable: late }, '${label}': { line: POST /orders } }`,
+    [
+      [
+        'inconclusive',
+        'an error does not pass',
+        `${access('POST /orders', 201)}; ${access('POST /orders', 500)}`,
+        /status 500/,
+      ],
+      ['conforms', 'a success', `${access('POST /orders', 201)}; ${access('POST /orders', 201)}`],
+    ],
+  );
+
+table('a negation in a branch', 'A-)B: open; opt not cached; A-)C: fetch; end', '', [
+  ['inconclusive', 'it excuses no error', 'open; fetch failed'],
+  ['noted', 'it excuses a negation', 'open; not cached, so fetch'],
+]);
+
 table(
   'a request without a reply arrow',
   'Web->>Api: POST /orders',

@@ -4,7 +4,15 @@ import { callsOfReply } from '../../contract/index.ts';
 import type { End } from '../plain/fields.ts';
 import { readPrefix } from '../plain/lines/prefixes.ts';
 import type { TextValues } from '../plain/text-values/text-values.ts';
-import { allowsStatus, eventOf, missingValueIn, undrawnErrorOf, type Entry, type LineEvent } from './events.ts';
+import {
+  allowsStatus,
+  eventOf,
+  missingValueIn,
+  statusOf,
+  undrawnErrorOf,
+  type Entry,
+  type LineEvent,
+} from './events.ts';
 import { fieldNamed, fieldsIn } from './fields.ts';
 import { statusIn } from './labels.ts';
 import { bestOf, endOf, type Hit, type LineMatcher } from './matcher.ts';
@@ -94,7 +102,7 @@ export class LineConverter {
   /** Hits that give one event agree, and the checker chooses among their arrows. */
   #take(hits: readonly Hit[], entry: Entry): readonly LineEvent[] {
     const { tally } = this.#shared;
-    const fitting = hits.filter((hit) => allowsStatus(hit.target, hit.found.values.get('status')));
+    const fitting = hits.filter((hit) => allowsStatus(hit.target, statusOf(hit, entry.record)));
     const [first, ...others] = (fitting.length > 0 ? fitting : hits).map((hit) => ({
       ...hit,
       event: eventOf(hit, entry, this.#values),

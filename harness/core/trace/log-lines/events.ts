@@ -36,11 +36,11 @@ const PLACEHOLDER = /\{([^{}]+)\}/g;
 export function eventOf(hit: Hit, entry: Entry, values: TextValues): LineEvent {
   const fields = fieldsOfEvent(hit, entry, values);
   const { target, found } = hit;
-  const { status: captured, ...roles } = Object.fromEntries(
-    [...found.values].filter(([name]) => FIELD_KEYS.includes(name)),
+  const roles = Object.fromEntries(
+    [...found.values].filter(([name]) => name !== 'status' && FIELD_KEYS.includes(name)),
   );
   const traceId = fieldNamed(entry.fields, /^trace[_.-]?id$/i);
-  const status = statusOf(target, captured, entry.record);
+  const status = statusOf(hit, entry.record);
   const isTold = status !== undefined && (target.isReply ? expectsStatus(target) : !allowsStatus(target, status));
   return {
     sender: nodeOf(target.from, target.to, entry.writer),
@@ -64,14 +64,13 @@ function fieldsOfEvent({ target, found, phrase }: Hit, entry: Entry, values: Tex
   return fields;
 }
 
-/** A request has no status. An arrow that is drawn with a code also finds it without `{status}`. */
-function statusOf(
-  { template, text: label }: Target,
-  captured: string | undefined,
-  { text }: LogRecord,
-): string | undefined {
-  if (template !== undefined) return undefined;
-  return captured ?? (/\b[1-5](?:\d\d|xx)\b/.test(label) ? statusIn(text) : undefined);
+/** A request has no status. Without `{status}`, a reply finds it if it is drawn with a code, or if it is an undrawn error. */
+export function statusOf({ target, found }: Hit, { text }: LogRecord): string | undefined {
+  if (target.template !== undefined) return undefined;
+  const written = statusIn(text);
+  const isUndrawnError = target.isDashed && Number(written) >= 400 && !mentionsError(target.meaning);
+  const isWanted = isUndrawnError || /\b[1-5](?:\d\d|xx)\b/.test(target.text);
+  return found.values.get('status') ?? (isWanted ? written : undefined);
 }
 
 /** The checker does not compare the status of a reply whose call is unobservable. A label without one draws a success. */

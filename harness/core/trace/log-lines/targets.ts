@@ -39,6 +39,8 @@ export interface Target {
   readonly meaning: string;
   readonly template: UrlTemplate | undefined;
   readonly isReply: boolean;
+  /** It is drawn as a reply, also if its call is unobservable. */
+  readonly isDashed: boolean;
   readonly from: Party;
   readonly to: Party;
   readonly constants: readonly (readonly [string, string])[];
@@ -81,6 +83,7 @@ function targetOf(message: ContractMessage, contract: Contract): Target {
     label: match.template === undefined ? (isWhole ? text : words) : printTemplate(match.template),
     meaning: [text, ...branches, match.status?.kind].join('\n'),
     template: match.template,
+    isDashed: contract.drawn[drawn]?.style === 'dashed',
     isReply: message.kind === 'reply' || match.orReply?.status !== undefined,
     from: partyOf(message.from, contract),
     to: partyOf(message.to, contract),

@@ -51,7 +51,7 @@ export function alarmIn(text: string, drawn: string): string | undefined {
     .slice(0, SEARCHED_CHARS)
     .replace(HARMLESS, ' ')
     .replace(/(?<=\p{Ll})(?=Fail|Skip|Not\b)|_/gu, ' ');
-  const rules = mentionsError(drawn) || NEGATION.test(drawn) ? [] : [NEGATION, ERROR];
+  const rules = mentionsError(drawn) || ERROR.test(drawn) ? [] : [NEGATION, ERROR].filter((rule) => !rule.test(drawn));
   return rules.map((rule) => rule.exec(said)?.[0]).find(Boolean);
 }
 
