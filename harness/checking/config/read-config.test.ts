@@ -8,12 +8,12 @@ test('the published schema is up to date', () => {
   expect(JSON.parse(readFileSync(file, 'utf8'))).toEqual(CONFIG_SCHEMA);
 });
 
-test('the examples in the manual form a valid config', () => {
+test('the examples in the manual form a valid config, and that for a control plane is one by itself', () => {
   const manual = readFileSync(new URL('../../../docs/reference/configuration.md', import.meta.url), 'utf8');
-  const { value, diagnostics } = readConfig(
-    [...manual.matchAll(/```yaml\n([^`]*)/g)].map(([, yaml]) => yaml).join(''),
-    'c',
-  );
+  const examples = [...manual.matchAll(/```yaml\n([^`]*)/g)].map(([, yaml = '']) => yaml);
+  const [plane = ''] = examples.filter((yaml) => yaml.includes('conformance:'));
+  expect(readConfig(plane, 'c').diagnostics).toEqual([]);
+  const { value, diagnostics } = readConfig(examples.filter((yaml) => yaml !== plane).join(''), 'c');
   expect(diagnostics).toEqual([]);
   expect(value?.config.alternatives).toEqual([['docs/checkout.md#Paid', 'docs/checkout.md#Declined']]);
 });
