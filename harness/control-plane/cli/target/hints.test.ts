@@ -36,3 +36,10 @@ test('a trace without namespaces may hold earlier runs', () => {
   expect(hints(traceWith({}))).toEqual([expect.stringContaining('k8s.namespace.name')]);
   expect(hints(traceWith({ 'k8s.namespace.name': 'shop' }))).toEqual([]);
 });
+
+test.each(['cannot create a namespace (POST /api/v1/namespaces returned 404)', 'GET /pods returned 404: {}'])(
+  'a server that lacks a route is sent to the grid: %s',
+  (message) => {
+    expect(requestHint(message)).toContain('--grid');
+  },
+);

@@ -10,14 +10,14 @@ const IDLE_MS = 5_000;
 
 /** What to do about an error that ended a run on a target. */
 export function requestHint(message: string): string {
-  if (/cannot create a namespace \((?:404|405|501)/.test(message))
-    return 'only the level kubernetes needs namespaces; choose a lower one with --level';
+  if (/cannot create a namespace \(.* returned (?:404|405|501)\b/.test(message))
+    return 'only the level kubernetes needs namespaces; use --grid, which plays what the diagrams draw, or a lower --level';
   const status = / returned (\d{3}):/.exec(message)?.[1];
   if (status === undefined) return 'check that the target is still running, and see its log for the cause';
   const fix = ['401', '403'].includes(status)
     ? 'the target must let this user create, change and delete namespaces, pods, replica sets and deployments'
     : `the target must accept the requests that ${MANUAL} lists`;
-  return `${fix}; --level or --scenario can leave out steps`;
+  return `${fix}; --level or --scenario can leave out steps, and --grid alone plays only what the diagrams draw`;
 }
 
 /** What to look at after a run that did not pass, on a target with a trace endpoint. */

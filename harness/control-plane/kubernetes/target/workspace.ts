@@ -91,8 +91,9 @@ export class Workspace {
   async #createNamespace(name: string): Promise<void> {
     const metadata = { name, labels: { 'app.kubernetes.io/managed-by': 'asdrawn' } };
     const reply = await this.#send('POST', NAMESPACES, { apiVersion: 'v1', kind: 'Namespace', metadata });
-    const refusal = `cannot create a namespace (${describe(reply)}); use --namespace with an empty one`;
-    if (NOT_IMPLEMENTED.includes(reply.status)) throw new NoNamespaces(refusal);
+    const failure = `cannot create a namespace (${describe(reply)})`;
+    if (NOT_IMPLEMENTED.includes(reply.status)) throw new NoNamespaces(failure);
+    const refusal = `${failure}; use --namespace with an empty one`;
     if (reply.status === 403) throw new NamespaceForbidden(refusal);
     if (reply.status >= 300) throw new Error(refusal);
     // Kubernetes rejects pods until a controller has created the default service account. Other targets have none.
