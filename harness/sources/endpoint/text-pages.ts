@@ -89,7 +89,8 @@ export class TextPages {
   #take(text: string): readonly Line[] {
     const known = this.#known.get(text) ?? this.#learn(text);
     const { kind } = known;
-    if (kind === 'event' || kind === 'marker') return [{ kind, text }];
+    if (kind === 'event') return [{ kind, text }];
+    if (kind === 'marker') return [{ kind, text: this.jsonOf(text) }];
     known.count = known.response === this.#response ? known.count + 1 : 1;
     known.response = this.#response;
     this.othersOnPage += Number(kind === 'other');
@@ -108,8 +109,9 @@ export class TextPages {
 
   #kindOf(text: string): Kind {
     if (text.trim() === '') return 'blank';
-    if (this.#isEventLike(objectOf(this.jsonOf(text)))) return 'event';
-    return hasMarkerKind(objectOf(text)) ? 'marker' : 'other';
+    const record = objectOf(this.jsonOf(text));
+    if (this.#isEventLike(record)) return 'event';
+    return hasMarkerKind(record) ? 'marker' : 'other';
   }
 }
 

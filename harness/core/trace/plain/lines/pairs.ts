@@ -8,6 +8,8 @@ const PAIR = new RegExp(
   String.raw`(${KEY})=(?:"([^"\\]*(?:\\.[^"\\]*)*)"|'([^']*)'|(\[[^[\]]*\]|\{[^{}]*\}|(?!")\S*?)),?(?:\s+|$)`,
   'gy',
 );
+/** The only record with a single pair. */
+const MARKER = /^kind=(["']?)(?:begin|end)\1$/;
 
 /** A key and its value. */
 export interface Pair {
@@ -27,7 +29,8 @@ export function readPairs(text: string): { readonly pairs: readonly Pair[]; read
     pairs.push({ key, text: value, isQuoted: bare === undefined });
     end += pair.length;
   }
-  return end === text.length && pairs.length > 1 && !startsAgain(pairs) ? { pairs, start } : undefined;
+  const isRecord = MARKER.test(text) || (pairs.length > 1 && !startsAgain(pairs));
+  return end === text.length && isRecord ? { pairs, start } : undefined;
 }
 
 /** Two records that lack the line break between them repeat their first keys. The second would replace the first. */

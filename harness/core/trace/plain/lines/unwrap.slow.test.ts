@@ -123,3 +123,12 @@ test('the pairs of two events in one line are not read as one', async () => {
   expect(await resultFor(log)).not.toBe('conforms');
   expect(readTraceText(log, 't').diagnostics).toContainEqual(expect.objectContaining({ code: 'TRC125', line: 2 }));
 });
+
+test.each([
+  ['kind=begin', 'kind=end', true],
+  [`${TIME} kind="begin"`, `${TIME} kind="end"`, true],
+  ['step kind=begin', 'kind=ended', false],
+])('%s and %s are markers: %s', (first, last, isMarker) => {
+  const { value } = readTraceText(`${first}\n${logOf(pairs)}${last}\n`, 'app.log');
+  expect([value.begun, value.events.length, value.ended]).toEqual([isMarker, 4, isMarker]);
+});
