@@ -94,7 +94,9 @@ export async function formatProblems(
 ): Promise<readonly Diagnostic[]> {
   const problems: Diagnostic[] = [];
   for (const input of inputs) {
-    if (holdsEvents((await headOf(bytesOf(input), HEAD_BYTES)).toString('utf8', 0, HEAD_BYTES))) continue;
+    const head = (await headOf(bytesOf(input), HEAD_BYTES)).toString('utf8', 0, HEAD_BYTES);
+    // Blank lines have no format. They are all that is left of a table without rows.
+    if (head.trim() === '' || holdsEvents(head)) continue;
     const { value, diagnostics } = await sampleOf(input, { partial: true, contracts });
     // TRC105 lists the fields of the records, and says how to map them.
     if (value.events.length === 0 && hasErrors(diagnostics) && !diagnostics.some(({ code }) => code === 'TRC105'))
