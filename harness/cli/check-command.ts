@@ -32,7 +32,7 @@ export async function checkCommand(io: Io, named: readonly string[], flags: Chec
     const result = await checkRecording(io, diagrams, recording, settings.verdict);
     const details = await detailsOf(io, result, recording, settings);
     const acceptsPaths = flags.updateLock === true && !hasLostEvents(result.streamed.summary.diagnostics);
-    const code = await writeReports(io, result, details, settings);
+    const code = await writeReports(io, result, { ...details, lacksEndMarker: !recording.isOver }, settings);
     for (const hint of limitHints(result.verdicts)) io.err(hint);
     if (acceptsPaths) await writeLock(io, result, gone, settings.output);
     return code;

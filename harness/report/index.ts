@@ -29,5 +29,5 @@ export { remedyLines } from './text/remedy-lines.ts';
 export { causesText, specsText } from './text/report.ts';
 export { causeSummary, verdictLine } from './text/early-lines.ts';
 export { isLargeRun } from './large-run.ts';
-export { withScenarioCounts } from './scenario-totals.ts';
+export { OTHER_TIMINGS, withScenarioCounts } from './scenario-totals.ts';
 export { element, fuzzJunit, testCase } from './ci/fuzz-junit.ts';

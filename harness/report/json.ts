@@ -21,6 +21,7 @@ const LISTED_CHARACTERS_MAX = 50_000_000;
 
 const NOT_IN_JSON = {
   unmatchedEvents: undefined,
+  countRun: undefined,
   backgroundRemarks: undefined,
   hasLostCalls: undefined,
   stages: undefined,

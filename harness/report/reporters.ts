@@ -52,7 +52,7 @@ function withoutTimelines(input: ReportInput): ReportInput {
     ...spec,
     paths: undefined,
     unmatchedEvents: undefined,
-    countRun: undefined,
+    countRun: spec.countRun && strip(spec.countRun),
     instances: spec.instances.map(strip),
   }));
   return { ...input, grids: [], run: { ...input.run, specs } };

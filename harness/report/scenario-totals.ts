@@ -1,6 +1,6 @@
 /** Counts the squares of a grid, in the words that every report uses. */
 import { counted } from '../core/base/text/index.ts';
-import type { SpecVerdict } from '../core/verdict/index.ts';
+import type { RunVerdict, SpecVerdict } from '../core/verdict/index.ts';
 import type { RunGrid, RunResult } from './types.ts';
 
 type ScenarioCounts = Required<NonNullable<SpecVerdict['scenarios']>>;
@@ -54,6 +54,23 @@ const VARIED_TEXTS = {
 /** Says what a grid has varied, and what it has not. Empty without a grid. */
 export const variedTexts = ({ varied }: Pick<SpecVerdict, 'varied'>): readonly string[] =>
   varied === undefined ? [] : [VARIED_TEXTS[`${varied.replicas} ${varied.timings}`]];
+
+/** The name of the timings that a grid could have played. */
+export const OTHER_TIMINGS = 'other timings';
+
+/** Ends a line that says that something passes, if a grid played it with only one timing. */
+export const timingProviso = ({ varied }: Pick<SpecVerdict, 'varied'>): string =>
+  varied?.timings === false ? '; timings not varied' : '';
+
+/** The same for a line about one diagram. A failure needs no proviso. */
+export const passProviso = (spec: SpecVerdict): string => (spec.outcome === 'conforms' ? timingProviso(spec) : '');
+
+/** Whether the grid ended before this diagram had a verdict. */
+export const isUnfinished = ({ finding }: SpecVerdict): boolean => finding?.kind === 'unfinished';
+
+/** After a violation, an unfinished diagram is no further failure. Without one, it is why the run does not pass. */
+export const isSkippedAfterViolation = (spec: SpecVerdict, run: RunVerdict): boolean =>
+  isUnfinished(spec) && run.outcome === 'violates';
 
 /** Which scenario the causes of a verdict come from. Undefined unless it is a failure among several scenarios. */
 export function failingScenarioText(spec: SpecVerdict): string | undefined {

@@ -69,6 +69,8 @@ export interface TextOptions {
   readonly verbose?: boolean;
   /** The config chose the diagrams, so one that passes with its binding gets one line, and its warnings. */
   readonly isGate?: boolean;
+  /** The trace comes from an endpoint that sent no end marker. */
+  readonly lacksEndMarker?: boolean | undefined;
   /** The number of warnings about the input, which the last line of a pass repeats. */
   readonly warnings?: number;
   /** The number of lines that the run prints outside the report. A failing report leaves room for them. */

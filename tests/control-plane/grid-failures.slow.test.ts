@@ -1,6 +1,7 @@
 // The grid is a good HTTP client, and keeps its results when a server or the user ends it early.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import type { Server } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { expect } from '@jest/globals';
 import type { Request, RequestHandler, Response } from 'express';
@@ -124,6 +125,32 @@ for (const [what, answer, message] of [
       const found = await grid(planeWith(afterFirst, answer, { isHasty: () => isHasty }), '--timeout=5s');
       for (const pattern of [verdict, message, LEFT]) expect(found).toEqual(result(code, pattern));
     });
+
+for (const [status, isNoted] of [
+  [404, false],
+  [500, true],
+] as const)
+  together(`after a PUT of delays that returns ${status}, the advice to end them is given: ${isNoted}`, async () => {
+    const plane = planeWith(
+      ({ method }, creations) => method === 'PUT' && creations > 0,
+      (response) => response.sendStatus(status),
+      { delays: 'ignored' },
+    );
+    const { out } = await grid(plane);
+    expect(out).toContain(`returned ${status}`);
+    expect(out.includes('may still be set')).toBe(isNoted);
+  });
+
+together('a server that has gone keeps no delays', async () => {
+  const plane = planeWith(
+    ({ method }, creations) => method === 'PUT' && creations > 0,
+    ({ socket }) => {
+      (socket as unknown as { server: Server }).server.close().closeAllConnections();
+    },
+    { delays: 'ignored' },
+  );
+  expect(await grid(plane)).toEqual(result(2, /^(?!.*may still be set).*PUT \S+ failed/s));
+});
 
 together('Ctrl-C reports the violation so far, although the server hangs', async () => {
   let interrupt: (() => void) | undefined;

@@ -73,7 +73,9 @@ together('--bail ends at the first violation, and no other diagram passes', asyn
     { outcome: 'inconclusive', reason: expect.stringContaining('--bail') },
   ]);
   expect(json().varied).toEqual({ replicas: false, timings: false });
-  expect(junit).toContain('tests="2" failures="2"');
+  expect(junit).toMatch(/<testsuites [^>]* failures="1"/);
+  expect(junit).toMatch(/classname="other.mmd" name="as drawn">\s*<skipped message="the grid ended early/);
+  expect(markdown?.match(/^#### . .*|^- ✗ .*ended early/gm)).toEqual(['#### ✗ violates: `start.mmd`']);
   expect(markdown).not.toContain('conforms');
 });
 
@@ -81,7 +83,20 @@ together('with --bail, a diagram that has held so far is no pass', async () => {
   const { code, out, printedAfter } = await grid({ isHasty: (replicas) => replicas === 4 }, BIND, START, '--bail');
   expect(code).toBe(1);
   expect(out).toMatch(/ended early.*--bail.*replicas: 4.*1 violates, 1 inconclusive/s);
+  expect(out).toContain('next: the grid did not finish this diagram');
   expect(printedAfter(/conforms/)).toBeUndefined();
+});
+
+together('the Markdown report draws a wrong number of pods', async () => {
+  const { markdown } = await grid({ podsFor: (replicas) => replicas + 1 }, START, '--bail');
+  expect(markdown).toMatch(/#### ✗ violates: `start.mmd`\s*```mermaid[^`]*note over [^`]*asked for 2 pods/);
+});
+
+together('an operation that was not played is a skipped test case', async () => {
+  const scale = diagram('scale.mmd', 'opt', 'kubectl->>API server: scale Deployment', 'end');
+  const { code, junit } = await grid({ isFlat: true, delays: 'absent' }, scale);
+  expect(code).toBe(0);
+  expect(junit).toMatch(/name="not played: scaling[^"(]*">\s*<skipped message="not played: scaling.*returned 404/);
 });
 
 // Pods that are not named after their owner make the grid play one scenario at a time.
@@ -101,15 +116,21 @@ together('--bail plays the whole grid of a correct server', async () => {
   expect(code).toBe(0);
   expect(out).toMatch(/^✓ conforms: .*; replica counts and timings varied \(exit code 0\)/m);
   expect(junit).toContain('replica counts and timings varied');
+  expect(`${out}${junit}`).not.toMatch(/not varied|<skipped/);
 });
 
 together('without delays, no headline says that timings were varied', async () => {
   const words = 'replica counts varied, timings not varied';
-  const { code, out, markdown, junit } = await grid({ delays: 'absent' }, START);
+  const { code, out, markdown, junit, printedAfter } = await grid({ delays: 'absent' }, START);
   expect(code).toBe(0);
   expect(out.trimEnd().split('\n').at(-1)).toContain(words);
   expect(markdown?.split('\n').find((line) => line.startsWith('###'))).toContain(words);
   expect(junit).toContain(words);
+  expect(junit).toMatch(/name="other timings">\s*<skipped message="timing was not varied: PUT/);
+  expect(printedAfter(/✓ conforms .*timings not varied/)).toBeDefined();
+  const passes = `${out}${markdown}`.split('\n').filter((line) => line.includes('✓'));
+  expect(passes.length).toBeGreaterThan(4);
+  expect(passes.filter((line) => !line.includes('timings not varied'))).toEqual([]);
 });
 
 together('a verdict that is printed early obeys --sure', async () => {

@@ -89,7 +89,7 @@ for (const [claim, habit, flags, code, output] of [
     const { run, serve } = await project(habit);
     const found = await run(...serve(...ONE_POD, ...flags));
     expect(found).toEqual(result(code, output));
-    expect(found.out).not.toMatch(/^\s*::error|\n +at /m);
+    expect(found.out).not.toMatch(/^\s*::error|\n +at |did not delete|may still be set/m);
   });
 
 together('a port in use starts nothing, and its server gets no request', async () => {
@@ -119,6 +119,29 @@ together('a script is a command, also if it returns before its server, and a dia
   write('start', `#!/bin/sh\n${command.map((word) => `'${word}'`).join(' ')} &\n`);
   expect(await run(...ONE_POD, '--target', url, '--timeout=1s', '--', POD)).toEqual(result(2, /TRC20/, 0));
   expect(await run(POD, ...ONE_POD, '--target', url, '--', './start')).toEqual(result(0, /16 of 16/));
+});
+
+together('a file after -- is the command, unless it holds a diagram', async () => {
+  const { run, url, folder } = await project('plain');
+  writeFileSync(join(folder, 'server.js'), 'console.log(1);\n');
+  writeFileSync(join(folder, 'pod.seq'), readFileSync(POD));
+  const after = (...words: string[]) => run(...ONE_POD, '--target', url, '--timeout=100ms', ...words);
+  expect(await after(POD, '--', './server.js')).toEqual(result(2, /CLI413.*chmod \+x \.\/server\.js.*interpreter/s, 0));
+  expect(await after(POD, '--', 'server.js')).toEqual(result(2, /CLI413.*interpreter/s, 0));
+  expect(await after('--', 'pod.seq')).toEqual(result(2, /TRC20/, 0));
+  expect(await after('--', 'none.mmd')).toEqual(result(2, /CLI101/, 0));
+});
+
+together('without --grid, a server that has no namespaces is sent to it', async () => {
+  const { run, serve, url } = await project('plain');
+  const found = await run(...serve('--endpoint', url));
+  expect(found).toEqual(result(2, /cannot create a namespace \(.*404\)\nhint: .*--grid/));
+});
+
+together('a server without output has none to see', async () => {
+  const { run, url } = await project('plain');
+  const found = await run(POD, '--grid', '--target', url, '--', process.execPath, '-e', '');
+  expect(found).toEqual(result(2, /^(?!.*output).*CLI461.*exit code 0/s, 0));
 });
 
 together('mistakes start nothing', async () => {

@@ -248,3 +248,15 @@ test('a port that opens late is waited for, and --trace takes a URL too', async 
   };
   expect(await run(['--trace', url], openOnWait)).toMatch(/^exit 0.*waiting up to 30 s/s);
 });
+
+test('kind=end completes a log of pairs, and without it the advice names the marker', async () => {
+  const text = `kind=begin\n${pairs(GOOD.slice(0, 2))}`;
+  expect(await check((response) => response.end(`${text}kind=end\n`))).toMatch(/^exit 1/);
+  const url = await serve((response) => response.end(text));
+  expect(await run(['--endpoint', url, '--quiet-period=50ms'])).toMatch(/^exit 3.*next: [^\n]*\{"kind":"end"\}/s);
+});
+
+test('a table with only its header has no events', async () => {
+  const url = await serve((response) => response.end(csv([])));
+  expect(await run(['--endpoint', url, '--timeout', '300ms'])).toMatch(/^exit 2(?!.*CLI406).*TRC111/s);
+});

@@ -1,9 +1,9 @@
 /** Starts a command so that it can be stopped together with every process that it starts. */
 import type { ChildProcess, SpawnOptions } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import spawn from 'cross-spawn';
 import { problem, reasonOf, type Problem } from '../files.ts';
-import { WINDOWS_SHELL } from '../shell-word.ts';
+import { shellWord, WINDOWS_SHELL } from '../shell-word.ts';
 
 const STDERR = 2;
 
@@ -43,12 +43,16 @@ export function startGroup(
 
 /** The error for a command that could not be started. */
 export const cannotRun = ([program = '']: readonly string[], error: unknown): Problem =>
-  problem(
-    'CLI413',
-    program,
-    `cannot run the command: ${reasonOf(error)}`,
-    "check its name; for pipes, && or VAR=value, use -- sh -c '...'",
-  );
+  problem('CLI413', program, `cannot run the command: ${reasonOf(error)}`, hintForProgram(program, error));
+
+function hintForProgram(program: string, error: unknown): string {
+  const file = shellWord(program);
+  const interpreter = `name its interpreter first, as in -- node ${file} or -- sh ${file}`;
+  if (String(error).includes('EACCES')) return `make it executable with chmod +x ${file}, or ${interpreter}`;
+  // A name without a folder is looked up only in PATH, and a #! line may name a program that is missing.
+  if (existsSync(program)) return `give its path, as in ./NAME, and check its #! line; or ${interpreter}`;
+  return "check its name; for pipes, && or VAR=value, use -- sh -c '...'";
+}
 
 function windowsGroup(leader: ChildProcess, run: typeof spawn.sync): ProcessGroup {
   const isRunning = (): boolean => leader.pid !== undefined && leader.exitCode === null && leader.signalCode === null;

@@ -34,6 +34,8 @@ interface ReportSettings {
 export interface ReportDetails {
   /** The texts of the trace files. */
   readonly sources?: ReadonlyMap<string, string>;
+  /** The trace comes from an endpoint that sent no end marker. */
+  readonly lacksEndMarker?: boolean;
   /** The trace or a sample of it, from which binding entries are suggested. */
   readonly example?: () => Promise<Read<Trace>>;
   /** That example as it is read with other fields. */
@@ -64,6 +66,7 @@ export async function writeReports(
   const { remedied, ...examples }: ReportDetails = errors.length === 0 ? details : {};
   const text = {
     isGate: settings.rerun.isFromConfig,
+    lacksEndMarker: details.lacksEndMarker,
     commandsFor: nextCommands(run.specs, loaded, settings.diagrams, settings.rerun),
     suggestions: await suggestionsFor(result, examples, settings),
   };

@@ -4,7 +4,7 @@ import { counted } from '../../core/base/text/index.ts';
 import {
   judgeRun,
   specWithMissingEvidence,
-  withUncheckedNotes,
+  withNotes,
   type RunVerdict,
   type SpecVerdict,
 } from '../../core/verdict/index.ts';
@@ -44,6 +44,7 @@ import { isAboutControlPlane, NO_CONTROL_PLANE } from './grid/subject.ts';
 import { withConfig } from './server/config.ts';
 import { serverArguments } from './server/options.ts';
 import { withServer } from './server/start.ts';
+import { withTrailingDiagrams } from './server/trailing-diagrams.ts';
 import { report, reportFiles } from '../../cli/write-reports.ts';
 
 export type ConformanceOptions = GridFlags;
@@ -69,9 +70,10 @@ const GRID_FLAGS = ['bail', 'quick', 'seed', 'slow', 'replay'];
 /** `asdrawn conformance`: runs a scenario on a control plane and checks its trace. Returns the exit code. */
 export async function conformanceCommand(
   io: Io,
-  specs: readonly string[],
-  flags: Partial<ConformanceOptions>,
+  named: readonly string[],
+  given: Partial<ConformanceOptions>,
 ): Promise<number> {
+  const { paths: specs, flags } = withTrailingDiagrams(named, given);
   const stray = flags.grid === true ? undefined : GRID_FLAGS.find((name) => name in flags);
   if (stray !== undefined) return fail(io, { message: `--${stray} is an option of the grid`, hint: 'add --grid' });
   const settings = await withConfig(io, specs, flags);
@@ -239,7 +241,8 @@ function hintsFor({ io, loaded, options }: Context, played: Run['played'], { spe
 
 /** Adds notes on the omitted parts of the scenario. If the scenario did not finish, the diagram cannot conform. */
 function withRunNotes(verdict: SpecVerdict, omissions: readonly string[], stuck: string | null): SpecVerdict {
-  const noted = withUncheckedNotes(verdict, omissions.length === 0 ? [] : [omissions.join('; ')]);
+  const note = { text: omissions.join('; '), isUnchecked: true, skipped: 'not played: steps of the scenario' };
+  const noted = withNotes(verdict, omissions.length === 0 ? [] : [note]);
   if (stuck === null || verdict.outcome !== 'conforms') return noted;
   return specWithMissingEvidence(noted, `the scenario got stuck: ${stuck}`);
 }

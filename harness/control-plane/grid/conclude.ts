@@ -1,6 +1,6 @@
 /** Makes one result of the scenarios of a diagram. */
 import { check } from '../../checking/driver/index.ts';
-import { withFinding, withUncheckedNotes, type SpecVerdict } from '../../core/verdict/index.ts';
+import { withFinding, withNotes, type SpecVerdict } from '../../core/verdict/index.ts';
 import type { RunResult } from '../../report/index.ts';
 import type { Filled } from './fill.ts';
 import { failingVerdict, mergeVerdicts } from './merge-verdicts.ts';
@@ -79,8 +79,10 @@ async function passingVerdict(
   cells: readonly Cell[],
   notPlayed: readonly string[],
 ): Promise<SpecVerdict> {
-  const notes = notPlayed.map((line) => `not played: ${line}`);
-  if (cells.length > 0) return withUncheckedNotes(await mergeVerdicts(contract, cells), notes);
+  const texts = notPlayed.map((line) => `not played: ${line}`);
+  // The reason in parentheses has the server's address.
+  const notes = texts.map((text) => ({ text, isUnchecked: true, skipped: text.replace(/ \(.*/s, '') }));
+  if (cells.length > 0) return withNotes(await mergeVerdicts(contract, cells), notes);
   const empty = check(contract, { events: [], begun: true, ended: true });
-  return withFinding(empty, { kind: 'nothing-matched', text: notes.join('; ') });
+  return withFinding(empty, { kind: 'nothing-matched', text: texts.join('; ') });
 }

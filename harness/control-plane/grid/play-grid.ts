@@ -10,7 +10,7 @@ import { GENERAL_ID, Player } from './player.ts';
 import { simulatedStage, simulatorOf } from './simulated-stage.ts';
 import { bySize } from './smallest.ts';
 import { squareOf } from './squares.ts';
-import type { Cell, GridCluster, GridServer, Simulator, Stage, StageReport } from './types.ts';
+import type { Cell, GridCluster, GridServer, Simulator, Stage, StageReport, Temporary } from './types.ts';
 import { UnreliableTrace } from './unreliable-trace.ts';
 import type { ServerOptions } from './url/options.ts';
 
@@ -51,7 +51,7 @@ export interface GridResult extends StageReport {
 
 /** The command can also play on a cluster, and our own tests on stored plays. */
 export interface StageOptions extends Omit<GridOptions, 'system'> {
-  readonly system: GridOptions['system'] | GridCluster | Simulator;
+  readonly system: SystemUnderTest | (GridServer & Temporary) | GridCluster | Simulator;
   /** Ends the grid at the first violation. */
   readonly bail?: boolean | undefined;
   readonly onFirstViolation?: (cell: Cell) => void;
@@ -150,7 +150,7 @@ function asUnfinished(diagram: DiagramGrid, stoppedBy: Error): DiagramGrid {
   const text = `the grid ended early: ${whyStopped(stoppedBy)}`;
   return {
     ...diagram,
-    verdict: withFinding(diagram.verdict, { kind: 'missing-evidence', text }),
+    verdict: withFinding(diagram.verdict, { kind: 'unfinished', text }),
     summary: `${diagram.summary}; ${OTHERS_NOT_PLAYED}`,
   };
 }

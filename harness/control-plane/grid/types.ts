@@ -103,3 +103,8 @@ export interface Row {
   readonly replicas: string;
   readonly cells: readonly Cell[];
 }
+
+/** Marks a server that asdrawn has started, and stops after the grid. */
+export interface Temporary {
+  readonly isTemporary?: boolean;
+}

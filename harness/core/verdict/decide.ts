@@ -32,6 +32,7 @@ const EFFECTS: Readonly<Record<Finding['kind'], { outcome: Outcome; replaces: re
   ambiguous: { outcome: 'inconclusive', replaces: ALL_BUT_VIOLATES },
   'begun-before': { outcome: 'inconclusive', replaces: ALL_BUT_VIOLATES },
   'missing-evidence': { outcome: 'inconclusive', replaces: ALL_BUT_VIOLATES },
+  unfinished: { outcome: 'inconclusive', replaces: ALL_BUT_VIOLATES },
   'unused-evidence': { outcome: 'inconclusive', replaces: ALL_BUT_VIOLATES },
   'needs-review': { outcome: 'inconclusive', replaces: ALL_BUT_VIOLATES },
   'partly-checked': { outcome: 'inconclusive', replaces: ['conforms'] },

@@ -32,6 +32,8 @@ type PlainKind =
   | 'begun-before'
   /** Something that could change the outcome was not recorded. */
   | 'missing-evidence'
+  /** The grid ended before all scenarios of the diagram were played. */
+  | 'unfinished'
   /** Something that could change the outcome was recorded, but could not be used. */
   | 'unused-evidence'
   /** The author has to say what an arrow means, or correct the binding. */

@@ -325,7 +325,7 @@ export interface SpecVerdict {
   readonly varied?: Varied;
   /** The events behind `unmatched`, in order. Collected with the timelines, and left out of JSON. */
   readonly unmatchedEvents?: readonly QuotedEvent[] | undefined;
-  /** For a grid's scenario with a wrong number of pods: a run that shows it. Only the HTML report has it. */
+  /** For a grid's scenario with a wrong number of pods: a run that shows it. Only the HTML and Markdown reports draw it. */
   readonly countRun?: InstanceVerdict | undefined;
   /** The writes among that traffic, if there are any: most frequent first, at most 100 rows. */
   readonly undrawnWrites?: readonly UndrawnWrite[];
@@ -383,6 +383,8 @@ export interface Note {
   readonly isBackground?: boolean | undefined;
   /** It names a way in which the trace may differ from the diagram, and does. */
   readonly isDifference?: boolean | undefined;
+  /** Names a part of the run that was left out, in words that do not depend on the system. JUnit lists it as skipped. */
+  readonly skipped?: string | undefined;
   /** `entry-status`: it advises to leave failed requests out. `unreached`: it names arrows that this trace did not check. `uncounted`: a drawn number of replicas was not compared. `lines`: it is about the reading of a log's lines. `open-lines`: it says how to settle which of them are the arrows. `no-lines`: the same, if no line is one. */
   readonly topic?: 'entry-status' | 'unreached' | 'uncounted' | 'lines' | 'open-lines' | 'no-lines' | undefined;
 }

@@ -1,6 +1,7 @@
 import { counted } from '../../core/base/text/index.ts';
 import { gateOutcome, isUncheckedCall, type SpecVerdict } from '../../core/verdict/index.ts';
 import { causeLine, causesOf } from '../causes.ts';
+import { isSkippedAfterViolation } from '../scenario-totals.ts';
 import {
   checkedCount,
   conformsInPart,
@@ -60,7 +61,10 @@ export function findingsOf({ run, errors = [], scenario }: ReportInput): readonl
       message: `failed invariant ${name}: ${message}`,
       location: run.specs[0] && startOf(run.specs[0]),
     })),
-    ...run.specs.flatMap((spec, index) => specFindings(spec, names[index] ?? '', scenario !== undefined)),
+    ...run.specs.flatMap((spec, index) => {
+      const own = specFindings(spec, names[index] ?? '', scenario !== undefined);
+      return isSkippedAfterViolation(spec, run) ? own.map((one): Finding => ({ ...one, level: 'note' })) : own;
+    }),
   ];
   const [first] = run.specs;
   const addForRun = (rule: string, ruleDescription: string, message: string): void => {

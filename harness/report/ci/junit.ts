@@ -20,7 +20,7 @@ import {
   waiverText,
   loggedLine,
 } from '../summary.ts';
-import { variedTexts } from '../scenario-totals.ts';
+import { isSkippedAfterViolation, OTHER_TIMINGS, variedTexts } from '../scenario-totals.ts';
 import type { ReportInput } from '../types.ts';
 import { withUniqueNames } from '../unique-names.ts';
 import { uncheckedTextLine } from '../unchecked-texts.ts';
@@ -53,7 +53,7 @@ interface Suite {
 /**
  * JUnit XML with one suite and test case per spec. Names never depend on the trace, so CI servers can keep a history.
  * Every outcome except `conforms` is a failure, or is skipped if the spec has a waiver, so CI fails exactly when the exit
- * code is not 0.
+ * code is not 0. What was not played is a further test case, which is skipped.
  */
 export function renderJunit(input: ReportInput): string {
   const { specs } = input.run;
@@ -62,7 +62,7 @@ export function renderJunit(input: ReportInput): string {
     [
       ...specs.map((spec, index) => ({
         name: names[index] ?? spec.spec.name,
-        cases: [caseOf(spec, input.scenario !== undefined)],
+        cases: casesOf(spec, input),
         spec,
       })),
       ...runSuites(input),
@@ -99,10 +99,7 @@ function runSuites({ run, errors = [] }: ReportInput): readonly Suite[] {
 
 const invariantCases = ({ failedInvariants = [], notChecked = [] }: ReportInput['run']): readonly Case[] => [
   ...failedInvariants.map(({ name, message }) => failure(name, 'violates', message)),
-  ...notChecked.map(({ name, needs }): Case => ({
-    ...failure(name, '', `needs ${needs.join(' and ')}`),
-    result: 'skipped',
-  })),
+  ...notChecked.map(({ name, needs }) => skipped(name, `needs ${needs.join(' and ')}`)),
 ];
 
 const passed = (name: string): Case => ({ name, result: 'passed', type: 'conforms', message: '', body: '' });
@@ -114,6 +111,8 @@ const failure = (name: string, type: string, message: string): Case => ({
   message,
   body: message,
 });
+
+const skipped = (name: string, message: string): Case => ({ ...failure(name, '', message), result: 'skipped' });
 
 const countOf = (cases: readonly Case[], wanted: Case['result']): number =>
   cases.filter(({ result }) => result === wanted).length;
@@ -145,6 +144,19 @@ const prefixed = (prefix: string, counts: Readonly<Record<string, number>>): rea
 function propertyLines(properties: readonly Property[]): readonly string[] {
   const lines = properties.map(([name, value]) => `      <property name="${name}" value="${xml(value)}"/>`);
   return lines.length === 0 ? [] : ['    <properties>', ...lines, '    </properties>'];
+}
+
+function casesOf(spec: SpecVerdict, { run, scenario }: ReportInput): readonly Case[] {
+  const own = caseOf(spec, scenario !== undefined);
+  return isSkippedAfterViolation(spec, run) ? [{ ...own, result: 'skipped' }] : [own, ...skippedCases(spec)];
+}
+
+/** A note gives the reason. A replay has only one timing, and no such note. */
+function skippedCases({ notes = [], varied }: SpecVerdict): readonly Case[] {
+  const reasons = new Map<string, string>();
+  if (varied?.timings === false) reasons.set(OTHER_TIMINGS, 'timings not varied');
+  for (const note of notes) if (note.skipped !== undefined) reasons.set(note.skipped, note.text);
+  return [...reasons].map(([name, reason]) => skipped(name, shortened(reason)));
 }
 
 function caseOf(spec: SpecVerdict, isOfScenario: boolean): Case {
@@ -216,7 +228,8 @@ const NAMINGS: Readonly<Record<NonNullable<ReportInput['junitNames']>, Naming>> 
   diagram({ name: suite, spec }, { name }) {
     if (spec === undefined) return `classname="asdrawn.${xml(suite)}" name="${xml(name)}"`;
     const file = xml(spec.spec.file);
-    return `classname="asdrawn.${file.replaceAll('.', '_')}" name="${xml(suite)}" file="${file}"`;
+    const title = name === CASE_NAME ? suite : `${suite}: ${name}`;
+    return `classname="asdrawn.${file.replaceAll('.', '_')}" name="${xml(title)}" file="${file}"`;
   },
 };
 

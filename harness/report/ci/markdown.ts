@@ -3,13 +3,14 @@ import { counted } from '../../core/base/text/index.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
 import { shortened } from '../long-text.ts';
 import { notCheckedLines } from '../scenario-causes.ts';
-import { hasScenarios, scenarioCounts } from '../scenario-totals.ts';
+import { hasScenarios, isUnfinished, scenarioCounts, passProviso } from '../scenario-totals.ts';
 import { coverageProviso, uncheckedLines } from '../call-statuses.ts';
 import { headlineShare, shareText } from '../checked-share.ts';
 import { instanceCounts, instanceTotal, resultLine, specHead, specNames } from '../summary.ts';
 import type { ProposedUpdate, ReportInput } from '../types.ts';
 import { diffLines, UPDATE_COMMAND, updatesOf, wordingOf } from '../proposed-update.ts';
 import { UNDRAWN_WRITES_HINT, undrawnWritesOf, writeText } from '../undrawn-writes.ts';
+import { withCountRuns } from '../html/count-runs.ts';
 import { failsGate, specViewsOf, type SpecView } from '../html/spec-view.ts';
 import { originText } from '../origin.ts';
 import { uncheckedTextLine } from '../unchecked-texts.ts';
@@ -51,7 +52,9 @@ function sectionsOf(input: ReportInput): readonly Section[] {
   ];
   const writes = specs.flatMap((spec, index) => writeItems(spec, names[index] ?? ''));
   const updates = names.flatMap((name, index) => updatesOf(input, index).map((update) => updateBlock(update, name)));
-  const pictures = specViewsOf(input).flatMap((view) => (failsGate(view.spec) ? pictureBlocks(view) : []));
+  const pictures = specViewsOf(withCountRuns(input))
+    .filter(({ spec }) => failsGate(spec) && !isUnfinished(spec))
+    .flatMap(pictureBlocks);
   return [
     list(findingsOf(input).map(findingItem)),
     blockList(pictures, PICTURES_MAX, 'failing diagram'),
@@ -133,7 +136,7 @@ function tableRow(spec: SpecVerdict, name: string, { cellsOf }: CountColumns): s
   const counts = cellsOf(spec).join(' | ');
   // Parsers disagree about a backslash before an escaped pipe, so a space separates them.
   const cell = code(name).replaceAll('\\|', '\\ |').replaceAll('|', '\\|');
-  return `| ${cell} | ${glyph} ${word} | ${shareText(headlineShare(spec))} | ${counts} | ${spec.coverage.percent}%${coverageProviso(spec)} |`;
+  return `| ${cell} | ${glyph} ${word}${passProviso(spec)} | ${shareText(headlineShare(spec))} | ${counts} | ${spec.coverage.percent}%${coverageProviso(spec)} |`;
 }
 
 function writeItems(spec: SpecVerdict, name: string): string[] {

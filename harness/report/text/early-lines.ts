@@ -3,12 +3,13 @@ import { printable } from '../../core/base/diagnostics/index.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
 import { causesOf } from '../causes.ts';
 import { shortened } from '../long-text.ts';
+import { passProviso } from '../scenario-totals.ts';
 import { specHead, totalsLine } from '../summary.ts';
 
 /** `✗ violates     pod.mmd   6 scenarios: 6 fail`. */
 export function verdictLine(spec: SpecVerdict, name: string): string {
   const { glyph, word } = specHead(spec);
-  return `${glyph} ${word.padEnd(12)} ${printable(name)}   ${totalsLine(spec)}`;
+  return `${glyph} ${word.padEnd(12)} ${printable(name)}   ${totalsLine(spec)}${passProviso(spec)}`;
 }
 
 /** The first cause of a failure. */

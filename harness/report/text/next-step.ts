@@ -6,6 +6,7 @@ import { unsettledArrows, type ArrowVerdict, type SpecVerdict, type Violation } 
 import type { Cause } from '../causes.ts';
 import { differenceNotes } from '../differences.ts';
 import { adviceOn } from '../likely-cause.ts';
+import { isUnfinished } from '../scenario-totals.ts';
 import type { TextContext } from './context.ts';
 import { noRemedyLines, remedyLines } from './remedy-lines.ts';
 
@@ -30,10 +31,20 @@ export const nextStep: typeof adviceFor = (spec, causes, context) =>
   context.options.hasOwnNextStep === true
     ? []
     : [
-        ...(bindStep(spec, context) ?? adviceFor(spec, causes, context)),
+        ...(gridStep(spec) ?? bindStep(spec, context) ?? adviceFor(spec, causes, context)),
         ...remedyLines(spec, context.options),
         ...noRemedyLines(spec),
       ];
+
+/** Undefined unless a grid ended before the diagram had a verdict. */
+const gridStep = (spec: SpecVerdict): readonly string[] | undefined =>
+  isUnfinished(spec) ? ['next: the grid did not finish this diagram; for its verdict, play the whole grid'] : undefined;
+
+/** The end marker is what shows that an endpoint's trace is whole. */
+const wholeRunAdvice = ({ lacksEndMarker }: TextContext['options']): string =>
+  lacksEndMarker === true
+    ? 'if the run is over, end its trace with {"kind":"end"}, so that a missing message is a violation; or else raise --quiet-period'
+    : 'check a trace that covers the whole run';
 
 /** Undefined unless it is open which lines of a log are the arrows. An existing binding is only compared with a new one. */
 function bindStep(spec: SpecVerdict, { options }: TextContext): readonly string[] | undefined {
@@ -90,7 +101,7 @@ function adviceFor(spec: SpecVerdict, causes: readonly Cause[], { options }: Tex
       return step(
         spec.isOfCalls === true
           ? 'add a test that reaches these arrows, or mark them unobservable in the binding'
-          : 'check a trace that covers the whole run',
+          : wholeRunAdvice(options),
       );
     case 'inconclusive':
       return step('this is neither a pass nor a violation; remove the cause above and check again');

@@ -3,6 +3,7 @@ import { displayWidth, printable } from '../../core/base/diagnostics/index.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
 import { differenceNotes, differenceLines } from '../differences.ts';
 import { checkedText, invariantsText } from '../scenario-pass.ts';
+import { passProviso, timingProviso } from '../scenario-totals.ts';
 import { OUTCOME_GLYPH, shortSpecNames, specHead } from '../summary.ts';
 import { indent, padded, type Paint } from '../terminal.ts';
 import type { ScenarioView } from '../types.ts';
@@ -21,7 +22,7 @@ export function passLines(specs: readonly SpecVerdict[], paint: Paint): readonly
   for (const text of specs.flatMap(differenceNotes)) notes.delete(text);
   const rows = specs.flatMap((spec, index) => {
     const { glyph, word, tone } = specHead(spec);
-    const row = `${paint(tone, `${glyph} ${word.padEnd(12)}`)} ${padded(names[index] ?? '', columns)}   ${checkedText(spec)}`;
+    const row = `${paint(tone, `${glyph} ${word.padEnd(12)}`)} ${padded(names[index] ?? '', columns)}   ${checkedText(spec)}${passProviso(spec)}`;
     const differences = [...differenceLines(spec), ...differenceNotes(spec).map((text) => `≠ ${text}`)];
     return [row, ...indent(2, differences.map(printable))];
   });
@@ -34,6 +35,6 @@ export function invariantLines(scenario: ScenarioView, paint: Paint): readonly s
     `${paint('conforms', `${OUTCOME_GLYPH.conforms} ${word.padEnd(12)}`)} ${printable(text)}`;
   return [
     ...(scenario.held === undefined ? [] : [row('hold', invariantsText(scenario))]),
-    ...(scenario.fuzzed === undefined ? [] : [row('pass', scenario.fuzzed.summary)]),
+    ...(scenario.fuzzed === undefined ? [] : [row('pass', scenario.fuzzed.summary + timingProviso(scenario.fuzzed))]),
   ];
 }

@@ -28,6 +28,7 @@ import {
   withoutBreaks,
 } from '../summary.ts';
 import { differenceNotes } from '../differences.ts';
+import { passProviso } from '../scenario-totals.ts';
 import { cut, indent, padded, type Paint } from '../terminal.ts';
 import { uncheckedTextLine } from '../unchecked-texts.ts';
 import { firstPlaceText, UNDRAWN_WRITES_HINT, undrawnWritesOf, writeText } from '../undrawn-writes.ts';
@@ -130,7 +131,7 @@ export function headLine(spec: SpecVerdict, name: string, paint: Paint): string 
   const qualified = spec.outcome === 'conforms' && spec.reason !== undefined ? ` (${printable(spec.reason)})` : '';
   const { glyph, word, tone } = specHead(spec);
   const outcome = paint(tone, `${glyph} ${`${word}${checkedCount(spec)}${qualified}`.padEnd(12)}`);
-  return `${outcome} ${name}   ${totalsLine(spec)}   ${headCounts(spec)}`.trimEnd();
+  return `${outcome} ${name}   ${totalsLine(spec)}${passProviso(spec)}   ${headCounts(spec)}`.trimEnd();
 }
 
 /** An outcome may already have the count of calls. The counts of arrows include replies. */

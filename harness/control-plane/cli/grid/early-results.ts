@@ -1,17 +1,23 @@
 /** Prints results to standard error while the grid is still playing. The report on standard output keeps its order. */
 import { printable } from '../../../core/base/diagnostics/index.ts';
 import type { Contract } from '../../../core/contract/index.ts';
-import { withUncheckedNotes, type SpecVerdict } from '../../../core/verdict/index.ts';
+import { withNotes, type SpecVerdict } from '../../../core/verdict/index.ts';
 import { applySure } from '../../../cli/gate/sure.ts';
 import { adjustedVerdicts } from '../../../cli/input/conclude.ts';
 import { CLEAR_LINE, type Io } from '../../../cli/io.ts';
 import type { LoadedSpecs } from '../../../cli/specs.ts';
-import { causeSummary, specNames, verdictLine, withScenarioCounts } from '../../../report/index.ts';
+import { causeSummary, OTHER_TIMINGS, specNames, verdictLine, withScenarioCounts } from '../../../report/index.ts';
 import type { GridResult, StageOptions } from '../../grid/index.ts';
+import { gridTotals } from './totals.ts';
 
 /** Adds the note that `--sure` counts if the timing could not be varied. */
 export const withTimingNote = (verdict: SpecVerdict, { fixedTiming }: Pick<GridResult, 'fixedTiming'>): SpecVerdict =>
-  withUncheckedNotes(verdict, fixedTiming === undefined ? [] : [`timing was not varied: ${fixedTiming}`]);
+  withNotes(
+    verdict,
+    fixedTiming === undefined
+      ? []
+      : [{ text: `timing was not varied: ${fixedTiming}`, isUnchecked: true, skipped: OTHER_TIMINGS }],
+  );
 
 /** The callbacks that print the first violation, and each diagram's verdict as the report will have it. */
 export function earlyResults(
@@ -34,7 +40,10 @@ export function earlyResults(
       print(printable(`first failure: ${name} (${scenario.name}): ${cause}`));
     },
     onDiagram(diagram, { contract, ...stage }) {
-      const noted = withTimingNote(withScenarioCounts(diagram.verdict, diagram), stage);
+      const noted = withTimingNote(
+        withScenarioCounts(diagram.verdict, { ...diagram, ...gridTotals(diagram, stage) }),
+        stage,
+      );
       known.set(contract, noted);
       // A verdict depends on the others only if they are vacuous, and those are known before any that conforms.
       const all = contracts.map((one) => known.get(one) ?? noted);

@@ -5,14 +5,19 @@ import type { Io } from '../../../cli/io.ts';
 import type { LoadedSpecs } from '../../../cli/specs.ts';
 import type { StageOptions } from '../../grid/index.ts';
 import { chooseSystem, type RunOptions } from '../conformance/run.ts';
+import type { ServerFlags } from '../server/options.ts';
 
 type Chosen = Pick<StageOptions, 'system' | 'randomSchedules'> & { readonly systemName: string };
 
 /** A module, a server with a trace endpoint, or a cluster. Throws `FuzzError` if the flags select none. */
-export async function chooseGridSystem(io: Io, loaded: LoadedSpecs, flags: RunOptions): Promise<Chosen | Problem> {
-  const { target, endpoint, trace } = flags;
+export async function chooseGridSystem(
+  io: Io,
+  loaded: LoadedSpecs,
+  flags: RunOptions & ServerFlags,
+): Promise<Chosen | Problem> {
+  const { target, endpoint, trace, command } = flags;
   if (target !== undefined && trace === undefined)
-    return { system: { target, endpoint: endpoint ?? target }, systemName: target };
+    return { system: { target, endpoint: endpoint ?? target, isTemporary: command !== undefined }, systemName: target };
   const system = await chooseSystem(io, loaded, flags);
   if (!('start' in system)) {
     if ('problem' in system) return system;

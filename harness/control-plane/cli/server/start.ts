@@ -71,11 +71,11 @@ async function useServer(started: Started, options: Options, work: () => Promise
   if (code === 0) return code;
   await sleep(EXIT_LAG_MS);
   const end = endOf(started.server);
-  if (end !== undefined) await failWithOutput(started, failure(`the server ${end} during the run`, SEE_OUTPUT));
+  if (end !== undefined) await failWithOutput(started, failure(`the server ${end} during the run`, KEEP_RUNNING));
   return code;
 }
 
-const SEE_OUTPUT = 'see its output above; the command must keep running until asdrawn stops it';
+const KEEP_RUNNING = 'the command must start the server, and keep running until asdrawn stops it';
 
 const failure = (message: string, hint: string): Problem => problem('CLI461', COMMAND_SOURCE, message, hint);
 
@@ -93,7 +93,7 @@ async function waitUntilReady(
     const reason = await whyNotReady(urls, interruption.signal);
     if (interruption.signal.aborted) throw new Interrupted(interruption);
     const end = endOf(server);
-    if (end !== undefined) return failure(`the server ${end} before it was ready`, SEE_OUTPUT);
+    if (end !== undefined) return failure(`the server ${end} before it was ready`, KEEP_RUNNING);
     if (reason === undefined) return undefined;
     if (performance.now() > deadline)
       return failure(

@@ -3,7 +3,7 @@ import { FuzzError } from '../../../core/base/diagnostics/index.ts';
 import { followTrace } from '../../../sources/endpoint/index.ts';
 import { loadTarget, TargetError } from '../../kubernetes/index.ts';
 import { asError, PLAIN_START, type SystemUnderTest } from '../../scenario-runner/index.ts';
-import type { GridServer, Stage } from '../types.ts';
+import type { GridServer, Stage, Temporary } from '../types.ts';
 import { Client } from './client.ts';
 import { Delays } from './delays.ts';
 import { REQUEST_MS } from './http.ts';
@@ -12,7 +12,10 @@ import { ServerStage } from './stage.ts';
 import { errorOf, TraceWindow } from './trace-window.ts';
 
 /** Throws `FuzzError` if an address is invalid, or the endpoint serves no trace. */
-export async function connect({ target, endpoint }: GridServer, options: ServerOptions): Promise<Stage> {
+export async function connect(
+  { target, endpoint, isTemporary = false }: GridServer & Temporary,
+  options: ServerOptions,
+): Promise<Stage> {
   const { namespace = 'default', images = ['pause', 'pause:2'], signal = new AbortController().signal } = options;
   const trace = { timeoutMs: REQUEST_MS, pollMs: REQUEST_MS, ...options.trace, signal };
   const server = await serverUrl(target);
@@ -26,7 +29,7 @@ export async function connect({ target, endpoint }: GridServer, options: ServerO
   // The headers may hold credentials, which are meant for the endpoint's server alone.
   const isOneServer = new URL(server).origin === new URL(source).origin;
   const client = new Client({ server, namespace, images }, isOneServer ? access : { ...access, headers: {} });
-  return new ServerStage({ client, window, delays, fixedTiming: await delays.reset() }, options);
+  return new ServerStage({ client, window, delays, isTemporary, fixedTiming: await delays.reset() }, options);
 }
 
 /** Starts the system once for the whole grid, and stops it with the stage. */
@@ -37,7 +40,7 @@ export async function startAndConnect(system: SystemUnderTest, options: ServerOp
   });
   const { apiUrl: target, traceUrl: endpoint, namespace, images } = running;
   try {
-    const stage = await connect({ target, endpoint }, { ...options, namespace, images });
+    const stage = await connect({ target, endpoint, isTemporary: true }, { ...options, namespace, images });
     return {
       isSimulated: false,
       play: (scenarios, schedule) => stage.play(scenarios, schedule),

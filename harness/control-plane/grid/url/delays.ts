@@ -5,7 +5,7 @@ import { compare } from '../../../core/checker/index.ts';
 import type { Contract } from '../../../core/contract/index.ts';
 import type { Trace, TraceEvent } from '../../../core/trace/index.ts';
 import type { Schedule } from '../schedules.ts';
-import { describeReply, isSuccess, send, type Access } from './http.ts';
+import { describeReply, isSuccess, NO_ROUTE, send, type Access } from './http.ts';
 import { isAboutObject } from './own-events.ts';
 
 /** The name of an event's route in a schedule. */
@@ -51,18 +51,28 @@ export class Delays {
   /** Ends any delays, also those of a grid that was killed. Returns why the server has no such route, if it has none. */
   async reset(): Promise<string | undefined> {
     // A server without the route may drop the connection.
-    return this.#put({}, this.#access.signal).catch(() => `PUT ${this.url} got no reply`);
+    return this.#put({}).catch(() => `PUT ${this.url} got no reply`);
   }
 
   /** Replaces the delays. */
-  async set(delaysMs: Schedule['delaysMs'], signal = this.#access.signal): Promise<void> {
+  async set(delaysMs: Schedule['delaysMs']): Promise<void> {
     const hasDelays = Object.keys(delaysMs).length > 0;
     if (!hasDelays && !this.#areSet) return;
     const body = this.#inOwnNames(delaysMs);
     this.#areSet = true;
-    const refusal = await this.#put(body, signal);
+    const refusal = await this.#put(body);
     if (refusal !== undefined) throw new FuzzError(refusal, 'see "Vary the timing" in docs/kubernetes/implementers.md');
     this.#areSet = hasDelays;
+  }
+
+  /** Ends the delays. Returns whether the server may still have them, which it cannot without the route or after a crash. */
+  async end(signal: AbortSignal): Promise<{ readonly mayRemain: boolean }> {
+    if (!this.#areSet) return { mayRemain: false };
+    const mayRemain = await send({ method: 'PUT', url: this.url, body: {} }, { ...this.#access, signal }).then(
+      (status) => !isSuccess(status) && !NO_ROUTE.includes(status),
+      (error: unknown) => !String(error).includes('ECONNREFUSED'),
+    );
+    return { mayRemain };
   }
 
   #inOwnNames(delaysMs: Schedule['delaysMs']): object {
@@ -75,9 +85,9 @@ export class Delays {
     return Object.fromEntries(bySender);
   }
 
-  async #put(body: object, signal: AbortSignal): Promise<string | undefined> {
+  async #put(body: object): Promise<string | undefined> {
     const request = { method: 'PUT', url: this.url, body };
-    const status = await send(request, { ...this.#access, signal });
+    const status = await send(request, this.#access);
     return isSuccess(status) ? undefined : describeReply(request, status);
   }
 }

@@ -34,6 +34,8 @@ export interface Server {
   readonly delays: Delays;
   /** Why it has no route for delays, if it has none. */
   readonly fixedTiming: string | undefined;
+  /** It is stopped after the grid, so the user has nothing to clean up. */
+  readonly isTemporary: boolean;
 }
 
 export class ServerStage implements Stage {
@@ -94,7 +96,7 @@ export class ServerStage implements Stage {
   async close(): Promise<StageReport> {
     const { client, delays } = this.#server;
     const deadline = AbortSignal.timeout(CLEAN_UP_MS);
-    const [reset] = await Promise.allSettled([delays.set({}, AbortSignal.timeout(CLEAN_UP_MS / 2))]);
+    const { mayRemain } = await delays.end(AbortSignal.timeout(CLEAN_UP_MS / 2));
     await client.cleanUp(deadline);
     const samples = [...this.#samples.values()];
     const events = samples.flatMap((sample) => sample.events);
@@ -105,13 +107,19 @@ export class ServerStage implements Stage {
     if (this.#unnamed !== undefined) notes.push(oneAtATimeNote(this.#unnamed));
     if (delays.unused.size > 0)
       notes.push(`not delayed, because no message took them: ${[...delays.unused].join(', ')}`);
-    if (reset.status === 'rejected') notes.push(`the delays may still be set; to end them, PUT {} to ${delays.url}`);
+    if (!this.#server.isTemporary) notes.push(...this.#leftoverNotes(mayRemain));
+    return { notes, fixedTiming: this.#fixedTiming, delaysPath: new URL(delays.url).pathname };
+  }
+
+  #leftoverNotes(mayHaveDelays: boolean): readonly string[] {
+    const { client, delays } = this.#server;
+    const notes = mayHaveDelays ? [`the delays may still be set; to end them, PUT {} to ${delays.url}`] : [];
     const left = client.leftBehind;
     if (left.length > 0)
       notes.push(
         `the server did not delete ${counted(left.length, 'object')}, named grid-${this.#token}-*: ${someAndMore(left, LISTED_MAX)}`,
       );
-    return { notes, fixedTiming: this.#fixedTiming, delaysPath: new URL(delays.url).pathname };
+    return notes;
   }
 
   /** Each scenario takes its next step when the trace of all is quiet. */
