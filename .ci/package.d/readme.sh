@@ -12,10 +12,12 @@ catches_bug() {
   test "$code" -eq 1
 }
 
-script=$(block 2)
-(cd .. && bash -c "$script")
+for number in 2 3; do
+  script=$(block "$number")
+  (cd .. && bash -c "$script")
+done
 
-script=$(block 3)
+script=$(block 4)
 cp -r "$example" drawn
 (cd drawn && bash -c "$script" && catches_bug)
 cp -r "$example" undrawn

@@ -79,7 +79,7 @@ export interface Trace {
   readonly calls?: CallsFacts;
   /** Present if the trace was merged from several logs. */
   readonly merge?: MergeFacts;
-  /** @internal Present if the events were made from a log without senders and receivers. */
+  /** Present if the events were made from a log without senders and receivers. Its fields may change between releases. */
   readonly lines?: LineFacts & {
     /** Reads the log for one diagram. Present if its text is in memory. */
     readonly readFor?: (contract: Contract) => Read<Trace>;

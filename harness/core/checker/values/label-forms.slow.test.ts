@@ -63,8 +63,9 @@ for (const binding of ['', 'messages: { Start.req: Start, Stop request(jobId): S
     binding,
   );
 
+// Fields that name no participants are no ends, so the diagram gives the line its route.
 test.each([
-  ['idle', 'busy', []],
+  ['idle', 'busy', ['A>B']],
   ['a', 'b', ['a>b']],
 ])('src_nf %s and dst_nf %s give the routes %j', (from, to, routes) => {
   const log = JSON.stringify({ level: 'info', component: 'a', src_nf: from, dst_nf: to, message: 'open' });
