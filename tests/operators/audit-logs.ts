@@ -1,7 +1,9 @@
 /** Writes audit logs from a shorthand, and checks diagrams against them in memory. */
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
+import { describe, expect, test } from '@jest/globals';
 import { check } from '../../harness/checking/driver/index.ts';
+import { readBinding } from '../../harness/core/contract/index.ts';
 import type { Trace } from '../../harness/core/trace/index.ts';
 import { onlyIfSure, type SpecVerdict } from '../../harness/core/verdict/index.ts';
 import { readDocument } from '../../harness/notations/index.ts';
@@ -40,33 +42,52 @@ export function recordedLog(file: string): Trace {
   return traceOf(lines.map((line): unknown => JSON.parse(line)));
 }
 
-export function verdictOf(text: string, auditLog: Trace): SpecVerdict {
+export function verdictOf(text: string, auditLog: Trace, binding?: string): SpecVerdict {
   const [diagram] = readDocument(text, 'flow.mmd').value;
   if (diagram === undefined) throw new Error('the text has no diagram');
-  const { value, diagnostics } = compileContract(diagram, [], { vocabulary: true, auditLog });
-  const error = diagnostics.find(({ severity }) => severity === 'error');
+  const read = binding === undefined ? { value: [], diagnostics: [] } : readBinding(binding, 'flow.bindings.yaml');
+  const { value, diagnostics } = compileContract(diagram, read.value, { vocabulary: true, auditLog });
+  const error = [...read.diagnostics, ...diagnostics].find(({ severity }) => severity === 'error');
   if (error !== undefined) throw new Error(error.message);
   return check(value, auditLog);
 }
 
 /** The outcome, or `unsure` for a pass that `--sure` refuses, and then the texts that explain it. */
-export function resultOf(arrows: string, auditLog: Trace): string {
-  const verdict = verdictOf(diagramOf(arrows), auditLog);
+export function resultOf(arrows: string, auditLog: Trace, binding?: string): string {
+  const verdict = verdictOf(diagramOf(arrows), auditLog, binding);
   const outcome = onlyIfSure(verdict).outcome === verdict.outcome ? verdict.outcome : 'unsure';
   const violations = verdict.instances.flatMap((one) => one.violations.map(({ text }) => text));
-  return [outcome, verdict.reason, ...violations.slice(0, 2), ...verdict.remarks].filter(Boolean).join(' | ');
+  const reasons = new Set([verdict, ...verdict.instances].map(({ reason }) => reason));
+  return [outcome, ...reasons, ...violations.slice(0, 2), ...verdict.remarks].filter(Boolean).join(' | ');
+}
+
+/** Each row has the start of a result, a log, and perhaps a binding. */
+export function rule(name: string, arrows: string, rows: readonly (readonly [string, string, string?])[]): void {
+  describe(name, () => {
+    for (const [result, requests, binding] of rows)
+      test([result, requests, binding].filter(Boolean).join(': '), () => {
+        expect(resultOf(arrows, traceOf(entriesOf(requests)), binding)).toMatch(new RegExp(`^${result}`));
+      });
+  });
 }
 
 interface Stored {
+  apiVersion: string;
   kind: string;
   metadata: Record<string, unknown>;
   spec: Record<string, unknown>;
   status: Record<string, unknown>;
 }
 
+/** `Shop` is a custom kind, and so is `Job.example.com`. */
+function typeOf(text: string): Pick<Stored, 'apiVersion' | 'kind'> {
+  const [kind = '', group] = (text || 'Shop').replace(/^Shop$/, 'Shop.example.com').split(/\.(.+)/);
+  return { kind, apiVersion: group === undefined ? 'v1' : `${group}/v1` };
+}
+
 /** What each further word of a request does to its object. */
 const CHANGES: readonly (readonly [RegExp, (object: Stored, first: string, second: string) => void])[] = [
-  [/^\^(?:(\w+)\/)?(.+)/, (one, kind, name) => (one.metadata['ownerReferences'] = [{ kind: kind || 'Shop', name }])],
+  [/^\^(?:([\w.]+)\/)?(.+)/, (one, kind, name) => (one.metadata['ownerReferences'] = [{ ...typeOf(kind), name }])],
   [/^([+-])F$/, (one, sign) => (one.metadata['finalizers'] = sign === '+' ? ['example.com/shop'] : [])],
   [/^#(.+)/, (one, value) => (one.metadata['labels'] = { shop: value })],
   [/^phase=(.+)/, (one, phase) => (one.status['phase'] = phase)],
@@ -82,7 +103,7 @@ const CALLERS: Readonly<Record<string, readonly [user: string, agent: string]>> 
 
 /**
  * Each request is `CALLER VERB KIND/NAME`, then the words of `CHANGES`, a status code, or `bare` for one without bodies.
- * The verb `status` writes that subresource. Any other caller than those of `CALLERS` is a user agent of `admin`.
+ * `@NAME` is its namespace, `?TEXT` its label selector, and a word in braces its body. The verb `status` writes that subresource. Any other caller than those of `CALLERS` is a user agent of `admin`.
  */
 export function entriesOf(requests: string): Record<string, unknown>[] {
   const store = new Map<string, Stored>();
@@ -99,33 +120,39 @@ export function entriesOf(requests: string): Record<string, unknown>[] {
       stage: 'ResponseComplete',
       user: { username },
       userAgent,
-      ...requestOf(verb, object),
+      ...requestOf(verb, object, words),
       responseStatus: { code },
-      ...(code < 400 && !words.includes('bare') && { responseObject: object }),
+      ...(code < 400 && verb !== 'deletecollection' && !words.includes('bare') && { responseObject: object }),
       requestReceivedTimestamp: time,
       stageTimestamp: time.replace('0Z', '5Z'),
     };
   });
 }
 
-function requestOf(verb: string, { kind, metadata: { name } }: Stored): object {
+function requestOf(verb: string, { apiVersion, kind, metadata: { name } }: Stored, words: readonly string[]): object {
+  const wordAfter = (sign: string): string | undefined => words.find((word) => word.startsWith(sign))?.slice(1);
+  const [namespace = 'test', selector = '', body] = ['@', '?', '{'].map(wordAfter);
   const resource = `${kind.toLowerCase()}s`;
+  const path = `${apiVersion === 'v1' ? '/api' : '/apis'}/${apiVersion}/namespaces/${namespace}/${resource}`;
   return {
-    verb: verb === 'status' ? 'update' : verb,
-    requestURI: `${kind === 'Shop' ? '/apis/example.com' : '/api'}/v1/namespaces/test/${resource}`,
-    objectRef: { resource, namespace: 'test', name, ...(verb === 'status' && { subresource: 'status' }) },
+    verb: verb.replace('status', body === undefined ? 'update' : 'patch'),
+    requestURI: selector === '' ? path : `${path}?labelSelector=${selector}`,
+    objectRef: { resource, namespace, name, ...(verb === 'status' && { subresource: 'status' }) },
+    ...(body !== undefined && { requestObject: JSON.parse(`{${body}`) as unknown }),
   };
 }
 
 function changed(before: Stored | undefined, id: string, words: readonly string[], version: number): Stored {
   const [kind = '', name] = id.split('/');
-  const text = JSON.stringify(before ?? { kind, metadata: { name }, spec: { size: 2 }, status: {} });
+  const text = JSON.stringify(before ?? { ...typeOf(kind), metadata: { name }, spec: { size: 2 }, status: {} });
   const object = JSON.parse(text) as Stored;
   for (const word of words)
     for (const [pattern, change] of CHANGES) {
       const [found, first = '', second = ''] = pattern.exec(word) ?? [];
       if (found !== undefined) change(object, first, second);
     }
-  if (JSON.stringify(object) !== JSON.stringify(before)) object.metadata['resourceVersion'] = String(version);
+  const hasBody = words.some((word) => word.startsWith('{'));
+  if (hasBody || JSON.stringify(object) !== JSON.stringify(before))
+    object.metadata['resourceVersion'] = String(version);
   return object;
 }

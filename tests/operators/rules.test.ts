@@ -1,14 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import { entriesOf, resultOf, traceOf } from './audit-logs.ts';
-
-/** Each row has the start of a result, and a log. */
-function rule(name: string, arrows: string, rows: readonly (readonly [string, string])[]): void {
-  describe(name, () => {
-    test.each(rows)('%s: %s', (result, requests) => {
-      expect(resultOf(arrows, traceOf(entriesOf(requests)))).toMatch(new RegExp(`^${result}`));
-    });
-  });
-}
+import { entriesOf, resultOf, rule, traceOf } from './audit-logs.ts';
 
 const NEW = 'u create Shop/a';
 const MAP = 'o create ConfigMap/x1 ^a';
@@ -23,12 +14,12 @@ rule('a run is an object and what it owns', FLOW, [
   ['violates', `${NEW}; ${ofB(NEW)}; ${ofB(MAP)}; ${JOB}; ${MAP}; ${ofB(JOB)}; ${READY}; ${ofB(READY)}`],
   ['conforms', `${NEW}; ${ofB(NEW)}; ${MAP}; ${JOB}; ${ofB(MAP)}; ${READY}; ${ofB(JOB)}; ${ofB(READY)}`],
   ['violates', `${ofB(ALL)}; ${NEW}; ${JOB}; ${READY}`],
-  ['violates', `${ofB(ALL)}; ${NEW}`],
+  ['violates', `${NEW}; ${ofB(ALL)}`],
   ['violates', `${ALL}; o create Job/x3 ^a`],
   ['violates', `${ALL}; ${GONE}; ${NEW}; ${JOB}; ${READY}`],
   ['conforms', `${ALL}; ${GONE}; ${ALL}`],
   ['conforms', `${NEW}; ${MAP}; o create Job/x2 ^ConfigMap/x1; ${READY}`],
-  ['conforms', `${ALL}; o update Shop/a ^Job/x2`],
+  ['conforms', `${ALL}; u update Shop/a ^Job/x2`],
 ]);
 
 rule('controllers repeat themselves', FLOW, [
@@ -158,8 +149,8 @@ rule('a component that does not run', 'U: delete Shop; O: remove finalizer; Garb
 ]);
 
 rule('a number in words', 'U: create Shop; O: create two Jobs', [
-  ['violates', ALL],
-  ['conforms', `${ALL}; ${JOB2}`],
+  ['violates', `${NEW}; ${JOB}`],
+  ['conforms', `${NEW}; ${JOB}; ${JOB2}`],
 ]);
 rule('a state comes after its object', 'U: create Shop; A-->>O: Job is complete; O: create Job', [
   ['violates', `${ALL}; ${DONE}`],
@@ -185,8 +176,8 @@ rule('the count of a scaling', 'U: delete Shop; O: scale Job to 1', [
   ['conforms', `${ALL}; ${GONE}; o patch Job/x2 spec.replicas=1`],
 ]);
 rule('a creation or a change', 'U: create or update Shop; alt new; O: create Job; else; O: update Job; end', [
-  ['violates', GROW],
-  ['conforms', `${GROW}; ${SET_JOB}`],
+  ['violates', `${NEW}; ${JOB}; u update Shop/a spec.size=3; o get Job/x2`],
+  ['conforms', `${NEW}; ${JOB}; u update Shop/a spec.size=3; ${SET_JOB}`],
 ]);
 rule('a resource is no particular object', `${FLOW}; O: delete resource`, [['unsure.*not in the vocabulary', ALL]]);
 rule('an opening arrow alone proves nothing', 'U: create Shop; O: frobnicate Job', [['inconclusive', ALL]]);
@@ -257,7 +248,7 @@ test.each([
   [100, JOB, READY, 'conforms'],
   [101, JOB, READY, 'inconclusive'],
 ])('with %i levels of owners, "%s" before "%s" gives %s', (levels, first, second, result) => {
-  const chain = Array.from({ length: levels - 1 }, (_, at) => `o create Secret/s${at + 1} ^Secret/s${at}`);
-  const requests = [NEW, MAP, 'o create Secret/s0 ^a', ...chain, first, second].join('; ');
+  const chain = Array.from({ length: levels - 1 }, (_, at) => `j create Secret/s${at + 1} ^Secret/s${at}`);
+  const requests = [NEW, MAP, 'j create Secret/s0 ^a', ...chain, first, second].join('; ');
   expect(resultOf(FLOW, traceOf(entriesOf(requests)))).toMatch(new RegExp(`^${result}`));
 });

@@ -98,6 +98,10 @@ export interface RequestStep {
   readonly follows: number | undefined;
   /** It may stand for several objects in one run. Otherwise each has a run of its own. */
   readonly isForAll: boolean;
+  /** The label draws one object, so a second is undrawn. */
+  readonly isSingle: boolean;
+  /** Only the body of a request shows whether it is this one. */
+  readonly needsBody: boolean;
   /** No request is needed if the object is already as it should be, as for `ensure Service`. */
   readonly isIfNeeded: boolean;
 }
@@ -126,6 +130,13 @@ export interface Flow {
   readonly isOfAnyKind?: true;
   /** What was assumed about the trace, or left unchecked. */
   readonly notes?: readonly string[];
+  /** Such notes that the binding has accepted, so that `--sure` does not count them. */
+  readonly accepted?: readonly string[];
+  /** By participant ID: the callers that it was assumed to be. */
+  readonly assumed?: Readonly<Record<string, readonly string[]>>;
+  readonly operator?: DrawnOperator;
+  /** The arrows that no run has to take, with the binding's reasons. */
+  readonly untested?: readonly { readonly drawn: number; readonly reason: string }[];
   /** Why no run can start, if the diagram is about a kind that only an audit log shows. */
   readonly unplayable?: string;
   /** What the trace would have to record for a pass. */
@@ -137,6 +148,17 @@ export interface Flow {
   readonly uncounted?: readonly number[];
   /** The lines of the guards on replicas that are not checked. */
   readonly unguarded?: readonly number[];
+}
+
+/** The drawn programs that are no part of Kubernetes, as an audit log shows them. */
+export interface DrawnOperator {
+  readonly callers: readonly string[];
+  /** The test is one of those callers. */
+  readonly isShared: boolean;
+  /** The writes that it may send anywhere. One without a resource is about any kind. */
+  readonly allowed: readonly { readonly resource: string | undefined; readonly effect: string }[];
+  /** The binding says that the diagram leaves out writes. */
+  readonly allowsUndrawn: boolean;
 }
 
 /** A situation that a diagram names, such as a rollback. */

@@ -78,18 +78,19 @@ export function onlyIfSure(verdict: SpecVerdict): SpecVerdict {
   return text === undefined ? verdict : withFinding(verdict, { kind: 'partly-checked', text });
 }
 
-/** A false arrow of a Kubernetes diagram could hide in a branch that no run takes. */
-export function untakenBranch({ arrows, isOfObjects }: SpecVerdict): string | undefined {
+/** A false arrow of a Kubernetes diagram could hide in a branch that no run takes. An operator's diagram has a note on that. */
+export function untakenBranch({ arrows, isOfObjects, isOfAnyKind }: SpecVerdict): string | undefined {
+  if (isOfAnyKind) return undefined;
   const untaken = arrows.filter(({ status }) => isOfObjects && status === 'unseen');
   const [arrow] = untaken;
   if (arrow === undefined) return undefined;
-  const entries = untaken.map((one) => `${keyOf(one, arrows)}: { unobservable: REASON }`).join(', ');
+  const entries = untaken.map((one) => `${bindingKeyOf(one, arrows)}: { unobservable: REASON }`).join(', ');
   const advice = `if that is true but out of reach, declare it in the binding: { vocabulary: kubernetes, messages: { ${entries} } }`;
   return `no run takes "${arrow.text}" (${arrow.file}:${arrow.line}); ${advice}`;
 }
 
 /** A key of `messages` that selects only this arrow. A label also selects those that begin with it. */
-function keyOf({ text, line }: ArrowVerdict, all: readonly ArrowVerdict[]): string {
+export function bindingKeyOf({ text, line }: ArrowVerdict, all: readonly ArrowVerdict[]): string {
   const selected = all.filter((one) => one.text.toLowerCase().startsWith(text.toLowerCase()));
   return selected.length === 1 ? JSON.stringify(text) : `line ${line}`;
 }

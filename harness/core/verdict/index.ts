@@ -22,6 +22,7 @@ export {
   judgeRun,
   onlyIfSure,
   untakenBranch,
+  bindingKeyOf,
   percentOf,
   withFailedInvariants,
   worstOf,

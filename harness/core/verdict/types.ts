@@ -299,6 +299,8 @@ export interface SpecVerdict {
   readonly isOfCalls?: true;
   /** The Kubernetes vocabulary read the diagram, and its instances are runs that follow objects. */
   readonly isOfObjects?: true;
+  /** Those objects may be of any kind, and the trace is an audit log. */
+  readonly isOfAnyKind?: true;
   /**
    * With recorded calls: what the tests are held to. `lock`: the paths that the lock remembers. `binding`: there is no
    * lock, so every test must follow the diagram to its end or to an error. `diagram`: there is no binding either, so a

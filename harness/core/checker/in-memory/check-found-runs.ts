@@ -15,6 +15,7 @@ import { notDrawn, withoutImplicitReplies } from '../summary/unmatched.ts';
 import { checkRun, type MonitoredRun, type RunSurroundings } from './check-run.ts';
 import {
   arrowsWithoutRoute,
+  insteadOfArrow,
   missingEvidence,
   missingSituation,
   uncheckedClaims,
@@ -56,6 +57,7 @@ export function checkFoundRuns(input: RunsInput, options: CheckOptions): Finding
     standing: preconditions,
     reason: missingSituation(contract, instances) ?? missingEvidence(contract, instances),
     isSingleTrace: true,
+    insteadOf: (arrow) => insteadOfArrow(contract, runs, arrow),
     counted: uncheckedClaims(
       contract,
       instances,

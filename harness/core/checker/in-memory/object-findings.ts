@@ -27,6 +27,8 @@ import { nameArrow } from '../violations/messages.ts';
 export function withWhatHappened({ messages }: Contract, run: SourceRun, verdict: InstanceVerdict): InstanceVerdict {
   if (verdict.outcome === 'incomplete' && run.interruption !== undefined)
     return withFinding(verdict, { kind: 'unreached', text: run.interruption });
+  if (verdict.outcome !== 'violates' && run.lack !== undefined)
+    return withFinding(verdict, { kind: 'missing-evidence', text: run.lack });
   const explained = (violation: Violation): Violation => {
     const message = messages.find(({ drawn }) => drawn === violation.arrow);
     const instead = violation.kind === 'missing' && message !== undefined ? run.insteadOf?.(message) : undefined;
@@ -34,6 +36,14 @@ export function withWhatHappened({ messages }: Contract, run: SourceRun, verdict
   };
   return { ...verdict, violations: verdict.violations.map(explained) };
 }
+
+/** What the runs did in place of an arrow, by its index in `drawn`. */
+export function insteadOfArrow({ messages }: Contract, runs: readonly SourceRun[], arrow: number): string | undefined {
+  const own = messages.filter(({ drawn }) => drawn === arrow);
+  return own.flatMap((message) => runs.slice(0, RUNS_ASKED_MAX).flatMap((run) => run.insteadOf?.(message) ?? []))[0];
+}
+
+const RUNS_ASKED_MAX = 100;
 
 /** An arrow between components that never talk is false, whichever branch or operation it is drawn in. */
 export function arrowsWithoutRoute(contract: Contract, events: readonly SourcedEvent[]): InstanceVerdict[] {
@@ -129,6 +139,7 @@ export function uncheckedClaims(
   if (instances.length === 0) return [];
   return [
     ...[...notes, ...assumptionsOf(flow, runs)].map(uncheckedNote),
+    ...(flow?.accepted ?? []).map((key): Counted => ({ key, isUnchecked: false, count: 1 })),
     ...unreachedSituations(contract, taken),
     ...uncounted.map((key): Counted => ({ ...uncheckedNote(key), topic: 'uncounted' })),
     ...(isTrivial ? [uncheckedNote('nothing was checked beyond the arrow that starts a run')] : []),

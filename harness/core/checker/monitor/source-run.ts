@@ -16,6 +16,8 @@ export interface SourceRun {
   readonly insteadOf?: (message: ContractMessage) => string | undefined;
   /** What the source had to assume. `--sure` counts these notes. */
   readonly notes?: readonly string[];
+  /** What the trace would have to record for this run to pass. */
+  readonly lack?: string | undefined;
   /** Why the run may be incomplete in a trace that is not. */
   readonly interruption?: string | undefined;
   /** The limit that kept the source from finding the run's events. The run is then inconclusive. */

@@ -1,3 +1,4 @@
+import { pick } from '../../base/collections/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import type { Trace } from '../../trace/index.ts';
 import {
@@ -33,6 +34,7 @@ import { isUndrawnWrite, listUndrawnWrites, undrawnWriteOf } from './undrawn-wri
 import { allowForUnknownMembers } from './unknown-members.ts';
 import { unknownNameWarnings } from './unknown-names.ts';
 import { UNMATCHED_ROWS } from './unmatched.ts';
+import { untestedNotes } from './untested-arrows.ts';
 import { hasUnsettledEntry, unreadNotes, unsettledNotes } from './unsettled.ts';
 import { neverSeenNotes, warningsOf, uncheckedIn } from './warnings.ts';
 import { allowForGenericKey } from './generic-key.ts';
@@ -110,6 +112,7 @@ export function assemble(
     ...asNotes([...unseen.causes.slice(1), ...unseen.others]),
     ...notesOnRuns(findings, verdict, { hints, unsettled, isOfCalls }),
     ...asNotes([...contradictionNotes(contract, arrows), ...suspectedTypos(findings, arrows)], UNCHECKED),
+    ...untestedNotes(findings, verdict),
     ...(findings.counted ?? []).map(countedNote),
     ...asNotes(clockWarnings(contract, latencies)),
   ]);
@@ -144,7 +147,8 @@ function notesOnRuns(
   return [...asNotes([...status, ...prose, ...unsure, ...gaps], UNCHECKED), ...advice, ...excused];
 }
 
-const kindOfRuns = ({ flow }: Contract): Pick<SpecVerdict, 'isOfObjects'> => (flow ? { isOfObjects: true } : {});
+const kindOfRuns = ({ flow }: Contract): Pick<SpecVerdict, 'isOfObjects' | 'isOfAnyKind'> =>
+  flow ? { isOfObjects: true, ...pick(flow, ['isOfAnyKind']) } : {};
 
 /** Separate logs have their own note on the participants that they cannot show. */
 const excusedNotes = (

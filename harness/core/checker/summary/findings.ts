@@ -22,6 +22,8 @@ export interface Findings {
   readonly unhandled?: readonly Failure[] | undefined;
   /** Warnings that relate several events, and so cannot be derived from examples. */
   readonly counted?: readonly Counted[];
+  /** Says what the system did in place of an arrow that no run took. */
+  readonly insteadOf?: (arrow: number) => string | undefined;
   /** Matched events without a full key that no instance consumed. */
   readonly ignored?: readonly MatchedEvent[];
   /** By arrow: the number of instances that shared another instance's event. */

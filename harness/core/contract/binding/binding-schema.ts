@@ -147,6 +147,12 @@ const omitted = {
   },
 } as const;
 
+const untested = {
+  ...why,
+  description:
+    "Why no test reaches this arrow of an operator's diagram. It is checked where it occurs, but --sure does not ask for it.",
+} as const;
+
 const drawn = {
   type: 'string',
   description: 'The whole text that this entry was written for. If the diagram says anything else, it cannot pass.',
@@ -159,6 +165,7 @@ const MESSAGE_CONFLICTS = {
   lost: excludes(['via', 'retry']),
   absent: excludes(['unobservable', ...WAYS_TO_SHOW]),
   unobservable: excludes(WAYS_TO_SHOW),
+  untested: excludes(['absent', 'unobservable']),
 };
 
 const STEP_CONFLICTS = {
@@ -210,7 +217,7 @@ const forbidden = {
 
 const message = {
   ...textOrMap,
-  properties: { ...ways, ...omitted, reply, call, status, drawn },
+  properties: { ...ways, ...omitted, untested, reply, call, status, drawn },
   dependencies: MESSAGE_CONFLICTS,
 } as const;
 

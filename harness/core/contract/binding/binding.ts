@@ -101,6 +101,7 @@ export interface MessageDetails {
   readonly erratum?: string;
   readonly absent?: string;
   readonly unobservable?: string;
+  readonly untested?: string;
   readonly call?: true;
   readonly reply?: boolean;
   readonly status?: StatusBinding;

@@ -93,8 +93,9 @@ function compile(drawn: Diagram, binding: Binding | null, options: Options, find
   return contract;
 }
 
-function warnOfNoMessages({ diagram, plans, findings }: Sources): void {
-  const isWaiting = plans.some(({ omitted }) => omitted?.reason === NEEDS_REVIEW);
+/** An arrow may still get a message from a review, or from the vocabulary once it has the kinds of an audit log. */
+function warnOfNoMessages({ diagram, content, plans, findings }: Sources): void {
+  const isWaiting = plans.some(({ omitted }) => omitted?.reason === NEEDS_REVIEW) || content.vocabulary !== undefined;
   if (findings.diagnostics.length === 0 && !isWaiting)
     findings.inDrawing(beginningOf(diagram), {
       code: 'CON107',

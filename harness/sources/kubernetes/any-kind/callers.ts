@@ -1,6 +1,6 @@
 /** Finds the callers of an audit log that a participant stands for. */
 import { groupsOf } from '../../../core/base/collections/index.ts';
-import { foldName, quoted } from '../../../core/contract/patterns/names.ts';
+import { foldName } from '../../../core/contract/patterns/names.ts';
 import { stemOf } from '../audit/index.ts';
 import { writesOf, type ReadArrow } from './arrows.ts';
 import type { Caller, Inventory } from './inventory.ts';
@@ -11,7 +11,7 @@ import { plainName, type Party } from './parties.ts';
 export interface Cast {
   readonly callers: readonly Caller[];
   /** Set if they were not found by their name. */
-  readonly note?: string;
+  readonly isAssumed?: true;
 }
 
 export type Casts = ReadonlyMap<Party, Cast>;
@@ -37,11 +37,12 @@ export function castsOf(parties: readonly Party[], arrows: readonly ReadArrow[],
   const writesBy = (party: Party): readonly Request[] => arrows.filter(({ from }) => from === party).flatMap(writesOf);
   const programs = parties.filter(({ role }) => !['user', 'api'].includes(role));
   const free = callers.filter((caller) => !programs.some((party) => isNamed(caller, party)));
+  const [tester] = creatorsOfSubject(arrows);
   const casts = new Map<Party, Cast>();
   for (const party of programs) {
     const named = callers.filter((caller) => isNamed(caller, party));
     const isKnown = named.length > 0 || party.lifeline.isMapped === true;
-    casts.set(party, isKnown ? { callers: named } : assume(party, writesBy(party), free));
+    casts.set(party, isKnown ? { callers: named } : assume(party, writesBy(party), free, tester));
   }
   const outsiders = callers.filter(({ participant }) => participant === 'User');
   const others = outsiders.filter((caller) => ![...casts.values()].some((cast) => cast.callers.includes(caller)));
@@ -50,6 +51,14 @@ export function castsOf(parties: readonly Party[], arrows: readonly ReadArrow[],
     casts.set(party, { callers: isApart ? others : outsiders });
   }
   return casts;
+}
+
+/** The callers that create objects of the kind that the runs are about. The first of them is the user, or a test. */
+export function creatorsOfSubject(arrows: readonly ReadArrow[]): readonly string[] {
+  const kinds = arrows.flatMap((one) =>
+    writesOf(one).flatMap(({ verb, kind }) => (one.from.role === 'user' || /status|finalizer/.test(verb) ? kind : [])),
+  );
+  return [...((kinds.find((kind) => kind?.isCustom) ?? kinds[0])?.creators ?? [])];
 }
 
 const ROLE_WORDS = /^(kube(?!let|ctl)(rnetes)?|k8s|generic)|(operator|controller|ctrl|reconciler|manager|sa)+$/g;
@@ -76,25 +85,29 @@ function isNamed(caller: Caller, { lifeline, role }: Party): boolean {
   return names.some((name) => [caller.name, caller.participant].map(coreOf).includes(coreOf(name)));
 }
 
-/** The one account that sends most of the drawn writes. It may have several user agents, as a kopf operator does. */
-function assume(party: Party, writes: readonly Request[], free: readonly Caller[]): Cast {
+/**
+ * The one account that sends most of the drawn writes. It may have several user agents, as a kopf operator does. In
+ * envtest, the test has that account too, so it counts apart, and loses a tie.
+ */
+function assume(party: Party, writes: readonly Request[], free: readonly Caller[], tester: string | undefined): Cast {
   const candidates = free.filter((one) => mayPlay(one, party, writes) && writes.some((request) => sends(one, request)));
-  const accounts = groupsOf(candidates, ({ user }) => user).map((callers) => ({
+  const accounts = groupsOf(candidates, ({ name, user }) => name === tester || user).map((callers) => ({
     callers,
     count: writes.filter((request) => callers.some((one) => sends(one, request))).length,
   }));
-  const [best, second] = accounts.sort((one, other) => other.count - one.count);
-  if (best === undefined || best.count === second?.count) return { callers: [] };
-  const names = best.callers.map(({ name }) => JSON.stringify(name));
-  const entry = `${JSON.stringify(party.lifeline.id)}: [${names.join(', ')}]`;
-  const note = `${quoted(party.lifeline.label)} was assumed to be the caller ${names.join(' and ')}; to confirm it, bind it with { vocabulary: kubernetes, participants: { ${entry} } }`;
-  return { callers: best.callers, note };
+  const most = Math.max(...accounts.map(({ count }) => count));
+  const best = accounts.filter(({ count }) => count === most);
+  const [one, other] = best.length > 1 ? best.filter(({ callers }) => callers[0].name !== tester) : best;
+  return one === undefined || other !== undefined ? { callers: [] } : { callers: one.callers, isAssumed: true };
 }
+
+/** Kubebuilder calls every operator the controller manager. */
+export const mayBeOperator = ({ role, lifeline }: Party): boolean =>
+  !['component', 'user'].includes(role) || /^controller.?manager$/i.test(lifeline.label);
 
 /** A test may write the status that a missing component of Kubernetes would write, but it does none of its other work. */
 function mayPlay({ name, participant }: Caller, party: Party, writes: readonly Request[]): boolean {
-  const { role, lifeline } = party;
-  if (participant !== 'User') return /^controller$/i.test(lifeline.label) && participant.includes('Controller');
-  if (role !== 'component' || /^controller.?manager$/i.test(lifeline.label)) return name !== 'kubectl';
+  if (participant !== 'User') return /^controller$/i.test(party.lifeline.label) && participant.includes('Controller');
+  if (mayBeOperator(party)) return name !== 'kubectl';
   return writes.every(({ verb, kind }) => verb === 'status' && kind?.isCustom === false);
 }

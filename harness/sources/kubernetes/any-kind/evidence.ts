@@ -4,6 +4,7 @@ import { outside, requestsOf, writesOf, type Meaning, type ReadArrow } from './a
 import { effectsOf, isComponent, sends, type Casts } from './callers.ts';
 import type { Caller, Inventory } from './inventory.ts';
 import type { Request } from './labels.ts';
+import { SEPARATION } from './operator.ts';
 
 interface Subject {
   readonly one: ReadArrow;
@@ -84,7 +85,7 @@ function missingCaller({ one: { from }, request, callers, inventory }: Subject):
     return inventory.callers.some(isComponent) ? undefined : { is: 'not running', reason };
   }
   const known = inventory.callers.filter(({ participant }) => participant === 'User').map((one) => quoted(one.name));
-  const advice = `rename it, or bind it with { vocabulary: kubernetes, participants: { ${JSON.stringify(from.lifeline.id)}: CALLER } }`;
+  const advice = `if it uses the test's client, ${SEPARATION}; otherwise rename it, or bind it with { vocabulary: kubernetes, participants: { ${JSON.stringify(from.lifeline.id)}: CALLER } }`;
   return { is: 'unrecorded', reason: `${name} is none of the callers in the log (${known.join(', ')}); ${advice}` };
 }
 

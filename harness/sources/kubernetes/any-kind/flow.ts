@@ -1,7 +1,7 @@
 /** Decides which objects each message is about, and which messages have no order. */
 import type { ArrowPlan } from '../../../core/contract/compile/arrow-plans.ts';
 import { enclosingOperands, type PlacedOperand } from '../../../core/contract/drawn-operands.ts';
-import type { FlowStep, RequestStep } from '../../../core/contract/flow-types.ts';
+import type { Flow, FlowStep, RequestStep } from '../../../core/contract/flow-types.ts';
 import { pairsOf } from '../../../core/contract/ordering/order.ts';
 import type { Contract } from '../../../core/contract/types.ts';
 import { isWithin, timesOf, withLoopsOfRun } from '../vocabulary/index.ts';
@@ -16,7 +16,12 @@ interface Placed extends Request {
 }
 
 /** The contract with runs that follow an object and what it owns. */
-export function withFlow(contract: Contract, arrows: readonly ReadArrow[], plans: readonly ArrowPlan[]): Contract {
+export function withFlow(
+  contract: Contract,
+  arrows: readonly ReadArrow[],
+  plans: readonly ArrowPlan[],
+  findings: Partial<Flow>,
+): Contract {
   const around = enclosingOperands(contract.fragments ?? []);
   const all = arrows.flatMap((read) =>
     requestsOf(read).flatMap((request, part): Placed[] => {
@@ -40,7 +45,7 @@ export function withFlow(contract: Contract, arrows: readonly ReadArrow[], plans
     runs: 'once',
     term,
     unordered: [...contract.unordered, ...unorderedPairs(contract, all)],
-    flow: { isOfAnyKind: true, isForEachPod: false, steps, start: startOf(all)?.message, uncounted },
+    flow: { ...findings, isOfAnyKind: true, isForEachPod: false, steps, start: startOf(all)?.message, uncounted },
   };
 }
 
@@ -82,8 +87,26 @@ const requestStepOf = (one: Placed, all: readonly Placed[]): RequestStep => ({
   qualifiers: one.qualifiers ?? [],
   follows: creationOf(one, all)?.message,
   isForAll: isForAll(one, all),
+  isSingle: isSingle(one),
+  needsBody: needsBody(one),
   isIfNeeded: one.verb === 'apply' && /^(ensur|appl|reconcil|sync|creat|get)/i.test(one.read.text),
 });
+
+const FOR_SEVERAL = /\b(each|every|all|per|several|multiple)\b|\(e?s\)/i;
+
+/** Kubernetes' own controllers create as many pods as they are asked for, and a binding may match anything. */
+const isSingle = (one: Placed): boolean =>
+  ![
+    one.isPlural === true,
+    one.count !== undefined,
+    loopsOf(one).length > 0,
+    FOR_SEVERAL.test(one.read.text),
+    one.read.from.role === 'component',
+    !['create', 'apply', 'delete'].includes(one.verb),
+  ].includes(true);
+
+const needsBody = ({ verb, states = [], types = [] }: Request): boolean =>
+  states.length + types.length > 0 || verb.endsWith('finalizer');
 
 /** `<name>`, `{i}`, `$name`, `*` and `xxxxx` stand for any text. */
 const PLACEHOLDER = /<[^>]*>|\$?\{[^}]*\}|\$\w+|[*"]|\b(x{3,}|[ni](-1)?|name|hash|random|suffix|abc\w*|xyz\w*)\b/gi;
@@ -95,7 +118,10 @@ function nameOf({ name = '' }: Placed, [first]: readonly Placed[]): string | und
   return /[a-z\d]/.test(own) ? own.replace(/^-+|-+$/g, '') : undefined;
 }
 
-/** `bind Pod` and `wait for the Job` are about the object that was last created above them. */
+/**
+ * `bind Pod` and `wait for the Job` are about the object that was last created above them. A plain `update status`
+ * is about the user's object, even if a child has the same kind.
+ */
 function creationOf(one: Placed, all: readonly Placed[]): Placed | undefined {
   if (!['binding', 'status', 'wait'].includes(one.verb) || nameOf(one, all) !== undefined) return undefined;
   const creations = all
@@ -103,7 +129,8 @@ function creationOf(one: Placed, all: readonly Placed[]): Placed | undefined {
     .filter((other) => other.kind === one.kind && onceOf(other).includes('create'));
   const isNamed = ({ qualifiers = [] }: Placed): boolean =>
     qualifiers.some((word) => one.read.text.includes(` ${word} `));
-  return creations.findLast(isNamed) ?? creations.at(-1);
+  const ofUser = one.verb === 'status' ? creations.filter(isInput) : [];
+  return creations.findLast(isNamed) ?? [...creations, ...ofUser].at(-1);
 }
 
 const loopsOf = ({ operands }: Placed): readonly PlacedOperand[] =>

@@ -1,7 +1,7 @@
-/** Lists the kinds and callers of an audit log. The order of its requests plays no part, so no diagram is bent to fit it. */
+/** Lists the kinds and callers of an audit log. It has no order of steps, so no diagram is bent to fit it. */
 import { getOrCompute } from '../../../core/base/collections/index.ts';
 import type { Attribute, Trace } from '../../../core/trace/index.ts';
-import { CLIENT, EFFECTS, KIND, STATES, stemOf, wordsIn } from '../audit/index.ts';
+import { CLIENT, EFFECTS, GROUP, KIND, STATES, stemOf, wordsIn } from '../audit/index.ts';
 
 /** A kind of object, and what the log has of it. */
 export interface Kind {
@@ -12,6 +12,8 @@ export interface Kind {
   readonly effects: Set<string>;
   readonly states: Set<string>;
   hasBodies: boolean;
+  /** The callers that create one, in the order in which they first do. */
+  readonly creators: Set<string>;
 }
 
 /** A program that sends requests. */
@@ -38,9 +40,6 @@ const OWN_KINDS = `pods deployments replicasets,rs statefulsets,sts daemonsets j
   priorityclasses replicationcontrollers certificatesigningrequests,csr customresourcedefinitions,crd
   mutatingwebhookconfigurations validatingwebhookconfigurations`;
 
-/** The groups of Kubernetes itself have no domain, or one that ends in `k8s.io`. */
-const CUSTOM_GROUP = /^\/apis\/[^/]+\.[^/]+(?<!\.k8s\.io)\//;
-
 /** A kind that the log has no request for yet. */
 export const newKind = (resource: string, isCustom: boolean): Kind => ({
   resource,
@@ -48,6 +47,7 @@ export const newKind = (resource: string, isCustom: boolean): Kind => ({
   effects: new Set(),
   states: new Set(),
   hasBodies: false,
+  creators: new Set(),
 });
 
 const inventories = new WeakMap<Trace, Inventory>();
@@ -83,11 +83,11 @@ type Attributes = Readonly<Record<string, Attribute>>;
 
 function addKind(kinds: Map<string, Kind>, attributes: Attributes): void {
   const resource = String(attributes['k8s.resource']);
-  const isCustom = CUSTOM_GROUP.test(String(attributes['url.path']));
-  const kind = getOrCompute(kinds, stemOf(resource), () => newKind(resource, isCustom));
+  const kind = getOrCompute(kinds, stemOf(resource), () => newKind(resource, GROUP in attributes));
   kinds.set(stemOf(String(attributes[KIND] ?? resource)), kind);
   for (const effect of wordsIn(attributes[EFFECTS])) kind.effects.add(effect);
   for (const state of wordsIn(attributes[STATES])) kind.states.add(state);
+  if (wordsIn(attributes[EFFECTS]).includes('create')) kind.creators.add(String(attributes[CLIENT]));
   if (STATES in attributes) kind.hasBodies = true;
 }
 

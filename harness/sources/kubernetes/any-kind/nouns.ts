@@ -11,6 +11,8 @@ export interface Target {
   /** A Service must have one of these types, if there are any. */
   readonly types?: readonly string[];
   readonly count?: number | undefined;
+  /** Its kind is written in the plural. */
+  readonly isPlural?: boolean;
 }
 
 /** The words of a text. A name such as `db-1` or `<name>-config` is one word. */
@@ -69,7 +71,7 @@ function targetIn(text: string, aside: readonly string[], inventory: Inventory):
   const tokens = tokensOf(text);
   const mentions = mentionsIn(tokens, inventory);
   const mention = mentions.findLast((one) => /^[A-Z]/.test(one.text)) ?? mentions.at(-1);
-  if (mention === undefined) return OWNED.test(text) ? { kind: undefined } : undefined;
+  if (mention === undefined) return OWNED.test(text) ? { kind: undefined, isPlural: true } : undefined;
   const before = tokens.slice(0, mention.start);
   const after = tokens.slice(mention.end);
   const count = /(?<!least|most|up to|than)(?:^| )(\d+) (?!or )|,.*\bx(\d+)/.exec(
@@ -80,6 +82,7 @@ function targetIn(text: string, aside: readonly string[], inventory: Inventory):
     name: after.slice(0, 2).find((word) => NAME.test(word)),
     qualifiers: [...before.filter((word) => /\D/.test(word)), ...after, ...aside].flatMap(partsOf),
     types: tokens.filter((word) => SERVICE_TYPE.test(word)).flatMap(partsOf),
+    isPlural: /[^s]s$/.test(mention.text),
     count: count === null ? undefined : Number(count.slice(1).join('')),
   };
 }

@@ -1,5 +1,8 @@
 /** Reads a diagram about any kind of object, with the kinds and callers of an audit log. */
 import { drawingOf } from '../../../core/contract/arrows/drawing.ts';
+import type { Bound } from '../../../core/contract/arrows/bound-arrows.ts';
+import type { BindingContent } from '../../../core/contract/binding/binding.ts';
+import type { Flow } from '../../../core/contract/flow-types.ts';
 import type { Interpreted, Vocabulary } from '../../../core/contract/compile/sources.ts';
 import type { Contract, Lifeline } from '../../../core/contract/types.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
@@ -12,6 +15,7 @@ import { arrowOf, entryOf, readingOf } from './entries.ts';
 import { withEvidence } from './evidence.ts';
 import { withFlow } from './flow.ts';
 import { inventoryOf, newKind, type Inventory } from './inventory.ts';
+import { assumedCallers, assumptionNotes, operatorOf, sharingNotes } from './operator.ts';
 import { partyOf, type Party } from './parties.ts';
 
 /** The kinds that the vocabulary for pods follows. It also knows their rollouts, replicas and containers. */
@@ -29,7 +33,10 @@ export function vocabularyOfLog(diagram: Diagram, log: Trace): Vocabulary | unde
   const [first] = arrows.flatMap(writesOf);
   const hasOwnController = arrows.some((one) => isOfFurtherController(one, casts));
   if (first === undefined || (POD_KINDS.includes(first.kind?.resource) && !hasOwnController)) return undefined;
-  return { isNeededBy: () => true, read: (own, { instance }) => (instance === undefined ? read(own, inventory) : own) };
+  return {
+    isNeededBy: () => true,
+    read: (own, content) => (content.instance === undefined ? read(own, content, inventory) : own),
+  };
 }
 
 /** An operator's diagram may be about a kind that this log does not have. It then has no run. */
@@ -53,6 +60,8 @@ function isOfFurtherController(one: ReadArrow, casts: Casts): boolean {
 
 interface Understood {
   readonly parties: readonly Party[];
+  readonly all: readonly ReadArrow[];
+  /** Those that the diagram's own binding gives no other meaning. */
   readonly arrows: readonly ReadArrow[];
   /** The requests that the diagram's own binding has an entry for. */
   readonly boundRequests: readonly ReadArrow[];
@@ -65,12 +74,16 @@ function understand({ drawing, lifelines, bound }: Interpreted, inventory: Inven
     drawing.arrows[0]?.from,
   );
   const all = readArrows(drawing.arrows, parties, inventory);
-  const arrows = all.filter(({ arrow }) => !bound.has(arrow.index));
+  const arrows = all.filter(({ arrow }) => keepsReading(bound.get(arrow.index)));
   const boundRequests = all
-    .filter(({ arrow, to }) => bound.has(arrow.index) && to.role === 'api')
+    .filter((one) => !arrows.includes(one) && one.to.role === 'api')
     .map((one): ReadArrow => ({ ...one, is: 'requests', requests: [{ verb: 'bound', kind: undefined }] }));
-  return { parties, arrows, boundRequests, casts: castsOf(parties, all, inventory) };
+  return { parties, all, arrows, boundRequests, casts: castsOf(parties, all, inventory) };
 }
+
+/** `untested` says nothing about the meaning of an arrow. */
+const keepsReading = (entry: Bound | undefined): boolean =>
+  entry === undefined || Object.keys(entry.details).join() === 'untested';
 
 /** A first sender with any other name, such as `Alice` or `Argo CD`, is the user. */
 const withUser = (parties: readonly Party[], sender: unknown): readonly Party[] =>
@@ -78,8 +91,9 @@ const withUser = (parties: readonly Party[], sender: unknown): readonly Party[] 
 
 const API_SERVER: Lifeline = { id: 'ApiServer', label: 'ApiServer', traced: [{ name: 'ApiServer' }], isMapped: true };
 
-function read(own: Interpreted, inventory: Inventory): Interpreted {
-  const { parties, casts, ...understood } = understand(own, inventory);
+function read(own: Interpreted, content: BindingContent, inventory: Inventory): Interpreted {
+  const understood = understand(own, inventory);
+  const { parties, casts } = understood;
   const arrows = withEvidence(understood.arrows, casts, inventory);
   const lifelines = parties.map((party) => lifelineOf(party, casts));
   const drawnApi = parties.findIndex(({ role }) => role === 'api');
@@ -95,8 +109,13 @@ function read(own: Interpreted, inventory: Inventory): Interpreted {
     bound,
     lifelines,
     drawing: { ...own.drawing, lifelines, arrows: sent },
-    withRules: (contract, { plans }) =>
-      withNotes(withFlow(contract, [...arrows, ...understood.boundRequests], plans), arrows, casts),
+    withRules: (contract, { plans }) => ({
+      ...withFlow(contract, [...arrows, ...understood.boundRequests], plans, {
+        ...findingsOf(understood, arrows, content),
+        untested: waiversOf(own),
+      }),
+      readings: readingsOf(arrows),
+    }),
   };
 }
 
@@ -106,15 +125,37 @@ function lifelineOf(party: Party, casts: Casts): Lifeline {
   return lifeline.isMapped === true || traced.length === 0 ? lifeline : { ...lifeline, traced, isMapped: true };
 }
 
-function withNotes(contract: Contract, arrows: readonly ReadArrow[], casts: Casts): Contract {
+const readingsOf = (arrows: readonly ReadArrow[]): NonNullable<Contract['readings']> =>
+  arrows.flatMap((one) => [readingOf(one) ?? []].flat().map((text) => ({ drawn: one.arrow.drawn, text })));
+
+const waiversOf = ({ drawing, bound }: Interpreted): NonNullable<Flow['untested']> =>
+  drawing.arrows.flatMap(({ index, drawn }) =>
+    [bound.get(index)?.details.untested ?? []].flat().map((reason) => ({ drawn, reason })),
+  );
+
+/** What this log shows about the participants, and what it lacks. `arrows` are as `withEvidence` left them. */
+function findingsOf(
+  { all, parties, casts }: Understood,
+  arrows: readonly ReadArrow[],
+  { closed }: BindingContent,
+): Partial<Flow> {
   const reasonsOf = (is: ReadArrow['is']): readonly string[] =>
     arrows.flatMap((one) => (one.is === is && 'reason' in one ? one.reason : []));
-  const notes = [...[...casts.values()].flatMap(({ note }) => note ?? []), ...reasonsOf('not running')];
-  const readings = arrows.flatMap((one) =>
-    [readingOf(one) ?? []].flat().map((text) => ({ drawn: one.arrow.drawn, text })),
-  );
   const [lack] = isUnexercised(arrows, casts) ? [] : reasonsOf('unrecorded');
-  return { ...contract, readings, ...(contract.flow && { flow: { ...contract.flow, notes, lack } }) };
+  const assumed = assumedCallers(casts, all);
+  const sharing = sharingNotes(casts, all);
+  const checked = arrows.filter(({ is }) => is === 'requests');
+  return {
+    lack,
+    assumed,
+    operator: { ...operatorOf(casts, { all, checked }), allowsUndrawn: closed === false },
+    notes: [
+      ...assumptionNotes(assumed, parties),
+      ...sharing.filter(({ isAccepted }) => !isAccepted).map(({ text }) => text),
+      ...reasonsOf('not running'),
+    ],
+    accepted: sharing.filter(({ isAccepted }) => isAccepted).map(({ text }) => text),
+  };
 }
 
 /** Without the user's first request there is no run, so nothing that the log lacks could matter. */

@@ -1,16 +1,18 @@
 /** The attributes that the bodies of a write give, whatever the kind of its object. */
 import type { Attribute } from '../../../core/trace/index.ts';
 import { EFFECTS, STATES, wordList } from './effects.ts';
+import { customGroupIn } from './groups.ts';
 import { listAt, textAt, valueAt } from './json.ts';
+import { purposeOf } from './patches.ts';
 import { SNAPSHOT, snapshotOf, statesOf } from './snapshots.ts';
 
 /** The attributes of one entry. Those without a value are left out later. */
 export type Fields = Readonly<Record<string, Attribute | undefined>>;
 
-/** The owner of an object, as `KIND/NAME`. */
+/** The owner of an object, as `KIND/NAME`, or `KIND/NAME/GROUP` if its kind is custom. */
 export const OWNER = 'k8s.owner.reference';
-/** The values of the labels of an object that has no owner. */
-export const LABELS = 'k8s.object.label_values';
+/** The labels of an object, each as `KEY=VALUE`. */
+export const LABELS = 'k8s.object.labels';
 /** The kind of an object, as its body spells it. */
 export const KIND = 'k8s.object.kind';
 /** The type of a Service in lower case, and `headless` if it has no cluster IP. */
@@ -28,34 +30,31 @@ export function bodyFields(entry: unknown): Fields {
   if (textAt(response, 'metadata', 'name') === undefined) return { [OWNER]: ownerOf(request) };
   const snapshot = JSON.stringify(snapshotOf(response, subresource));
   if (subresource === 'scale') return { [SNAPSHOT]: snapshot };
-  const owner = ownerOf(response);
-  const isPatchOfStatus = textAt(entry, 'verb') === 'patch' && isOnlyStatus(request);
   return {
     [KIND]: textAt(response, 'kind'),
-    [OWNER]: owner,
-    [LABELS]: owner === undefined ? labelsOf(response) : undefined,
+    [OWNER]: ownerOf(response),
+    [LABELS]: labelsOf(response),
     [SERVICE_TYPES]: serviceTypesOf(response),
     [STATES]: wordList(statesOf(response)),
-    [EFFECTS]: isPatchOfStatus ? 'status' : undefined,
+    [EFFECTS]: textAt(entry, 'verb') === 'patch' ? purposeOf(request) : undefined,
     [SNAPSHOT]: snapshot,
   };
 }
-
-/** An applied object often has an empty status beside its `spec`. */
-const isOnlyStatus = (patch: unknown): boolean =>
-  valueAt(patch, 'status') !== undefined && valueAt(patch, 'spec') === undefined;
 
 /** The controller, or else the first owner. */
 function ownerOf(object: unknown): string | undefined {
   const owners = listAt(object, 'metadata', 'ownerReferences');
   const owner = owners.find((reference) => valueAt(reference, 'controller') === true) ?? owners[0];
-  return owner === undefined ? undefined : [textAt(owner, 'kind'), textAt(owner, 'name')].join('/');
+  if (owner === undefined) return undefined;
+  return [textAt(owner, 'kind'), textAt(owner, 'name'), customGroupIn(textAt(owner, 'apiVersion'))]
+    .filter(Boolean)
+    .join('/');
 }
 
 function labelsOf(object: unknown): string | undefined {
   const labels = valueAt(object, 'metadata', 'labels');
   if (labels == null || textAt(object, 'kind') === 'Secret') return undefined;
-  return wordList(Object.values(labels).map(String));
+  return wordList(Object.entries(labels).map((label) => label.join('=')));
 }
 
 function serviceTypesOf(object: unknown): string | undefined {

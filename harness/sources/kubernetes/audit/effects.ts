@@ -1,5 +1,6 @@
 /** Says what each write did, by comparing its object with the version before. */
 import type { Attribute } from '../../../core/trace/index.ts';
+import { BOOKKEEPING } from './patches.ts';
 import type { Snapshot } from './snapshots.ts';
 
 /**
@@ -9,6 +10,7 @@ import type { Snapshot } from './snapshots.ts';
  * - `add-finalizer` and `remove-finalizer`
  * - `spec`, with each changed field as in `spec.replicas`, and `up` or `down` if it is a number
  * - each state that the object has entered, as in `phase=ready`
+ * - `bookkeeping` alone, if only a framework's record of its progress has changed
  * - `unchanged`, or `failed`, with `needless` if the object was already created or deleted
  */
 export const EFFECTS = 'k8s.request.effects';
@@ -48,7 +50,7 @@ export function addEffects(requests: readonly DraftRequest[]): void {
   for (const { attributes, after } of writes) {
     const version = nextVersion(before, after, wordsIn(attributes[STATES]));
     const attempt = wordsIn(attributes[EFFECTS]);
-    if (!attempt.includes('create') && !attempt.includes('delete'))
+    if (!['create', 'delete', BOOKKEEPING].some((effect) => attempt.includes(effect)))
       attributes[EFFECTS] = wordList([...attempt, ...changesBetween(before, version)]);
     before = version;
   }
@@ -74,6 +76,7 @@ const SUBRESOURCES: ReadonlyMap<unknown, readonly string[]> = new Map([
 function attemptOf({ attributes, status }: DraftRequest): readonly string[] {
   const { 'k8s.verb': verb, 'k8s.subresource': subresource } = attributes;
   if (attributes['k8s.dry_run'] === true) return [];
+  if (attributes[EFFECTS] === BOOKKEEPING) return [BOOKKEEPING];
   const outcome = Number(status) < 400 ? wordsIn(attributes[EFFECTS]) : failureOf([verb, status].join(' '));
   if (subresource !== undefined && verb !== 'get')
     return [...(SUBRESOURCES.get(subresource) ?? [String(subresource)]), ...outcome];

@@ -9,6 +9,7 @@ import {
 } from '../../span-files/index.ts';
 import type { Attribute } from '../../../core/trace/index.ts';
 import { listAt, numberAt, textAt, valueAt } from './json.ts';
+import { customGroupIn, GROUP } from './groups.ts';
 import { bodyFields, type Fields } from './bodies.ts';
 
 /** The scope of spans that come from audit entries. */
@@ -87,6 +88,7 @@ function requestFields(entry: unknown): Fields {
     'http.request.method': METHODS.get(verb) ?? verb.toUpperCase(),
     'url.path': path,
     'url.query': query,
+    [GROUP]: customGroupIn(path),
     'http.response.status_code': numberAt(entry, 'responseStatus', 'code'),
     'user_agent.original': textAt(entry, 'userAgent'),
     'user.name': textAt(entry, 'impersonatedUser', 'username') ?? textAt(entry, 'user', 'username'),

@@ -7,7 +7,7 @@ import { type AuditedRequest, isCreation, isSuccessfulWrite, storeKeyOf } from '
  * Resources that are written continuously. The spans of their newest writes are never exported in time, so missing
  * spans for them are no gap.
  */
-const BACKGROUND_RESOURCE = /^(?:leases|events|\w+reviews)$/;
+export const BACKGROUND_RESOURCE = /^(?:leases|events|\w+reviews)$/;
 
 /** One warning for each kind of missing data. `spans` is undefined if the audit log is checked alone. */
 export function findGaps(requests: readonly AuditedRequest[], spans: ServerSpans | undefined): readonly Diagnostic[] {

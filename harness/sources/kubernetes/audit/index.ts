@@ -3,4 +3,6 @@ export { listAt, textAt, valueAt } from './json.ts';
 export { KIND, LABELS, OWNER, SERVICE_TYPES } from './bodies.ts';
 export { CLIENT } from './callers.ts';
 export { EFFECTS, STATES, wordsIn } from './effects.ts';
+export { BACKGROUND_RESOURCE } from './gaps.ts';
+export { GROUP } from './groups.ts';
 export { stemOf } from './stems.ts';

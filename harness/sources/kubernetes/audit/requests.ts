@@ -2,6 +2,7 @@ import type { Span, SpanAttributes } from '../../span-files/index.ts';
 import type { Attribute } from '../../../core/trace/index.ts';
 import { callerOf, CLIENT, clientOf } from './callers.ts';
 import { addEffects, type DraftRequest } from './effects.ts';
+import { GROUP } from './groups.ts';
 import { SNAPSHOT } from './snapshots.ts';
 import { NAMED_KINDS } from './entries.ts';
 
@@ -94,9 +95,8 @@ function addNames(attributes: Record<string, Attribute>): void {
 export function storeKeyOf({ attributes }: AuditedRequest): string | undefined {
   const { 'k8s.resource': resource, 'k8s.namespace.name': namespace, 'k8s.object.name': name } = attributes;
   if (resource === undefined || name === undefined) return undefined;
-  return namespace === undefined || resource === 'namespaces'
-    ? `/${resource}/${name}`
-    : `/${resource}/${namespace}/${name}`;
+  const scope = resource === 'namespaces' ? undefined : namespace;
+  return `/${[attributes[GROUP], resource, scope, name].filter(Boolean).join('/')}`;
 }
 
 /** Whether the request asked for a change, and succeeded. */

@@ -29,7 +29,7 @@ export function claimsOf(pass: Pass, flow: Flow, strays: Strays): Claims {
     const own = (byMessage.get(message) ?? []).filter(isInPeriod);
     if (step.isInput === true) return own.slice(0, 1).map((request) => ({ request, doubt: undefined }));
     const until = Math.min(period.overlap, firstLossOf(own));
-    const shared = nearest(strays.get(message) ?? [], anchors).filter(isInPeriod);
+    const shared = own.length > 0 ? [] : nearest(strays.get(message) ?? [], anchors).filter(isInPeriod);
     anchors.push(...shared.map(({ index }) => index));
     return [
       ...groupsOf(own, ({ object }) => object).flatMap((requests) => claimsOfObject(requests, step.request, until)),

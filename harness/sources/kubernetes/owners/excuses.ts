@@ -2,15 +2,46 @@
 import type { Excuse, SourceRun } from '../../../core/checker/monitor/source-run.ts';
 import type { Contract, Flow } from '../../../core/contract/index.ts';
 import type { Claims } from './claims.ts';
-import { did } from './objects.ts';
+import { did, type ObjectRequest } from './objects.ts';
 import { periodOf, type Pass, type Period } from './periods.ts';
+import type { Activity } from './silence.ts';
 
 /** A pass with one object for each arrow. */
 export interface OwnerRun extends Pass {
   readonly claims: Claims;
+  /** The messages that a request without its body may have been. */
+  readonly unknown: readonly number[];
+  /** The first such request. */
+  readonly bodiless: ObjectRequest | undefined;
 }
 
-const INTERRUPTED = 'its object was changed or deleted before the controller was done';
+/** Why a run has stopped early. */
+interface Stop {
+  /** Applies to the messages that another run has reached. */
+  readonly excuse: string | undefined;
+  /** Why the run is incomplete otherwise. */
+  readonly text: string;
+}
+
+const INTERRUPTED: Stop = {
+  excuse: 'its object was changed or deleted before the controller was done',
+  text: 'its object was changed or deleted first, and no other run has that request; either no test waits for it, or the operator has a bug',
+};
+const STOPPED: Stop = {
+  excuse: undefined,
+  text: 'the operator sent no request after this change, as when a test deletes its object and ends; make the test wait for the operator',
+};
+const NOT_CALLED: Stop = {
+  excuse: 'no test called the operator after this change',
+  text: 'the operator sent no request after this change, and it watches nothing; make a test call Reconcile after it',
+};
+
+/** What all runs show. */
+export interface Surroundings {
+  /** The messages that some run has. */
+  readonly reached: ReadonlySet<number>;
+  readonly activity: Activity;
+}
 
 /** The messages that have a request in their own period. */
 export const presentIn = ({ claims }: OwnerRun): readonly number[] =>
@@ -24,18 +55,19 @@ export function excusesOf(
   run: OwnerRun,
   { messages }: Contract,
   flow: Flow,
-  reached: ReadonlySet<number>,
-): Pick<SourceRun, 'excuses' | 'isComplete'> {
+  { reached, activity }: Surroundings,
+): Pick<SourceRun, 'excuses' | 'interruption'> {
   const excuses = new Map<number, Excuse>();
-  const interrupted = interruptedIn(run, flow);
+  const stops = stopsOf(run, flow, activity);
   for (const { index, replyOf } of messages) {
+    const reason = reached.has(index) ? stops.get(index)?.excuse : undefined;
     if (replyOf !== undefined) {
       const inherited = excuses.get(replyOf);
       if (inherited !== undefined) excuses.set(index, { ...inherited, unless: replyOf });
-    } else if (isNeedless(run, flow, index)) excuses.set(index, { reason: '' });
-    else if (interrupted.includes(index) && reached.has(index)) excuses.set(index, { reason: INTERRUPTED });
+    } else if (isNeedless(run, flow, index) || run.unknown.includes(index)) excuses.set(index, { reason: '' });
+    else if (reason !== undefined) excuses.set(index, { reason });
   }
-  return { excuses, isComplete: interrupted.every((message) => excuses.has(message)) };
+  return { excuses, interruption: [...stops].find(([message]) => !excuses.has(message))?.[1].text };
 }
 
 /** No user has to make a further request, and `ensure Service` needs none if the Service is older than the change. */
@@ -47,16 +79,24 @@ function isNeedless(run: OwnerRun, flow: Flow, message: number): boolean {
   return !isNew && flow.steps[request?.follows ?? message]?.request?.isIfNeeded === true;
 }
 
-/** The requests that were still to come when the next change came. A step that was skipped is not among them. */
-function interruptedIn(run: OwnerRun, flow: Flow): readonly number[] {
+/** By message: the requests that were still to come when the run stopped. A step that was skipped is not among them. */
+function stopsOf(run: OwnerRun, flow: Flow, activity: Activity): ReadonlyMap<number, Stop> {
   const present = presentIn(run);
   const certain = present.filter((message) => run.claims[message]?.some(({ doubt }) => doubt === undefined));
-  return [...flow.steps.keys()].filter((message) => {
+  const stops = [...flow.steps.keys()].flatMap((message) => {
     const period = periodOf(run, flow, message);
     const isPassed = certain.some((other) => other > message && periodOf(run, flow, other) === period);
     const isAbsent = flow.steps[message]?.request !== undefined && !present.includes(message);
-    return isAbsent && !isPassed && period !== undefined && wasBusy(run, period);
+    const stop = isAbsent && !isPassed && period !== undefined ? stopIn(period, run, activity) : undefined;
+    return stop === undefined ? [] : [[message, stop] as const];
   });
+  return new Map(stops);
+}
+
+function stopIn(period: Period, run: OwnerRun, { isSilentAfter, isCalledByTests }: Activity): Stop | undefined {
+  if (wasBusy(run, period)) return INTERRUPTED;
+  if (!isSilentAfter(period, run.root)) return undefined;
+  return isCalledByTests ? NOT_CALLED : STOPPED;
 }
 
 /** A controller that has sent no drawn request for so long is done, as it is at the end of the log. */

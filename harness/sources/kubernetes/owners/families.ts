@@ -1,8 +1,7 @@
 /** Groups the requests of a diagram by the object that a run is about. */
 import { getOrCompute, groupBy } from '../../../core/base/collections/index.ts';
 import type { MatchedEvent } from '../../../core/checker/matching/matcher.ts';
-import { stemOf } from '../audit/index.ts';
-import { lineageOf, type ApiObject, type ObjectRequest } from './objects.ts';
+import { did, kindOf, lineageOf, type ApiObject, type ObjectRequest } from './objects.ts';
 import type { Flow } from '../../../core/contract/index.ts';
 
 /** A request as one of the messages that it matches. */
@@ -14,18 +13,27 @@ export interface Candidate extends ObjectRequest {
 /** By the object of a run. `undefined` has the requests about objects that show no owner. */
 export type Families = ReadonlyMap<ApiObject | undefined, readonly Candidate[]>;
 
+/** Finds the object of the run that a request belongs to. */
+export type RootFinder = (request: ObjectRequest) => ApiObject | undefined;
+
 /**
  * A run is about the opening object, or about one of its owners if that brings in more arrows: the replacement of a
  * deleted pod belongs to its StatefulSet.
  */
-export function familiesOf(candidates: readonly Candidate[], flow: Flow, all: readonly ApiObject[]): Families {
+export function chooseRoots(candidates: readonly Candidate[], flow: Flow, all: readonly ApiObject[]): RootFinder {
   const opening = candidates.filter(({ message }) => message === flow.start).flatMap(({ object }) => lineageOf(object));
-  const choices = [...new Set(opening.map(({ resource }) => stemOf(resource)))].map((kind) => {
-    const roots = all.filter(({ resource }) => stemOf(resource) === kind);
-    const families = groupByRoot(candidates, roots);
-    return { families, reach: reachOf(families, flow) };
+  const choices = [...new Set(opening.map(kindOf))].map((kind) => {
+    const rootOf = rootFinder(all.filter((one) => kindOf(one) === kind));
+    return { rootOf, reach: reachOf(familiesOf(candidates, rootOf), flow) };
   });
-  return choices.sort((one, other) => other.reach - one.reach)[0]?.families ?? new Map();
+  return choices.sort((one, other) => other.reach - one.reach)[0]?.rootOf ?? rootFinder([]);
+}
+
+/** A request about an object whose owner is in no run is left out. */
+export function familiesOf(candidates: readonly Candidate[], rootOf: RootFinder): Families {
+  const families = groupBy(candidates, rootOf);
+  const strays = (families.get(undefined) ?? []).filter(({ object }) => object.owner === undefined);
+  return families.set(undefined, strays);
 }
 
 /** The most messages that one family has through owner references. What precedes the user's request is not due to it. */
@@ -41,21 +49,23 @@ function reachOf(families: Families, { start, steps }: Flow): number {
   return most;
 }
 
-function groupByRoot(candidates: readonly Candidate[], roots: readonly ApiObject[]): Families {
-  const isRoot = new Set(roots);
+/** An object goes with its owner, its Namespace, the object that it mentions, or the run that created its Namespace. */
+function rootFinder(roots: readonly ApiObject[]): RootFinder {
+  const isRoot = new Set<ApiObject | undefined>(roots);
   const byName = groupBy(roots, ({ name }) => name);
   const known = new Map<ApiObject, readonly ApiObject[]>();
-  const rootOf = ({ object, index }: Candidate): ApiObject | undefined => {
+  const rootOf: RootFinder = ({ object, index }) => {
     const lineage = lineageOf(object);
     const [top = object] = lineage.slice(-1);
-    const owner = lineage.findLast((one) => isRoot.has(one));
-    if (owner !== undefined) return owner;
-    const named = getOrCompute(known, top, () => rootsNamedBy(top, byName));
-    return named.findLast(({ since }) => since <= index);
+    const named = (): readonly ApiObject[] => getOrCompute(known, top, () => rootsNamedBy(top, byName));
+    const creation = object.home?.changes.find((one) => did(one, 'create'));
+    return (
+      [object.home, ...lineage].findLast((one) => isRoot.has(one)) ??
+      named().findLast(({ since }) => since <= index) ??
+      (creation && rootOf(creation))
+    );
   };
-  const families = groupBy(candidates, rootOf);
-  const strays = (families.get(undefined) ?? []).filter(({ object }) => object.owner === undefined);
-  return families.set(undefined, strays);
+  return rootOf;
 }
 
 /**
@@ -63,7 +73,8 @@ function groupByRoot(candidates: readonly Candidate[], roots: readonly ApiObject
  * name is in its labels, its name or its namespace. The longest name counts: `shop-eu-tls` is not of `shop`.
  */
 function rootsNamedBy(object: ApiObject, byName: ReadonlyMap<string, readonly ApiObject[]>): readonly ApiObject[] {
-  const mentioned = [...object.labels, ...stretchesOf(object.name)].sort((one, other) => other.length - one.length);
+  const values = object.labels.flatMap((label) => label.split('=').slice(-1));
+  const mentioned = [...values, ...stretchesOf(object.name)].sort((one, other) => other.length - one.length);
   for (const name of [...mentioned, ...stretchesOf(object.namespace)].filter(Boolean)) {
     const roots = byName.get(name) ?? [];
     const near = roots.filter(({ namespace }) => namespace === object.namespace || mentioned.includes(namespace));

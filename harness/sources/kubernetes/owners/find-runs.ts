@@ -3,50 +3,61 @@ import { groupBy } from '../../../core/base/collections/index.ts';
 import type { Amounts, SourceRun } from '../../../core/checker/monitor/source-run.ts';
 import type { Flow } from '../../../core/contract/index.ts';
 import type { RunInput } from '../../../core/source.ts';
+import { allowForBodiless } from './bodiless.ts';
 import { claimsOf, objectsOf, type Claims, type Strays } from './claims.ts';
 import { excusesOf, presentIn } from './excuses.ts';
-import { familiesOf, type Candidate, type Families } from './families.ts';
+import { chooseRoots, familiesOf, type Candidate, type Families } from './families.ts';
 import { withNamedObjects } from './names.ts';
-import { insteadOf, notesOf } from './notes.ts';
 import { did, hasTooManyOwners, lineageOf, objectRequestsOf, OWNERS_MAX, type ApiObject } from './objects.ts';
 import { passesOf, startedPasses } from './periods.ts';
 import { eventsOfRun } from './run-events.ts';
+import { textsOf } from './run-texts.ts';
 import { splitBySibling } from './siblings.ts';
+import { activityOf } from './silence.ts';
 
 /** The order of the requests plays no part here, except that each change of an object begins a new period. */
-export function findOwnerRuns(flow: Flow, { contract, events, matched, isComplete }: RunInput): readonly SourceRun[] {
+export function findOwnerRuns(flow: Flow, input: RunInput): readonly SourceRun[] {
+  const { contract, events, matched, isComplete } = input;
   const byIndex = objectRequestsOf(events);
-  const requests = byIndex.filter((one) => one !== undefined);
+  const requests = byIndex.flat();
   const nested = requests.find(({ object }) => hasTooManyOwners(object));
   if (nested !== undefined) return [runPastLimit(nested.object)];
-  const candidates = matched.flatMap((one): Candidate[] => {
-    const request = byIndex[one.index];
-    return request === undefined ? [] : one.messages.map((message) => ({ matched: one, message, ...request }));
-  });
-  const objects = [...new Set(requests.flatMap(({ object }) => lineageOf(object)))];
-  const families = withNamedObjects(familiesOf(candidates, flow, objects), flow);
+  const candidates = matched.flatMap((one) =>
+    (byIndex[one.index] ?? []).flatMap((request) =>
+      one.messages.map((message): Candidate => ({ matched: one, message, ...request })),
+    ),
+  );
+  const rootOf = chooseRoots(candidates, flow, [...new Set(requests.flatMap(({ object }) => lineageOf(object)))]);
+  const families = withNamedObjects(familiesOf(candidates, rootOf), flow);
   const strays = straysOf(families);
   const possible = [...families].flatMap(([root, own]) => (root === undefined ? [] : passesOf(root, own, flow)));
-  const passes = startedPasses(possible, flow);
+  const passes = startedPasses(possible, flow).map((pass) => ({ all: claimsOf(pass, flow, strays), ...pass }));
+  const bodiless = groupBy(
+    requests.filter((one) => did(one, 'bodiless')),
+    rootOf,
+  );
   const runs = passes.flatMap((pass) => {
-    const all = claimsOf(pass, flow, strays);
+    const { claims: all, ...gaps } = allowForBodiless(pass.all, bodiless.get(pass.root) ?? [], flow);
     const amounts = amountsOf(all, flow, strays);
-    return splitBySibling(all, flow).map((claims) => ({ claims, amounts, ...pass }));
+    return splitBySibling(all, flow).map((claims) => ({ claims, amounts, ...gaps, ...pass }));
   });
-  const reached = new Set(runs.flatMap(presentIn));
+  const roots = passes.map(({ root }) => root);
+  const surroundings = {
+    reached: new Set(runs.flatMap(presentIn)),
+    activity: activityOf(requests, candidates, roots, flow),
+  };
   const replies = new Map(matched.map((one) => [one.sourced.event.replyTo, one]));
-  const describe = insteadOf(requests, flow);
+  const texts = textsOf({ input, flow, requests, rootOf, strays, passes });
   return runs.map((run): SourceRun => {
-    const absent = excusesOf(run, contract, flow, reached);
+    const { excuses, interruption } = excusesOf(run, contract, flow, surroundings);
     return {
       key: keyOf(run.root),
       events: eventsOfRun(contract, run.claims, replies),
-      excuses: absent.excuses,
+      excuses,
       amounts: run.amounts,
-      insteadOf: ({ index }) => describe(run.root, index),
-      notes: notesOf(contract, run.claims, passes.length > 1 ? strays : new Map()),
-      interruption: absent.isComplete ? undefined : UNREACHED,
-      isComplete: isComplete && absent.isComplete,
+      ...texts(run),
+      interruption,
+      isComplete: isComplete && interruption === undefined,
     };
   });
 }
@@ -59,18 +70,15 @@ const runPastLimit = (object: ApiObject): SourceRun => ({
   limit: `${OWNERS_MAX} levels of owners above one object`,
 });
 
-const UNREACHED =
-  'its object was changed or deleted first, and no other run has that request; make a test wait for it, or correct the diagram';
-
-/** If some objects of an arrow show their owner, the others are not meant. */
+/** If some objects of an arrow show their owner, the others are not meant, unless their request could not show one. */
 function straysOf(families: Families): Strays {
-  const strays = groupBy(
-    (families.get(undefined) ?? []).filter((one) => !did(one, 'failed') || did(one, 'needless')),
-    ({ message }) => message,
+  const owned = new Set(
+    [...families].flatMap(([root, own]) => (root === undefined ? [] : own.map(({ message }) => message))),
   );
-  const owned = [...families].flatMap(([root, own]) => (root === undefined ? [] : own));
-  for (const { message } of owned) strays.delete(message);
-  return strays;
+  const strays = (families.get(undefined) ?? [])
+    .filter((one) => !did(one, 'failed') || did(one, 'needless'))
+    .filter((one) => !owned.has(one.message) || did(one, 'bodiless', 'empty'));
+  return groupBy(strays, ({ message }) => message);
 }
 
 function amountsOf(claims: Claims, { steps }: Flow, strays: Strays): ReadonlyMap<number, Amounts> {

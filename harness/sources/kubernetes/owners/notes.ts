@@ -1,10 +1,11 @@
 /** The texts about a run: what could not be told apart, and what happened in place of a missing request. */
-import { append } from '../../../core/base/collections/index.ts';
+import { append, groupsOf } from '../../../core/base/collections/index.ts';
 import type { Contract, Flow } from '../../../core/contract/index.ts';
+import { eventPlace, type SourcedEvent } from '../../../core/trace/index.ts';
 import { wordsIn } from '../audit/index.ts';
 import { objectsOf, type Claims, type Strays } from './claims.ts';
 import { did, lineageOf, type ApiObject, type ObjectRequest } from './objects.ts';
-import { rivalsOf } from './siblings.ts';
+import { choicesOf, rivalsOf } from './siblings.ts';
 
 /** What a pass of this run does not prove. */
 export function notesOf({ messages, drawn }: Contract, claims: Claims, strays: Strays): readonly string[] {
@@ -27,6 +28,56 @@ export function notesOf({ messages, drawn }: Contract, claims: Claims, strays: S
 }
 
 const EXAMPLES_MAX = 4;
+
+/** A note for each arrow that draws one object, and happened to several. */
+export function surplusNotes(
+  { messages, drawn }: Contract,
+  passes: readonly Claims[],
+  { steps }: Flow,
+): readonly string[] {
+  return steps.flatMap(({ request }, message) => {
+    const objects = passes
+      .map((claims) => choicesOf(claims[message] ?? [], message, claims))
+      .find(({ length }) => length > 1);
+    if (objects === undefined || request?.isSingle !== true) return [];
+    const names = objects.map(({ name }) => name || 'a generated name');
+    const line = drawn.find(({ index }) => index === messages[message]?.drawn)?.line;
+    return `line ${line} draws one object, but a run has ${names.length} (${names.slice(0, EXAMPLES_MAX).join(', ')}); if that is no bug, draw their number or a loop`;
+  });
+}
+
+/** The first row that a write fits gives the words with which an arrow would draw it. */
+const VERBS = [
+  ['create', 'create'],
+  ['delete', 'delete'],
+  ['add-finalizer', 'add finalizer to'],
+  ['remove-finalizer', 'remove finalizer from'],
+  ['status', 'update status of'],
+  ['update', 'update'],
+] as const;
+
+function labelOf(request: ObjectRequest): string {
+  const { kind, resource } = request.object;
+  const singular = resource.replace(/ies$/, 'y').replace(/(?<=ss)es$|s$/, '');
+  const verb = VERBS.find(([effect]) => did(request, effect))?.[1];
+  return `${verb} ${kind ?? singular.replace(/^./, (letter) => letter.toUpperCase())}`;
+}
+
+/** The file and line of a request. */
+export const placeOf = ({ index }: ObjectRequest, events: readonly SourcedEvent[]): string =>
+  events
+    .slice(index, index + 1)
+    .map(eventPlace)
+    .join();
+
+/** Each kind of write as a label, with its first example. Empty if there are none. */
+export function listWrites(writes: readonly ObjectRequest[], events: readonly SourcedEvent[]): string {
+  const texts = groupsOf(writes, labelOf).map(([first]) => {
+    const details = [first.object.name, placeOf(first, events), did(first, 'failed') && 'which was refused'];
+    return `"${labelOf(first)}" (${details.filter(Boolean).join(', ')})`;
+  });
+  return texts.join(', ');
+}
 
 /** Returns a function that lists the writes of a run's objects of the kind that a message is about. */
 export function insteadOf(

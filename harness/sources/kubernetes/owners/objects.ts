@@ -1,13 +1,28 @@
 /** Reads from an audit log which object each request is about, and which object owns it. */
+import { append } from '../../../core/base/collections/index.ts';
 import type { Attribute, SourcedEvent } from '../../../core/trace/index.ts';
-import { EFFECTS, KIND, LABELS, OWNER, stemOf, wordsIn } from '../audit/index.ts';
+import { EFFECTS, GROUP, KIND, LABELS, OWNER, STATES, stemOf, wordsIn } from '../audit/index.ts';
+import { selects } from './selectors.ts';
 
 /** The attributes that runs are found with. */
-export const OBJECT_ATTRIBUTES = ['k8s.resource', 'k8s.object.name', 'url.query', EFFECTS, KIND, LABELS, OWNER];
+export const OBJECT_ATTRIBUTES = [
+  'k8s.resource',
+  'k8s.object.name',
+  'url.query',
+  'k8s.caller',
+  EFFECTS,
+  GROUP,
+  KIND,
+  LABELS,
+  OWNER,
+  STATES,
+];
 
 /** One object, from its creation until its name is used again. */
 export interface ApiObject {
   readonly resource: string;
+  /** Empty for Kubernetes' own kinds. */
+  readonly group: string;
   readonly namespace: string;
   /** Empty for a collection, and for a generated name that was not logged. */
   readonly name: string;
@@ -15,7 +30,9 @@ export interface ApiObject {
   readonly since: number;
   kind?: string;
   owner?: ApiObject;
-  /** The values of its labels, or of the selector of a collection. */
+  /** Its Namespace, if the log has that. */
+  readonly home: ApiObject | undefined;
+  /** Its labels, each as `KEY=VALUE`, or the terms of a collection's selector. */
   labels: readonly string[];
   /** A request about it has succeeded. */
   exists: boolean;
@@ -28,7 +45,10 @@ export interface ObjectRequest {
   readonly index: number;
   readonly object: ApiObject;
   readonly caller: string;
+  /** Its caller is a component of Kubernetes. */
+  readonly isOfComponent: boolean;
   readonly time: number;
+  /** Besides those of the log: `bodiless` if others of its kind have a body, and `empty` if it selects no known object. */
   readonly effects: string;
 }
 
@@ -38,35 +58,72 @@ export const did = ({ effects }: ObjectRequest, ...any: readonly string[]): bool
 
 type Attributes = Readonly<Record<string, Attribute>>;
 
-/** By event index. A reply has none. */
-export function objectRequestsOf(events: readonly SourcedEvent[]): readonly (ObjectRequest | undefined)[] {
+/** By event index. A reply has none, and a `deletecollection` has one for each object that it selects. */
+export function objectRequestsOf(events: readonly SourcedEvent[]): readonly (readonly ObjectRequest[])[] {
   const objects = new Objects();
+  const withBodies = new Set(
+    events.map(({ event: { attributes = {} } }) => STATES in attributes && attributes['k8s.resource']),
+  );
   return events.map(({ event: { kind, from, time, attributes = {} } }, index) => {
-    if (kind === 'reply' || !('k8s.resource' in attributes)) return undefined;
-    const effects = String(attributes[EFFECTS]);
+    if (kind === 'reply' || !('k8s.resource' in attributes)) return [];
+    const effects = effectsOf(attributes, withBodies);
     const isDone = !effects.includes(' failed ');
     const object = objects.find(attributes, index, isDone && effects.includes(' create '));
-    const request = { index, object, caller: from, time: Number(time), effects };
-    if (isDone) objects.note(request, attributes);
-    return request;
+    const isOfComponent = attributes['k8s.caller'] !== 'User';
+    const request = { index, object, caller: from, isOfComponent, time: Number(time), effects };
+    const requests = object.name === '' && did(request, 'delete') ? objects.selectedBy(request, attributes) : [request];
+    if (isDone) for (const one of requests) objects.note(one, attributes);
+    return requests;
   });
 }
 
-const keyOf = (kind: string, namespace: string, name: string): string => `${stemOf(kind)}/${namespace}/${name}`;
+/** A write that has succeeded, and whose response is the object. */
+const HAS_BODY = /^ (create|update|status) (?!.*failed)/;
+
+/** The API server drops the bodies of an entry that is too large. */
+function effectsOf(attributes: Attributes, withBodies: ReadonlySet<unknown>): string {
+  const effects = String(attributes[EFFECTS]);
+  const isBodiless = !(STATES in attributes) && withBodies.has(attributes['k8s.resource']) && HAS_BODY.test(effects);
+  return isBodiless ? `${effects}bodiless ` : effects;
+}
+
+/** An object's kind, whether the log has its plural or only its name. */
+export const kindOf = ({ group, resource }: Pick<ApiObject, 'group' | 'resource'>): string =>
+  `${group}/${stemOf(resource)}`;
+
+const keyOf = (object: Pick<ApiObject, 'group' | 'resource' | 'namespace' | 'name'>): string =>
+  `${kindOf(object)}/${object.namespace}/${object.name}`;
+
+const selectorOf = (attributes: Attributes, of: 'label' | 'field'): string =>
+  new URLSearchParams(attributes['url.query']?.toString()).get(`${of}Selector`) ?? '';
 
 /** The latest object of each name. */
 class Objects {
   readonly #latest = new Map<string, ApiObject>();
+  /** All objects, by the key of their collection. */
+  readonly #collections = new Map<string, ApiObject[]>();
 
   /** The reads that did not find an object belong to the one that is created next. */
   find(attributes: Attributes, index: number, isCreation: boolean): ApiObject {
-    const [resource = '', namespace = '', name = '', query] = NAMING.map((one) => attributes[one]?.toString());
-    const scope = resource === 'namespaces' ? '' : namespace;
-    const selector = name === '' ? (new URLSearchParams(query).get('labelSelector') ?? '') : '';
-    const key = keyOf(resource, scope, name + selector);
+    const [resource = '', group = '', scope = '', name = ''] = NAMING.map((one) => attributes[one]?.toString());
+    const named = { resource, group, name, namespace: resource === 'namespaces' ? '' : scope };
+    const selector = name === '' ? selectorOf(attributes, 'label') : '';
+    const key = keyOf(named) + selector;
     const known = this.#latest.get(key);
     if (known !== undefined && !(isCreation && known.exists)) return known;
-    return this.#add(key, { resource, namespace: scope, name, since: index, labels: selector.split(/[=,]/) });
+    return this.#add(key, { ...named, since: index, labels: selector.split(',') });
+  }
+
+  /** The deletion of a collection, as one of each object. If none is known, it stays that of the collection. */
+  selectedBy(request: ObjectRequest, attributes: Attributes): readonly ObjectRequest[] {
+    const isSelected = ({ name, namespace, labels }: ApiObject): boolean =>
+      selects(selectorOf(attributes, 'label'), labels) &&
+      selects(selectorOf(attributes, 'field'), [`metadata.name=${name}`, `metadata.namespace=${namespace}`]);
+    const selected = (this.#collections.get(keyOf(request.object)) ?? []).filter(
+      (one) => one.exists && one === this.#latest.get(keyOf(one)) && one.name !== '' && isSelected(one),
+    );
+    if (selected.length === 0) return [{ ...request, effects: `${request.effects}unchanged empty ` }];
+    return selected.map((object) => ({ ...request, object }));
   }
 
   /** Learns from a request that has succeeded. */
@@ -77,7 +134,7 @@ class Objects {
     if (LABELS in attributes) object.labels = wordsIn(attributes[LABELS]);
     if (KIND in attributes && object.kind === undefined) {
       object.kind = String(attributes[KIND]);
-      this.#latest.set(keyOf(object.kind, object.namespace, object.name), object);
+      this.#latest.set(keyOf({ ...object, resource: object.kind }), object);
     }
     if (OWNER in attributes && object.owner === undefined)
       adopt(this.#ownerOf(object, String(attributes[OWNER])), object);
@@ -85,20 +142,22 @@ class Objects {
 
   /** An owner is in the same namespace or in none. It may be older than the log. */
   #ownerOf({ namespace, since }: ApiObject, reference: string): ApiObject {
-    const [kind = '', name = ''] = reference.split('/');
-    const key = keyOf(kind, namespace, name);
-    const known = this.#latest.get(key) ?? this.#latest.get(keyOf(kind, '', name));
-    return known ?? this.#add(key, { resource: kind, namespace, name, since, labels: [] });
+    const [resource = '', name = '', group = ''] = reference.split('/');
+    const named = { resource, group, namespace, name };
+    const known = this.#latest.get(keyOf(named)) ?? this.#latest.get(keyOf({ ...named, namespace: '' }));
+    return known ?? this.#add(keyOf(named), { ...named, since, labels: [] });
   }
 
-  #add(key: string, fields: Omit<ApiObject, 'exists' | 'changes'>): ApiObject {
-    const object = { exists: false, changes: [], ...fields };
+  #add(key: string, fields: Omit<ApiObject, 'exists' | 'changes' | 'home'>): ApiObject {
+    const home = this.#latest.get(keyOf({ group: '', resource: 'namespaces', namespace: '', name: fields.namespace }));
+    const object = { exists: false, changes: [], home: fields.namespace === '' ? undefined : home, ...fields };
     this.#latest.set(key, object);
+    append(this.#collections, keyOf({ ...fields, name: '' }), object);
     return object;
   }
 }
 
-const NAMING = ['k8s.resource', 'k8s.namespace.name', 'k8s.object.name', 'url.query'];
+const NAMING = ['k8s.resource', GROUP, 'k8s.namespace.name', 'k8s.object.name'];
 
 /** The most levels of owners above an object. */
 export const OWNERS_MAX = 100;

@@ -24,7 +24,7 @@ export function splitBySibling(claims: Claims, { steps }: Flow): readonly Claims
  * `create Service` leaves to `create headless Service` the object that this names. Arrows that match the same requests
  * keep them all, and the monitor finds the place of each.
  */
-function choicesOf(own: readonly Claim[], message: number, claims: Claims): readonly ApiObject[] {
+export function choicesOf(own: readonly Claim[], message: number, claims: Claims): readonly ApiObject[] {
   return rivalsOf(own, message, claims).length > 0 ? [] : objectsOf(own);
 }
 

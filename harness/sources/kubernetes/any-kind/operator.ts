@@ -1,0 +1,67 @@
+/** Says which callers are the drawn operator, and what had to be assumed about them. */
+import type { DrawnOperator } from '../../../core/contract/flow-types.ts';
+import { quoted } from '../../../core/contract/patterns/names.ts';
+import { writesOf, type ReadArrow } from './arrows.ts';
+import { creatorsOfSubject, effectsOf, isComponent, mayBeOperator, type Cast, type Casts } from './callers.ts';
+import type { Party } from './parties.ts';
+
+/** How to tell an operator from its test. */
+export const SEPARATION =
+  'give the operator a client with a UserAgent of its own (see docs/kubernetes/operators.md#2-record-your-tests)';
+
+/** The arrows as they are drawn, and those that are compared with the log. */
+export interface Arrows {
+  readonly all: readonly ReadArrow[];
+  readonly checked: readonly ReadArrow[];
+}
+
+/** A status may be written more often than drawn, and an arrow that is left out of the check is still drawn. */
+export function operatorOf(casts: Casts, { all, checked }: Arrows): Omit<DrawnOperator, 'allowsUndrawn'> {
+  const own = [...casts].filter(([party]) => mayBeOperator(party));
+  const isChecked = ({ arrow }: ReadArrow): boolean => checked.some((one) => one.arrow === arrow);
+  const allowed = all
+    .filter(({ from }) => mayBeOperator(from))
+    .flatMap((one) => writesOf(one).filter(({ verb }) => verb === 'status' || !isChecked(one)))
+    .flatMap((request) => effectsOf(request).map((effect) => ({ resource: request.kind?.resource, effect })));
+  return {
+    callers: own.flatMap(([, { callers }]) => callers.filter((one) => !isComponent(one)).map(({ name }) => name)),
+    isShared: own.some(([party, cast]) => isShared(party, cast, all)),
+    allowed,
+  };
+}
+
+/** Whether the participant's callers also create all objects that the runs are about. */
+function isShared(party: Party, { callers }: Cast, all: readonly ReadArrow[]): boolean {
+  const creators = creatorsOfSubject(all);
+  const isOwn = (creator: string): boolean => callers.some((one) => one.name === creator && !isComponent(one));
+  return mayBeOperator(party) && creators.length > 0 && creators.every(isOwn);
+}
+
+/** By participant ID: the callers that were not found by their name, and that a binding could confirm. */
+export const assumedCallers = (casts: Casts, all: readonly ReadArrow[]): Readonly<Record<string, readonly string[]>> =>
+  Object.fromEntries(
+    [...casts]
+      .filter(([party, cast]) => cast.isAssumed === true && !isShared(party, cast, all))
+      .map(([{ lifeline }, { callers }]) => [lifeline.id, callers.map(({ name }) => name)]),
+  );
+
+/** One note for all assumed callers, so that one line confirms them. */
+export function assumptionNotes(assumed: ReturnType<typeof assumedCallers>, parties: readonly Party[]): string[] {
+  const rows = parties.flatMap(({ lifeline: { id, label } }) => {
+    const names = Object.hasOwn(assumed, id) ? (assumed[id] ?? []).map((name) => JSON.stringify(name)) : [];
+    const fact = `${quoted(label)} was assumed to be the caller ${names.join(' and ')}`;
+    return names.length === 0 ? [] : { fact, entry: `${JSON.stringify(id)}: [${names.join(', ')}]` };
+  });
+  const binding = `{ vocabulary: kubernetes, participants: { ${rows.map(({ entry }) => entry).join(', ')} } }`;
+  const advice = `to confirm it, run "asdrawn bind", or put this line in the diagram's binding: ${binding}`;
+  return rows.length === 0 ? [] : [`${rows.map(({ fact }) => fact).join(', and ')}; ${advice}`];
+}
+
+/** A note for each operator that the log cannot tell from the test. A binding that names the caller accepts that. */
+export const sharingNotes = (casts: Casts, all: readonly ReadArrow[]): { text: string; isAccepted: boolean }[] =>
+  [...casts]
+    .filter(([party, cast]) => isShared(party, cast, all))
+    .map(([{ lifeline }]) => ({
+      text: `the test and ${quoted(lifeline.label)} are both the caller ${creatorsOfSubject(all).map(quoted).join(' and ')}, so a write of the test may have counted as the operator's; ${SEPARATION}`,
+      isAccepted: lifeline.isMapped === true,
+    }));

@@ -1,0 +1,67 @@
+/** Gives each run its notes, and its answer to what the operator did in place of an arrow. */
+import type { SourceRun } from '../../../core/checker/monitor/source-run.ts';
+import type { Flow } from '../../../core/contract/index.ts';
+import type { RunInput } from '../../../core/source.ts';
+import type { Claims, Strays } from './claims.ts';
+import type { OwnerRun } from './excuses.ts';
+import type { RootFinder } from './families.ts';
+import { insteadOf, listWrites, notesOf, placeOf, surplusNotes } from './notes.ts';
+import type { ApiObject, ObjectRequest } from './objects.ts';
+import type { Pass } from './periods.ts';
+import { undrawnWritesOf } from './undrawn.ts';
+
+/** What was found in a log. */
+interface Found {
+  readonly input: RunInput;
+  readonly flow: Flow;
+  readonly requests: readonly ObjectRequest[];
+  readonly rootOf: RootFinder;
+  readonly strays: Strays;
+  /** Each with the claims of all its objects. */
+  readonly passes: readonly (Pass & { readonly all: Claims })[];
+}
+
+type Texts = Pick<SourceRun, 'insteadOf' | 'notes' | 'lack'>;
+
+/** Returns the function that writes the texts of one run. */
+export function textsOf(found: Found): (run: OwnerRun) => Texts {
+  const { input, flow, requests, strays, passes } = found;
+  const { contract, events } = input;
+  const undrawn = undrawnIn(found);
+  const ofSameKind = insteadOf(requests, flow);
+  const surplus = surplusNotes(
+    contract,
+    passes.map(({ all }) => all),
+    flow,
+  );
+  const writes = listWrites([...undrawn.values()].flat(), events);
+  const note = `the operator also sends ${writes}, which no arrow draws; if that is no bug, draw it, in an "opt" if only some runs have it`;
+  const ofAll = flow.operator?.allowsUndrawn === true ? [] : [...surplus, ...(writes === '' ? [] : [note])];
+  return ({ root, claims, bodiless }) => ({
+    notes: [...notesOf(contract, claims, passes.length > 1 ? strays : new Map()), ...ofAll],
+    lack:
+      bodiless &&
+      `the entry in ${placeOf(bodiless, events)} has no body, which finalizers and states are read from; if it was truncated, raise --audit-log-truncate-max-event-size`,
+    insteadOf({ index }) {
+      const own = listWrites(undrawn.get(root) ?? [], events);
+      return (
+        [own && `in its place, the operator sent ${own}`, ofSameKind(root, index)].filter(Boolean).join('; ') ||
+        undefined
+      );
+    },
+  });
+}
+
+/** A caller that is also the test sends many writes that are not the operator's. */
+function undrawnIn({
+  flow: { operator },
+  requests,
+  rootOf,
+  strays,
+  passes,
+}: Found): ReadonlyMap<ApiObject | undefined, readonly ObjectRequest[]> {
+  if (operator === undefined || operator.isShared) return new Map();
+  const claimed = passes.flatMap(({ all }) => all.flat().map(({ request }) => request));
+  const drawn = new Set([...claimed, ...[...strays.values()].flat()].map(({ index }) => index));
+  return undrawnWritesOf(requests, { passes, rootOf, drawn }, operator);
+}

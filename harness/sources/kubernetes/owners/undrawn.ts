@@ -1,0 +1,73 @@
+/** Finds the writes of the drawn operator that are due to a run, and that no arrow draws. */
+import { append } from '../../../core/base/collections/index.ts';
+import type { DrawnOperator } from '../../../core/contract/flow-types.ts';
+import { BACKGROUND_RESOURCE } from '../audit/index.ts';
+import type { RootFinder } from './families.ts';
+import { did, lineageOf, type ApiObject, type ObjectRequest } from './objects.ts';
+import type { Pass } from './periods.ts';
+
+/** The runs of a log. */
+export interface Passes {
+  readonly passes: readonly Pass[];
+  readonly rootOf: RootFinder;
+  /** The indexes of the requests that an arrow may stand for. */
+  readonly drawn: ReadonlySet<number>;
+}
+
+/**
+ * By the object of a run. A write is due to the latest change from outside: that of its run's objects, or that of the
+ * whole log if it shows no owner. After a change that is not drawn, the operator is in another flow.
+ */
+export function undrawnWritesOf(
+  requests: readonly ObjectRequest[],
+  { passes, rootOf, drawn }: Passes,
+  operator: DrawnOperator,
+): ReadonlyMap<ApiObject | undefined, readonly ObjectRequest[]> {
+  const starts = new Map<ApiObject | undefined, number[]>();
+  for (const { root, periods } of passes) for (const { start } of periods.values()) append(starts, root, start);
+  const changes = new Set(
+    passes.flatMap(({ periods }) => [...periods.values()].flatMap((one) => [one.start, one.overlap])),
+  );
+  const causes = new Map<ApiObject | undefined, Cause>();
+  const found = new Map<ApiObject | undefined, ObjectRequest[]>();
+  for (const request of requests.filter(isWrite)) {
+    const root = rootOf(request);
+    const cause = causes.get(root) ?? { root, index: -1 };
+    if (changes.has(request.index) || isFromOutside(request, operator))
+      for (const key of [root, undefined]) causes.set(key, { root, index: request.index });
+    else if (
+      starts.get(cause.root)?.includes(cause.index) &&
+      !drawn.has(request.index) &&
+      isUndrawn(request, root, operator)
+    )
+      append(found, cause.root, request);
+  }
+  return found;
+}
+
+interface Cause {
+  readonly root: ApiObject | undefined;
+  readonly index: number;
+}
+
+/** An update that failed has no body, so it may have been any drawn one. */
+function isWrite(request: ObjectRequest): boolean {
+  if (BACKGROUND_RESOURCE.test(request.object.resource) || did(request, 'unchanged', 'needless')) return false;
+  return did(request, 'create', 'delete') || (did(request, 'update', 'status') && !did(request, 'failed'));
+}
+
+/** A test writes a status in place of a kubelet, and the flow goes on. */
+const isFromOutside = (request: ObjectRequest, { callers }: DrawnOperator): boolean =>
+  !request.isOfComponent && !callers.includes(request.caller) && !did(request, 'status', 'failed');
+
+/** A custom object that the operator did not create has a flow of its own, and so does all that it owns. */
+function isUndrawn(request: ObjectRequest, root: ApiObject | undefined, { callers, allowed }: DrawnOperator): boolean {
+  const lineage = lineageOf(request.object);
+  const isForeign = ({ group, changes }: ApiObject): boolean =>
+    group !== '' && changes.every((one) => !did(one, 'create') || !callers.includes(one.caller));
+  const isOfOtherFlow = !lineage.some((one) => one === root) && lineage.slice(-1).some(isForeign);
+  const isAllowed = allowed.some(
+    ({ resource = request.object.resource, effect }) => resource === request.object.resource && did(request, effect),
+  );
+  return callers.includes(request.caller) && !isOfOtherFlow && !isAllowed;
+}

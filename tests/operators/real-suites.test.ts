@@ -1,0 +1,159 @@
+/** The rules that the test suites of real operators need: teardowns, undrawn writes, untested arrows and callers. */
+import { rule } from './audit-logs.ts';
+
+const NEW = 'u create Shop/a';
+const MAP = 'o create ConfigMap/x1 ^a';
+const JOB = 'o create Job/x2 ^a';
+const READY = 'o status Shop/a phase=Ready';
+const GONE = 'u delete Shop/a';
+const ALL = `${NEW}; ${MAP}; ${JOB}; ${READY}`;
+const [ADD, REMOVE, CLEAN] = ['o update Shop/a +F', 'o patch Shop/a -F', 'o delete Job/x2'];
+const ofB = (requests: string): string => requests.replace(/\ba\b/g, 'b').replaceAll('/x', '/y');
+const FLOW = 'U: create Shop; O: create ConfigMap; O: create Job; O: update status to Ready';
+const DELETION = 'U: delete Shop; O: delete Job; O: remove finalizer';
+const LIVE = `${NEW}; ${ADD}; ${JOB}`;
+const LIFE = `${LIVE}; ${GONE}; ${CLEAN}; ${REMOVE}`;
+
+const [RED, BLUE] = ['u create Namespace/red', 'u create Namespace/blue'];
+rule('an object belongs to the run of its Namespace', 'U: create Namespace; O: create Secret', [
+  ['violates', `${RED}; ${BLUE}; o create Secret bare @blue`],
+  ['violates', `${RED}; ${BLUE}; o create Secret/red bare @blue`],
+  ['conforms', `${RED}; ${BLUE}; o create Secret bare @blue; o create Secret/blue bare @red`],
+]);
+
+const [SPACE, QUOTA] = ['o create Namespace/n1 #a', 'o create Secret/pull bare @n1'];
+const ofSecond = (requests: string): string => ofB(requests).replaceAll('n1', 'n2');
+rule('or to the run that created its Namespace', 'U: create Shop; O: create Namespace; O: create Secret', [
+  ['violates', `${NEW}; ${ofB(NEW)}; ${SPACE}; ${ofSecond(SPACE)}; ${QUOTA}`],
+  ['conforms', `${NEW}; ${ofB(NEW)}; ${SPACE}; ${ofSecond(SPACE)}; ${ofSecond(QUOTA)}; ${QUOTA}`],
+]);
+
+const CUSTOM = 'Job.example.com/a';
+const [CHILD, DONE] = [`o create Job/a ^${CUSTOM}`, `o status ${CUSTOM} phase=Ready`];
+rule('a kind is its API group and its name', 'U: create Job; O: create Job; O: update status to Ready', [
+  ['violates', `u create ${CUSTOM}; ${DONE}; ${CHILD}`],
+  ['conforms', `u create ${CUSTOM}; ${CHILD}; ${DONE}`],
+]);
+
+const BOTH = `${LIVE.replace(NEW, `${NEW} #one`)}; ${ofB(LIVE.replace(NEW, `${NEW} #two`))}`;
+rule("the user's deletecollection deletes each object that it selects", DELETION, [
+  ['violates', `${BOTH}; u deletecollection Shop; ${CLEAN}; ${REMOVE}`],
+  ['violates', `${BOTH}; u deletecollection Shop ?shop=one; ${REMOVE}; ${CLEAN}`],
+  ['violates', `${BOTH}; u deletecollection Shop ?shop+in+(one,two); ${CLEAN}; ${REMOVE}`],
+  ['conforms', `${BOTH}; u deletecollection Shop; ${CLEAN}; ${ofB(CLEAN)}; ${REMOVE}; ${ofB(REMOVE)}`],
+  ['conforms', `${BOTH}; u deletecollection Shop ?shop=one; ${CLEAN}; ${REMOVE}`],
+  ['conforms', `${BOTH}; u deletecollection Shop ?shop!=two,!other; ${CLEAN}; ${REMOVE}`],
+  ['conforms', `u deletecollection Shop; ${LIFE}; u deletecollection Shop; u deletecollection Shop @other; o get Job`],
+]);
+
+const SWEEP = 'o deletecollection Job ?shop=k7';
+rule("so does the operator's", DELETION, [
+  ['violates', `${LIVE} #k7; ${GONE}; ${REMOVE}; ${SWEEP}`],
+  ['violates', `${LIVE} #k7; ${ofB(LIVE)} #k8; ${GONE}; ${ofB(GONE)}; ${SWEEP}; ${REMOVE}; ${ofB(REMOVE)}`],
+  ['conforms', `${LIVE} #k7; ${GONE}; ${SWEEP}; ${SWEEP}; ${REMOVE}`],
+  ['conforms', `${NEW}; ${ADD}; ${GONE}; o deletecollection Job ?shop=a; ${REMOVE}`],
+  ['unsure', `${LIVE} #k7; ${GONE}; ${SWEEP}; ${REMOVE}; ${ofB(`${NEW}; ${ADD}; ${GONE}; ${SWEEP}0; ${REMOVE}`)}`],
+]);
+
+rule('a log that ends before the operator answers is incomplete', DELETION, [
+  ['violates', `${LIVE}; ${GONE}; o get Job/x2`],
+  ['violates', `${LIVE}; ${GONE}; ${ofB(LIVE)}`],
+  ['incomplete.*no request after', `${LIVE}; ${GONE}`],
+  ['incomplete.*no request after', `${LIVE}; ${GONE}; u delete Namespace/test`],
+  ['incomplete.*no request after', `${ofB(LIFE)}; ${LIVE}; ${GONE}`],
+  ['incomplete.*no request after', `${ofB(LIFE)}; ${LIVE}; ${GONE}; u get Job/x2`.replace(/\b[uo] /g, 'suite.test ')],
+  ['inconclusive.*UserAgent', `${LIVE}; ${GONE}`.replace(/\b[uo] /g, 'suite.test ')],
+]);
+
+const READ = 'o get Shop/a';
+const CALLED = `${NEW}; ${READ}; ${ADD}; ${JOB}`;
+const FINALIZED = `${CALLED}; ${GONE}; ${READ}; ${CLEAN}; ${REMOVE}`;
+rule('an operator that tests call answers only when it is called', DELETION, [
+  ['violates', `${CALLED}; ${GONE}; ${READ}; ${ofB(FINALIZED)}`],
+  ['violates', `o watch Shop; ${CALLED}; ${GONE}; ${ofB(FINALIZED)}`],
+  ['incomplete.*no request after', `${CALLED}; ${GONE}; ${ofB(CALLED)}`],
+  ['conforms.*no test called', `${CALLED}; ${GONE}; ${ofB(FINALIZED)}`],
+]);
+
+const EXTRA = 'o create Service/x3 ^a';
+const RESIZED = 'u update Shop/a spec.size=3';
+rule('a write that no arrow draws is named', FLOW, [
+  ['unsure.*"create Service" \\(x3, audit.log:5\\)', `${ALL}; ${EXTRA}`],
+  ['unsure.*"create Service".*refused', `${ALL}; o create Service/a-web 403`],
+  ['unsure.*"delete ConfigMap"', `${ALL}; o delete ConfigMap/x1`],
+  ['unsure.*"update Job"', `${ALL}; o patch Job/x2 spec.v=2`],
+  ['unsure.*"add finalizer to Shop"', `${NEW}; ${ADD}; ${MAP}; ${JOB}; ${READY}`],
+  ['unsure.*"update status of Job"', `${ALL}; o status Job/x2 phase=Done`],
+  ['unsure.*"create ClusterRole"', `${ALL}; o create ClusterRole/admin`],
+  ['unsure.*"create Service"', `${ALL}; u status Job/x2 Complete=True; j create Pod/p ^Job/x2; ${EXTRA}`],
+  ['unsure.*"create Service"', `${ALL}; ${ofB(ALL)}; ${EXTRA}`],
+  ['violates.*"create Service"', `${NEW}; ${MAP}; ${EXTRA}; ${READY}`],
+  ['conforms', `${ALL}; ${EXTRA}`, '{ vocabulary: kubernetes, closed: false }'],
+  ['conforms', `${ALL}; o create Event/a.1; o update Lease/a; o create SubjectAccessReview`],
+  ['conforms', `${ALL}; o update Job/x2; o update Shop/a 409; o delete Service/a 404; o status Shop/a phase=Idle`],
+  ['conforms', `${ALL}; ${RESIZED}; ${EXTRA}`],
+  ['conforms', `${ALL}; u update Shop/a #paused; ${CLEAN}`],
+  ['conforms', `${ALL}; ${GONE}; ${CLEAN}; o delete ClusterRole/admin`],
+  ['conforms', `o create ClusterRole/admin; ${ALL}; other create Service/x3 ^a`],
+  ['conforms', `u create Till.example.com/a-1; ${ALL}; o create Service/z ^Till.example.com/a-1`],
+]);
+rule('so is an object with another name', 'U: create Shop; O: create migration Job', [
+  ['unsure.*"create Job" \\(a-seed', `${NEW}; o create Job/a-migrate ^a; o create Job/a-seed ^a`],
+]);
+
+const TWO = `${NEW}; ${JOB}; o create Job/x3 ^a`;
+rule('and a second child', 'U: create Shop; O: create Job', [['unsure.*draws one object.*x2, x3', TWO]]);
+for (const arrows of [
+  'O: create Jobs',
+  'O: create 2 Jobs',
+  'O: create a Job for each shard',
+  'loop; O: create Job; end',
+])
+  rule(`unless several are drawn: ${arrows}`, `U: create Shop; ${arrows}`, [['conforms', TWO]]);
+
+const PROGRESS =
+  'o patch Shop/a {"status":{"kopf":{"progress":{}}},"metadata":{"annotations":{"kopf.zalando.org/fn":""}}}';
+const RESULT = 'o patch Shop/a {"status":{"kopf":{"progress":{}},"fn":{"count":2}}}';
+rule("a framework's progress record is no status", 'U: create Shop; O: create Job; O: update Shop status', [
+  ['violates', `${NEW}; ${RESULT}; ${JOB}; ${PROGRESS}`],
+  ['violates', `${NEW}; ${RESULT}; ${JOB}; ${PROGRESS.replace('patch', 'status')}`],
+  ['conforms', `${NEW}; ${PROGRESS}; ${JOB}; ${RESULT}; ${PROGRESS}`],
+]);
+
+rule('a missing body is judged for each entry', `U: create Shop; O: add finalizer; ${FLOW.replace(/.*?; /, '')}`, [
+  ['violates', `${NEW}; ${ADD}; ${JOB}; ${MAP}; ${READY} bare`],
+  ['violates', `${NEW}; ${ADD}; ${MAP}; ${JOB}; ${READY} bare; ${ofB(`${NEW}; ${ADD}; ${READY}; ${MAP}; ${JOB}`)}`],
+  ['inconclusive.*audit.log:5 has no body', `${NEW}; ${ADD}; ${MAP}; ${JOB}; ${READY} bare`],
+  ['inconclusive.*audit.log:2 has no body', `${NEW}; ${ADD} bare; ${MAP}; ${JOB}; ${READY}`],
+  ['inconclusive', `${NEW}; ${ADD}; ${READY} bare; ${MAP}; ${JOB}; ${READY}`],
+  ['unsure', `${NEW}; ${ADD}; ${MAP} bare; ${JOB}; ${READY}; ${ofB(`${NEW}; ${ADD}; ${MAP}; ${JOB}; ${READY}`)}`],
+]);
+
+const CHOICE = 'U: create Shop; alt new; O: create Job; else; O: update Job; end; O: mark Ready';
+const WAIVED = '{ vocabulary: kubernetes, messages: { "update Job": { untested: no test has an old Job } } }';
+rule('an arrow that no run takes is untested or a bug', CHOICE, [
+  ['unsure(?!.*unobservable).*no test reaches it, or .* bug.*"update Job": { untested', `${NEW}; ${JOB}; ${READY}`],
+  ['violates', `${NEW}; ${JOB}; ${READY}; ${ofB(`${NEW}; ${READY}`)}`, WAIVED],
+  ['violates', `${NEW}; ${READY}; o patch Job/a spec.v=2`, WAIVED],
+  ['conforms.*a bug that skips it would pass', `${NEW}; ${JOB}; ${READY}`, WAIVED],
+]);
+rule('the note says what happened in its place', 'U: create Shop; loop; O: create Job; end; O: mark Ready', [
+  ['unsure.*no run takes "create Job".*in its place.*"create Service"', `${NEW}; ${EXTRA}; ${READY}`],
+  ['unsure.*no run takes "create Job".*no write of jobs in the log has succeeded', `${NEW}; ${JOB} 403; ${READY}`],
+]);
+
+const inEnvtest = (requests: string, operator: string): string =>
+  requests.replace(/\bu /g, 'suite.test ').replace(/\bo /g, `${operator} `);
+const confirming = (caller: string): string => `{ vocabulary: kubernetes, participants: { Shop Operator: ${caller} } }`;
+const FIXTURES = 'u create ConfigMap/f; u create Job/f; u status Shop/f phase=Ready';
+rule('the test is not taken for the operator', FLOW, [
+  [
+    'violates',
+    inEnvtest(`${FIXTURES}; ${NEW}; ${MAP}; u create Job/x2 ^a; ${READY}`, 'manager'),
+    confirming('manager'),
+  ],
+  ['unsure.*"Shop Operator": \\["manager"\\]', inEnvtest(`${FIXTURES}; ${ALL}`, 'manager')],
+  ['conforms', inEnvtest(`${FIXTURES}; ${ALL}`, 'manager'), confirming('manager')],
+  ['unsure(?!.*participants).*the test and "Shop Operator".*UserAgent', inEnvtest(ALL, 'suite.test')],
+  ['conforms.*the test and "Shop Operator".*UserAgent', inEnvtest(ALL, 'suite.test'), confirming('suite.test')],
+]);
