@@ -38,6 +38,27 @@ test('the printed binding confirms an assumed caller', () =>
     expect((await runIn(copy, ['check', ...INPUTS, '--sure'])).code).toBe(0);
   }));
 
+test.each(['Reconciler', 'Token'])('bind confirms the caller of %s, and so does the printed line', (name) =>
+  inCopyOf(OPERATOR, async (copy) => {
+    const file = join(copy, 'flow.mmd');
+    writeFileSync(file, diagramOf(`U: create Website; ${name}: create ConfigMap; ${name}: create Deployment`));
+    const { output } = await runIn(copy, ['check', ...INPUTS]);
+    expect(output).toMatch(new RegExp(`"${name}": \\[ ?"website-operator"`));
+    await runIn(copy, ['bind', ...INPUTS]);
+    expect((await runIn(copy, ['check', ...INPUTS])).output).not.toContain('was assumed');
+  }),
+);
+
+test('the name of an object is shown, also if its kind has a word such as "secret"', async () => {
+  const { output } = await runIn(join(CASES, 'clustersecret-status-first'), ['check', ...INPUTS]);
+  expect(output).toContain('complex-cluster-secret');
+});
+
+test('a state that is checked is not listed as unchecked text', async () => {
+  const { output } = await runIn(join(CASES, 'memcached'), ['check', ...INPUTS]);
+  expect(output).toContain('text not checked: note "requeue" (line 12)\n');
+});
+
 test.each([
   ['real-operator', 0],
   ['real-operator-bad', 1],

@@ -9,6 +9,7 @@ const GONE = 'u delete Shop/a';
 const ALL = `${NEW}; ${MAP}; ${JOB}; ${READY}`;
 const [ADD, REMOVE, CLEAN] = ['o update Shop/a +F', 'o patch Shop/a -F', 'o delete Job/x2'];
 const ofB = (requests: string): string => requests.replace(/\ba\b/g, 'b').replaceAll('/x', '/y');
+const confirming = (caller: string): string => `{ vocabulary: kubernetes, participants: { Shop Operator: ${caller} } }`;
 const FLOW = 'U: create Shop; O: create ConfigMap; O: create Job; O: update status to Ready';
 const DELETION = 'U: delete Shop; O: delete Job; O: remove finalizer';
 const LIVE = `${NEW}; ${ADD}; ${JOB}`;
@@ -79,7 +80,7 @@ const EXTRA = 'o create Service/x3 ^a';
 const RESIZED = 'u update Shop/a spec.size=3';
 rule('a write that no arrow draws is named', FLOW, [
   ['unsure.*"create Service" \\(x3, audit.log:5\\)', `${ALL}; ${EXTRA}`],
-  ['unsure.*"create Service".*refused', `${ALL}; o create Service/a-web 403`],
+  ['unsure.*"create services".*refused', `${ALL}; o create Service/a-web 403`],
   ['unsure.*"delete ConfigMap"', `${ALL}; o delete ConfigMap/x1`],
   ['unsure.*"update Job"', `${ALL}; o patch Job/x2 spec.v=2`],
   ['unsure.*"add finalizer to Shop"', `${NEW}; ${ADD}; ${MAP}; ${JOB}; ${READY}`],
@@ -137,14 +138,46 @@ rule('an arrow that no run takes is untested or a bug', CHOICE, [
   ['violates', `${NEW}; ${READY}; o patch Job/a spec.v=2`, WAIVED],
   ['conforms.*a bug that skips it would pass', `${NEW}; ${JOB}; ${READY}`, WAIVED],
 ]);
+rule('one line confirms the caller and waives the arrow', CHOICE, [
+  [
+    'unsure.*participants: { "Shop Operator": \\["kopf"\\] }, messages',
+    `${NEW}; ${JOB}; ${READY}`.replaceAll('; o ', '; kopf '),
+  ],
+]);
 rule('the note says what happened in its place', 'U: create Shop; loop; O: create Job; end; O: mark Ready', [
   ['unsure.*no run takes "create Job".*in its place.*"create Service"', `${NEW}; ${EXTRA}; ${READY}`],
   ['unsure.*no run takes "create Job".*no write of jobs in the log has succeeded', `${NEW}; ${JOB} 403; ${READY}`],
 ]);
 
+const WAITING = 'U: create Shop; O: create Job; A-->>O: Job succeeded; O: mark Ready';
+const NO_KUBELET =
+  '{ vocabulary: kubernetes, messages: { Job succeeded: { untested: x }, mark Ready: { untested: x } } }';
+rule('an operator may wait for a state that envtest never writes', WAITING, [
+  ['violates', `${NEW}; ${JOB}; ${READY}`],
+  ['violates', `${NEW}; ${JOB}; ${READY}`, NO_KUBELET],
+  ['violates', `${NEW}; ${JOB}; u status Job/x2 Complete=True`],
+  ['violates', `${NEW}; o update Shop/a 409; ${ofB(`${NEW}; ${JOB}`)}`],
+  ['incomplete.*nothing wrote the state.*untested', `${NEW}; ${JOB}`],
+  ['conforms.*would pass', `${NEW}; ${JOB}`, NO_KUBELET],
+  ['conforms', `${NEW}; ${JOB}; ${ofB(`${NEW}; ${JOB}; u status Job/x2 Complete=True; ${READY}`)}`],
+]);
+
+const LAST_WAIVED = '{ vocabulary: kubernetes, messages: { update status to Ready: { untested: x } } }';
+rule('a waiver covers only the end of a flow that no run reaches', FLOW, [
+  ['violates.*either no test gets that far, or', `${NEW}; ${MAP}; ${JOB}`],
+  ['violates(?!.*gets that far)', `${NEW}; ${MAP}; ${JOB}; ${ofB(ALL)}`, LAST_WAIVED],
+  [
+    'violates(?!.*gets that far)',
+    `${NEW}; ${MAP}; ${READY}`,
+    LAST_WAIVED.replace('update status to Ready', 'create Job'),
+  ],
+  ['conforms.*would pass', `${NEW}; ${MAP}; ${JOB}`, LAST_WAIVED],
+  ['conforms.*would pass', `${NEW}; ${MAP}; ${JOB}; ${GONE}`, LAST_WAIVED],
+  ['incomplete(?!.*untested)', `o watch Shop; ${NEW}`, confirming('shop-operator')],
+]);
+
 const inEnvtest = (requests: string, operator: string): string =>
   requests.replace(/\bu /g, 'suite.test ').replace(/\bo /g, `${operator} `);
-const confirming = (caller: string): string => `{ vocabulary: kubernetes, participants: { Shop Operator: ${caller} } }`;
 const FIXTURES = 'u create ConfigMap/f; u create Job/f; u status Shop/f phase=Ready';
 rule('the test is not taken for the operator', FLOW, [
   [

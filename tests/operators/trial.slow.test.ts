@@ -48,7 +48,8 @@ test.each(readdirSync(`${TRIAL}/variants`).filter((file) => !UNCHECKED.includes(
 
 test("the Go operator's test has the settings of the guide", () => {
   const guide = readFileSync('docs/kubernetes/operators.md', 'utf8').replaceAll('website-', 'cache-');
-  const blocks = guide.match(/(?<=```go)[^`]+/g) ?? [];
+  // The third block is for tests without a manager.
+  const blocks = guide.match(/(?<=```go)[^`]+/g)?.slice(0, 2) ?? [];
   expect(blocks).toHaveLength(2);
   for (const block of blocks) expect(textOf('go/suite_test.go').replace(/\s/g, '')).toContain(block.replace(/\s/g, ''));
 });

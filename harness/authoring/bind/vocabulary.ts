@@ -15,14 +15,10 @@ export const usesVocabulary = (diagram: Diagram, trace: Trace): boolean =>
 export function vocabularyBinding(diagram: Diagram, trace: Trace): Inferred {
   const contract = contractForAuditLog(diagram, trace) ?? compileContract(diagram, [], { vocabulary: true }).value;
   const { drawn, notes, readings = [], flow } = contract;
-  const assumed = Object.entries(flow?.assumed ?? {}).map(
-    ([id, callers]) => `  ${JSON.stringify(id)}: ${JSON.stringify(callers)}`,
-  );
+  const callers = [flow?.confirmation ?? []].flat();
   const lines = [
     'vocabulary: kubernetes',
-    ...(assumed.length === 0
-      ? []
-      : [comment('These callers send most of the drawn writes:'), 'participants:', ...assumed]),
+    ...callers.flatMap((line) => [comment('These callers send most of the drawn writes:'), line]),
     comment('An entry under `messages` replaces one of these readings:'),
     ...readings.map((reading) => comment(`  ${drawn[reading.drawn]?.text}: ${reading.text}`)),
   ];

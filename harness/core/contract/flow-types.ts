@@ -102,6 +102,8 @@ export interface RequestStep {
   readonly isSingle: boolean;
   /** Only the body of a request shows whether it is this one. */
   readonly needsBody: boolean;
+  /** It writes a state that a controller waits for, and anyone may send it. */
+  readonly isAwaited: boolean;
   /** No request is needed if the object is already as it should be, as for `ensure Service`. */
   readonly isIfNeeded: boolean;
 }
@@ -132,8 +134,8 @@ export interface Flow {
   readonly notes?: readonly string[];
   /** Such notes that the binding has accepted, so that `--sure` does not count them. */
   readonly accepted?: readonly string[];
-  /** By participant ID: the callers that it was assumed to be. */
-  readonly assumed?: Readonly<Record<string, readonly string[]>>;
+  /** The entry `participants` of a binding that would confirm the assumed callers, as one line of YAML. */
+  readonly confirmation?: string | undefined;
   readonly operator?: DrawnOperator;
   /** The arrows that no run has to take, with the binding's reasons. */
   readonly untested?: readonly { readonly drawn: number; readonly reason: string }[];

@@ -23,6 +23,8 @@ import type { SourceRun } from '../monitor/source-run.ts';
 import type { Counted } from '../summary/counted.ts';
 import { nameArrow } from '../violations/messages.ts';
 
+const UNREACHED = 'no run has it, so either no test gets that far, or the operator has a bug';
+
 /** Adds to each missing message what the system did in its place. */
 export function withWhatHappened({ messages }: Contract, run: SourceRun, verdict: InstanceVerdict): InstanceVerdict {
   if (verdict.outcome === 'incomplete' && run.interruption !== undefined)
@@ -31,8 +33,9 @@ export function withWhatHappened({ messages }: Contract, run: SourceRun, verdict
     return withFinding(verdict, { kind: 'missing-evidence', text: run.lack });
   const explained = (violation: Violation): Violation => {
     const message = messages.find(({ drawn }) => drawn === violation.arrow);
-    const instead = violation.kind === 'missing' && message !== undefined ? run.insteadOf?.(message) : undefined;
-    return instead === undefined ? violation : { ...violation, text: `${violation.text}; ${instead}` };
+    if (violation.kind !== 'missing' || message === undefined) return violation;
+    const parts = [violation.text, run.unreached?.includes(message.index) && UNREACHED, run.insteadOf?.(message)];
+    return { ...violation, text: parts.filter(Boolean).join('; ') };
   };
   return { ...verdict, violations: verdict.violations.map(explained) };
 }

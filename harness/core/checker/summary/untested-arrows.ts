@@ -1,31 +1,42 @@
 /** The notes on the arrows of an operator's diagram that no run took. An audit log would have shown them. */
-import { bindingKeyOf, type Note, type SpecVerdict } from '../../verdict/index.ts';
+import type { Contract } from '../../contract/index.ts';
+import { asNotes, bindingKeyOf, type ArrowVerdict, type Note, type SpecVerdict } from '../../verdict/index.ts';
 import type { Findings } from './findings.ts';
 
 const GIVEN_UP = 'a bug that skips it would pass';
 
 /** `--sure` counts the arrows that the binding does not waive. They share one note, so that one line waives them. */
-export function untestedNotes({ contract: { flow }, insteadOf }: Findings, { outcome, arrows }: SpecVerdict): Note[] {
-  if (flow?.untested === undefined || !['conforms', 'incomplete'].includes(outcome)) return [];
-  const reasons = new Map(flow.untested.map(({ drawn, reason }) => [drawn, reason]));
+export function untestedNotes({ contract, insteadOf }: Findings, { outcome, arrows }: SpecVerdict): Note[] {
+  const { untested } = contract.flow ?? {};
+  // With the opening arrow alone, a waiver would leave nothing to check.
+  const hasBegun = outcome === 'incomplete' && arrows.filter(({ events }) => events > 0).length > 1;
+  if (untested === undefined || !(outcome === 'conforms' || hasBegun)) return [];
+  const reasons = new Map(untested.map(({ drawn, reason }) => [drawn, reason]));
   const untaken = arrows.filter(({ status }) => status === 'unseen');
   const waivers = untaken
     .filter(({ index }) => reasons.has(index))
-    .map(({ index, text, line }): Note => {
-      return {
-        text: `"${text}" (line ${line}) is untested, so ${GIVEN_UP}: ${reasons.get(index)}`,
-        isUnchecked: false,
-      };
-    });
+    .map(({ index, text, line }) => `"${text}" (line ${line}) is untested, so ${GIVEN_UP}: ${reasons.get(index)}`);
   const open = untaken.filter(({ index }) => !reasons.has(index));
-  const [first] = open;
-  if (first === undefined) return waivers;
   const names = open.map(({ text, file, line }) => `"${text}" (${file}:${line})`).join(' or ');
-  const entries = open.map((one) => `${bindingKeyOf(one, arrows)}: { untested: REASON }`).join(', ');
-  const parts = [
-    `no run takes ${names}: either no test reaches it, or the operator has a bug`,
-    insteadOf?.(first.index),
-    `add a test that reaches it, or fix the operator; you may waive it in the binding, but then ${GIVEN_UP}: { vocabulary: kubernetes, messages: { ${entries} } }`,
-  ];
-  return [{ text: parts.filter(Boolean).join('; '), isUnchecked: true }, ...waivers];
+  const notes = open
+    .slice(0, 1)
+    .map(({ index }) =>
+      [
+        `no run takes ${names}: either no test reaches it, or the operator has a bug`,
+        insteadOf?.(index),
+        'add a test that reaches it, or fix the operator',
+        `you may waive it, but then ${GIVEN_UP}: ${waiverOf(contract, open, arrows)}`,
+      ]
+        .filter(Boolean)
+        .join('; '),
+    );
+  return [...asNotes(notes, { isUnchecked: true }), ...asNotes(waivers)];
+}
+
+/** A whole binding, or the line that an existing one needs. */
+function waiverOf({ binding, flow }: Contract, open: readonly ArrowVerdict[], all: readonly ArrowVerdict[]): string {
+  const entries = open.map((one) => `${bindingKeyOf(one, all)}: { untested: REASON }`);
+  const line = `messages: { ${entries.join(', ')} }`;
+  if (binding !== null) return `add to ${binding} the line ${line}`;
+  return `bind it with { ${['vocabulary: kubernetes', flow?.confirmation, line].filter(Boolean).join(', ')} }`;
 }

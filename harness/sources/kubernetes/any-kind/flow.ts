@@ -89,6 +89,7 @@ const requestStepOf = (one: Placed, all: readonly Placed[]): RequestStep => ({
   isForAll: isForAll(one, all),
   isSingle: isSingle(one),
   needsBody: needsBody(one),
+  isAwaited: one.verb === 'wait',
   isIfNeeded: one.verb === 'apply' && /^(ensur|appl|reconcil|sync|creat|get)/i.test(one.read.text),
 });
 

@@ -1,4 +1,5 @@
 /** Says which callers are the drawn operator, and what had to be assumed about them. */
+import { isSecretName } from '../../../core/base/secrets/index.ts';
 import type { DrawnOperator } from '../../../core/contract/flow-types.ts';
 import { quoted } from '../../../core/contract/patterns/names.ts';
 import { writesOf, type ReadArrow } from './arrows.ts';
@@ -37,25 +38,21 @@ function isShared(party: Party, { callers }: Cast, all: readonly ReadArrow[]): b
   return mayBeOperator(party) && creators.length > 0 && creators.every(isOwn);
 }
 
-/** By participant ID: the callers that were not found by their name, and that a binding could confirm. */
-export const assumedCallers = (casts: Casts, all: readonly ReadArrow[]): Readonly<Record<string, readonly string[]>> =>
-  Object.fromEntries(
-    [...casts]
-      .filter(([party, cast]) => cast.isAssumed === true && !isShared(party, cast, all))
-      .map(([{ lifeline }, { callers }]) => [lifeline.id, callers.map(({ name }) => name)]),
-  );
-
-/** One note for all assumed callers, so that one line confirms them. */
-export function assumptionNotes(assumed: ReturnType<typeof assumedCallers>, parties: readonly Party[]): string[] {
-  const rows = parties.flatMap(({ lifeline: { id, label } }) => {
-    const names = Object.hasOwn(assumed, id) ? (assumed[id] ?? []).map((name) => JSON.stringify(name)) : [];
-    const fact = `${quoted(label)} was assumed to be the caller ${names.join(' and ')}`;
-    return names.length === 0 ? [] : { fact, entry: `${JSON.stringify(id)}: [${names.join(', ')}]` };
-  });
-  const binding = `{ vocabulary: kubernetes, participants: { ${rows.map(({ entry }) => entry).join(', ')} } }`;
-  const advice = `to confirm it, run "asdrawn bind", or put this line in the diagram's binding: ${binding}`;
-  return rows.length === 0 ? [] : [`${rows.map(({ fact }) => fact).join(', and ')}; ${advice}`];
+/** One note for all callers that were not found by their name, and the one line that confirms them. */
+export function assumptionOf(casts: Casts, all: readonly ReadArrow[]): { note: string; line: string } | undefined {
+  const rows = [...casts]
+    .filter(([party, cast]) => cast.isAssumed === true && !isShared(party, cast, all))
+    .map(([{ lifeline }, { callers }]) => ({ ...lifeline, names: callers.map(({ name }) => JSON.stringify(name)) }));
+  if (rows.length === 0) return undefined;
+  const facts = rows.map(({ label, names }) => `${quoted(label)} was assumed to be the caller ${names.join(' and ')}`);
+  const line = `participants: { ${rows.map(({ id, names }) => entryOf(id, names.join(', '))).join(', ')} }`;
+  const advice = `to confirm it, run "asdrawn bind", or bind it with { vocabulary: kubernetes, ${line} }`;
+  return { line, note: `${facts.join(', and ')}; ${advice}` };
 }
+
+/** Without the spaces, the entry of a participant such as `Auth` looks like a credential, and is masked. */
+const entryOf = (id: string, names: string): string =>
+  `${JSON.stringify(id)}: [${isSecretName(id) ? ` ${names} ` : names}]`;
 
 /** A note for each operator that the log cannot tell from the test. A binding that names the caller accepts that. */
 export const sharingNotes = (casts: Casts, all: readonly ReadArrow[]): { text: string; isAccepted: boolean }[] =>

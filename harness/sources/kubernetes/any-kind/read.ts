@@ -15,7 +15,7 @@ import { arrowOf, entryOf, readingOf } from './entries.ts';
 import { withEvidence } from './evidence.ts';
 import { withFlow } from './flow.ts';
 import { inventoryOf, newKind, type Inventory } from './inventory.ts';
-import { assumedCallers, assumptionNotes, operatorOf, sharingNotes } from './operator.ts';
+import { assumptionOf, operatorOf, sharingNotes } from './operator.ts';
 import { partyOf, type Party } from './parties.ts';
 
 /** The kinds that the vocabulary for pods follows. It also knows their rollouts, replicas and containers. */
@@ -135,22 +135,22 @@ const waiversOf = ({ drawing, bound }: Interpreted): NonNullable<Flow['untested'
 
 /** What this log shows about the participants, and what it lacks. `arrows` are as `withEvidence` left them. */
 function findingsOf(
-  { all, parties, casts }: Understood,
+  { all, casts }: Understood,
   arrows: readonly ReadArrow[],
   { closed }: BindingContent,
 ): Partial<Flow> {
   const reasonsOf = (is: ReadArrow['is']): readonly string[] =>
     arrows.flatMap((one) => (one.is === is && 'reason' in one ? one.reason : []));
   const [lack] = isUnexercised(arrows, casts) ? [] : reasonsOf('unrecorded');
-  const assumed = assumedCallers(casts, all);
+  const assumption = assumptionOf(casts, all);
   const sharing = sharingNotes(casts, all);
   const checked = arrows.filter(({ is }) => is === 'requests');
   return {
     lack,
-    assumed,
+    confirmation: assumption?.line,
     operator: { ...operatorOf(casts, { all, checked }), allowsUndrawn: closed === false },
     notes: [
-      ...assumptionNotes(assumed, parties),
+      ...(assumption === undefined ? [] : [assumption.note]),
       ...sharing.filter(({ isAccepted }) => !isAccepted).map(({ text }) => text),
       ...reasonsOf('not running'),
     ],

@@ -27,6 +27,10 @@ const INTERRUPTED: Stop = {
   excuse: 'its object was changed or deleted before the controller was done',
   text: 'its object was changed or deleted first, and no other run has that request; either no test waits for it, or the operator has a bug',
 };
+const WAITING: Stop = {
+  excuse: 'nothing wrote the state that the controller waits for',
+  text: 'nothing wrote the state that the operator waits for, as in envtest; make a test write it',
+};
 const STOPPED: Stop = {
   excuse: undefined,
   text: 'the operator sent no request after this change, as when a test deletes its object and ends; make the test wait for the operator',
@@ -56,18 +60,23 @@ export function excusesOf(
   { messages }: Contract,
   flow: Flow,
   { reached, activity }: Surroundings,
-): Pick<SourceRun, 'excuses' | 'interruption'> {
+): Pick<SourceRun, 'excuses' | 'interruption' | 'unreached'> {
   const excuses = new Map<number, Excuse>();
-  const stops = stopsOf(run, flow, activity);
+  const pending = pendingIn(run, flow);
+  const stops = new Map(pending.map((message) => [message, stopBefore(message, { run, flow, pending, activity })]));
+  const unreached = pending.filter((message) => !reached.has(message));
+  const waived = unreached.filter((message) => flow.untested?.some(({ drawn }) => drawn === messages[message]?.drawn));
   for (const { index, replyOf } of messages) {
     const reason = reached.has(index) ? stops.get(index)?.excuse : undefined;
     if (replyOf !== undefined) {
       const inherited = excuses.get(replyOf);
       if (inherited !== undefined) excuses.set(index, { ...inherited, unless: replyOf });
-    } else if (isNeedless(run, flow, index) || run.unknown.includes(index)) excuses.set(index, { reason: '' });
+    } else if (isNeedless(run, flow, index) || [...run.unknown, ...waived].includes(index))
+      excuses.set(index, { reason: '' });
     else if (reason !== undefined) excuses.set(index, { reason });
   }
-  return { excuses, interruption: [...stops].find(([message]) => !excuses.has(message))?.[1].text };
+  const [stop] = [...stops].flatMap(([message, one]) => (excuses.has(message) ? [] : (one ?? [])));
+  return { excuses, unreached, interruption: stop?.text };
 }
 
 /** No user has to make a further request, and `ensure Service` needs none if the Service is older than the change. */
@@ -79,24 +88,36 @@ function isNeedless(run: OwnerRun, flow: Flow, message: number): boolean {
   return !isNew && flow.steps[request?.follows ?? message]?.request?.isIfNeeded === true;
 }
 
-/** By message: the requests that were still to come when the run stopped. A step that was skipped is not among them. */
-function stopsOf(run: OwnerRun, flow: Flow, activity: Activity): ReadonlyMap<number, Stop> {
+/** The requests that were still to come when the run stopped. A step that was skipped is not among them. */
+function pendingIn(run: OwnerRun, flow: Flow): readonly number[] {
   const present = presentIn(run);
   const certain = present.filter((message) => run.claims[message]?.some(({ doubt }) => doubt === undefined));
-  const stops = [...flow.steps.keys()].flatMap((message) => {
+  return [...flow.steps.keys()].filter((message) => {
     const period = periodOf(run, flow, message);
     const isPassed = certain.some((other) => other > message && periodOf(run, flow, other) === period);
-    const isAbsent = flow.steps[message]?.request !== undefined && !present.includes(message);
-    const stop = isAbsent && !isPassed && period !== undefined ? stopIn(period, run, activity) : undefined;
-    return stop === undefined ? [] : [[message, stop] as const];
+    return flow.steps[message]?.request !== undefined && !present.includes(message) && !isPassed;
   });
-  return new Map(stops);
 }
 
-function stopIn(period: Period, run: OwnerRun, { isSilentAfter, isCalledByTests }: Activity): Stop | undefined {
+interface Ending {
+  readonly run: OwnerRun;
+  readonly flow: Flow;
+  readonly pending: readonly number[];
+  readonly activity: Activity;
+}
+
+/** Undefined if nothing kept the operator from sending this request. */
+function stopBefore(message: number, { run, flow, pending, activity }: Ending): Stop | undefined {
+  const period = periodOf(run, flow, message);
+  if (period === undefined) return undefined;
+  const isAwaited = (other: number): boolean => {
+    const { isAwaited: isState, follows = -1 } = flow.steps[other]?.request ?? {};
+    return isState === true && presentIn(run).includes(follows) && periodOf(run, flow, other) === period;
+  };
+  if (pending.some((other) => other <= message && isAwaited(other))) return WAITING;
   if (wasBusy(run, period)) return INTERRUPTED;
-  if (!isSilentAfter(period, run.root)) return undefined;
-  return isCalledByTests ? NOT_CALLED : STOPPED;
+  if (!activity.isSilentAfter(period, run.root)) return undefined;
+  return activity.isCalledByTests ? NOT_CALLED : STOPPED;
 }
 
 /** A controller that has sent no drawn request for so long is done, as it is at the end of the log. */

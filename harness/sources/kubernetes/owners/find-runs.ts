@@ -1,5 +1,6 @@
 /** Finds the runs of a diagram about any kind of object. A run is one change of an object, with all that it owns. */
 import { groupBy } from '../../../core/base/collections/index.ts';
+import { isSecretName } from '../../../core/base/secrets/index.ts';
 import type { Amounts, SourceRun } from '../../../core/checker/monitor/source-run.ts';
 import type { Flow } from '../../../core/contract/index.ts';
 import type { RunInput } from '../../../core/source.ts';
@@ -49,13 +50,14 @@ export function findOwnerRuns(flow: Flow, input: RunInput): readonly SourceRun[]
   const replies = new Map(matched.map((one) => [one.sourced.event.replyTo, one]));
   const texts = textsOf({ input, flow, requests, rootOf, strays, passes });
   return runs.map((run): SourceRun => {
-    const { excuses, interruption } = excusesOf(run, contract, flow, surroundings);
+    const { excuses, interruption, unreached } = excusesOf(run, contract, flow, surroundings);
     return {
       key: keyOf(run.root),
       events: eventsOfRun(contract, run.claims, replies),
       excuses,
       amounts: run.amounts,
       ...texts(run),
+      unreached,
       interruption,
       isComplete: isComplete && interruption === undefined,
     };
@@ -91,5 +93,8 @@ function amountsOf(claims: Claims, { steps }: Flow, strays: Strays): ReadonlyMap
   );
 }
 
-const keyOf = ({ resource, kind = resource, namespace, name }: ApiObject): SourceRun['key'] =>
-  new Map([[kind.toLowerCase(), [namespace, name].filter(Boolean).join('/')]]);
+/** A key such as `externalsecret` would be masked, but this is only the name of one. */
+function keyOf({ resource, kind = resource, namespace, name }: ApiObject): SourceRun['key'] {
+  const key = kind.toLowerCase();
+  return new Map([[isSecretName(key) ? `${key}.name` : key, [namespace, name].filter(Boolean).join('/')]]);
+}

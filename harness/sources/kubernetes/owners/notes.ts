@@ -58,9 +58,8 @@ const VERBS = [
 
 function labelOf(request: ObjectRequest): string {
   const { kind, resource } = request.object;
-  const singular = resource.replace(/ies$/, 'y').replace(/(?<=ss)es$|s$/, '');
   const verb = VERBS.find(([effect]) => did(request, effect))?.[1];
-  return `${verb} ${kind ?? singular.replace(/^./, (letter) => letter.toUpperCase())}`;
+  return `${verb} ${kind ?? resource}`;
 }
 
 /** The file and line of a request. */

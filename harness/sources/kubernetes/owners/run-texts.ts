@@ -44,10 +44,8 @@ export function textsOf(found: Found): (run: OwnerRun) => Texts {
       `the entry in ${placeOf(bodiless, events)} has no body, which finalizers and states are read from; if it was truncated, raise --audit-log-truncate-max-event-size`,
     insteadOf({ index }) {
       const own = listWrites(undrawn.get(root) ?? [], events);
-      return (
-        [own && `in its place, the operator sent ${own}`, ofSameKind(root, index)].filter(Boolean).join('; ') ||
-        undefined
-      );
+      const texts = [own && `in its place, the operator sent ${own}`, ofSameKind(root, index)];
+      return texts.filter(Boolean).join('; ') || undefined;
     },
   });
 }

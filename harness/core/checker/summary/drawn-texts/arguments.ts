@@ -23,6 +23,7 @@ interface Argument extends Subject {
 /** The ways in which an argument can be checked. Each gives a phrase if it applies. */
 const CHECKS: readonly ((argument: Argument) => string | undefined)[] = [
   byReplicas,
+  byState,
   byCondition,
   byPlaceholder,
   byConstant,
@@ -57,6 +58,14 @@ function byReplicas({ contract: { flow }, message: { index }, text }: Argument):
   const { replicas, desired } = flow?.steps[index] ?? {};
   const number = Number(/\d+$/u.exec(text.slice(-10))?.[0]);
   return [replicas?.desired, desired].includes(number) ? 'the workload must have this number of replicas' : undefined;
+}
+
+/** `update status (Ready=True)`. */
+function byState({ contract: { flow }, message: { index }, text }: Argument): string | undefined {
+  const state = text.toLowerCase().replace(/[ "]/gu, '').replace(':', '=');
+  const spellings = [state, `phase=${state}`, `${state}=true`];
+  const isRead = flow?.steps[index]?.request?.once.some((effect) => spellings.includes(effect));
+  return isRead === true ? 'the object must enter this state' : undefined;
 }
 
 function byCondition({ contract, message, text }: Argument): string | undefined {
