@@ -127,14 +127,19 @@ async function classifyByContent(
   head: string,
   formats: readonly SpanFormat[],
 ): ReturnType<typeof classify> {
-  if (!/^\s*[[{]/.test(head)) return (await isBinaryOrDamagedTrace(input, head)) ? 'trace' : 'other';
+  if (!/^\s*[[{]/.test(head)) return (await isTraceWithoutJsonStart(input, head, formats)) ? 'trace' : 'other';
   if ((await holdsSpans(input, { formats })) || (holdsEvents(head) && !OWN_OUTPUT.test(head))) return 'trace';
   return head.includes(':') || /[\]}]\s*$/.test(head) || !hasTraceExtension(input.name) ? 'other-json' : 'trace';
 }
 
-/** A damaged trace file must be an error. Skipping it could hide violations. */
-async function isBinaryOrDamagedTrace(input: ByteInput, head: string): Promise<boolean> {
+/** Such a trace is binary, damaged, or has a prefix on each line. Skipping it could hide violations. */
+async function isTraceWithoutJsonStart(
+  input: ByteInput,
+  head: string,
+  formats: readonly SpanFormat[],
+): Promise<boolean> {
   if (hasTraceExtension(input.name)) return head.trim() !== '';
+  if (LOG_NAME.test(input.name)) return holdsSpans(input, { formats });
   return (head.startsWith('\n') || head.startsWith('\0')) && holdsSpans(input);
 }
 

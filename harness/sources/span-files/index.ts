@@ -11,6 +11,8 @@ export { loadProtobuf } from './formats/load-protobuf.ts';
 export { exceedsJsonValues } from './formats/value-count.ts';
 export { spanFormats } from './formats/table.ts';
 export type { SpanFormat } from './formats/table.ts';
+export type { Wrapping } from './formats/wrapping.ts';
+export type { Document } from './framing/documents.ts';
 export { parseJson } from './framing/documents.ts';
 export { holdsSpans, readSpans } from './span-reader.ts';
 export type { SpanReadOptions } from './span-reader.ts';

@@ -11,6 +11,7 @@ import { isProtobuf } from './framing/protobuf-splitter.ts';
 import { DOCUMENT_BYTES_MAX } from './limits.ts';
 import { SharingParsers } from './sharing/sharing-parsers.ts';
 import type { Span, SpanOrigin } from './span.ts';
+import { unwrappedDocumentsOf } from './wrapped-input.ts';
 
 /** Options for reading span files. */
 export interface SpanReadOptions extends DecoderOptions {
@@ -41,6 +42,11 @@ const AUDIT_FIELDS = [/"auditID\\?":/, /"requestReceivedTimestamp\\?":/];
 
 /** Detects by content whether an input holds spans. Read errors are thrown. */
 export async function holdsSpans(input: ByteInput, { formats = spanFormats }: SpanReadOptions = {}): Promise<boolean> {
+  if (await startsWithSpans(input, formats)) return true;
+  return (await unwrappedDocumentsOf(input, formats, DOCUMENT_BYTES_MAX)) !== undefined;
+}
+
+async function startsWithSpans(input: ByteInput, formats: readonly SpanFormat[]): Promise<boolean> {
   const head = await headOf(contentOf(input), HEAD_BYTES);
   if (isProtobuf(head)) return true;
   const text = head.toString('latin1', 0, HEAD_BYTES);
@@ -56,6 +62,9 @@ export async function holdsSpans(input: ByteInput, { formats = spanFormats }: Sp
 
 const isEmpty = (value: unknown): boolean =>
   typeof value === 'object' && value !== null && Object.keys(value).length === 0;
+
+const isOfAny = (formats: readonly SpanFormat[], document: Document): boolean =>
+  document.kind === 'parsed' && formats.some(({ detect }) => detect(document.value));
 
 const DIAGNOSTICS_PER_CODE_MAX = 5;
 const LOSSES_MAX = 20;
@@ -73,6 +82,7 @@ export class SpanReader {
   readonly #options: SpanReadOptions;
   readonly #sharing: SharingParsers | undefined;
   #invalidSpans = 0;
+  #latestFormat: SpanFormat | undefined;
 
   constructor(options: SpanReadOptions) {
     this.#options = options;
@@ -89,18 +99,33 @@ export class SpanReader {
   }
 
   /** Yields the spans of each document. Stops at the first error. */
-  async *read(input: ByteInput): AsyncGenerator<readonly Span[]> {
-    let origin = { source: input.name, line: 1 };
-    const bytesMax = this.#options.documentBytesMax ?? DOCUMENT_BYTES_MAX;
+  read(input: ByteInput): AsyncGenerator<readonly Span[]> {
+    const { formats = spanFormats, documentBytesMax = DOCUMENT_BYTES_MAX } = this.#options;
+    return this.#read(input.name, documentsOf(input, documentBytesMax, this.#sharing), async (first) =>
+      isOfAny(formats, first) ? undefined : unwrappedDocumentsOf(input, formats, documentBytesMax),
+    );
+  }
+
+  /** `reopen` gets the first document, and may replace all documents. So an unwrapped file is still parsed only once. */
+  async *#read(
+    source: string,
+    documents: AsyncIterable<Document>,
+    reopen?: (first: Document) => Promise<AsyncIterable<Document> | undefined>,
+  ): AsyncGenerator<readonly Span[], void> {
+    let origin = { source, line: 1 };
+    let isFirst = true;
+    this.#latestFormat = undefined;
     try {
-      for await (const document of documentsOf(input, bytesMax, this.#sharing)) {
-        origin = { source: input.name, line: document.line };
+      for await (const document of documents) {
+        const unwrapped = isFirst ? await reopen?.(document) : undefined;
+        if (unwrapped !== undefined) return yield* this.#read(source, unwrapped);
+        isFirst = false;
+        origin = { source, line: document.line };
         yield this.#spansOf(document, origin);
         if (hasErrors(this.diagnostics)) return;
       }
     } catch (error) {
-      if (error instanceof MalformedSpans)
-        this.#report(origin, { code: 'SPN401', message: error.message, hint: FORMAT_HINT });
+      if (error instanceof MalformedSpans) this.#reportMalformed(origin, error.message);
       else
         this.#report(origin, {
           code: 'SPN404',
@@ -133,14 +158,19 @@ export class SpanReader {
       case 'parsed':
         return isEmpty(document.value) ? [] : this.#accept(this.#decode(document.value, origin), origin);
       case 'malformed':
-        throw new MalformedSpans(document.reason);
+        this.#reportMalformed(origin, document.reason, document.hint);
+        return [];
+      case 'lost':
+        this.#losses.add(document.reason);
+        this.#report(origin, { code: 'SPN405', severity: 'warning', message: document.reason, hint: document.hint });
+        return [];
       case 'truncated':
         this.#losses.add(`the end of ${origin.source} is truncated`);
         this.#report(origin, {
           code: 'SPN402',
           severity: this.#options.partial === true ? 'warning' : 'error',
           message: 'the last document in the file is truncated or invalid',
-          hint: 'wait until the file is completely written; --partial checks the spans before this point',
+          hint: 'wait until the file is completely written; --partial checks the part before this point',
         });
         return [];
       case 'too-large':
@@ -161,6 +191,7 @@ export class SpanReader {
         `this document is in none of the span formats (${formats.map(({ name }) => name).join(', ')})`,
       );
     this.formatsSeen.add(format);
+    this.#latestFormat = format;
     return format;
   }
 
@@ -184,6 +215,10 @@ export class SpanReader {
         hint: 'the check cannot pass while a part of the recording is missing; fix the cause and record again',
       });
     return spans;
+  }
+
+  #reportMalformed(origin: SpanOrigin, message: string, hint = this.#latestFormat?.wrapping?.hint): void {
+    this.#report(origin, { code: 'SPN401', message, hint: hint ?? FORMAT_HINT });
   }
 
   #report(

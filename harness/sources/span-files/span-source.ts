@@ -82,8 +82,7 @@ async function readIntoStore(
   if (hasErrors(reader.diagnostics)) return failed();
   await store.add(reader.finish());
   const spanCount = store.spanCount + held.length;
-  if (spanCount === 0 && reader.calls === undefined)
-    return failed([...reader.formatsSeen][0]?.name === 'HAR' ? NO_REQUESTS : NO_SPANS);
+  if (spanCount === 0 && reader.calls === undefined) return failed(emptyInput([...reader.formatsSeen][0]));
   const sorted = revised(await store.sort(), reader);
   const convert = converterOf(reader);
   const together = convert === undefined ? sorted.largestGroup : spanCount;
@@ -155,6 +154,9 @@ async function convertTogether(
 }
 
 type SizeProblem = Pick<Diagnostic, 'code' | 'message' | 'hint'>;
+
+const emptyInput = (format: SpanFormat | undefined): SizeProblem =>
+  format?.name === 'HAR' ? NO_REQUESTS : { ...NO_SPANS, ...format?.whenEmpty };
 
 const NO_SPANS: SizeProblem = {
   code: 'SPN406',

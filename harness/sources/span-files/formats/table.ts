@@ -6,6 +6,7 @@ import type { DecoderOptions, SpanDecoder } from './decoder.ts';
 import { isObject, objectOf, type DecodedSpans } from './fields.ts';
 import { decodeJaegerJson, isJaegerJson } from './jaeger.ts';
 import { decodeOtlpJson, isOtlpJson } from './otlp-json.ts';
+import type { Wrapping } from './wrapping.ts';
 import { decodeZipkinJson, isZipkinJson } from './zipkin.ts';
 
 /** A file format that holds spans, as a sequence of JSON documents. */
@@ -19,6 +20,10 @@ export interface SpanFormat {
   readonly createDecoder?: (options: DecoderOptions) => SpanDecoder;
   /** If any input has this format, this replaces the standard conversion. It gets the spans of all inputs, in memory. */
   readonly convert?: (spans: readonly Span[]) => Read<Trace>;
+  /** Reads files in which a log service has wrapped the documents. */
+  readonly wrapping?: Wrapping;
+  /** Replaces the error for an input without spans. */
+  readonly whenEmpty?: { readonly message: string; readonly hint: string };
 }
 
 const HAR: SpanFormat = {

@@ -8,10 +8,11 @@ import { HarSplitter, isHarHead } from './har-splitter.ts';
 import { createLineSplitter, DocumentSplitter } from './json-splitters.ts';
 import { createProtobufSplitter, isProtobuf } from './protobuf-splitter.ts';
 
-/** One parsed document of a file, or the reason why it could not be parsed. */
+/** One parsed document of a file, or the reason why it could not be parsed. Reading goes on after one that is `lost`. */
 export type Document =
   | { readonly kind: 'parsed'; readonly value: unknown; readonly line: number }
-  | { readonly kind: 'malformed'; readonly reason: string; readonly line: number }
+  | { readonly kind: 'malformed'; readonly reason: string; readonly line: number; readonly hint?: string }
+  | { readonly kind: 'lost'; readonly reason: string; readonly line: number; readonly hint: string }
   | { readonly kind: 'truncated' | 'too-large'; readonly line: number };
 
 /** A file whose first line is longer than this is scanned for document boundaries, which is slower. */
@@ -25,12 +26,20 @@ interface Framing {
 }
 
 /** Yields the documents of a JSON or OTLP protobuf input, the latter as OTLP/JSON. Read errors are thrown. */
-export async function* documentsOf(
+export function documentsOf(input: ByteInput, bytesMax: number, sharing?: SharingParsers): AsyncGenerator<Document> {
+  return framedDocuments(input, () => framingOf(input, bytesMax, sharing));
+}
+
+/** Yields each line of a text as a document whose value is a string. */
+export function linesOf(input: ByteInput, bytesMax: number): AsyncGenerator<Document> {
+  return framedDocuments(input, () => ({ splitter: createLineSplitter(bytesMax), parse: String }));
+}
+
+async function* framedDocuments(
   input: ByteInput,
-  bytesMax: number,
-  sharing?: SharingParsers,
+  chooseFraming: () => Framing | Promise<Framing>,
 ): AsyncGenerator<Document> {
-  const { splitter, parse } = await framingOf(input, bytesMax, sharing);
+  const { splitter, parse } = await chooseFraming();
   let line = 0;
   try {
     for await (const frames of framesOf(input, splitter))

@@ -29,7 +29,7 @@ export function createLineSplitter(bytesMax: number): Splitter {
 }
 
 /** The start of a document that is one long list. */
-const LIST_OPENING = /^\s*(\{\s*"(?:resourceSpans|resource_spans|batches|data)"\s*:\s*)?\[$/;
+const LIST_OPENING = /^\s*(\{\s*"(?:resourceSpans|resource_spans|batches|data|events|records)"\s*:\s*)?\[$/;
 const LIST_OPENING_BYTES_MAX = 200;
 
 /** Documents in any layout. A document that is one list is cut into one document per element: `[a,b]` gives `[a]` and `[b]`. */
