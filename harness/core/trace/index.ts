@@ -24,6 +24,7 @@ export {
   problemOfField,
   resemblesEvent,
   SAMPLE_CHARS,
+  signsOfMorePages,
   TextValues,
   withLogDomains,
   type DrawnAs,

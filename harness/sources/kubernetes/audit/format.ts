@@ -1,6 +1,7 @@
 import type { Span, SpanFormat } from '../../span-files/index.ts';
 import { convertAuditLog } from './convert.ts';
 import { decodeAuditDocument, isAuditDocument } from './entries.ts';
+import { auditExports } from './exports.ts';
 
 /** `conformance` sends invalid requests on purpose, in a namespace whose name starts with this. They follow no diagram. */
 export const PROBE_NAMESPACE = 'asdrawn-probe-';
@@ -18,6 +19,11 @@ export const auditLogFormat: SpanFormat = {
   detect: isAuditDocument,
   decode: decodeOnly(({ attributes }) => !String(attributes['k8s.namespace.name']).startsWith(PROBE_NAMESPACE)),
   convert: convertAuditLog,
+  wrapping: auditExports,
+  whenEmpty: {
+    message: 'the input contains no valid audit entries',
+    hint: 'export whole audit entries, with all their fields or columns',
+  },
 };
 
 /** Like `auditLogFormat`, but skips requests in other namespaces, so that gaps in their recording do not count. */
