@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 import { collectTrace } from '../../harness/core/trace/index.ts';
+import { startsWithEvent } from '../../harness/sources/event-files/index.ts';
 import { auditLogFormat } from '../../harness/sources/kubernetes/audit/index.ts';
 import { holdsSpans, openSpanSource, spanFormats } from '../../harness/sources/span-files/index.ts';
 import { inCopyOf, runIn, testCases } from '../../harness/testing/cases.ts';
@@ -121,7 +122,6 @@ test('a damaged entry is reported at its own line', async () => {
 describe('an export cannot pass', () => {
   const texts = textsOf(GOOD);
   const events = eventsOf(texts);
-  const skipped = { ...GOOD[1], responseObject: 'skipped-too-big-size-object' };
   const nested = Array.from({ length: 40 }).reduce((inner) => ({ inner }), texts[0]);
 
   test.each([
@@ -135,13 +135,41 @@ describe('an export cannot pass', () => {
     ['with other text in the audit stream', pretty({ events: eventsOf([...texts, '[cut]']) }), /damaged/],
     ['with an empty record of the audit category', jsonLines(recordsOf([...texts, ''])), /damaged/],
     ['with only the end of an entry', lines([String(texts[0]).slice(30), ...texts]), /damaged/],
-    ['if AKS left out the body of a write', jsonLines(recordsOf(textsOf(GOOD.with(1, skipped)))), /AKS left out/],
     ['with too many levels', jsonLines([{ events }, nested]), /32 levels/],
   ])('%s', async (_, content, reason) => {
     const result = await resultIn(content);
     expect(result).toMatch(/^inconclusive/);
     expect(result).toMatch(reason);
   });
+});
+
+describe('a body that AKS left out', () => {
+  const withoutBody = (requests: string, at: number): string => {
+    const entries = logOf(requests);
+    return jsonLines(
+      recordsOf(textsOf(entries.with(at, { ...entries[at], responseObject: 'skipped-too-big-size-object' }))),
+    );
+  };
+
+  test.each([
+    ['u create Shop/a; o status Shop/a phase=Ready; o create Job/x ^a', 1, /^inconclusive.*has no body/],
+    ['u create Shop/a; o status Shop/a phase=Ready; o create Job/x ^a; u update Node/n', 3, /^violates/],
+    ['u create Shop/a; o create Job/x ^a; o status Shop/a phase=Ready; u update Node/n', 3, /^conforms/],
+  ])('matters only to its own run: %s, entry %i', async (requests, at, result) => {
+    const { trace } = await read(withoutBody(requests, at));
+    expect(resultOf('U: create Shop; O: create Job; O: mark Ready', trace)).toMatch(result);
+  });
+
+  test("is a loss if it has a pod's phase", async () => {
+    const { diagnostics } = await read(withoutBody('u create Pod/p; u status Pod/p phase=Running', 1));
+    expect(diagnostics.map(({ code }) => code)).toEqual(['KUB101']);
+  });
+});
+
+test('a record around an entry is no event, whatever its fields are called', () => {
+  const records = textsOf(GOOD).map((message) => ({ source: 'api', target: 'sink', message }));
+  expect(startsWithEvent(jsonLines(records))).toBe(false);
+  expect(startsWithEvent(jsonLines(records.map((record) => ({ ...record, message: 'hello' }))))).toBe(true);
 });
 
 describe('the table AKSAudit', () => {
@@ -172,15 +200,14 @@ describe('the table AKSAudit', () => {
     expect(trace.events.map(({ event }) => event)).toEqual(traceOf(GOOD).events.map(({ event }) => event));
   });
 
-  test.each([
-    { ResponseObject: '{"kind":"Sec' },
-    { ResponseObject: 'skipped-too-big-size-object' },
-    { StageReceivedTime: 'None' },
-  ])('is inconclusive with %j', async (cells) => {
-    expect(await resultIn(pretty(rows.map((row, at) => (at === 1 ? { ...row, ...cells } : row))))).toMatch(
-      /^inconclusive/,
-    );
-  });
+  test.each([{ ResponseObject: '{"kind":"Sec' }, { StageReceivedTime: 'None' }])(
+    'is inconclusive with %j',
+    async (cells) => {
+      expect(await resultIn(pretty(rows.map((row, at) => (at === 1 ? { ...row, ...cells } : row))))).toMatch(
+        /^inconclusive/,
+      );
+    },
+  );
 
   test('is refused without the columns that every entry needs', async () => {
     const { diagnostics } = await read(pretty(rows.map((row) => ({ ...row, Stage: undefined }))));

@@ -130,7 +130,7 @@ rule('a missing body is judged for each entry', `U: create Shop; O: add finalize
   ['unsure', `${NEW}; ${ADD}; ${MAP} bare; ${JOB}; ${READY}; ${ofB(`${NEW}; ${ADD}; ${MAP}; ${JOB}; ${READY}`)}`],
 ]);
 
-const CHOICE = 'U: create Shop; alt new; O: create Job; else; O: update Job; end; O: mark Ready';
+const CHOICE = 'U: create Shop; alt new; O: create Job; else; O: update Job; A-->>O: OK; end; O: mark Ready';
 const WAIVED = '{ vocabulary: kubernetes, messages: { "update Job": { untested: no test has an old Job } } }';
 rule('an arrow that no run takes is untested or a bug', CHOICE, [
   ['unsure(?!.*unobservable).*no test reaches it, or .* bug.*"update Job": { untested', `${NEW}; ${JOB}; ${READY}`],
@@ -149,9 +149,18 @@ rule('the note says what happened in its place', 'U: create Shop; loop; O: creat
   ['unsure.*no run takes "create Job".*no write of jobs in the log has succeeded', `${NEW}; ${JOB} 403; ${READY}`],
 ]);
 
+rule('or the audit policy leaves out its kind', 'U: create Shop; O: create Job; opt; O: create Service; end', [
+  ['inconclusive.*no test reaches line 5.*bug.*audit policy.*untested', `o watch Shop; ${NEW}; ${JOB}`],
+  [
+    'conforms.*would pass',
+    `o watch Shop; ${NEW}; ${JOB}`,
+    '{ vocabulary: kubernetes, messages: { line 5: { untested: no test } } }',
+  ],
+]);
+
 const WAITING = 'U: create Shop; O: create Job; A-->>O: Job succeeded; O: mark Ready';
 const NO_KUBELET =
-  '{ vocabulary: kubernetes, messages: { Job succeeded: { untested: x }, mark Ready: { untested: x } } }';
+  '{ vocabulary: kubernetes, messages: { Job succeeded: { untested: no test }, mark Ready: { untested: no test } } }';
 rule('an operator may wait for a state that envtest never writes', WAITING, [
   ['violates', `${NEW}; ${JOB}; ${READY}`],
   ['violates', `${NEW}; ${JOB}; ${READY}`, NO_KUBELET],
@@ -162,7 +171,7 @@ rule('an operator may wait for a state that envtest never writes', WAITING, [
   ['conforms', `${NEW}; ${JOB}; ${ofB(`${NEW}; ${JOB}; u status Job/x2 Complete=True; ${READY}`)}`],
 ]);
 
-const LAST_WAIVED = '{ vocabulary: kubernetes, messages: { update status to Ready: { untested: x } } }';
+const LAST_WAIVED = '{ vocabulary: kubernetes, messages: { update status to Ready: { untested: no test } } }';
 rule('a waiver covers only the end of a flow that no run reaches', FLOW, [
   ['violates.*either no test gets that far, or', `${NEW}; ${MAP}; ${JOB}`],
   ['violates(?!.*gets that far)', `${NEW}; ${MAP}; ${JOB}; ${ofB(ALL)}`, LAST_WAIVED],
@@ -173,7 +182,7 @@ rule('a waiver covers only the end of a flow that no run reaches', FLOW, [
   ],
   ['conforms.*would pass', `${NEW}; ${MAP}; ${JOB}`, LAST_WAIVED],
   ['conforms.*would pass', `${NEW}; ${MAP}; ${JOB}; ${GONE}`, LAST_WAIVED],
-  ['incomplete(?!.*untested)', `o watch Shop; ${NEW}`, confirming('shop-operator')],
+  ['incomplete(?!.*untested)', `o get Job/x2 404; ${NEW}`, confirming('shop-operator')],
 ]);
 
 const inEnvtest = (requests: string, operator: string): string =>

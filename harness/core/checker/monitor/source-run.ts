@@ -15,7 +15,7 @@ export interface SourceRun {
   /** Says what the system did in place of a message that is missing. */
   readonly insteadOf?: (message: ContractMessage) => string | undefined;
   /** The messages after the run's last one that no other run has either. */
-  readonly unreached?: readonly number[];
+  readonly unreached?: readonly number[] | undefined;
   /** What the source had to assume. `--sure` counts these notes. */
   readonly notes?: readonly string[];
   /** What the trace would have to record for this run to pass. */

@@ -112,7 +112,6 @@ export function assemble(
     ...asNotes([...unseen.causes.slice(1), ...unseen.others]),
     ...notesOnRuns(findings, verdict, { hints, unsettled, isOfCalls }),
     ...asNotes([...contradictionNotes(contract, arrows), ...suspectedTypos(findings, arrows)], UNCHECKED),
-    ...untestedNotes(findings, verdict),
     ...(findings.counted ?? []).map(countedNote),
     ...asNotes(clockWarnings(contract, latencies)),
   ]);
@@ -134,7 +133,9 @@ function notesOnRuns(
   const unread = unreadNotes(findings.contract);
   const toReview = unsettled.map((note) => `${note}; run "asdrawn review"`);
   const advice = asNotes(unread ?? toReview, { ...UNCHECKED, isBackground: unread === undefined });
-  const excused = asNotes(excusedNotes(findings, outcome, arrows), { ...UNCHECKED, ...UNREACHED });
+  const excused =
+    untestedNotes(findings, outcome, arrows) ??
+    asNotes(excusedNotes(findings, outcome, arrows), { ...UNCHECKED, ...UNREACHED });
   const unchecked = uncheckedIn(findings, isOfCalls ? uncountedCallNotes(findings) : uncheckedMemberNotes(findings));
   if (hints)
     return [

@@ -1,18 +1,26 @@
 /** The notes on the arrows of an operator's diagram that no run took. An audit log would have shown them. */
 import type { Contract } from '../../contract/index.ts';
-import { asNotes, bindingKeyOf, type ArrowVerdict, type Note, type SpecVerdict } from '../../verdict/index.ts';
+import { asNotes, bindingKeyOf, type ArrowVerdict, type Note, type Outcome } from '../../verdict/index.ts';
 import type { Findings } from './findings.ts';
 
 const GIVEN_UP = 'a bug that skips it would pass';
 
-/** `--sure` counts the arrows that the binding does not waive. They share one note, so that one line waives them. */
-export function untestedNotes({ contract, insteadOf }: Findings, { outcome, arrows }: SpecVerdict): Note[] {
+/**
+ * `--sure` counts the arrows that the binding does not waive. They share one note, so that one line waives them.
+ * Undefined for any other kind of diagram.
+ */
+export function untestedNotes(
+  { contract, insteadOf }: Findings,
+  outcome: Outcome,
+  arrows: readonly ArrowVerdict[],
+): Note[] | undefined {
   const { untested } = contract.flow ?? {};
+  if (untested === undefined) return undefined;
   // With the opening arrow alone, a waiver would leave nothing to check.
   const hasBegun = outcome === 'incomplete' && arrows.filter(({ events }) => events > 0).length > 1;
-  if (untested === undefined || !(outcome === 'conforms' || hasBegun)) return [];
+  if (outcome !== 'conforms' && !hasBegun) return [];
   const reasons = new Map(untested.map(({ drawn, reason }) => [drawn, reason]));
-  const untaken = arrows.filter(({ status }) => status === 'unseen');
+  const untaken = untakenIn(contract, arrows);
   const waivers = untaken
     .filter(({ index }) => reasons.has(index))
     .map(({ index, text, line }) => `"${text}" (line ${line}) is untested, so ${GIVEN_UP}: ${reasons.get(index)}`);
@@ -31,6 +39,16 @@ export function untestedNotes({ contract, insteadOf }: Findings, { outcome, arro
         .join('; '),
     );
   return [...asNotes(notes, { isUnchecked: true }), ...asNotes(waivers)];
+}
+
+/** The reply to a call that was not sent needs no mention. */
+function untakenIn({ messages }: Contract, arrows: readonly ArrowVerdict[]): readonly ArrowVerdict[] {
+  const unseen = new Set(arrows.filter(({ status }) => status === 'unseen').map(({ index }) => index));
+  const unsent = new Set<number | undefined>(
+    messages.filter(({ drawn }) => unseen.has(drawn)).map(({ index }) => index),
+  );
+  const replies = messages.filter(({ replyOf }) => unsent.has(replyOf)).map(({ drawn }) => drawn);
+  return arrows.filter(({ index }) => unseen.has(index) && !replies.includes(index));
 }
 
 /** A whole binding, or the line that an existing one needs. */

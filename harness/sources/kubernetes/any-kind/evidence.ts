@@ -14,12 +14,18 @@ interface Subject {
   readonly inventory: Inventory;
 }
 
-/** The arrows, of which some are no longer requests. */
-export const withEvidence = (all: readonly ReadArrow[], casts: Casts, inventory: Inventory): readonly ReadArrow[] =>
+/** The arrows, of which some are no longer requests. `untested` are the drawn arrows that the binding waives. */
+export const withEvidence = (
+  all: readonly ReadArrow[],
+  casts: Casts,
+  inventory: Inventory,
+  untested: readonly number[],
+): readonly ReadArrow[] =>
   all.map((one) => {
     const { callers = [] } = casts.get(one.from) ?? {};
     const subjects = requestsOf(one).map((request) => ({ one, request, callers, all, inventory }));
-    const [gap] = GAPS.flatMap((find) => subjects.flatMap((subject) => find(subject) ?? []));
+    const gaps = untested.includes(one.arrow.drawn) ? GAPS.filter((find) => find !== missingKind) : GAPS;
+    const [gap] = gaps.flatMap((find) => subjects.flatMap((subject) => find(subject) ?? []));
     return gap === undefined ? one : { ...one, ...gap };
   });
 
@@ -93,7 +99,9 @@ function missingCaller({ one: { from }, request, callers, inventory }: Subject):
 function missingKind({ one, request: { kind }, inventory }: Subject): Meaning | undefined {
   const hasWatches = [...inventory.kinds.values()].some(({ effects }) => effects.has('watch'));
   if (kind?.effects.size !== 0 || one.from.role === 'user' || !hasWatches) return undefined;
-  const reason = `the log has no request at all for ${kind.resource}: none was sent, or the audit policy leaves them out`;
+  const place = `line ${one.arrow.at.line}`;
+  const waiver = `you may waive it, but then a bug that skips it would pass: { vocabulary: kubernetes, messages: { ${place}: { untested: REASON } } }`;
+  const reason = `the log has no request at all for ${kind.resource}: no test reaches ${place}, the operator has a bug, or the audit policy leaves them out; ${waiver}`;
   return { is: 'unrecorded', reason };
 }
 

@@ -94,7 +94,13 @@ const API_SERVER: Lifeline = { id: 'ApiServer', label: 'ApiServer', traced: [{ n
 function read(own: Interpreted, content: BindingContent, inventory: Inventory): Interpreted {
   const understood = understand(own, inventory);
   const { parties, casts } = understood;
-  const arrows = withEvidence(understood.arrows, casts, inventory);
+  const untested = waiversOf(own);
+  const arrows = withEvidence(
+    understood.arrows,
+    casts,
+    inventory,
+    untested.map(({ drawn }) => drawn),
+  );
   const lifelines = parties.map((party) => lifelineOf(party, casts));
   const drawnApi = parties.findIndex(({ role }) => role === 'api');
   if (drawnApi < 0) lifelines.push(API_SERVER);
@@ -112,7 +118,7 @@ function read(own: Interpreted, content: BindingContent, inventory: Inventory): 
     withRules: (contract, { plans }) => ({
       ...withFlow(contract, [...arrows, ...understood.boundRequests], plans, {
         ...findingsOf(understood, arrows, content),
-        untested: waiversOf(own),
+        untested,
       }),
       readings: readingsOf(arrows),
     }),

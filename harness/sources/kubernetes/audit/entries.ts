@@ -93,12 +93,16 @@ function requestFields(entry: unknown): Fields {
     'user_agent.original': textAt(entry, 'userAgent'),
     'user.name': textAt(entry, 'impersonatedUser', 'username') ?? textAt(entry, 'user', 'username'),
     'k8s.audit.id': textAt(entry, 'auditID'),
-    'k8s.audit.level': textAt(entry, 'level'),
+    'k8s.audit.level': hasLostBodies(entry) ? 'Metadata' : textAt(entry, 'level'),
     'k8s.verb': verb,
     'k8s.dry_run':
       new URLSearchParams(query).has('dryRun') || listAt(entry, 'requestObject', 'dryRun').length > 0 || undefined,
   };
 }
+
+/** The API server drops the bodies of an entry that is too large, and AKS replaces them with a text. */
+const hasLostBodies = (entry: unknown): boolean =>
+  (textAt(entry, 'annotations', 'audit.k8s.io/truncated') ?? textAt(entry, 'responseObject')) !== undefined;
 
 function objectFields(entry: unknown): Fields {
   const resource = textAt(entry, 'objectRef', 'resource');

@@ -1,6 +1,6 @@
 /** The signs that an export lacks a part of the audit log, so that it can neither pass nor violate. */
 import { signsOfMorePages } from '../../../core/trace/index.ts';
-import { numberAt, textAt, valueAt } from './json.ts';
+import { numberAt, textAt } from './json.ts';
 
 /** What is missing, and how to get it. It never quotes an entry. */
 export interface Loss {
@@ -28,19 +28,6 @@ export const TOO_DEEP: Loss = {
   reason: `a record has more than ${LEVELS_MAX} levels of nesting, which may hide an audit entry`,
   hint: 'export only the audit log',
 };
-
-const SKIPPED_BODY: Loss = {
-  kind: 'lost',
-  reason: 'AKS left out the body of a large write',
-  hint: `owners, finalizers and states are in the bodies; ${NARROW_HINT}`,
-};
-
-/** AKS replaces a large body with a fixed text. No rule needs the body of a read. */
-export function skippedBodies(entry: unknown): readonly Loss[] {
-  const bodies = ['requestObject', 'responseObject'].map((body) => valueAt(entry, body));
-  const isRead = ['get', 'list', 'watch'].includes(textAt(entry, 'verb') ?? '');
-  return bodies.includes('skipped-too-big-size-object') && !isRead ? [SKIPPED_BODY] : [];
-}
 
 /** `envelope` has the fields beside a list of `count` records. */
 export function missingPages(envelope: Readonly<Record<string, unknown>>, count: number): readonly Loss[] {

@@ -1,7 +1,7 @@
 /** Finds the audit entries in a record of an export: in any field, as an object or as JSON behind a prefix. */
 import { entryOfAksRow, isAksRow } from './aks-table.ts';
 import { isAuditDocument } from './entries.ts';
-import { DAMAGED, LEVELS_MAX, missingPages, skippedBodies, TOO_DEEP, type Loss } from './export-losses.ts';
+import { DAMAGED, LEVELS_MAX, missingPages, TOO_DEEP, type Loss } from './export-losses.ts';
 import { textAt, valueAt } from './json.ts';
 import { parseOrUndefined } from './parse-json.ts';
 
@@ -34,7 +34,7 @@ export function findEntries(value: unknown, levels: number = LEVELS_MAX): readon
 }
 
 const foundEntry = (value: unknown): readonly Found[] =>
-  value === undefined ? [DAMAGED] : [{ kind: 'parsed', value }, ...skippedBodies(value)];
+  value === undefined ? [DAMAGED] : [{ kind: 'parsed', value }];
 
 function entriesInText(text: string, levels: number): readonly Found[] {
   if (![STARTS_AS_JSON, ENTRY_FIELD].some((sign) => sign.test(text))) return [];
