@@ -98,6 +98,7 @@ const CHANGES: readonly (readonly [RegExp, (object: Stored, first: string, secon
 const CALLERS: Readonly<Record<string, readonly [user: string, agent: string]>> = {
   u: ['admin', 'kubectl/v1'],
   o: ['system:serviceaccount:ops:shop-operator', 'manager/v0'],
+  api: ['system:apiserver', 'kube-apiserver/v1'],
   j: ['system:serviceaccount:kube-system:job-controller', 'kube-controller-manager/v1'],
 };
 
@@ -111,8 +112,9 @@ export function entriesOf(requests: string): Record<string, unknown>[] {
     const [caller = '', verb = '', id = '', ...words] = line.split(' ');
     const [username, userAgent] = CALLERS[caller] ?? ['admin', `${caller}/v0`];
     const code = Number(words.find((word) => /^\d+$/.test(word)) ?? (verb === 'create' ? 201 : 200));
-    const object = changed(code === 201 ? undefined : store.get(id), id, words, at);
-    if (code < 400) store.set(id, object);
+    const key = [id, ...words.filter((word) => word.startsWith('@'))].join();
+    const object = changed(code === 201 ? undefined : store.get(key), id, words, at);
+    if (code < 400) store.set(key, object);
     const time = new Date(Date.UTC(2026, 0, 1) + at * 10).toISOString();
     return {
       apiVersion: 'audit.k8s.io/v1',

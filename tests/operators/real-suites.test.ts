@@ -199,3 +199,51 @@ rule('the test is not taken for the operator', FLOW, [
   ['unsure(?!.*participants).*the test and "Shop Operator".*UserAgent', inEnvtest(ALL, 'suite.test')],
   ['conforms.*the test and "Shop Operator".*UserAgent', inEnvtest(ALL, 'suite.test'), confirming('suite.test')],
 ]);
+
+rule("the API server's own objects name no test", 'U: create Job; O: create Secret', [
+  [
+    'unsure.*the caller "manager";',
+    `api create Job/own; ${inEnvtest('u create Secret/f; u create Job/a; o create Secret/a', 'manager')}`,
+  ],
+]);
+
+const TAINTS = 'U: delete Shop; loop each Node; O: patch Node; end; O: remove finalizer';
+const [TAINT, OTHER] = ['o patch Node/n spec.v=1', 'o patch Node/n spec.v=2'];
+const HELD = `${NEW} +F; ${GONE}`;
+rule('a shared object goes with the call of Reconcile', TAINTS, [
+  ['violates', `${HELD}; ${READ}; ${REMOVE}; ${TAINT}; ${ofB(`${HELD}; ${READ}; ${OTHER}; ${REMOVE}`)}`],
+  ['conforms', `${HELD}; ${READ}; ${REMOVE}; ${ofB(`${HELD}; ${READ}; ${TAINT}; ${REMOVE}`)}`],
+  ['conforms', `${HELD}; ${READ}; ${TAINT}; ${REMOVE}; u create Node/m; o patch Node/m spec.v=1`],
+]);
+rule("otherwise it may be another run's", TAINTS, [
+  ['violates', `${HELD}; ${REMOVE}; ${TAINT}`],
+  ['unsure.*line 4 \\(n\\) show neither', `${HELD}; ${REMOVE}; ${ofB(`${HELD}; ${TAINT}; ${REMOVE}`)}`],
+]);
+
+const COPYING =
+  'U: create Job; O: create Job copy; opt; U: delete Job copy; O: create Job copy; end; U: delete original Job; O: delete Job copy';
+const [ORIGINAL, COPY] = ['u create Job/j @from', 'o create Job/j @to'];
+const [DROP, LOSS, PRUNE] = ['u delete Job/j @from', 'u delete Job/j @to', 'o delete Job/j @to'];
+const COPIED = `${ORIGINAL}; ${COPY}; ${LOSS}; ${COPY}; ${DROP}; ${PRUNE}`;
+const ELSEWHERE = COPIED.replaceAll('@from', '@other');
+rule('a copy goes with the original of the same name', COPYING, [
+  ['violates', `${ORIGINAL}; ${COPY}; ${DROP}; ${ELSEWHERE}`],
+  ['violates', `${ORIGINAL}; ${COPY}; ${DROP}; ${PRUNE.replace('@to', '@from')}`],
+  ['violates', `${COPIED}; ${ORIGINAL}; o get Job/j @to`],
+  ['conforms', COPIED],
+  ['conforms', `${COPIED}; ${ELSEWHERE}`],
+  ['conforms', `${COPIED}; ${ORIGINAL}; ${COPY}; ${DROP}; ${PRUNE}; ${LOSS}; o get Job/j @to`],
+]);
+
+const STALLING = 'U: create Shop; alt; O: update Shop status; else; O: update status (Stalled=True); end';
+rule('a write counts for the arrow that names its state', STALLING, [
+  ['unsure.*no run takes "update status', `${NEW}; ${READY}`],
+  ['conforms', `${NEW}; ${READY}; ${ofB(`${NEW}; o status Shop/a Stalled=True`)}`],
+]);
+rule('a read need not be tested', 'U: create Shop; O: get Job; O: create Job; opt; O: get Job; end', [
+  ['conforms', `${NEW}; o get Job/x2 404; ${JOB}`],
+]);
+rule('a status may be about a dry run', 'U: create Shop; O: create Job; O: update status (dry-run results)', [
+  ['violates', `${NEW}; ${READY}; ${JOB}`],
+  ['conforms', `${NEW}; ${JOB}; ${READY}`],
+]);

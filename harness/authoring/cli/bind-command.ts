@@ -3,6 +3,7 @@ import { compileContract } from '../../sources/index.ts';
 import { inlineReferences } from '../../core/contract/index.ts';
 import { printable, type Diagnostic, type Read } from '../../core/base/diagnostics/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
+import { isAuditLog, type Trace } from '../../core/trace/index.ts';
 import {
   bindingFor,
   bindScenarios,
@@ -115,7 +116,7 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
       const binding = options.out === (await usualFileOf(files[0] ?? spec)) ? undefined : options.out;
       const args = `${shellWord(spec)}${flagsText({ binding, diagram: options.diagram })} ${traceArguments(options)}`;
       io.out(`next: ${io.command} check ${args}\n`);
-      if (written.some(({ binding }) => binding.sample?.outcome === 'violates'))
+      if (mayNeedUpdate(written, trace))
         io.out(`if the code is right, see the edit that the diagram needs: ${io.command} update ${args}\n`);
       io.out(strengthLine(written.map(measured)));
       return 0;
@@ -193,3 +194,7 @@ async function merged(
   const message = "this file is not valid YAML, so the other diagrams' bindings cannot be kept";
   return text ?? problem('CLI503', file, message, 'fix the file first, or use --out - to print the new binding');
 }
+
+/** `update` cannot redraw a diagram from an audit log. */
+const mayNeedUpdate = (written: readonly Completed[], trace: Trace): boolean =>
+  !isAuditLog(trace) && written.some(({ binding }) => binding.sample?.outcome === 'violates');

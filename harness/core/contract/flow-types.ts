@@ -102,6 +102,8 @@ export interface RequestStep {
   readonly isSingle: boolean;
   /** Only the body of a request shows whether it is this one. */
   readonly needsBody: boolean;
+  /** It is in a branch or a loop. */
+  readonly isConditional: boolean;
   /** It writes a state that a controller waits for, and anyone may send it. */
   readonly isAwaited: boolean;
   /** No request is needed if the object is already as it should be, as for `ensure Service`. */

@@ -57,6 +57,15 @@ function bindStep(spec: SpecVerdict, { options }: TextContext): readonly string[
   return [`next: ${text}:`, printable(`  ${command.replace(/(?= --trace| --endpoint|$)/, flags)}`)];
 }
 
+/** `review` offers recorded calls, and knows no kinds of object. */
+const reviewStep = (
+  { isOfAnyKind }: SpecVerdict,
+  { explain, settle }: { readonly explain?: string | undefined; readonly settle?: string | undefined },
+): readonly [text: string, command: string | undefined] =>
+  isOfAnyKind
+    ? ['reword each arrow that needs review, and see how it is read', explain]
+    : ['say which call each arrow that needs review means', settle];
+
 function adviceFor(spec: SpecVerdict, causes: readonly Cause[], { options }: TextContext): readonly string[] {
   const commands = options.commandsFor?.(spec) ?? {};
   const step = (text: string, command?: string): readonly string[] =>
@@ -64,8 +73,7 @@ function adviceFor(spec: SpecVerdict, causes: readonly Cause[], { options }: Tex
       printable,
     );
   const { stories = [] } = commands;
-  if (spec.outcome === 'inconclusive' && unsettledArrows(spec).length > 0)
-    return step('say which call each arrow that needs review means', commands.settle);
+  if (spec.outcome === 'inconclusive' && unsettledArrows(spec).length > 0) return step(...reviewStep(spec, commands));
   const lines = (arrows: readonly (ArrowVerdict | undefined)[]): string => {
     const own = [...new Set(arrows.flatMap((arrow) => arrow?.line ?? []))].sort((one, other) => one - other);
     return own.length === 0 ? '' : ` (line${own.length === 1 ? '' : 's'} ${someOf(own.map(String), LINES_MAX)})`;

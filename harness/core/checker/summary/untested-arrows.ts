@@ -23,7 +23,8 @@ export function untestedNotes(
   const untaken = untakenIn(contract, arrows);
   const waivers = untaken
     .filter(({ index }) => reasons.has(index))
-    .map(({ index, text, line }) => `"${text}" (line ${line}) is untested, so ${GIVEN_UP}: ${reasons.get(index)}`);
+    .map(({ index, text, line }) => `"${text}" (line ${line}: ${reasons.get(index)})`);
+  const waived = waivers.length === 0 ? [] : [`untested, so ${GIVEN_UP}: ${waivers.join(', ')}`];
   const open = untaken.filter(({ index }) => !reasons.has(index));
   const names = open.map(({ text, file, line }) => `"${text}" (${file}:${line})`).join(' or ');
   const notes = open
@@ -38,17 +39,21 @@ export function untestedNotes(
         .filter(Boolean)
         .join('; '),
     );
-  return [...asNotes(notes, { isUnchecked: true }), ...asNotes(waivers)];
+  return [...asNotes(notes, { isUnchecked: true }), ...asNotes(waived)];
 }
 
-/** The reply to a call that was not sent needs no mention. */
-function untakenIn({ messages }: Contract, arrows: readonly ArrowVerdict[]): readonly ArrowVerdict[] {
+/** A read may have come from a cache, and the reply to a call that was not sent needs no mention. */
+function untakenIn({ messages, flow }: Contract, arrows: readonly ArrowVerdict[]): readonly ArrowVerdict[] {
   const unseen = new Set(arrows.filter(({ status }) => status === 'unseen').map(({ index }) => index));
   const unsent = new Set<number | undefined>(
     messages.filter(({ drawn }) => unseen.has(drawn)).map(({ index }) => index),
   );
-  const replies = messages.filter(({ replyOf }) => unsent.has(replyOf)).map(({ drawn }) => drawn);
-  return arrows.filter(({ index }) => unseen.has(index) && !replies.includes(index));
+  const isRead = (message: number): boolean =>
+    flow?.steps[message]?.request !== undefined && flow.steps[message].isOptional === true;
+  const needless = messages
+    .filter(({ index, replyOf }) => isRead(index) || unsent.has(replyOf))
+    .map(({ drawn }) => drawn);
+  return arrows.filter(({ index }) => unseen.has(index) && !needless.includes(index));
 }
 
 /** A whole binding, or the line that an existing one needs. */

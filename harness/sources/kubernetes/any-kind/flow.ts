@@ -45,9 +45,24 @@ export function withFlow(
     runs: 'once',
     term,
     unordered: [...contract.unordered, ...unorderedPairs(contract, all)],
-    flow: { ...findings, isOfAnyKind: true, isForEachPod: false, steps, start: startOf(all)?.message, uncounted },
+    flow: {
+      ...findings,
+      isOfAnyKind: true,
+      isForEachPod: false,
+      steps,
+      start: startOf(all)?.message,
+      uncounted: uncounted.filter((loop) => !isOfOneRun(contract.fragments?.[loop], all)),
+    },
   };
 }
+
+/** One run has all iterations of its operator's loop, also if that is over Nodes. */
+const isOfOneRun = (loop: PlacedOperand['fragment'] | undefined, all: readonly Placed[]): boolean =>
+  all
+    .filter((one) => loopsOf(one).some(({ fragment }) => fragment === loop))
+    .every(
+      (one) => isForAll(one, all) && !isInput(one) && loopsOf(one).every(({ operand }) => !/\d/.test(operand.text)),
+    );
 
 const isInput = ({ read, verb }: Placed): boolean => read.from.role === 'user' && verb !== 'status';
 
@@ -89,6 +104,7 @@ const requestStepOf = (one: Placed, all: readonly Placed[]): RequestStep => ({
   isForAll: isForAll(one, all),
   isSingle: isSingle(one),
   needsBody: needsBody(one),
+  isConditional: one.operands.some(({ fragment }) => fragment.kind !== 'par'),
   isAwaited: one.verb === 'wait',
   isIfNeeded: one.verb === 'apply' && /^(ensur|appl|reconcil|sync|creat|get)/i.test(one.read.text),
 });

@@ -12,7 +12,7 @@ export interface Kind {
   readonly effects: Set<string>;
   readonly states: Set<string>;
   hasBodies: boolean;
-  /** The callers that create one, in the order in which they first do. */
+  /** The callers outside Kubernetes that create one, in the order in which they first do. */
   readonly creators: Set<string>;
 }
 
@@ -87,7 +87,8 @@ function addKind(kinds: Map<string, Kind>, attributes: Attributes): void {
   kinds.set(stemOf(String(attributes[KIND] ?? resource)), kind);
   for (const effect of wordsIn(attributes[EFFECTS])) kind.effects.add(effect);
   for (const state of wordsIn(attributes[STATES])) kind.states.add(state);
-  if (wordsIn(attributes[EFFECTS]).includes('create')) kind.creators.add(String(attributes[CLIENT]));
+  if (attributes['k8s.caller'] === 'User' && wordsIn(attributes[EFFECTS]).includes('create'))
+    kind.creators.add(String(attributes[CLIENT]));
   if (STATES in attributes) kind.hasBodies = true;
 }
 

@@ -58,7 +58,7 @@ const VERBS: readonly (readonly [Verb, RegExp])[] = [
 
 const BEFORE_VERB =
   /^((kubectl|server.side|merge|json|cascade|cascading|then|finally|client|controllerutil|r)[ .-]+)+/i;
-const NEGATION = /^(no|not|never|skip|do(es)?( not|n't))\b|dry.?run/i;
+const NEGATION = /^(no|not|never|skip|do(es)?( not|n't))\b|^(?!.*\bstatus\b).*dry.?run/i;
 const OF_STATUS = /\b(status|phase|conditions?)\b/i;
 const FINALIZERS: readonly (readonly [Verb, RegExp])[] = [
   [

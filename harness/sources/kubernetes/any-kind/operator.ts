@@ -34,7 +34,7 @@ export function operatorOf(casts: Casts, { all, checked }: Arrows): Omit<DrawnOp
 /** Whether the participant's callers also create all objects that the runs are about. */
 function isShared(party: Party, { callers }: Cast, all: readonly ReadArrow[]): boolean {
   const creators = creatorsOfSubject(all);
-  const isOwn = (creator: string): boolean => callers.some((one) => one.name === creator && !isComponent(one));
+  const isOwn = (creator: string): boolean => callers.some((one) => one.name === creator);
   return mayBeOperator(party) && creators.length > 0 && creators.every(isOwn);
 }
 
@@ -46,7 +46,7 @@ export function assumptionOf(casts: Casts, all: readonly ReadArrow[]): { note: s
   if (rows.length === 0) return undefined;
   const facts = rows.map(({ label, names }) => `${quoted(label)} was assumed to be the caller ${names.join(' and ')}`);
   const line = `participants: { ${rows.map(({ id, names }) => entryOf(id, names.join(', '))).join(', ')} }`;
-  const advice = `to confirm it, run "asdrawn bind", or bind it with { vocabulary: kubernetes, ${line} }`;
+  const advice = `to confirm it, bind it with { vocabulary: kubernetes, ${line} }, as the command "bind" does`;
   return { line, note: `${facts.join(', and ')}; ${advice}` };
 }
 

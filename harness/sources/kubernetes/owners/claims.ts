@@ -18,8 +18,8 @@ export type Claims = readonly (readonly Claim[])[];
 /** By message: its requests, if none of them shows which object it was made for. */
 export type Strays = ReadonlyMap<number, readonly Candidate[]>;
 
-/** The claims of a pass, for all objects that it has. */
-export function claimsOf(pass: Pass, flow: Flow, strays: Strays): Claims {
+/** The claims of a pass, for all objects that it has. With `hasRivals`, a stray that it does not need may be another's. */
+export function claimsOf(pass: Pass, flow: Flow, strays: Strays, hasRivals: boolean): Claims {
   const byMessage = groupBy(pass.family, ({ message }) => message);
   const anchors = pass.family.map(({ index }) => index);
   return flow.steps.map((step, message): readonly Claim[] => {
@@ -31,9 +31,10 @@ export function claimsOf(pass: Pass, flow: Flow, strays: Strays): Claims {
     const until = Math.min(period.overlap, firstLossOf(own));
     const shared = own.length > 0 ? [] : nearest(strays.get(message) ?? [], anchors).filter(isInPeriod);
     anchors.push(...shared.map(({ index }) => index));
+    const doubt = hasRivals && step.request?.isConditional === true ? 'maybe-undrawn' : 'one-of-several';
     return [
       ...groupsOf(own, ({ object }) => object).flatMap((requests) => claimsOfObject(requests, step.request, until)),
-      ...shared.map((request): Claim => ({ request, doubt: 'one-of-several' })),
+      ...shared.map((request): Claim => ({ request, doubt })),
     ];
   });
 }

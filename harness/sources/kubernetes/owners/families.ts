@@ -22,11 +22,21 @@ export type RootFinder = (request: ObjectRequest) => ApiObject | undefined;
  */
 export function chooseRoots(candidates: readonly Candidate[], flow: Flow, all: readonly ApiObject[]): RootFinder {
   const opening = candidates.filter(({ message }) => message === flow.start).flatMap(({ object }) => lineageOf(object));
+  const copies = copiesIn(candidates, flow);
   const choices = [...new Set(opening.map(kindOf))].map((kind) => {
-    const rootOf = rootFinder(all.filter((one) => kindOf(one) === kind));
+    const rootOf = rootFinder(all.filter((one) => kindOf(one) === kind && !copies.has(one)));
     return { rootOf, reach: reachOf(familiesOf(candidates, rootOf), flow) };
   });
   return choices.sort((one, other) => other.reach - one.reach)[0]?.rootOf ?? rootFinder([]);
+}
+
+/** If the user's request opens a run, an object that the operator is drawn to create opens none, whatever its kind. */
+function copiesIn(candidates: readonly Candidate[], { operator, steps, start = -1 }: Flow): ReadonlySet<ApiObject> {
+  const callers = operator?.isShared === false && steps[start]?.isInput === true ? operator.callers : [];
+  const creations = candidates.filter(
+    (one) => callers.includes(one.caller) && did(one, 'create') && !did(one, 'failed'),
+  );
+  return new Set(creations.map(({ object }) => object));
 }
 
 /** A request about an object whose owner is in no run is left out. */
@@ -52,7 +62,10 @@ function reachOf(families: Families, { start, steps }: Flow): number {
 /** An object goes with its owner, its Namespace, the object that it mentions, or the run that created its Namespace. */
 function rootFinder(roots: readonly ApiObject[]): RootFinder {
   const isRoot = new Set<ApiObject | undefined>(roots);
-  const byName = groupBy(roots, ({ name }) => name);
+  const byName = groupBy(
+    roots.filter(({ exists }) => exists),
+    ({ name }) => name,
+  );
   const known = new Map<ApiObject, readonly ApiObject[]>();
   const rootOf: RootFinder = ({ object, index }) => {
     const lineage = lineageOf(object);
@@ -80,9 +93,18 @@ function rootsNamedBy(object: ApiObject, byName: ReadonlyMap<string, readonly Ap
     const near = roots.filter(({ namespace }) => namespace === object.namespace || mentioned.includes(namespace));
     const found = near.length > 0 ? near : roots;
     const isOwnNamespace = near.length > 0 && !mentioned.includes(name);
-    if (!isOwnNamespace && new Set(found.map(({ namespace }) => namespace)).size === 1) return found;
+    if (!isOwnNamespace && isUnambiguous(found)) return found;
   }
   return [];
+}
+
+/** Objects of one name can be told apart by time if no two of them exist at once. */
+function isUnambiguous(objects: readonly ApiObject[]): boolean {
+  const isGoneBefore = (one: ApiObject, { since }: ApiObject): boolean =>
+    one.changes.some((change) => did(change, 'delete') && change.index < since);
+  const overlaps = (next: ApiObject, at: number): boolean =>
+    objects.slice(Math.max(0, at - 1), at).some((one) => one.namespace !== next.namespace && !isGoneBefore(one, next));
+  return objects.length > 0 && !objects.some(overlaps);
 }
 
 /** Each run of whole parts of a name, the longest first: `a-b` has `a-b`, `a` and `b`. */

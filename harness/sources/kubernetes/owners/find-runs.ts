@@ -11,6 +11,7 @@ import { chooseRoots, familiesOf, type Candidate, type Families } from './famili
 import { withNamedObjects } from './names.ts';
 import { did, hasTooManyOwners, lineageOf, objectRequestsOf, OWNERS_MAX, type ApiObject } from './objects.ts';
 import { passesOf, startedPasses } from './periods.ts';
+import { isCalledByTests, withReconciles } from './reconciles.ts';
 import { eventsOfRun } from './run-events.ts';
 import { textsOf } from './run-texts.ts';
 import { splitBySibling } from './siblings.ts';
@@ -28,11 +29,14 @@ export function findOwnerRuns(flow: Flow, input: RunInput): readonly SourceRun[]
       one.messages.map((message): Candidate => ({ matched: one, message, ...request })),
     ),
   );
-  const rootOf = chooseRoots(candidates, flow, [...new Set(requests.flatMap(({ object }) => lineageOf(object)))]);
+  const byOwner = chooseRoots(candidates, flow, [...new Set(requests.flatMap(({ object }) => lineageOf(object)))]);
+  const isCalled = isCalledByTests(requests, byOwner, flow);
+  const rootOf = isCalled ? withReconciles(byOwner, requests, flow) : byOwner;
   const families = withNamedObjects(familiesOf(candidates, rootOf), flow);
   const strays = straysOf(families);
   const possible = [...families].flatMap(([root, own]) => (root === undefined ? [] : passesOf(root, own, flow)));
-  const passes = startedPasses(possible, flow).map((pass) => ({ all: claimsOf(pass, flow, strays), ...pass }));
+  const started = startedPasses(possible, flow);
+  const passes = started.map((pass) => ({ all: claimsOf(pass, flow, strays, started.length > 1), ...pass }));
   const bodiless = groupBy(
     requests.filter((one) => did(one, 'bodiless')),
     rootOf,
@@ -42,10 +46,9 @@ export function findOwnerRuns(flow: Flow, input: RunInput): readonly SourceRun[]
     const amounts = amountsOf(all, flow, strays);
     return splitBySibling(all, flow).map((claims) => ({ claims, amounts, ...gaps, ...pass }));
   });
-  const roots = passes.map(({ root }) => root);
   const surroundings = {
     reached: new Set(runs.flatMap(presentIn)),
-    activity: activityOf(requests, candidates, roots, flow),
+    activity: activityOf(requests, candidates, isCalled, flow),
   };
   const replies = new Map(matched.map((one) => [one.sourced.event.replyTo, one]));
   const texts = textsOf({ input, flow, requests, rootOf, strays, passes });

@@ -20,9 +20,17 @@ export function withNamedObjects(families: Families, { steps }: Flow): Families 
   return new Map(
     [...families].map(([root, own]) => [
       root,
-      own.filter((one) => isExempt(one, root) || Math.sign(fitOf(one, root)) === best.get(one.message)),
+      own
+        .filter((one) => isExempt(one, root) || Math.sign(fitOf(one, root)) === best.get(one.message))
+        .filter(({ object, message }) => hasDrawnRole(object, root, steps[message]?.request?.qualifiers)),
     ]),
   );
+}
+
+/** Among objects of the run's own kind, `original Secret` is the run's object, and `Secret copy` any other. */
+function hasDrawnRole(object: ApiObject, root: ApiObject | undefined, words: readonly string[] = []): boolean {
+  const otherRole = object === root ? ['copy', 'copies', 'replica', 'child'] : ['original', 'source'];
+  return object.resource !== root?.resource || !words.some((word) => otherRole.includes(word));
 }
 
 /** Names abbreviate: `migration` is `migrate`, and `credentials` is `creds`. */

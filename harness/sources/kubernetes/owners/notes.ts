@@ -8,41 +8,46 @@ import { did, lineageOf, type ApiObject, type ObjectRequest } from './objects.ts
 import { choicesOf, rivalsOf } from './siblings.ts';
 
 /** What a pass of this run does not prove. */
-export function notesOf({ messages, drawn }: Contract, claims: Claims, strays: Strays): readonly string[] {
-  const lineOf = (message: number): unknown => drawn.find(({ index }) => index === messages[message]?.drawn)?.line;
+export function notesOf(contract: Contract, claims: Claims): readonly string[] {
   const isOfSeveral = (message: number): boolean => objectsOf(claims[message] ?? []).length > 1;
   const alike = claims.flatMap((own, message) =>
     (isOfSeveral(message) ? rivalsOf(own, message, claims) : [])
       .filter((other) => other > message && isOfSeveral(other))
-      .map((other) => [message, other].map(lineOf).join(' and ')),
+      .map((other) => [message, other].map((one) => lineOf(contract, one)).join(' and ')),
   );
-  return [
-    ...[...strays.keys()].map(
-      (message) =>
-        `the objects of line ${String(lineOf(message))} show neither an owner nor its name, so the request of one run may have counted for another; name them after their owner, or log their bodies, which have the owner and a generated name`,
-    ),
-    ...alike.map(
-      (lines) => `lines ${lines} match the same requests, so their order was not checked; add the names of the objects`,
-    ),
-  ];
+  return alike.map(
+    (lines) => `lines ${lines} match the same requests, so their order was not checked; add the names of the objects`,
+  );
 }
+
+/** One note on all arrows whose requests may have counted for any run. */
+export function strayNotes(contract: Contract, strays: Strays): readonly string[] {
+  const arrows = [...strays].map(([message, own]) => {
+    const names = [...new Set(own.map(({ object }) => nameOf(object)))];
+    return `line ${lineOf(contract, message)} (${names.slice(0, EXAMPLES_MAX).join(', ')})`;
+  });
+  const advice =
+    'name them after their owner, or log their bodies, which have the owner and a generated name; if runs share them, check a log with one run';
+  const note = `the objects of ${arrows.join(' and ')} show neither an owner nor its name, so the request of one run may have counted for another; ${advice}`;
+  return arrows.length === 0 ? [] : [note];
+}
+
+const lineOf = ({ messages, drawn }: Contract, message: number): string =>
+  String(drawn.find(({ index }) => index === messages[message]?.drawn)?.line);
+
+const nameOf = ({ name }: ApiObject): string => name || 'no logged name';
 
 const EXAMPLES_MAX = 4;
 
 /** A note for each arrow that draws one object, and happened to several. */
-export function surplusNotes(
-  { messages, drawn }: Contract,
-  passes: readonly Claims[],
-  { steps }: Flow,
-): readonly string[] {
+export function surplusNotes(contract: Contract, passes: readonly Claims[], { steps }: Flow): readonly string[] {
   return steps.flatMap(({ request }, message) => {
     const objects = passes
       .map((claims) => choicesOf(claims[message] ?? [], message, claims))
       .find(({ length }) => length > 1);
     if (objects === undefined || request?.isSingle !== true) return [];
-    const names = objects.map(({ name }) => name || 'a generated name');
-    const line = drawn.find(({ index }) => index === messages[message]?.drawn)?.line;
-    return `line ${line} draws one object, but a run has ${names.length} (${names.slice(0, EXAMPLES_MAX).join(', ')}); if that is no bug, draw their number or a loop`;
+    const names = objects.map(nameOf);
+    return `line ${lineOf(contract, message)} draws one object, but a run has ${names.length} (${names.slice(0, EXAMPLES_MAX).join(', ')}); if that is no bug, draw their number or a loop`;
   });
 }
 

@@ -38,7 +38,8 @@ export function passesOf(root: ApiObject, family: readonly Candidate[], flow: Fl
     const periods = new Map<number | undefined, Period>([[undefined, last]]);
     for (const message of flow.steps.keys()) {
       const from = message === flow.start ? last.start : last.start + 1;
-      const input = inputs.find((one) => one.message === message && one.index >= from);
+      const { end } = last;
+      const input = inputs.find((one) => one.message === message && one.index >= from && one.index <= end);
       if (input === undefined) continue;
       last = periodAfter(input, changes, root);
       periods.set(message, last);

@@ -22,7 +22,11 @@ export function eventsOfRun({ messages }: Contract, claims: Claims, replies: Rep
     const { matched, index } = own[0].request;
     const claimed = own.map(({ request }) => request.message);
     const doubt = BY_CERTAINTY.find((one) => own.some((claim) => claim.doubt === one));
-    const call = only(matched, (one) => claimed.includes(messages[one]?.entry?.of ?? one));
+    const rankOf = (one: number): number =>
+      BY_CERTAINTY.indexOf(own.find(({ request }) => request.message === (messages[one]?.entry?.of ?? one))?.doubt);
+    const fitting = only(matched, (one) => claimed.includes(messages[one]?.entry?.of ?? one));
+    // If it fits two branches, the one that names its state is tried first.
+    const call = { ...fitting, messages: fitting.messages.toSorted((one, other) => rankOf(one) - rankOf(other)) };
     const links = new Map(
       claimed.flatMap((message) =>
         messages.filter((one) => one.replyOf === message).map((one) => [one.index, { event: index, message }] as const),

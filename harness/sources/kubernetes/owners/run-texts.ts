@@ -5,8 +5,8 @@ import type { RunInput } from '../../../core/source.ts';
 import type { Claims, Strays } from './claims.ts';
 import type { OwnerRun } from './excuses.ts';
 import type { RootFinder } from './families.ts';
-import { insteadOf, listWrites, notesOf, placeOf, surplusNotes } from './notes.ts';
-import type { ApiObject, ObjectRequest } from './objects.ts';
+import { insteadOf, listWrites, notesOf, placeOf, strayNotes, surplusNotes } from './notes.ts';
+import { did, type ApiObject, type ObjectRequest } from './objects.ts';
 import type { Pass } from './periods.ts';
 import { undrawnWritesOf } from './undrawn.ts';
 
@@ -37,8 +37,9 @@ export function textsOf(found: Found): (run: OwnerRun) => Texts {
   const writes = listWrites([...undrawn.values()].flat(), events);
   const note = `the operator also sends ${writes}, which no arrow draws; if that is no bug, draw it, in an "opt" if only some runs have it`;
   const ofAll = flow.operator?.allowsUndrawn === true ? [] : [...surplus, ...(writes === '' ? [] : [note])];
+  const shared = passes.length > 1 ? strayNotes(contract, strays) : [];
   return ({ root, claims, bodiless }) => ({
-    notes: [...notesOf(contract, claims, passes.length > 1 ? strays : new Map()), ...ofAll],
+    notes: [...notesOf(contract, claims), ...shared, ...ofAll],
     lack:
       bodiless &&
       `the entry in ${placeOf(bodiless, events)} has no body, which finalizers and states are read from; if it was truncated, raise --audit-log-truncate-max-event-size`,
@@ -52,6 +53,7 @@ export function textsOf(found: Found): (run: OwnerRun) => Texts {
 
 /** A caller that is also the test sends many writes that are not the operator's. */
 function undrawnIn({
+  input,
   flow: { operator },
   requests,
   rootOf,
@@ -59,7 +61,10 @@ function undrawnIn({
   passes,
 }: Found): ReadonlyMap<ApiObject | undefined, readonly ObjectRequest[]> {
   if (operator === undefined || operator.isShared) return new Map();
+  const matched = new Set(input.matched.map(({ index }) => index));
+  // An update of a shared object, such as a Node, may be drawn for another run.
+  const repeats = requests.filter((one) => matched.has(one.index) && !did(one, 'create', 'delete') && !rootOf(one));
   const claimed = passes.flatMap(({ all }) => all.flat().map(({ request }) => request));
-  const drawn = new Set([...claimed, ...[...strays.values()].flat()].map(({ index }) => index));
+  const drawn = new Set([...claimed, ...[...strays.values()].flat(), ...repeats].map(({ index }) => index));
   return undrawnWritesOf(requests, { passes, rootOf, drawn }, operator);
 }
