@@ -247,3 +247,32 @@ rule('a status may be about a dry run', 'U: create Shop; O: create Job; O: updat
   ['violates', `${NEW}; ${READY}; ${JOB}`],
   ['conforms', `${NEW}; ${JOB}; ${READY}`],
 ]);
+
+rule('an object without its finalizer is gone at once', DELETION, [
+  ['violates', `${ofB(LIVE)}; ${ofB(GONE)}; ${LIFE}`],
+  ['violates', `${ofB(`${LIVE}; u update Shop/a -F; ${ADD}; ${GONE}`)}; ${LIFE}`],
+  ['incomplete.*no finalizer', `${ofB(`${NEW}; ${JOB}; ${GONE}`)}; ${LIVE}; ${CLEAN}`],
+  ['conforms.*no finalizer', `${ofB(`${NEW}; ${GONE}`)}; ${LIFE}`],
+  ['conforms.*no finalizer', `${ofB(`${LIVE}; u update Shop/a -F; ${GONE}`)}; ${LIFE}`],
+  ['conforms.*no finalizer', `${ofB(`${LIVE}; ${GONE}; u update Shop/a -F`)}; ${LIFE}`],
+]);
+
+const SCALING = 'U: create Shop; O: create Job; O: update Job; O: mark Ready';
+const [SET, AGAIN] = ['o patch Job/x2 spec.v=2', 'o patch Job/x2 spec.v=3'];
+const FIRST = `${NEW}; ${JOB}; ${SET}; ${READY}; ${GONE}`;
+rule('in envtest, a child outlives its owner and serves the next of that name', SCALING, [
+  ['violates', `${FIRST}; j delete Job/x2; ${NEW}; ${READY}`],
+  ['violates', `${FIRST}; ${ofB(`${NEW}; ${READY}`)}`],
+  ['violates', `${FIRST}; ${NEW}; ${READY}; ${AGAIN}`],
+  ['conforms.*garbage collector', `${FIRST}; ${NEW}; ${AGAIN}; ${READY}`],
+  [
+    'conforms.*garbage collector',
+    `${FIRST}; ${NEW}; ${JOB} 409; ${AGAIN}; ${READY}; ${GONE}; ${NEW}; ${SET}; ${READY}`,
+  ],
+]);
+
+rule("a deletion of the user's objects is a write too", FLOW, [
+  ['unsure.*"delete Shop"', `${ALL}; o delete Shop/a`],
+  ['unsure.*"delete Till"', `u create Till.example.com/t; ${ALL}; o delete Till.example.com/t`],
+  ['conforms', `${ALL.replace(NEW, `${NEW} ^Till.example.com/t`)}; o delete Shop/a`],
+]);

@@ -13,6 +13,10 @@ export type Fields = Readonly<Record<string, Attribute | undefined>>;
 export const OWNER = 'k8s.owner.reference';
 /** The labels of an object, each as `KEY=VALUE`. */
 export const LABELS = 'k8s.object.labels';
+/** Their values, if it has no owner. */
+export const LABEL_VALUES = 'k8s.object.label_values';
+/** The number of an object's finalizers. */
+export const FINALIZERS = 'k8s.object.finalizer_count';
 /** The kind of an object, as its body spells it. */
 export const KIND = 'k8s.object.kind';
 /** The type of a Service in lower case, and `headless` if it has no cluster IP. */
@@ -30,10 +34,13 @@ export function bodyFields(entry: unknown): Fields {
   if (textAt(response, 'metadata', 'name') === undefined) return { [OWNER]: ownerOf(request) };
   const snapshot = JSON.stringify(snapshotOf(response, subresource));
   if (subresource === 'scale') return { [SNAPSHOT]: snapshot };
+  const [owner, labels] = [ownerOf(response), labelsOf(response)];
   return {
     [KIND]: textAt(response, 'kind'),
-    [OWNER]: ownerOf(response),
-    [LABELS]: labelsOf(response),
+    [OWNER]: owner,
+    [LABELS]: labels && wordList(labels.map((label) => label.join('='))),
+    [LABEL_VALUES]: owner === undefined ? labels && wordList(labels.map(([, value]) => String(value))) : undefined,
+    [FINALIZERS]: listAt(response, 'metadata', 'finalizers').length,
     [SERVICE_TYPES]: serviceTypesOf(response),
     [STATES]: wordList(statesOf(response)),
     [EFFECTS]: textAt(entry, 'verb') === 'patch' ? purposeOf(request) : undefined,
@@ -51,10 +58,10 @@ function ownerOf(object: unknown): string | undefined {
     .join('/');
 }
 
-function labelsOf(object: unknown): string | undefined {
+function labelsOf(object: unknown): readonly (readonly [string, unknown])[] | undefined {
   const labels = valueAt(object, 'metadata', 'labels');
   if (labels == null || textAt(object, 'kind') === 'Secret') return undefined;
-  return wordList(Object.entries(labels).map((label) => label.join('=')));
+  return Object.entries(labels);
 }
 
 function serviceTypesOf(object: unknown): string | undefined {

@@ -1,6 +1,6 @@
 export { auditLogFormat, auditLogFormatFor, PROBE_NAMESPACE } from './format.ts';
 export { listAt, textAt, valueAt } from './json.ts';
-export { KIND, LABELS, OWNER, SERVICE_TYPES } from './bodies.ts';
+export { FINALIZERS, KIND, LABEL_VALUES, LABELS, OWNER, SERVICE_TYPES } from './bodies.ts';
 export { CLIENT } from './callers.ts';
 export { EFFECTS, STATES, wordsIn } from './effects.ts';
 export { BACKGROUND_RESOURCE } from './gaps.ts';

@@ -86,8 +86,7 @@ function rootFinder(roots: readonly ApiObject[]): RootFinder {
  * name is in its labels, its name or its namespace. The longest name counts: `shop-eu-tls` is not of `shop`.
  */
 function rootsNamedBy(object: ApiObject, byName: ReadonlyMap<string, readonly ApiObject[]>): readonly ApiObject[] {
-  const values = object.labels.flatMap((label) => label.split('=').slice(-1));
-  const mentioned = [...values, ...stretchesOf(object.name)].sort((one, other) => other.length - one.length);
+  const mentioned = [...object.mentions, ...stretchesOf(object.name)].sort((one, other) => other.length - one.length);
   for (const name of [...mentioned, ...stretchesOf(object.namespace)].filter(Boolean)) {
     const roots = byName.get(name) ?? [];
     const near = roots.filter(({ namespace }) => namespace === object.namespace || mentioned.includes(namespace));

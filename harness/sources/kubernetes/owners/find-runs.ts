@@ -8,6 +8,7 @@ import { allowForBodiless } from './bodiless.ts';
 import { claimsOf, objectsOf, type Claims, type Strays } from './claims.ts';
 import { excusesOf, presentIn } from './excuses.ts';
 import { chooseRoots, familiesOf, type Candidate, type Families } from './families.ts';
+import { leftoversOf, withSuccessors } from './leftovers.ts';
 import { withNamedObjects } from './names.ts';
 import { did, hasTooManyOwners, lineageOf, objectRequestsOf, OWNERS_MAX, type ApiObject } from './objects.ts';
 import { passesOf, startedPasses } from './periods.ts';
@@ -29,7 +30,8 @@ export function findOwnerRuns(flow: Flow, input: RunInput): readonly SourceRun[]
       one.messages.map((message): Candidate => ({ matched: one, message, ...request })),
     ),
   );
-  const byOwner = chooseRoots(candidates, flow, [...new Set(requests.flatMap(({ object }) => lineageOf(object)))]);
+  const objects = [...new Set(requests.flatMap(({ object }) => lineageOf(object)))];
+  const byOwner = withSuccessors(chooseRoots(candidates, flow, objects));
   const isCalled = isCalledByTests(requests, byOwner, flow);
   const rootOf = isCalled ? withReconciles(byOwner, requests, flow) : byOwner;
   const families = withNamedObjects(familiesOf(candidates, rootOf), flow);
@@ -48,6 +50,7 @@ export function findOwnerRuns(flow: Flow, input: RunInput): readonly SourceRun[]
   });
   const surroundings = {
     reached: new Set(runs.flatMap(presentIn)),
+    leftovers: leftoversOf(families),
     activity: activityOf(requests, candidates, isCalled, flow),
   };
   const replies = new Map(matched.map((one) => [one.sourced.event.replyTo, one]));

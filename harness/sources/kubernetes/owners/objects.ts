@@ -1,7 +1,18 @@
 /** Reads from an audit log which object each request is about, and which object owns it. */
 import { append } from '../../../core/base/collections/index.ts';
 import type { Attribute, SourcedEvent } from '../../../core/trace/index.ts';
-import { EFFECTS, GROUP, KIND, LABELS, OWNER, STATES, stemOf, wordsIn } from '../audit/index.ts';
+import {
+  EFFECTS,
+  FINALIZERS,
+  GROUP,
+  KIND,
+  LABEL_VALUES,
+  LABELS,
+  OWNER,
+  STATES,
+  stemOf,
+  wordsIn,
+} from '../audit/index.ts';
 import { selects } from './selectors.ts';
 
 /** The attributes that runs are found with. */
@@ -11,8 +22,10 @@ export const OBJECT_ATTRIBUTES = [
   'url.query',
   'k8s.caller',
   EFFECTS,
+  FINALIZERS,
   GROUP,
   KIND,
+  LABEL_VALUES,
   LABELS,
   OWNER,
   STATES,
@@ -32,8 +45,16 @@ export interface ApiObject {
   owner?: ApiObject;
   /** Its Namespace, if the log has that. */
   readonly home: ApiObject | undefined;
-  /** Its labels, each as `KEY=VALUE`, or the terms of a collection's selector. */
+  /** Each as `KEY=VALUE`. */
   labels: readonly string[];
+  /** The values of its labels, or of the selector of a collection. */
+  mentions: readonly string[];
+  /** The next object with its name. */
+  successor?: ApiObject;
+  /** The number of its finalizers, if a body has shown it. */
+  finalizers?: Attribute | undefined;
+  /** The latest request that deleted it without a finalizer, or removed its last one. */
+  release?: ObjectRequest;
   /** A request about it has succeeded. */
   exists: boolean;
   /** The requests that created it, changed its `spec` or deleted it. */
@@ -111,7 +132,7 @@ class Objects {
     const key = keyOf(named) + selector;
     const known = this.#latest.get(key);
     if (known !== undefined && !(isCreation && known.exists)) return known;
-    return this.#add(key, { ...named, since: index, labels: selector.split(',') });
+    return this.#add(key, { ...named, since: index, mentions: selector.split(/[=,]/) });
   }
 
   /** The deletion of a collection, as one of each object. If none is known, it stays that of the collection. */
@@ -131,7 +152,10 @@ class Objects {
     const { object } = request;
     object.exists = true;
     if (did(request, 'create', 'spec', 'delete')) object.changes.push(request);
-    if (LABELS in attributes) object.labels = wordsIn(attributes[LABELS]);
+    object.finalizers = attributes[FINALIZERS] ?? object.finalizers;
+    if (object.finalizers === 0 && did(request, 'delete', 'remove-finalizer')) object.release = request;
+    if (LABELS in attributes)
+      [object.labels, object.mentions] = [wordsIn(attributes[LABELS]), wordsIn(attributes[LABEL_VALUES])];
     if (KIND in attributes && object.kind === undefined) {
       object.kind = String(attributes[KIND]);
       this.#latest.set(keyOf({ ...object, resource: object.kind }), object);
@@ -145,12 +169,20 @@ class Objects {
     const [resource = '', name = '', group = ''] = reference.split('/');
     const named = { resource, group, namespace, name };
     const known = this.#latest.get(keyOf(named)) ?? this.#latest.get(keyOf({ ...named, namespace: '' }));
-    return known ?? this.#add(keyOf(named), { ...named, since, labels: [] });
+    return known ?? this.#add(keyOf(named), { ...named, since, mentions: [] });
   }
 
-  #add(key: string, fields: Omit<ApiObject, 'exists' | 'changes' | 'home'>): ApiObject {
+  #add(key: string, fields: Omit<ApiObject, 'exists' | 'changes' | 'home' | 'labels'>): ApiObject {
     const home = this.#latest.get(keyOf({ group: '', resource: 'namespaces', namespace: '', name: fields.namespace }));
-    const object = { exists: false, changes: [], home: fields.namespace === '' ? undefined : home, ...fields };
+    const object = {
+      exists: false,
+      changes: [],
+      labels: [],
+      home: fields.namespace === '' ? undefined : home,
+      ...fields,
+    };
+    const earlier = this.#latest.get(key);
+    if (earlier !== undefined) earlier.successor = object;
     this.#latest.set(key, object);
     append(this.#collections, keyOf({ ...fields, name: '' }), object);
     return object;

@@ -1,6 +1,6 @@
 /** Finds the writes of the drawn operator that are due to a run, and that no arrow draws. */
 import { append } from '../../../core/base/collections/index.ts';
-import type { DrawnOperator } from '../../../core/contract/flow-types.ts';
+import type { DrawnOperator } from '../../../core/contract/index.ts';
 import { BACKGROUND_RESOURCE } from '../audit/index.ts';
 import type { RootFinder } from './families.ts';
 import { did, lineageOf, type ApiObject, type ObjectRequest } from './objects.ts';
@@ -33,14 +33,10 @@ export function undrawnWritesOf(
   for (const request of requests.filter(isWrite)) {
     const root = rootOf(request);
     const cause = causes.get(root) ?? { root, index: -1 };
+    const isDue = starts.get(cause.root)?.includes(cause.index) === true;
+    if (isDue && !drawn.has(request.index) && isUndrawn(request, root, operator)) append(found, cause.root, request);
     if (changes.has(request.index) || isFromOutside(request, operator))
       for (const key of [root, undefined]) causes.set(key, { root, index: request.index });
-    else if (
-      starts.get(cause.root)?.includes(cause.index) &&
-      !drawn.has(request.index) &&
-      isUndrawn(request, root, operator)
-    )
-      append(found, cause.root, request);
   }
   return found;
 }
@@ -60,14 +56,20 @@ function isWrite(request: ObjectRequest): boolean {
 const isFromOutside = (request: ObjectRequest, { callers }: DrawnOperator): boolean =>
   !request.isOfComponent && !callers.includes(request.caller) && !did(request, 'status', 'failed');
 
-/** A custom object that the operator did not create has a flow of its own, and so does all that it owns. */
 function isUndrawn(request: ObjectRequest, root: ApiObject | undefined, { callers, allowed }: DrawnOperator): boolean {
-  const lineage = lineageOf(request.object);
-  const isForeign = ({ group, changes }: ApiObject): boolean =>
-    group !== '' && changes.every((one) => !did(one, 'create') || !callers.includes(one.caller));
-  const isOfOtherFlow = !lineage.some((one) => one === root) && lineage.slice(-1).some(isForeign);
   const isAllowed = allowed.some(
     ({ resource = request.object.resource, effect }) => resource === request.object.resource && did(request, effect),
   );
-  return callers.includes(request.caller) && !isOfOtherFlow && !isAllowed;
+  return callers.includes(request.caller) && !isOfOtherFlow(request, root, callers) && !isAllowed;
+}
+
+/** A custom object that the operator did not create has a flow of its own, which may create and delete what it owns. */
+function isOfOtherFlow(request: ObjectRequest, root: ApiObject | undefined, callers: readonly string[]): boolean {
+  const { object } = request;
+  const lineage = lineageOf(object);
+  const isForeign = ({ group, changes }: ApiObject): boolean =>
+    group !== '' && changes.every((one) => !did(one, 'create') || !callers.includes(one.caller));
+  if (object === root) return did(request, 'create') || (did(request, 'delete') && object.owner !== undefined);
+  if (did(request, 'delete') && object.owner === undefined) return false;
+  return lineage.every((one) => one.name !== root?.name) && lineage.slice(-1).some(isForeign);
 }
