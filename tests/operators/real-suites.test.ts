@@ -56,6 +56,13 @@ rule("so does the operator's", DELETION, [
   ['unsure', `${LIVE} #k7; ${GONE}; ${SWEEP}; ${REMOVE}; ${ofB(`${NEW}; ${ADD}; ${GONE}; ${SWEEP}0; ${REMOVE}`)}`],
 ]);
 
+const [WIPE, BARE] = ['o deletecollection Job', ofB(`${NEW}; ${ADD}; ${GONE}`)];
+rule('one without a selector may find nothing left', DELETION, [
+  ['violates', `${LIVE}; ${GONE}; ${WIPE}; ${REMOVE}; ${BARE}; ${ofB(REMOVE)}; ${WIPE}`],
+  ['unsure', `${LIVE}; ${GONE}; ${WIPE}; ${REMOVE}; ${BARE}; ${WIPE}; ${ofB(REMOVE)}`],
+  ['conforms', `${ofB(LIFE)}; ${LIVE}; ${GONE}; ${WIPE}; ${WIPE}; ${REMOVE}`],
+]);
+
 rule('a log that ends before the operator answers is incomplete', DELETION, [
   ['violates', `${LIVE}; ${GONE}; o get Job/x2`],
   ['violates', `${LIVE}; ${GONE}; ${ofB(LIVE)}`],
@@ -96,6 +103,7 @@ rule('a write that no arrow draws is named', FLOW, [
   ['conforms', `${ALL}; u update Shop/a #paused; ${CLEAN}`],
   ['conforms', `${ALL}; ${GONE}; ${CLEAN}; o delete ClusterRole/admin`],
   ['conforms', `o create ClusterRole/admin; ${ALL}; other create Service/x3 ^a`],
+  ['conforms', `u create Till.example.com/a; ${ALL}; o status Till.example.com/a phase=Open`],
   ['conforms', `u create Till.example.com/a-1; ${ALL}; o create Service/z ^Till.example.com/a-1`],
 ]);
 rule('so is an object with another name', 'U: create Shop; O: create migration Job', [

@@ -143,8 +143,11 @@ class Objects {
     const selected = (this.#collections.get(keyOf(request.object)) ?? []).filter(
       (one) => one.exists && one === this.#latest.get(keyOf(one)) && one.name !== '' && isSelected(one),
     );
-    if (selected.length === 0) return [{ ...request, effects: `${request.effects}unchanged empty ` }];
-    return selected.map((object) => ({ ...request, object }));
+    // A repeat with the same selector is about the same objects. Without a selector, it may be another run's.
+    const isAffected = (one: ApiObject): boolean =>
+      selectorOf(attributes, 'label') !== '' || !one.changes.some((change) => did(change, 'delete'));
+    const empty = selected.some(isAffected) ? [] : [{ ...request, effects: `${request.effects}unchanged empty ` }];
+    return [...selected.map((object) => ({ ...request, object })), ...empty];
   }
 
   /** Learns from a request that has succeeded. */

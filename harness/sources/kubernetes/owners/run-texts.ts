@@ -37,7 +37,9 @@ export function textsOf(found: Found): (run: OwnerRun) => Texts {
   const writes = listWrites([...undrawn.values()].flat(), events);
   const note = `the operator also sends ${writes}, which no arrow draws; if that is no bug, draw it, in an "opt" if only some runs have it`;
   const ofAll = flow.operator?.allowsUndrawn === true ? [] : [...surplus, ...(writes === '' ? [] : [note])];
-  const shared = passes.length > 1 ? strayNotes(contract, strays) : [];
+  const claimed = new Set(passes.flatMap(({ all }) => all.flat().map(({ request }) => request)));
+  const used = new Map([...strays].filter(([, own]) => own.some((one) => claimed.has(one))));
+  const shared = passes.length > 1 ? strayNotes(contract, used) : [];
   return ({ root, claims, bodiless }) => ({
     notes: [...notesOf(contract, claims), ...shared, ...ofAll],
     lack:

@@ -71,5 +71,5 @@ function isOfOtherFlow(request: ObjectRequest, root: ApiObject | undefined, call
     group !== '' && changes.every((one) => !did(one, 'create') || !callers.includes(one.caller));
   if (object === root) return did(request, 'create') || (did(request, 'delete') && object.owner !== undefined);
   if (did(request, 'delete') && object.owner === undefined) return false;
-  return lineage.every((one) => one.name !== root?.name) && lineage.slice(-1).some(isForeign);
+  return lineage.every((one) => one.resource !== root?.resource) && lineage.slice(-1).some(isForeign);
 }
