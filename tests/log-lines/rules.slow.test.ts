@@ -28,6 +28,31 @@ function table(title: string, arrows: string, binding: string, rows: readonly Ro
   });
 }
 
+table('other languages', 'A-)B: Bestellung anlegen; A-)C: Zahlung buchen', '', [
+  ...[
+    'fehlgeschlagen',
+    'nicht möglich',
+    'a échoué',
+    'falló',
+    'falhou',
+    'fallito',
+    'mislukt',
+    'не удалось',
+    '失败',
+    '실패',
+  ].map((word): Row => [
+    'inconclusive',
+    `a failure in every run: ${word}`,
+    `Bestellung anlegen; Zahlung buchen ${word}`,
+  ]),
+  ['noted', 'a success', 'Bestellung anlegen; Zahlung buchen erfolgreich'],
+  ['noted', 'a part of a word is no failure', 'Bestellung anlegen; Zahlung buchen fehlerfrei fallback'],
+]);
+
+table('a failure that is drawn', 'A-)B: Bestellung anlegen; A-)C: Zahlung abgelehnt', '', [
+  ['noted', 'it is no alarm', 'Bestellung anlegen; Zahlung abgelehnt, nicht gedeckt'],
+]);
+
 const ORDER = 'Shop-)Stock: reserve(orderId); Shop-)Bank: capture(orderId); Shop-)Depot: ship(orderId)';
 const run = (id: number): string =>
   `calling reserve orderId=${id}; calling capture orderId=${id}; calling ship orderId=${id}`;

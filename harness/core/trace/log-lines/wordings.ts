@@ -1,5 +1,6 @@
 /** What a record says around a label. Records with one label may mean different things. */
 import { mentionsError } from '../../contract/index.ts';
+import { FOREIGN_ALARM } from './other-languages.ts';
 import type { TextRange } from './types.ts';
 
 /** The nearest word on each side is looked for in so many characters. */
@@ -51,7 +52,10 @@ export function alarmIn(text: string, drawn: string): string | undefined {
     .slice(0, SEARCHED_CHARS)
     .replace(HARMLESS, ' ')
     .replace(/(?<=\p{Ll})(?=Fail|Skip|Not\b)|_/gu, ' ');
-  const rules = mentionsError(drawn) || ERROR.test(drawn) ? [] : [NEGATION, ERROR].filter((rule) => !rule.test(drawn));
+  const rules =
+    mentionsError(drawn) || ERROR.test(drawn)
+      ? []
+      : [NEGATION, ERROR, FOREIGN_ALARM].filter((rule) => !rule.test(drawn));
   return rules.map((rule) => rule.exec(said)?.[0]).find(Boolean);
 }
 
