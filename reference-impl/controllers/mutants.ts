@@ -27,6 +27,11 @@ export const CONTROLLER_MUTANTS = [
   { name: 'relabel-unnoticed', does: "does not sync when a pod's labels stop matching its ReplicaSet" },
   { name: 'pause-drops-old-pods', does: 'takes a paused rollout for complete once its new pods exist' },
   { name: 'deleted-replica-set-creates', does: 'goes on creating pods for a ReplicaSet that only a finalizer keeps' },
+  { name: 'rollover-budget', does: 'lets each old ReplicaSet lose as many available pods as all may lose together' },
+  {
+    name: 'min-ready-timer-restarts',
+    does: 'waits the whole minReadySeconds again for a pod that is nearly available',
+  },
   { name: 'first-owner-decides', does: 'collects an object whose first owner is gone, although another exists' },
   {
     name: 'absent-owner-by-uid',

@@ -15,6 +15,7 @@ export function mutatedPlan(
   const scalings = planScaling(
     mutants.has('rollout-ignores-max-unavailable') ? withoutMinimum(deployment) : deployment,
     { current, old: mutatedOld(old, mutants) },
+    mutants.has('rollover-budget') ? 0 : 1,
   );
   return scalings.filter((scaling) => !isDropped(scaling, current, mutants));
 }

@@ -6,4 +6,5 @@ export const SCHEDULER_MUTANTS = [
   { name: 'failed-bind-stays-assumed', does: 'never schedules a pod again whose binding failed' },
   { name: 'ended-pods-hold-capacity', does: 'counts finished pods against their node' },
   { name: 'in-flight-pod-misses-change', does: 'does not retry a pod if room appears while it reports that none fits' },
+  { name: 'assumed-pod-expires', does: 'forgets a binding that its watch has not shown within 30 s' },
 ] as const;
