@@ -7,6 +7,8 @@ import { dispatch, type InMemoryRequest, type ResponseSink } from './in-memory-h
 export class SimulatedApiServer {
   readonly #options: ApiServerOptions & { readonly clock: Clock };
   #server: ApiServer;
+  /** When it ended all watches. */
+  readonly disconnects: number[] = [];
   #isUp = true;
   /** Requests other than watches that have no reply yet. */
   #openRequests = 0;
@@ -43,6 +45,7 @@ export class SimulatedApiServer {
   /** Ends all watches and refuses connections. Requests that have arrived still reach the store. */
   restart(downtimeMs: number): void {
     this.#isUp = false;
+    this.disconnects.push(this.#options.clock.now());
     withCause(undefined, () => {
       void this.#server.close();
       this.#startLater(downtimeMs);

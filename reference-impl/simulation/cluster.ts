@@ -24,10 +24,12 @@ const NODE = { capacity: { cpu: '64', memory: '256Gi' }, podsMax: 1000 };
 export async function startSimulation(options: StartOptions): Promise<RunningSystem> {
   refuseUnknownMutants(options.mutants);
   const world = createWorld(options);
-  const { loop, faults, recorder } = world;
+  const { loop, faults, recorder, apiServer } = world;
+  const idleTimes: number[] = [];
   let hasTimedOut = false;
   const runUntilIdle = async (timeoutMs = TIMEOUT_MS): Promise<boolean> => {
-    hasTimedOut = !(await loop.runUntil(() => loop.isIdle(), timeoutMs));
+    hasTimedOut = !(await loop.runUntil(() => loop.isIdle(), timeoutMs + faults.delayMs));
+    if (!hasTimedOut) idleTimes.push(loop.now());
     return !hasTimedOut;
   };
   const mutants = new Set(options.mutants);
@@ -49,6 +51,7 @@ export async function startSimulation(options: StartOptions): Promise<RunningSys
       },
       firedFaults: () => faults.fired,
       hasWriteInFlight: () => world.writesInFlight.size > 0,
+      timeline: () => ({ stalls: loop.stalls, disconnects: apiServer.disconnects, idleTimes }),
     },
     fetch: (url, init) => fetchAsUser(world, url, init),
     readTrace: () => Promise.resolve({ value: traceOf(recorder), diagnostics: [] }),
@@ -81,6 +84,7 @@ function createWorld(options: StartOptions): World {
     clock: loop,
     sources: { now, random: fixedRandom() },
   });
+  loop.stallWhile(() => !apiServer.isUp());
   return { loop, faults, recorder, compact, apiServer, writesInFlight: new Set() };
 }
 
@@ -146,7 +150,7 @@ function setPaused(processes: readonly SimulatedProcess[], name: string, isPause
  * has no effect.
  */
 async function fetchAsUser(
-  { loop, apiServer }: World,
+  { loop, faults, apiServer }: World,
   url: string,
   { method = 'GET', headers, body }: RequestInit,
 ): Promise<Response> {
@@ -166,7 +170,7 @@ async function fetchAsUser(
       });
   };
   loop.send(createLane(undefined), send);
-  await loop.runUntil(() => reply !== undefined, TIMEOUT_MS);
+  await loop.runUntil(() => reply !== undefined, TIMEOUT_MS + faults.delayMs);
   if (reply === undefined) throw new Error(`no reply within ${TIMEOUT_MS / 1000} s of virtual time`);
   return reply;
 }

@@ -1,6 +1,6 @@
 import { nextTick } from 'node:process';
 import { setImmediate as yieldToNode } from 'node:timers/promises';
-import type { Channel, StartOptions } from '../../harness/control-plane/scenario-runner/index.ts';
+import type { Channel, Period, StartOptions } from '../../harness/control-plane/scenario-runner/index.ts';
 import type { Clock, Timer } from '../client/index.ts';
 import { currentCause, withCause } from '../tracing/index.ts';
 import type { FaultSchedule } from './fault-schedule.ts';
@@ -42,6 +42,12 @@ export class EventLoop implements Clock {
   readonly #lanes = new Set<Lane>();
   /** Sorted by due time. */
   readonly #timers: TimerTask[] = [];
+  /** The channels that a `slow` fault has hit, with its delay and its end. */
+  readonly #slowChannels = new Map<Channel, { readonly ms: number; readonly until: number }>();
+  /** The tests of whether a process is down or paused. */
+  readonly #obstacles: (() => boolean)[] = [];
+  /** When a message was in flight, or an obstacle was there. */
+  readonly stalls: Period[] = [];
   #now = START_TIME;
   #deliveries = 0;
   #isStopped = false;
@@ -87,10 +93,23 @@ export class EventLoop implements Clock {
     });
   }
 
-  /** Waits for the latency of a channel. With no latency, it resolves at once and uses no delivery step. */
-  wait(channel: Channel): Promise<void> {
+  /**
+   * Waits for the latency of a channel, and returns false if `limitMs` ended the wait. With no latency, it uses no
+   * delivery step.
+   */
+  wait(channel: Channel, limitMs: number): Promise<boolean> {
     const ms = this.#latencyOf(createLane(channel));
-    return ms === 0 ? Promise.resolve() : new Promise((resolve) => this.after(ms, resolve));
+    if (ms === 0) return Promise.resolve(true);
+    return new Promise((resolve) =>
+      this.after(Math.min(ms, limitMs), () => {
+        resolve(ms <= limitMs);
+      }),
+    );
+  }
+
+  /** Counts the time in which the test holds among the `stalls`. */
+  stallWhile(isInTheWay: () => boolean): void {
+    this.#obstacles.push(isInTheWay);
   }
 
   isIdle(): boolean {
@@ -123,15 +142,23 @@ export class EventLoop implements Clock {
     }
     const lane = this.#chooseLane();
     if (lane === undefined) {
-      this.#now = Math.min(deadline, timerDue, ...[...this.#lanes].map(dueOf));
+      this.#advanceTo(Math.min(deadline, timerDue, ...[...this.#lanes].map(dueOf)));
       return;
     }
+    this.#advanceTo(this.#now + DELIVERY_MS);
     const message = lane.messages.shift();
     this.#lanes.delete(lane);
     if (lane.messages.length > 0) this.#lanes.add(lane);
     this.#deliveries++;
-    this.#now += DELIVERY_MS;
     message?.run();
+  }
+
+  #advanceTo(time: number): void {
+    if (this.#lanes.size > 0 || this.#obstacles.some((isInTheWay) => isInTheWay())) {
+      const continued = this.stalls.at(-1)?.to === this.#now ? this.stalls.pop() : undefined;
+      this.stalls.push({ from: continued?.from ?? this.#now, to: time });
+    }
+    this.#now = time;
   }
 
   /** Picks the next lane by the scenario's choices. A choice beyond the number of due lanes picks the newest. */
@@ -150,7 +177,14 @@ export class EventLoop implements Clock {
   #latencyOf({ channel }: Lane): number {
     if (channel === undefined) return 0;
     const fault = this.#faults.fire('delay', channel);
-    return (this.#latencyMs[channel] ?? 0) + (fault?.fault === 'delay' ? fault.ms : 0);
+    return (this.#latencyMs[channel] ?? 0) + (fault?.fault === 'delay' ? fault.ms : 0) + this.#slownessOf(channel);
+  }
+
+  #slownessOf(channel: Channel): number {
+    const fault = this.#faults.fire('slow', channel);
+    if (fault !== undefined) this.#slowChannels.set(channel, { ms: fault.ms, until: this.#now + fault.forMs });
+    const slow = this.#slowChannels.get(channel);
+    return slow !== undefined && this.#now <= slow.until ? slow.ms : 0;
   }
 }
 

@@ -7,7 +7,11 @@ export class FaultSchedule {
   readonly fired: Fault[] = [];
   readonly #waiting = new Set<{ readonly fault: Fault; toSkip: number; occurred: number }>();
 
+  /** The longest time for which the injected delays can hold the system up, one after another. */
+  delayMs = 0;
+
   add(fault: Fault): void {
+    if ('channel' in fault) this.delayMs += fault.ms + ('forMs' in fault ? fault.forMs : 0);
     this.#waiting.add({ fault, toSkip: fault.skip, occurred: 0 });
   }
 

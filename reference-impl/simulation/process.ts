@@ -19,6 +19,7 @@ export class SimulatedProcess {
   readonly #options: ProcessOptions;
   #component: Component;
   #isPaused = false;
+  #isDown = false;
   #hasNodeFailed = false;
 
   constructor(world: World, options: ProcessOptions) {
@@ -26,6 +27,7 @@ export class SimulatedProcess {
     this.#world = world;
     this.#options = options;
     this.#component = this.#start();
+    world.loop.stallWhile(() => this.#isPaused || this.#isDown);
   }
 
   setPaused(isPaused: boolean): void {
@@ -39,6 +41,7 @@ export class SimulatedProcess {
     const link = new Link(this.#world, this.name, ({ downtimeMs, isNodeFailure }) => {
       // This only cancels timers. It is not awaited, because the requests of a crashed process never settle.
       void component.stop();
+      this.#isDown = true;
       withCause(undefined, () => {
         this.#restartLater(link, downtimeMs);
       });
@@ -73,6 +76,7 @@ export class SimulatedProcess {
       }
       // Nothing can observe the containers of a failed node until it is back, so they end here, after any start in flight.
       if (this.#hasNodeFailed) this.#options.onNodeFailure?.();
+      this.#isDown = false;
       this.#component = this.#start();
     });
   }

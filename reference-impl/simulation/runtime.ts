@@ -86,12 +86,10 @@ export class SimulatedRuntime {
     });
   }
 
-  /** A container that takes longer than its grace period ends as a killed one. */
+  /** A container that takes longer than its grace period is killed. */
   async #stop(id: string, graceMs: number): Promise<void> {
-    const { loop } = this.#world;
-    const deadline = loop.now() + graceMs;
-    await loop.wait('runtime.stop');
-    this.#exit(this.#find(id).id, loop.now() > deadline ? EXIT_ON_SIGKILL : EXIT_ON_SIGTERM);
+    const hasStopped = await this.#world.loop.wait('runtime.stop', graceMs);
+    this.#exit(this.#find(id).id, hasStopped ? EXIT_ON_SIGTERM : EXIT_ON_SIGKILL);
   }
 
   #exit(id: string, exitCode: number): void {

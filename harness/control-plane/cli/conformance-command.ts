@@ -8,7 +8,14 @@ import {
   type RunVerdict,
   type SpecVerdict,
 } from '../../core/verdict/index.ts';
-import { checksInLevel, LEVELS, skippedChecks, type Scenario, type SystemUnderTest } from '../scenario-runner/index.ts';
+import {
+  checksInLevel,
+  LEVELS,
+  needsSimulation,
+  skippedChecks,
+  type Scenario,
+  type SystemUnderTest,
+} from '../scenario-runner/index.ts';
 import type { ScenarioView } from '../../report/index.ts';
 import { toNdjson } from '../../core/trace/index.ts';
 import { withExercises, withLack } from './conformance/exercise.ts';
@@ -179,8 +186,7 @@ function judge({ io, loaded, options, replay }: Context, run: Run): RunVerdict {
     played.broken.length === 0 && !isGenerated ? skippedChecks(played) : played.notChecked,
     options.level,
   );
-  // Only a simulation can tell that it is idle, so `settles` is no part of a run on any other system.
-  const notChecked = [...skipped.filter(({ name }) => name !== 'settles'), ...checked.notChecked];
+  const notChecked = [...skipped.filter(({ name }) => !needsSimulation(name)), ...checked.notChecked];
   const gated = isGenerated ? noted.map(excuseUnexercised) : noted;
   const judged = judgeRun(applySure(gated, loaded, options), replay, options.minCoverage);
   return {

@@ -92,6 +92,20 @@ export function scenarioLines(value: unknown): string[] {
   ];
 }
 
+/** A shorter delay reorders messages, and is unlikely to outlast a timer. */
+const TIMER_MIN_MS = 1_000;
+
+/** The long delays and outages of a scenario that cannot be shrunk further. Each hints at the timer that it outlasts. */
+export function delayLines(value: unknown): string[] {
+  const scenario = readScenario(JSON.stringify(value));
+  const faults = typeof scenario === 'string' ? [] : scenario.steps.filter((step) => step.do === 'fault');
+  const delays = faults.flatMap((fault) => {
+    const { ms = 0, channel = fault.fault } = { ms: undefined, channel: undefined, ...fault };
+    return ms < TIMER_MIN_MS || fault.fault === 'container-exit' ? [] : `${(ms / 1000).toFixed(1)} s (${channel})`;
+  });
+  return delays.length === 0 ? [] : [`shortest delays that still fail: ${delays.join(', ')}`];
+}
+
 /** The steps and start options of a control plane scenario, or the fields of any other scenario. */
 export function scenarioView(value: unknown, note: string, warnings: readonly string[] = []): ScenarioView {
   const scenario = readScenario(JSON.stringify(value));
@@ -155,6 +169,7 @@ function describeFault(fault: Fault): string {
     'container-exit': `${nth('container')} exits after it starts`,
     delay: `${nth('message')} on this channel arrives late`,
     'delay-write': `on this channel, ${nth('write')} or its reply arrives late`,
+    slow: `for a while, ${nth('message')} on this channel and those after it arrive late`,
   };
   const effect = effects[fault.fault];
   return 'component' in fault ? `the ${fault.component} ${effect}` : effect;

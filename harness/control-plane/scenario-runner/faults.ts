@@ -41,4 +41,5 @@ export type Fault = { readonly skip: number } & (
   | { readonly fault: 'api-restart' | 'node-failure'; readonly ms: number }
   | { readonly fault: 'container-exit'; readonly ms: number; readonly code?: number; readonly times?: number }
   | { readonly fault: 'delay' | 'delay-write'; readonly channel: Channel; readonly ms: number }
+  | { readonly fault: 'slow'; readonly channel: Channel; readonly ms: number; readonly forMs: number }
 );

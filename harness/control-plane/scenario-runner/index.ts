@@ -30,7 +30,13 @@ export {
   type ComponentName,
   type Fault,
 } from './faults.ts';
-export { INVARIANT_TABLE, INVARIANTS, type BrokenInvariant, type NotChecked } from './invariant-table.ts';
+export {
+  INVARIANT_TABLE,
+  INVARIANTS,
+  needsSimulation,
+  type BrokenInvariant,
+  type NotChecked,
+} from './invariant-table.ts';
 export { manifestOf, templatePatchOf } from './manifest.ts';
 export { USER_AGENT } from './user-client.ts';
 export { desiredState } from './desired-state.ts';

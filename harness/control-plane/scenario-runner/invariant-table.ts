@@ -75,6 +75,11 @@ export const INVARIANT_TABLE = {
     needs: ['k8s.object.generation', 'k8s.deployment.paused'],
   },
   'retries-back-off': { requirement: 'No component repeats a failing request 10 times within 250 ms.', needs: [] },
+  'on-time': {
+    requirement:
+      'With no fault or delay in its way, each step comes within 5 s of its cause, or of the end of its timer.',
+    needs: ['a simulation'],
+  },
   'generations-count': {
     requirement:
       'The generation rises with the spec and not with the status. The observed generation follows it and never goes back.',
@@ -158,6 +163,9 @@ export type InvariantName = keyof typeof INVARIANT_TABLE;
 
 /** The names of all invariants. */
 export const INVARIANTS = Object.keys(INVARIANT_TABLE) as readonly InvariantName[];
+
+/** Whether only a simulation can check the invariant, so that it is no part of a run on any other system. */
+export const needsSimulation = (name: string): boolean => name === 'settles' || name === 'on-time';
 
 /** An invariant that does not hold. In a list of them, the likely cause comes first and its symptoms follow. */
 export interface BrokenInvariant {

@@ -5,14 +5,16 @@ import type { Trace } from '../../core/trace/index.ts';
 import { probeApi } from './api-probe.ts';
 import { drive, type Driven } from './drive.ts';
 import type { Fault } from './faults.ts';
-import { INVARIANTS, type InvariantName, type NotChecked } from './invariant-table.ts';
+import { INVARIANTS, needsSimulation, type InvariantName, type NotChecked } from './invariant-table.ts';
 import {
   busyLoops,
   checkHistory,
   conditionsIn,
   isHistoryInvariant,
+  lateSteps,
   readHistory,
   withRepetition,
+  type History,
 } from './invariants/index.ts';
 import { checksInLevel, isInvariantInLevel, type Level } from './levels.ts';
 import { asError, TIMEOUTS, within, type Timeouts } from './timeouts.ts';
@@ -95,6 +97,7 @@ export async function play(system: SystemUnderTest, scenario: Scenario, options:
 export function skippedChecks({ held, notChecked }: InvariantResults): readonly NotChecked[] {
   const needs: Partial<Record<InvariantName, string>> = {
     settles: 'a simulation',
+    'on-time': 'a simulation',
     'api-rules': '"probesApi": true in the scenario',
   };
   const others = INVARIANTS.filter((name) => !held.includes(name) && !notChecked.some((one) => one.name === name));
@@ -199,8 +202,10 @@ async function driveAndReadTrace(
         ? await probeApi(running, { requestMs: timeouts.requestMs, signal })
         : { broken: [], ...(asksForProbe && { needs: follows }) };
     const spinning = running.simulation === undefined ? [] : busyLoops(trace);
+    const timing = checkTiming(running, scenario, writes);
     const broken = [
       ...history.broken,
+      ...timing.broken,
       ...spinning,
       ...withRepetition(stuck?.broken ?? [], trace),
       ...probed.broken,
@@ -213,6 +218,7 @@ async function driveAndReadTrace(
       ...(probed.needs === undefined ? [] : [{ name: 'api-rules', needs: [probed.needs] }]),
       ...(probed.needs === follows ? [{ name: 'the nodes in matches-model', needs: [follows] }] : []),
       ...history.notChecked,
+      ...timing.notChecked,
     ];
     const firedFaults = running.simulation?.firedFaults() ?? [];
     // The model is compared only once the pods and all counts are right, so a difference from it is not slowness.
@@ -222,7 +228,8 @@ async function driveAndReadTrace(
       if (!isInvariantInLevel(name, level)) return false;
       if (name === 'api-rules') return asksForProbe && probed.needs === undefined;
       if (name === 'accepts-requests') return stuck === null;
-      if (name === 'settles') return running.simulation !== undefined && stuck === null;
+      if (needsSimulation(name) && (running.simulation === undefined || stuck !== null)) return false;
+      if (name === 'settles') return true;
       return (isSettled || isHistoryInvariant(name)) && !notChecked.some((one) => one.name === name);
     };
     const held = INVARIANTS.filter((name) => isChecked(name) && !broken.some(({ invariant }) => invariant === name));
@@ -246,6 +253,17 @@ async function driveAndReadTrace(
       isDuringSteps: true,
     };
   }
+}
+
+/** Checks `on-time`, if the system is a simulation. */
+function checkTiming(
+  { simulation }: RunningSystem,
+  { start }: Scenario,
+  history: History,
+): Pick<InvariantResults, 'broken' | 'notChecked'> {
+  const timeline = simulation?.timeline?.();
+  if (timeline !== undefined) return { broken: lateSteps(history, start, timeline), notChecked: [] };
+  return { broken: [], notChecked: simulation ? [{ name: 'on-time', needs: ['timeline() in the simulation'] }] : [] };
 }
 
 /** A scenario of requests has a model of its own, and reports what it covered instead of conditions of interest. */

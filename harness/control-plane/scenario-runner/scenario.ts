@@ -293,6 +293,7 @@ const FAULT_FIELDS: Readonly<Record<Fault['fault'], FieldRules>> = {
   'container-exit': { ms: MS, code: optional(count(0, 255)), times: optional(count(1, 5)) },
   delay: { channel: oneOf(CHANNELS), ms: MS },
   'delay-write': { channel: oneOf(WRITE_CHANNELS), ms: MS },
+  slow: { channel: oneOf(CHANNELS), ms: MS, forMs: count(0, 600_000) },
 };
 
 function faultFields({ fault }: Record<string, unknown>): FieldRules {

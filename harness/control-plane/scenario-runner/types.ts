@@ -101,4 +101,22 @@ export interface Simulation {
   firedFaults(): readonly Fault[];
   /** Whether a component waits for the reply to a write of a pod or a workload. Only the coverage report uses it. */
   hasWriteInFlight?(): boolean;
+  /** What has held the system up so far. Without it, `on-time` is not checked. */
+  timeline?(): Timeline;
+}
+
+/** A stretch of time, on the clock of the trace. */
+export interface Period {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** What a simulation knows about its time, and the trace does not show. Times are on the clock of the trace. */
+export interface Timeline {
+  /** When a message was in flight, or a process was down or paused. They may overlap. */
+  readonly stalls: readonly Period[];
+  /** When the API server closed all watches. */
+  readonly disconnects: readonly number[];
+  /** When `runUntilIdle` found no work left, in ascending order. */
+  readonly idleTimes: readonly number[];
 }

@@ -1,5 +1,6 @@
 /** The summary of a search that a running cluster passed, for a reader who knows Kubernetes but not asdrawn's terms. */
 import { counted } from '../../../core/base/text/index.ts';
+import { needsSimulation } from '../../scenario-runner/index.ts';
 import type { Exploration } from '../../scenario-search/index.ts';
 import { notCheckedSummary } from '../../../report/index.ts';
 import { printLines, rangeRows, reportLines, warningLines, type Summary } from './summary.ts';
@@ -7,8 +8,7 @@ import { printLines, rangeRows, reportLines, warningLines, type Summary } from '
 /** Its length does not depend on the number of diagrams or invariants. `--verbose` prints the full summary instead. */
 export function briefPassText(summary: Summary, reports: Parameters<typeof reportLines>[0]): string {
   const { explored } = summary;
-  // Only a simulation can tell that it is idle, so `settles` is no part of a run on a cluster.
-  const notChecked = (summary.notChecked ?? []).filter(({ name }) => name !== 'settles');
+  const notChecked = (summary.notChecked ?? []).filter(({ name }) => !needsSimulation(name));
   const varied = rangeRows(explored).map((row) => row.join(': '));
   return printLines([
     varied.join('; '),

@@ -5,6 +5,7 @@
 import { INVARIANTS, type InvariantName } from '../invariant-table.ts';
 import type { ClusterObject, History, Version } from './history.ts';
 import {
+  actedWhileStale,
   boundAfter,
   called,
   did,
@@ -196,6 +197,13 @@ const CONDITION_TABLE: Readonly<Record<InvariantName, Readonly<Record<string, Si
       'pod',
       (pod) => isScaleDown(pod) && isReady(pod.before) && isRolling(pod),
     ),
+    'a rolling update deleted a ready pod while three revisions had pods': wrote(
+      'pod',
+      (pod) =>
+        isScaleDown(pod) &&
+        isReady(pod.before) &&
+        otherRevisions(pod).filter(({ object }) => childrenAt(object, pod.at).some(isActive)).length > 1,
+    ),
     ...endings('RollingUpdate'),
   },
   'rollout-surge': { 'a rolling update created a pod': wrote('pod', (pod) => isNew(pod) && isRolling(pod)) },
@@ -235,6 +243,12 @@ const CONDITION_TABLE: Readonly<Record<InvariantName, Readonly<Record<string, Si
       );
       return senders.some((one) => senders.filter((other) => other === one).length >= 10);
     },
+  },
+  'on-time': {
+    'the scheduler acted on a stale cache': actedWhileStale('Scheduler', 'Scheduler'),
+    'a kubelet acted on a stale cache': actedWhileStale('Kubelet', 'Kubelet'),
+    'the ReplicaSet controller acted on a stale cache': actedWhileStale('ControllerManager', 'ReplicaSetController'),
+    'the Deployment controller acted on a stale cache': actedWhileStale('DeploymentController', 'DeploymentController'),
   },
   'generations-count': RESCALED,
   'owned-objects-kept': {
@@ -323,6 +337,7 @@ const COMMON: Partial<typeof CONDITION_TABLE> = {
     ),
   },
   'owned-objects-kept': REPORTED,
+  'on-time': RAN,
   'pod-moves-forward': RAN,
   'containers-kept': REPORTED,
 };

@@ -1,6 +1,7 @@
 /** Invariants on how a kubelet manages containers and reports their status. */
 import type { TraceEvent } from '../../../core/trace/index.ts';
 import type { Breach, ClusterObject, ContainerAction, History } from './history.ts';
+import { DEFAULT_GRACE_SECONDS } from './time-bounds.ts';
 import {
   eventOf,
   hasEnded,
@@ -15,7 +16,6 @@ import {
   writerOf,
 } from './versions.ts';
 
-const DEFAULT_GRACE_SECONDS = 30;
 /** The back-off before a container's second restart. The first restart is immediate. */
 const BACKOFF_MS = 10_000;
 
@@ -191,12 +191,23 @@ function* unreportedExits(history: History): Generator<Breach> {
   for (const [pod, { action, at, event }] of actionsOf(history)) {
     const exit = action === 'start' ? before(pod, 'exit', at).at(-1) : undefined;
     const status = versionAt(pod, at);
-    if (exit === undefined || (event.time ?? 0) - (exit.event.time ?? 0) < BACKOFF_MS / 2) continue;
+    if (exit === undefined || idleMs(history, exit, event) < BACKOFF_MS / 2) continue;
     if (status?.attributes['k8s.pod.ready'] !== true || !isActive(status) || kubeletStarts(history, exit.at, at) > 0)
       continue;
     if (!history.events.slice(exit.at, at).some(hindersKubelet))
       yield { message: `${nameOf(pod)} stayed ready while its container was not running`, events: [exit.event, event] };
   }
+}
+
+/** The time from an exit to the next start in which the kubelet did not wait for the reply to a call about that pod. */
+function idleMs({ calls }: History, exit: ContainerAction, { time: to = 0 }: TraceEvent): number {
+  const from = exit.event.time ?? 0;
+  return calls
+    .filter(
+      ({ event }) => event.from === 'Kubelet' && event.attributes?.['k8s.pod.name'] === exit.attributes['k8s.pod.name'],
+    )
+    .map(({ event, reply }) => Math.min(to, reply?.receivedTime ?? reply?.time ?? 0) - Math.max(from, event.time ?? 0))
+    .reduce((left, waitedMs) => left - Math.max(0, waitedMs), to - from);
 }
 
 const hindersKubelet = ({ to, label, status = 0 }: TraceEvent): boolean =>

@@ -2,6 +2,7 @@
 import type { CreateStep } from '../scenario.ts';
 import type { Breach, ClusterObject, History, Version } from './history.ts';
 import {
+  availableOf,
   childrenAt,
   desiredOf,
   eventOf,
@@ -13,18 +14,19 @@ import {
   nameOf,
   numberOf,
   objectsOf,
+  readySince,
   versionAt,
   versionsOf,
 } from './versions.ts';
 
-/** The changes to a deployment since its last complete rollout. Its controller may not have seen all of them yet. */
+/** What a deployment's controller has reached, and the changes that it may not have seen yet. */
 interface Rollout {
   readonly deployment: ClusterObject;
-  /** The replica counts that the deployment has had since then. The controller may be acting on any of them. */
+  /** The replica counts that the controller may be acting on. */
   counts: number[];
-  /** The pods that were available when the last rollout completed. */
-  available: ReadonlySet<ClusterObject>;
-  /** How often a pod stopped being ready for another reason than scaling down. */
+  /** How many pods must stay available: `replicas - maxUnavailable`, or fewer if the deployment has not had that many. */
+  floor: number;
+  /** How often a pod stopped being ready for another reason than scaling down, since the last complete rollout. */
   losses: number;
   /** The last change of its spec. */
   cause: Version | undefined;
@@ -32,13 +34,14 @@ interface Rollout {
 
 /** Finds a deletion that takes a rolling update below `replicas - maxUnavailable` available pods. */
 export function* unavailableRollouts(history: History): Generator<Breach> {
-  for (const [pod, { deployment, counts, available, losses, cause }] of rolloutWrites(history)) {
-    if (!available.has(pod.object) || !isScaleDown(pod) || !isReady(pod.before)) continue;
-    const minimum = Math.min(...counts.map((count) => count - limitsOf(deployment.step, count).unavailable));
-    const left = podsAt(deployment, pod.at).filter((other) => mayBeAvailable(other, pod)).length;
-    if (left + losses < minimum)
+  for (const [pod, { deployment, floor, losses, cause }] of rolloutWrites(history)) {
+    if (!isScaleDown(pod) || !isReady(pod.before)) continue;
+    const left = podsAt(deployment, pod.at).filter((other) =>
+      mayBeAvailable(other, history.events[pod.at]?.time),
+    ).length;
+    if (left + losses < floor)
       yield {
-        message: `${nameOf(deployment)} must keep ${minimum} available, but deleting pod ${pod.object.name} left ${left}`,
+        message: `${nameOf(deployment)} must keep ${floor} available, but deleting pod ${pod.object.name} left ${left}`,
         events: [eventOf(cause), eventOf(pod)],
       };
   }
@@ -80,12 +83,14 @@ export function* rolloutsWhilePaused(history: History): Generator<Breach> {
       continue;
     const versions = deployment.versions.filter((version) => version.at < at);
     const pause = versions.slice(versions.findLastIndex((version) => !isPaused(version)) + 1);
-    const wanted = desiredOf(pause[0]) ?? 0;
+    // A change of the count excuses scaling only until the controller has reported that it has seen it.
+    const recent = pause.slice(pause.findLastIndex(isObserved));
+    const wanted = desiredOf(recent[0]) ?? 0;
     const counts = childrenAt(deployment, at - 1).map((one) => desiredOf(one) ?? 0);
     const total = counts.reduce((sum, count) => sum + count, 0);
     const surge = counts.filter((count) => count > 0).length > 1 ? limitsOf(deployment.step, wanted).surge : 0;
     const needsScaling =
-      pause.some((version) => desiredOf(version) !== wanted) || total < wanted || total > wanted + surge;
+      recent.some((version) => desiredOf(version) !== wanted) || total < wanted || total > wanted + surge;
     if (pause.some(isObserved) && (before === undefined || !needsScaling))
       yield {
         message: `${nameOf(deployment)} is paused, but ${nameOf(write.object)} was ${before === undefined ? 'created' : 'scaled'}`,
@@ -100,22 +105,41 @@ const isPaused = ({ attributes }: Version): boolean => attributes['k8s.deploymen
 function* rolloutWrites(history: History): Generator<readonly [Version, Rollout]> {
   const rollouts = new Map<ClusterObject | undefined, Rollout>();
   for (const deployment of objectsOf(history, 'deployment'))
-    rollouts.set(deployment, { deployment, counts: [], available: new Set(), losses: 0, cause: undefined });
+    rollouts.set(deployment, { deployment, counts: [], floor: 0, losses: 0, cause: undefined });
   for (const write of history.versions) {
     const rollout =
       rollouts.get(write.object) ?? rollouts.get(write.owner) ?? rollouts.get(write.owner?.versions[0]?.owner);
     if (rollout === undefined) continue;
-    if (write.object === rollout.deployment && !write.request.event.label.endsWith('/status')) {
-      rollout.counts.push(...[desiredOf(write) ?? []].flat());
-      rollout.cause = write;
-      // The limits of the strategy do not apply to scaling a paused deployment, so no pod has to stay available.
-      if (isPaused(write)) rollout.available = new Set();
-    }
+    if (write.object === rollout.deployment)
+      (write.request.event.label.endsWith('/status') ? noteStatus : noteSpec)(rollout, write);
     if (write.object.kind === 'pod' && isReady(write.before) && !isReady(write) && !isScaleDown(write))
       rollout.losses++;
     if (rollout.counts.length > 0) yield [write, rollout];
     restartIfComplete(rollout, write.at);
   }
+}
+
+const minimumOf = ({ deployment, counts }: Rollout): number =>
+  Math.min(...counts.map((count) => count - limitsOf(deployment.step, count).unavailable));
+
+function noteSpec(rollout: Rollout, write: Version): void {
+  rollout.counts.push(...[desiredOf(write) ?? []].flat());
+  rollout.cause = write;
+  // The limits of the strategy do not apply to scaling a paused deployment, so no pod has to stay available.
+  rollout.floor = isPaused(write) ? 0 : Math.min(rollout.floor, minimumOf(rollout));
+}
+
+/** The controller must keep the pods that it has reported as available, even if no rollout has been completed. */
+function noteStatus(rollout: Rollout, write: Version): void {
+  const wanted = desiredOf(write);
+  const isCurrent = numberOf(write, 'k8s.object.generation') !== undefined && isObserved(write);
+  if (wanted === undefined || !isCurrent || isPaused(write)) return;
+  rollout.counts = [wanted];
+  // The report may include pods that an earlier step has already given up.
+  const kept = childrenAt(rollout.deployment, write.at)
+    .filter(isObserved)
+    .reduce((sum, one) => sum + Math.min(desiredOf(one) ?? 0, availableOf(one)), 0);
+  rollout.floor = Math.max(rollout.floor, Math.min(minimumOf(rollout), availableOf(write), kept));
 }
 
 function restartIfComplete(rollout: Rollout, at: number): void {
@@ -129,25 +153,27 @@ function restartIfComplete(rollout: Rollout, at: number): void {
   if (deployment === undefined || wanted === undefined || !isObserved(deployment) || !replicaSets.every(isDone)) return;
   const pods = podsAt(rollout.deployment, at).filter(isActive);
   if (isPaused(deployment) || pods.length !== wanted || !pods.every(isReady)) return;
-  rollout.available = new Set(pods.map(({ object }) => object));
   rollout.losses = 0;
   // Forget the earlier replica counts only if the trace records generations. Otherwise `isObserved` is always true, and
   // the controller may still be acting on an earlier count.
   if (numberOf(deployment, 'k8s.object.generation') !== undefined) rollout.counts = [wanted];
+  rollout.floor = minimumOf(rollout);
 }
 
 const podsAt = (deployment: ClusterObject, at: number): Version[] =>
   [...deployment.children].flatMap((replicaSet) => childrenAt(replicaSet, at));
 
 /**
- * Whether the pod may have been ready for `minReadySeconds`. Half of that time is accepted, because the controller
- * measures from the kubelet's timestamp, which is rounded down and is earlier than the recorded write.
+ * Whether the pod may have been ready for `minReadySeconds`. The controller measures from the kubelet's timestamp, which
+ * is rounded down to seconds, and lies between the container's start and the recorded write. If the trace lacks the
+ * start, half of the time since the write is accepted.
  */
-function mayBeAvailable(pod: Version, now: Version): boolean {
-  let since = pod;
-  while (since.before !== undefined && isReady(since.before)) since = since.before;
-  const readyMs = (eventOf(now)?.time ?? Infinity) - (eventOf(since)?.time ?? 0);
-  return isReady(pod) && readyMs >= (pod.object.step?.minReadySeconds ?? 0) * 500;
+export function mayBeAvailable(pod: Version, now: number | undefined): boolean {
+  const { request } = readySince(pod);
+  const start = pod.object.actions.findLast(({ action, at }) => action === 'start' && at < request.at);
+  const minReadyMs = (pod.object.step?.minReadySeconds ?? 0) * 1000;
+  const readyMs = (now ?? Infinity) - ((start ?? request).event.time ?? 0);
+  return isReady(pod) && readyMs >= (start === undefined ? minReadyMs / 2 : minReadyMs - 1000);
 }
 
 /** `maxSurge` rounds up and `maxUnavailable` down. If both come to 0, one pod may be unavailable. */

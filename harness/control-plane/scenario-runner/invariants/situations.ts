@@ -35,6 +35,22 @@ export const lostReply =
         path.test(String(attributes['url.path'])),
     );
 
+/** The age from which a cache counts as stale. */
+const STALE_MS = 10_000;
+
+/** A component wrote while a watch event that its process should have had long before was still in flight. */
+export const actedWhileStale =
+  (watcher: string, writer: string): Situation =>
+  ({ events, versions }) => {
+    const writeTimes = versions.flatMap(({ object, request: { event } }) =>
+      event.from === writer && object.kind !== 'node' ? (event.time ?? []) : [],
+    );
+    return events.some(
+      ({ to, kind, time = Infinity, receivedTime = -Infinity }) =>
+        to === watcher && kind === 'async' && writeTimes.some((at) => at > time + STALE_MS && at < receivedTime),
+    );
+  };
+
 export const wrote =
   (kind: ClusterObject['kind'], test: WriteTest): Situation =>
   (history) =>

@@ -28,6 +28,8 @@ export function numberOf(holder: Pick<Version, 'attributes'> | undefined, attrib
 
 export const desiredOf = (version: Version | undefined): number | undefined =>
   numberOf(version, 'k8s.replicas.desired');
+/** The count in a workload's status. A workload without a status has no available pod. */
+export const availableOf = (workload: Version | undefined): number => numberOf(workload, 'k8s.replicas.available') ?? 0;
 export const phaseOf = (pod: Version | undefined): string => String(pod?.attributes['k8s.pod.phase'] ?? 'Pending');
 export const writerOf = ({ request }: Version): string => request.event.from;
 export const eventOf = (version: Version | undefined): TraceEvent | undefined => version?.request.event;
@@ -42,6 +44,13 @@ export const isActive = (pod: Version | undefined): boolean =>
 /** Without the attribute for readiness, a Running pod counts as ready. */
 export const isReady = (pod: Version | undefined): boolean =>
   isActive(pod) && (pod?.attributes['k8s.pod.ready'] ?? phaseOf(pod) === 'Running') === true;
+
+/** The write since which a ready pod has been ready. */
+export function readySince(pod: Version): Version {
+  let since = pod;
+  while (since.before !== undefined && isReady(since.before)) since = since.before;
+  return since;
+}
 
 /** Whether this write is the ReplicaSet controller's deletion of a pod that counted as a replica. */
 export const isScaleDown = (pod: Version): boolean =>
