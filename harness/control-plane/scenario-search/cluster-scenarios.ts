@@ -11,7 +11,9 @@ import {
   type StartOptions,
   type Step,
 } from '../scenario-runner/index.ts';
-import { anyChannel, anyMs, between, weighted, type Theme, type Verb } from './themes.ts';
+import { anyDuration, anyMs, between, DURATION_MAX_MS, weighted } from './arbitraries.ts';
+import { anyStall, occasionalSlowdown, type Slowdown } from './slowdowns.ts';
+import { anyChannel, type Theme, type Verb } from './themes.ts';
 
 /** What the generated scenarios may contain. */
 export interface ScenarioSpace {
@@ -42,7 +44,11 @@ interface Operation {
   readonly settings: Settings;
   readonly isForced: boolean;
   readonly faults: readonly Fault[];
+  readonly slowdown: Slowdown | undefined;
+  /** What follows the operation, unless something slow is under way: then the next one waits for `overlap`. */
   readonly pause: readonly Step[];
+  /** The time until the next operation, in percent of the slow thing's duration. Undefined: it follows `pause`. */
+  readonly overlap: number | undefined;
 }
 
 /** One in this many parts of a scenario is drawn again in a variation. */
@@ -120,7 +126,7 @@ export function anyStart({ nodesMax, hasDelays, hasFaults }: ScenarioSpace): fc.
       replyDelaysMs: delays,
       watchDelaysMs: delays,
       latencies: fc.array(fc.tuple(anyChannel, anyMs), { maxLength: 3 }),
-      stopMs: fc.oneof(fc.constant(0), between(100, 3_000)),
+      stopMs: fc.oneof(fc.constant(0), hasFaults ? anyDuration : between(100, 3_000)),
       choices: fc.array(fc.nat(7), { maxLength: 40, size: 'max' }),
     })
     .map(({ latencies, stopMs, choices, ...start }) => ({
@@ -134,8 +140,11 @@ export function anyStart({ nodesMax, hasDelays, hasFaults }: ScenarioSpace): fc.
 }
 
 const ANY_REPLICAS = weighted([9, fc.nat(4)], [1, fc.nat(12)]);
+/** Within the first slow step, within one of the next few, or not on purpose. */
+const ANY_OVERLAP = fc.oneof(between(0, 100), between(0, 100), between(100, 400), fc.constant(undefined));
 
 function anyOperation({ replicasMax, hasFaults, isSimulated }: ScenarioSpace, theme: Theme): fc.Arbitrary<Operation> {
+  const maySlow = isSimulated && hasFaults;
   return fc.record({
     verb: fc.constantFrom(...theme.verbs),
     kind: fc.constantFrom(...theme.kinds),
@@ -144,12 +153,15 @@ function anyOperation({ replicasMax, hasFaults, isSimulated }: ScenarioSpace, th
     settings: (isSimulated ? theme.settings : undefined) ?? fc.constant({}),
     isForced: fc.constantFrom(false, false, isSimulated),
     faults: fc.array(theme.faults, { maxLength: hasFaults ? 2 : 0 }),
+    slowdown: maySlow ? (theme.slowdown ?? occasionalSlowdown) : fc.constant(undefined),
+    overlap: isSimulated ? ANY_OVERLAP : fc.constant(undefined),
     // Without a pause, or with a short one, the next operation meets pods that are still being scheduled.
     pause: weighted<readonly Step[]>(
       [2, fc.constant([])],
       [3, anyMs.map((ms) => [{ do: 'wait', ms }])],
-      [1, between(200, 1_000).map((ms) => [{ do: 'wait', ms: isSimulated ? ms : 200 }])],
+      [1, (isSimulated ? anyDuration : between(200, 1_000).map(() => 200)).map((ms) => [{ do: 'wait', ms }])],
       [3, fc.constant([{ do: 'settle' }])],
+      [Number(maySlow), anyStall],
     ),
   });
 }
@@ -167,7 +179,7 @@ function toSteps(operations: readonly Operation[], space: ScenarioSpace): readon
   };
   const steps: Step[] = [];
   for (const [index, operation] of operations.entries()) {
-    const { kind, faults, pause } = operation;
+    const { kind, faults, slowdown } = operation;
     const target = live[operation.target % Math.max(1, live.length)];
     const created = createStep(operation, kind, `${NAME_PREFIXES[kind]}-${index + 1}`);
     // The endings take turns, so that a few scenarios have them all.
@@ -176,12 +188,20 @@ function toSteps(operations: readonly Operation[], space: ScenarioSpace): readon
     if (changes === undefined) live = [...live, created];
     else if (['delete', 'unseen-delete', 'abandon'].includes(operation.verb))
       live = live.filter((one) => one !== target);
-    const after: readonly Step[] = index === operations.length - 1 ? [{ do: 'settle' }] : pause;
-    steps.push(...faults.map(faultStep), ...(changes ?? [created]), ...after);
+    const after: readonly Step[] =
+      index === operations.length - 1 ? [{ do: 'settle' }] : pauseAfter(operation, (changes && target) ?? created);
+    steps.push(...[...faults, ...(slowdown?.faults ?? [])].map(faultStep), ...(changes ?? [created]), ...after);
   }
   // The cluster has settled with these changes in place. It must also recover when they are taken back.
   const undoing = openChanges(steps);
   return undoing.length === 0 ? steps : [...steps, ...undoing, { do: 'settle' }];
+}
+
+/** Lets the next operation begin while this one is slowed, or while the object's new pods wait to become available. */
+function pauseAfter({ slowdown, overlap, pause }: Operation, { minReadySeconds = 0 }: CreateStep): readonly Step[] {
+  const slowMs = Math.max(slowdown?.ms ?? 0, minReadySeconds * 1000);
+  if (slowMs === 0 || overlap === undefined) return pause;
+  return [{ do: 'wait', ms: Math.min(DURATION_MAX_MS, Math.round((slowMs * overlap) / 100)) }];
 }
 
 /** For each change that is still in effect, such as a cordon, the step that takes it back. */

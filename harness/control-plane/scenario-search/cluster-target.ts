@@ -5,6 +5,7 @@ import {
   INVARIANTS,
   isInvariantInLevel,
   isStepInLevel,
+  needsSimulation,
   play,
   readScenario,
   uncheckedParts,
@@ -17,10 +18,10 @@ import {
 import { clusterScenario, plainScenario } from './cluster-scenarios.ts';
 import { exercisesFor, lackOf, scenarioOfExercise, type Exercise } from './exercises.ts';
 import { requestScenario, SWEEPS } from './request-scenarios.ts';
-import { simplerScenarios, sizeOf } from './simplify.ts';
+import { simplerOrFaster, simplerScenarios, sizeOf } from './simplify.ts';
 import { FuzzError } from '../../core/base/diagnostics/index.ts';
 import type { Target } from './target.ts';
-import { LARGE, themeOfLevel, THEMES, type Theme } from './themes.ts';
+import { LARGE, themeOfLevel, THEMES, TIMING_THEMES, type Theme } from './themes.ts';
 import type { FuzzOptions, Sample } from './types.ts';
 
 /** A kubelet's default limit of 110, halved to leave room for surge and terminating pods. */
@@ -32,6 +33,8 @@ const PODS_PER_NODE = 55;
  */
 const FIRST_LARGE_RUN = 17;
 const LARGE_PERIOD = 100;
+/** One in this many runs takes a theme of timings, which have far more combinations than the other themes. */
+const TIMING_PERIOD = 3;
 
 const NOT_PLAIN = {
   name: 'scenarios that scale down, roll out or delete early',
@@ -63,9 +66,10 @@ export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Ta
     !isSimulated && !isExternal && options.contracts.every(({ exceptions = [] }) => exceptions.length === 0);
   const themes = new Map(
     Object.entries<Theme>(hasAll ? THEMES : { counts: themeOfLevel(level) }).filter(
-      ([, { needsSimulation }]) => !isPlainOnly && (isSimulated || needsSimulation !== true),
+      ([, theme]) => !isPlainOnly && (isSimulated || theme.needsSimulation !== true),
     ),
   );
+  const timing = space.isSimulated ? Object.keys(TIMING_THEMES) : [];
   const prepare = (value: unknown): Scenario => {
     const scenario = readScenario(JSON.stringify(value));
     if (typeof scenario === 'string')
@@ -79,9 +83,12 @@ export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Ta
     const nodes = Math.max(scenario.start.nodes, isSimulated || isExternal ? 1 : nodesNeeded(scenario));
     return { ...scenario, start: { ...scenario.start, nodes, ...options.start } };
   };
-  const unsettled = isSimulated ? [] : [{ name: 'settles', needs: ['a simulation'] }];
+  const invariants = INVARIANTS.filter((name) => isInvariantInLevel(name, level));
+  const unsimulated = invariants
+    .filter((name) => !isSimulated && needsSimulation(name))
+    .map((name) => ({ name, needs: ['a simulation'] }));
   return {
-    invariants: INVARIANTS.filter((name) => isInvariantInLevel(name, level)),
+    invariants,
     // Most conditions of interest need a fault or a deletion, which the lower levels do not have.
     ...(hasAll && { conditions: CONDITIONS }),
     isDeterministic: isSimulated,
@@ -89,7 +96,8 @@ export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Ta
     ...(space.isSimulated && { sweeps: [...SWEEPS.keys()], apiGoals: API_GOALS }),
     fixedTheme: (index) => {
       if (index === 0 || isPlainOnly) return 'plain';
-      return index % LARGE_PERIOD === FIRST_LARGE_RUN ? 'large' : undefined;
+      if (index % LARGE_PERIOD === FIRST_LARGE_RUN) return 'large';
+      return index % TIMING_PERIOD === 2 ? timing[Math.floor(index / TIMING_PERIOD) % timing.length] : undefined;
     },
     generate: (seed, name = '', ancestors = []) => {
       const pair = SWEEPS.get(name);
@@ -127,10 +135,16 @@ export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Ta
         samples,
         skipped,
         unrecorded,
-        notChecked: [...unsettled, ...played.notChecked, ...notChecked, ...(isPlainOnly && hasAll ? [NOT_PLAIN] : [])],
+        notChecked: [
+          ...unsimulated,
+          ...played.notChecked,
+          ...notChecked,
+          ...(isPlainOnly && hasAll ? [NOT_PLAIN] : []),
+        ],
       };
     },
-    shrink: ({ scenario }, fails) => shrinkGreedily(prepare(scenario), fails),
+    shrink: ({ scenario }, fails) =>
+      shrinkGreedily(prepare(scenario), isSimulated ? simplerOrFaster : simplerScenarios, fails),
     stop: () => Promise.resolve(),
   };
 }
@@ -165,13 +179,14 @@ const nodesNeeded = ({ steps }: Scenario): number =>
  */
 async function shrinkGreedily(
   scenario: Scenario,
+  simplify: (scenario: Scenario) => Iterable<Scenario>,
   fails: (scenario: Scenario) => Promise<boolean>,
   tried = new Set([keyOf(scenario)]),
 ): Promise<void> {
-  for (const simpler of simplerScenarios(scenario)) {
+  for (const simpler of simplify(scenario)) {
     if (tried.has(keyOf(simpler))) continue;
     tried.add(keyOf(simpler));
-    if (await fails(simpler)) return shrinkGreedily(simpler, fails, tried);
+    if (await fails(simpler)) return shrinkGreedily(simpler, simplify, fails, tried);
   }
 }
 

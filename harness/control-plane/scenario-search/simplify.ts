@@ -28,6 +28,29 @@ export function* simplerScenarios(scenario: Scenario): Generator<Scenario> {
   for (const simpler of simplerStarts(start)) yield { ...scenario, start: { ...start, ...simpler } };
 }
 
+/**
+ * The simpler scenarios, and then those with one shorter time. The time that remains is within about 5% of the shortest
+ * that fails, and so names the timer that it outlasts. This needs a simulation, where time is exact.
+ */
+export function* simplerOrFaster(scenario: Scenario): Generator<Scenario> {
+  yield* simplerScenarios(scenario);
+  const { start, steps } = scenario;
+  for (const [index, step] of steps.entries())
+    for (const faster of fasterSteps(step)) yield { ...scenario, steps: steps.with(index, faster) };
+  for (const [channel, latency] of Object.entries(start.latencyMs ?? {}))
+    for (const ms of shorterTimes(latency))
+      yield { ...scenario, start: { ...start, latencyMs: { ...start.latencyMs, [channel]: ms } } };
+}
+
+function* fasterSteps(step: Step): Generator<Step> {
+  if ('forMs' in step) yield { do: 'fault', fault: 'delay', channel: step.channel, ms: step.ms, skip: step.skip };
+  if ('ms' in step) for (const ms of shorterTimes(step.ms)) yield { ...step, ms };
+  if ('forMs' in step) for (const forMs of shorterTimes(step.forMs)) yield { ...step, forMs };
+}
+
+const shorterTimes = (ms: number): readonly number[] =>
+  [0.01, 0.1, 0.5, 0.8, 0.95].map((share) => Math.ceil(ms * share)).filter((shorter) => shorter < ms);
+
 /** The number of API operations, and of faults, latencies, delays and delivery choices. */
 export function sizeOf({ start, steps }: Scenario): { readonly operations: number; readonly disturbances: number } {
   const { replyDelaysMs, watchDelaysMs, latencyMs = {}, choices = [] } = start;

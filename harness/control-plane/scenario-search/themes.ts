@@ -21,6 +21,8 @@ import {
   type Level,
   type Settings,
 } from '../scenario-runner/index.ts';
+import { anyDuration, anyMs, between, weighted } from './arbitraries.ts';
+import { slowComponent, slowPods, type Slowdown } from './slowdowns.ts';
 
 /** What an operation does. `cluster-scenarios.ts` has the steps of each. */
 export type Verb =
@@ -60,22 +62,17 @@ export interface Theme {
   readonly faults: fc.Arbitrary<Fault>;
   /** Settings are generated only for a simulation. Those that do not apply to an object's kind are dropped. */
   readonly settings?: fc.Arbitrary<Settings>;
+  /** What each operation runs into. By default, a few operations run into any slowdown. Only for a simulation. */
+  readonly slowdown?: fc.Arbitrary<Slowdown | undefined>;
   readonly replicas?: fc.Arbitrary<number>;
   readonly nodesMax?: number;
   readonly operationsMax?: number;
   readonly needsSimulation?: true;
 }
 
-export const weighted = <T>(...options: readonly (readonly [number, fc.Arbitrary<T>])[]): fc.Arbitrary<T> =>
-  fc.oneof(...options.map(([weight, arbitrary]) => ({ weight, arbitrary })));
-
-export const between = (min: number, max: number): fc.Arbitrary<number> => fc.integer({ min: Math.min(min, max), max });
-
-export const anyMs = weighted([3, between(1, 30)], [1, between(30, 200)]);
 export const anyChannel = fc.constantFrom(...CHANNELS);
 
 const skip = weighted([3, fc.nat(1)], [2, fc.nat(5)], [1, fc.nat(20)]);
-const downtimeMs = weighted([2, anyMs], [2, between(200, 2_000)], [1, between(2_000, 30_000)]);
 
 function faultsOf(...components: readonly ComponentName[]): fc.Arbitrary<Fault> {
   const component = fc.constantFrom(...components);
@@ -84,15 +81,15 @@ function faultsOf(...components: readonly ComponentName[]): fc.Arbitrary<Fault> 
   const times = weighted([4, fc.constant(1)], [2, between(2, 4)], [1, between(5, 20)]);
   return weighted<Fault>(
     [6, fc.record({ fault: fc.constantFrom(...COMPONENT_FAULTS), component, skip })],
-    [1, fc.record({ fault: fc.constant('restart'), component, ms: downtimeMs, skip })],
+    [1, fc.record({ fault: fc.constant('restart'), component, ms: anyDuration, skip })],
     [3, fc.record({ fault: fc.constant('fail-request'), component, status, times, skip })],
-    [2, fc.record({ fault: fc.constant('delay'), channel, ms: between(1, 400), skip })],
+    [2, fc.record({ fault: fc.constant('delay'), channel, ms: anyDuration, skip })],
   );
 }
 
 const containerExit: fc.Arbitrary<Fault> = fc.record({
   fault: fc.constant('container-exit'),
-  ms: weighted([2, anyMs], [1, between(200, 2_000)]),
+  ms: weighted([1, anyMs], [2, anyDuration]),
   code: fc.constantFrom(0, 1),
   times: fc.constantFrom(1, 1, 2, 3),
   skip: weighted([3, fc.constant(0)], [1, skip]),
@@ -100,23 +97,23 @@ const containerExit: fc.Arbitrary<Fault> = fc.record({
 
 const nodeFault = weighted<Fault>(
   [3, containerExit],
-  [2, fc.record({ fault: fc.constant('node-failure'), ms: downtimeMs, skip })],
+  [2, fc.record({ fault: fc.constant('node-failure'), ms: anyDuration, skip })],
   [
     2,
-    fc.record({ fault: fc.constant('restart'), component: fc.constant('kubelet'), ms: downtimeMs, skip: fc.nat(14) }),
+    fc.record({ fault: fc.constant('restart'), component: fc.constant('kubelet'), ms: anyDuration, skip: fc.nat(14) }),
   ],
   [1, fc.record({ fault: fc.constant('runtime-error'), skip })],
 );
 
 const serverFault = weighted<Fault>(
-  [2, fc.record({ fault: fc.constant('api-restart'), ms: downtimeMs, skip })],
+  [2, fc.record({ fault: fc.constant('api-restart'), ms: anyDuration, skip })],
   [2, fc.record({ fault: fc.constant('write-conflict'), skip })],
   [
     1,
     fc.record({
       fault: fc.constant('delay'),
       channel: fc.constantFrom('store', 'store.watch', 'runtime'),
-      ms: between(1, 200),
+      ms: anyDuration,
       skip,
     }),
   ],
@@ -169,6 +166,57 @@ const scalingInEachState = (strategy: Settings): Theme => ({
   needsSimulation: true,
 });
 
+/** Fills a node with one or two pods. */
+const anyLargeRequest = fc.oneof(
+  fc.record({ cpu: fc.constantFrom(24, 32, 64) }),
+  fc.record({ memoryGi: fc.constantFrom(100, 128, 256) }),
+);
+
+/** Mostly a slowdown of these components, or pods that are slow. Some operations run freely, or a late one would not show. */
+const slowdownOf = (...components: readonly ComponentName[]): fc.Arbitrary<Slowdown | undefined> =>
+  weighted<Slowdown | undefined>([3, slowComponent(...components)], [2, slowPods], [2, fc.constant(undefined)]);
+
+const anyGrace = anyOf('graceSeconds', 'graceSeconds');
+
+/** The themes in which most operations are slowed, and the next one starts before they have ended. */
+export const TIMING_THEMES = {
+  'overlapping rollouts': {
+    kinds: ['deployment'],
+    verbs: ['restart', 'restart', 'rollout', 'bad-rollout', 'scale', 'evict'],
+    faults: mostly(faultsOf('deployment-controller', 'controller-manager')),
+    settings: all(
+      anyStrategy,
+      weighted<Settings>([1, fc.constant({})], [3, fc.record({ minReadySeconds: between(1, 30) })]),
+    ),
+    slowdown: slowdownOf('deployment-controller', 'controller-manager'),
+    replicas: between(2, 6),
+    nodesMax: 2,
+    operationsMax: 5,
+    needsSimulation: true,
+  },
+  'slow scheduling': {
+    kinds: ['pod', 'replicaset'],
+    verbs: ['create', 'create', 'scale', 'evict', 'delete', 'cordon', 'undo'],
+    faults: mostly(faultsOf('scheduler')),
+    settings: anyLargeRequest,
+    slowdown: weighted([2, slowComponent('scheduler')], [1, slowdownOf('scheduler', 'kubelet')]),
+    replicas: between(1, 5),
+    nodesMax: 2,
+    operationsMax: 5,
+    needsSimulation: true,
+  },
+  'slow pods': {
+    kinds: ['pod', 'replicaset', 'deployment'],
+    verbs: ['scale', 'scale', 'evict', 'update', 'replace', 'delete'],
+    faults: weighted([1, nodeFault], [1, faultsOf('kubelet', 'controller-manager')]),
+    settings: all(anyPolicy, anyGrace),
+    slowdown: slowdownOf('kubelet', 'controller-manager'),
+    replicas: between(1, 4),
+    nodesMax: 2,
+    needsSimulation: true,
+  },
+} as const satisfies Record<string, Theme>;
+
 /** The themes, in the order in which a search first tries them. To add a theme, add a row. */
 export const THEMES = {
   mixed: {
@@ -219,7 +267,7 @@ export const THEMES = {
     kinds: ['pod', 'replicaset', 'deployment'],
     verbs: ['create', 'update', 'scale', 'evict', 'delete'],
     faults: weighted([3, nodeFault], [1, faultsOf('kubelet')]),
-    settings: all(anyPolicy, anyOf('graceSeconds', 'graceSeconds')),
+    settings: all(anyPolicy, anyGrace),
     replicas: between(1, 3),
     nodesMax: 2,
   },
@@ -230,7 +278,7 @@ export const THEMES = {
     faults: weighted<Fault>(
       [2, fc.record({ fault: fc.constant('runtime-error'), skip: fc.nat(3) })],
       [2, fc.record({ fault: fc.constant('restart'), component: fc.constant('kubelet'), skip: fc.nat(6) })],
-      [1, fc.record({ fault: fc.constant('node-failure'), ms: downtimeMs, skip: fc.nat(6) })],
+      [1, fc.record({ fault: fc.constant('node-failure'), ms: anyDuration, skip: fc.nat(6) })],
       [
         2,
         fc.record({
@@ -268,10 +316,7 @@ export const THEMES = {
     verbs: ['create', 'scale', 'evict', 'delete', 'cordon', 'undo'],
     faults: weighted([4, faultsOf('scheduler')], [1, containerExit], [1, anyFault]),
     settings: all(
-      fc.oneof(
-        fc.record({ cpu: fc.constantFrom(24, 32, 64) }),
-        fc.record({ memoryGi: fc.constantFrom(100, 128, 256) }),
-      ),
+      anyLargeRequest,
       anyPolicy,
       weighted<Settings>([3, fc.constant({})], [1, fc.record({ nodeSelector: fc.constantFrom('node-1', 'node-2') })]),
     ),
@@ -313,6 +358,7 @@ export const THEMES = {
   },
   'scaling with rolling updates': scalingInEachState({}),
   'scaling with Recreate rollouts': scalingInEachState({ strategy: 'Recreate' }),
+  ...TIMING_THEMES,
 } as const satisfies Record<string, Theme>;
 
 /** The only theme below the level `kubernetes`: it varies replica counts and timings. */

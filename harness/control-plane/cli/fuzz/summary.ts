@@ -4,7 +4,7 @@ import type { Exploration, FuzzFailure, FuzzResult, SpecExploration } from '../.
 import { NOT_VARIED } from '../../scenario-runner/index.ts';
 import { causesText, notCheckedLines, notCheckedSummary, scenarioCauses, specsText } from '../../../report/index.ts';
 import { judgeRun, withFailedInvariants, type FailedInvariant, type RunVerdict } from '../../../core/verdict/index.ts';
-import { maskedJson, scenarioLines } from '../scenario-view.ts';
+import { delayLines, maskedJson, scenarioLines } from '../scenario-view.ts';
 import type { FuzzCommandOptions } from './setup.ts';
 
 /** A failure without its trace, which is in a file. `verdicts` has only the specs that failed. */
@@ -224,6 +224,7 @@ export function shrinkWarnings({ shrinkError, isReproduced }: FailureSummary): s
 const shrunkScenarioLines = (failure: FailureSummary): string[] => [
   `scenario (${shrinkNote(failure)}):`,
   ...indent(scenarioLines(failure.scenario)),
+  ...(failure.isMinimal ? delayLines(failure.scenario) : []),
   ...shrinkWarnings(failure),
 ];
 
