@@ -1,9 +1,18 @@
 // Bugs that need a long delay or overlapping operations, and the correct runs next to them.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from '@jest/globals';
-import { readScenario, type Scenario } from '../../harness/control-plane/scenario-runner/index.ts';
-import { failedProperties } from './testing/simulation.ts';
+import { describe, expect, test } from '@jest/globals';
+import { delayLines } from '../../harness/control-plane/cli/scenario-view.ts';
+import {
+  checkHistory,
+  PLAIN_START,
+  readScenario,
+  type Scenario,
+  type Step,
+} from '../../harness/control-plane/scenario-runner/index.ts';
+import { fuzz } from '../../harness/control-plane/scenario-search/index.ts';
+import { system } from '../../reference-impl/simulation/index.ts';
+import { failedProperties, simulate } from './testing/simulation.ts';
 
 const scenarioOf = (mutant: string) =>
   readScenario(readFileSync(join(import.meta.dirname, `testing/timing-bugs/${mutant}.json`), 'utf8')) as Scenario;
@@ -14,4 +23,86 @@ test.each([
 ])('%s breaks %s in a scenario that passes without it', async (mutant, invariant) => {
   expect(await failedProperties([], scenarioOf(mutant), [mutant])).toContain(invariant);
   expect(await failedProperties([], scenarioOf(mutant), [])).toEqual([]);
+});
+
+const SETTLE: Step = { do: 'settle' };
+const FRONT = { kind: 'deployment', name: 'front' } as const;
+const ROLLOUT: Step = { do: 'rollout', ...FRONT };
+const scenarioWith = (...steps: Step[]): Scenario => ({ name: 'test', start: { ...PLAIN_START, nodes: 1 }, steps });
+
+test('a delay shrinks to the timer that it outlasts, and is printed', async () => {
+  const scenario = scenarioWith(
+    { do: 'fault', fault: 'slow', channel: 'scheduler.watch', ms: 58_000, forMs: 200_000, skip: 0 },
+    { do: 'create', kind: 'pod', name: 'first', cpu: 40 },
+    { do: 'wait', ms: 30_000 },
+    { do: 'create', kind: 'pod', name: 'second', cpu: 40 },
+    SETTLE,
+  );
+  const start = { mutants: ['assumed-pod-expires'] };
+  const { failure } = await fuzz({ contracts: [], system, runs: 0, examples: [scenario], start });
+  expect(delayLines(failure?.scenario)).toEqual([
+    expect.stringMatching(/^shortest delays that still fail: 3[01]\.\d s \(scheduler.watch\)$/),
+  ]);
+}, 60_000);
+
+test('a slow channel delays every message until its time is over', async () => {
+  const create = (name: string): Step => ({ do: 'create', kind: 'pod', name });
+  const { events } = await simulate([
+    { do: 'fault', fault: 'slow', channel: 'scheduler.request', ms: 1_000, forMs: 1_500, skip: 0 },
+    create('first'),
+    create('second'),
+    SETTLE,
+  ]);
+  const requests = events.filter(({ event }) => event.from === 'Scheduler' && event.label.includes('/namespaces/'));
+  expect(requests.map(({ event }) => Math.round((event.receivedTime! - event.time!) / 1000))).toEqual([1, 1, 0, 0]);
+});
+
+describe('a long delay raises no alarm', () => {
+  test('if the report of a ready pod arrives after its minReadySeconds', async () => {
+    const scenario = scenarioWith(
+      { do: 'create', ...FRONT, minReadySeconds: 10 },
+      SETTLE,
+      { do: 'fault', fault: 'slow', channel: 'kubelet.request', ms: 12_000, forMs: 60_000, skip: 0 },
+      ROLLOUT,
+      SETTLE,
+    );
+    expect(await failedProperties([], scenario, [])).toEqual([]);
+    expect(await failedProperties([], scenario, ['rollout-ignores-max-unavailable'])).toContain('rollout-available');
+  });
+
+  test('if a slow runtime holds up the immediate restart of a ready pod', async () => {
+    const scenario = scenarioWith(
+      { do: 'fault', fault: 'container-exit', ms: 2_000, skip: 0 },
+      { do: 'create', kind: 'pod', name: 'bare' },
+      { do: 'wait', ms: 1_000 },
+      { do: 'fault', fault: 'delay', channel: 'runtime', ms: 8_000, skip: 0 },
+      SETTLE,
+    );
+    expect(await failedProperties([], scenario, [])).toEqual([]);
+  });
+});
+
+describe('a replica count that the controller has left behind', () => {
+  const settled = (...steps: Step[]): Step[] => steps.flatMap((step) => [step, SETTLE]);
+  const scale = (replicas: number): Step => ({ do: 'scale', ...FRONT, replicas });
+
+  test('excuses no surge, although the rollout was never completed', async () => {
+    const create = { do: 'create', ...FRONT, replicas: 4 } as const;
+    const changes = settled({ ...ROLLOUT, unschedulable: true }, scale(2), { ...ROLLOUT, restart: true });
+    const trace = await simulate([...settled({ ...create, maxSurge: 2 }), ...changes]);
+    expect(checkHistory([{ ...create, maxSurge: '50%' }, ...changes], trace).broken).toMatchObject([
+      { invariant: 'rollout-surge', message: expect.stringContaining('may have 3 pods') },
+    ]);
+  });
+
+  test('excuses no rollout later in the same pause', async () => {
+    const steps = settled({ do: 'create', ...FRONT, replicas: 2 }, ROLLOUT, scale(1), scale(2), ROLLOUT);
+    const trace = await simulate(steps);
+    const events = trace.events.map((sourced) => {
+      const { attributes } = sourced.event;
+      const paused = { 'k8s.deployment.paused': Number(attributes?.['k8s.object.generation']) >= 3 };
+      return { ...sourced, event: { ...sourced.event, attributes: { ...attributes, ...paused } } };
+    });
+    expect(checkHistory(steps, { ...trace, events }).broken).toMatchObject([{ invariant: 'pause-holds' }]);
+  });
 });

@@ -189,13 +189,19 @@ function toSteps(operations: readonly Operation[], space: ScenarioSpace): readon
     else if (['delete', 'unseen-delete', 'abandon'].includes(operation.verb))
       live = live.filter((one) => one !== target);
     const after: readonly Step[] =
-      index === operations.length - 1 ? [{ do: 'settle' }] : pauseAfter(operation, (changes && target) ?? created);
+      index === operations.length - 1 || endsOverlap(operation, operations[index - 1])
+        ? [{ do: 'settle' }]
+        : pauseAfter(operation, (changes && target) ?? created);
     steps.push(...[...faults, ...(slowdown?.faults ?? [])].map(faultStep), ...(changes ?? [created]), ...after);
   }
   // The cluster has settled with these changes in place. It must also recover when they are taken back.
   const undoing = openChanges(steps);
   return undoing.length === 0 ? steps : [...steps, ...undoing, { do: 'settle' }];
 }
+
+/** Half of the operations that meet a slow one are followed by `settle`, since a further one might repair the damage. */
+const endsOverlap = ({ target }: Operation, previous: Operation | undefined): boolean =>
+  previous?.slowdown !== undefined && previous.overlap !== undefined && target % 2 === 0;
 
 /** Lets the next operation begin while this one is slowed, or while the object's new pods wait to become available. */
 function pauseAfter({ slowdown, overlap, pause }: Operation, { minReadySeconds = 0 }: CreateStep): readonly Step[] {

@@ -237,7 +237,22 @@ describe('control plane scenarios', () => {
     expect([replicas[0], replicas[replicas.length >> 1]]).toEqual([0, 2]);
     expect(new Set(scenarios.map(({ start }) => start.nodes)).size).toBe(10);
     expect(new Set(steps.flatMap((step) => ('kind' in step || 'node' in step ? [step.do] : []))).size).toBe(12);
-    expect(new Set(steps.flatMap((step) => ('fault' in step ? [step.fault] : []))).size).toBe(11);
+    expect(new Set(steps.flatMap((step) => ('fault' in step ? [step.fault] : []))).size).toBe(12);
+  });
+
+  const timesOf = (scenarios: Scenario[], kind: string) =>
+    scenarios.flatMap(({ steps }) =>
+      steps.flatMap((step) => ('ms' in step && ('fault' in step ? step.fault : step.do) === kind ? [step.ms] : [])),
+    );
+
+  test('have delays of every order of magnitude about equally often', () => {
+    const digits = timesOf(sample(targetOf({ simulated: true }), 200), 'delay').map((ms) => String(ms).length);
+    for (const length of [1, 2, 3, 4, 5])
+      expect(digits.filter((one) => one === length).length).toBeGreaterThan(digits.length / 10);
+  });
+
+  test('on a real clock, wait at most 200 ms', () => {
+    expect(Math.max(...timesOf(sample(targetOf({}), 100), 'wait'))).toBe(200);
   });
 
   test('reach more than 50 replicas within the default number of runs', () => {

@@ -19,11 +19,11 @@ const slow = (channel: Channel, ms: number, forMs: number): Fault => ({ fault: '
 
 /**
  * All channels of one component are slow together. They get different shares of the delay: with equal ones, its cache
- * would be current again whenever a reply arrives.
+ * would be current again whenever a reply arrives, and no change could overtake a reply.
  */
 export function slowComponent(...components: readonly ComponentName[]): fc.Arbitrary<Slowdown> {
   const shares = fc.record({
-    watch: fc.constantFrom(1, 1, 1, 0.1),
+    watch: fc.constantFrom(1, 1, 1, 0.1, 0.001),
     request: fc.constantFrom(1, 0.3, 0.1, 0.03),
     reply: fc.constantFrom(1, 0.3, 0.1, 0.03),
   });
@@ -50,6 +50,16 @@ const crashLoop: fc.Arbitrary<Slowdown> = fc.tuple(durationFrom(10), between(2, 
 
 /** Pods that are slow to start or to stop, or that keep crashing. */
 export const slowPods = weighted([2, slowChannel('runtime', 'runtime.stop')], [1, crashLoop]);
+
+/** The first back-off of a work queue in client-go. It doubles with each failure. */
+const RETRY_MS = 5;
+
+/** The requests of one component fail until it backs off for seconds. */
+export const failingComponent = (...components: readonly ComponentName[]): fc.Arbitrary<Slowdown> =>
+  fc.tuple(fc.constantFrom(...components), between(8, 14)).map(([component, times]) => ({
+    ms: RETRY_MS * 2 ** times,
+    faults: [{ fault: 'fail-request', component, status: 500, times, skip: 0 }],
+  }));
 
 /** A component stops working for a while, and keeps its caches and timers. */
 export const anyStall: fc.Arbitrary<readonly Step[]> = fc

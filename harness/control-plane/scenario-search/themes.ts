@@ -22,7 +22,7 @@ import {
   type Settings,
 } from '../scenario-runner/index.ts';
 import { anyDuration, anyMs, between, weighted } from './arbitraries.ts';
-import { slowComponent, slowPods, type Slowdown } from './slowdowns.ts';
+import { failingComponent, slowComponent, slowPods, type Slowdown } from './slowdowns.ts';
 
 /** What an operation does. `cluster-scenarios.ts` has the steps of each. */
 export type Verb =
@@ -174,7 +174,12 @@ const anyLargeRequest = fc.oneof(
 
 /** Mostly a slowdown of these components, or pods that are slow. Some operations run freely, or a late one would not show. */
 const slowdownOf = (...components: readonly ComponentName[]): fc.Arbitrary<Slowdown | undefined> =>
-  weighted<Slowdown | undefined>([3, slowComponent(...components)], [2, slowPods], [2, fc.constant(undefined)]);
+  weighted<Slowdown | undefined>(
+    [3, slowComponent(...components)],
+    [2, slowPods],
+    [1, failingComponent(...components)],
+    [3, fc.constant(undefined)],
+  );
 
 const anyGrace = anyOf('graceSeconds', 'graceSeconds');
 
@@ -191,18 +196,17 @@ export const TIMING_THEMES = {
     slowdown: slowdownOf('deployment-controller', 'controller-manager'),
     replicas: between(2, 6),
     nodesMax: 2,
-    operationsMax: 5,
     needsSimulation: true,
   },
   'slow scheduling': {
-    kinds: ['pod', 'replicaset'],
-    verbs: ['create', 'create', 'scale', 'evict', 'delete', 'cordon', 'undo'],
+    kinds: ['pod', 'replicaset', 'replicaset'],
+    verbs: ['create', 'create', 'scale', 'scale', 'evict', 'evict', 'delete', 'delete', 'cordon', 'undo'],
     faults: mostly(faultsOf('scheduler')),
     settings: anyLargeRequest,
     slowdown: weighted([2, slowComponent('scheduler')], [1, slowdownOf('scheduler', 'kubelet')]),
-    replicas: between(1, 5),
-    nodesMax: 2,
-    operationsMax: 5,
+    replicas: between(1, 4),
+    nodesMax: 1,
+    operationsMax: 12,
     needsSimulation: true,
   },
   'slow pods': {
@@ -213,6 +217,7 @@ export const TIMING_THEMES = {
     slowdown: slowdownOf('kubelet', 'controller-manager'),
     replicas: between(1, 4),
     nodesMax: 2,
+    operationsMax: 10,
     needsSimulation: true,
   },
 } as const satisfies Record<string, Theme>;
