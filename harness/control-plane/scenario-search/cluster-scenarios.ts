@@ -70,7 +70,7 @@ export function clusterScenario(space: ScenarioSpace, theme: Theme, seeds: reado
     start: anyStart({ ...space, nodesMax: Math.min(space.nodesMax, nodesMax) }),
     length: between(space.isSimulated ? 4 : 2, operationsMax),
     operations: listOf(anyOperation(space, theme), operationsMax),
-    dice: listOf(fc.nat(VARIED - 1), 10 * operationsMax),
+    dice: listOf(fc.nat(VARIED - 1), 15 * operationsMax),
   });
   const { start, length, operations } = seeds
     .map((seed) => sample(drafts, seed))

@@ -223,7 +223,7 @@ describe('control plane scenarios', () => {
   const targetOf = (system: object) => createTarget({ contracts: [], system: { name: 'plane', start, ...system } });
   const sample = (target: Target, count: number) =>
     Array.from({ length: count }, (_, index) => {
-      const theme = target.fixedTheme?.(index) ?? target.themes?.[index % target.themes.length];
+      const theme = target.fixedTheme?.(index) ?? target.themes?.[(index >> 1) % target.themes.length];
       return target.generate(index, theme) as Scenario;
     });
   const replicasOf = (scenarios: Scenario[]) =>
@@ -252,7 +252,7 @@ describe('control plane scenarios', () => {
   });
 
   test('on a real clock, wait at most 200 ms', () => {
-    expect(Math.max(...timesOf(sample(targetOf({}), 100), 'wait'))).toBe(200);
+    expect(Math.max(...timesOf(sample(targetOf({ external: true }), 100), 'wait'))).toBe(200);
   });
 
   test('reach more than 50 replicas within the default number of runs', () => {
