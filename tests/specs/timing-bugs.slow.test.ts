@@ -80,6 +80,20 @@ describe('a long delay raises no alarm', () => {
     );
     expect(await failedProperties([], scenario, [])).toEqual([]);
   });
+
+  test('if a container exits while its kubelet is paused', async () => {
+    const scenario = scenarioWith(
+      { do: 'fault', fault: 'container-exit', ms: 2_000, skip: 0 },
+      { do: 'create', kind: 'pod', name: 'bare' },
+      { do: 'wait', ms: 1_000 },
+      { do: 'pause', component: 'kubelet' },
+      { do: 'wait', ms: 20_000 },
+      { do: 'resume', component: 'kubelet' },
+      SETTLE,
+    );
+    expect(await failedProperties([], scenario, [])).toEqual([]);
+    expect(await failedProperties([], scenario, ['ignore-container-exit'])).not.toEqual([]);
+  });
 });
 
 describe('a replica count that the controller has left behind', () => {

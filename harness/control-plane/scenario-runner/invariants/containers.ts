@@ -199,15 +199,23 @@ function* unreportedExits(history: History): Generator<Breach> {
   }
 }
 
-/** The time from an exit to the next start in which the kubelet did not wait for the reply to a call about that pod. */
-function idleMs({ calls }: History, exit: ContainerAction, { time: to = 0 }: TraceEvent): number {
+/** For how long the scenario pauses the kubelets. The trace does not show a pause. */
+function pausedMs(steps: History['steps']): number {
+  const isPausedAt = (index: number): boolean =>
+    steps.slice(0, index).findLast((step) => 'component' in step && step.do !== 'fault' && step.component === 'kubelet')
+      ?.do === 'pause';
+  return steps.reduce((sum, step, index) => (step.do === 'wait' && isPausedAt(index) ? sum + step.ms : sum), 0);
+}
+
+/** The least time from an exit to the next start in which the kubelet was neither paused nor in a call about that pod. */
+function idleMs({ calls, steps }: History, exit: ContainerAction, { time: to = 0 }: TraceEvent): number {
   const from = exit.event.time ?? 0;
   return calls
     .filter(
       ({ event }) => event.from === 'Kubelet' && event.attributes?.['k8s.pod.name'] === exit.attributes['k8s.pod.name'],
     )
     .map(({ event, reply }) => Math.min(to, reply?.receivedTime ?? reply?.time ?? 0) - Math.max(from, event.time ?? 0))
-    .reduce((left, waitedMs) => left - Math.max(0, waitedMs), to - from);
+    .reduce((left, waitedMs) => left - Math.max(0, waitedMs), to - from - pausedMs(steps));
 }
 
 const hindersKubelet = ({ to, label, status = 0 }: TraceEvent): boolean =>
