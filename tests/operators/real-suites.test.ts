@@ -73,6 +73,13 @@ rule('a log that ends before the operator answers is incomplete', DELETION, [
   ['inconclusive.*UserAgent', `${LIVE}; ${GONE}`.replace(/\b[uo] /g, 'suite.test ')],
 ]);
 
+rule('so is a log without any request of the operator that the binding names', FLOW, [
+  ['incomplete.*no request after', NEW, confirming('shop-operator')],
+]);
+rule("but not one of Kubernetes' own controllers", 'U: create Job; Controller: create Pod', [
+  ['violates', 'u create Job/a; j create Pod/p ^Job/a; u create Job/b'],
+]);
+
 const READ = 'o get Shop/a';
 const CALLED = `${NEW}; ${READ}; ${ADD}; ${JOB}`;
 const FINALIZED = `${CALLED}; ${GONE}; ${READ}; ${CLEAN}; ${REMOVE}`;

@@ -156,6 +156,9 @@ export interface Flow {
 
 /** The drawn programs that are no part of Kubernetes, as an audit log shows them. */
 export interface DrawnOperator {
+  /** False if only Kubernetes' own components write. */
+  readonly isDrawn: boolean;
+  /** Empty if it has sent no request. */
   readonly callers: readonly string[];
   /** The test is one of those callers. */
   readonly isShared: boolean;

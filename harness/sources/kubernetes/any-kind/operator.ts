@@ -24,7 +24,9 @@ export function operatorOf(casts: Casts, { all, checked }: Arrows): Omit<DrawnOp
     .filter(({ from }) => mayBeOperator(from))
     .flatMap((one) => writesOf(one).filter(({ verb }) => verb === 'status' || !isChecked(one)))
     .flatMap((request) => effectsOf(request).map((effect) => ({ resource: request.kind?.resource, effect })));
+  const isWriting = (party: Party): boolean => checked.some((one) => one.from === party && writesOf(one).length > 0);
   return {
+    isDrawn: own.some(([party, { callers }]) => isWriting(party) && !callers.some(isComponent)),
     callers: own.flatMap(([, { callers }]) => callers.filter((one) => !isComponent(one)).map(({ name }) => name)),
     isShared: own.some(([party, cast]) => isShared(party, cast, all)),
     allowed,

@@ -29,6 +29,6 @@ export function activityOf(
   return {
     isCalledByTests,
     isSilentAfter: ({ start }, root) =>
-      own.length > 0 && (latest.get(isCalledByTests ? root : undefined) ?? -1) <= start,
+      operator?.isDrawn === true && (latest.get(isCalledByTests ? root : undefined) ?? -1) <= start,
   };
 }
