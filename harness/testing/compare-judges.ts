@@ -11,6 +11,7 @@ import {
   hasEarlierReplyInLoop,
   isAllUnmatched,
   judgeNaively,
+  repliesBeforeRepeats,
   type NaiveVerdict,
 } from './oracle.ts';
 import { traitsOf } from './case-traits.ts';
@@ -80,7 +81,14 @@ function otherReading(
   actual: Outcomes,
 ): string | undefined {
   if (excusingOutcomes(contract, events, first).includes(formatOutcomes(actual))) return 'another reading of a reply';
+  if (outcomesWithRepeats(contract, events) === formatOutcomes(actual)) return 'a repeated reply';
   return fitsLaterRuns(contract, events, actual) ? 'an earlier start of the next run' : undefined;
+}
+
+/** A reply in prose that comes twice is a repeat, even if the first could answer a call without a reply arrow. */
+function outcomesWithRepeats(contract: Contract, events: readonly TraceEvent[]): string | undefined {
+  const verdict = tryOracle(contract, events, repliesBeforeRepeats(contract, events));
+  return verdict === null ? undefined : formatOutcomes(EXPECTED[classOf(verdict)]);
 }
 
 const isUndecided = ({ outcome, instances }: SpecVerdict): boolean =>
@@ -148,9 +156,9 @@ function outcomesOfReading(contract: Contract, parts: Reading): string | null {
 const isUnassignedWarning = (remark: string): boolean => remark.includes(' not assigned to any instance');
 
 /** Returns null if the oracle exceeds its search limit. */
-function tryOracle(contract: Contract, events: readonly TraceEvent[]): NaiveVerdict | null {
+function tryOracle(...input: Parameters<typeof judgeNaively>): NaiveVerdict | null {
   try {
-    return judgeNaively(contract, events);
+    return judgeNaively(...input);
   } catch (error) {
     if (error instanceof OracleLimitError) return null;
     throw error;

@@ -22,9 +22,14 @@ export interface NaiveVerdict {
  * ancestor, and test whether the trace is a linear extension of that order. It shares no code or algorithm with the
  * checker, so that the two can be compared. Only practical for a few messages.
  *
+ * `drawnReplies` may not be left to a call without a reply arrow.
  * Throws for contracts that it does not support (see `assertSupported`).
  */
-export function judgeNaively(compiled: Contract, events: readonly TraceEvent[]): NaiveVerdict {
+export function judgeNaively(
+  compiled: Contract,
+  events: readonly TraceEvent[],
+  drawnReplies: readonly TraceEvent[] = [],
+): NaiveVerdict {
   const contract = withLabelTexts(compiled, events);
   assertSupported(contract);
   const executions = new Executions(contract);
@@ -51,7 +56,7 @@ export function judgeNaively(compiled: Contract, events: readonly TraceEvent[]):
       calls: own.flatMap(({ candidates }) => messagesOf(candidates)),
       replies: messagesOf(one.candidates),
     };
-    one.isOptional = isOptionalReply(contract, one.event, arrows);
+    one.isOptional = isOptionalReply(contract, one.event, arrows) && !drawnReplies.includes(one.event);
   }
   const results = groupsOf(matched, keys).map((group) => checkInstance(executions, group, keys));
   const withAllShared = {
@@ -61,6 +66,15 @@ export function judgeNaively(compiled: Contract, events: readonly TraceEvent[]):
   return withAllShared.conforms || keys.size === 0
     ? withAllShared
     : checkAssignments(executions, matched, { keys, withAllShared });
+}
+
+/** The replies that leave no call for a later one on their route. That one may be a repeat of the drawn reply. */
+export function repliesBeforeRepeats(contract: Contract, events: readonly TraceEvent[]): readonly TraceEvent[] {
+  const calls = pairReplies(events, contract.key[0]);
+  const repeats = events.filter((event) => event.kind === 'reply' && !calls.has(event));
+  return [...calls.keys()].filter((reply) =>
+    repeats.some(({ from, to, seq }) => from === reply.from && to === reply.to && seq > reply.seq),
+  );
 }
 
 /** Whether no event matches any arrow. */

@@ -162,7 +162,13 @@ describe('the alignment of a verdict', () => {
     let aligned = 0;
     for (const { contract, events } of cases)
       for (const ended of [true, false])
-        for (const { outcome, violations, alignment } of check(contract, { events, begun: true, ended }).instances) {
+        for (const run of check(contract, { events, begun: true, ended }).instances) {
+          const { outcome, violations, alignment, taken } = run;
+          // A run that got its missing arrow after the next one began needs no edit of its own events.
+          const isLate = violations.some(
+            ({ kind, expected }) => kind === 'missing' && expected.some((one) => taken[one]),
+          );
+          if (isLate && alignment === undefined) continue;
           expect(alignment !== undefined).toBe(
             outcome === 'violates' && violations.some(({ kind }) => kinds.has(kind)),
           );
