@@ -66,12 +66,11 @@ export class TraceContext {
   }
 
   #openingBefore(end: number): OpeningEvent[] {
-    const { index, classes } = this.#partitions;
+    const { classes } = this.#partitions;
     this.#opening ??= this.#findOpening();
     return this.#opening
       .filter((at) => at < end)
       .map((at) => ({
-        event: index.eventAt(at).event,
         messages: classes.of(at).candidates.map(({ message }) => message.index),
       }));
   }

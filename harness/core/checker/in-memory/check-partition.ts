@@ -198,7 +198,7 @@ const openingBefore = (matched: readonly MatchedEvent[], end: number): OpeningEv
   matched
     .slice(0, OPENING_EVENTS_MAX)
     .filter(({ index }) => index < end)
-    .map((one) => ({ event: one.sourced.event, messages: candidatesOfEvent(one) }));
+    .map((one) => ({ messages: candidatesOfEvent(one) }));
 
 /** Adds near misses from outside the partition, in trace order. An ancestor can be in both lists, and must count once. */
 function mergeInOrder(own: readonly SourcedEvent[], others: readonly SourcedEvent[]): readonly SourcedEvent[] {

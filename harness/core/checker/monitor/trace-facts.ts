@@ -81,7 +81,6 @@ export const OPENING_EVENTS_MAX = 100;
 
 /** A drawn event near the start of a trace, and the messages that it may be. */
 export interface OpeningEvent {
-  readonly event: SourcedEvent['event'];
   readonly messages: readonly number[];
 }
 

@@ -113,7 +113,8 @@ table(
     ['inconclusive', 'both runs are cut', jobs(`y1; y2; xx1; xx2; yy1; yy2; done1; done2; ${THIRD}`)],
     ['inconclusive', 'the first is further on', jobs(`xx1; y2; xx2; yy1; yy2; done1; done2; ${THIRD}`)],
     ['violates', 'after a begin marker', jobs(`begin; x1; y1; y2; xx1; yy1; yy2; done1; done2; ${THIRD}`)],
-    ['violates', 'the first has both branches', jobs(`x1; y1; y2; xx1; yy1; yy2; done1; done2; ${THIRD}`)],
+    ['inconclusive', 'the first has both branches', jobs(`x1; y1; y2; xx1; yy1; yy2; done1; done2; ${THIRD}`)],
+    ['violates', 'a later run lacks it too', jobs('x1; y1; y2; xx1; yy1; yy2; done1; done2; y3; yy3; done3')],
     ['violates', 'the first has ended', jobs(`y1; yy1; done1; y2; yy2; done2; ${THIRD}`)],
     ['violates', 'no run gets past the lost branch', jobs('y1; yy1; y2; yy2; y3; yy3')],
   ],
@@ -125,7 +126,8 @@ table(
   'loop for each peer; A->>Peer: x(jobId); Peer-->>A: xx(jobId); end; A-)D: done(jobId)',
   [
     ['inconclusive', 'both runs are cut', jobs(`x12; x22; xx11; xx21; xx12; xx22; done1; done2; ${FANNED}`)],
-    ['violates', 'the first reaches each member', jobs(`x11; x12; x22; xx11; xx12; xx22; done1; done2; ${FANNED}`)],
+    ['inconclusive', 'the first is whole', jobs(`x11; x12; x22; xx11; xx12; xx22; done1; done2; ${FANNED}`)],
+    ['violates', 'after a begin marker', jobs(`begin; x11; x12; x22; xx11; xx12; xx22; done1; done2; ${FANNED}`)],
     ['violates', 'the first has ended', jobs(`x12; xx12; done1; x22; xx22; done2; ${FANNED}`)],
   ],
 );

@@ -15,7 +15,7 @@ interface Send {
   readonly cast: Cast;
 }
 
-/** Whether a run begins in one branch at the start of the trace, and lacks a concurrent send that no run had before. */
+/** Whether a run begins in one branch at the start of the trace, and lacks a concurrent send. */
 export function beginsInsideBranches({ machine, facts }: InstanceContext, run: PlacedRun, groups: Groups): boolean {
   const sends = run.placements.flatMap(({ step, candidate, cast }) =>
     candidate === undefined || isReceipt(candidate.occurrence) ? [] : { step, message: candidate.message, cast },
@@ -23,43 +23,40 @@ export function beginsInsideBranches({ machine, facts }: InstanceContext, run: P
   const [first] = sends;
   if (facts.begun || first === undefined || facts.search === undefined) return false;
   const { contract } = machine;
-  const earlier = facts.search.eventsBefore(first.step.event.index);
-  if (!isAtStart(contract, earlier, run)) return false;
-  const seen = { first, sends, earlier };
+  if (!isAtStart(contract, facts.search.eventsBefore(first.step.event.index), run)) return false;
+  const seen = { first, sends };
   return lacksMember(contract, seen, groups) || lacksOperand(contract, seen);
 }
 
-/** The sends of a run, and the events before its first. */
+/** The sends of a run. */
 interface Seen {
   readonly first: Send;
   readonly sends: readonly Send[];
-  readonly earlier: readonly OpeningEvent[];
 }
 
 /** After the first event, no run may have ended yet. This one must end, or it may wait for a branch that is really lost. */
 function isAtStart(contract: Contract, earlier: readonly OpeningEvent[], { placements }: PlacedRun): boolean {
   if (earlier.length === 0) return true;
   const lasts = lastMessagesOf(contract);
-  const mayEnd = ({ messages }: Pick<OpeningEvent, 'messages'>): boolean => messages.some((one) => lasts.includes(one));
+  const mayEnd = ({ messages }: OpeningEvent): boolean => messages.some((one) => lasts.includes(one));
   return earlier.length < OPENING_EVENTS_MAX && !earlier.some(mayEnd) && placements.some(({ step }) => mayEnd(step));
 }
 
-function lacksMember(contract: Contract, { first, sends, earlier }: Seen, groups: Groups): boolean {
+function lacksMember(contract: Contract, { first, sends }: Seen, groups: Groups): boolean {
   const alike = sends.filter(({ message }) => message === first.message);
-  const copies = earlier.filter(({ messages }) => messages.includes(first.message)).map(({ event }) => event);
-  const nodes = [first.step.event.sourced.event, ...copies].flatMap(({ from, to }) => [from, to]);
+  const { from, to } = first.step.event.sourced.event;
   return scopeOf(contract, first.message).some(({ lifeline, hub }) => {
     const { names, memberOn } = groups(lifeline);
     const reached = new Set([
       ...alike.map(({ cast }) => cast.get(lifeline)),
-      ...nodes.map((node) => memberOn(hub, node)),
+      ...[from, to].map((node) => memberOn(hub, node)),
     ]);
     return names.some((name) => !reached.has(name));
   });
 }
 
-function lacksOperand({ term }: Contract, { first, sends, earlier }: Seen): boolean {
-  const sent = new Set([...sends.map(({ message }) => message), ...earlier.flatMap(({ messages }) => messages)]);
+function lacksOperand({ term }: Contract, { first, sends }: Seen): boolean {
+  const sent = new Set(sends.map(({ message }) => message));
   return nodesOf(term)
     .filter((node) => node.kind === 'par' && messagesIn(node).includes(first.message))
     .flatMap(requiredStartsOf)
