@@ -77,6 +77,14 @@ describe('kademlia', () => {
   });
 });
 
+test('a reply that is doubled, but cannot be paired with a call, does not pass', async () => {
+  const folder = join(import.meta.dirname, 'trial', '07-pglite');
+  expect(await runIn(folder, ['check', 'diagram.mmd', '--trace', 'bad.jsonl'])).toEqual({
+    code: 3,
+    output: expect.stringContaining('draw it in each branch'),
+  });
+});
+
 test.each([
   ['03-thanos', 'good.log', 'bad.log', 21],
   ['05-libocpp', 'good.jsonl', 'bad.jsonl', 12],

@@ -8,7 +8,7 @@ import {
   type ContractMessage,
   type Matcher,
 } from '../../contract/index.ts';
-import { isHeartbeatAnswer, KIND_WORDS, type TraceEvent } from '../../trace/index.ts';
+import { FOREIGN_FAILURE, isHeartbeatAnswer, KIND_WORDS, type TraceEvent } from '../../trace/index.ts';
 import { argumentsTest, foldSpaces, hasDrawnConstant, nameOfLabel } from './arguments.ts';
 import { contentOf, messageContentOf, type ContentTest } from './content.ts';
 import { perContract } from './per-contract.ts';
@@ -104,7 +104,13 @@ const repliesWithText = perContract(({ messages }): ReadonlyMap<number, Contract
 
 /** Tells apart the events that get different notes about their text. Empty if that is not compared. */
 export const replyTextKey = (contract: Contract, index: number, event: TraceEvent): string =>
-  ({ same: '=', other: '~', uncompared: '' })[textFitOf(contract, index, event)];
+  isForeignFailure(contract, index, event)
+    ? '!'
+    : { same: '=', other: '~', uncompared: '' }[textFitOf(contract, index, event)];
+
+/** Whether a reply that counts as an arrow in prose reports a failure in another language than English. */
+export const isForeignFailure = (contract: Contract, index: number, event: TraceEvent): boolean =>
+  textFitOf(contract, index, event) === 'other' && FOREIGN_FAILURE.test(event.label);
 
 /** Whether the text of a reply rules out this arrow. */
 export const hasOtherText = (contract: Contract, message: ContractMessage, event: TraceEvent): boolean =>

@@ -21,6 +21,7 @@ import { arrowsForCoverage, withCallStatuses } from './call-statuses.ts';
 import { countedNote } from './counted.ts';
 import { coverageOf } from './coverage.ts';
 import { contradictionNotes, outdatedReason, withDifferences } from './differences.ts';
+import { doubtOfReplies } from './doubtful-replies.ts';
 import { listUncheckedTexts } from './drawn-texts/texts.ts';
 import { allowForFailedConditions } from './expression-errors.ts';
 import type { Findings } from './findings.ts';
@@ -163,7 +164,7 @@ function doubtOf(findings: Findings, isOfCalls: boolean): Finding | undefined {
   const outdated = outdatedReason(findings.contract);
   if (outdated != null) return { kind: 'needs-review', text: outdated };
   if (findings.reason !== null) return findings.reason;
-  return isOfCalls ? undefined : doubtOfGroups(findings);
+  return isOfCalls ? undefined : (doubtOfGroups(findings) ?? doubtOfReplies(findings));
 }
 
 const unsettledEntry = (contract: Contract, [text]: readonly string[]): Finding | undefined =>

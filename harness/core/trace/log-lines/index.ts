@@ -2,6 +2,7 @@ export { DECIDING_CHARS, logOfLines } from './detect.ts';
 export { hasField } from './fields.ts';
 export { finderOfWords, statusRangeIn } from './labels.ts';
 export { isLogEntry, type LineSink, type LogOfLines } from './log.ts';
+export { FOREIGN_FAILURE } from './other-languages.ts';
 export { phraseFor, phraseOf, rangesFor, type KeptRange } from './phrase-writer.ts';
 export { compilePhrase, literalsOf } from './phrases.ts';
 export { hasTimes } from './records.ts';
