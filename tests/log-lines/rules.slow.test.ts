@@ -266,6 +266,40 @@ table('writers', 'Orders-)Stock: created(id); Stock-)Pay: reserved(id)', '', [
   ['inconclusive', 'a line of a third participant', `${PUBLISHED}; ${json('orders', 'reserved')}`, /"orders" wrote it/],
 ]);
 
+const MAILED = 'Web-)Shop: order(id); Shop-)Mailer: confirm(id); Shop-)Depot: ship(id)';
+const late = (line: string): string => `order id=1; ship id=1; ${line}`;
+table('a one-way message that is logged late', MAILED, '', [
+  [
+    'inconclusive',
+    "by its receiver's logger",
+    late('shop.mailer: confirm id=1'),
+    /`unordered: \[\[confirm\(id\), ship/,
+  ],
+  ['inconclusive', 'by its receiver in brackets', late('[Mailer] confirm id=1')],
+  ['inconclusive', 'by its receiver as a service', late('confirm id=1 service=mailer')],
+  ['inconclusive', 'as it is handled', late('handling confirm id=1')],
+  ['violates', 'as it is sent', late('calling confirm id=1')],
+  ['violates', 'as it is sent to its receiver', late('request to mailer: confirm id=1')],
+  ['violates', 'and twice', 'order id=1; [Mailer] confirm id=1; [Mailer] confirm id=1; ship id=1'],
+  ['violates', 'or never', 'order id=1; [Mailer] confirm id=1; ship id=1; order id=2; ship id=2'],
+  ['noted', 'or in time', 'order id=1; [Mailer] confirm id=1; ship id=1'],
+]);
+table('the advice on that message', MAILED, 'unordered: [[confirm(id), ship(id)]]', [
+  ['noted', 'gives a pass', late('[Mailer] confirm id=1')],
+]);
+table(
+  'such a message in an `opt`',
+  'Web-)Shop: order(id); opt; Shop-)Mailer: confirm(id); end; Shop-)Depot: ship(id)',
+  '',
+  [['inconclusive', 'after the end of its run', late('[Mailer] confirm id=1')]],
+);
+table('a late call', MAILED.replace('Shop-)Mailer', 'Shop->>Mailer'), '', [
+  ['violates', 'whoever logs it', late('[Mailer] confirm id=1')],
+]);
+table('a step of the receiver', 'Web-)Shop: order(id); Shop-)Mailer: confirm(id); Mailer-)Depot: ship(id)', '', [
+  ['violates', 'before its receipt', late('[Mailer] confirm id=1')],
+]);
+
 table('one label on two routes', 'A-)B: forward; B-)C: forward', '', [
   ['inconclusive', 'no line says which', 'forward; forward', /fits both/],
 ]);

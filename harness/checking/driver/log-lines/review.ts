@@ -13,6 +13,7 @@ import {
 } from '../../../core/verdict/index.ts';
 import { verdictOfResult } from '../../../sources/index.ts';
 import { absentLabelQuestions, absentPhraseQuestions, untakenLabelQuestions } from './absences.ts';
+import { lateLineQuestions } from './late-lines.ts';
 import { named, type Question } from './questions.ts';
 import { doubtQuestions, guessQuestions, loggedArrowsOf, wordingQuestions } from './wordings.ts';
 
@@ -43,6 +44,7 @@ const questionsOf = (verdict: SpecVerdict, contract: Contract, facts: LineFacts)
   ...absentLabelQuestions(facts, contract),
   ...doubtQuestions(facts, contract),
   ...facts.messages.flatMap((lines) => absentPhraseQuestions(lines, facts)),
+  ...lateLineQuestions(violationsOf(verdict), facts, contract),
   ...unsettledQuestions(contract),
   ...(facts.hasMixedClocks && verdict.outcome === 'violates' ? [MIXED_CLOCKS] : []),
   ...uncheckedRules(contract),

@@ -91,6 +91,8 @@ const DOUBTS: Readonly<Record<LineDoubt['kind'], Explain>> = {
     prevents: 'violation',
     text: `${other} is several nodes, and the lines of ${named(text)} do not say which; put {sender} or {receiver} into its "line"`,
   }),
+  // Only a violation makes this a question; see `lateLineQuestions`.
+  handled: () => undefined,
   'other-status': ({ text, other }) => ({
     prevents: 'pass',
     text: `a line of ${named(text)} has the status ${other}, which the diagram does not draw`,

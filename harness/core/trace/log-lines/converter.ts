@@ -16,6 +16,7 @@ import {
 import { fieldNamed, fieldsIn } from './fields.ts';
 import { statusIn } from './labels.ts';
 import { bestOf, endOf, type Hit, type LineMatcher } from './matcher.ts';
+import { isWrittenOnReceipt } from './receipts.ts';
 import type { Tally } from './tally.ts';
 import type { Target } from './targets.ts';
 import type { LogRecord } from './types.ts';
@@ -114,6 +115,8 @@ export class LineConverter {
     if (rival !== undefined) tally.addDoubt('ambiguous', target, describe(rival.target), entry.record);
     this.#noteGaps(target, event, entry.record);
     const kind = this.#kindOf(target, entry);
+    if (kind === undefined && isWrittenOnReceipt(first, entry))
+      tally.addDoubt('handled', target, target.to.name, entry.record);
     for (const hit of hits) tally.addHit(hit, entry.record, kind ?? '');
     return [{ ...(kind && { kind }), ...event }, undrawnErrorOf(first, event, entry.record) ?? []].flat();
   }

@@ -57,9 +57,18 @@ export interface MessageLines {
  * - `no-member`: it does not say which node of the `other` participant it is about.
  * - `other-status`: it has the `other` status, which no arrow with its phrase draws.
  * - `answered`: it has the status of the reply, so it was written long after the request was sent.
+ * - `handled`: the `other` participant, which receives this one-way message, may have written it long after the send.
  */
 export interface LineDoubt {
-  readonly kind: 'ambiguous' | 'other-writer' | 'late-receipt' | 'no-value' | 'no-member' | 'other-status' | 'answered';
+  readonly kind:
+    | 'handled'
+    | 'ambiguous'
+    | 'other-writer'
+    | 'late-receipt'
+    | 'no-value'
+    | 'no-member'
+    | 'other-status'
+    | 'answered';
   readonly arrows: readonly number[];
   readonly text: string;
   readonly other: string;

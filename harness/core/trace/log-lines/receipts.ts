@@ -1,0 +1,17 @@
+/** The sender of a one-way message does not wait. So a line that its receiver writes may come after any later step. */
+import type { Entry } from './events.ts';
+import { endOf, isNamed, type Hit } from './matcher.ts';
+
+const HANDLING = /\b(?:receiv(?:ed|ing)|handl(?:ed|ing)|consum(?:ed|ing)|process(?:ed|ing))\b/i;
+/** The last word of a logger or a tag, as in `shop.mailer:`, `[Mailer]` and `Mailer -`. `to mailer:` is none. */
+const LOGGER = /(?<!\bto |> ?|[\p{L}\p{N}_-])[\p{L}\p{N}_-]+(?=:|\]| - )/giu;
+/** A logger stands near the start of its line. */
+const PREFIX_CHARS = 200;
+
+/** Whether the line of a one-way message shows that its receiver wrote it. */
+export function isWrittenOnReceipt({ target, found }: Hit, { record: { text }, writer }: Entry): boolean {
+  if (!target.messages.every(({ oneWay, from, to }) => oneWay === true && from !== to)) return false;
+  if (writer !== undefined) return endOf(target, writer) === 'receive';
+  const loggers = text.slice(0, Math.min(found.start, PREFIX_CHARS)).match(LOGGER) ?? [];
+  return HANDLING.test(text) || loggers.some((name) => isNamed(target.to, name));
+}
