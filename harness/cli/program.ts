@@ -16,7 +16,7 @@ Check another implementation by URL:
   asdrawn conformance docs --grid --sure --target http://127.0.0.1:8001 \\
     --endpoint http://127.0.0.1:8001/trace -- ./server
 Gate CI on the exit code, and keep the report:
-  asdrawn check docs --trace run.jsonl --html report.html --junit junit.xml
+  asdrawn check docs --trace app.log --sure --html report.html --junit junit.xml
 `;
 
 /** Runs one command line; returns the exit code (docs/reference/verdicts.md). */
@@ -117,7 +117,14 @@ async function createProgram(io: Io, run: Run, version: string, firstWord: strin
     })
     .configureHelp({ subcommandTerm: (command) => command.name() })
     .addHelpText('before', USES)
-    .addHelpText('after', examples('check docs --trace node-1.jsonl --trace node-2.jsonl', 'init -- npm test'));
+    .addHelpText(
+      'after',
+      examples(
+        'check docs --trace app.log',
+        'check docs --trace node-1.jsonl --trace node-2.jsonl',
+        'init -- npm test',
+      ),
+    );
   io.controlPlane.addCommands(program.commandsGroup('Test a control plane:'), run);
   for (const { heading, load } of commandsFor(firstWord, program)) {
     const addCommand = await load();

@@ -7,7 +7,7 @@ import { SPECS_HELP } from './spec-options.ts';
 export function addConvertCommand(program: Command, run: Run): void {
   program
     .command('convert')
-    .description('print diagrams in another notation')
+    .description('print diagrams in another notation; to draw one from a trace, use "record"')
     .argument('<diagram...>', SPECS_HELP)
     .addOption(
       chosenOnce(

@@ -7,7 +7,7 @@ import { orderOption } from './spec-options.ts';
 export function addDiffCommand(program: Command, run: Run): void {
   program
     .command('diff')
-    .description('compare the message orders that two diagrams allow')
+    .description('compare the message orders that two diagrams allow; to compare one with a trace, use "check"')
     .argument('<diagram-a>', 'file with the first diagram')
     .argument('<diagram-b>', 'file with the second diagram; may be the same file')
     .option('--diagram-a <name>', 'diagram in the first file', once)

@@ -7,7 +7,7 @@ import { addConfigOptions, addSpecOptions, SPECS_HELP } from './spec-options.ts'
 export function addExplainCommand(program: Command, run: Run): void {
   const command = program
     .command('explain')
-    .description('describe what a diagram requires; with a trace, what each arrow matches and catches')
+    .description('say what the arrows that "parse" lists require; with a trace, what each matches and catches')
     .argument('<diagram...>', SPECS_HELP)
     .option('--json', "print JSON; needs a trace, by default the config's");
   addConfigOptions(addSampleOptions(addSpecOptions(command)));

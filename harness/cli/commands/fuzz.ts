@@ -13,7 +13,9 @@ import { rewriteArguments } from './trace-options.ts';
 export function addFuzzCommand(program: Command, run: Run, { addTargetOptions, levelOption }: ControlPlane): void {
   const command = program
     .command('fuzz')
-    .description('search for a delay, failure or scenario that violates a diagram')
+    .description(
+      'search random scenarios, delays and failures for a violation; for a gate with fixed ones, use "conformance --grid"',
+    )
     .argument('[diagram...]', `${SPECS_HELP} (default for a cluster: the Kubernetes diagrams in this package)`)
     .option('--system <module>', 'module that exports the system under test', once);
   addConfigOptions(addSpecOptions(command))

@@ -8,7 +8,7 @@ import { addConfigOptions } from './spec-options.ts';
 export function addMergeCommand(program: Command, run: Run): void {
   const command = program
     .command('merge')
-    .description('combine the results of listeners or CI shards into one verdict')
+    .description('give one verdict for the saved results of listeners, or of "check" in several CI shards')
     .argument('<result...>', 'files written by --save-result, or folders of them')
     .option('--shards <n>', 'fail unless there are exactly this many results', positiveCount)
     .option('-u, --update-lock', UPDATE_LOCK_HELP)

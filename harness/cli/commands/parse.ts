@@ -6,7 +6,7 @@ import { SPECS_HELP } from './spec-options.ts';
 export function addParseCommand(program: Command, run: Run): void {
   program
     .command('parse')
-    .description('list the participants and arrows of each diagram')
+    .description('list the participants and arrows that were read; for their meaning, use "explain"')
     .argument('<diagram...>', SPECS_HELP)
     .option('--json', 'print JSON')
     .addHelpText('after', examples('parse docs/', 'parse docs/checkout.md --json'))

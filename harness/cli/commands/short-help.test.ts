@@ -33,6 +33,33 @@ test('the help starts with the three uses and their commands, and their help wit
   expect((await flagsIn('review', '--help'))[0]).toBe('--answer');
 });
 
+test.each([
+  ['conformance', 'check'],
+  ['validate', 'conformance'],
+  ['check', 'conformance'],
+  ['init', 'check'],
+  ['review', 'bind'],
+  ['update', 'bind'],
+  ['record', 'update'],
+  ['bind', 'update'],
+  ['explain', 'parse'],
+  ['parse', 'explain'],
+  ['convert', 'record'],
+  ['diff', 'check'],
+  ['fuzz', 'conformance --grid'],
+  ['listen', 'check'],
+  ['merge', 'check'],
+])('the line of %s sets it apart from %s', async (command, neighbor) => {
+  const lines = (await run('--help')).output.replaceAll(/\n {3,}/g, ' ');
+  expect(lines).toMatch(new RegExp(`^ {2}${command} {2}.*"${neighbor}"`, 'm'));
+});
+
+test('the help of conformance has the flags that shorten a grid, and the exit codes', async () => {
+  expect(await flagsIn('conformance', '--help')).toEqual(expect.arrayContaining(['--quick', '--bail']));
+  const { output } = await run('conformance', '--help');
+  expect(output.split('Exit codes:')[1]?.match(/(?<=^ {2})\d(?= {2})/gm)).toEqual(['0', '1', '2', '3', '4']);
+});
+
 test('only --help-all names what is superseded', async () => {
   expect((await run('check', '--help')).output).not.toContain('superseded');
   expect((await run('check', '--help-all')).output).toMatch(/tests\.except +superseded by the lock file/);

@@ -10,7 +10,7 @@ const COMMON_OPTIONS: Readonly<Record<string, string>> = {
   review: '--answer --find --set-aside --all --page --update-lock --json --diagram',
   check: `--trace --endpoint --field ${REPORTS} --github --diagram --sure --config --update-lock --calls --capture`,
   update: `--write --remedy --partial --no-undrawn-writes --max-candidates --config --no-config --diagram --binding ${SOURCES} --save-trace`,
-  conformance: `--grid --target --endpoint ${REPORTS} --github --sure --bail --replay --level --system --kubeconfig --trace --diagram`,
+  conformance: `--grid --target --endpoint ${REPORTS} --github --sure --quick --bail --level --system --kubeconfig --trace --diagram`,
   fuzz: `--calls --capture --runs --time --seed --replay --out --system --target --kubeconfig --jobs --diagram ${REPORTS}`,
   listen: `--listen --token-file --tls-cert --tls-key --quiet-period --sampled --save-result --config --diagram ${REPORTS} --sure`,
 };

@@ -15,7 +15,7 @@ export function addTraceOptions(command: Command): Command {
     .optionsGroup('Trace input:')
     .option(
       '--trace <path>',
-      'trace file or folder (OTLP, Jaeger, Zipkin, HAR, Kubernetes audit log or native; may be gzip or zstd), or - for standard input; repeatable',
+      'log or trace file, or a folder (text, JSON, CSV, Kubernetes audit log, OTLP, Jaeger, Zipkin or HAR; may be gzip or zstd), or - for standard input; repeatable',
       append,
     )
     .option('--endpoint <url>', 'trace endpoint of a running system', once);

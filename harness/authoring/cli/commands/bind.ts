@@ -7,7 +7,9 @@ import { once, positiveCount } from '../../../cli/commands/option-values.ts';
 export function addBindCommand(program: Command, run: Run): void {
   const command = program
     .command('bind')
-    .description('write a binding, inferred from a sample trace')
+    .description(
+      'write a binding from a diagram\'s words to those of a trace; unlike "update", it leaves the diagram as it is',
+    )
     .argument('<diagram>', 'file or folder with diagrams')
     .option('--out <file>', 'file to write, or - to print (default: next to the diagram)', once)
     .option('--diagram <name>', 'bind only this diagram, and keep the other bindings', once)

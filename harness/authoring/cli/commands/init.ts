@@ -6,7 +6,7 @@ import { examples, type Run } from '../../../cli/commands/definition.ts';
 export function addInitCommand(program: Command, run: Run): void {
   const command = program
     .command('init')
-    .description('find or draw the diagrams, and write the config and bindings')
+    .description('set up a gate on a test command once, so that "check" needs no arguments')
     .argument('[path...]', 'files and folders to search, or FILE#NAME for one diagram (default: the current folder)')
     .option('--verbose', "show the tests' output, and the details and strength of each diagram");
   addSampleOptions(command)

@@ -7,7 +7,7 @@ import { once, positiveCount } from '../../../cli/commands/option-values.ts';
 export function addRecordCommand(program: Command, run: Run): void {
   const command = program
     .command('record')
-    .description('write a Mermaid diagram for each flow of a trace')
+    .description('draw a new diagram for each flow of a trace; if you have one, use "update"')
     .option('--out <folder>', 'folder for the .mmd files (default: print them as Markdown)', once)
     .option('--entry <text>', 'only entry points whose service, label, function or test contains this text', once)
     .option('--internal', 'also draw internal spans and calls, as self-messages')

@@ -19,7 +19,7 @@ Exit codes:
 export function addUpdateCommand(program: Command, run: Run): void {
   const command = program
     .command('update')
-    .description('edit diagrams so that they describe a trace')
+    .description('edit an outdated diagram so that it describes a trace; if only its words differ, use "bind"')
     .argument('[diagram...]', `${SPECS_HELP} (default: "specs" in the config)`)
     .option('--write', 'apply the diff')
     .option('--remedy <name>', 'apply this remedy, as "check" names it (default: the first that works)')

@@ -6,11 +6,21 @@ import { duration, integerBetween, once, positiveCount } from '../../../cli/comm
 import { addReportOptions } from '../../../cli/commands/report-options.ts';
 import { addConfigOptions, addSpecOptions, SPECS_HELP } from '../../../cli/commands/spec-options.ts';
 
+const EXIT_CODES = `
+Exit codes:
+  0  conforms
+  1  a diagram or an invariant is violated, or coverage is too low
+  2  error in a diagram or the command line, or the server could not be used
+  3  incomplete or inconclusive, such as a stuck scenario
+  4  vacuous: no scenario ran a diagram`;
+
 /** Adds `asdrawn conformance`. */
 export function addConformanceCommand(program: Command, run: Run): void {
   const command = program
     .command('conformance')
-    .description('run a scenario on a control plane and check its trace')
+    .description(
+      'create and scale pods on a control plane, and check its trace; for a trace that already exists, use "check"',
+    )
     .argument(
       '[diagram...]',
       `${SPECS_HELP} (default: "specs" in the config, or the Kubernetes diagrams in this package)`,
@@ -30,7 +40,7 @@ export function addConformanceCommand(program: Command, run: Run): void {
       'play what the diagrams draw, for 0 to 5 replicas and with each route slow in turn; with --kubeconfig or --trace, only the counts vary',
     )
     .option('--bail', 'with --grid: stop at the first violation')
-    .option('--quick', 'with --grid: make the routes slow in turn only with one replica')
+    .option('--quick', 'with --grid: play fewer scenarios, by making the routes slow only with one replica')
     .option(
       '--seed <n>',
       'with --grid: seed of the random counts and delays (default: 1)',
@@ -46,7 +56,7 @@ export function addConformanceCommand(program: Command, run: Run): void {
       duration,
     )
     .option('--save-trace <file>', "save the run's trace, for `check --trace`", once)
-    .option('--sure', 'report inconclusive if a step or check was skipped');
+    .option('--sure', 'report inconclusive if something was not played or checked, or the timing was not varied');
   addTargetOptions(command)
     .addHelpText(
       'after',
@@ -57,5 +67,6 @@ export function addConformanceCommand(program: Command, run: Run): void {
         'conformance --kubeconfig test.kubeconfig --trace audit.log --html report.html',
       ),
     )
+    .addHelpText('after', EXIT_CODES)
     .action(run(async () => (await import('../conformance-command.ts')).conformanceCommand));
 }

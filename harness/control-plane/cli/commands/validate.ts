@@ -14,7 +14,7 @@ Exit codes:
 export function addValidateCommand(program: Command, run: Run): void {
   const command = program
     .command('validate')
-    .description('name the events and attributes that a trace lacks for each diagram')
+    .description('list what a trace lacks, without checking the order; use it while you add tracing for "conformance"')
     .argument('[diagram...]', `${SPECS_HELP} (default: the Kubernetes diagrams in this package)`)
     .addOption(levelOption())
     .option('--json', 'print JSON');

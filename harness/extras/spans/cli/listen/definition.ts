@@ -15,7 +15,7 @@ On SIGTERM or Ctrl-C, it checks the remaining spans, writes the reports and exit
 export function addListenCommand(program: Command, run: Run): void {
   const command = program
     .command('listen')
-    .description('check live OpenTelemetry traffic until stopped')
+    .description('check live OpenTelemetry traffic until stopped; for one test run, use "check"')
     .argument('[diagram...]', `${SPECS_HELP} (default: "specs" in the config)`);
   addReceiverOptions(command, '127.0.0.1:4318')
     .addOption(durationOption('--quiet-period', 'check a trace after this long without a span', '7s'))
