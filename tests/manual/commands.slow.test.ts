@@ -16,6 +16,7 @@ import {
   scriptOf,
   type CommandBlock,
 } from '../../harness/testing/command-blocks.ts';
+import { freePort } from '../stacks/servers.ts';
 
 const { resolve: resolveModule } = createRequire(import.meta.url);
 
@@ -101,6 +102,10 @@ describe('the README', () => {
   });
 });
 
+test('the diagram of the first guide is that of its example', () => {
+  expect(readGuide('getting-started')).toContain(readFileSync('docs/examples/first-plane/replicas.mmd', 'utf8'));
+});
+
 test('the page on fuzzing a control plane shows the result of its planted bug', () => {
   const page = readFileSync('docs/kubernetes/fuzzing.md', 'utf8').replace('reports/planted', join(scratch, 'planted'));
   expect(commandBlocksOf(page).map((block) => failureOf([block], '.'))).toEqual(['']);
@@ -129,12 +134,14 @@ describe('the guides', () => {
 
   test.each(GUIDES.filter((name) => name !== 'spans' && !LIVE_GUIDES.includes(name)))(
     '%s works from top to bottom',
-    (name) => {
+    async (name) => {
       const [guide, project] = [readGuide(name), createProject()];
       if (continuesTutorial(guide)) cpSync(runTutorial().shop, project, { recursive: true });
       // Every command of this guide would start the shop again, for the same spans.
       if (name === 'ci') cpSync('harness/extras/spans/testing/replay-spans.mjs', join(project, 'integration.mjs'));
-      expect(failureOf(guideBlocksOf(name), project)).toBe('');
+      const port = await freePort();
+      const blocks = guideBlocksOf(name).map((block) => ({ ...block, script: block.script.replaceAll('8001', port) }));
+      expect(failureOf(blocks, project)).toBe('');
     },
     180_000,
   );

@@ -25,13 +25,15 @@ const { scripts, files } = JSON.parse(readFileSync('package.json', 'utf8')) as {
 
 const withoutBlocks = (page: string) => readFileSync(page, 'utf8').replace(/^ *(`{3,})[^]*?^ *\1$/gm, '');
 const captures = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map((match) => match[1]!);
-const anchorsOf = (page: string) =>
-  captures(withoutBlocks(page), /^#+ (.*)$/gm).map((heading) =>
+const anchorsOf = (page: string) => [
+  ...captures(withoutBlocks(page), /<a id="([\w-]+)">/g),
+  ...captures(withoutBlocks(page), /^#+ (.*)$/gm).map((heading) =>
     heading
       .toLowerCase()
       .replace(/[^\w -]/g, '')
       .replaceAll(' ', '-'),
-  );
+  ),
+];
 
 const linksOf = (page: string) =>
   captures(withoutBlocks(page).replace(/`[^`\n]*`/g, ''), /\]\((?!https?:)([^)]+)\)/g).map((link) => {
@@ -71,15 +73,47 @@ test('the index links to every page of the manual', () => {
   expect(MANUAL.filter((page) => !linked.includes(page))).toEqual([]);
 });
 
-describe('the first layer of the manual', () => {
-  const start = withoutBlocks('docs/README.md').split(/^## /m)[1]!;
+test('the pages and headings of earlier releases still exist', () => {
+  const released = JSON.parse(readFileSync('tests/manual/released-anchors.json', 'utf8')) as Record<string, string[]>;
+  const links = Object.entries(released).flatMap(([target, anchors]) =>
+    [undefined, ...anchors].map((anchor) => ({ target, anchor })),
+  );
+  expect(links.length).toBeGreaterThan(300);
+  expect(links.filter(isBroken)).toEqual([]);
+});
 
-  test('has one page for each of the three uses', () => {
-    expect(captures(start, /^\d\. .*\]\(([^)]+)\)/gm)).toEqual([
-      'kubernetes/vocabulary.md',
-      'kubernetes/implementers.md',
-      'guides/ci.md',
+test('each page that mentions --sure links to its table', () => {
+  const [table, anchor] = ['docs/reference/verdicts.md', 'notes-and---sure'];
+  const pages = ['README.md', ...MANUAL].filter((page) => page !== table && !page.endsWith('cli.md'));
+  const mentioning = pages.filter((page) => withoutBlocks(page).includes('--sure'));
+  const isLinked = (page: string) => linksOf(page).some((link) => link.target === table && link.anchor === anchor);
+  expect(mentioning.filter((page) => !isLinked(page))).toEqual([]);
+  expect(readFileSync(table, 'utf8')).toMatch(/^## Notes and `--sure`\n[^#]*^\| /m);
+});
+
+test('the glossary is sorted, and has the terms of the three uses', () => {
+  const terms = captures(readFileSync('docs/reference/glossary.md', 'utf8'), /^- \*\*(.+?)\*\*/gm);
+  expect(terms).toEqual(terms.toSorted());
+  expect(terms).toEqual(expect.arrayContaining(['Grid', 'Lock', 'Log lines', 'Plain event', 'Reading', 'Situation']));
+});
+
+describe('the first layer of the manual', () => {
+  const sectionsOf = (page: string) => captures(withoutBlocks(page), /^## (.*)$/gm);
+
+  test('is in the order of its readers', () => {
+    expect(sectionsOf('docs/README.md')).toEqual([
+      'Start here',
+      'Logs, values and replicas',
+      'Kubernetes',
+      'Semantics and verdicts',
+      'Reference',
+      'Function calls, spans and authoring',
+      'Contributing',
     ]);
+  });
+
+  test("starts with the README's three uses", () => {
+    expect(sectionsOf('docs/guides/getting-started.md').slice(1, 4)).toEqual(sectionsOf('README.md').slice(0, 3));
   });
 
   test('explains twelve binding keys, each with a valid example', () => {

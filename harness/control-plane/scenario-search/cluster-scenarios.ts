@@ -45,7 +45,7 @@ interface Operation {
   readonly isForced: boolean;
   readonly faults: readonly Fault[];
   readonly slowdown: Slowdown | undefined;
-  /** What follows the operation, unless something slow is under way: then the next one waits for `overlap`. */
+  /** What follows the operation, unless something slow is in progress: then the next one waits for `overlap`. */
   readonly pause: readonly Step[];
   /** The time until the next operation, in percent of the slow thing's duration. Undefined: it follows `pause`. */
   readonly overlap: number | undefined;

@@ -167,7 +167,7 @@ function createEventReader(
   };
 }
 
-/** Nobody needs to know the field names of events that were made from lines. */
+/** The field names of events that were made from lines are internal, so they are not printed. */
 const withoutInfo = (findings: Findings): Findings => ({
   ...findings,
   add: (finding) => {

@@ -80,7 +80,7 @@ export const awaitsRestart = (pod: ClusterObject): Wait[] =>
 export const awaitsReadiness = (pod: ClusterObject): Wait[] =>
   after(changesOf(pod), (at) => isActive(versionAt(pod, at)) && isReady(versionAt(pod, at)) !== hasContainer(pod, at));
 
-/** The container of a pod that was deleted or has ended is told to stop. */
+/** The container of a pod that was deleted or has ended gets a request to stop. */
 export const awaitsStop = (pod: ClusterObject): Wait[] =>
   after(changesOf(pod), (at) => !isActive(versionAt(pod, at)) && hasContainer(pod, at));
 
@@ -90,7 +90,7 @@ const stopsOf = ({ actions }: ClusterObject, events: readonly TraceEvent[]): { a
     action === 'stop' && reply !== undefined ? [{ at, replyAt: events.indexOf(reply, at) }] : [],
   );
 
-/** A container that was told to stop exits, or is killed. */
+/** A container that got a request to stop exits, or is killed. */
 export const awaitsStopReply = (pod: ClusterObject, { events }: History): Wait[] =>
   stopsOf(pod, events).flatMap((stop) => after([stop], (at) => at < stop.replyAt));
 

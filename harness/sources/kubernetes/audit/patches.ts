@@ -7,7 +7,7 @@ export const BOOKKEEPING = 'bookkeeping';
 /** kopf keeps that record in the status and in annotations. */
 const OF_FRAMEWORK = /^(status\.kopf$|metadata\.annotations\.kopf\.zalando\.org\/)/;
 
-/** The fields whose own fields are told apart. */
+/** The fields whose own fields are compared one by one. */
 const PARENTS = ['status', 'metadata', 'metadata.annotations'];
 
 /** An applied object often has an empty status beside its `spec`, and is then no write of the status. */
