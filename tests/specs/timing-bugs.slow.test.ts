@@ -94,6 +94,33 @@ describe('a long delay raises no alarm', () => {
     expect(await failedProperties([], scenario, [])).toEqual([]);
     expect(await failedProperties([], scenario, ['ignore-container-exit'])).not.toEqual([]);
   });
+
+  test('if a restarted kubelet waits for the runtime about another pod', async () => {
+    const steps: Step[] = [
+      { do: 'create', kind: 'pod', name: 'bare-1' },
+      { do: 'create', kind: 'replicaset', name: 'shop-2', replicas: 1 },
+      SETTLE,
+      { do: 'fault', fault: 'node-failure', ms: 1, skip: 0 },
+      { do: 'fault', fault: 'slow', channel: 'runtime', ms: 5_250, forMs: 5_402, skip: 0 },
+      { do: 'delete', kind: 'pod', name: 'bare-1', force: true },
+      SETTLE,
+    ];
+    expect(await failedProperties([], scenarioWith(...steps), [])).toEqual([]);
+  });
+
+  test('if a rollout returns to a ReplicaSet that the cache still shows as scaled up', async () => {
+    const rollout = { do: 'rollout', kind: 'deployment', name: 'front-1', unschedulable: true } as const;
+    const steps: Step[] = [
+      { do: 'create', kind: 'deployment', name: 'front-1', replicas: 1 },
+      rollout,
+      { do: 'fault', fault: 'slow', channel: 'deployment-controller.watch', ms: 55, forMs: 114, skip: 0 },
+      rollout,
+      { do: 'wait', ms: 71 },
+      rollout,
+      SETTLE,
+    ];
+    expect(await failedProperties([], scenarioWith(...steps), [])).toEqual([]);
+  });
 });
 
 describe('a replica count that the controller has left behind', () => {

@@ -207,13 +207,16 @@ function pausedMs(steps: History['steps']): number {
   return steps.reduce((sum, step, index) => (step.do === 'wait' && isPausedAt(index) ? sum + step.ms : sum), 0);
 }
 
-/** The least time from an exit to the next start in which the kubelet was neither paused nor in a call about that pod. */
+/**
+ * The least time from an exit to the next start in which the kubelet was not paused, and waited neither for the
+ * runtime nor for a call about that pod. A kubelet may handle its pods one at a time.
+ */
 function idleMs({ calls, steps }: History, exit: ContainerAction, { time: to = 0 }: TraceEvent): number {
   const from = exit.event.time ?? 0;
+  const isAboutPod = ({ attributes }: TraceEvent): boolean =>
+    attributes?.['k8s.pod.name'] === exit.attributes['k8s.pod.name'];
   return calls
-    .filter(
-      ({ event }) => event.from === 'Kubelet' && event.attributes?.['k8s.pod.name'] === exit.attributes['k8s.pod.name'],
-    )
+    .filter(({ event }) => event.from === 'Kubelet' && (event.to === 'Docker' || isAboutPod(event)))
     .map(({ event, reply }) => Math.min(to, reply?.receivedTime ?? reply?.time ?? 0) - Math.max(from, event.time ?? 0))
     .reduce((left, waitedMs) => left - Math.max(0, waitedMs), to - from - pausedMs(steps));
 }
