@@ -97,10 +97,30 @@ function storeLog(): void {
   keep('log-merge', 1, 'merge log/result.json --config log/asdrawn.config.yaml --json');
 }
 
+/** A log without senders and receivers, and a binding with its phrases. */
+function storeTextLog(): void {
+  const check = 'check text-log/order.mmd --trace text-log';
+  keep('text-log-good', 0, `${check}/good.log --sure --json`);
+  keep('text-log-bug', 1, `${check}/bug.log --json`);
+  write(`${check}/bug.log --save-result text-log/result.json`);
+  keep('text-log-merge', 1, 'merge text-log/result.json --json');
+}
+
+/** A config with a server, which `--system` replaces, and a scenario with a slow component. */
+function storeServerConfig(): void {
+  const system = '--system $ROOT/reference-impl/simulation/index.ts';
+  keep(
+    'server-config',
+    0,
+    `conformance --config plane/asdrawn.config.yaml ${system} --scenario plane/slow.json --json`,
+  );
+}
+
 function storeOperator(): void {
   const check = 'check operator/flow.mmd --trace operator';
   keep('operator-good', 0, `${check}/good.jsonl --json`);
   write(`${check}/bug.jsonl --save-result operator/result.json`);
+  keep('operator-waived', 0, 'check operator/waived.mmd --trace operator/good.jsonl --sure --json');
   keep('operator-merge', 1, 'merge operator/result.json --json');
 }
 
@@ -260,6 +280,8 @@ else drop('suite-gate');
 storeReplicas();
 storeLog();
 storeOperator();
+storeTextLog();
+storeServerConfig();
 drop('node_modules', 'reports', '.asdrawn', 'spans.mjs');
 
 for (const file of fs.readdirSync('.', { recursive: true, encoding: 'utf8' })) {
