@@ -273,7 +273,7 @@ table('a one-way message that is logged late', MAILED, '', [
     'inconclusive',
     "by its receiver's logger",
     late('shop.mailer: confirm id=1'),
-    /`unordered: \[\[confirm\(id\), ship/,
+    /`unordered: \[\["confirm\(id\)", "ship\(id\)"\]\]`/,
   ],
   ['inconclusive', 'by its receiver in brackets', late('[Mailer] confirm id=1')],
   ['inconclusive', 'by its receiver as a service', late('confirm id=1 service=mailer')],
@@ -284,14 +284,14 @@ table('a one-way message that is logged late', MAILED, '', [
   ['violates', 'or never', 'order id=1; [Mailer] confirm id=1; ship id=1; order id=2; ship id=2'],
   ['noted', 'or in time', 'order id=1; [Mailer] confirm id=1; ship id=1'],
 ]);
-table('the advice on that message', MAILED, 'unordered: [[confirm(id), ship(id)]]', [
+table('the advice on that message', MAILED, 'unordered: [["confirm(id)", "ship(id)"]]', [
   ['noted', 'gives a pass', late('[Mailer] confirm id=1')],
 ]);
 table(
   'such a message in an `opt`',
   'Web-)Shop: order(id); opt; Shop-)Mailer: confirm(id); end; Shop-)Depot: ship(id)',
   '',
-  [['inconclusive', 'after the end of its run', late('[Mailer] confirm id=1')]],
+  [['inconclusive', 'after the end of its run', late('[Mailer] confirm id=1'), /"confirm\(id\)", "ship/]],
 );
 table('a late call', MAILED.replace('Shop-)Mailer', 'Shop->>Mailer'), '', [
   ['violates', 'whoever logs it', late('[Mailer] confirm id=1')],
