@@ -30,8 +30,8 @@ function unpairedReplies({ contract, unmatched }: Findings): string[] {
 
 /** The labels of spans are generated, so they are no arrow's own text. */
 function isEventOf(contract: Contract, { from, to, text }: Arrow, event: TraceEvent): boolean {
-  const isNode = (id: string, name: string): boolean =>
-    lifelinesNamed(contract, name).some((index) => contract.lifelines[index]?.id === id);
+  const isNode = (label: string, name: string): boolean =>
+    lifelinesNamed(contract, name).some((index) => contract.lifelines[index]?.label === label);
   const nameOf = (label: string): string => foldValueName(nameOfLabel(plainLabel(label)));
   const hasText = event.span === undefined && nameOf(event.label) === nameOf(text);
   return hasText && isNode(from, event.from) && isNode(to, event.to);
