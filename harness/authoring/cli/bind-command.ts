@@ -1,6 +1,6 @@
 import { counted } from '../../core/base/text/index.ts';
 import { compileContract } from '../../sources/index.ts';
-import { inlineReferences } from '../../core/contract/index.ts';
+import { inlineReferences, NEEDS_REVIEW } from '../../core/contract/index.ts';
 import { printable, type Diagnostic, type Read } from '../../core/base/diagnostics/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
 import { isAuditLog, type Trace } from '../../core/trace/index.ts';
@@ -115,7 +115,7 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
       if (unlocked !== null) return fail(io, unlocked);
       const binding = options.out === (await usualFileOf(files[0] ?? spec)) ? undefined : options.out;
       const args = `${shellWord(spec)}${flagsText({ binding, diagram: options.diagram })} ${traceArguments(options)}`;
-      io.out(`next: ${io.command} check ${args}\n`);
+      io.out(`next: ${stepBeforeCheck(written)}${io.command} check ${args}\n`);
       if (mayNeedUpdate(written, trace))
         io.out(`if the code is right, see the edit that the diagram needs: ${io.command} update ${args}\n`);
       io.out(strengthLine(written.map(measured)));
@@ -123,6 +123,12 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
     },
   );
 }
+
+/** An entry that is not commented out. */
+const OPEN_ENTRY = new RegExp(String.raw`^[^#\n]*: ${NEEDS_REVIEW}\b`, 'm');
+
+const stepBeforeCheck = (written: readonly Completed[]): string =>
+  OPEN_ENTRY.test(joined(written)) ? `replace each "${NEEDS_REVIEW}" in the binding, and run: ` : '';
 
 function newEntryOf({ contract, verdict }: Judged): NewEntry[] {
   const entry = verdict && lockEntryOf(verdict);

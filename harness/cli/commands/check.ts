@@ -20,7 +20,9 @@ Exit codes:
 export function addCheckCommand(program: Command, run: Run): void {
   const command = program
     .command('check')
-    .description('check a log, a trace or a test run against diagrams; unlike "conformance", it creates no workloads')
+    .description(
+      'check a log, an operator\'s audit log, a trace or a test run against diagrams; unlike "conformance", it creates no workloads',
+    )
     .argument(
       '[diagram...]',
       `${SPECS_HELP} (default: "specs" in the config; with --endpoint, the Kubernetes diagrams in this package)`,

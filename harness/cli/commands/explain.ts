@@ -7,7 +7,7 @@ import { addConfigOptions, addSpecOptions, SPECS_HELP } from './spec-options.ts'
 export function addExplainCommand(program: Command, run: Run): void {
   const command = program
     .command('explain')
-    .description('say what the arrows that "parse" lists require; with a trace, what each matches and catches')
+    .description('say what each arrow requires and, with a trace, what it matches; "parse" only lists the arrows')
     .argument('<diagram...>', SPECS_HELP)
     .option('--json', "print JSON; needs a trace, by default the config's");
   addConfigOptions(addSampleOptions(addSpecOptions(command)));

@@ -29,7 +29,7 @@ export function withNativeTraceFlags(command: Command): Command {
     )
     .option(
       '--timeout <duration>',
-      'time limit for the command, --listen or --endpoint, such as 5m (default for --endpoint: 30s, 10s per request)',
+      'time limit for the command, --listen or --endpoint, such as 5m (default for --endpoint: 30s, 10s per request; for a server of conformance: 60s)',
       parseTimeout,
     )
     .option(

@@ -1,5 +1,5 @@
 import { eventPlace, counted, firstOf } from '../../core/base/text/index.ts';
-import type { InstanceVerdict, SpecVerdict } from '../../core/verdict/index.ts';
+import type { InstanceVerdict, QuotedEvent, SpecVerdict } from '../../core/verdict/index.ts';
 import { alignmentWords, type AlignmentWords } from '../alignment-words.ts';
 import { causeLine, causesOf, type Cause } from '../causes.ts';
 import { shortened } from '../long-text.ts';
@@ -19,6 +19,7 @@ import {
   specNames,
   waiverText,
   loggedLine,
+  RECORDED_TEXT,
 } from '../summary.ts';
 import { isSkippedAfterViolation, OTHER_TIMINGS, variedTexts } from '../scenario-totals.ts';
 import type { ReportInput } from '../types.ts';
@@ -197,7 +198,7 @@ function bodyOf(spec: SpecVerdict, { violations, expected, alignment, codeSites 
       ...(event === null
         ? []
         : [
-            `event:    ${eventPlace(event)} ${event.from} -> ${event.to}: ${shortened(loggedLine(event) ?? event.label)}`,
+            `event:    ${eventPlace(event)} ${event.from} -> ${event.to}: ${shortened(loggedLine(event) ?? recordedText(event))}`,
           ]),
       ...(enabled.length === 0 ? [] : [`expected: ${places(enabled)}`]),
     ].join('\n'),
@@ -246,3 +247,6 @@ function caseLines(names: string, { result, type, message, body }: Case): readon
  */
 const xml = (text: string): string =>
   text.replace(/[^\r]+/g, escapeText).replace(/[\n\r\t]/g, (space) => `&#${space.charCodeAt(0)};`);
+
+/** A control plane's event is quoted in its own words, and not as it was translated. */
+const recordedText = ({ attributes, label }: QuotedEvent): string => String(attributes?.[RECORDED_TEXT] ?? label);

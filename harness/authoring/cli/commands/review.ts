@@ -8,7 +8,7 @@ import { addConfigOptions, SPECS_HELP } from '../../../cli/commands/spec-options
 export function addReviewCommand(program: Command, run: Run): void {
   const command = program
     .command('review')
-    .description('say yourself which recorded call each prose label means, where "bind" would guess')
+    .description('choose the recorded call for each prose label; "bind" guesses them instead')
     .argument('[diagram...]', `${SPECS_HELP}, or FILE#NAME for one diagram (default: "specs" in the config)`)
     .option('--diagram <name>', 'use only the diagram with this name')
     .option('--answer <line=call...>', 'save answers: a candidate\'s number, 0 for "not a call", or any recorded call')

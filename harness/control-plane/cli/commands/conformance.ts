@@ -6,7 +6,9 @@ import { duration, integerBetween, once, positiveCount } from '../../../cli/comm
 import { addReportOptions } from '../../../cli/commands/report-options.ts';
 import { addConfigOptions, addSpecOptions, SPECS_HELP } from '../../../cli/commands/spec-options.ts';
 
-const EXIT_CODES = `
+const HELP_END = `
+A command after -- starts the server, which is stopped at the end.
+
 Exit codes:
   0  conforms
   1  a diagram or an invariant is violated, or coverage is too low
@@ -30,14 +32,18 @@ export function addConformanceCommand(program: Command, run: Run): void {
   addSpecOptions(command);
   addReportOptions(command);
   command
-    .option('--system <module>', 'module that exports the system under test', once)
+    .option(
+      '--system <module>',
+      'module that starts the system, instead of --target; see docs/kubernetes/scenarios.md',
+      once,
+    )
     .option(
       '--scenario <file>',
       'scenario to run (default: that of the level; for kubernetes, specs/conformance.scenario.json)',
     )
     .option(
       '--grid',
-      'play what the diagrams draw, for 0 to 5 replicas and with each route slow in turn; with --kubeconfig or --trace, only the counts vary',
+      'play what the diagrams draw, for 0 to 5 replicas (a few scenarios have up to 12) and with each route slow in turn; with --kubeconfig or --trace, only the counts vary',
     )
     .option('--bail', 'with --grid: stop at the first violation')
     .option('--quick', 'with --grid: play fewer scenarios, by making the routes slow only with one replica')
@@ -67,6 +73,6 @@ export function addConformanceCommand(program: Command, run: Run): void {
         'conformance --kubeconfig test.kubeconfig --trace audit.log --html report.html',
       ),
     )
-    .addHelpText('after', EXIT_CODES)
+    .addHelpText('after', HELP_END)
     .action(run(async () => (await import('../conformance-command.ts')).conformanceCommand));
 }

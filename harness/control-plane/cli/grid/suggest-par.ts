@@ -40,7 +40,7 @@ export async function suggestPar(
     });
     if (specs[0] !== undefined && (await holdsInAll(specs[0], failingFirst)))
       return [
-        `with this in place of lines ${span.first} to ${span.last}, it holds in all ${cells.length} scenarios:`,
+        `only if both are correct, put this in place of lines ${span.first} to ${span.last}; it holds in all ${cells.length} scenarios:`,
         ...block,
       ];
   }

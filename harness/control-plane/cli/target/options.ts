@@ -28,7 +28,7 @@ export const levelOption = (): Option =>
   chosenOnce(
     new Option(
       '--level <name>',
-      'conformance level; nothing above it is played or checked (default: kubernetes)',
+      'conformance level; nothing above it is played or checked (default: kubernetes; with --grid, none)',
     ).choices(['pod', 'replicaset', 'deployment', 'kubernetes'] satisfies Level[]),
   );
 
@@ -54,7 +54,7 @@ export function addTargetOptions(command: Command): Command {
     new Option('--endpoint <url>', "the target's trace endpoint").argParser(once).conflicts('trace'),
     new Option(
       '--quiet-period <duration>',
-      'a run is over after this long without a new event (default: 1s)',
+      'a run is over after this long without a new event (default: 1s; --grid by URL: 200ms to 3s)',
     ).argParser(duration),
     new Option('--max-wait <duration>', 'how long to wait for the trace of a run (default: 60s)').argParser(duration),
     new Option('--max-spans <n>', 'most spans and audit entries to hold in memory (default: 1000000)').argParser(

@@ -42,7 +42,7 @@ export function insteadOf(
     listed(
       differing(/^label/).filter(({ label }) => !/^(GET|RANGE) /.test(label)),
       describeRequest,
-      'between these two, the trace has only',
+      'from that sender to that receiver, the trace has only what was read as',
     ),
   ];
   return findings.find((finding) => finding !== undefined) ?? 'its sender takes no part in this change';
