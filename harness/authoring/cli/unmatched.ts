@@ -65,12 +65,13 @@ export function suggestBindings(
       ? []
       : [{ lines, brief: briefLines(found, contract.binding === null ? command : undefined) }];
   });
-  const suggestions = quick.length > 0 ? quick : suggestBind(specs, { run, trace }, commandFor);
-  if (unmatched[limit]?.conforms !== false) return suggestions;
+  if (unmatched[limit]?.conforms !== false)
+    return quick.length > 0 ? quick : suggestBind(specs, { run, trace }, commandFor);
+  // These lines name `bind` anyway, and trying it on a few of many diagrams would triple the time of the check.
   const lines = [
     `Only ${limit} diagrams were searched for binding suggestions. For the rest, run ${program} init or bind.`,
   ];
-  return [...suggestions, { lines, brief: lines }];
+  return [...quick, { lines, brief: lines }];
 }
 
 /**
