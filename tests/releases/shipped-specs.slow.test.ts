@@ -38,6 +38,11 @@ function playScenario(specs: string) {
 
 const result = (code: number, pattern: RegExp) => ({ code, text: expect.stringMatching(pattern) });
 
+test('each release changes the files of the one before, so 0.10.0 follows 0.9.0', () => {
+  expect(releaseNames().slice(0, 3)).toEqual(['0.1.0', '0.1.0-2', '0.2.0']);
+  expect(releaseNames().slice(10, 12)).toEqual(['0.9.0', '0.10.0']);
+});
+
 test.each(releaseNames().slice(1))('the diagrams of %s pass with their bindings and scenario', async (release) => {
   expect(await playScenario(copyOf(release))).toEqual(result(0, /5 diagrams: 5 conform/));
 });

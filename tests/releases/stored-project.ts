@@ -14,7 +14,10 @@ interface Manifest {
 const HOME = import.meta.dirname;
 
 /** The folders of the releases, oldest first. */
-export const releaseNames = (): string[] => readdirSync(HOME).filter((name) => /^\d/.test(name));
+export const releaseNames = (): string[] =>
+  readdirSync(HOME)
+    .filter((name) => /^\d/.test(name))
+    .toSorted(new Intl.Collator('en', { numeric: true }).compare);
 
 const hashOf = (content: Buffer | string): string => createHash('sha256').update(content).digest('hex');
 

@@ -1,0 +1,3 @@
+vocabulary: kubernetes
+messages:
+  create Service: { untested: no test has a public website }

@@ -1,0 +1,4 @@
+messages:
+  place order (orderId): { line: 'Order {orderId} came from *' }
+  capture (orderId): { line: ['calling capture', 'capturing'] }
+  ship (orderId): { line: 'calling ship' }
