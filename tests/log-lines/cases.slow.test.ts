@@ -136,6 +136,18 @@ test('--logs does not pass on guessed lines', async () => {
   expect([code, output]).toEqual([3, expect.stringContaining('--trace FILE')]);
 });
 
+test('a line that is written late has the same outcome in a saved result', () =>
+  inCopyOf(join(import.meta.dirname, 'trial/flask-shop'), async (copy) => {
+    const binding = join(copy, 'flow.bindings.yaml');
+    writeFileSync(binding, readFileSync(binding, 'utf8').replace(/^unordered.*/m, ''));
+    const codes: number[] = [];
+    for (const log of ['good.log', 'bug1.log']) {
+      codes.push((await runIn(copy, ['check', 'flow.mmd', '--trace', log, '--save-result', 'result.json'])).code);
+      codes.push((await runIn(copy, ['merge', 'result.json'])).code);
+    }
+    expect(codes).toEqual([3, 3, 1, 1]);
+  }));
+
 test('a saved result keeps its guesses for merge --sure', () =>
   inCopyOf(join(CASES, 'dhcp'), async (copy) => {
     await runIn(copy, [...CHECK, '--save-result', join(copy, 'result.json')]);

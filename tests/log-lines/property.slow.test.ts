@@ -85,7 +85,7 @@ function logOf({ trace }: Stored, format: string, noise: readonly number[], isEx
   const write = FORMATS[format]!;
   const lines = trace.events.flatMap(({ event: { from, to, label, attributes, traceId } }, at) => [
     ...NOISE.slice(0, noise[at % noise.length]).map((message) => write(at, message, { shard: at })),
-    write(at, `${isExact ? `[${from} > ${to}] ` : ''}handling ${foldValueName(label)};`, {
+    write(at, `${isExact ? `[${from} > ${to}] ` : ''}doing ${foldValueName(label)};`, {
       ...attributes,
       ...(traceId && { traceId }),
     }),
@@ -97,7 +97,7 @@ function logOf({ trace }: Stored, format: string, noise: readonly number[], isEx
 function bound({ diagram, contract }: Stored): Contract {
   const entries = contract.drawn.map(
     ({ line, text }) =>
-      [`line ${line}`, { line: `[{sender} > {receiver}] handling ${foldValueName(headOf(text))};` }] as const,
+      [`line ${line}`, { line: `[{sender} > {receiver}] doing ${foldValueName(headOf(text))};` }] as const,
   );
   const binding = { messages: Object.fromEntries(entries) };
   return compileContract(diagram, readBinding(JSON.stringify(binding), 'b.yaml').value).value;

@@ -12,7 +12,9 @@ const logOf = (lines: string): string =>
     .join('\n') + '\n';
 
 const said = ({ reason, remarks, instances }: SpecVerdict): string =>
-  [reason, ...remarks, ...instances.flatMap(({ violations }) => violations.map(({ text }) => text))].join('\n');
+  [reason, ...remarks, ...instances.flatMap((run) => [run.reason, ...run.violations.map(({ text }) => text)])].join(
+    '\n',
+  );
 
 type Row = readonly [result: string, claim: string, lines: string, says?: RegExp];
 
@@ -282,6 +284,12 @@ table('a one-way message that is logged late', MAILED, '', [
   ['violates', 'as it is sent to its receiver', late('request to mailer: confirm id=1')],
   ['violates', 'and twice', 'order id=1; [Mailer] confirm id=1; [Mailer] confirm id=1; ship id=1'],
   ['violates', 'or never', 'order id=1; [Mailer] confirm id=1; ship id=1; order id=2; ship id=2'],
+  [
+    'violates',
+    'beside a fault of another run',
+    `${late('[Mailer] confirm id=1')}; order id=2; ship id=2`,
+    /never happened/,
+  ],
   ['noted', 'or in time', 'order id=1; [Mailer] confirm id=1; ship id=1'],
 ]);
 table('the advice on that message', MAILED, 'unordered: [["confirm(id)", "ship(id)"]]', [

@@ -1,8 +1,15 @@
-/** The question whether a one-way message was late, or only its line. */
+/** A one-way message may have been in time, although its line is late. */
 import { enclosingOperands, type Contract } from '../../../core/contract/index.ts';
 import type { LineDoubt, LineFacts } from '../../../core/trace/index.ts';
-import type { Violation } from '../../../core/verdict/index.ts';
-import { exampleOf, named, type Question } from './questions.ts';
+import {
+  instanceWithMissingEvidence,
+  specWithMissingEvidence,
+  worstOf,
+  type ArrowVerdict,
+  type SpecVerdict,
+  type Violation,
+} from '../../../core/verdict/index.ts';
+import { exampleOf, named } from './questions.ts';
 
 type Arrow = Contract['drawn'][number];
 
@@ -12,16 +19,31 @@ interface LateLine {
   readonly early: Arrow;
 }
 
-/** One question, if lines that were written on receipt explain all of these violations. */
-export function lateLineQuestions(violations: readonly Violation[], facts: LineFacts, contract: Contract): Question[] {
-  const handled = facts.doubts.filter(({ kind }) => kind === 'handled');
-  const causes = violations.map((violation) => lateLineOf(violation, handled, contract));
-  const [first] = causes;
-  if (first === undefined || causes.includes(undefined)) return [];
-  const { doubt, early } = first;
+/** Makes each run inconclusive whose violations are all explained by lines that were written on receipt. */
+export function allowForLateLines(verdict: SpecVerdict, contract: Contract, { doubts }: LineFacts): SpecVerdict {
+  const handled = doubts.filter(({ kind }) => kind === 'handled');
+  const instances = verdict.instances.map((run) => {
+    const causes = run.violations.map((violation) => lateLineOf(violation, handled, contract));
+    const [first] = causes;
+    return first === undefined || causes.includes(undefined) ? run : instanceWithMissingEvidence(run, reasonOf(first));
+  });
+  if (instances.every((run, at) => run === verdict.instances[at])) return verdict;
+  const left = instances.flatMap(({ violations }) => violations);
+  const arrows = verdict.arrows.map((arrow): ArrowVerdict => {
+    const violations = left.filter((one) => one.arrow === arrow.index).length;
+    return {
+      ...arrow,
+      violations,
+      status: arrow.status === 'violates' && violations === 0 ? 'conforms' : arrow.status,
+    };
+  });
+  const outcome = worstOf(instances.map((run) => run.outcome));
+  return specWithMissingEvidence({ ...verdict, instances, arrows, outcome }, 'a one-way message may be logged late');
+}
+
+function reasonOf({ doubt, early }: LateLine): string {
   const entry = `unordered: [[${JSON.stringify(doubt.text)}, ${JSON.stringify(early.text)}]]`;
-  const text = `${doubt.other} may log ${named(doubt.text)} long after it was sent (${exampleOf(doubt.example)}); if so, add \`${entry}\` to the binding, and otherwise draw the arrow with ->>`;
-  return [{ prevents: 'violation', text }];
+  return `${doubt.other} may log ${named(doubt.text)} long after it was sent (${exampleOf(doubt.example)}); if so, add \`${entry}\` to the binding, and otherwise draw the arrow with ->>`;
 }
 
 function lateLineOf(violation: Violation, handled: readonly LineDoubt[], contract: Contract): LateLine | undefined {

@@ -13,7 +13,7 @@ import {
 } from '../../../core/verdict/index.ts';
 import { verdictOfResult } from '../../../sources/index.ts';
 import { absentLabelQuestions, absentPhraseQuestions, untakenLabelQuestions } from './absences.ts';
-import { lateLineQuestions } from './late-lines.ts';
+import { allowForLateLines } from './late-lines.ts';
 import { named, type Question } from './questions.ts';
 import { doubtQuestions, guessQuestions, loggedArrowsOf, wordingQuestions } from './wordings.ts';
 
@@ -22,8 +22,9 @@ const MISCOUNTS = ['missing', 'repeated', 'unexpected'];
 const IF_MISREAD = 'if a quoted line belongs to another flow, or is written late, see docs/guides/log.md#common-cases';
 
 /** Adds what was guessed, and makes a verdict inconclusive that an open question could change. */
-export function reviewLines(verdict: SpecVerdict, contract: Contract, facts: LineFacts | undefined): SpecVerdict {
-  if (facts === undefined) return verdict;
+export function reviewLines(checked: SpecVerdict, contract: Contract, facts: LineFacts | undefined): SpecVerdict {
+  if (facts === undefined) return checked;
+  const verdict = allowForLateLines(checked, contract, facts);
   const questions = questionsOf(verdict, contract, facts);
   const open = [...questions, ...unsupportedGuesses(verdict, facts)].find((question) => isOpen(question, verdict));
   const guesses = open?.prevents === 'any' ? [] : guessQuestions(facts.messages);
@@ -44,7 +45,6 @@ const questionsOf = (verdict: SpecVerdict, contract: Contract, facts: LineFacts)
   ...absentLabelQuestions(facts, contract),
   ...doubtQuestions(facts, contract),
   ...facts.messages.flatMap((lines) => absentPhraseQuestions(lines, facts)),
-  ...lateLineQuestions(violationsOf(verdict), facts, contract),
   ...unsettledQuestions(contract),
   ...(facts.hasMixedClocks && verdict.outcome === 'violates' ? [MIXED_CLOCKS] : []),
   ...uncheckedRules(contract),

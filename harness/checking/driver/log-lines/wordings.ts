@@ -91,7 +91,7 @@ const DOUBTS: Readonly<Record<LineDoubt['kind'], Explain>> = {
     prevents: 'violation',
     text: `${other} is several nodes, and the lines of ${named(text)} do not say which; put {sender} or {receiver} into its "line"`,
   }),
-  // Only a violation makes this a question; see `lateLineQuestions`.
+  // It concerns single runs; see `allowForLateLines`.
   handled: () => undefined,
   'other-status': ({ text, other }) => ({
     prevents: 'pass',

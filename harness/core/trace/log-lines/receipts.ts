@@ -2,7 +2,7 @@
 import type { Entry } from './events.ts';
 import { endOf, isNamed, type Hit } from './matcher.ts';
 
-const HANDLING = /\b(?:receiv(?:ed|ing)|handl(?:ed|ing)|consum(?:ed|ing)|process(?:ed|ing))\b/i;
+const HANDLING = /\b(?:receiv(?:ed|ing)|handl(?:ed|ing)|consum(?:ed|ing))\b/i;
 /** The last word of a logger or a tag, as in `shop.mailer:`, `[Mailer]` and `Mailer -`. `to mailer:` is none. */
 const LOGGER = /(?<!\bto |> ?|[\p{L}\p{N}_-])[\p{L}\p{N}_-]+(?=:|\]| - )/giu;
 /** A logger stands near the start of its line. */
