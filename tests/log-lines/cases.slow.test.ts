@@ -140,10 +140,11 @@ test('a line that is written late has the same outcome in a saved result', () =>
   inCopyOf(join(import.meta.dirname, 'trial/flask-shop'), async (copy) => {
     const binding = join(copy, 'flow.bindings.yaml');
     writeFileSync(binding, readFileSync(binding, 'utf8').replace(/^unordered.*/m, ''));
+    const result = join(copy, 'result.json');
     const codes: number[] = [];
     for (const log of ['good.log', 'bug1.log']) {
-      codes.push((await runIn(copy, ['check', 'flow.mmd', '--trace', log, '--save-result', 'result.json'])).code);
-      codes.push((await runIn(copy, ['merge', 'result.json'])).code);
+      codes.push((await runIn(copy, ['check', 'flow.mmd', '--trace', log, '--save-result', result])).code);
+      codes.push((await runIn(copy, ['merge', result])).code);
     }
     expect(codes).toEqual([3, 3, 1, 1]);
   }));
