@@ -11,7 +11,7 @@ export {
   type Order,
 } from './core/contract/index.ts';
 export { explainContract } from './checking/explain/index.ts';
-export { compileContract, verdictOfResult } from './sources/index.ts';
+export { compileContract } from './sources/index.ts';
 export {
   createRecorder,
   readTraceText,
@@ -31,7 +31,14 @@ export {
   type TraceText,
 } from './core/trace/index.ts';
 export { fetchTrace, type FetchTraceOptions } from './sources/endpoint/index.ts';
-export { check, checkLogs, checkStream, type StreamedCheck, type StreamOptions } from './checking/driver/index.ts';
+export {
+  check,
+  checkLogs,
+  checkStream,
+  concludeResult as verdictOfResult,
+  type StreamedCheck,
+  type StreamOptions,
+} from './checking/driver/index.ts';
 export {
   emptyResult,
   mergeResults,

@@ -1,8 +1,5 @@
 import { exists } from './files.ts';
-
-/** The path of a spec's default binding, or of the variant that `--bindings` selects. */
-export const bindingFileOf = (spec: string, variant?: string): string =>
-  `${spec.replace(/\.[^./\\]*$/, '')}${variant === undefined ? '' : `.${variant}`}.bindings.yaml`;
+import { bindingFileOf } from '../core/verdict/index.ts';
 
 /** The existing `.bindings.yaml` or `.bindings.yml` file next to a spec, or null. */
 export async function findBindingFile(spec: string, variant?: string): Promise<string | null> {

@@ -1,4 +1,4 @@
-import { checkLogs } from '../checking/driver/index.ts';
+import { checkRunsOfLogs } from '../checking/driver/index.ts';
 import { problemOfLogs } from '../core/checker/index.ts';
 import type { Diagnostic, Read } from '../core/base/diagnostics/index.ts';
 import { readTraceText, type Trace, type TraceReadOptions } from '../core/trace/index.ts';
@@ -34,9 +34,14 @@ export async function checkLogsCommand(io: Io, settings: Settings, flags: LogFla
   const unfit = problemOf(loaded, [...named.keys()]);
   if (unfit !== null) return refuse(io, `asdrawn check: ${unfit}`);
   const cut = flags.cut === true || hasLostEvents(read.diagnostics);
-  const checked = contracts.map((contract) => checkLogs(contract, read.value, { cut }));
+  const checked = contracts.map((contract) => checkRunsOfLogs(contract, read.value, { cut }));
   const verdicts = settleVerdicts(io, loaded, checked, read.diagnostics);
-  return writeReports(io, applyGate(loaded, verdicts, settings.verdict), { sources }, settings);
+  return writeReports(
+    io,
+    applyGate(loaded, verdicts, { ...settings.verdict, ...(cut && { partial: true }) }),
+    { sources },
+    settings,
+  );
 }
 
 /** The diagnostic for a trace without events. An empty log is valid here, and only gets a note in the verdict. */

@@ -11,7 +11,6 @@ import { compileContract } from '../sources/index.ts';
 import { hasErrors, type Diagnostic, type Read } from '../core/base/diagnostics/index.ts';
 import { withFormerName } from '../core/base/text/index.ts';
 import type { Diagram } from '../core/diagram/index.ts';
-import { bindingFileOf } from './binding-file.ts';
 import { fileError, problem, warning } from './files.ts';
 import { entriesFor, loadLock, withSearched, type Lock, type LockOptions } from './gate/load-lock.ts';
 import { BindingFiles, type BindingOptions, type BindingsRead, NO_BINDINGS } from './input/binding-files.ts';
@@ -19,6 +18,7 @@ import { findSpecs, type FoundDiagram, type SearchOptions } from './input/find-s
 import { withoutPrivateText } from './input/project.ts';
 import { shippedOriginals } from './input/shipped-copies.ts';
 import { isShippedBinding } from './input/shipped-specs.ts';
+import { bindingFileOf } from '../core/verdict/index.ts';
 
 /** Options that select diagrams and say how to compile them. */
 export interface SpecOptions extends BindingOptions, SearchOptions, CompileOptions, LockOptions {

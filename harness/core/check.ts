@@ -28,8 +28,16 @@ import type { FoundRuns, Source } from './source.ts';
 /** Checks a prepared trace that is in memory. */
 export function checkTrace(contract: Contract, trace: Trace, source: Source, options: CheckOptions): SpecVerdict {
   // Steps 1 to 5 are below.
-  const findings = findingsOfTrace(contract, trace, source, options);
+  return verdictOfFindings(contract, trace, findingsOfTrace(contract, trace, source, options), options);
+}
 
+/** The verdict for the results of a check. Its notes take effect last, in `conclude` (verdict/conclude.ts). */
+export function verdictOfFindings(
+  contract: Contract,
+  trace: Trace,
+  findings: Findings,
+  options: CheckOptions,
+): SpecVerdict {
   // 6. The worst run decides the outcome. Anything that was skipped or guessed becomes a note.
   const verdict = assemble(findings);
 

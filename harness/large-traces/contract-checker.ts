@@ -190,6 +190,12 @@ export class ContractChecker {
     this.#addFacts(batch, builder);
   }
 
+  /** Adds what is needed to make the plan again, for a trace that was checked elsewhere. */
+  addPlan(trace: Trace, builder: ResultBuilder): void {
+    this.#observe(trace);
+    this.#addFacts(trace, builder);
+  }
+
   /** A router for the current plan that has seen no trace yet. */
   createRouter(facts: TraceFacts): Router {
     return this.#createCaches(facts).router;

@@ -16,6 +16,7 @@ import { hasKey, INDEPENDENT } from './dependencies.ts';
 import type { PartitionChecker } from './partition-checker.ts';
 import { acceptRemainder } from './recheck.ts';
 import type { Checked } from './variants.ts';
+import type { Counted } from '../core/checker/summary/counted.ts';
 
 /**
  * The result of the DFA: an accepted partition, or else the runs that stopped it. `isExact` means that the full checker
@@ -34,11 +35,11 @@ const UNDECIDED: DfaResult = { isAccepted: false, suspects: () => [] };
 
 type Attempt = Monitored & { readonly builder: ResultBuilder };
 
-const UNAWAITED = {
+const UNAWAITED: Counted = {
   key: 'a reply may have been sent while a nested call without a reply arrow was still open',
   fix: 'draw the reply of that call, or draw the call as an async arrow',
   count: 1,
-  isUnchecked: true,
+  kind: 'unawaited-call',
 };
 
 /**

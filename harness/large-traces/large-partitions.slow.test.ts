@@ -2,6 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import { readShorthand } from '../testing/index.ts';
 import { byteSourceOf, ndjsonOf, outcomesOf, tryCompile } from '../testing/stream-cases.ts';
 import { check, checkStream } from '../checking/driver/index.ts';
+import { withRemarks } from '../testing/verdict-remarks.ts';
 
 const LIMIT = 40;
 const KEY = 'parameters: {job: job}';
@@ -84,7 +85,7 @@ describe('a partition above the limit', () => {
     const { limited, full } = await verdicts(diagram, binding, lines);
     expect(limited.outcome).toBe('conforms');
     expect(outcomesOf(limited)).toEqual(outcomesOf(full));
-    expect([limited.arrows, limited.unchecked]).toEqual([full.arrows, full.unchecked]);
+    expect([limited.arrows, withRemarks(limited).unchecked]).toEqual([full.arrows, withRemarks(full).unchecked]);
   });
 
   test('conforms if some overlapping requests never get a key', async () => {

@@ -7,6 +7,7 @@ import { check, checkStream } from '../checking/driver/index.ts';
 import { createBatchChecker } from './batch-checker.ts';
 import { emptyResult, mergeResults, ResultBuilder, type PartitionResult } from '../core/checker/index.ts';
 import { verdictOfResult } from '../sources/index.ts';
+import { withRemarks } from '../testing/verdict-remarks.ts';
 
 const SEED = Number(process.env['STREAM_SEED'] ?? 20_261_226);
 const RUNS = Number(process.env['STREAM_CASES'] ?? caseCount(15, 600));
@@ -168,10 +169,10 @@ test(`a faulty instance is never mistaken for a conforming variant, on ${RUNS} t
         const run = async (options: object) =>
           (await checkStream([contract], byteSourceOf(text), { complete, ...options })).verdicts[0]!;
         const verdict = await run({});
-        expect([outcomesOf(verdict), verdict.counts, verdict.unchecked]).toEqual([
+        expect([outcomesOf(verdict), verdict.counts, withRemarks(verdict).unchecked]).toEqual([
           outcomesOf(expected),
           expected.counts,
-          expected.unchecked,
+          withRemarks(expected).unchecked,
         ]);
         expect((await run({ batchEvents: 0 })).outcome).toBe(expected.outcome);
         expect([expected.outcome, 'inconclusive']).toContain((await run({ partitionEventsMax: 0 })).outcome);

@@ -35,7 +35,7 @@ export function resultByValues(
 }
 
 /** A stored result masks attributes by their names, so it must not have their copies. */
-function withoutValueMarks(tables: PartitionResult['tables']): PartitionResult['tables'] {
+export function withoutValueMarks(tables: PartitionResult['tables']): PartitionResult['tables'] {
   const text = JSON.stringify(tables, (name, value: unknown) => (isValueMark(name) ? undefined : value));
   // Results are plain JSON.
   return JSON.parse(text) as PartitionResult['tables'];

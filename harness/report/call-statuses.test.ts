@@ -61,8 +61,10 @@ describe('a verdict on events', () => {
   test('shows a note in a gate unless it is marked as background, whatever it says', () => {
     const verdict = {
       ...verdictWith('not a call', 'not a call'),
-      remarks: ['guessed a', 'b'],
-      backgroundRemarks: ['b'],
+      notes: [
+        { kind: 'assumed' as const, text: 'guessed a' },
+        { kind: 'advice' as const, text: 'b', isBackground: true },
+      ],
     };
     const text = render('text', [verdict], { isGate: true });
     expect(text).toContain('note: guessed a');

@@ -27,8 +27,8 @@ function differenceOf(arrow: ArrowVerdict): UsedDifference {
 }
 
 /** For a pass, the differences that need no declaration. For a violation, what the trace lacks and how to record it. */
-export const differenceNotes = ({ notes = [] }: SpecVerdict): readonly string[] =>
-  notes.filter(({ isDifference }) => isDifference).map(({ text }) => text);
+export const differenceNotes = ({ notes }: SpecVerdict): readonly string[] =>
+  notes.filter(({ kind }) => kind === 'difference').map(({ text }) => text);
 
 /** Two lines for each difference: what is drawn, then what was sent and why that is allowed. */
 export const differenceLines = (spec: SpecVerdict): readonly string[] =>

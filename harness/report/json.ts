@@ -1,7 +1,7 @@
 import { printableJson } from '../core/base/diagnostics/index.ts';
 import {
   decide,
-  omitTypedFields,
+  withJsonFields,
   type Finding,
   type InstanceVerdict,
   type RunVerdict,
@@ -22,7 +22,6 @@ const LISTED_CHARACTERS_MAX = 50_000_000;
 const NOT_IN_JSON = {
   unmatchedEvents: undefined,
   countRun: undefined,
-  backgroundRemarks: undefined,
   hasLostCalls: undefined,
   stages: undefined,
   edited: undefined,
@@ -78,7 +77,7 @@ function withWorst(spec: SpecVerdict, room: Room): SpecVerdict {
 const charactersOf = (instance: InstanceVerdict | undefined): number => JSON.stringify(instance, asPrinted, 2).length;
 
 function asPrinted(this: object, name: string, value: unknown): unknown {
-  const kept = omitTypedFields.call(this, name, value);
+  const kept = withJsonFields.call(this, name, value);
   return typeof kept === 'string' ? shortened(kept) : kept;
 }
 
@@ -97,11 +96,11 @@ const byRank = ([a]: readonly [string, unknown], [b]: readonly [string, unknown]
 /** Copies data with its keys in a fixed order, independent of insertion order, and shortens long strings. */
 function inOrder(value: unknown): unknown {
   if (typeof value === 'string') return shortened(value);
-  if (Array.isArray(value)) return value.map(inOrder);
+  if (Array.isArray(value)) return value.map((one) => inOrder(withJsonFields.call(value, '', one)));
   if (typeof value !== 'object' || value === null) return value;
   return Object.fromEntries(
     Object.entries(value)
       .sort(byRank)
-      .map(([name, inner]) => [name, inOrder(omitTypedFields.call(value, name, inner))]),
+      .map(([name, inner]) => [name, inOrder(withJsonFields.call(value, name, inner))]),
   );
 }

@@ -4,7 +4,7 @@ import { Ajv } from 'ajv';
 import fc from 'fast-check';
 import { XMLParser } from 'fast-xml-parser';
 import type { Diagram, Message, Place } from '../core/diagram/index.ts';
-import { exitCodeOf, judgeRun } from '../core/verdict/index.ts';
+import { exitCodeOf, judgeRun, asNotes } from '../core/verdict/index.ts';
 import type {
   Alignment,
   ArrowVerdict,
@@ -210,7 +210,7 @@ const spec = (change: Partial<SpecVerdict> = {}): SpecVerdict => ({
   key: ['pod'],
   counts: { events: 120, taken: 14, outside: 106 },
   unmatched: [],
-  remarks: [],
+  notes: [],
   ...change,
 });
 
@@ -229,7 +229,7 @@ const RED = spec({
     arrow(6, { events: 0, instances: 0, status: 'unseen' }),
   ],
   unmatched: [{ from: 'api-server', to: 'etcd', label: 'GET /other', events: 12 }],
-  remarks: ['the entry "bind" of the binding is stale'],
+  notes: asNotes('advice', ['the entry "bind" of the binding is stale']),
 });
 
 const inputOf = (specs: readonly SpecVerdict[], change: Partial<ReportInput> = {}): ReportInput => ({
@@ -320,7 +320,7 @@ const anySpec = fc
       coverage: coverage(text, false),
       key: [text],
       unmatched: [{ from: text, to: text, label: text, events: 1 }],
-      remarks: [text],
+      notes: asNotes('advice', [text]),
     }),
   );
 const anyInput = fc
@@ -486,7 +486,7 @@ describe('every report', () => {
     const secretive = spec({
       ...RED,
       unmatched: [{ from: 'a', to: 'b', label: 'GET http://me:hunter2@host/x?api_key=hunter2&page=3', events: 1 }],
-      remarks: ['called with Authorization: Bearer hunter2hunter2hunter2'],
+      notes: asNotes('advice', ['called with Authorization: Bearer hunter2hunter2hunter2']),
       instances: [
         instance('p', {
           ...VIOLATING,
@@ -587,8 +587,8 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
   test('the last line of a pass counts its warnings and notes, and says whether something was not checked', () => {
     const lastLine = (change: Partial<SpecVerdict>, warnings = 0) =>
       render('text', { ...inputOf([{ ...GREEN, ...change }]), text: { warnings } }).split('(exit code 0)')[1];
-    expect(lastLine({ remarks: ['a', 'b'] }, 1)).toBe(', with 1 warning and 2 notes\n');
-    expect(lastLine({ remarks: ['a'], unchecked: 1 })).toBe(', with 1 note; not everything was checked\n');
+    expect(lastLine({ notes: asNotes('advice', ['a', 'b']) }, 1)).toBe(', with 1 warning and 2 notes\n');
+    expect(lastLine({ notes: asNotes('assumed', ['a']) })).toBe(', with 1 note; not everything was checked\n');
   });
 
   test.each(['text', 'html'])('%s does not list successful replies as unmatched events', (name) => {
@@ -1167,7 +1167,9 @@ describe('html', () => {
     const arrows = RED.arrows.map((arrow) => ({ ...arrow, text: label }));
     const report = render(
       name,
-      inputOf([spec({ ...RED, arrows, remarks: [label], instances: Array<InstanceVerdict>(3).fill(long) })]),
+      inputOf([
+        spec({ ...RED, arrows, notes: asNotes('advice', [label]), instances: Array<InstanceVerdict>(3).fill(long) }),
+      ]),
     );
     expect(report).toContain('characters)');
     expect(report.length).toBeLessThan(500_000);

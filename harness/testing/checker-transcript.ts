@@ -6,7 +6,7 @@ import type { Diagram } from '../core/diagram/index.ts';
 import { readDocument } from '../notations/index.ts';
 import { judgeNaively, readShorthand, type Stanza } from './index.ts';
 import type { Trace } from '../core/trace/index.ts';
-import type { InstanceVerdict, Outcome, SpecVerdict } from '../core/verdict/index.ts';
+import { remarksOf, type InstanceVerdict, type Outcome, type SpecVerdict } from '../core/verdict/index.ts';
 import { check } from '../checking/driver/index.ts';
 
 /**
@@ -58,7 +58,7 @@ export function beginTranscript(): (stanza: Stanza) => string {
         if (stanza.args.has('oracle')) expect(verdict.outcome).toBe(naiveOutcome(contract, trace, stanza));
         return [
           print(verdict),
-          ...(stanza.args.has('remarks') ? verdict.remarks : []),
+          ...(stanza.args.has('remarks') ? remarksOf(verdict) : []),
           ...(stanza.args.has('coverage') ? coverageLines(verdict) : []),
           ...(stanza.args.has('arrows') ? [arrowsLine(verdict)] : []),
           ...(stanza.args.has('align') ? verdict.instances.flatMap((result) => alignmentLines(verdict, result)) : []),

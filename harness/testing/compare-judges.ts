@@ -15,6 +15,7 @@ import {
   type NaiveVerdict,
 } from './oracle.ts';
 import { traitsOf } from './case-traits.ts';
+import { withRemarks } from './verdict-remarks.ts';
 
 export type Class = 'conforms' | 'viable' | 'violates';
 
@@ -62,10 +63,14 @@ export function compareJudges(testCase: JudgedCase): Compared {
   if (isUndecided(partial) && complete.outcome === EXPECTED[oracleClass].complete)
     return { traits: [...traits, doubtOf(partial, 'inconclusive as a partial trace')], difference: null };
   // An uncorrelated event after all instances have finished is only a warning (checker/correlation/README.md).
-  const agrees = (which: keyof Outcomes, { outcome, remarks }: SpecVerdict): boolean =>
-    outcome === EXPECTED[oracleClass][which] ||
-    (remarks.some(isUnassignedWarning) &&
-      verdictsWithoutUncorrelated(contract, plain).some((one) => outcome === EXPECTED[classOf(one)][which]));
+  const agrees = (which: keyof Outcomes, verdict: SpecVerdict): boolean => {
+    const { outcome, remarks } = withRemarks(verdict);
+    return (
+      outcome === EXPECTED[oracleClass][which] ||
+      (remarks.some(isUnassignedWarning) &&
+        verdictsWithoutUncorrelated(contract, plain).some((one) => outcome === EXPECTED[classOf(one)][which]))
+    );
+  };
   if (agrees('complete', complete) && agrees('partial', partial))
     return { traits: [...traits, 'unassigned event with a warning'], difference: null };
   const reading = otherReading(contract, plain, oracleClass, { complete: complete.outcome, partial: partial.outcome });

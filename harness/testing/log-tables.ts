@@ -5,7 +5,8 @@ import { readDocument } from '../notations/index.ts';
 import { compileContract } from '../sources/index.ts';
 import { readBinding, type Contract } from '../core/contract/index.ts';
 import { readTraceText } from '../core/trace/index.ts';
-import type { SpecVerdict } from '../core/verdict/index.ts';
+import { remarksOf, type SpecVerdict } from '../core/verdict/index.ts';
+import { withRemarks } from './verdict-remarks.ts';
 
 export function contractOf(arrows: string, binding?: string): Contract {
   const [diagram] = readDocument(`sequenceDiagram\n${arrows.replaceAll('; ', '\n')}\n`, 'd.mmd').value;
@@ -34,8 +35,10 @@ const textOf = (events: string): string =>
     .join('\n')}\n`;
 
 /** `noted` conforms, but not with `--sure`. */
-export const resultOf = ({ outcome, unchecked }: SpecVerdict): string =>
-  outcome === 'conforms' && unchecked ? 'noted' : outcome;
+export const resultOf = (verdict: SpecVerdict): string => {
+  const { outcome, unchecked } = withRemarks(verdict);
+  return outcome === 'conforms' && unchecked ? 'noted' : outcome;
+};
 
 /** The verdict in memory, which that of an index and that of the search alone must agree with. */
 export const verdictOf = (
@@ -58,7 +61,7 @@ export async function verdictOfLog(
   const { verdicts, results } = await checkStream([contract], { name: 't', bytes }, { complete });
   expect(JSON.stringify(results[0]?.tables)).not.toContain('"asdrawn_value.');
   expect(verdicts.map(resultOf)).toEqual([resultOf(verdict)]);
-  expect(verdicts[0]?.remarks.join()).not.toMatch(/asdrawn_|check its expression/);
+  expect(remarksOf(verdicts[0]!).join()).not.toMatch(/asdrawn_|check its expression/);
   expect(verdicts[0]?.groups).toEqual(verdict.groups);
   expect(verdicts[0]?.counts.events).toBe(verdict.counts.events);
   expect(check(contract, readTraceText(text, 't').value, { complete, usesQuickMonitor: false }).outcome).toBe(
@@ -81,7 +84,7 @@ export function table(
       const verdict = await verdictOf(arrows, events, { binding });
       expect([
         resultOf(verdict),
-        ...(result === resultOf(verdict) ? [] : [faultsOf(verdict), verdict.reason, verdict.remarks]),
+        ...(result === resultOf(verdict) ? [] : [faultsOf(verdict), verdict.reason, remarksOf(verdict)]),
       ]).toEqual([result]);
     });
   });

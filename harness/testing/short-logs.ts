@@ -6,6 +6,7 @@ import { readMermaid } from '../core/mermaid/index.ts';
 import { readTraceText } from '../core/trace/index.ts';
 import type { SpecVerdict } from '../core/verdict/index.ts';
 import { compileContract } from '../sources/index.ts';
+import { withRemarks } from './verdict-remarks.ts';
 
 /** Compiles Mermaid lines that semicolons separate. */
 export function shortContract(lines: string): Contract {
@@ -32,5 +33,7 @@ export const shortVerdict = (lines: string, events: string): SpecVerdict =>
   check(shortContract(lines), readTraceText(shortLog(events), 'log').value, { complete: true });
 
 /** The outcome, or `unsure` for a pass that fails `--sure`. */
-export const resultOf = ({ outcome, unchecked }: SpecVerdict): string =>
-  outcome === 'conforms' && unchecked !== undefined ? 'unsure' : outcome;
+export const resultOf = (verdict: SpecVerdict): string => {
+  const { outcome, unchecked } = withRemarks(verdict);
+  return outcome === 'conforms' && unchecked !== undefined ? 'unsure' : outcome;
+};

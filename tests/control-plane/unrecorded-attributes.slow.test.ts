@@ -12,6 +12,7 @@ import { captureIo } from '../../harness/testing/index.ts';
 import { toNdjson } from '../../harness/core/trace/index.ts';
 import { system } from '../../reference-impl/simulation/index.ts';
 import { loadAllContracts, simulate } from '../specs/testing/simulation.ts';
+import { withRemarks } from '../../harness/testing/verdict-remarks.ts';
 
 const STEPS: readonly Step[] = [
   { do: 'create', kind: 'pod', name: 'bare' },
@@ -113,7 +114,9 @@ test('a missing write, and a bug at another arrow of a trace without parents, st
 });
 
 test('a missing field is not said to occur instead of itself', () => {
-  const { remarks } = check({ ...contracts[1]!, isBindingShipped: true }, edited(/./, { status: undefined }));
+  const { remarks } = withRemarks(
+    check({ ...contracts[1]!, isBindingShipped: true }, edited(/./, { status: undefined })),
+  );
   expect(remarks.join()).toMatch(/`status` .* does not occur in this trace; record it as a field/);
 });
 

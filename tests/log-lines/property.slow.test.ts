@@ -8,7 +8,7 @@ import { hasErrors } from '../../harness/core/base/diagnostics/index.ts';
 import { foldValueName, readBinding, type Contract } from '../../harness/core/contract/index.ts';
 import type { Diagram } from '../../harness/core/diagram/index.ts';
 import { readTraceText, type Trace, type TraceEvent } from '../../harness/core/trace/index.ts';
-import { onlyIfSure } from '../../harness/core/verdict/index.ts';
+import { remarksOf, onlyIfSure } from '../../harness/core/verdict/index.ts';
 import { readDocument } from '../../harness/notations/index.ts';
 import { compileContract } from '../../harness/sources/index.ts';
 import { caseIn } from '../../harness/testing/cases.ts';
@@ -120,7 +120,7 @@ test.each(STORED)('$name keeps its verdict with a binding, and is never sure wit
   fc.assert(
     fc.property(writings, ([format, noise]) => {
       const verdict = verdictOf(contract, logOf(stored, format, noise, true));
-      expect([verdict.outcome, verdict.outcome === expected || [verdict.reason, verdict.remarks]]).toEqual([
+      expect([verdict.outcome, verdict.outcome === expected || [verdict.reason, remarksOf(verdict)]]).toEqual([
         expected,
         true,
       ]);

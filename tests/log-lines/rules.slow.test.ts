@@ -3,6 +3,7 @@ import { check, checkStream } from '../../harness/checking/driver/index.ts';
 import { compilePhrase, readTraceText, readTraceTexts } from '../../harness/core/trace/index.ts';
 import type { SpecVerdict } from '../../harness/core/verdict/index.ts';
 import { contractOf, resultOf, verdictOfLog } from '../../harness/testing/log-tables.ts';
+import { withRemarks } from '../../harness/testing/verdict-remarks.ts';
 
 /** Each line gets a time and a level, unless it begins with `|`. */
 const logOf = (lines: string): string =>
@@ -11,10 +12,14 @@ const logOf = (lines: string): string =>
     .map((line, at) => (line.startsWith('|') ? line.slice(1) : `10:00:${10 + at} INFO ${line}`))
     .join('\n') + '\n';
 
-const said = ({ reason, remarks, instances }: SpecVerdict): string =>
-  [reason, ...remarks, ...instances.flatMap((run) => [run.reason, ...run.violations.map(({ text }) => text)])].join(
-    '\n',
-  );
+const said = (verdict: SpecVerdict): string => {
+  const { reason, remarks, instances } = withRemarks(verdict);
+  return [
+    reason,
+    ...remarks,
+    ...instances.flatMap((run) => [run.reason, ...run.violations.map(({ text }) => text)]),
+  ].join('\n');
+};
 
 type Row = readonly [result: string, claim: string, lines: string, says?: RegExp];
 

@@ -5,7 +5,7 @@ import { describe, expect, test } from '@jest/globals';
 import { check } from '../../harness/checking/driver/index.ts';
 import { readBinding } from '../../harness/core/contract/index.ts';
 import type { Trace } from '../../harness/core/trace/index.ts';
-import { onlyIfSure, type SpecVerdict } from '../../harness/core/verdict/index.ts';
+import { remarksOf, onlyIfSure, type SpecVerdict } from '../../harness/core/verdict/index.ts';
 import { readDocument } from '../../harness/notations/index.ts';
 import { compileContract } from '../../harness/sources/index.ts';
 import { auditLogFormat } from '../../harness/sources/kubernetes/audit/index.ts';
@@ -58,7 +58,7 @@ export function resultOf(arrows: string, auditLog: Trace, binding?: string): str
   const outcome = onlyIfSure(verdict).outcome === verdict.outcome ? verdict.outcome : 'unsure';
   const violations = verdict.instances.flatMap((one) => one.violations.map(({ text }) => text));
   const reasons = new Set([verdict, ...verdict.instances].map(({ reason }) => reason));
-  return [outcome, ...reasons, ...violations.slice(0, 2), ...verdict.remarks].filter(Boolean).join(' | ');
+  return [outcome, ...reasons, ...violations.slice(0, 2), ...remarksOf(verdict)].filter(Boolean).join(' | ');
 }
 
 /** Each row has the start of a result, a log, and perhaps a binding. */

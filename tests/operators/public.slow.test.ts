@@ -1,7 +1,7 @@
 /** Two public operators with their own test suites. The diagrams and the bugs are as they were first written. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
-import { onlyIfSure, type SpecVerdict } from '../../harness/core/verdict/index.ts';
+import { effectOf, onlyIfSure, type SpecVerdict } from '../../harness/core/verdict/index.ts';
 import { recordedLog, verdictOf } from './audit-logs.ts';
 
 const [ACCURATE, READINESS] = ['accurate', 'node-readiness-controller'];
@@ -22,7 +22,7 @@ function check(diagram: string, log: string): SpecVerdict {
 }
 
 const countedNotes = ({ notes = [] }: SpecVerdict): string =>
-  notes.flatMap(({ text, isUnchecked }) => (isUnchecked === true ? text : [])).join('\n');
+  notes.flatMap((note) => (effectOf(note) === 'informs' ? [] : note.text)).join('\n');
 
 test.each([
   [TREE, 11, /^the operator also sends "update Namespace" [^"]*"opt"[^"]*$/],

@@ -85,5 +85,5 @@ test.each([
   ['go/early-ack', [], FOR_GO],
 ])('%s gets advice for %j', async (log, places, text) => {
   const { notes = [] } = verdictOf(await contractOf(text), log);
-  expect(notes.filter(({ isDifference }) => isDifference).map((note) => note.text.split(':')[0])).toEqual(places);
+  expect(notes.filter(({ kind }) => kind === 'difference').map((note) => note.text.split(':')[0])).toEqual(places);
 });

@@ -90,7 +90,7 @@ test.each([
   ['list read bind new bound get run status', 'conforms', 'Scheduler found a pod by listing'],
 ])('%s %s, with the note %s', (words, outcome, note) => {
   const verdict = check(CONTRACTS[1]!, ofReplica(words), { complete: true });
-  const differences = verdict.notes?.filter(({ isDifference }) => isDifference).map(({ text }) => text);
+  const differences = verdict.notes?.filter(({ kind }) => kind === 'difference').map(({ text }) => text);
   expect([verdict.outcome, differences?.[0]]).toEqual([outcome, note && expect.stringContaining(note)]);
 });
 

@@ -5,6 +5,7 @@ import { describeTranslation, translateControlPlane } from '../../harness/source
 import { deploymentFlow, podFlow, replicaSetFlow, type Step } from './flows.ts';
 import { STYLES, type Style } from './styles.ts';
 import { CONTRACTS, contractsOf, outcomesOf, traceOf, UNBOUND, verdictsOf } from './verdicts.ts';
+import { remarksOf } from '../../harness/core/verdict/index.ts';
 
 const FLOWS = [podFlow(2), replicaSetFlow(2), deploymentFlow(2)];
 const ALL = [...replicaSetFlow(3), ...deploymentFlow(3), ...podFlow(3)];
@@ -152,7 +153,9 @@ test('a workload does not pass with another number of pods than it records', () 
 test('the number of pods counts as unchecked unless the last request records it', () => {
   const notesFor = (events: readonly object[]) =>
     verdictsOf(events).flatMap(({ notes = [] }) =>
-      notes.filter(({ text, isUnchecked }) => isUnchecked && text.includes('number of pods')).map(({ text }) => text),
+      notes
+        .filter(({ text, kind }) => kind === 'unrecorded' && text.includes('number of pods'))
+        .map(({ text }) => text),
     );
   expect(notesFor(deploymentFlow(2).map(plain))).toEqual([
     'the number of pods of deployment/web-app was not checked, because the last request of the user has no field "replicas"',
@@ -163,7 +166,9 @@ test('the number of pods counts as unchecked unless the last request records it'
 });
 
 test('an attribute that the trace does not record is not taken for a typo', () => {
-  const remarks = UNBOUND.flatMap((contract) => check(contract, traceOf(ALL.map(plain)), { complete: true }).remarks);
+  const remarks = UNBOUND.flatMap((contract) =>
+    remarksOf(check(contract, traceOf(ALL.map(plain)), { complete: true })),
+  );
   expect(remarks.filter((remark) => remark.includes('k8s.'))).toEqual([]);
 });
 

@@ -13,6 +13,7 @@ import {
   type Contract,
 } from '../../harness/index.ts';
 import { PROTOCOLS, simulate } from '../../harness/testing/replicas/known-protocols.ts';
+import { withRemarks } from '../../harness/testing/verdict-remarks.ts';
 
 const read = (file: string) => readFileSync(join(import.meta.dirname, file));
 
@@ -24,9 +25,10 @@ const contractOf = (file: string, binding = '{}') =>
 async function resultsOf(contract: Contract, text: string) {
   const source = { name: 'trace.json', bytes: () => Readable.from([Buffer.from(text)]) };
   const { verdicts } = await checkStream([contract], source, { complete: true, batchEvents: 10 });
-  return [check(contract, readTraceText(text, 'trace.json').value, { complete: true }), ...verdicts].map(
-    ({ outcome, unchecked = 0 }) => (outcome === 'conforms' ? `conforms, ${unchecked} unchecked` : outcome),
-  );
+  return [check(contract, readTraceText(text, 'trace.json').value, { complete: true }), ...verdicts].map((verdict) => {
+    const { outcome, unchecked = 0 } = withRemarks(verdict);
+    return outcome === 'conforms' ? `conforms, ${unchecked} unchecked` : outcome;
+  });
 }
 
 const PASSES = ['conforms, 0 unchecked', 'conforms, 0 unchecked'];

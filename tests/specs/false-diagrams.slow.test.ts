@@ -1,9 +1,10 @@
 // Each false diagram of Kubernetes fails at its false arrow, and the true one beside it passes with everything checked.
 import { beforeAll, expect, test } from '@jest/globals';
 import { check } from '../../harness/checking/driver/index.ts';
-import { onlyIfSure, type SpecVerdict } from '../../harness/core/verdict/index.ts';
+import { remarksOf, onlyIfSure, type SpecVerdict } from '../../harness/core/verdict/index.ts';
 import { compileContract, readBinding, readDocument, type Contract, type Trace } from '../../harness/index.ts';
 import { simulateLifecycle } from './testing/lifecycle.ts';
+import { withRemarks } from '../../harness/testing/verdict-remarks.ts';
 
 let trace: Trace;
 beforeAll(async () => {
@@ -349,7 +350,7 @@ test.each(Object.entries(PAIRS))('%s violates', (_, [wrong, says]) => {
 
 test.each(Object.entries(PAIRS))('%s has a true sibling, which passes', (_, [, , right]) => {
   const verdict = sureVerdictOf(right);
-  expect([verdict.outcome, violationsOf(verdict), verdict.unchecked && verdict.remarks]).toEqual([
+  expect([verdict.outcome, violationsOf(verdict), withRemarks(verdict).unchecked && remarksOf(verdict)]).toEqual([
     'conforms',
     [],
     undefined,
@@ -391,14 +392,14 @@ test.each([
   ],
   ['a count that no run has', `${WEB} (replicas=4) | ${RS}: create 9 Pods`, /number of replicas in line 3/],
 ])('%s conforms, but not with --sure', (_, arrows, says) => {
-  const { outcome, reason, remarks } = sureVerdictOf(arrows);
+  const { outcome, reason, remarks } = withRemarks(sureVerdictOf(arrows));
   expect(check(contractOf(arrows), trace).outcome).toBe('conforms');
   expect([outcome, [reason, ...remarks].join('\n')]).toEqual(['inconclusive', expect.stringMatching(says)]);
 });
 
 test('the binding that an unread arrow is offered declares the gap', () => {
   const arrows = `${POD} | ${BIND} | Kubelet->>Runtime: grab "it": now`;
-  const [, binding] = /bind it with (.*)/.exec(sureVerdictOf(arrows).remarks.join('\n'))!;
+  const [, binding] = /bind it with (.*)/.exec(remarksOf(sureVerdictOf(arrows)).join('\n'))!;
   expect(sureVerdictOf(arrows, binding).outcome).toBe('conforms');
 });
 

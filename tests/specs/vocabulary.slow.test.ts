@@ -4,7 +4,7 @@ import { Readable } from 'node:stream';
 import { beforeAll, expect, test } from '@jest/globals';
 import { firstBinding } from '../../harness/authoring/bind/index.ts';
 import { check, checkStream } from '../../harness/checking/driver/index.ts';
-import type { SpecVerdict } from '../../harness/core/verdict/index.ts';
+import { remarksOf, type SpecVerdict } from '../../harness/core/verdict/index.ts';
 import { specsForTrace } from '../../harness/cli/input/control-plane-trace.ts';
 import { loadSpecs } from '../../harness/cli/specs.ts';
 import { compileContract, readBinding, readDocument, type Contract, type Trace } from '../../harness/index.ts';
@@ -236,7 +236,7 @@ test('a run that another change interrupts may end early, and the verdict says s
   ]);
   const verdict = verdictOf(CREATION, interrupted);
   expect([verdict.outcome, uncheckedIn(verdict)]).toEqual(['conforms', ['bind Pod', 'Running']]);
-  expect(verdict.remarks).toContain('some runs conform under the exception "a pod was deleted before it ran"');
+  expect(remarksOf(verdict)).toContain('some runs conform under the exception "a pod was deleted before it ran"');
 });
 
 test('a change may overlap one that has reached no pod, but a change of a Deployment at rest keeps its order', async () => {
@@ -274,7 +274,7 @@ test('an unknown label is not checked and gets the nearest phrases, until the bi
   const arrows = 'User->>API: create Pod\nKubelet->>Runtime: grab image';
   const unread = verdictOf(arrows);
   expect(unread.calls).toEqual({ checked: 1, drawn: 2 });
-  expect(unread.remarks.join()).toContain('line 3 is not in the vocabulary; nearest phrases: "pull image"');
+  expect(remarksOf(unread).join()).toContain('line 3 is not in the vocabulary; nearest phrases: "pull image"');
   const bound = (pattern: string): SpecVerdict =>
     verdictOf(arrows, trace, `vocabulary: kubernetes\nmessages: { grab image: ${pattern} }`);
   expect(uncheckedIn(bound('PullImage'))).toEqual([]);
@@ -284,7 +284,7 @@ test('an unknown label is not checked and gets the nearest phrases, until the bi
 test('a known resource does not make an unknown verb pass', () => {
   const verdict = verdictOf('User->>API Server: create Pod\nAPI Server->>Scheduler: frobnicate Pod');
   expect([verdict.calls, uncheckedIn(verdict)]).toEqual([{ checked: 1, drawn: 2 }, ['frobnicate Pod']]);
-  expect(verdict.remarks.join()).toContain('line 3 is not in the vocabulary');
+  expect(remarksOf(verdict).join()).toContain('line 3 is not in the vocabulary');
 });
 
 test('a binding that does not name the vocabulary, and a diagram with traced labels, are matched as drawn', () => {

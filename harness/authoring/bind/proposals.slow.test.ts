@@ -6,7 +6,7 @@ import { readBinding, type Contract } from '../../core/contract/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
 import { readDocument } from '../../notations/index.ts';
 import { readTraceText, type Trace } from '../../core/trace/index.ts';
-import { neverSeen } from '../../core/verdict/index.ts';
+import { remarksOf, neverSeen } from '../../core/verdict/index.ts';
 import { describeUnmatched, firstBinding, unmatchedLines } from './index.ts';
 import { caseCount } from '../../testing/case-count.ts';
 
@@ -147,7 +147,7 @@ describe('an arrow that is reported as missing', () => {
     const verdict = check(compileContract(ORDER, []).value, trace);
     expect(verdict).toMatchObject({ outcome: 'violates', arrows: { 1: { status: 'violates', events: 0 } } });
     expect(neverSeen(verdict).map(({ index }) => index)).toEqual([1, 2]);
-    expect(verdict.remarks[0]).toMatch(/^never seen in this trace: line 3 "create order", line 4 "201"/);
+    expect(remarksOf(verdict)[0]).toMatch(/^never seen in this trace: line 3 "create order", line 4 "201"/);
     expect(hints(ORDER, trace)).toContain(`    trace.ndjson:3  ${expected}\n`);
   });
 

@@ -1,4 +1,4 @@
-import { arrowsSeen, check } from '../../checking/driver/index.ts';
+import { arrowsSeen, checkRuns } from '../../checking/driver/index.ts';
 import { planCheck, compileContract } from '../../sources/index.ts';
 import { SPAN_ARROW } from '../../extras/spans/adaptation/index.ts';
 import { readBinding, type Contract } from '../../core/contract/index.ts';
@@ -85,7 +85,7 @@ export function compileLines(diagram: Diagram, lines: readonly string[]): Contra
 
 /** Checks the sample against a contract. */
 export function verify(contract: Contract, trace: Trace): Verified {
-  const verdict = check(contract, trace);
+  const verdict = checkRuns(contract, trace);
   const events = verdict.arrows.map((arrow) => arrow.events);
   const matched = verdict.isOfCalls
     ? new Set([...events.keys()].filter((arrow) => events[arrow] !== 0))

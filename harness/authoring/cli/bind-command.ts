@@ -14,7 +14,7 @@ import {
   type Completed,
   type Judged,
 } from '../bind/index.ts';
-import { bindingFileOf, findBindingFile } from '../../cli/binding-file.ts';
+import { findBindingFile } from '../../cli/binding-file.ts';
 import { exists, outputProblem, problem, readText, type Problem } from '../../cli/files.ts';
 import { lockEntryOf } from '../../extras/calls/cli/lock-entry.ts';
 import { addToLock, type NewEntry } from '../../extras/calls/cli/write-lock.ts';
@@ -28,6 +28,7 @@ import { readDiagrams } from '../../cli/specs.ts';
 import { printDiagnostics } from '../../cli/print-diagnostics.ts';
 import { withProgress } from '../../cli/streaming/progress-line.ts';
 import { traceArguments } from '../../cli/trace-input.ts';
+import { bindingFileOf } from '../../core/verdict/index.ts';
 
 export interface BindOptions extends SampleOptions {
   /** `-` prints the binding. Default: next to the spec, where the other commands find it. */

@@ -1,4 +1,4 @@
-import { arrowsOfEvents, check } from '../../checking/driver/index.ts';
+import { arrowsOfEvents, checkRuns } from '../../checking/driver/index.ts';
 import { chooseBinding, readBinding, type Contract } from '../../core/contract/index.ts';
 import { compileContract } from '../../sources/index.ts';
 import { hasErrors } from '../../core/base/diagnostics/index.ts';
@@ -12,8 +12,7 @@ import {
   type Unmatched,
 } from '../bind/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
-import { isUndecided, neverSeen, type RunVerdict } from '../../core/verdict/index.ts';
-import { bindingFileOf } from '../../cli/binding-file.ts';
+import { isUndecided, neverSeen, type RunVerdict, bindingFileOf } from '../../core/verdict/index.ts';
 import type { Rerun } from '../../cli/next-commands.ts';
 import { flagsText, shellWord } from '../../cli/shell-word.ts';
 import type { LoadedSpec, LoadedSpecs, SpecOptions } from '../../cli/specs.ts';
@@ -120,7 +119,10 @@ function stillPasses(
     messages: { ...old?.messages, ...added.content.messages },
   };
   const { value, diagnostics } = compileContract(diagram, [{ ...added, content }], options);
-  return !hasErrors(diagnostics) && [check(contract, trace).outcome, 'conforms'].includes(check(value, trace).outcome);
+  return (
+    !hasErrors(diagnostics) &&
+    [checkRuns(contract, trace).outcome, 'conforms'].includes(checkRuns(value, trace).outcome)
+  );
 }
 
 /** A shortened suggestion. It leaves out the YAML entirely, because an excerpt of a binding would not work. */

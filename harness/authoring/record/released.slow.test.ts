@@ -9,6 +9,7 @@ import { readSpans, traceOfSpans } from '../../sources/span-files/index.ts';
 import { simulatedSpans } from '../../testing/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import { recordDiagrams } from './index.ts';
+import { withRemarks } from '../../testing/verdict-remarks.ts';
 
 const pathOf = (file: string): string => join(import.meta.dirname, file);
 const read = (file: string): string => readFileSync(pathOf(file), 'utf8');
@@ -79,7 +80,9 @@ describe('prepared statements', () => {
 
   test('that run later than they are prepared get the advice to record again', () => {
     const trace = request(prepare(NOTE), prepare(TAG), sql(NOTE), sql(TAG));
-    const { outcome, remarks } = verdictOf(drawing('POST /notes', 'notes', 'tags', 'notes', 'tags'), trace);
+    const { outcome, remarks } = withRemarks(
+      verdictOf(drawing('POST /notes', 'notes', 'tags', 'notes', 'tags'), trace),
+    );
     expect([outcome, remarks.join()]).toEqual(['violates', expect.stringContaining('run `record` again')]);
   });
 });

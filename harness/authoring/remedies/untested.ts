@@ -1,5 +1,5 @@
 /** The remedy for calls that no test reaches, as after their only test was deleted. */
-import { check } from '../../checking/driver/index.ts';
+import { checkRuns } from '../../checking/driver/index.ts';
 import type { ArrowVerdict } from '../../core/verdict/index.ts';
 import { lockedCounts, lockedName } from '../../extras/calls/lock-entries/index.ts';
 import { chain, deleteEntry, documentAt, draftOf, nameLabels, replaceFields } from '../update/index.ts';
@@ -47,5 +47,5 @@ function proposalOf(
 
 function passes({ subject, trace, options }: Failure, { texts }: Proposal): boolean {
   const contract = draftOf(subject, texts)?.contract;
-  return contract !== undefined && check({ ...contract, lock: {} }, trace, options.check).outcome === 'conforms';
+  return contract !== undefined && checkRuns({ ...contract, lock: {} }, trace, options.check).outcome === 'conforms';
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 import { parse } from 'yaml';
 import { check } from '../../checking/driver/index.ts';
-import { unsettledArrows } from '../../core/verdict/index.ts';
+import { remarksOf, unsettledArrows } from '../../core/verdict/index.ts';
 import { compileContract } from '../../sources/index.ts';
 import { readBinding } from '../../core/contract/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
@@ -11,6 +11,7 @@ import { readDocument } from '../../notations/index.ts';
 import { readSpans, traceOfSpans } from '../../sources/span-files/index.ts';
 import { knownBindingFor, sampleOf } from '../bind/index.ts';
 import { suggestForSpans, withAnswers } from './index.ts';
+import { withRemarks } from '../../testing/verdict-remarks.ts';
 
 const path = (file: string) => join(import.meta.dirname, '../../extras/spans/testdata/shop', file);
 async function traceOf(name: string) {
@@ -48,9 +49,9 @@ describe('the first binding', () => {
     expect(participants).toMatchObject({ Edge: 'gateway', Backend: 'orders', Cards: 'payments' });
     expect([messages['Pass it on'], closed]).toEqual(['needs review', undefined]);
     const verdict = check(compile(diagram, text), good!);
-    const { unchecked = 0 } = check(compile(diagram, text.replace('needs review', 'not a call')), good!);
+    const { unchecked = 0 } = withRemarks(check(compile(diagram, text.replace('needs review', 'not a call')), good!));
     expect(verdict).toMatchObject({ outcome: 'conforms', unchecked: unchecked + 1 });
-    expect(verdict.remarks).toContain('needs review: line 3; run "asdrawn review"');
+    expect(remarksOf(verdict)).toContain('needs review: line 3; run "asdrawn review"');
     expect(check(compile(diagram, text), doubled!).outcome).toBe('violates');
     expect(known(diagram, sampleOf(doubled!))?.sample?.outcome).toBe('violates');
   });

@@ -1,4 +1,4 @@
-import { check as checkTrace } from '../../checking/driver/index.ts';
+import { checkRuns as checkTrace } from '../../checking/driver/index.ts';
 import { withoutCalls } from '../../extras/calls/checker/index.ts';
 import type { CheckOptions } from '../../core/checker/index.ts';
 import type { Contract } from '../../core/contract/index.ts';

@@ -106,7 +106,7 @@ function without(spec: SpecVerdict, moved: ReadonlySet<InstanceVerdict>): SpecVe
     delete verdict.finding;
   }
   const text = `${counted(moved.size, 'instance is', 'instances are')} reported under an alternative diagram`;
-  return withArrows(withNotes(verdict, [{ text }]), arrows);
+  return withArrows(withNotes(verdict, [{ kind: 'advice', text }]), arrows);
 }
 
 function arrowWithout(arrow: ArrowVerdict, moved: ReadonlySet<InstanceVerdict>): ArrowVerdict {

@@ -153,6 +153,7 @@ export const CONFIG_SCHEMA = {
       },
       errors: rule('errors', 'Write note or violate.'),
       unawaited: rule('unawaited', 'Write warn, violate or allow.'),
+      accept: rule('accept', 'Write a map from kinds of finding to lists.'),
       retry: rule('retry', 'Write a number from 0 to 100.'),
       retryOn: rule('retryOn', 'Write a list.'),
       closed: rule('closed', 'Write it as in a binding.'),

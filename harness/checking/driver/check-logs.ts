@@ -4,7 +4,7 @@ import { foldName, type Contract } from '../../core/contract/index.ts';
 import { mergeTraces, readForContract, type Trace } from '../../core/trace/index.ts';
 import { specWithMissingEvidence, type SpecVerdict } from '../../core/verdict/index.ts';
 import { verdictOfResult } from '../../sources/index.ts';
-import { check } from './check.ts';
+import { checkRuns } from './check.ts';
 import { needsOneClock } from './merged-logs.ts';
 
 const ONLY_LINES = 'a log has no senders and receivers; check such logs as one trace, with --trace FILE for each';
@@ -15,7 +15,7 @@ const ONLY_LINES = 'a log has no senders and receivers; check such logs as one t
  * complete run, or, with `cut`, if appending events to the logs can make it one. Events of participants without a log
  * are unobserved, but the order that they imply is still checked.
  */
-export function checkLogs(
+export function checkRunsOfLogs(
   contract: Contract,
   given: ReadonlyMap<string, Trace>,
   options: CheckLogsOptions = {},
@@ -24,7 +24,7 @@ export function checkLogs(
   if ([...logs.values()].some(({ lines }) => lines !== undefined))
     return specWithMissingEvidence(verdictOfResult(contract, emptyResult()), ONLY_LINES);
   const merged = options.cut === true || needsOneClock(contract) ? undefined : mergeOf(contract, logs);
-  const verdict = merged && check(contract, merged, { complete: true });
+  const verdict = merged && checkRuns(contract, merged, { complete: true });
   const isDecided = verdict?.outcome === 'conforms' || verdict?.outcome === 'violates';
   return isDecided ? verdict : searchLogs(contract, logs, options);
 }

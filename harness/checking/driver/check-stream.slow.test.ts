@@ -6,9 +6,9 @@ import { readDocument } from '../../notations/index.ts';
 import { caseCount, isDeepRun, arbitraryCase, readShorthand, SOME_PARENTS, withParents } from '../../testing/index.ts';
 import { byteSourceOf, ndjsonOf, withSortedInstances } from '../../testing/stream-cases.ts';
 import { readTraceText } from '../../core/trace/index.ts';
-import type { SpecVerdict } from '../../core/verdict/index.ts';
-import { checkStream, type StreamOptions } from './check-stream.ts';
-import { check } from './check.ts';
+import { remarksOf, type SpecVerdict } from '../../core/verdict/index.ts';
+import { check, checkStream } from './entry-points.ts';
+import { type StreamOptions } from './check-stream.ts';
 
 const CASES = Number(process.env['STREAM_CASES'] ?? caseCount(40, 400));
 const SEED = 20_261_215;
@@ -240,7 +240,7 @@ test('error replies and times that go backwards get the same notes as from the i
   const trace = ['{"kind":"begin"}', ...lines.map((line) => JSON.stringify(line)), '{"kind":"end"}', ''].join('\n');
   const verdict = await streamed(contract, trace);
   expect(verdict).toEqual(inMemory(contract, trace));
-  expect(verdict.remarks).toEqual([
+  expect(remarksOf(verdict)).toEqual([
     'line 2 "put" got an error reply 3 times (503, 500); its reply (line 3) has no label',
     'some events have a receive time before their send time: "put" (blank.mmd:2); their latency is not reported, so check the clocks',
   ]);

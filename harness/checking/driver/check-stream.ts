@@ -19,23 +19,17 @@ import {
   type Projection,
 } from '../../large-traces/indexing/index.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
-import { checkSpans, checkSpansInMemory } from '../../extras/spans/large-traces/index.ts';
+import { checkSpans, findingsOfSpans } from '../../extras/spans/large-traces/index.ts';
 import { isOfSpans, TRACE_SOURCES, verdictOfResult } from '../../sources/index.ts';
 import { contractForTranslation, describeTranslation } from '../../sources/kubernetes/own-words/index.ts';
-import {
-  projectionOf,
-  restoreQuotes,
-  createBatchChecker,
-  ContractChecker,
-  Dispatch,
-} from '../../large-traces/index.ts';
+import { projectionOf, restoreQuotes, resultOfFindings, ContractChecker, Dispatch } from '../../large-traces/index.ts';
 import type { PartitionResult } from '../../core/checker/results/partition-result.ts';
-import { checkPrepared } from './check.ts';
+import { findingsOf, reviewedVerdict } from './check.ts';
 import { prepareTrace, type PreparedTrace } from './prepare-trace.ts';
 import { wholeTraceFor } from './whole-trace.ts';
-import { reviewLines } from './log-lines/review.ts';
-import { needsOneClock, reviewMerge } from './merged-logs.ts';
-import { resultWithDoubt } from './result-with-doubt.ts';
+import { needsOneClock } from './merged-logs.ts';
+import { reviewVerdict } from './review-verdict.ts';
+import { reviewedResult } from './reviewed-result.ts';
 import { BATCH_EVENTS, PARTITION_EVENTS_MAX, type PartitionOptions } from '../../core/checker/in-memory/options.ts';
 
 /** Options of `checkStream`. */
@@ -63,11 +57,8 @@ const EVENTS_MAX = 1_000_000_000;
 /** Sorting needs about a quarter of the memory per event that the full checker does. */
 const SORT_FACTOR = 4;
 
-/**
- * Checks a trace of any size against several contracts, with the same outcomes as `check`. The source may be read more
- * than once. For a file of native or plain events, pass `{ name: file, bytes: () => createReadStream(file) }`.
- */
-export async function checkStream(
+/** Like `checkStream`, but the notes of its verdicts have not taken effect. */
+export async function checkRunsOfStream(
   contracts: readonly Contract[],
   source: EventSource | ByteSource,
   options: StreamOptions = {},
@@ -143,7 +134,7 @@ async function checkSource(
     byTrace === source ? batches : asOneBatch(batches),
     resolve(options, source.summary()),
   );
-  return conclude(contracts, results, source.summary());
+  return verdictsOf(contracts, results, source.summary());
 }
 
 /** Reads the source for its calls, usually once, and again if it also has other events. */
@@ -153,7 +144,7 @@ async function checkRecordedCalls(
   options: StreamOptions,
 ): Promise<StreamedCheck> {
   const { calls, ...summary } = source.summary();
-  if (calls === undefined || hasErrors(summary)) return conclude(contracts, [], summary);
+  if (calls === undefined || hasErrors(summary)) return verdictsOf(contracts, [], summary);
   const { RecordingChecker, isCallEvent } = TRACE_SOURCES.calls();
   const checker = new RecordingChecker(contracts, calls, resolve(options, summary));
   let count = 0;
@@ -169,8 +160,8 @@ async function checkRecordedCalls(
   }
   const { otherContracts } = checker;
   const others = { ...source, read, summary: () => summary };
-  const results = otherContracts.length === 0 ? [] : (await checkStream(otherContracts, others, options)).results;
-  return conclude(contracts, checker.finish(results, verdictOfResult, summary.losses), source.summary());
+  const results = otherContracts.length === 0 ? [] : (await checkRunsOfStream(otherContracts, others, options)).results;
+  return verdictsOf(contracts, checker.finish(results, verdictOfResult, summary.losses), source.summary());
 }
 
 const indexOptions = (contracts: readonly Contract[], options: StreamOptions): IndexOptions =>
@@ -199,27 +190,26 @@ function checkInMemory(
   summary: SourceSummary,
   given: StreamOptions,
 ): StreamedCheck {
-  if (hasErrors(summary)) return conclude(contracts, [], summary);
+  if (hasErrors(summary)) return verdictsOf(contracts, [], summary);
   const trace = { ...summary, events };
   const options = resolve(given, summary);
-  const all = contracts.map((contract) => ({ contract, prepared: prepareTrace(contract, trace, given) }));
-  const verdicts =
-    contracts.length > 1 && isOfSpans(trace)
-      ? checkSpansInMemory(contracts, trace, options)
-      : all.map(({ contract, prepared }) => checkPrepared(contract, prepared, options));
-  const isAsRead = (trace.merge ?? trace.lines) === undefined && all.every(({ prepared }) => prepared.trace === trace);
+  const ofSpans = contracts.length > 1 && isOfSpans(trace) ? findingsOfSpans(contracts, trace, options) : [];
+  const all = contracts.map((contract, at) => {
+    const prepared = prepareTrace(contract, trace, given);
+    const findings = ofSpans[at] ?? findingsOf(contract, prepared, options);
+    return { contract, prepared, findings, ...reviewedVerdict(contract, prepared, findings, options) };
+  });
   const isTranslated = all.some(({ prepared }) => prepared.translated !== prepared.recorded);
-  const ownResults = (): PartitionResult[] =>
-    all.flatMap(({ contract, prepared }, at) =>
-      createBatchChecker([indexedContract(contract, prepared)], options)
-        .check(prepared.trace)
-        .map((result) => withDoubtOf(result, verdicts[at])),
-    );
   let results: PartitionResult[] | undefined;
   return {
-    verdicts,
+    verdicts: all.map(({ verdict }) => verdict),
     get results() {
-      results ??= isAsRead ? createBatchChecker(contracts, options).check(trace) : ownResults();
+      results ??= all.map(({ contract, prepared, findings, ...reviewed }) =>
+        reviewedResult(
+          resultOfFindings(indexedContract(contract, prepared), prepared.trace, findings, options),
+          reviewed,
+        ),
+      );
       return results;
     },
     summary,
@@ -247,21 +237,21 @@ async function checkIndexed(
     results.flatMap(({ instances }) => instances),
     indexed,
   );
-  const checked = { ...conclude(contracts, results, summary), eventCount: index.size };
+  const checked = { ...verdictsOf(contracts, results, summary), eventCount: index.size };
   if ((summary.merge ?? summary.lines) === undefined) return checked;
   const events = Array.from({ length: index.shapes.size }, (_, shape) => index.eventAt(index.firstOfShape.get(shape)));
-  const verdicts = contracts.flatMap((contract, at) =>
-    checked.verdicts
-      .slice(at, at + 1)
-      .map((verdict) => reviewLines(reviewMerge(verdict, contract, { ...summary, events }), contract, summary.lines)),
-  );
-  return { ...checked, verdicts, results: results.map((result, at) => withDoubtOf(result, verdicts[at])) };
+  const trace = { ...summary, events };
+  const prepared = { recorded: trace, translated: trace, trace };
+  const all = contracts.flatMap((contract, at) => {
+    const [assembled, result] = [checked.verdicts[at], results[at]];
+    if (assembled === undefined || result === undefined) return [];
+    const verdict = reviewVerdict(assembled, contract, prepared, resolve(options, summary));
+    return { verdict, result: reviewedResult(result, { assembled, verdict }) };
+  });
+  return { ...checked, verdicts: all.map(({ verdict }) => verdict), results: all.map(({ result }) => result) };
 }
 
-const withDoubtOf = (result: PartitionResult, verdict: SpecVerdict | undefined): PartitionResult =>
-  verdict === undefined ? result : resultWithDoubt(result, verdict);
-
-function conclude(
+function verdictsOf(
   contracts: readonly Contract[],
   results: readonly PartitionResult[],
   summary: SourceSummary,

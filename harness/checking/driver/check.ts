@@ -2,7 +2,7 @@ import type { Contract } from '../../core/contract/index.ts';
 import { sourceOf, TRACE_SOURCES, verdictOfResult } from '../../sources/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
-import { checkTrace, findingsOfTrace } from '../../core/check.ts';
+import { findingsOfTrace, verdictOfFindings } from '../../core/check.ts';
 import type { CheckOptions } from '../../core/checker/in-memory/options.ts';
 import { createBatchChecker } from '../../large-traces/index.ts';
 import { assemble } from '../../core/checker/summary/assemble.ts';
@@ -10,25 +10,29 @@ import type { Findings } from '../../core/checker/summary/findings.ts';
 import { withDifferences } from '../../sources/kubernetes/own-words/index.ts';
 import { prepareTrace, type PreparedTrace } from './prepare-trace.ts';
 import { reviewVerdict } from './review-verdict.ts';
+import type { Reviewed } from './reviewed-result.ts';
 
-/**
- * Checks a trace that is in memory against a contract. It has no side effects, and does not throw for any contract from
- * `compileContract` and any trace from a reader. For large traces, use `checkStream`.
- */
-export function check(contract: Contract, given: Trace, options: CheckOptions = {}): SpecVerdict {
-  return checkPrepared(contract, prepareTrace(contract, given, options), options);
+/** Like `check`, but its notes have not taken effect. For callers that ask whether the runs follow the diagram, or add notes. */
+export function checkRuns(contract: Contract, given: Trace, options: CheckOptions = {}): SpecVerdict {
+  const prepared = prepareTrace(contract, given, options);
+  const [ofCalls] = checkCalls([contract], prepared.trace, options) ?? [];
+  return ofCalls ?? reviewedVerdict(contract, prepared, findingsOf(contract, prepared, options), options).verdict;
 }
 
-/** Like `check`, for a caller that also needs the result of `prepareTrace`. */
-export function checkPrepared(contract: Contract, prepared: PreparedTrace, options: CheckOptions): SpecVerdict {
-  const { trace, translated } = prepared;
-  const checked =
-    checkCalls([contract], trace, options)?.[0] ?? checkTrace(contract, trace, sourceOf(contract, trace), options);
-  const verdict = contract.isOfControlPlane === true ? withDifferences(checked, contract, translated) : checked;
-  return reviewVerdict(verdict, contract, prepared, options);
+/** The verdict for what the search has found in a trace in memory. */
+export function reviewedVerdict(
+  contract: Contract,
+  prepared: PreparedTrace,
+  findings: Findings,
+  options: CheckOptions,
+): Reviewed {
+  const checked = verdictOfFindings(contract, prepared.trace, findings, options);
+  const assembled =
+    contract.isOfControlPlane === true ? withDifferences(checked, contract, prepared.translated) : checked;
+  return { assembled, verdict: reviewVerdict(assembled, contract, prepared, options) };
 }
 
-/** Like `check`, without advisory notes and the table of unmatched events. For callers that discard most verdicts. */
+/** Like `checkRuns`, without advisory notes and the table of unmatched events. For callers that discard most verdicts. */
 export function checkWithoutHints(contract: Contract, given: Trace, options: CheckOptions): SpecVerdict {
   return checkCalls([contract], given, options)?.[0] ?? checkWithUnmatched(contract, given, options).verdict;
 }

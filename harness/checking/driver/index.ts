@@ -1,7 +1,8 @@
-export { checkStream, type StreamOptions, type StreamedCheck, indexOptionsFor } from './check-stream.ts';
-export { checkLogs } from './check-logs.ts';
+export { check, checkLogs, checkStream, concludeAll, concludeResult } from './entry-points.ts';
+export { checkRunsOfStream, type StreamOptions, type StreamedCheck, indexOptionsFor } from './check-stream.ts';
+export { checkRunsOfLogs } from './check-logs.ts';
 export { checkTogether } from './check-together.ts';
-export { check, checkCalls, checkWithUnmatched, checkWithoutHints } from './check.ts';
+export { checkCalls, checkRuns, checkWithUnmatched, checkWithoutHints } from './check.ts';
 export { withCheckedArrows } from './checked-arrows.ts';
 export { arrowsOfEvents, arrowsSeen, matchEvents } from './event-arrows.ts';
 export { prepareTrace } from './prepare-trace.ts';

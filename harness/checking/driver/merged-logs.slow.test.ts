@@ -14,6 +14,8 @@ import {
   type SpecVerdict,
   type TraceText,
 } from '../../index.ts';
+import { remarksOf } from '../../core/verdict/index.ts';
+import { withRemarks } from '../../testing/verdict-remarks.ts';
 
 type Logs = Readonly<Record<string, readonly string[]>>;
 
@@ -129,7 +131,7 @@ describe('logs with both ends', () => {
   test('a client needs no log, and a note names it', async () => {
     const logs = { A: ['C>A go recv', ...A, 'A>C done send'], B };
     const verdict = await verdictOf(contractOf(`C->>A: go; ${FLOW}; A-->>C: done`), logs);
-    expect([verdict.outcome, verdict.remarks.join()]).toEqual(['conforms', expect.stringContaining('no log of C')]);
+    expect([verdict.outcome, remarksOf(verdict).join()]).toEqual(['conforms', expect.stringContaining('no log of C')]);
   });
 
   test('a message to an unknown node is lost, with a warning', () => {
@@ -317,7 +319,7 @@ describe('logs with only sends', () => {
   test('the verdict says that it trusts the clocks, and counts a tie as a guess', async () => {
     const exact = await verdictOf(contractOf(FLOW), sent('@1', '@2', '@3'));
     const tied = await verdictOf(contractOf(FLOW), sent('@1', '@1', '@3'));
-    expect([exact.remarks.join(), exact.unchecked, tied.unchecked]).toEqual([
+    expect([remarksOf(exact).join(), withRemarks(exact).unchecked, withRemarks(tied).unchecked]).toEqual([
       expect.stringContaining('trusts the clocks'),
       undefined,
       1,

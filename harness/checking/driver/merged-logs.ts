@@ -83,21 +83,22 @@ function withDoubt(verdict: SpecVerdict, contract: Contract, reason: string): Sp
     return specWithMissingEvidence(verdict, reason);
   const found = verdict.instances.flatMap(({ violations }) => violations).slice(0, 1);
   const withdrawn = specWithMissingEvidence(verdictOfResult(contract, emptyResult()), reason);
-  return withNotes(withdrawn, asNotes(found.map(({ text }) => `in the merged logs, ${text}`)));
+  return withNotes(
+    withdrawn,
+    asNotes(
+      'advice',
+      found.map(({ text }) => `in the merged logs, ${text}`),
+    ),
+  );
 }
 
 function notesOf({ orderedByTime, tiedTimes, unlogged }: MergeFacts): readonly Note[] {
-  const notes = [
-    orderedByTime.length > 0 && {
-      text: `this verdict trusts the clocks: only their times order the events of ${someAndMore(orderedByTime, NAMES_SHOWN)}`,
-    },
-    tiedTimes.size > 0 && {
-      text: 'some events of different files have the same time, so their order was guessed',
-      isUnchecked: true,
-    },
-    unlogged.length > 0 && {
-      text: `there is no log of ${someAndMore(unlogged, NAMES_SHOWN)}, so only the other ends of those messages were checked`,
-    },
+  const clocks = `this verdict trusts the clocks: only their times order the events of ${someAndMore(orderedByTime, NAMES_SHOWN)}`;
+  const ties = 'some events of different files have the same time, so their order was guessed';
+  const ends = `there is no log of ${someAndMore(unlogged, NAMES_SHOWN)}, so only the other ends of those messages were checked`;
+  return [
+    ...asNotes('advice', orderedByTime.length > 0 ? [clocks] : []),
+    ...asNotes('assumed', tiedTimes.size > 0 ? [ties] : []),
+    ...asNotes('advice', unlogged.length > 0 ? [ends] : []),
   ];
-  return notes.filter((note) => note !== false);
 }

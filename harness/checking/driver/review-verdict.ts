@@ -3,7 +3,7 @@ import { checkTrace } from '../../core/check.ts';
 import type { CheckOptions } from '../../core/checker/in-memory/options.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
-import { specWithMissingEvidence, withUncheckedNotes, type SpecVerdict } from '../../core/verdict/index.ts';
+import { specWithMissingEvidence, type SpecVerdict, asNotes, withNotes } from '../../core/verdict/index.ts';
 import { sourceOf } from '../../sources/index.ts';
 import {
   doubtOfPass,
@@ -16,15 +16,25 @@ import { reviewLines } from './log-lines/review.ts';
 import { reviewMerge } from './merged-logs.ts';
 import type { PreparedTrace } from './prepare-trace.ts';
 
-/** Adds what a merge of logs or a translation assumed, and makes a verdict inconclusive that they cannot support. */
-export function reviewVerdict(
-  checked: SpecVerdict,
+type Review = (verdict: SpecVerdict, contract: Contract, prepared: PreparedTrace, options: CheckOptions) => SpecVerdict;
+
+/** One for each step that prepares a trace, in the order in which they see a verdict. Each skips a trace that lacks its step. */
+const REVIEWS: readonly Review[] = [
+  (verdict, contract, { translated }) => reviewMerge(verdict, contract, translated),
+  (verdict, contract, { recorded }) => reviewLines(verdict, contract, recorded.lines),
+  reviewTranslation,
+];
+
+/** Adds what the preparation assumed, and makes a verdict inconclusive that it cannot support. */
+export const reviewVerdict: Review = (checked, contract, prepared, options) =>
+  REVIEWS.reduce((verdict, review) => review(verdict, contract, prepared, options), checked);
+
+function reviewTranslation(
+  verdict: SpecVerdict,
   contract: Contract,
-  prepared: PreparedTrace,
-  { complete = prepared.recorded.ended }: CheckOptions,
+  { recorded, translated }: PreparedTrace,
+  { complete = recorded.ended }: CheckOptions,
 ): SpecVerdict {
-  const { recorded, translated } = prepared;
-  const verdict = reviewLines(reviewMerge(checked, contract, translated), contract, recorded.lines);
   if (contract.isOfControlPlane !== true || verdict.outcome === 'vacuous') return verdict;
   // The trace needs no translation, or was translated when its scenario was played. The player then counts the pods.
   if (translated === recorded) return unlessUnread(verdict, contract, translated);
@@ -32,10 +42,10 @@ export function reviewVerdict(
     const doubt = complete ? undefined : doubtOfPrefix(verdict, contract, translated);
     return doubt === undefined ? unlessUnread(verdict, contract, translated) : withdrawn(contract, translated, doubt);
   }
-  const noted = withUncheckedNotes(verdict, [
-    ...unrecordedNotes(contract, translated),
-    ...uncountedNotes(verdict, recorded),
-  ]);
+  const noted = withNotes(
+    verdict,
+    asNotes('unrecorded', [...unrecordedNotes(contract, translated), ...uncountedNotes(verdict, recorded)]),
+  );
   const wrongCount = complete ? doubtOfPass(verdict, recorded) : undefined;
   return wrongCount === undefined ? noted : specWithMissingEvidence(noted, wrongCount);
 }

@@ -85,7 +85,7 @@ const SUPPORT: Readonly<Record<Part, 'compared' | 'ignored' | Declined>> = {
   ...forParts('ignored', ['unmarked', 'replaced', 'gaps', 'inlined', 'untied', 'unreadTexts', 'isRecorded']),
   ...forParts('ignored', ['outdated', 'parameters', 'key', 'instance', 'only', 'standing', 'guards', 'placeholders']),
   ...forParts('ignored', ['uncompared', 'flow', 'join', 'entryStatus', 'tests', 'lock', 'checked', 'connections']),
-  ...forParts('ignored', ['hasMembers', 'roles', 'textReadings', 'values', 'valueSettings']),
+  ...forParts('ignored', ['written', 'hasMembers', 'roles', 'textReadings', 'values', 'valueSettings']),
   ...forParts('ignored', ['lifeline.traced', 'lifeline.isActor', 'lifeline.isMapped', 'lifeline.isCollection']),
   ...forParts('ignored', ['lifeline.members']),
   ...forParts('ignored', ['message.oneWay', 'message.match', 'message.pattern', 'message.phrases', 'message.mayFail']),

@@ -5,9 +5,10 @@ import {
   hasSelfEvidentViolation,
   instanceWithMissingEvidence,
   specWithMissingEvidence,
-  withUncheckedNotes,
   type InstanceVerdict,
   type SpecVerdict,
+  asNotes,
+  withNotes,
 } from '../../core/verdict/index.ts';
 
 /** The mergeable result of checking some traces against one contract. */
@@ -121,6 +122,6 @@ export function verdictOf(
         `some instances lack the arrow at line ${line}, and were checked before any trace had shown that it is recorded`,
     ),
   ];
-  const noted = withUncheckedNotes(verdict, [...reasons, ...warnings]);
+  const noted = withNotes(verdict, asNotes('unrecorded', [...reasons, ...warnings]));
   return reasons[0] === undefined ? noted : specWithMissingEvidence(noted, reasons[0]);
 }

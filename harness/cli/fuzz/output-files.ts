@@ -1,9 +1,9 @@
 import { FuzzError, printableJson } from '../../core/base/diagnostics/index.ts';
-import { omitTypedFields } from '../../core/verdict/index.ts';
+import { withJsonFields } from '../../core/verdict/index.ts';
 import { writeText, type Problem } from '../files.ts';
 
 /** Indented JSON with a final newline. */
-export const formatJson = (value: unknown): string => `${printableJson(value, omitTypedFields)}\n`;
+export const formatJson = (value: unknown): string => `${printableJson(value, withJsonFields)}\n`;
 
 /** Writes a file. Throws `FuzzError`. */
 export async function writeOrThrow(file: string, text: string): Promise<void> {

@@ -10,8 +10,18 @@ import { findConfig, loadConfig, type LoadedConfig } from './load-config.ts';
 import { relativePath } from './repository-path.ts';
 
 /** The participant names and rules that a config sets for all diagrams. */
-export function compileOptionsOf({ participants, errors, unawaited, retry, retryOn, closed }: Config): CompileOptions {
-  const rules = Object.entries({ errors, unawaited, retry, retryOn, closed }).filter(([, rule]) => rule !== undefined);
+export function compileOptionsOf({
+  participants,
+  errors,
+  unawaited,
+  retry,
+  retryOn,
+  closed,
+  accept,
+}: Config): CompileOptions {
+  const rules = Object.entries({ errors, unawaited, retry, retryOn, closed, accept }).filter(
+    ([, rule]) => rule !== undefined,
+  );
   return {
     ...(participants === undefined ? {} : { participants }),
     ...(rules.length === 0 ? {} : { rules: Object.fromEntries(rules) }),

@@ -6,9 +6,10 @@ import type { Diagram } from '../../core/diagram/index.ts';
 import { readDocument } from '../../notations/index.ts';
 import { compileContract } from '../../sources/index.ts';
 import { fittedBinding } from '../../sources/kubernetes/vocabulary/index.ts';
-import { bindingFileOf, findBindingFile } from '../binding-file.ts';
+import { findBindingFile } from '../binding-file.ts';
 import { fileError, readText, warning } from '../files.ts';
 import type { Original } from './shipped-copies.ts';
+import { bindingFileOf } from '../../core/verdict/index.ts';
 
 /** Options that choose binding files. */
 export interface BindingOptions {

@@ -1,8 +1,14 @@
 import { printable, type Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { someAndMore } from '../../core/base/text/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
-import { specWithMissingEvidence, withUncheckedNotes, type SpecVerdict } from '../../core/verdict/index.ts';
-import { bindingFileOf } from '../binding-file.ts';
+import {
+  specWithMissingEvidence,
+  type SpecVerdict,
+  asNotes,
+  bindingFileOf,
+  hasNote,
+  withNotes,
+} from '../../core/verdict/index.ts';
 import type { Io } from '../io.ts';
 import type { LoadedSpecs } from '../specs.ts';
 
@@ -52,7 +58,7 @@ export function adjustedVerdicts(
   return (verdicts.length > 1 ? verdicts.map(unlessWithoutLines) : verdicts).map((verdict, index) => {
     if (loss !== undefined) return withLoss(verdict, loss);
     const { isOptional = false, diagram } = loaded.specs[index] ?? {};
-    if (verdict.outcome === 'conforms') return withUncheckedNotes(verdict, untestedBeside(diagram));
+    if (verdict.outcome === 'conforms') return withNotes(verdict, asNotes('untried', untestedBeside(diagram)));
     if (verdict.outcome !== 'vacuous' || !isOptional || verdict.waiver !== undefined) return verdict;
     const why =
       verdict.binding === null || diagram?.scenario === undefined
@@ -64,11 +70,11 @@ export function adjustedVerdicts(
 
 /** One log seldom has the flows of all diagrams. */
 const unlessWithoutLines = (verdict: SpecVerdict): SpecVerdict =>
-  verdict.notes?.some(({ topic }) => topic === 'no-lines') === true ? { ...verdict, outcome: 'vacuous' } : verdict;
+  hasNote(verdict, 'no-lines') ? { ...verdict, outcome: 'vacuous' } : verdict;
 
 function withLoss(verdict: SpecVerdict, { message }: Diagnostic): SpecVerdict {
   const reason = `events may be missing: ${message}`;
   return verdict.outcome === 'violates'
-    ? withUncheckedNotes(verdict, [reason])
-    : specWithMissingEvidence(verdict, reason, 'incomplete');
+    ? withNotes(verdict, asNotes('unrecorded', [reason]))
+    : specWithMissingEvidence(verdict, reason);
 }

@@ -2,6 +2,7 @@ import { beforeAll, expect, test } from '@jest/globals';
 import { check, type Contract } from '../../index.ts';
 import { loadSpecs } from '../specs.ts';
 import { isShippedBinding } from './shipped-specs.ts';
+import { withRemarks } from '../../testing/verdict-remarks.ts';
 
 let shipped: Contract;
 beforeAll(async () => {
@@ -13,7 +14,9 @@ function notes(contract: Contract, more: Record<string, string> = {}): string {
   const attributes = { 'k8s.pod.name': 'web', ...more };
   const label = 'POST /api/v1/namespaces/default/pods';
   const event = { seq: 1, id: 'a', from: 'User', to: 'ApiServer', kind: 'call', label, attributes } as const;
-  const { remarks } = check(contract, { events: [{ source: 't', line: 1, event }], begun: true, ended: true });
+  const { remarks } = withRemarks(
+    check(contract, { events: [{ source: 't', line: 1, event }], begun: true, ended: true }),
+  );
   return remarks.filter((remark) => remark.includes('` (')).join('\n');
 }
 

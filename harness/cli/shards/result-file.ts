@@ -4,7 +4,7 @@ import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import type { Shard } from '../../checking/shards/index.ts';
 import { maskData, maskKeepingLength } from '../../core/base/secrets/index.ts';
 import { problem, readText, type Problem } from '../files.ts';
-import { skippedDiagrams } from '../gate/sure.ts';
+import { skippedDiagrams } from '../gate/conclude-specs.ts';
 import type { LoadedSpec, LoadedSpecs } from '../specs.ts';
 
 /** Raise it whenever `SavedResult` changes incompatibly, including the contracts and partition results in it. */

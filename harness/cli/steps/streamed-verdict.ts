@@ -2,7 +2,7 @@
 import { printable } from '../../core/base/diagnostics/index.ts';
 import { isInOwnWords } from '../../sources/kubernetes/own-words/index.ts';
 import { collectTrace, isAuditLog, type EventSource } from '../../core/trace/index.ts';
-import { checkStream, type StreamedCheck, type StreamOptions } from '../../checking/driver/index.ts';
+import { checkRunsOfStream, type StreamedCheck, type StreamOptions } from '../../checking/driver/index.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import { eventsThatFit, hasRefusedPartition, partitionEventsThatFit } from '../commands/limit-options.ts';
@@ -109,7 +109,7 @@ function checkSource(
     withLimitedHeapGrowth((onEvents) => {
       // An audit log is in memory already, and reports no progress in reading.
       if (isAuditLog(source.summary())) onEvents(Infinity);
-      return checkStream(contracts, source, {
+      return checkRunsOfStream(contracts, source, {
         ...options,
         complete: ({ diagnostics }) => options.complete === true && !hasLostEvents(diagnostics),
         onProgress: (progress) => {

@@ -1,12 +1,12 @@
 /** Step 4: checks a recording against the diagrams, and applies the rules of the gate. */
 import { pick } from '../../core/base/collections/index.ts';
 import { hasErrors, type Diagnostic, type Read } from '../../core/base/diagnostics/index.ts';
-import { check, checkCalls, withCheckedArrows } from '../../checking/driver/index.ts';
+import { checkRuns, checkCalls, withCheckedArrows } from '../../checking/driver/index.ts';
 import type { PartitionOptions } from '../../core/checker/index.ts';
 import { judgeRun, type RunVerdict, type SpecVerdict } from '../../core/verdict/index.ts';
 import type { Lifeline } from '../../core/contract/index.ts';
 import { LIMIT_NAMES, limitOptions, type LimitFlags } from '../commands/limit-options.ts';
-import { applySure } from '../gate/sure.ts';
+import { concludeSpecs } from '../gate/conclude-specs.ts';
 import { adjustedVerdicts } from '../input/conclude.ts';
 import type { LoadedSpecs } from '../specs.ts';
 import { contractsOf } from './diagrams.ts';
@@ -16,7 +16,7 @@ import type { Recorded } from './recording.ts';
 export interface Gate {
   /** The percentage of arrows, branches and loop counts that must be seen. */
   readonly minCoverage?: number;
-  /** A pass becomes inconclusive if something was not checked. */
+  /** A pass becomes inconclusive if something was assumed. */
   readonly sure?: boolean;
   /** Applies the config file's rules. `hasErrors`: some diagrams may have no verdict. */
   readonly policy?: (
@@ -32,7 +32,7 @@ export interface Gate {
 
 /** How to check, and what passes. */
 export interface VerdictSettings extends Gate, LimitFlags {
-  /** Only this diagram was asked for, so `sure` does not count others that were skipped. */
+  /** Only this diagram was asked for, so others that were skipped do not count. */
   readonly diagram?: string | undefined;
   /** For incomplete instances, find the shortest sequence of messages that would complete them. */
   readonly finish?: boolean;
@@ -58,7 +58,8 @@ export function checkRecorded(loaded: LoadedSpecs, recorded: Recorded, settings:
   const { trace, diagnostics } = recorded;
   const contracts = contractsOf(loaded);
   const options = checkerOptions(recorded, settings);
-  const plain = checkCalls(contracts, trace, options) ?? contracts.map((contract) => check(contract, trace, options));
+  const plain =
+    checkCalls(contracts, trace, options) ?? contracts.map((contract) => checkRuns(contract, trace, options));
   return applyGate(loaded, adjustedVerdicts(loaded, plain, diagnostics), settings);
 }
 
@@ -70,7 +71,7 @@ export const checkerOptions = ({ isOver }: Pick<Recorded, 'isOver'>, settings: V
   ...pick(settings, ['finish', 'timelines']),
 });
 
-/** Applies the config's rules, the lists of checked arrows and `--sure`. */
+/** Applies the config's rules, the lists of checked arrows, the notes and `--sure`. */
 export function applyGate(loaded: LoadedSpecs, verdicts: readonly SpecVerdict[], settings: VerdictSettings): Result {
   const lifelines = loaded.specs.flatMap(({ contract }) => contract.lifelines);
   const gated = settings.policy?.(verdicts, hasErrors(loaded.diagnostics), lifelines);
@@ -78,7 +79,7 @@ export function applyGate(loaded: LoadedSpecs, verdicts: readonly SpecVerdict[],
     const contract = loaded.specs[at]?.contract;
     return contract === undefined ? verdict : withCheckedArrows(verdict, contract, settings.partial === true);
   });
-  const run = judgeRun(applySure(limited, loaded, settings), undefined, settings.minCoverage);
+  const run = judgeRun(concludeSpecs(limited, loaded, settings), undefined, settings.minCoverage);
   return { loaded, verdicts, run, ruleDiagnostics: gated?.diagnostics ?? [] };
 }
 

@@ -1,7 +1,7 @@
 /** Processes that outlive the command. Their later spans are not checked. */
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { someAndMore } from '../../core/base/text/index.ts';
-import { withUncheckedNotes, type SpecVerdict } from '../../core/verdict/index.ts';
+import { type SpecVerdict, asNotes, withNotes } from '../../core/verdict/index.ts';
 import { warning } from '../files.ts';
 import { COMMAND_SOURCE } from './types.ts';
 
@@ -23,6 +23,6 @@ export function noteSurvivors(
 ): readonly SpecVerdict[] {
   if (!diagnostics.some(({ code }) => code === CODE)) return verdicts;
   return verdicts.map((verdict) =>
-    withUncheckedNotes(verdict, ['a process outlived the command, and its later spans were not checked']),
+    withNotes(verdict, asNotes('unrecorded', ['a process outlived the command, and its later spans were not checked'])),
   );
 }

@@ -7,6 +7,7 @@ import {
   withNotes,
   type RunVerdict,
   type SpecVerdict,
+  type Note,
 } from '../../core/verdict/index.ts';
 import {
   checksInLevel,
@@ -32,7 +33,7 @@ import {
 import { shortFuzz, type Fuzzed } from './conformance/short-fuzz.ts';
 import { stallText } from './conformance/stall.ts';
 import { outputProblem, writeText, type Problem } from '../../cli/files.ts';
-import { applySure } from '../../cli/gate/sure.ts';
+import { concludeSpecs } from '../../cli/gate/conclude-specs.ts';
 import { settleVerdicts } from '../../cli/input/conclude.ts';
 import { interruptibleWithDeadline, killable } from '../../cli/interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../../cli/io.ts';
@@ -188,7 +189,7 @@ function judge({ io, loaded, options, replay }: Context, run: Run): RunVerdict {
   );
   const notChecked = [...skipped.filter(({ name }) => !needsSimulation(name)), ...checked.notChecked];
   const gated = isGenerated ? noted.map(excuseUnexercised) : noted;
-  const judged = judgeRun(applySure(gated, loaded, options), replay, options.minCoverage);
+  const judged = judgeRun(concludeSpecs(gated, loaded, { ...options, partial: true }), replay, options.minCoverage);
   return {
     ...withInvariants(judged, { broken, notChecked }, trace),
     ...(stuck !== null && { stuck: stallText(scenario.steps, stuck, played.stall) }),
@@ -247,7 +248,7 @@ function hintsFor({ io, loaded, options }: Context, played: Run['played'], { spe
 
 /** Adds notes on the omitted parts of the scenario. If the scenario did not finish, the diagram cannot conform. */
 function withRunNotes(verdict: SpecVerdict, omissions: readonly string[], stuck: string | null): SpecVerdict {
-  const note = { text: omissions.join('; '), isUnchecked: true, skipped: 'not played: steps of the scenario' };
+  const note: Note = { kind: 'untried', text: omissions.join('; '), skipped: 'not played: steps of the scenario' };
   const noted = withNotes(verdict, omissions.length === 0 ? [] : [note]);
   if (stuck === null || verdict.outcome !== 'conforms') return noted;
   return specWithMissingEvidence(noted, `the scenario got stuck: ${stuck}`);

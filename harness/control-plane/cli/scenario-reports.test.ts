@@ -125,7 +125,11 @@ test('a pass blames an unknown label on the vocabulary, and names its diagram', 
   const [spec] = run.specs;
   const unread = { ...spec!.arrows[1]!, status: 'unobservable', reason: 'needs review' } as const;
   const specs = [
-    { ...spec!, arrows: [spec!.arrows[0]!, unread], unchecked: 1, remarks: ['line 3 is not in the vocabulary'] },
+    {
+      ...spec!,
+      arrows: [spec!.arrows[0]!, unread],
+      notes: [{ kind: 'accepted' as const, text: 'line 3 is not in the vocabulary' }],
+    },
   ];
   const text = render('text', { ...inputFor([]), run: judgeRun(specs), scenario: scenarioView(SCENARIO, 'test') });
   expect(text).toContain('could not read line 3');

@@ -1,6 +1,6 @@
 /** Makes one result of the scenarios of a diagram. */
-import { check } from '../../checking/driver/index.ts';
-import { withFinding, withNotes, type SpecVerdict } from '../../core/verdict/index.ts';
+import { checkRuns } from '../../checking/driver/index.ts';
+import { withFinding, withNotes, type SpecVerdict, type Note } from '../../core/verdict/index.ts';
 import type { RunResult } from '../../report/index.ts';
 import type { Filled } from './fill.ts';
 import { failingVerdict, mergeVerdicts } from './merge-verdicts.ts';
@@ -81,8 +81,8 @@ async function passingVerdict(
 ): Promise<SpecVerdict> {
   const texts = notPlayed.map((line) => `not played: ${line}`);
   // The reason in parentheses has the server's address.
-  const notes = texts.map((text) => ({ text, isUnchecked: true, skipped: text.replace(/ \(.*/s, '') }));
+  const notes = texts.map((text): Note => ({ kind: 'untried', text, skipped: text.replace(/ \(.*/s, '') }));
   if (cells.length > 0) return withNotes(await mergeVerdicts(contract, cells), notes);
-  const empty = check(contract, { events: [], begun: true, ended: true });
+  const empty = checkRuns(contract, { events: [], begun: true, ended: true });
   return withFinding(empty, { kind: 'nothing-matched', text: texts.join('; ') });
 }

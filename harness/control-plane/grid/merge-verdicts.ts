@@ -2,13 +2,20 @@
 import { arrowsForCoverage } from '../../core/checker/summary/call-statuses.ts';
 import { coverageOf } from '../../core/checker/summary/coverage.ts';
 import type { Contract } from '../../core/contract/index.ts';
-import { withArrows, withNotes, withoutNotes, type ArrowVerdict, type SpecVerdict } from '../../core/verdict/index.ts';
+import {
+  withArrows,
+  withNotes,
+  withoutNotes,
+  type ArrowVerdict,
+  type SpecVerdict,
+  uncheckedCount,
+} from '../../core/verdict/index.ts';
 import type { Cell } from './types.ts';
 import { explainedVerdict } from './verdicts.ts';
 
 const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0);
 const reachOf = ({ verdict }: Cell): number => verdict.arrows.filter(({ events }) => events > 0).length;
-const uncheckedIn = ({ verdict }: Cell): number => verdict.unchecked ?? 0;
+const uncheckedIn = ({ verdict }: Cell): number => uncheckedCount(verdict);
 
 /** For scenarios of which none fails: the verdict on the one that reaches most arrows, with the counts of all. */
 export async function mergeVerdicts(contract: Contract, cells: readonly Cell[]): Promise<SpecVerdict> {
@@ -26,13 +33,13 @@ export async function mergeVerdicts(contract: Contract, cells: readonly Cell[]):
     ),
   );
   const instances = verdicts.filter(({ outcome }) => outcome === 'conforms').flatMap((verdict) => verdict.instances);
-  const differences = verdicts.flatMap(({ notes = [] }) => notes.filter(({ isDifference }) => isDifference));
+  const differences = verdicts.flatMap(({ notes }) => notes.filter(({ kind }) => kind === 'difference'));
   const distinct = new Map(differences.map((note) => [note.text, note]));
-  for (const text of shown.remarks) distinct.delete(text);
+  for (const { text } of shown.notes) distinct.delete(text);
   const noted = withNotes(shown, [...distinct.values()]);
   return {
     // The merged arrows say which of them no scenario has reached.
-    ...withArrows(withoutNotes(noted, 'unreached'), arrows),
+    ...withArrows(withoutNotes(noted, 'never-seen', 'unreached-arrow'), arrows),
     coverage: coverageOf(contract, arrowsForCoverage(arrows), instances),
     unlisted: instances.length - shown.instances.length,
   };
@@ -49,7 +56,7 @@ export async function failingVerdict(contract: Contract, failure: Cell, cells: r
   });
   const instances = verdicts.flatMap((verdict) => verdict.instances);
   return {
-    ...withArrows(withoutNotes(shown, 'unreached'), arrows),
+    ...withArrows(withoutNotes(shown, 'never-seen', 'unreached-arrow'), arrows),
     coverage: coverageOf(contract, arrowsForCoverage(arrows), instances),
   };
 }

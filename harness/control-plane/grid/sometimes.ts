@@ -1,6 +1,6 @@
 /** Says under which replica counts, operations and schedules a failing diagram holds. */
 import { groupBy } from '../../core/base/collections/index.ts';
-import type { Violation } from '../../core/verdict/index.ts';
+import { type Violation, hasNote } from '../../core/verdict/index.ts';
 import type { RunResult } from '../../report/index.ts';
 import type { Cell, Row } from './types.ts';
 import { hasFailed } from './verdicts.ts';
@@ -9,7 +9,7 @@ import { hasFailed } from './verdicts.ts';
 export function resultOf(cell: Cell, violation: Violation | undefined): RunResult {
   const { verdict } = cell;
   if (hasFailed(cell)) return 'fails';
-  if (verdict.notes?.some(({ topic }) => topic === 'uncounted') === true) return 'not reached';
+  if (hasNote(verdict, 'uncounted-replicas')) return 'not reached';
   const atFault = [violation?.arrow, violation?.mustFollow].flatMap((index) => verdict.arrows[index ?? -1] ?? []);
   return verdict.outcome === 'conforms' && atFault.every(({ events }) => events > 0) ? 'holds' : 'not reached';
 }

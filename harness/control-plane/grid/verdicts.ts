@@ -1,5 +1,5 @@
 /** Checks one recording against one diagram. */
-import { check, checkWithoutHints } from '../../checking/driver/index.ts';
+import { checkRuns, checkWithoutHints } from '../../checking/driver/index.ts';
 import { getOrCompute } from '../../core/base/collections/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
@@ -47,7 +47,7 @@ export function squareVerdict(contract: Contract, recording: Recording): SpecVer
   const { trace, stuck } = recording.played;
   const quick = quickCheck(contract, recording.played);
   const verdict = isFailure(quick)
-    ? check(contract, trace, { ...QUICK, complete: stuck === null })
+    ? checkRuns(contract, trace, { ...QUICK, complete: stuck === null })
     : withDifferences(quick, contract, trace);
   return withObjection(contract, verdict, recording);
 }
@@ -58,7 +58,7 @@ export async function explainedVerdict(contract: Contract, cell: Cell): Promise<
   const { trace, stuck } = recording.played;
   return withObjection(
     contract,
-    check({ ...contract }, trace, { complete: stuck === null, timelines: true }),
+    checkRuns({ ...contract }, trace, { complete: stuck === null, timelines: true }),
     recording,
   );
 }

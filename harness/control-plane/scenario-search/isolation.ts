@@ -1,4 +1,4 @@
-import { check } from '../../checking/driver/index.ts';
+import { checkRuns } from '../../checking/driver/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import { FuzzError } from '../../core/base/diagnostics/index.ts';
@@ -48,7 +48,7 @@ export class IsolationCheck {
    * checks and the like.
    */
   #hasInstance(trace: Trace): boolean {
-    return this.#contracts.some((contract) => check(contract, trace).outcome !== 'vacuous');
+    return this.#contracts.some((contract) => checkRuns(contract, trace).outcome !== 'vacuous');
   }
 }
 

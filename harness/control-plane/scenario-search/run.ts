@@ -1,4 +1,4 @@
-import { check, checkWithoutHints } from '../../checking/driver/index.ts';
+import { checkRuns, checkWithoutHints } from '../../checking/driver/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import { attributeCause, specName } from '../scenario-runner/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
@@ -99,7 +99,7 @@ export const checkAfresh = (
   trace: Trace,
   complete: boolean,
   { timelines = false } = {},
-): SpecVerdict => check({ ...contract }, trace, { complete, timelines });
+): SpecVerdict => checkRuns({ ...contract }, trace, { complete, timelines });
 
 /**
  * Orders the findings by time, because the first is the likely cause. A missing message and a wrong final state have no

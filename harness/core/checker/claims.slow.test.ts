@@ -5,7 +5,7 @@ import { compileContract } from '../../sources/index.ts';
 import { byteSourceOf } from '../../testing/stream-cases.ts';
 import type { Contract } from '../contract/index.ts';
 import { readTraceTexts } from '../trace/index.ts';
-import type { SpecVerdict } from '../verdict/index.ts';
+import { remarksOf, type SpecVerdict } from '../verdict/index.ts';
 
 const contractOf = (arrows: string): Contract =>
   compileContract(readDocument(`sequenceDiagram\n${arrows.replaceAll('; ', '\n')}\n`, 'd.mmd').value[0]!, []).value;
@@ -282,7 +282,7 @@ test.each([
 ])('a condition that compares %s with false %s, and has a note: %s', async (vip, outcome, hasNote) => {
   const arrows = 'A-)B: order(vip); opt vip == false; B-)C: hold; end';
   const verdict = await verdictOf(arrows, textOf(`a>b order vip=${vip}`));
-  expect([verdict.outcome, verdict.remarks.join().includes('no usable value')]).toEqual([outcome, hasNote]);
+  expect([verdict.outcome, remarksOf(verdict).join().includes('no usable value')]).toEqual([outcome, hasNote]);
 });
 
 test('an extra message is blamed itself, and not the start of the next run', async () => {

@@ -5,7 +5,7 @@ import { readBinding, type Contract } from '../contract/index.ts';
 import { readDocument } from '../../notations/index.ts';
 import { caseCount, interleaved } from '../../testing/index.ts';
 import type { TraceEvent } from '../trace/index.ts';
-import type { SpecVerdict } from '../verdict/index.ts';
+import { remarksOf, type SpecVerdict } from '../verdict/index.ts';
 import { check } from '../../checking/driver/index.ts';
 
 const DIAGRAM = `sequenceDiagram
@@ -79,7 +79,7 @@ describe(`concurrent orders with uncorrelated charges (seed ${SEED})`, () => {
     fc.assert(
       fc.property(arbitrarySchedule(20), (schedule) => {
         const verdict = checkInterleaved(runs, schedule);
-        if (verdict.outcome === 'conforms') expect(verdict.remarks.join()).toContain('an event was shared');
+        if (verdict.outcome === 'conforms') expect(remarksOf(verdict).join()).toContain('an event was shared');
         else expect(verdict.outcome).toBe('violates');
       }),
       OPTIONS,

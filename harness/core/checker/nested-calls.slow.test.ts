@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { caseCount, arbitraryServedCase, type TraceCase } from '../../testing/index.ts';
-import type { SpecVerdict } from '../verdict/index.ts';
+import { remarksOf, type SpecVerdict } from '../verdict/index.ts';
 import { check } from '../../checking/driver/index.ts';
 
 const CASES = Number(process.env['NESTED_CASES'] ?? caseCount(100, 1_000));
@@ -37,7 +37,7 @@ describe(`instances with nested calls (${CASES} cases, seed ${SEED})`, () => {
       fc.property(arbitraryServedCase('lost'), (testCase) => {
         if (testCase === null) return;
         const verdict = checkComplete(testCase);
-        const hasWarning = verdict.remarks.some((remark) => remark.includes('not assigned to any instance'));
+        const hasWarning = remarksOf(verdict).some((remark) => remark.includes('not assigned to any instance'));
         if (failing(verdict).length === 0) undetected++;
         if (!hasWarning) expect(failing(verdict)).not.toEqual([]);
       }),

@@ -4,7 +4,7 @@ import { compileContract } from '../../sources/index.ts';
 import type { Contract } from '../contract/index.ts';
 import { readDocument } from '../../notations/index.ts';
 import { readTraceText } from '../trace/index.ts';
-import type { SpecVerdict } from '../verdict/index.ts';
+import { remarksOf, type SpecVerdict } from '../verdict/index.ts';
 import { check, checkStream } from '../../checking/driver/index.ts';
 
 const contractOf = (arrows: string): Contract =>
@@ -54,10 +54,10 @@ describe('without kinds', () => {
   });
 
   test('a reply with another text gets a note', () => {
-    expect(verdictOf(SAVE, 'AB post, BC save, CB disk full, BA 201').remarks.join()).toContain(
+    expect(remarksOf(verdictOf(SAVE, 'AB post, BC save, CB disk full, BA 201')).join()).toContain(
       '"disk full" was taken as',
     );
-    expect(verdictOf(SAVE, 'AB post, BC save, CB saved, BA 201').remarks).toEqual([]);
+    expect(remarksOf(verdictOf(SAVE, 'AB post, BC save, CB saved, BA 201'))).toEqual([]);
   });
 
   test('a stream of bytes gets the same verdict', async () => {

@@ -1,8 +1,9 @@
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { caseCount, arbitraryDrawnRuns, withOwnClocks, type Links, type TraceCase } from '../../testing/index.ts';
-import type { Outcome, SpecVerdict } from '../verdict/index.ts';
+import { remarksOf, type Outcome, type SpecVerdict } from '../verdict/index.ts';
 import { check } from '../../checking/driver/index.ts';
+import { withRemarks } from '../../testing/verdict-remarks.ts';
 
 const CASES = Number(process.env['RUNS_CASES'] ?? caseCount(15, 400));
 const SEED = 20_261_223;
@@ -13,7 +14,10 @@ const checkComplete = ({ contract, events }: Pick<TraceCase, 'contract' | 'event
 
 const outcomesOf = ({ instances }: SpecVerdict): readonly Outcome[] => instances.map(({ outcome }) => outcome);
 
-const isGuessed = ({ remarks }: SpecVerdict): boolean => remarks.some((remark) => remark.includes('was guessed'));
+const isGuessed = (verdict: SpecVerdict): boolean => {
+  const { remarks } = withRemarks(verdict);
+  return remarks.some((remark) => remark.includes('was guessed'));
+};
 
 const LINKS: readonly Links[] = ['parents', 'replies', 'none'];
 
@@ -51,7 +55,7 @@ describe.each(LINKS)(`runs of random diagrams (${CASES} cases, seed ${SEED}, lin
         const verdict = checkComplete(runs);
         if (outcomesOf(verdict).some((outcome) => outcome !== 'conforms')) return;
         undetected++;
-        expect(verdict.remarks).not.toEqual([]);
+        expect(remarksOf(verdict)).not.toEqual([]);
       }),
       OPTIONS,
     );

@@ -6,6 +6,7 @@ import type { Contract } from '../contract/index.ts';
 import { readTraceText, type Trace } from '../trace/index.ts';
 import type { SpecVerdict } from '../verdict/index.ts';
 import { checkLogs } from './separate-logs/check-logs.ts';
+import { withRemarks } from '../../testing/verdict-remarks.ts';
 
 const contractOf = (arrows: string): Contract =>
   compileContract(readDocument(`sequenceDiagram\n${arrows.replaceAll('; ', '\n')}\n`, 'd.mmd').value[0]!, []).value;
@@ -24,8 +25,10 @@ const verdictOf = (arrows: string, rows: readonly object[]): SpecVerdict =>
   check(contractOf(arrows), traceOf(rows), OPTIONS);
 
 /** `unsure` conforms, but fails `--sure`. */
-const resultOf = ({ outcome, unchecked }: SpecVerdict): string =>
-  outcome === 'conforms' && unchecked ? 'unsure' : outcome;
+const resultOf = (verdict: SpecVerdict): string => {
+  const { outcome, unchecked } = withRemarks(verdict);
+  return outcome === 'conforms' && unchecked ? 'unsure' : outcome;
+};
 
 const EQUAL = 'par; A->>B: title; B-->>A: OK; A-)C: log; and; A->>B: author; B-->>A: OK; end';
 const PAR = 'par; A->>B: read; B-->>A: found; and; A->>B: copy; B-->>A: copied; end';
@@ -94,7 +97,7 @@ describe.each([
   });
 
   test('the note on a prose reply has both texts', () => {
-    const { remarks } = verdictOf(SAVE, rowsOf('AB save, BA stored, AC log'));
+    const { remarks } = withRemarks(verdictOf(SAVE, rowsOf('AB save, BA stored, AC log')));
     expect(remarks).toEqual(['"stored" was taken as the reply line 3 "saved", although its text differs']);
   });
 });

@@ -5,7 +5,8 @@ import { readDocument } from '../../notations/index.ts';
 import { compileContract } from '../../sources/index.ts';
 import { readBinding, type Contract } from '../contract/index.ts';
 import { readTraceText } from '../trace/index.ts';
-import type { SpecVerdict } from '../verdict/index.ts';
+import { remarksOf, type SpecVerdict } from '../verdict/index.ts';
+import { withRemarks } from '../../testing/verdict-remarks.ts';
 
 function contractOf(arrows: string, binding?: string): Contract {
   const diagram = readDocument(`sequenceDiagram\n${arrows.replaceAll('; ', '\n')}\n`, 'd.mmd').value[0]!;
@@ -211,7 +212,9 @@ test('a reply with a drawn text does not vanish as the answer to an undrawn call
   const arrows = 'A-)C: begin; A->>B: book; opt; B-->>A: booked; end';
   const early = await verdictOf(arrows, 'AC begin, AB ping, BA booked, BA pong, AB book');
   expect(early.outcome).toBe('violates');
-  expect((await verdictOf(arrows, 'AC begin, AB ping, BA pong, AB book, BA booked')).unchecked).toBeUndefined();
+  expect(
+    withRemarks(await verdictOf(arrows, 'AC begin, AB ping, BA pong, AB book, BA booked')).unchecked,
+  ).toBeUndefined();
 });
 
 test('a doubled OK does not vanish as the answer to a heartbeat that has its own', async () => {
@@ -219,7 +222,7 @@ test('a doubled OK does not vanish as the answer to a heartbeat that has its own
   expect(doubled).toMatchObject({ outcome: 'conforms', unchecked: 1 });
   const correct = await verdictOf(SAVE, 'AB ping, BA pong, AB log, AB save, BA OK, BA OK, AC done');
   expect(correct.outcome).toBe('conforms');
-  expect(correct.unchecked).toBeUndefined();
+  expect(withRemarks(correct).unchecked).toBeUndefined();
 });
 
 describe('with a key', () => {
@@ -256,12 +259,14 @@ describe('the verdict', () => {
   });
 
   test('names the marker that settles a missing start', async () => {
-    expect((await verdictOf(HELLO, 'AB subscribe #a')).remarks.join()).toContain('{"kind":"begin"}');
+    expect(remarksOf(await verdictOf(HELLO, 'AB subscribe #a')).join()).toContain('{"kind":"begin"}');
   });
 
   test('asks for trace IDs only if they are missing', async () => {
     const advises = async (events: string): Promise<boolean> =>
-      (await verdictOf('A-)B: order; B-)C: charge', events)).remarks.join().includes('record trace IDs');
+      remarksOf(await verdictOf('A-)B: order; B-)C: charge', events))
+        .join()
+        .includes('record trace IDs');
     expect(await advises('AB order #a, BC charge #a, BC charge #a')).toBe(false);
     expect(await advises('AB order, BC charge, BC charge')).toBe(true);
   });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { caseCount, arbitraryPolling, arbitraryUnkeyedCase, type TraceCase } from '../../testing/index.ts';
-import type { SpecVerdict } from '../verdict/index.ts';
+import { remarksOf, type SpecVerdict } from '../verdict/index.ts';
 import { check } from '../../checking/driver/index.ts';
 
 const CASES = Number(process.env['UNCORRELATED_CASES'] ?? caseCount(15, 400));
@@ -41,7 +41,7 @@ describe(`instances with uncorrelated events (${CASES} cases, seed ${SEED})`, ()
     fc.assert(
       fc.property(arbitraryUnkeyedCase({ isLost: true }), (testCase) => {
         const verdict = checkComplete(testCase);
-        const hasWarning = verdict.remarks.some((remark) => remark.includes('not assigned to any instance'));
+        const hasWarning = remarksOf(verdict).some((remark) => remark.includes('not assigned to any instance'));
         if (!hasWarning) expect(failing(verdict)).not.toEqual([]);
       }),
       OPTIONS,

@@ -12,6 +12,8 @@ import { check, checkStream } from '../../checking/driver/index.ts';
 import { createBatchChecker } from '../../large-traces/index.ts';
 import { mergeResults } from './index.ts';
 import { verdictOfResult } from '../../sources/index.ts';
+import { remarksOf } from '../verdict/index.ts';
+import { withRemarks } from '../../testing/verdict-remarks.ts';
 
 /** A span and its children. Without a service, the span runs in the service of its parent. */
 interface Node {
@@ -91,13 +93,13 @@ async function verdictOf(diagram: string, binding: string, roots: readonly Node[
   const [contract, trace] = [tryCompile(`sequenceDiagram\n${diagram}`, binding)!, traceOf(roots, stepMs)];
   const verdict = check(contract, trace);
   const [streamed] = (await checkStream([contract], sourceOfTrace(trace, 'spans'))).verdicts;
-  expect([outcomesOf(streamed), streamed?.undrawnWrites, streamed?.unchecked]).toEqual([
+  expect([outcomesOf(streamed), streamed?.undrawnWrites, withRemarks(streamed!).unchecked]).toEqual([
     outcomesOf(verdict),
     verdict.undrawnWrites,
-    verdict.unchecked,
+    withRemarks(verdict).unchecked,
   ]);
   const outcomes = verdict.instances.map(({ outcome, violations }) => violations[0]?.kind ?? outcome);
-  return { ...verdict, outcomes, notes: verdict.remarks.join('\n') };
+  return { ...verdict, outcomes, notes: remarksOf(verdict).join('\n') };
 }
 
 const INSERT = sql('INSERT INTO debits VALUES (?)');

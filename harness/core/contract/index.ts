@@ -114,3 +114,4 @@ export {
 } from './values/readings.ts';
 export { valueRulesOf } from './values/rules.ts';
 export { recordedField, unrecordedFieldNotes } from './replicas/counted-fields.ts';
+export { BLOCKING_KINDS, type BlockingKind } from './binding/blocking-kinds.ts';

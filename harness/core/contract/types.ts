@@ -554,4 +554,22 @@ export interface Contract {
     readonly arrows: number;
   })[];
   readonly notes: readonly ContractNote[];
+  /** What the binding and the config say in so many words. It settles findings, and changes no run. */
+  readonly written?: Written;
+}
+
+/** The keys that a binding or the config has, even if they only repeat a default. */
+export interface Written {
+  /** The binding, also if it has only `accept`. */
+  readonly file?: string;
+  /** Without a binding: the name by which one would select the diagram. */
+  readonly diagram?: string;
+  /** Each key with its value, which is empty for a list or a map. */
+  readonly settings: Readonly<Record<string, string>>;
+  /** By kind of finding: the subjects that it accepts. */
+  readonly accept: Readonly<Record<string, readonly string[]>>;
+  /** The arrows that are `untested`, as indexes into `drawn`. */
+  readonly untested: readonly number[];
+  /** The loops whose `times` it gives, as indexes into `fragments`. */
+  readonly countedLoops: readonly number[];
 }

@@ -1,11 +1,11 @@
 import { describe, expect, test } from '@jest/globals';
 import { decide, EMPTY_RUN, withFinding, withoutViolations, withViolations } from './decide.ts';
 import { excusedBy, limitExceeded, type Finding } from './findings.ts';
-import { omitTypedFields } from './json-fields.ts';
+import { withJsonFields } from './json-fields.ts';
 import type { Outcome, Violation } from './types.ts';
 
 const LIMIT = limitExceeded('5 runs', 'runsMax');
-const LOSS: Finding = { kind: 'declared-loss', text: 'events were dropped' };
+const LOSS: Finding = { kind: 'unreached', text: 'events were dropped' };
 const SKIPPED: Finding = { kind: 'partly-checked', text: 'a diagram was skipped' };
 const NOTHING: Finding = { kind: 'nothing-matched', text: 'no event matched' };
 const BROKEN: Finding = { kind: 'violation', text: 'two pods have one name' };
@@ -48,7 +48,7 @@ describe('decide', () => {
 test('JSON lacks the typed fields, and keeps attributes of the same names', () => {
   const attributes = { finding: 'a', notes: 'b', topic: 'c' };
   const run = withFinding(EMPTY_RUN, LIMIT);
-  const json = JSON.stringify([run, { ...MISSING, topic: 'retry' }, attributes], omitTypedFields);
+  const json = JSON.stringify([run, { ...MISSING, topic: 'retry' }, attributes], withJsonFields);
   expect(JSON.parse(json)).toEqual([
     { ...EMPTY_RUN, outcome: 'inconclusive', reason: LIMIT.text },
     MISSING,

@@ -1,5 +1,6 @@
 /** The one place where findings become an outcome. */
-import type { Finding } from './findings.ts';
+import type { Finding, Note } from './findings.ts';
+import { DECIDING, INFORMING, type Deciding } from './kinds.ts';
 import type { InstanceVerdict, Outcome, Violation } from './types.ts';
 
 /** An outcome, with the finding that explains it and that finding's text. */
@@ -16,34 +17,23 @@ export interface Decision {
  * For example, a limit makes a conforming diagram inconclusive, and leaves one that violates as it is.
  */
 export function decide(findings: readonly Finding[], found: Outcome = 'conforms'): Decision {
-  const effective = findings.filter(({ kind }) => EFFECTS[kind].replaces.includes(found));
-  const failing = effective.filter(({ kind }) => EFFECTS[kind].outcome !== 'conforms');
+  const effective = findings.filter((one) => changeBy(one).replaces.includes(found));
+  const failing = effective.filter((one) => changeBy(one).outcome !== 'conforms');
   const finding = failing.find(({ kind }) => kind === 'violation') ?? failing[0] ?? effective[0];
   if (finding === undefined) return { outcome: found };
-  return { outcome: EFFECTS[finding.kind].outcome, reason: finding.text, finding };
+  return { outcome: changeBy(finding).outcome, reason: finding.text, finding };
 }
 
-const ALL_BUT_VIOLATES: readonly Outcome[] = ['conforms', 'incomplete', 'inconclusive', 'vacuous'];
+/** What a note does to a pass. */
+export const effectOf = ({ kind }: Note): 'blocks' | 'assumes' | 'informs' =>
+  isKeyOf(INFORMING, kind) ? INFORMING[kind] : 'blocks';
 
-/** The outcome that each kind of finding gives, and the outcomes that it may replace. */
-const EFFECTS: Readonly<Record<Finding['kind'], { outcome: Outcome; replaces: readonly Outcome[] }>> = {
-  violation: { outcome: 'violates', replaces: ALL_BUT_VIOLATES },
-  limit: { outcome: 'inconclusive', replaces: ALL_BUT_VIOLATES },
-  ambiguous: { outcome: 'inconclusive', replaces: ALL_BUT_VIOLATES },
-  'begun-before': { outcome: 'inconclusive', replaces: ALL_BUT_VIOLATES },
-  'missing-evidence': { outcome: 'inconclusive', replaces: ALL_BUT_VIOLATES },
-  unfinished: { outcome: 'inconclusive', replaces: ALL_BUT_VIOLATES },
-  'unused-evidence': { outcome: 'inconclusive', replaces: ALL_BUT_VIOLATES },
-  'needs-review': { outcome: 'inconclusive', replaces: ALL_BUT_VIOLATES },
-  'partly-checked': { outcome: 'inconclusive', replaces: ['conforms'] },
-  'declared-loss': { outcome: 'incomplete', replaces: ALL_BUT_VIOLATES },
-  unreached: { outcome: 'incomplete', replaces: ALL_BUT_VIOLATES },
-  'nothing-matched': { outcome: 'vacuous', replaces: ['conforms', 'incomplete', 'vacuous'] },
-  'tests-not-run': { outcome: 'vacuous', replaces: ['conforms', 'incomplete', 'vacuous'] },
-  excused: { outcome: 'conforms', replaces: ['conforms', 'incomplete'] },
-  'possible-run': { outcome: 'conforms', replaces: ['conforms'] },
-  'possible-runs': { outcome: 'conforms', replaces: ['conforms'] },
-};
+function changeBy({ kind }: Finding): Deciding {
+  if (isKeyOf(DECIDING, kind)) return DECIDING[kind];
+  return { outcome: 'inconclusive', replaces: isKeyOf(INFORMING, kind) ? [] : ['conforms'] };
+}
+
+const isKeyOf = <Table extends object>(table: Table, kind: PropertyKey): kind is keyof Table => kind in table;
 
 /** The verdict of a run or a diagram after one more finding. It is the same object if the finding changes nothing. */
 export function withFinding<Verdict extends Decision>(verdict: Verdict, finding: Finding): Verdict {

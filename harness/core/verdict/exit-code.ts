@@ -1,5 +1,5 @@
-import type { ArrowVerdict, FailedInvariant, Outcome, RunVerdict, SpecVerdict } from './types.ts';
-import { decide, withFinding } from './decide.ts';
+import type { FailedInvariant, Outcome, RunVerdict, SpecVerdict } from './types.ts';
+import { decide } from './decide.ts';
 import type { Finding } from './findings.ts';
 
 /** The first outcome in this list that occurs decides the exit code. Code 2 is reserved for invalid input. */
@@ -65,34 +65,6 @@ export function gateOutcome({ outcome, waiver }: SpecVerdict): Outcome | null {
     case 'unexpected-pass':
       return 'violates';
   }
-}
-
-/** Downgrades a conforming verdict to inconclusive if something was guessed or not checked. */
-export function onlyIfSure(verdict: SpecVerdict): SpecVerdict {
-  const { waiver, ...unwaived } = verdict;
-  if (waiver !== undefined && isLeftToOtherTests([verdict]))
-    return withFinding(unwaived, { kind: 'missing-evidence', text: waiver.reason });
-  const { unchecked = 0 } = verdict;
-  const notes = unchecked === 1 ? 'the note' : `the ${unchecked} notes`;
-  const text = untakenBranch(verdict) ?? (unchecked === 0 ? undefined : `something was not checked (see ${notes})`);
-  return text === undefined ? verdict : withFinding(verdict, { kind: 'partly-checked', text });
-}
-
-/** A false arrow of a Kubernetes diagram could hide in a branch that no run takes. An operator's diagram has a note on that. */
-export function untakenBranch({ arrows, isOfObjects, isOfAnyKind }: SpecVerdict): string | undefined {
-  if (isOfAnyKind) return undefined;
-  const untaken = arrows.filter(({ status }) => isOfObjects && status === 'unseen');
-  const [arrow] = untaken;
-  if (arrow === undefined) return undefined;
-  const entries = untaken.map((one) => `${bindingKeyOf(one, arrows)}: { unobservable: REASON }`).join(', ');
-  const advice = `if that is true but out of reach, declare it in the binding: { vocabulary: kubernetes, messages: { ${entries} } }`;
-  return `no run takes "${arrow.text}" (${arrow.file}:${arrow.line}); ${advice}`;
-}
-
-/** A key of `messages` that selects only this arrow. A label also selects those that begin with it. */
-export function bindingKeyOf({ text, line }: ArrowVerdict, all: readonly ArrowVerdict[]): string {
-  const selected = all.filter((one) => one.text.toLowerCase().startsWith(text.toLowerCase()));
-  return selected.length === 1 ? JSON.stringify(text) : `line ${line}`;
 }
 
 /** Whether the run's coverage is below its threshold. A run of only some tests is not held to it. */

@@ -1,4 +1,6 @@
 /** What the stages of a check find, as data. `decide.ts` turns it into an outcome. */
+import type { BlockingKind } from '../contract/index.ts';
+import type { DECIDING, INFORMING } from './kinds.ts';
 
 /** The options that raise a limit. */
 export type LimitOption =
@@ -9,12 +11,33 @@ export type LimitOption =
   | 'orderStatesMax'
   | 'messagesMax';
 
-/** A fact that can change the outcome of a run or a diagram. Code reads its `kind`, and only people read its `text`. */
+/** A fact about a run or a diagram. Code reads its `kind`, and only people read its `text`. */
 export type Finding =
   | { readonly kind: PlainKind; readonly text: string }
   | Limit
   /** The run is allowed by the exceptions with these reasons. */
-  | { readonly kind: 'excused'; readonly text: string; readonly exceptions: readonly string[] };
+  | { readonly kind: 'excused'; readonly text: string; readonly exceptions: readonly string[] }
+  | Note;
+
+/** The kinds of finding that decide at once, and have only a text. */
+export type PlainKind = Exclude<keyof typeof DECIDING, 'limit' | 'excused'>;
+
+/** The kinds of finding that a verdict lists. They take effect last, in `conclude`. */
+export type NoteKind = BlockingKind | keyof typeof INFORMING;
+
+/** A finding that a verdict lists. */
+export interface Note {
+  readonly kind: NoteKind;
+  readonly text: string;
+  /** What its settling line names: the labels of arrows or loops, or the names of values, rules or files. */
+  readonly subjects?: readonly string[] | undefined;
+  /** What the trace has, for a settling line that repeats it. */
+  readonly value?: string | undefined;
+  /** It only gives background, which short output may leave out. */
+  readonly isBackground?: boolean | undefined;
+  /** Names a part of the run that was left out, in words that do not depend on the system. JUnit lists it as skipped. */
+  readonly skipped?: string | undefined;
+}
 
 /** A search or a table reached its limit. */
 export interface Limit {
@@ -22,35 +45,6 @@ export interface Limit {
   readonly text: string;
   readonly option?: LimitOption;
 }
-
-type PlainKind =
-  /** A rule or an invariant is broken. */
-  | 'violation'
-  /** The trace has several readings, and they have different outcomes. */
-  | 'ambiguous'
-  /** The start of the run is not in the trace. */
-  | 'begun-before'
-  /** Something that could change the outcome was not recorded. */
-  | 'missing-evidence'
-  /** The grid ended before all scenarios of the diagram were played. */
-  | 'unfinished'
-  /** Something that could change the outcome was recorded, but could not be used. */
-  | 'unused-evidence'
-  /** The author has to say what an arrow means, or correct the binding. */
-  | 'needs-review'
-  /** The trace itself declares that it has lost events. */
-  | 'declared-loss'
-  /** A part of the diagram that must be checked was not reached. */
-  | 'unreached'
-  /** No event matched an arrow. */
-  | 'nothing-matched'
-  /** The tests that follow the diagram did not run. */
-  | 'tests-not-run'
-  /** Something was left out of a check that has to cover everything, as with `--sure`. */
-  | 'partly-checked'
-  /** Separate logs can be interleaved to give one run, or several in a row. */
-  | 'possible-run'
-  | 'possible-runs';
 
 /** `bound` names the limit, as in "100000 runs". */
 export const limitExceeded = (bound: string, option?: LimitOption): Limit => ({

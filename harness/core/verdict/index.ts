@@ -1,6 +1,14 @@
 export type * from './types.ts';
 export type { EditedDiagram, Remedy } from './remedy.ts';
-export { decide, EMPTY_RUN, withFinding, withoutViolations, withViolations, type Decision } from './decide.ts';
+export {
+  decide,
+  effectOf,
+  EMPTY_RUN,
+  withFinding,
+  withoutViolations,
+  withViolations,
+  type Decision,
+} from './decide.ts';
 export {
   describeException,
   exceptionsOf,
@@ -9,10 +17,25 @@ export {
   type Finding,
   type Limit,
   type LimitOption,
+  type Note,
+  type NoteKind,
+  type PlainKind,
 } from './findings.ts';
 export { byPosition, nameOfKind, listUnchecked, readNotes, withDrawnNotes, type DrawnText } from './drawn-texts.ts';
-export { omitTypedFields } from './json-fields.ts';
-export { asNotes, withNotes, withoutNotes, withUncheckedNotes } from './notes.ts';
+export { withJsonFields } from './json-fields.ts';
+export {
+  asNotes,
+  blockingNotes,
+  hasNote,
+  remarksOf,
+  subjectOf,
+  uncheckedCount,
+  withNotes,
+  withoutNotes,
+} from './notes.ts';
+export { BLOCKING } from './blocking-kinds.ts';
+export { conclude, onlyIfSure, untakenBranch, type Scope } from './conclude.ts';
+export { bindingFileOf, bindingKeyOf, settlementHeading, settlementSentences } from './settlements.ts';
 export { codeSiteText } from './code-site-text.ts';
 export {
   exitCodeOf,
@@ -20,9 +43,6 @@ export {
   isLeftToOtherTests,
   isUncovered,
   judgeRun,
-  onlyIfSure,
-  untakenBranch,
-  bindingKeyOf,
   percentOf,
   withFailedInvariants,
   worstOf,

@@ -27,14 +27,6 @@ export function instanceWithMissingEvidence(instance: InstanceVerdict, reason: s
 /**
  * Prevents a pass for a diagram whose trace is unreliable as a whole. A violation stands, because its instance was
  * reviewed on its own.
- *
- * `outcome` is `incomplete` only where the command line reads a trace that declares a loss, such as a `problem` marker.
- * The library reports the same trace as `inconclusive`. Both results are released, and both have exit code 3.
  */
-export function specWithMissingEvidence(
-  verdict: SpecVerdict,
-  reason: string,
-  outcome: 'inconclusive' | 'incomplete' = 'inconclusive',
-): SpecVerdict {
-  return withFinding(verdict, { kind: outcome === 'incomplete' ? 'declared-loss' : 'missing-evidence', text: reason });
-}
+export const specWithMissingEvidence = (verdict: SpecVerdict, reason: string): SpecVerdict =>
+  withFinding(verdict, { kind: 'missing-evidence', text: reason });

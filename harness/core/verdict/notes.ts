@@ -1,42 +1,38 @@
-/** The notes of a verdict. They change no outcome, except that `--sure` counts those about something unchecked. */
-import type { Note, SpecVerdict } from './types.ts';
+/** The notes of a verdict. */
+import type { DrawnArrow } from '../contract/index.ts';
+import { effectOf } from './decide.ts';
+import type { Note, NoteKind } from './findings.ts';
+import type { SpecVerdict } from './types.ts';
 
-/** Notes with these texts and the same traits. */
-export const asNotes = (texts: readonly string[], traits: Omit<Note, 'text'> = {}): Note[] =>
-  texts.map((text) => ({ text, ...traits }));
+type Noted = Pick<SpecVerdict, 'notes'>;
 
-/** Appends notes, and keeps the fields that list and count them in step. */
-export function withNotes(verdict: SpecVerdict, added: readonly Note[]): SpecVerdict {
-  if (added.length === 0) return verdict;
-  const { notes = [], remarks, backgroundRemarks = [], unchecked = 0 } = verdict;
-  const background = [...backgroundRemarks, ...textsOf(added.filter(({ isBackground }) => isBackground))];
-  const count = unchecked + countUnchecked(added);
-  return {
-    ...verdict,
-    notes: [...notes, ...added],
-    remarks: [...remarks, ...textsOf(added)],
-    ...(background.length > 0 && { backgroundRemarks: background }),
-    ...(count > 0 && { unchecked: count }),
-  };
-}
+/** Notes of one kind with these texts. */
+export const asNotes = (kind: NoteKind, texts: readonly string[], traits: Omit<Note, 'kind' | 'text'> = {}): Note[] =>
+  texts.map((text) => ({ kind, text, ...traits }));
 
-/** Adds notes that say that something was not checked. */
-export const withUncheckedNotes = (verdict: SpecVerdict, texts: readonly string[]): SpecVerdict =>
-  withNotes(verdict, asNotes(texts, { isUnchecked: true }));
+/** Appends notes. */
+export const withNotes = (verdict: SpecVerdict, added: readonly Note[]): SpecVerdict =>
+  added.length === 0 ? verdict : { ...verdict, notes: [...verdict.notes, ...added] };
 
-/** Removes the notes on a topic, when a later stage knows that they no longer hold. */
-export function withoutNotes(verdict: SpecVerdict, topic: NonNullable<Note['topic']>): SpecVerdict {
-  const { notes = [], unchecked = 0, ...rest } = verdict;
-  const removed = notes.filter((note) => note.topic === topic);
-  const texts = new Set(textsOf(removed));
-  const count = unchecked - countUnchecked(removed);
-  return {
-    ...rest,
-    notes: notes.filter((note) => note.topic !== topic),
-    remarks: verdict.remarks.filter((text) => !texts.has(text)),
-    ...(count > 0 && { unchecked: count }),
-  };
-}
+/** Removes the notes of some kinds, when a later stage knows that they no longer hold. */
+export const withoutNotes = (verdict: SpecVerdict, ...kinds: readonly NoteKind[]): SpecVerdict => ({
+  ...verdict,
+  notes: verdict.notes.filter(({ kind }) => !kinds.includes(kind)),
+});
 
-const textsOf = (notes: readonly Note[]): string[] => notes.map(({ text }) => text);
-const countUnchecked = (notes: readonly Note[]): number => notes.filter(({ isUnchecked }) => isUnchecked).length;
+/** Whether there is a note of one of these kinds. */
+export const hasNote = ({ notes }: Noted, ...kinds: readonly NoteKind[]): boolean =>
+  notes.some(({ kind }) => kinds.includes(kind));
+
+/** The notes that prevent a pass. */
+export const blockingNotes = ({ notes }: Noted): Note[] => notes.filter((note) => effectOf(note) === 'blocks');
+
+/** The texts of the notes, which JSON calls `remarks`. */
+export const remarksOf = ({ notes }: Noted): string[] => notes.map(({ text }) => text);
+
+/** How many notes say that something was guessed or not checked. `--sure` fails them all. */
+export const uncheckedCount = ({ notes }: Noted): number => notes.filter((note) => effectOf(note) !== 'informs').length;
+
+/** How a settling line names an arrow or a fragment: by its label, which survives moved lines. */
+export const subjectOf = (drawn: Pick<DrawnArrow, 'text' | 'line'> | undefined): string =>
+  drawn?.text.trim() || `line ${drawn?.line}`;

@@ -1,7 +1,7 @@
 import type { Contract, DrawnArrow, LockEntry, Order } from '../contract/index.ts';
 import type { CodeSite, Attribute } from '../trace/index.ts';
 import type { EditedDiagram, Remedy } from './remedy.ts';
-import type { Finding } from './findings.ts';
+import type { Finding, Note } from './findings.ts';
 
 /**
  * The result of a check. `conforms`: the trace follows the diagram. `violates`: it does not. `incomplete`: required
@@ -333,18 +333,14 @@ export interface SpecVerdict {
   readonly undrawnWrites?: readonly UndrawnWrite[];
   /** The number of further rows that were left out. */
   readonly undrawnWritesOmitted?: number;
-  /** Warnings and notes, for example about unused binding entries or events without a key. */
-  readonly remarks: readonly string[];
-  /** The notes whose texts are `remarks`. Left out of JSON. */
-  readonly notes?: readonly Note[] | undefined;
-  /** Those of `remarks` that only give background, which short output may leave out. Left out of JSON. */
-  readonly backgroundRemarks?: readonly string[] | undefined;
+  /** Everything that was guessed, skipped or is worth knowing. JSON has their texts, as `remarks`. */
+  readonly notes: readonly Note[];
+  /** If notes prevent a pass: the lines that settle them. */
+  readonly settlements?: readonly Settlement[];
   /** It is `incomplete` because it checks fewer calls than the binding or the lock lists. Left out of JSON. */
   readonly hasLostCalls?: true | undefined;
   /** With recorded calls: the result of each stage of the check, for `--verbose`. Left out of JSON. */
   readonly stages?: readonly { readonly name: string; readonly lines: readonly string[] }[] | undefined;
-  /** How many notes in `remarks` report that something was guessed or not checked. */
-  readonly unchecked?: number;
   /** The arguments, conditions and loop labels that were not checked. Reporters add the notes. They change no outcome. */
   readonly uncheckedTexts?: readonly UncheckedText[];
   /** With recorded calls: the arrows below which a note was read as the end of a call. Left out of JSON. */
@@ -376,19 +372,15 @@ export interface UncheckedText {
   readonly how: string;
 }
 
-/** A warning or a piece of advice in a verdict. */
-export interface Note {
-  readonly text: string;
-  /** Something was guessed or not checked, so `--sure` counts the note. */
-  readonly isUnchecked?: boolean | undefined;
-  /** It only gives background, which short output may leave out. */
-  readonly isBackground?: boolean | undefined;
-  /** It names a way in which the trace may differ from the diagram, and does. */
-  readonly isDifference?: boolean | undefined;
-  /** Names a part of the run that was left out, in words that do not depend on the system. JUnit lists it as skipped. */
-  readonly skipped?: string | undefined;
-  /** `entry-status`: it advises to leave failed requests out. `unreached`: it names arrows that this trace did not check. `uncounted`: a drawn number of replicas was not compared. `lines`: it is about the reading of a log's lines. `open-lines`: it says how to settle which of them are the arrows. `no-lines`: the same, if no line is one. */
-  readonly topic?: 'entry-status' | 'unreached' | 'uncounted' | 'lines' | 'open-lines' | 'no-lines' | undefined;
+/** Lines to paste into one file. */
+export interface Settlement {
+  /** A binding, which need not exist yet, or the config. */
+  readonly file: string;
+  /** Where in that file, unless its end will do. */
+  readonly place?: string;
+  readonly lines: readonly string[];
+  /** What would go unnoticed with them. */
+  readonly givesUp: readonly string[];
 }
 
 /** The tests in the lock that did not run, and the unchecked arrows that this run therefore did not have to reach. */
@@ -461,7 +453,7 @@ export interface FailedInvariant {
 }
 
 /** A value that differs, or that could not be compared. `key` says what, and `first` where. */
-export interface ValueNote {
+export interface ValueNote extends Pick<Note, 'kind' | 'subjects'> {
   readonly key: string;
   readonly first: string;
   readonly fix?: string;

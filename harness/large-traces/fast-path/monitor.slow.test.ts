@@ -16,6 +16,7 @@ import { check, checkStream } from '../../checking/driver/index.ts';
 import { createBatchChecker } from '../batch-checker.ts';
 import { verdictOfResult } from '../../sources/index.ts';
 import type { PartitionOptions } from '../../core/checker/index.ts';
+import { withRemarks } from '../../testing/verdict-remarks.ts';
 
 const CASES = Number(process.env['STREAM_CASES'] ?? caseCount(20, 600));
 const SEED = Number(process.env['STREAM_SEED'] ?? 20_261_130);
@@ -136,7 +137,7 @@ describe('a partition that is too large for the full checker', () => {
       `B -> A stop job=a${at}`,
     ]);
     const spec = ['A-)B: start\nB-)C: log\nB-)A: stop', 'parameters: {job: job}'] as const;
-    const { outcome, unchecked } = await checked(...spec, lines);
+    const { outcome, unchecked } = withRemarks(await checked(...spec, lines));
     expect([outcome, unchecked]).toEqual(['conforms', undefined]);
     expect((await checked(...spec, lines.toSpliced(4, 0, 'B -> C log'))).outcome).toBe('inconclusive');
   });

@@ -35,7 +35,7 @@ const SUPPORT: Readonly<Record<Part, 'supported' | 'declined' | ((contract: Cont
   ...forParts('supported', ['v', 'spec', 'binding', 'drawn', 'bound', 'fragments', 'notes', 'unmarked', 'replaced']),
   ...forParts('supported', ['gaps', 'inlined', 'untied', 'unreadTexts', 'order', 'lifelines', 'messages', 'term']),
   ...forParts('supported', ['unordered', 'ordered', 'bridged', 'parameters', 'instance', 'only', 'standing', 'guards']),
-  ...forParts('supported', ['fanOuts', 'textReadings', 'valueSettings']),
+  ...forParts('supported', ['fanOuts', 'textReadings', 'valueSettings', 'written']),
   ...forParts('supported', ['lifeline.id', 'lifeline.label', 'lifeline.traced', 'lifeline.isActor']),
   ...forParts('supported', ['lifeline.isMapped', 'lifeline.isCollection', 'lifeline.group']),
   ...forParts('supported', ['message.index', 'message.drawn', 'message.kind', 'message.oneWay']),

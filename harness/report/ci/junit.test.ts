@@ -25,7 +25,7 @@ test('named after its diagram, a test case has a class that Jenkins does not spl
 
 test('what was not played or varied is skipped, under a name of its own', () => {
   const specs = INPUT.run.specs.map((spec) => ({
-    ...withNotes(spec, [{ text: 'no route', skipped: 'not played: scaling' }]),
+    ...withNotes(spec, [{ kind: 'untried' as const, text: 'no route', skipped: 'not played: scaling' }]),
     varied: { replicas: true, timings: false },
   }));
   const xml = rendered('junit', { ...INPUT, run: { ...INPUT.run, specs }, junitNames: 'diagram' });

@@ -1,5 +1,11 @@
 import { eventPlace, counted, firstOf } from '../../core/base/text/index.ts';
-import type { InstanceVerdict, QuotedEvent, SpecVerdict } from '../../core/verdict/index.ts';
+import {
+  type InstanceVerdict,
+  type QuotedEvent,
+  type SpecVerdict,
+  remarksOf,
+  settlementSentences,
+} from '../../core/verdict/index.ts';
 import { alignmentWords, type AlignmentWords } from '../alignment-words.ts';
 import { causeLine, causesOf, type Cause } from '../causes.ts';
 import { shortened } from '../long-text.ts';
@@ -153,7 +159,7 @@ function casesOf(spec: SpecVerdict, { run, scenario }: ReportInput): readonly Ca
 }
 
 /** A note gives the reason. A replay has only one timing, and no such note. */
-function skippedCases({ notes = [], varied }: SpecVerdict): readonly Case[] {
+function skippedCases({ notes, varied }: SpecVerdict): readonly Case[] {
   const reasons = new Map<string, string>();
   if (varied?.timings === false) reasons.set(OTHER_TIMINGS, 'timings not varied');
   for (const note of notes) if (note.skipped !== undefined) reasons.set(note.skipped, note.text);
@@ -218,7 +224,9 @@ const noteOf = (spec: SpecVerdict): string =>
     ...(conformsInPart(spec) ? [specHead(spec).word + checkedCount(spec)] : []),
     ...variedTexts(spec),
     countTexts(spec).join(', '),
-    ...[...uncheckedLines(spec), ...spec.remarks, ...uncheckedTextLine(spec)].map((remark) => shortened(remark)),
+    ...[...uncheckedLines(spec), ...remarksOf(spec), ...settlementSentences(spec), ...uncheckedTextLine(spec)].map(
+      (remark) => shortened(remark),
+    ),
   ].join('\n');
 
 type Naming = (suite: { readonly name: string; readonly spec: SpecVerdict | undefined }, testCase: Case) => string;

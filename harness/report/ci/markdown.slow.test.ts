@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import type { SpecVerdict } from '../../core/verdict/index.ts';
+import { type SpecVerdict, asNotes } from '../../core/verdict/index.ts';
 import { checked, mermaidBlocks, reportInput, violated, type CheckedDiagram } from '../../testing/report-inputs.ts';
 import { reporters, type ReportInput } from '../index.ts';
 
@@ -128,7 +128,7 @@ describe('the size of a summary', () => {
 
   test('it fits in a comment, keeps a part of every section and counts the rest', () => {
     const text = 'x'.repeat(400);
-    const wordy = changed(UNPAID, { spec: { ...UNPAID.spec.spec, name: text }, remarks: [text] });
+    const wordy = changed(UNPAID, { spec: { ...UNPAID.spec.spec, name: text }, notes: asNotes('advice', [text]) });
     const updates = Array.from({ length: 600 }, () => ({ diff: `+${text}\n`.repeat(10), notes: [] }));
     const markdown = markdownOf({ ...reportInput(...updates.map(() => wordy)), updates });
     expect(markdown.length).toBeLessThan(65_536);

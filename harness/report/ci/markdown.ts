@@ -1,6 +1,6 @@
 import { printable } from '../../core/base/diagnostics/index.ts';
 import { counted } from '../../core/base/text/index.ts';
-import type { SpecVerdict } from '../../core/verdict/index.ts';
+import { type SpecVerdict, remarksOf, settlementSentences } from '../../core/verdict/index.ts';
 import { shortened } from '../long-text.ts';
 import { notCheckedLines } from '../scenario-causes.ts';
 import { hasScenarios, isUnfinished, scenarioCounts, passProviso } from '../scenario-totals.ts';
@@ -96,8 +96,13 @@ function pictureBlocks(view: SpecView): readonly string[] {
 /** A note may repeat a line about unchecked calls, and add the command to run. */
 function notesOf(spec: SpecVerdict): readonly string[] {
   const unchecked = spec.outcome === 'vacuous' ? [] : uncheckedLines(spec);
-  const isRepeated = (line: string): boolean => spec.remarks.some((remark) => `${remark};`.startsWith(`${line};`));
-  return [...unchecked.filter((line) => !isRepeated(line)), ...spec.remarks, ...uncheckedTextLine(spec)];
+  const isRepeated = (line: string): boolean => remarksOf(spec).some((remark) => `${remark};`.startsWith(`${line};`));
+  return [
+    ...unchecked.filter((line) => !isRepeated(line)),
+    ...settlementSentences(spec),
+    ...remarksOf(spec),
+    ...uncheckedTextLine(spec),
+  ];
 }
 
 /** The columns of the table that count what a diagram was checked against. */

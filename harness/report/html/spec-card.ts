@@ -64,7 +64,7 @@ export function specCard(view: SpecView, page: PageSpec, { tables, traceUrl }: P
 
 function cardHeader({ spec, diagram, name, noun, share, grid }: SpecView, link: Markup): Markup {
   const { glyph, tone, word } = specHead(spec);
-  const notes = spec.remarks.length === 0 ? [] : `${counted(spec.remarks.length, 'note')} below`;
+  const notes = spec.notes.length === 0 ? [] : `${counted(spec.notes.length, 'note')} below`;
   const totals = instanceCounts([spec]);
   const counts = OUTCOMES.map((outcome) => ({ ...headOf(outcome), count: totals[outcome] })).filter(
     ({ count }) => count > 0,

@@ -1,5 +1,12 @@
 import { counted } from '../../core/base/text/index.ts';
-import type { ArrowVerdict, ChoiceCoverage, SpecVerdict } from '../../core/verdict/index.ts';
+import {
+  type ArrowVerdict,
+  type ChoiceCoverage,
+  type SpecVerdict,
+  remarksOf,
+  settlementSentences,
+  uncheckedCount,
+} from '../../core/verdict/index.ts';
 import { html, NOTHING, type Markup } from '../markup.ts';
 import type { Mark } from '../sequence/sequence-svg.ts';
 import {
@@ -57,12 +64,16 @@ const lineCell = ({ spec }: SpecVerdict, { file, line }: { readonly file: string
 const statusCell = (status: ArrowVerdict['status'], text = ARROW_MEANING[status]): Markup =>
   html`<td class="tone ${ARROW_TONES[status]}">${ARROW_GLYPH[status]} ${text}</td>`;
 
-function notes({ spec: { remarks, unchecked = 0 }, isOfScenario }: SpecView): Markup {
+function notes({ spec, isOfScenario }: SpecView): Markup {
+  const remarks = remarksOf(spec);
   if (remarks.length === 0) return NOTHING;
   const list = html`<ul class="notes">
-    ${remarks.map((text) => html`<li>${text}</li>`)}
+    ${[...remarks, ...settlementSentences(spec)].map((text) => html`<li>${text}</li>`)}
   </ul>`;
-  return section({ title: 'Notes', note: String(remarks.length), isOpen: !isOfScenario || unchecked > 0 }, list);
+  return section(
+    { title: 'Notes', note: String(remarks.length), isOpen: !isOfScenario || uncheckedCount(spec) > 0 },
+    list,
+  );
 }
 
 function differences(spec: SpecVerdict): Markup {

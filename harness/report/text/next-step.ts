@@ -2,7 +2,14 @@
 import { groupBy } from '../../core/base/collections/index.ts';
 import { printable } from '../../core/base/diagnostics/index.ts';
 import { someOf } from '../../core/base/text/index.ts';
-import { unsettledArrows, type ArrowVerdict, type SpecVerdict, type Violation } from '../../core/verdict/index.ts';
+import {
+  unsettledArrows,
+  type ArrowVerdict,
+  type SpecVerdict,
+  type Violation,
+  hasNote,
+  settlementHeading,
+} from '../../core/verdict/index.ts';
 import type { Cause } from '../causes.ts';
 import { differenceNotes } from '../differences.ts';
 import { adviceOn } from '../likely-cause.ts';
@@ -29,12 +36,22 @@ const hintsFor = ({ isOfCalls }: SpecVerdict): readonly (readonly [Violation['to
 /** The next step for a diagram. */
 export const nextStep: typeof adviceFor = (spec, causes, context) =>
   context.options.hasOwnNextStep === true
-    ? []
+    ? (settlingStep(spec) ?? [])
     : [
-        ...(gridStep(spec) ?? bindStep(spec, context) ?? adviceFor(spec, causes, context)),
+        ...(settlingStep(spec) ?? gridStep(spec) ?? bindStep(spec, context) ?? adviceFor(spec, causes, context)),
         ...remedyLines(spec, context.options),
         ...noRemedyLines(spec),
       ];
+
+/** Undefined unless only notes prevent a pass. */
+const settlingStep = ({ settlements }: SpecVerdict): readonly string[] | undefined =>
+  settlements
+    ?.flatMap((one) => [
+      `next: correct that or, ${settlementHeading(one)}:`,
+      ...one.lines.map((line) => `  ${line}`),
+      `then ${one.givesUp.join(', and ')}`,
+    ])
+    .map(printable);
 
 /** Undefined unless a grid ended before the diagram had a verdict. */
 const gridStep = (spec: SpecVerdict): readonly string[] | undefined =>
@@ -49,7 +66,7 @@ const wholeRunAdvice = ({ lacksEndMarker }: TextContext['options']): string =>
 /** Undefined unless it is open which lines of a log are the arrows. An existing binding is only compared with a new one. */
 function bindStep(spec: SpecVerdict, { options }: TextContext): readonly string[] | undefined {
   const command = options.commandsFor?.(spec).bind;
-  if (command === undefined || spec.notes?.some(({ topic }) => topic?.endsWith('-lines')) !== true) return undefined;
+  if (command === undefined || !hasNote(spec, 'open-lines', 'no-lines')) return undefined;
   const [text, flags] =
     spec.binding === null
       ? ['say which lines are which arrow', '']

@@ -1,7 +1,7 @@
 /** The terminal report. A failing run is shortened until it fits, and counts what it leaves out. */
 import { displayWidth, printable } from '../../core/base/diagnostics/index.ts';
 import { counted } from '../../core/base/text/index.ts';
-import type { SpecVerdict } from '../../core/verdict/index.ts';
+import { type SpecVerdict, uncheckedCount } from '../../core/verdict/index.ts';
 import { policyLines, uncheckedLines } from '../call-statuses.ts';
 import { causesOf, type Cause } from '../causes.ts';
 import { EXPLAINED_MAX, isLargeRun, isUnexercised, unexercisedLines } from '../large-run.ts';
@@ -100,9 +100,9 @@ function lastLine(input: ReportInput, paint: Paint, { isBrief = false } = {}): s
   const specs = input.run.specs.filter(({ outcome }) => outcome === 'conforms');
   const counts = new Omissions();
   counts.add(input.text?.warnings ?? 0, 'warning');
-  for (const { remarks } of isBrief ? [] : specs) counts.add(remarks.length, 'note');
+  for (const { notes } of isBrief ? [] : specs) counts.add(notes.length, 'note');
   for (const spec of isBrief ? [] : specs) counts.add(undrawnWritesOf(spec, 0).more, 'undrawn write');
-  const isPartial = specs.some(({ unchecked = 0 }) => unchecked > 0) || (input.run.notChecked ?? []).length > 0;
+  const isPartial = specs.some((spec) => uncheckedCount(spec) > 0) || (input.run.notChecked ?? []).length > 0;
   const listed = counts
     .list()
     .join(', ')
@@ -217,7 +217,7 @@ function foldedLines(sections: readonly Section[], { paint, omissions }: TextCon
     const { glyph, word, tone } = specHead(spec);
     const head = paint(tone, `${glyph} ${word.padEnd(12)}`);
     counts.set(head, (counts.get(head) ?? 0) + 1);
-    omissions.add(spec.remarks.length + notedArrows(spec).length + uncheckedLines(spec).length, 'note');
+    omissions.add(spec.notes.length + notedArrows(spec).length + uncheckedLines(spec).length, 'note');
     omissions.add(undrawnWritesOf(spec, 0).more, 'undrawn write');
   }
   return [...counts].map(([head, count]) => `${head} ${counted(count, 'diagram')}`);

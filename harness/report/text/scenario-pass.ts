@@ -1,6 +1,6 @@
 /** The terminal report of a scenario that passed. It fits on one screen; `--verbose` prints the full report instead. */
 import { displayWidth, printable } from '../../core/base/diagnostics/index.ts';
-import type { SpecVerdict } from '../../core/verdict/index.ts';
+import { type SpecVerdict, uncheckedCount } from '../../core/verdict/index.ts';
 import { differenceNotes, differenceLines } from '../differences.ts';
 import { checkedText, invariantsText } from '../scenario-pass.ts';
 import { passProviso, timingProviso } from '../scenario-totals.ts';
@@ -13,10 +13,10 @@ export function passLines(specs: readonly SpecVerdict[], paint: Paint): readonly
   const names = shortSpecNames(specs).map(printable);
   const columns = Math.min(40, Math.max(0, ...names.map(displayWidth)));
   // A diagram's notes are shown only if something was not checked, and once for all diagrams that share them.
-  const partlyChecked = specs.filter(({ unchecked = 0 }) => unchecked > 0);
+  const partlyChecked = specs.filter((spec) => uncheckedCount(spec) > 0);
   const notes = new Set(
-    partlyChecked.flatMap(({ spec, remarks }) =>
-      remarks.map((one) => one.replace(/^line \d+/u, (line) => `${line} of ${spec.name}`)),
+    partlyChecked.flatMap(({ spec, notes: own }) =>
+      own.map(({ text }) => text.replace(/^line \d+/u, (line) => `${line} of ${spec.name}`)),
     ),
   );
   for (const text of specs.flatMap(differenceNotes)) notes.delete(text);

@@ -7,6 +7,10 @@ import {
   type ArrowVerdict,
   type InstanceVerdict,
   type SpecVerdict,
+  blockingNotes,
+  remarksOf,
+  effectOf,
+  withoutNotes,
 } from '../../core/verdict/index.ts';
 import { coverageProviso, reasonBeyondStatus, uncheckedLines } from '../call-statuses.ts';
 import { causeLine, type Cause } from '../causes.ts';
@@ -27,7 +31,6 @@ import {
   waiverText,
   withoutBreaks,
 } from '../summary.ts';
-import { differenceNotes } from '../differences.ts';
 import { passProviso } from '../scenario-totals.ts';
 import { cut, indent, padded, type Paint } from '../terminal.ts';
 import { uncheckedTextLine } from '../unchecked-texts.ts';
@@ -56,7 +59,7 @@ export interface Section {
 /** The lines below a diagram's heading. */
 export function sectionBody({ spec, causes }: Section, context: TextContext): readonly string[] {
   const notes = [
-    ...noteLines(withoutAdvice(spec, context), context),
+    ...noteLines(withoutAdvice(withoutReasons(spec), context), context),
     ...(context.detail.isVerbose ? stageLines(spec) : []),
   ];
   if (spec.waiver !== undefined)
@@ -83,6 +86,7 @@ export function sectionBody({ spec, causes }: Section, context: TextContext): re
   return [
     ...notes,
     ...reason,
+    ...furtherReasons(spec).map(({ text }) => `also: ${printable(text)}`),
     ...causes.slice(0, detail.causes).flatMap((cause) => causeLines(spec, cause, context)),
     ...(others.length === 0 ? [] : ['', ...others]),
     ...unmatchedLines(spec, causes, context),
@@ -90,11 +94,17 @@ export function sectionBody({ spec, causes }: Section, context: TextContext): re
   ];
 }
 
+/** The notes that have prevented a pass stand below the others, and are never left out. */
+const withoutReasons = (spec: SpecVerdict): SpecVerdict =>
+  spec.settlements === undefined ? spec : { ...spec, notes: spec.notes.filter((note) => effectOf(note) !== 'blocks') };
+
+const furtherReasons = (spec: SpecVerdict): SpecVerdict['notes'] =>
+  spec.settlements === undefined ? [] : blockingNotes(spec).slice(1);
+
 /** The next step has those notes. */
 function withoutAdvice(spec: SpecVerdict, { options }: TextContext): SpecVerdict {
   if (spec.outcome !== 'violates' || options.hasOwnNextStep === true) return spec;
-  const advice = differenceNotes(spec);
-  return { ...spec, remarks: spec.remarks.filter((remark) => !advice.includes(remark)) };
+  return withoutNotes(spec, 'difference');
 }
 
 /** The file of a failing diagram and its main cause, on one line. */
@@ -173,12 +183,12 @@ function noteLines(spec: SpecVerdict, context: TextContext): readonly string[] {
   if (detail.isVerbose || (spec.outcome === 'conforms' && detail.notes === Infinity))
     return [
       ...arrowNotes(spec),
-      ...spec.remarks.map(noteLine),
+      ...remarksOf(spec).map(noteLine),
       ...textLine(spec, context),
       ...coverage(spec, unseen, detail.isVerbose ? Infinity : UNSEEN_MAX),
     ];
   // The background of recorded calls has the guesses, which may explain a failure.
-  const remarks = spec.isOfCalls === true ? spec.remarks : foregroundOf(spec);
+  const remarks = spec.isOfCalls === true ? remarksOf(spec) : foregroundOf(spec);
   const unchecked = uncheckedLines(withoutPlainlyUnseen(spec)).map(printable);
   const assumed = remarks.filter((remark) => remark.startsWith(ASSUMED_ROLES));
   const notes = omissions.take(
@@ -193,7 +203,7 @@ function noteLines(spec: SpecVerdict, context: TextContext): readonly string[] {
 
 function gateNotes(spec: SpecVerdict, context: TextContext): readonly string[] {
   const warnings = foregroundOf(spec);
-  context.omissions.add(spec.remarks.length - warnings.length, 'note');
+  context.omissions.add(spec.notes.length - warnings.length, 'note');
   return [
     ...uncheckedLines(withoutPlainlyUnseen(spec)).map(printable),
     ...warnings.map(noteLine),
@@ -206,8 +216,8 @@ const textLine = (spec: SpecVerdict, { detail }: TextContext): readonly string[]
 
 const noteLine = (remark: string): string => `note: ${printable(remark)}`;
 
-const foregroundOf = ({ remarks, backgroundRemarks = [] }: SpecVerdict): readonly string[] =>
-  remarks.filter((remark) => !backgroundRemarks.includes(remark));
+const foregroundOf = ({ notes }: SpecVerdict): readonly string[] =>
+  notes.filter(({ isBackground }) => isBackground !== true).map(({ text }) => text);
 
 /** The heading lists the arrows that were never seen, so they need a line only if there is more to say. */
 function withoutPlainlyUnseen({ spec, arrows, outcome }: SpecVerdict): Pick<SpecVerdict, 'spec' | 'arrows'> {

@@ -10,6 +10,8 @@ import { judge } from './oracle.ts';
 import { cyclic, seeds } from './plan.ts';
 import { sometimes, type Program } from './programs.ts';
 import { BUGS, COMMON_BUGS, NEVER, type Bug } from './thread.ts';
+import { remarksOf } from '../../core/verdict/index.ts';
+import { withRemarks } from '../verdict-remarks.ts';
 
 const CORRECT_PER_TRIAL = 2;
 
@@ -99,7 +101,7 @@ function resultOf(trial: Trial, contract: Contract, execution: Execution): Resul
 /** The texts that explain a verdict. */
 export function reasonsOf(verdict: SpecVerdict): string[] {
   const reasons = verdict.instances.flatMap(({ reason, violations }) => reason ?? violations.map(({ text }) => text));
-  return [verdict.reason ?? [], reasons, verdict.remarks].flat();
+  return [verdict.reason ?? [], reasons, remarksOf(verdict)].flat();
 }
 
 /**
@@ -128,7 +130,8 @@ function knownMembers({ members }: Program, { messages }: Execution): Members {
 }
 
 /** The outcome of a verdict, which tells a pass with `--sure` from one without. */
-export function outcomeOf({ outcome, unchecked = 0 }: SpecVerdict): Result['outcome'] {
+export function outcomeOf(verdict: SpecVerdict): Result['outcome'] {
+  const { outcome, unchecked = 0 } = withRemarks(verdict);
   if (outcome === 'conforms') return unchecked > 0 ? 'passes with a note' : 'passes';
   return outcome === 'violates' ? outcome : 'inconclusive';
 }

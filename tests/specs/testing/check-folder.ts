@@ -5,7 +5,7 @@ import { renderDiagnostic, type Diagnostic } from '../../../harness/core/base/di
 import { counted } from '../../../harness/core/base/text/index.ts';
 import { NEEDS_REVIEW, type Contract } from '../../../harness/core/contract/index.ts';
 import { judgeRun } from '../../../harness/core/verdict/index.ts';
-import { skippedDiagrams } from '../../../harness/cli/gate/sure.ts';
+import { skippedDiagrams } from '../../../harness/cli/gate/conclude-specs.ts';
 import { defaultScenario } from '../../../harness/cli/input/shipped-specs.ts';
 import type { Io } from '../../../harness/cli/io.ts';
 import { loadSpecs, type LoadedSpec, type LoadedSpecs } from '../../../harness/cli/specs.ts';

@@ -1,6 +1,6 @@
 /** Writes a first binding from recorded calls: the strict rules that hold and, for `bind`, the best guess for each arrow. */
 import { getOrCompute } from '../../../core/base/collections/index.ts';
-import { check } from '../../../checking/driver/index.ts';
+import { checkRuns } from '../../../checking/driver/index.ts';
 import { withoutCalls } from '../../../extras/calls/checker/index.ts';
 import { compileContract } from '../../../sources/index.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
@@ -37,14 +37,14 @@ const JUDGING = { listAll: true, alignment: { instancesMax: 0, lettersMax: 0, st
 export function bindCalls(diagram: Diagram, trace: Recording): CallsBindings | undefined {
   const unbound = compileContract(diagram, []).value;
   const hasOtherEvents = withoutCalls(trace).events.length > 0;
-  if (hasOtherEvents && check(unbound, trace).isOfCalls !== true) return undefined;
+  if (hasOtherEvents && checkRuns(unbound, trace).isOfCalls !== true) return undefined;
   const { calls, draft: proposed } = proposalFor(diagram, unbound, trace);
   // Without guesses, both bindings have the same lines.
   const verdicts = new Map<string, SpecVerdict>();
   const verdictOf = (draft: Draft, lines: readonly string[] = []): SpecVerdict => {
     const text = ['order: lifeline', ...draftLines(calls, draft), ...lines].join('\n');
     const key = text.replace(/\n *#.*/gu, '');
-    return getOrCompute(verdicts, key, () => check(compileLines(diagram, [text]) ?? unbound, trace, JUDGING));
+    return getOrCompute(verdicts, key, () => checkRuns(compileLines(diagram, [text]) ?? unbound, trace, JUDGING));
   };
   const isBroad = trace.calls.isBroad === true;
   const { draft, verdict } = withoutContradictions(proposed, verdictOf);

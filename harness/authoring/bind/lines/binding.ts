@@ -1,7 +1,7 @@
 /** Writes a binding with a `line` for each arrow, from a log without senders and receivers. */
 import { groupBy } from '../../../core/base/collections/index.ts';
 import { maskText } from '../../../core/base/secrets/index.ts';
-import { check } from '../../../checking/driver/index.ts';
+import { checkRuns } from '../../../checking/driver/index.ts';
 import { drawnValuesOf, readBinding, type Contract } from '../../../core/contract/index.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
 import {
@@ -50,7 +50,7 @@ export function bindingForLines(
   const plans = plansFor(own, contract, sample);
   const tried = startOf(trace, facts, TRIED_RECORDS_MAX);
   const verdictOf = (lines: readonly string[], on: Trace): SpecVerdict =>
-    check(compileContract(diagram, readBinding(lines.join('\n'), 'the binding').value).value, on, {
+    checkRuns(compileContract(diagram, readBinding(lines.join('\n'), 'the binding').value).value, on, {
       complete: on.ended,
     });
   const draft = bestDraft(plans, contract, (one) =>

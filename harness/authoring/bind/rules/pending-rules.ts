@@ -1,5 +1,5 @@
 /** Adds the strict rules that `init` had to leave out, once every arrow of a binding has an answer. */
-import { check } from '../../../checking/driver/index.ts';
+import { checkRuns } from '../../../checking/driver/index.ts';
 import { lostArrows, unsettledArrows } from '../../../core/verdict/index.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
 import { CHECKED_COMMENT, checkedCalls, checkedLines } from '../checked-list.ts';
@@ -39,12 +39,12 @@ const isPending = (diagram: Diagram, document: string): boolean =>
 function strictLines(diagram: Diagram, written: readonly string[], sample: Sample): string[] | undefined {
   const kept = written.filter((line) => !line.includes(RULES_PENDING) && !PROVISIONAL.test(line));
   const contract = compileLines(diagram, kept);
-  const verdict = contract && check(contract, sample.trace);
+  const verdict = contract && checkRuns(contract, sample.trace);
   if (contract === null || verdict?.outcome !== 'conforms') return undefined;
   if (unsettledArrows(verdict).length + lostArrows(contract, verdict.arrows).length > 0) return undefined;
   const start = { ...verify(contract, sample.trace), lines: withoutChecked(kept), open: [], orderOnly: [] };
   const strict = withStrictRules(diagram, start, sample);
-  const listed = [...strict.lines, ...checkedLines(diagram, checkedCalls(check(strict.contract, sample.trace)))];
+  const listed = [...strict.lines, ...checkedLines(diagram, checkedCalls(checkRuns(strict.contract, sample.trace)))];
   // A list that the user wrote is kept.
   return compileLines(diagram, listed) === null ? [...strict.lines] : listed;
 }

@@ -1,5 +1,5 @@
 /** Adds the rules that a sample supports to an inferred binding. Each must also hold for correct runs that the sample lacks. */
-import { check } from '../../../checking/driver/index.ts';
+import { checkRuns } from '../../../checking/driver/index.ts';
 import {
   isRetryLabel,
   suggestsError,
@@ -54,7 +54,7 @@ export function withStrictRules(diagram: Diagram, inferred: Inferred, sample: Sa
   };
   const observed: Observed = {
     contract,
-    verdict: check(contract, sample.trace, { timelines: true }),
+    verdict: checkRuns(contract, sample.trace, { timelines: true }),
     sample,
     tryLines,
   };

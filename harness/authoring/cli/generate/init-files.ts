@@ -1,7 +1,6 @@
 /** Writes the bindings, config and lock of a new gate. It replaces no binding and no config. */
 import { printable } from '../../../core/base/diagnostics/index.ts';
 import { CONFIG_FILE } from '../../../checking/config/index.ts';
-import { bindingFileOf } from '../../../cli/binding-file.ts';
 import { hasContent, problem, reasonOf, type Problem } from '../../../cli/files.ts';
 import { addToLock } from '../../../extras/calls/cli/write-lock.ts';
 import { isInside } from '../../../cli/input/project.ts';
@@ -12,6 +11,7 @@ import type { Plan } from './init-plan.ts';
 import { withoutRules, type Rules } from './init-rules.ts';
 import type { Search } from './init-search.ts';
 import type { SampleOptions } from '../../../cli/steps/sample.ts';
+import { bindingFileOf } from '../../../core/verdict/index.ts';
 
 /** The contents of a gate. */
 export interface NewGate {

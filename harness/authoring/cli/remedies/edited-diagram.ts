@@ -1,6 +1,6 @@
 /** The diagram after a remedy, for the reports that draw the change. */
 import { maskData } from '../../../core/base/secrets/index.ts';
-import { check } from '../../../checking/driver/index.ts';
+import { checkRuns } from '../../../checking/driver/index.ts';
 import type { EditedDiagram, SpecVerdict } from '../../../core/verdict/index.ts';
 import type { Contract } from '../../../core/contract/index.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
@@ -42,7 +42,7 @@ function locationsByLine(
 ): ReadonlyMap<number | undefined, string | undefined> {
   const failed = new Set(instances.flatMap(({ excerpt }) => excerpt.map(({ event }) => event.traceId)));
   const events = project.trace.events.filter(({ event }) => failed.has(event.traceId));
-  const after = check(contract, { ...project.trace, events }, { ...checkOptionsOf(project), timelines: true });
+  const after = checkRuns(contract, { ...project.trace, events }, { ...checkOptionsOf(project), timelines: true });
   const ofSpans = new Map(events.map(({ event }) => [event.id, event.span?.code?.location]));
   const calls = after.instances.flatMap(({ timeline = [] }) => timeline).filter(({ event }) => event.kind !== 'reply');
   const lines = new Map<number | null, number>(after.arrows.map(({ index, line }) => [index, line]));

@@ -1,11 +1,11 @@
 /** Prepares one diagram of a project for the rules that propose remedies. */
 import type { Failure } from '../../remedies/index.ts';
 import { draftOf, type Subject, type UpdateOptions } from '../../update/index.ts';
-import { check } from '../../../checking/driver/index.ts';
-import type { SpecVerdict } from '../../../core/verdict/index.ts';
+import { checkRuns } from '../../../checking/driver/index.ts';
+import { type SpecVerdict, bindingFileOf } from '../../../core/verdict/index.ts';
 import type { Contract } from '../../../core/contract/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
-import { bindingFileOf, findBindingFile } from '../../../cli/binding-file.ts';
+import { findBindingFile } from '../../../cli/binding-file.ts';
 import { createIncludeResolver } from '../../../cli/input/includes.ts';
 import type { LoadedSpec } from '../../../cli/specs.ts';
 import { hasImpliedVocabulary } from '../../../cli/steps/diagrams.ts';
@@ -72,5 +72,5 @@ function alternativesOf(project: CheckedProject, contract: Contract, together: S
   const others = project.loaded.specs.map((spec) => spec.contract).filter((other) => other !== contract);
   if (!project.kind.sharesRuns || others.length === 0) return [];
   const runsIn = (verdict: SpecVerdict | undefined): string => JSON.stringify([verdict?.counts, verdict?.paths?.entry]);
-  return runsIn(together) === runsIn(check(contract, project.trace, checkOptionsOf(project))) ? [] : others;
+  return runsIn(together) === runsIn(checkRuns(contract, project.trace, checkOptionsOf(project))) ? [] : others;
 }

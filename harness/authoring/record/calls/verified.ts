@@ -1,6 +1,6 @@
 /** Checks a diagram against the recording, and simplifies the arrows that do not hold. */
 import { ALIGNMENT_BOUNDS } from '../../../core/checker/index.ts';
-import { check } from '../../../checking/driver/index.ts';
+import { checkRuns } from '../../../checking/driver/index.ts';
 import type { SpecVerdict, Violation } from '../../../core/verdict/index.ts';
 import { compileContract } from '../../../sources/index.ts';
 import { readBinding } from '../../../core/contract/index.ts';
@@ -110,11 +110,11 @@ function verdictOn(
   const trace = traceFor({ entry: flow.entry, contract, hasOperation });
   if (trace === undefined) return undefined;
   const isAllCode = arrows.every(({ isToCode }) => isToCode);
-  const gated = check(contract, trace, WITHOUT_FIXES);
+  const gated = checkRuns(contract, trace, WITHOUT_FIXES);
   // Without a lock, a guess may tie a further call to an arrow that leaves the project.
   const bare =
     gated.outcome === 'conforms' && !isAllCode
-      ? check(compileContract(diagram, []).value, trace, WITHOUT_FIXES)
+      ? checkRuns(compileContract(diagram, []).value, trace, WITHOUT_FIXES)
       : gated;
   return bare.outcome === 'violates' ? bare : gated;
 }

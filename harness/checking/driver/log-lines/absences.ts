@@ -43,14 +43,14 @@ export function absentPhraseQuestions({ text, phrases, wordings, arrows }: Messa
     .map((phrase) => {
       const nearest = nearestWording(phrase, text, facts.sample);
       const absence = `no line has the phrase ${quotedPhrase(phrase)} of ${named(text)}`;
-      if (nearest === undefined) return { prevents: 'nothing', text: absence, isHarmless: true };
+      if (nearest === undefined) return { prevents: 'nothing', text: absence, kind: 'advice' };
       const lines = linesLike(nearest.count, nearest.example);
       const said = nearest.example.isTaken
         ? `another arrow takes each line of ${named(text)}: ${lines}; a call and its reply share a line only if they have the same phrase`
         : `${absence}; the nearest wording has ${lines}`;
       return nearest.isLikely
         ? { prevents: 'violation', text: said, ...(wordings.length > 0 && { arrows }) }
-        : { prevents: 'nothing', text: said, isHarmless: true };
+        : { prevents: 'nothing', text: said, kind: 'advice' };
     });
 }
 
@@ -64,5 +64,5 @@ export function untakenLabelQuestions({ messages, sample }: LineFacts): readonly
   const examples = shapes.slice(0, UNTAKEN_SHOWN).map((lines) => linesLike(lines.length, lines[0]));
   const more = shapes.length > UNTAKEN_SHOWN ? `; and ${counted(shapes.length - UNTAKEN_SHOWN, 'other wording')}` : '';
   const text = `some lines have a label, but no phrase takes them: ${examples.join('; ')}${more}`;
-  return shapes.length === 0 ? [] : [{ prevents: 'nothing', text, isHarmless: true }];
+  return shapes.length === 0 ? [] : [{ prevents: 'nothing', text, kind: 'advice' }];
 }

@@ -2,6 +2,7 @@
 import { maskText } from '../../../core/base/secrets/index.ts';
 import { counted, ellipsized } from '../../../core/base/text/index.ts';
 import type { LogRecord } from '../../../core/trace/index.ts';
+import type { NoteKind } from '../../../core/verdict/index.ts';
 
 /**
  * One open point. `prevents` says which outcome it rules out: `any` verdict, a `pass`, a `violation`, or `nothing`. With
@@ -13,8 +14,9 @@ export interface Question {
   readonly text: string;
   /** Further notes, such as one for each wording. */
   readonly details?: readonly string[];
-  /** It only informs, so `--sure` does not count it. */
-  readonly isHarmless?: boolean;
+  /** That of its note, if it is not the reason of the verdict. Default: `assumed`. */
+  readonly kind?: NoteKind;
+  readonly subjects?: readonly string[];
 }
 
 const EXAMPLE_CHARS_MAX = 160;

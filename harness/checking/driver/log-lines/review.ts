@@ -10,6 +10,7 @@ import {
   type Note,
   type SpecVerdict,
   type Violation,
+  asNotes,
 } from '../../../core/verdict/index.ts';
 import { verdictOfResult } from '../../../sources/index.ts';
 import { absentLabelQuestions, absentPhraseQuestions, untakenLabelQuestions } from './absences.ts';
@@ -32,11 +33,11 @@ export function reviewLines(checked: SpecVerdict, contract: Contract, facts: Lin
   if (open === undefined) return withNotes(verdict, [...notes, ...adviceOnRuns(verdict, contract, guesses.length > 0)]);
   const base = open.prevents === 'pass' ? verdict : withoutRuns(verdict, contract, facts);
   const found = open.prevents === 'violation' ? violationsOf(verdict).slice(0, 1) : [];
-  const topic = verdict.counts.events === 0 ? 'no-lines' : 'open-lines';
+  const kind = verdict.counts.events === 0 ? 'no-lines' : 'open-lines';
   return withNotes(specWithMissingEvidence(base, open.text), [
     ...notes,
-    ...found.map(({ text }) => ({ text: `as the lines were read, ${text}` })),
-    { text: adviceFor(contract), topic, isBackground: contract.binding === null },
+    ...found.map(({ text }) => ({ kind: 'advice' as const, text: `as the lines were read, ${text}` })),
+    { kind, text: adviceFor(contract), isBackground: contract.binding === null },
   ]);
 }
 
@@ -61,9 +62,9 @@ function withoutRuns({ counts }: SpecVerdict, contract: Contract, facts: LineFac
 
 /** The checker asks for trace IDs or a marker, but most logs already have some ID. */
 function adviceOnRuns({ outcome }: SpecVerdict, { key }: Contract, hasGuesses: boolean): readonly Note[] {
-  if (outcome === 'violates') return [{ text: IF_MISREAD }];
+  if (outcome === 'violates') return [{ kind: 'advice', text: IF_MISREAD }];
   const text = 'bind shows which lines are which arrow, and looks for a value in them that separates the runs';
-  return outcome === 'inconclusive' && (hasGuesses || key.length === 0) ? [{ text, topic: 'open-lines' }] : [];
+  return outcome === 'inconclusive' && (hasGuesses || key.length === 0) ? [{ kind: 'open-lines', text }] : [];
 }
 
 const adviceFor = ({ binding }: Contract): string =>
@@ -71,12 +72,8 @@ const adviceFor = ({ binding }: Contract): string =>
     ? 'bind writes a "line" for each arrow, and lists the likeliest wordings where the log has other words'
     : `in ${binding}, give each such arrow { line: PHRASE }, or { unobservable: REASON } if the log cannot show it`;
 
-const notesOf = ({ text, details = [], isHarmless }: Question, isReason: boolean): readonly Note[] =>
-  [...(isReason ? [] : [text]), ...details].map((one) => ({
-    text: one,
-    topic: 'lines',
-    isUnchecked: isHarmless !== true,
-  }));
+const notesOf = ({ text, details = [], kind = 'assumed', subjects }: Question, isReason: boolean): readonly Note[] =>
+  asNotes(kind, [...(isReason ? [] : [text]), ...details], { subjects });
 
 const violationsOf = ({ instances }: SpecVerdict): readonly Violation[] =>
   instances.flatMap(({ violations }) => violations.slice(0, 1));
@@ -129,6 +126,8 @@ function uncheckedRules({ forbidden, closed, closedToWrites }: Contract): readon
   );
   return rules.map((rule) => ({
     prevents: 'nothing',
+    kind: 'unread-rule',
+    subjects: [rule],
     text: `"${rule}" is not checked, because lines without an arrow are no messages`,
   }));
 }

@@ -32,6 +32,8 @@ export function wordingQuestions(lines: MessageLines): readonly Question[] {
 
 const alarmedPhrase = (text: string, { phrase, alarm, count, example }: Wording): Question => ({
   prevents: 'nothing',
+  kind: 'undrawn-error',
+  subjects: [text],
   text: `the phrase ${quotedPhrase(String(phrase))} of ${named(text)} also takes ${linesLike(count, example)}; if ${named(String(alarm))} means that it did not happen, make the phrase longer, and otherwise add a phrase with that word`,
 });
 
@@ -81,7 +83,7 @@ const DOUBTS: Readonly<Record<LineDoubt['kind'], Explain>> = {
   'other-writer': ({ text, other, arrows }, { messages }) => ({
     prevents: messages.some((one) => one.arrows === arrows && one.wordings.length > 0) ? 'nothing' : 'violation',
     text: `a line is not read as ${named(text)}, because ${named(other)} wrote it, which is neither its sender nor its receiver`,
-    isHarmless: true,
+    kind: 'advice',
   }),
   'no-value': ({ text, other }) => ({
     prevents: 'violation',
@@ -102,7 +104,7 @@ const DOUBTS: Readonly<Record<LineDoubt['kind'], Explain>> = {
       ? {
           prevents: 'violation',
           text: `the line of ${named(doubt.text)} is written with the reply, after the arrows inside that call; mark the call unobservable, and give that "line" to its reply`,
-          isHarmless: true,
+          kind: 'advice',
         }
       : undefined,
 };

@@ -1,6 +1,6 @@
 /** Extends the scenario of a level for the diagrams that it does not exercise. */
 import { hasErrors } from '../../../core/base/diagnostics/index.ts';
-import { withUncheckedNotes, type SpecVerdict } from '../../../core/verdict/index.ts';
+import { type SpecVerdict, withNotes } from '../../../core/verdict/index.ts';
 import type { LoadedSpecs } from '../../../cli/specs.ts';
 import type { Contract } from '../../../core/contract/index.ts';
 import type { SystemUnderTest } from '../../scenario-runner/index.ts';
@@ -50,5 +50,7 @@ export function withLack(verdict: SpecVerdict, contract: Contract | undefined, {
   const lacking = neededBy(contract, verdict).flatMap((one) => lacks?.get(one) ?? []);
   if (lacking.length === 0) return verdict;
   const reason = `this diagram needs ${lacking.join(', or ')}`;
-  return verdict.outcome === 'vacuous' ? { ...verdict, reason } : withUncheckedNotes(verdict, [reason]);
+  return verdict.outcome === 'vacuous'
+    ? { ...verdict, reason }
+    : withNotes(verdict, [{ kind: 'refused-operation', text: reason }]);
 }

@@ -5,7 +5,7 @@ import type { RunVerdict } from '../../../core/verdict/index.ts';
 import type { RunGrid } from '../../../report/index.ts';
 import { toNdjson } from '../../../core/trace/index.ts';
 import { fileError, writeText, type Problem } from '../../../cli/files.ts';
-import { applySure } from '../../../cli/gate/sure.ts';
+import { concludeSpecs } from '../../../cli/gate/conclude-specs.ts';
 import { settleVerdicts } from '../../../cli/input/conclude.ts';
 import { endpointOptions, traceReadOptions } from '../../../cli/input/trace-flags.ts';
 import { interruptibleWithDeadline, type Interruption } from '../../../cli/interrupt.ts';
@@ -158,7 +158,7 @@ async function publish(
   }
   const noted = result.diagrams.map(({ verdict }) => withTimingNote(verdict, result));
   const verdicts = settleVerdicts(io, loaded, noted, []);
-  const input = await gridReport(result, applySure(verdicts, loaded, flags), context);
+  const input = await gridReport(result, concludeSpecs(verdicts, loaded, flags), context);
   const { fixedTiming, delaysPath } = result;
   const advice = fixedTiming === undefined || delaysPath === undefined ? [] : delaysAdvice(delaysPath);
   for (const line of [...result.notes, ...advice]) io.err(`${printable(line)}\n`);

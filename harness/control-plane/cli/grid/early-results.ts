@@ -2,7 +2,7 @@
 import { printable } from '../../../core/base/diagnostics/index.ts';
 import type { Contract } from '../../../core/contract/index.ts';
 import { withNotes, type SpecVerdict } from '../../../core/verdict/index.ts';
-import { applySure } from '../../../cli/gate/sure.ts';
+import { concludeSpecs } from '../../../cli/gate/conclude-specs.ts';
 import { adjustedVerdicts } from '../../../cli/input/conclude.ts';
 import { CLEAR_LINE, type Io } from '../../../cli/io.ts';
 import type { LoadedSpecs } from '../../../cli/specs.ts';
@@ -16,14 +16,14 @@ export const withTimingNote = (verdict: SpecVerdict, { fixedTiming }: Pick<GridR
     verdict,
     fixedTiming === undefined
       ? []
-      : [{ text: `timing was not varied: ${fixedTiming}`, isUnchecked: true, skipped: OTHER_TIMINGS }],
+      : [{ text: `timing was not varied: ${fixedTiming}`, kind: 'untried', skipped: OTHER_TIMINGS }],
   );
 
 /** The callbacks that print the first violation, and each diagram's verdict as the report will have it. */
 export function earlyResults(
   io: Io,
   loaded: LoadedSpecs,
-  flags: Parameters<typeof applySure>[2] & Pick<StageOptions, 'replay'>,
+  flags: Parameters<typeof concludeSpecs>[2] & Pick<StageOptions, 'replay'>,
 ): Pick<StageOptions, 'onFirstViolation' | 'onDiagram'> {
   if (flags.replay !== undefined) return {};
   const contracts = loaded.specs.map(({ contract }) => contract);
@@ -48,7 +48,7 @@ export function earlyResults(
       // A verdict depends on the others only if they are vacuous, and those are known before any that conforms.
       const all = contracts.map((one) => known.get(one) ?? noted);
       const at = contracts.indexOf(contract);
-      const verdict = applySure(adjustedVerdicts(loaded, all, []), loaded, flags)[at];
+      const verdict = concludeSpecs(adjustedVerdicts(loaded, all, []), loaded, flags)[at];
       if (verdict !== undefined) print(verdictLine(verdict, names[at] ?? ''));
     },
   };

@@ -67,37 +67,55 @@ export function checkPartition(
     const followed = checkFoundRuns({ ...input, findRuns: runsOf }, options);
     return { ...NO_INSTANCES, ...reviewFindings(prepared, followed) };
   }
-  let found = findingsOf(contract, events, { ...surroundings, matching }, options);
-  const { unanswered, ...awaiting } = matching;
-  if (
-    !surroundings.complete &&
-    (unanswered?.size ?? 0) > 0 &&
-    requiresNesting(contract) &&
-    found.instances.some(violates)
-  ) {
-    // The first check treated calls without a reply as finished. In a partial trace their replies may still come, so a
-    // violation counts only if it also holds while these calls are open.
-    const { instances } = findingsOf(contract, events, { ...surroundings, matching: awaiting }, options);
-    const confirmed = new Set(instances.filter(violates).map(nameOf));
-    const reason = 'an event may be nested in a call that has no reply yet (record its "parent")';
-    found = {
-      ...found,
-      instances: found.instances.map((one) =>
-        confirmed.has(nameOf(one)) ? one : downgradeToInconclusive(one, reason),
-      ),
-    };
-  }
-  found = { ...found, instances: withSeparatingField(found, runCheckOf(contract, surroundings, options)) };
-  found = { ...found, instances: acceptLinkedRuns(found, runCheckOf(contract, surroundings, options)) };
-  const abandoned = surroundings.aligned?.abandoned;
-  found = { ...found, instances: explainRuns(contract, found.instances, options.alignment, abandoned) };
-  found = { ...found, instances: [...found.instances, ...surplusRuns(found, surroundings.outside ?? NOTHING_OUTSIDE)] };
-  found = { ...found, ...settleValues(found) };
-  return { ...found, ...reviewFindings(prepared, found) };
+  const partition = { prepared, surroundings: { ...surroundings, matching }, options };
+  const searched = findingsOf(contract, events, partition.surroundings, options);
+  return PASSES.reduce((found, pass) => ({ ...found, ...pass(found, partition) }), searched);
+}
+
+interface Partition {
+  readonly prepared: FoundRuns;
+  readonly surroundings: Surroundings & { readonly matching: MatcherOptions };
+  readonly options: CheckOptions;
+}
+
+/** What follows the search, in order. Each pass returns the fields that it changes. */
+const PASSES: readonly ((found: PartitionFindings, partition: Partition) => Partial<Findings>)[] = [
+  allowForOpenCalls,
+  (found, partition) => ({ instances: withSeparatingField(found, runCheckOf(partition)) }),
+  (found, partition) => ({ instances: acceptLinkedRuns(found, runCheckOf(partition)) }),
+  ({ contract, instances }, { surroundings, options }) => ({
+    instances: explainRuns(contract, instances, options.alignment, surroundings.aligned?.abandoned),
+  }),
+  (found, { surroundings: { outside = NOTHING_OUTSIDE } }) => ({
+    instances: [...found.instances, ...surplusRuns(found, outside)],
+  }),
+  settleValues,
+  (found, { prepared }) => reviewFindings(prepared, found),
+];
+
+/**
+ * The search treated calls without a reply as finished. In a partial trace their replies may still come, so a violation
+ * counts only if it also holds while these calls are open.
+ */
+function allowForOpenCalls(
+  found: PartitionFindings,
+  { prepared, surroundings, options }: Partition,
+): Partial<Findings> {
+  const { contract, instances } = found;
+  const { unanswered, ...matching } = surroundings.matching;
+  const hasOpenCalls = !surroundings.complete && (unanswered?.size ?? 0) > 0;
+  if (!hasOpenCalls || !requiresNesting(contract) || !instances.some(violates)) return {};
+  const again = findingsOf(contract, prepared.events, { ...surroundings, matching }, options);
+  const confirmed = new Set(again.instances.filter(violates).map(nameOf));
+  const reason = 'an event may be nested in a call that has no reply yet (record its "parent")';
+  return {
+    instances: instances.map((one) => (confirmed.has(nameOf(one)) ? one : downgradeToInconclusive(one, reason))),
+  };
 }
 
 /** Without a begin marker, a part that does not start like a run is inconclusive. The runs share the limit on alignments. */
-function runCheckOf(contract: Contract, { complete, isMerged }: Surroundings, options: CheckOptions): RunCheck {
+function runCheckOf({ prepared, surroundings: { complete, isMerged }, options }: Partition): RunCheck {
+  const { contract } = prepared.plan;
   const aligned = { failed: 0, incomplete: 0, abandoned: 0 };
   return (events) => {
     const matching = matcherOptions({ begun: false, events });

@@ -16,6 +16,9 @@ import {
   type Finding,
   type InstanceVerdict,
   type Violation,
+  subjectOf,
+  type Note,
+  asNotes,
 } from '../../verdict/index.ts';
 import { compare } from '../matching/compare.ts';
 import type { ClaimResult } from '../monitor/amounts.ts';
@@ -108,12 +111,11 @@ function unreachedSituations({ flow, messages }: Contract, taken: ReadonlySet<st
     .map(({ lack }) => ({
       key: `no run is in this situation: ${lack}`,
       count: 1,
-      isUnchecked: false,
-      topic: 'unreached',
+      kind: 'never-seen',
     }));
 }
 
-/** The notes on what no run has checked. `--sure` counts them. */
+/** The notes on what no run has checked. */
 export function uncheckedClaims(
   contract: Contract,
   instances: readonly InstanceVerdict[],
@@ -125,14 +127,18 @@ export function uncheckedClaims(
   const unknown = new Set(claims.map(({ arrow }) => arrow));
   for (const { arrow, result } of claims) if (result !== 'unknown') unknown.delete(arrow);
   const notes = [
-    ...(flow?.uncounted ?? []).map(
-      (loop) =>
-        `the label of the loop at ${placeName(contract, fragments[loop])} was not checked, because each pod or request in it has its own run`,
-    ),
-    ...(flow?.unguarded ?? []).map(
-      (line) =>
-        `the guard in line ${line} was not checked; write "too few Pods" or "too many Pods" above the arrow that creates or deletes one`,
-    ),
+    ...(flow?.uncounted ?? []).map((loop): Note => ({
+      kind: 'unrecorded',
+      text: `the label of the loop at ${placeName(contract, fragments[loop])} was not checked, because each pod or request in it has its own run`,
+    })),
+    ...(flow?.unguarded ?? []).map((line): Note => ({
+      kind: 'unread-count',
+      text: `the guard in line ${line} was not checked; write "too few Pods" or "too many Pods" above the arrow that creates or deletes one`,
+      subjects: fragments.flatMap(({ operands }) => operands.filter((one) => one.line === line)).map(subjectOf),
+    })),
+    ...asNotes('assumed', flow?.notes ?? []),
+    ...new Map(runs.flatMap((run) => run.notes ?? []).map((note) => [note.text, note])).values(),
+    ...asNotes('advice', flow?.accepted ?? []),
   ];
   const uncounted = [...unknown].map(
     (arrow) =>
@@ -141,15 +147,13 @@ export function uncheckedClaims(
   const isTrivial = new Set(messages.map((one) => one.drawn)).size < 2 && taken.size > 0;
   if (instances.length === 0) return [];
   return [
-    ...[...notes, ...assumptionsOf(flow, runs)].map(uncheckedNote),
-    ...(flow?.accepted ?? []).map((key): Counted => ({ key, isUnchecked: false, count: 1 })),
+    ...notes.map(counted),
     ...unreachedSituations(contract, taken),
-    ...uncounted.map((key): Counted => ({ ...uncheckedNote(key), topic: 'uncounted' })),
-    ...(isTrivial ? [uncheckedNote('nothing was checked beyond the arrow that starts a run')] : []),
+    ...asNotes('uncounted-replicas', uncounted).map(counted),
+    ...asNotes('only-first-arrow', isTrivial ? [ONLY_FIRST_ARROW] : []).map(counted),
   ];
 }
 
-const uncheckedNote = (key: string): Counted => ({ key, isUnchecked: true, count: 1 });
+const ONLY_FIRST_ARROW = 'nothing was checked beyond the arrow that starts a run';
 
-const assumptionsOf = (flow: Flow | undefined, runs: readonly SourceRun[]): ReadonlySet<string> =>
-  new Set([flow, ...runs].flatMap((one) => one?.notes ?? []));
+const counted = ({ text, ...note }: Note): Counted => ({ ...note, key: text, count: 1 });

@@ -16,7 +16,7 @@ export function settleValues(found: Findings): Pick<Findings, 'instances' | 'cou
   if (contract.values === undefined) return { instances };
   const warnings = new Warnings();
   const runs = instances.map(({ valueNotes = [], ...run }) => {
-    for (const note of valueNotes) warnings.merge({ ...note, count: 1, isUnchecked: true });
+    for (const note of valueNotes) warnings.merge({ ...note, count: 1 });
     return run;
   });
   const settled = runs.some(violates) ? withoutGuesses(runs, found, doubtOfGuessedRuns(found, contract.values)) : runs;

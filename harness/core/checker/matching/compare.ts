@@ -53,7 +53,7 @@ export function compare(contract: Contract, { index }: ContractMessage, event: T
 }
 
 /** The label or request that a message requires. */
-export const patternOf = ({ match: { template, words, label } }: ContractMessage): string | undefined =>
+export const patternOf = ({ match: { template, words, label } }: Pick<ContractMessage, 'match'>): string | undefined =>
   template === undefined ? (words ? printWords(words) : label) : printTemplate({ ...template, query: [] });
 
 const wordsOf = (label: string): string[] => partsOfName(label).filter((word) => /\p{L}{2}/u.test(word));
@@ -71,6 +71,17 @@ const tokensOf = (text: string): string[] =>
     .replace(/[?(].*|^(?:publish|consume|deliver) |\b(?:into|from) /gu, '')
     .split(/[\s/:]+/u)
     .filter((token) => token !== '');
+
+/** Whether two texts differ in one word, by a typo. Another number, or a prefix such as `un`, is no typo. */
+export function isMistyped(pattern: string, label: string): boolean {
+  const wordsIn = (text: string): string[] =>
+    tokensOf(text).flatMap((one) => (/[{*]/u.test(one) ? '*' : one.split(/[_.-]/u)));
+  const [wanted, given] = [wordsIn(pattern), wordsIn(label)];
+  const [word, ...others] = [...wanted.keys()].filter((at) => wanted[at] !== '*' && wanted[at] !== given[at]);
+  if (word === undefined || others.length > 0 || wanted.length !== given.length) return false;
+  const [one = '', other = ''] = [wanted[word], given[word]].map((text) => text?.replace(/\d+/gu, ''));
+  return one !== other && !one.endsWith(other) && !other.endsWith(one) && mistypedFrom(one, [other]) !== undefined;
+}
 
 /** Labels are similar if their words differ only by typos, by one write verb for another, or by one extra word before the last. */
 export function isSimilar(pattern: string, label: string): boolean {

@@ -5,6 +5,7 @@ import { readDocument } from '../../../notations/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import type { SpecVerdict } from '../../verdict/index.ts';
 import { check } from '../../../checking/driver/index.ts';
+import { withRemarks } from '../../../testing/verdict-remarks.ts';
 
 function verdictOf(arrows: string, events: readonly Partial<TraceEvent>[], binding?: string): SpecVerdict {
   const [diagram] = readDocument(`sequenceDiagram\n${arrows}\n`, 'flow.mmd').value;
@@ -113,7 +114,7 @@ test.each([
   'returns 500 rows',
 ])('the reply %j names no status', (label) => {
   const verdict = verdictOf(`A->>B: ask\nB-->>A: ${label}`, [{ label: 'ask' }, { ...REPLY, status: 200 }]);
-  expect([verdict.outcome, verdict.unchecked]).toEqual(['conforms', undefined]);
+  expect([verdict.outcome, withRemarks(verdict).unchecked]).toEqual(['conforms', undefined]);
 });
 
 describe('in the trace format, with trace IDs', () => {
@@ -148,8 +149,8 @@ describe('in the trace format, with trace IDs', () => {
 
   test('a reply before the result of a solid call gives a warning', () => {
     const events = [0, 1, 3, 2].flatMap((index) => request('t1')[index] ?? []);
-    expect(verdictOf(diagram, events)).toMatchObject({ outcome: 'conforms', unchecked: 1 });
-    expect(verdictOf(diagram, events, 'unawaited: allow').unchecked).toBeUndefined();
+    expect(verdictOf(diagram, events)).toMatchObject({ outcome: 'conforms', notes: [{ kind: 'unawaited-call' }] });
+    expect(withRemarks(verdictOf(diagram, events, 'unawaited: allow')).unchecked).toBeUndefined();
     expect(verdictOf(diagram, events, 'unawaited: violate').outcome).toBe('violates');
   });
 });

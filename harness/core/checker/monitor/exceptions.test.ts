@@ -5,6 +5,7 @@ import { readBinding, type CompileOptions } from '../../contract/index.ts';
 import { readDocument } from '../../../notations/index.ts';
 import { readShorthand } from '../../../testing/index.ts';
 import { check } from '../../../checking/driver/index.ts';
+import { remarksOf } from '../../verdict/index.ts';
 
 const ORDER = 'A->>B: order\nB->>C: charge\nC-->>B: OK\nB->>D: ship\n';
 
@@ -98,7 +99,7 @@ describe.each<[string, string[], string[]]>([
   test.each(allowed)('allows and reports: %s', (words) => {
     const verdict = check(contract, traceOf(words));
     expect(verdict).toMatchObject({ outcome: 'conforms', instances: [{ reason: 'exception "why"' }] });
-    expect(verdict.remarks.join()).toContain('exception "why"');
+    expect(remarksOf(verdict).join()).toContain('exception "why"');
     expect(check(compile(binding, ORDER, { errata: false }).contract, traceOf(words)).outcome).toBe('violates');
   });
 
@@ -109,7 +110,7 @@ describe.each<[string, string[], string[]]>([
   test('is not reported for an instance that conforms without it', () => {
     const verdict = check(contract, traceOf('order trigger charge 200 ship'));
     expect(verdict.outcome).toBe('conforms');
-    expect(verdict.remarks.join()).not.toContain('exception');
+    expect(remarksOf(verdict).join()).not.toContain('exception');
   });
 
   test('is explained', () => {

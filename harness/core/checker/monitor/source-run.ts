@@ -1,6 +1,7 @@
 /** The one type in which a source hands a run to the monitor. */
 import type { ContractMessage } from '../../contract/index.ts';
 import type { MatchedEvent, Values } from '../matching/matcher.ts';
+import type { Note } from '../../verdict/index.ts';
 
 /** One pass through a diagram, as a source found it. The source says what belongs to it, but not whether that is right. */
 export interface SourceRun {
@@ -17,7 +18,7 @@ export interface SourceRun {
   /** The messages after the run's last one that no other run has either. */
   readonly unreached?: readonly number[] | undefined;
   /** What the source had to assume. `--sure` counts these notes. */
-  readonly notes?: readonly string[];
+  readonly notes?: readonly Note[];
   /** What the trace would have to record for this run to pass. */
   readonly lack?: string | undefined;
   /** Why the run may be incomplete in a trace that is not. */

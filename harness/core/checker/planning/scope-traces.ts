@@ -99,12 +99,12 @@ export function isExcludedByStatus({ plan, warnings }: Scoping, reply: SourcedEv
     statusFits({ status, inside: { kind: 'free' } }, reply.event)
   )
     return false;
-  warnings.add({ key: '`entryStatus` excluded a request that returned another status', isUnchecked: false }, reply);
+  warnings.add({ key: '`entryStatus` excluded a request that returned another status', kind: 'advice' }, reply);
   return true;
 }
 
 /** Notes a drawn call of a request that is out of scope. */
 export function noteOtherEntry({ plan: { contract, entries }, warnings }: Scoping, at: SourcedEvent): void {
   const key = `a request makes a drawn call but was not checked, because it did not enter through ${messageText(contract, [...entries][0])}`;
-  warnings.add({ key, isUnchecked: false }, at);
+  warnings.add({ key, kind: 'advice' }, at);
 }

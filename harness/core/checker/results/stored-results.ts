@@ -33,5 +33,5 @@ export function withStoredFinding(run: InstanceVerdict): InstanceVerdict {
 /** Gives a stored warning its topic. */
 export const withStoredTopic = (warning: Counted): Counted =>
   warning.key === 'a request returned an error that the diagram does not show'
-    ? { ...warning, topic: 'entry-status' }
+    ? { ...warning, kind: 'entry-status' }
     : warning;

@@ -3,7 +3,7 @@ import type { Contract } from '../../contract/index.ts';
 import { EMPTY_RUN, withViolations, type InstanceVerdict, type Violation } from '../../verdict/index.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import type { FoundRuns } from '../../source.ts';
-import { messageText } from '../summary/arrow-names.ts';
+import { messageText, messageSubjects } from '../summary/arrow-names.ts';
 import type { Findings } from '../summary/findings.ts';
 import { excerptAround, quote } from '../violations/excerpt.ts';
 import { findUnawaited, type Unawaited } from './unawaited.ts';
@@ -23,9 +23,16 @@ const unawaitedText = (contract: Contract, { callMessage, replyMessage }: Unawai
   `the reply ${messageText(contract, replyMessage)} was sent while the call ${messageText(contract, callMessage)} was still open`;
 
 function warnOfUnawaited({ plan, warnings }: FoundRuns, unawaited: Unawaited): void {
-  const fix =
-    'if the call must finish first, draw its reply or add `unawaited: violate` to the binding; if not, draw it as an async arrow';
-  warnings.add({ key: unawaitedText(plan.contract, unawaited), fix, isUnchecked: true }, unawaited.reply.sourced);
+  const fix = 'if the call must finish first, await it; if not, draw it as an async arrow';
+  warnings.add(
+    {
+      key: unawaitedText(plan.contract, unawaited),
+      fix,
+      kind: 'unawaited-call',
+      subjects: messageSubjects(plan.contract, unawaited.callMessage),
+    },
+    unawaited.reply.sourced,
+  );
 }
 
 /** Adds a violation for each unawaited call to the call's instance, or to a new instance if no key identifies one. */

@@ -156,8 +156,7 @@ function offerEntryStatus(
     {
       key: 'a request returned an error that the diagram does not show',
       fix,
-      isUnchecked: false,
-      topic: 'entry-status',
+      kind: 'entry-status',
     },
     failed.sourced,
   );

@@ -6,7 +6,7 @@ import { isOutage } from '../matching/handled-errors.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { outcomeOf } from '../matching/outcome.ts';
 import { areSameValue, placeholderValues, withUncompared } from '../matching/placeholder-values.ts';
-import { messageText } from '../summary/arrow-names.ts';
+import { messageText, messageSubjects } from '../summary/arrow-names.ts';
 import type { Findings } from '../summary/findings.ts';
 import { isCountedElsewhere } from '../summary/reply-warnings.ts';
 import type { FoundRuns } from '../../source.ts';
@@ -42,7 +42,15 @@ export function warnOfSwallowedErrors({ plan, events, warnings }: FoundRuns, fin
     const reply = entryReplyOf(sourced.event);
     if (reply === undefined || outcomeOf(reply) !== 'success' || reply.seq < sourced.event.seq) continue;
     const key = `${messageText(contract, messages[0])} did not succeed, but its request did, and the diagram shows no reason`;
-    warnings.add({ key, fix: 'if that is intended, draw its reply with the status', isUnchecked: true }, sourced);
+    warnings.add(
+      {
+        key,
+        fix: 'if that is intended, draw its reply with the status',
+        kind: 'undrawn-error',
+        subjects: messageSubjects(contract, messages[0]),
+      },
+      sourced,
+    );
   }
 }
 
@@ -90,6 +98,6 @@ export function warnOfDifferentValues(
     if (other === undefined) continue;
     const key = `{${extended.placeholders?.[other.value.placeholder]?.name ?? ''}} has different values in one run, and was not compared because the title equals the first label`;
     const fix = 'change the title to have it compared, or rename the placeholder on one arrow';
-    warnings.add({ key, fix, isUnchecked: true }, other.sourced);
+    warnings.add({ key, fix, kind: 'changed-value' }, other.sourced);
   }
 }

@@ -4,7 +4,7 @@ import { AMBIGUOUS_REPLY } from '../../contract/index.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { placeholderValues } from '../matching/placeholder-values.ts';
 import type { FoundRuns } from '../../source.ts';
-import { arrowsText, messageText } from '../summary/arrow-names.ts';
+import { arrowsText, messageText, arrowSubjects, messageSubjects } from '../summary/arrow-names.ts';
 
 /** Warns about the arrows and rules that the plan leaves unchecked. */
 export function warnOfPlan({ plan, warnings }: FoundRuns): void {
@@ -14,9 +14,10 @@ export function warnOfPlan({ plan, warnings }: FoundRuns): void {
     warnings.add({
       key: `these replies were not checked: ${arrowsText(contract, unpaired)}`,
       fix: 'draw them in each branch, after their call',
-      isUnchecked: true,
+      kind: 'unchecked-reply',
+      subjects: arrowSubjects(contract, unpaired),
     });
-  for (const key of losses) warnings.add({ key, isUnchecked: true });
+  for (const key of losses) warnings.add({ key, kind: 'unrecorded' });
   const silent = [...unobservable].filter(([, why]) => why.silent !== undefined);
   for (const [reason, messages] of groupBy(silent, ([, why]) => why.reason)) {
     const arrows = arrowsText(
@@ -26,19 +27,19 @@ export function warnOfPlan({ plan, warnings }: FoundRuns): void {
     const fix =
       messages[0]?.[1].fix ??
       'export its spans, map its service name under `participants`, or mark these arrows `unobservable` in the binding';
-    warnings.add({ key: `${reason}, so these arrows were not checked: ${arrows}`, fix, isUnchecked: true });
+    warnings.add({ key: `${reason}, so these arrows were not checked: ${arrows}`, fix, kind: 'unrecorded' });
   }
   if (contract.instance === 'traceId' && shape === 'flow')
     warnings.add({
       key: 'the binding has `instance: traceId`, but some events have no trace ID, so all were checked as one instance',
       fix: 'record "traceId" on every event',
-      isUnchecked: true,
+      kind: 'unrecorded',
     });
   if (contract.entryStatus !== undefined && shape !== 'tree')
     warnings.add({
       key: '`entryStatus` was ignored',
       fix: 'it needs trace IDs and a diagram with one entry request',
-      isUnchecked: false,
+      kind: 'advice',
     });
 }
 
@@ -53,8 +54,10 @@ export function warnOfRepeatedWrites(
       messageText(contract, one),
     );
     const key = `${write} succeeded in two attempts of ${call}, and may have been repeated for the same item`;
-    const fix = 'if that is harmless, set `idempotent: true` for this arrow in the binding';
-    warnings.add({ key, fix, isUnchecked: true }, sourced);
+    warnings.add(
+      { key, kind: 'repeated-write', subjects: messageSubjects(contract, rules.repeatedWrite.message) },
+      sourced,
+    );
   }
 }
 
@@ -74,6 +77,7 @@ export function warnOfUncomparedValues(
         warnings.add({
           key: `{${placeholders[placeholder].name}} in ${messageText(contract, message)} was not compared, because the event has no value for it`,
           fix: 'capture it in the pattern, or read it with `from`',
-          isUnchecked: true,
+          kind: 'unread-value',
+          subjects: [placeholders[placeholder].name],
         });
 }

@@ -5,6 +5,7 @@ import { readDocument } from '../../../notations/index.ts';
 import { datadriven, readShorthand, type Stanza } from '../../../testing/index.ts';
 import type { Trace } from '../../trace/index.ts';
 import { checkLogs } from '../index.ts';
+import { remarksOf } from '../../verdict/index.ts';
 
 /**
  * Runs the transcripts in testdata/.
@@ -63,7 +64,7 @@ function runCheck(contract: Contract, { input, args }: Stanza): string {
     if (!args.has('align') || alignment === undefined) return [];
     return [alignment.kind === 'found' ? `alignment: ${alignment.cost}` : `no alignment: ${alignment.reason}`];
   });
-  const remarks = args.has('remarks') ? verdict.remarks : [];
+  const remarks = args.has('remarks') ? remarksOf(verdict) : [];
   const counts = verdict.arrows.map(({ line, events }) => `${line}: ${events}`);
   const arrows = args.has('arrows') ? [`arrows ${counts.join(', ')}`] : [];
   return [`${verdict.outcome}${reason}`, ...instances, ...alignments, ...remarks, ...arrows].join('\n');

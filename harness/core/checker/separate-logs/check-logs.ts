@@ -95,12 +95,18 @@ export function checkLogs(
   const notes = [
     ...logWarnings(contract, logs, matchedLogs),
     ...valueNotes(values),
-    ...asNotes(runWarnings(contract, instances)),
+    ...asNotes('advice', runWarnings(contract, instances)),
   ];
   if (verdict.outcome !== 'vacuous' || misplaced.length === 0)
-    return withFinding(withNotes(verdict, [...asNotes(misplaced), ...notes]), POSSIBLE);
+    return withFinding(withNotes(verdict, [...asNotes('advice', misplaced), ...notes]), POSSIBLE);
   // Nothing at all was checked, so no note counts as an unchecked part.
-  const noted = withNotes(verdict, asNotes(notes.map(({ text }) => text)));
+  const noted = withNotes(
+    verdict,
+    asNotes(
+      'advice',
+      notes.map(({ text }) => text),
+    ),
+  );
   return withFinding(noted, { kind: 'nothing-matched', text: misplaced.join('; ') });
 }
 

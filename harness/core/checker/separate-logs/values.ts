@@ -40,10 +40,10 @@ function valuesOf(contract: Contract, fields: Fields, event: TraceEvent): FieldV
   return values;
 }
 
-/** A note that `--sure` counts. */
+/** The note on those values. */
 export const valueNotes = ({ names }: DeclinedValues): readonly Note[] =>
-  asNotes(names.length === 0 ? [] : [`the values of ${names.join(', ')} were not checked; ${ADVICE}`], {
-    isUnchecked: true,
+  asNotes('unread-value', names.length === 0 ? [] : [`the values of ${names.join(', ')} were not checked; ${ADVICE}`], {
+    subjects: names,
   });
 
 /** Without a key, runs that overlap look like one run with repeated messages. */

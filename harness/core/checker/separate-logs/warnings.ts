@@ -26,11 +26,18 @@ export function logWarnings(
     ...emptyLogWarning([...logs].flatMap(([name, { events }]) => (events.length === 0 ? [name] : []))),
     ...(hidden.length === 0 ? [] : [`unobserved, because they have no log: ${hidden.join(', ')}`]),
   ];
-  const unchecked = [
-    ...(unobservable.length === 0 ? [] : [`no log could record these preconditions: ${unobservable.join(', ')}`]),
-    ...(skipped.length === 0 ? [] : [`not checked without a common clock: ${skipped.join(', ')}`]),
+  return [
+    ...asNotes('advice', aboutLogs),
+    ...asNotes(
+      'unrecorded',
+      unobservable.length === 0 ? [] : [`no log could record these preconditions: ${unobservable.join(', ')}`],
+    ),
+    ...asNotes(
+      'unread-rule',
+      skipped.length === 0 ? [] : [`not checked without a common clock: ${skipped.join(', ')}`],
+      { subjects: skipped },
+    ),
   ];
-  return [...asNotes(aboutLogs), ...asNotes(unchecked, { isUnchecked: true })];
 }
 
 /** An empty log is valid, but the user may have named the wrong file. */

@@ -1,4 +1,5 @@
 import { placeName, type Contract, type DrawnArrow } from '../../contract/index.ts';
+import { subjectOf } from '../../verdict/index.ts';
 
 /** The most arrows that one warning names. */
 export const NAMED_MAX = 5;
@@ -30,3 +31,12 @@ export const truncated = (remarks: readonly string[]): readonly string[] =>
 
 /** `once`, or `3 times`. */
 export const timesText = (count: number): string => (count === 1 ? 'once' : `${count} times`);
+
+/** The subjects of a note about these arrows. */
+export const arrowSubjects = ({ drawn }: Contract, arrows: readonly number[]): string[] => [
+  ...new Set(arrows.map((arrow) => subjectOf(drawn[arrow]))),
+];
+
+/** The subjects of a note about the arrow of this message. */
+export const messageSubjects = (contract: Contract, message: number | undefined): string[] =>
+  arrowSubjects(contract, [contract.messages[message ?? -1]?.drawn ?? -1]);

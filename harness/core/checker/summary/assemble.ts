@@ -37,7 +37,7 @@ import { unknownNameWarnings } from './unknown-names.ts';
 import { UNMATCHED_ROWS } from './unmatched.ts';
 import { untestedNotes } from './untested-arrows.ts';
 import { hasUnsettledEntry, unreadNotes, unsettledNotes } from './unsettled.ts';
-import { neverSeenNotes, warningsOf, uncheckedIn } from './warnings.ts';
+import { adviceOn, neverSeenNotes, uncheckedIn } from './warnings.ts';
 import { allowForGenericKey } from './generic-key.ts';
 import { allowForOtherRoles } from './assumed-roles.ts';
 
@@ -99,7 +99,7 @@ export function assemble(
     counts: { events, taken, outside: events - inside },
     unmatched: hints ? traffic(findings) : [],
     ...(hints && !isVacuous && listUndrawnWrites(tally?.undrawnWrites ?? undrawnWrites(findings))),
-    remarks: [],
+    notes: [],
     ...(!isVacuous && countCalls(arrows)),
     ...listUncheckedTexts(
       contract,
@@ -109,44 +109,30 @@ export function assemble(
   };
   return withNotes(verdict, [
     // The reason of a vacuous verdict repeats its likeliest cause.
-    ...asNotes(unseen.causes.slice(0, 1), { isBackground: outcome === 'vacuous' }),
-    ...asNotes([...unseen.causes.slice(1), ...unseen.others]),
-    ...notesOnRuns(findings, verdict, { hints, unsettled, isOfCalls }),
-    ...asNotes([...contradictionNotes(contract, arrows), ...suspectedTypos(findings, arrows)], UNCHECKED),
+    ...asNotes('advice', unseen.causes.slice(0, 1), { isBackground: outcome === 'vacuous' }),
+    ...asNotes('advice', [...unseen.causes.slice(1), ...unseen.others]),
+    ...notesOnRuns(findings, verdict, { hints, isOfCalls }),
+    ...contradictionNotes(contract, arrows),
+    ...suspectedTypos(findings, arrows),
     ...(findings.counted ?? []).map(countedNote),
-    ...asNotes(clockWarnings(contract, latencies)),
+    ...asNotes('advice', clockWarnings(contract, latencies)),
   ]);
 }
-
-const UNCHECKED = { isUnchecked: true };
-/** The statuses of the arrows say the same. */
-const UNREACHED = { isBackground: true, topic: 'unreached' } as const;
 
 function notesOnRuns(
   findings: Findings,
   { outcome, arrows }: SpecVerdict,
-  {
-    hints,
-    unsettled,
-    isOfCalls,
-  }: { readonly hints: boolean; readonly isOfCalls: boolean; readonly unsettled: readonly string[] },
+  { hints, isOfCalls }: Required<Pick<AssembleOptions, 'hints' | 'isOfCalls'>>,
 ): Note[] {
-  const unread = unreadNotes(findings.contract);
-  const toReview = unsettled.map((note) => `${note}; run "asdrawn review"`);
-  const advice = asNotes(unread ?? toReview, { ...UNCHECKED, isBackground: unread === undefined });
-  const excused =
-    untestedNotes(findings, outcome, arrows) ??
-    asNotes(excusedNotes(findings, outcome, arrows), { ...UNCHECKED, ...UNREACHED });
-  const unchecked = uncheckedIn(findings, isOfCalls ? uncountedCallNotes(findings) : uncheckedMemberNotes(findings));
-  if (hints)
-    return [
-      ...advice,
-      ...asNotes(neverSeenNotes(findings, arrows), UNREACHED),
-      ...excused,
-      ...warningsOf(findings, unchecked),
-    ];
-  const { status, prose, unsure, gaps } = unchecked;
-  return [...asNotes([...status, ...prose, ...unsure, ...gaps], UNCHECKED), ...advice, ...excused];
+  return [
+    ...(isOfCalls ? [] : unreadNotes(findings.contract)),
+    // The statuses of the arrows say the same.
+    ...asNotes('never-seen', hints ? neverSeenNotes(findings, arrows) : [], { isBackground: true }),
+    ...(untestedNotes(findings, outcome, arrows) ?? excusedNotes(findings, outcome, arrows)),
+    ...uncheckedIn(findings),
+    ...(isOfCalls ? uncountedCallNotes(findings) : uncheckedMemberNotes(findings)),
+    ...asNotes('advice', hints ? adviceOn(findings) : []),
+  ];
 }
 
 const kindOfRuns = ({ flow }: Contract): Pick<SpecVerdict, 'isOfObjects' | 'isOfAnyKind'> =>
@@ -157,7 +143,7 @@ const excusedNotes = (
   { contract, isSingleTrace }: Findings,
   outcome: Outcome,
   arrows: readonly ArrowVerdict[],
-): string[] => (outcome === 'conforms' && isSingleTrace === true ? excusedEverywhereNotes(contract, arrows) : []);
+): Note[] => (outcome === 'conforms' && isSingleTrace === true ? excusedEverywhereNotes(contract, arrows) : []);
 
 /** The first finding that prevents a pass of the whole diagram. */
 function doubtOf(findings: Findings, isOfCalls: boolean): Finding | undefined {

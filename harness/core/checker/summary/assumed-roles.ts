@@ -6,7 +6,7 @@ import { lifelineAt } from '../monitor/members/layout.ts';
 import { firstOf, NAMED_MAX } from './arrow-names.ts';
 import { groupsOf } from '../../base/collections/index.ts';
 
-/** The note that `--sure` counts. */
+/** The note on the assumed nodes. */
 export function assumedRoleNotes(contract: Contract): string[] {
   const { roles } = contract;
   if (roles === undefined) return [];

@@ -4,11 +4,12 @@ import { eventPlace } from '../../trace/index.ts';
 import { unique } from '../automaton/step.ts';
 import { groupBy } from '../../base/collections/index.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
-import { arrowsText, arrowText, firstOf, NAMED_MAX, timesText } from './arrow-names.ts';
+import { arrowsText, arrowText, firstOf, NAMED_MAX, timesText, arrowSubjects } from './arrow-names.ts';
 import { countAll, type Findings } from './findings.ts';
+import { asNotes, type Note } from '../../verdict/index.ts';
 
 /** Warnings that something was not checked, or was guessed, because events have no instance key. */
-export function correlationWarnings(findings: Findings): readonly string[] {
+export function correlationWarnings(findings: Findings): readonly Note[] {
   const key = findings.contract.key.at(-1);
   if (key === undefined) return [];
   return [
@@ -17,7 +18,7 @@ export function correlationWarnings(findings: Findings): readonly string[] {
     sharedEventWarnings,
     multiTraceSharingWarnings,
     guessedInstanceWarnings,
-  ].flatMap((remarks) => remarks(findings, key));
+  ].flatMap((notesOf) => notesOf(findings, key));
 }
 
 /** Notes events that should carry the key, but only inherit it. */
@@ -59,28 +60,27 @@ export function crossInstanceNotes({ contract, foreign = [] }: Findings, key: st
 }
 
 /** Warns if no event has the key, since a typo in the binding can merge all instances into one. */
-function missingKeyWarnings({ contract, instances }: Findings, key: string): readonly string[] {
+function missingKeyWarnings({ contract, instances }: Findings, key: string): readonly Note[] {
   const hasNoKeys = instances.every(({ key: own, outcome }) => outcome === 'conforms' && Object.keys(own).length === 0);
   if (!hasNoKeys || instances.length === 0) return [];
   const merged = 'so all events were checked as one instance';
-  return [
+  const text =
     contract.binding === null
       ? `no matching event has a value for {${key}} in its text, ${merged}; if it is a field, draw it as an argument: (${key})`
-      : `no matching event has a "${key}" value, ${merged}; check the parameter in the binding`,
-  ];
+      : `no matching event has a "${key}" value, ${merged}; check the parameter in the binding`;
+  return [{ kind: contract.binding === null ? 'unrecorded' : 'unread-value', text, subjects: [key] }];
 }
 
 /** With separate logs, warns that several instances may have consumed the same uncorrelated event. */
-function multiTraceSharingWarnings({ contract, shared = [] }: Findings, key: string): readonly string[] {
+function multiTraceSharingWarnings({ contract, shared = [] }: Findings, key: string): readonly Note[] {
   const arrows = unique(shared.map((event) => contract.messages[candidatesOfEvent(event)[0] ?? -1]?.drawn ?? -1));
   if (arrows.length === 0) return [];
-  return [
-    `events without a "${key}" value count for every instance, so missing or extra ones are not detected: ${arrowsText(contract, arrows)}; record the value, "parent" or "replyTo" on them`,
-  ];
+  const text = `events without a "${key}" value count for every instance, so missing or extra ones are not detected: ${arrowsText(contract, arrows)}; record the value, "parent" or "replyTo" on them`;
+  return [{ kind: 'shared-event', text, subjects: arrowSubjects(contract, arrows) }];
 }
 
 /** Matching events that no instance consumed. */
-function unassignedEventWarnings({ contract, ignored = [] }: Findings, key: string): readonly string[] {
+function unassignedEventWarnings({ contract, ignored = [] }: Findings, key: string): readonly Note[] {
   if (ignored.length === 0) return [];
   const byArrow = groupBy(ignored, (event) => contract.messages[candidatesOfEvent(event)[0] ?? -1]?.drawn ?? -1);
   const named = [...byArrow].map(([arrow, events]) => {
@@ -92,22 +92,22 @@ function unassignedEventWarnings({ contract, ignored = [] }: Findings, key: stri
     ignored.length === 1
       ? [`1 event without a "${key}" value was`, 'it']
       : [`${ignored.length} events without a "${key}" value were`, 'them'];
-  return [
-    `${count} not assigned to any instance: ${firstOf(named, NAMED_MAX)}; record the value on ${them}, or exclude ${them} (\`when\`, \`only\`)`,
-  ];
+  const text = `${count} not assigned to any instance: ${firstOf(named, NAMED_MAX)}; record the value on ${them}, or exclude ${them} (\`when\`, \`only\`)`;
+  return [{ kind: 'stray-event', text, subjects: arrowSubjects(contract, [...byArrow.keys()]) }];
 }
 
 /** Arrows with fewer uncorrelated events than instances that need one. */
-const sharedEventWarnings = ({ contract, sharedCounts = new Map() }: Findings, key: string): readonly string[] =>
-  [...sharedCounts].slice(0, NAMED_MAX).map(([arrow, instances]) => {
+const sharedEventWarnings = ({ contract, sharedCounts = new Map() }: Findings, key: string): readonly Note[] =>
+  [...sharedCounts].map(([arrow, instances]) => {
     const without = instances === 1 ? '1 instance had no such event' : `${instances} instances had no such event`;
-    return `${arrowText(contract, contract.drawn[arrow])} has no "${key}" value, and ${without}, so an event was shared and a missing one would not be detected; record the value or "parent" on it`;
+    const text = `${arrowText(contract, contract.drawn[arrow])} has no "${key}" value, and ${without}, so an event was shared and a missing one would not be detected; record the value or "parent" on it`;
+    return { kind: 'shared-event', text, subjects: arrowSubjects(contract, [arrow]) };
   });
 
 /** The instances of some calls were guessed, and no assignment was free of violations. */
-function guessedInstanceWarnings({ isGuessed, instances }: Findings, key: string): readonly string[] {
+function guessedInstanceWarnings({ isGuessed, instances }: Findings, key: string): readonly Note[] {
   if (isGuessed !== true || instances.every(({ outcome }) => outcome === 'conforms')) return [];
-  return [
+  return asNotes('assumed', [
     `some calls have no "${key}" value, so their instance was guessed (the assignment with the fewest violations is shown); record the value or "parent" on these calls`,
-  ];
+  ]);
 }

@@ -3,18 +3,13 @@ import { eventPlace, type SourcedEvent } from '../../trace/index.ts';
 import type { Note } from '../../verdict/index.ts';
 
 /** A warning that may occur many times. To merge partitions, add the counts of equal keys and keep the first occurrence. */
-export interface Counted {
+export interface Counted extends Omit<Note, 'text'> {
   /** The problem, without anything specific to one occurrence. */
   readonly key: string;
   readonly count: number;
   /** Where it first occurred. Without a location, the count is not printed. */
   readonly first?: string;
   readonly fix?: string;
-  /** Something was not checked, so `--sure` counts the warning. */
-  readonly isUnchecked: boolean;
-  /** It only gives background, which short output may leave out. */
-  readonly isBackground?: boolean;
-  readonly topic?: Note['topic'];
 }
 
 /** Collects warnings and counts repeats. */
@@ -48,8 +43,8 @@ function locationOf(sourced: SourcedEvent): string {
 
 /** A warning as a note of a verdict. */
 export function countedNote(warning: Counted): Note {
-  const { isUnchecked, isBackground, topic } = warning;
-  return { text: countedText(warning), isUnchecked, isBackground, topic };
+  const { kind, subjects, value, isBackground } = warning;
+  return { kind, text: countedText(warning), subjects, value, isBackground };
 }
 
 /** The text of a warning in a verdict. */

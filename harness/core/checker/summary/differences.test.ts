@@ -7,7 +7,7 @@ import {
   type SpecVerdict,
   type TraceEvent,
 } from '../../../index.ts';
-import { onlyIfSure } from '../../verdict/index.ts';
+import { remarksOf, onlyIfSure } from '../../verdict/index.ts';
 
 function verdictOf(text: string, binding: object, ...events: Partial<TraceEvent>[]): SpecVerdict {
   const bindings = readBinding(JSON.stringify(binding), 'flow.bindings.yaml');
@@ -51,7 +51,7 @@ describe('a binding that declares no difference', () => {
   ])('contradicts %s with %j', (drawn, entry, sent) => {
     const verdict = ofCall(drawn, entry, sent);
     expect(verdict).toMatchObject({ outcome: 'conforms', arrows: [{ sent, mismatch: 'contradicted' }] });
-    expect(verdict.remarks).toContainEqual(expect.stringMatching(/^line 2 .* was not checked as drawn/));
+    expect(remarksOf(verdict)).toContainEqual(expect.stringMatching(/^line 2 .* was not checked as drawn/));
     expect(onlyIfSure(verdict).outcome).toBe('inconclusive');
   });
 

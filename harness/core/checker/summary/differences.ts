@@ -1,7 +1,7 @@
 /** Finds the arrows that hold only because the binding says something other than the diagram. */
 import { placeName, type Contract } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
-import type { ArrowVerdict } from '../../verdict/index.ts';
+import { type ArrowVerdict, subjectOf, type Note } from '../../verdict/index.ts';
 import { fitsLabel, isRelayed } from '../matching/as-drawn.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { statusOf } from '../matching/status.ts';
@@ -58,14 +58,15 @@ function differenceOf({ erratum }: ArrowVerdict, events: Comparison): Pick<Arrow
 const sentText = (event: TraceEvent): string =>
   event.kind === 'reply' ? String(statusOf(event) ?? event.label) : event.label;
 
-/** One note for each arrow that its binding contradicts. `--sure` counts them. */
-export const contradictionNotes = (contract: Contract, arrows: readonly ArrowVerdict[]): string[] =>
+/** One note for each arrow that its binding contradicts. */
+export const contradictionNotes = (contract: Contract, arrows: readonly ArrowVerdict[]): Note[] =>
   arrows
     .filter(({ mismatch }) => mismatch === 'contradicted')
-    .map(
-      (arrow) =>
-        `${arrowText(contract, arrow)} was not checked as drawn: its binding matched "${arrow.sent}" instead; correct the label or the binding, or declare the difference with \`erratum\``,
-    );
+    .map((arrow) => ({
+      kind: 'contradicted-label',
+      text: `${arrowText(contract, arrow)} was not checked as drawn: its binding matched "${arrow.sent}" instead; correct the label or the binding, or declare the difference with \`erratum\``,
+      subjects: [subjectOf(arrow)],
+    }));
 
 /** Why the diagram cannot pass if it was edited after its binding was written, or null. */
 export function outdatedReason(contract: Contract): string | null {

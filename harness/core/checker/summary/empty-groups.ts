@@ -19,6 +19,8 @@ import { isAbsentFrom } from './unknown-members.ts';
 export interface EmptyGroup {
   readonly kind: 'one-node' | 'unanswered' | 'no-events';
   readonly text: string;
+  /** That of the participant. */
+  readonly label: string;
 }
 
 /** The fan-outs that some run reached, and whose participant has no members. */
@@ -31,12 +33,12 @@ export function emptyGroups({ contract, instances, tally, trace }: Findings): Em
     const uncounted = `the answers in ${operandPlace(contract, fanOut)} were not counted, ${why}`;
     // A participant under its own name is one node in an ordinary loop.
     if (runs.some(takesAny(contract, messagesOfOperand(contract, fanOut))))
-      return fanOut.counts.slice(0, 1).map(() => ({ text: uncounted, kind: 'one-node' }));
+      return fanOut.counts.slice(0, 1).map(() => ({ text: uncounted, label, kind: 'one-node' }));
     const passing = runs.filter(passesThrough(contract, fanOut));
-    if (needsAnswers(contract, fanOut, passing)) return { text: uncounted, kind: 'unanswered' };
+    if (needsAnswers(contract, fanOut, passing)) return { text: uncounted, label, kind: 'unanswered' };
     return passing.length === 0 || !isAbsentFrom(trace.events, lifelineAt(contract, fanOut.lifeline))
       ? []
-      : { text: `the fan-out in ${operandPlace(contract, fanOut)} was not checked, ${why}`, kind: 'no-events' };
+      : { text: `the fan-out in ${operandPlace(contract, fanOut)} was not checked, ${why}`, label, kind: 'no-events' };
   });
 }
 

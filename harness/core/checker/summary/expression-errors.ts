@@ -1,10 +1,11 @@
 import { failureOf, type ExpressionProblem } from '../../contract/index.ts';
 import { withoutViolations, type Finding, type InstanceVerdict, type Violation } from '../../verdict/index.ts';
 import type { Findings } from './findings.ts';
+import type { Counted } from './counted.ts';
 
 const FAILED: Finding = { kind: 'unused-evidence', text: 'an expression of the binding failed on some events' };
 
-/** An expression that failed on an event left its rule unchecked, so the verdict cannot be a pass. A type mismatch only warns. */
+/** An expression that failed on an event left its rule unchecked, so the verdict cannot be a pass. A type mismatch is a note. */
 export function withExpressionErrors<Found extends Pick<Findings, 'reason' | 'counted'>>(
   findings: Found,
   errors: readonly ExpressionProblem[],
@@ -13,7 +14,10 @@ export function withExpressionErrors<Found extends Pick<Findings, 'reason' | 'co
   return {
     ...findings,
     reason: findings.reason ?? (errors.some(({ kind }) => kind === 'failed') ? FAILED : null),
-    counted: [...(findings.counted ?? []), ...errors.map(({ text }) => ({ key: text, count: 1, isUnchecked: true }))],
+    counted: [
+      ...(findings.counted ?? []),
+      ...errors.map(({ text }): Counted => ({ key: text, count: 1, kind: 'unread-rule' })),
+    ],
   };
 }
 

@@ -1,4 +1,4 @@
-import type { Contract } from '../../contract/index.ts';
+import type { Contract, ValuePlan } from '../../contract/index.ts';
 import type { SourcedEvent, Trace } from '../../trace/index.ts';
 import type { Finding, InstanceVerdict, UndrawnWrite } from '../../verdict/index.ts';
 import type { FailedCalls } from '../matching/error-replies.ts';
@@ -43,6 +43,8 @@ export interface Findings {
    * and `unmatched` their part of the unmatched events.
    */
   readonly repeats?: { readonly events: number; readonly unmatched: ReadonlySet<SourcedEvent> };
+  /** How the drawn values were used, if any was. */
+  readonly valuePlan?: ValuePlan;
   /** Present if the event lists in these findings hold only one example of each kind. */
   readonly tally?: Tally;
 }

@@ -3,6 +3,7 @@ import { compileContract } from '../../../sources/index.ts';
 import { readDocument } from '../../../notations/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import { check } from '../../../checking/driver/index.ts';
+import { withRemarks } from '../../../testing/verdict-remarks.ts';
 
 test('an event with a receive time before its send time gets a warning and no latency', () => {
   const [diagram] = readDocument('sequenceDiagram\nloop\nA->>B: ask\nB->>A: tell\nend\n', 'drawing.mmd').value;
@@ -23,7 +24,7 @@ test('an event with a receive time before its send time gets a warning and no la
   });
   const reported = (...latencies: readonly number[]): unknown => {
     const events = latencies.map((took, index) => event(index + 1, took));
-    const { arrows, remarks } = check(contract, { events, begun: true, ended: true });
+    const { arrows, remarks } = withRemarks(check(contract, { events, begun: true, ended: true }));
     return [arrows.map(({ latencyMs }) => latencyMs?.max), remarks];
   };
   expect(reported(5, 7)).toEqual([[5, 7], []]);

@@ -13,7 +13,7 @@ import {
   type Contract,
   type FanOut,
 } from '../../contract/index.ts';
-import type { Finding, GroupVerdict } from '../../verdict/index.ts';
+import { type Finding, type GroupVerdict, asNotes, subjectOf, type Note } from '../../verdict/index.ts';
 import { firstOf, NAMED_MAX } from './arrow-names.ts';
 import type { Findings } from './findings.ts';
 import { participantNames } from './trace-names.ts';
@@ -75,27 +75,34 @@ export function doubtOfGroups(findings: Findings): Finding | undefined {
   return empty && { kind: 'missing-evidence', text: empty.text };
 }
 
-/** The notes that `--sure` counts. */
-export const uncheckedMemberNotes = (findings: Findings): string[] => [
-  ...assumedRoleNotes(findings.contract),
-  ...undrawnNodes(findings),
-  ...unknownMembers(findings).flatMap(({ text, isLikely }) => (isLikely ? [] : text)),
-  ...emptyGroups(findings).flatMap(({ kind, text }) => (kind === 'unanswered' ? [] : text)),
-  ...unrecordedFieldNotes(findings.contract),
+/** The notes on the nodes that were assumed, and on the members and counts that were not checked. */
+export const uncheckedMemberNotes = (findings: Findings): Note[] => [
+  ...asNotes('assumed', [...assumedRoleNotes(findings.contract), ...undrawnNodes(findings)]),
+  ...unknownMembers(findings).flatMap(({ text, isLikely, looped }) =>
+    isLikely ? [] : uncounted(text, looped.lifeline.label),
+  ),
+  ...emptyGroups(findings).flatMap(({ kind, text, label }) => (kind === 'unanswered' ? [] : uncounted(text, label))),
+  ...asNotes('unrecorded', unrecordedFieldNotes(findings.contract)),
   ...unreadLoops(findings.contract),
   ...pluralsWithoutFanOut(findings.contract),
   ...unreadNotes(findings.contract, ['fan-out', 'count', 'answer']),
 ];
 
 /** Function calls have no members, so their loops are ordinary ones, and only a count gets a note. */
-export const uncountedCallNotes = (findings: Findings): string[] =>
-  emptyGroups(findings).flatMap(({ kind, text }) => (kind === 'no-events' ? [] : text));
+export const uncountedCallNotes = (findings: Findings): Note[] =>
+  emptyGroups(findings).flatMap(({ kind, text }) => (kind === 'no-events' ? [] : asNotes('unrecorded', [text])));
+
+const uncounted = (text: string, subject: string): Note => ({ kind: 'unread-count', text, subjects: [subject] });
 
 /** A note or an arrow may say `majority`. The diagram then still waits for every answer, and accepts any. */
 export const majorityHints = (contract: Contract): string[] =>
-  (contract.fanOuts ?? []).some(({ counts }) => counts.length > 0) ? [] : unreadNotes(contract, ['prose']).slice(0, 1);
+  (contract.fanOuts ?? []).some(({ counts }) => counts.length > 0)
+    ? []
+    : unreadNotes(contract, ['prose'])
+        .slice(0, 1)
+        .map(({ text }) => text);
 
-function unreadNotes(contract: Contract, kinds: readonly string[]): string[] {
+function unreadNotes(contract: Contract, kinds: readonly string[]): Note[] {
   const { unreadTexts = [], lifelines, fanOuts = [] } = contract;
   const likeliest = [
     lifelines[fanOuts[0]?.lifeline ?? -1],
@@ -104,23 +111,27 @@ function unreadNotes(contract: Contract, kinds: readonly string[]): string[] {
   ].find((one) => one?.members !== undefined);
   return likeliest === undefined
     ? []
-    : unreadTexts.filter(({ kind }) => kinds.includes(kind)).map((text) => unreadAdvice(contract, text, likeliest));
+    : unreadTexts
+        .filter(({ kind }) => kinds.includes(kind))
+        .map((text) => uncounted(unreadAdvice(contract, text, likeliest), subjectOf(text)));
 }
 
 /** `Followers` outside a fan-out is one follower, which its author may not have meant. */
-const pluralsWithoutFanOut = ({ lifelines, fanOuts = [] }: Contract): string[] =>
+const pluralsWithoutFanOut = ({ lifelines, fanOuts = [] }: Contract): Note[] =>
   lifelines
     .filter(
       (one, index) =>
         (one.members?.length ?? 0) > 1 && isPlural(one) && fanOuts.every(({ lifeline }) => lifeline !== index),
     )
-    .map(
-      (one) =>
+    .map((one) =>
+      uncounted(
         `${one.label} is checked as one ${nounOf(one)} in each run; to require all, put its arrows in "loop for each ${nounOf(one)}"`,
+        one.label,
+      ),
     );
 
 /** Each iteration of a loop may choose another member. A label that was not read may ask for all of them. */
-function unreadLoops(contract: Contract): string[] {
+function unreadLoops(contract: Contract): Note[] {
   const { fragments = [], unreadTexts = [] } = contract;
   return loopsOverMembers(contract).flatMap(({ lifeline, fragment }) => {
     return fragments
@@ -129,7 +140,12 @@ function unreadLoops(contract: Contract): string[] {
         operands.map(({ text, line }) => ({ kind: 'fan-out' as const, text, line, file })),
       )
       .filter(({ line }) => unreadTexts.every((known) => known.line !== line))
-      .map((text) => `${unreadAdvice(contract, text, lifeline)}, or, if any will do, list them under \`participants\``);
+      .map((text) =>
+        uncounted(
+          `${unreadAdvice(contract, text, lifeline)}, or, if any will do, list them under \`participants\``,
+          subjectOf(text),
+        ),
+      );
   });
 }
 

@@ -16,8 +16,9 @@ import type { Failure } from '../matching/handled-errors.ts';
 import { TraceMatcher, type MatchedEvent } from '../matching/matcher.ts';
 import { isGeneric, isNamedByReply, textFitOf } from '../matching/reply-texts.ts';
 import { httpStatusOf, isStatusChecked, readStatus } from '../matching/status.ts';
-import { arrowText, timesText } from './arrow-names.ts';
+import { arrowText, timesText, arrowSubjects } from './arrow-names.ts';
 import { countAll, type Findings } from './findings.ts';
+import type { Note } from '../../verdict/index.ts';
 
 /** Warns about statuses that could not be checked. */
 export function uncheckedStatusWarnings(findings: Findings): readonly string[] {
@@ -60,24 +61,25 @@ export function statuslessReplyCount({ contract, trace, inside }: Findings): num
     .filter(({ event }) => readStatus(event) === undefined).length;
 }
 
-/**
- * Notes about the errors that the diagram does not mention. With `isCounted` it returns the notes that make `--sure`
- * fail. Without it, it returns the others, about lookups that found nothing (see `isMiss`).
- */
-export function errorReplyNotes({ contract, failed }: Findings, isCounted: boolean): string[] {
+/** Notes about the errors that the diagram does not mention. A lookup that found nothing only informs (see `isMiss`). */
+export const errorReplyNotes = ({ contract, failed }: Findings): Note[] =>
+  [...failed].map(([drawn, statuses]) => ({
+    kind: statuses.every((one) => isMiss(contract, drawn, one)) ? 'advice' : 'undrawn-error',
+    text: errorReplyText(contract, drawn, statuses),
+    subjects: arrowSubjects(contract, [drawn]),
+  }));
+
+function errorReplyText(contract: Contract, arrow: number, statuses: readonly number[]): string {
   const nameOf = (drawn: number): string => arrowText(contract, contract.drawn[drawn]);
-  const listed = [...failed].filter(([drawn, all]) => isCounted !== all.every((one) => isMiss(contract, drawn, one)));
-  return listed.map(([drawn, statuses]) => {
-    const count = timesText(statuses.length);
-    if (statuses.every((status) => status === NOT_SENT)) return `${nameOf(drawn)} could not be sent ${count}`;
-    if (statuses.every((status) => status < NO_CODE)) return `${nameOf(drawn)} failed in its consumer ${count}`;
-    const reply = solidReplyTo(contract, drawn);
-    const why = reply === undefined ? 'the diagram has no reply for it' : `the diagram expects ${nameOf(reply)}`;
-    return `${nameOf(drawn)} got an error reply ${count} (${statusesText(statuses)}); ${why}`;
-  });
+  const count = timesText(statuses.length);
+  if (statuses.every((status) => status === NOT_SENT)) return `${nameOf(arrow)} could not be sent ${count}`;
+  if (statuses.every((status) => status < NO_CODE)) return `${nameOf(arrow)} failed in its consumer ${count}`;
+  const reply = solidReplyTo(contract, arrow);
+  const why = reply === undefined ? 'the diagram has no reply for it' : `the diagram expects ${nameOf(reply)}`;
+  return `${nameOf(arrow)} got an error reply ${count} (${statusesText(statuses)}); ${why}`;
 }
 
-/** Whether `errorReplyNotes` or `proseReplyWarnings` already has a warning for this failure that `--sure` counts. */
+/** Whether `errorReplyNotes` or `proseReplyWarnings` already has a blocking note for this failure. */
 export function isCountedElsewhere({ contract, inside }: Findings, { index, sourced, messages }: Failure): boolean {
   const own = inside[countWhile(inside, (one) => one.index < index)];
   const replies = own?.index === index && sourced.event.kind === 'reply' ? own.messages : [];
@@ -102,7 +104,7 @@ function solidReplyTo({ messages }: Contract, arrow: number): number | undefined
 }
 
 /** Warns about replies whose status seems to contradict the prose on their arrow. */
-export const proseReplyWarnings = (findings: Findings): readonly string[] => [
+export const proseReplyWarnings = (findings: Findings): readonly Note[] => [
   ...acceptedErrorWarnings(findings),
   ...wrongBranchWarnings(findings),
   ...acceptedSuccessWarnings(findings),
@@ -111,7 +113,7 @@ export const proseReplyWarnings = (findings: Findings): readonly string[] => [
 ];
 
 /** Replies with the text of an arrow that were paired with another call. They may be that arrow, too early or doubled. */
-function divertedReplyWarnings({ contract, unmatched, tally }: Findings): string[] {
+function divertedReplyWarnings({ contract, unmatched, tally }: Findings): Note[] {
   const unlinked = unmatched.filter(
     ({ event }) => event.kind === 'reply' && (event.replyTo ?? event.span) === undefined,
   );
@@ -132,10 +134,11 @@ function divertedReplyWarnings({ contract, unmatched, tally }: Findings): string
       .slice(0, 1)
       .map(({ message }) => message.drawn),
   );
-  return unique(arrows).map(
-    (arrow) =>
-      `a reply with the text of ${arrowText(contract, contract.drawn[arrow])} was taken as the answer to another call; record its "replyTo"`,
-  );
+  return unique(arrows).map((arrow) => ({
+    kind: 'spare-reply',
+    text: `a reply with the text of ${arrowText(contract, contract.drawn[arrow])} was taken as the answer to another call; record its "replyTo"`,
+    subjects: arrowSubjects(contract, [arrow]),
+  }));
 }
 
 const routeOf = ({ from, to }: TraceEvent): string => `${from}\n${to}`;
@@ -165,7 +168,7 @@ function orphanedAnswers(unmatched: Findings['unmatched']): ReadonlySet<string> 
 }
 
 /** Replies that count as an arrow whose text no event has. That text may be prose, or every reply may be wrong. */
-function presumedReplyWarnings(findings: Findings): string[] {
+function presumedReplyWarnings(findings: Findings): Note[] {
   const { contract, inside } = findings;
   const examples = new Map<number, string>();
   for (const { messages, sourced } of inside) {
@@ -175,17 +178,18 @@ function presumedReplyWarnings(findings: Findings): string[] {
   }
   return [...examples]
     .filter(([arrow]) => timesTaken(findings, arrow) > 0)
-    .map(
-      ([arrow, label]) =>
-        `${JSON.stringify(label)} was taken as the reply ${arrowText(contract, contract.drawn[arrow])}, although its text differs`,
-    );
+    .map(([arrow, label]) => ({
+      kind: 'other-words',
+      text: `${JSON.stringify(label)} was taken as the reply ${arrowText(contract, contract.drawn[arrow])}, although its text differs`,
+      subjects: arrowSubjects(contract, [arrow]),
+    }));
 }
 
 /** Matches labels that clearly describe an HTTP error: `user not found`, but not `user or not found`. */
 const SUGGESTS_HTTP_ERROR = /^(?!.*(?:\b(?:or|if)\b|[/|]))(?:.*\bnot found|conflict|payment required)[.!]?$/iu;
 
 /** Successful HTTP replies that match only arrows such as `user not found`. */
-function acceptedSuccessWarnings({ contract, inside }: Findings): string[] {
+function acceptedSuccessWarnings({ contract, inside }: Findings): Note[] {
   const suspects = new Map(
     contract.messages
       .filter(
@@ -200,17 +204,18 @@ function acceptedSuccessWarnings({ contract, inside }: Findings): string[] {
     .filter(({ sourced: { event } }) => httpStatusOf(event) !== undefined && errorOf(event) === null)
     .filter(({ messages }) => messages.every((message) => suspects.has(message)))
     .flatMap(({ messages }) => messages.flatMap((message) => suspects.get(message) ?? []));
-  return unique(arrows).map(
-    (arrow) =>
-      `${arrowText(contract, contract.drawn[arrow])} names no status, so it matched a successful HTTP reply; add the expected status to its label`,
-  );
+  return unique(arrows).map((arrow) => ({
+    kind: 'other-words',
+    text: `${arrowText(contract, contract.drawn[arrow])} names no status, so it matched a successful HTTP reply; add the expected status to its label`,
+    subjects: arrowSubjects(contract, [arrow]),
+  }));
 }
 
 /**
  * HTTP errors that match the prose replies of several branches, and were consumed by the one for success. The runs do
  * not list their events, so this compares how often they took that reply with the number of its other events.
  */
-function wrongBranchWarnings(findings: Findings): string[] {
+function wrongBranchWarnings(findings: Findings): Note[] {
   const { contract, inside, tally } = findings;
   const open = contract.messages.filter(({ index }) => presumedSuccessReplies(contract).has(index));
   return [...groupBy(open, ({ replyOf = -1 }) => contract.messages[replyOf]?.drawn)].flatMap(([call = -1, replies]) => {
@@ -224,7 +229,11 @@ function wrongBranchWarnings(findings: Findings): string[] {
     const count = taken.reduce((sum, { drawn }) => sum + timesTaken(findings, drawn), 0) - countAll(others, tally);
     if (count <= 0) return [];
     const places = taken.map(({ drawn }) => placeName(contract, contract.drawn[drawn])).join(', ');
-    return `${arrowText(contract, contract.drawn[call])} got an error reply ${timesText(count)} in the branch for success; its reply (${places}) has no status`;
+    return {
+      kind: 'undrawn-error' as const,
+      text: `${arrowText(contract, contract.drawn[call])} got an error reply ${timesText(count)} in the branch for success; its reply (${places}) has no status`,
+      subjects: arrowSubjects(contract, [call]),
+    };
   });
 }
 
@@ -233,7 +242,7 @@ const timesTaken = ({ instances, tally }: Findings, arrow: number): number =>
   (tally?.unlisted ?? []).reduce((sum, { instance, count }) => sum + count * (instance.taken[arrow] ?? 0), 0);
 
 /** Error replies that conform only because their arrow names no status. */
-function acceptedErrorWarnings({ contract, inside, isSingleTrace, tally }: Findings): string[] {
+function acceptedErrorWarnings({ contract, inside, isSingleTrace, tally }: Findings): Note[] {
   // With `errors: violate`, such replies are already violations and need no warning.
   const open = contract.errors === 'violate' ? new Set<number>() : presumedSuccessReplies(contract);
   const codes = contract.errors === 'violate' ? open : anyStatusReplies(contract, true);
@@ -258,7 +267,11 @@ function acceptedErrorWarnings({ contract, inside, isSingleTrace, tally }: Findi
     const isBlank = contract.drawn[reply]?.text.trim() === '';
     const hasCode = contract.messages.some(({ drawn, match }) => drawn === reply && match.status !== undefined);
     const lack = hasCode ? 'names no error' : `has ${isBlank ? 'no label' : 'no status'}`;
-    return `${arrowText(contract, call)} got an error reply ${timesText(count)} (${statusesText(statuses)}); its reply (${place}) ${lack}`;
+    return {
+      kind: 'undrawn-error',
+      text: `${arrowText(contract, call)} got an error reply ${timesText(count)} (${statusesText(statuses)}); its reply (${place}) ${lack}`,
+      subjects: arrowSubjects(contract, [call?.index ?? reply]),
+    };
   });
 }
 

@@ -1,6 +1,6 @@
 /** Says why an arrow that consumed no event was not checked. */
 import { enclosingOperands, placeName, type Contract, type PlacedOperand } from '../../contract/index.ts';
-import { IN_NO_RUN, neverSeen, type ArrowVerdict } from '../../verdict/index.ts';
+import { IN_NO_RUN, neverSeen, type ArrowVerdict, subjectOf, type Note } from '../../verdict/index.ts';
 import type { Findings } from './findings.ts';
 
 /** Marks each arrow without events for which the trace has one that no arrow consumed. That arrow is not "never seen". */
@@ -24,7 +24,7 @@ export function withEventsInNoRun(
  * A note on the calls that the trace could show and that no run checked, although they are in no untaken branch. Every
  * run had an excuse for them.
  */
-export function excusedEverywhereNotes(contract: Contract, arrows: readonly ArrowVerdict[]): string[] {
+export function excusedEverywhereNotes(contract: Contract, arrows: readonly ArrowVerdict[]): Note[] {
   const operandsAround = enclosingOperands(contract.fragments ?? []);
   const seen = arrows.filter(({ events }) => events > 0);
   const taken = new Set(seen.flatMap(({ index }) => operandsAround(index).map(({ operand }) => operand)));
@@ -36,11 +36,13 @@ export function excusedEverywhereNotes(contract: Contract, arrows: readonly Arro
   const firstBreak = seen.find(({ index }) => operandsAround(index).some(({ fragment }) => fragment.kind === 'break'));
   const isAfterBreak = (index: number): boolean =>
     index > (firstBreak?.index ?? Infinity) && operandsAround(index).every(({ fragment }) => fragment.kind !== 'break');
-  const places = arrows
+  const excused = arrows
     .filter(({ callStatus }) => callStatus === 'not-reached' || callStatus === 'other-sender')
-    .filter(({ index }) => !operandsAround(index).some(isUntaken) && !isAfterBreak(index))
-    .map((arrow) => placeName(contract, arrow));
-  return places.length === 0 ? [] : [`checked in no run, although not in an untaken branch: ${places.join(', ')}`];
+    .filter(({ index }) => !operandsAround(index).some(isUntaken) && !isAfterBreak(index));
+  if (excused.length === 0) return [];
+  const places = excused.map((arrow) => placeName(contract, arrow));
+  const text = `checked in no run, although not in an untaken branch: ${places.join(', ')}`;
+  return [{ kind: 'unreached-arrow', text, subjects: excused.map(subjectOf), isBackground: true }];
 }
 
 const BRANCHES: readonly string[] = ['alt', 'opt', 'break', 'loop'];

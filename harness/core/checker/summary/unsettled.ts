@@ -1,5 +1,6 @@
 /** What the arrows that a binding marks `needs review` mean for a verdict on spans or native events. */
 import { NEEDS_REVIEW, type Contract, type ContractMessage } from '../../contract/index.ts';
+import { subjectOf, type Note, asNotes } from '../../verdict/index.ts';
 
 const unsettledIn = ({ notes, drawn }: Contract): Contract['drawn'] =>
   notes.flatMap((note) => (note.reason === NEEDS_REVIEW ? (drawn[note.drawn] ?? []) : []));
@@ -20,11 +21,17 @@ export function hasUnsettledEntry(contract: Contract): boolean {
   return unsettledIn(contract).some(({ index, from, to }) => index < first && (from !== to || first === Infinity));
 }
 
-/** One note for each label that the vocabulary lacks. Undefined if there is none. */
-export function unreadNotes(contract: Contract): readonly string[] | undefined {
+/** One note for each label that the vocabulary lacks, or else one for all arrows that need review. */
+export function unreadNotes(contract: Contract): readonly Note[] {
   const { readings = [] } = contract;
-  const notes = unsettledIn(contract).flatMap(({ index, line }) =>
-    readings.filter(({ drawn }) => drawn === index).map(({ text }) => `line ${line} is ${text}`),
+  const kind = 'unread-arrow';
+  const unsettled = unsettledIn(contract);
+  const unread = unsettled.flatMap((arrow) =>
+    readings
+      .filter(({ drawn }) => drawn === arrow.index)
+      .map(({ text }): Note => ({ kind, text: `line ${arrow.line} is ${text}`, subjects: [subjectOf(arrow)] })),
   );
-  return notes.length === 0 ? undefined : notes;
+  if (unread.length > 0) return unread;
+  const texts = unsettledNotes(contract).map((text) => `${text}; run "asdrawn review"`);
+  return asNotes(kind, texts, { subjects: unsettled.map(subjectOf), isBackground: true });
 }

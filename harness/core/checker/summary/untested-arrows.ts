@@ -1,12 +1,12 @@
 /** The notes on the arrows of an operator's diagram that no run took. An audit log would have shown them. */
 import type { Contract } from '../../contract/index.ts';
-import { asNotes, bindingKeyOf, type ArrowVerdict, type Note, type Outcome } from '../../verdict/index.ts';
+import { asNotes, bindingKeyOf, type ArrowVerdict, type Note, type Outcome, subjectOf } from '../../verdict/index.ts';
 import type { Findings } from './findings.ts';
 
 const GIVEN_UP = 'a bug that skips it would pass';
 
 /**
- * `--sure` counts the arrows that the binding does not waive. They share one note, so that one line waives them.
+ * The arrows that the binding does not waive prevent a pass. They share one note, so that one line waives them.
  * Undefined for any other kind of diagram.
  */
 export function untestedNotes(
@@ -27,19 +27,18 @@ export function untestedNotes(
   const waived = waivers.length === 0 ? [] : [`untested, so ${GIVEN_UP}: ${waivers.join(', ')}`];
   const open = untaken.filter(({ index }) => !reasons.has(index));
   const names = open.map(({ text, file, line }) => `"${text}" (${file}:${line})`).join(' or ');
-  const notes = open
-    .slice(0, 1)
-    .map(({ index }) =>
-      [
-        `no run takes ${names}: either no test reaches it, or the operator has a bug`,
-        insteadOf?.(index),
-        'add a test that reaches it, or fix the operator',
-        `you may waive it, but then ${GIVEN_UP}: ${waiverOf(contract, open, arrows)}`,
-      ]
-        .filter(Boolean)
-        .join('; '),
-    );
-  return [...asNotes(notes, { isUnchecked: true }), ...asNotes(waived)];
+  const notes = open.slice(0, 1).map(({ index }) =>
+    [
+      `no run takes ${names}: either no test reaches it, or the operator has a bug`,
+      insteadOf?.(index),
+      'add a test that reaches it, or fix the operator',
+      // An incomplete verdict has no settling lines.
+      hasBegun && `you may waive it, but then ${GIVEN_UP}: ${waiverOf(contract, open, arrows)}`,
+    ]
+      .filter(Boolean)
+      .join('; '),
+  );
+  return [...asNotes('unreached-arrow', notes, { subjects: open.map(subjectOf) }), ...asNotes('advice', waived)];
 }
 
 /** A read may have come from a cache, and the reply to a call that was not sent needs no mention. */

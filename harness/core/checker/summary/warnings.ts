@@ -1,6 +1,14 @@
 import { placeName, untiedText } from '../../contract/index.ts';
 import { hasOneDomain } from '../../trace/index.ts';
-import { asNotes, NEVER_SEEN, neverSeen, unconsumedArrows, type ArrowVerdict, type Note } from '../../verdict/index.ts';
+import {
+  asNotes,
+  NEVER_SEEN,
+  neverSeen,
+  unconsumedArrows,
+  type ArrowVerdict,
+  type Note,
+  subjectOf,
+} from '../../verdict/index.ts';
 import { recordAgainNotes } from './record-again.ts';
 import { arrowText } from './arrow-names.ts';
 import { exceptionNotes } from '../monitor/exceptions.ts';
@@ -35,31 +43,22 @@ function runBoundaryHints({ contract, inside, instances }: Findings): string[] {
   ].filter((hint) => hint !== false);
 }
 
-/** The other warnings and notes of a verdict. */
-export function warningsOf(findings: Findings, { status, prose, unsure, gaps }: Unchecked): Note[] {
+/** Background and advice, which change no outcome. */
+export function adviceOn(findings: Findings): string[] {
   const { contract, trace, instances, tally } = findings;
   const isFromSpans = trace.events[0]?.event.span !== undefined;
   const isConforming = instances.every(({ outcome }) => outcome === 'conforms');
   const key = contract.key.slice(-1);
-  const unchecked = { isUnchecked: true };
   return [
-    ...asNotes(isFromSpans ? [] : clockDomainWarnings(findings, isConforming)),
-    ...asNotes(status, unchecked),
-    ...asNotes(isFromSpans ? [] : runBoundaryHints(findings)),
-    ...asNotes(key.flatMap((name) => inheritedKeyNotes(findings, name))),
-    ...asNotes(unsure, unchecked),
-    ...asNotes(key.flatMap((name) => crossInstanceNotes(findings, name))),
+    ...(isFromSpans ? [] : [...clockDomainWarnings(findings, isConforming), ...runBoundaryHints(findings)]),
+    ...key.flatMap((name) => [...inheritedKeyNotes(findings, name), ...crossInstanceNotes(findings, name)]),
     // Without a begin marker, dangling IDs are normal, so they are reported only next to a failure.
-    ...asNotes(trace.begun || !isConforming ? danglingIds(findings) : []),
-    ...asNotes(errorReplyNotes(findings, false)),
-    ...asNotes(prose, unchecked),
-    ...asNotes(untiedNotes(findings, false)),
-    ...asNotes(staleEntryWarnings(findings)),
-    ...asNotes(isFromSpans ? recordAgainNotes(contract, instances) : []),
-    ...asNotes(exceptionNotes(contract, [...instances, ...(tally?.unlisted ?? []).map(({ instance }) => instance)])),
-    ...asNotes(gaps, unchecked),
-    ...asNotes(majorityHints(contract)),
-    ...asNotes(groupNotes(contract)),
+    ...(trace.begun || !isConforming ? danglingIds(findings) : []),
+    ...staleEntryWarnings(findings),
+    ...(isFromSpans ? recordAgainNotes(contract, instances) : []),
+    ...exceptionNotes(contract, [...instances, ...(tally?.unlisted ?? []).map(({ instance }) => instance)]),
+    ...majorityHints(contract),
+    ...groupNotes(contract),
   ];
 }
 
@@ -86,41 +85,33 @@ function danglingIds({ isSingleTrace, tally, inside, unmatched, repeats, trace }
 
 const hasNoKey = ({ key, flow }: Findings['contract']): boolean => key.length === 0 && flow === undefined;
 
-/** Warnings that something was not checked, or was guessed. */
-export interface Unchecked {
-  readonly status: readonly string[];
-  readonly prose: readonly string[];
-  readonly unsure: readonly string[];
-  readonly gaps: readonly string[];
-}
-
-export const uncheckedIn = (findings: Findings, memberNotes: readonly string[]): Unchecked => ({
-  status: uncheckedStatusWarnings(findings),
-  prose: [...errorReplyNotes(findings, true), ...proseReplyWarnings(findings), ...untiedNotes(findings, true)],
-  unsure: correlationWarnings(findings),
-  gaps: [...unresolvedReferenceWarnings(findings), ...memberNotes],
-});
+/** The notes that something was guessed, was not checked, or may contradict the diagram. */
+export const uncheckedIn = (findings: Findings): Note[] => [
+  ...asNotes('unrecorded', uncheckedStatusWarnings(findings)),
+  ...correlationWarnings(findings),
+  ...errorReplyNotes(findings),
+  ...proseReplyWarnings(findings),
+  ...untiedNotes(findings),
+  ...unresolvedReferenceNotes(findings),
+];
 
 /**
  * Notes the fragments that were reached, but whose branch could not be checked against the status of the reply above
- * them (`UntiedFragment`). `isCounted` selects the notes that make `--sure` fail: those whose reply arrow lists
- * statuses.
+ * them (`UntiedFragment`). If the reply arrow lists statuses, the author has meant them to choose the branch.
  */
-const untiedNotes = ({ contract, inside }: Findings, isCounted: boolean): readonly string[] =>
+const untiedNotes = ({ contract, inside }: Findings): Note[] =>
   (contract.untied ?? [])
     .filter(({ fragment }) => contract.values?.fragments.some((decided) => decided.fragment === fragment) !== true)
-    .filter(
-      ({ reply, listsStatuses }) => listsStatuses === isCounted && inside.some((one) => one.messages.includes(reply)),
-    )
+    .filter(({ reply }) => inside.some((one) => one.messages.includes(reply)))
     .map((untied) => {
       const replies = inside.filter(({ messages }) => messages.includes(untied.reply));
-      return untiedText(contract, untied, {
-        hasStatus: replies.some(({ sourced }) => sourced.event.span?.protocol !== 'database'),
-      });
+      const hasStatus = replies.some(({ sourced }) => sourced.event.span?.protocol !== 'database');
+      return { kind: untied.listsStatuses ? 'assumed' : 'advice', text: untiedText(contract, untied, { hasStatus }) };
     });
 
-const unresolvedReferenceWarnings = ({ contract }: Findings): readonly string[] =>
-  (contract.gaps ?? []).map(
-    ({ text, ...at }) =>
-      `${placeName(contract, at)} refers to${text === '' ? ' another diagram' : ` "${text}"`}, which could not be resolved and was not checked`,
-  );
+const unresolvedReferenceNotes = ({ contract }: Findings): Note[] =>
+  (contract.gaps ?? []).map((gap) => ({
+    kind: 'unread-reference',
+    text: `${placeName(contract, gap)} refers to${gap.text === '' ? ' another diagram' : ` "${gap.text}"`}, which could not be resolved and was not checked`,
+    subjects: [subjectOf(gap)],
+  }));

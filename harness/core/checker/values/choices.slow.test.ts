@@ -1,5 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import { faultsOf, resultOf, table, verdictOf } from '../../../testing/log-tables.ts';
+import { withRemarks } from '../../../testing/verdict-remarks.ts';
 
 const published = (topic: string, one: number, two: number): string =>
   `P>B publish topic=${topic}; B>sub-1 deliver topic=${topic} packetId=${one}; B>sub-2 deliver topic=${topic} packetId=${two}`;
@@ -230,7 +231,7 @@ test.each([
     'A>B go skus=[1,2]; B>C hold sku=1; B>A done',
   ],
 ])('no note says that the violated fragment was not checked: %s', async (arrows, events) => {
-  const { outcome, remarks } = await verdictOf(arrows, events);
+  const { outcome, remarks } = withRemarks(await verdictOf(arrows, events));
   expect(outcome).toBe('violates');
   expect(remarks.join()).not.toContain('not checked');
 });

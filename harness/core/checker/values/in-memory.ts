@@ -33,6 +33,7 @@ export function withValueFindings(
     ...findings,
     counted: [...(findings.counted ?? []), ...warnings],
     reason: findings.reason ?? limit,
+    valuePlan: reading.plan,
     repeats: { events: recorded.length - findings.trace.events.length, unmatched: new Set() },
   };
 }

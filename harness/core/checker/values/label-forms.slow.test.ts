@@ -2,6 +2,7 @@ import { expect, test } from '@jest/globals';
 import { contractOf, resultOf, table, verdictOf, verdictOfLog } from '../../../testing/log-tables.ts';
 import { readTraceText } from '../../trace/index.ts';
 import { check } from '../../../checking/driver/index.ts';
+import { withRemarks } from '../../../testing/verdict-remarks.ts';
 
 const OPENED = 'A>B OpenRequest user=1; A>B OpenRequest user=2';
 
@@ -123,7 +124,7 @@ test('diagrams that divide a packet differently are undecided together, and pass
 
 test('a field that is drawn as a placeholder gets advice that leads to a pass', async () => {
   const log = 'A>B charge; B>A 201 chargeId=1';
-  const { remarks } = await verdictOf('A->>B: charge; B-->>A: 201 {chargeId}', log);
+  const { remarks } = withRemarks(await verdictOf('A->>B: charge; B-->>A: 201 {chargeId}', log));
   expect(remarks.join()).toContain('draw it as an argument: (chargeId)');
   expect(resultOf(await verdictOf('A->>B: charge; B-->>A: 201 (chargeId)', log))).toBe('conforms');
 });

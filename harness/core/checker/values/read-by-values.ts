@@ -24,6 +24,7 @@ import { carriedIds } from './carried-ids.ts';
 import { settlePlacement } from './unplaced-events.ts';
 import { earlierRunsOf } from './earlier-runs.ts';
 import { showValue } from '../matching/value-marks.ts';
+import { messageSubjects } from '../summary/arrow-names.ts';
 
 /** A trace as its values read it. */
 export interface ValueReading {
@@ -105,7 +106,7 @@ function readingOf(survey: Survey): ValueReading {
   };
   const { drawn, rules, events, examples } = survey;
   const warnings = new Warnings();
-  for (const key of survey.unknownWords) warnings.add({ key, isUnchecked: true });
+  for (const note of survey.notes) warnings.add(note);
   for (const note of placementNotes(drawn, placed)) warnings.add(note);
   let limit = tooLongText(drawn, rules);
   const omissions: Omissions = {
@@ -149,18 +150,20 @@ function placementNotes(contract: Contract, placement: Placement | undefined): O
 const undrawnAnswerNote = (contract: Contract, message: number): Omit<Counted, 'count'> => ({
   key: `${nameMessage(contract, message)} came without the ID of a run, and may answer an undrawn or earlier call, so it was not checked`,
   fix: 'record the ID on each such reply, or `replyTo` on those that answer other calls',
-  isUnchecked: true,
+  kind: 'spare-reply',
+  subjects: messageSubjects(contract, message),
 });
 
 const ownIdNote = (contract: Contract, message: number): Omit<Counted, 'count'> => ({
   key: `${nameMessage(contract, message)} never has the ID of a run, so its ID was not compared`,
   fix: 'if that is a fault, draw the ID on this arrow, and otherwise give it another name, as in (requestId={other})',
-  isUnchecked: true,
+  kind: 'unknown-value',
+  subjects: messageSubjects(contract, message),
 });
 
-const LEFT_OUT = {
-  other: { key: 'an event that no run needed, such as a resend, was left out', isUnchecked: false, isBackground: true },
-  unknown: { key: 'an event has values that no run has, so it was not checked', isUnchecked: true },
+const LEFT_OUT: Readonly<Record<'other' | 'unknown', Omit<Counted, 'count'>>> = {
+  other: { key: 'an event that no run needed, such as a resend, was left out', kind: 'advice', isBackground: true },
+  unknown: { key: 'an event has values that no run has, so it was not checked', kind: 'unknown-value' },
 };
 
 function tooLongText(contract: Contract, { calls }: ValueRules): Finding | undefined {

@@ -20,6 +20,7 @@ import { nameCall } from '../monitor/values/run-values.ts';
 import { ValueReader, type EventList } from './event-values.ts';
 import { withoutResends } from './resends.ts';
 import { fieldName, fieldTest } from './value-plan.ts';
+import type { Counted } from '../summary/counted.ts';
 
 /** A trace. `examples` has at least one event for each combination of names, label and attribute names. */
 export interface ValueTrace extends EventList {
@@ -36,8 +37,8 @@ export interface Survey {
   readonly events: EventList;
   readonly examples: readonly SourcedEvent[];
   readonly hasTraceIds: boolean;
-  /** A note for each word that no event has as its value. */
-  readonly unknownWords: readonly string[];
+  /** About the words and arguments that no event has. */
+  readonly notes: readonly Omit<Counted, 'count'>[];
 }
 
 /** Undefined if no value applies. */
@@ -57,14 +58,18 @@ export function surveyOf(drawn: Contract, trace: ValueTrace): Survey | undefined
   ];
   const unknownWords = others
     .filter((word) => !variables.includes(word))
-    .map(({ message, text }) => `${text} in ${nameCall(contract, message)} was not checked: ${WORD_ADVICE}`);
+    .map(({ message, text }): Omit<Counted, 'count'> => ({
+      kind: 'unread-value',
+      key: `${text} in ${nameCall(contract, message)} was not checked: ${WORD_ADVICE}`,
+      subjects: [text],
+    }));
   const hasField = fieldTest(found);
   const rules = valueRulesOf(drawn, hasField);
   const allowsDuplicates = drawn.valueSettings?.allowsDuplicates === true && examples[0]?.event.span === undefined;
   if (rules.calls.length + rules.fragments.length === 0 && !allowsDuplicates) return undefined;
   const reader = new ValueReader(drawn, contract, hasField);
   const events = allowsDuplicates ? withoutResends(contract, reader, trace) : trace;
-  return { drawn, contract, found, rules, reader, events, examples, hasTraceIds, unknownWords };
+  return { drawn, contract, found, rules, reader, events, examples, hasTraceIds, notes: unknownWords };
 }
 
 const BY_PLACE = /\([^=]+\)$/u;

@@ -7,6 +7,7 @@ import { caseCount, readShorthand } from '../../../testing/index.ts';
 import { compileContract } from '../../../sources/index.ts';
 import { explainContract } from '../../../checking/explain/index.ts';
 import { inlineReferences, readBinding } from '../index.ts';
+import { remarksOf } from '../../verdict/index.ts';
 
 /** Parses a Mermaid diagram. Mermaid has no `ref`, so an empty `opt ref NAME` is turned into one. */
 function draw(file: string, text: string, change: Partial<Diagram> = {}): Diagram {
@@ -86,7 +87,7 @@ describe('a reference', () => {
       complete: true,
     });
     expect(verdict.outcome).toBe('conforms');
-    expect(verdict.remarks).toContain('line 3 refers to "Log in", which could not be resolved and was not checked');
+    expect(remarksOf(verdict)).toContain('line 3 refers to "Log in", which could not be resolved and was not checked');
   });
 
   test('that is inlined is checked: a missing message is a violation at its own location', () => {
@@ -96,7 +97,7 @@ describe('a reference', () => {
     });
     expect(verdict.outcome).toBe('violates');
     expect(verdict.instances[0]?.violations[0]?.text).toMatch(/"who" \(docs\/log-in\.mmd:4\)/);
-    expect(verdict.remarks.join()).not.toMatch(/not checked/);
+    expect(remarksOf(verdict).join()).not.toMatch(/not checked/);
   });
 
   test('appears in the explanation, with the file of each arrow', () => {

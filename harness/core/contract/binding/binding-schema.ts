@@ -1,4 +1,5 @@
 import { EXCEPTIONS_SCHEMA } from './exceptions-schema.ts';
+import { BLOCKING_KINDS } from './blocking-kinds.ts';
 
 /**
  * The JSON Schema of a binding. It validates bindings and, as specs/binding.schema.json, documents them in editors. A
@@ -149,8 +150,7 @@ const omitted = {
 
 const untested = {
   ...why,
-  description:
-    "Why no test reaches this arrow of an operator's diagram. It is checked where it occurs, but --sure does not ask for it.",
+  description: 'Why no run takes this arrow. It is checked where it occurs, but a pass does not need it.',
 } as const;
 
 const drawn = {
@@ -467,8 +467,8 @@ export const BINDING_SCHEMA = {
     },
     runs: {
       enum: ['sequential', 'once'],
-      default: 'sequential',
-      description: 'Whether a finished instance may run through the diagram again.',
+      description:
+        'Whether a finished instance may run through the diagram again. Unless this is set, an ID that does prevents a pass.',
     },
     entryStatus: {
       ...statuses,
@@ -500,14 +500,19 @@ export const BINDING_SCHEMA = {
     },
     unawaited: {
       enum: ['warn', 'violate', 'allow'],
-      default: 'warn',
       description:
-        'How to report a participant that replies while its own call, which has no reply arrow, is still open.',
+        'How to report a participant that replies while its own call, which has no reply arrow, is still open. Unless this is set, that prevents a pass.',
     },
     errors: {
       enum: ['note', 'violate'],
-      default: 'note',
-      description: 'How to report an error reply to a call whose reply arrow is missing or names no status.',
+      description:
+        'How to report an error reply to a call whose reply arrow is missing or names no status. Unless this is set, it prevents a pass.',
+    },
+    accept: {
+      type: 'object',
+      propertyNames: { enum: BLOCKING_KINDS },
+      additionalProperties: names,
+      description: 'By kind of finding: the labels or names for which it does not prevent a pass, or all.',
     },
     ...retries,
     exclusive: {

@@ -36,6 +36,7 @@ export interface BindingContent {
   readonly retryOn?: readonly number[];
   readonly exclusive?: boolean;
   readonly closed?: boolean | 'writes';
+  readonly accept?: Readonly<Record<string, string | readonly string[]>>;
 }
 
 export interface ExceptionBinding {

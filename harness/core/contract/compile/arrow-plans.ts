@@ -89,7 +89,11 @@ export const messagesOf = (plans: readonly ArrowPlan[], arrows: readonly number[
 
 /** The arrows that have a binding entry, as indexes into `Drawing.drawn`. */
 export const boundDrawn = (plans: readonly ArrowPlan[]): number[] =>
-  plans.flatMap(({ arrow, bound }) => (bound === null ? [] : arrow.drawn));
+  plans.flatMap(({ arrow, bound }) => (describesArrow(bound) ? arrow.drawn : []));
+
+/** `untested` says nothing about the meaning of an arrow. */
+const describesArrow = (bound: Bound | null): boolean =>
+  bound !== null && Object.keys(bound.details).join() !== 'untested';
 
 function omissionByCall(entry: Bound | null, call: ArrowPlan | undefined, findings: Findings): Omission | null {
   if (call?.omitted == null) return null;

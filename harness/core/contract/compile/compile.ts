@@ -36,6 +36,7 @@ import { checkedArrows, forbiddenEvents, standingMessages, switches, timingsOf }
 import { hasRecordedNames, sharedPlaceholders } from './shared-placeholders.ts';
 import { sourcesOf, type Sources, type Vocabulary } from './sources.ts';
 import { withStems } from '../values/stems.ts';
+import { acceptedBy, onlyAccepts, writtenIn } from './written.ts';
 
 /** Options for `compileContract`. */
 export interface CompileOptions {
@@ -46,7 +47,7 @@ export interface CompileOptions {
   /** Traced names for participants that the binding does not name. Entries for other participants are ignored. */
   readonly participants?: BindingContent['participants'];
   /** Defaults for the rules that the binding does not set. */
-  readonly rules?: Pick<BindingContent, 'errors' | 'unawaited' | 'retry' | 'retryOn' | 'closed'>;
+  readonly rules?: Pick<BindingContent, 'errors' | 'unawaited' | 'retry' | 'retryOn' | 'closed' | 'accept'>;
   /** The trace is a control plane's, so a diagram of Kubernetes without a binding is read with the vocabulary. */
   readonly vocabulary?: boolean;
   /** What the lock file says about the diagram. */
@@ -74,7 +75,8 @@ const isMark = (reason: string | undefined): boolean => reason === NEEDS_REVIEW 
  */
 function withProjectRules(content: BindingContent, rules: CompileOptions['rules']): BindingContent {
   const staysClosed = rules?.closed === true && content.closed === 'writes';
-  return { ...rules, ...content, ...(staysClosed ? { closed: true } : {}) };
+  const accept = acceptedBy(rules ?? {}, content);
+  return { ...rules, ...content, accept, ...(staysClosed ? { closed: true } : {}) };
 }
 
 type Options = CompileOptions & { readonly words: Vocabulary };
@@ -82,13 +84,14 @@ type Options = CompileOptions & { readonly words: Vocabulary };
 const defaultContent = (diagram: Diagram, { vocabulary, words }: Options): BindingContent =>
   vocabulary === true && words.isNeededBy(diagram) ? { vocabulary: 'kubernetes' } : {};
 
-function compile(drawn: Diagram, binding: Binding | null, options: Options, findings: Findings): Contract {
+function compile(drawn: Diagram, chosen: Binding | null, options: Options, findings: Findings): Contract {
+  const binding = chosen !== null && onlyAccepts(chosen) ? null : chosen;
   const said = withProjectRules(binding?.content ?? defaultContent(drawn, options), options.rules);
   const declared = options.errata === false ? withoutErrata(said) : said;
   const { diagram, content } = withExamples({ diagram: drawn, content: declared }, findings);
   const sources = sourcesOf(diagram, content, options, findings);
   const own = compileSources(sources, binding, options);
-  const contract = { ...(sources.withRules?.(own, sources) ?? own) };
+  const contract = { ...(sources.withRules?.(own, sources) ?? own), written: writtenIn(sources, chosen) };
   if (options.errata === false) delete contract.exceptions;
   return contract;
 }

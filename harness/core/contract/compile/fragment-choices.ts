@@ -85,7 +85,8 @@ export function chooseFragments(
     });
   }
   const boundLoops = new Set([...loops.flatMap(({ named }) => named), ...choices.concurrent]);
-  return { ...choices, boundLoops, bounds: withLoopLabels(diagram, loops, choices) };
+  const countedLoops = new Set(loops.flatMap(({ named, times }) => (times === undefined ? [] : named)));
+  return { ...choices, boundLoops, countedLoops, bounds: withLoopLabels(diagram, loops, choices) };
 }
 
 /** The entries of `loops` in their long form, each with its bounds and the fragments that it names. */
@@ -101,7 +102,7 @@ const loopEntries = (diagram: Diagram, { loops = {} }: BindingContent) =>
 function withLoopLabels(
   diagram: Diagram,
   loops: ReturnType<typeof loopEntries>,
-  { bounds, each, concurrent }: Omit<FragmentChoices, 'boundLoops'>,
+  { bounds, each, concurrent }: Omit<FragmentChoices, 'boundLoops' | 'countedLoops'>,
 ): FragmentChoices['bounds'] {
   const all = new Map(bounds);
   for (const [fragment, { kind, operands }] of diagram.fragments.entries()) {

@@ -106,6 +106,7 @@ const NO_CHOICES: FragmentChoices = {
   concurrent: new Set(),
   each: new Map(),
   boundLoops: new Set(),
+  countedLoops: new Set(),
   guards: [],
 };
 

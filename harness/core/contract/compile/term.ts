@@ -20,6 +20,8 @@ export interface FragmentChoices {
   readonly each: ReadonlyMap<number, string>;
   /** Loops that have an entry in `loops` or `concurrent`. */
   readonly boundLoops: ReadonlySet<number>;
+  /** Those of them whose `times` it gives. */
+  readonly countedLoops: ReadonlySet<number>;
   readonly guards: readonly Guard[];
 }
 

@@ -150,7 +150,7 @@ export class CallChecker {
     const startsByArrow = new Map(starts.map((start) => [start.entry.arrow, start]));
     for (const instance of this.#pass.stale.violations(startsByArrow)) builder.addInstance(instance);
     this.#addRuns(builder);
-    for (const start of starts) addNote(builder, this.#startNote(start), { isBackground: true });
+    for (const start of starts) addNote(builder, { kind: 'advice', text: this.#startNote(start), isBackground: true });
     for (const stale of this.#pass.stale.bindings(startsByArrow)) addFact(builder, { kind: 'rebound', ...stale });
     addDiagramFacts(builder, resolution, this.#named);
     addOrderNote(
@@ -161,8 +161,8 @@ export class CallChecker {
     );
     builder.add(this.#resolved.build());
     for (const reason of unappliedRules(resolution, cutter.entries)) addFact(builder, { kind: 'unapplied', reason });
-    for (const note of this.#tests.leftOutNotes) addNote(builder, note, { isBackground: true });
-    for (const warning of this.#tests.unusedWarnings) addNote(builder, warning);
+    for (const text of this.#tests.leftOutNotes) addNote(builder, { kind: 'advice', text, isBackground: true });
+    for (const text of this.#tests.unusedWarnings) addNote(builder, { kind: 'advice', text });
     for (const test of this.#lockedTestStatuses()) builder.count('lockedTests', `${test.status} ${test.id}`, test);
     builder.addTotal('events', eventCount);
     return builder.build();
@@ -172,7 +172,7 @@ export class CallChecker {
   #isStressTest(root: CallNode, group: TestGroup): boolean {
     if (isOverLimit(root) && group.decide((test) => mayLeaveOut(this.resolution.policy, test)) === true) {
       this.#evidence.addInTest('stress');
-      for (const test of group.tests) addNote(this.#resolved, stressNote(test), { isUnchecked: true });
+      for (const test of group.tests) addNote(this.#resolved, { kind: 'untried', text: stressNote(test) });
     }
     return this.#evidence.hasInTest('stress');
   }

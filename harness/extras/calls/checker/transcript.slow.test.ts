@@ -10,6 +10,7 @@ import { updateDiagram } from '../../../authoring/update/index.ts';
 import type { SpecVerdict } from '../../../core/verdict/index.ts';
 import { withCheckedArrows, checkCalls } from '../../../checking/driver/index.ts';
 import { wantedCalls } from './resolve/wanted.ts';
+import { withRemarks } from '../../../testing/verdict-remarks.ts';
 
 /**
  * Runs the transcripts in testdata/, which specify by example how recorded calls are checked.
@@ -154,7 +155,8 @@ const printEntry = ({ paths, undrawn, conditions = [] }: LockEntry): string[] =>
   ...conditions.map((one) => `lock: conditions of ${one}`),
 ];
 
-function print({ outcome, reason, arrows, instances, remarks, unchecked }: SpecVerdict, listsArrows: boolean): string {
+function print(verdict: SpecVerdict, listsArrows: boolean): string {
+  const { outcome, reason, arrows, instances, remarks, unchecked } = withRemarks(verdict);
   const checked = arrows.filter(({ events }) => events > 0).length;
   return [
     `${outcome}${reason === undefined ? '' : `: ${reason}`} (${checked} of ${arrows.length} checked${unchecked ? `, ${unchecked} unsure` : ''})`,

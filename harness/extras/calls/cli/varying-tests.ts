@@ -87,7 +87,7 @@ function marked(verdict: SpecVerdict, seen: Seen = {}): SpecVerdict {
   );
   const text = `took other paths in an earlier run of the same code ("check --update-lock" marks them as varying): ${titles}`;
   return {
-    ...withNotes(verdict, [{ text }]),
+    ...withNotes(verdict, [{ kind: 'advice', text }]),
     paths: { ...paths, entry: { ...paths.entry, varying: [...varying, ...added] } },
   };
 }

@@ -6,6 +6,7 @@ import { isDeepRun } from '../../../testing/index.ts';
 import { isAllowed, MUTATIONS, mutantsOf, runsOf } from '../testing/mutants/mutants.ts';
 import { correctRecordings, loadRecording } from '../testing/mutants/recordings.ts';
 import { Random } from '../../../testing/random.ts';
+import { withRemarks } from '../../../testing/verdict-remarks.ts';
 
 const SEED = Number(process.env['ASDRAWN_SEED'] ?? 1);
 const random = new Random(SEED);
@@ -46,7 +47,7 @@ test.each(recordings)(
           2,
         ),
       )) {
-        const { outcome, unchecked = 0 } = check(contract, { ...run.trace, events: mutant.events() });
+        const { outcome, unchecked = 0 } = withRemarks(check(contract, { ...run.trace, events: mutant.events() }));
         const isRuledOut = mutant.isRuledOut();
         count(`${mutant.kind}, ${isRuledOut ? 'ruled out' : 'not ruled out'}: ${outcome}`);
         // A small case may lose the only span of a service, or have no client spans. It must still not pass.

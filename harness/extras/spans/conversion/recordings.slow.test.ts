@@ -7,10 +7,11 @@ import { check } from '../../../checking/driver/index.ts';
 import { compileContract } from '../../../sources/index.ts';
 import { readDocument } from '../../../notations/index.ts';
 import { caseCount } from '../../../testing/index.ts';
-import type { SpecVerdict } from '../../../core/verdict/index.ts';
+import { remarksOf, type SpecVerdict } from '../../../core/verdict/index.ts';
 import { decodeOtlpJson } from '../../../sources/span-files/formats/otlp-json.ts';
 import type { Span } from '../../../sources/span-files/span.ts';
 import { spansToEvents } from '../../../sources/span-files/index.ts';
+import { withRemarks } from '../../../testing/verdict-remarks.ts';
 
 const read = (file: string): Buffer => readFileSync(join(import.meta.dirname, '../testdata', file));
 
@@ -54,8 +55,8 @@ test.each(cases)('$trace $outcome with $spec and no binding', ({ spec, trace, ou
 test('a missing await gives a warning when the reply of the database is not in the diagram', () => {
   const verdict = checkSpans('shop/no-db-reply.mmd', spansOf('shop/bug-missing-await.jsonl.gz'));
   expect(verdict).toMatchObject({ outcome: 'conforms', unchecked: 1 });
-  expect(verdict.remarks.join('\n')).toContain('"UPDATE orders" was still open');
-  expect(checkSpans('shop/no-db-reply.mmd', spansOf('shop/good.jsonl.gz')).unchecked).toBeUndefined();
+  expect(remarksOf(verdict).join('\n')).toContain('"UPDATE orders" was still open');
+  expect(withRemarks(checkSpans('shop/no-db-reply.mmd', spansOf('shop/good.jsonl.gz'))).unchecked).toBeUndefined();
 });
 
 test.each(['gateway', 'orders', 'payments', 'inventory'])(
@@ -66,19 +67,22 @@ test.each(['gateway', 'orders', 'payments', 'inventory'])(
       spansOf('shop/good.jsonl.gz').filter(({ resource }) => resource.service !== service),
     );
     expect(verdict.outcome).toBe(service === 'payments' ? 'conforms' : 'inconclusive');
-    expect(verdict.unchecked).toBeGreaterThan(0);
-    expect(verdict.remarks.join('\n').toLowerCase()).toContain(`${service} sent no spans`);
+    expect(withRemarks(verdict).unchecked).toBeGreaterThan(0);
+    expect(remarksOf(verdict).join('\n').toLowerCase()).toContain(`${service} sent no spans`);
   },
 );
 
-const resultOf = ({ instances, unchecked }: SpecVerdict): unknown => ({
-  unchecked,
-  instances: instances
-    .map(({ key, outcome, violations }) =>
-      JSON.stringify([key, outcome, violations.map(({ kind, arrow }) => [kind, arrow])]),
-    )
-    .sort(),
-});
+const resultOf = (verdict: SpecVerdict): unknown => {
+  const { instances, unchecked } = withRemarks(verdict);
+  return {
+    unchecked,
+    instances: instances
+      .map(({ key, outcome, violations }) =>
+        JSON.stringify([key, outcome, violations.map(({ kind, arrow }) => [kind, arrow])]),
+      )
+      .sort(),
+  };
+};
 
 test("shuffling or duplicating spans, or shifting one service's clock, changes no verdict", () => {
   const recording = fc.constantFrom(...cases.filter(({ trace }) => !trace.includes('300')));

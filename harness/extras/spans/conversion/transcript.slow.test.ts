@@ -10,6 +10,7 @@ import { sourceOfTrace, type Trace } from '../../../core/trace/index.ts';
 import type { SpecVerdict } from '../../../core/verdict/index.ts';
 import { createResource, type Span, type SpanKind } from '../../../sources/span-files/span.ts';
 import { spansToEvents } from '../../../sources/span-files/index.ts';
+import { withRemarks } from '../../../testing/verdict-remarks.ts';
 
 const checked: [Contract, Trace, SpecVerdict][] = [];
 
@@ -60,8 +61,9 @@ datadriven(join(import.meta.dirname, 'testdata'), () => {
   };
 });
 
-const print = ({ outcome, instances, arrows, remarks, unchecked = 0 }: SpecVerdict): string =>
-  [
+const print = (verdict: SpecVerdict): string => {
+  const { outcome, instances, arrows, remarks, unchecked = 0 } = withRemarks(verdict);
+  return [
     `${outcome}: ${instances.length} checked, ${unchecked} warnings`,
     ...instances.flatMap(({ violations: [first], reason }) =>
       first === undefined ? (reason ?? []) : `${first.kind} at "${arrows[first.arrow ?? -1]?.text ?? ''}"`,
@@ -71,6 +73,7 @@ const print = ({ outcome, instances, arrows, remarks, unchecked = 0 }: SpecVerdi
     ),
     ...remarks.filter((remark) => !remark.startsWith('never seen')),
   ].join('\n');
+};
 
 function readSpans(text: string): Span[] {
   const ancestors: Span[] = [];

@@ -1,5 +1,5 @@
 /** Reads the run without faults. */
-import { check, checkCalls } from '../../../checking/driver/index.ts';
+import { checkRuns, checkCalls } from '../../../checking/driver/index.ts';
 import type { Contract, ContractMessage } from '../../../core/contract/index.ts';
 import type { InstanceVerdict, SpecVerdict } from '../../../core/verdict/index.ts';
 import { CallTree, type Call } from './call-tree.ts';
@@ -37,7 +37,7 @@ export function readBaseline(
   return contracts.map((contract, at) => {
     const drawing = new Drawing(contract);
     const tree = new CallTree(contract, trace, injection.calls);
-    const verdict = ofCalls?.[at] ?? check(contract, trace, options);
+    const verdict = ofCalls?.[at] ?? checkRuns(contract, trace, options);
     const doubts = new Map<Call, string>();
     const places = new Map<Call, Place>();
     for (const instance of verdict.instances) {

@@ -1,5 +1,5 @@
 /** Checks one run with faults against one diagram. This module is pure. */
-import { check } from '../../../checking/driver/index.ts';
+import { checkRuns } from '../../../checking/driver/index.ts';
 import { INJECTED, type Crash } from '../inject/index.ts';
 import { EXTERNAL_CALLER } from '../events/index.ts';
 import type { SpanEnd, Trace } from '../../../core/trace/index.ts';
@@ -225,7 +225,7 @@ function without(trace: Trace, attempts: readonly Call[]): Trace {
 }
 
 const instancesIn = ({ contract }: Drawing, trace: Trace): readonly InstanceVerdict[] =>
-  check(contract, trace, { complete: true, timelines: true }).instances;
+  checkRuns(contract, trace, { complete: true, timelines: true }).instances;
 
 function deviationsIn(drawing: Drawing, trace: Trace, tree: CallTree): readonly Deviation[] {
   return instancesIn(drawing, trace)

@@ -8,6 +8,7 @@ import { sourceOfTrace, type EventSource, type Trace } from '../../../core/trace
 import type { SpecVerdict } from '../../../core/verdict/index.ts';
 import { groupBy } from '../../../core/base/collections/index.ts';
 import { check, checkStream } from '../../../checking/driver/index.ts';
+import { withRemarks } from '../../../testing/verdict-remarks.ts';
 
 const oneTraceAtATime = (trace: Trace): EventSource => ({
   ...sourceOfTrace(trace, 'spans'),
@@ -22,7 +23,7 @@ const essenceOf = (verdict: SpecVerdict) => [
   verdict.arrows,
   verdict.coverage,
   verdict.counts,
-  verdict.unchecked,
+  withRemarks(verdict).unchecked,
 ];
 const diagramOf = (name: string) =>
   readFileSync(recordingPath(name), 'utf8').replace(/^[^]*?sequenceDiagram/, 'sequenceDiagram');

@@ -1,2 +1,2 @@
-export { checkSpansInMemory } from './check-in-memory.ts';
+export { findingsOfSpans } from './check-in-memory.ts';
 export { checkSpans } from './check-spans.ts';

@@ -6,7 +6,7 @@ import { readDocument } from '../../../notations/index.ts';
 import { exchangesToSpans, type Exchange } from '../exchanges/index.ts';
 import { spansToEvents } from '../../../sources/span-files/index.ts';
 import { sourceOfTrace, type Trace } from '../../../core/trace/index.ts';
-import type { SpecVerdict } from '../../../core/verdict/index.ts';
+import { remarksOf, type SpecVerdict } from '../../../core/verdict/index.ts';
 import { check, checkStream } from '../../../checking/driver/index.ts';
 
 interface Details {
@@ -152,7 +152,7 @@ describe('requests without a value', () => {
   test('each run gets one, with a warning if the runs overlap', () => {
     const verdict = verdictOf(arrows, [at(0, 'GET api/config'), at(5, 'GET api/config'), ...runs]);
     expect(verdict.outcome).toBe('conforms');
-    expect(verdict.remarks.join()).toMatch(/assigned by time/);
+    expect(remarksOf(verdict).join()).toMatch(/assigned by time/);
   });
 
   test('too few are a violation', () => {
@@ -302,7 +302,7 @@ describe('lists, links and XML', () => {
       at(20, `POST api/next?x=${id(1)}`),
       at(30, `POST api/next?x=${id(last)}`),
     ];
-    expect(verdictOf(arrows, exchanges(2))).toMatchObject({ outcome: 'conforms', remarks: [] });
+    expect(verdictOf(arrows, exchanges(2))).toMatchObject({ outcome: 'conforms', notes: [] });
     expect(verdictOf(arrows, exchanges(1)).outcome).toBe('violates');
   });
 

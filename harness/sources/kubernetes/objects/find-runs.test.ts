@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
 import { check, compileContract, readBinding, readDocument, readTraceText, type SpecVerdict } from '../../../index.ts';
 import { onlyIfSure } from '../../../core/verdict/index.ts';
+import { withRemarks } from '../../../testing/verdict-remarks.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 const phase = (name: string) => ({ 'k8s.pod.phase': name });
@@ -141,7 +142,7 @@ describe('--sure', () => {
 });
 
 test('"never seen" is said only of an arrow whose events the trace lacks', () => {
-  const { remarks } = verdictOf('create, opt unhealthy, stop, status, end', LIFE);
+  const { remarks } = withRemarks(verdictOf('create, opt unhealthy, stop, status, end', LIFE));
   expect(remarks.filter((remark) => remark.includes('seen'))).toEqual([
     'never seen in this trace: line 4 "stop container"',
     'seen only outside its runs: line 5 "update status"',

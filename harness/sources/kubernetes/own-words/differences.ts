@@ -16,7 +16,7 @@ export function withDifferences(verdict: SpecVerdict, contract: Contract, transl
   if (translation === undefined) return verdict;
   return withNotes(
     verdict,
-    textsFor(verdict, contract, translation.messages).map((text) => ({ text, isDifference: true })),
+    textsFor(verdict, contract, translation.messages).map((text) => ({ kind: 'difference', text })),
   );
 }
 

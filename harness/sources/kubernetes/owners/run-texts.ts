@@ -9,6 +9,7 @@ import { insteadOf, listWrites, notesOf, placeOf, strayNotes, surplusNotes } fro
 import { did, type ApiObject, type ObjectRequest } from './objects.ts';
 import type { Pass } from './periods.ts';
 import { undrawnWritesOf } from './undrawn.ts';
+import { asNotes } from '../../../core/verdict/index.ts';
 
 /** What was found in a log. */
 interface Found {
@@ -35,13 +36,18 @@ export function textsOf(found: Found): (run: OwnerRun) => Texts {
     flow,
   );
   const writes = listWrites([...undrawn.values()].flat(), events);
+  // A further object or update adds to the diagram, but a deletion may undo what it draws.
+  const kind = [...undrawn.values()].flat().some((one) => did(one, 'delete')) ? 'undrawn-write' : 'assumed';
   const note = `the operator also sends ${writes}, which no arrow draws; if that is no bug, draw it, in an "opt" if only some runs have it`;
-  const ofAll = flow.operator?.allowsUndrawn === true ? [] : [...surplus, ...(writes === '' ? [] : [note])];
+  const ofAll =
+    flow.operator?.allowsUndrawn === true
+      ? []
+      : [...asNotes('undrawn-write', surplus), ...asNotes(kind, writes === '' ? [] : [note])];
   const claimed = new Set(passes.flatMap(({ all }) => all.flat().map(({ request }) => request)));
   const used = new Map([...strays].filter(([, own]) => own.some((one) => claimed.has(one))));
   const shared = passes.length > 1 ? strayNotes(contract, used) : [];
   return ({ root, claims, bodiless }) => ({
-    notes: [...notesOf(contract, claims), ...shared, ...ofAll],
+    notes: [...asNotes('unchecked-order', notesOf(contract, claims)), ...asNotes('shared-event', shared), ...ofAll],
     lack:
       bodiless &&
       `the entry in ${placeOf(bodiless, events)} has no body, which finalizers and states are read from; if it was truncated, raise --audit-log-truncate-max-event-size`,

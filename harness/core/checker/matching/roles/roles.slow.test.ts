@@ -1,6 +1,8 @@
 import { expect, test } from '@jest/globals';
 import { resultOf, table, verdictOf } from '../../../../testing/log-tables.ts';
 import { familyOf } from './node-names.ts';
+import { remarksOf } from '../../../verdict/index.ts';
+import { withRemarks } from '../../../../testing/verdict-remarks.ts';
 
 const QUORUM =
   'Clerk->>Desk: file(doc); loop for each vault, until a majority including the desk; Desk->>Vault: copy(doc); Vault-->>Desk: copied(doc); end; Desk-->>Clerk: filed(doc)';
@@ -29,7 +31,7 @@ const NAMINGS = [
 
 test.each(NAMINGS)('a majority is counted among %s, and the printed binding keeps it', async (names) => {
   const verdict = await verdictOf(QUORUM, filing(names, 2));
-  const note = verdict.remarks.find((one) => one.startsWith('assumed')) ?? '';
+  const note = remarksOf(verdict).find((one) => one.startsWith('assumed')) ?? '';
   const binding = [...note.matchAll(/`(.*?)`/g)].map(([, line]) => line).join('\n');
   const others = [
     await verdictOf(QUORUM, filing(names, 1)),
@@ -171,7 +173,7 @@ table('a singular', 'Client-)Primary: put; Primary-)Backup: copy', [['violates',
 table('a plural', 'Client-)Primary: put; Primary-)Backups: copy', [['inconclusive', 'may be all', TWO_COPIES]]);
 
 test('the confirming line for a pod holds after a restart', async () => {
-  const { remarks } = await verdictOf(SHOP, order('buyer web-shop-7f9c6-xkcdz web-bank mail'));
+  const { remarks } = withRemarks(await verdictOf(SHOP, order('buyer web-shop-7f9c6-xkcdz web-bank mail')));
   expect(remarks.join()).toContain('Shop: "web-shop-*"');
 });
 

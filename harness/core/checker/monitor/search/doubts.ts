@@ -26,7 +26,7 @@ export interface Freedom extends Pick<Evidence, 'isLenient' | 'pairsFreely' | 'n
 interface OpenQuestion {
   readonly applies: (context: InstanceContext, steps: readonly Step[]) => boolean;
   readonly allows: Partial<Freedom>;
-  /** Without one, the run conforms with a note that `--sure` counts. */
+  /** Without one, the run conforms with a note that blocks. */
   readonly doubt?: Doubt;
 }
 

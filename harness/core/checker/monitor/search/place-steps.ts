@@ -44,13 +44,16 @@ export function placeSteps(context: InstanceContext, steps: readonly Step[], gro
       freedom.ofEarlierRuns.has(step) ? 'unlikely' : mayLeaveToOthers(step);
     return findReading(new Placer({ ...instance, run }, evidence, freedom.runs), steps, { ...options, mayLeave });
   });
-  const keys = [...unevaluated].map(
-    (one) => `${one.text} has no usable value in a run, so its fragment was not checked${divisionHint(one)}`,
-  );
-  return withNotes(
-    runs,
-    [...keys, ...skippedFanOuts(machine.contract, entered, steps)].map((key) => ({ key })),
-  );
+  const undecided = [...unevaluated].map((one): RunNote => ({
+    kind: 'unread-value',
+    key: `${one.text} has no usable value in a run, so its fragment was not checked${divisionHint(one)}`,
+    subjects: [one.text],
+  }));
+  const skipped = skippedFanOuts(machine.contract, entered, steps).map((key): RunNote => ({
+    kind: 'unread-count',
+    key,
+  }));
+  return withNotes(runs, [...undecided, ...skipped]);
 }
 
 /**
@@ -91,7 +94,8 @@ function noted(context: InstanceContext, strict: Found, fitting: Found): PlacedR
   const faults = placedRuns(strict, () => undefined).flatMap((run) =>
     run.fault ? describeFault(context, run, run.fault) : [],
   );
-  const notes = faults.slice(0, 1).map(({ text }) => ({
+  const notes = faults.slice(0, 1).map(({ text }): RunNote => ({
+    kind: 'changed-value',
     key: 'a run conforms only if a name may change its value',
     first: text,
     fix: 'if that is a fault, write the name in braces',
@@ -102,8 +106,10 @@ function noted(context: InstanceContext, strict: Found, fitting: Found): PlacedR
   );
 }
 
+type RunNote = Omit<ValueNote, 'first'> & { readonly first?: string };
+
 /** The first run carries the notes of its instance. */
-function withNotes(runs: PlacedRun[], notes: readonly (Partial<ValueNote> & Pick<ValueNote, 'key'>)[]): PlacedRun[] {
+function withNotes(runs: PlacedRun[], notes: readonly RunNote[]): PlacedRun[] {
   const [run] = runs;
   const example = run?.events[0];
   if (run === undefined || example === undefined || notes.length === 0) return runs;

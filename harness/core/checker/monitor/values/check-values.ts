@@ -36,7 +36,7 @@ function checkConstraint(run: RunValues, constraint: Constraint): Partial<ValueF
     const difference = differenceOf(run, constraint, given, use);
     if (difference === undefined) continue;
     const fault = describe(run.contract, constraint, difference);
-    if ('kind' in fault) return { violations: [fault] };
+    if ('arrow' in fault) return { violations: [fault] };
     notes.push(fault);
   }
   return { notes };
@@ -95,12 +95,19 @@ function describe(contract: Contract, constraint: Constraint, difference: Differ
   const { use, own, expected } = difference;
   const { field, to, isStrict } = constraint;
   const [arrow, first] = [nameCall(contract, use.message), eventPlace(use.event.sourced)];
-  if (own === undefined) return { key: `an event of ${arrow} has no ${field}, so it was not compared`, first };
+  const changed = { kind: 'changed-value', subjects: to.text === field || !isStrict ? [to.text] : undefined } as const;
+  if (own === undefined)
+    return { ...changed, key: `an event of ${arrow} has no ${field}, so it was not compared`, first };
   if (expected === undefined)
-    return { key: `${to.text} has no value for ${arrow}, so its ${field} was not compared${divisionHint(to)}`, first };
+    return {
+      ...changed,
+      key: `${to.text} has no value for ${arrow}, so its ${field} was not compared${divisionHint(to)}`,
+      first,
+    };
   if (isStrict) return wrongField(contract, constraint, difference);
   const { ownText, expectedText, earlier } = textsOf(contract, constraint, difference);
   return {
+    ...changed,
     key: `${arrow} has another ${field} than ${earlier}`,
     first: `${first}: ${ownText} after ${expectedText}`,
     fix: `if that is a fault, write {${to.text}} in the diagram`,

@@ -1,6 +1,6 @@
 /** Adds what the order of a run's arrows cannot show: missing `await`s, ignored errors and gaps in the recording. */
 import type { PathKind } from '../../../../core/contract/index.ts';
-import type { InstanceVerdict, Violation } from '../../../../core/verdict/index.ts';
+import { type InstanceVerdict, type Violation, type Note } from '../../../../core/verdict/index.ts';
 import { nameArrow } from '../../../../core/checker/violations/messages.ts';
 import { callsFor, type DrawnCall } from '../cut/run.ts';
 import { ancestorsOf } from '../diagram/layers.ts';
@@ -10,18 +10,19 @@ import { foldIdentifier } from '../resolve/names.ts';
 import type { Resolution } from '../resolve/resolution.ts';
 import { unawaitedCalls } from './awaits.ts';
 import { inconclusive, violatedAt, type CheckedRun, type Fault } from './checked-run.ts';
+import { arrowSubjects } from '../../../../core/checker/summary/arrow-names.ts';
 
 /** A run with the findings applied. */
 export interface FinishedRun extends CheckedRun {
   /** The findings that the binding does not make violations. */
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Note[];
 }
 
 interface Finding {
   readonly call: DrawnCall;
   readonly fault: Fault;
-  /** The binding rule that would make it a violation. Undefined if it is one. */
-  readonly rule: string | undefined;
+  /** The kind of its note. Undefined if it is a violation. */
+  readonly rule: 'unawaited-call' | 'undrawn-error' | undefined;
   /** The kind of a run that has it. Going on after an error is a path that the lock can accept. */
   readonly path: PathKind;
 }
@@ -50,9 +51,11 @@ export function withFindings(resolution: Resolution, checked: CheckedRun): Finis
 function applied(resolution: Resolution, checked: CheckedRun, instance: InstanceVerdict): FinishedRun {
   const follows = checked.kind === 'follows';
   const findings = follows || resolution.policy.allowsOtherPaths ? findingsOf(resolution, checked) : [];
-  const warnings = (follows ? findings : [])
-    .filter(({ rule }) => rule !== undefined)
-    .map(({ fault, rule }) => `${fault.text}; to make this a violation, set ${rule} in the binding`);
+  const warnings = (follows ? findings : []).flatMap(({ fault: { text, arrow }, rule }): Note[] =>
+    rule === undefined
+      ? []
+      : [{ kind: rule, text, subjects: arrowSubjects(resolution.contract, [arrow ?? []].flat()) }],
+  );
   const finding = findings.find(({ rule }) => rule === undefined);
   if (finding === undefined) return { ...checked, instance, warnings };
   const keepsViolation = !follows && finding.path === 'skips';
@@ -80,20 +83,18 @@ function findingsOf(resolution: Resolution, checked: CheckedRun): Finding[] {
   const ignoredError = (call: DrawnCall, { message }: CallArrow): string | undefined =>
     checked.undrawnFailures.includes(call) && message.mayFail === undefined ? IGNORED_ERROR : undefined;
   const certain = [...each((call, arrow) => missingPart(checked, call, arrow), 'missing'), ...each(unsent, 'missing')];
-  const ruleFor = (key: 'unawaited' | 'errors'): string | undefined =>
-    contract[key] === 'violate' ? undefined : `${key}: violate`;
   return [
     ...certain.map((found): Finding => ({ ...found, rule: undefined, path: 'differs' })),
     ...unawaitedCalls(contract, checked).map(({ call, isCertain, ...fault }): Finding => ({
       call,
       fault,
-      rule: isCertain ? undefined : ruleFor('unawaited'),
+      rule: isCertain || contract.unawaited === 'violate' ? undefined : 'unawaited-call',
       path: 'differs',
     })),
     ...each(ignoredError, 'wrong-status').map((found): Finding => ({
       call: found.call,
       fault: { ...found.fault, topic: 'ignored-error' },
-      rule: ruleFor('errors'),
+      rule: contract.errors === 'violate' ? undefined : 'undrawn-error',
       path: 'skips',
     })),
   ];

@@ -8,15 +8,16 @@ import { areExclusive } from '../diagram/fragments.ts';
 import { layersInside, layersOf, type Layer } from '../diagram/layers.ts';
 import type { CallArrow } from '../resolve/arrows.ts';
 import type { Resolution } from '../resolve/resolution.ts';
+import type { Note } from '../../../../core/verdict/index.ts';
 
 /** Adds a fact to the result, once. */
 export function addFact(builder: ResultBuilder, fact: LayerFact): void {
   builder.count('layers', JSON.stringify(fact), fact);
 }
 
-/** Adds a note to the result. `--sure` counts it if something `isUnchecked`, and short output may leave out background. */
-export function addNote(builder: ResultBuilder, key: string, { isUnchecked = false, isBackground = false } = {}): void {
-  builder.count('warnings', key, { key, count: 1, isUnchecked, isBackground });
+/** Adds a note to the result. */
+export function addNote(builder: ResultBuilder, { text: key, ...note }: Note): void {
+  builder.count('warnings', key, { ...note, key, count: 1 });
 }
 
 /** Counts one result of a stage, for `--verbose`. */
@@ -34,24 +35,25 @@ export function addDiagramFacts(
   for (const layer of layersOf(contract).values())
     for (const fact of factsOf(resolution, layer)) addFact(builder, fact);
   if (contract.lifelines.some((_, at) => participants.isCertain(at))) addFact(builder, { kind: 'found' });
-  for (const note of participantNotes(resolution, named)) addNote(builder, note, { isBackground: true });
+  for (const text of participantNotes(resolution, named))
+    addNote(builder, { kind: 'advice', text, isBackground: true });
   for (const { reason } of facts.gaps.filter(({ file }) => file === undefined)) {
-    addNote(builder, `calls may be missing: ${reason}`, { isUnchecked: true });
+    addNote(builder, { kind: 'unrecorded', text: `calls may be missing: ${reason}` });
     addFact(builder, { kind: 'lost', reason });
   }
   addFailedTestsNote(builder, facts.failedTests);
   for (const { message, drawn } of layersOf(contract).values()) {
     if (message.otherCalls === undefined) continue;
-    const note = `the reply "${drawn.text}" was not checked; draw it in each branch, after its call`;
-    addNote(builder, note, { isUnchecked: true });
+    const text = `the reply "${drawn.text}" was not checked; draw it in each branch, after its call`;
+    addNote(builder, { kind: 'unreviewed-call', text });
   }
 }
 
 function addFailedTestsNote(builder: ResultBuilder, failed: readonly string[] = []): void {
   if (failed.length === 0) return;
   const titles = failed.map((id) => `"${titleOfTest(id)}"`);
-  const note = `not checked: the calls of ${counted(failed.length, 'failed test')} (${someAndMore(titles, 3)})`;
-  addNote(builder, note, { isUnchecked: true });
+  const text = `not checked: the calls of ${counted(failed.length, 'failed test')} (${someAndMore(titles, 3)})`;
+  addNote(builder, { kind: 'untried', text });
 }
 
 /** A reply shares the reasons of its call. */
@@ -183,8 +185,9 @@ export function addOrderNote(
     starts.some((other) => other !== one && !areExclusive(contract, one, other)),
   );
   if (length > 1)
-    addNote(builder, `the ${length} calls from outside were checked one by one, but not their order`, {
-      isUnchecked: true,
+    addNote(builder, {
+      kind: 'unrecorded',
+      text: `the ${length} calls from outside were checked one by one, but not their order`,
       isBackground: true,
     });
 }

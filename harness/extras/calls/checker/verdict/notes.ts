@@ -42,33 +42,31 @@ export function notesOf(suite: Suite, conforms: boolean): Note[] {
     ({ status, callStatus, index }) =>
       status === 'unobservable' && callStatus === 'not-recorded' && facts.has('from-code', index),
   );
-  const unsure = { isUnchecked: true, isBackground: true };
+  const background = { isBackground: true };
+  const toReview = aboutLines(unsettled, (lines) => `${NEEDS_REVIEW}: ${lines}; run "asdrawn review"`);
+  const layered = arrows.filter(({ reason }) => reason === LAYERED);
   return [
-    ...asNotes(aboutPartialRun(suite), { isUnchecked: true }),
+    ...asNotes('untried', aboutPartialRun(suite)),
+    ...asNotes('unreviewed-call', toReview, background),
     ...asNotes(
-      aboutLines(unsettled, (lines) => `${NEEDS_REVIEW}: ${lines}; run "asdrawn review"`),
-      unsure,
-    ),
-    ...asNotes(
+      'unreviewed-call',
       rebound.map((arrow) => `${linesOf([arrow])} ${arrow.reason}`),
-      { isUnchecked: true },
     ),
-    ...asNotes(aboutTests(OTHER_CALLER, testsOf('other-caller')), unsure),
-    ...asNotes(aboutTests(NO_LOCK, name === 'lock' ? [] : stopped), { isUnchecked: true }),
-    ...asNotes(aboutDoubts(suite, conforms), { isUnchecked: true }),
-    ...asNotes(aboutGuesses(suite), { isUnchecked: true }),
+    ...asNotes('assumed', aboutTests(OTHER_CALLER, testsOf('other-caller')), background),
+    ...asNotes('assumed', aboutTests(NO_LOCK, name === 'lock' ? [] : stopped)),
+    ...asNotes('changed-path', aboutDoubts(suite, conforms)),
+    ...asNotes('assumed', aboutGuesses(suite)),
     ...asNotes(
+      'unrecorded',
       aboutLines(unrecorded, (lines) => `${lines}: ${UNRECORDED}`),
-      unsure,
+      background,
     ),
-    ...asNotes(aboutTests(STOPPED, locked === undefined ? testsOf('stopped') : []), { isBackground: true }),
-    ...asNotes(acceptsChanges || locked === undefined ? [] : aboutLock(suite, locked, conforms)),
+    ...asNotes('advice', aboutTests(STOPPED, locked === undefined ? testsOf('stopped') : []), background),
+    ...asNotes('advice', acceptsChanges || locked === undefined ? [] : aboutLock(suite, locked, conforms)),
     ...asNotes(
-      aboutLines(
-        arrows.filter(({ reason }) => reason === LAYERED),
-        (lines) => `${lines}: ${LAYERED}`,
-      ),
-      { isBackground: true },
+      'advice',
+      aboutLines(layered, (lines) => `${lines}: ${LAYERED}`),
+      background,
     ),
   ];
 }

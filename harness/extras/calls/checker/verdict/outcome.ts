@@ -9,6 +9,7 @@ import {
   type Decision,
   type Finding,
   type PartialRun,
+  type PlainKind,
 } from '../../../../core/verdict/index.ts';
 import { layersOf } from '../diagram/layers.ts';
 import type { Comparison } from '../lock/compare.ts';
@@ -35,7 +36,7 @@ interface Open extends Suite {
 const LEFT_TO_OTHER_TESTS = 'the tests that follow this diagram did not run';
 
 /** Each rule gives the text of its finding, if it applies. The most important comes first. */
-const RULES: readonly (readonly [Exclude<Finding['kind'], 'excused'>, (suite: Open) => string | undefined])[] = [
+const RULES: readonly (readonly [PlainKind, (suite: Open) => string | undefined])[] = [
   ['unreached', missingTests],
   ['unreached', unclearEdits],
   ['unused-evidence', unappliedRules],

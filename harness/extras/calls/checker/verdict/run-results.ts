@@ -175,7 +175,7 @@ export class RunResults {
     this.#addGuessNotes(finished);
     const { run, instance, prefix, demands, warnings } = finished;
     const { builder } = this;
-    for (const warning of warnings) addNote(builder, warning, { isUnchecked: true });
+    for (const warning of warnings) addNote(builder, warning);
     for (const [message, { drawn }] of layersOf(this.#resolution.contract)) {
       const kind = DEMAND_FACTS.get(demands.get(message));
       if (kind !== undefined) addFact(builder, { kind, arrow: drawn.index });
@@ -198,12 +198,12 @@ export class RunResults {
     if (this.#resolution.policy.allowsOtherPaths || kind !== 'follows') return;
     const advice = 'if the branch handles it, add "error" to its label';
     for (const guess of guessedHandlers)
-      addNote(this.builder, `${swallowedText(guess)}; ${advice}`, { isUnchecked: true });
+      addNote(this.builder, { kind: 'undrawn-error', text: `${swallowedText(guess)}; ${advice}` });
   }
 
   #addLimitNote({ run }: CheckedRun): void {
     if ([...this.#resolution.limitedArrows].some((arrow) => mayBeCut(this.#resolution, run, arrow)))
-      addNote(this.builder, LIMITED, { isUnchecked: true });
+      addNote(this.builder, { kind: 'unrecorded', text: LIMITED });
   }
 
   #addTakenFacts({ run, taken }: CheckedRun, whole: readonly string[]): void {

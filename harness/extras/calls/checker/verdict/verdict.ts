@@ -1,12 +1,11 @@
 /** Combines the runs of all tests into one verdict, in which each arrow may have been checked by another test. */
 import type { Contract } from '../../../../core/contract/index.ts';
 import {
-  asNotes,
   countCalls,
-  withNotes,
   type ArrowVerdict,
   type InstanceVerdict,
   type SpecVerdict,
+  type Note,
 } from '../../../../core/verdict/index.ts';
 import { removeMessages } from '../../../../core/checker/planning/remove-messages.ts';
 import type { PartitionResult } from '../../../../core/checker/results/partition-result.ts';
@@ -74,14 +73,15 @@ function verdictOfRuns(contract: Contract, result: PartitionResult, comparison: 
     outcome.outcome === 'conforms' && partialRun === undefined ? excusedEverywhereNotes(contract, arrows) : [];
   const notes = [
     ...notesOf(suite, base.outcome === 'conforms'),
-    ...asNotes(excused, { isUnchecked: true, isBackground: true, topic: 'unreached' }),
+    // The lock or the list of checked arrows has accepted that no test reaches them.
+    ...excused.map((note): Note => ({ ...note, kind: 'untried' })),
     ...warnings,
   ];
   const taken = arrows.reduce((sum, { events }) => sum + events, 0);
   const { v, spec, binding, order, instances, unlisted, omitted, counts } = base;
   const { entry, newSteps, earlyExits } = comparison;
   const quoted = new Set(facts.of('quoted').map(({ arrow }) => arrow));
-  const verdict: SpecVerdict = {
+  return {
     ...{ v, spec, binding, order },
     ...outcome,
     ...(outcome.finding?.kind === 'tests-not-run' && { waiver: { kind: 'unexercised', reason: outcome.finding.text } }),
@@ -96,15 +96,13 @@ function verdictOfRuns(contract: Contract, result: PartitionResult, comparison: 
     policy: policy.name,
     counts: { events: counts.events, taken, outside: Math.max(0, counts.events - taken) },
     unmatched: [],
-    remarks: [],
-    backgroundRemarks: [],
+    notes,
     stages: stagesOf(result, arrows, lockLines(policy, comparison)),
     ...(taken > 0 && countCalls(arrows)),
     ...listUncheckedTexts(contract, { outcome: outcome.outcome, arrows }, { kind: 'calls', quoted }),
     arrowsAboveExits: arrowsAboveExits(contract),
     ...(policy.name === 'lock' && { paths: { entry, newSteps, earlyExits } }),
   };
-  return withNotes(verdict, notes);
 }
 
 /** A branch in which no arrow can be seen is no path that a test could cover. */

@@ -5,7 +5,7 @@ import { enclosingLoops } from '../../../../core/checker/algebra/paths.ts';
 import { groupBy } from '../../../../core/base/collections/index.ts';
 import { isUnsuccessful, outcomeOf } from '../../../../core/checker/matching/outcome.ts';
 import { maxOccurrences } from '../../../../core/checker/matching/reply-limits.ts';
-import { messageText } from '../../../../core/checker/summary/arrow-names.ts';
+import { messageText, messageSubjects } from '../../../../core/checker/summary/arrow-names.ts';
 import type { Batch, Draft } from '../batch.ts';
 
 /**
@@ -70,8 +70,8 @@ function retriedAttempts({ plan, warnings }: Batch, calls: readonly Draft[], dra
         warnings.add(
           {
             key,
-            fix: 'if that is harmless, set `idempotent: true` for this arrow in the binding',
-            isUnchecked: call.messages[0]?.idempotent !== true,
+            kind: call.messages[0]?.idempotent === true ? 'advice' : 'repeated-write',
+            subjects: messageSubjects(plan.contract, call.messages[0]?.index),
           },
           call,
         );

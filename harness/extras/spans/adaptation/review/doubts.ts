@@ -88,13 +88,13 @@ function warnOfGuesses({ plan, warnings }: Prepared): void {
     warnings.add({
       key: `these solid arrows match no call, so they were read as replies: ${arrowsText(contract, replies)}`,
       fix: 'to confirm this, draw them dashed or set `reply: true` in the binding',
-      isUnchecked: true,
+      kind: 'assumed',
     });
   for (const [server, lifeline] of plan.spans?.guessedServers ?? []) {
     const name = contract.lifelines[lifeline]?.label ?? '';
     const address = server.replace(/:\d{5}$/u, ' on a high port');
     const fix = `to confirm this, add \`participants: { ${JSON.stringify(name)}: ${JSON.stringify(server)} }\` to the binding`;
     const key = `${name} was assumed to be ${address}, because the labels match`;
-    warnings.add(address === server ? { key, fix, isUnchecked: true } : { key, isUnchecked: false });
+    warnings.add(address === server ? { key, fix, kind: 'assumed' } : { key, kind: 'advice' });
   }
 }

@@ -4,7 +4,7 @@
  */
 import { codeSiteText } from '../../../../core/verdict/index.ts';
 import type { MatchedEvent } from '../../../../core/checker/matching/matcher.ts';
-import { messageText } from '../../../../core/checker/summary/arrow-names.ts';
+import { messageText, messageSubjects } from '../../../../core/checker/summary/arrow-names.ts';
 import type { Findings } from '../../../../core/checker/summary/findings.ts';
 import { mostTelling } from './code-sites.ts';
 import type { Prepared } from '../prepare.ts';
@@ -34,7 +34,7 @@ export function reviewResponses(
         call.messages.includes(replyOf) && status !== undefined && status.kind !== 'success',
     );
     if (needsStatus || contract.errors === 'violate') doubts.set(call, `${key}; ${fix}`);
-    else warnings.add({ key, fix, isUnchecked: true }, reply);
+    else warnings.add({ key, fix, kind: 'cancelled-call', subjects: messageSubjects(contract, message) }, reply);
   }
   return doubts;
 }
@@ -48,6 +48,6 @@ export function noteExceptions({ warnings }: Prepared, { contract, unhandled = [
     const [site] = mostTelling([call.sourced, sourced]);
     if (site === undefined) continue;
     const key = `${messageText(contract, messages[0])} failed`;
-    warnings.add({ key, fix: codeSiteText(site), isUnchecked: false }, call.sourced);
+    warnings.add({ key, fix: codeSiteText(site), kind: 'advice' }, call.sourced);
   }
 }

@@ -76,11 +76,23 @@ function applyForbidden({ plan: { contract }, warnings }: Batch, presence: Prese
     const unapplied = `\`forbid: ${name}\` was not applied to`;
     if (isFrom && !isMapped && receiver.aliases !== undefined && index.lifelinesNamed(event.to).length === 0) {
       const fix = `name ${label} under \`participants\` in the binding`;
-      warnings.add({ key: `${unapplied} a call to ${event.to}, which may be ${label}`, fix, isUnchecked: true }, draft);
+      warnings.add(
+        {
+          key: `${unapplied} a call to ${event.to}, which may be ${label}`,
+          fix,
+          kind: 'unread-rule',
+          subjects: [name],
+        },
+        draft,
+      );
     }
     if (isFrom || event.parent !== undefined || (isMapped && sender.aliases === undefined)) continue;
     if (gap !== 'missing-parent') event.from = tracedName(index, lifeline) ?? event.from;
-    else warnings.add({ key: `${unapplied} a request whose caller's span is missing`, isUnchecked: true }, draft);
+    else
+      warnings.add(
+        { key: `${unapplied} a request whose caller's span is missing`, kind: 'unread-rule', subjects: [name] },
+        draft,
+      );
   }
 }
 
@@ -97,7 +109,7 @@ function noteOtherPeer({ plan: { contract }, warnings, gaps }: Batch, presence: 
     .find((to) => contract.lifelines[to]?.isMapped && !presence.instrumented.has(to) && !presence.named.has(to));
   if (mapped === undefined) return;
   const key = `${mappingText(contract, mapped)}, but a call like its arrow went to ${event.to}`;
-  warnings.add({ key, fix: 'if that is the same participant, list both names', isUnchecked: false }, draft);
+  warnings.add({ key, fix: 'if that is the same participant, list both names', kind: 'advice' }, draft);
   // A bare address, such as `10.0.0.7:80`, may still be the drawn participant, so a violation in this trace is
   // unreliable.
   if (isBareAddress(event)) addGap(gaps, event.traceId, { reason: key });
@@ -114,5 +126,5 @@ function noteUnusedCaller({ plan: { contract }, warnings }: Batch, presence: Pre
   if (contract.lifelines[caller]?.isMapped !== true || presence.named.has(caller) || presence.instrumented.has(caller))
     return;
   const key = `${mappingText(contract, caller)}, which sent no spans, so requests from any caller were counted as its own`;
-  warnings.add({ key, isUnchecked: false });
+  warnings.add({ key, kind: 'advice' });
 }

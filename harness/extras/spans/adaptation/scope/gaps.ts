@@ -5,7 +5,7 @@ import { drawnJoins, UNKNOWN_JOINS } from '../../conventions/index.ts';
 import { resembles } from '../../../../core/checker/matching/compare.ts';
 import { placeholderValues } from '../../../../core/checker/matching/placeholder-values.ts';
 import { readStatus } from '../../../../core/checker/matching/status.ts';
-import { messageText } from '../../../../core/checker/summary/arrow-names.ts';
+import { messageText, messageSubjects } from '../../../../core/checker/summary/arrow-names.ts';
 import { arrowIndexOf } from '../../../../core/checker/planning/arrow-index.ts';
 import type { Batch, Draft } from '../batch.ts';
 import { assumedPeerNote } from './assumed-peers.ts';
@@ -30,7 +30,7 @@ export function findGaps(batch: Batch, drafts: readonly Draft[]): void {
     if (gap === undefined) continue;
     const arrows = withFragments(batch.plan.contract, affectedBy(batch, draft, drafts));
     addGap(batch.gaps, draft.event.traceId, { reason: gap.key, arrows });
-    if (!reported.has(gap.key)) batch.warnings.add({ ...gap, isUnchecked: true }, draft);
+    if (!reported.has(gap.key)) batch.warnings.add({ ...gap, kind: 'unrecorded' }, draft);
     reported.add(gap.key);
   }
 }
@@ -70,7 +70,15 @@ function noteSimilar({ plan: { contract, unobservable }, warnings }: Batch, draf
     const senders = arrowIndexOf(contract).lifelinesNamed(event.from);
     if (!senders.includes(from ?? -1) || !resembles(text, event)) continue;
     const key = `${messageText(contract, index)} is listed as unobservable, but a similar span matches no arrow`;
-    warnings.add({ key, fix: 'if it is the same message, correct the label or bind it', isUnchecked: true }, draft);
+    warnings.add(
+      {
+        key,
+        fix: 'if it is the same message, correct the label or bind it',
+        kind: 'likely-typo',
+        subjects: messageSubjects(contract, index),
+      },
+      draft,
+    );
   }
 }
 
@@ -138,7 +146,7 @@ function notePeer({ plan, warnings }: Batch, { event, messages, assumed, origina
   if (assumed?.[0] === undefined)
     warnings.add({
       key: `${name} sent no spans, so calls to it were checked on the caller's side`,
-      isUnchecked: false,
+      kind: 'advice',
     });
   else warnings.add(assumedPeerNote(name, peerOf(original), isBound(plan.contract, messages)));
 }
@@ -152,7 +160,7 @@ function noteHiddenTarget({ plan, warnings }: Batch, { event, messages: [message
   warnings.add({
     key: `only the command of ${messageText(plan.contract, message.index)} was checked, because the span has no key or table`,
     fix: 'let the instrumentation keep it in `db.query.text`',
-    isUnchecked: true,
+    kind: 'unrecorded',
   });
 }
 
@@ -162,7 +170,7 @@ function noteHiddenQuery({ plan, warnings }: Batch, { event, messages: [message]
   warnings.add({
     key: `the query of ${messageText(plan.contract, message?.index)} was not checked, because the span hides its values`,
     fix: 'let the instrumentation record `url.query` in full',
-    isUnchecked: true,
+    kind: 'unrecorded',
   });
 }
 
@@ -175,7 +183,7 @@ function noteHiddenJoins({ plan: { contract }, warnings }: Batch, { event, messa
   warnings.add({
     key: `the join of ${messageText(contract, message.index)} was not checked, because the span lacks the full statement`,
     fix: 'let the instrumentation keep it in `db.query.text`',
-    isUnchecked: true,
+    kind: 'unrecorded',
   });
 }
 
@@ -185,7 +193,7 @@ function noteHiddenValues({ plan: { contract }, warnings }: Batch, { event, mess
       warnings.add({
         key: `{${contract.placeholders?.[placeholder]?.name ?? ''}} in ${messageText(contract, message?.index)} was not compared, because the span has no value for it`,
         fix: 'let the instrumentation record the URL or key in full',
-        isUnchecked: true,
+        kind: 'unrecorded',
       });
 }
 
@@ -196,12 +204,12 @@ function noteHiddenValues({ plan: { contract }, warnings }: Batch, { event, mess
 function noteRoute({ warnings }: Batch, { event, messages }: Draft): void {
   if (messages.length === 0) return;
   for (const proxy of event.span.proxies ?? [])
-    warnings.add({ key: `requests passed through ${proxy}, which was treated as a proxy`, isUnchecked: false });
+    warnings.add({ key: `requests passed through ${proxy}, which was treated as a proxy`, kind: 'advice' });
   if (event.span.hasBorrowedTimes === true)
     warnings.add({
       key: borrowedTimesText(event.from),
       fix: 'instrument its clients, or record `host.name` if the services share a machine',
-      isUnchecked: true,
+      kind: 'assumed',
     });
 }
 

@@ -21,7 +21,7 @@ export function markOmissions({ plan: { contract }, warnings }: Batch, drafts: r
   for (const draft of drafts) {
     const doubt = doubtOf(arrowIndexOf(contract), draft.event, requested);
     if (doubt === undefined) continue;
-    warnings.add({ key: doubt, isUnchecked: true }, draft);
+    warnings.add({ key: doubt, kind: 'unrecorded' }, draft);
     for (const { event } of drafts) event.span = { ...event.span, doubt };
     return;
   }

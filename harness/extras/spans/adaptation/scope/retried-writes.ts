@@ -9,7 +9,7 @@ import {
   type RecordedCall,
 } from '../../../../core/checker/retries/recorded-calls.ts';
 import { callKeyOf } from '../../../../core/checker/retries/same-call.ts';
-import { messageText } from '../../../../core/checker/summary/arrow-names.ts';
+import { messageText, messageSubjects } from '../../../../core/checker/summary/arrow-names.ts';
 import { attemptsOf, nextAttempts } from '../time/attempts.ts';
 import type { Batch, Draft } from '../batch.ts';
 
@@ -53,15 +53,20 @@ function compare(
   // Both attempts succeeded. The checker reports that as a violation, so no warning is needed here.
   else if (!isUnsuccessfulCall(earlier)) return;
   const name = messageText(plan.contract, messages[0]?.index);
-  const fix = 'draw the write that must happen only once, or set `idempotent: true` for this arrow in the binding';
+  const fix = 'if it must happen only once, draw it';
   if (again[0] !== undefined)
     warnings.add(
-      { key: `${name} was retried, and ${event.to} repeated an undrawn write`, fix, isUnchecked: true },
+      {
+        key: `${name} was retried, and ${event.to} repeated an undrawn write`,
+        fix,
+        kind: 'repeated-write',
+        subjects: messageSubjects(plan.contract, messages[0]?.index),
+      },
       draft,
     );
   else if (!isTraced && !hasSameKey && !isUnsuccessfulCall(later))
     warnings.add(
-      { key: `${name} was retried after no response, so it may have taken effect twice`, isUnchecked: false },
+      { key: `${name} was retried after no response, so it may have taken effect twice`, kind: 'advice' },
       draft,
     );
 }

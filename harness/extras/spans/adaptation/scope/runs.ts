@@ -173,7 +173,7 @@ function warnOfGuess({ plan, warnings }: Batch, drafts: readonly Draft[]): void 
     {
       key: `${arrow} has no value of its run, so it was assigned by time to one of several runs that overlap`,
       fix: 'to be sure, record one run at a time',
-      isUnchecked: true,
+      kind: 'assumed',
     },
     step,
   );

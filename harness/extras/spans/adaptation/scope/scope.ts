@@ -95,6 +95,6 @@ const OUTSIDE_REQUESTS = 'a drawn call was made outside any recorded request, as
 
 function noteUnscopedCall(batch: Batch, draft: Draft): void {
   const isOwnWork = draft.cause === undefined && draft.event.span.sender.aliases === undefined;
-  if (isOwnWork) batch.warnings.add({ key: OUTSIDE_REQUESTS, isUnchecked: false }, draft);
+  if (isOwnWork) batch.warnings.add({ key: OUTSIDE_REQUESTS, kind: 'advice' }, draft);
   else noteOtherEntry(batch, draft);
 }

@@ -23,7 +23,7 @@ export function noteStatedGaps({ plan, gaps, warnings }: Batch, drafts: readonly
       const isStray = hides === 'cause' && draft.cause === undefined;
       const isAlone = isStray && !drafts.some((one) => one.messages.some(({ index }) => plan.entries.has(index)));
       addGap(gaps, event.traceId, isAlone ? { reason } : gapOf(index, stated, hidden));
-      if (hides === 'order' || isLikely === true) warnings.add({ key: reason, isUnchecked: true }, draft);
+      if (hides === 'order' || isLikely === true) warnings.add({ key: reason, kind: 'unrecorded' }, draft);
     }
   }
 }

@@ -68,6 +68,6 @@ function delay({ plan, warnings }: Batch, { draft, at, isSend }: MatchedEnd, ove
   if (assumed === undefined) return true;
   const [reply, other] = [draft, assumed.draft].map(({ messages }) => messageText(plan.contract, messages[0]?.index));
   const key = `the span of ${reply} ended before ${other}, but a pause of its process can explain that, so their order was not checked`;
-  warnings.add({ key, fix: 'if this happens in every run, look for a missing `await`', isUnchecked: true }, draft);
+  warnings.add({ key, fix: 'if this happens in every run, look for a missing `await`', kind: 'assumed' }, draft);
   return true;
 }

@@ -111,7 +111,7 @@ function warnOfTie({ plan: { contract }, warnings }: Batch, one: MatchedEnd, oth
   if (shareParallelLoop(contract, first, second)) return;
   const names = [first, second].map(({ messages }) => messageText(contract, messages[0]?.index));
   warnings.add(
-    { key: `${names.join(' and ')} have the same timestamp, so their order was not checked`, isUnchecked: true },
+    { key: `${names.join(' and ')} have the same timestamp, so their order was not checked`, kind: 'assumed' },
     second,
   );
 }
@@ -154,7 +154,7 @@ function advanceReply(
   if (passed === undefined) return hasMoved;
   const [reply, other] = [draft, passed].map(({ messages }) => messageText(contract, messages[0]?.index));
   warnings.add(
-    { key: `${other} started as the server span of ${reply} ended, so their order was not checked`, isUnchecked: true },
+    { key: `${other} started as the server span of ${reply} ended, so their order was not checked`, kind: 'assumed' },
     draft,
   );
   return true;

@@ -4,7 +4,7 @@ import type { Contract } from '../../../../core/contract/index.ts';
 import { GroupChecker, LiveChecker } from '../../live/index.ts';
 import { verdictsOfShards, type Shard } from '../../../../checking/shards/index.ts';
 import { LOOPBACK, type Page, type Receiver } from '../../receiver/index.ts';
-import { judgeRun, onlyIfSure, type SpecVerdict } from '../../../../core/verdict/index.ts';
+import { judgeRun, type SpecVerdict } from '../../../../core/verdict/index.ts';
 import type { Origin } from '../../../../report/index.ts';
 import { limitOptions } from '../../../../cli/commands/limit-options.ts';
 import type { Problem } from '../../../../cli/files.ts';
@@ -21,6 +21,7 @@ import { render, reportFiles } from '../../../../cli/write-reports.ts';
 import { ListenerResult } from './listener-result.ts';
 import { LiveLog } from './live-log.ts';
 import { Metrics } from './metrics.ts';
+import { concludeSpecs } from '../../../../cli/gate/conclude-specs.ts';
 
 /** The options of `asdrawn listen`. Durations are in milliseconds. */
 export interface ListenOptions extends ReceiverFlags, VerdictSettings, OutputSettings {
@@ -182,7 +183,7 @@ export class Listener {
     const { specs, sources } = this.#loaded;
     const verdicts = this.verdicts();
     const { value, diagnostics: errors } = policy?.(verdicts, false) ?? { value: verdicts, diagnostics: [] };
-    const run = judgeRun(sure === true ? value.map(onlyIfSure) : value, undefined, minCoverage);
+    const run = judgeRun(concludeSpecs(value, this.#loaded, { sure, partial: true }), undefined, minCoverage);
     const input = {
       run,
       diagrams: specs.map(({ diagram }) => diagram),

@@ -1,0 +1,49 @@
+import { basename } from 'node:path';
+import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
+import { type SpecVerdict, withNotes, type Note, type Scope } from '../../core/verdict/index.ts';
+import type { LoadedSpecs } from '../specs.ts';
+import { groupsOf } from '../../core/base/collections/index.ts';
+import { concludeAll } from '../../checking/driver/index.ts';
+
+type Specs = Pick<LoadedSpecs, 'specs' | 'diagnostics'>;
+
+/** Warnings that a diagram, or a document that may contain one, was skipped. */
+const SKIPPED: ReadonlySet<string> = new Set([
+  'CLI108',
+  'CLI110',
+  'CLI111',
+  'DOC107',
+  'DOC110',
+  'DOC111',
+  'DOC301',
+  'PUM103',
+  'PUM104',
+]);
+
+/** The last step of every command's gate. No diagram passes while another that was asked for is skipped. */
+export function concludeSpecs(
+  verdicts: readonly SpecVerdict[],
+  loaded: Specs,
+  { sure, partial, diagram }: Scope & { readonly diagram?: string | undefined },
+): readonly SpecVerdict[] {
+  const notes = skippedNotes(diagram === undefined ? skippedDiagrams(loaded) : []);
+  const noted = verdicts.map((verdict) => (verdict.outcome === 'conforms' ? withNotes(verdict, notes) : verdict));
+  const contracts = loaded.specs.map(({ contract }) => contract);
+  return concludeAll(noted, contracts, { sure, partial });
+}
+
+/** One note for each file. */
+const skippedNotes = (skipped: readonly Diagnostic[]): Note[] =>
+  groupsOf(skipped, ({ file }) => file).map(([{ file, line, code }, ...others]) => ({
+    kind: 'skipped-diagram',
+    text: `this diagram conforms, but another was skipped: fix or exclude ${file}:${line} (${code})${others.length === 0 ? '' : ` and ${others.length} more`}`,
+    subjects: [basename(file)],
+  }));
+
+/** The warnings about diagrams that have no verdict. An include does not count if a file of that name is checked. */
+export function skippedDiagrams({ specs, diagnostics }: Specs): readonly Diagnostic[] {
+  const checked = new Set(specs.map(({ diagram }) => basename(diagram.file)));
+  const isSkipped = ({ code, included }: Diagnostic): boolean =>
+    included === undefined ? SKIPPED.has(code) : !checked.has(basename(included));
+  return diagnostics.filter((one) => one.severity === 'warning' && isSkipped(one));
+}

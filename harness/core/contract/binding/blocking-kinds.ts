@@ -1,0 +1,35 @@
+/** The kinds of finding that `accept` may name. `harness/core/verdict/blocking-kinds.ts` has a row for each. */
+export const BLOCKING_KINDS = [
+  'undrawn-error',
+  'unawaited-call',
+  'cancelled-call',
+  'repeated-write',
+  'other-words',
+  'spare-reply',
+  'changed-value',
+  'unknown-value',
+  'stray-event',
+  'shared-event',
+  'repeated-id',
+  'contradicted-label',
+  'undrawn-write',
+  'changed-path',
+  'likely-typo',
+  'unmatched-route',
+  'unreached-arrow',
+  'empty-loop',
+  'only-first-arrow',
+  'unread-arrow',
+  'unread-reference',
+  'unread-value',
+  'unread-count',
+  'unread-rule',
+  'mistyped-rule',
+  'unchecked-reply',
+  'unchecked-order',
+  'refused-operation',
+  'skipped-diagram',
+] as const;
+
+/** A kind of finding that prevents a pass until it is settled. */
+export type BlockingKind = (typeof BLOCKING_KINDS)[number];

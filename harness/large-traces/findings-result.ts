@@ -1,0 +1,65 @@
+/** Reduces the findings of a check in memory to a result that can be saved and merged. */
+import type { PartitionOptions } from '../core/checker/in-memory/options.ts';
+import type { PartitionResult } from '../core/checker/results/partition-result.ts';
+import { ResultBuilder } from '../core/checker/results/result-builder.ts';
+import { plainEvent, tabulate } from '../core/checker/results/tabulate.ts';
+import { danglingIdWarnings } from '../core/checker/summary/dangling-ids.ts';
+import type { Findings } from '../core/checker/summary/findings.ts';
+import { latenciesOf } from '../core/checker/summary/latencies.ts';
+import { mistypedRuleTest } from '../core/checker/summary/mistyped-rules.ts';
+import { isUndrawnWrite, undrawnWriteKey, undrawnWriteOf } from '../core/checker/summary/undrawn-writes.ts';
+import { unknownMemberTest } from '../core/checker/summary/unknown-members.ts';
+import type { Contract } from '../core/contract/index.ts';
+import type { Trace } from '../core/trace/index.ts';
+import { ContractChecker } from './contract-checker.ts';
+import { withoutValueMarks } from './values.ts';
+
+/** `trace` is the one that was checked. The result has the same tables as that of an index. */
+export function resultOfFindings(
+  contract: Contract,
+  trace: Trace,
+  findings: Findings,
+  options: PartitionOptions,
+): PartitionResult {
+  const { valuePlan } = findings;
+  const builder = new ResultBuilder(options.listAll);
+  for (const instance of findings.instances) builder.addInstance(instance);
+  builder.addTables(tabulate(findings), 1);
+  addEvents(builder, findings);
+  addUnmatched(builder, findings);
+  if (valuePlan === undefined) {
+    new ContractChecker(contract, options).addPlan(trace, builder);
+    return builder.build();
+  }
+  new ContractChecker(findings.contract, options).addPlan({ ...trace, events: findings.trace.events }, builder);
+  builder.count('values', JSON.stringify(valuePlan), valuePlan);
+  const result = builder.build();
+  return { ...result, tables: withoutValueMarks(result.tables) };
+}
+
+function addEvents(builder: ResultBuilder, { contract, trace, inside, standing, repeats }: Findings): void {
+  builder.addTotal('events', trace.events.length + (repeats?.events ?? 0));
+  for (const [message, { length }] of standing) builder.count('preconditions', String(message), message, length);
+  for (const [arrow, samples] of latenciesOf(contract, inside))
+    for (const latencyMs of samples) builder.latenciesOf(arrow).add(latencyMs);
+  const tests = [unknownMemberTest(contract), mistypedRuleTest(contract)];
+  for (const sourced of trace.events) {
+    const { kind, from, to, label, domain, attributes = {} } = sourced.event;
+    const noted = tests.some((test) => test(sourced.event)) ? label : '';
+    builder.count('examples', [kind, from, to, domain, noted, ...Object.keys(attributes)].join(), plainEvent(sourced));
+  }
+}
+
+function addUnmatched(builder: ResultBuilder, { contract, trace, inside, unmatched }: Findings): void {
+  for (const sourced of unmatched) {
+    const { from, to, kind, label } = sourced.event;
+    builder.count('unmatched', JSON.stringify([from, to, kind, label]), plainEvent(sourced));
+    const write = isUndrawnWrite(sourced.event) ? undrawnWriteOf(contract, sourced) : undefined;
+    if (write !== undefined) builder.count('undrawnWrites', undrawnWriteKey(write), write);
+  }
+  for (const { field, text } of danglingIdWarnings(
+    [...inside.map(({ sourced }) => sourced), ...unmatched],
+    trace.events,
+  ))
+    builder.count('dangling', String(field === 'replyTo'), text);
+}
