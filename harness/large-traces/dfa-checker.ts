@@ -118,6 +118,9 @@ function summarizeAccepted(
   // The DFA cannot decide whether the diagram handles an error, because that depends on what the caller does next.
   if (hasHandlers(contract) && kinds.some((kind, at) => kind.isUndrawnError || failedArrowAt(at) !== undefined))
     return UNDECIDED;
+  // Whether a word such as `rejected` is an error depends on its call.
+  if (kinds.some(({ isSetback }, at) => isSetback && kinds[answered[at] ?? NO_EVENT]?.unansweredArrow !== undefined))
+    return UNDECIDED;
   const counts = new Map<MatchKind, number>();
   const unmatched: number[] = [];
   const timed = new Map<MatchKind, { readonly positions: number[]; readonly arrows: readonly number[] }>();

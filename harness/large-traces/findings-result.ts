@@ -6,13 +6,12 @@ import { plainEvent, tabulate } from '../core/checker/results/tabulate.ts';
 import { danglingIdWarnings } from '../core/checker/summary/dangling-ids.ts';
 import type { Findings } from '../core/checker/summary/findings.ts';
 import { latenciesOf } from '../core/checker/summary/latencies.ts';
-import { mistypedRuleTest } from '../core/checker/summary/mistyped-rules.ts';
 import { isUndrawnWrite, undrawnWriteKey, undrawnWriteOf } from '../core/checker/summary/undrawn-writes.ts';
-import { unknownMemberTest } from '../core/checker/summary/unknown-members.ts';
 import type { Contract } from '../core/contract/index.ts';
 import type { Trace } from '../core/trace/index.ts';
 import { ContractChecker } from './contract-checker.ts';
 import { withoutValueMarks } from './values.ts';
+import { suspicionIn } from './trace-tables.ts';
 
 /** `trace` is the one that was checked. The result has the same tables as that of an index. */
 export function resultOfFindings(
@@ -42,11 +41,11 @@ function addEvents(builder: ResultBuilder, { contract, trace, inside, standing, 
   for (const [message, { length }] of standing) builder.count('preconditions', String(message), message, length);
   for (const [arrow, samples] of latenciesOf(contract, inside))
     for (const latencyMs of samples) builder.latenciesOf(arrow).add(latencyMs);
-  const tests = [unknownMemberTest(contract), mistypedRuleTest(contract)];
+  const suspicionOf = suspicionIn(contract);
   for (const sourced of trace.events) {
-    const { kind, from, to, label, domain, attributes = {} } = sourced.event;
-    const noted = tests.some((test) => test(sourced.event)) ? label : '';
-    builder.count('examples', [kind, from, to, domain, noted, ...Object.keys(attributes)].join(), plainEvent(sourced));
+    const { kind, from, to, domain, attributes = {} } = sourced.event;
+    const key = suspicionOf(sourced.event) ?? [kind, from, to, domain, ...Object.keys(attributes)].join();
+    builder.count('examples', key, plainEvent(sourced));
   }
 }
 

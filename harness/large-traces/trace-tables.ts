@@ -2,7 +2,7 @@
 import type { Contract } from '../core/contract/index.ts';
 import { getOrCompute } from '../core/base/collections/index.ts';
 import { NO_EVENT, SHAPE, type TraceIndex } from './indexing/index.ts';
-import type { SourcedEvent } from '../core/trace/index.ts';
+import { type SourcedEvent, type TraceEvent } from '../core/trace/index.ts';
 import type { Partitions } from './partition/partitions.ts';
 import type { TraceContext } from './partition/trace-context.ts';
 import { danglingIdWarnings } from '../core/checker/summary/dangling-ids.ts';
@@ -12,6 +12,7 @@ import { isUndrawnWrite, undrawnWriteKey, undrawnWriteOf } from '../core/checker
 import type { ResultBuilder } from '../core/checker/results/result-builder.ts';
 import { plainEvent } from '../core/checker/results/tabulate.ts';
 import { unknownMemberTest } from '../core/checker/summary/unknown-members.ts';
+import { mistypedRuleTest } from '../core/checker/summary/mistyped-rules.ts';
 
 /**
  * How many of the most frequent kinds of unmatched event are kept. The same number of rarer kinds are kept too, if
@@ -36,7 +37,7 @@ export function addTraceTables(
   );
   if (reason !== null) builder.addReason(reason);
   for (const warning of counted) builder.count('warnings', warning.key, warning);
-  addUnknownMembers(builder, partitions, contract);
+  addSuspects(builder, partitions, contract);
   addExamples(builder, partitions);
   addUnmatched(builder, partitions, contract, isUnmatched);
   // There is one row for `replyTo` and one for `parent`. Merging keeps the first text of a row, so only the first
@@ -71,19 +72,28 @@ function addExamples(builder: ResultBuilder, { index, classes, hasSeveralClocks 
   for (const sample of index.samples) add(sample, '');
 }
 
-/** The events that match nothing share a class, so its one example would hide a node that joins late. */
-function addUnknownMembers(builder: ResultBuilder, { index, classes }: Partitions, contract: Contract): void {
-  if (contract.fanOuts === undefined) return;
-  const isUnknownMember = unknownMemberTest(contract);
+/** The events that match nothing share a class, so its one example would hide a node that joins late, or a typo in a rule. */
+function addSuspects(builder: ResultBuilder, { index, classes }: Partitions, contract: Contract): void {
+  if ((contract.fanOuts ?? contract.forbidden) === undefined) return;
+  const suspicionOf = suspicionIn(contract);
   const isTested = new Uint8Array(index.shapes.size);
   for (let at = 0; at < index.size; at++) {
     const shape = index.shape.get(at);
     if (isTested[shape] === 1 || classes.of(at).isMatchable) continue;
     isTested[shape] = 1;
     const sourced = index.eventAt(at);
-    const { from, to } = sourced.event;
-    if (isUnknownMember(sourced.event)) builder.count('examples', ['member', from, to].join(), plainEvent(sourced));
+    const suspicion = suspicionOf(sourced.event);
+    if (suspicion !== undefined) builder.count('examples', suspicion, plainEvent(sourced));
   }
+}
+
+/** Gives a key to each event that matches nothing, and that a note may name. */
+export function suspicionIn(contract: Contract): (event: TraceEvent) => string | undefined {
+  const [isUnknownMember, resemblesForbidden] = [unknownMemberTest(contract), mistypedRuleTest(contract)];
+  return (event) => {
+    if (resemblesForbidden(event)) return ['forbid', event.label].join();
+    return isUnknownMember(event) ? ['member', event.from, event.to].join() : undefined;
+  };
 }
 
 function addUnmatched(

@@ -20,14 +20,15 @@ const SKIPPED: ReadonlySet<string> = new Set([
   'PUM104',
 ]);
 
-/** The last step of every command's gate. No diagram passes while another that was asked for is skipped. */
+/** The last step of every command's gate. A skipped file blocks one diagram, so that one line settles it. */
 export function concludeSpecs(
   verdicts: readonly SpecVerdict[],
   loaded: Specs,
   { sure, partial, diagram }: Scope & { readonly diagram?: string | undefined },
 ): readonly SpecVerdict[] {
-  const notes = skippedNotes(diagram === undefined ? skippedDiagrams(loaded) : []);
-  const noted = verdicts.map((verdict) => (verdict.outcome === 'conforms' ? withNotes(verdict, notes) : verdict));
+  const notes = [...skippedNotes(diagram === undefined ? skippedDiagrams(loaded) : []), ...unreadBindingNotes(loaded)];
+  const first = verdicts.findIndex(({ outcome }) => outcome === 'conforms');
+  const noted = verdicts.map((verdict, at) => (at === first ? withNotes(verdict, notes) : verdict));
   const contracts = loaded.specs.map(({ contract }) => contract);
   return concludeAll(noted, contracts, { sure, partial });
 }
@@ -35,10 +36,19 @@ export function concludeSpecs(
 /** One note for each file. */
 const skippedNotes = (skipped: readonly Diagnostic[]): Note[] =>
   groupsOf(skipped, ({ file }) => file).map(([{ file, line, code }, ...others]) => ({
-    kind: 'skipped-diagram',
+    kind: 'skipped-file',
     text: `this diagram conforms, but another was skipped: fix or exclude ${file}:${line} (${code})${others.length === 0 ? '' : ` and ${others.length} more`}`,
     subjects: [basename(file)],
   }));
+
+const unreadBindingNotes = ({ diagnostics }: Specs): Note[] =>
+  diagnostics
+    .filter(({ code }) => code === 'CLI301')
+    .map(({ file, message, hint }) => ({
+      kind: 'skipped-file',
+      text: `${file}: ${message}; ${hint}`,
+      subjects: [basename(file)],
+    }));
 
 /** The warnings about diagrams that have no verdict. An include does not count if a file of that name is checked. */
 export function skippedDiagrams({ specs, diagnostics }: Specs): readonly Diagnostic[] {

@@ -31,7 +31,7 @@ export interface DiagramGrid {
 }
 
 /** Explains the smallest failure, or sums up the scenarios if none fails. */
-export async function conclude(filled: Filled, player: Player): Promise<DiagramGrid> {
+export async function sumUp(filled: Filled, player: Player): Promise<DiagramGrid> {
   const { skipped = 0 } = filled;
   const rows = [...filled.rows, ...filled.generated];
   const cells = rows.flatMap((row) => row.cells);
@@ -80,9 +80,14 @@ async function passingVerdict(
   notPlayed: readonly string[],
 ): Promise<SpecVerdict> {
   const texts = notPlayed.map((line) => `not played: ${line}`);
-  // The reason in parentheses has the server's address.
-  const notes = texts.map((text): Note => ({ kind: 'untried', text, skipped: text.replace(/ \(.*/s, '') }));
-  if (cells.length > 0) return withNotes(await mergeVerdicts(contract, cells), notes);
+  if (cells.length > 0) {
+    const merged = await mergeVerdicts(contract, cells);
+    // An arrow that no scenario has reached may draw the operation itself.
+    const kind = merged.arrows.some(({ status }) => status === 'unseen') ? 'refused-operation' : 'untried';
+    // The reason in parentheses has the server's address.
+    const notes = texts.map((text): Note => ({ kind, text, skipped: text.replace(/ \(.*/s, '') }));
+    return withNotes(merged, notes);
+  }
   const empty = checkRuns(contract, { events: [], begun: true, ended: true });
   return withFinding(empty, { kind: 'nothing-matched', text: texts.join('; ') });
 }

@@ -4,14 +4,17 @@ import { coverageOf } from '../../core/checker/summary/coverage.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import {
   withArrows,
-  withNotes,
   withoutNotes,
   type ArrowVerdict,
   type SpecVerdict,
   uncheckedCount,
+  blockingNotes,
+  type Note,
 } from '../../core/verdict/index.ts';
 import type { Cell } from './types.ts';
 import { explainedVerdict } from './verdicts.ts';
+import { excusedEverywhereNotes } from '../../core/checker/summary/unchecked-arrows.ts';
+import { groupsOf } from '../../core/base/collections/index.ts';
 
 const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0);
 const reachOf = ({ verdict }: Cell): number => verdict.arrows.filter(({ events }) => events > 0).length;
@@ -33,16 +36,26 @@ export async function mergeVerdicts(contract: Contract, cells: readonly Cell[]):
     ),
   );
   const instances = verdicts.filter(({ outcome }) => outcome === 'conforms').flatMap((verdict) => verdict.instances);
-  const differences = verdicts.flatMap(({ notes }) => notes.filter(({ kind }) => kind === 'difference'));
-  const distinct = new Map(differences.map((note) => [note.text, note]));
-  for (const { text } of shown.notes) distinct.delete(text);
-  const noted = withNotes(shown, [...distinct.values()]);
   return {
-    // The merged arrows say which of them no scenario has reached.
-    ...withArrows(withoutNotes(noted, 'never-seen', 'unreached-arrow'), arrows),
+    ...withArrows(shown, arrows),
+    notes: [...notesOfAll(shown, verdicts), ...excusedEverywhereNotes(contract, arrows)],
     coverage: coverageOf(contract, arrowsForCoverage(arrows), instances),
     unlisted: instances.length - shown.instances.length,
   };
+}
+
+/** The merged arrows say which of them no scenario has reached. */
+const OF_ONE_SCENARIO = ['never-seen', 'unreached-arrow', 'empty-loop', 'unmatched-route'] as const;
+
+/** The notes of the shown scenario, and what any other adds that blocks or differs. */
+function notesOfAll(shown: SpecVerdict, verdicts: readonly SpecVerdict[]): readonly Note[] {
+  const others = verdicts
+    .map((verdict) => withoutNotes(verdict, ...OF_ONE_SCENARIO, 'only-first-arrow', 'likely-typo'))
+    .flatMap((verdict) => [...blockingNotes(verdict), ...verdict.notes.filter(({ kind }) => kind === 'difference')]);
+  const own = withoutNotes(shown, ...OF_ONE_SCENARIO).notes;
+  const topicOf = ({ kind, subjects, text }: Note): string => `${kind} ${subjects?.join() ?? text}`;
+  const known = new Set(own.map(topicOf));
+  return [...own, ...groupsOf(others, topicOf).flatMap(([first]) => (known.has(topicOf(first)) ? [] : first))];
 }
 
 /** The verdict on a failing scenario. An arrow that it does not reach has the result of the other scenarios. */
@@ -56,7 +69,7 @@ export async function failingVerdict(contract: Contract, failure: Cell, cells: r
   });
   const instances = verdicts.flatMap((verdict) => verdict.instances);
   return {
-    ...withArrows(withoutNotes(shown, 'never-seen', 'unreached-arrow'), arrows),
+    ...withArrows(withoutNotes(shown, ...OF_ONE_SCENARIO), arrows),
     coverage: coverageOf(contract, arrowsForCoverage(arrows), instances),
   };
 }

@@ -1,9 +1,9 @@
 /** Checks a control plane against diagrams, for many replica counts and timings. */
 import { FuzzError } from '../../core/base/diagnostics/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
-import { judgeRun, withFinding, type Outcome } from '../../core/verdict/index.ts';
+import { judgeRun, withFinding, type Outcome, conclude } from '../../core/verdict/index.ts';
 import type { Condition, Level, Scenario, SystemUnderTest } from '../scenario-runner/index.ts';
-import { conclude, OTHERS_NOT_PLAYED, type DiagramGrid } from './conclude.ts';
+import { sumUp, OTHERS_NOT_PLAYED, type DiagramGrid } from './conclude.ts';
 import { fillGrid, fillSquare, type Filled } from './fill.ts';
 import { namedSizes } from './operations.ts';
 import { GENERAL_ID, Player } from './player.ts';
@@ -138,7 +138,11 @@ async function concludeEach(
   const diagrams = new Map<Contract, DiagramGrid>();
   for await (const one of filled) {
     const { contract } = one;
-    const diagram = await conclude(await withGeneral(one, player, options), player);
+    const summed = await sumUp(await withGeneral(one, player, options), player);
+    const diagram = {
+      ...summed,
+      verdict: conclude(summed.verdict, contract, { partial: options.replay !== undefined }),
+    };
     const { stoppedBy, stage } = player;
     diagrams.set(contract, stoppedBy === undefined ? diagram : asUnfinished(diagram, stoppedBy));
     if (stoppedBy === undefined) options.onDiagram?.(diagram, { contract, fixedTiming: stage.fixedTiming() });

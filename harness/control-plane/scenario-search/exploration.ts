@@ -1,6 +1,6 @@
 import type { Contract } from '../../core/contract/index.ts';
 import { specName, type ApiGoal, type Condition } from '../scenario-runner/index.ts';
-import { exceptionsOf, type ChoiceCoverage, type SpecVerdict } from '../../core/verdict/index.ts';
+import { exceptionsOf, type ChoiceCoverage, type SpecVerdict, settlementSentences } from '../../core/verdict/index.ts';
 import { reachedArrows } from './exercises.ts';
 import type { Exploration, FuzzRun, Sample, SpecExploration } from './types.ts';
 
@@ -109,7 +109,7 @@ const boundedKey = (map: ReadonlyMap<string, unknown>, key: string, sizeMax: num
 function inconclusiveReasons(verdict: SpecVerdict): readonly string[] {
   const undecided = verdict.instances.filter(({ outcome }) => outcome === 'inconclusive');
   return (undecided.length === 0 && verdict.outcome === 'inconclusive' ? [verdict] : undecided).map(
-    ({ reason = 'no reason given' }) => reason,
+    ({ reason = 'no reason given' }) => [reason, ...settlementSentences(verdict)].join('; '),
   );
 }
 

@@ -2,7 +2,7 @@ import { checkRuns, checkWithoutHints } from '../../checking/driver/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import { attributeCause, specName } from '../scenario-runner/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
-import type { SpecVerdict } from '../../core/verdict/index.ts';
+import { type SpecVerdict, conclude } from '../../core/verdict/index.ts';
 import { clusterTarget } from './cluster-target.ts';
 import { customTarget, isCustomSystem } from './custom-target.ts';
 import { FuzzError } from '../../core/base/diagnostics/index.ts';
@@ -38,10 +38,14 @@ export async function runScenario(target: Target, contracts: readonly Contract[]
     throw new FuzzError(`${error.file}:${error.line} ${error.code} ${error.message}`, error.hint, scenario);
   // Hints and alignments only explain a failure, and most failing runs are discarded while shrinking.
   const verdicts = contracts.map((contract) =>
-    checkWithoutHints(contract, skipped?.has(contract) === true ? { ...trace, events: [] } : trace, {
-      complete: isComplete,
-      alignment: NO_ALIGNMENT,
-    }),
+    conclude(
+      checkWithoutHints(contract, skipped?.has(contract) === true ? { ...trace, events: [] } : trace, {
+        complete: isComplete,
+        alignment: NO_ALIGNMENT,
+      }),
+      contract,
+      ONE_SCENARIO,
+    ),
   );
   if (unrecorded !== undefined) rejectUnrecorded(contracts, verdicts, unrecorded, trace);
   const invariants = broken.map(({ invariant, message, events }): FuzzFinding => ({
@@ -99,7 +103,9 @@ export const checkAfresh = (
   trace: Trace,
   complete: boolean,
   { timelines = false } = {},
-): SpecVerdict => checkRuns({ ...contract }, trace, { complete, timelines });
+): SpecVerdict => conclude(checkRuns({ ...contract }, trace, { complete, timelines }), contract, ONE_SCENARIO);
+
+const ONE_SCENARIO = { partial: true };
 
 /**
  * Orders the findings by time, because the first is the likely cause. A missing message and a wrong final state have no

@@ -61,7 +61,13 @@ export { ExpressionErrors, failureOf, type ExpressionProblem } from './expressio
 export { AMBIGUOUS_REPLY } from './compile/arrow-plans.ts';
 export { addressesOf, addressOf, type Addresses } from './arrows/addresses.ts';
 export { partsOfName, readClauses, type Clause, type LabelWord } from './patterns/label.ts';
-export { describesRefusal, mentionsError, mentionsSilence, suggestsError } from './patterns/error-words.ts';
+export {
+  describesError,
+  describesRefusal,
+  mentionsError,
+  mentionsSilence,
+  suggestsError,
+} from './patterns/error-words.ts';
 export { cutScenarios, ownStartsOf, scenariosOf, storiesOf, type Story } from './arrows/scenarios.ts';
 export { ITS_CALL_IS, NEEDS_REVIEW, NOT_A_CALL } from './arrows/unsettled.ts';
 export type * from './lock-types.ts';
@@ -115,3 +121,4 @@ export {
 export { valueRulesOf } from './values/rules.ts';
 export { recordedField, unrecordedFieldNotes } from './replicas/counted-fields.ts';
 export { BLOCKING_KINDS, type BlockingKind } from './binding/blocking-kinds.ts';
+export { isForEach } from './patterns/loop-label.ts';

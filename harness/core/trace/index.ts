@@ -14,6 +14,7 @@ export {
   HEAD_CHARS,
   holdsPlainEvents,
   inferKinds,
+  isHeartbeat,
   isHeartbeatAnswer,
   inferredId,
   isInferredId,

@@ -9,7 +9,7 @@ import type { BlockingKind } from '../contract/index.ts';
 export type Line =
   | { readonly form: 'setting'; readonly key: string; readonly value: string }
   | { readonly form: 'entry'; readonly key: 'messages' | 'parameters' | 'loops'; readonly value: string }
-  | { readonly form: 'accept'; readonly isForAllDiagrams?: true };
+  | { readonly form: 'accept' };
 
 /** A row cannot be written without its way out. */
 export interface Blocking {
@@ -88,8 +88,8 @@ export const BLOCKING = {
   'unchecked-reply': { line: ACCEPT, givesUp: 'that reply may be missing or misplaced' },
   'unchecked-order': { line: ACCEPT, givesUp: 'those arrows may occur in either order' },
   'refused-operation': { line: ACCEPT, givesUp: 'the diagram is not checked for that operation' },
-  'skipped-diagram': {
-    line: { form: 'accept', isForAllDiagrams: true },
-    givesUp: 'the skipped diagrams of that file may be false',
+  'skipped-file': {
+    line: ACCEPT,
+    givesUp: 'a run that breaks the skipped diagrams or rules of that file passes',
   },
 } as const satisfies Record<BlockingKind, Blocking>;

@@ -3,8 +3,8 @@ import type { Contract } from '../contract/index.ts';
 import { decide, withFinding } from './decide.ts';
 import { isLeftToOtherTests } from './exit-code.ts';
 import type { Note } from './findings.ts';
-import { uncheckedCount } from './notes.ts';
-import { bindingKeyOf, isSettled, rowOf, settlementsOf } from './settlements.ts';
+import { uncheckedCount, blockingNotes } from './notes.ts';
+import { bindingKeyOf, isSettled, rowOf, settlementOf } from './settlements.ts';
 import type { SpecVerdict } from './types.ts';
 
 /** What a pass has to cover. */
@@ -18,9 +18,9 @@ export interface Scope {
 /** A verdict whose runs conform is inconclusive while a note blocks. It then has the lines that settle those notes. */
 export function conclude(found: SpecVerdict, contract: Contract, { partial = false, sure }: Scope): SpecVerdict {
   const verdict = { ...found, notes: found.notes.map((note) => afterSettling(note, contract, partial)) };
-  const blocking: Note[] = [];
+  const blocking = verdict.outcome === 'conforms' ? blockingNotes(verdict) : [];
   if (blocking.length > 0)
-    return { ...verdict, ...decide(blocking), settlements: settlementsOf(blocking, contract, verdict) };
+    return { ...verdict, ...decide(blocking), settlement: settlementOf(blocking, contract, verdict) };
   return sure === true ? onlyIfSure(verdict) : verdict;
 }
 

@@ -1,5 +1,5 @@
 /** Writes the lines that settle blocking notes, and recognizes them in a binding. */
-import { groupBy, groupsOf } from '../base/collections/index.ts';
+import { groupsOf } from '../base/collections/index.ts';
 import type { Contract, DrawnArrow } from '../contract/index.ts';
 import { BLOCKING, VALUE, type Blocking, type Line } from './blocking-kinds.ts';
 import type { Note } from './findings.ts';
@@ -32,20 +32,20 @@ interface Open extends Blocking {
   readonly note: Note;
 }
 
-/** The lines for the binding, and those for the config. Pasted at once, they settle all these notes. */
-export function settlementsOf(notes: readonly Note[], contract: Contract, verdict: SpecVerdict): Settlement[] {
+/** Pasted at once, its lines settle all these notes. The bindings of the package are not the user's to edit. */
+export function settlementOf(notes: readonly Note[], contract: Contract, verdict: SpecVerdict): Settlement {
   const open = notes.flatMap((note): Open[] => {
     const row = rowOf(note);
     if (row === undefined) return [];
     return [{ ...row, note, line: hasRoomFor(row.line, note, contract, verdict) ? row.line : { form: 'accept' } }];
   });
-  const isForAll = ({ line }: Open): boolean => line.form === 'accept' && line.isForAllDiagrams === true;
-  return [...groupBy(open, isForAll)].map(([isForConfig, own]) => ({
-    file: isForConfig ? CONFIG_FILE : (contract.written?.file ?? bindingFileOf(contract.spec.file)),
-    ...placeOf(own, contract, isForConfig),
-    lines: [...(isForConfig ? [] : openingLines(own, contract)), ...linesOf(own, contract)],
-    givesUp: unique(own.map(({ givesUp }) => givesUp)),
-  }));
+  const { written, spec, isBindingShipped } = contract;
+  return {
+    file: isBindingShipped === true ? CONFIG_FILE : (written?.file ?? bindingFileOf(spec.file)),
+    ...placeOf(open, contract),
+    lines: [...openingLines(open, contract), ...linesOf(open, contract)],
+    givesUp: unique(open.map(({ givesUp }) => givesUp)),
+  };
 }
 
 /**
@@ -54,7 +54,7 @@ export function settlementsOf(notes: readonly Note[], contract: Contract, verdic
  */
 function hasRoomFor(line: Line, note: Note, contract: Contract, { isOfCalls }: SpecVerdict): boolean {
   if (line.form === 'accept') return true;
-  if (contract.written?.settings[line.key] !== undefined) return false;
+  if (contract.written?.settings[line.key] !== undefined || contract.isBindingShipped === true) return false;
   const hasGuessedKey = contract.key.length > 0 && contract.parameters.some(({ guessed }) => guessed);
   if (contract.binding === null && (isOfCalls === true || hasGuessedKey)) return false;
   return line.form === 'setting' || mayHaveEntry(line, note, contract);
@@ -66,10 +66,11 @@ function mayHaveEntry({ value }: Extract<Line, { form: 'entry' }>, note: Note, {
   return note.subjects !== undefined && (note.value !== undefined || !value.includes(VALUE));
 }
 
-function placeOf(open: readonly Open[], { written }: Contract, isForConfig: boolean): Pick<Settlement, 'place'> {
+function placeOf(open: readonly Open[], { written, isBindingShipped }: Contract): Pick<Settlement, 'place'> {
   const replacesAccept =
     Object.keys(written?.accept ?? {}).length > 0 && open.some(({ line }) => line.form === 'accept');
-  const [name] = isForConfig ? [] : ['scenario', 'diagram'].filter((key) => written?.settings[key] !== undefined);
+  const [name] =
+    isBindingShipped === true ? [] : ['scenario', 'diagram'].filter((key) => written?.settings[key] !== undefined);
   const places = [
     ...(name === undefined ? [] : [`below "${name}: ${written?.settings[name]}"`]),
     ...(replacesAccept ? ['in place of its "accept"'] : []),
@@ -136,9 +137,9 @@ export const bindingFileOf = (spec: string, variant?: string): string =>
 export const settlementHeading = ({ file, place }: Settlement): string =>
   `if that is intended, add to ${file}${place === undefined ? '' : `, ${place}`}`;
 
-/** Each settlement of a verdict as one sentence, for a report that has no room for a block of lines. */
-export const settlementSentences = ({ settlements = [] }: SpecVerdict): string[] =>
-  settlements.map((one) => {
-    const lines = one.lines.map((line) => `\`${line}\``).join(' and ');
-    return `${settlementHeading(one)}: ${lines}; then ${one.givesUp.join(', and ')}`;
-  });
+/** The settlement of a verdict as one sentence, if it has one, for a report that has no room for a block of lines. */
+export function settlementSentences({ settlement }: SpecVerdict): string[] {
+  if (settlement === undefined) return [];
+  const lines = settlement.lines.map((line) => `\`${line}\``).join(' and ');
+  return [`${settlementHeading(settlement)}: ${lines}; then ${settlement.givesUp.join(', and ')}`];
+}

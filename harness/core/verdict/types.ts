@@ -336,7 +336,7 @@ export interface SpecVerdict {
   /** Everything that was guessed, skipped or is worth knowing. JSON has their texts, as `remarks`. */
   readonly notes: readonly Note[];
   /** If notes prevent a pass: the lines that settle them. */
-  readonly settlements?: readonly Settlement[];
+  readonly settlement?: Settlement;
   /** It is `incomplete` because it checks fewer calls than the binding or the lock lists. Left out of JSON. */
   readonly hasLostCalls?: true | undefined;
   /** With recorded calls: the result of each stage of the check, for `--verbose`. Left out of JSON. */
@@ -372,7 +372,7 @@ export interface UncheckedText {
   readonly how: string;
 }
 
-/** Lines to paste into one file. */
+/** The lines that settle the blocking notes of a verdict. */
 export interface Settlement {
   /** A binding, which need not exist yet, or the config. */
   readonly file: string;

@@ -2,7 +2,12 @@ import { isInFlight, type TraceEvent } from '../../core/trace/index.ts';
 import { blockingCalls } from '../../core/checker/review/unawaited.ts';
 import type { Automaton, Letter } from '../../core/checker/automaton/lazy-dfa.ts';
 import type { End, Machine } from '../../core/checker/automaton/step.ts';
-import { anyStatusReplies, errorOf, lacksReplyArrow } from '../../core/checker/matching/error-replies.ts';
+import {
+  anyStatusReplies,
+  errorOf,
+  lacksReplyArrow,
+  reportsSetback,
+} from '../../core/checker/matching/error-replies.ts';
 import { candidatesOfEvent, type MatchResult } from '../../core/checker/matching/matcher.ts';
 import { replyLimits, recordedEnds } from '../../core/checker/matching/reply-limits.ts';
 import { rulesOf } from '../../core/checker/matching/rules.ts';
@@ -42,6 +47,8 @@ export interface MatchKind {
   readonly ends: number;
   /** The status of an unmatched error reply. */
   readonly error: number | null;
+  /** An unmatched reply that reports an error in words. */
+  readonly isSetback: boolean;
   /** An error reply whose arrows name no status. */
   readonly isUndrawnError: boolean;
   /** For a call without a reply arrow: its arrow, and whether its caller should wait for it. */
@@ -93,6 +100,7 @@ export function matchKinds(
       isLimitedReply: !limits.includes(0),
       ends: recordedEnds(event),
       error: ordered.length === 0 ? errorOf(event) : null,
+      isSetback: ordered.length === 0 && reportsSetback(event),
       isUndrawnError: ordered.length > 0 && errorOf(event) !== null && ordered.every((one) => open.has(one)),
       unansweredArrow: arrowsOf(
         contract,

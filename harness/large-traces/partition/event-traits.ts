@@ -29,6 +29,8 @@ import { checkedMarksOf } from '../../core/checker/monitor/values/run-values.ts'
 import { shownPartsKey } from '../../core/checker/summary/drawn-texts/shown-parts.ts';
 import { isUndrawnWrite } from '../../core/checker/summary/undrawn-writes.ts';
 import { isAttributeName, relayLinksOf } from './projection.ts';
+import { reportsSetback } from '../../core/checker/matching/error-replies.ts';
+import { setbackOf } from '../../core/checker/matching/refusals.ts';
 
 /** A value of an event, such as an order ID, that the checker only compares with the values of other events. */
 export interface Slot {
@@ -145,6 +147,7 @@ export class TraitReader {
     for (const { role, name } of slots) key += ` ${role}:${name}`;
     if (ruled?.rules !== undefined) key += JSON.stringify(ruled.rules);
     if (status !== undefined) key += JSON.stringify(status);
+    if (reportsSetback(event)) key += JSON.stringify(setbackOf(event));
     const outcome = spanOutcomeKeyOf(event);
     key += outcome;
     const hasOtherUse = outcome !== '' || isHop || isStray || scoping.length > preconditions;

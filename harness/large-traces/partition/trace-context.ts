@@ -3,7 +3,6 @@ import { HAS } from '../indexing/index.ts';
 import type { SourcedEvent } from '../../core/trace/index.ts';
 import { TraceMatcher, type MatchedEvent } from '../../core/checker/matching/matcher.ts';
 import { misdirectedEvents, type Misdirected } from '../../core/checker/violations/misdirected.ts';
-import { OPENING_EVENTS_MAX, type OpeningEvent } from '../../core/checker/monitor/trace-facts.ts';
 import type { Outside } from '../../core/checker/in-memory/outside.ts';
 import { OneWayMessages } from './one-way-messages.ts';
 import type { Partitions } from './partitions.ts';
@@ -25,7 +24,6 @@ export class TraceContext {
   readonly #partitions: Partitions;
   /** By message: the first event that may be it. */
   readonly #firstEvents = new Map<number, number>();
-  #opening: readonly number[] | undefined;
   #nearMisses: Map<string, number[]> | undefined;
 
   constructor(contract: Contract, partitions: Partitions) {
@@ -51,7 +49,6 @@ export class TraceContext {
     const [first = Infinity] = events;
     return {
       earlierMessages: () => [...this.#firstEvents].flatMap(([message, event]) => (event < first ? message : [])),
-      earlierEvents: () => this.#openingBefore(first),
       oneWayMessages: () => this.#oneWayMessages.before(events).map((event) => index.eventAt(event)),
     };
   }
@@ -63,24 +60,6 @@ export class TraceContext {
     return [...values]
       .flatMap((value) => byValue.get(value) ?? [])
       .map((event) => this.#partitions.index.eventAt(event));
-  }
-
-  #openingBefore(end: number): OpeningEvent[] {
-    const { classes } = this.#partitions;
-    this.#opening ??= this.#findOpening();
-    return this.#opening
-      .filter((at) => at < end)
-      .map((at) => ({
-        messages: classes.of(at).candidates.map(({ message }) => message.index),
-      }));
-  }
-
-  #findOpening(): number[] {
-    const { index, classes } = this.#partitions;
-    const drawn: number[] = [];
-    for (let at = 0; at < index.size && drawn.length < OPENING_EVENTS_MAX; at++)
-      if (classes.of(at).candidates.length > 0) drawn.push(at);
-    return drawn;
   }
 
   #findPreconditions(): void {

@@ -44,14 +44,13 @@ export const nextStep: typeof adviceFor = (spec, causes, context) =>
       ];
 
 /** Undefined unless only notes prevent a pass. */
-const settlingStep = ({ settlements }: SpecVerdict): readonly string[] | undefined =>
-  settlements
-    ?.flatMap((one) => [
-      `next: correct that or, ${settlementHeading(one)}:`,
-      ...one.lines.map((line) => `  ${line}`),
-      `then ${one.givesUp.join(', and ')}`,
-    ])
-    .map(printable);
+const settlingStep = ({ settlement }: SpecVerdict): readonly string[] | undefined =>
+  settlement &&
+  [
+    `next: correct that or, ${settlementHeading(settlement)}:`,
+    ...settlement.lines.map((line) => `  ${line}`),
+    `then ${settlement.givesUp.join(', and ')}`,
+  ].map(printable);
 
 /** Undefined unless a grid ended before the diagram had a verdict. */
 const gridStep = (spec: SpecVerdict): readonly string[] | undefined =>

@@ -96,10 +96,10 @@ export function sectionBody({ spec, causes }: Section, context: TextContext): re
 
 /** The notes that have prevented a pass stand below the others, and are never left out. */
 const withoutReasons = (spec: SpecVerdict): SpecVerdict =>
-  spec.settlements === undefined ? spec : { ...spec, notes: spec.notes.filter((note) => effectOf(note) !== 'blocks') };
+  spec.settlement === undefined ? spec : { ...spec, notes: spec.notes.filter((note) => effectOf(note) !== 'blocks') };
 
 const furtherReasons = (spec: SpecVerdict): SpecVerdict['notes'] =>
-  spec.settlements === undefined ? [] : blockingNotes(spec).slice(1);
+  spec.settlement === undefined ? [] : blockingNotes(spec).slice(1);
 
 /** The next step has those notes. */
 function withoutAdvice(spec: SpecVerdict, { options }: TextContext): SpecVerdict {

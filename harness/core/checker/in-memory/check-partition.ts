@@ -7,10 +7,9 @@ import { violates } from '../correlation/trial.ts';
 import { markDuplicateReplies } from '../matching/duplicate-replies.ts';
 import { answers } from '../matching/error-replies.ts';
 import { matchEvents } from '../matching/match-events.ts';
-import { candidatesOfEvent, matcherOptions, type MatchedEvent, type MatcherOptions } from '../matching/matcher.ts';
+import { matcherOptions, type MatchedEvent, type MatcherOptions } from '../matching/matcher.ts';
 import { requiresNesting } from '../matching/nested-calls.ts';
 import { latestTimes } from '../monitor/time-limits.ts';
-import { OPENING_EVENTS_MAX, type OpeningEvent } from '../monitor/trace-facts.ts';
 import { orderOfTrace, traceOrder } from '../partial-order/decide.ts';
 import { explainRuns } from '../results/explain-runs.ts';
 import { reviewFindings } from '../review/review.ts';
@@ -207,16 +206,10 @@ function searchFactsOf(
   return {
     usesQuickMonitor,
     isMerged,
-    eventsBefore: (index) => [...outside.earlierEvents(), ...openingBefore(matched, index)],
+    isFirstEvent: (index) => matched[0]?.index === index && outside.earlierMessages().length === 0,
     openReplies: () => (replies ??= new OpenReplies(contract, events, matched, outside.oneWayMessages())),
   };
 }
-
-const openingBefore = (matched: readonly MatchedEvent[], end: number): OpeningEvent[] =>
-  matched
-    .slice(0, OPENING_EVENTS_MAX)
-    .filter(({ index }) => index < end)
-    .map((one) => ({ messages: candidatesOfEvent(one) }));
 
 /** Adds near misses from outside the partition, in trace order. An ancestor can be in both lists, and must count once. */
 function mergeInOrder(own: readonly SourcedEvent[], others: readonly SourcedEvent[]): readonly SourcedEvent[] {

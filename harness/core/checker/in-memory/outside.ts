@@ -1,12 +1,9 @@
 import type { SourcedEvent } from '../../trace/index.ts';
-import type { OpeningEvent } from '../monitor/trace-facts.ts';
 
 /** What the checker may ask about the events that a partition lacks, so that a run has one outcome at every size. */
 export interface Outside {
   /** The messages that events before the partition's first may be. */
   readonly earlierMessages: () => readonly number[];
-  /** Those events, up to `OPENING_EVENTS_MAX` of them. */
-  readonly earlierEvents: () => readonly OpeningEvent[];
   /** The undrawn messages that one of its replies may answer. */
   readonly oneWayMessages: () => readonly SourcedEvent[];
 }
@@ -14,6 +11,5 @@ export interface Outside {
 /** For a partition that is the entire trace. */
 export const NOTHING_OUTSIDE: Outside = {
   earlierMessages: () => [],
-  earlierEvents: () => [],
   oneWayMessages: () => [],
 };

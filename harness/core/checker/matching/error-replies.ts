@@ -12,6 +12,7 @@ import { withoutRetried } from '../retries/chains.ts';
 import { markRetriesAfterSuccess, retryLoopsOf } from './retry-loops.ts';
 import { NO_RULES } from './rule-match.ts';
 import { canAgree, readStatus, statusOf } from './status.ts';
+import { isAskedFor, setbackOf } from './refusals.ts';
 
 /** By arrow: the statuses of the errors that the diagram neither draws nor handles. */
 export type FailedCalls = ReadonlyMap<number, readonly number[]>;
@@ -54,7 +55,7 @@ export function answers(
       unhandled.push(failure);
       if (reply !== undefined) continue;
       const statuses = getOrCompute(failed, contract.messages[message]?.drawn ?? -1, (): number[] => []);
-      statuses.push(errorOf(sourced.event) ?? (sourced.event.point === undefined ? NOT_SENT : CONSUMER_FAILED));
+      statuses.push(statusOfFailure(sourced.event));
     }
   }
   return { inside: [...byIndex.values()].sort((a, b) => a.index - b.index), failed, unhandled };
@@ -92,8 +93,15 @@ const mayStandForError = (contract: Contract, message: number): boolean =>
 /** An error reply, or a failed send or consumer in spans. The trace format has `lost` for a message that a network dropped. */
 const hasFailed = (event: TraceEvent): boolean =>
   event.kind === 'reply'
-    ? errorOf(event) !== null
+    ? errorOf(event) !== null || reportsSetback(event)
     : event.kind !== 'self' && event.span !== undefined && isUnsuccessful(event);
+
+/** Whether a plain reply without a status reports an error or a refusal in words. */
+export const reportsSetback = (event: TraceEvent): boolean =>
+  event.kind === 'reply' &&
+  event.span === undefined &&
+  setbackOf(event) !== undefined &&
+  readStatus(event) === undefined;
 
 interface FailedEvent extends Pick<MatchedEvent, 'index' | 'sourced'> {
   readonly byIndex: ReadonlyMap<number, MatchedEvent>;
@@ -108,6 +116,8 @@ function undrawnFailure(contract: Contract, { sourced, index, byIndex, callOf }:
   if (event.kind === 'lost') return isDrawn ? undefined : unsentMessage(contract, sourced, index);
   if (event.kind !== 'reply') return own && isDrawn ? { index, sourced, call: own, messages: own.messages } : undefined;
   const call = byIndex.get(callOf.get(index) ?? -1);
+  if (reportsSetback(event) && (isDrawn || isAskedFor(contract, call?.messages ?? [], setbackOf(event)?.word)))
+    return undefined;
   if (own !== undefined && isDrawn) {
     const open = anyStatusReplies(contract, isHiddenError(event));
     return own.messages.every((one) => open.has(one))
@@ -146,6 +156,11 @@ const CONSUMER_FAILED = -3;
 
 /** The pseudo-status of a failure that has no code, such as a timeout. */
 export const NO_CODE = -1;
+
+function statusOfFailure(event: TraceEvent): number {
+  if (event.kind === 'reply') return errorOf(event) ?? NO_CODE;
+  return event.point === undefined ? NOT_SENT : CONSUMER_FAILED;
+}
 
 /** The status of an error reply, or null for any other event. */
 export function errorOf(event: TraceEvent): number | null {

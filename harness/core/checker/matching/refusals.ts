@@ -45,13 +45,17 @@ export function refusesDrawn(contract: Contract, message: ContractMessage, event
   if (found === undefined || setbacksRuledOut(contract)[message.index]?.includes(found.kind) !== true) return false;
   const status = found.kind === 'rpc-error' ? undefined : readStatus(event);
   const isLeftToStatus = status !== undefined && (status.failed || message.match.status !== undefined);
-  return !isLeftToStatus && !isAskedFor(contract, message, found.word);
+  return !isLeftToStatus && !isAskedFor(contract, callsOfReply(message), found.word);
 }
 
 /** After `reject application`, `rejected` is the success. So is `timeout updated` after `set timeout`. */
-const isAskedFor = ({ messages, drawn }: Contract, reply: ContractMessage, word: string | undefined): boolean =>
+export const isAskedFor = (
+  { messages, drawn }: Contract,
+  calls: readonly number[],
+  word: string | undefined,
+): boolean =>
   word !== undefined &&
-  callsOfReply(reply).some((call) =>
+  calls.some((call) =>
     partsOfName(drawn[messages[call]?.drawn ?? -1]?.text ?? '').some((own) => own.length > 3 && word.startsWith(own)),
   );
 

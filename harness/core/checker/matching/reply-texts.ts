@@ -7,6 +7,7 @@ import {
   type Contract,
   type ContractMessage,
   type Matcher,
+  describesError,
 } from '../../contract/index.ts';
 import { FOREIGN_FAILURE, isHeartbeatAnswer, KIND_WORDS, type TraceEvent } from '../../trace/index.ts';
 import { argumentsTest, foldSpaces, hasDrawnConstant, nameOfLabel } from './arguments.ts';
@@ -15,7 +16,7 @@ import { perContract } from './per-contract.ts';
 import { LEADING_STATUS, readStatus, statusFits } from './status.ts';
 import { NO_VALUES } from './value-sets.ts';
 import { allowsMessage } from './value-marks.ts';
-import { refusesDrawn } from './refusals.ts';
+import { refusesDrawn, setbackOf } from './refusals.ts';
 
 /** A label without its status code, markup and case. */
 export const proseOf = (label: string): string => foldLabel(plainLabel(label).replace(LEADING_STATUS, '').trim());
@@ -104,13 +105,28 @@ const repliesWithText = perContract(({ messages }): ReadonlyMap<number, Contract
 
 /** Tells apart the events that get different notes about their text. Empty if that is not compared. */
 export const replyTextKey = (contract: Contract, index: number, event: TraceEvent): string =>
-  isForeignFailure(contract, index, event)
+  isInOtherWords(contract, index, event)
     ? '!'
     : { same: '=', other: '~', uncompared: '' }[textFitOf(contract, index, event)];
 
-/** Whether a reply that counts as an arrow in prose reports a failure in another language than English. */
-export const isForeignFailure = (contract: Contract, index: number, event: TraceEvent): boolean =>
-  textFitOf(contract, index, event) === 'other' && FOREIGN_FAILURE.test(event.label);
+const GENERAL_SUCCESS = /^(?:ok|okay|success(?:ful)?|succeeded|done|complete[d]?|ack|acknowledged)$/u;
+/** A number with its unit, an ID, a path, a quoted text, or JSON. */
+const DATA = /^(?:\S*[\d/@]\S*|[-+]?[\d.,]+ ?\p{L}{1,5}|[[{"].*|\P{L}*)$/su;
+
+/**
+ * Whether a reply that counts as an arrow in prose may say something else, as `busy` does for `granted`. Other
+ * punctuation, a general success and data do not.
+ */
+export function isInOtherWords(contract: Contract, index: number, event: TraceEvent): boolean {
+  if (textFitOf(contract, index, event) !== 'other') return false;
+  const drawn = proseOf(contract.drawn[contract.messages[index]?.drawn ?? -1]?.text ?? '');
+  const said = proseOf(event.label);
+  if (GENERAL_SUCCESS.test(lettersOf(said))) return describesError(drawn);
+  const isData = DATA.test(said) && setbackOf(event) === undefined && !FOREIGN_FAILURE.test(said);
+  return !isData && lettersOf(said) !== lettersOf(drawn);
+}
+
+const lettersOf = (text: string): string => text.replace(/[^\p{L}\p{N}]+/gu, '');
 
 /** Whether the text of a reply rules out this arrow. */
 export const hasOtherText = (contract: Contract, message: ContractMessage, event: TraceEvent): boolean =>

@@ -76,18 +76,10 @@ export interface TraceFacts extends RunFacts {
   readonly timelines?: boolean;
 }
 
-/** A run that starts after this many drawn events has not been cut by the start of the trace. */
-export const OPENING_EVENTS_MAX = 100;
-
-/** A drawn event near the start of a trace, and the messages that it may be. */
-export interface OpeningEvent {
-  readonly messages: readonly number[];
-}
-
 /** What the search needs to know about the trace around an instance. */
 export interface SearchFacts {
-  /** The drawn events of the entire trace before this one, up to `OPENING_EVENTS_MAX` of them. */
-  readonly eventsBefore: (index: number) => readonly OpeningEvent[];
+  /** Whether no drawn event of the entire trace precedes this one. */
+  readonly isFirstEvent: (index: number) => boolean;
   readonly openReplies: () => OpenReplies;
   readonly usesQuickMonitor: boolean;
   /** The trace was merged from the logs of several nodes, so it does not show what was on its way at once. */

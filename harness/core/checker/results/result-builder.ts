@@ -2,6 +2,7 @@ import { EMPTY_RUN, type Finding, type InstanceVerdict, type Outcome } from '../
 import { UNMATCHED_ROWS } from '../summary/unmatched.ts';
 import { LatencyHistogram } from './latency-histogram.ts';
 import type { Items, PartitionResult, Row, Total } from './partition-result.ts';
+import { repeatsId } from '../summary/repeated-ids.ts';
 
 /** Instances listed for each outcome. Further ones are checked and counted. */
 const LISTED_MAX = { conforming: 1_000, other: 10_000 };
@@ -32,6 +33,7 @@ export class ResultBuilder {
   readonly #listed = new Map<Outcome, number>();
   readonly #tables = new Map<keyof Items, Map<string, { key: string; count: number; first: unknown }>>();
   readonly #latencies = new Map<number, LatencyHistogram>();
+  #hasRepeatedId = false;
 
   constructor(listsAll = false) {
     this.#listsAll = listsAll;
@@ -81,11 +83,16 @@ export class ResultBuilder {
       const known = this.#strayTraffic.get(kind);
       const all = [...(known?.violations ?? []), ...violations].slice(0, UNMATCHED_ROWS);
       this.#strayTraffic.set(kind, { ...(known ?? instance), violations: all });
-    } else if (this.hasRoomFor(outcome)) {
+    } else if (this.#isFirstRepeatedId(instance) || this.hasRoomFor(outcome)) {
       const keepsTimeline = outcome !== 'conforms' || this.listedCount(outcome) < TIMELINES_MAX;
       this.#instances.push(keepsTimeline ? instance : withoutTimeline(instance));
       this.#listed.set(outcome, this.listedCount(outcome) + 1);
     } else this.addUnlisted(instance, 1);
+  }
+
+  #isFirstRepeatedId(instance: InstanceVerdict): boolean {
+    if (this.#hasRepeatedId) return false;
+    return (this.#hasRepeatedId = repeatsId(instance));
   }
 
   addUnlisted(

@@ -28,7 +28,9 @@ import type { Findings } from './findings.ts';
 import { identicalBranchesOf } from './identical-branches.ts';
 import { clockWarnings, latenciesOf, percentilesOf, type Latencies } from './latencies.ts';
 import { doubtOfGroups, listGroups, uncheckedMemberNotes, uncountedCallNotes } from './members.ts';
-import { suspectedTypos } from './suspected-typos.ts';
+import { mistypedRuleNotes } from './mistyped-rules.ts';
+import { repeatedIdNotes } from './repeated-ids.ts';
+import { unseenArrowNotes } from './unseen-arrows.ts';
 import { relaysOf } from './relay-hops.ts';
 import { excusedEverywhereNotes, withEventsInNoRun } from './unchecked-arrows.ts';
 import { isUndrawnWrite, listUndrawnWrites, undrawnWriteOf } from './undrawn-writes.ts';
@@ -113,7 +115,9 @@ export function assemble(
     ...asNotes('advice', [...unseen.causes.slice(1), ...unseen.others]),
     ...notesOnRuns(findings, verdict, { hints, isOfCalls }),
     ...contradictionNotes(contract, arrows),
-    ...suspectedTypos(findings, arrows),
+    ...unseenArrowNotes(findings, verdict),
+    ...mistypedRuleNotes(findings),
+    ...repeatedIdNotes(contract, instances),
     ...(findings.counted ?? []).map(countedNote),
     ...asNotes('advice', clockWarnings(contract, latencies)),
   ]);

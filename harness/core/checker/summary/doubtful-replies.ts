@@ -1,10 +1,9 @@
 /** Finds the replies of a trace that would make a pass claim more than was checked. */
-import { AMBIGUOUS_REPLY, foldValueName, mentionsError, plainLabel, type Contract } from '../../contract/index.ts';
-import { eventPlace, FOREIGN_FAILURE, type TraceEvent } from '../../trace/index.ts';
+import { AMBIGUOUS_REPLY, foldValueName, plainLabel, type Contract } from '../../contract/index.ts';
+import { eventPlace, type TraceEvent } from '../../trace/index.ts';
 import type { Finding } from '../../verdict/index.ts';
 import { nameOfLabel } from '../matching/arguments.ts';
 import { lifelinesNamed } from '../matching/named-lifelines.ts';
-import { isForeignFailure } from '../matching/reply-texts.ts';
 import { arrowText } from './arrow-names.ts';
 import type { Findings } from './findings.ts';
 
@@ -13,7 +12,7 @@ type Arrow = Contract['drawn'][number];
 /** The first such reply. The Kubernetes vocabulary has its own rules for replies. */
 export function doubtOfReplies(findings: Findings): Finding | undefined {
   if (findings.contract.flow !== undefined) return undefined;
-  const [text] = [...unpairedReplies(findings), ...foreignFailures(findings)];
+  const [text] = unpairedReplies(findings);
   return text === undefined ? undefined : { kind: 'unused-evidence', text };
 }
 
@@ -35,20 +34,4 @@ function isEventOf(contract: Contract, { from, to, text }: Arrow, event: TraceEv
   const nameOf = (label: string): string => foldValueName(nameOfLabel(plainLabel(label)));
   const hasText = event.span === undefined && nameOf(event.label) === nameOf(text);
   return hasText && isNode(from, event.from) && isNode(to, event.to);
-}
-
-/** We cannot read whether `Ergebnis` may stand for `Fehler`, so this is no violation. */
-function foreignFailures({ contract, inside }: Findings): string[] {
-  const branches = (contract.fragments ?? []).flatMap(({ operands }) => operands);
-  if ([...contract.drawn, ...branches].some(({ text }) => mentionsError(text) || FOREIGN_FAILURE.test(text))) return [];
-  for (const { messages, sourced } of inside) {
-    const message = contract.messages.find(
-      ({ index }) => messages.includes(index) && isForeignFailure(contract, index, sourced.event),
-    );
-    if (message !== undefined)
-      return [
-        `the reply in ${eventPlace(sourced)} reports a failure, and ${arrowText(contract, contract.drawn[message.drawn])} may be a success; draw the failure, or give that arrow a \`match\` in the binding`,
-      ];
-  }
-  return [];
 }

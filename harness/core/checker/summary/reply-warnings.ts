@@ -2,7 +2,7 @@
 import { GRPC_ERRORS, placeName, type Contract } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import { unique } from '../automaton/step.ts';
-import { countWhile, getOrCompute, groupBy, groupsOf } from '../../base/collections/index.ts';
+import { countWhile, groupBy, groupsOf } from '../../base/collections/index.ts';
 import { callsByInstance } from '../matching/call-pairs.ts';
 import {
   anyStatusReplies,
@@ -14,7 +14,7 @@ import {
 } from '../matching/error-replies.ts';
 import type { Failure } from '../matching/handled-errors.ts';
 import { TraceMatcher, type MatchedEvent } from '../matching/matcher.ts';
-import { isGeneric, isNamedByReply, textFitOf } from '../matching/reply-texts.ts';
+import { isGeneric, isNamedByReply, textFitOf, isInOtherWords } from '../matching/reply-texts.ts';
 import { httpStatusOf, isStatusChecked, readStatus } from '../matching/status.ts';
 import { arrowText, timesText, arrowSubjects } from './arrow-names.ts';
 import { countAll, type Findings } from './findings.ts';
@@ -169,21 +169,30 @@ function orphanedAnswers(unmatched: Findings['unmatched']): ReadonlySet<string> 
 
 /** Replies that count as an arrow whose text no event has. That text may be prose, or every reply may be wrong. */
 function presumedReplyWarnings(findings: Findings): Note[] {
-  const { contract, inside } = findings;
-  const examples = new Map<number, string>();
-  for (const { messages, sourced } of inside) {
-    const others = messages.filter((one) => textFitOf(contract, one, sourced.event) === 'other');
-    const arrows = others.flatMap((index) => contract.messages[index]?.drawn ?? []);
-    for (const arrow of arrows) getOrCompute(examples, arrow, () => sourced.event.label);
-  }
-  return [...examples]
-    .filter(([arrow]) => timesTaken(findings, arrow) > 0)
-    .map(([arrow, label]) => ({
-      kind: 'other-words',
-      text: `${JSON.stringify(label)} was taken as the reply ${arrowText(contract, contract.drawn[arrow])}, although its text differs`,
-      subjects: arrowSubjects(contract, [arrow]),
-    }));
+  const { contract, inside, tally } = findings;
+  const replies = inside.flatMap(({ messages, sourced: { event } }) =>
+    messages
+      .filter((message) => textFitOf(contract, message, event) === 'other')
+      .map((message) => ({ message, event, arrow: contract.messages[message]?.drawn ?? -1 })),
+  );
+  return groupsOf(replies, ({ arrow }) => arrow)
+    .filter(([{ arrow }]) => timesTaken(findings, arrow) > 0)
+    .map((own): Note => {
+      const other = own.find(({ message, event }) => isInOtherWords(contract, message, event));
+      const { arrow, event } = other ?? own[0];
+      // A large trace keeps one example, so its other replies may have further texts.
+      const isOnlyText = tally === undefined && own.every((one) => one.event.label === event.label);
+      return {
+        kind: other === undefined ? 'assumed' : 'other-words',
+        text: `${JSON.stringify(event.label)} was taken as the reply ${arrowText(contract, contract.drawn[arrow])}, although its text differs`,
+        subjects: arrowSubjects(contract, [arrow]),
+        value: isOnlyText && PLAIN_WORDS.test(event.label) ? event.label : undefined,
+      };
+    });
 }
+
+/** A text that a binding reads as a label, and not as a request or an expression. */
+const PLAIN_WORDS = /^(?!true$|false$|.* in )[A-Za-z][\w -]*$/u;
 
 /** Matches labels that clearly describe an HTTP error: `user not found`, but not `user or not found`. */
 const SUGGESTS_HTTP_ERROR = /^(?!.*(?:\b(?:or|if)\b|[/|]))(?:.*\bnot found|conflict|payment required)[.!]?$/iu;

@@ -38,6 +38,7 @@ export function excusedEverywhereNotes(contract: Contract, arrows: readonly Arro
     index > (firstBreak?.index ?? Infinity) && operandsAround(index).every(({ fragment }) => fragment.kind !== 'break');
   const excused = arrows
     .filter(({ callStatus }) => callStatus === 'not-reached' || callStatus === 'other-sender')
+    .filter(({ index }) => contract.written?.untested.includes(index) !== true)
     .filter(({ index }) => !operandsAround(index).some(isUntaken) && !isAfterBreak(index));
   if (excused.length === 0) return [];
   const places = excused.map((arrow) => placeName(contract, arrow));

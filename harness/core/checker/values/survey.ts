@@ -46,7 +46,7 @@ export function surveyOf(drawn: Contract, trace: ValueTrace): Survey | undefined
   const { examples } = trace;
   const contract = withUsedTexts(withMembers(drawn, examples), examples);
   const unfiltered = new ValueReader(drawn, contract, () => false);
-  const { found: fields, hasTraceIds } = fieldsFound(unfiltered, examples);
+  const { found: fields, hasTraceIds, typed } = fieldsFound(unfiltered, examples);
   const words = wordsOf(drawn, fields);
   const constants = constantsAmong(words, unfiltered, trace);
   const others = words.filter((word) => !constants.includes(word));
@@ -69,12 +69,25 @@ export function surveyOf(drawn: Contract, trace: ValueTrace): Survey | undefined
   if (rules.calls.length + rules.fragments.length === 0 && !allowsDuplicates) return undefined;
   const reader = new ValueReader(drawn, contract, hasField);
   const events = allowsDuplicates ? withoutResends(contract, reader, trace) : trace;
-  return { drawn, contract, found, rules, reader, events, examples, hasTraceIds, notes: unknownWords };
+  return {
+    drawn,
+    contract,
+    found,
+    rules,
+    reader,
+    events,
+    examples,
+    hasTraceIds,
+    notes: [...unknownWords, ...absentArgumentNotes(drawn, contract, fields, typed)],
+  };
 }
 
 const BY_PLACE = /\([^=]+\)$/u;
 
-function fieldsFound(reader: ValueReader, examples: readonly SourcedEvent[]): Pick<Survey, 'found' | 'hasTraceIds'> {
+function fieldsFound(
+  reader: ValueReader,
+  examples: readonly SourcedEvent[],
+): Pick<Survey, 'found' | 'hasTraceIds'> & { readonly typed: readonly number[] } {
   const byMessage = new Map<number, Set<string>>();
   let hasTraceIds = true;
   for (const { event } of examples) {
@@ -87,7 +100,35 @@ function fieldsFound(reader: ValueReader, examples: readonly SourcedEvent[]): Pi
     if (messages.length > 0) hasTraceIds &&= (event.traceId ?? event.parent ?? event.replyTo) !== undefined;
   }
   const found = [...byMessage].flatMap(([message, fields]) => [...fields].map((field) => fieldName(message, field)));
-  return { found: found.sort(), hasTraceIds };
+  return { found: found.sort(), hasTraceIds, typed: [...byMessage.keys()] };
+}
+
+/** An argument that no event has is prose. One that only the events of other arrows have is missing here. */
+function absentArgumentNotes(
+  drawn: Contract,
+  contract: Contract,
+  found: ValuePlan['found'],
+  typed: readonly number[],
+): Omit<Counted, 'count'>[] {
+  const hasField = fieldTest(found);
+  const free = drawn.valueSettings?.free.map(foldValueName) ?? [];
+  const names = [...drawnValuesOf(drawn).calls].flatMap(([message, call]) =>
+    call.arguments.flatMap((one) => (one.kind === 'name' ? { ...one, message } : [])),
+  );
+  const recorded = new Set(
+    names.filter(({ message, field }) => hasField(message, field)).map(({ field }) => foldValueName(field)),
+  );
+  return names
+    .filter(
+      ({ message, field }) =>
+        typed.includes(message) && !hasField(message, field) && recorded.has(foldValueName(field)),
+    )
+    .filter(({ name }) => !free.includes(foldValueName(name)))
+    .map(({ message, field, name }) => ({
+      kind: 'changed-value',
+      key: `no event of ${nameCall(contract, message)} has ${field}, although the trace records it on other arrows`,
+      subjects: [name],
+    }));
 }
 
 /** An argument such as `role=leader`. */

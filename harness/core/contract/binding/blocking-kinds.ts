@@ -28,7 +28,7 @@ export const BLOCKING_KINDS = [
   'unchecked-reply',
   'unchecked-order',
   'refused-operation',
-  'skipped-diagram',
+  'skipped-file',
 ] as const;
 
 /** A kind of finding that prevents a pass until it is settled. */

@@ -25,9 +25,10 @@ export function instanceKey(
     });
   if (instance === undefined) {
     // A parameter with `same: true` cannot be the key, because a different value would just be another instance.
+    // `{ same: false }` alone only turns a comparison off.
     const mayBeKey = ({ name, guessed }: Parameter): boolean => {
       const entry = binding?.content.parameters?.[name];
-      return !guessed && (typeof entry === 'string' || entry?.same !== true);
+      return !guessed && (typeof entry !== 'object' || (entry.same !== true && Object.keys(entry).join() !== 'same'));
     };
     const last = binding === null ? parameters.guessedKey : parameters.list.findLast(mayBeKey);
     return { key: last === undefined ? [] : [last.name] };

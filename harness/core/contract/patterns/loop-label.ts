@@ -65,6 +65,13 @@ const PHRASES: readonly RegExp[] = [
 const TIME = '(?:[\\d.]+ ?(?:ms|s|m|h|secs?|mins?)|(?:[\\d.]+ |few )?(?:(?:milli)?second|minute|hour|day)s?)\\b';
 /** In `for each host, up to 3 attempts`, the number applies to one host and not to the loop. */
 const PER_ITEM = new RegExp(`\\b(?:each|foreach|per|all|every(?! ${TIME}))\\b`, 'u');
+
+/** Whether a label says that its loop runs once for each of some items, as `for each item` does and `every 5 s` does not. */
+export function isForEach(label: string): boolean {
+  const text = normalizeLabel(label);
+  return /^for \S+ (?:in|of) /u.test(text) || (PER_ITEM.test(text) && !RETRY.test(text));
+}
+
 const MAY_STOP_EARLY = /\b(?:until|while|if|unless|when|on)\b/u;
 const RETRY = /\b(?:retry|retries|retried|retrying)\b/u;
 

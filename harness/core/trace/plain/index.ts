@@ -4,6 +4,7 @@ export {
   cluesOf,
   decideKinds,
   inferKinds,
+  isHeartbeat,
   isHeartbeatAnswer,
   inferredId,
   isInferredId,

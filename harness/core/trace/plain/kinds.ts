@@ -77,6 +77,9 @@ const INFERRED_ID = 'inferred:';
 export const isHeartbeatAnswer = (label: string): boolean =>
   /^(?:pong|(?:heart.?beat|keep.?alive|ping).?(?:ack|ok|resp|response|reply))$/i.test(label);
 
+/** Whether a text is only that of a heartbeat, or of its answer. */
+export const isHeartbeat = (label: string): boolean => HEARTBEAT.test(label) || isHeartbeatAnswer(label);
+
 /** The ID of a call that has none of its own. */
 export const inferredId = (seq: number): string => `${INFERRED_ID}${seq}`;
 

@@ -4,7 +4,7 @@ import { isReceipt } from '../../algebra/occurrence.ts';
 import { lastMessagesOf } from '../last-messages.ts';
 import { scopeOf } from '../members/layout.ts';
 import type { Cast } from '../members/nodes.ts';
-import { OPENING_EVENTS_MAX, type InstanceContext, type OpeningEvent } from '../trace-facts.ts';
+import type { InstanceContext } from '../trace-facts.ts';
 import type { Groups } from './groups.ts';
 import type { PlacedRun } from './placed-runs.ts';
 import type { Step } from './steps.ts';
@@ -15,7 +15,7 @@ interface Send {
   readonly cast: Cast;
 }
 
-/** Whether a run begins in one branch at the start of the trace, and lacks a concurrent send. */
+/** Whether a run begins in one branch, and lacks a concurrent send that could precede the trace. */
 export function beginsInsideBranches({ machine, facts }: InstanceContext, run: PlacedRun, groups: Groups): boolean {
   const sends = run.placements.flatMap(({ step, candidate, cast }) =>
     candidate === undefined || isReceipt(candidate.occurrence) ? [] : { step, message: candidate.message, cast },
@@ -23,7 +23,7 @@ export function beginsInsideBranches({ machine, facts }: InstanceContext, run: P
   const [first] = sends;
   if (facts.begun || first === undefined || facts.search === undefined) return false;
   const { contract } = machine;
-  if (!isAtStart(contract, facts.search.eventsBefore(first.step.event.index), run)) return false;
+  if (!facts.search.isFirstEvent(first.step.event.index) && !hasEnded(contract, run)) return false;
   const seen = { first, sends };
   return lacksMember(contract, seen, groups) || lacksOperand(contract, seen);
 }
@@ -34,12 +34,10 @@ interface Seen {
   readonly sends: readonly Send[];
 }
 
-/** After the first event, no run may have ended yet. This one must end, or it may wait for a branch that is really lost. */
-function isAtStart(contract: Contract, earlier: readonly OpeningEvent[], { placements }: PlacedRun): boolean {
-  if (earlier.length === 0) return true;
+/** A later run must end, or it may wait for a branch that is really lost. */
+function hasEnded(contract: Contract, { placements }: PlacedRun): boolean {
   const lasts = lastMessagesOf(contract);
-  const mayEnd = ({ messages }: OpeningEvent): boolean => messages.some((one) => lasts.includes(one));
-  return earlier.length < OPENING_EVENTS_MAX && !earlier.some(mayEnd) && placements.some(({ step }) => mayEnd(step));
+  return placements.some(({ step }) => step.messages.some((one) => lasts.includes(one)));
 }
 
 function lacksMember(contract: Contract, { first, sends }: Seen, groups: Groups): boolean {
