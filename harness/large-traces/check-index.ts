@@ -5,6 +5,7 @@ import {
   areAnonymousRuns,
   combineDependent,
   dependencyDetector,
+  INDEPENDENT,
   type Combined,
   type Dependencies,
 } from './dependencies.ts';
@@ -56,11 +57,22 @@ export function checkIndex(checker: PartitionChecker, cache: VariantCache): Part
       ? null
       : dependent;
   };
-  const combined = combine();
-  const sweep = newSweep();
-  if (combined !== null) sweep.add(combined.events);
-  firsts.forEach((first, done) => {
-    if (combined?.isIncluded[first] !== 1) sweep.add(eventsOf(first, done));
-  });
+  const sweepWith = (combined: Combined | null): PartitionResult | undefined => {
+    const sweep = newSweep();
+    const found = combined === null ? INDEPENDENT : sweep.add(combined.events);
+    const others = firsts.filter((first) => combined?.isIncluded[first] !== 1);
+    if (others.length > 0 && mayNeedDistantRuns(found)) return undefined;
+    others.forEach((first, done) => sweep.add(eventsOf(first, done)));
+    return sweep.result();
+  };
+  return sweepWith(combine()) ?? resultOfAll(newSweep(), partitions);
+}
+
+/** Nearby runs can show that events without an ID fit. Only all runs together can show that they do not. */
+const mayNeedDistantRuns = ({ isUncorrelated, conforms, hasLeftovers }: Dependencies): boolean =>
+  isUncorrelated && (!conforms || hasLeftovers);
+
+function resultOfAll(sweep: Sweep, partitions: PartitionChecker['partitions']): PartitionResult {
+  sweep.add(combineDependent(partitions).events);
   return sweep.result();
 }

@@ -9,6 +9,7 @@ import { checkedCalls, checkedLines } from './checked-list.ts';
 import type { Bound } from './scenarios.ts';
 import { compileLines, describeSample, sampleCheckOf } from './verify.ts';
 import { scalar } from './yaml-text.ts';
+import { withSettlingComments } from './settling-comments.ts';
 
 /** A binding that is ready to be written. It has no strength if the sample matches nothing. */
 export interface Completed extends Bound {
@@ -46,7 +47,11 @@ export interface Completion {
  * `binding` must not name its diagram yet. It gets the list `checked` unless the lock has those calls, so that a later
  * run that checks fewer does not pass.
  */
-export function completeBinding(
+export function completeBinding(bound: Bound, trace: Trace, completion: Completion): Completed {
+  return withSettlingComments(withCheckedList(bound, trace, completion), trace);
+}
+
+function withCheckedList(
   { diagram, binding }: Bound,
   trace: Trace,
   { isOneOfSeveral, ofCalls, writesLock }: Completion,

@@ -63,7 +63,7 @@ export const BLOCKING = {
     line: { form: 'setting', key: 'closed', value: 'false' },
     givesUp: 'the operator may send any write that no arrow draws',
   },
-  'changed-path': { line: ACCEPT, givesUp: 'a test may take a path that the lock does not have' },
+  'changed-path': { line: ACCEPT, givesUp: 'those tests may take a path that the lock does not have' },
 
   // A part of the diagram was not put to the test, and a bug would look the same.
   'likely-typo': { line: UNTESTED, givesUp: 'that arrow may never occur, and the similar message is not checked' },

@@ -3,7 +3,7 @@ import { counted } from '../../../core/base/text/index.ts';
 import { sampleCheckOf } from '../../bind/index.ts';
 import type { Reviewed } from '../../review/index.ts';
 import { strengthOf } from '../../strength/index.ts';
-import { callCountOf, type SpecVerdict } from '../../../core/verdict/index.ts';
+import { callCountOf, type SpecVerdict, settlementSentences, unsettledArrows } from '../../../core/verdict/index.ts';
 import { maskText } from '../../../core/base/secrets/index.ts';
 import { callCountText, uncheckedLines } from '../../../report/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
@@ -31,7 +31,9 @@ export function detailsOf({ verdict }: Reviewed): string[] {
   const unchecked = verdict.outcome === 'vacuous' ? [] : uncheckedLines(verdict).map((line) => maskText(line));
   // The reason of a verdict may be another list of the arrows that need review.
   const isRepeated = (line: string): boolean => /^needs review: lines? [\d, ]+$/u.test(line) && unchecked.length > 0;
-  return [...new Set([...problemsOf(verdict).filter((line) => !isRepeated(line)), ...unchecked])];
+  const settling =
+    unsettledArrows(verdict).length > 0 ? [] : settlementSentences(verdict).map((line) => maskText(line));
+  return [...new Set([...problemsOf(verdict).filter((line) => !isRepeated(line)), ...unchecked, ...settling])];
 }
 
 function problemsOf(verdict: SpecVerdict): string[] {

@@ -132,20 +132,23 @@ const pluralsWithoutFanOut = ({ lifelines, fanOuts = [] }: Contract): Note[] =>
 
 /** Each iteration of a loop may choose another member. A label that was not read may ask for all of them. */
 function unreadLoops(contract: Contract): Note[] {
-  const { fragments = [], unreadTexts = [] } = contract;
+  const { fragments = [], unreadTexts = [], written } = contract;
   return loopsOverMembers(contract).flatMap(({ lifeline, fragment }) => {
+    // The binding has replaced its label.
+    const kind = written?.countedLoops.includes(fragment) === true ? 'assumed' : 'unread-count';
     return fragments
       .slice(fragment, fragment + 1)
       .flatMap(({ file, operands }) =>
         operands.map(({ text, line }) => ({ kind: 'fan-out' as const, text, line, file })),
       )
       .filter(({ line }) => unreadTexts.every((known) => known.line !== line))
-      .map((text) =>
-        uncounted(
+      .map((text): Note => ({
+        ...uncounted(
           `${unreadAdvice(contract, text, lifeline)}, or, if any will do, list them under \`participants\``,
           subjectOf(text),
         ),
-      );
+        kind,
+      }));
   });
 }
 

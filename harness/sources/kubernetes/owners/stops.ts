@@ -2,7 +2,7 @@
 import type { Flow } from '../../../core/contract/index.ts';
 import { did } from './objects.ts';
 import { periodOf, type Pass, type Period } from './periods.ts';
-import type { Activity } from './silence.ts';
+import { type Activity, REST_MS } from './silence.ts';
 
 /** Why a run has stopped early. */
 export interface Stop {
@@ -27,6 +27,10 @@ const RELEASED: Stop = {
 const STOPPED: Stop = {
   excuse: undefined,
   text: 'the operator sent no request after this change, as when a test deletes its object and ends; make the test wait for the operator',
+};
+const CUT_OFF: Stop = {
+  excuse: undefined,
+  text: "the log ends within 5 seconds of the operator's last request, so either it was stopped while it reconciled, or it has a bug; make the test wait for the operator",
 };
 const NOT_CALLED: Stop = {
   excuse: 'no test called the operator after this change',
@@ -53,8 +57,8 @@ export function stopBefore(message: number, { run, flow, present, pending, activ
   if (pending.some((other) => other <= message && isAwaited(other))) return WAITING;
   if (wasReleased(run, period, flow)) return RELEASED;
   if (wasBusy(run, period)) return INTERRUPTED;
-  if (!activity.isSilentAfter(period, run.root)) return undefined;
-  return activity.isCalledByTests ? NOT_CALLED : STOPPED;
+  if (activity.isSilentAfter(period, run.root)) return activity.isCalledByTests ? NOT_CALLED : STOPPED;
+  return activity.wasStoppedIn(period, run.root) ? CUT_OFF : undefined;
 }
 
 /** The diagram draws the removal of a finalizer after this deletion, but the operator's was not what held the object. */
@@ -69,9 +73,6 @@ function wasReleased({ root }: Pass, { change }: Period, { steps, operator }: Fl
     (release.index > change.index && operator?.callers.includes(release.caller) === false)
   );
 }
-
-/** A controller that has sent no drawn request for so long is done, as it is at the end of the log. */
-const REST_MS = 5_000;
 
 const wasBusy = ({ family }: Pass, { overlap, overlapTime }: Period): boolean =>
   family.some((one) => one.index < overlap && overlapTime - one.time < REST_MS && !did(one, 'get', 'unchanged'));

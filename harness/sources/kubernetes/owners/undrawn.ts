@@ -16,7 +16,8 @@ export interface Passes {
 
 /**
  * By the object of a run. A write is due to the latest change from outside: that of its run's objects, or that of the
- * whole log if it shows no owner. After a change that is not drawn, the operator is in another flow.
+ * whole log if it shows no owner. After a change that is not drawn, the operator is in another flow. But the deletion
+ * of a child is also due to the latest change of the whole log, since a wrong selector deletes those of other objects.
  */
 export function undrawnWritesOf(
   requests: readonly ObjectRequest[],
@@ -32,9 +33,11 @@ export function undrawnWritesOf(
   const found = new Map<ApiObject | undefined, ObjectRequest[]>();
   for (const request of requests.filter(isWrite)) {
     const root = rootOf(request);
-    const cause = causes.get(root) ?? { root, index: -1 };
-    const isDue = starts.get(cause.root)?.includes(cause.index) === true;
-    if (isDue && !drawn.has(request.index) && isUndrawn(request, root, operator)) append(found, cause.root, request);
+    const own = causes.get(root) ?? { root, index: -1 };
+    const latest = did(request, 'delete') ? causes.get(undefined) : undefined;
+    const cause = [own, latest ?? own].find((one) => starts.get(one.root)?.includes(one.index));
+    if (cause !== undefined && !drawn.has(request.index) && isUndrawn(request, root, operator))
+      append(found, cause.root, request);
     if (changes.has(request.index) || isFromOutside(request, operator))
       for (const key of [root, undefined]) causes.set(key, { root, index: request.index });
   }

@@ -54,7 +54,10 @@ export function notesOf(suite: Suite, conforms: boolean): Note[] {
     ),
     ...asNotes('assumed', aboutTests(OTHER_CALLER, testsOf('other-caller')), background),
     ...asNotes('assumed', aboutTests(NO_LOCK, name === 'lock' ? [] : stopped)),
-    ...asNotes('changed-path', aboutDoubts(suite, conforms)),
+    // Without a lock, nothing has changed.
+    ...asNotes(locked === undefined ? 'assumed' : 'changed-path', aboutDoubts(suite, conforms), {
+      subjects: doubtedTests(suite),
+    }),
     ...asNotes('assumed', aboutGuesses(suite)),
     ...asNotes(
       'unrecorded',
@@ -92,6 +95,9 @@ function aboutDoubts({ contract, comparison: { doubts } }: Suite, conforms: bool
     ...aboutTests(SWAPPED, doubts.swapped.map(titleOfTest)),
   ];
 }
+
+const doubtedTests = ({ comparison: { doubts } }: Suite): string[] =>
+  [...doubts.handlers.map(({ path }) => path.test), ...doubts.skipping, ...doubts.swapped].map(titleOfTest);
 
 function aboutLock(
   { arrows, comparison: { entry, newSteps, newTests } }: Suite,
