@@ -20,7 +20,7 @@ const commonJs = {
   format: 'cjs',
   outdir: 'dist/cjs',
   // These have CommonJS builds of their own.
-  external: ['fast-check', 'protobufjs', 'tsx'],
+  external: ['fast-check', 'protobufjs', 'tsx', 'undici'],
   minifyWhitespace: true,
   lineLimit: 200,
   // Jest supports import() only with a flag.

@@ -1,17 +1,15 @@
-// Requests pages of a trace. It uses node:http, because fetch accepts a truncated gzip body without an error, and
-// forwards custom headers to other origins.
-import type { IncomingMessage } from 'node:http';
+/** Requests pages of a trace. */
 import { pipeline } from 'node:stream';
 import { createBrotliDecompress, createUnzip } from 'node:zlib';
 import { type BodyReading, type Document, readBody } from './body.ts';
 import { badStatus, type Failure, interrupted, timedOut, transportFailure } from './failures.ts';
 import { type NextLink, nextLinkIn } from './next-link.ts';
-import { retryAfterMsOf, sendRequest } from './request.ts';
+import { headerOf, type HttpResponse, retryAfterMsOf, sendRequest } from './request.ts';
 import type { FetchTraceOptions, Target } from './types.ts';
 
 export const TIMEOUT_MS = 10_000;
 const REDIRECTS_MAX = 20;
-const REDIRECTS: ReadonlySet<number | undefined> = new Set([301, 302, 303, 307, 308]);
+const REDIRECTS: ReadonlySet<number> = new Set([301, 302, 303, 307, 308]);
 const DEFAULT_HEADERS = {
   accept:
     'application/x-ndjson, application/jsonl;q=0.9, application/json-seq;q=0.8, application/json;q=0.7, */*;q=0.1',
@@ -50,7 +48,7 @@ export interface Page {
   readonly failure: Failure | null;
   readonly retryAfterMs: number | null;
   /** The headers of a successful response. */
-  readonly headers?: IncomingMessage['headers'];
+  readonly headers?: HttpResponse['headers'];
   /** Its URL after redirects. */
   readonly url?: URL;
   readonly next?: NextLink | undefined;
@@ -94,45 +92,47 @@ export async function fetchPage(url: URL, reading: BodyReading): Promise<Page> {
     if (timeout.aborted) return { failure: timedOut(source, timeoutMs), retryAfterMs: null };
     return { failure: signal.aborted ? interrupted(source) : transportFailure(source, error), retryAfterMs: null };
   } finally {
-    answer?.response.destroy();
+    answer?.response.body.destroy();
   }
 }
 
 /** A response, and its URL after redirects. */
 interface Answer {
-  readonly response: IncomingMessage;
+  readonly response: HttpResponse;
   readonly url: URL;
 }
 
 async function readAnswer({ response, url }: Answer, reading: BodyReading): Promise<Page> {
   const { target } = reading;
-  const { headers, statusCode = 0 } = response;
+  const { headers, statusCode } = response;
   const retryAfterMs = retryAfterMsOf(response);
   if (![200, 204, 304].includes(statusCode)) return { failure: badStatus(target.source, statusCode), retryAfterMs };
   const body = statusCode === 200 ? await readBody(decompressed(response), reading) : { failure: null };
   if (body.failure !== null) return { ...body, retryAfterMs: null };
-  const next = nextLinkIn([headers['link']].flat().join(), url, new URL(target.source));
+  const next = nextLinkIn(headerOf(response, 'link'), url, new URL(target.source));
   return { ...body, retryAfterMs, headers, url, next };
 }
 
-/** Only the target's origin gets its headers, which may hold credentials. */
+/** Only the target's origin gets its headers, which may hold credentials. undici's redirects would forward most of them. */
 async function get(first: URL, target: Target, signal: AbortSignal): Promise<Answer> {
   const { origin } = new URL(target.source);
   let url = first;
   for (let redirects = 0; redirects <= REDIRECTS_MAX; redirects++) {
     const headers = { ...DEFAULT_HEADERS, ...(url.origin === origin ? target.headers : {}) };
     const response = await sendRequest(url, { headers, signal });
-    const { location } = response.headers;
-    if (location === undefined || !REDIRECTS.has(response.statusCode)) return { response, url };
-    response.destroy();
+    const location = headerOf(response, 'location');
+    if (location === '' || !REDIRECTS.has(response.statusCode)) return { response, url };
+    response.body.destroy();
     url = new URL(location, url);
   }
   throw new Error(`more than ${REDIRECTS_MAX} redirects`);
 }
 
-function decompressed(response: IncomingMessage): AsyncIterable<Buffer> {
-  const encoding = response.headers['content-encoding']?.toLowerCase() ?? '';
-  if (!/^(?:(?:x-)?gzip|deflate|br)$/.test(encoding) || response.headers['content-length'] === '0') return response;
+/** undici's own decompression is experimental, and prints a warning that says so. */
+function decompressed(response: HttpResponse): AsyncIterable<Buffer> {
+  const encoding = headerOf(response, 'content-encoding').toLowerCase();
+  if (!/^(?:(?:x-)?gzip|deflate|br)$/.test(encoding) || response.headers['content-length'] === '0')
+    return response.body;
   // Errors of either stream surface when the result is iterated.
-  return pipeline(response, encoding === 'br' ? createBrotliDecompress() : createUnzip(), () => undefined);
+  return pipeline(response.body, encoding === 'br' ? createBrotliDecompress() : createUnzip(), () => undefined);
 }

@@ -1,7 +1,7 @@
 export { fetchTrace, pollTrace } from './fetch-trace.ts';
 export { followTrace, type TraceFollower } from './follow-trace.ts';
 export { pollRecords } from './poll-records.ts';
-export { proxyNote, sendRequest } from './request.ts';
+export { type HttpResponse, proxyNote, type RequestSettings, sendRequest } from './request.ts';
 export { retryOn } from './retry.ts';
 export { portIsClosed, waitWhile } from './wait.ts';
 export type { Clock, FetchTraceOptions, PolledRecords, PollTraceOptions, RecordKeeper } from './types.ts';

@@ -1,7 +1,6 @@
-import type { IncomingMessage } from 'node:http';
 import { setTimeout } from 'node:timers/promises';
 import type { Failure } from './failures.ts';
-import { retryAfterMsOf } from './request.ts';
+import { type HttpResponse, retryAfterMsOf } from './request.ts';
 import type { Clock, PollTraceOptions } from './types.ts';
 
 /** The pause between polls, and the shortest one after `Retry-After`. */
@@ -43,16 +42,16 @@ export async function withRetries<Result extends Attempt>(
 /** Repeats a request that gets one of these statuses, or a 503 with `Retry-After`, for at most `timeoutMs`. Returns the last response. */
 export async function retryOn(
   statuses: readonly number[],
-  request: () => Promise<IncomingMessage>,
+  request: () => Promise<HttpResponse>,
   options: { readonly timeoutMs: number; readonly signal?: AbortSignal },
-): Promise<IncomingMessage> {
-  let previous: IncomingMessage | undefined;
-  const attempt = async (): Promise<Attempt & { readonly response: IncomingMessage }> => {
-    previous?.destroy();
+): Promise<HttpResponse> {
+  let previous: HttpResponse | undefined;
+  const attempt = async (): Promise<Attempt & { readonly response: HttpResponse }> => {
+    previous?.body.destroy();
     const response = await request();
     previous = response;
     const retryAfterMs = retryAfterMsOf(response);
-    const isRetried = (retryAfterMs === null ? statuses : [...statuses, 503]).includes(Number(response.statusCode));
+    const isRetried = (retryAfterMs === null ? statuses : [...statuses, 503]).includes(response.statusCode);
     return { response, failure: isRetried ? { cause: 'temporary' } : null, retryAfterMs };
   };
   const { response } = await withRetries(attempt, SYSTEM_CLOCK.now() + options.timeoutMs, options);

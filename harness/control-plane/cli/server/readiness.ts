@@ -43,7 +43,7 @@ async function ask(url: URL, signal: AbortSignal): Promise<Answer> {
   const timeout = AbortSignal.timeout(PROBE_MS);
   try {
     const response = await sendRequest(url, { signal: AbortSignal.any([signal, timeout]) });
-    response.destroy();
+    response.body.destroy();
     return { origin, status: response.statusCode, text: `${origin} returns ${response.statusCode}` };
   } catch (error) {
     return { origin, text: `${origin}: ${timeout.aborted ? 'no reply' : reasonOf(error) || 'cannot connect'}` };

@@ -1,7 +1,6 @@
-import type { IncomingMessage } from 'node:http';
 import { finished } from 'node:stream/promises';
 import { FuzzError } from '../../../core/base/diagnostics/index.ts';
-import { proxyNote, retryOn, sendRequest } from '../../../sources/endpoint/index.ts';
+import { type HttpResponse, proxyNote, retryOn, sendRequest } from '../../../sources/endpoint/index.ts';
 import { asError, USER_AGENT } from '../../scenario-runner/index.ts';
 
 /** A server that handles one thing at a time may first finish all of its delayed work. */
@@ -59,8 +58,8 @@ export async function send(request: HttpRequest, access: Access): Promise<number
   const limited = { ...access, signal: AbortSignal.any([timeout, access.signal]) };
   try {
     const response = await retryOn(RETRIED, () => sendOnce(request, limited), limited);
-    await finished(response.resume()).catch(() => undefined);
-    return Number(response.statusCode);
+    await finished(response.body.resume()).catch(() => undefined);
+    return response.statusCode;
   } catch (error) {
     const problem = timeout.aborted
       ? `got no reply within ${access.timeoutMs / 1000} s (--timeout)`
@@ -72,15 +71,14 @@ export async function send(request: HttpRequest, access: Access): Promise<number
   }
 }
 
-function sendOnce({ method, url, body, headers: own }: HttpRequest, access: Access): Promise<IncomingMessage> {
+function sendOnce({ method, url, body, headers: own }: HttpRequest, access: Access): Promise<HttpResponse> {
   const text = body === undefined ? '' : JSON.stringify(body);
   const headers = {
     accept: 'application/json',
     'user-agent': USER_AGENT,
     ...access.headers,
-    'content-length': Buffer.byteLength(text),
     ...(text !== '' && { 'content-type': 'application/json' }),
     ...own,
   };
-  return sendRequest(new URL(url), { method, headers, signal: access.signal }, text);
+  return sendRequest(new URL(url), { method, headers, body: text, signal: access.signal });
 }

@@ -1,6 +1,4 @@
-import type { RequestOptions } from 'node:https';
-import { Readable } from 'node:stream';
-import { proxyNote, retryOn, sendRequest } from '../../../sources/endpoint/index.ts';
+import { proxyNote, type RequestSettings, retryOn, sendRequest } from '../../../sources/endpoint/index.ts';
 import { messageOf, TargetError } from './target-error.ts';
 
 /** What identifies the user to the API server. */
@@ -14,7 +12,7 @@ export interface Credentials {
 export interface Connection {
   /** The base URL, without a trailing slash. */
   readonly server: string;
-  readonly tls?: Pick<RequestOptions, 'ca' | 'servername' | 'rejectUnauthorized'>;
+  readonly tls?: RequestSettings['tls'];
   /** That of the kubeconfig's context. */
   readonly namespace?: string | undefined;
   /** Called for every request, because tokens expire. */
@@ -43,26 +41,19 @@ export function parseServerUrl(text: string): string {
 export async function fetchFrom({ tls, credentials }: Connection, url: string, init: RequestInit): Promise<Response> {
   const isSecure = url.startsWith('https:');
   // As in kubectl, credentials are never sent in clear text.
-  const identity = isSecure ? await credentials?.() : undefined;
-  const body = typeof init.body === 'string' ? init.body : '';
-  const options: RequestOptions = {
-    ...tls,
-    ...identity,
+  const { headers, ...certificate }: Partial<Credentials> = (isSecure ? await credentials?.() : undefined) ?? {};
+  const settings: RequestSettings = {
     method: init.method,
+    headers: { accept: 'application/json', ...Object.fromEntries(new Headers(init.headers)), ...headers },
+    body: typeof init.body === 'string' ? init.body : '',
+    tls: { ...tls, ...certificate },
     signal: init.signal ?? undefined,
-    headers: {
-      accept: 'application/json',
-      'content-length': Buffer.byteLength(body),
-      ...Object.fromEntries(new Headers(init.headers)),
-      ...identity?.headers,
-    },
   };
   // A scenario may expect a conflict, so its driver decides what follows a 409.
   const limits = { timeoutMs: RETRY_MS, ...(init.signal && { signal: init.signal }) };
-  const response = await retryOn([429], () => sendRequest(new URL(url), options, body), limits);
-  const status = response.statusCode ?? 500;
-  if (!STATUSES_WITHOUT_BODY.includes(status)) return new Response(Readable.toWeb(response), { status });
-  response.resume();
+  const { statusCode: status, body } = await retryOn([429], () => sendRequest(new URL(url), settings), limits);
+  if (!STATUSES_WITHOUT_BODY.includes(status)) return new Response(body, { status });
+  body.resume();
   return new Response(null, { status });
 }
 
