@@ -32,6 +32,7 @@ import { notesOf } from './notes.ts';
 import { outdatedEntries } from './outdated-entries.ts';
 import { connectionsOf } from './participants.ts';
 import { inlinedReferences, unresolvedReferences } from './references.ts';
+import { refuseDepth } from './refusals.ts';
 import { checkedArrows, forbiddenEvents, standingMessages, switches, timingsOf } from './rules.ts';
 import { hasRecordedNames, sharedPlaceholders } from './shared-placeholders.ts';
 import { sourcesOf, type Sources, type Vocabulary } from './sources.ts';
@@ -57,6 +58,8 @@ export interface CompileOptions {
 export function compileDiagram(diagram: Diagram, bindings: readonly Binding[], options: Options): Read<Contract> {
   const { binding, diagnostics } = chooseBinding(diagram, bindings);
   const findings = new Findings(diagram.file, binding);
+  if (refuseDepth(diagram, findings))
+    return { value: emptyContract(diagram, options), diagnostics: findings.diagnostics };
   const contract = compile(diagram, binding, options, findings);
   const found = [...diagnostics, ...findings.diagnostics];
   if (binding === null || !contract.notes.some(({ reason }) => isMark(reason)))
@@ -64,6 +67,12 @@ export function compileDiagram(diagram: Diagram, bindings: readonly Binding[], o
   const content = withEntriesCleared(binding.content, (entry) => isMark(detailsOf(entry).unobservable));
   const unmarked = compile(diagram, { ...binding, content }, options, new Findings(diagram.file, binding));
   return { value: { ...contract, unmarked }, diagnostics: found };
+}
+
+/** Stands for a diagram that cannot be compiled. */
+function emptyContract(diagram: Diagram, options: Options): Contract {
+  const empty = { ...diagram, items: [], messages: [], fragments: [], notes: [], activations: [] };
+  return compile(empty, null, options, new Findings(diagram.file, null));
 }
 
 const isMark = (reason: string | undefined): boolean => reason === NEEDS_REVIEW || reason === NOT_A_CALL;

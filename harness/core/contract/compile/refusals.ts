@@ -1,9 +1,9 @@
-import { pathOf, type Diagram, type Item } from '../../diagram/index.ts';
+import { walkDiagram, type Diagram, type Item } from '../../diagram/index.ts';
 import type { Drawing } from '../arrows/drawing.ts';
 import type { BindingContent } from '../binding/binding.ts';
 import type { Findings } from '../findings.ts';
 
-/** Deeper diagrams are rejected, so that later stages need not handle them. */
+/** Deeper diagrams are rejected, so that later stages may be recursive. */
 const NESTING_MAX = 100;
 /** Ordering is computed per pair of arrows, so 100,000 arrows would exhaust memory. */
 const ARROWS_MAX = 10_000;
@@ -46,15 +46,22 @@ export function refuseBreaks(diagram: Diagram, concurrent: ReadonlySet<number>, 
     }
 }
 
-/** Reports a diagram that is nested too deeply. */
-export function refuseDepth(drawing: Drawing, findings: Findings): void {
-  const deep = drawing.arrows.find(({ within }) => pathOf(within).length > NESTING_MAX);
-  if (deep !== undefined)
-    findings.inDrawing(deep.at, {
+/** Reports the first fragment that is nested too deeply, and returns whether there is one. */
+export function refuseDepth(diagram: Diagram, findings: Findings): boolean {
+  let depth = 0;
+  for (const event of walkDiagram(diagram)) {
+    if (event.kind === 'leave') depth--;
+    if (event.kind !== 'enter') continue;
+    depth++;
+    if (depth <= NESTING_MAX) continue;
+    findings.inDrawing(event.fragment.at, {
       code: 'CON103',
       message: `fragments are nested more than ${NESTING_MAX} levels deep`,
       hint: 'split the diagram',
     });
+    return true;
+  }
+  return false;
 }
 
 /** Reports a diagram with too many arrows. */
