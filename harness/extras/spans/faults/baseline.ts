@@ -2,9 +2,9 @@
 import { check, checkCalls } from '../../../checking/driver/index.ts';
 import type { Contract, ContractMessage } from '../../../core/contract/index.ts';
 import type { InstanceVerdict, SpecVerdict } from '../../../core/verdict/index.ts';
-import { CallTree, type Call } from './call-tree.ts';
+import { CallTree, joinRequests, type Call } from './call-tree.ts';
 import { Drawing } from './drawing.ts';
-import { callsOf } from './judge.ts';
+import { callsOf, hasDrawnRoots } from './judge.ts';
 import { obstacleOf, type Obstacle, type Variables } from './reach.ts';
 import { sitesIn, type Place, type Site } from './sites.ts';
 import type { FaultRun } from './types.ts';
@@ -38,6 +38,8 @@ export function readBaseline(
     const drawing = new Drawing(contract);
     const tree = new CallTree(contract, trace, injection.calls);
     const verdict = ofCalls?.[at] ?? check(contract, trace, options);
+    // A run with faults is joined in the same way, so that both count the iterations of a loop alike.
+    if (hasDrawnRoots(tree, drawing)) for (const instance of verdict.instances) joinRequests(callsOf(instance, tree));
     const doubts = new Map<Call, string>();
     const places = new Map<Call, Place>();
     for (const instance of verdict.instances) {

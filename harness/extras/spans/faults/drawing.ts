@@ -93,6 +93,13 @@ export class Drawing {
     return this.#branchesAround(message).some(({ kind }) => kind === 'loop');
   }
 
+  /** Whether the message is sent once to each member of its receiver. */
+  isFannedOut(message: ContractMessage): boolean {
+    const { fanOuts = [] } = this.contract;
+    const around = this.#branchesAround(message).map(({ fragment }) => fragment);
+    return fanOuts.some(({ fragment, lifeline }) => lifeline === message.to && around.includes(fragment));
+  }
+
   shareLoop(one: ContractMessage, other: ContractMessage): boolean {
     return this.#branchesAround(one).some((branch) => branch.kind === 'loop' && this.isInside(other, branch));
   }

@@ -52,7 +52,7 @@ export function judgeRun(
 ): JudgedRun {
   const { trace, injection, timedOutAtMs } = run;
   const tree = new CallTree(drawing.unscoped, trace, injection.calls);
-  if (tree.calls.some(({ parent, messages }) => !parent && messages.some((one) => drawing.calls.includes(one))))
+  if (hasDrawnRoots(tree, drawing))
     for (const instance of instancesIn(drawing, trace)) joinRequests(callsOf(instance, tree));
   const usual = new Map(sites.map((site) => [shapeKey(site.observed.request, site.observed.call), site]));
   const injected = injection.plans.flat().filter((result) => result.status === 'injected');
@@ -111,6 +111,10 @@ export function judgeRun(
     judgements: [...judgements, ...bystanders.flatMap((one) => judgeBystander(one, drawing, hasFailures))],
   };
 }
+
+/** Whether a call that can get a fault starts a trace of its own, as those that only a proxy saw do. */
+export const hasDrawnRoots = ({ calls }: CallTree, drawing: Drawing): boolean =>
+  calls.some(({ parent, messages }) => !parent && messages.some((one) => drawing.calls.includes(one)));
 
 /** Applies the rule for failed calls, and then counts the request's writes over the whole run. */
 function judgeFailed(strike: Strike, context: RuleContext, runs: Runs): Decision | undefined {

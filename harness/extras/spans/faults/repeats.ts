@@ -27,7 +27,9 @@ export function attemptsOf(call: Call, usual: number): readonly Call[] {
   const rereads =
     effectOf(call.event) === 'read' ? identical.findIndex((one) => !hasFailed(one)) + 1 || identical.length : 0;
   const extra = Math.max(same.length - usual, rereads);
-  return [call, ...(identical.length > 0 ? identical : later).slice(0, extra)];
+  const toSameReceiver = identical.filter(({ event }) => event.to === call.event.to);
+  const likeliest = [toSameReceiver, identical].find(({ length }) => length > 0) ?? later;
+  return [call, ...likeliest.slice(0, extra)];
 }
 
 /**
@@ -54,6 +56,7 @@ export function repeatIn(attempts: readonly Call[], drawing: Drawing): Repeat | 
 
 export function repeatBetween(first: Call, second: Call, drawing: Drawing): Repeat | undefined {
   if (first.messages.some(({ idempotent }) => idempotent === true)) return undefined;
+  if (goToOtherMembers(first, second, drawing)) return undefined;
   // If the callee's own writes are drawn, compare those instead of the request: they show whether it honours an
   // idempotency key.
   if (subtreeOf(first).slice(1).some(isDrawnWrite))
@@ -67,6 +70,10 @@ export function repeatBetween(first: Call, second: Call, drawing: Drawing): Repe
     ? { first, second }
     : undefined;
 }
+
+/** In a fan-out, each member has its own copy of a write. Elsewhere, a retry to another node may reach the same data. */
+const goToOtherMembers = (first: Call, second: Call, drawing: Drawing): boolean =>
+  first.event.to !== second.event.to && first.messages.some((message) => drawing.isFannedOut(message));
 
 /**
  * The arrow of a conditional write, such as `INSERT … ON CONFLICT DO NOTHING`, that a callee made for this request and
