@@ -42,11 +42,11 @@ runs:
           echo 'exit-code=2' >>"$GITHUB_OUTPUT"
           exit 2
         fi
-        # Each line is one argument, and may contain spaces. But "--trace run.jsonl" and "-- ./server --port 8001" are split.
+        # Each line is one argument, and may contain spaces. But "--trace run.jsonl" and "docs -- npm test" are split.
         ASDRAWN_ARGS="$(node -e '
           const words = [];
           for (const line of (process.env.ASDRAWN_ARGS ?? "").split(/\r?\n/)) {
-            const isSplit = !words.includes("--") && /^(?:--?[a-z-]* |[^-].* --[a-z])/.test(line);
+            const isSplit = !words.includes("--") && /^(?:--?[a-z-]* |[^-].* --(?:[a-z ]|$))/.test(line);
             const [options, command] = line.trim().split(/(?:^| +)(--(?: .*)?)$/);
             const parts = options.split(/ +(?=--[a-z])/).flatMap((part) => part.split(/(?<=^--?[a-z-]+) +/));
             words.push(...(isSplit ? [...parts, ...(command?.split(/ +/) ?? [])] : [line]));

@@ -35,6 +35,10 @@ for row in 3: 0:--save-result=shard.json 0:--no-all-tests; do
   test "$(grep exit-code outputs | tail -1)" = "exit-code=${row%%:*}"
 done
 
+# A command may share its line with a path.
+(cd bookings && ASDRAWN_ARGS='docs -- node stay.test.cjs' bash -eo pipefail ../step.sh) >log 2>&1 || true
+test "$(grep exit-code outputs | tail -1)" = exit-code=3
+
 # A system without scenarios fails at once, which shows that the command and its seed arrive.
 echo 'export const system = {};' >system.mjs
 export ASDRAWN_ARGS=--system=system.mjs GITHUB_RUN_ID=19876543210
