@@ -4,6 +4,7 @@ import { maskOutput, setCustomSecrets } from '../core/base/secrets/index.ts';
 import { shortenHelp } from './commands/short-help.ts';
 import { COMMANDS, type CommandRow } from './commands/table.ts';
 import { examples, type Run } from './commands/definition.ts';
+import type { Invocation } from './gate/load-config.ts';
 import { VERDICT_COMMANDS } from './gate/report-files.ts';
 import { Interrupted } from './interrupt.ts';
 import { CLEAR_LINE, EXIT_AUTHOR_ERROR, Stopped, type Io } from './io.ts';
@@ -52,7 +53,7 @@ export async function runProgram(
     },
   };
   try {
-    const code = await parseAndRun(observed, world.out, args, version);
+    const { code, invocation } = await parseAndRun(observed, world.out, args, version);
     // `lastText` may be the error that ended the run, which a late warning must not replace.
     const { lastText } = run;
     if (warnings.isHolding) (await import('./print-diagnostics.ts')).printHeldWarnings(observed);
@@ -60,22 +61,28 @@ export async function runProgram(
     // An interrupted command is an error too, but has the exit code of its signal.
     const hasFailed = code === EXIT_AUTHOR_ERROR || (code !== 0 && !run.isReported && run.errors.length > 0);
     if (isUsageError || (hasFailed && !run.isErrorReported && VERDICT_COMMANDS.has(args[0] ?? '')))
-      await (await import('./gate/failed-run.ts')).reportFailedRun(io, args, { ...run, lastText, isUsageError });
+      await (
+        await import('./gate/failed-run.ts')
+      ).reportFailedRun(io, args, { ...run, lastText, isUsageError, invocation });
     return isUsageError ? EXIT_AUTHOR_ERROR : code;
   } finally {
     setCustomSecrets();
   }
 }
 
+type ExitCode = number | 'usage-error';
+
 async function parseAndRun(
   io: Io,
   unmaskedOut: Io['out'],
   args: readonly string[],
   version: string,
-): Promise<number | 'usage-error'> {
+): Promise<{ readonly code: ExitCode; readonly invocation: Invocation | undefined }> {
   let code = 0;
+  let invocation: Invocation | undefined;
   const run: Run = (load) =>
     async function () {
+      invocation = { named: this.args, flags: this.opts() };
       await expandPathArguments(this);
       // Commander has parsed these as the command declared them.
       const rest = [...(this.processedArgs as unknown[]), this.opts(), unmaskedOut] as never[];
@@ -86,14 +93,18 @@ async function parseAndRun(
   try {
     const program = await createProgram(io, run, version, args[0]);
     await program.parseAsync(words, { from: 'user' });
-    return code;
+    return { code, invocation };
   } catch (error) {
-    if (error instanceof Stopped) return EXIT_AUTHOR_ERROR;
-    if (error instanceof Interrupted) return reportInterruption(io, error);
-    if (!(error instanceof CommanderError)) throw error;
-    // Commander also throws after --help and --version, which are not errors.
-    return error.exitCode === 0 ? 0 : 'usage-error';
+    return { code: await exitCodeAfter(io, error), invocation };
   }
+}
+
+async function exitCodeAfter(io: Io, error: unknown): Promise<ExitCode> {
+  if (error instanceof Stopped) return EXIT_AUTHOR_ERROR;
+  if (error instanceof Interrupted) return reportInterruption(io, error);
+  if (!(error instanceof CommanderError)) throw error;
+  // Commander also throws after --help and --version, which are not errors.
+  return error.exitCode === 0 ? 0 : 'usage-error';
 }
 
 async function reportInterruption(io: Io, { message, exitCode }: Interrupted): Promise<number> {

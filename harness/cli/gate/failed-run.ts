@@ -8,7 +8,7 @@ import type { Io } from '../io.ts';
 import { findOrigin } from '../origin/find-origin.ts';
 import { appendJobSummary, render, type ReportFiles } from '../write-reports.ts';
 import { repositoryPath } from './repository-path.ts';
-import { findConfig, loadConfig } from './load-config.ts';
+import { findConfig, loadConfigFor, type Invocation } from './load-config.ts';
 import {
   FILE_REPORTS,
   outputPath,
@@ -27,6 +27,8 @@ export interface Failure {
   readonly isUsageError: boolean;
   /** A verdict was printed before the error, as when the lock cannot be written. */
   readonly isReported: boolean;
+  /** The command line, if it could be parsed. */
+  readonly invocation: Invocation | undefined;
 }
 
 /**
@@ -45,8 +47,9 @@ export async function reportFailedRun(io: Io, args: readonly string[], failure: 
   await removeStaleReports(outputs);
   if (!VERDICT_COMMANDS.has(name)) return;
   const usesConfig = !own.some((arg) => /^--(?:no-config|config-participants-only)$/.test(arg));
-  const config = usesConfig ? findConfig(valuesOf('config')[0]) : undefined;
-  const configured = await reportsOfConfig(io, config, name);
+  // Any argument that could not be parsed may name an input.
+  const { invocation = { named: args.slice(1), flags: { config: valuesOf('config')[0] } } } = failure;
+  const configured = usesConfig ? await reportsOfConfig(io, invocation, name) : {};
   await removeStaleReports(reportFiles(configured));
 
   const errors = failure.errors.length > 0 ? [...failure.errors] : [usageError(failure.lastText)];
@@ -80,9 +83,10 @@ export async function reportFailedRun(io: Io, args: readonly string[], failure: 
   );
 }
 
-async function reportsOfConfig(io: Io, file: string | undefined, command: string): Promise<ReportFiles> {
+async function reportsOfConfig(io: Io, invocation: Invocation, command: string): Promise<ReportFiles> {
+  const file = findConfig(invocation.flags.config);
   if (file === undefined) return {};
-  const { loaded, reportPaths } = await loadConfig({ ...io, err: () => undefined }, file);
+  const { loaded, reportPaths } = await loadConfigFor({ ...io, err: () => undefined }, file, invocation);
   // Without that section, the config and its reports are those of `check`.
   if (command === 'conformance' && loaded?.config.conformance === undefined) return {};
   return loaded === null ? reportPaths : (await import('./merge-config.ts')).reportOptions(loaded);

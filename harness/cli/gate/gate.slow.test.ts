@@ -406,3 +406,45 @@ describe('secrets', () => {
     }
   });
 });
+
+describe("in a subfolder, the reports of the parent's config", () => {
+  const reports = (): string[] => Object.values(REPORTS).map((path) => read(join('..', path)));
+  beforeEach(async () => {
+    write('docs/paid.mmd', PAID);
+    write('inner/own.mmd', DECLINED);
+    trace([['save', 201]]);
+    config();
+    await run('check');
+    process.chdir('inner');
+  });
+
+  test.each([
+    ['its own diagram', ['own.mmd'], 1],
+    ['its own trace', ['--trace', '../trace.ndjson', '--junit', 'own.xml'], 0],
+    ['a missing diagram', ['none.mmd'], 2],
+    ['a missing trace', ['--trace', 'none.log'], 2],
+    ['a mistyped option', ['--trcae', 'app.log'], 2],
+  ])('are left alone by a check with %s', async (_, args, code) => {
+    for (const path of Object.values(REPORTS)) write(join('..', path), `${read(join('..', path))}\nearlier`);
+    const before = reports();
+    expect((await run('check', ...args)).code).toBe(code);
+    expect(reports()).toEqual(before);
+    expect(existsSync('own.xml')).toBe(args.includes('own.xml'));
+  });
+
+  test.each([
+    ['no arguments', []],
+    ['--config', ['../docs', '--config', '../asdrawn.config.yaml']],
+  ])('are written by a check with %s', async (_, args) => {
+    write('../docs/paid.mmd', DECLINED);
+    expect((await run('check', ...args)).code).toBe(1);
+    expect(read('../out/r.xml')).toContain('<failure');
+  });
+
+  test('have the error of a check without arguments', async () => {
+    rmSync('../trace.ndjson');
+    expect((await run('check', '--min-coverage', '80')).code).toBe(2);
+    expect(read('../out/r.xml')).toContain('trace.ndjson');
+    expect(existsSync('../out/r.html')).toBe(false);
+  });
+});

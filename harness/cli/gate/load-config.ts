@@ -6,7 +6,7 @@ import { readText } from '../files.ts';
 import { foldersAbove } from '../input/folders-above.ts';
 import type { Io } from '../io.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
-import type { ReportPaths } from './report-files.ts';
+import { FILE_REPORTS, type ReportPaths } from './report-files.ts';
 
 /** Repeats `CONFIG_FILE`, so that a run without a config does not load the config module. */
 const DEFAULT_FILE = 'asdrawn.config.yaml';
@@ -23,7 +23,7 @@ export const findConfig = (option: string | false | undefined): string | undefin
   option === false ? undefined : (option ?? foldersAbove('.').flatMap(configsIn)[0]);
 
 /** The folder of the project's source and of its kept recording: that of the config that was found, or the current one. */
-export const projectFolder = ({ config }: { readonly config?: string | false }): string =>
+export const projectFolder = ({ config }: Invocation['flags']): string =>
   config === undefined ? dirname(findConfig(config) ?? '.') : '.';
 
 /** A config runs a command, so one that another user has put in a shared parent, such as /tmp, is not used. */
@@ -31,6 +31,32 @@ function configsIn(folder: string): string[] {
   const files = [DEFAULT_FILE, ALTERNATIVE_FILE].map((name) => join(folder, name)).filter((file) => existsSync(file));
   const owners = [statSync('.').uid, process.getuid?.()];
   return files.filter((file) => folder === '.' || owners.includes(statSync(file).uid));
+}
+
+/** The paths and options of a command line. */
+export interface Invocation {
+  readonly named: readonly string[];
+  readonly flags: { readonly config?: string | false | undefined };
+}
+
+/** The options that replace the config's trace source or server. */
+const SOURCE_OPTIONS = ['trace', 'logs', 'endpoint', 'listen', 'command', 'target', 'system', 'kubeconfig'];
+
+/** Whether a command in a subfolder has its own input. Its verdict is then not the one that the config's reports are for. */
+function isSeparateRun({ named, flags }: Invocation): boolean {
+  const sources = Object.entries(flags).filter(([name]) => SOURCE_OPTIONS.includes(name));
+  const inputs = [...named, ...sources.flatMap(([, value]) => value ?? [])];
+  return inputs.length > 0 && projectFolder(flags) !== '.';
+}
+
+/** Like `loadConfig`, but without the report files that this command must leave alone. */
+export async function loadConfigFor(io: Io, file: string, invocation: Invocation): ReturnType<typeof loadConfig> {
+  const { loaded, reportPaths } = await loadConfig(io, file);
+  if (!isSeparateRun(invocation)) return { loaded, reportPaths };
+  const reports = Object.fromEntries(
+    Object.entries(loaded?.config.reports ?? {}).filter(([key]) => !FILE_REPORTS.some((name) => name === key)),
+  );
+  return { loaded: loaded && { ...loaded, config: { ...loaded.config, reports } }, reportPaths: {} };
 }
 
 /** Reads a config file, prints its errors and starts to mask its secrets. `reportPaths` is filled even if `loaded` is null because of errors. */

@@ -1,6 +1,6 @@
 /** Step 1: merges the command line with the config, and gives each later step its own settings. */
 import { pick } from '../../core/base/collections/index.ts';
-import { findConfig, loadConfig } from '../gate/load-config.ts';
+import { findConfig, loadConfigFor } from '../gate/load-config.ts';
 import { compileOptionsOf, fieldOptionOf } from '../gate/project-settings.ts';
 import { reportFiles } from '../gate/report-files.ts';
 import { Stopped, type Io } from '../io.ts';
@@ -29,7 +29,7 @@ export async function readSettings(
 ): Promise<Settings> {
   const file = findConfig(flags.config);
   if (file === undefined) return settingsOf(io, named, flags);
-  const { loaded, reportPaths } = await loadConfig(io, file);
+  const { loaded, reportPaths } = await loadConfigFor(io, file, { named, flags });
   // The test matcher takes only the names and rules from the config, and leaves the project's reports alone.
   const isMatcher = flags.configParticipantsOnly === true;
   if (loaded === null) {

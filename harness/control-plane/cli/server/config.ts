@@ -2,7 +2,7 @@
 import { pick } from '../../../core/base/collections/index.ts';
 import type { Diagnostic } from '../../../core/base/diagnostics/index.ts';
 import type { Config } from '../../../checking/config/index.ts';
-import { findConfig, loadConfig, projectFolder } from '../../../cli/gate/load-config.ts';
+import { findConfig, loadConfigFor, projectFolder } from '../../../cli/gate/load-config.ts';
 import { compileOptionsOf, diagramFilter, fieldOptionOf } from '../../../cli/gate/project-settings.ts';
 import { Stopped, type Io } from '../../../cli/io.ts';
 import { shellCommand } from '../../../cli/shell-word.ts';
@@ -20,7 +20,7 @@ interface Settings {
 /** A config without the section `conformance` is meant for `check` alone, and changes nothing. Stops at an error in it. */
 export async function withConfig(io: Io, named: readonly string[], flags: Flags): Promise<Settings> {
   const file = findConfig(flags.config);
-  const loaded = file === undefined ? undefined : (await loadConfig(io, file)).loaded;
+  const loaded = file === undefined ? undefined : (await loadConfigFor(io, file, { named, flags })).loaded;
   if (loaded === null) throw new Stopped();
   if (loaded?.config.conformance === undefined) return { paths: named, flags, unmatchedGlobs: () => [] };
   const { config } = loaded;
