@@ -74,7 +74,7 @@ const result = (code: number, out: RegExp, started = 2) => ({
 for (const [claim, habit, flags, code, output] of [
   ['a bug violates, and its replay starts the server too', 'buggy', [], 1, /replay: .* --replay pod -- .*launch-plane/],
   ['a server that starts slowly is waited for', 'slow', [], 0, /16 of 16/],
-  ['a server that ignores SIGTERM is killed', 'stubborn', [], 0, /CLI462.*was killed/],
+  ['a server that ignores SIGTERM is killed', 'stubborn', [], 0, /CLI462.*was killed.*docker run --init/s],
   ['a server that dies at once shows its output', 'dies', [], 2, /state\n.*panic: no disk\n.*CLI461.*exit code 7/s],
   ['a server that dies later shows its output', 'crashes', [], 2, /panic: no disk\n.*CLI461.*exit code 7/s],
   [

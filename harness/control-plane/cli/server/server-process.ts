@@ -18,6 +18,8 @@ export async function startServer(
   let group: ProcessGroup | undefined;
   try {
     group = includingDetached((variables) => startGroup(command, { ...process.env, ...variables }, undefined, options));
+    // On Windows, cmd.exe starts even for an unknown program, and the error comes at its exit. `endOf` reports that.
+    group.leader.on('error', () => undefined);
     await once(group.leader, 'spawn');
     return group;
   } catch (error) {

@@ -119,5 +119,6 @@ function fail(io: Io, failed: Problem): number {
 async function stop(io: Io, server: ProcessGroup): Promise<void> {
   if (await stopServer(server)) return;
   const message = `${overdueText('the server')}, so it was killed`;
-  printDiagnostics(io, [warning('CLI462', COMMAND_SOURCE, message, 'let it exit on SIGTERM')], new Map());
+  const hint = 'let it exit on SIGTERM; if it is a container, stop it by hand, and start it with docker run --init';
+  printDiagnostics(io, [warning('CLI462', COMMAND_SOURCE, message, hint)], new Map());
 }
