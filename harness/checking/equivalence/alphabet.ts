@@ -23,6 +23,7 @@ export function sharedAlphabet(
   const counterpartInFirst = new Map(
     counterparts.flatMap((other, one) => (other === null ? [] : [[other, one] as const])),
   );
+  const parts = new Map([first, second].map((contract) => [contract, partsOf(contract)]));
   const letterOf = (contract: Contract, message: ContractMessage, shared: (lifeline: number) => number): number => {
     const { style, text } = contract.drawn[message.drawn] ?? { style: 'step', text: '' };
     const line = style === 'step' ? (message.kind === 'reply' ? 'dashed' : 'solid') : style;
@@ -31,7 +32,7 @@ export function sharedAlphabet(
       from,
       to,
       line,
-      partOf(contract, { drawn: message.drawn, index: baseMessage(contract, message.index) }),
+      parts.get(contract)?.[baseMessage(contract, message.index)],
       ignoreText ? '' : foldLabel(text),
     ]);
     const existing = lettersByKey.get(key);
@@ -50,9 +51,15 @@ export function sharedAlphabet(
   return { lettersBySide, messages, lifelineOfSecond };
 }
 
-/** The position of a message among the messages of its arrow. A folded arrow stands for several messages. */
-const partOf = ({ messages }: Contract, { drawn, index }: Pick<ContractMessage, 'drawn' | 'index'>): number =>
-  messages.filter((other) => other.entry === undefined && other.drawn === drawn && other.index < index).length;
+/** By message: its position among the messages of its arrow. A folded arrow stands for several messages. */
+function partsOf({ messages }: Contract): readonly number[] {
+  const counts = new Map<number, number>();
+  return messages.map(({ drawn, entry }) => {
+    const part = counts.get(drawn) ?? 0;
+    if (entry === undefined) counts.set(drawn, part + 1);
+    return part;
+  });
+}
 
 /** Renumbers a contract so that message `n` is letter `n`. The term is plain data, so a JSON replacer can do it. */
 export function overAlphabet(contract: Contract, letters: readonly number[], { messages }: SharedAlphabet): Contract {

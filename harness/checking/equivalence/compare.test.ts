@@ -1,9 +1,15 @@
-import { describe, expect, test } from '@jest/globals';
+import { describe, expect, jest, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { compileContract } from '../../sources/index.ts';
-import type { Contract, Order } from '../../core/contract/index.ts';
+import { buildTerm } from '../../core/checker/algebra/build-term.ts';
+import { Deriver } from '../../core/checker/algebra/derivative.ts';
+import { baseMessage, receiptOf, relationsOf, sendOf } from '../../core/checker/algebra/ordering.ts';
+import { FAIL, TermTable } from '../../core/checker/algebra/terms.ts';
+import { lateMessages, type Contract, type Order } from '../../core/contract/index.ts';
 import { readDocument } from '../../notations/index.ts';
 import { caseCount, arbitraryCase } from '../../testing/index.ts';
+import { sharedAlphabet } from './alphabet.ts';
+import { automataOf, type Granularity } from './automata.ts';
 import { compareContracts, type CompareOptions, type Comparison } from './compare.ts';
 import { pairLifelines } from './pair-lifelines.ts';
 
@@ -223,6 +229,62 @@ test('a search that exceeds its limit reports the limit and the depth reached', 
     expect(comparison.bound).toBe('200 pairs of states');
     expect(comparison.depth).toBeGreaterThan(3);
   }
+});
+
+describe('long diagrams that differ in one label', () => {
+  const ring = (at: number, label: string): string => `P${at % 5}->>P${(at + 1) % 5}: ${label}`;
+  const long = (draw: typeof ring, changed: number): string =>
+    mermaid(...Array.from({ length: 1000 }, (_, at) => draw(at, at === changed ? 'other' : `step ${at}`)));
+
+  test.each([
+    ['at the start', ring, 0, 1],
+    ['at the end', ring, 998, 999],
+    ['among optional arrows', (at: number, label: string) => `opt\n${ring(at, label)}\nend`, 998, 1],
+  ])('%s need only a few terms and derivatives for each arrow', (_, draw, changed, steps) => {
+    const after = jest.spyOn(Deriver.prototype, 'after');
+    const comparison = compare(long(draw, -1), long(draw, changed), { termsMax: 10_000 });
+    const derivatives = after.mock.calls.length;
+    after.mockRestore();
+    expect(comparison.kind === 'different' ? comparison.trace.length : comparison).toBe(steps);
+    expect(derivatives).toBeLessThan(10_000);
+  });
+});
+
+test('the moves of a state are the steps that have a derivative', () => {
+  fc.assert(
+    fc.property(arbitraryCase(), fc.array(fc.nat(), { minLength: 6, maxLength: 6 }), ({ contract }, choices) => {
+      const letters = contract.messages.map((_, index) => index);
+      const identity = contract.lifelines.map((_, index) => index);
+      const alphabet = sharedAlphabet(contract, contract, identity, false);
+      const [automaton] = automataOf(contract, contract, { ...alphabet, lettersBySide: [letters, letters] }, 1e5).own;
+      const deriver = new Deriver(new TermTable(), relationsOf(contract));
+      const initial = buildTerm(contract, deriver.terms);
+      const ends = letters.flatMap((message) => [
+        { key: 3 * message + 1, step: [sendOf(message)] },
+        { key: 3 * message + 2, step: [receiptOf(message)] },
+      ]);
+      const messages = letters.map((message) => ({
+        key: 3 * message,
+        step: [sendOf(message), receiptOf(baseMessage(contract, message))],
+      }));
+      const walk = (granularity: Granularity, steps: typeof ends): void => {
+        let [state, expected] = [automaton.initial, initial];
+        for (const choice of choices) {
+          const enabled = steps
+            .map(({ key, step }) => ({ key, next: step.reduce((term, end) => deriver.after(term, end), expected) }))
+            .filter(({ next }) => next !== FAIL);
+          const moves = automaton.moves(state, granularity);
+          expect([...moves.keys()]).toEqual(enabled.map(({ key }) => key));
+          const taken = enabled[choice % enabled.length];
+          if (taken === undefined) return;
+          [state, expected] = [moves.get(taken.key)!.next(), taken.next];
+        }
+      };
+      walk('ends', ends);
+      if (lateMessages(contract).size === 0) walk('messages', messages);
+    }),
+    { numRuns: caseCount(60, 3000), seed: 7 },
+  );
 });
 
 test('every contract is equivalent to itself, with or without a search', () => {

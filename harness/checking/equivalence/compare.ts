@@ -65,12 +65,13 @@ export function compareContracts(
   options: CompareOptions = {},
 ): Comparison {
   const alphabet = sharedAlphabet(first, second, counterparts, options.ignoreText ?? false);
-  const comparison = compareOrders(first, second, alphabet, options);
+  const areEqual = areSyntacticallyEqual(first, second, alphabet);
+  const comparison: Comparison = areEqual ? { kind: 'same' } : compareOrders(first, second, alphabet, options);
   if (comparison.kind !== 'same') return comparison;
   const declined = declinedDifferences(
     { contract: first, sharedLifeline: (lifeline) => lifeline },
     { contract: second, sharedLifeline: alphabet.lifelineOfSecond },
-    areSyntacticallyEqual(first, second, alphabet),
+    areEqual,
   );
   return declined.length === 0
     ? comparison
@@ -86,7 +87,6 @@ function compareOrders(
   const statesMax = options.statesMax ?? COMPARED_STATES_MAX;
   try {
     const automata = automataOf(first, second, alphabet, options.termsMax ?? COMPARED_TERMS_MAX);
-    if (areSyntacticallyEqual(first, second, alphabet)) return { kind: 'same' };
     // An overtaken message is never instantaneous.
     const mayBeInstant = lateMessages(first).size + lateMessages(second).size === 0;
     let found: SearchResult = mayBeInstant
@@ -135,8 +135,8 @@ function counterexample(own: AutomatonPair, { granularity, path, allowedBy, by }
   const step = (key: MoveKey): ComparedStep => {
     const moves = own.map((side, index) => side.moves(terms[index === 0 ? 0 : 1], granularity).get(key));
     const [one, other] = [moves[0], moves[1]];
-    terms[0] = one?.next ?? FAIL;
-    terms[1] = other?.next ?? FAIL;
+    terms[0] = one?.next() ?? FAIL;
+    terms[1] = other?.next() ?? FAIL;
     return { end: endOf(key), arrows: [one?.arrows ?? [], other?.arrows ?? []] };
   };
   const trace = path.map(step);

@@ -36,7 +36,7 @@ export function findDifference(sides: AutomatonPair, granularity: Granularity, s
     const difference = differenceAt(moves, [sides[0].accepts(terms[0]), sides[1].accepts(terms[1])]);
     if (difference !== null) return { kind: 'differs', granularity, path: pathTo(queue, position), ...difference };
     for (const [by, { next }] of moves[0]) {
-      const pair = [next, moves[1].get(by)?.next ?? FAIL] as const;
+      const pair = [next(), moves[1].get(by)?.next() ?? FAIL] as const;
       if (seen.has(pair.join())) continue;
       if (queue.length >= statesMax) return { kind: 'unknown', bound: `${statesMax} pairs of states`, depth };
       seen.add(pair.join());
