@@ -98,7 +98,7 @@ describe.each(Object.entries(EXAMPLES).filter(([, { source }]) => source === und
           const system = {
             name: 'replay',
             scenarios: (fc: typeof import('fast-check')) => fc.constant(1),
-            play: () => example.faulty,
+            play: () => example.faulty as never,
           };
           const { outcome } = await library.fuzz({ contracts: [contractIn(folder, example)], system, runs: 1 });
           expect([pass, outcome]).toEqual(OF_ALL_TRAFFIC.includes(kind) ? [true, 'conforms'] : [false, 'inconclusive']);
