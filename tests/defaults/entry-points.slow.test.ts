@@ -2,6 +2,7 @@
 import { createReadStream, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
+import fc from 'fast-check';
 import { runProgram } from '../../harness/cli/index.ts';
 import * as library from '../../harness/index.ts';
 import { createMatcher } from '../../harness/matcher/to-conform-to.ts';
@@ -97,7 +98,7 @@ describe.each(Object.entries(EXAMPLES).filter(([, { source }]) => source === und
           const { pass } = matcher.call({}, example.faulty, join(folder, fileOf(example)));
           const system = {
             name: 'replay',
-            scenarios: (fc: typeof import('fast-check')) => fc.constant(1),
+            scenarios: fc.constant(1),
             play: () => example.faulty as never,
           };
           const { outcome } = await library.fuzz({ contracts: [contractIn(folder, example)], system, runs: 1 });
