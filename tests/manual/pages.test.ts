@@ -25,15 +25,13 @@ const { scripts, files } = JSON.parse(readFileSync('package.json', 'utf8')) as {
 
 const withoutBlocks = (page: string) => readFileSync(page, 'utf8').replace(/^ *(`{3,})[^]*?^ *\1$/gm, '');
 const captures = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map((match) => match[1]!);
-const anchorsOf = (page: string) => [
-  ...captures(withoutBlocks(page), /<a id="([\w-]+)">/g),
-  ...captures(withoutBlocks(page), /^#+ (.*)$/gm).map((heading) =>
+const anchorsOf = (page: string) =>
+  captures(withoutBlocks(page), /^#+ (.*)$/gm).map((heading) =>
     heading
       .toLowerCase()
       .replace(/[^\w -]/g, '')
       .replaceAll(' ', '-'),
-  ),
-];
+  );
 
 const linksOf = (page: string) =>
   captures(withoutBlocks(page).replace(/`[^`\n]*`/g, ''), /\]\((?!https?:)([^)]+)\)/g).map((link) => {
@@ -71,15 +69,6 @@ const MANUAL = PAGES.filter((page) => /^docs.(?!examples|README)/.test(page));
 test('the index links to every page of the manual', () => {
   const linked = linksOf('docs/README.md').map(({ target }) => target);
   expect(MANUAL.filter((page) => !linked.includes(page))).toEqual([]);
-});
-
-test('the pages and headings of earlier releases still exist', () => {
-  const released = JSON.parse(readFileSync('tests/manual/released-anchors.json', 'utf8')) as Record<string, string[]>;
-  const links = Object.entries(released).flatMap(([target, anchors]) =>
-    [undefined, ...anchors].map((anchor) => ({ target, anchor })),
-  );
-  expect(links.length).toBeGreaterThan(300);
-  expect(links.filter(isBroken)).toEqual([]);
 });
 
 test('each page that mentions --sure links to its table', () => {

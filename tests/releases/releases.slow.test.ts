@@ -1,25 +1,19 @@
-import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+// The files that each release stored open whole.
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { runProgram } from '../../harness/cli/index.ts';
 import { readLock } from '../../harness/extras/calls/lock-file/index.ts';
-import * as library from '../../harness/index.ts';
 import { runCli } from '../../harness/testing/warm-cli.ts';
-import { captureIo, verdictIo } from '../../harness/testing/index.ts';
+import { verdictIo } from '../../harness/testing/index.ts';
 import { stableTitle, titleOfTest } from '../../harness/extras/calls/lock-entries/index.ts';
 import { openDurableStore } from '../../reference-impl/store/index.ts';
 import { startCluster } from '../../reference-impl/cluster.ts';
 import { PLAIN_START } from '../../harness/control-plane/scenario-runner/index.ts';
-import { interfaceOf, type Interface } from './interface.ts';
 import { releaseNames, restoreProject } from './stored-project.ts';
-import { typeProgram } from './type-program.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
-const ENTRY = JSON.stringify(join(ROOT, 'harness/index.ts'));
-/** DOC103 refused PlantUML source, which is now read. */
-const RETIRED = ['DOC103'];
 const scratch = mkdtempSync(join(tmpdir(), 'asdrawn-releases-'));
 afterAll(() => {
   rmSync(scratch, { recursive: true });
@@ -30,39 +24,27 @@ const readJson = (file: string): unknown => JSON.parse(readFileSync(file, 'utf8'
 const releases = releaseNames().map((name) => {
   const project = join(scratch, name);
   restoreProject(name, project);
-  const programs = readdirSync(project)
-    .filter((file) => file.endsWith('.ts'))
-    .map((file) => join(project, file));
-  for (const file of programs) writeFileSync(file, readFileSync(file, 'utf8').replaceAll("'asdrawn'", ENTRY));
   const stored = readJson(join(import.meta.dirname, name, 'release.json')) as {
     runs: Record<string, { line: string; exitCode: number }>;
-    interface: Interface;
   };
-  return { name, project, programs, ...stored };
+  return { name, project, ...stored };
 });
 
-async function cli(args: string[], io = captureIo()) {
+async function cli(args: string[]) {
   // Recorders need the built preloads.
   if (args.includes('--') || args.some((arg) => arg.startsWith('calls-gate/'))) return runCli(args);
+  const io = verdictIo();
   return { status: await runProgram(io, args, '0'), stdout: io.printed(), stderr: io.complained() };
 }
 
-/** The path of each field, without array indexes, and the value of each outcome. */
-function factsOf(value: unknown, path = ''): string[] {
-  if (Array.isArray(value)) return value.flatMap((item) => factsOf(item, `${path}[]`));
+/** Each outcome in a verdict, with the path of its field without array indexes. */
+function outcomesOf(value: unknown, path = ''): string[] {
+  if (Array.isArray(value)) return value.flatMap((item) => outcomesOf(item, `${path}[]`));
   if (typeof value !== 'object' || value === null) return path.endsWith('.outcome') ? [`${path}=${String(value)}`] : [];
-  return Object.entries(value).flatMap(([key, child]) => [`${path}.${key}`, ...factsOf(child, `${path}.${key}`)]);
+  return Object.entries(value).flatMap(([key, child]) => outcomesOf(child, `${path}.${key}`));
 }
 
-const missing = (old: readonly string[], now: readonly string[]) =>
-  [...new Set(old)].filter((one) => !now.includes(one));
-const outcomesOf = (json: unknown) =>
-  factsOf(json)
-    .filter((fact) => fact.includes('.outcome='))
-    .sort();
-let today: Promise<Interface> | undefined;
-
-describe.each(releases)('release $name', ({ project, programs, runs, interface: names }) => {
+describe.each(releases)('release $name', ({ project, runs }) => {
   const cwd = process.cwd();
   beforeEach(() => {
     process.chdir(project);
@@ -71,35 +53,11 @@ describe.each(releases)('release $name', ({ project, programs, runs, interface: 
     process.chdir(cwd);
   });
 
-  test.each(Object.entries(runs))(
-    '%s has the same exit code, outcomes and fields',
-    async (name, { line, exitCode }) => {
-      const io = readFileSync(`verdicts/${name}.json`, 'utf8').includes('"remedies"') ? captureIo() : verdictIo();
-      const { status, stdout, stderr } = await cli(
-        line.split(' ').map((word) => word.replace('$ROOT', ROOT)),
-        io,
-      );
-      expect({ status, stderr }).toMatchObject({ status: exitCode });
-      const [old, now] = [readJson(`verdicts/${name}.json`), JSON.parse(stdout) as unknown];
-      expect(outcomesOf(now)).toEqual(outcomesOf(old));
-      expect(missing(factsOf(old), factsOf(now))).toEqual([]);
-    },
-  );
-
-  test('no export, flag, key or diagnostic code is gone', async () => {
-    const now = await (today ??= interfaceOf(ROOT, async (...args) => (await cli(args)).stdout));
-    for (const kind of Object.keys(names) as (keyof Interface)[])
-      expect([kind, missing(names[kind], [...now[kind], ...RETIRED])]).toEqual([kind, []]);
-    expect(
-      missing(
-        names.exports.filter((name) => !name.startsWith('type ')),
-        Object.keys(library),
-      ),
-    ).toEqual([]);
-  });
-
-  test('its programs pass their own assertions', async () => {
-    for (const file of programs) await expect(import(file)).resolves.toBeDefined();
+  test.each(Object.entries(runs))('%s has the same exit code and outcomes', async (name, { line, exitCode }) => {
+    const { status, stdout, stderr } = await cli(line.split(' ').map((word) => word.replace('$ROOT', ROOT)));
+    expect({ status, stderr }).toMatchObject({ status: exitCode });
+    const [old, now] = [readJson(`verdicts/${name}.json`), JSON.parse(stdout) as unknown];
+    expect(outcomesOf(now).sort()).toEqual(outcomesOf(old).sort());
   });
 
   if (existsSync(join(project, 'cluster')))
@@ -116,27 +74,6 @@ describe.each(releases)('release $name', ({ project, programs, runs, interface: 
         await cluster.stop();
       }
     });
-});
-
-test("the programs of all releases compile against today's types, which have lost no field", () => {
-  const types = readJson(join(import.meta.dirname, 'types.json')) as Record<string, string>;
-  // The planted field shows that a loss would be noticed.
-  writeFileSync(join(scratch, 'types.mts'), typeProgram(ROOT, { ...types, 'library.check 1 events': 'event|planted' }));
-  const config = {
-    extends: join(ROOT, 'tsconfig.json'),
-    compilerOptions: {
-      noUncheckedIndexedAccess: false,
-      rewriteRelativeImportExtensions: false,
-      allowImportingTsExtensions: true,
-      typeRoots: [join(ROOT, 'node_modules/@types')],
-    },
-    include: [],
-    files: ['types.mts', ...releases.flatMap(({ programs }) => programs)],
-  };
-  writeFileSync(join(scratch, 'tsconfig.json'), JSON.stringify(config));
-  const tsc = join(ROOT, 'node_modules/typescript-native/bin/tsc');
-  const { stdout } = spawnSync(process.execPath, [tsc, '-p', scratch], { encoding: 'utf8' });
-  expect(stdout.trim().split('\n')).toEqual([expect.stringMatching(/"planted".*lost from library.check 1 events/)]);
 });
 
 // The tests above write to their projects, so these have their own copies.

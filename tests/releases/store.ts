@@ -8,7 +8,7 @@ import { hostname, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type * as Library from '../../harness/index.ts';
-import { interfaceOf } from './interface.ts';
+import { manualNamesOf } from './manual-names.ts';
 import { saveSpecs } from './shipped-specs.ts';
 import { saveProject } from './stored-project.ts';
 
@@ -28,9 +28,7 @@ fs.symlinkSync(root, 'node_modules/asdrawn');
 
 function run(line: string, BUG = ''): { status: number | null; stdout: string; stderr: string } {
   const args = line.split(' ').map((word) => word.replace('$ROOT', root));
-  // The first release cannot load a system that is written in TypeScript by itself.
-  const loader = args[0] === 'conformance' ? ['--import', TSX] : [];
-  return spawnSync(process.execPath, [...loader, CLI, ...args], { encoding: 'utf8', env: { ...process.env, BUG } });
+  return spawnSync(process.execPath, [CLI, ...args], { encoding: 'utf8', env: { ...process.env, BUG } });
 }
 
 /** Runs a command for the files that it writes. */
@@ -128,7 +126,6 @@ function storeScenario(): void {
   for (const file of ['diagram.txt', 'diagram.bindings.yaml'])
     fs.cpSync(join(root, 'specs/create-pod', file), join('pod', file));
   keep('scenario', 0, 'conformance pod --system $ROOT/reference-impl/system.ts --scenario scenario.json --json');
-  if (!has('conformance --grid')) return;
   keep(
     'grid-replay',
     0,
@@ -171,7 +168,7 @@ function storeGate(kind: string, files: readonly string[], source: string): void
   for (const file of files) fs.cpSync(file, join(folder, file));
   process.chdir(folder);
   write(`init ${source}`);
-  if (has('review --json')) answerReview();
+  answerReview();
   fs.rmSync('reports', { recursive: true, force: true });
   process.chdir(project);
   keep(folder, 0, `check --config ${folder}/asdrawn.config.yaml --json`);
@@ -192,9 +189,8 @@ function storeSuiteGate(): void {
   keep('suite-gate-double', 1, line('double'));
   // Only the lock knows that this test used to make the last call.
   keep('suite-gate-early', 1, line('early'));
-  // From version 2, it also knows the writes that are not drawn.
-  if (!fs.readFileSync('suite-gate/asdrawn.lock', 'utf8').includes('\nversion: 1\n'))
-    keep('suite-gate-silent', 1, line('silent'));
+  // It also knows the writes that are not drawn.
+  keep('suite-gate-silent', 1, line('silent'));
   drop('suite-gate/reports', 'suite-gate/.asdrawn');
 }
 
@@ -241,16 +237,6 @@ function storeFaultFinding(): void {
   keep('fault-replay', 1, `${fuzz} --replay finding.json --out reports --json -- node http.mjs`);
 }
 
-function runProgram(file: string): void {
-  const tsc = join(import.meta.dirname, '../../node_modules/typescript-native/bin/tsc');
-  const flags = '--noEmit --strict --skipLibCheck --module nodenext --target es2023 --types node'.split(' ');
-  const typeRoots = ['--typeRoots', join(root, 'node_modules/@types')];
-  execFileSync(process.execPath, [tsc, ...flags, ...typeRoots, file], { stdio: 'inherit' });
-  execFileSync(process.execPath, ['--import', TSX, file], { stdio: 'inherit' });
-}
-
-const names = await interfaceOf(root, (...args) => Promise.resolve(run(args.join(' ')).stdout));
-const has = (flag: string): boolean => names.flags.includes(flag);
 const drop = (...files: string[]): void => {
   for (const file of files) fs.rmSync(file, { recursive: true, force: true });
 };
@@ -258,25 +244,16 @@ const drop = (...files: string[]): void => {
 fs.writeFileSync('package.json', '{ "type": "module" }\n');
 await storeNativeTraces();
 storeScenario();
-runProgram('program.ts');
-if (has('check --save-trace')) {
-  storeRecordings('spans', 'order.mmd', '-- node spans.mjs');
-  storeGate('spans', ['prose.mmd', 'spans-good.jsonl'], '--trace spans-good.jsonl');
-  storeFuzzFailure();
-  await storeCluster();
-  runProgram('spans-program.ts');
-} else drop('spans-program.ts', 'order.mmd');
-if (has('check --capture')) {
-  storeRecordings('http', 'order.mmd', '--capture -- node http.mjs');
-  storeFaultFinding();
-  await storeCheckpoint();
-} else drop('http.mjs');
-if (has('check --calls')) {
-  storeRecordings('calls', 'calls.mmd', '--calls -- node orders.cjs');
-  storeGate('calls', ['calls.mmd', 'orders.cjs'], '-- node orders.cjs');
-} else drop('orders.cjs');
-if (has('check --update-lock')) storeSuiteGate();
-else drop('suite-gate');
+storeRecordings('spans', 'order.mmd', '-- node spans.mjs');
+storeGate('spans', ['prose.mmd', 'spans-good.jsonl'], '--trace spans-good.jsonl');
+storeFuzzFailure();
+await storeCluster();
+storeRecordings('http', 'order.mmd', '--capture -- node http.mjs');
+storeFaultFinding();
+await storeCheckpoint();
+storeRecordings('calls', 'calls.mmd', '--calls -- node orders.cjs');
+storeGate('calls', ['calls.mmd', 'orders.cjs'], '-- node orders.cjs');
+storeSuiteGate();
 storeReplicas();
 storeLog();
 storeOperator();
@@ -293,5 +270,7 @@ for (const file of fs.readdirSync('.', { recursive: true, encoding: 'utf8' })) {
 }
 saveProject(folderName, project);
 saveSpecs(folderName, join(root, 'specs'));
-fs.writeFileSync(join(target, 'release.json'), `${JSON.stringify({ runs, interface: names }, null, 2)}\n`);
+fs.writeFileSync(join(target, 'release.json'), `${JSON.stringify({ runs }, null, 2)}\n`);
+const names = manualNamesOf(root, (...args) => run(args.join(' ')).stdout);
+fs.writeFileSync(join(import.meta.dirname, 'manual.json'), `${JSON.stringify(names, null, 2)}\n`);
 fs.rmSync(project, { recursive: true });
