@@ -764,7 +764,7 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
     const named = (file: string): SpecVerdict => spec({ spec: { name: 'shop.mmd', file, dialect: 'mermaid' } });
     const both = inputOf([named('a/shop.mmd'), named('b/shop.mmd')]);
     expect(render('text', both)).toMatch(/conforms +a\/shop\.mmd [^]*conforms +b\/shop\.mmd /);
-    expect(render('junit', both)).toMatch(/<testsuite name="a\/shop\.mmd"[^]*classname="b\/shop\.mmd"/);
+    expect(render('junit', both)).toMatch(/<testsuite name="a\/shop\.mmd"[^]*name="b\/shop\.mmd" file=/);
     expect(render('text', inputOf([named('a/shop.mmd')]))).toMatch(/conforms +shop\.mmd /);
   });
 
@@ -896,7 +896,7 @@ describe('junit', () => {
   test('test names are the same in a passing and a failing run, so each has a history', () => {
     const namesOf = (verdict: SpecVerdict) => render('junit', inputOf([verdict])).match(/classname=".*?" name=".*?"/g);
     expect([namesOf(RED), namesOf({ ...GREEN, spec: RED.spec })]).toEqual(
-      Array(2).fill(['classname="pod" name="as drawn"']),
+      Array(2).fill([expect.stringMatching(/^classname="asdrawn\.[^".]+" name="pod"$/)]),
     );
   });
 

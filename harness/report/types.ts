@@ -30,7 +30,7 @@ export interface ReportInput {
   readonly signalCode?: number | null;
   /** An http or https URL containing `{traceId}`. The HTML report uses it to link to a trace viewer. */
   readonly traceUrl?: string;
-  /** What a diagram's test case is called in JUnit: `as drawn`, which is the default, or as the diagram. */
+  /** What a diagram's test case is called in JUnit: as the diagram, which is the default, or `as drawn`. */
   readonly junitNames?: 'fixed' | 'diagram' | undefined;
   /** Converts a spec's path to one relative to the repository root, for SARIF and GitHub annotations. */
   readonly repositoryPath?: (file: string) => string;

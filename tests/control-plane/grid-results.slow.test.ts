@@ -74,7 +74,7 @@ together('--bail ends at the first violation, and no other diagram passes', asyn
   ]);
   expect(json().varied).toEqual({ replicas: false, timings: false });
   expect(junit).toMatch(/<testsuites [^>]* failures="1"/);
-  expect(junit).toMatch(/classname="other.mmd" name="as drawn">\s*<skipped message="the grid ended early/);
+  expect(junit).toMatch(/name="other.mmd" file="[^"]*">\s*<skipped message="the grid ended early/);
   expect(markdown?.match(/^#### . .*|^- ✗ .*ended early/gm)).toEqual(['#### ✗ violates: `start.mmd`']);
   expect(markdown).not.toContain('conforms');
 });

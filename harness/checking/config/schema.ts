@@ -121,7 +121,7 @@ export const CONFIG_SCHEMA = {
         junit: text('The path of the JUnit XML report.'),
         junitNames: {
           description:
-            'With "diagram", each test case is named after its diagram, for GitLab and Jenkins. Default: fixed.',
+            'With "fixed", each test case is called "as drawn", and its class is the diagram. Default: diagram.',
           enum: ['fixed', 'diagram'],
         },
         sarif: text('The path of the SARIF report.'),

@@ -21,7 +21,7 @@ export function addReportOptions(command: Command): Command {
       chosenOnce(
         new Option(
           '--junit-names <style>',
-          'name each test case "as drawn" (fixed, the default), or after its diagram, for GitLab and Jenkins',
+          'name each test case after its diagram (the default), or "as drawn" (fixed)',
         ).choices(['fixed', 'diagram']),
       ),
     )

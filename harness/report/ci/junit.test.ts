@@ -9,15 +9,15 @@ const WITH_INVARIANT = {
 };
 const casesIn = (xml: string) => xml.match(/(?<=<testcase )[^>]*/g);
 
-test('by default, the attributes of a test case stay as programs know them', () => {
-  expect(casesIn(rendered('junit', WITH_INVARIANT))).toEqual([
+test('with fixed names, the test case of every diagram is called "as drawn"', () => {
+  expect(casesIn(rendered('junit', { ...WITH_INVARIANT, junitNames: 'fixed' }))).toEqual([
     'classname="flow.mmd" name="as drawn"',
     'classname="invariants" name="bound-once"',
   ]);
 });
 
-test('named after its diagram, a test case has a class that Jenkins does not split at the extension', () => {
-  expect(casesIn(rendered('junit', { ...WITH_INVARIANT, junitNames: 'diagram' }))).toEqual([
+test('by default, a test case is named after its diagram, and Jenkins does not split its class at the extension', () => {
+  expect(casesIn(rendered('junit', WITH_INVARIANT))).toEqual([
     'classname="asdrawn.flow_mmd" name="flow.mmd" file="flow.mmd"',
     'classname="asdrawn.invariants" name="bound-once"',
   ]);
@@ -28,7 +28,7 @@ test('what was not played or varied is skipped, under a name of its own', () => 
     ...withNotes(spec, [{ text: 'no route', skipped: 'not played: scaling' }]),
     varied: { replicas: true, timings: false },
   }));
-  const xml = rendered('junit', { ...INPUT, run: { ...INPUT.run, specs }, junitNames: 'diagram' });
+  const xml = rendered('junit', { ...INPUT, run: { ...INPUT.run, specs } });
   expect(xml).toContain('tests="3" failures="1" errors="0" skipped="2"');
   expect(casesIn(xml)?.map((names) => / name="(.*?)"/.exec(names)?.[1])).toEqual([
     'flow.mmd',

@@ -125,7 +125,7 @@ const suiteLines = ({ name, cases, spec }: Suite, { origin, junitNames }: Report
   `  <testsuite name="${xml(name)}"${totals(cases)} skipped="${countOf(cases, 'skipped')}"${timestampAttribute(origin)}>`,
   ...propertyLines([...(spec === undefined ? [] : countProperties(spec)), ...originProperties(origin)]),
   ...withUniqueNames(cases, xml).flatMap((testCase) =>
-    caseLines(NAMINGS[junitNames ?? 'fixed']({ name, spec }, testCase), testCase),
+    caseLines(NAMINGS[junitNames ?? 'diagram']({ name, spec }, testCase), testCase),
   ),
   ...(spec === undefined ? [] : [`    <system-out>${xml(noteOf(spec))}</system-out>`]),
   '  </testsuite>',
