@@ -38,7 +38,7 @@ export { participantsOfNode, rankCandidates, type Ranked } from './align/ranking
 export { isHealthCheck } from './align/scoring.ts';
 export { hasPendingRules, RULES_PENDING, withPendingRules } from './rules/pending-rules.ts';
 export { bindAdvice, describeUnmatched, unmatchedLines, type Unmatched } from './unmatched-text.ts';
-export { describeSample, hasSpanArrows, sampleCheckOf, verify, type SampleCheck } from './verify.ts';
+export { describeSample, sampleCheckOf, verify, type SampleCheck } from './verify.ts';
 export { isSolvedByBind } from './trial.ts';
 export { scalar } from './yaml-text.ts';
 export { completeBinding, judgeTogether, type Completed, type Judged } from './checked-arrows.ts';

@@ -1,6 +1,5 @@
 import { arrowsSeen, check } from '../../checking/driver/index.ts';
-import { planCheck, compileContract } from '../../sources/index.ts';
-import { SPAN_ARROW } from '../../extras/spans/adaptation/index.ts';
+import { compileContract } from '../../sources/index.ts';
 import { readBinding, type Contract } from '../../core/contract/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
 import { maskData } from '../../core/base/secrets/index.ts';
@@ -143,13 +142,4 @@ export function describeSample({ outcome, instances, conforming, calls }: Sample
   if (outcome === 'vacuous') return 'the sample does not exercise this diagram';
   const result = outcome === 'violates' ? 'the sample violates the diagram' : `the check of the sample is ${outcome}`;
   return `${result} (${conforming} of ${all} conforming)`;
-}
-
-/**
- * Whether `check` would treat some arrow as a second span of the operation above it, and skip it. Older versions of
- * `record` drew such arrows.
- */
-export function hasSpanArrows(diagram: Diagram, trace: Trace): boolean {
-  const { unobservable } = planCheck({ ...compileContract(diagram, []).value, isRecorded: true }, trace);
-  return [...unobservable.values()].some(({ reason }) => reason === SPAN_ARROW);
 }

@@ -3,7 +3,7 @@ import { counted } from '../../core/base/text/index.ts';
 import { compileContract } from '../../sources/index.ts';
 import { printMermaid, type Diagram } from '../../core/diagram/index.ts';
 import { readDocument } from '../../notations/index.ts';
-import { hasSpanArrows, verify, type CallTree, type SampleCheck } from '../bind/index.ts';
+import { verify, type CallTree, type SampleCheck } from '../bind/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import { AGREEING_RUNS_MIN, arrowsIn, eitherOf, outlineOf, type Sequence } from './blocks.ts';
 import { discover, type Layout, type Request } from './discover.ts';
@@ -67,14 +67,13 @@ export function draw(entry: EntryPoint, options: DrawOptions): Drawn {
 
 /**
  * `check` recognizes a recorded diagram by a title that equals its first arrow's label. It then does not compare
- * placeholders, and may take a repeated call for a second span of the first. So where that matters, another title comes
- * first.
+ * placeholders. So where that matters, another title comes first.
  */
-function titled(drawing: Drawing, { label, receiver }: EntryPoint, { trace, isFlow }: DrawOptions): Diagram[] {
+function titled(drawing: Drawing, { label, receiver }: EntryPoint, { isFlow }: DrawOptions): Diagram[] {
   const plain = toDiagram(drawing, label);
   const strict = toDiagram(drawing, `${label} (${receiver})`);
   const hasSharedNames = compileContract(strict, []).value.placeholders !== undefined;
-  return !isFlow && (hasSharedNames || hasSpanArrows(plain, trace)) ? [strict, plain] : [plain];
+  return !isFlow && hasSharedNames ? [strict, plain] : [plain];
 }
 
 function countNotes(text: string, { requests: { length } }: EntryPoint, unit: string): readonly string[] {

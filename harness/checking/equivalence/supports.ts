@@ -82,7 +82,7 @@ const SUPPORT: Readonly<Record<Part, 'compared' | 'ignored' | Declined>> = {
   // runs, and what holds outside a run.
   isOfControlPlane: 'ignored',
   ...forParts('ignored', ['v', 'spec', 'binding', 'isBindingShipped', 'bound', 'readings', 'fragments', 'notes']),
-  ...forParts('ignored', ['unmarked', 'replaced', 'gaps', 'inlined', 'untied', 'unreadTexts', 'isRecorded']),
+  ...forParts('ignored', ['unmarked', 'replaced', 'gaps', 'inlined', 'untied', 'unreadTexts']),
   ...forParts('ignored', ['outdated', 'parameters', 'key', 'instance', 'only', 'standing', 'guards', 'placeholders']),
   ...forParts('ignored', ['uncompared', 'flow', 'join', 'entryStatus', 'tests', 'lock', 'checked', 'connections']),
   ...forParts('ignored', ['hasMembers', 'roles', 'textReadings', 'values', 'valueSettings']),

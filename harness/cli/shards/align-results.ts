@@ -19,7 +19,8 @@ export function alignResults(saved: SavedResult, specs: readonly LoadedSpec[]): 
 /** Ignores folders, because each shard may have its checkout in a different place. */
 const fingerprintOf = ({ contract }: LoadedSpec): string =>
   JSON.stringify(
-    { ...contract, inlined: undefined, messages: contract.messages.map(withoutStem) },
+    // Up to 0.10.0, a contract had `isRecorded`.
+    { ...contract, inlined: undefined, isRecorded: undefined, messages: contract.messages.map(withoutStem) },
     (name, value: unknown) =>
       (name === 'file' || name === 'binding') && typeof value === 'string'
         ? basename(value.replaceAll('\\', '/'))

@@ -473,10 +473,8 @@ export interface Contract {
   /** Set for one trace, if its events have fields that the labels name. */
   readonly values?: CheckedValues;
   readonly placeholders?: readonly SharedPlaceholder[];
-  /** The placeholders that would be compared, but for `isRecorded`. Different values give only a warning. */
+  /** The placeholders that would be compared if `record` had not named them. Different values give only a warning. */
   readonly uncompared?: readonly SharedPlaceholder[];
-  /** The diagram has the format of `record`, with its first arrow's label as the title. */
-  readonly isRecorded?: true;
   /**
    * The parameters that identify an instance, outermost first. If empty, each trace ID is an instance, or else the
    * entire trace.

@@ -137,7 +137,7 @@ export interface CallsFacts {
   readonly unseenMocks?: boolean;
   /** All functions of `units` were recorded, whatever the diagrams name. */
   readonly isBroad?: boolean;
-  /** The names of all its calls. Recordings of releases up to 0.5.0 lack them. */
+  /** The names of all its calls. */
   readonly seen?: readonly string[];
   /** The tests that have the title of a test in the lock. */
   readonly tests?: readonly TestStatus[];
@@ -192,8 +192,6 @@ export interface SpanFacts {
   readonly isHousekeeping?: boolean | undefined;
   /** The span does not record its key or table, so only its command can be checked. */
   readonly isTargetHidden?: true | undefined;
-  /** A sibling span recorded this call too: the statement's preparation, or the driver's span next to an ORM's. */
-  readonly hasTwin?: true | undefined;
   /**
    * On a self-message, the `id` of the self-message around it. On a call, the ID of a client span that covers it and its
    * other attempts.

@@ -48,7 +48,7 @@ const SUPPORT: Readonly<Record<Part, 'supported' | 'ignored' | Declined>> = {
   ...forParts('ignored', ['message.isNeverRetried']),
 
   ...forParts('supported', ['v', 'spec', 'binding', 'isBindingShipped', 'drawn', 'bound', 'readings', 'fragments']),
-  ...forParts('supported', ['notes', 'unmarked', 'replaced', 'gaps', 'inlined', 'untied', 'unreadTexts', 'isRecorded']),
+  ...forParts('supported', ['notes', 'unmarked', 'replaced', 'gaps', 'inlined', 'untied', 'unreadTexts']),
   ...forParts('supported', ['outdated', 'order', 'lifelines', 'messages', 'term', 'unordered', 'ordered', 'bridged']),
   ...forParts('supported', ['parameters', 'key', 'instance', 'only', 'standing', 'guards', 'closed', 'closedToWrites']),
   ...forParts('supported', ['connections', 'forbidden', 'runs', 'errors', 'textReadings', 'values', 'valueSettings']),

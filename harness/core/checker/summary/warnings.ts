@@ -1,7 +1,6 @@
 import { placeName, untiedText } from '../../contract/index.ts';
 import { hasOneDomain } from '../../trace/index.ts';
 import { asNotes, NEVER_SEEN, neverSeen, unconsumedArrows, type ArrowVerdict, type Note } from '../../verdict/index.ts';
-import { recordAgainNotes } from './record-again.ts';
 import { arrowText } from './arrow-names.ts';
 import { exceptionNotes } from '../monitor/exceptions.ts';
 import { danglingIdWarnings } from './dangling-ids.ts';
@@ -55,7 +54,6 @@ export function warningsOf(findings: Findings, { status, prose, unsure, gaps }: 
     ...asNotes(prose, unchecked),
     ...asNotes(untiedNotes(findings, false)),
     ...asNotes(staleEntryWarnings(findings)),
-    ...asNotes(isFromSpans ? recordAgainNotes(contract, instances) : []),
     ...asNotes(exceptionNotes(contract, [...instances, ...(tally?.unlisted ?? []).map(({ instance }) => instance)])),
     ...asNotes(gaps, unchecked),
     ...asNotes(majorityHints(contract)),

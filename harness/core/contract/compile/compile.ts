@@ -33,7 +33,7 @@ import { outdatedEntries } from './outdated-entries.ts';
 import { connectionsOf } from './participants.ts';
 import { inlinedReferences, unresolvedReferences } from './references.ts';
 import { checkedArrows, forbiddenEvents, standingMessages, switches, timingsOf } from './rules.ts';
-import { hasRecordedNames, sharedPlaceholders } from './shared-placeholders.ts';
+import { sharedPlaceholders } from './shared-placeholders.ts';
 import { sourcesOf, type Sources, type Vocabulary } from './sources.ts';
 import { withStems } from '../values/stems.ts';
 
@@ -132,7 +132,6 @@ function compileSources(sources: Sources, binding: Binding | null, options: Comp
     parameters: [...parameters.list, ...memberParameters(lifelines)],
     ...sharedPlaceholders({ ...sources, messages, term }),
     ...valueSettingsOf(content, choices.boundLoops),
-    ...(hasRecordedNames(diagram) ? { isRecorded: true } : {}),
     ...instance,
     ...entryStatusOf(content, findings),
     ...(content.unawaited === undefined || content.unawaited === 'warn' ? {} : { unawaited: content.unawaited }),

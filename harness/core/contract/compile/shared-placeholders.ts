@@ -90,7 +90,7 @@ function isShown(text: string, { name, example = name }: Parameter): boolean {
  * label as the title. Its placeholder names may come from the routes of different services, so two `{userId}` need not
  * have the same value.
  */
-export function hasRecordedNames({ title, messages: [first], participants }: Diagram): boolean {
+function hasRecordedNames({ title, messages: [first], participants }: Diagram): boolean {
   const unnumbered = (text: string): string => text.replace(/\d+\}/gu, '}');
   if (title === undefined || first === undefined || unnumbered(title) !== unnumbered(first.text)) return false;
   return participants.every(({ at }) => at.line < first.at.line);

@@ -6,7 +6,6 @@ import type { ArrowIndex } from '../../../core/checker/planning/arrow-index.ts';
 import { planningKeyWith } from '../../../core/checker/planning/planning-key.ts';
 import { rankOf } from './fitting/best-fits.ts';
 import { doubtOf } from './scope/omitted-parts.ts';
-import { spanArrowsOf } from './fitting/span-arrows.ts';
 import { gapsOfRecording } from './scope/hidden-arrows.ts';
 import { isBareAddress, isUnreachable } from './fitting/participants.ts';
 import { isFromBrowser, isRedirect } from './fitting/http-clients.ts';
@@ -47,7 +46,7 @@ function keyOfRequest(arrows: ArrowIndex, event: TraceEvent, span: SpanFacts): s
         ])
       : '';
   const gaps = gapsOfRecording(arrows, event).map(({ reason, arrows: hidden = [] }) => [reason, ...hidden].join());
-  return `${gaps.join()}${spanArrowsOf(arrows, event, known(from), known(to)).join()} ${recorded}${key} ${address} ${exchange} ${others} ${span.convention ?? span.protocol} ${span.gap ?? ''} ${span.startsTrace ?? ''} ${aliases.join('>')}`;
+  return `${gaps.join()} ${recorded}${key} ${address} ${exchange} ${others} ${span.convention ?? span.protocol} ${span.gap ?? ''} ${span.startsTrace ?? ''} ${aliases.join('>')}`;
 }
 
 /** What matching reads of a span event besides the fields of the trace format. */

@@ -3,7 +3,6 @@ export { matchingKeyOf, spanPlanningKeyOf } from './cache-keys.ts';
 export { isFromBrowser, isPageRequest, isRedirect } from './fitting/http-clients.ts';
 export type { Presence } from './fitting/participants.ts';
 export { fitEvents } from './fitting/passes.ts';
-export { SPAN_ARROW } from './fitting/span-arrows.ts';
 export { type CheckPlan, planSpans } from './plan.ts';
 export {
   prepareEvents,

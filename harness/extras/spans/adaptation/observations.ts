@@ -10,7 +10,6 @@ import { doubtOf } from './scope/omitted-parts.ts';
 import { isFromBrowser } from './fitting/http-clients.ts';
 import { presenceOf, type Presence } from './fitting/participants.ts';
 import { addGap, type Gap } from './scope/reach.ts';
-import { spanArrowsOf } from './fitting/span-arrows.ts';
 import { gapsOfRecording } from './scope/hidden-arrows.ts';
 import { resolveEnds } from './fitting/stream-ends.ts';
 import { isServiceRequest, unmappedServers, type Request } from './fitting/unnamed-servers.ts';
@@ -29,11 +28,6 @@ export interface Observations extends Presence {
   readonly called: ReadonlySet<number>;
   /** The senders and receivers of non-reply events that match no arrow, as `directionKey` joins their lifelines. */
   readonly unmatchedDirections: ReadonlySet<string>;
-  /**
-   * Messages whose arrow an older `record` may have drawn for a redundant span, such as a statement's preparation (see
-   * span-arrows.ts).
-   */
-  readonly spanArrows: ReadonlySet<number>;
   /** Messages that a publish matches. */
   readonly published: ReadonlySet<number>;
   /** Messages matched by a request that opens a stream, or by a one-way message on a stream. */
@@ -79,7 +73,6 @@ export function observe(index: ArrowIndex, events: readonly SourcedEvent[]): Obs
     caused: set(),
     called: set(),
     unmatchedDirections: new Set<string>(),
-    spanArrows: set(),
     published: set(),
     streamed: set(),
     brokers: set(),
@@ -113,7 +106,6 @@ export function observe(index: ArrowIndex, events: readonly SourcedEvent[]): Obs
     // A saved result may contain a delivery whose sender is still the broker, although its arrow comes from the
     // producer. So a delivery with a parent matches any sender.
     const messages = index.matching(event, isDelivery && parent !== undefined ? null : from, to);
-    for (const message of spanArrowsOf(index, event, from, to)) found.spanArrows.add(message);
     const hasResponseMessage =
       event.span?.isExchange === true && event.attributes?.['stream.has_response_message'] === true;
     for (const message of messages) {

@@ -48,7 +48,7 @@ const NONE: readonly string[] = [];
 const observed = ({ clock, host, tickMs }: SpanEnd, aliases = NONE): SpanEnd => ({ clock, host, tickMs, aliases });
 
 function eventOf(node: SpanNode, { traceId, parent, gap, within }: Context, message: Message): SpanEvent {
-  const { span, isHousekeeping, hasTwin, batch } = node;
+  const { span, isHousekeeping, batch } = node;
   const { from, to, kind, attributes, convention, sender, receiver } = message;
   const { best: label = span.name, others: labels } = distinctLabels(message.labels);
   const event: SpanEvent['event'] = {
@@ -71,7 +71,6 @@ function eventOf(node: SpanNode, { traceId, parent, gap, within }: Context, mess
       startsTrace: parent === undefined && span.parentSpanId === undefined,
       isHousekeeping,
       isTargetHidden: hidesTarget(attributes, span.name, convention) || undefined,
-      hasTwin,
       batch,
       within,
       outer: kind === 'self' ? enclosingStep(node, traceId) : (node.senders[0] ?? node).attemptOf,

@@ -10,7 +10,6 @@ import { arrowIndexOf } from '../../../../core/checker/planning/arrow-index.ts';
 import type { Batch, Draft } from '../batch.ts';
 import { assumedPeerNote } from './assumed-peers.ts';
 import { addGap, arrowsAround, withFragments } from './reach.ts';
-import { SPAN_ARROW } from '../fitting/span-arrows.ts';
 
 const CHECK_EXPORT = 'check sampling, context propagation, and that every service flushes its spans before it exits';
 
@@ -63,10 +62,10 @@ function affectedBy(
 function noteSimilar({ plan: { contract, unobservable }, warnings }: Batch, draft: Draft): void {
   const { event, messages } = draft;
   if (messages.length > 0 || event.kind === 'reply' || event.span.isHousekeeping === true) return;
-  for (const [index, { reason, silent }] of unobservable) {
+  for (const [index, { silent }] of unobservable) {
     const { from = null, drawn = -1 } = contract.messages[index] ?? {};
     const text = contract.drawn[drawn]?.text ?? '';
-    if (silent !== undefined || reason === SPAN_ARROW) continue;
+    if (silent !== undefined) continue;
     const senders = arrowIndexOf(contract).lifelinesNamed(event.from);
     if (!senders.includes(from ?? -1) || !resembles(text, event)) continue;
     const key = `${messageText(contract, index)} is listed as unobservable, but a similar span matches no arrow`;

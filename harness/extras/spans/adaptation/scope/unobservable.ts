@@ -3,7 +3,6 @@ import { callsOfReply, type ContractMessage } from '../../../../core/contract/in
 import type { Unobservable } from '../../../../core/checker/planning/unobservable.ts';
 import type { ArrowIndex } from '../../../../core/checker/planning/arrow-index.ts';
 import type { Observations } from '../observations.ts';
-import { SPAN_ARROW, surplusArrows } from '../fitting/span-arrows.ts';
 import { isMapped } from '../fitting/participants.ts';
 
 const ACKNOWLEDGEMENT = /^\W*(?:$|(?:basic\.)?n?ack|ok\b|confirm|commit|accepted|published|queued|enqueued|offset)/iu;
@@ -14,7 +13,6 @@ const BROKER_PROTOCOL = 'polls and acknowledgements between a service and its br
 export function unobservableInSpans(index: ArrowIndex, seen: Observations): Map<number, Unobservable> {
   const found = new Map<number, Unobservable>();
   if (seen.instrumented.size === 0) return found;
-  for (const message of surplusArrows(index, seen.spanArrows, seen.matched)) found.set(message, { reason: SPAN_ARROW });
   for (const message of index.messages) {
     const hiddenCall = callsOfReply(message)
       .map((call) => found.get(call))

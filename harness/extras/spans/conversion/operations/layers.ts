@@ -105,7 +105,6 @@ export function mergeSiblingLayers({ nodes }: SpanTree): void {
     // An ORM's span also covers the `BEGIN` that precedes the query.
     outer.span = { ...outer.span, startMs: span.startMs };
     outer.layers.push(...node.layers, node);
-    outer.hasTwin = true;
     outer.receivers.push(...node.receivers);
     for (const receiver of node.receivers) receiver.senders = [outer];
   }
@@ -120,19 +119,6 @@ export function mergeStatementEvents({ nodes }: SpanTree): void {
     nodes.filter(({ role, span }) => role === 'client' && span.scope !== STATEMENT_EVENT).map(keyOf),
   );
   for (const node of nodes) if (node.span.scope === STATEMENT_EVENT && recorded.has(keyOf(node))) node.role = 'ignored';
-}
-
-/** Marks a query that directly follows its own preparation. */
-export function markPreparedQueries({ nodes }: SpanTree): void {
-  const previous = new Map<SpanNode | undefined, SpanNode>();
-  for (const node of nodes) {
-    if (node.convention.isPreparation === undefined) continue;
-    const { span, role } = previous.get(node.owner) ?? node;
-    const isPrepared = role === 'ignored' && node.convention.isPreparation(span.attributes, span.name);
-    if (isPrepared && node.convention.isSameOperation?.(node.span.attributes, span.attributes) === true)
-      node.hasTwin = true;
-    previous.set(node.owner, node);
-  }
 }
 
 function byProcessAndStart({ span: one }: SpanNode, { span: another }: SpanNode): number {

@@ -3,13 +3,7 @@ import type { Span } from '../../../../sources/span-files/span.ts';
 import { splitBatches } from './batches.ts';
 import { markHousekeeping } from './housekeeping.ts';
 import { correctLateEnds } from './late-ends.ts';
-import {
-  markPreparedQueries,
-  mergeComponents,
-  mergeNestedLayers,
-  mergeSiblingLayers,
-  mergeStatementEvents,
-} from './layers.ts';
+import { mergeComponents, mergeNestedLayers, mergeSiblingLayers, mergeStatementEvents } from './layers.ts';
 import { connectConsumers } from './messaging.ts';
 import { boundPauses } from './pauses.ts';
 import { separateAttempts } from './receivers.ts';
@@ -23,7 +17,6 @@ const PASSES: readonly ((tree: SpanTree) => void)[] = [
   inferCalls,
   mergeNestedLayers,
   mergeSiblingLayers,
-  markPreparedQueries,
   mergeComponents,
   separateAttempts,
   splitBatches,

@@ -31,8 +31,6 @@ export interface SpanNode {
   /** The ID of a client span that covers this one and other attempts of its call. */
   attemptOf: string | undefined;
   isHousekeeping: boolean;
-  /** An ignored sibling recorded the same operation. */
-  hasTwin: true | undefined;
   /** Whether an ancestor below the owner, or a linked span, was not recorded. */
   isOrphan: boolean;
   isVisited: boolean;
@@ -142,7 +140,6 @@ export function nodeOf(recorded: Span): SpanNode {
     batch: undefined,
     attemptOf: undefined,
     isHousekeeping: false,
-    hasTwin: undefined,
     isOrphan: false,
     isVisited: false,
   };

@@ -32,7 +32,6 @@ const factsOf = (span: SpanFacts): Record<Exclude<keyof SpanFacts, CoveredElsewh
   isMiss: span.isMiss,
   gap: span.gap,
   isHousekeeping: span.isHousekeeping,
-  hasTwin: span.hasTwin,
   isTargetHidden: span.isTargetHidden,
   hasBorrowedTimes: span.hasBorrowedTimes,
   batch: span.batch !== undefined,
@@ -53,7 +52,6 @@ const hasSameFacts = (one: SpanFacts, other: SpanFacts): boolean =>
   one.isMiss === other.isMiss &&
   one.gap === other.gap &&
   one.isHousekeeping === other.isHousekeeping &&
-  one.hasTwin === other.hasTwin &&
   one.isTargetHidden === other.isTargetHidden &&
   one.hasBorrowedTimes === other.hasBorrowedTimes &&
   (one.batch === undefined) === (other.batch === undefined) &&
