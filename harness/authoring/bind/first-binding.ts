@@ -83,8 +83,6 @@ export interface BindingText {
   readonly isHappyPath?: boolean;
   /** The sample has recorded calls, whose arrows may be unobservable without a line in the binding. */
   readonly isOfCalls?: true;
-  /** @deprecated Never set: the lock has the tests that take an undrawn path, so a binding leaves none out. */
-  readonly testsLeftOut?: number;
   /** The result of checking the sample with this binding. Absent for a numbered list. */
   readonly sample?: SampleCheck;
 }
@@ -359,7 +357,7 @@ function commentedOut(verified: Verified, { lines }: Inferred, advice: string): 
 }
 
 type Summary = Required<
-  Omit<BindingText, 'text' | 'races' | 'isHappyPath' | 'areRunsMixed' | keyof Flags | 'isOfCalls' | 'testsLeftOut'>
+  Omit<BindingText, 'text' | 'races' | 'isHappyPath' | 'areRunsMixed' | keyof Flags | 'isOfCalls'>
 >;
 
 function summarize(inferred: Inferred): Summary {

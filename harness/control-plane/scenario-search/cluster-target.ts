@@ -36,11 +36,6 @@ const LARGE_PERIOD = 100;
 /** One in this many runs takes a theme of timings, which have far more combinations than the other themes. */
 const TIMING_PERIOD = 3;
 
-const NOT_PLAIN = {
-  name: 'scenarios that scale down, roll out or delete early',
-  needs: ['exceptions in the bindings'],
-};
-
 /** Fuzzes a control plane with the built-in scenarios and invariants. */
 export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Target {
   const [isSimulated, isExternal] = [system.simulated === true, system.external === true];
@@ -60,13 +55,9 @@ export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Ta
     hasFaults: isSimulated && faults,
     isSimulated: isSimulated && hasAll,
   };
-  // Older bindings have no exceptions, so they allow neither deleting a pod that is starting nor a workload without
-  // pods.
-  const isPlainOnly =
-    !isSimulated && !isExternal && options.contracts.every(({ exceptions = [] }) => exceptions.length === 0);
   const themes = new Map(
     Object.entries<Theme>(hasAll ? THEMES : { counts: themeOfLevel(level) }).filter(
-      ([, theme]) => !isPlainOnly && (isSimulated || theme.needsSimulation !== true),
+      ([, theme]) => isSimulated || theme.needsSimulation !== true,
     ),
   );
   const timing = space.isSimulated ? Object.keys(TIMING_THEMES) : [];
@@ -95,7 +86,7 @@ export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Ta
     themes: [...themes.keys()],
     ...(space.isSimulated && { sweeps: [...SWEEPS.keys()], apiGoals: API_GOALS }),
     fixedTheme: (index) => {
-      if (index === 0 || isPlainOnly) return 'plain';
+      if (index === 0) return 'plain';
       if (index % LARGE_PERIOD === FIRST_LARGE_RUN) return 'large';
       return index % TIMING_PERIOD === 2 ? timing[Math.floor(index / TIMING_PERIOD) % timing.length] : undefined;
     },
@@ -135,12 +126,7 @@ export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Ta
         samples,
         skipped,
         unrecorded,
-        notChecked: [
-          ...unsimulated,
-          ...played.notChecked,
-          ...notChecked,
-          ...(isPlainOnly && hasAll ? [NOT_PLAIN] : []),
-        ],
+        notChecked: [...unsimulated, ...played.notChecked, ...notChecked],
       };
     },
     shrink: ({ scenario }, fails) =>

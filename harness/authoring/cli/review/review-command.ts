@@ -106,13 +106,12 @@ function withSeenNames(trace: Trace): Trace {
   return trace.calls === undefined ? trace : { ...trace, calls: { ...trace.calls, seen: [...seen] } };
 }
 
-function warningsAbout(io: Io, { changed, source, isNarrow, hasFailed }: KeptRecording): string[] {
+function warningsAbout(io: Io, { changed, source, hasFailed }: KeptRecording): string[] {
   const more = changed.length > LISTED_MAX ? ` and ${counted(changed.length - LISTED_MAX, 'other file')}` : '';
   const reason = [
     changed.length > 0 &&
       `the code has changed since the recording (${changed.slice(0, LISTED_MAX).join(', ')}${more})`,
     hasFailed && 'the command failed or its recording is incomplete, so calls may be missing',
-    isNarrow && 'this recording has only the calls that check needed, so candidates may be missing',
   ].find((text) => text !== false);
   return reason === undefined ? [] : [`${reason}; to record again: ${io.command} review ${source}`];
 }

@@ -75,12 +75,11 @@ function placementOf(survey: Survey): Placement | undefined {
 }
 
 function planOf({ found, contract }: Survey, placement: Placement | undefined): ValuePlan {
-  if (placement === undefined) return { found, runsBy: 'sequence', comparesAll: false };
+  if (placement === undefined) return { found, runsBy: 'sequence' };
   const { hasMergedRuns, guessed } = placement;
   const plan = {
     found,
     runsBy: hasMergedRuns ? 'repeated-values' : 'values',
-    comparesAll: false,
     hasAllKeys: placement.unplaced.size === 0,
   } as const;
   return guessed === undefined ? plan : { ...plan, doubt: overlapDoubt(contract, guessed) };

@@ -139,8 +139,6 @@ export interface ValuePlan {
   readonly hasAllKeys?: boolean;
   /** Set if runs that began before the trace overlap those in it. `any-key`: their events may have the keys of those. */
   readonly earlierRuns?: 'other-keys' | 'any-key' | undefined;
-  /** Always false. Stored results have it, and earlier releases read it. */
-  readonly comparesAll: boolean;
   /** Why a violation may come from an event in the wrong run. */
   readonly doubt?: string;
 }

@@ -23,14 +23,12 @@ const KEPT_BYTES_MAX = 1024 * 1024 * 1024;
 interface Origin {
   /** The arguments that make it again, as in `--calls -- npm test`. In the manifest, they are for the project's folder. */
   readonly source: string;
-  /** A `check` of a release up to 0.5.0 made it, so it has only the calls that the diagrams named. */
-  readonly isNarrow: boolean;
   readonly hasFailed: boolean;
 }
 
 interface Manifest extends Origin {
-  /** Version 2 has packed call trees. An earlier release ignores it, and records again. */
-  readonly v: 1 | 2;
+  /** A recording of another version is not used, and is made again. */
+  readonly v: 2;
   /** The hash of each source and test file. */
   readonly files: Readonly<Record<string, string>>;
 }
@@ -59,10 +57,7 @@ export async function keepRecording(
     await pipeline(input.read(), createGzip({ level: 1 }), (packed: AsyncIterable<Buffer>) =>
       replaceFile(join(root, TRACE), packed, 0o600),
     );
-    await replaceFile(
-      join(root, MANIFEST),
-      JSON.stringify({ v: 2, source, isNarrow: false, hasFailed, files } satisfies Manifest),
-    );
+    await replaceFile(join(root, MANIFEST), JSON.stringify({ v: 2, source, hasFailed, files } satisfies Manifest));
   } catch {
     // Without its manifest, no recording is used.
   }
@@ -86,14 +81,9 @@ export const isCurrent = ({ hasFailed, changed }: KeptRecording): boolean => !ha
 
 function readManifest(root: string): Manifest | undefined {
   try {
-    const { v, source, isNarrow, hasFailed, files } = JSON.parse(
-      readFileSync(join(root, MANIFEST), 'utf8'),
-    ) as Partial<Manifest>;
-    const isValid =
-      (v === 1 || v === 2) && typeof source === 'string' && typeof files === 'object' && existsSync(join(root, TRACE));
-    return isValid
-      ? { v, source, files: { ...files }, isNarrow: isNarrow === true, hasFailed: hasFailed === true }
-      : undefined;
+    const { v, source, hasFailed, files } = JSON.parse(readFileSync(join(root, MANIFEST), 'utf8')) as Partial<Manifest>;
+    const isValid = v === 2 && typeof source === 'string' && typeof files === 'object' && existsSync(join(root, TRACE));
+    return isValid ? { v, source, files: { ...files }, hasFailed: hasFailed === true } : undefined;
   } catch {
     return undefined;
   }
