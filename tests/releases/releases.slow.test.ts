@@ -1,13 +1,11 @@
 // The files that each release stored open whole.
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { afterAll, afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { runProgram } from '../../harness/cli/index.ts';
-import { readLock } from '../../harness/extras/calls/lock-file/index.ts';
 import { runCli } from '../../harness/testing/warm-cli.ts';
 import { verdictIo } from '../../harness/testing/index.ts';
-import { stableTitle, titleOfTest } from '../../harness/extras/calls/lock-entries/index.ts';
 import { openDurableStore } from '../../reference-impl/store/index.ts';
 import { startCluster } from '../../reference-impl/cluster.ts';
 import { PLAIN_START } from '../../harness/control-plane/scenario-runner/index.ts';
@@ -74,49 +72,4 @@ describe.each(releases)('release $name', ({ project, runs }) => {
         await cluster.stop();
       }
     });
-});
-
-// The tests above write to their projects, so these have their own copies.
-const gates = join(scratch, 'gates');
-for (const { name } of releases) restoreProject(name, join(gates, name));
-cpSync(join(ROOT, 'harness/extras/calls/cli/testdata/bookings'), join(gates, 'bookings'), { recursive: true });
-const locks = releases
-  .flatMap(({ name }) => ['calls-gate', 'suite-gate'].map((gate) => join(name, gate)))
-  .concat('bookings')
-  .filter((folder) => existsSync(join(gates, folder, 'asdrawn.lock')));
-
-const lockIn = (folder: string) => readFileSync(resolve(gates, folder, 'asdrawn.lock'), 'utf8');
-const locksOf = (version: number) =>
-  locks.filter((folder) => lockIn(folder).split('\n').includes(`version: ${version}`));
-
-test.each(locksOf(3))('the lock of %s stays as it is', (folder) => {
-  const cwd = mkdtempSync(join(scratch, 'gate-'));
-  cpSync(join(gates, folder), cwd, { recursive: true });
-  expect(runCli(['check', '-u'], { cwd })).toMatchObject({ status: 0 });
-  expect(lockIn(cwd)).toBe(lockIn(folder));
-});
-
-for (const folder of locksOf(2))
-  test(`the lock of ${folder} changes only in its version, and gains its conditions and end marker`, () => {
-    const cwd = mkdtempSync(join(scratch, 'gate-'));
-    cpSync(join(gates, folder), cwd, { recursive: true });
-    expect(runCli(['check', '-u'], { cwd })).toMatchObject({ status: 0 });
-    const expected = lockIn(folder).replace('version: 2', 'version: 3').replace('    paths:', '    conditions\n$&');
-    const migrated = lockIn(cwd).replace(/^(?:# It is complete|# End of| +digests:).*\n/gm, '');
-    expect(migrated.replace(/(?<=conditions): \[\w+ \d\]/, '')).toBe(expected);
-  });
-
-test.each(locksOf(1))('the lock of %s is migrated with all its paths', (folder) => {
-  const cwd = mkdtempSync(join(scratch, 'gate-'));
-  cpSync(join(gates, folder), cwd, { recursive: true });
-  const read = () => readLock(lockIn(cwd), 'asdrawn.lock').value[0]!;
-  const pathsIn = ({ paths }: ReturnType<typeof read>) =>
-    paths.flatMap(({ run, calls, tests }) =>
-      tests.map((id) => `${run} ${calls.join()} ${stableTitle(titleOfTest(id))}`),
-    );
-  const before = read();
-  const { status, stdout } = runCli(['check', '-u'], { cwd });
-  expect([status, stdout]).toEqual([0, expect.stringMatching(/migrated to version 3.*\n +now stricter/u)]);
-  expect(read().drawn).toEqual(expect.arrayContaining([...before.paths[0]!.calls]));
-  expect(pathsIn(read()).sort()).toEqual(pathsIn(before).sort());
 });

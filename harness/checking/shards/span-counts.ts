@@ -25,10 +25,9 @@ export type SpanCounts = typeof NO_SPANS;
 
 export const emptyCounts = (): SpanCounts => ({ ...NO_SPANS });
 
-/** Result files of earlier releases lack some counts. */
-export function addCounts(one: Partial<SpanCounts>, other: Partial<SpanCounts>): SpanCounts {
+export function addCounts(one: SpanCounts, other: SpanCounts): SpanCounts {
   const sum = emptyCounts();
-  for (const name of Object.keys(sum) as (keyof SpanCounts)[]) sum[name] = (one[name] ?? 0) + (other[name] ?? 0);
+  for (const name of Object.keys(sum) as (keyof SpanCounts)[]) sum[name] = one[name] + other[name];
   return sum;
 }
 

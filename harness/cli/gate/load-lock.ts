@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { withFormerName } from '../../core/base/text/index.ts';
 import type { LockedDiagram } from '../../extras/calls/lock-file/index.ts';
-import { followEdits, lockedName, readTestId, testId } from '../../extras/calls/lock-entries/index.ts';
+import { followEdits, lockedName, migrateEntry } from '../../extras/calls/lock-entries/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import { readText } from '../files.ts';
 import { findConfig } from './load-config.ts';
@@ -43,16 +43,16 @@ export async function loadLock({ config, updateLock = false, editedTexts }: Lock
   return {
     file,
     text,
-    diagrams: value.map(withStableTitles),
+    diagrams: value,
     diagnostics: diagnostics.filter(({ code }) => !updateLock || code === NEWER_LOCK),
   };
 }
 
-/** Release 0.4.0 wrote the UUIDs and times of titles as they were. */
-const withStableTitles = (diagram: LockedDiagram): LockedDiagram => ({
-  ...diagram,
-  paths: diagram.paths.map((path) => ({ ...path, tests: path.tests.map((name) => testId(readTestId(name))) })),
-});
+/** A contract in a saved result has its entry as the lock had it then. */
+export function withMigratedEntry(contract: Contract): Contract {
+  const { lock } = contract;
+  return lock?.entry === undefined ? contract : { ...contract, lock: { ...lock, entry: migrateEntry(lock.entry) } };
+}
 
 /** How the lock names a diagram. */
 export const addressIn = (

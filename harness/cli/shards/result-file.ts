@@ -6,6 +6,7 @@ import { maskData, maskKeepingLength } from '../../core/base/secrets/index.ts';
 import { problem, readText, type Problem } from '../files.ts';
 import { skippedDiagrams } from '../gate/sure.ts';
 import type { LoadedSpec, LoadedSpecs } from '../specs.ts';
+import { migrateResult } from './stored-results.ts';
 
 /** Raise it whenever `SavedResult` changes incompatibly, including the contracts and partition results in it. */
 const FORMAT_VERSION = 1;
@@ -74,7 +75,7 @@ export async function readResult(file: string): Promise<SavedResult | Problem> {
       'use the same version to check and to merge',
     );
   // The checksum shows that this is exactly what resultText wrote.
-  if (sha256 === checksumOf(JSON.stringify(result))) return result as SavedResult;
+  if (sha256 === checksumOf(JSON.stringify(result))) return migrateResult(result as SavedResult);
   return problem(
     'CLI422',
     file,

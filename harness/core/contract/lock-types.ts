@@ -28,8 +28,11 @@ export interface LockedPath {
 
 /** The lock's entry for one diagram. */
 export interface LockEntry {
-  /** It was written before version 3, so its paths have no streams and transactions. */
-  readonly version?: 2 | undefined;
+  /**
+   * Set on a migrated entry until `check --update-lock` has completed it. Version 2 lacks `reads`, `conditions` and some
+   * writes. Version 1 also lacks all writes, `inside`, and the drawn calls that no test made.
+   */
+  readonly version?: 1 | 2 | undefined;
   readonly paths: readonly LockedPath[];
   /**
    * The checked calls that the paths do not account for: a name that several checked arrows share, once for each, and a
@@ -38,7 +41,7 @@ export interface LockEntry {
   readonly checked?: readonly string[] | undefined;
   /** The calls between its participants that no arrow draws. */
   readonly undrawn: readonly string[];
-  /** The diagram's calls. An entry of version 1 lacks them, and knows no writes. */
+  /** The diagram's calls. Absent if no test runs the diagram. */
   readonly drawn?: readonly string[] | undefined;
   /** The drawn calls that no run could have shown. */
   readonly unchecked?: readonly string[] | undefined;
@@ -46,7 +49,7 @@ export interface LockEntry {
   readonly reads?: readonly string[] | undefined;
   /** The functions around the drawn calls, each with the number of its conditions, as in `buy 2`. */
   readonly conditions?: readonly string[] | undefined;
-  /** A hash of the conditions of each such function. An entry of 0.8.0 or earlier lacks this, and `handled`. */
+  /** A hash of the conditions of each such function. */
   readonly digests?: readonly string[] | undefined;
   /** The accepted guesses that a branch handles a failed call, as in `charge() by abgelehnt`. */
   readonly handled?: readonly string[] | undefined;

@@ -6,7 +6,7 @@ import type { Contract, LockEntry } from '../../../core/contract/index.ts';
 
 type Paths = readonly (readonly string[])[];
 
-/** One step of a remedy for each gained call, and for each new or moved write. A lock of version 1 compares neither. */
+/** One step of a remedy for each gained call, and for each new or moved write. */
 export function alsoAccepted(locked: LockEntry | undefined, after: Contract | undefined): string[] {
   const entry = after?.lock?.entry;
   if (locked?.drawn === undefined || after === undefined || entry === undefined) return [];

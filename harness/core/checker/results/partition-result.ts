@@ -48,7 +48,7 @@ export interface Items {
   readonly unlisted: InstanceVerdict;
   /** Why the verdict cannot be a pass. */
   readonly reasons: string;
-  /** The findings behind `reasons`, with the same keys. The results of releases up to 0.7.0 lack them. */
+  /** The findings behind `reasons`, with the same keys. */
   readonly findings: Finding;
   readonly totals: Total;
   /** With recorded calls: what is known about arrows and tests, beyond the instances. */
@@ -98,8 +98,9 @@ export interface TakenPath {
   readonly guessedHandlers?: readonly { readonly call: string; readonly branch: string }[] | undefined;
   /** The arrows that the run would have shown, had it made them. */
   readonly visible: readonly number[];
-  /** The arrow whose inside it is a run of, or null. The results of releases up to 0.5.0 lack this and the next two. */
-  readonly start?: number | null;
+  /** The arrow whose inside it is a run of, or null. */
+  readonly start: number | null;
+  /** A saved result may lack these and `sites`. */
   readonly writes?: readonly TakenWrite[];
   /** For each of `calls`. */
   readonly sites?: readonly TakenSite[];

@@ -1,20 +1,12 @@
 import type { Contract } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
-import {
-  withArrows,
-  withStatus,
-  type Finding,
-  type InstanceVerdict,
-  type Outcome,
-  type SpecVerdict,
-} from '../../verdict/index.ts';
+import { withArrows, withStatus, type InstanceVerdict, type Outcome, type SpecVerdict } from '../../verdict/index.ts';
 import { groupBy } from '../../base/collections/index.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { assemble } from '../summary/assemble.ts';
 import type { Findings } from '../summary/findings.ts';
 import { percentileSample } from './latency-histogram.ts';
 import type { MatchedExample, PartitionResult, Row, Total } from './partition-result.ts';
-import { storedDoubt, withStoredFinding, withStoredTopic } from './stored-results.ts';
 
 /** Warnings count at most this many occurrences of one kind. */
 const REPEATS_MAX = 10_000_000;
@@ -46,10 +38,10 @@ function findingsOf(contract: Contract, { instances, tables, latencies }: Partit
     inside: firsts(matched).map(matchedEvent),
     unmatched: firsts(unmatched),
     standing: new Map(),
-    instances: instances.map(withStoredFinding),
-    reason: firstReason(tables),
+    instances,
+    reason: firsts(tables.findings)[0] ?? null,
     failed: new Map(errorsByArrow.map(([arrow, rows]) => [arrow, repeated(rows, ({ status }) => status)])),
-    counted: warnings.map(({ first, count }) => withStoredTopic({ ...first, count })),
+    counted: warnings.map(({ first, count }) => ({ ...first, count })),
     ignored: repeated(tables.ignored, matchedEvent),
     foreign: repeated(tables.crossInstance, ({ event, cause }) => ({
       event: matchedEvent(event),
@@ -68,15 +60,9 @@ function findingsOf(contract: Contract, { instances, tables, latencies }: Partit
       latencies: new Map(latencies.map((counts) => [counts.arrow, percentileSample(counts)])),
       undrawnWrites: (tables.undrawnWrites ?? []).map(({ first, count }) => ({ ...first, events: count })),
       dangling: firsts(tables.dangling),
-      unlisted: unlisted.map(({ first, count }) => ({ instance: withStoredFinding(first), count })),
+      unlisted: unlisted.map(({ first, count }) => ({ instance: first, count })),
     },
   };
-}
-
-function firstReason({ reasons, findings }: PartitionResult['tables']): Finding | null {
-  const [reason] = firsts(reasons);
-  if (reason === undefined) return null;
-  return findings?.find(({ key }) => key === reason)?.first ?? storedDoubt(reason);
 }
 
 /**

@@ -9,6 +9,7 @@ import { datadriven } from '../../../testing/index.ts';
 import { updateDiagram } from '../../../authoring/update/index.ts';
 import type { SpecVerdict } from '../../../core/verdict/index.ts';
 import { withCheckedArrows, checkCalls } from '../../../checking/driver/index.ts';
+import { migrateEntry } from '../lock-entries/index.ts';
 import { wantedCalls } from './resolve/wanted.ts';
 
 /**
@@ -20,7 +21,6 @@ import { wantedCalls } from './resolve/wanted.ts';
  * - `bind`: the binding for the current diagram.
  * - `lock` and `accept`: like `check`, and they keep and print the lock, as `init` and `check --update-lock` do.
  *   `version=1` keeps only what that version has, and `version=2` marks the entry as one of that version.
- *   `version=0.8.0` keeps what that release wrote.
  * - `check`: checks the calls of testing/call-shorthand.ts. `absent=NAME` is missing from the source (`renamed=NEW` in git), `broken=FILE` could
  *   not be recorded, `killed` loses a process, `arrows` lists the arrows that were not checked, and `stages` prints the result of each
  *   stage. `ran=A,B` and `not-run=A,B` are tests of the lock without calls, and `all-tests` demands them.
@@ -132,8 +132,7 @@ datadriven(join(import.meta.dirname, 'testdata'), () => {
 });
 
 function asVersion(version: string | undefined, entry: LockEntry | undefined): LockEntry | undefined {
-  if (version === '1') return asVersion1(entry!);
-  if (version === '0.8.0') return { ...entry!, digests: undefined, handled: undefined };
+  if (version === '1') return migrateEntry(asVersion1(entry!));
   return version === '2' ? { ...entry!, version: 2 } : entry;
 }
 

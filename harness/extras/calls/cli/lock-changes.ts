@@ -42,19 +42,16 @@ export function lockChanges(before: LockEntry | undefined, after: LockEntry): st
   ];
 }
 
-/** An older entry has not listed its guesses, so they are no news. */
 function acceptedHandlers(before: LockEntry | undefined, { handled = [] }: LockEntry): string[] {
-  if (before !== undefined && before.digests === undefined) return [];
   const known = new Set(before?.handled);
   return handled.filter((name) => !known.has(name)).map((name) => `accepted as a handled error: ${name}`);
 }
 
 function migration(before: LockEntry | undefined, after: LockEntry): string[] {
-  if (before?.paths[0] === undefined || before.drawn !== undefined) return [];
-  if (after.drawn === undefined) return ['keeps the rules of version 1 until all of its tests have run and passed'];
+  if (before?.version === undefined) return [];
+  if (after.version === undefined) return ['migrated to version 3'];
   return [
-    'migrated to version 3, which release 0.6.0 and earlier cannot read',
-    'now stricter: a test may not take another branch, or add, drop or move an undrawn write, also under a new name',
+    `has version ${after.version}, and is migrated once all of its tests have run and passed (--all-tests forgets skipped ones)`,
   ];
 }
 

@@ -9,7 +9,7 @@ afterAll(() => {
   rmSync(scratch, { recursive: true });
 });
 
-/** A project whose lock has only titles, as release 0.4.0 wrote it. */
+/** A project whose lock is of version 1, and has only titles. */
 function bookings() {
   const cwd = mkdtempSync(join(scratch, 'project-'));
   cpSync(join(import.meta.dirname, 'testdata/bookings'), cwd, { recursive: true });
@@ -27,7 +27,7 @@ function bookings() {
 
 const result = (status: number, said: RegExp) => ({ status, said: expect.stringMatching(said) });
 
-test('a filtered run passes, names what it left out, and migrates only the tests that ran', () => {
+test('a filtered run passes, names what it left out, and keeps all tests of the lock', () => {
   const { run, read, edit } = bookings();
   edit('asdrawn.lock', 'not charged', 'not charged at 2026-03-01T10:15:00Z');
   edit('stay.test.cjs', "'a voucher is not charged'", '`a voucher is not charged at ${new Date().toISOString()}`');
@@ -35,7 +35,7 @@ test('a filtered run passes, names what it left out, and migrates only the tests
     result(0, /partial run: 1 test in the lock did not run \("books a stay"\), so lines .*8.* not checked/u),
   );
   expect(read('asdrawn.lock')).toMatch(
-    /\(no file\):\s+books a stay.*\s+stay.test.cjs:\s+a voucher is not charged at \{time\}: \w+\n# End/u,
+    /\(no file\):\s+a voucher is not charged at \{time\}: \w+\s+books a stay: \w+\n# End/u,
   );
 });
 
@@ -76,7 +76,9 @@ test('a printed remedy keeps the flags of the check, which then passes', () => {
 
 test('a shard that reaches no participant is empty, and merge checks the whole and updates the lock', () => {
   const { run, read, edit } = bookings();
-  edit('asdrawn.lock', /^ {6}- run: skips[^]*/mu, '');
+  run('check -u');
+  // The test of the voucher is then new, and so is its condition.
+  edit('asdrawn.lock', /^.*(?:skips|voucher|conditions).*\n/gmu, '');
   expect(run('check --save-result out/1.json -- node --test sum.test.cjs')).toEqual(result(0, /partial run/u));
   expect(run('merge out')).toEqual(result(3, /incomplete/u));
   expect(run('check --save-result out/2.json -- node --test stay.test.cjs').status).toBe(1);

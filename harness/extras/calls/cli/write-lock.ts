@@ -1,6 +1,6 @@
 /** Writes `asdrawn.lock`: its first entries for `init` and `bind`, and all of them for `check --update-lock`. */
 import { printable } from '../../../core/base/diagnostics/index.ts';
-import { isUpToDate, lockText, type LockedDiagram } from '../lock-file/index.ts';
+import { lockText, type LockedDiagram } from '../lock-file/index.ts';
 import { withCheckedArrows } from '../../../checking/driver/index.ts';
 import type { SpecVerdict } from '../../../core/verdict/index.ts';
 import { followEdits } from '../lock-entries/index.ts';
@@ -104,7 +104,7 @@ export function updatedLock(
   });
   const all = [...diagrams, ...unclaimed.filter((one) => !obsolete.includes(one))];
   const text = lockText(all);
-  const isSame = lock.text === undefined ? all.length === 0 : isUpToDate(lock.text, text);
+  const isSame = lock.text === undefined ? all.length === 0 : lock.text.replaceAll('\r\n', '\n') === text;
   return { text: isSame ? undefined : text, lines };
 }
 

@@ -22,9 +22,9 @@ export function followEdits(entry: LockEntry, arrows: readonly DrawnArrow[]): Fo
   if (old.size === 0) return { entry, unclear: [] };
   const calls = arrows.filter(({ style }) => style !== 'dashed').map(lockedName);
   const added = new Set(calls.filter((name) => !known.has(name)));
-  // To version 1, an arrow that no test took looks new as well.
-  const renamed = pairUp(old, added, drawn === undefined ? SAME_LABEL : [...SAME_LABEL, SAME_ENDS]);
-  const unclear = drawn === undefined || added.size === 0 ? [] : [...old].filter((name) => taken.includes(name));
+  // Version 1 lacks the arrows that no test took, so one with the same ends need not be new.
+  const renamed = pairUp(old, added, entry.version === 1 ? SAME_LABEL : [...SAME_LABEL, SAME_ENDS]);
+  const unclear = added.size === 0 ? [] : [...old].filter((name) => taken.includes(name));
   return { entry: withNames(entry, renamed), unclear };
 }
 

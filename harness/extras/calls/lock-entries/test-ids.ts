@@ -31,7 +31,7 @@ export function testId({ title, file }: TestName): string {
   return WITH_FILE.test(id) && NODE_ID.exec(title)?.[1] !== file ? id : stable;
 }
 
-/** The inverse of `testId`. The locks of release 0.4.0 have only titles. */
+/** The inverse of `testId`. An ID may be only a title. */
 export function readTestId(id: string): TestName {
   const [, file = NODE_ID.exec(id)?.[1], title = id] = WITH_FILE.exec(id) ?? [];
   return { title, file };

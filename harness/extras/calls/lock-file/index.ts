@@ -1,3 +1,3 @@
 export { NEWER_LOCK, readLock } from './lock-file.ts';
 export type { LockedDiagram } from './lock-layout.ts';
-export { isUpToDate, lockText } from './lock-text.ts';
+export { lockText } from './lock-text.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { isUpToDate, lockText, readLock, type LockedDiagram } from './index.ts';
+import { lockText, readLock, type LockedDiagram } from './index.ts';
 
 const PIECES = [
   'a',
@@ -81,7 +81,7 @@ test('a path that no test has may have been cut, and the rest is kept for the re
   expect(value[0]!.paths[0]!.tests).toEqual(['a.test.js#buys']);
 });
 
-test('an entry of release 0.4.0 needs no tests, also in a later version of the file', () => {
+test('an entry of version 1 needs no tests, also in a later version of the file', () => {
   const entry = {
     file: 'd.md',
     name: 'Buy',
@@ -136,9 +136,4 @@ test.each([
   ['the digests of both sides', COMPLETE.replace('    handled', '    digests: [abc]\n$&')],
 ])('a merge may leave %s', (_, text) => {
   expect(readLock(text, 'asdrawn.lock').diagnostics).toEqual([]);
-});
-
-test('a lock without an end marker or digests is up to date, unless it was cut', () => {
-  expect(isUpToDate(COMPLETE.replace(/^(?:# It is|# End| +digests| +handled).*\n/gmu, ''), COMPLETE)).toBe(true);
-  expect(isUpToDate(COMPLETE.replace(/^# End.*\n/mu, ''), COMPLETE)).toBe(false);
 });

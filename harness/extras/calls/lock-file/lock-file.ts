@@ -2,7 +2,7 @@
 import { LineCounter, parseDocument, type Document } from 'yaml';
 import { groupsOf } from '../../../core/base/collections/index.ts';
 import { explainPastedYaml, type Diagnostic, type Read } from '../../../core/base/diagnostics/index.ts';
-import { keyOfPath, PATH_KINDS } from '../lock-entries/index.ts';
+import { keyOfPath, migrateEntry, PATH_KINDS } from '../lock-entries/index.ts';
 import type { LockedPath } from '../../../core/contract/index.ts';
 import { END_MARKER, END_PROMISE, fieldsOf, isTexts, VERSION, type LockedDiagram } from './lock-layout.ts';
 import { readVersion2 } from './lock-version-2.ts';
@@ -98,7 +98,7 @@ function diagramOf(value: unknown): LockedDiagram | undefined {
     : undefined;
 }
 
-/** One entry for each diagram. A merge may leave two, with or without a conflict. */
+/** One migrated entry for each diagram. A merge may leave two, with or without a conflict. */
 function merged(diagrams: readonly LockedDiagram[]): LockedDiagram[] {
   const byName = new Map<string, LockedDiagram>();
   for (const one of diagrams) {
@@ -114,7 +114,7 @@ function merged(diagrams: readonly LockedDiagram[]): LockedDiagram[] {
       undrawn: [...new Set([...undrawn, ...one.undrawn])],
     });
   }
-  return [...byName.values()];
+  return [...byName.values()].map(migrateEntry);
 }
 
 /** A test stays marked unless the other side has it without the mark. */

@@ -34,7 +34,7 @@ export const isTexts = (value: unknown): value is readonly string[] =>
 
 /**
  * The first of these comments promises the second, so a truncated lock is recognized. A count or checksum would not
- * survive a merge. Releases up to 0.8.0 ignore both, and write neither.
+ * survive a merge.
  */
 export const END_PROMISE = '# It is complete only with its end marker.';
 export const END_MARKER = '# End of the lock.';

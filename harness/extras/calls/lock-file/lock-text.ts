@@ -1,7 +1,7 @@
 /** Writes `asdrawn.lock`. Each path and each test has one line, so git may merge two locks by keeping the lines of both. */
 import { Document } from 'yaml';
 import { append, groupBy } from '../../../core/base/collections/index.ts';
-import { keyOfPath, stepsOfPath, readTestId } from '../lock-entries/index.ts';
+import { asStored, keyOfPath, stepsOfPath, readTestId } from '../lock-entries/index.ts';
 import type { LockedPath } from '../../../core/contract/index.ts';
 import {
   ELSEWHERE,
@@ -31,18 +31,13 @@ const ROWS_PER_LINE = 8;
 export function lockText(diagrams: readonly LockedDiagram[]): string {
   const writer = new Writer();
   const sorted = diagrams.toSorted((one, other) => (addressOf(one) < addressOf(other) ? -1 : 1));
-  const contents = { version: VERSION, diagrams: sorted.map((one) => writer.diagram(one)), tests: writer.tests() };
+  const contents = {
+    version: VERSION,
+    diagrams: sorted.map((one) => writer.diagram(asStored(one))),
+    tests: writer.tests(),
+  };
   const body = new Document(contents, { aliasDuplicateObjects: false }).toString(STYLE);
   return `${HEADER}${body}${END_MARKER}\n`;
-}
-
-/** Whether a stored lock needs no rewriting. One of 0.7.0 or 0.8.0 gains the newer lines only with its next change. */
-export function isUpToDate(stored: string, text: string): boolean {
-  const withoutNewerLines = text
-    .replace(`${END_PROMISE}\n`, '')
-    .replace(`\n${END_MARKER}`, '')
-    .replace(/^ {4}(?:digests|handled): \[.*\n/gmu, '');
-  return [text, withoutNewerLines].includes(stored.replaceAll('\r\n', '\n'));
 }
 
 const addressOf = ({ file, name }: LockedDiagram): string => `${file}\0${name}`;

@@ -37,7 +37,7 @@ export function readVersion2(document: Document): { readonly diagrams: unknown[]
   const diagrams = itemsOf(document.get('diagrams'));
   const paths = diagrams.flatMap(pathLinesOf);
   const known = new Set([VARIES, ...paths.map(({ key }) => key)]);
-  // The entries of release 0.4.0 name no tests.
+  // An entry without `drawn` is of version 1, whose paths need no tests.
   const untaken = diagrams
     .filter(hasDrawn)
     .flatMap(pathLinesOf)

@@ -60,10 +60,6 @@ export const effectOfCall = (call: RecordedCall, event: TraceEvent): CallEffect 
 export const isDiagnostics = (call: RecordedCall, event: TraceEvent): boolean =>
   decide(call, event).rule === 'diagnostics';
 
-/** Whether it is a write that the locks of version 2 do not have. */
-export const isStreamOrTransaction = (call: RecordedCall, event: TraceEvent): boolean =>
-  decide(call, event).rule === 'stream or transaction';
-
 const isHeldBy = (pattern: RegExp, { holders }: Subject): boolean => holders.some((one) => pattern.test(one));
 
 /** The project's own `TimerService` may be its business, so its code counts only if it is a logger. */

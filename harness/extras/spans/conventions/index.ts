@@ -1,4 +1,4 @@
-export { effectOfCall, isDiagnostics, isStreamOrTransaction, type CallEffect } from './call-effects.ts';
+export { effectOfCall, isDiagnostics, type CallEffect } from './call-effects.ts';
 export { testsOf, writeTests, type TestOfCall } from './call-tests.ts';
 export { call, CALL, readCall, writeCall, type CallDelay, type RecordedCall } from './call.ts';
 export { UNKNOWN_JOINS } from './database.ts';

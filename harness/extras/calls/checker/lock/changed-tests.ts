@@ -5,6 +5,7 @@ import { tableOfTest } from '../../lock-entries/index.ts';
 import type { TakenPath } from '../../../../core/checker/results/partition-result.ts';
 import { PathComparer, type Change } from './differences.ts';
 import type { LockedTests } from './locked-tests.ts';
+import { withUnlistedStart } from './unlisted.ts';
 
 /** The changes of one test. `former` is the locked test that it was compared with, if that has another name. */
 export interface ChangedTest {
@@ -34,7 +35,6 @@ export class SuiteComparer {
   readonly #entry: LockEntry;
   readonly #tests: LockedTests;
   readonly #paths: readonly TakenPath[];
-  readonly #isExact: boolean;
   readonly #comparer: PathComparer;
   /** If the diagram is checked without its alternatives: the tests that have runs of theirs. */
   readonly #shared: ReadonlySet<string>;
@@ -43,8 +43,7 @@ export class SuiteComparer {
     this.#entry = entry;
     this.#tests = tests;
     this.#paths = paths;
-    this.#isExact = entry.drawn !== undefined && paths.every(({ writes }) => writes !== undefined);
-    this.#comparer = new PathComparer(contract, entry, paths, this.#isExact);
+    this.#comparer = new PathComparer(contract, entry, paths);
     this.#shared = new Set(paths.some(({ isElsewhere }) => isElsewhere) ? [] : entry.shared);
   }
 
@@ -53,15 +52,17 @@ export class SuiteComparer {
     const pools = groupBy(tests, (test) => this.#poolOf(test));
     const named = pools.get(undefined) ?? [];
     pools.delete(undefined);
-    const writing = (this.#isExact ? tests : []).map((test) => this.#newWritesOf(test));
-    const isLocked = this.#entry.paths.some((path) => path.tests.length > 0);
+    // A migrated entry may lack a write that is not new, which unlisted.ts reports.
+    const listsWrites = this.#entry.paths.length > 0 && this.#entry.version === undefined;
+    const writing = listsWrites ? tests.map((test) => this.#newWritesOf(test)) : [];
+    const seesDepartures = !this.#tests.isPartial && withUnlistedStart(this.#entry, this.#paths).length === 0;
     return {
       changed: [
         ...named.map((test) => ({ changes: this.#changesOf(test, test) })),
         ...[...pools.values()].flatMap((pool) => this.#leftOverIn(pool)),
-        ...(isLocked ? writing : []).map((changes) => ({ changes })),
+        ...writing.map((changes) => ({ changes })),
       ],
-      departed: this.#isExact && !this.#tests.isPartial ? named.flatMap((test) => this.#departureOf(test)) : [],
+      departed: seesDepartures ? named.flatMap((test) => this.#departureOf(test)) : [],
       swapped: [...pools.values()].flatMap((pool) => this.#swappedIn(pool)),
       newWrites: new Set(writing.flat().flatMap(({ differences }) => differences.map(({ step }) => step.name))),
     };
@@ -85,7 +86,7 @@ export class SuiteComparer {
     const table = tableOfTest(name);
     const isKnown = this.#tests.exists(name);
     if (table !== name && (isKnown || this.#tests.hasTable(table))) return table;
-    return isKnown || !this.#isExact ? undefined : '';
+    return isKnown ? undefined : '';
   }
 
   readonly #isExcused = ({ isElsewhere, test }: TakenPath): boolean => isElsewhere || this.#shared.has(test);

@@ -13,6 +13,7 @@ import { entryOf } from './entry.ts';
 import type { KnownCode } from './known-code.ts';
 import { LockedTests } from './locked-tests.ts';
 import { lockedNames } from './paths.ts';
+import { unlistedIn } from './unlisted.ts';
 
 /** What the paths add to a verdict. */
 export interface Comparison extends PathReport {
@@ -21,6 +22,8 @@ export interface Comparison extends PathReport {
   readonly otherPaths: readonly TakenPath[];
   readonly newTests: readonly string[];
   readonly tests: LockedTests;
+  /** What a migrated entry lacks to judge the paths. */
+  readonly unlisted: readonly string[];
   /** The changes that may be harmless or bugs. `skipping` and `swapped` are tests. */
   readonly doubts: {
     readonly handlers: readonly GuessedHandler[];
@@ -85,8 +88,9 @@ export function compareWithLock(contract: Contract, { instances, tables }: Parti
       ...violationsOf(contract, changes, made),
     ],
     otherPaths,
+    unlisted: unlistedIn(contract, before, tests, judged),
     doubts: {
-      handlers: unacceptedHandlers(contract, before, paths),
+      handlers: unacceptedHandlers(before, paths),
       skipping: doubtfulSkips(contract, before, ofNewTests, lists.digests),
       swapped: changes.swapped,
     },

@@ -40,7 +40,8 @@ function without(steps: readonly Step[], others: readonly Step[]): Step[] {
 /** Compares paths with one entry of the lock. */
 export class PathComparer {
   readonly #contract: Contract;
-  readonly #isExact: boolean;
+  /** The entry may lack writes, so a gained one is no difference. */
+  readonly #isMigrated: boolean;
   /** The arrows that the lock could not know: they were drawn or bound later. */
   readonly #added: ReadonlySet<string>;
   readonly #writes: ReadonlySet<string>;
@@ -50,13 +51,13 @@ export class PathComparer {
   /** The tests of one call tree share their list of calls. */
   readonly #prepared = new Map<TakenPath['calls'], Prepared>();
 
-  /** Unless it `isExact`, only a lost call is a difference. `paths` are those of all tests. */
-  constructor(contract: Contract, entry: LockEntry, paths: readonly TakenPath[], isExact: boolean) {
+  /** `paths` are those of all tests. */
+  constructor(contract: Contract, entry: LockEntry, paths: readonly TakenPath[]) {
     const { drawn = [], unchecked = [], reads = [] } = entry;
     const stepOf = (name: string): Step => ({ name, arrow: null });
     const added = without(lockedNames(contract, drawnCalls(contract)).map(stepOf), drawn.map(stepOf));
     this.#contract = contract;
-    this.#isExact = isExact;
+    this.#isMigrated = entry.version !== undefined;
     this.#added = new Set([...added.map(({ name }) => name), ...unchecked]);
     this.#writes = new Set(entry.paths.flatMap(stepsOfPath).filter(isWriteStep));
     this.#reads = new Set(reads.map((name) => `write ${name}`).filter((name) => !this.#writes.has(name)));
@@ -64,11 +65,9 @@ export class PathComparer {
     this.#renamed = renamedWrites([...this.#writes], [...new Set(made)]);
   }
 
-  /** Whether both are runs of one layer. Version 1 does not say where a path begins. */
+  /** Whether both are runs of one layer. */
   areComparable(path: TakenPath, { inside, calls: [first] }: LockedPath): boolean {
-    const { start, possible } = this.#prepare(path);
-    if (this.#isExact) return start === (inside ?? first);
-    return first === undefined || possible.some(({ name }) => name === first);
+    return this.#prepare(path).start === (inside ?? first);
   }
 
   /** The writes of a path that neither the diagram nor the lock has. */
@@ -124,8 +123,10 @@ export class PathComparer {
       const unmade = without(possible, steps);
       const lost = unmade.filter((step) => !without(unmade, missing).includes(step));
       // The repair of a violation is no change.
-      if (!this.#isExact || locked.run === 'differs') return lost.map((step) => ({ kind: 'lost', step }));
-      const gained = without(steps, before).filter(({ name }) => !this.#added.has(name));
+      if (locked.run === 'differs') return lost.map((step) => ({ kind: 'lost', step }));
+      const gained = without(steps, before)
+        .filter(({ name }) => !this.#added.has(name))
+        .filter(({ name }) => !(this.#isMigrated && isWriteStep(name)));
       const differences = [
         ...lost.map((step): Difference => ({ kind: 'lost', step })),
         ...gained.map((step): Difference => ({ kind: 'gained', step })),

@@ -2,7 +2,7 @@
 import type { Contract, LockEntry } from '../../../../core/contract/index.ts';
 import type { TakenPath } from '../../../../core/checker/results/partition-result.ts';
 import { policyOf } from '../policy.ts';
-import { isAccepted, lockedNames } from './paths.ts';
+import { isAccepted } from './paths.ts';
 
 /** A guess that a branch handles a failed call, with a path that needs it and its name in the lock. */
 export interface GuessedHandler {
@@ -29,18 +29,9 @@ export function acceptedHandlers(contract: Contract, paths: readonly TakenPath[]
   return acceptsChanges ? guessedHandlersIn(paths).map(({ name }) => name) : (locked?.handled ?? []);
 }
 
-/** An entry without digests lists no guesses, so it has accepted those on its own paths. */
-export function unacceptedHandlers(
-  contract: Contract,
-  locked: LockEntry,
-  paths: readonly TakenPath[],
-): GuessedHandler[] {
-  const { digests, handled = [] } = locked;
-  const guesses = guessedHandlersIn(paths);
-  if (digests !== undefined) return guesses.filter(({ name }) => !handled.includes(name));
-  const known = new Set(locked.paths.map(({ calls }) => calls.join()));
-  return guesses.filter(({ path }) => !known.has(lockedNames(contract, path.calls).join()));
-}
+/** The guesses that an entry does not list. */
+export const unacceptedHandlers = ({ handled = [] }: LockEntry, paths: readonly TakenPath[]): GuessedHandler[] =>
+  guessedHandlersIn(paths).filter(({ name }) => !handled.includes(name));
 
 /**
  * The tests that skip a call without consent, if the lock lacks one of the `recorded` digests. Those are of the whole

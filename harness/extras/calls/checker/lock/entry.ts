@@ -27,11 +27,13 @@ export function drawnCalls(contract: Contract): number[] {
 
 /**
  * A run of another diagram is listed only if it skips a call of this one, so that this diagram also passes when it is
- * checked alone. After a partial run, the entry keeps what only the other tests could correct, and so its version.
+ * checked alone. After a partial run, the entry keeps what only the other tests could correct. A migrated
+ * entry then stays as it is, since only all tests together can complete it.
  */
 export function entryOf(contract: Contract, tests: LockedTests, recorded: Recorded): LockEntry {
   const { paths, lacking } = recorded;
   const { locked = { paths: [], undrawn: [] } } = policyOf(contract);
+  if (tests.isPartial && locked.version !== undefined) return locked;
   const listed = paths.filter(({ kind, isElsewhere }) => !isElsewhere || kind === 'skips');
   const nameOf = ({ test }: TakenPath): string => tests.nameOf(test) ?? test;
   const { varying: marked = [], shared: known = [], checked, drawn, unchecked } = locked;
@@ -69,17 +71,20 @@ type Lists = Pick<LockEntry, 'undrawn' | 'handled' | keyof KnownCode>;
 
 function listsOf(sources: readonly Lists[]): Lists {
   const all = (key: keyof Lists): string[] => sorted(sources.flatMap((source) => source[key] ?? []));
-  const lists = { undrawn: all('undrawn'), reads: all('reads'), conditions: all('conditions') };
-  // A partial run cannot complete the lists that an older entry lacks.
-  if (sources.some(({ digests }) => digests === undefined)) return lists;
-  return { ...lists, digests: all('digests'), handled: all('handled') };
+  return {
+    undrawn: all('undrawn'),
+    reads: all('reads'),
+    conditions: all('conditions'),
+    digests: all('digests'),
+    handled: all('handled'),
+  };
 }
 
 const sorted = (names: readonly string[]): string[] => [...new Set(names)].sort();
 
-/** The saved results of releases up to 0.5.0 know no writes, so they give an entry of version 1. */
-function arrowsOf(contract: Contract, paths: readonly TakenPath[]): Pick<LockEntry, 'drawn' | 'unchecked'> {
-  if (paths.some(({ writes }) => writes === undefined)) return {};
+/** A saved result that has no writes gives an entry of version 1, which says that it lacks them. */
+function arrowsOf(contract: Contract, paths: readonly TakenPath[]): Pick<LockEntry, 'version' | 'drawn' | 'unchecked'> {
+  if (paths.some(({ writes }) => writes === undefined)) return { version: 1 };
   const shown = lockedNames(contract, [...new Set(paths.flatMap(({ calls, visible }) => [...calls, ...visible]))]);
   const drawn = lockedNames(contract, drawnCalls(contract));
   return { drawn, unchecked: sorted(drawn.filter((name) => !shown.includes(name))) };

@@ -73,7 +73,7 @@ export class LockedTests {
     this.vouched = this.arrowsOf((name) => this.isPartial && this.notRun.has(name));
   }
 
-  /** The name of a test in the lock. The lock of release 0.4.0 has only titles. */
+  /** The name of a test in the lock, which may have only its title. */
   nameOf(id: string): string | undefined {
     if (this.#names.has(id)) return id;
     const title = titleOfTest(id);

@@ -54,7 +54,9 @@ export function isAllowed({ contract, policy }: Resolution, checked: CheckedRun,
   const hasStopped = checked.kind === 'follows' && checked.undrawnFailures.every(({ node }) => lastCall < endOf(node));
   const isThisTest = (name: string): boolean => name === path.test || name === titleOfTest(path.test);
   const isNew = (): boolean => !locked.paths.some(({ tests }) => tests.some(isThisTest));
-  if (isNew() && (hasStopped || hasKnownBranches(locked, checked.run))) return true;
+  // A migrated entry has no conditions, so unlisted.ts leaves the run undecided.
+  const mayBeOldBranch = (): boolean => locked.version !== undefined || hasKnownBranches(locked, checked.run);
+  if (isNew() && (hasStopped || mayBeOldBranch())) return true;
   return isAccepted(contract, locked, { ...path, elsewhere: separateArrows(contract, checked) });
 }
 

@@ -2,14 +2,13 @@
 import { getOrCompute, groupsOf } from '../../../../core/base/collections/index.ts';
 import { maskText } from '../../../../core/base/secrets/index.ts';
 import type { Contract } from '../../../../core/contract/index.ts';
-import { effectOfCall, isDiagnostics, isStreamOrTransaction } from '../../../spans/conventions/index.ts';
+import { effectOfCall, isDiagnostics } from '../../../spans/conventions/index.ts';
 import type { TakenSite, TakenWrite } from '../../../../core/checker/results/partition-result.ts';
 import { quote } from '../../../../core/checker/violations/excerpt.ts';
 import { anyInside, callSiteOf, endOf, hasBody, isFunctionCall, startOf, type CallNode } from '../call-tree.ts';
 import { recursionsOf, type Run } from '../cut/run.ts';
 import { layersOf } from '../diagram/layers.ts';
 import { messageOf, type CheckedRun } from '../monitor/checked-run.ts';
-import { policyOf } from '../policy.ts';
 
 /** A write, with the calls from its innermost drawn call down to itself. */
 export interface FoundWrite {
@@ -37,8 +36,6 @@ interface Place {
 
 const isWrite = ({ call, start }: CallNode): boolean => effectOfCall(call, start.event)?.isWrite === true;
 const hasWrite = anyInside(isWrite);
-const isWriteOfVersion2 = ({ node }: Place): boolean =>
-  isWrite(node) && !isStreamOrTransaction(node.call, node.start.event);
 const isOwnWrite = (place: Place): boolean => isWrite(place.node) && !isPassedOn(place);
 
 /** A helper that is given a statement, as in `db.mutate(text)`, and the driver's call inside it are one write. */
@@ -57,7 +54,7 @@ export function detailsOf(contract: Contract, checked: CheckedRun): Details {
     arrow: layersOf(contract).get(messageOf(checked, call))?.drawn.index,
   }));
   const hasWrites = hasWrite(root);
-  const places = hasWrites ? leadingToSteps(placesIn(root, drawn, checked, contract)) : drawn;
+  const places = hasWrites ? leadingToSteps(placesIn(root, drawn, checked)) : drawn;
   const sites = new Map<number, TakenSite>();
   const writes = new Map<string, FoundWrite>();
   let after = -1;
@@ -74,14 +71,12 @@ const isInnermostWrite = ({ outer, hasWriteInside, isWrite: writes }: Place): bo
   outer !== undefined && hasWriteInside !== true && writes === true;
 
 /** Each call comes before those inside it. The inside of a call that is a run of its own is left out. */
-function placesIn(root: CallNode, drawn: readonly Place[], { run }: CheckedRun, contract: Contract): Place[] {
-  const { locked, acceptsChanges } = policyOf(contract);
-  const writes = locked?.version === 2 && !acceptsChanges ? isWriteOfVersion2 : isOwnWrite;
+function placesIn(root: CallNode, drawn: readonly Place[], { run }: CheckedRun): Place[] {
   const arrows = new Map(drawn.map(({ node, arrow }) => [startOf(node), arrow]));
   const separate = separateCallsOf(run);
   const placeOf = (node: CallNode, outer?: Place): Place => {
     const place = { node, outer, arrow: arrows.get(startOf(node)) };
-    return { ...place, isWrite: writes(place) };
+    return { ...place, isWrite: isOwnWrite(place) };
   };
   const places: Place[] = [];
   const pending = [placeOf(root)];

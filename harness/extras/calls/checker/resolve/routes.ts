@@ -15,11 +15,5 @@ export function isOtherRoute({ contract }: Project, arrow: CallArrow, event: Tra
   });
 }
 
-/**
- * Releases up to 0.5 recorded no routes. They drew `{id}` for any segment that varied, and their locks list the tests of
- * every path that fitted.
- */
-function mayBeFixed(parameter: string, { name, locked, acceptsChanges }: Policy): boolean {
-  if (name !== 'lock') return /^id\d*$/u.test(parameter);
-  return !acceptsChanges && locked?.paths[0] !== undefined && locked.drawn === undefined;
-}
+/** Without a lock, `{id}` stands for any segment that varies, as `record` draws it if it knows no route. */
+const mayBeFixed = (parameter: string, { name }: Policy): boolean => name !== 'lock' && /^id\d*$/u.test(parameter);

@@ -38,6 +38,7 @@ const LEFT_TO_OTHER_TESTS = 'the tests that follow this diagram did not run';
 const RULES: readonly (readonly [Exclude<Finding['kind'], 'excused'>, (suite: Open) => string | undefined])[] = [
   ['unreached', missingTests],
   ['unreached', unclearEdits],
+  ['unreached', unlistedSteps],
   ['unused-evidence', unappliedRules],
   ['missing-evidence', unrecordedArrow],
   [
@@ -88,6 +89,14 @@ function unclearEdits({ contract }: Open): string | undefined {
   const { unclear = [], acceptsChanges } = policyOf(contract);
   if (acceptsChanges || unclear.length === 0) return undefined;
   return `the lock has "${unclear.join('", "')}", which the diagram has renamed or removed; "check --update-lock" accepts the edit`;
+}
+
+function unlistedSteps({ contract, comparison: { unlisted } }: Open): string | undefined {
+  const { locked, acceptsChanges } = policyOf(contract);
+  const [first, ...others] = unlisted;
+  if (acceptsChanges || first === undefined) return undefined;
+  const more = others.length > 0 ? ` and ${others.length} more` : '';
+  return `the lock has version ${locked?.version}, which lacks ${first}${more}; run "check --update-lock" to complete it`;
 }
 
 function leftToOtherTests(suite: Open): string | undefined {

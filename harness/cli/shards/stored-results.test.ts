@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { EMPTY_RUN, exceptionsOf, type InstanceVerdict, type Outcome } from '../../verdict/index.ts';
+import { EMPTY_RUN, exceptionsOf, type InstanceVerdict, type Outcome } from '../../core/verdict/index.ts';
 import { withStoredFinding } from './stored-results.ts';
 
 const stored = (outcome: Outcome, reason: string): InstanceVerdict =>
