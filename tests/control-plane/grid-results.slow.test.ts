@@ -96,7 +96,9 @@ together('an operation that was not played is a skipped test case', async () => 
   const scale = diagram('scale.mmd', 'opt', 'kubectl->>API server: scale Deployment', 'end');
   const { code, junit } = await grid({ isFlat: true, delays: 'absent' }, scale);
   expect(code).toBe(0);
-  expect(junit).toMatch(/name="not played: scaling[^"(]*">\s*<skipped message="not played: scaling.*returned 404/);
+  expect(junit).toMatch(
+    /: not played: scaling[^"(]*" file="[^"]*">\s*<skipped message="not played: scaling.*returned 404/,
+  );
 });
 
 // Pods that are not named after their owner make the grid play one scenario at a time.
@@ -126,7 +128,7 @@ together('without delays, no headline says that timings were varied', async () =
   expect(out.trimEnd().split('\n').at(-1)).toContain(words);
   expect(markdown?.split('\n').find((line) => line.startsWith('###'))).toContain(words);
   expect(junit).toContain(words);
-  expect(junit).toMatch(/name="other timings">\s*<skipped message="timing was not varied: PUT/);
+  expect(junit).toMatch(/: other timings" file="[^"]*">\s*<skipped message="timing was not varied: PUT/);
   expect(printedAfter(/✓ conforms .*timings not varied/)).toBeDefined();
   const passes = `${out}${markdown}`.split('\n').filter((line) => line.includes('✓'));
   expect(passes.length).toBeGreaterThan(4);

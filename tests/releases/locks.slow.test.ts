@@ -25,7 +25,7 @@ function gate(name: string) {
     check: (...flags: string[]) => runCli(['check', ...flags], { cwd }),
     checkBug: (BUG: string) => runCli(['check'], { cwd, env: { ...process.env, BUG } }),
     lock: () => lockIn(cwd),
-    edit(file: string, before: string, after: string) {
+    edit: (file: string, before: string, after: string) => {
       const text = readFileSync(join(cwd, file), 'utf8');
       expect(text).toContain(before);
       writeFileSync(join(cwd, file), text.replace(before, after));

@@ -59,8 +59,3 @@ test('the help of conformance has the flags that shorten a grid, and the exit co
   const { output } = await run('conformance', '--help');
   expect(output.split('Exit codes:')[1]?.match(/(?<=^ {2})\d(?= {2})/gm)).toEqual(['0', '1', '2', '3', '4']);
 });
-
-test('only --help-all names what is superseded', async () => {
-  expect((await run('check', '--help')).output).not.toContain('superseded');
-  expect((await run('check', '--help-all')).output).toMatch(/tests\.except +superseded by the lock file/);
-});

@@ -18,13 +18,6 @@ const COMMON_OPTIONS: Readonly<Record<string, string>> = {
 /** Any other command lists its own options, which have no group heading, and these. */
 const COMMON_SHARED_OPTIONS = `--diagram --binding ${REPORTS} --github --min-coverage ${SOURCES} --save-trace`;
 
-/** What still works but has a newer replacement. Only `--help-all` has this text. */
-const SUPERSEDED: Readonly<Record<string, string>> = {
-  check: `
-Still works in a binding:
-  tests.except  superseded by the lock file (--update-lock)`,
-};
-
 /** Shortens the help of a command whose options have all been added. */
 export function shortenHelp(command: Command): void {
   const visible = command.options.filter(({ hidden }) => !hidden);
@@ -37,7 +30,7 @@ export function shortenHelp(command: Command): void {
     .addOption(new Option('--help-all', `display help with all ${visible.length} options`).hideHelp(!hasRare))
     .on('option:help-all', () => {
       showsAll = true;
-      command.addHelpText('after', SUPERSEDED[command.name()] ?? '').help();
+      command.help();
     })
     .configureHelp({
       // The rare options are not hidden, because "Did you mean" would then not suggest them.

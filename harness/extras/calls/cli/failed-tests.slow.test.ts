@@ -77,7 +77,7 @@ test.each(['check -u', 'check -u --all-tests'])('%s adds a new test, and keeps t
   const { run, edit, read } = redGate();
   edit('lend.test.cjs', "test('for a day'", "test('for a week', () => new Counter().lend(7));\n$&");
   expect(run(line)).toMatch(/^exit 2/);
-  expect(read('asdrawn.lock').match(/\w+(?=\(\))/g)).toEqual(['lend', 'reserve', 'collect', 'enter']);
+  expect(read('asdrawn.lock').match(/(?<=: )\{.*\}/g)).toEqual(['{follows: [lend(), reserve(), collect(), enter()]}']);
   expect(read('asdrawn.lock')).toMatch(/for a day: (\w+)\n.*for a season: \1\n.*for a week: \1\n/);
 });
 

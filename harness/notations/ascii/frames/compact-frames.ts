@@ -158,8 +158,8 @@ function readFrame(setting: Setting, extent: Extent): Frame | null {
   const text = textOf(setting, top + 1, left + 1, tab - (style === ASCII ? 0 : 1));
   const [word = '', ...rest] = text.split(' ');
   const kind = kindNamed(word);
-  // Leave older versions' frames to `readFrames`. Their guard follows the tab, whose edge does not reach the bottom
-  // border.
+  // Leave the frames of older PlantUML versions to `readFrames`. Their guard follows the tab, whose edge does not reach
+  // the bottom border.
   if (kind === undefined && (text === '' || (style === UNICODE && canvas.at(bottom, tab) !== '╧'))) return null;
   const separators = separatorRows(canvas, extent);
   claimFrame(setting, extent, separators);

@@ -23,7 +23,7 @@ export interface PackedTree {
   readonly durations: readonly number[];
 }
 
-/** Releases up to 0.5.0 refuse a document of this version. */
+/** Version 1 has no packed trees. */
 const VERSION = 2;
 const NO_LINKS: Span['links'] = [];
 const spanIds: string[] = [];
