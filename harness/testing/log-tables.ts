@@ -34,9 +34,10 @@ const textOf = (events: string): string =>
     .map((one) => JSON.stringify(eventOf(one)))
     .join('\n')}\n`;
 
-/** `noted` conforms, but not with `--sure`. */
+/** `noted` conforms, but not with `--sure`. The runs of `blocked` conform, but a note prevents a pass. */
 export const resultOf = (verdict: SpecVerdict): string => {
   const { outcome, unchecked } = withRemarks(verdict);
+  if (verdict.settlement !== undefined) return 'blocked';
   return outcome === 'conforms' && unchecked ? 'noted' : outcome;
 };
 

@@ -32,8 +32,9 @@ const valueOf = (text: string): unknown => (/^(?:\d+|true|false|\[.*\])$/.test(t
 export const shortVerdict = (lines: string, events: string): SpecVerdict =>
   check(shortContract(lines), readTraceText(shortLog(events), 'log').value, { complete: true });
 
-/** The outcome, or `unsure` for a pass that fails `--sure`. */
+/** The outcome, or `unsure` for a pass that fails `--sure`, or `blocked` if only a note prevents a pass. */
 export const resultOf = (verdict: SpecVerdict): string => {
   const { outcome, unchecked } = withRemarks(verdict);
+  if (verdict.settlement !== undefined) return 'blocked';
   return outcome === 'conforms' && unchecked !== undefined ? 'unsure' : outcome;
 };

@@ -5,7 +5,7 @@ import { describe, expect, test } from '@jest/globals';
 import { check } from '../../harness/checking/driver/index.ts';
 import { readBinding } from '../../harness/core/contract/index.ts';
 import type { Trace } from '../../harness/core/trace/index.ts';
-import { remarksOf, onlyIfSure, type SpecVerdict } from '../../harness/core/verdict/index.ts';
+import { remarksOf, settlementSentences, onlyIfSure, type SpecVerdict } from '../../harness/core/verdict/index.ts';
 import { readDocument } from '../../harness/notations/index.ts';
 import { compileContract } from '../../harness/sources/index.ts';
 import { auditLogFormat } from '../../harness/sources/kubernetes/audit/index.ts';
@@ -52,13 +52,16 @@ export function verdictOf(text: string, auditLog: Trace, binding?: string): Spec
   return check(value, auditLog);
 }
 
-/** The outcome, or `unsure` for a pass that `--sure` refuses, and then the texts that explain it. */
+/** The outcome, or `unsure` for a pass that `--sure` refuses, or `blocked` if only a note prevents one, and then the texts that explain it. */
 export function resultOf(arrows: string, auditLog: Trace, binding?: string): string {
   const verdict = verdictOf(diagramOf(arrows), auditLog, binding);
-  const outcome = onlyIfSure(verdict).outcome === verdict.outcome ? verdict.outcome : 'unsure';
+  const sure = onlyIfSure(verdict).outcome === verdict.outcome ? verdict.outcome : 'unsure';
+  const outcome = verdict.settlement === undefined ? sure : 'blocked';
   const violations = verdict.instances.flatMap((one) => one.violations.map(({ text }) => text));
   const reasons = new Set([verdict, ...verdict.instances].map(({ reason }) => reason));
-  return [outcome, ...reasons, ...violations.slice(0, 2), ...remarksOf(verdict)].filter(Boolean).join(' | ');
+  return [outcome, ...reasons, ...violations.slice(0, 2), ...remarksOf(verdict), ...settlementSentences(verdict)]
+    .filter(Boolean)
+    .join(' | ');
 }
 
 /** Each row has the start of a result, a log, and perhaps a binding. */

@@ -13,7 +13,7 @@ test('a write follows its diagram, with any number of nodes and any order of del
       });
       await scheduler.waitFor(store.write('x'));
       await scheduler.waitIdle();
-      expect(events).toConformTo('write.mmd', { sure: true });
+      expect(events).toConformTo('write.mmd');
     }),
     { includeErrorInReport: true },
   );

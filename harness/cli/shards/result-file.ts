@@ -6,9 +6,11 @@ import { maskData, maskKeepingLength } from '../../core/base/secrets/index.ts';
 import { problem, readText, type Problem } from '../files.ts';
 import { skippedDiagrams } from '../gate/conclude-specs.ts';
 import type { LoadedSpec, LoadedSpecs } from '../specs.ts';
+import { migrateResult } from './stored-results.ts';
 
 /** Raise it whenever `SavedResult` changes incompatibly, including the contracts and partition results in it. */
-const FORMAT_VERSION = 1;
+const FORMAT_VERSION = 2;
+const READABLE_VERSIONS: readonly unknown[] = [1, FORMAT_VERSION];
 const FORMAT = 'asdrawn-result';
 
 export interface RunResult extends Shard {
@@ -66,7 +68,7 @@ export async function readResult(file: string): Promise<SavedResult | Problem> {
       'write one with check --save-result FILE or listen --save-result FILE; the output of --json cannot be merged',
     );
   const { v = FORMAT_VERSION, sha256, result = null } = parseObject(text);
-  if (v !== FORMAT_VERSION)
+  if (!READABLE_VERSIONS.includes(v))
     return problem(
       'CLI421',
       file,
@@ -74,7 +76,7 @@ export async function readResult(file: string): Promise<SavedResult | Problem> {
       'use the same version to check and to merge',
     );
   // The checksum shows that this is exactly what resultText wrote.
-  if (sha256 === checksumOf(JSON.stringify(result))) return result as SavedResult;
+  if (sha256 === checksumOf(JSON.stringify(result))) return migrateResult(result as SavedResult);
   return problem(
     'CLI422',
     file,

@@ -27,6 +27,7 @@ const verdictOf = (arrows: string, rows: readonly object[]): SpecVerdict =>
 /** `unsure` conforms, but fails `--sure`. */
 const resultOf = (verdict: SpecVerdict): string => {
   const { outcome, unchecked } = withRemarks(verdict);
+  if (verdict.settlement !== undefined) return 'blocked';
   return outcome === 'conforms' && unchecked ? 'unsure' : outcome;
 };
 

@@ -72,6 +72,8 @@ const tokensOf = (text: string): string[] =>
     .split(/[\s/:]+/u)
     .filter((token) => token !== '');
 
+const TYPOS_MAX = 2;
+
 /** Whether two texts differ in one word, by a typo. Another number, or a prefix such as `un`, is no typo. */
 export function isMistyped(pattern: string, label: string): boolean {
   const wordsIn = (text: string): string[] =>
@@ -80,7 +82,8 @@ export function isMistyped(pattern: string, label: string): boolean {
   const [word, ...others] = [...wanted.keys()].filter((at) => wanted[at] !== '*' && wanted[at] !== given[at]);
   if (word === undefined || others.length > 0 || wanted.length !== given.length) return false;
   const [one = '', other = ''] = [wanted[word], given[word]].map((text) => text?.replace(/\d+/gu, ''));
-  return one !== other && !one.endsWith(other) && !other.endsWith(one) && mistypedFrom(one, [other]) !== undefined;
+  if (one.endsWith(other) || other.endsWith(one)) return false;
+  return mistypedFrom(one, [other]) !== undefined && editDistance(one, other) <= TYPOS_MAX;
 }
 
 /** Labels are similar if their words differ only by typos, by one write verb for another, or by one extra word before the last. */

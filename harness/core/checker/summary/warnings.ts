@@ -9,7 +9,6 @@ import {
   type Note,
   subjectOf,
 } from '../../verdict/index.ts';
-import { recordAgainNotes } from './record-again.ts';
 import { arrowText } from './arrow-names.ts';
 import { exceptionNotes } from '../monitor/exceptions.ts';
 import { danglingIdWarnings } from './dangling-ids.ts';
@@ -55,7 +54,6 @@ export function adviceOn(findings: Findings): string[] {
     // Without a begin marker, dangling IDs are normal, so they are reported only next to a failure.
     ...(trace.begun || !isConforming ? danglingIds(findings) : []),
     ...staleEntryWarnings(findings),
-    ...(isFromSpans ? recordAgainNotes(contract, instances) : []),
     ...exceptionNotes(contract, [...instances, ...(tally?.unlisted ?? []).map(({ instance }) => instance)]),
     ...majorityHints(contract),
     ...groupNotes(contract),
