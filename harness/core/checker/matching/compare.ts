@@ -15,6 +15,7 @@ import { contentOf } from './content.ts';
 import { perContract } from './per-contract.ts';
 import { compileSelector, matchesAny, testOf } from './selectors.ts';
 import { statusFits } from './status.ts';
+import { editDistance } from '../../base/diagnostics/index.ts';
 
 /** The parts of a message, from the most to the least basic. `condition` is the binding's `when`. */
 export const PARTS = ['sender', 'receiver', 'kind', 'label', 'condition', 'status'] as const;
