@@ -64,6 +64,8 @@ messages:
     drawn: update pod status with container id and status PATCH /api/v1/namespaces/default/pods/my-pod-xxx/status
     match: PATCH /api/v1/namespaces/*/pods/*/status
     when: has(k8s.pod.key) && k8s.pod.phase == "Running"
+accept: # the kubelet's 403, which the diagram does not draw
+  undrawn-error: ["Get Pod details (GET /api/v1/namespaces/default/pods/my-pod-xxx)"]
 forbid: # otherwise a branch with a wrong request would pass as one that was not taken
   the deletion of a pod:
     match: "ReplicaSetController -> ApiServer: DELETE /api/v1/namespaces/*/pods/*"

@@ -12,7 +12,7 @@ import {
   type Unmatched,
 } from '../bind/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
-import { isUndecided, neverSeen, type RunVerdict, bindingFileOf } from '../../core/verdict/index.ts';
+import { isUndecided, neverSeen, type RunVerdict, bindingFileOf, bindingHeaderOf } from '../../core/verdict/index.ts';
 import type { Rerun } from '../../cli/next-commands.ts';
 import { flagsText, shellWord } from '../../cli/shell-word.ts';
 import type { LoadedSpec, LoadedSpecs, SpecOptions } from '../../cli/specs.ts';
@@ -59,7 +59,8 @@ export function suggestBindings(
     });
     const entries = conforms ? found.entries : [];
     if (entries.length > 0 && !stillPasses({ diagram, contract }, entries, { trace, sources, options })) return [];
-    const lines = unmatchedLines(found);
+    const header = found.entries.length === 0 ? [] : bindingHeaderOf(contract);
+    const lines = unmatchedLines({ ...found, entries: [...header, ...found.entries] });
     return lines.length === 0
       ? []
       : [{ lines, brief: briefLines(found, contract.binding === null ? command : undefined) }];

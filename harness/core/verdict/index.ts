@@ -35,7 +35,7 @@ export {
 } from './notes.ts';
 export { BLOCKING } from './blocking-kinds.ts';
 export { conclude, onlyIfSure, untakenBranch, type Scope } from './conclude.ts';
-export { bindingFileOf, bindingKeyOf, settlementHeading, settlementSentences } from './settlements.ts';
+export { bindingFileOf, bindingHeaderOf, bindingKeyOf, settlementHeading, settlementSentences } from './settlements.ts';
 export { codeSiteText } from './code-site-text.ts';
 export {
   exitCodeOf,

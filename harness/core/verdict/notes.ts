@@ -35,4 +35,4 @@ export const uncheckedCount = ({ notes }: Noted): number => notes.filter((note) 
 
 /** How a settling line names an arrow or a fragment: by its label, which survives moved lines. */
 export const subjectOf = (drawn: Pick<DrawnArrow, 'text' | 'line'> | undefined): string =>
-  drawn?.text.trim() || `line ${drawn?.line}`;
+  drawn?.text.replace(/\s+/gu, ' ').trim() || `line ${drawn?.line}`;

@@ -78,14 +78,17 @@ function placeOf(open: readonly Open[], { written, isBindingShipped }: Contract)
   return places.length === 0 ? {} : { place: places.join(', ') };
 }
 
-/** A new binding says which diagram of a document it is for, and keeps the vocabulary. */
-function openingLines(open: readonly Open[], { written, binding, spec, flow }: Contract): string[] {
+/** The lines with which a new binding says which diagram of a document it is for. */
+export function bindingHeaderOf({ written, spec }: Contract): string[] {
   const needsName = written?.file === undefined && !spec.file.endsWith(spec.name);
+  return needsName ? ['---', `diagram: ${JSON.stringify(written?.diagram ?? spec.name)}`] : [];
+}
+
+/** A new binding keeps the vocabulary. */
+function openingLines(open: readonly Open[], contract: Contract): string[] {
+  const { binding, flow } = contract;
   const needsVocabulary = binding === null && flow !== undefined && open.some(({ line }) => line.form !== 'accept');
-  return [
-    ...(needsName ? ['---', `diagram: ${JSON.stringify(written?.diagram ?? spec.name)}`] : []),
-    ...(needsVocabulary ? ['vocabulary: kubernetes'] : []),
-  ];
+  return [...bindingHeaderOf(contract), ...(needsVocabulary ? ['vocabulary: kubernetes'] : [])];
 }
 
 function linesOf(open: readonly Open[], contract: Contract): string[] {
@@ -111,7 +114,8 @@ function valueOf(open: readonly [Open, ...Open[]], contract: Contract): string {
 /** The whole `accept`, with what it has already. */
 function acceptedAfter(open: readonly Open[], { written }: Contract): ReadonlyMap<string, string> {
   const all = new Map(Object.entries(written?.accept ?? {}));
-  for (const { note } of open) all.set(note.kind, unique([...(all.get(note.kind) ?? []), ...subjectsOf(note)]));
+  for (const { note } of open)
+    all.set(note.kind, unique([...(all.get(note.kind) ?? []), ...(note.cases ?? subjectsOf(note))]));
   const listOf = (subjects: readonly string[]): string =>
     subjects.includes(ALL) ? ALL : `[${subjects.map((one) => JSON.stringify(one)).join(', ')}]`;
   return new Map([...all].map(([kind, subjects]) => [kind, listOf(subjects)]));

@@ -4,7 +4,7 @@
  * can tell them apart. Each diagram then matches one event of each template, and reads only the values of the others.
  */
 import { readStatusRule, type Contract } from '../../core/contract/index.ts';
-import { setbackOf } from '../../core/checker/matching/refusals.ts';
+import { setbackOf, setbackWordOf } from '../../core/checker/matching/refusals.ts';
 import { readStatus } from '../../core/checker/matching/status.ts';
 import { getOrCompute } from '../../core/base/collections/index.ts';
 import { effectOf, isUndo } from '../../core/operations/index.ts';
@@ -155,5 +155,5 @@ export const asTemplate = (event: TraceEvent, { label, url }: Template): TraceEv
 function meaningOf(event: TraceEvent): string {
   const mayBeReply = event.kind === 'reply' || event.isKindInferred === true;
   const status = mayBeReply && readStatus(event) === undefined ? JSON.stringify(readStatusRule(event.label)) : '';
-  return `${effectOf({ ...event, kind: 'call' })}${isUndo(event)}${status}${JSON.stringify(setbackOf(event))}`;
+  return `${effectOf({ ...event, kind: 'call' })}${isUndo(event)}${status}${setbackOf(event)?.kind}${setbackWordOf(event)}`;
 }

@@ -30,7 +30,7 @@ import { shownPartsKey } from '../../core/checker/summary/drawn-texts/shown-part
 import { isUndrawnWrite } from '../../core/checker/summary/undrawn-writes.ts';
 import { isAttributeName, relayLinksOf } from './projection.ts';
 import { reportsSetback } from '../../core/checker/matching/error-replies.ts';
-import { setbackOf } from '../../core/checker/matching/refusals.ts';
+import { setbackOf, setbackWordOf } from '../../core/checker/matching/refusals.ts';
 
 /** A value of an event, such as an order ID, that the checker only compares with the values of other events. */
 export interface Slot {
@@ -147,7 +147,7 @@ export class TraitReader {
     for (const { role, name } of slots) key += ` ${role}:${name}`;
     if (ruled?.rules !== undefined) key += JSON.stringify(ruled.rules);
     if (status !== undefined) key += JSON.stringify(status);
-    if (reportsSetback(event)) key += JSON.stringify(setbackOf(event));
+    if (reportsSetback(event)) key += `${setbackOf(event)?.kind}${setbackWordOf(event)}`;
     const outcome = spanOutcomeKeyOf(event);
     key += outcome;
     const hasOtherUse = outcome !== '' || isHop || isStray || scoping.length > preconditions;

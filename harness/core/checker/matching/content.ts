@@ -21,7 +21,7 @@ import { BoundedMap } from '../base/bounded-map.ts';
 import { argumentsTest, foldSpaces } from './arguments.ts';
 import { isFramed, unmetFields } from './frames.ts';
 import { BY_NAME, IN_FULL, labelRule, type Fit } from './label-rule.ts';
-import { ERROR_ATTRIBUTES } from './refusals.ts';
+import { FAILURE_ATTRIBUTES } from './refusals.ts';
 import { testOf } from './selectors.ts';
 import { spanPhrasing } from './span-phrasing.ts';
 import { STATUS_ATTRIBUTES } from './status.ts';
@@ -39,7 +39,7 @@ export const MATCHED_ATTRIBUTES: readonly string[] = [
   'url.query',
   RECORDED_TEXT,
   ...STATUS_ATTRIBUTES,
-  ...ERROR_ATTRIBUTES,
+  ...FAILURE_ATTRIBUTES,
 ];
 
 const LABELS_CACHED_MAX = 1_000;

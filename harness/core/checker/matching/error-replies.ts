@@ -12,7 +12,7 @@ import { withoutRetried } from '../retries/chains.ts';
 import { markRetriesAfterSuccess, retryLoopsOf } from './retry-loops.ts';
 import { NO_RULES } from './rule-match.ts';
 import { canAgree, readStatus, statusOf } from './status.ts';
-import { isAskedFor, setbackOf } from './refusals.ts';
+import { isAskedFor, setbackWordOf } from './refusals.ts';
 
 /** By arrow: the statuses of the errors that the diagram neither draws nor handles. */
 export type FailedCalls = ReadonlyMap<number, readonly number[]>;
@@ -100,7 +100,7 @@ const hasFailed = (event: TraceEvent): boolean =>
 export const reportsSetback = (event: TraceEvent): boolean =>
   event.kind === 'reply' &&
   event.span === undefined &&
-  setbackOf(event) !== undefined &&
+  setbackWordOf(event) !== undefined &&
   readStatus(event) === undefined;
 
 interface FailedEvent extends Pick<MatchedEvent, 'index' | 'sourced'> {
@@ -116,7 +116,7 @@ function undrawnFailure(contract: Contract, { sourced, index, byIndex, callOf }:
   if (event.kind === 'lost') return isDrawn ? undefined : unsentMessage(contract, sourced, index);
   if (event.kind !== 'reply') return own && isDrawn ? { index, sourced, call: own, messages: own.messages } : undefined;
   const call = byIndex.get(callOf.get(index) ?? -1);
-  if (reportsSetback(event) && (isDrawn || isAskedFor(contract, call?.messages ?? [], setbackOf(event)?.word)))
+  if (reportsSetback(event) && (isDrawn || isAskedFor(contract, call?.messages ?? [], setbackWordOf(event))))
     return undefined;
   if (own !== undefined && isDrawn) {
     const open = anyStatusReplies(contract, isHiddenError(event));

@@ -8,7 +8,7 @@ import {
   type Contract,
   type ContractMessage,
 } from '../../contract/index.ts';
-import { RPC_ERROR, type TraceEvent } from '../../trace/index.ts';
+import { RPC_ERROR, type TraceEvent, FOREIGN_FAILURE } from '../../trace/index.ts';
 import { perContract } from './per-contract.ts';
 import { canAgree, readStatus } from './status.ts';
 
@@ -18,12 +18,12 @@ type Setback = 'error' | 'rpc-error' | 'refusal';
 const ERROR =
   /\b(?:err|errors?|errored|fail|failed|failure|fatal|exception|panic|time(?:d )?out|unavailable|econn(?:refused|reset)|etimedout)\b/u;
 const REFUSAL =
-  /\b(?:nak|nack|reject|rejected|refused|denied|declined|aborted|invalid|unauthori[sz]ed|forbidden|unsuccessful|unable|cannot|insufficient)\b|^(?:could )?not\b/u;
+  /\b(?:nak|nack|reject|rejected|refused|denied|declined|aborted|invalid|unauthori[sz]ed|forbidden|unsuccessful|unable|cannot|insufficient|exceeded|exhausted|throttled|overloaded)\b|^(?:could )?not\b/u;
 /** `no error`, `error: null` and `failed jobs: 0` report none, but `error: no stock` does. */
 const NEGATION_BEFORE = /\b(?:no|not|without|0|ok) /u;
 const NEGATION_AFTER = /^\S+ (?:false|null|nil|none|0)\b|^\S+ \S+ 0$/u;
 /** A shortcut: most texts have none of these words. */
-const MAY_BE_SETBACK = /err|fa[it]|nac?k|re[jf]|de[nc]|exc|pan|time|un[as]|econn|abo|in[sv]|forb|not/iu;
+const MAY_BE_SETBACK = /err|fa[it]|nac?k|re[jf]|de[nc]|ex[ch]|thro|overl|pan|time|un[as]|econn|abo|in[sv]|forb|not/iu;
 /** Later words are details, which may mention anything. */
 const LEADING_WORDS = 4;
 
@@ -36,8 +36,28 @@ const EITHER = /\b(?:result|response|resp|res|reply|answer|status|outcome|decisi
 const NAME = /^(?:\w+_\w+|\p{L}\p{Ll}*(?: ?\p{Lu}\p{Ll}*)+)$/u;
 
 /** The fields in which a plain reply may report an error. */
-export const ERROR_ATTRIBUTES: readonly string[] = ['error', 'error.message', 'error.code'];
+const ERROR_ATTRIBUTES: readonly string[] = ['error', 'error.message', 'error.code'];
 const NO_ERROR = /^(?:|false|null|nil|none|0|ok|-|\{\}|\[\])$/iu;
+
+/** `success: false` and `result: failed` may report an error too, but a reply may also have them as data. */
+const SUCCESS_FLAGS: readonly string[] = ['success', 'ok'];
+const OUTCOME_ATTRIBUTES: readonly string[] = ['result', 'outcome', 'status', 'status.text'];
+export const FAILURE_ATTRIBUTES: readonly string[] = [...ERROR_ATTRIBUTES, ...SUCCESS_FLAGS, ...OUTCOME_ATTRIBUTES];
+
+/** The first field of a reply that says that its call failed. */
+export function failureFieldOf({ attributes }: TraceEvent): string | undefined {
+  if (attributes === undefined) return undefined;
+  const textOf = (name: string): string => String(attributes[name] ?? '');
+  return (
+    ERROR_ATTRIBUTES.find((name) => !NO_ERROR.test(textOf(name))) ??
+    SUCCESS_FLAGS.find((name) => textOf(name) === 'false') ??
+    OUTCOME_ATTRIBUTES.find((name) => setbackInText(textOf(name)) !== undefined)
+  );
+}
+
+/** Whether a reply arrow cannot stand for an error. */
+export const drawsSuccess = (contract: Contract, { index }: ContractMessage): boolean =>
+  setbacksRuledOut(contract)[index]?.includes('error') === true;
 
 /** Whether an event says that its call failed, while the arrow draws a success. The rules for statuses come first. */
 export function refusesDrawn(contract: Contract, message: ContractMessage, event: TraceEvent): boolean {
@@ -63,11 +83,18 @@ export const isAskedFor = (
 export function setbackOf({ label, attributes = {} }: TraceEvent): { kind: Setback; word?: string } | undefined {
   if (attributes['status.text'] === RPC_ERROR) return { kind: 'rpc-error' };
   if (ERROR_ATTRIBUTES.some((name) => !NO_ERROR.test(String(attributes[name] ?? '')))) return { kind: 'error' };
-  return MAY_BE_SETBACK.test(label) ? setbackIn(label) : undefined;
+  return setbackInText(label);
+}
+
+/** The word or the field with which a reply may report a setback, in any language. */
+export function setbackWordOf(event: TraceEvent): string | undefined {
+  const found = setbackOf(event);
+  return found?.word ?? found?.kind ?? failureFieldOf(event) ?? FOREIGN_FAILURE.exec(event.label)?.[0];
 }
 
 /** In `timeout=30`, the word is only the name of a field. */
-function setbackIn(label: string): { kind: Setback; word: string } | undefined {
+function setbackInText(label: string): { kind: Setback; word: string } | undefined {
+  if (!MAY_BE_SETBACK.test(label)) return undefined;
   const words = partsOfName(label.replace(/\b(?!err)\w+=/giu, ''));
   const leading = words.slice(0, LEADING_WORDS).join(' ');
   const found = ERROR.exec(leading) ?? REFUSAL.exec(leading);
@@ -101,7 +128,7 @@ const wordsOf = ({ drawn }: Contract, message: ContractMessage): string =>
   partsOfName(drawn[message.drawn]?.text ?? '').join(' ');
 
 const mayBeSetback = (words: string): boolean =>
-  [ERROR, REFUSAL, /\b(?:or|not?|blocked|dropped|throttled)\b/u].some((one) => one.test(words)) || suggestsError(words);
+  [ERROR, REFUSAL, /\b(?:or|not?|blocked|dropped)\b/u].some((one) => one.test(words)) || suggestsError(words);
 
 /** The words of the other replies to the same call. */
 const alternativesTo = (contract: Contract, { drawn, replyOf }: ContractMessage): string[] =>

@@ -8,15 +8,17 @@ import {
   type ContractMessage,
   type Matcher,
   describesError,
+  partsOfName,
 } from '../../contract/index.ts';
-import { FOREIGN_FAILURE, isHeartbeatAnswer, KIND_WORDS, type TraceEvent } from '../../trace/index.ts';
+import { isHeartbeatAnswer, KIND_WORDS, type TraceEvent } from '../../trace/index.ts';
 import { argumentsTest, foldSpaces, hasDrawnConstant, nameOfLabel } from './arguments.ts';
 import { contentOf, messageContentOf, type ContentTest } from './content.ts';
 import { perContract } from './per-contract.ts';
 import { LEADING_STATUS, readStatus, statusFits } from './status.ts';
 import { NO_VALUES } from './value-sets.ts';
 import { allowsMessage } from './value-marks.ts';
-import { refusesDrawn, setbackOf } from './refusals.ts';
+import { refusesDrawn, failureFieldOf, drawsSuccess, setbackWordOf } from './refusals.ts';
+import { subjectOf } from '../../verdict/index.ts';
 
 /** A label without its status code, markup and case. */
 export const proseOf = (label: string): string => foldLabel(plainLabel(label).replace(LEADING_STATUS, '').trim());
@@ -104,10 +106,23 @@ const repliesWithText = perContract(({ messages }): ReadonlyMap<number, Contract
 });
 
 /** Tells apart the events that get different notes about their text. Empty if that is not compared. */
-export const replyTextKey = (contract: Contract, index: number, event: TraceEvent): string =>
-  isInOtherWords(contract, index, event)
-    ? '!'
-    : { same: '=', other: '~', uncompared: '' }[textFitOf(contract, index, event)];
+export function replyTextKey(contract: Contract, index: number, event: TraceEvent): string {
+  const fit = { same: '=', other: '~', uncompared: '' }[textFitOf(contract, index, event)];
+  return `${isInOtherWords(contract, index, event) ? '!' : fit}${undrawnFailureField(contract, index, event) ?? ''}`;
+}
+
+/** The field in which a plain reply reports an error, as `success: false` does, while its arrow draws a success. */
+export function undrawnFailureField(contract: Contract, index: number, event: TraceEvent): string | undefined {
+  const message = contract.messages[index];
+  if (message === undefined || event.span !== undefined || !acceptsAnyText(message)) return undefined;
+  const field = failureFieldOf(event);
+  if (field === undefined || readStatus(event)?.failed === true || !drawsSuccess(contract, message)) return undefined;
+  return partsOfName(contract.drawn[message.drawn]?.text ?? '').includes(field) ? undefined : field;
+}
+
+/** In `accept`, this allows one text for a reply arrow. */
+export const textSubjectOf = (contract: Contract, index: number, { label }: TraceEvent): string =>
+  `${subjectOf(contract.drawn[contract.messages[index]?.drawn ?? -1])} = ${label}`;
 
 const GENERAL_SUCCESS = /^(?:ok|okay|success(?:ful)?|succeeded|done|complete[d]?|ack|acknowledged)$/u;
 /** A number with its unit, an ID, a path, a quoted text, or JSON. */
@@ -119,10 +134,11 @@ const DATA = /^(?:\S*[\d/@]\S*|[-+]?[\d.,]+ ?\p{L}{1,5}|[[{"].*|\P{L}*)$/su;
  */
 export function isInOtherWords(contract: Contract, index: number, event: TraceEvent): boolean {
   if (textFitOf(contract, index, event) !== 'other') return false;
+  if (contract.written?.accept['other-words']?.includes(textSubjectOf(contract, index, event)) === true) return false;
   const drawn = proseOf(contract.drawn[contract.messages[index]?.drawn ?? -1]?.text ?? '');
   const said = proseOf(event.label);
   if (GENERAL_SUCCESS.test(lettersOf(said))) return describesError(drawn);
-  const isData = DATA.test(said) && setbackOf(event) === undefined && !FOREIGN_FAILURE.test(said);
+  const isData = DATA.test(said) && setbackWordOf(event) === undefined;
   return !isData && lettersOf(said) !== lettersOf(drawn);
 }
 

@@ -72,3 +72,8 @@ export interface Tally {
 /** The number of events that these examples stand for. */
 export const countAll = (events: readonly SourcedEvent[], tally: Tally | undefined): number =>
   tally === undefined ? events.length : events.reduce((sum, event) => sum + tally.countOf(event), 0);
+
+/** How often the runs took an arrow. */
+export const timesTaken = ({ instances, tally }: Findings, arrow: number): number =>
+  instances.reduce((sum, { taken }) => sum + (taken[arrow] ?? 0), 0) +
+  (tally?.unlisted ?? []).reduce((sum, { instance, count }) => sum + count * (instance.taken[arrow] ?? 0), 0);

@@ -7,7 +7,7 @@ import { isMistyped, patternOf } from '../matching/compare.ts';
 import { contentOf } from '../matching/content.ts';
 import type { Findings } from './findings.ts';
 
-/** One note for each rule that an event misses by a typo, in its label or in the name of a participant. */
+/** One note for each rule that an event misses by a typo, in its label, its arrow or the name of a participant. */
 export function mistypedRuleNotes({ contract, trace, unmatched, inside }: Findings): Note[] {
   const { forbidden = [] } = contract;
   if (forbidden.length === 0) return [];
@@ -18,8 +18,9 @@ export function mistypedRuleNotes({ contract, trace, unmatched, inside }: Findin
     const isNear = nearMissTest(rule);
     const similar = events.find(({ event }) => isNear(event));
     if (similar === undefined) return [];
-    const { from, to, label } = similar.event;
-    const text = `\`forbid: ${rule.name}\` matches no event, but ${from} -> ${to} "${label}" (${eventPlace(similar)}) is similar; if they are the same message, correct the rule`;
+    const { from, to, label, kind } = similar.event;
+    const arrow = kind === 'reply' ? '-->' : '->';
+    const text = `\`forbid: ${rule.name}\` matches no event, but ${from} ${arrow} ${to} "${label}" (${eventPlace(similar)}) is similar; if they are the same message, correct the rule`;
     return [{ kind: 'mistyped-rule', text, subjects: [rule.name] }];
   });
 }
@@ -47,9 +48,13 @@ function nearMissTest(rule: Forbidden): (event: TraceEvent) => boolean {
   return (event) => {
     const ends = [fitOfName(rule.from, event.from), fitOfName(rule.to, event.to)];
     if (ends.includes('other')) return false;
-    return content(event) === null ? isNear(event.label) : ends.includes('typo');
+    return content(event) === null ? isNear(event.label) : ends.includes('typo') || hasOtherArrowhead(rule, event);
   };
 }
+
+/** `->` forbids no reply, and a plain event does not say that it is one. */
+const hasOtherArrowhead = ({ isReply }: Forbidden, { kind, isKindInferred }: TraceEvent): boolean =>
+  isKindInferred === true && isReply === (kind !== 'reply');
 
 /** `node-1` and `node-2` are two nodes. */
 function fitOfName(selectors: Forbidden['from'], name: string): Fit {

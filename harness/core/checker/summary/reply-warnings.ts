@@ -14,11 +14,12 @@ import {
 } from '../matching/error-replies.ts';
 import type { Failure } from '../matching/handled-errors.ts';
 import { TraceMatcher, type MatchedEvent } from '../matching/matcher.ts';
-import { isGeneric, isNamedByReply, textFitOf, isInOtherWords } from '../matching/reply-texts.ts';
+import { isGeneric, isNamedByReply, textFitOf } from '../matching/reply-texts.ts';
 import { httpStatusOf, isStatusChecked, readStatus } from '../matching/status.ts';
 import { arrowText, timesText, arrowSubjects } from './arrow-names.ts';
-import { countAll, type Findings } from './findings.ts';
+import { countAll, type Findings, timesTaken } from './findings.ts';
 import type { Note } from '../../verdict/index.ts';
+import { replyTextNotes } from './reply-text-notes.ts';
 
 /** Warns about statuses that could not be checked. */
 export function uncheckedStatusWarnings(findings: Findings): readonly string[] {
@@ -108,7 +109,7 @@ export const proseReplyWarnings = (findings: Findings): readonly Note[] => [
   ...acceptedErrorWarnings(findings),
   ...wrongBranchWarnings(findings),
   ...acceptedSuccessWarnings(findings),
-  ...presumedReplyWarnings(findings),
+  ...replyTextNotes(findings),
   ...divertedReplyWarnings(findings),
 ];
 
@@ -167,33 +168,6 @@ function orphanedAnswers(unmatched: Findings['unmatched']): ReadonlySet<string> 
   return new Set(inferred.filter(({ kind, label }) => kind !== 'reply' && answers.has(label)).map(routeOf));
 }
 
-/** Replies that count as an arrow whose text no event has. That text may be prose, or every reply may be wrong. */
-function presumedReplyWarnings(findings: Findings): Note[] {
-  const { contract, inside, tally } = findings;
-  const replies = inside.flatMap(({ messages, sourced: { event } }) =>
-    messages
-      .filter((message) => textFitOf(contract, message, event) === 'other')
-      .map((message) => ({ message, event, arrow: contract.messages[message]?.drawn ?? -1 })),
-  );
-  return groupsOf(replies, ({ arrow }) => arrow)
-    .filter(([{ arrow }]) => timesTaken(findings, arrow) > 0)
-    .map((own): Note => {
-      const other = own.find(({ message, event }) => isInOtherWords(contract, message, event));
-      const { arrow, event } = other ?? own[0];
-      // A large trace keeps one example, so its other replies may have further texts.
-      const isOnlyText = tally === undefined && own.every((one) => one.event.label === event.label);
-      return {
-        kind: other === undefined ? 'assumed' : 'other-words',
-        text: `${JSON.stringify(event.label)} was taken as the reply ${arrowText(contract, contract.drawn[arrow])}, although its text differs`,
-        subjects: arrowSubjects(contract, [arrow]),
-        value: isOnlyText && PLAIN_WORDS.test(event.label) ? event.label : undefined,
-      };
-    });
-}
-
-/** A text that a binding reads as a label, and not as a request or an expression. */
-const PLAIN_WORDS = /^(?!true$|false$|.* in )[A-Za-z][\w -]*$/u;
-
 /** Matches labels that clearly describe an HTTP error: `user not found`, but not `user or not found`. */
 const SUGGESTS_HTTP_ERROR = /^(?!.*(?:\b(?:or|if)\b|[/|]))(?:.*\bnot found|conflict|payment required)[.!]?$/iu;
 
@@ -245,10 +219,6 @@ function wrongBranchWarnings(findings: Findings): Note[] {
     };
   });
 }
-
-const timesTaken = ({ instances, tally }: Findings, arrow: number): number =>
-  instances.reduce((sum, { taken }) => sum + (taken[arrow] ?? 0), 0) +
-  (tally?.unlisted ?? []).reduce((sum, { instance, count }) => sum + count * (instance.taken[arrow] ?? 0), 0);
 
 /** Error replies that conform only because their arrow names no status. */
 function acceptedErrorWarnings({ contract, inside, isSingleTrace, tally }: Findings): Note[] {

@@ -18,7 +18,7 @@ export function unseenArrowNotes(findings: Findings, { arrows, outcome }: SpecVe
     ({ kind, entry, drawn }) =>
       kind !== 'reply' && entry === undefined && arrows[drawn]?.status === 'unseen' && !isUntested(contract, drawn),
   );
-  const examples = unseen.length === 0 ? [] : distinctRequests(findings.unmatched);
+  const examples = unseen.length === 0 ? [] : distinctRequests(outsideControlPlane(findings));
   const unmatched = unseen.filter(({ index }) => !findings.inside.some(({ messages }) => messages.includes(index)));
   const ofRoutes = unmatched.flatMap((message) => routeNotes(contract, message, examples));
   if (outcome !== 'conforms') return ofRoutes.filter(({ kind }) => kind === 'likely-typo');
@@ -28,6 +28,12 @@ export function unseenArrowNotes(findings: Findings, { arrows, outcome }: SpecVe
   const notes = [...ofRoutes, ...emptyLoopNotes(contract, arrows, open)];
   return notes.length > 0 ? notes : firstArrowNotes(contract, arrows, unseen);
 }
+
+/** Every route of a control plane has reads, watches and status writes that no diagram draws. */
+const outsideControlPlane = ({ contract, unmatched }: Findings): readonly SourcedEvent[] =>
+  contract.isOfControlPlane === true
+    ? []
+    : unmatched.filter(({ event }) => event.attributes?.['k8s.resource'] === undefined);
 
 const isUntested = ({ written }: Contract, arrow: number): boolean => written?.untested.includes(arrow) === true;
 

@@ -1,0 +1,63 @@
+/** The notes on replies that count as an arrow, although their text or one of their fields says something else. */
+import { groupsOf } from '../../base/collections/index.ts';
+import { eventPlace, type SourcedEvent } from '../../trace/index.ts';
+import type { Note } from '../../verdict/index.ts';
+import { isInOtherWords, textFitOf, textSubjectOf, undrawnFailureField } from '../matching/reply-texts.ts';
+import { arrowSubjects, arrowText } from './arrow-names.ts';
+import { timesTaken, type Findings } from './findings.ts';
+
+/** An event, with one of the arrows that it matches. */
+interface Reply extends SourcedEvent {
+  readonly message: number;
+  readonly arrow: number;
+}
+
+type Replies = readonly [Reply, ...Reply[]];
+
+/** With more texts than this, the settling line accepts any. */
+const TEXTS_MAX = 5;
+/** A text that a binding reads as a label, and not as a request or an expression. */
+const PLAIN_WORDS = /^(?!true$|false$|.* in )[A-Za-z][\w -]*$/u;
+
+export function replyTextNotes(findings: Findings): Note[] {
+  const { contract, inside } = findings;
+  const byArrow = (test: (message: number, sourced: SourcedEvent) => boolean): Replies[] => {
+    const replies = inside.flatMap(({ messages, sourced }) =>
+      messages
+        .filter((message) => test(message, sourced))
+        .map((message) => ({ ...sourced, message, arrow: contract.messages[message]?.drawn ?? -1 })),
+    );
+    return groupsOf(replies, ({ arrow }) => arrow).filter(([{ arrow }]) => timesTaken(findings, arrow) > 0);
+  };
+  const failed = byArrow((message, { event }) => undrawnFailureField(contract, message, event) !== undefined);
+  const reworded = byArrow((message, { event }) => textFitOf(contract, message, event) === 'other');
+  return [...failed.map(([one]) => failureNote(findings, one)), ...reworded.map((own) => wordingNote(findings, own))];
+}
+
+function failureNote({ contract }: Findings, reply: Reply): Note {
+  const field = undrawnFailureField(contract, reply.message, reply.event);
+  return {
+    kind: 'undrawn-error',
+    text: `${arrowText(contract, contract.drawn[reply.arrow])} draws a success, but the field "${field}" of its reply (${eventPlace(reply)}) reports an error`,
+    subjects: arrowSubjects(contract, [reply.arrow]),
+  };
+}
+
+/** No event has the drawn text. That text may be prose, or every reply may be wrong. */
+function wordingNote({ contract, tally }: Findings, own: Replies): Note {
+  const doubtful = own.filter(({ message, event }) => isInOtherWords(contract, message, event));
+  const texts = groupsOf(doubtful, ({ event }) => event.label).map(([first]) => first);
+  const [{ arrow, event } = own[0], ...others] = texts;
+  const more = others.slice(0, TEXTS_MAX - 1).map((one) => JSON.stringify(one.event.label));
+  // A large trace keeps one example, so its other replies may have further texts.
+  const hasAllTexts = tally === undefined && texts.length <= TEXTS_MAX;
+  const isOnlyText = hasAllTexts && own.every((one) => one.event.label === event.label);
+  const taken = `${JSON.stringify(event.label)} was taken as the reply ${arrowText(contract, contract.drawn[arrow])}, although its text differs`;
+  return {
+    kind: texts.length === 0 ? 'assumed' : 'other-words',
+    text: more.length === 0 ? taken : `${taken}; so was ${more.join(', and ')}`,
+    subjects: arrowSubjects(contract, [arrow]),
+    cases: hasAllTexts ? texts.map((one) => textSubjectOf(contract, one.message, one.event)) : undefined,
+    value: isOnlyText && PLAIN_WORDS.test(event.label) ? event.label : undefined,
+  };
+}

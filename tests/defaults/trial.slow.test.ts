@@ -1,0 +1,28 @@
+// Ten systems that were written without the manual, each with a correct trace and two faulty ones.
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from '@jest/globals';
+import { runIn } from '../../harness/testing/cases.ts';
+
+/** The exit codes of `good`, `bug1` and `bug2`. README.md explains each 0 of a bug, and each other code of `good`. */
+const CODES = {
+  airline: [0, 3, 3],
+  backup: [0, 1, 0],
+  bank: [0, 1, 0],
+  charger: [0, 3, 3],
+  deploy: [4, 1, 3],
+  door: [0, 0, 1],
+  mail: [0, 1, 0],
+  payroll: [0, 1, 0],
+  pharmacy: [3, 3, 3],
+  video: [0, 0, 3],
+};
+
+test.each(Object.entries(CODES))('%s exits with %j', async (system, expected) => {
+  const folder = join('tests/defaults/trial', system);
+  const fileOf = (stem: string) => readdirSync(folder).find((name) => name.startsWith(`${stem}.`))!;
+  const codes = [];
+  for (const trace of ['good', 'bug1', 'bug2'])
+    codes.push((await runIn(folder, ['check', fileOf('flow'), '--trace', fileOf(trace), '--no-config'])).code);
+  expect(codes).toEqual(expected);
+});
