@@ -79,10 +79,9 @@ test.each<[string, readonly string[], number, RegExp]>([
   expect(io.printed() + io.complained()).toMatch(says);
 });
 
-test('--sure is inconclusive for logs if a time limit needs a single clock', async () => {
+test('logs are inconclusive if a time limit needs a single clock', async () => {
   writeFileSync(join(folder, 'timed.mmd'), 'sequenceDiagram\n  A->>B: ask\n  B-->>A: answer\n');
   writeFileSync(join(folder, 'timed.bindings.yaml'), 'within: { ask .. answer: 1s }\n');
   const args = ['check', join(folder, 'timed.mmd'), ...logs(['A', 'a'])];
-  expect(await runProgram(captureIo(), args, '0.0.0')).toBe(0);
-  expect(await runProgram(captureIo(), [...args, '--sure'], '0.0.0')).toBe(3);
+  expect(await runProgram(captureIo(), args, '0.0.0')).toBe(3);
 });

@@ -224,12 +224,12 @@ describe('the next step after a violation', () => {
   });
 });
 
-describe.each(['', 'closed: false\n'])('a pass with the binding %j', (binding) => {
+describe.each(['', 'closed: false\n'])('conforming runs with the binding %j', (binding) => {
   test.each([
     ['once', ['SELECT notes', 'SELECT tags'], true],
     ['twice', ['SELECT notes', 'SELECT tags', 'SELECT tags'], false],
     ['too early', ['SELECT tags', 'SELECT notes'], false],
-  ])('stays a pass if its advice is followed, when an undrawn query comes %s', async (_, queries, isAdvised) => {
+  ])('pass once the advice is followed, when an undrawn query comes %s', async (_, queries, isAdvised) => {
     draw(
       'Client->>Api: GET /notes',
       'Api->>Db: SELECT notes',
@@ -242,8 +242,9 @@ describe.each(['', 'closed: false\n'])('a pass with the binding %j', (binding) =
     const sample = trace(['GET /notes', ...queries]);
     const { code, out } = await run('check', 'd.mmd', ...sample);
     const advice = /^add to .*\n((?: {2}.*\n)+)/mu.exec(out)?.[1]?.replace(/^ {2}/gmu, '');
-    expect([code, advice !== undefined || !isAdvised]).toEqual([0, true]);
-    if (advice !== undefined) writeFileSync('d.bindings.yaml', binding + advice);
+    const settling = /is intended, add to .*\n((?: {4}.*\n)+)/u.exec(out)?.[1]?.replace(/^ {4}/gmu, '');
+    expect([code, advice !== undefined || !isAdvised]).toEqual([3, true]);
+    writeFileSync('d.bindings.yaml', `${binding}${advice ?? settling}`);
     expect((await run('check', 'd.mmd', ...sample)).code).toBe(0);
   });
 });

@@ -49,7 +49,7 @@ test('parse reports what a reference resolves to, or that it is unresolved', asy
 
 test('check requires the messages of a referenced diagram, once that diagram is given', async () => {
   const alone = await run('check', file('main.txt'), ...judged('around.ndjson'));
-  expect([alone.code, alone.said]).toEqual([0, expect.stringMatching(/could not be resolved and was not checked/)]);
+  expect([alone.code, alone.said]).toEqual([3, expect.stringMatching(/could not be resolved and was not checked/)]);
   expect((await run('check', ...both, ...judged('whole.ndjson'))).code).toBe(0);
   const missing = await run('check', ...both, ...judged('around.ndjson'));
   expect([missing.code, missing.said]).toEqual([
@@ -68,7 +68,7 @@ test('the report shows the referenced diagram inline, with the lines of its own 
 test('a diagram that refers to itself is refused, with the position of the reference', async () => {
   copyFileSync(DRAWING, file('circle.txt'));
   const { code, said } = await run('check', file('circle.txt'), '--trace', file('whole.ndjson'));
-  expect([code, said]).toEqual([0, expect.stringContaining('not checked')]);
+  expect([code, said]).toEqual([3, expect.stringContaining('not checked')]);
   writeFileSync(file('circle.md'), `# Settle the books\n\n\`\`\`\n${readFileSync(DRAWING, 'utf8')}\`\`\`\n`);
   const circle = await run('check', file('circle.md'), '--trace', file('whole.ndjson'));
   expect([circle.code, circle.said]).toEqual([2, expect.stringMatching(/circle\.md:10:\d+ CON111/)]);

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { captureIo } from '../testing/index.ts';
@@ -40,7 +40,9 @@ async function checked(charges: number, ...flags: readonly string[]): Promise<{ 
   return { code, out: io.printed() };
 }
 
-test('a trace with an unchecked part conforms with a note; with --sure it is inconclusive', async () => {
+test('an accepted finding conforms with a note; with --sure it is inconclusive', async () => {
+  expect((await checked(1)).code).toBe(3);
+  appendFileSync(join(folder, 'shop.bindings.yaml'), 'accept: { shared-event: [charge] }\n');
   expect(await checked(1)).toMatchObject({
     code: 0,
     out: expect.stringContaining('a missing one would not be detected') as unknown,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import { readShorthand } from '../testing/index.ts';
 import { byteSourceOf, ndjsonOf, outcomesOf, tryCompile } from '../testing/stream-cases.ts';
-import { check, checkStream } from '../checking/driver/index.ts';
+import { checkRuns, checkRunsOfStream } from '../checking/driver/index.ts';
 import { withRemarks } from '../testing/verdict-remarks.ts';
 
 const LIMIT = 40;
@@ -18,12 +18,12 @@ async function verdicts(diagram: string, binding: string, lines: readonly string
   const contract = tryCompile(`sequenceDiagram\n${diagram.replaceAll(';', '\n')}\n`, binding)!;
   const trace = readShorthand(['begin', ...lines].join('\n'));
   expect(trace.events.length).toBeGreaterThan(LIMIT);
-  const streamed = await checkStream([contract], byteSourceOf(ndjsonOf(trace)), {
+  const streamed = await checkRunsOfStream([contract], byteSourceOf(ndjsonOf(trace)), {
     complete,
     partitionEventsMax: LIMIT,
     batchEvents: 0,
   });
-  return { limited: streamed.verdicts[0]!, full: check(contract, trace, { complete }) };
+  return { limited: streamed.verdicts[0]!, full: checkRuns(contract, trace, { complete }) };
 }
 
 const DEPLOY = 'U-)A: deploy;A-)N: run;N-)A: done';

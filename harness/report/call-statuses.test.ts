@@ -33,7 +33,7 @@ describe('a verdict on events', () => {
     const verdict = verdictWith('needs review', 'needs review');
     expect(statusesOf(verdict)).toEqual(['checked', 'checked', 'needs-review', 'needs-review']);
     expect(verdict).toMatchObject({ calls: { checked: 2, drawn: 4 }, coverage: { percent: 50 } });
-    expect(judgeRun([verdict], undefined, 90).exitCode).toBe(1);
+    expect(judgeRun([verdict], undefined, 90).exitCode).toBe(3);
   });
 
   test.each(['Shop->>Shop', 'User->>Shop', 'Shop-->>Mail'])('keeps the total when %s is answered', (ends) => {

@@ -4,7 +4,7 @@ import { Ajv } from 'ajv';
 import fc from 'fast-check';
 import { XMLParser } from 'fast-xml-parser';
 import type { Diagram, Message, Place } from '../core/diagram/index.ts';
-import { exitCodeOf, judgeRun, asNotes } from '../core/verdict/index.ts';
+import { exitCodeOf, judgeRun, asNotes, withJsonFields } from '../core/verdict/index.ts';
 import type {
   Alignment,
   ArrowVerdict,
@@ -934,7 +934,7 @@ describe('json', () => {
     fc.assert(
       fc.property(anyInput, (input) => {
         expect(JSON.parse(render('json', { ...input, diagrams: [], showSecrets: true }))).toEqual(
-          JSON.parse(JSON.stringify(input.run)),
+          JSON.parse(JSON.stringify(input.run, withJsonFields)),
         );
       }),
     );
@@ -966,7 +966,10 @@ describe('the published schema of verdicts', () => {
         expect([accepts(JSON.parse(render('json', input)) as object), validate.errors]).toEqual([true, null]);
       }),
     );
-    expect([accepts(inputOf([GREEN, RED]).run), validate.errors]).toEqual([true, null]);
+    expect([accepts(JSON.parse(render('json', inputOf([GREEN, RED]))) as object), validate.errors]).toEqual([
+      true,
+      null,
+    ]);
   });
 
   test('accepts fields that a later release adds to any object', () => {

@@ -1,6 +1,6 @@
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { appendFileSync, cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { runProgram } from '../cli/index.ts';
 import { captureIo } from './capture-io.ts';
@@ -55,3 +55,17 @@ export async function inCopyOf<Result>(folder: string, use: (copy: string) => Pr
     rmSync(copy, { recursive: true });
   }
 }
+
+/** Appends the settling lines that the terminal shows to the file that it names, and returns them. */
+export function pasteSettlement(folder: string, output: string): string {
+  const [, file, lines = ''] = /is intended, add to (\S+?)(?:, .*)?:\n((?: {4}.*\n)+)/.exec(output) ?? [];
+  if (file !== undefined) appendFileSync(resolve(folder, file), lines.replace(/^ {4}/gm, ''));
+  return lines;
+}
+
+/** The exit code after the settling lines, if there are any, are pasted into a copy of the folder. */
+export const settledCodeIn = (folder: string, args: readonly string[]): Promise<number> =>
+  inCopyOf(folder, async (copy) => {
+    const { code, output } = await runIn(copy, args);
+    return pasteSettlement(copy, output) === '' ? code : (await runIn(copy, args)).code;
+  });

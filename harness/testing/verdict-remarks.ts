@@ -1,4 +1,4 @@
-/** Lets a test read a verdict as its JSON has it. */
+/** Lets a test read the notes of a verdict, or look past them. */
 import { remarksOf, uncheckedCount, type SpecVerdict } from '../core/verdict/index.ts';
 
 /** The verdict with the fields `remarks` and `unchecked`. */
@@ -9,3 +9,7 @@ export const withRemarks = (
   remarks: remarksOf(verdict),
   unchecked: uncheckedCount(verdict) || undefined,
 });
+
+/** The outcome as it is once the notes that block are settled. */
+export const outcomeOfRuns = ({ outcome, settlement }: SpecVerdict): SpecVerdict['outcome'] =>
+  settlement === undefined ? outcome : 'conforms';

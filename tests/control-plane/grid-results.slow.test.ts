@@ -92,14 +92,21 @@ together('the Markdown report draws a wrong number of pods', async () => {
   expect(markdown).toMatch(/#### ✗ violates: `start.mmd`\s*```mermaid[^`]*note over [^`]*asked for 2 pods/);
 });
 
-together('an operation that was not played is a skipped test case', async () => {
-  const scale = diagram('scale.mmd', 'opt', 'kubectl->>API server: scale Deployment', 'end');
-  const { code, junit } = await grid({ isFlat: true, delays: 'absent' }, scale);
-  expect(code).toBe(0);
-  expect(junit).toMatch(
-    /: not played: scaling[^"(]*" file="[^"]*">\s*<skipped message="not played: scaling.*returned 404/,
-  );
-});
+together(
+  'an operation that the server refuses blocks a pass, and is a skipped test case once it is accepted',
+  async () => {
+    const scale = diagram('scale.mmd', 'opt', 'kubectl->>API server: scale Deployment', 'end');
+    const refused = await grid({ isFlat: true, delays: 'absent' }, scale, '--json');
+    const { file, lines } = refused.json().specs[0]!.settlement!;
+    expect([refused.code, lines]).toEqual([3, [expect.stringContaining('refused-operation')]]);
+    writeFileSync(file, lines.join('\n'));
+    const { code, junit } = await grid({ isFlat: true, delays: 'absent' }, scale);
+    expect(code).toBe(0);
+    expect(junit).toMatch(
+      /: not played: scaling[^"(]*" file="[^"]*">\s*<skipped message="not played: scaling.*returned 404/,
+    );
+  },
+);
 
 // Pods that are not named after their owner make the grid play one scenario at a time.
 for (const [when, hastyAt] of [

@@ -122,9 +122,11 @@ describe('a native trace', () => {
       expect(output).not.toContain('--verbose');
     });
 
-    test('a pass counts the warnings on its last line', async () => {
+    test('the last line counts the warnings', async () => {
       const flags = ['--trace', trace('good.ndjson', steps), '--junit', file('junit.xml')];
-      expect((await run('check', folder, ...flags)).output).toMatch(/junit: .*\n✓ conforms: .*, with 9 warnings\n/);
+      expect((await run('check', folder, ...flags)).output).toMatch(
+        /junit: .*\n\? inconclusive: .*, with 9 warnings\n/,
+      );
       expect((await run('check', long, ...flags)).output).toMatch(/\(exit code 0\)\n$/);
     });
   });

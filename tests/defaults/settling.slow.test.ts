@@ -1,5 +1,5 @@
 // A blocked run is one paste from green.
-import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 import { check } from '../../harness/checking/driver/index.ts';
@@ -9,18 +9,11 @@ import { wantedCalls } from '../../harness/extras/calls/checker/index.ts';
 import { readCalls, unitsIn } from '../../harness/extras/calls/testing/call-shorthand.ts';
 import { readDocument } from '../../harness/notations/index.ts';
 import { compileContract } from '../../harness/sources/index.ts';
-import { runIn } from '../../harness/testing/cases.ts';
+import { runIn, pasteSettlement } from '../../harness/testing/cases.ts';
 import { events, EXAMPLES, fileOf, inFolder, textOf, type Example } from './examples.ts';
 
 const checkIn = (folder: string, example: Example, ...flags: string[]) =>
   runIn(folder, ['check', fileOf(example), '--trace', 'trace.jsonl', '--no-config', ...flags]);
-
-/** Appends the lines that the terminal shows to the file that it names, and returns them. */
-function paste(folder: string, output: string): string {
-  const [, file = '', lines = ''] = /add to (\S+?)(?:, .*)?:\n((?: {4}.*\n)+)/.exec(output) ?? [];
-  appendFileSync(join(folder, file), lines.replace(/^ {4}/gm, ''));
-  return lines;
-}
 
 describe.each(Object.entries(EXAMPLES))('%s', (kind, example) => {
   const { givesUp } = BLOCKING[kind as keyof typeof EXAMPLES];
@@ -34,7 +27,7 @@ describe.each(Object.entries(EXAMPLES))('%s', (kind, example) => {
     await inFolder(example, textOf(example.correct), async (folder) => {
       const { code, output } = await checkIn(folder, example);
       expect([code, output]).toEqual([3, expect.stringContaining(givesUp)]);
-      expect(paste(folder, output)).toContain(`${example.key}: `);
+      expect(pasteSettlement(folder, output)).toContain(`${example.key}: `);
       expect(await checkIn(folder, example)).toMatchObject({ code: 0 });
     });
   });
@@ -44,7 +37,7 @@ describe.each(Object.entries(EXAMPLES))('%s', (kind, example) => {
 const settle = (example: Example, records = example.correct) =>
   inFolder(example, textOf(records), async (folder) => {
     const before = await checkIn(folder, example);
-    const lines = paste(folder, before.output);
+    const lines = pasteSettlement(folder, before.output);
     return [before.code, (await checkIn(folder, example)).code, lines.trim()];
   });
 

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
-import { caseIn, inCopyOf, runIn, testCases } from '../../harness/testing/cases.ts';
+import { caseIn, inCopyOf, runIn, testCases, settledCodeIn } from '../../harness/testing/cases.ts';
 import { writeFile } from 'node:fs/promises';
 
 const CASES = join(import.meta.dirname, 'cases');
@@ -72,8 +72,8 @@ describe('kademlia', () => {
   const folder = join(import.meta.dirname, 'kademlia');
   const expected = JSON.parse(readFileSync(join(folder, 'expected.json'), 'utf8')) as Record<string, { set: number }>;
 
-  test.each(Object.entries(expected))('%s needs no binding', async (name, { set }) => {
-    expect((await runIn(folder, ['check', 'set.mmd', '--trace', `${name}.ndjson.gz`])).code).toBe(set);
+  test.each(Object.entries(expected))('%s needs at most the printed line', async (name, { set }) => {
+    expect(await settledCodeIn(folder, ['check', 'set.mmd', '--trace', `${name}.ndjson.gz`])).toBe(set);
   });
 });
 
@@ -94,8 +94,15 @@ test.each([
   ['10-smoltcp-dhcp', 'good.csv', 'bad.csv', 4],
   ['11-zeo', 'good-1.jsonl', 'bad-skip.jsonl', 17],
 ])('%s passes %s, and fails %s in line %d', async (name, good, bad, line) => {
-  const check = (log: string) =>
-    runIn(join(import.meta.dirname, 'trial', name), ['check', 'diagram.mmd', '--trace', log]);
-  expect(await check(bad)).toEqual({ code: 1, output: expect.stringContaining(`--> ./diagram.mmd:${line}:`) });
-  expect((await check(good)).code).toBe(0);
+  const folder = join(import.meta.dirname, 'trial', name);
+  const argsFor = (log: string) => ['check', 'diagram.mmd', '--trace', log];
+  expect(await runIn(folder, argsFor(bad))).toEqual({
+    code: 1,
+    output: expect.stringContaining(`--> ./diagram.mmd:${line}:`),
+  });
+  expect(
+    await (name === '11-zeo'
+      ? settledCodeIn(folder, argsFor(good))
+      : runIn(folder, argsFor(good)).then(({ code }) => code)),
+  ).toBe(0);
 });

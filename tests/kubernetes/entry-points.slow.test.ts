@@ -3,7 +3,13 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from '@jest/globals';
-import { check, checkStream, checkTogether, checkWithoutHints } from '../../harness/checking/driver/index.ts';
+import {
+  check,
+  checkStream,
+  checkTogether,
+  checkWithoutHints,
+  concludeAll,
+} from '../../harness/checking/driver/index.ts';
 import { failsWhateverFollows } from '../../harness/control-plane/grid/verdicts.ts';
 import { contractsOf, diagramsFor, loadDiagrams } from '../../harness/cli/steps/diagrams.ts';
 import { quickCheck } from '../../harness/control-plane/grid/index.ts';
@@ -68,7 +74,8 @@ const isAudit = (text: string): boolean => text.includes('"auditID"');
 
 /** Each gets the trace as it was read. */
 const ENTRY_POINTS: Record<string, (contracts: Contract[], trace: Trace, text: string) => unknown> = {
-  checkTogether: (contracts, trace) => outcomesOf(checkTogether(contracts, trace, COMPLETE)),
+  checkTogether: (contracts, trace) =>
+    outcomesOf(concludeAll(checkTogether(contracts, trace, COMPLETE), contracts, {})),
   checkWithoutHints: (contracts, trace) => outcomesOf(contracts.map((one) => checkWithoutHints(one, trace, COMPLETE))),
   'the grid': (contracts, trace) => outcomesOf(contracts.map((one) => quickCheck(one, { trace, stuck: null }))),
   'a stream of events': async (contracts, trace) =>

@@ -132,7 +132,7 @@ table('phrases', ORDER, PHRASES, [
   ['violates', 'only failures', always('could not capture'), /nearest wording has 2 lines such as t:2/],
   ['violates', 'a phrase is whole words', withCapture('recalling capture orderId=2')],
   ['conforms', 'a list of phrases', withCapture('charged 5 EUR for order 2.')],
-  ['noted', 'a phrase that takes an error', withCapture('calling capture orderId=2 failed'), /also takes 1 line/],
+  ['blocked', 'a phrase that takes an error', withCapture('calling capture orderId=2 failed'), /also takes 1 line/],
   [
     'inconclusive',
     'a reworded log',
@@ -329,7 +329,7 @@ table('a time limit', ORDER, "within: { 'reserve .. ship': 2s }", [
 ]);
 
 table('other rules', ORDER, `${PHRASES}\nforbid: { refund: refund }`, [
-  ['noted', 'forbid is not checked', `${run(1)}; refund orderId=1`, /"forbid" is not checked/],
+  ['blocked', 'forbid is not checked', `${run(1)}; refund orderId=1`, /"forbid" is not checked/],
 ]);
 table('an arrow that needs review', ORDER, PHRASES.replace('{ line: calling ship }', 'needs review'), [
   ['violates', 'the other arrows are checked', withCapture('cache cleaned')],

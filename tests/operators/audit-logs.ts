@@ -18,6 +18,9 @@ const PARTICIPANTS: Readonly<Record<string, string>> = {
   K: 'Kubelet',
 };
 
+/** A last request, which shows that the log went on while the operator was silent. */
+export const LATER = 'u get Namespace/test';
+
 /** Lines are separated by `;`. `O: create Job` is a request, and `A-->>O: OK` any other arrow. */
 export function diagramOf(arrows: string): string {
   const lines = arrows.split(/; */).map((line) => line.replace(/^([\w ]+):/, '$1->>A:'));
@@ -118,7 +121,7 @@ export function entriesOf(requests: string): Record<string, unknown>[] {
     const key = [id, ...words.filter((word) => word.startsWith('@'))].join();
     const object = changed(code === 201 ? undefined : store.get(key), id, words, at);
     if (code < 400) store.set(key, object);
-    const time = new Date(Date.UTC(2026, 0, 1) + at * 10).toISOString();
+    const time = new Date(Date.UTC(2026, 0, 1) + at * 10 + (line === LATER ? 6_000 : 0)).toISOString();
     return {
       apiVersion: 'audit.k8s.io/v1',
       auditID: String(at),

@@ -1,5 +1,5 @@
 /** The rules that the test suites of real operators need: teardowns, undrawn writes, untested arrows and callers. */
-import { rule } from './audit-logs.ts';
+import { rule, LATER } from './audit-logs.ts';
 
 const NEW = 'u create Shop/a';
 const MAP = 'o create ConfigMap/x1 ^a';
@@ -53,18 +53,18 @@ rule("so does the operator's", DELETION, [
   ['violates', `${LIVE} #k7; ${ofB(LIVE)} #k8; ${GONE}; ${ofB(GONE)}; ${SWEEP}; ${REMOVE}; ${ofB(REMOVE)}`],
   ['conforms', `${LIVE} #k7; ${GONE}; ${SWEEP}; ${SWEEP}; ${REMOVE}`],
   ['conforms', `${NEW}; ${ADD}; ${GONE}; o deletecollection Job ?shop=a; ${REMOVE}`],
-  ['unsure', `${LIVE} #k7; ${GONE}; ${SWEEP}; ${REMOVE}; ${ofB(`${NEW}; ${ADD}; ${GONE}; ${SWEEP}0; ${REMOVE}`)}`],
+  ['blocked', `${LIVE} #k7; ${GONE}; ${SWEEP}; ${REMOVE}; ${ofB(`${NEW}; ${ADD}; ${GONE}; ${SWEEP}0; ${REMOVE}`)}`],
 ]);
 
 const [WIPE, BARE] = ['o deletecollection Job', ofB(`${NEW}; ${ADD}; ${GONE}`)];
 rule('one without a selector may find nothing left', DELETION, [
   ['violates', `${LIVE}; ${GONE}; ${WIPE}; ${REMOVE}; ${BARE}; ${ofB(REMOVE)}; ${WIPE}`],
-  ['unsure', `${LIVE}; ${GONE}; ${WIPE}; ${REMOVE}; ${BARE}; ${WIPE}; ${ofB(REMOVE)}`],
+  ['blocked', `${LIVE}; ${GONE}; ${WIPE}; ${REMOVE}; ${BARE}; ${WIPE}; ${ofB(REMOVE)}`],
   ['conforms', `${ofB(LIFE)}; ${LIVE}; ${GONE}; ${WIPE}; ${WIPE}; ${REMOVE}`],
 ]);
 
 rule('a log that ends before the operator answers is incomplete', DELETION, [
-  ['violates', `${LIVE}; ${GONE}; o get Job/x2`],
+  ['violates', `${LIVE}; ${GONE}; o get Job/x2; ${LATER}`],
   ['violates', `${LIVE}; ${GONE}; ${ofB(LIVE)}`],
   ['incomplete.*no request after', `${LIVE}; ${GONE}`],
   ['incomplete.*no request after', `${LIVE}; ${GONE}; u delete Namespace/test`],
@@ -95,7 +95,7 @@ const RESIZED = 'u update Shop/a spec.size=3';
 rule('a write that no arrow draws is named', FLOW, [
   ['unsure.*"create Service" \\(x3, audit.log:5\\)', `${ALL}; ${EXTRA}`],
   ['unsure.*"create services".*refused', `${ALL}; o create Service/a-web 403`],
-  ['unsure.*"delete ConfigMap"', `${ALL}; o delete ConfigMap/x1`],
+  ['blocked.*"delete ConfigMap"', `${ALL}; o delete ConfigMap/x1`],
   ['unsure.*"update Job"', `${ALL}; o patch Job/x2 spec.v=2`],
   ['unsure.*"add finalizer to Shop"', `${NEW}; ${ADD}; ${MAP}; ${JOB}; ${READY}`],
   ['unsure.*"update status of Job"', `${ALL}; o status Job/x2 phase=Done`],
@@ -118,7 +118,7 @@ rule('so is an object with another name', 'U: create Shop; O: create migration J
 ]);
 
 const TWO = `${NEW}; ${JOB}; o create Job/x3 ^a`;
-rule('and a second child', 'U: create Shop; O: create Job', [['unsure.*draws one object.*x2, x3', TWO]]);
+rule('and a second child', 'U: create Shop; O: create Job', [['blocked.*draws one object.*x2, x3', TWO]]);
 for (const arrows of [
   'O: create Jobs',
   'O: create 2 Jobs',
@@ -142,26 +142,26 @@ rule('a missing body is judged for each entry', `U: create Shop; O: add finalize
   ['inconclusive.*audit.log:5 has no body', `${NEW}; ${ADD}; ${MAP}; ${JOB}; ${READY} bare`],
   ['inconclusive.*audit.log:2 has no body', `${NEW}; ${ADD} bare; ${MAP}; ${JOB}; ${READY}`],
   ['inconclusive', `${NEW}; ${ADD}; ${READY} bare; ${MAP}; ${JOB}; ${READY}`],
-  ['unsure', `${NEW}; ${ADD}; ${MAP} bare; ${JOB}; ${READY}; ${ofB(`${NEW}; ${ADD}; ${MAP}; ${JOB}; ${READY}`)}`],
+  ['blocked', `${NEW}; ${ADD}; ${MAP} bare; ${JOB}; ${READY}; ${ofB(`${NEW}; ${ADD}; ${MAP}; ${JOB}; ${READY}`)}`],
 ]);
 
 const CHOICE = 'U: create Shop; alt new; O: create Job; else; O: update Job; A-->>O: OK; end; O: mark Ready';
 const WAIVED = '{ vocabulary: kubernetes, messages: { "update Job": { untested: no test has an old Job } } }';
 rule('an arrow that no run takes is untested or a bug', CHOICE, [
-  ['unsure(?!.*unobservable).*no test reaches it, or .* bug.*"update Job": { untested', `${NEW}; ${JOB}; ${READY}`],
+  ['blocked(?!.*unobservable).*no test reaches it, or .* bug.*"update Job": { untested', `${NEW}; ${JOB}; ${READY}`],
   ['violates', `${NEW}; ${JOB}; ${READY}; ${ofB(`${NEW}; ${READY}`)}`, WAIVED],
   ['violates', `${NEW}; ${READY}; o patch Job/a spec.v=2`, WAIVED],
   ['conforms.*a bug that skips it would pass', `${NEW}; ${JOB}; ${READY}`, WAIVED],
 ]);
 rule('one line confirms the caller and waives the arrow', CHOICE, [
   [
-    'unsure.*participants: { "Shop Operator": \\["kopf"\\] }, messages',
+    'blocked.*participants: { "Shop Operator": \\["kopf"\\] }, messages',
     `${NEW}; ${JOB}; ${READY}`.replaceAll('; o ', '; kopf '),
   ],
 ]);
 rule('the note says what happened in its place', 'U: create Shop; loop; O: create Job; end; O: mark Ready', [
-  ['unsure.*no run takes "create Job".*in its place.*"create Service"', `${NEW}; ${EXTRA}; ${READY}`],
-  ['unsure.*no run takes "create Job".*no write of jobs in the log has succeeded', `${NEW}; ${JOB} 403; ${READY}`],
+  ['blocked.*no run takes "create Job".*in its place.*"create Service"', `${NEW}; ${EXTRA}; ${READY}`],
+  ['blocked.*no run takes "create Job".*no write of jobs in the log has succeeded', `${NEW}; ${JOB} 403; ${READY}`],
 ]);
 
 rule('or the audit policy leaves out its kind', 'U: create Shop; O: create Job; opt; O: create Service; end', [
@@ -179,7 +179,7 @@ const NO_KUBELET =
 rule('an operator may wait for a state that envtest never writes', WAITING, [
   ['violates', `${NEW}; ${JOB}; ${READY}`],
   ['violates', `${NEW}; ${JOB}; ${READY}`, NO_KUBELET],
-  ['violates', `${NEW}; ${JOB}; u status Job/x2 Complete=True`],
+  ['violates', `${NEW}; ${JOB}; u status Job/x2 Complete=True; ${LATER}`],
   ['violates', `${NEW}; o update Shop/a 409; ${ofB(`${NEW}; ${JOB}`)}`],
   ['incomplete.*nothing wrote the state.*untested', `${NEW}; ${JOB}`],
   ['conforms.*would pass', `${NEW}; ${JOB}`, NO_KUBELET],
@@ -188,7 +188,7 @@ rule('an operator may wait for a state that envtest never writes', WAITING, [
 
 const LAST_WAIVED = '{ vocabulary: kubernetes, messages: { update status to Ready: { untested: no test } } }';
 rule('a waiver covers only the end of a flow that no run reaches', FLOW, [
-  ['violates.*either no test gets that far, or', `${NEW}; ${MAP}; ${JOB}`],
+  ['violates.*either no test gets that far, or', `${NEW}; ${MAP}; ${JOB}; ${LATER}`],
   ['violates(?!.*gets that far)', `${NEW}; ${MAP}; ${JOB}; ${ofB(ALL)}`, LAST_WAIVED],
   [
     'violates(?!.*gets that far)',
@@ -232,7 +232,7 @@ rule('a shared object goes with the call of Reconcile', TAINTS, [
 ]);
 rule("otherwise it may be another run's", TAINTS, [
   ['violates', `${HELD}; ${REMOVE}; ${TAINT}`],
-  ['unsure.*line 4 \\(n\\) show neither', `${HELD}; ${REMOVE}; ${ofB(`${HELD}; ${TAINT}; ${REMOVE}`)}`],
+  ['blocked.*line 4 \\(n\\) show neither', `${HELD}; ${REMOVE}; ${ofB(`${HELD}; ${TAINT}; ${REMOVE}`)}`],
 ]);
 
 const COPYING =
@@ -243,7 +243,7 @@ const COPIED = `${ORIGINAL}; ${COPY}; ${LOSS}; ${COPY}; ${DROP}; ${PRUNE}`;
 const ELSEWHERE = COPIED.replaceAll('@from', '@other');
 rule('a copy goes with the original of the same name', COPYING, [
   ['violates', `${ORIGINAL}; ${COPY}; ${DROP}; ${ELSEWHERE}`],
-  ['violates', `${ORIGINAL}; ${COPY}; ${DROP}; ${PRUNE.replace('@to', '@from')}`],
+  ['violates', `${ORIGINAL}; ${COPY}; ${DROP}; ${PRUNE.replace('@to', '@from')}; ${LATER}`],
   ['violates', `${COPIED}; ${ORIGINAL}; o get Job/j @to`],
   ['conforms', COPIED],
   ['conforms', `${COPIED}; ${ELSEWHERE}`],
@@ -252,7 +252,7 @@ rule('a copy goes with the original of the same name', COPYING, [
 
 const STALLING = 'U: create Shop; alt; O: update Shop status; else; O: update status (Stalled=True); end';
 rule('a write counts for the arrow that names its state', STALLING, [
-  ['unsure.*no run takes "update status', `${NEW}; ${READY}`],
+  ['blocked.*no run takes "update status', `${NEW}; ${READY}`],
   ['conforms', `${NEW}; ${READY}; ${ofB(`${NEW}; o status Shop/a Stalled=True`)}`],
 ]);
 rule('a read need not be tested', 'U: create Shop; O: get Job; O: create Job; opt; O: get Job; end', [
@@ -287,7 +287,29 @@ rule('in envtest, a child outlives its owner and serves the next of that name', 
 ]);
 
 rule("a deletion of the user's objects is a write too", FLOW, [
-  ['unsure.*"delete Shop"', `${ALL}; o delete Shop/a`],
-  ['unsure.*"delete Till"', `u create Till.example.com/t; ${ALL}; o delete Till.example.com/t`],
+  ['blocked.*"delete Shop"', `${ALL}; o delete Shop/a`],
+  ['blocked.*"delete Till"', `u create Till.example.com/t; ${ALL}; o delete Till.example.com/t`],
   ['conforms', `${ALL.replace(NEW, `${NEW} ^Till.example.com/t`)}; o delete Shop/a`],
+]);
+
+rule(
+  'an operator that was stopped while it reconciled is incomplete',
+  'U: create Shop; O: create Job; O: update status to Ready',
+  [
+    ['incomplete.*within 5 seconds', 'u create Shop/a; o create Job/x ^a'],
+    ['violates', `u create Shop/a; o create Job/x ^a; ${LATER}`],
+    ['violates', 'u create Shop/a; o create Job/x ^a; u create Shop/b; o create Job/y ^b; o status Shop/b phase=Ready'],
+    ['violates', 'u create Shop/a; o status Shop/a phase=Ready'],
+  ],
+);
+
+rule("the deletion of another object's child is an undrawn write", 'U: delete Shop; O: delete Job', [
+  [
+    'blocked.*"delete Job"',
+    'u create Shop/a +F; o create Job/x ^a; u create Shop/b +F; o create Job/y ^b; u delete Shop/a; o delete Job/x; o delete Job/y',
+  ],
+  [
+    'conforms',
+    'u create Shop/a +F; o create Job/x ^a; u create Shop/b +F; o create Job/y ^b; u delete Shop/a; o delete Job/x',
+  ],
 ]);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import { entriesOf, resultOf, rule, traceOf } from './audit-logs.ts';
+import { entriesOf, LATER, resultOf, rule, traceOf } from './audit-logs.ts';
 
 const NEW = 'u create Shop/a';
 const MAP = 'o create ConfigMap/x1 ^a';
@@ -27,8 +27,8 @@ rule('controllers repeat themselves', FLOW, [
   ['conforms', `${NEW}; o status Shop/a phase=Pending; ${MAP}; ${JOB}; ${READY} 409; ${READY}; ${MAP} 409; ${READY}`],
   ['violates', `${NEW}; ${MAP} 403; ${JOB}; ${READY}`],
   ['conforms', `${NEW}; ${MAP} 500; ${MAP}; ${JOB}; ${READY}`],
-  ['violates', `${NEW}; ${MAP}; ${JOB}; o status Shop/a phase=Pending`],
-  ['violates', `${NEW}; ${MAP}; ${JOB}; o status Shop/a Ready=False`],
+  ['violates', `${NEW}; ${MAP}; ${JOB}; o status Shop/a phase=Pending; ${LATER}`],
+  ['violates', `${NEW}; ${MAP}; ${JOB}; o status Shop/a Ready=False; ${LATER}`],
   ['conforms', `${NEW}; o status Shop/a Ready=False; ${MAP}; ${JOB}; o status Shop/a Ready=True`],
   ['conforms', `${NEW}; ${MAP}; ${JOB}; o patch Shop/a phase=Ready`],
   ['conforms', `${ALL}; u delete ConfigMap/x1; ${MAP}`],
@@ -56,10 +56,10 @@ rule(
     ['violates', `${NEW}; o update Shop/a #x; ${JOB}; ${ADD}; ${GONE}; ${CLEAN}; ${REMOVE}`],
     ['violates', `${NEW}; ${ADD}; ${JOB}; ${GONE}; ${REMOVE}; ${CLEAN}`],
     ['violates', `${NEW}; ${ADD}; ${JOB}; ${GONE}; ${REMOVE}; j delete Job/x2; ${CLEAN} 404`],
-    ['violates', `${NEW}; ${ADD}; ${JOB}; ${GONE}; ${CLEAN}`],
+    ['violates', `${NEW}; ${ADD}; ${JOB}; ${GONE}; ${CLEAN}; ${LATER}`],
     ['conforms', `${NEW}; ${ADD}; ${JOB}; ${GONE}; ${CLEAN}; ${GONE}; ${REMOVE} 409; ${CLEAN} 404; ${REMOVE}`],
     ['conforms', `${NEW}; ${ADD}; ${JOB}; ${GONE}; j delete Job/x2; ${CLEAN} 404; ${REMOVE}`],
-    ['unsure', `${NEW}; ${ADD}; ${JOB}`],
+    ['blocked', `${NEW}; ${ADD}; ${JOB}`],
     ['inconclusive.*RequestResponse', `${NEW} bare; ${ADD} bare; ${JOB}`],
   ],
 );
@@ -82,7 +82,7 @@ rule('an object without an owner goes by its name or labels', 'U: create Shop; O
   ['violates', `${NEW}; u create Shop/a-eu; o create Secret/a-eu-tls bare; ${JOB}; o create Job/z ^a-eu`],
   ['violates', `${NEW}; ${JOB}; o create Secret bare`],
   ['conforms', `${NEW}; o create Secret bare; ${JOB}`],
-  ['unsure.*neither an owner', `${NEW}; ${ofB(NEW)}; o create Secret bare; ${JOB}; o create Secret bare; ${ofB(JOB)}`],
+  ['blocked.*neither an owner', `${NEW}; ${ofB(NEW)}; o create Secret bare; ${JOB}; o create Secret bare; ${ofB(JOB)}`],
   ['violates.*audit policy', `${NEW}; ${JOB}`],
   ['inconclusive.*audit policy', `o watch Shop; ${NEW}; ${JOB}`],
 ]);
@@ -92,7 +92,7 @@ rule('words tell two objects of one kind apart', 'U: create Shop; O: create migr
   ['violates', `${NEW}; ${SEED}; ${MIGRATE}`],
   ['violates', `${NEW}; ${MIGRATE}`],
   ['conforms', `${NEW}; ${MIGRATE}; ${SEED}`],
-  ['unsure.*same requests', `${NEW}; ${JOB}; o create Job/x3 ^a`],
+  ['blocked.*same requests', `${NEW}; ${JOB}; o create Job/x3 ^a`],
 ]);
 
 const DONE = 'j status Job/x2 Complete=True';
@@ -127,7 +127,7 @@ rule(
   'U: create Shop; O: get Job; alt absent; A-->>O: NotFound; O: create Job; A-->>O: created; else; A-->>O: Job; end; O: set status Ready',
   [
     ['violates', `${NEW}; o get Job/x2 404; ${READY}; ${JOB}`],
-    ['unsure', `${NEW}; o get Job/x2 404; ${JOB}; o get Job/x2; ${READY}; o get Job/x2`],
+    ['blocked', `${NEW}; o get Job/x2 404; ${JOB}; o get Job/x2; ${READY}; o get Job/x2`],
     ['conforms', `${NEW}; ${JOB}; ${READY}`],
   ],
 );
@@ -144,7 +144,7 @@ rule(
 );
 
 rule('a component that does not run', 'U: delete Shop; O: remove finalizer; Garbage Collector: delete Job', [
-  ['violates', `${NEW}; ${ADD}; ${JOB}; ${DONE}; ${GONE}; ${REMOVE}`],
+  ['violates', `${NEW}; ${ADD}; ${JOB}; ${DONE}; ${GONE}; ${REMOVE}; ${LATER}`],
   ['unsure.*envtest', `${NEW}; ${ADD}; ${JOB}; ${GONE}; ${REMOVE}`],
 ]);
 
@@ -159,7 +159,7 @@ rule('a wrong sender excuses nothing', FLOW.replace('O: create Job', 'U: create 
   ['inconclusive.*sent by "shop-operator"', ALL],
   ['conforms', ALL.replace('o create Job', 'u create Job')],
 ]);
-rule('only a pod is bound', `${FLOW}; O: bind ServiceAccount to a Role`, [['unsure.*not in the vocabulary', ALL]]);
+rule('only a pod is bound', `${FLOW}; O: bind ServiceAccount to a Role`, [['blocked.*not in the vocabulary', ALL]]);
 rule(
   'a late request is not called missing',
   'U: create Shop; O: create ConfigMap; loop each; O: create Job; end; O: mark Ready',
@@ -172,14 +172,14 @@ rule('a read may find nothing', 'U: create Shop; O: get Job; A-->>O: result; O: 
   ['conforms', `${NEW}; o get Job/x2 404; ${JOB}`],
 ]);
 rule('the count of a scaling', 'U: delete Shop; O: scale Job to 1', [
-  ['violates', `${ALL}; ${GONE}; o patch Job/x2 spec.replicas=3`],
+  ['violates', `${ALL}; ${GONE}; o patch Job/x2 spec.replicas=3; ${LATER}`],
   ['conforms', `${ALL}; ${GONE}; o patch Job/x2 spec.replicas=1`],
 ]);
 rule('a creation or a change', 'U: create or update Shop; alt new; O: create Job; else; O: update Job; end', [
-  ['violates', `${NEW}; ${JOB}; u update Shop/a spec.size=3; o get Job/x2`],
+  ['violates', `${NEW}; ${JOB}; u update Shop/a spec.size=3; o get Job/x2; ${LATER}`],
   ['conforms', `${NEW}; ${JOB}; u update Shop/a spec.size=3; ${SET_JOB}`],
 ]);
-rule('a resource is no particular object', `${FLOW}; O: delete resource`, [['unsure.*not in the vocabulary', ALL]]);
+rule('a resource is no particular object', `${FLOW}; O: delete resource`, [['blocked.*not in the vocabulary', ALL]]);
 rule('an opening arrow alone proves nothing', 'U: create Shop; O: frobnicate Job', [['inconclusive', ALL]]);
 rule('a kind that the log lacks starts no run', 'U: create Backup; O: create Job; O: create Secret', [
   ['vacuous', ALL],

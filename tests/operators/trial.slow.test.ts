@@ -5,8 +5,10 @@ import { recordedLog, verdictOf } from './audit-logs.ts';
 
 const TRIAL = 'tests/operators/trial';
 const textOf = (file: string): string => readFileSync(`${TRIAL}/${file}`, 'utf8');
+/** The logs of kopf do not show whose pods it creates. */
+const SHARED = 'accept: { shared-event: all }';
 const check = (diagram: string, log: string): SpecVerdict =>
-  verdictOf(textOf(diagram), recordedLog(`${TRIAL}/logs/${log}.log.gz`));
+  verdictOf(textOf(diagram), recordedLog(`${TRIAL}/logs/${log}.log.gz`), log.startsWith('kopf') ? SHARED : undefined);
 
 test.each([
   ['cache-create', 'go-ok1 go-ok2 go-guide-ok go-finalizer-early', 10],
@@ -14,8 +16,11 @@ test.each([
   ['runnerpool', 'kopf-ok1 kopf-ok2 kopf-guide-ok', 13],
 ])('%s holds in %s', (diagram, logs, checked) => {
   for (const log of logs.split(' ')) {
-    const { outcome, arrows } = check(`diagrams/${diagram}.mmd`, log);
-    expect([outcome, arrows.filter(({ status }) => status === 'conforms').length]).toEqual(['conforms', checked]);
+    const verdict = check(`diagrams/${diagram}.mmd`, log);
+    expect([verdict.outcome, verdict.arrows.filter(({ status }) => status === 'conforms').length]).toEqual([
+      'conforms',
+      checked,
+    ]);
   }
 });
 

@@ -43,12 +43,26 @@ test('each release changes the files of the one before, so 0.10.0 follows 0.9.0'
   expect(releaseNames().slice(10, 12)).toEqual(['0.9.0', '0.10.0']);
 });
 
-test.each(releaseNames().slice(1))('the diagrams of %s pass with their bindings and scenario', async (release) => {
+/** Two entries in the bindings up to 0.2.0 contradict their labels, which blocks a pass. */
+function withLabelsAccepted(specs: string): string {
+  const binding = join(specs, 'k8s-diagram-collection/diagrams.bindings.yaml');
+  const text = readFileSync(binding, 'utf8');
+  writeFileSync(binding, text.replace(/^diagram: .*complicate.*\n/m, '$&accept: { contradicted-label: all }\n'));
+  return specs;
+}
+
+test.each(releaseNames().slice(1, 3))('the diagrams of %s pass with one more line', async (release) => {
+  const specs = copyOf(release);
+  expect(await playScenario(specs)).toEqual(result(3, /accept: \{ contradicted-label:/));
+  expect(await playScenario(withLabelsAccepted(specs))).toEqual(result(0, /5 diagrams: 5 conform/));
+});
+
+test.each(releaseNames().slice(3))('the diagrams of %s pass with their bindings and scenario', async (release) => {
   expect(await playScenario(copyOf(release))).toEqual(result(0, /5 diagrams: 5 conform/));
 });
 
 test('those of 0.1.0 pass once step 11 means only the phase Running, and still catch a bug', async () => {
-  const specs = copyOf('0.1.0');
+  const specs = withLabelsAccepted(copyOf('0.1.0'));
   expect(await playScenario(specs)).toEqual(result(1, /steps\.md:21.*sent too many times[^]*1 violates, 3 conform/));
 
   const [before, after] = ['k8s.pod.phase != "Pending"', 'k8s.pod.phase == "Running"'];

@@ -95,7 +95,7 @@ test('each bad diagram fails its own test and no other', () => {
     'branch.mmd': expect.stringMatching(/branch\.mmd:5/),
     'false.mmd': expect.stringMatching(/^The diagram differs from what the reference.*false\.mmd:4/s),
     'few.mmd': expect.stringContaining('holds for 2 replicas, fails for 1, 3, 4 and 5 (creating a ReplicaSet)'),
-    'hidden.mmd': expect.stringMatching(/hidden\.mmd:2\) is drawn, but "POST /),
+    'hidden.mmd': expect.stringMatching(/line 2 .* its binding matched "POST /),
     'idle.puml': expect.stringMatching(/idle\.puml:2/),
     'renamed.mmd': expect.stringContaining('BND121'),
   });
@@ -183,8 +183,8 @@ test('the operations and counts that a diagram names are played, and no others e
   });
   expect(failures).toEqual({
     'by-two.mmd': expect.stringMatching(/fails in every scenario.*replicas: 0 → 2/s),
-    'empty.mmd': expect.stringContaining('no run takes "create Pod"'),
-    'forced-waits.mmd': expect.stringContaining('no run takes "delete the Pod"'),
+    'empty.mmd': expect.stringMatching(/checked in no run.*line 3/),
+    'forced-waits.mmd': expect.stringContaining('checked in no run'),
     'scaled-few.mmd': expect.stringContaining('to 2 objects, not to 1'),
     'status-early.mmd': expect.stringContaining('out of order'),
   });

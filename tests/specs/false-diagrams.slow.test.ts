@@ -4,7 +4,7 @@ import { check } from '../../harness/checking/driver/index.ts';
 import { remarksOf, onlyIfSure, type SpecVerdict } from '../../harness/core/verdict/index.ts';
 import { compileContract, readBinding, readDocument, type Contract, type Trace } from '../../harness/index.ts';
 import { simulateLifecycle } from './testing/lifecycle.ts';
-import { withRemarks } from '../../harness/testing/verdict-remarks.ts';
+import { withRemarks, outcomeOfRuns } from '../../harness/testing/verdict-remarks.ts';
 
 let trace: Trace;
 beforeAll(async () => {
@@ -391,9 +391,9 @@ test.each([
     /label of the loop at line 3/,
   ],
   ['a count that no run has', `${WEB} (replicas=4) | ${RS}: create 9 Pods`, /number of replicas in line 3/],
-])('%s conforms, but not with --sure', (_, arrows, says) => {
+])('%s has conforming runs, but does not pass --sure', (_, arrows, says) => {
   const { outcome, reason, remarks } = withRemarks(sureVerdictOf(arrows));
-  expect(check(contractOf(arrows), trace).outcome).toBe('conforms');
+  expect(outcomeOfRuns(check(contractOf(arrows), trace))).toBe('conforms');
   expect([outcome, [reason, ...remarks].join('\n')]).toEqual(['inconclusive', expect.stringMatching(says)]);
 });
 

@@ -10,6 +10,7 @@ import { loadSpecs } from '../../harness/cli/specs.ts';
 import { compileContract, readBinding, readDocument, type Contract, type Trace } from '../../harness/index.ts';
 import { simulateLifecycle } from './testing/lifecycle.ts';
 import { simulate } from './testing/simulation.ts';
+import { outcomeOfRuns } from '../../harness/testing/verdict-remarks.ts';
 
 let trace: Trace;
 beforeAll(async () => {
@@ -192,7 +193,11 @@ const TRUE: Readonly<Record<string, readonly [arrows: string, ...unchecked: stri
 
 test.each(Object.entries(TRUE))('a true diagram conforms: %s', (_, [arrows, ...unchecked]) => {
   const verdict = verdictOf(arrows);
-  expect([verdict.outcome, firstViolated(verdict), uncheckedIn(verdict)]).toEqual(['conforms', undefined, unchecked]);
+  expect([outcomeOfRuns(verdict), firstViolated(verdict), uncheckedIn(verdict)]).toEqual([
+    'conforms',
+    undefined,
+    unchecked,
+  ]);
 });
 
 test.each([
@@ -235,7 +240,7 @@ test('a run that another change interrupts may end early, and the verdict says s
     { do: 'resume', component: 'scheduler' },
   ]);
   const verdict = verdictOf(CREATION, interrupted);
-  expect([verdict.outcome, uncheckedIn(verdict)]).toEqual(['conforms', ['bind Pod', 'Running']]);
+  expect([verdict.outcome, uncheckedIn(verdict)]).toEqual(['inconclusive', ['bind Pod', 'Running']]);
   expect(remarksOf(verdict)).toContain('some runs conform under the exception "a pod was deleted before it ran"');
 });
 
@@ -248,7 +253,7 @@ test('a change may overlap one that has reached no pod, but a change of a Deploy
   const creation = 'DeploymentController->>API: create ReplicaSet';
   const drawn = `User->>API: set image\n${change}\n${creation}`;
   const empty = await simulate([{ do: 'create', ...web, replicas: 0 }, rollout, rollout, rollout, settle]);
-  expect(verdictOf(drawn, empty).outcome).toBe('conforms');
+  expect(outcomeOfRuns(verdictOf(drawn, empty))).toBe('conforms');
   const restarted = await simulate([...running, { ...rollout, restart: true }, rollout, settle]);
   expect(verdictOf(drawn, restarted).outcome).toBe('conforms');
   const atRest = await simulate([...running, rollout, settle]);

@@ -50,7 +50,7 @@ describe('the first binding', () => {
     expect([messages['Pass it on'], closed]).toEqual(['needs review', undefined]);
     const verdict = check(compile(diagram, text), good!);
     const { unchecked = 0 } = withRemarks(check(compile(diagram, text.replace('needs review', 'not a call')), good!));
-    expect(verdict).toMatchObject({ outcome: 'conforms', unchecked: unchecked + 1 });
+    expect(withRemarks(verdict)).toMatchObject({ outcome: 'inconclusive', unchecked: unchecked + 1 });
     expect(remarksOf(verdict)).toContain('needs review: line 3; run "asdrawn review"');
     expect(check(compile(diagram, text), doubled!).outcome).toBe('violates');
     expect(known(diagram, sampleOf(doubled!))?.sample?.outcome).toBe('violates');

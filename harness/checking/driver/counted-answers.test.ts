@@ -43,12 +43,12 @@ describe('a count of a field', () => {
   });
 
   test.each([
-    ['a majority granted', 'granted', 'other', 'unsure'],
-    ['a majority agrees', 'granted', 'granted', 'unsure'],
-    ['a majority voted yes', 'side', 'side', 'unsure'],
-    ['a majority sent the same checksum', 'checksum', 'checksum', 'unsure'],
+    ['a majority granted', 'granted', 'other', 'blocked'],
+    ['a majority agrees', 'granted', 'granted', 'blocked'],
+    ['a majority voted yes', 'side', 'side', 'blocked'],
+    ['a majority sent the same checksum', 'checksum', 'checksum', 'blocked'],
     ['a majority acknowledged the index', 'index', 'index', 'conforms'],
-    ['a majority sent Vote(granted)', 'granted', 'granted', 'unsure'],
+    ['a majority sent Vote(granted)', 'granted', 'granted', 'blocked'],
   ])('"%s" below Vote(%s), with the field %s, is %s', (label, drawn, field, result) => {
     const lines = `${fanOut('', `Vote(${drawn})`)}; opt ${label}; H-)L: win; end`;
     expect(resultOf(shortVerdict(lines, round(votes(field, '0 0 0'), 'win')))).toBe(result);

@@ -120,8 +120,8 @@ test('threads that agree on one route by chance do not pair its ends', () => {
 });
 
 test.each([
-  ['A>B a jobId=1; B>C b jobId=2', 'unsure'],
-  ['A>B a(1); B>C b(2)', 'unsure'],
+  ['A>B a jobId=1; B>C b jobId=2', 'blocked'],
+  ['A>B a(1); B>C b(2)', 'blocked'],
   ['A>B a jobId=1; A>B a jobId=2; B>C b jobId=1; B>C b jobId=2', 'inconclusive'],
   ['B>C b jobId=1; A>B a jobId=1', 'violates'],
   ['A>B a; B>C b', 'conforms'],

@@ -2,7 +2,6 @@ import { basename } from 'node:path';
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { type SpecVerdict, withNotes, type Note, type Scope } from '../../core/verdict/index.ts';
 import type { LoadedSpecs } from '../specs.ts';
-import { groupsOf } from '../../core/base/collections/index.ts';
 import { concludeAll } from '../../checking/driver/index.ts';
 
 type Specs = Pick<LoadedSpecs, 'specs' | 'diagnostics'>;
@@ -20,26 +19,29 @@ const SKIPPED: ReadonlySet<string> = new Set([
   'PUM104',
 ]);
 
-/** The last step of every command's gate. A skipped file blocks one diagram, so that one line settles it. */
+/** The last step of every command's gate. A skipped file blocks one diagram, so that one line settles it, and none beside a violation. */
 export function concludeSpecs(
   verdicts: readonly SpecVerdict[],
   loaded: Specs,
   { sure, partial, diagram }: Scope & { readonly diagram?: string | undefined },
 ): readonly SpecVerdict[] {
   const notes = [...skippedNotes(diagram === undefined ? skippedDiagrams(loaded) : []), ...unreadBindingNotes(loaded)];
-  const first = verdicts.findIndex(({ outcome }) => outcome === 'conforms');
+  const isFailing = verdicts.some(({ outcome }) => outcome === 'violates');
+  const first = isFailing ? -1 : verdicts.findIndex(({ outcome }) => outcome === 'conforms');
   const noted = verdicts.map((verdict, at) => (at === first ? withNotes(verdict, notes) : verdict));
   const contracts = loaded.specs.map(({ contract }) => contract);
   return concludeAll(noted, contracts, { sure, partial });
 }
 
-/** One note for each file. */
-const skippedNotes = (skipped: readonly Diagnostic[]): Note[] =>
-  groupsOf(skipped, ({ file }) => file).map(([{ file, line, code }, ...others]) => ({
-    kind: 'skipped-file',
-    text: `this diagram conforms, but another was skipped: fix or exclude ${file}:${line} (${code})${others.length === 0 ? '' : ` and ${others.length} more`}`,
-    subjects: [basename(file)],
-  }));
+const FILES_NAMED_MAX = 3;
+
+function skippedNotes(skipped: readonly Diagnostic[]): Note[] {
+  if (skipped.length === 0) return [];
+  const named = skipped.slice(0, FILES_NAMED_MAX).map(({ file, line, code }) => `${file}:${line} (${code})`);
+  const rest = skipped.length > named.length ? ` and ${skipped.length - named.length} more` : '';
+  const text = `this diagram conforms, but another was skipped: fix or exclude ${named.join(', ')}${rest}`;
+  return [{ kind: 'skipped-file', text, subjects: [...new Set(skipped.map(({ file }) => basename(file)))] }];
+}
 
 const unreadBindingNotes = ({ diagnostics }: Specs): Note[] =>
   diagnostics

@@ -200,7 +200,7 @@ describe('the config', () => {
   test('sets rules for all diagrams, and a binding overrides them', async () => {
     write('docs/paid.mmd', PAID.replace('201', 'Done'));
     trace([['save', 500]]);
-    expect((await run('check')).code).toBe(0);
+    expect((await run('check')).code).toBe(3);
     const lenient = (await run('explain', 'docs')).out;
     config({ errors: 'violate' });
     expect((await run('check')).code).toBe(1);

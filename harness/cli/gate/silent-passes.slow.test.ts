@@ -31,9 +31,9 @@ const forbid = (when: string) => `forbid:\n  f:\n    match: 'A -> B: get'\n    w
 
 test.each<[string[], object, RegExp]>([
   [['Done'], { status: 200 }, /^0 0/],
-  [['Done'], { status: 500 }, /^0 3.*got an error reply/s],
+  [['Done'], { status: 500 }, /^3 3.*got an error reply/s],
   [['Done', '404'], { status: 404 }, /^0 0/],
-  [['Done', '404'], { status: 500 }, /^0 3/],
+  [['Done', '404'], { status: 500 }, /^3 3/],
   [['201', 'sorry'], { status: 500 }, /^0 0/],
   [['Done', 'declined'], { status: 402 }, /^0 0/],
   [['Not Found'], { status: 200 }, /^1 1.*wrong status/s],
@@ -42,7 +42,7 @@ test.each<[string[], object, RegExp]>([
   [['Not Found'], { status: 0 }, /^0 0/],
   [['Not Found'], { status: 200, attributes: { 'rpc.grpc.status_code': 5 } }, /^0 0/],
   [['Not Found'], {}, /^0 0/],
-  [['user not found'], { status: 200 }, /^0 3.*matched a successful HTTP reply/s],
+  [['user not found'], { status: 200 }, /^3 3.*matched a successful HTTP reply/s],
   [['user not found'], { status: 404 }, /^0 0/],
   [['user or not found'], { status: 200 }, /^0 0/],
   [['user', 'not found'], { status: 200 }, /^0 0/],
@@ -52,10 +52,10 @@ test.each<[string[], object, RegExp]>([
 });
 
 test.each([
-  ['n == "3"', /^0 3.*`n` is a number.*remove the quotes/s],
+  ['n == "3"', /^3 3.*`n` is a number.*remove the quotes/s],
   ['"3" != n', /^1 1.*type mismatch/s],
-  ['text in [-3, 4]', /^0 3.*put the literal in quotes/s],
-  ['flag == "true"', /^0 3.*is a boolean/s],
+  ['text in [-3, 4]', /^3 3.*put the literal in quotes/s],
+  ['flag == "true"', /^3 3.*is a boolean/s],
   ['n == "4"', /^0 0/],
   ['type(n) == string && n == "3"', /^0 0/],
   ['n == "3" || n == 3', /^1 1(?!.*mismatch)/s],
@@ -70,6 +70,6 @@ describe('a large trace', () => {
     ['not found', 200],
   ])('has the same warnings for %s with status %i', async (label, status) => {
     const binding = forbid('n == "3"');
-    expect(await checkReply([label], { status }, { binding, padding: 5_000 })).toMatch(/^0 3.*see the 2 notes/s);
+    expect(await checkReply([label], { status }, { binding, padding: 5_000 })).toMatch(/^3 3.*inconclusive: .*also: /s);
   });
 });

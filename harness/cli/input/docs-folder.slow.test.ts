@@ -77,7 +77,7 @@ test.each<[string, Record<string, string>, RegExp]>([
   [
     'unchecked diagrams are all named in one warning',
     { 'a.org': page('X->>Y: z'), 'b.ts': '// sequenceDiagram\n// X->>Y: z', 'c.md': page('X->>Y: z', 'js') },
-    /^exit 0\ndocs\/a\.org:2:1 DOC301.*\nhint.*\n\(3 times; also at docs\/b\.ts:1, docs\/c\.md:2\)/,
+    /^exit 3\ndocs\/a\.org:2:1 DOC301.*\nhint.*\n\(3 times; also at docs\/b\.ts:1, docs\/c\.md:2\)/,
   ],
   ['an unused PlantUML fence is listed', { 'p.md': '```puml\nX -> Y: z\n```' }, /^exit 0.*p\.md/s],
   ['other PlantUML types are not an error', { 'c.pu': '@startuml\nclass A\n@enduml' }, /^exit 0(?!.*c\.pu)/s],
@@ -90,7 +90,7 @@ test.each<[string, Record<string, string>, RegExp]>([
   [
     'unsupported PlantUML is named',
     { 'p.puml': 'A -> B: %date()' },
-    /^exit 0.*p\.puml:1:1 PUM103 warning: this diagram was not checked/s,
+    /^exit 3.*p\.puml:1:1 PUM103 warning: this diagram was not checked/s,
   ],
   [
     'unsupported PlantUML with a binding is an error',
@@ -144,20 +144,19 @@ test.each(['../outside.txt', 'link.inc'])('!include %s is read only if it is ins
 
 test('!include is also looked for in the folders above, but not outside the project', async () => {
   write({ 'docs/a/b/p.md': '```plantuml\n!include parts/ping.iuml\n```', 'parts/ping.iuml': 'A ->> B: outside' });
-  expect(await run('check ./docs')).toMatch(/^exit 0.*PUM104.*1 diagram/s);
+  expect(await run('check ./docs')).toMatch(/^exit 3.*PUM104.*1 diagram/s);
   write({ 'docs/parts/ping.iuml': 'A ->> B: ping' });
   expect(await run('check ./docs --sure')).toMatch(/^exit 0.*2 diagrams: 2 conform/s);
   write({ 'docs/a/b/parts/ping.iuml': 'A ->> B: ping\nB ->> A: nearest' });
   expect(await run('check ./docs')).toMatch(/^exit 1.*nearest/s);
 });
 
-test('an aasvg figure fails a folder only if it is violated or has a binding', async () => {
+test('an aasvg figure fails a folder only if it is unreadable, violated or has a binding', async () => {
   const figure = (row: string) => `~~~ aasvg\nX              Y\n|---- z ------>|\n${row}\n|              |\n~~~\n`;
   write({ 'docs/draft.md': figure('|              |') });
   expect(await run('check ./docs')).toMatch(/^exit 0.*not exercised/s);
   write({ 'docs/draft.md': figure('|--------------|') });
-  expect(await run('check ./docs')).toMatch(/^exit 0.*DOC301 warning: this diagram was not checked/s);
-  expect(await run('check ./docs --sure')).toMatch(/^exit 3/);
+  expect(await run('check ./docs')).toMatch(/^exit 3.*DOC301 warning: this diagram was not checked/s);
   expect(await run('check ./docs/draft.md')).toMatch(/^exit 2.*ASC110/s);
   write({ 'docs/draft.bindings.yaml': 'closed: true' });
   expect(await run('check ./docs')).toMatch(/^exit 2.*ASC110/s);
@@ -252,11 +251,11 @@ test.each([
   ['a.org', page('X->>Y: z')],
   ['z.md', '```mermaid\nzenuml\nA->B: x\n```'],
   ['i.md', '```mermaid\n--8<-- "../book.md"\n```'],
-])('--sure counts the skipped diagram in %s', async (name, text) => {
+])('the skipped diagram in %s blocks a pass', async (name, text) => {
   write({ [name]: text }, 'docs');
-  expect(await run('check ./docs --save-result ./r.json')).toMatch(/^exit 0/);
+  expect(await run('check ./docs --save-result ./r.json')).toMatch(/^exit 3/);
   for (const command of ['check ./docs', 'merge ./r.json'])
-    expect(await run(`${command} --sure`)).toMatch(new RegExp(`^exit 3.*fix or exclude docs/${name}`, 's'));
+    expect(await run(command)).toMatch(new RegExp(`^exit 3.*fix or exclude docs/${name}`, 's'));
   expect(await run('check ./docs --sure --diagram ok.md')).toMatch(/^exit 0/);
 });
 
@@ -265,10 +264,9 @@ test('--sure accepts prose, other diagram types and an include of a checked file
   expect(await run('check ./docs --sure')).toMatch(/^exit 0.*DOC302/s);
 });
 
-test('an unreadable figure outside a fence fails only with --sure', async () => {
+test('an unreadable figure outside a fence blocks a pass', async () => {
   write({ 'docs/new.md': figure('|-----------|') });
-  expect(await run('check ./docs')).toMatch(/^exit 0.*new\.md:6.*DOC301/s);
-  expect(await run('check ./docs --sure')).toMatch(/^exit 3/);
+  expect(await run('check ./docs')).toMatch(/^exit 3.*new\.md:6.*DOC301/s);
 });
 
 test.each(['Figure 2', 'Greet', 'Figure 2: Greet'])(

@@ -79,9 +79,9 @@ test.each<[string, Handler, RegExp]>([
     /^exit 3.*TRC305/s,
   ],
   [
-    'a reset between pages is incomplete',
+    'a reset between pages is inconclusive',
     (response, { nth }) => (nth === 1 ? response.end(ndjson(...GOOD)) : response.destroy()),
-    /^exit 3.*TRC201.*incomplete/is,
+    /^exit 3.*TRC201.*inconclusive/is,
   ],
   [
     'a reset inside a record is incomplete',
@@ -89,16 +89,16 @@ test.each<[string, Handler, RegExp]>([
     /^exit 3.*TRC201/s,
   ],
   [
-    'a later page that is refused is incomplete',
+    'a later page that is refused is inconclusive',
     (response, { nth }) => (nth === 1 ? response.end(ndjson(...GOOD)) : response.writeHead(401).end()),
-    /^exit 3.*TRC203.*401.*incomplete/is,
+    /^exit 3.*TRC203.*401.*inconclusive/is,
   ],
   ['gzip is read', gzipped(0), /^exit 0/],
   ['truncated gzip is an error', gzipped(8), /^exit 2.*TRC304/s],
   [
-    'a problem marker is incomplete',
+    'a problem marker is inconclusive',
     (response) => response.end(ndjson(...GOOD, { kind: 'problem' }, END)),
-    /^exit 3.*TRC116.*incomplete/is,
+    /^exit 3.*TRC116.*inconclusive/is,
   ],
   [
     'a Retry-After beyond the timeout is an error',

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { EMPTY_RUN, exceptionsOf, type InstanceVerdict, type Outcome } from '../../core/verdict/index.ts';
-import { withStoredFinding } from './stored-results.ts';
+import { withStoredFinding, withStoredKind } from './stored-results.ts';
 
 const stored = (outcome: Outcome, reason: string): InstanceVerdict =>
   withStoredFinding({ ...EMPTY_RUN, outcome, reason });
@@ -31,4 +31,15 @@ test('the text of a run that has a finding is not read', () => {
     finding: { kind: 'ambiguous', text },
   };
   expect(withStoredFinding(run)).toBe(run);
+});
+
+test.each([
+  ['line 3 "charge" did not succeed, but its request did, and the diagram shows no reason', true, 'undrawn-error'],
+  ['an event has values that no run has, so it was not checked', true, 'unknown-value'],
+  ['a peer was assumed', true, 'assumed'],
+  ['a request returned an error that the diagram does not show', false, 'entry-status'],
+  ['a clock is behind', false, 'advice'],
+])('the warning "%s" of version 1 gets its kind', (key, isUnchecked, kind) => {
+  const warning = { key, isUnchecked } as unknown as Parameters<typeof withStoredKind>[0];
+  expect(withStoredKind(warning)).toEqual({ key, kind });
 });

@@ -82,7 +82,7 @@ const KINDS: readonly (readonly [NoteKind, RegExp])[] = [
 ];
 
 /** Version 1 stored only whether `--sure` counts a warning. */
-function withStoredKind(warning: Item<'warnings'> & { readonly isUnchecked?: boolean }): Item<'warnings'> {
+export function withStoredKind(warning: Item<'warnings'> & { readonly isUnchecked?: boolean }): Item<'warnings'> {
   if (warning.isUnchecked === undefined) return warning;
   const { isUnchecked, ...rest } = warning;
   if (isUnchecked) return { ...rest, kind: KINDS.find(([, text]) => text.test(rest.key))?.[0] ?? 'assumed' };

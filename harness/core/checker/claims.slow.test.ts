@@ -38,12 +38,15 @@ async function verdictOf(arrows: string, text: string): Promise<SpecVerdict> {
   return verdict;
 }
 
+/** The runs of `blocked` conform, but a note prevents a pass. */
+const resultOf = ({ outcome, settlement }: SpecVerdict): string => (settlement === undefined ? outcome : 'blocked');
+
 type Row = readonly [outcome: string, name: string, events: string];
 
 function table(arrows: string, rows: readonly Row[]): void {
   describe(arrows, () => {
     test.each(rows)('%s: %s', async (outcome, _, events) => {
-      expect((await verdictOf(arrows, textOf(events))).outcome).toBe(outcome);
+      expect(resultOf(await verdictOf(arrows, textOf(events)))).toBe(outcome);
     });
   });
 }
@@ -100,10 +103,10 @@ describe("a drawn reply's text answers no other message", () => {
     ['conforms', 'a heartbeat after the status', 'a>b pay; b>a 201; a>b heartbeat; b>a heartbeatAck'],
     ['violates', 'the status again', 'a>b pay; b>a 201; a>b heartbeat; b>a heartbeatAck; b>a 201'],
   ]);
-  table('A->>B: health check; B-->>A: alive', [['conforms', 'a drawn heartbeat', 'a>b health check; b>a pong']]);
+  table('A->>B: health check; B-->>A: alive', [['blocked', 'a drawn heartbeat', 'a>b health check; b>a pong']]);
   table('A->>B: Append(empty=false); B-->>A: Appended; A-)C: done', [
     [
-      'conforms',
+      'blocked',
       'the call with other values',
       'a>b Append empty=false; b>a Appended; a>b Append empty=true; b>a Appended; a>c done',
     ],
@@ -123,12 +126,12 @@ describe("a drawn reply's text answers no other message", () => {
 
 describe('an error is no drawn success', () => {
   const outcomeOf = async (reply: string, text: string, below = ''): Promise<string> =>
-    (
+    resultOf(
       await verdictOf(
         `A->>B: charge; B-->>A: ${reply}; A-)C: ship${below}`,
         textOf(`a>b charge; b>a ${text}; a>c ship`),
-      )
-    ).outcome;
+      ),
+    );
 
   test.each([
     ['charged', 'error', 'violates'],
@@ -144,16 +147,16 @@ describe('an error is no drawn success', () => {
     ['charged', 'declined status=200', 'violates'],
     ['charged', 'response error=declined', 'violates'],
     ['charged', 'response error=false', 'conforms'],
-    ['the jobs', 'failed jobs: 0', 'conforms'],
+    ['the jobs', 'failed jobs: 0', 'blocked'],
     ['charged', 'ok', 'conforms'],
     ['charged', 'no error', 'conforms'],
     ['charged', 'error: null', 'conforms'],
-    ['the vote', 'reject', 'conforms'],
-    ['the result', 'error', 'conforms'],
-    ['the receipt or nothing', 'error', 'conforms'],
-    ['payment failed', 'error', 'conforms'],
+    ['the vote', 'reject', 'blocked'],
+    ['the result', 'error', 'blocked'],
+    ['the receipt or nothing', 'error', 'blocked'],
+    ['payment failed', 'error', 'blocked'],
     // `errors` in the binding decides on a status.
-    ['charged', '500', 'conforms'],
+    ['charged', '500', 'blocked'],
   ])('for the drawn %j, %j %s', async (reply, text, outcome) => {
     expect(await outcomeOf(reply, text)).toBe(outcome);
   });
@@ -161,19 +164,19 @@ describe('an error is no drawn success', () => {
   test.each([
     ['get config', 'the settings', 'timeout=30 retries=3', 'conforms'],
     ['get config', 'the settings', 'result=timeout', 'violates'],
-    ['set timeout', 'ok', 'timeout updated', 'conforms'],
-    ['reject application', 'done', 'application rejected', 'conforms'],
+    ['set timeout', 'ok', 'timeout updated', 'blocked'],
+    ['reject application', 'done', 'application rejected', 'blocked'],
     ['reject application', 'done', 'failed', 'violates'],
   ])('after %j, for the drawn %j, %j %s', async (call, reply, message, outcome) => {
     const text = linesOf([recordOf(`a>b ${call}`), { from: 'b', to: 'a', message }]);
-    expect((await verdictOf(`A->>B: ${call}; B-->>A: ${reply}`, text)).outcome).toBe(outcome);
+    expect(resultOf(await verdictOf(`A->>B: ${call}; B-->>A: ${reply}`, text))).toBe(outcome);
   });
 
   table('A->>B: charge; B-->>A: the receipt; alt paid; A-)C: ship; else payment failed; A-)C: apologize; end', [
-    ['conforms', 'a branch handles it', 'a>b charge; b>a error; a>c apologize'],
+    ['blocked', 'a branch handles it', 'a>b charge; b>a error; a>c apologize'],
   ]);
   table('A->>B: charge; alt; B-->>A: approved; A-)C: ship; else; B-->>A: declined; end', [
-    ['conforms', 'the branch for it', 'a>b charge; b>a error'],
+    ['blocked', 'the branch for it', 'a>b charge; b>a error'],
     ['violates', 'the branch for success', 'a>b charge; b>a error; a>c ship'],
   ]);
 });
@@ -187,7 +190,7 @@ describe('a guessed key is only the first reading', () => {
     ['violates', 'a second charge', `${first}; ${order(`${read('s2')}; ${charge}; ${charge}`)}`],
     ['violates', 'a second read', `begin; ${order(`${read('s1')}; ${read('s2')}; ${charge}`)}`],
     ['inconclusive', 'a charge that may be of an earlier run', order(`${read('s1')}; ${charge}; ${charge}`)],
-    ['conforms', 'the end of an earlier run', `${charge}; s>w 201; ${first}`],
+    ['blocked', 'the end of an earlier run', `${charge}; s>w 201; ${first}`],
   ]);
 
   const put = (reader: string): string => `m>r PUT /outbox/${reader}`;
@@ -245,7 +248,7 @@ describe('fan-outs', () => {
   table('loop for each vault; Desk->>Vault: copy; Vault-->>Desk: copied; end; Desk-)Log: done', [
     ['inconclusive', 'a log that begins inside one', `${cut}; ${whole}`],
     ['violates', 'the same after a begin marker', `begin; ${cut}; ${whole}`],
-    ['violates', 'the same in a later run', `${whole}; ${cut}`],
+    ['inconclusive', 'the same in a later run', `${whole}; ${cut}`],
     ['violates', 'a later fault beside the cut run', `${cut}; ${whole}; ${ask(1)}; ${answer(1)}; desk>log done`],
     ['violates', 'a missing answer in the first run', `${ask(1)}; ${ask(2)}; ${answer(1)}; desk>log done`],
   ]);
@@ -264,7 +267,7 @@ describe('fan-outs', () => {
   table(`Client->>Queue: Put(item, retry=false); loop for each worker; ${worker}; end`, [
     ['conforms', 'a resend before the copies', `${put}; ${resend}; ${copy(1)}; ${copy(2)}`],
     ['conforms', 'a resend between them', `${put}; ${copy(1)}; ${resend}; ${copy(2)}`],
-    ['conforms', 'a resend with its own', `${put}; ${copy(1)}; ${copy(2)}; ${resend}; ${copy(1, 3)}; ${copy(2, 4)}`],
+    ['blocked', 'a resend with its own', `${put}; ${copy(1)}; ${copy(2)}; ${resend}; ${copy(1, 3)}; ${copy(2, 4)}`],
     ['violates', 'a forgotten worker', `${put}; ${resend}; ${copy(1)}; probe>worker-2 ping`],
   ]);
 
@@ -276,8 +279,8 @@ describe('fan-outs', () => {
 });
 
 test.each([
-  ['0', 'conforms', true],
-  ['f', 'conforms', true],
+  ['0', 'inconclusive', true],
+  ['f', 'inconclusive', true],
   ['false', 'violates', false],
 ])('a condition that compares %s with false %s, and has a note: %s', async (vip, outcome, hasNote) => {
   const arrows = 'A-)B: order(vip); opt vip == false; B-)C: hold; end';

@@ -98,7 +98,7 @@ test.each([
   ],
   ['conforms', 'a heartbeat of the callee', PRINT, 'AB print, BA heartbeat, AB ack, BA printed, AC count, AC done'],
   [
-    'conforms',
+    'inconclusive',
     'prose for the unused branch',
     PRINT,
     'AB print, BA ERR_BUSY, AC done, AB print, BA printed, AC count, AC done',
@@ -219,7 +219,7 @@ test('a reply with a drawn text does not vanish as the answer to an undrawn call
 
 test('a doubled OK does not vanish as the answer to a heartbeat that has its own', async () => {
   const doubled = await verdictOf(SAVE, 'AB ping, BA pong, AB ping, AB save, BA OK, BA OK, BA pong, AC done');
-  expect(doubled).toMatchObject({ outcome: 'conforms', unchecked: 1 });
+  expect(doubled).toMatchObject({ outcome: 'inconclusive', notes: [{ kind: 'spare-reply' }] });
   const correct = await verdictOf(SAVE, 'AB ping, BA pong, AB log, AB save, BA OK, BA OK, AC done');
   expect(correct.outcome).toBe('conforms');
   expect(withRemarks(correct).unchecked).toBeUndefined();

@@ -195,7 +195,7 @@ describe('a retry', () => {
     });
     const twice = [order(call('bank POST /charges lost', INSERT), call('bank POST /charges', INSERT))];
     expect(await verdictOf(DIRECT, 'retry: 1', twice)).toMatchObject({
-      unchecked: 1,
+      outcome: 'inconclusive',
       notes: expect.stringContaining('repeated an undrawn write'),
     });
     const once = [order(call('bank POST /charges lost', INSERT), call('bank POST /charges'))];
@@ -284,7 +284,7 @@ describe('an explicit entry', () => {
 
   test('that maps a service still covers a call that never reached it', async () => {
     const refused = [order(outside('127.0.0.1:9000 POST /charges lost'))];
-    expect((await verdictOf(DIAGRAM, 'participants: { Paygate: bank }', refused)).outcome).toBe('conforms');
+    expect((await verdictOf(DIAGRAM, 'participants: { Paygate: bank }', refused)).outcomes).toEqual(['conforms']);
   });
 
   test('that maps a host wins over the name of the database system', async () => {

@@ -184,7 +184,7 @@ export interface SpanFacts {
   readonly failed?: boolean | undefined;
   /** On a reply: none reached the caller. `presumed`: the only sign of that is a client span without a status. */
   readonly noResponse?: 'certain' | 'presumed' | undefined;
-  /** On a failed reply: the error only says that a store has no such row or key. */
+  /** On a failed reply: the error only says that a store has no such row, key or persisted query. */
   readonly isMiss?: true | undefined;
   /** `missing-parent`: a parent or linked span was not recorded. `batch`: one span processed messages of several traces. */
   readonly gap?: 'missing-parent' | 'batch' | undefined;

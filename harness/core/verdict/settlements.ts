@@ -20,12 +20,17 @@ export const rowOf = ({ kind }: Note): Blocking | undefined => ROWS[kind];
 const subjectsOf = ({ subjects = [] }: Note): readonly string[] => (subjects.length === 0 ? [ALL] : subjects);
 
 /** Whether the binding or the config accepts a note. The lines of the form `entry` keep a note from arising instead. */
-export function isSettled(note: Note, { written }: Contract): boolean {
+export function isSettled(note: Note, contract: Contract): boolean {
+  const { written } = contract;
   const line = rowOf(note)?.line;
   if (line?.form === 'setting' && written?.settings[line.key] === line.value) return true;
-  const accepted = written?.accept[note.kind] ?? [];
+  const accepted = [...(written?.accept[note.kind] ?? []), ...declaredSubjects(note, contract)];
   return accepted.includes(ALL) || subjectsOf(note).every((subject) => accepted.includes(subject));
 }
+
+/** A crossed arrow, like `mayFail`, says that its message may fail. */
+const declaredSubjects = ({ kind }: Note, { written, drawn }: Contract): string[] =>
+  kind === 'undrawn-error' ? (written?.fallible ?? []).map((arrow) => subjectOf(drawn[arrow])) : [];
 
 /** A blocking note with its row. */
 interface Open extends Blocking {

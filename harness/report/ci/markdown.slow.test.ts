@@ -85,8 +85,8 @@ describe('the Mermaid of a failing diagram', () => {
 
   test('marks the unchecked calls of an inconclusive diagram', () => {
     const partial = checked(SHOP, `${BUY}\nend`, { binding: 'messages: { pay: needs review }' });
-    expect(blocksOf(partial)).toEqual([]);
-    expect(bodyOf(changed(partial, { outcome: 'inconclusive' }))).toContain('note over p2,p3: ? needs review');
+    expect(blocksOf(changed(partial, { outcome: 'conforms' }))).toEqual([]);
+    expect(bodyOf(partial)).toContain('note over p2,p3: ? needs review');
   });
 
   test('ends with a note about a message that is not drawn', () => {

@@ -132,6 +132,7 @@ function knownMembers({ members }: Program, { messages }: Execution): Members {
 /** The outcome of a verdict, which tells a pass with `--sure` from one without. */
 export function outcomeOf(verdict: SpecVerdict): Result['outcome'] {
   const { outcome, unchecked = 0 } = withRemarks(verdict);
+  if (verdict.settlement !== undefined) return 'passes with a note';
   if (outcome === 'conforms') return unchecked > 0 ? 'passes with a note' : 'passes';
   return outcome === 'violates' ? outcome : 'inconclusive';
 }

@@ -6,6 +6,7 @@ import { readBinding } from '../../../core/contract/index.ts';
 import { readDocument } from '../../../notations/index.ts';
 import { simulatedSpans } from '../../../testing/index.ts';
 import { firstBinding } from '../index.ts';
+import { outcomeOfRuns } from '../../../testing/verdict-remarks.ts';
 
 const { http, redis, sql, traceOf } = simulatedSpans;
 type Action = ReturnType<typeof sql>;
@@ -15,7 +16,7 @@ const diagramOf = (source: string) =>
 
 function outcomeWith(source: string, binding: string) {
   const contract = compileContract(diagramOf(source), readBinding(binding, 'flow.bindings.yaml').value).value;
-  return (...runs: Action[]) => check(contract, traceOf(runs)).outcome;
+  return (...runs: Action[]) => outcomeOfRuns(check(contract, traceOf(runs)));
 }
 
 function bind(source: string, ...sample: Action[]) {

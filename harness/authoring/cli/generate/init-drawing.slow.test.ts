@@ -116,9 +116,12 @@ test("a rule that one flow breaks is left out for a drawn page, and goes into a 
   const rulesIn = (file: string) => readFileSync(file, 'utf8').match(/^(?:diagram|unawaited|errors):.*/gmu);
   await run('init -- node test.mjs');
   expect([readdirSync('docs'), rulesIn('asdrawn.config.yaml')]).toEqual([['flows.md'], ['unawaited: violate']]);
-  expect((await run('check')).code).toBe(0);
+  expect(await run('check')).toMatchObject({
+    code: 3,
+    out: expect.stringContaining('undrawn-error: ["repay(order)"]'),
+  });
   for (const file of ['asdrawn.config.yaml', 'asdrawn.lock']) rmSync(file);
-  expect((await run('init -- node test.mjs')).out).toContain('check will return 0');
+  expect((await run('init -- node test.mjs')).out).toContain('check will return 3');
   expect(rulesIn('docs/flows.bindings.yaml')).toEqual(['diagram: Buy (shop)', 'errors: violate']);
 }, 60_000);
 

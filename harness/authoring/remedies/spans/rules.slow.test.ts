@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import { check } from '../../../checking/driver/index.ts';
+import { checkRuns } from '../../../checking/driver/index.ts';
 import { simulatedSpans } from '../../../testing/index.ts';
 import type { Action } from '../../../testing/simulated-spans.ts';
 import { draftOf, type Subject } from '../../update/index.ts';
@@ -19,12 +19,12 @@ function remediesFor(
   const document = ['sequenceDiagram', ...arrows, ''].join('\n');
   const draft = draftOf(subject, { document, binding })!;
   const trace = traceOf(requests);
-  const failure = { subject, draft, trace, verdict: check(draft.contract, trace), options: {} };
+  const failure = { subject, draft, trace, verdict: checkRuns(draft.contract, trace), options: {} };
   const found = [...RUN_RULES, ...BINDING_RULES].flatMap(({ name, propose }) => {
     const proposal = propose(failure);
     if (proposal === undefined) return [];
     const { contract } = draftOf(subject, proposal.texts)!;
-    const outcomeOf = (...others: Action[]) => check(contract, traceOf(others)).outcome;
+    const outcomeOf = (...others: Action[]) => checkRuns(contract, traceOf(others)).outcome;
     expect([proposal.texts.document, outcomeOf(...requests)]).toEqual([document, 'conforms']);
     return [[name, { ...proposal, outcomeOf }] as const];
   });
@@ -195,7 +195,7 @@ test.each([
 ])('parallel iterations are no remedy if they only switch off %s', (_, arrows, events) => {
   const draft = draftOf(SUBJECT, { document: `sequenceDiagram\n${arrows.replaceAll('; ', '\n')}\n`, binding: null })!;
   const trace = readShorthand(`begin; ${events}; end`.replaceAll('; ', '\n'));
-  const failure = { subject: SUBJECT, draft, trace, verdict: check(draft.contract, trace), options: {} };
+  const failure = { subject: SUBJECT, draft, trace, verdict: checkRuns(draft.contract, trace), options: {} };
   expect(failure.verdict.outcome).toBe('violates');
   expect(BINDING_RULES.flatMap(({ propose }) => propose(failure)?.steps ?? []).join()).not.toContain('parallel');
 });

@@ -147,9 +147,9 @@ describe('in the trace format, with trace IDs', () => {
     expect(() => verdictOf(diagram, events, 'entryStatus: fine')).toThrow('BND200');
   });
 
-  test('a reply before the result of a solid call gives a warning', () => {
+  test('a reply before the result of a solid call blocks a pass', () => {
     const events = [0, 1, 3, 2].flatMap((index) => request('t1')[index] ?? []);
-    expect(verdictOf(diagram, events)).toMatchObject({ outcome: 'conforms', notes: [{ kind: 'unawaited-call' }] });
+    expect(verdictOf(diagram, events)).toMatchObject({ outcome: 'inconclusive', notes: [{ kind: 'unawaited-call' }] });
     expect(withRemarks(verdictOf(diagram, events, 'unawaited: allow')).unchecked).toBeUndefined();
     expect(verdictOf(diagram, events, 'unawaited: violate').outcome).toBe('violates');
   });

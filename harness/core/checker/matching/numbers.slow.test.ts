@@ -26,7 +26,7 @@ test.each([
   ['a / b > 0.5', 'a=3 b=4', TRUE],
   ['a >= int(b / 2) + 1', 'a=3 b=5', TRUE],
   ['a >= double(b) / 2 + 1', 'a=3 b=5', FALSE],
-  ['a >= b / 2 + 1', 'a=3 b=5', ['noted', 'noted']],
+  ['a >= b / 2 + 1', 'a=3 b=5', ['blocked', 'blocked']],
   ['a in b', 'a="1234567890123456782" b="[1234567890123456781]"', FALSE],
   ['size(a) > 2', 'a=[10,20]', FALSE],
   ['a > b', 'a="2026-05-19T12:00:00+02:00" b="2026-05-19T11:00:00Z"', FALSE],
@@ -58,7 +58,7 @@ table('a sum', 'A-)B: put(a, b); B-)C: pay(c=a+b)', [
 table('a quotient', 'A-)B: put(a); B-)C: pay(c=a/2)', [
   ['violates', 'a decimal keeps its remainder', 'A>B put a="5.0"; B>C pay c=2'],
   ['violates', 'neither reading', 'A>B put a=5; B>C pay c=3'],
-  ['noted', 'an integer may lose it', 'A>B put a=5; B>C pay c=2'],
+  ['blocked', 'an integer may lose it', 'A>B put a=5; B>C pay c=2'],
   ['conforms', 'exact', 'A>B put a=5; B>C pay c=2.5'],
 ]);
 

@@ -124,9 +124,10 @@ export function undrawnFailureField(contract: Contract, index: number, event: Tr
 export const textSubjectOf = (contract: Contract, index: number, { label }: TraceEvent): string =>
   `${subjectOf(contract.drawn[contract.messages[index]?.drawn ?? -1])} = ${label}`;
 
-const GENERAL_SUCCESS = /^(?:ok|okay|success(?:ful)?|succeeded|done|complete[d]?|ack|acknowledged)$/u;
-/** A number with its unit, an ID, a path, a quoted text, or JSON. */
-const DATA = /^(?:\S*[\d/@]\S*|[-+]?[\d.,]+ ?\p{L}{1,5}|[[{"].*|\P{L}*)$/su;
+const GENERAL_SUCCESS =
+  /^(?:ok|okay|success(?:ful)?|succeeded|done|complete[d]?|ack|acknowledged|noerrors?|error(?:null|none|false))$/u;
+/** A number with its unit, an ID, a path, a quoted text, JSON, or `key=value` pairs. */
+const DATA = /^(?:\S*[\d/@]\S*|[-+]?[\d.,]+ ?\p{L}{1,5}|[[{"].*|(?:\w+=\S+(?: |$))+|\P{L}*)$/su;
 
 /**
  * Whether a reply that counts as an arrow in prose may say something else, as `busy` does for `granted`. Other
@@ -224,7 +225,8 @@ const alternativesOf = perContract((contract) => {
 const hasDrawnFields = ({ kind, index, match }: ContractMessage): boolean =>
   kind === 'reply' && match.when === allowsMessage(index);
 
-const areInOtherBranches = ({ fragments = [] }: Contract, one: number, other: number): boolean =>
+/** Whether two arrows are in different branches of one `alt`. */
+export const areInOtherBranches = ({ fragments = [] }: Contract, one: number, other: number): boolean =>
   fragments.some(
     ({ kind, operands }) =>
       kind === 'alt' && operands.filter(({ arrows }) => arrows.includes(one) || arrows.includes(other)).length === 2,

@@ -4,7 +4,7 @@ import { explainContract } from '../../../checking/explain/index.ts';
 import { readBinding, type CompileOptions } from '../../contract/index.ts';
 import { readDocument } from '../../../notations/index.ts';
 import { readShorthand } from '../../../testing/index.ts';
-import { check } from '../../../checking/driver/index.ts';
+import { checkRuns } from '../../../checking/driver/index.ts';
 import { remarksOf } from '../../verdict/index.ts';
 
 const ORDER = 'A->>B: order\nB->>C: charge\nC-->>B: OK\nB->>D: ship\n';
@@ -97,18 +97,18 @@ describe.each<[string, string[], string[]]>([
   const { contract } = compile(binding);
 
   test.each(allowed)('allows and reports: %s', (words) => {
-    const verdict = check(contract, traceOf(words));
+    const verdict = checkRuns(contract, traceOf(words));
     expect(verdict).toMatchObject({ outcome: 'conforms', instances: [{ reason: 'exception "why"' }] });
     expect(remarksOf(verdict).join()).toContain('exception "why"');
-    expect(check(compile(binding, ORDER, { errata: false }).contract, traceOf(words)).outcome).toBe('violates');
+    expect(checkRuns(compile(binding, ORDER, { errata: false }).contract, traceOf(words)).outcome).toBe('violates');
   });
 
   test.each(violating)('does not allow: %s', (words) => {
-    expect(check(contract, traceOf(words)).outcome).toBe('violates');
+    expect(checkRuns(contract, traceOf(words)).outcome).toBe('violates');
   });
 
   test('is not reported for an instance that conforms without it', () => {
-    const verdict = check(contract, traceOf('order trigger charge 200 ship'));
+    const verdict = checkRuns(contract, traceOf('order trigger charge 200 ship'));
     expect(verdict.outcome).toBe('conforms');
     expect(remarksOf(verdict).join()).not.toContain('exception');
   });
@@ -135,7 +135,7 @@ describe('the repetition of an omitted arrow', () => {
     'order waive trigger charge 200',
     'waive trigger ship order charge 200',
   ])('does not allow: %s', (words) => {
-    expect(check(contract, traceOf(words)).outcome).toBe('violates');
+    expect(checkRuns(contract, traceOf(words)).outcome).toBe('violates');
   });
 
   test.each([
@@ -143,7 +143,7 @@ describe('the repetition of an omitted arrow', () => {
     'order waive ship trigger charge 200 trigger charge 200',
     'order waive trigger charge 200 ship charge 200',
   ])('allows, and names both exceptions: %s', (words) => {
-    expect(check(contract, traceOf(words))).toMatchObject({
+    expect(checkRuns(contract, traceOf(words))).toMatchObject({
       outcome: 'conforms',
       instances: [{ reason: 'exception "why", exception "waived"' }],
     });
@@ -151,7 +151,7 @@ describe('the repetition of an omitted arrow', () => {
 
   test('needs a later trigger than the omission', () => {
     const both = compile(`instance: k\n${exception('omit: [charge]\n    repeat: [charge]')}`).contract;
-    expect(check(both, traceOf('order trigger ship charge 200')).outcome).toBe('violates');
+    expect(checkRuns(both, traceOf('order trigger ship charge 200')).outcome).toBe('violates');
   });
 
   test('is not assumed for a call in its drawn place, whose nested call is required', () => {
@@ -160,7 +160,7 @@ describe('the repetition of an omitted arrow', () => {
       'A->>B: order\nB->>C: charge\nB->>D: ship\n',
     ).contract;
     const events = 'X -> B trigger k=1\nX -> B trigger k=1\nA -> B order call=1 k=1\nB -> D ship parent=1 k=1';
-    expect(check(both, readShorthand(`begin\n${events}\nend`))).toMatchObject({
+    expect(checkRuns(both, readShorthand(`begin\n${events}\nend`))).toMatchObject({
       outcome: 'conforms',
       instances: [{ reason: 'exception "why"' }],
     });
@@ -171,9 +171,9 @@ test('a required concurrent loop must handle each instance of the previous loop'
   const diagram = 'loop orders\nA->>B: order\nend\nloop shipping\nB->>D: ship\nend\n';
   const binding = 'concurrent: [orders, shipping]\nmessages: {order: has(k), ship: has(k)}\n';
   const required = compile(`${binding}loops: {shipping: {required: true}}`, diagram).contract;
-  expect(check(compile(binding, diagram).contract, traceOf('order')).outcome).toBe('conforms');
-  expect(check(required, traceOf('order')).outcome).toBe('violates');
-  expect(check(required, traceOf('order ship')).outcome).toBe('conforms');
+  expect(checkRuns(compile(binding, diagram).contract, traceOf('order')).outcome).toBe('conforms');
+  expect(checkRuns(required, traceOf('order')).outcome).toBe('violates');
+  expect(checkRuns(required, traceOf('order ship')).outcome).toBe('conforms');
 });
 
 test.each([
@@ -187,7 +187,7 @@ test.each([
 test('`stop` does not assume that a skipped message is still in flight when the trace has ended', () => {
   const { contract } = compile(`instance: k\n${exception('stop: true')}`, 'A->>B: order\nB->>C: charge\nB->>D: ship\n');
   const outcome = (last: string) =>
-    check(contract, readShorthand(`begin\nA -> B order k=1 point=receive\nX -> B trigger k=1\n${last} k=1\nend`))
+    checkRuns(contract, readShorthand(`begin\nA -> B order k=1 point=receive\nX -> B trigger k=1\n${last} k=1\nend`))
       .outcome;
   expect(outcome('B -> C charge')).toBe('conforms');
   expect(outcome('B -> D ship')).toBe('violates');

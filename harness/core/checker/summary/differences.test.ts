@@ -50,9 +50,8 @@ describe('a binding that declares no difference', () => {
     ['PATCH /holds/{id}', { match: 'PATCH /copies/*', or: 'as drawn' }, 'PATCH /copies/7'],
   ])('contradicts %s with %j', (drawn, entry, sent) => {
     const verdict = ofCall(drawn, entry, sent);
-    expect(verdict).toMatchObject({ outcome: 'conforms', arrows: [{ sent, mismatch: 'contradicted' }] });
+    expect(verdict).toMatchObject({ outcome: 'inconclusive', arrows: [{ sent, mismatch: 'contradicted' }] });
     expect(remarksOf(verdict)).toContainEqual(expect.stringMatching(/^line 2 .* was not checked as drawn/));
-    expect(onlyIfSure(verdict).outcome).toBe('inconclusive');
   });
 
   test.each([

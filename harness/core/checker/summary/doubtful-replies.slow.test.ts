@@ -10,16 +10,16 @@ const paid = (reply: string): string => `W>S bestellen; S>B buchen; B>S ${reply}
 const ORDER = 'W-)S: bestellen; S->>B: buchen; B-->>S: der Beleg; S-)D: liefern';
 
 table('a reply in prose that reports a failure in another language', ORDER, [
-  ['inconclusive', 'in every run', `${paid('Fehler')}; ${paid('Fehler')}`],
-  ['inconclusive', 'in a later run', `${paid('erledigt')}; ${paid('abgelehnt')}`],
-  ['inconclusive', 'without word boundaries', paid('支付失败')],
-  ['noted', 'a success', `${paid('erledigt')}; ${paid('fehlerfrei')}`],
-  ['noted', 'a negation is no failure', paid('keine')],
+  ['blocked', 'in every run', `${paid('Fehler')}; ${paid('Fehler')}`],
+  ['blocked', 'in a later run', `${paid('erledigt')}; ${paid('abgelehnt')}`],
+  ['blocked', 'without word boundaries', paid('支付失败')],
+  ['blocked', 'a success', `${paid('erledigt')}; ${paid('fehlerfrei')}`],
+  ['blocked', 'a negation is no failure', paid('keine')],
   ['violates', 'another fault remains one', 'W>S bestellen; S>B buchen; B>S Fehler'],
 ]);
 
 table('a diagram that draws the failure', `${ORDER}; opt Fehler; S-)W: absagen; end`, [
-  ['noted', 'may have that reply', `${paid('Fehler')}; S>W absagen`],
+  ['blocked', 'may have that reply', `${paid('Fehler')}; S>W absagen`],
 ]);
 
 /** The outcomes in memory and from an index. The diagram has a warning, which `table` does not allow. */

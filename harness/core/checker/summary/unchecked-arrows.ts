@@ -2,6 +2,7 @@
 import { enclosingOperands, placeName, type Contract, type PlacedOperand } from '../../contract/index.ts';
 import { IN_NO_RUN, neverSeen, type ArrowVerdict, subjectOf, type Note } from '../../verdict/index.ts';
 import type { Findings } from './findings.ts';
+import { groupsOf } from '../../base/collections/index.ts';
 
 /** Marks each arrow without events for which the trace has one that no arrow consumed. That arrow is not "never seen". */
 export function withEventsInNoRun(
@@ -40,10 +41,19 @@ export function excusedEverywhereNotes(contract: Contract, arrows: readonly Arro
     .filter(({ callStatus }) => callStatus === 'not-reached' || callStatus === 'other-sender')
     .filter(({ index }) => contract.written?.untested.includes(index) !== true)
     .filter(({ index }) => !operandsAround(index).some(isUntaken) && !isAfterBreak(index));
-  if (excused.length === 0) return [];
-  const places = excused.map((arrow) => placeName(contract, arrow));
-  const text = `checked in no run, although not in an untaken branch: ${places.join(', ')}`;
-  return [{ kind: 'unreached-arrow', text, subjects: excused.map(subjectOf), isBackground: true }];
+  const optional = omissibleArrows(contract);
+  return groupsOf(excused, ({ index }) => optional.has(index)).map((own) => ({
+    kind: optional.has(own[0].index) ? 'untried' : 'unreached-arrow',
+    text: `checked in no run, although not in an untaken branch: ${own.map((one) => placeName(contract, one)).join(', ')}`,
+    subjects: own.map(subjectOf),
+    isBackground: true,
+  }));
 }
+
+/** An exception that names an arrow makes it as optional as a branch. One that only lets a run stop does not. */
+const omissibleArrows = ({ exceptions = [], messages }: Contract): ReadonlySet<number> =>
+  new Set(
+    exceptions.flatMap(({ omit, ignore = [] }) => [...omit, ...ignore]).flatMap((at) => messages[at]?.drawn ?? []),
+  );
 
 const BRANCHES: readonly string[] = ['alt', 'opt', 'break', 'loop'];

@@ -5,6 +5,7 @@ import { subjectOf, type ArrowVerdict, type Note, type SpecVerdict } from '../..
 import { compare, isSimilar, patternOf } from '../matching/compare.ts';
 import { arrowsText, arrowText, messageSubjects } from './arrow-names.ts';
 import type { Findings } from './findings.ts';
+import { areInOtherBranches } from '../matching/reply-texts.ts';
 
 /** At most this many distinct labels are compared for each pair of participants. */
 const LABELS_MAX = 1_000;
@@ -89,8 +90,9 @@ function firstArrowNotes(
 ): Note[] {
   const [seen, ...others] = arrows.filter(({ events }) => events > 0);
   const isFirst = seen !== undefined && others.length === 0 && unseen.every(({ drawn }) => drawn > seen.index);
-  if (!isFirst || unseen.length === 0) return [];
-  const names = arrowsText(contract, [...new Set(unseen.map(({ drawn }) => drawn))]);
+  const beyond = isFirst ? unseen.filter(({ drawn }) => !areInOtherBranches(contract, seen.index, drawn)) : [];
+  if (beyond.length === 0) return [];
+  const names = arrowsText(contract, [...new Set(beyond.map(({ drawn }) => drawn))]);
   return [
     { kind: 'only-first-arrow', text: `nothing was checked beyond the arrow that starts a run: no run takes ${names}` },
   ];

@@ -137,16 +137,20 @@ table(
 );
 
 table('a name that changes within a run', 'L->>F: Append(term); F-->>L: Answer(term)', [
-  ['noted', 'to that of the next run', 'L>F Append term=3; F>L Answer term=4; L>F Append term=4; F>L Answer term=4'],
-  ['noted', 'to that of the run before', 'L>F Append term=3; F>L Answer term=3; L>F Append term=5; F>L Answer term=3'],
-  ['noted', 'in every run', 'L>F Append term=3; F>L Answer term=4; L>F Append term=4; F>L Answer term=5'],
+  ['blocked', 'to that of the next run', 'L>F Append term=3; F>L Answer term=4; L>F Append term=4; F>L Answer term=4'],
+  [
+    'blocked',
+    'to that of the run before',
+    'L>F Append term=3; F>L Answer term=3; L>F Append term=5; F>L Answer term=3',
+  ],
+  ['blocked', 'in every run', 'L>F Append term=3; F>L Answer term=4; L>F Append term=4; F>L Answer term=5'],
   ['violates', 'and a reply is missing', 'L>F Append term=3; F>L Answer term=4; L>F Append term=4'],
 ]);
 
 const hops = (own: number, next: number): string =>
   `A>B get requestId=${own}; B>C read requestId=${next}; B>A got requestId=${own}`;
 table('an undrawn ID', 'A-)B: get(requestId); B-)C: read; B-)A: got', [
-  ['noted', 'each hop has its own', `${hops(1, 71)}; ${hops(2, 72)}`],
+  ['blocked', 'each hop has its own', `${hops(1, 71)}; ${hops(2, 72)}`],
   ['violates', 'one run has another', `${hops(1, 1)}; ${hops(2, 72)}`],
 ]);
 
@@ -203,7 +207,7 @@ test('a fault after many runs with optional ends is certain', async () => {
 });
 
 table('a branch that begins like a run', 'A-)B: a; opt; A-)B: a; A-)B: b; end', [
-  ['conforms', 'two runs skip it', 'A>B a; A>B a'],
+  ['blocked', 'two runs skip it', 'A>B a; A>B a'],
   ['violates', 'it lacks its first arrow', 'A>B a; A>B b'],
 ]);
 
@@ -213,7 +217,10 @@ describe('a heartbeat that looks like the reply to another undrawn message', () 
   const rest = (id: number): string => `C>B Ack jobId=${id}; B>A done jobId=${id}`;
 
   test('does not make its answer a repeat', async () => {
-    expect((await verdictOf(arrows, `${begun}; ${rest(1)}; ${rest(2)}`)).outcome).toBe('conforms');
+    expect((await verdictOf(arrows, `${begun}; ${rest(1)}; ${rest(2)}`)).instances).toMatchObject([
+      { outcome: 'conforms' },
+      { outcome: 'conforms' },
+    ]);
   });
 
   test('does not hide a real one', async () => {
@@ -334,7 +341,7 @@ describe.each(['for each replica', 'for each replica, until a majority'])('a con
     `A-)B: go(kg); opt kg > 20; loop ${label}; B->>Replica: copy; Replica-->>B: kept; end; end; B-)A: done`,
     [
       ['conforms', 'it is false', 'A>B go kg=1; B>A done'],
-      ['noted', 'it is true', 'A>B go kg=30; B>A done'],
+      ['blocked', 'it is true', 'A>B go kg=30; B>A done'],
     ],
   );
 });
@@ -420,14 +427,14 @@ table(
   [
     ['conforms', 'it answers a heartbeat', `${finished(1)}; ${gaveUp(2, 'B>C ping', 'C>B OK')}; ${finished(3)}`],
     ['violates', 'the heartbeat comes after it', `${finished(1)}; ${gaveUp(2, 'C>B OK')}; B>C ping; ${finished(3)}`],
-    ['noted', 'the heartbeat has another answer', `${finished(1)}; ${finished(2, 'B>C ping', 'C>B pong', 'C>B OK')}`],
-    ['noted', 'that answer comes after it', `${finished(1)}; ${gaveUp(2, 'B>C ping', 'C>B OK', 'C>B pong')}`],
+    ['blocked', 'the heartbeat has another answer', `${finished(1)}; ${finished(2, 'B>C ping', 'C>B pong', 'C>B OK')}`],
+    ['blocked', 'that answer comes after it', `${finished(1)}; ${gaveUp(2, 'B>C ping', 'C>B OK', 'C>B pong')}`],
     [
       'conforms',
       'each has its own heartbeat',
       `${finished(1, 'B>C ping', 'C>B pong')}; ${gaveUp(2, 'B>C ping', 'C>B OK')}`,
     ],
-    ['noted', 'its call may precede the log', `${finished(1, 'C>B OK')}; ${gaveUp(2)}`],
+    ['blocked', 'its call may precede the log', `${finished(1, 'C>B OK')}; ${gaveUp(2)}`],
     ['violates', 'a whole run precedes it', `${gaveUp(1)}; ${gaveUp(2, 'C>B OK')}; ${finished(3)}`],
     ['violates', 'it comes twice', `${gaveUp(1, 'C>B OK', 'C>B OK')}; ${finished(2)}`],
   ],

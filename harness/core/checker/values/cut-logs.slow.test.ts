@@ -56,7 +56,7 @@ table('a key that an earlier run may have too', 'C-)S: get(key); S-)K: look(key)
 
 const OFFERED = 'C>S find xid=1; S>C offer xid=1 ip=p';
 table('a key that is no ID', 'C-)S: find(xid); S-)C: offer(xid, ip); C-)S: take(xid, ip)', [
-  ['noted', 'an event of no run shares another value', `${OFFERED}; C>S take xid=9 ip=p; C>S take xid=1 ip=p`],
+  ['blocked', 'an event of no run shares another value', `${OFFERED}; C>S take xid=9 ip=p; C>S take xid=1 ip=p`],
   ['violates', 'it shares the key', `${OFFERED}; C>S take xid=1 ip=p; C>S take xid=1 ip=p`],
 ]);
 
@@ -89,7 +89,7 @@ table('a diagram that begins with `par`', 'par; A->>B: x; B-->>A: xx; and; A->>C
   ['inconclusive', 'the log begins after one request', `A>C y; B>A xx; C>A yy; A>D done; ${ASKED}`],
   ['inconclusive', 'the log begins after one branch', `A>C y; C>A yy; A>D done; ${ASKED}`],
   ['violates', 'the same after a begin marker', `begin; A>C y; C>A yy; A>D done; ${ASKED}`],
-  ['violates', 'a later run lacks that branch', `${ASKED}; A>C y; C>A yy; A>D done`],
+  ['inconclusive', 'a later run lacks that branch', `${ASKED}; A>C y; C>A yy; A>D done`],
   ['violates', 'the first run has both requests, and lacks a reply', `A>C y; A>B x; C>A yy; A>D done; ${ASKED}`],
 ]);
 
@@ -114,8 +114,8 @@ table(
     ['inconclusive', 'the first is further on', jobs(`xx1; y2; xx2; yy1; yy2; done1; done2; ${THIRD}`)],
     ['violates', 'after a begin marker', jobs(`begin; x1; y1; y2; xx1; yy1; yy2; done1; done2; ${THIRD}`)],
     ['inconclusive', 'the first has both branches', jobs(`x1; y1; y2; xx1; yy1; yy2; done1; done2; ${THIRD}`)],
-    ['violates', 'a later run lacks it too', jobs('x1; y1; y2; xx1; yy1; yy2; done1; done2; y3; yy3; done3')],
-    ['violates', 'the first has ended', jobs(`y1; yy1; done1; y2; yy2; done2; ${THIRD}`)],
+    ['inconclusive', 'a later run lacks it too', jobs('x1; y1; y2; xx1; yy1; yy2; done1; done2; y3; yy3; done3')],
+    ['inconclusive', 'the first has ended', jobs(`y1; yy1; done1; y2; yy2; done2; ${THIRD}`)],
     ['violates', 'no run gets past the lost branch', jobs('y1; yy1; y2; yy2; y3; yy3')],
   ],
 );
@@ -128,6 +128,6 @@ table(
     ['inconclusive', 'both runs are cut', jobs(`x12; x22; xx11; xx21; xx12; xx22; done1; done2; ${FANNED}`)],
     ['inconclusive', 'the first is whole', jobs(`x11; x12; x22; xx11; xx12; xx22; done1; done2; ${FANNED}`)],
     ['violates', 'after a begin marker', jobs(`begin; x11; x12; x22; xx11; xx12; xx22; done1; done2; ${FANNED}`)],
-    ['violates', 'the first has ended', jobs(`x12; xx12; done1; x22; xx22; done2; ${FANNED}`)],
+    ['inconclusive', 'the first has ended', jobs(`x12; xx12; done1; x22; xx22; done2; ${FANNED}`)],
   ],
 );

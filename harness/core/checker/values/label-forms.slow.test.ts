@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import { contractOf, resultOf, table, verdictOf, verdictOfLog } from '../../../testing/log-tables.ts';
 import { readTraceText } from '../../trace/index.ts';
 import { check } from '../../../checking/driver/index.ts';
-import { withRemarks } from '../../../testing/verdict-remarks.ts';
+import { withRemarks, outcomeOfRuns } from '../../../testing/verdict-remarks.ts';
 
 const OPENED = 'A>B OpenRequest user=1; A>B OpenRequest user=2';
 
@@ -21,14 +21,14 @@ test.each([
   ['conforms', 'A>B get; B>A sum amount=5; A>C pay'],
 ])('%s: a reply with a remark stays prose in %s', async (outcome, events) => {
   const verdict = await verdictOf('A->>B: get; B-->>A: the total (amount); opt amount > 1; A-)C: pay; end', events);
-  expect(verdict.outcome).toBe(outcome);
+  expect(outcomeOfRuns(verdict)).toBe(outcome);
 });
 
 const commitOf = (name: string): string => `A-)B: commit; par; B-)A: done(${name}); and; B-)C: drop(${name}); end`;
 const COMMITS = 'A>B commit; B>C drop tid=1; B>A done tid=1; A>B commit; B>C drop tid=2; B>A done tid=2';
 
 table('a name in two branches of a par', commitOf('tid'), [
-  ['noted', 'another', 'A>B commit; B>A done tid=2; B>C drop tid=1'],
+  ['blocked', 'another', 'A>B commit; B>A done tid=2; B>C drop tid=1'],
   ['conforms', 'the same', COMMITS],
 ]);
 
@@ -45,7 +45,7 @@ table('one message in two branches of a par', 'A-)B: go; par; B-)C: put(keyId); 
 table('a letter on several arrows', 'A->>B: ask(term=T); B-->>A: vote(term=T)', [
   ['violates', 'another number', 'A>B ask term=8; B>A vote term=7'],
   ['violates', 'a constant', 'A>B ask term=T; B>A vote term=U'],
-  ['noted', 'another letter throughout', 'A>B ask term=U; B>A vote term=U'],
+  ['blocked', 'another letter throughout', 'A>B ask term=U; B>A vote term=U'],
   ['conforms', 'one number', 'A>B ask term=8; B>A vote term=8'],
 ]);
 

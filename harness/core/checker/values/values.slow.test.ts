@@ -22,7 +22,7 @@ table('names', ORDER, [
     `A>B order orderId=1 amount=5; A>B order orderId=2 amount=5; ${paid(2)}; ${paid(1)}`,
   ],
   [
-    'noted',
+    'blocked',
     'an event lacks the ID',
     'A>B order orderId=1 amount=5; B>C charge amount=5; C>B charged; B>A confirmed; A>B order orderId=2 amount=5; ' +
       paid(2),
@@ -62,13 +62,13 @@ table('names', ORDER, [
 table('values in the text', 'A->>B: Prepare(n); B-->>A: Promise(n, ok=true)', [
   ['conforms', 'the same', 'A>B Prepare(n=1); B>A Promise(n=1,ok=true)'],
   ['conforms', 'the drawn text itself', 'A>B Prepare(n); B>A Promise(n,ok=true)'],
-  ['noted', 'another name', 'A>B Prepare(n=1); B>A Promise(n=2,ok=true)'],
+  ['blocked', 'another name', 'A>B Prepare(n=1); B>A Promise(n=2,ok=true)'],
   ['violates', 'another constant', 'A>B Prepare(n=1); B>A Promise(n=1,ok=false)'],
 ]);
 
 table('a word as the value', 'A-)B: go(role=leader)', [
   ['conforms', 'every event has it', 'A>B go role=Leader'],
-  ['noted', 'no event has it, so it may be a name', 'A>B go role=7'],
+  ['blocked', 'no event has it, so it may be a name', 'A>B go role=7'],
 ]);
 
 table(
@@ -293,7 +293,7 @@ table('branches', REVIEW, [
   ['conforms', 'a number as text', 'A>B order amount="100.5"; B>C review; B>A done'],
   ['violates', 'else although one is true', 'A>B order amount=500; B>C accept; B>A done'],
   ['violates', 'a false branch', 'A>B order amount=5; B>C review; B>A done'],
-  ['noted', 'a run without the value', 'A>B order amount=5; B>C accept; B>A done; A>B order; B>C review; B>A done'],
+  ['blocked', 'a run without the value', 'A>B order amount=5; B>C accept; B>A done; A>B order; B>C review; B>A done'],
 ]);
 
 table(

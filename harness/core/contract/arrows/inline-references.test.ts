@@ -86,7 +86,7 @@ describe('a reference', () => {
     const verdict = check(contract, readShorthand('User -> Web open call=1\nWeb -> User page reply=1'), {
       complete: true,
     });
-    expect(verdict.outcome).toBe('conforms');
+    expect(verdict.outcome).toBe('inconclusive');
     expect(remarksOf(verdict)).toContain('line 3 refers to "Log in", which could not be resolved and was not checked');
   });
 

@@ -26,6 +26,9 @@ export function writtenIn({ content, plans, choices, diagram }: Sources, binding
     settings: Object.fromEntries(keys.map(([key, value]) => [key, typeof value === 'string' ? value : ''])),
     accept: acceptedBy(content, binding?.content ?? {}),
     untested: plans.flatMap(({ arrow, bound }) => (bound?.details.untested === undefined ? [] : arrow.drawn)),
+    fallible: plans.flatMap(({ arrow, bound }) =>
+      arrow.mayBeLost || bound?.details.mayFail !== undefined ? arrow.drawn : [],
+    ),
     countedLoops: [...choices.countedLoops],
   };
 }

@@ -1,6 +1,6 @@
 // Plants one fault at a time in the correct recordings. Whether the diagram rules a mutant out is decided without the checker.
 import { afterAll, expect, test } from '@jest/globals';
-import { check } from '../../../checking/driver/index.ts';
+import { check, checkRuns } from '../../../checking/driver/index.ts';
 import { traceOfSpans } from '../../../sources/span-files/index.ts';
 import { isDeepRun } from '../../../testing/index.ts';
 import { isAllowed, MUTATIONS, mutantsOf, runsOf } from '../testing/mutants/mutants.ts';
@@ -39,7 +39,7 @@ test.each(recordings)(
     for (const run of sample(runsOf(contract, traceOfSpans(spans)), 2)) {
       count('runs');
       // Otherwise every mutant would be ruled out, or caught.
-      expect([isAllowed(run, run.operations), check(contract, run.trace).outcome]).toEqual([true, 'conforms']);
+      expect([isAllowed(run, run.operations), checkRuns(contract, run.trace).outcome]).toEqual([true, 'conforms']);
       const mutants = mutantsOf(run);
       for (const mutant of MUTATIONS.flatMap((kind) =>
         sample(

@@ -201,7 +201,7 @@ function replyTo({ event: call }: SpanEvent, span: Span, sender: SpanEnd, receiv
     span: { protocol, convention, labels: NONE, sender, receiver, failed, isHousekeeping, code },
   };
   if (status !== undefined) event.status = status.code;
-  if (protocol === 'database' && isMiss(span)) event.span = { ...event.span, isMiss: true };
+  if (isMiss(span, protocol)) event.span = { ...event.span, isMiss: true };
   return { event, source: span.source, line: span.line };
 }
 

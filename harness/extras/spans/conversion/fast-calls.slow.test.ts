@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { check } from '../../../checking/driver/index.ts';
+import { check, checkRuns } from '../../../checking/driver/index.ts';
 import { compileContract } from '../../../sources/index.ts';
 import { readDocument } from '../../../notations/index.ts';
 import { caseCount } from '../../../testing/index.ts';
@@ -67,9 +67,9 @@ test('a correct run conforms even if its calls are faster than the resolution of
   fc.assert(
     fc.property(fc.array(item, { maxLength: 5 }), durations, (items, times) => {
       const calls = ['lock', ...items.flatMap((steps) => ['read', ...steps.flat()]), 'unlock'];
-      expect(check(contract, { events: spansToEvents(record(calls, times)), begun: true, ended: true }).outcome).toBe(
-        'conforms',
-      );
+      expect(
+        checkRuns(contract, { events: spansToEvents(record(calls, times)), begun: true, ended: true }).outcome,
+      ).toBe('conforms');
     }),
     { numRuns: caseCount(200, 5000), seed: 1 },
   );

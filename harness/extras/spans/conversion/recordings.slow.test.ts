@@ -52,9 +52,9 @@ test.each(cases)('$trace $outcome with $spec and no binding', ({ spec, trace, ou
     expect(lines.split('|')).toContain(String(verdict.arrows[arrow ?? -1]?.line));
 });
 
-test('a missing await gives a warning when the reply of the database is not in the diagram', () => {
+test('a missing await blocks a pass when the reply of the database is not in the diagram', () => {
   const verdict = checkSpans('shop/no-db-reply.mmd', spansOf('shop/bug-missing-await.jsonl.gz'));
-  expect(verdict).toMatchObject({ outcome: 'conforms', unchecked: 1 });
+  expect(verdict).toMatchObject({ outcome: 'inconclusive', settlement: { lines: ['unawaited: warn'] } });
   expect(remarksOf(verdict).join('\n')).toContain('"UPDATE orders" was still open');
   expect(withRemarks(checkSpans('shop/no-db-reply.mmd', spansOf('shop/good.jsonl.gz'))).unchecked).toBeUndefined();
 });

@@ -12,9 +12,13 @@ const RECORDS_STATUS =
 const MISS =
   /^(?:redis: nil|(?:sql: )?no rows in result set|record not found|memcache: cache miss|mongo: no documents in result)$/u;
 
-/** Whether the error of a span is only an empty result. */
-export const isMiss = ({ status, attributes }: Span): boolean =>
-  status === 'error' && MISS.test(String(attributes['exception.message']));
+/** Whether the error of a span is only an empty result, or asks a GraphQL client to send the text of its query. */
+export function isMiss({ status, attributes }: Span, protocol: string | undefined): boolean {
+  if (status !== 'error') return false;
+  return protocol === 'database'
+    ? MISS.test(String(attributes['exception.message']))
+    : attributes['error.type'] === 'PERSISTED_QUERY_NOT_FOUND';
+}
 
 /**
  * Whether the caller timed out, lost the connection or cancelled the call. A cancelled HTTP call has neither a status code

@@ -67,7 +67,9 @@ export class GraphqlRequests {
 export function readGraphqlErrors(operation: Operation, response: unknown): void {
   const { errors } = fieldsOf(response);
   if (!Array.isArray(errors) || errors.length === 0) return;
-  const code = textOf(fieldsOf(fieldsOf(errors[0])['extensions'])['code']);
+  const { message, extensions } = fieldsOf(errors[0]);
+  const code =
+    message === 'PersistedQueryNotFound' ? 'PERSISTED_QUERY_NOT_FOUND' : textOf(fieldsOf(extensions)['code']);
   operation.isFailed = true;
   operation.attributes['error.type'] = code !== undefined && /^[\w.-]{1,80}$/u.test(code) ? code : 'graphql_error';
 }

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
 import { check, compileContract, readBinding, readDocument, readTraceText, type SpecVerdict } from '../../../index.ts';
 import { onlyIfSure } from '../../../core/verdict/index.ts';
-import { withRemarks } from '../../../testing/verdict-remarks.ts';
+import { withRemarks, outcomeOfRuns } from '../../../testing/verdict-remarks.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 const phase = (name: string) => ({ 'k8s.pod.phase': name });
@@ -113,7 +113,7 @@ test.each([
   // No word in a label makes an arrow optional.
   ['create, Kubelet->>Runtime: pull image if needed, start', LIFE, 'violates'],
 ])('the diagram "%s" with the events "%s" %s', (lines, events, outcome) => {
-  expect(verdictOf(lines, events).outcome).toBe(outcome);
+  expect(outcomeOfRuns(verdictOf(lines, events))).toBe(outcome);
 });
 
 describe('--sure', () => {
@@ -123,7 +123,7 @@ describe('--sure', () => {
   };
 
   test('fails if an arrow was excused in every run', () => {
-    expect(outcomesOf(POD, 'create bind delete')).toEqual(['conforms', 'inconclusive']);
+    expect(outcomesOf(POD, 'create bind delete')).toEqual(['inconclusive', 'inconclusive']);
     expect(outcomesOf('create, get, bind', 'create bind')).toEqual(['conforms', 'inconclusive']);
   });
 
@@ -157,5 +157,5 @@ test.each([
   const read = (name: string) => readFileSync(`tests/spec-copies/pod-deletion/${name}`, 'utf8');
   const bindings = readBinding(read('diagram.bindings.yaml'), 'diagram.bindings.yaml').value;
   const { value } = compileContract(readDocument(read('diagram.mmd'), 'diagram.mmd').value[0]!, bindings);
-  expect(check(value, traceOf(`${LIFE} ${events}`)).outcome).toBe(outcome);
+  expect(outcomeOfRuns(check(value, traceOf(`${LIFE} ${events}`)))).toBe(outcome);
 });

@@ -131,11 +131,11 @@ table(
   'Client->>Owner: set(key); loop for each peer; Owner->>Peer: store(key, rid={put}); Peer-->>Owner: stored(rid={put}); end; Owner-->>Client: done(key)',
   [
     ['violates', 'by its owner', `${SET}; n1>n2 store key=k rid=2; n2>n1 stored rid=2`],
-    ['noted', 'during a read', `${SET}; client>n1 get key=k; n1>n2 store key=k rid=2; n2>n1 stored rid=2`],
+    ['blocked', 'during a read', `${SET}; client>n1 get key=k; n1>n2 store key=k rid=2; n2>n1 stored rid=2`],
     ['violates', 'during a read of another key', `${SET}; client>n1 get key=z; n1>n2 store key=k rid=2`],
-    ['noted', 'by another node', `${SET}; n2>n1 store key=k rid=2; n1>n2 stored rid=2`],
-    ['noted', 'an unknown key is answered', `${SET}; n2>n1 store key=z rid=2; n1>n2 stored rid=2`],
-    ['noted', 'an undrawn request is answered', `${SET}; n2>n1 ping rid=2; n1>n2 stored rid=2`],
+    ['blocked', 'by another node', `${SET}; n2>n1 store key=k rid=2; n1>n2 stored rid=2`],
+    ['blocked', 'an unknown key is answered', `${SET}; n2>n1 store key=z rid=2; n1>n2 stored rid=2`],
+    ['blocked', 'an undrawn request is answered', `${SET}; n2>n1 ping rid=2; n1>n2 stored rid=2`],
     ['inconclusive', 'an answer has no request', `${SET}; n1>n2 stored rid=2`],
   ],
 );

@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals';
-import { check } from '../../../../index.ts';
 import { transcriptCases, transcriptFiles } from '../../../../testing/stream-cases.ts';
 import type { Contract, Node } from '../../../contract/index.ts';
 import { withMembers } from '../../matching/members.ts';
 import { caseCount } from '../../../../testing/index.ts';
 import { DECLINED } from './declined.ts';
+import { checkRuns } from '../../../../checking/driver/index.ts';
 
 /** Adds a fan-out without arrows. It changes no meaning, but makes the search for readings check the whole diagram. */
 function withIdleFanOut(contract: Contract): Contract {
@@ -26,8 +26,8 @@ test.each(transcriptFiles())('a fan-out elsewhere in the diagram changes no outc
   const options = { complete: true, alignment: { instancesMax: 0, lettersMax: 0, statesMax: 0, stepsMax: 0 } };
   const differences = cases.flatMap(({ contract, trace, complete, line }) => {
     if (!complete || contract.fanOuts !== undefined || withMembers(contract, trace.events).hasMembers) return [];
-    const plain = check(contract, trace, options).outcome;
-    const { outcome, instances } = check(withIdleFanOut(contract), trace, options);
+    const plain = checkRuns(contract, trace, options).outcome;
+    const { outcome, instances } = checkRuns(withIdleFanOut(contract), trace, options);
     const isDeclined = instances.some(({ finding }) => DECLINED.some((one) => one.finding === finding));
     return plain === outcome || isDeclined ? [] : `line ${line}: ${outcome}, not ${plain}`;
   });

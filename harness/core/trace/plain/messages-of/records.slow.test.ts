@@ -71,7 +71,7 @@ function rpcOf(text: string): object {
 
 test.each([
   ['violates', SESSION, '> 1 open; > - notifications/ready; < 1 result; > 2 tools/list; < 2 result'],
-  ['noted', SESSION, '> 1 open; < 1 error; > - notifications/ready; > 2 tools/list; < 2 result'],
+  ['blocked', SESSION, '> 1 open; < 1 error; > - notifications/ready; > 2 tools/list; < 2 result'],
   ['violates', SESSION, `${OPENED}; > 2 tools/list; < 2 error`],
   ['violates', SESSION, `${OPENED}; > 2 tools/list; > 3 ping; < 3 result`],
   ['inconclusive', SESSION, `${OPENED}; > 2 tools/list; < 9 result`],
