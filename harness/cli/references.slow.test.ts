@@ -26,7 +26,7 @@ beforeAll(() => {
   writeFileSync(file('settle-the-books.mmd'), 'sequenceDiagram\n  Gateway->>Ledger: post\n');
   writeFileSync(file('around.ndjson'), trace(AROUND));
   writeFileSync(file('whole.ndjson'), trace([AROUND[0] ?? '', 'Gateway Ledger post', ...AROUND.slice(1)]));
-  writeFileSync(file('binding.yaml'), 'order: lifeline\n');
+  writeFileSync(file('rules.yaml'), 'order: lifeline\n');
 });
 afterAll(() => {
   rmSync(folder, { recursive: true });

@@ -1,8 +1,8 @@
 import { describe, expect, test } from '@jest/globals';
 import { readShorthand } from '../testing/index.ts';
 import { byteSourceOf, ndjsonOf, outcomesOf, tryCompile } from '../testing/stream-cases.ts';
-import { checkRuns, checkRunsOfStream } from '../checking/driver/index.ts';
-import { withRemarks } from '../testing/verdict-remarks.ts';
+import { check, checkStream } from '../checking/driver/index.ts';
+import { withRemarks, outcomeOfRuns } from '../testing/verdict-remarks.ts';
 
 const LIMIT = 40;
 const KEY = 'parameters: {job: job}';
@@ -18,12 +18,12 @@ async function verdicts(diagram: string, binding: string, lines: readonly string
   const contract = tryCompile(`sequenceDiagram\n${diagram.replaceAll(';', '\n')}\n`, binding)!;
   const trace = readShorthand(['begin', ...lines].join('\n'));
   expect(trace.events.length).toBeGreaterThan(LIMIT);
-  const streamed = await checkRunsOfStream([contract], byteSourceOf(ndjsonOf(trace)), {
+  const streamed = await checkStream([contract], byteSourceOf(ndjsonOf(trace)), {
     complete,
     partitionEventsMax: LIMIT,
     batchEvents: 0,
   });
-  return { limited: streamed.verdicts[0]!, full: checkRuns(contract, trace, { complete }) };
+  return { limited: streamed.verdicts[0]!, full: check(contract, trace, { complete }) };
 }
 
 const DEPLOY = 'U-)A: deploy;A-)N: run;N-)A: done';
@@ -83,7 +83,7 @@ describe('a partition above the limit', () => {
     ],
   ])('conforms as in memory if %s', async (_name, diagram, binding, lines) => {
     const { limited, full } = await verdicts(diagram, binding, lines);
-    expect(limited.outcome).toBe('conforms');
+    expect(outcomeOfRuns(limited)).toBe('conforms');
     expect(outcomesOf(limited)).toEqual(outcomesOf(full));
     expect([limited.arrows, withRemarks(limited).unchecked]).toEqual([full.arrows, withRemarks(full).unchecked]);
   });
@@ -153,7 +153,7 @@ describe('a partition above the limit', () => {
       `S -> W 201 reply=${at}`,
     ]);
     const { limited, full } = await verdicts('W->>S: buy;S-)O: create;S-->>W: 201', KEY, lines);
-    expect(full.outcome).toBe('conforms');
+    expect(outcomeOfRuns(full)).toBe('conforms');
     expect(['conforms', 'inconclusive']).toContain(limited.outcome);
   });
 });

@@ -122,10 +122,11 @@ describe('a native trace', () => {
       expect(output).not.toContain('--verbose');
     });
 
-    test('the last line counts the warnings', async () => {
+    test('a pass counts the warnings on its last line', async () => {
       const flags = ['--trace', trace('good.ndjson', steps), '--junit', file('junit.xml')];
+      flags.push('--config', file('accept.yaml', 'version: 1\naccept: { skipped-file: all }\n'));
       expect((await run('check', folder, ...flags)).output).toMatch(
-        /junit: .*\n\? inconclusive: .*, with 9 warnings\n/,
+        /junit: .*\n✓ conforms: .*, with 9 warnings and 1 note/,
       );
       expect((await run('check', long, ...flags)).output).toMatch(/\(exit code 0\)\n$/);
     });

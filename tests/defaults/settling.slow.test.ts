@@ -43,7 +43,7 @@ const settle = (example: Example, records = example.correct) =>
 
 test('a binding that has the key already gets `accept`', async () => {
   const example = { ...EXAMPLES['other-words'], binding: 'messages:\n  ship: ship\n' };
-  expect(await settle(example)).toEqual([3, 0, 'accept: { other-words: ["granted"] }']);
+  expect(await settle(example)).toEqual([3, 0, 'accept: { other-words: ["granted = yes"] }']);
 });
 
 test('one paste settles several findings', async () => {

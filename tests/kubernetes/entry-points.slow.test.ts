@@ -17,11 +17,11 @@ import type { Contract } from '../../harness/core/contract/index.ts';
 import { readTraceText, sourceOfTrace, type Trace } from '../../harness/core/trace/index.ts';
 import { judgeRun, type SpecVerdict } from '../../harness/core/verdict/index.ts';
 import { createMatcher } from '../../harness/matcher/to-conform-to.ts';
-import { verdictOfResult } from '../../harness/sources/index.ts';
 import { BUILT_CLI } from '../../harness/testing/built-cli.ts';
 import { isDeepRun } from '../../harness/testing/case-count.ts';
 import { byteSourceOf } from '../../harness/testing/stream-cases.ts';
 import { traceOf } from '../operators/audit-logs.ts';
+import { verdictOfResult } from '../../harness/index.ts';
 
 interface Case {
   readonly log: string;
@@ -76,8 +76,22 @@ const isAudit = (text: string): boolean => text.includes('"auditID"');
 const ENTRY_POINTS: Record<string, (contracts: Contract[], trace: Trace, text: string) => unknown> = {
   checkTogether: (contracts, trace) =>
     outcomesOf(concludeAll(checkTogether(contracts, trace, COMPLETE), contracts, {})),
-  checkWithoutHints: (contracts, trace) => outcomesOf(contracts.map((one) => checkWithoutHints(one, trace, COMPLETE))),
-  'the grid': (contracts, trace) => outcomesOf(contracts.map((one) => quickCheck(one, { trace, stuck: null }))),
+  checkWithoutHints: (contracts, trace) =>
+    outcomesOf(
+      concludeAll(
+        contracts.map((one) => checkWithoutHints(one, trace, COMPLETE)),
+        contracts,
+        {},
+      ),
+    ),
+  'the grid': (contracts, trace) =>
+    outcomesOf(
+      concludeAll(
+        contracts.map((one) => quickCheck(one, { trace, stuck: null })),
+        contracts,
+        {},
+      ),
+    ),
   'a stream of events': async (contracts, trace) =>
     outcomesOf((await checkStream(contracts, sourceOfTrace(trace, 'log'), COMPLETE)).verdicts),
   'a stream of bytes': async (contracts, trace, text) => {

@@ -153,9 +153,9 @@ rule('an arrow that no run takes is untested or a bug', CHOICE, [
   ['violates', `${NEW}; ${READY}; o patch Job/a spec.v=2`, WAIVED],
   ['conforms.*a bug that skips it would pass', `${NEW}; ${JOB}; ${READY}`, WAIVED],
 ]);
-rule('one line confirms the caller and waives the arrow', CHOICE, [
+rule('one line confirms the caller, and another waives the arrow', CHOICE, [
   [
-    'blocked.*participants: { "Shop Operator": \\["kopf"\\] }, messages',
+    'blocked.*participants: { "Shop Operator": \\["kopf"\\] }.*messages',
     `${NEW}; ${JOB}; ${READY}`.replaceAll('; o ', '; kopf '),
   ],
 ]);

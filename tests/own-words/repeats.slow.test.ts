@@ -3,6 +3,7 @@ import { describe, expect, test } from '@jest/globals';
 import { check, compileContract, readDocument, type Contract } from '../../harness/index.ts';
 import { describeTranslation, isReadAsDrawn } from '../../harness/sources/kubernetes/own-words/index.ts';
 import { CONTRACTS, traceOf, UNBOUND } from './verdicts.ts';
+import { outcomeOfRuns } from '../../harness/testing/verdict-remarks.ts';
 
 const stored = (from: string, text: string): string[] => [
   `${from}>api ${text}`,
@@ -78,7 +79,7 @@ describe.each([
     ['list read bind new read bound get run status', 'conforms'],
     ['list read new bind poll get run status bound', 'conforms'],
   ])('%s %s', (words, outcome) => {
-    expect(check(contract, traceFor(words), { complete: true }).outcome).toBe(outcome);
+    expect(outcomeOfRuns(check(contract, traceFor(words), { complete: true }))).toBe(outcome);
   });
 });
 

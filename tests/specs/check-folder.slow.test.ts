@@ -184,7 +184,7 @@ test('the operations and counts that a diagram names are played, and no others e
   expect(failures).toEqual({
     'by-two.mmd': expect.stringMatching(/fails in every scenario.*replicas: 0 → 2/s),
     'empty.mmd': expect.stringMatching(/checked in no run.*line 3/),
-    'forced-waits.mmd': expect.stringContaining('checked in no run'),
+    'forced-waits.mmd': expect.stringContaining('no run takes "delete the Pod"'),
     'scaled-few.mmd': expect.stringContaining('to 2 objects, not to 1'),
     'status-early.mmd': expect.stringContaining('out of order'),
   });

@@ -12,7 +12,14 @@ import {
   type Unmatched,
 } from '../bind/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
-import { isUndecided, neverSeen, type RunVerdict, bindingFileOf, bindingHeaderOf } from '../../core/verdict/index.ts';
+import {
+  isUndecided,
+  neverSeen,
+  type RunVerdict,
+  bindingFileOf,
+  bindingHeaderOf,
+  type SpecVerdict,
+} from '../../core/verdict/index.ts';
 import type { Rerun } from '../../cli/next-commands.ts';
 import { flagsText, shellWord } from '../../cli/shell-word.ts';
 import type { LoadedSpec, LoadedSpecs, SpecOptions } from '../../cli/specs.ts';
@@ -39,7 +46,7 @@ export function suggestBindings(
     .flatMap((spec, index) => {
       const verdict = run.specs[index];
       const unseen = new Set(verdict === undefined ? [] : neverSeen(verdict).map((arrow) => arrow.index));
-      return unseen.size === 0 ? [] : [{ ...spec, index, unseen, conforms: verdict?.outcome === 'conforms' }];
+      return unseen.size === 0 ? [] : [{ ...spec, index, unseen, conforms: hasConformingRuns(verdict) }];
     })
     // An arrow that the vocabulary read needs no guess.
     .filter(({ contract }) => contract.flow === undefined)
@@ -73,6 +80,10 @@ export function suggestBindings(
   ];
   return [...quick, { lines, brief: lines }];
 }
+
+/** A note may still block the pass. */
+const hasConformingRuns = (verdict: SpecVerdict | undefined): boolean =>
+  verdict?.outcome === 'conforms' || verdict?.settlement !== undefined;
 
 /**
  * Names `bind` for the undecided diagrams that it would make pass. Its search reads more events than a suggestion does,

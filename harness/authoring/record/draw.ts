@@ -12,6 +12,7 @@ import { oddRequestsOf } from './odd-requests.ts';
 import { fanOutVersions } from './groups.ts';
 import { labelled, toDiagram, type Drawing } from './to-diagram.ts';
 import type { Contract } from '../../core/contract/index.ts';
+import { getOrCompute } from '../../core/base/collections/index.ts';
 
 export interface Drawn {
   readonly text: string;
@@ -73,7 +74,19 @@ function titled(drawing: Drawing, { label, receiver }: EntryPoint, { isFlow }: D
   const plain = toDiagram(drawing, label);
   const strict = toDiagram(drawing, `${label} (${receiver})`);
   const hasSharedNames = compileContract(strict, []).value.placeholders !== undefined;
-  return !isFlow && hasSharedNames ? [strict, plain] : [plain];
+  return !isFlow && hasSharedNames ? [strict, withOwnPlaceholders(plain)] : [plain];
+}
+
+/** Values that differ in the sample get different names: `GET /a/{id}` and `GET /b/{id2}`. */
+function withOwnPlaceholders(diagram: Diagram): Diagram {
+  const labelsByName = new Map<string, string[]>();
+  const renamed = (label: string): string =>
+    label.replace(/\{(\w+)\}/gu, (whole, name: string) => {
+      const labels = getOrCompute(labelsByName, name, (): string[] => []);
+      if (!labels.includes(label)) labels.push(label);
+      return labels[0] === label ? whole : `{${name}${labels.indexOf(label) + 1}}`;
+    });
+  return { ...diagram, messages: diagram.messages.map((message) => ({ ...message, text: renamed(message.text) })) };
 }
 
 function countNotes(text: string, { requests: { length } }: EntryPoint, unit: string): readonly string[] {

@@ -235,7 +235,8 @@ test('a name from two routes is compared only if its values agree in the sample'
     http(`b GET /b/${other} 200 /b/:userId`),
   ];
   expect(record(calls(1, 1), calls(2, 2)).outcome(...calls(3, 4))).toBe('violates');
-  expect(record(calls(1, 1), calls(2, 5)).outcome(...calls(3, 4))).toBe('conforms');
+  const { text, outcome } = record(calls(1, 1), calls(2, 5));
+  expect([text, outcome(...calls(3, 4))]).toEqual([expect.stringContaining('GET /b/{userId2}'), 'conforms']);
 });
 
 test('counts from fewer than three requests get a note', () => {

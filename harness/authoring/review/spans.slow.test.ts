@@ -11,7 +11,7 @@ import { readDocument } from '../../notations/index.ts';
 import { readSpans, traceOfSpans } from '../../sources/span-files/index.ts';
 import { knownBindingFor, sampleOf } from '../bind/index.ts';
 import { suggestForSpans, withAnswers } from './index.ts';
-import { withRemarks } from '../../testing/verdict-remarks.ts';
+import { withRemarks, outcomeOfRuns } from '../../testing/verdict-remarks.ts';
 
 const path = (file: string) => join(import.meta.dirname, '../../extras/spans/testdata/shop', file);
 async function traceOf(name: string) {
@@ -92,7 +92,7 @@ describe('the review', () => {
       arrow: index,
     }));
     const contract = compile(prose, withAnswers(text, prose, false, answers)!);
-    expect([good!, doubled!].map((trace) => check(contract, trace).outcome)).toEqual(['conforms', 'violates']);
+    expect([good!, doubled!].map((trace) => outcomeOfRuns(check(contract, trace)))).toEqual(['conforms', 'violates']);
     expect(paths.map(({ tree }) => tree.value)).toEqual(['POST /checkout', 'POST /checkout']);
   });
 

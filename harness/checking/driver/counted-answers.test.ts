@@ -43,7 +43,7 @@ describe('a count of a field', () => {
   });
 
   test.each([
-    ['a majority granted', 'granted', 'other', 'blocked'],
+    ['a majority granted', 'granted', 'other', 'unsure'],
     ['a majority agrees', 'granted', 'granted', 'blocked'],
     ['a majority voted yes', 'side', 'side', 'blocked'],
     ['a majority sent the same checksum', 'checksum', 'checksum', 'blocked'],

@@ -75,9 +75,9 @@ test.each<[string, Record<string, string>, RegExp]>([
   ],
   ['deep folders are searched', { [`${'d/'.repeat(20)}deep.md`]: page('A-)B: ping\nB-)A: pong') }, /^exit 1/],
   [
-    'unchecked diagrams are all named in one warning',
+    'unchecked diagrams are all named in one finding',
     { 'a.org': page('X->>Y: z'), 'b.ts': '// sequenceDiagram\n// X->>Y: z', 'c.md': page('X->>Y: z', 'js') },
-    /^exit 3\ndocs\/a\.org:2:1 DOC301.*\nhint.*\n\(3 times; also at docs\/b\.ts:1, docs\/c\.md:2\)/,
+    /^exit 3.*fix or exclude docs\/a\.org:2 \(DOC301\), docs\/b\.ts:1 \(DOC301\), docs\/c\.md:2/s,
   ],
   ['an unused PlantUML fence is listed', { 'p.md': '```puml\nX -> Y: z\n```' }, /^exit 0.*p\.md/s],
   ['other PlantUML types are not an error', { 'c.pu': '@startuml\nclass A\n@enduml' }, /^exit 0(?!.*c\.pu)/s],

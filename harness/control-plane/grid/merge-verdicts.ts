@@ -38,7 +38,7 @@ export async function mergeVerdicts(contract: Contract, cells: readonly Cell[]):
   const instances = verdicts.filter(({ outcome }) => outcome === 'conforms').flatMap((verdict) => verdict.instances);
   return {
     ...withArrows(shown, arrows),
-    notes: [...notesOfAll(shown, verdicts), ...excusedEverywhereNotes(contract, arrows)],
+    notes: [...notesOfAll(shown, verdicts), ...excusedEverywhereNotes(contract, arrows, instances)],
     coverage: coverageOf(contract, arrowsForCoverage(arrows), instances),
     unlisted: instances.length - shown.instances.length,
   };

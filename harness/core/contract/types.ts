@@ -568,6 +568,8 @@ export interface Written {
   readonly accept: Readonly<Record<string, readonly string[]>>;
   /** The arrows that are `untested`, as indexes into `drawn`. */
   readonly untested: readonly number[];
+  /** The arrows whose `times` allows none, as indexes into `drawn`. */
+  readonly optional: readonly number[];
   /** The arrows that are crossed or have `mayFail`, as indexes into `drawn`. */
   readonly fallible: readonly number[];
   /** The loops whose `times` it gives, as indexes into `fragments`. */

@@ -35,7 +35,7 @@ afterEach(() => {
 test('review offers the strict rules, and writes them only with -u', async () => {
   const before = read(BINDING);
   expect((await run('review', 'good')).out).toMatch(/To add the stricter rules.* --update-lock/);
-  expect([read(BINDING), (await run('check', 'bug-wrong-key')).code]).toEqual([before, 0]);
+  expect([read(BINDING), (await run('check', 'bug-wrong-key')).code]).toEqual([before, 3]);
   expect((await run('review', 'good', '-u')).out).not.toContain('stricter rules');
   expect([(await run('check', 'good-2')).code, (await run('check', 'bug-wrong-key')).code]).toEqual([0, 1]);
 }, 60_000);

@@ -144,10 +144,11 @@ const kindOfRuns = ({ flow }: Contract): Pick<SpecVerdict, 'isOfObjects' | 'isOf
 
 /** Separate logs have their own note on the participants that they cannot show. */
 const excusedNotes = (
-  { contract, isSingleTrace }: Findings,
+  { contract, isSingleTrace, instances }: Findings,
   outcome: Outcome,
   arrows: readonly ArrowVerdict[],
-): Note[] => (outcome === 'conforms' && isSingleTrace === true ? excusedEverywhereNotes(contract, arrows) : []);
+): Note[] =>
+  outcome === 'conforms' && isSingleTrace === true ? excusedEverywhereNotes(contract, arrows, instances) : [];
 
 /** The first finding that prevents a pass of the whole diagram. */
 function doubtOf(findings: Findings, isOfCalls: boolean): Finding | undefined {

@@ -39,6 +39,6 @@ test('a reply that no call can be paired with does not pass if the trace has it'
   expect(await outcomesOf(['ready'], 'Ready(state)')).toEqual(['inconclusive', 'inconclusive']);
 });
 
-test('in prose, it is only noted', async () => {
-  expect(await outcomesOf(['17'], 'the number left')).toEqual(['conforms', 'conforms']);
+test('in prose, it does not pass either', async () => {
+  expect(await outcomesOf(['17'], 'the number left')).toEqual(['inconclusive', 'inconclusive']);
 });

@@ -1,6 +1,14 @@
 /** Says why an arrow that consumed no event was not checked. */
 import { enclosingOperands, placeName, type Contract, type PlacedOperand } from '../../contract/index.ts';
-import { IN_NO_RUN, neverSeen, type ArrowVerdict, subjectOf, type Note } from '../../verdict/index.ts';
+import {
+  IN_NO_RUN,
+  neverSeen,
+  type ArrowVerdict,
+  subjectOf,
+  type Note,
+  exceptionsOf,
+  type InstanceVerdict,
+} from '../../verdict/index.ts';
 import type { Findings } from './findings.ts';
 import { groupsOf } from '../../base/collections/index.ts';
 
@@ -25,7 +33,11 @@ export function withEventsInNoRun(
  * A note on the calls that the trace could show and that no run checked, although they are in no untaken branch. Every
  * run had an excuse for them.
  */
-export function excusedEverywhereNotes(contract: Contract, arrows: readonly ArrowVerdict[]): Note[] {
+export function excusedEverywhereNotes(
+  contract: Contract,
+  arrows: readonly ArrowVerdict[],
+  runs: readonly InstanceVerdict[],
+): Note[] {
   const operandsAround = enclosingOperands(contract.fragments ?? []);
   const seen = arrows.filter(({ events }) => events > 0);
   const taken = new Set(seen.flatMap(({ index }) => operandsAround(index).map(({ operand }) => operand)));
@@ -41,7 +53,7 @@ export function excusedEverywhereNotes(contract: Contract, arrows: readonly Arro
     .filter(({ callStatus }) => callStatus === 'not-reached' || callStatus === 'other-sender')
     .filter(({ index }) => contract.written?.untested.includes(index) !== true)
     .filter(({ index }) => !operandsAround(index).some(isUntaken) && !isAfterBreak(index));
-  const optional = omissibleArrows(contract);
+  const optional = omissibleArrows(contract, runs);
   return groupsOf(excused, ({ index }) => optional.has(index)).map((own) => ({
     kind: optional.has(own[0].index) ? 'untried' : 'unreached-arrow',
     text: `checked in no run, although not in an untaken branch: ${own.map((one) => placeName(contract, one)).join(', ')}`,
@@ -50,10 +62,14 @@ export function excusedEverywhereNotes(contract: Contract, arrows: readonly Arro
   }));
 }
 
-/** An exception that names an arrow makes it as optional as a branch. One that only lets a run stop does not. */
-const omissibleArrows = ({ exceptions = [], messages }: Contract): ReadonlySet<number> =>
-  new Set(
-    exceptions.flatMap(({ omit, ignore = [] }) => [...omit, ...ignore]).flatMap((at) => messages[at]?.drawn ?? []),
-  );
+/** `times`, and an exception that omits an arrow, make it as optional as a branch. One that lets a run stop does not. */
+function omissibleArrows(
+  { exceptions = [], messages, written }: Contract,
+  runs: readonly InstanceVerdict[],
+): ReadonlySet<number> {
+  const used = new Set(runs.flatMap(exceptionsOf));
+  const omitted = exceptions.filter(({ reason }) => used.has(reason)).flatMap(({ omit }) => omit);
+  return new Set([...omitted.flatMap((at) => messages[at]?.drawn ?? []), ...(written?.optional ?? [])]);
+}
 
 const BRANCHES: readonly string[] = ['alt', 'opt', 'break', 'loop'];

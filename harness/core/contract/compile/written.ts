@@ -26,6 +26,7 @@ export function writtenIn({ content, plans, choices, diagram }: Sources, binding
     settings: Object.fromEntries(keys.map(([key, value]) => [key, typeof value === 'string' ? value : ''])),
     accept: acceptedBy(content, binding?.content ?? {}),
     untested: plans.flatMap(({ arrow, bound }) => (bound?.details.untested === undefined ? [] : arrow.drawn)),
+    optional: plans.flatMap(({ arrow, bound }) => (String(bound?.details.times).startsWith('0') ? arrow.drawn : [])),
     fallible: plans.flatMap(({ arrow, bound }) =>
       arrow.mayBeLost || bound?.details.mayFail !== undefined ? arrow.drawn : [],
     ),

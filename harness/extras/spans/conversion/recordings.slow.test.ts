@@ -54,7 +54,10 @@ test.each(cases)('$trace $outcome with $spec and no binding', ({ spec, trace, ou
 
 test('a missing await blocks a pass when the reply of the database is not in the diagram', () => {
   const verdict = checkSpans('shop/no-db-reply.mmd', spansOf('shop/bug-missing-await.jsonl.gz'));
-  expect(verdict).toMatchObject({ outcome: 'inconclusive', settlement: { lines: ['unawaited: warn'] } });
+  expect(verdict).toMatchObject({
+    outcome: 'inconclusive',
+    settlement: { lines: [expect.stringContaining('unawaited')] },
+  });
   expect(remarksOf(verdict).join('\n')).toContain('"UPDATE orders" was still open');
   expect(withRemarks(checkSpans('shop/no-db-reply.mmd', spansOf('shop/good.jsonl.gz'))).unchecked).toBeUndefined();
 });

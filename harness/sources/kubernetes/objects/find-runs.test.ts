@@ -124,7 +124,7 @@ describe('--sure', () => {
 
   test('fails if an arrow was excused in every run', () => {
     expect(outcomesOf(POD, 'create bind delete')).toEqual(['inconclusive', 'inconclusive']);
-    expect(outcomesOf('create, get, bind', 'create bind')).toEqual(['conforms', 'inconclusive']);
+    expect(outcomesOf('create, get, bind', 'create bind')).toEqual(['inconclusive', 'inconclusive']);
   });
 
   test('fails if it is in a branch that no run took, or below a break that was taken', () => {

@@ -70,7 +70,7 @@ function verdictOfRuns(contract: Contract, result: PartitionResult, comparison: 
   const outcome = outcomeOf(suite, base);
   const warnings = (result.tables.warnings ?? []).map(({ first }) => countedNote(first));
   const excused =
-    outcome.outcome === 'conforms' && partialRun === undefined ? excusedEverywhereNotes(contract, arrows) : [];
+    outcome.outcome === 'conforms' && partialRun === undefined ? excusedEverywhereNotes(contract, arrows, []) : [];
   const notes = [
     ...notesOf(suite, base.outcome === 'conforms'),
     // The lock or the list of checked arrows has accepted that no test reaches them.
