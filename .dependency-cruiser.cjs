@@ -362,7 +362,7 @@ module.exports = {
     mayOnlyUse('kubernetes/situations', 'contract', 'trace'),
     mayOnlyUse('kubernetes/vocabulary', 'kubernetes/situations', 'contract', 'diagram', 'base/diagnostics'),
     mayOnlyUse('kubernetes/any-kind', 'kubernetes/vocabulary', 'kubernetes/audit', 'contract', 'diagram', 'trace'),
-    mayOnlyUse('kubernetes/owners', 'kubernetes/audit', 'core-top', 'checker', 'contract', 'trace'),
+    mayOnlyUse('kubernetes/owners', 'verdict', 'kubernetes/audit', 'core-top', 'checker', 'contract', 'trace'),
     mayOnlyUse(
       'kubernetes/objects',
       'kubernetes/owners',

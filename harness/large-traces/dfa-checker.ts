@@ -1,4 +1,4 @@
-import { foldName } from '../core/contract/index.ts';
+import { foldName, type Contract } from '../core/contract/index.ts';
 import { HAS, NO_EVENT, SHAPE } from './indexing/index.ts';
 import { LimitExceeded, TERMS_MAX } from '../core/checker/algebra/terms.ts';
 import { machineOf, withinLimits } from '../core/checker/automaton/compile.ts';
@@ -106,6 +106,19 @@ function setupOf({ partitions, context, input: { plan, classes }, options }: Par
   };
 }
 
+/**
+ * The DFA cannot decide whether a word such as `rejected` is an error, which depends on its call, or whether the diagram
+ * handles an error, which depends on what the caller does next.
+ */
+function needsSearch(contract: Contract, { kinds, answered }: MatchedPartition): boolean {
+  const lacksArrow = (at: number): boolean => kinds[answered[at] ?? NO_EVENT]?.unansweredArrow !== undefined;
+  if (kinds.some(({ isSetback }, at) => isSetback && lacksArrow(at))) return true;
+  return (
+    hasHandlers(contract) &&
+    kinds.some(({ isUndrawnError, error }, at) => isUndrawnError || (error !== null && lacksArrow(at)))
+  );
+}
+
 function summarizeAccepted(
   checker: PartitionChecker,
   matched: MatchedPartition,
@@ -115,12 +128,7 @@ function summarizeAccepted(
   const { events, kinds, answered } = matched;
   const failedArrowAt = (at: number): number | undefined =>
     kinds[at]?.error === null ? undefined : kinds[answered[at] ?? NO_EVENT]?.unansweredArrow;
-  // The DFA cannot decide whether the diagram handles an error, because that depends on what the caller does next.
-  if (hasHandlers(contract) && kinds.some((kind, at) => kind.isUndrawnError || failedArrowAt(at) !== undefined))
-    return UNDECIDED;
-  // Whether a word such as `rejected` is an error depends on its call.
-  if (kinds.some(({ isSetback }, at) => isSetback && kinds[answered[at] ?? NO_EVENT]?.unansweredArrow !== undefined))
-    return UNDECIDED;
+  if (needsSearch(contract, matched)) return UNDECIDED;
   const counts = new Map<MatchKind, number>();
   const unmatched: number[] = [];
   const timed = new Map<MatchKind, { readonly positions: number[]; readonly arrows: readonly number[] }>();

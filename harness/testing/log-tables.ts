@@ -62,7 +62,7 @@ export async function verdictOfLog(
   const { verdicts, results } = await checkStream([contract], { name: 't', bytes }, { complete });
   expect(JSON.stringify(results[0]?.tables)).not.toContain('"asdrawn_value.');
   expect(verdicts.map(resultOf)).toEqual([resultOf(verdict)]);
-  expect(remarksOf(verdicts[0]!).join()).not.toMatch(/asdrawn_|check its expression/);
+  expect(verdicts.flatMap(remarksOf).join()).not.toMatch(/asdrawn_|check its expression/);
   expect(verdicts[0]?.groups).toEqual(verdict.groups);
   expect(verdicts[0]?.counts.events).toBe(verdict.counts.events);
   expect(check(contract, readTraceText(text, 't').value, { complete, usesQuickMonitor: false }).outcome).toBe(

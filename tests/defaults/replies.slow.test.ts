@@ -31,7 +31,9 @@ describe.each([
     ['', 'done success=false', 3],
     ['', 'done success=true', 0],
   ])('the arrow "%s" and the reply "%s" exit with %i', async (arrow, reply, code) => {
-    const correct = Array.from({ length: more + 1 }, () => run(`${reply.startsWith('charged') ? 'charged' : 'ok'} success=true`));
+    const correct = Array.from({ length: more + 1 }, () =>
+      run(`${reply.startsWith('charged') ? 'charged' : 'ok'} success=true`),
+    );
     expect(await codeOf(drawing(arrow), [...correct.flat(), ...run(reply)])).toBe(code);
   });
 

@@ -47,26 +47,17 @@ export interface Completion {
  * `binding` must not name its diagram yet. It gets the list `checked` unless the lock has those calls, so that a later
  * run that checks fewer does not pass.
  */
-export function completeBinding(bound: Bound, trace: Trace, completion: Completion): Completed {
-  return withSettlingComments(withCheckedList(bound, trace, completion), trace);
-}
+export const completeBinding = (bound: Bound, trace: Trace, completion: Completion): Completed => {
+  const completed = withCheckedList(bound, trace, completion);
+  return { ...completed, binding: withSettlingComments(completed, trace) };
+};
 
 function withCheckedList(
   { diagram, binding }: Bound,
   trace: Trace,
   { isOneOfSeveral, ofCalls, writesLock }: Completion,
 ): Completed {
-  const { whole = diagram, own = [] } = diagram.scenario ?? {};
-  const head = [
-    ...(isOneOfSeveral ? [`diagram: ${scalar(whole.name)}`] : []),
-    ...own.map((key) => `scenario: ${scalar(key)}`),
-  ];
-  // Without spans, `closed` applies to the whole trace, so it would forbid the writes of the other scenarios.
-  const isOpen = whole !== diagram && trace.events[0]?.event.span === undefined;
-  const text = (isOpen ? binding.text.replace(/^closed: .*\n/mu, '') : binding.text).replace(
-    /^(?:#.*\n)?/u,
-    (title) => title + head.map((line) => `${line}\n`).join(''),
-  );
+  const text = withHead({ diagram, binding }, trace, isOneOfSeveral);
   const contract = contractToList(diagram, text, trace);
   const verdict = contract && (ofCalls ?? checkRuns(contract, trace));
   if (contract === null || verdict === null) return { diagram, binding: { ...binding, text } };
@@ -74,7 +65,7 @@ function withCheckedList(
   const sample = sampleCheckOf(verdict);
   const updated = text.replace(describeSample(binding.sample ?? sample), describeSample(sample));
   // An empty list lets a scenario stay untested, but says nothing about a whole diagram.
-  if (calls.length === 0 && whole === diagram)
+  if (calls.length === 0 && (diagram.scenario?.whole ?? diagram) === diagram)
     return {
       diagram,
       binding: ofCalls?.isOfCalls === true ? { ...binding, text: updated, sample } : { ...binding, text },
@@ -86,6 +77,21 @@ function withCheckedList(
     binding: { ...binding, text: isInLock ? updated : `${updated}${lines.join('\n')}\n`, sample },
     measure: () => strengthOf(diagram, compileLines(diagram, [text, ...lines]) ?? contract, trace, verdict),
   };
+}
+
+/** The text of a binding with the lines that name its diagram and scenario. */
+function withHead({ diagram, binding }: Bound, trace: Trace, isOneOfSeveral: boolean): string {
+  const { whole = diagram, own = [] } = diagram.scenario ?? {};
+  const head = [
+    ...(isOneOfSeveral ? [`diagram: ${scalar(whole.name)}`] : []),
+    ...own.map((key) => `scenario: ${scalar(key)}`),
+  ];
+  // Without spans, `closed` applies to the whole trace, so it would forbid the writes of the other scenarios.
+  const isOpen = whole !== diagram && trace.events[0]?.event.span === undefined;
+  return (isOpen ? binding.text.replace(/^closed: .*\n/mu, '') : binding.text).replace(
+    /^(?:#.*\n)?/u,
+    (title) => title + head.map((line) => `${line}\n`).join(''),
+  );
 }
 
 /** Null if the binding gets no list of checked arrows. Those of an operator's diagram depend on the audit log, and a `line` says it already. */

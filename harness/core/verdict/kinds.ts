@@ -1,5 +1,11 @@
 /** The kinds of finding, and the effect of each on a verdict. docs/reference/verdicts.md lists them for users. */
-import type { Outcome } from './types.ts';
+
+/**
+ * The result of a check. `conforms`: the trace follows the diagram. `violates`: it does not. `incomplete`: required
+ * messages are missing from a trace that may continue. `inconclusive`: the trace cannot decide it. `vacuous`: no event
+ * matched the diagram.
+ */
+export type Outcome = 'conforms' | 'violates' | 'incomplete' | 'inconclusive' | 'vacuous';
 
 /** It gives a run or a diagram this outcome, in place of one of those that it `replaces`. */
 export interface Deciding {

@@ -2,13 +2,9 @@ import type { Contract, DrawnArrow, LockEntry, Order } from '../contract/index.t
 import type { CodeSite, Attribute } from '../trace/index.ts';
 import type { EditedDiagram, Remedy } from './remedy.ts';
 import type { Finding, Note } from './findings.ts';
+import type { Outcome } from './kinds.ts';
 
-/**
- * The result of a check. `conforms`: the trace follows the diagram. `violates`: it does not. `incomplete`: required
- * messages are missing from a trace that may continue. `inconclusive`: the trace cannot decide it. `vacuous`: no event
- * matched the diagram.
- */
-export type Outcome = 'conforms' | 'violates' | 'incomplete' | 'inconclusive' | 'vacuous';
+export type { Outcome };
 
 /** The ways in which a trace can violate a diagram or its binding. */
 export type ViolationKind =

@@ -99,8 +99,9 @@ export function matchKinds(
       replyLimit: Math.max(0, ...limits),
       isLimitedReply: !limits.includes(0),
       ends: recordedEnds(event),
-      error: ordered.length === 0 ? errorOf(event) : null,
-      isSetback: ordered.length === 0 && reportsSetback(event),
+      ...(ordered.length === 0
+        ? { error: errorOf(event), isSetback: reportsSetback(event) }
+        : { error: null, isSetback: false }),
       isUndrawnError: ordered.length > 0 && errorOf(event) !== null && ordered.every((one) => open.has(one)),
       unansweredArrow: arrowsOf(
         contract,

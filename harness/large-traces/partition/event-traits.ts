@@ -146,8 +146,7 @@ export class TraitReader {
     for (const { index } of scoping) key += `~${index}`;
     for (const { role, name } of slots) key += ` ${role}:${name}`;
     if (ruled?.rules !== undefined) key += JSON.stringify(ruled.rules);
-    if (status !== undefined) key += JSON.stringify(status);
-    if (reportsSetback(event)) key += `${setbackOf(event)?.kind}${setbackWordOf(event)}`;
+    key += status === undefined ? setbackKeyOf(event) : JSON.stringify(status);
     const outcome = spanOutcomeKeyOf(event);
     key += outcome;
     const hasOtherUse = outcome !== '' || isHop || isStray || scoping.length > preconditions;
@@ -215,3 +214,6 @@ const matchesOnlyWithCall = (
   candidates: readonly Candidate[],
   ruled: MatchResult | undefined,
 ): boolean => ruled?.rules === undefined && candidates.every(({ message }) => callsRepliedTo(message, event) !== null);
+
+const setbackKeyOf = (event: TraceEvent): string =>
+  reportsSetback(event) ? `${setbackOf(event)?.kind}${setbackWordOf(event)}` : '';

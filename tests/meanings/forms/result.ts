@@ -1,13 +1,14 @@
 import type { InstanceVerdict, SpecVerdict, StreamedCheck } from '../../../harness/index.ts';
 import { valueOf } from '../diagram.ts';
 import type { Result } from '../types.ts';
-import { outcomeOfRuns } from '../../../harness/testing/verdict-remarks.ts';
 
 /** The outcome of a verdict's runs, and the arrow of its first violation. */
-export function resultOf(verdict: SpecVerdict): Result {
-  const { instances, arrows } = verdict;
+export function resultOf({ outcome, settlement, instances, arrows }: SpecVerdict): Result {
   const [first] = instances.flatMap(({ violations }) => violations);
-  return { outcome: outcomeOfRuns(verdict), line: arrows.find(({ index }) => index === first?.arrow)?.line };
+  return {
+    outcome: settlement === undefined ? outcome : 'conforms',
+    line: arrows.find(({ index }) => index === first?.arrow)?.line,
+  };
 }
 
 /** The same for a trace that also has `count` correct runs, each of which must be found and conform. */

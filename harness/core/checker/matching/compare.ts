@@ -9,13 +9,13 @@ import {
   printWords,
   type Contract,
   type ContractMessage,
+  isSlipOf,
 } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import { contentOf } from './content.ts';
 import { perContract } from './per-contract.ts';
 import { compileSelector, matchesAny, testOf } from './selectors.ts';
 import { statusFits } from './status.ts';
-import { editDistance } from '../../base/diagnostics/index.ts';
 
 /** The parts of a message, from the most to the least basic. `condition` is the binding's `when`. */
 export const PARTS = ['sender', 'receiver', 'kind', 'label', 'condition', 'status'] as const;
@@ -73,8 +73,6 @@ const tokensOf = (text: string): string[] =>
     .split(/[\s/:]+/u)
     .filter((token) => token !== '');
 
-const TYPOS_MAX = 2;
-
 /** Whether two texts differ in one word, by a typo. Another number, or a prefix such as `un`, is no typo. */
 export function isMistyped(pattern: string, label: string): boolean {
   const wordsIn = (text: string): string[] =>
@@ -84,7 +82,7 @@ export function isMistyped(pattern: string, label: string): boolean {
   if (word === undefined || others.length > 0 || wanted.length !== given.length) return false;
   const [one = '', other = ''] = [wanted[word], given[word]].map((text) => text?.replace(/\d+/gu, ''));
   if (one.endsWith(other) || other.endsWith(one)) return false;
-  return mistypedFrom(one, [other]) !== undefined && editDistance(one, other) <= TYPOS_MAX;
+  return isSlipOf(one, other);
 }
 
 /** Labels are similar if their words differ only by typos, by one write verb for another, or by one extra word before the last. */

@@ -115,7 +115,18 @@ function undrawnFailure(contract: Contract, { sourced, index, byIndex, callOf }:
   const isDrawn = (own?.messages.length ?? 0) > 0;
   if (event.kind === 'lost') return isDrawn ? undefined : unsentMessage(contract, sourced, index);
   if (event.kind !== 'reply') return own && isDrawn ? { index, sourced, call: own, messages: own.messages } : undefined;
-  const call = byIndex.get(callOf.get(index) ?? -1);
+  return failedReply(contract, { sourced, index }, own, byIndex.get(callOf.get(index) ?? -1));
+}
+
+/** `own` is the reply as it was matched, and `call` is the call that it answers. */
+function failedReply(
+  contract: Contract,
+  { sourced, index }: Pick<FailedEvent, 'sourced' | 'index'>,
+  own: MatchedEvent | undefined,
+  call: MatchedEvent | undefined,
+): Failure | undefined {
+  const { event } = sourced;
+  const isDrawn = (own?.messages.length ?? 0) > 0;
   if (reportsSetback(event) && (isDrawn || isAskedFor(contract, call?.messages ?? [], setbackWordOf(event))))
     return undefined;
   if (own !== undefined && isDrawn) {

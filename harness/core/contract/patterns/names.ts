@@ -80,3 +80,9 @@ export function quoted(text: string): string {
   const line = onOneLine(text).trim().replace(/\s+/gu, ' ');
   return `"${line.length > 60 ? `${line.slice(0, 57)}…` : line}"`;
 }
+
+const SLIPS_MAX = 2;
+
+/** Stricter than `mistypedFrom`: also a long word has at most two edits. */
+export const isSlipOf = (word: string, other: string): boolean =>
+  mistypedFrom(word, [other]) !== undefined && editDistance(word, other) <= SLIPS_MAX;

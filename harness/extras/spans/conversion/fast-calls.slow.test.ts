@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { check, checkRuns } from '../../../checking/driver/index.ts';
+import { checkRuns } from '../../../checking/driver/index.ts';
 import { compileContract } from '../../../sources/index.ts';
 import { readDocument } from '../../../notations/index.ts';
 import { caseCount } from '../../../testing/index.ts';
