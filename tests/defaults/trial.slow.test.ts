@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { runIn } from '../../harness/testing/cases.ts';
 
-/** The exit codes of `good`, `bug1` and `bug2`. README.md explains each 0 of a bug, and each other code of `good`. */
+/** The exit codes of `good`, `bug1` and `bug2`. README.md beside this file explains each 0 of a bug, and each other code of `good`. */
 const CODES = {
   airline: [0, 3, 3],
   backup: [0, 1, 0],

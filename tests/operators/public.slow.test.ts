@@ -1,7 +1,7 @@
 /** Two public operators with their own test suites. The diagrams and the bugs are as they were first written. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
-import { effectOf, onlyIfSure, type SpecVerdict } from '../../harness/core/verdict/index.ts';
+import { effectOf, type SpecVerdict } from '../../harness/core/verdict/index.ts';
 import { recordedLog, verdictOf } from './audit-logs.ts';
 
 const [ACCURATE, READINESS] = ['accurate', 'node-readiness-controller'];
@@ -21,7 +21,7 @@ function check(diagram: string, log: string): SpecVerdict {
   return verdictOf(readFileSync(`${path}.mmd`, 'utf8'), trace, `{ vocabulary: kubernetes, ${BINDINGS[diagram]} }`);
 }
 
-const countedNotes = ({ notes = [] }: SpecVerdict): string =>
+const countedNotes = ({ notes }: SpecVerdict): string =>
   notes.flatMap((note) => (effectOf(note) === 'informs' ? [] : note.text)).join('\n');
 
 test.each([
@@ -49,8 +49,8 @@ test.each([
 test.each([
   [COPIES, 'bug-2', /also sends "delete Service"/],
   [TREE, 'bug-3', /line 28 \(test1\) show neither an owner/],
-])('%s with %s fails --sure, and a note names the write', (diagram, log, note) => {
+])('%s with %s is undecided, and a note names the write', (diagram, log, note) => {
   const verdict = check(diagram, log);
-  expect(onlyIfSure(verdict).outcome).toBe('inconclusive');
+  expect(verdict.outcome).toBe('inconclusive');
   expect(countedNotes(verdict)).toMatch(note);
 });

@@ -84,6 +84,6 @@ test.each([
   ['go/correct', ['lines 14, 18', 'line 20'], STEPS],
   ['go/early-ack', [], FOR_GO],
 ])('%s gets advice for %j', async (log, places, text) => {
-  const { notes = [] } = verdictOf(await contractOf(text), log);
+  const { notes } = verdictOf(await contractOf(text), log);
   expect(notes.filter(({ kind }) => kind === 'difference').map((note) => note.text.split(':')[0])).toEqual(places);
 });

@@ -91,8 +91,8 @@ test.each([
   ['list read bind new bound get run status', 'conforms', 'Scheduler found a pod by listing'],
 ])('%s %s, with the note %s', (words, outcome, note) => {
   const verdict = check(CONTRACTS[1]!, ofReplica(words), { complete: true });
-  const differences = verdict.notes?.filter(({ kind }) => kind === 'difference').map(({ text }) => text);
-  expect([verdict.outcome, differences?.[0]]).toEqual([outcome, note && expect.stringContaining(note)]);
+  const differences = verdict.notes.filter(({ kind }) => kind === 'difference').map(({ text }) => text);
+  expect([verdict.outcome, differences[0]]).toEqual([outcome, note && expect.stringContaining(note)]);
 });
 
 test('a diagram is not matched word for word if the trace needs an allowance', () => {

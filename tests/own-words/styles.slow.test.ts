@@ -152,7 +152,7 @@ test('a workload does not pass with another number of pods than it records', () 
 
 test('the number of pods counts as unchecked unless the last request records it', () => {
   const notesFor = (events: readonly object[]) =>
-    verdictsOf(events).flatMap(({ notes = [] }) =>
+    verdictsOf(events).flatMap(({ notes }) =>
       notes
         .filter(({ text, kind }) => kind === 'unrecorded' && text.includes('number of pods'))
         .map(({ text }) => text),

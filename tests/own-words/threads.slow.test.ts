@@ -10,7 +10,9 @@ import { CONTRACTS, traceOf, UNBOUND } from './verdicts.ts';
 const verdictOf = (contract: Contract, steps: readonly Step[]) =>
   check(contract, traceOf(steps.map(STYLES["the arrows' text"])), { complete: true });
 const differencesOf = (contract: Contract, steps: readonly Step[]) =>
-  (verdictOf(contract, steps).notes ?? []).filter(({ kind }) => kind === 'difference').map(({ text }) => text);
+  verdictOf(contract, steps)
+    .notes.filter(({ kind }) => kind === 'difference')
+    .map(({ text }) => text);
 const find = (steps: readonly Step[], what: string): Step =>
   steps.find(({ from, to, verb }) => `${from}>${to} ${verb}` === what)!;
 

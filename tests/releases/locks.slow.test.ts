@@ -111,12 +111,19 @@ test('version 1 is held to the rule that a new name hides no change', () => {
 });
 
 describe('version 2', () => {
-  test('lacks streams, so a write that it does not have is undecided', () => {
+  test('lacks streams, so one that it does not have is undecided', () => {
     const { check, edit } = gate('0.6.0/suite-gate');
     edit('src/dispatcher.js', 'export', "import fs from 'node:fs';\nexport");
     edit('src/dispatcher.js', "    if (bug !== 'silent')", "    fs.createWriteStream('label.txt').end();\n$&");
     expect(check()).toMatchObject(ASKS_FOR_UPDATE);
     expect([check('-u').status, check().status]).toEqual([0, 0]);
+  });
+
+  test('has all other writes, so a new one violates', () => {
+    const { check, edit } = gate('0.6.0/suite-gate');
+    edit('src/dispatcher.js', 'export', "import fs from 'node:fs';\nexport");
+    edit('src/dispatcher.js', "    if (bug !== 'silent')", "    fs.writeFileSync('label.txt', '');\n$&");
+    expect(check().status).toBe(1);
   });
 
   test('lacks conditions, so a new test that skips a call is undecided', () => {

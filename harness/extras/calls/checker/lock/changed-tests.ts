@@ -52,9 +52,7 @@ export class SuiteComparer {
     const pools = groupBy(tests, (test) => this.#poolOf(test));
     const named = pools.get(undefined) ?? [];
     pools.delete(undefined);
-    // A migrated entry may lack a write that is not new, which unlisted.ts reports.
-    const listsWrites = this.#entry.paths.length > 0 && this.#entry.version === undefined;
-    const writing = listsWrites ? tests.map((test) => this.#newWritesOf(test)) : [];
+    const writing = this.#entry.paths.length > 0 ? tests.map((test) => this.#newWritesOf(test)) : [];
     const seesDepartures = !this.#tests.isPartial && withUnlistedStart(this.#entry, this.#paths).length === 0;
     return {
       changed: [

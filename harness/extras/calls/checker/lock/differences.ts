@@ -5,6 +5,7 @@ import type { Contract, LockedPath, LockEntry } from '../../../../core/contract/
 import type { TakenPath } from '../../../../core/checker/results/partition-result.ts';
 import { drawnCalls } from './entry.ts';
 import { lockedNames, startOfPath, stepsOf, type Step } from './paths.ts';
+import { mayLack } from './unlisted.ts';
 
 /** A step that a path has lost, gained, or now makes at another place. Or a drawn reply that another `status` has replaced. */
 export interface Difference {
@@ -40,8 +41,7 @@ function without(steps: readonly Step[], others: readonly Step[]): Step[] {
 /** Compares paths with one entry of the lock. */
 export class PathComparer {
   readonly #contract: Contract;
-  /** The entry may lack writes, so a gained one is no difference. */
-  readonly #isMigrated: boolean;
+  readonly #entry: LockEntry;
   /** The arrows that the lock could not know: they were drawn or bound later. */
   readonly #added: ReadonlySet<string>;
   readonly #writes: ReadonlySet<string>;
@@ -57,7 +57,7 @@ export class PathComparer {
     const stepOf = (name: string): Step => ({ name, arrow: null });
     const added = without(lockedNames(contract, drawnCalls(contract)).map(stepOf), drawn.map(stepOf));
     this.#contract = contract;
-    this.#isMigrated = entry.version !== undefined;
+    this.#entry = entry;
     this.#added = new Set([...added.map(({ name }) => name), ...unchecked]);
     this.#writes = new Set(entry.paths.flatMap(stepsOfPath).filter(isWriteStep));
     this.#reads = new Set(reads.map((name) => `write ${name}`).filter((name) => !this.#writes.has(name)));
@@ -72,7 +72,9 @@ export class PathComparer {
 
   /** The writes of a path that neither the diagram nor the lock has. */
   newWrites(path: TakenPath): Step[] {
-    return this.#prepare(path).steps.filter(({ name }) => isWriteStep(name) && !this.#writes.has(name));
+    return this.#prepare(path)
+      .steps.filter(({ name }) => isWriteStep(name) && !this.#writes.has(name))
+      .filter(({ name }) => !mayLack(this.#entry, name));
   }
 
   /** A change for each path, on either side, that has no equal in its layer on the other. */
@@ -126,7 +128,7 @@ export class PathComparer {
       if (locked.run === 'differs') return lost.map((step) => ({ kind: 'lost', step }));
       const gained = without(steps, before)
         .filter(({ name }) => !this.#added.has(name))
-        .filter(({ name }) => !(this.#isMigrated && isWriteStep(name)));
+        .filter(({ name }) => !mayLack(this.#entry, name));
       const differences = [
         ...lost.map((step): Difference => ({ kind: 'lost', step })),
         ...gained.map((step): Difference => ({ kind: 'gained', step })),

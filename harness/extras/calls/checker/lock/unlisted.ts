@@ -5,6 +5,15 @@ import { isWriteStep, stepsOfPath, titleOfTest } from '../../lock-entries/index.
 import type { LockedTests } from './locked-tests.ts';
 import { isAccepted, stepsOf } from './paths.ts';
 
+/** The writes that version 2 does not list. */
+const STREAM_OR_TRANSACTION = /(?:create_?write_?stream|transaction|atomic|begin)\(\)$/iu;
+
+/** Whether the entry's version had no place for this step. Version 1 has no undrawn write at all. */
+export function mayLack({ version }: LockEntry, step: string): boolean {
+  if (version === undefined || !isWriteStep(step)) return false;
+  return version === 1 || STREAM_OR_TRANSACTION.test(step);
+}
+
 /** Each text completes "the lock lacks". The list is empty for an entry of the current version. */
 export function unlistedIn(
   contract: Contract,
@@ -35,5 +44,5 @@ function unlistedWrites(contract: Contract, entry: LockEntry, test: string | und
   const listed = entry.paths.filter(({ tests }) => test === undefined || tests.includes(test)).flatMap(stepsOfPath);
   return stepsOf(contract, path)
     .map(({ name }) => name)
-    .filter((name) => isWriteStep(name) && !listed.includes(name));
+    .filter((name) => mayLack(entry, name) && !listed.includes(name));
 }
