@@ -37,6 +37,7 @@ export const MATCHED_ATTRIBUTES: readonly string[] = [
   'http.request.method',
   'url.path',
   'url.query',
+  'k8s.resource',
   RECORDED_TEXT,
   ...STATUS_ATTRIBUTES,
   ...FAILURE_ATTRIBUTES,
