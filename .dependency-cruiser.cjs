@@ -4,7 +4,7 @@ const rule = (name, comment, from, to) => ({ name, comment, severity: 'error', f
 /** The stages of the main job and their modules, lowest first. A stage may import only from the stages before it. */
 const STAGES = {
   core: [
-    ...['base/collections', 'base/text', 'base/diagnostics', 'base/secrets'],
+    ...['base/collections', 'base/text', 'base/diagnostics', 'base/secrets', 'base/words'],
     ...['diagram', 'mermaid', 'contract', 'trace', 'operations', 'verdict', 'checker'],
   ],
   notations: [],
@@ -71,7 +71,7 @@ const mayOnlyUse = (module, ...allowed) =>
     { path: folder(module), pathNot: [TEST, ORACLE] },
     {
       path: '^harness/',
-      pathNot: [module, ...allowed, 'base/collections', 'base/text', 'base/secrets']
+      pathNot: [module, ...allowed, 'base/collections', 'base/text', 'base/secrets', 'base/words']
         .flat()
         .map((name) => FILES[name] ?? folder(name)),
     },

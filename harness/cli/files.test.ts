@@ -12,7 +12,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { filesBelow, outputProblem, readText, textOf, writeText } from './files.ts';
+import { filesBelow, outputProblem, readText, textOfStream, writeText } from './files.ts';
 
 let folder = '';
 const at = (name: string): string => join(folder, name);
@@ -37,7 +37,7 @@ describe('a file is read as text', () => {
     ['UTF-16 as Windows writes it', [[0xff, 0xfe, ...Buffer.from('ä→b', 'utf16le')]]],
     ['big-endian UTF-16', [[0xfe, 0xff, ...swapped('ä→b')]]],
   ])('in %s', async (_, chunks) => {
-    expect(await textOf(chunksOf(...chunks), 'f')).toBe('ä→b');
+    expect(await textOfStream(chunksOf(...chunks), 'f')).toBe('ä→b');
   });
 
   test.each<[string, readonly (readonly number[])[], number, number]>([
@@ -54,17 +54,19 @@ describe('a file is read as text', () => {
     ['a character that is cut at the end', [[0x61, 0xe2, 0x86]], 1, 2],
     ['half a surrogate pair', [[0xff, 0xfe, 0x00, 0xd8, 0x61, 0x00]], 1, 1],
   ])('but not %s, whose position is reported', async (_, chunks, line, column) => {
-    expect(await textOf(chunksOf(...chunks), 'f')).toMatchObject({ problem: { code: 'CLI108', line, column } });
+    expect(await textOfStream(chunksOf(...chunks), 'f')).toMatchObject({ problem: { code: 'CLI108', line, column } });
   });
 
   test('but not a compressed file, and the hint says so', async () => {
-    expect(await textOf(chunksOf([0x1f, 0x8b, 0x08, 0x00]), 'f')).toMatchObject({
+    expect(await textOfStream(chunksOf([0x1f, 0x8b, 0x08, 0x00]), 'f')).toMatchObject({
       problem: { code: 'CLI108', hint: expect.stringContaining('gunzip') },
     });
   });
 
   test('only up to the size limit, even if its size is unknown', async () => {
-    expect(await textOf(chunksOf([0x61, 0x61], [0x61, 0x61]), 'f', 3)).toMatchObject({ problem: { code: 'CLI103' } });
+    expect(await textOfStream(chunksOf([0x61, 0x61], [0x61, 0x61]), 'f', 3)).toMatchObject({
+      problem: { code: 'CLI103' },
+    });
     expect(await readText('/dev/null')).toBe('');
   });
 });

@@ -1,7 +1,7 @@
+import { headOf, textOf } from '../sources/files/index.ts';
 import { createReadStream, type Stats } from 'node:fs';
 import { access, constants, mkdir, readdir, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
-import { TextDecoder } from 'node:util';
 import type { Diagnostic } from '../core/base/diagnostics/index.ts';
 import type { InputKind } from './input/protected-files.ts';
 import { replaceFile } from './replace-file.ts';
@@ -18,77 +18,24 @@ export interface Problem {
 /** Reads a text file. A failure is returned as a diagnostic. */
 export async function readText(file: string): Promise<string | Problem> {
   try {
-    return await textOf(createReadStream(file), file);
+    return await textOfStream(createReadStream(file), file);
   } catch (error) {
     return unreadable(file, error);
   }
 }
 
-/**
- * Decodes a stream as UTF-8, or as UTF-16 if it has that byte order mark. Bytes are counted as they arrive, since
- * devices and pipes have no size. Invalid bytes are reported with their position rather than silently replaced.
- */
-export async function textOf(
+/** The text of a stream. Bytes are counted as they arrive, since devices and pipes have no size. */
+export async function textOfStream(
   stream: AsyncIterable<Buffer>,
   file: string,
   bytesMax = FILE_BYTES_MAX,
 ): Promise<string | Problem> {
-  let decoder: TextDecoder | null = null;
-  let encoding = 'utf-8';
-  let bytes = 0;
-  const parts: string[] = [];
-  for await (const chunk of stream) {
-    bytes += chunk.length;
-    if (bytes > bytesMax)
-      return problem('CLI103', file, `it is larger than ${bytesMax} bytes`, 'split it into smaller files');
-    if (decoder === null) {
-      encoding = encodingOf(chunk);
-      decoder = new TextDecoder(encoding, { fatal: true });
-    }
-    const text = decoded(decoder, chunk);
-    if (text === null) return notText(file, parts, chunk, encoding);
-    parts.push(text);
-  }
-  const rest = decoder === null ? '' : decoded(decoder, null);
-  if (rest === null) return notText(file, parts, Buffer.alloc(0), encoding);
-  parts.push(rest);
-  return parts.join('');
-}
-
-/** Detects the encoding from the byte order mark, which editors and shells write at the start of UTF-16. */
-function encodingOf(start: Buffer): 'utf-8' | 'utf-16le' | 'utf-16be' {
-  if (start[0] === 0xff && start[1] === 0xfe) return 'utf-16le';
-  return start[0] === 0xfe && start[1] === 0xff ? 'utf-16be' : 'utf-8';
-}
-
-/** Decodes the next chunk, or flushes the decoder if `chunk` is null. Returns null for invalid bytes. */
-function decoded(decoder: TextDecoder, chunk: Buffer | null): string | null {
-  try {
-    return chunk === null ? decoder.decode() : decoder.decode(chunk, { stream: true });
-  } catch {
-    return null;
-  }
-}
-
-function notText(file: string, before: readonly string[], chunk: Buffer, encoding: string): Problem {
-  const good = new TextDecoder(encoding).decode(chunk).split('\ufffd', 1)[0] ?? '';
-  const told = problem(
-    'CLI108',
-    file,
-    `this file contains bytes that are not valid ${encoding.toUpperCase()}`,
-    before.length === 0 && chunk[0] === 0x1f && chunk[1] === 0x8b
-      ? 'the file is compressed: unpack it with gunzip'
-      : 'check the path, and save the file as UTF-8',
-  );
-  const text = before.join('') + good;
-  const line = newlines(text) + 1;
-  return { problem: { ...told.problem, line, column: text.length - (text.lastIndexOf('\n') + 1) + 1 } };
-}
-
-function newlines(text: string): number {
-  let count = 0;
-  for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) count++;
-  return count;
+  const bytes = await headOf(stream, bytesMax + 1);
+  if (bytes.length > bytesMax)
+    return problem('CLI103', file, `it is larger than ${bytesMax} bytes`, 'split it into smaller files');
+  const text = textOf(bytes);
+  const hint = 'check the path; unpack a compressed file, and save any other as UTF-8';
+  return text.includes('\0') ? problem('CLI108', file, 'this is not a text file', hint) : text;
 }
 
 /** Writes a file in one step, and creates its folder. A failure is returned as a diagnostic. */

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { verdictIo } from '../testing/index.ts';
 import { runProgram } from './program.ts';
-import { textOf } from './files.ts';
+import { textOfStream } from './files.ts';
 import { Spool, STREAM_BYTES_MIN } from './trace-sources/spool.ts';
 import { decompressed } from '../sources/files/index.ts';
 
@@ -145,11 +145,11 @@ describe('standard input', () => {
       expect(Buffer.from(chunk).toString()).toBe(text.slice(0, chunk.length));
       break;
     }
-    expect(await textOf(decompressed(kept), kept.name)).toBe(text);
-    expect(await textOf(decompressed(kept), kept.name)).toBe(text);
+    expect(await textOfStream(decompressed(kept), kept.name)).toBe(text);
+    expect(await textOfStream(decompressed(kept), kept.name)).toBe(text);
     await spool.dispose();
     await spool.dispose();
-    await expect(textOf(decompressed(kept), kept.name)).rejects.toThrow(/closed|bad file descriptor/iu);
+    await expect(textOfStream(decompressed(kept), kept.name)).rejects.toThrow(/closed|bad file descriptor/iu);
   });
 
   test('that is short needs no temporary file', async () => {

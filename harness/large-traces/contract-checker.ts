@@ -1,7 +1,7 @@
 import type { Contract } from '../core/contract/index.ts';
 import { LimitExceeded } from '../core/checker/algebra/terms.ts';
 import { indexEvents, type Projection, type TraceIndex } from './indexing/index.ts';
-import { hasSeveralLogs, type SourcedEvent, type Trace } from '../core/trace/index.ts';
+import { isComplete, hasSeveralLogs, type SourcedEvent, type Trace } from '../core/trace/index.ts';
 import type { Outcome } from '../core/verdict/index.ts';
 import { arrowIndexOf } from '../core/checker/planning/arrow-index.ts';
 import { nativePlanningKeyOf } from '../core/checker/planning/planning-key.ts';
@@ -288,12 +288,13 @@ export class ContractChecker {
     );
   }
 
-  #check(indexed: Indexed, { begun, ended, merge, losses = [] }: TraceFacts, cache: VariantCache): PartitionResult {
+  #check(indexed: Indexed, facts: TraceFacts, cache: VariantCache): PartitionResult {
+    const { begun, merge, losses = [] } = facts;
     const input = {
       ...indexed,
       plan: { ...this.plan, losses },
       begun,
-      complete: this.#options.complete ?? ended,
+      complete: isComplete(facts, this.#options.complete),
       isMerged: hasSeveralLogs(merge),
     };
     const result = withinLimits(() =>

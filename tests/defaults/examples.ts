@@ -14,7 +14,7 @@ export interface Example {
   /** The key of the line that settles it. */
   readonly key: string;
   /** Default: plain events in `flow.mmd`. */
-  readonly source?: 'spans' | 'audit' | 'document';
+  readonly source?: 'spans' | 'audit' | 'document' | 'log';
   readonly file?: string;
 }
 
@@ -120,6 +120,13 @@ export const EXAMPLES: Readonly<Record<Exclude<BlockingKind, 'refused-operation'
     `Shop>Bank charge; Bank>Shop Fehler; ${SHIP}`,
     `Shop>Bank charge; Bank>Shop yes; ${SHIP}`,
   ]),
+  'guessed-line': {
+    key: 'messages',
+    source: 'log',
+    diagram: diagram('Web-)Shop: order; Shop-)Bank: capture'),
+    faulty: ['order received', 'capture disabled'].map((msg) => ({ level: 'info', msg })),
+    correct: ['order received', 'capture queued'].map((msg) => ({ level: 'info', msg })),
+  },
   'spare-reply': plain('accept', 'Shop->>Bank: charge; Bank-->>Shop: OK', [
     'Shop>Bank ping; Bank>Shop pong; Shop>Bank charge; Shop>Bank ping; Bank>Shop OK; Bank>Shop OK; Bank>Shop pong',
     'Shop>Bank ping; Bank>Shop pong; Shop>Bank charge; Bank>Shop OK; Shop>Bank ping; Bank>Shop OK; Bank>Shop pong',

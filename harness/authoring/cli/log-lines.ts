@@ -6,7 +6,7 @@ export function refusalOfLines(command: 'update' | 'review', { lines }: Trace): 
   if (lines === undefined) return null;
   return problem(
     'CLI513',
-    lines.sample[0]?.source ?? '--trace',
+    lines.log.sample[0]?.source ?? '--trace',
     `${command} needs senders and receivers, and this log has none`,
     'to say which lines are which arrow, run bind with the same arguments; if the diagram is wrong, edit it',
   );

@@ -8,7 +8,8 @@ import {
   type TraceReadOptions,
 } from '../../core/trace/index.ts';
 import {
-  holdsLogLines,
+  indexLog,
+  readLargeLog,
   indexBatches,
   indexBytes,
   indexSource,
@@ -68,9 +69,11 @@ export async function checkRunsOfStream(
     const { events, ...facts } = whole.value;
     return checkInMemory(contracts, events, { ...facts, diagnostics: whole.diagnostics }, options);
   }
-  // Each diagram has its own reading of a log's lines.
-  if (await holdsLogLines(filesOf(source), { contracts, ...options }))
-    return checkEach(contracts, (one) => checkFiles([one], source, { ...options, contracts: [one], isOfLines: true }));
+  const log = await readLargeLog(filesOf(source), indexOptions(contracts, options));
+  if (log !== undefined)
+    return checkEach(contracts, (one) =>
+      checkIndexed([one], indexLog(log, one, indexOptions([one], options)), options),
+    );
   if (!('read' in source) || contracts.every((one) => preparedSource(source, one, options) === source))
     return checkFiles(contracts, source, options);
   const each = await checkEach(contracts, (one) => checkSource([one], preparedSource(source, one, options), options));

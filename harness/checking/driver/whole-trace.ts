@@ -1,4 +1,5 @@
 /** Reads a stream into memory if `prepareTrace` needs all its events at once. */
+import { textsOf } from '../../sources/files/index.ts';
 import type { Read } from '../../core/base/diagnostics/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import {
@@ -13,7 +14,7 @@ import { isInOwnWords } from '../../sources/kubernetes/own-words/index.ts';
 import { isOfAnyKind } from './prepare-trace.ts';
 
 /** The start of a trace shows whether it needs translation. */
-const HEAD_BYTES = 262_144;
+const HEAD_CHARS = 262_144;
 const HEAD_EVENTS = 1000;
 
 /** Undefined unless the source is an audit log for a diagram about any kind of object, or needs translation. */
@@ -29,18 +30,17 @@ export async function wholeTraceFor(
 }
 
 async function headOf(source: EventSource | ByteSource, options: TraceReadOptions): Promise<Trace> {
-  if (!('read' in source)) return (await readBytes(source, options, HEAD_BYTES)).value;
+  if (!('read' in source)) return (await readBytes(source, options, HEAD_CHARS)).value;
   const { name, bytes } = source.files?.[0] ?? source;
   return bytes === undefined ? (await collectTrace(source, HEAD_EVENTS)).value : headOf({ name, bytes }, options);
 }
 
-async function readBytes(source: ByteSource, options: TraceReadOptions, bytesMax = Infinity): Promise<Read<Trace>> {
+async function readBytes(source: ByteSource, options: TraceReadOptions, charsMax = Infinity): Promise<Read<Trace>> {
   const reader = createTraceReader(source.name, options);
-  const decoder = new TextDecoder();
-  let left = bytesMax;
-  for await (const chunk of source.bytes()) {
-    reader.push(decoder.decode(chunk.subarray(0, left), { stream: true }));
-    left -= chunk.length;
+  let left = charsMax;
+  for await (const text of textsOf(source.bytes())) {
+    reader.push(text.slice(0, left));
+    left -= text.length;
     if (left <= 0) break;
   }
   return reader.end();

@@ -55,6 +55,7 @@ const SUPPORT: Readonly<Record<Part, 'compared' | 'ignored' | Declined>> = {
   closed: rule('closed', ({ closed }) => closed),
   closedToWrites: rule('closed', ({ closedToWrites }) => closedToWrites),
   forbidden: rule('forbid', ({ forbidden }) => forbidden),
+  since: rule('since', ({ since }) => since),
   ends: rule('ends', ({ ends }) => ends),
   runs: rule('runs', ({ runs }) => runs),
   errors: rule('errors', ({ errors }) => errors),

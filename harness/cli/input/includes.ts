@@ -1,3 +1,4 @@
+import { textOf } from '../../sources/files/index.ts';
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import type { IncludeResolver } from '../../notations/lazy.ts';
@@ -22,7 +23,7 @@ export function createIncludeResolver(path: string, texts: Map<string, string>):
       const stats = statSync(file);
       if (!stats.isFile() || stats.size > INCLUDE_BYTES_MAX)
         return { error: 'it is not a regular file of at most 16 MiB' };
-      const text = texts.get(file) ?? new TextDecoder('utf-8', { fatal: true }).decode(readFileSync(file));
+      const text = texts.get(file) ?? textOf(readFileSync(file));
       texts.set(file, text);
       return { file, text };
     } catch (error) {

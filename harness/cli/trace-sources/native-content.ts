@@ -1,12 +1,9 @@
 import { groupBy } from '../../core/base/collections/index.ts';
 import { someAndMore } from '../../core/base/text/index.ts';
 import { hasErrors, type Diagnostic, type Read } from '../../core/base/diagnostics/index.ts';
-import { contentOf, decompressed, headOf, type ByteInput } from '../../sources/files/index.ts';
+import { contentOf, headOf, textOf, textsOf, type ByteInput } from '../../sources/files/index.ts';
 import type { SpanFormat } from '../../sources/span-files/index.ts';
 import {
-  hasTimes,
-  LINE_CHARS_MAX,
-  logOfLines,
   readTraceText,
   readTraceTexts,
   sourceOfTrace,
@@ -16,7 +13,7 @@ import {
   type TraceReadOptions,
 } from '../../core/trace/index.ts';
 import type { ByteSource } from '../../large-traces/indexing/index.ts';
-import { fileError, textOf } from '../files.ts';
+import { FILE_BYTES_MAX, fileError } from '../files.ts';
 import type { Io } from '../io.ts';
 import { formatsOf } from './formats.ts';
 import { STREAM_BYTES_MIN } from './spool.ts';
@@ -38,7 +35,7 @@ export async function openNative(
   const readAll = async (how: TraceReadOptions): Promise<Read<Trace>> => {
     const problems: Diagnostic[] = [];
     for (const input of inputs.filter(({ name }) => !sources.has(name)))
-      problems.push(...(await readInto(sources, input, options)));
+      problems.push(...(await readInto(sources, input)));
     const texts = [...sources].map(([source, text]) => ({ source, text }));
     const read = problems.length > 0 ? { value: NO_EVENTS, diagnostics: problems } : readTraceTexts(texts, how);
     return { value: read.value, diagnostics: [...earlier, ...read.diagnostics] };
@@ -110,42 +107,26 @@ export async function formatProblems(
 const formatsHint = (formats: readonly SpanFormat[]): string =>
   `supported formats: ${formats.map(({ name }) => name).join(', ')} and events such as {"from":"A","to":"B","message":"hi"}, as JSON, CSV with a header, or for OTLP also as protobuf; to record spans, use -- COMMAND or the Collector's file exporter`;
 
-async function* bytesOf(input: ByteInput, decode = contentOf): AsyncGenerator<Buffer> {
+async function* bytesOf(input: ByteInput): AsyncGenerator<Buffer> {
   try {
-    yield* decode(input);
+    yield* contentOf(input);
   } catch (error) {
     throw error instanceof UnreadableTrace ? error : new UnreadableTrace(unreadable(input.name, error));
   }
 }
 
 /** Returns the problem, if the input cannot be read. */
-async function readInto(
-  sources: Map<string, string>,
-  input: ByteInput,
-  options: TraceReadOptions,
-): Promise<readonly Diagnostic[]> {
-  const bytes = options.partial === true ? withoutCutCharacter(bytesOf(input)) : bytesOf(input, decompressed);
-  const strict = await textOf(bytes, input.name);
-  const text = typeof strict === 'string' ? strict : await textOfLines(input, options);
-  if (text !== undefined) sources.set(input.name, text);
-  return typeof strict === 'string' || text !== undefined ? [] : [strict.problem];
-}
-
-/** A service logs whatever bytes its clients send. Undefined unless the input is a small log without senders and receivers. */
-async function textOfLines(input: ByteInput, options: TraceReadOptions): Promise<string | undefined> {
-  const bytes = await headOf(bytesOf(input), STREAM_BYTES_MIN).catch(() => undefined);
-  const text = bytes !== undefined && bytes.length < STREAM_BYTES_MIN ? bytes.toString() : '';
-  return hasTimes(text) && logOfLines([{ source: input.name, text }], options, LINE_CHARS_MAX) ? text : undefined;
-}
-
-/** A file that is still being written may end inside a UTF-8 character. A complete event always ends in ASCII. */
-async function* withoutCutCharacter(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
-  const held: Buffer[] = [];
-  for await (const chunk of chunks) {
-    const end = chunk.findLastIndex((byte) => byte < 0x80) + 1;
-    if (end > 0) yield* [...held.splice(0), chunk.subarray(0, end)];
-    held.push(chunk.subarray(end));
+async function readInto(sources: Map<string, string>, input: ByteInput): Promise<readonly Diagnostic[]> {
+  let text = '';
+  for await (const part of textsOf(bytesOf(input))) {
+    text += part;
+    if (text.length > FILE_BYTES_MAX)
+      return [
+        fileError('CLI103', input.name, `it is larger than ${FILE_BYTES_MAX} bytes`, 'split it into smaller files'),
+      ];
   }
+  sources.set(input.name, text);
+  return [];
 }
 
 /** The checker streams `bytes` or `files`. Other callers of `read` get the trace from memory. */
@@ -170,7 +151,7 @@ function largeSource(
 }
 
 async function sampleOf(input: ByteInput, options: TraceReadOptions): Promise<Read<Trace>> {
-  const text = (await headOf(bytesOf(input), STREAM_BYTES_MIN)).toString('utf8', 0, STREAM_BYTES_MIN);
+  const text = textOf(await headOf(bytesOf(input), STREAM_BYTES_MIN)).slice(0, STREAM_BYTES_MIN);
   const { value, diagnostics } = readTraceText(text, input.name, options);
   // The sample ends in the middle of an event, which is not a fault of the trace.
   const lastLine = value.events.at(-1)?.line ?? Infinity;

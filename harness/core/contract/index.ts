@@ -60,14 +60,7 @@ export { GRPC_ERRORS, REASON_PHRASES, statusOfPhrase } from './patterns/status-n
 export { ExpressionErrors, failureOf, type ExpressionProblem } from './expressions/expression-errors.ts';
 export { AMBIGUOUS_REPLY } from './compile/arrow-plans.ts';
 export { addressesOf, addressOf, type Addresses } from './arrows/addresses.ts';
-export { partsOfName, readClauses, type Clause, type LabelWord } from './patterns/label.ts';
-export {
-  describesError,
-  describesRefusal,
-  mentionsError,
-  mentionsSilence,
-  suggestsError,
-} from './patterns/error-words.ts';
+export { readClauses, type Clause, type LabelWord } from './patterns/label.ts';
 export { cutScenarios, ownStartsOf, scenariosOf, storiesOf, type Story } from './arrows/scenarios.ts';
 export { ITS_CALL_IS, NEEDS_REVIEW, NOT_A_CALL } from './arrows/unsettled.ts';
 export type * from './lock-types.ts';

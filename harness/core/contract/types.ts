@@ -398,6 +398,8 @@ export interface Forbidden extends EventPattern {
   readonly name: string;
   /** It is allowed if it matches an arrow. Otherwise a branch with a wrong label would look like one that was not taken. */
   readonly unlessDrawn?: true;
+  /** The binding's `line`. A line of a log that has one of these becomes an event with the label of `match`. */
+  readonly phrases?: readonly string[];
 }
 
 /** Deviations that are allowed for an instance with one of the `after` events. `omit` and `repeat` list contract messages. */
@@ -531,6 +533,8 @@ export interface Contract {
   readonly exceptions?: readonly ContractException[];
   readonly timings?: readonly Timing[];
   readonly forbidden?: readonly Forbidden[];
+  /** A phrase. The lines of a log before the first one with it are left out. */
+  readonly since?: string;
   /** The event that ends an instance. */
   readonly ends?: EventPattern;
   /** An instance runs through the diagram only once. */

@@ -68,3 +68,7 @@ export function firstEvents(trace: Trace, count: number): Trace {
     ? { ...trace, events, ended: false }
     : { ...trace, events: complete };
 }
+
+/** Whether no further event will come. A log whose last line has no line break may go on, whatever was `stated`. */
+export const isComplete = ({ ended, lines }: Pick<Trace, 'ended' | 'lines'>, stated = ended): boolean =>
+  stated && lines?.log.isCut !== true;

@@ -14,8 +14,6 @@ export {
   HEAD_CHARS,
   holdsPlainEvents,
   inferKinds,
-  isHeartbeat,
-  isHeartbeatAnswer,
   inferredId,
   isInferredId,
   isInFlight,
@@ -48,7 +46,7 @@ export {
   receivedDomainOf,
 } from './proven-order.ts';
 export type { Proof, ProvenOrder, Receipt } from './proven-order.ts';
-export { collectTrace, firstEvents, sourceOfTrace, traceInMemory } from './event-source.ts';
+export { collectTrace, firstEvents, isComplete, sourceOfTrace, traceInMemory } from './event-source.ts';
 export type { EventSource, SourceSummary } from './event-source.ts';
 export { createFindings } from './findings.ts';
 export type { Findings } from './findings.ts';

@@ -4,7 +4,7 @@ import { linearise } from './linearise.ts';
 import { endIn, foldField, hasRole, type End } from './plain/fields.ts';
 import { inferKinds, isInferredId, mergeRows, Rows } from './plain/index.ts';
 import type { Draft } from './plain/kinds.ts';
-import { arranged } from './read-trace.ts';
+import { arranged } from './finish-events.ts';
 import type { SourcedEvent, Trace, TraceEvent } from './types.ts';
 
 /** One end of a message, and its position in its log. */

@@ -1,5 +1,6 @@
 import { isField, REQUIRED_FIELDS } from './mistyped.ts';
 import { parseIsoTime, type TimeUnit, toMilliseconds } from './time-units.ts';
+import type { EventKind } from './types.ts';
 import { hasMarkerKind, isObject, type JsonObject } from './validate-record.ts';
 
 const STRING_FIELDS = ['id', 'replyTo', 'parent', 'traceId', 'domain', 'receivedDomain', 'from', 'to', 'label'];
@@ -8,10 +9,10 @@ const DECIMAL = /^\s*-?\d+(?:\.\d+)?(?:e[+-]?\d+)?\s*$/i;
 export const NESTING_MAX = 32;
 
 /** The words that clearly name a kind of event. */
-export const KIND_WORDS: ReadonlyMap<unknown, string> = new Map([
+export const KIND_WORDS: ReadonlyMap<unknown, EventKind> = new Map<unknown, EventKind>([
   ...['call', 'request', 'req'].map((word) => [word, 'call'] as const),
   ...['reply', 'response', 'resp', 'res', 'return'].map((word) => [word, 'reply'] as const),
-  ...['async', 'lost', 'self'].map((word) => [word, word] as const),
+  ...(['async', 'lost', 'self'] as const).map((word) => [word, word] as const),
 ]);
 
 /**
@@ -73,7 +74,8 @@ export function flatEntries(object: JsonObject, prefix: string): readonly (reado
   });
 }
 
-function normalizeStatus(record: JsonObject, text: string): void {
+/** Sets the `status` of a record to the code in a text. A text without one becomes an attribute. */
+export function normalizeStatus(record: JsonObject, text: string): void {
   const code = /^(?:HTTP(?:\/[\d.]+)? +)?(\d{1,3})(?:$| +\D)/i.exec(text)?.[1];
   if (code !== undefined) {
     record['status'] = Number(code);

@@ -1,4 +1,5 @@
-/** A trace that was read without its diagrams is read again for a diagram that draws a field which had a role, or that names its messages. */
+/** Gives a diagram its own events: those of a log's records, or plain events in which its drawn fields are values. */
+import { traceOfLog, type LineFacts, type Log } from './log-lines/index.ts';
 import { getOrCompute } from '../base/collections/index.ts';
 import type { Read } from '../base/diagnostics/index.ts';
 import { drawnValuesOf, foldValueName, type Contract } from '../contract/index.ts';
@@ -14,21 +15,18 @@ interface Origin {
 
 const origins = new WeakMap<Trace['events'], Origin>();
 
-/** Remembers how to read a trace `again`, for as long as it is in use. `interpreted` are the fields that had a role. */
+/** Remembers how to read plain events `again` that were read without diagrams, for as long as it is in use. `interpreted` are the fields that had a role. */
 export function withOrigin(
   read: Read<Trace>,
-  { interpreted, options }: { readonly interpreted?: readonly string[]; readonly options: RecordOptions },
+  { interpreted, options }: { readonly interpreted: ReadonlySet<string>; readonly options: RecordOptions },
   again: (options: RecordOptions) => Read<Trace>,
 ): Read<Trace> {
   const { events, lines } = read.value;
   const cache = new WeakMap<Contract, Read<Trace>>();
   const readFor = (contract: Contract): Read<Trace> =>
-    getOrCompute(cache, contract, () =>
-      again({ ...options, contracts: [contract], ...(lines && { isOfLines: true }) }),
-    );
-  if (lines !== undefined) return { ...read, value: { ...read.value, lines: { ...lines, readFor } } };
-  if (options.contracts === undefined && interpreted !== undefined)
-    origins.set(events, { names: new Set(interpreted.map(foldValueName)), readFor });
+    getOrCompute(cache, contract, () => again({ ...options, contracts: [contract] }));
+  if (options.contracts === undefined && lines === undefined)
+    origins.set(events, { names: new Set([...interpreted].map(foldValueName)), readFor });
   return read;
 }
 
@@ -43,10 +41,13 @@ export function readForContract(trace: Trace, contract: Contract): Trace {
   return { ...facts, events: [], losses: [`with the drawn fields as values, ${error.message}`] };
 }
 
-const withOwnLines = (
-  { contracts, readFor }: NonNullable<Trace['lines']>,
-  contract: Contract,
-): Read<Trace> | undefined => (contracts.length === 1 && contracts[0] === contract ? undefined : readFor?.(contract));
+const readings = new WeakMap<Log, WeakMap<Contract, Read<Trace>>>();
+
+function withOwnLines({ contracts, log }: LineFacts, contract: Contract): Read<Trace> | undefined {
+  if (contracts.length === 1 && contracts[0] === contract) return undefined;
+  const known = getOrCompute(readings, log, () => new WeakMap<Contract, Read<Trace>>());
+  return getOrCompute(known, contract, () => traceOfLog(log, [contract]));
+}
 
 function withDrawnFields(trace: Trace, contract: Contract): Read<Trace> | undefined {
   const origin = origins.get(trace.events);

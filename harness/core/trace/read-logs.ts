@@ -1,20 +1,11 @@
 /** Reads several files as one trace. */
 import { hasErrors, type Diagnostic, type Read } from '../base/diagnostics/index.ts';
 import { createFindings, toDiagnostic, type Findings } from './findings.ts';
-import { linearise } from './linearise.ts';
-import { logOfLines, type LineSink, type LogOfLines } from './log-lines/index.ts';
+import { arranged, finishEvents } from './finish-events.ts';
+import { isLogOfLines, readLog, traceOfLog } from './log-lines/index.ts';
 import { decideReadings, mergeRows, Rows, type Arrangement, type Decision } from './plain/index.ts';
 import { withOrigin } from './read-for-contract.ts';
-import {
-  arranged,
-  createRecordReader,
-  EVENTS_MAX,
-  LINE_CHARS_MAX,
-  readTraceText,
-  withKinds,
-  type FileOfTrace,
-  type TraceReadOptions,
-} from './read-trace.ts';
+import { createRecordReader, readTraceText, withLimits, type TraceReadOptions } from './read-trace.ts';
 import type { Piece } from './records.ts';
 import { RecordTaker, type EventSink } from './take-records.ts';
 import type { SourcedEvent, Trace, TraceEvent } from './types.ts';
@@ -43,22 +34,24 @@ export const headCharsOf = (fileCount: number): number => Math.max(65_536, Math.
 export function readTraceTexts(texts: readonly TraceText[], options: TraceReadOptions = {}): Read<Trace> {
   const [first] = texts;
   if (first !== undefined && texts.length === 1) return readTraceText(first.text, first.source, options);
+  const limits = withLimits(options);
+  if (isLogOfLines(texts, limits))
+    return traceOfLog(readLog(texts, { ...limits, keepsAll: true }), options.contracts ?? []);
   const files = new TraceFiles(texts, options);
   const read: SourcedEvent[] = [];
-  const interpreted: string[] = [];
+  const interpreted = new Set<string>();
   for (const [number, { text }] of texts.entries()) {
     const reader = files.open(number, (sourced) => read.push(sourced));
     reader.push(text);
     reader.end();
-    interpreted.push(...reader.taker.interpreted);
+    for (const name of reader.taker.interpreted) interpreted.add(name);
   }
   const { arrangement, diagnostics, ...facts } = files.end();
-  const { events, ...merged } = arranged(read, arrangement);
   const findings = createFindings(texts.map(({ source }) => source).join(', '));
-  const linear = hasErrors(diagnostics) ? events : withKinds(linearise(events, findings), findings);
+  const finished = hasErrors(diagnostics) ? arranged(read, arrangement) : finishEvents(read, arrangement, findings);
   // Files may interleave, so the warning that events were sorted does not apply.
   const errors = findings.all().filter(({ severity }) => severity === 'error');
-  const trace = { value: { events: linear, ...facts, ...merged }, diagnostics: [...diagnostics, ...errors] };
+  const trace = { value: { ...finished, ...facts }, diagnostics: [...diagnostics, ...errors] };
   return withOrigin(trace, { interpreted, options }, (other) => readTraceTexts(texts, other));
 }
 
@@ -68,18 +61,13 @@ export class TraceFiles {
   readonly #options: TraceReadOptions;
   /** By file. Undefined for one with native events. */
   readonly #decisions: readonly (Decision | undefined)[];
-  readonly #log: LogOfLines | undefined;
   readonly #rows = new Rows();
   readonly #readers: FileReader[] = [];
 
   /** The texts need only be the starts of the files: more than `headCharsOf` characters, or all. */
   constructor(heads: readonly TraceText[], options: TraceReadOptions) {
     const charsMax = headCharsOf(heads.length);
-    const log = logOfLines(heads, options, options.lineCharsMax ?? LINE_CHARS_MAX);
-    const firsts = heads.map(({ text }, number) =>
-      firstPiecesOf(text.slice(0, charsMax), options, log && ((sink) => log.reopen(number, sink))),
-    );
-    this.#log = log;
+    const firsts = heads.map(({ text }) => firstPiecesOf(text.slice(0, charsMax), options));
     const hasMore = heads.some(({ text }) => text.length > charsMax) || firsts.some((first) => first.hasMore);
     this.#names = heads.map(({ source }) => source);
     this.#options = options;
@@ -105,7 +93,7 @@ export class TraceFiles {
   end(): Omit<Trace, 'events'> & { arrangement: Arrangement | undefined; diagnostics: readonly Diagnostic[] } {
     const takers = this.#readers.map(({ taker }) => taker);
     // A node may have seen nothing, so one empty file is no error.
-    if (this.#log === undefined && takers.every(({ events }) => events === 0)) takers[0]?.tellEmpty();
+    if (takers.every(({ events }) => events === 0)) takers[0]?.tellEmpty();
     const diagnostics = this.#readers.flatMap(({ findings }) => findings.all());
     const ended = takers.some(({ isEnded }) => isEnded);
     const mayArrive = this.#options.partial === true && !takers.every(({ isEnded }) => isEnded);
@@ -116,8 +104,7 @@ export class TraceFiles {
     const arrangement = hasErrors(diagnostics) ? undefined : mergeRows(this.#rows, report, mayArrive);
     const losses = takers.flatMap((taker) => taker.losses);
     const begun = takers.some(({ isBegun }) => isBegun);
-    const lines = this.#log?.facts();
-    return { arrangement, diagnostics, begun, ended, ...(losses.length > 0 && { losses }), ...(lines && { lines }) };
+    return { arrangement, diagnostics, begun, ended, ...(losses.length > 0 && { losses }) };
   }
 
   #createReader(number: number, take: (sourced: SourcedEvent) => void, rows: Rows | undefined): FileReader {
@@ -134,32 +121,21 @@ export class TraceFiles {
       },
     };
     const findings = createFindings(file);
-    const taker = createTaker(findings, this.#options, sink);
-    const log = this.#log;
-    const lines = log && ((one: LineSink) => (rows ? log.open(number, one) : log.reopen(number, one)));
-    const shared = { file, rows, lines, decide: () => decision };
+    const taker = new RecordTaker(findings, withLimits(this.#options), sink);
+    const shared = { file, rows, decide: () => decision };
     return { taker, findings, ...createRecordReader(taker, findings, this.#options, shared) };
   }
 }
 
-function createTaker(findings: Findings, options: TraceReadOptions, sink: EventSink): RecordTaker {
-  const { eventsMax = EVENTS_MAX, lineCharsMax = LINE_CHARS_MAX } = options;
-  return new RecordTaker(findings, { ...options, eventsMax, lineCharsMax }, sink);
-}
-
 /** Empty unless the text has plain events. */
-function firstPiecesOf(
-  text: string,
-  options: TraceReadOptions,
-  lines: FileOfTrace['lines'],
-): { pieces: readonly Piece[]; hasMore: boolean } {
+function firstPiecesOf(text: string, options: TraceReadOptions): { pieces: readonly Piece[]; hasMore: boolean } {
   let first: ReturnType<typeof firstPiecesOf> = { pieces: [], hasMore: false };
   const findings = createFindings('');
-  const taker = createTaker(findings, options, { take: () => undefined });
+  const taker = new RecordTaker(findings, withLimits(options), { take: () => undefined });
   // No event is needed, and none is parsed beyond the limit.
   taker.isFull = true;
   const decide = (pieces: readonly Piece[], hasMore: boolean): undefined => void (first = { pieces, hasMore });
-  const reader = createRecordReader(taker, findings, options, { file: '', rows: undefined, lines, decide });
+  const reader = createRecordReader(taker, findings, options, { file: '', rows: undefined, decide });
   reader.push(text);
   reader.end();
   return first;

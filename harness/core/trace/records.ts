@@ -8,7 +8,8 @@ export interface TraceRecord {
 export type Piece =
   /** `isLast`: the input ended before the record's terminator, so it may be truncated. */
   | { readonly kind: 'record'; readonly record: TraceRecord; readonly isLast?: boolean }
-  | { readonly kind: 'too-long'; readonly line: number }
+  /** `start`: of a line, as much as the limit allows. */
+  | { readonly kind: 'too-long'; readonly line: number; readonly start?: string }
   | { readonly kind: 'stray'; readonly line: number; readonly column: number; readonly text: string }
   | { readonly kind: 'unclosed'; readonly line: number };
 
@@ -65,8 +66,8 @@ export function createLineSplitter(charsMax: number, emit: (piece: Piece) => voi
       return;
     }
     skipping = true;
+    emit({ kind: 'too-long', line, start: `${(pending + part).slice(0, charsMax)}…` });
     pending = '';
-    emit({ kind: 'too-long', line });
   };
   const finishLine = (isLast = false): void => {
     joiner.addLine(pending, line, isLast);

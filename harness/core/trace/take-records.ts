@@ -2,7 +2,6 @@ import { hasErrors } from '../base/diagnostics/index.ts';
 import type { Contract } from '../contract/index.ts';
 import { drawnFieldsOf, type DrawnFields } from './drawn-fields.ts';
 import type { Findings } from './findings.ts';
-import type { LineFacts } from './log-lines/types.ts';
 import { isField, MistypedFields } from './mistyped.ts';
 import { isInexact } from './normalize-record.ts';
 import { attributesIn, hasInexactAttribute, parseRecord } from './parse-record.ts';
@@ -21,8 +20,6 @@ export interface RecordOptions {
   readonly fields?: FieldMap;
   /** The diagrams that the trace is read for. A field that they draw is a value, whatever its name suggests. */
   readonly contracts?: readonly Contract[];
-  /** @internal The text is known to be a log without senders and receivers. */
-  readonly isOfLines?: true;
   /** The unit of numeric times. Default: milliseconds. */
   readonly timeUnit?: TimeUnit;
   /**
@@ -62,8 +59,6 @@ export class RecordTaker {
   hasSeq = true;
   /** Set by a `problem` marker; see `Trace.losses`. */
   losses: readonly string[] = [];
-  /** Present if the events were made from the lines of a log, of which none need be an arrow. */
-  lines: (() => LineFacts) | undefined;
   /** The names of the fields that would be read differently if a diagram drew them. */
   readonly interpreted = new Set<string>();
   readonly #mistyped = new MistypedFields();
@@ -147,14 +142,14 @@ export class RecordTaker {
   }
 
   /** What the records have said about the whole trace. */
-  facts(): Pick<Trace, 'begun' | 'ended' | 'losses' | 'lines'> {
-    const { isBegun: begun, isEnded: ended, losses, lines } = this;
-    return { begun, ended, ...(losses.length > 0 && { losses }), ...(lines && { lines: lines() }) };
+  facts(): Pick<Trace, 'begun' | 'ended' | 'losses'> {
+    const { isBegun: begun, isEnded: ended, losses } = this;
+    return { begun, ended, ...(losses.length > 0 && { losses }) };
   }
 
   /** Reports a trace without events, unless it has other errors. */
   tellEmpty(): void {
-    if (this.events > 0 || this.lines !== undefined || hasErrors(this.#findings.all())) return;
+    if (this.events > 0 || hasErrors(this.#findings.all())) return;
     this.#findings.add({
       code: 'TRC111',
       message: 'the trace has no events',

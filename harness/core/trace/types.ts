@@ -2,8 +2,6 @@
  * An event is one occurrence of a message. A trace lists events in an order that is consistent with causality.
  * JSON Schema of one line: specs/trace-event.schema.json.
  */
-import type { Read } from '../base/diagnostics/index.ts';
-import type { Contract } from '../contract/index.ts';
 import type { LineFacts } from './log-lines/types.ts';
 
 /** `call` expects a `reply`; `async` is a message without one; `lost` was sent and not received; `self` has one participant. */
@@ -80,10 +78,7 @@ export interface Trace {
   /** Present if the trace was merged from several logs. */
   readonly merge?: MergeFacts;
   /** Present if the events were made from a log without senders and receivers. Its fields may change between releases. */
-  readonly lines?: LineFacts & {
-    /** Reads the log for one diagram. Present if its text is in memory. */
-    readonly readFor?: (contract: Contract) => Read<Trace>;
-  };
+  readonly lines?: LineFacts;
 }
 
 /** What the order of a merged trace rests on. Its positions are one of the possible orders between the logs. */

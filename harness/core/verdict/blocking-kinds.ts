@@ -46,6 +46,10 @@ export const BLOCKING = {
     line: { form: 'entry', key: 'messages', value: '{ match: $value }' },
     givesUp: 'a reply in those words counts as the drawn one',
   },
+  'guessed-line': {
+    line: { form: 'entry', key: 'messages', value: '{ line: $value }' },
+    givesUp: 'a line in those words counts as that arrow',
+  },
   'spare-reply': { line: ACCEPT, givesUp: 'that reply may come twice, or too early' },
   'changed-value': {
     line: { form: 'entry', key: 'parameters', value: '{ same: false }' },

@@ -24,6 +24,7 @@ const SUPPORT: Readonly<Record<Part, 'supported' | 'declined' | ((contract: Cont
 
   isOfControlPlane: 'supported',
   roles: 'supported',
+  since: 'supported',
   ...forParts('declined', ['isBindingShipped', 'readings', 'outdated', 'uncompared', 'flow', 'join']),
   ...forParts('declined', ['entryStatus', 'tests', 'lock', 'checked', 'unawaited', 'closed', 'closedToWrites']),
   ...forParts('declined', ['connections', 'hasMembers', 'exceptions', 'timings', 'forbidden', 'ends', 'runs']),

@@ -3,7 +3,6 @@ export { DisjointSets } from './disjoint-sets.ts';
 export { hasSeveralDomains } from './event-order.ts';
 export { NumberLists } from './number-lists.ts';
 export {
-  holdsLogLines,
   indexBatches,
   indexBytes,
   indexEvents,
@@ -17,3 +16,4 @@ export {
 export { HAS, NO_EVENT, SHAPE, TraceIndex, type Projection } from './trace-index.ts';
 export { withKinds } from './index-kinds.ts';
 export { indexWithLogDomains } from './log-domains.ts';
+export { indexLog, readLargeLog } from './index-log.ts';

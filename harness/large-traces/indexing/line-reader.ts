@@ -1,3 +1,4 @@
+import { textOf } from '../../sources/files/index.ts';
 import { parseRecord } from '../../core/trace/parse-record.ts';
 import { opensMultilineRecord } from '../../core/trace/records.ts';
 import type { RecordTaker } from '../../core/trace/take-records.ts';
@@ -19,7 +20,6 @@ export class LineReader {
   readonly #taker: RecordTaker;
   readonly #scanner: LineScanner;
   readonly #lineCharsMax: number;
-  readonly #decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
   #bytes = new Uint8Array(2 * CHUNK_BYTES);
   #view = new DataView(this.#bytes.buffer);
   #length = 0;
@@ -92,12 +92,6 @@ export class LineReader {
   }
 
   #decode(start: number, end: number): string {
-    try {
-      const text = this.#decoder.decode(this.#bytes.subarray(start, end));
-      return this.#line === 1 ? text.replace(/^\ufeff/, '') : text;
-    } catch {
-      this.isUnsupported = true;
-      return '';
-    }
+    return textOf(this.#bytes.subarray(start, end));
   }
 }

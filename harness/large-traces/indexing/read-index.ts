@@ -1,10 +1,10 @@
-import { createStrictDecoder } from '../../sources/files/index.ts';
+import { textOf, textsOf } from '../../sources/files/index.ts';
 import { hasErrors } from '../../core/base/diagnostics/index.ts';
 import { FIELDS_MARK } from '../../core/trace/added-attributes.ts';
 import type { EventSource, SourceSummary } from '../../core/trace/event-source.ts';
 import { createFindings, type Findings } from '../../core/trace/findings.ts';
 import { linearise } from '../../core/trace/linearise.ts';
-import { DECIDING_CHARS, logOfLines } from '../../core/trace/log-lines/index.ts';
+import { DECIDING_CHARS } from '../../core/trace/log-lines/index.ts';
 import { parseRecord } from '../../core/trace/parse-record.ts';
 import {
   arrangedEvent,
@@ -16,7 +16,6 @@ import {
 } from '../../core/trace/plain/index.ts';
 import { headCharsOf, TraceFiles, type TraceText } from '../../core/trace/read-logs.ts';
 import { createRecordReader, LINE_CHARS_MAX, type TraceReadOptions } from '../../core/trace/read-trace.ts';
-import { newlinesIn } from '../../core/trace/records.ts';
 import { RecordTaker } from '../../core/trace/take-records.ts';
 import type { SourcedEvent, Trace, TraceEvent } from '../../core/trace/types.ts';
 import { EVENT_KINDS } from './event-fields.ts';
@@ -61,17 +60,13 @@ export async function indexSource(source: EventSource, options: IndexOptions): P
 
 /** Indexes native or plain events. The events, their order and the diagnostics are those of `readTraceText`. */
 export async function indexBytes(source: ByteSource, options: IndexOptions): Promise<IndexedTrace> {
-  const isNative = options.isOfLines !== true && !holdsPlainEvents(await headOf(source), options.fields);
+  const isNative = !holdsPlainEvents(await headOf(source), options.fields);
   const scanned = isNative ? await scanLines(source, options) : undefined;
   return scanned ?? indexRecords(source, options);
 }
 
-/** Whether these files are a log without senders and receivers. */
-export async function holdsLogLines(sources: readonly ByteSource[], options: TraceReadOptions): Promise<boolean> {
-  return logOfLines(await headsOf(sources), options, options.lineCharsMax ?? LINE_CHARS_MAX) !== undefined;
-}
-
-async function headsOf(sources: readonly ByteSource[]): Promise<TraceText[]> {
+/** Enough of the start of each file to decide how all are read. */
+export async function headsOf(sources: readonly ByteSource[]): Promise<TraceText[]> {
   const charsMin = Math.min(headCharsOf(sources.length) + 1, sources.length === 1 ? DECIDING_CHARS : Infinity);
   const heads: TraceText[] = [];
   for (const one of sources) heads.push({ source: one.name, text: await headOf(one, charsMin) });
@@ -79,10 +74,9 @@ async function headsOf(sources: readonly ByteSource[]): Promise<TraceText[]> {
 }
 
 async function headOf({ bytes }: ByteSource, charsMin = HEAD_CHARS): Promise<string> {
-  const decoder = new TextDecoder();
   let text = '';
-  for await (const chunk of bytes()) {
-    text += decoder.decode(chunk.subarray(0, 4 * charsMin), { stream: true });
+  for await (const part of textsOf(bytes())) {
+    text += part;
     if (text.length >= charsMin) break;
   }
   return text;
@@ -167,7 +161,8 @@ function pickLines(
   };
 }
 
-function arranged(
+/** A writer with the events in their final form and order. */
+export function arranged(
   read: IndexWriter,
   arrangement: Arrangement | undefined,
 ): Pick<Trace, 'merge'> & { writer: IndexWriter } {
@@ -270,7 +265,8 @@ function endIndex(
   return { index, summary: { ...taker.facts(), diagnostics: findings.all() } };
 }
 
-function checkOrder(index: TraceIndex, findings: Findings, { sortMax }: IndexOptions): void {
+/** Sorts the events if they are not in causal order. */
+export function checkOrder(index: TraceIndex, findings: Findings, { sortMax }: IndexOptions): void {
   if (!isInOrder(index)) sort(index, findings, sortMax);
   if (hasOnlyExchanges(index)) findings.add(ONLY_EXCHANGES);
 }
@@ -300,39 +296,16 @@ function sort(index: TraceIndex, findings: Findings, sortMax: number): void {
 /** The general reader, for plain events, JSON arrays and pretty-printed objects. It stops early if it `isDone`. */
 async function readRecords<Result>(
   source: ByteSource,
-  { taker, findings, ...splitter }: Pass & { readonly push: (text: string) => void; readonly end: () => Result },
+  { taker, push, end }: Pick<Pass, 'taker'> & { readonly push: (text: string) => void; readonly end: () => Result },
   options: IndexOptions,
   isDone: () => boolean,
 ): Promise<Result | undefined> {
-  const decode = options.isOfLines === true ? createLenientDecoder() : createStrictDecoder();
-  let line = 1;
-  const push = (chunk: Uint8Array, stream: boolean): boolean => {
-    let text: string;
-    try {
-      text = decode(chunk, stream);
-    } catch {
-      // The chunk may begin with the last bytes of a valid character.
-      const lenient = new TextDecoder().decode(chunk).replace(/^\ufffd{1,3}/, '');
-      line += newlinesIn(lenient.slice(0, Math.max(0, lenient.indexOf('\ufffd'))));
-      findings.add({ code: 'TRC602', message: 'the trace is not valid UTF-8', hint: 'save it as UTF-8', line });
-      return false;
-    }
-    line += newlinesIn(text);
-    splitter.push(text);
-    return !isDone();
-  };
-  for await (const chunk of source.bytes()) {
-    if (!push(chunk, true)) return undefined;
+  for await (const text of textsOf(source.bytes())) {
+    push(text);
+    if (isDone()) return undefined;
     options.onProgress(taker.events);
   }
-  // A partial trace may end in the middle of a character.
-  return push(new Uint8Array(0), options.partial === true) ? splitter.end() : undefined;
-}
-
-/** A service logs whatever bytes its clients send. */
-function createLenientDecoder(): ReturnType<typeof createStrictDecoder> {
-  const decoder = new TextDecoder();
-  return (chunk, stream) => decoder.decode(chunk, { stream });
+  return end();
 }
 
 const parseLines = (source: ByteSource, lines: ReadonlySet<number>, take: Take): Promise<void> =>
@@ -341,6 +314,8 @@ const parseLines = (source: ByteSource, lines: ReadonlySet<number>, take: Take):
     if (parsed.kind === 'event') take({ event: parsed.event, source: source.name, line });
   });
 
+const LINE_BYTES_MAX = 3 * LINE_CHARS_MAX;
+
 /** Decodes only the given lines, and stops after the last of them. */
 export async function readLines(
   source: ByteSource,
@@ -348,17 +323,19 @@ export async function readLines(
   take: (text: string, line: number) => void,
 ): Promise<void> {
   const pending = [...lines].sort((a, b) => b - a);
-  const decoder = new TextDecoder();
-  let [line, text, wanted] = [1, '', pending.pop()];
+  let [line, length, wanted] = [1, 0, pending.pop()];
+  const parts: Uint8Array[] = [];
   const finishLine = (): void => {
-    take(text, line);
-    [text, wanted] = ['', pending.pop()];
+    take(textOf(Buffer.concat(parts.splice(0))), line);
+    [length, wanted] = [0, pending.pop()];
   };
   for await (const chunk of source.bytes()) {
     for (let start = 0; start < chunk.length; line++) {
       const end = chunk.indexOf(NEWLINE, start);
-      if (line === wanted && text.length <= LINE_CHARS_MAX)
-        text += decoder.decode(chunk.subarray(start, end < 0 ? undefined : end), { stream: true });
+      if (line === wanted && length <= LINE_BYTES_MAX) {
+        parts.push(Uint8Array.from(chunk.subarray(start, end < 0 ? undefined : end)));
+        length += Number(parts.at(-1)?.length);
+      }
       if (end < 0) break;
       if (line === wanted) finishLine();
       start = end + 1;

@@ -2,7 +2,7 @@
 import { maskText } from '../../core/base/secrets/index.ts';
 import type { Finding } from '../../core/trace/findings.ts';
 import { START_BYTES, startsWithEvent } from '../event-files/index.ts';
-import { type ByteInput, contentOf, createStrictDecoder, headOf } from '../files/index.ts';
+import { type ByteInput, contentOf, headOf, textsOf } from '../files/index.ts';
 import { holdsSpans } from '../span-files/index.ts';
 import { notATrace, tooBig } from './failures.ts';
 import type { PollTraceOptions, Target } from './types.ts';
@@ -82,30 +82,20 @@ export const inputOf = (name: string, content: Buffer): ByteInput => ({ name, re
 
 async function stream(
   chunks: AsyncIterable<Buffer> | Iterable<Buffer>,
-  { target, options, sink }: BodyReading,
+  { options, sink }: BodyReading,
 ): Promise<Finding | null> {
   const { bytesMax = BYTES_MAX } = options;
-  const decode = orNull(createStrictDecoder());
   let bytes = 0;
-  for await (const chunk of chunks) {
-    bytes += chunk.byteLength;
-    if (bytes > bytesMax) return tooBig(bytesMax);
-    const text = decode(chunk, true);
-    if (text === null) return notUtf8(target.source);
-    if (!(await sink(text))) return null;
-  }
-  return decode(Buffer.alloc(0), false) === null ? notUtf8(target.source) : null;
-}
-
-const orNull =
-  (decode: ReturnType<typeof createStrictDecoder>) =>
-  (chunk: Buffer, hasMore: boolean): string | null => {
-    try {
-      return decode(chunk, hasMore);
-    } catch {
-      return null;
+  async function* counted(): AsyncGenerator<Buffer> {
+    for await (const chunk of chunks) {
+      bytes += chunk.byteLength;
+      if (bytes > bytesMax) return;
+      yield chunk;
     }
-  };
+  }
+  for await (const text of textsOf(counted())) if (bytes <= bytesMax && !(await sink(text))) return null;
+  return bytes > bytesMax ? tooBig(bytesMax) : null;
+}
 
 async function readWhole(chunks: AsyncIterable<Buffer>, reading: BodyReading): Promise<Body> {
   const { target, options } = reading;
@@ -136,6 +126,3 @@ export function withoutCredentials(text: string, { headers }: Target): string {
   const secrets = Object.values(headers).map((value) => value.replace(/^\w+ /, ''));
   return maskText(text, secrets);
 }
-
-/** The error for a text in another encoding. */
-export const notUtf8 = (source: string): Finding => notATrace(source, 'bytes that are not UTF-8');

@@ -42,5 +42,5 @@ const BANNER_LINES_MAX = 10;
 /** Only the reader can tell a banner from a log in free text. */
 export function holdsEvents(text: string, options: PollTraceOptions): boolean {
   const { events, lines } = readTraceText(text, '', options).value;
-  return events.length > 0 || Number(lines?.recordCount) > BANNER_LINES_MAX;
+  return events.length > 0 || Number(lines?.log.recordCount) > BANNER_LINES_MAX;
 }

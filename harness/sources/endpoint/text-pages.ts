@@ -1,5 +1,4 @@
 /** Splits the pages of a log or a table into lines. The lines stay as they are, and the file reader gives them their meaning. */
-import { isUtf8 } from 'node:buffer';
 import type { Finding } from '../../core/trace/findings.ts';
 import { HEAD_CHARS } from '../../core/trace/plain/detect.ts';
 import { eventTest, objectOf } from '../../core/trace/plain/event-signs.ts';
@@ -7,8 +6,8 @@ import { Unwrapper } from '../../core/trace/plain/lines/unwrap.ts';
 import type { TraceReadOptions } from '../../core/trace/read-trace.ts';
 import { hasMarkerKind } from '../../core/trace/validate-record.ts';
 import { findHeader, UnreadableTrace, withTableAsEvents } from '../event-files/index.ts';
-import { headOf } from '../files/index.ts';
-import { inputOf, notUtf8 } from './body.ts';
+import { textOf, headOf } from '../files/index.ts';
+import { inputOf } from './body.ts';
 
 /** An `event` has a sender and a receiver. Any `other` line may be a banner, a damaged event, or free text. */
 type Kind = 'event' | 'marker' | 'other' | 'blank';
@@ -77,8 +76,7 @@ export class TextPages {
     try {
       const events = await withTableAsEvents(input, this.#options);
       if (events !== input) this.#header = headerOf(page);
-      const bytes = await headOf(events.read(), Infinity);
-      return isUtf8(bytes) ? bytes.toString() : notUtf8(this.#source);
+      return textOf(await headOf(events.read(), Infinity));
     } catch (error) {
       if (error instanceof UnreadableTrace) return error.problem;
       throw error;

@@ -1,6 +1,5 @@
 /** A table in CSV or TSV is a list of events. Its header has the names of their fields. */
-import { isUtf8 } from 'node:buffer';
-import { contentOf, headOf, type ByteInput } from '../files/index.ts';
+import { textOf, contentOf, headOf, type ByteInput } from '../files/index.ts';
 import {
   FIELDS_MAX,
   HEAD_CHARS,
@@ -119,11 +118,7 @@ function simpleCells(text: string, delimiter: string): string[] | undefined {
 }
 
 /** By default, Excel saves CSV in the Windows code page. */
-function decoded(cell: string): string {
-  const bytes = Buffer.from(cell, 'latin1');
-  // Without `stream`, some versions of Node.js decode this code page as Latin-1.
-  return isUtf8(bytes) ? bytes.toString() : new TextDecoder('windows-1252').decode(bytes, { stream: true });
-}
+const decoded = (cell: string): string => textOf(Buffer.from(cell, 'latin1'));
 
 /** The names of a table's columns. A column without a name, such as a row number, is left out. */
 class Columns {

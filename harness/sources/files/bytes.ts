@@ -1,3 +1,4 @@
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
 import { pipeline, Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { isZstd, zstdContent } from './zstd.ts';
@@ -48,22 +49,10 @@ export async function* decompressed(input: ByteInput): AsyncGenerator<Buffer> {
   for await (const chunk of chunks) yield Buffer.from(chunk.buffer, chunk.byteOffset, chunk.length);
 }
 
-const BYTE_ORDER_MARKS = [
-  ['efbbbf', 'utf-8'],
-  ['fffe', 'utf-16le'],
-  ['feff', 'utf-16be'],
-] as const;
-
-const encodingOf = (head: Buffer): string | undefined =>
-  BYTE_ORDER_MARKS.find(([mark]) => head.toString('hex', 0, 3).startsWith(mark))?.[1];
-
-/** The text of a small file: UTF-8, or what its byte order mark says. */
-export const textOfFile = (bytes: Buffer): string => new TextDecoder(encodingOf(bytes)).decode(bytes);
-
 /** Like `decompressed`, and converts text with a byte order mark, as PowerShell writes it, to plain UTF-8. */
 export async function* contentOf(input: ByteInput): AsyncGenerator<Buffer> {
-  const encoding = encodingOf(await headOf(decompressed(input), 3));
-  const decoder = encoding === undefined ? null : new TextDecoder(encoding);
+  const encoding = getBOMEncoding(await headOf(decompressed(input), 3));
+  const decoder = encoding === null ? null : new TextDecoder(encoding);
   for await (const chunk of decompressed(input))
     yield decoder === null ? chunk : Buffer.from(decoder.decode(chunk, { stream: true }));
 }

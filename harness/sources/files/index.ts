@@ -1,4 +1,4 @@
-export { decompressed, type ByteInput, headOf, contentOf, textOfFile } from './bytes.ts';
+export { decompressed, type ByteInput, headOf, contentOf } from './bytes.ts';
 export { TemporaryFile } from './temporary-file.ts';
 export { canReadZstd, isZstd } from './zstd.ts';
-export { createStrictDecoder } from './strict-decoder.ts';
+export { textOf, textsOf } from './text.ts';

@@ -1,5 +1,6 @@
+import { partsOfName } from '../../../core/base/words/index.ts';
 import { getOrCompute } from '../../../core/base/collections/index.ts';
-import { foldName, partsOfName, type Lifeline } from '../../../core/contract/index.ts';
+import { foldName, type Lifeline } from '../../../core/contract/index.ts';
 import { EXTERNAL_CALLER } from '../../../extras/spans/events/index.ts';
 import { stem, wordsOf } from '../words.ts';
 

@@ -1,4 +1,4 @@
-import { suggestsError } from '../../../core/contract/index.ts';
+import { suggestsError } from '../../../core/base/words/index.ts';
 import { isInLoop, type Arrow, type Relation } from './arrows.ts';
 import { asParent, type CallNode } from './call-tree.ts';
 import { isFrontTier } from './name-similarity.ts';

@@ -1,6 +1,7 @@
 /** Weighs the evidence that only a flow has: the content, the client and the redirects of one request in a run. */
+import { suggestsError } from '../../../core/base/words/index.ts';
 import { isUnsuccessful } from '../../../core/checker/index.ts';
-import { isRetryLabel, suggestsError } from '../../../core/contract/index.ts';
+import { isRetryLabel } from '../../../core/contract/index.ts';
 import { EXTERNAL_CALLER } from '../../../extras/spans/events/index.ts';
 import { isInLoop } from '../align/arrows.ts';
 import type { CallNode, Item } from '../align/call-tree.ts';

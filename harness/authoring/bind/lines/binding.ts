@@ -1,16 +1,9 @@
 /** Writes a binding with a `line` for each arrow, from a log without senders and receivers. */
-import { groupBy } from '../../../core/base/collections/index.ts';
 import { maskText } from '../../../core/base/secrets/index.ts';
 import { checkRuns } from '../../../checking/driver/index.ts';
 import { drawnValuesOf, readBinding, type Contract } from '../../../core/contract/index.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
-import {
-  readForContract,
-  readTraceTexts,
-  type LineFacts,
-  type LogRecord,
-  type Trace,
-} from '../../../core/trace/index.ts';
+import { readForContract, startOfLog, traceOfLog, type LineFacts, type Trace } from '../../../core/trace/index.ts';
 import type { SpecVerdict } from '../../../core/verdict/index.ts';
 import { compileContract } from '../../../sources/index.ts';
 import { sampleCheckOf, type SampleCheck } from '../verify.ts';
@@ -46,7 +39,7 @@ export function bindingForLines(
   const start = startOf(trace, facts, Infinity);
   const contract = compileContract(diagram, []).value;
   const own = readForContract(start, contract).lines ?? facts;
-  const sample = new LogSample(facts.sample);
+  const sample = new LogSample(facts.log.sample);
   const plans = plansFor(own, contract, sample);
   const tried = startOf(trace, facts, TRIED_RECORDS_MAX);
   const verdictOf = (lines: readonly string[], on: Trace): SpecVerdict =>
@@ -84,24 +77,9 @@ function sampleOf(verdict: SpecVerdict): SampleCheck {
   return { ...sampleCheckOf(verdict), ...(reason !== undefined && { problem: maskText(reason) }) };
 }
 
-/** The first records as a trace of their own, with their line numbers. */
-function startOf({ begun, ended }: Trace, { sample, recordCount }: LineFacts, recordsMax: number): Trace {
-  const files = groupBy(sample, ({ source }) => source);
-  const kept = [...files].map(([source, records]) => ({ source, records: records.slice(0, recordsMax / files.size) }));
-  const texts = kept.map(({ source, records }) => ({ source, text: textOf(records) }));
-  const isWhole = kept.flatMap(({ records }) => records).length === recordCount;
-  return { ...readTraceTexts(texts, { contracts: [], isOfLines: true }).value, begun, ended: ended && isWhole };
-}
-
-function textOf(records: readonly LogRecord[]): string {
-  let reached = 0;
-  return records
-    .map(({ raw, line }) => {
-      const blanks = Math.max(0, line - reached - 1);
-      reached += blanks + raw.split('\n').length;
-      return `${'\n'.repeat(blanks)}${raw.replaceAll('\n', '\n ')}\n`;
-    })
-    .join('');
+/** The first records as a trace of their own. */
+function startOf({ begun, ended }: Trace, { log }: LineFacts, recordsMax: number): Trace {
+  return traceOfLog(startOfLog({ ...log, begun, ended }, recordsMax), []).value;
 }
 
 /** The runs that conform. Of equal drafts, the one with fewer doubts and violations wins. */

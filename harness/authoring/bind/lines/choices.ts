@@ -1,6 +1,6 @@
 /** A set of lines that an arrow may be, and the phrase that takes them. */
 import { getOrCompute } from '../../../core/base/collections/index.ts';
-import { alarmIn, compilePhrase, phraseOf, type KeptRange, type LogRecord } from '../../../core/trace/index.ts';
+import { alarmFinder, compilePhrase, phraseOf, type KeptRange, type LogRecord } from '../../../core/trace/index.ts';
 
 /** One possible `line`. */
 export interface Choice {
@@ -41,7 +41,7 @@ export class LogSample {
       ranges,
       phrase,
       lines,
-      alarmed: lines.filter(({ text }) => alarmIn(text, meaning) !== undefined),
+      alarmed: lines.filter(alarmFinder(meaning)),
     };
   }
 }

@@ -1,12 +1,7 @@
 /** Adds the rules that a sample supports to an inferred binding. Each must also hold for correct runs that the sample lacks. */
+import { suggestsError } from '../../../core/base/words/index.ts';
 import { checkRuns } from '../../../checking/driver/index.ts';
-import {
-  isRetryLabel,
-  suggestsError,
-  readLoopLabel,
-  type Contract,
-  type ContractMessage,
-} from '../../../core/contract/index.ts';
+import { isRetryLabel, readLoopLabel, type Contract, type ContractMessage } from '../../../core/contract/index.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
 import { unsettledArrows, type FragmentCoverage, type SpecVerdict } from '../../../core/verdict/index.ts';
 import { isTechnical } from '../contradictions.ts';

@@ -1,7 +1,7 @@
 /** The questions about arrows and phrases that no line has. */
 import { counted, someAndMore } from '../../../core/base/text/index.ts';
 import { childrenOf, enclosingOperands, type Contract, type Node } from '../../../core/contract/index.ts';
-import { byShape, finderOfWords, type LineFacts, type MessageLines } from '../../../core/trace/index.ts';
+import { byShape, type LineFacts, type MessageLines } from '../../../core/trace/index.ts';
 import { nearestWording } from './nearest.ts';
 import { linesLike, named, quotedPhrase, type Question } from './questions.ts';
 
@@ -41,11 +41,11 @@ export function absentPhraseQuestions({ text, phrases, wordings, arrows }: Messa
   return phrases
     .filter((phrase) => !wordings.some((wording) => wording.phrase === phrase))
     .map((phrase) => {
-      const nearest = nearestWording(phrase, text, facts.sample);
+      const nearest = nearestWording(phrase, text, facts);
       const absence = `no line has the phrase ${quotedPhrase(phrase)} of ${named(text)}`;
       if (nearest === undefined) return { prevents: 'nothing', text: absence, kind: 'advice' };
       const lines = linesLike(nearest.count, nearest.example);
-      const said = nearest.example.isTaken
+      const said = facts.isTaken(nearest.example)
         ? `another arrow takes each line of ${named(text)}: ${lines}; a call and its reply share a line only if they have the same phrase`
         : `${absence}; the nearest wording has ${lines}`;
       return nearest.isLikely
@@ -55,14 +55,23 @@ export function absentPhraseQuestions({ text, phrases, wordings, arrows }: Messa
 }
 
 /** A phrase may be too narrow. The rarest wordings come first, because a failure is rare. */
-export function untakenLabelQuestions({ messages, sample }: LineFacts): readonly Question[] {
-  const finders = messages.flatMap(({ phrases, words }) =>
-    phrases.length > 0 ? finderOfWords(words.replace(/\s?\(.*/s, '')) : [],
-  );
-  const untaken = sample.filter(({ isTaken, text }) => !isTaken && finders.some((find) => find(text) !== undefined));
+export function untakenLabelQuestions({ untaken }: LineFacts): readonly Question[] {
   const shapes = byShape(untaken).toSorted((one, other) => one.length - other.length);
   const examples = shapes.slice(0, UNTAKEN_SHOWN).map((lines) => linesLike(lines.length, lines[0]));
   const more = shapes.length > UNTAKEN_SHOWN ? `; and ${counted(shapes.length - UNTAKEN_SHOWN, 'other wording')}` : '';
   const text = `some lines have a label, but no phrase takes them: ${examples.join('; ')}${more}`;
   return shapes.length === 0 ? [] : [{ prevents: 'nothing', text, kind: 'advice' }];
 }
+
+/** The lines of a failed step often have its label, but not the phrase of a successful one. */
+export const failureQuestions = ({ failures }: LineFacts): readonly Question[] =>
+  failures.map(({ text, alarm, count, example }) => ({
+    prevents: 'nothing',
+    kind: 'undrawn-error',
+    subjects: [text],
+    text: `${named(text)} may have failed: its label stands with ${named(alarm)} in ${linesLike(count, example)}; draw that case and give it a "line"`,
+  }));
+
+/** Without that line, nothing says where the start-up ends. */
+export const absentStartQuestions = ({ lacksStart }: LineFacts, { since }: Contract): readonly Question[] =>
+  lacksStart ? [{ prevents: 'any', text: `no line has the phrase ${quotedPhrase(String(since))} of "since"` }] : [];

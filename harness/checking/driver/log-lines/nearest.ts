@@ -1,8 +1,15 @@
 /** Finds the lines that a phrase was probably written for. They never count as its arrow. */
+import { partsOfName } from '../../../core/base/words/index.ts';
 import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { editDistance } from '../../../core/base/diagnostics/index.ts';
-import { partsOfName } from '../../../core/contract/index.ts';
-import { alarmIn, byShape, compilePhrase, literalsOf, type SampledRecord } from '../../../core/trace/index.ts';
+import {
+  alarmFinder,
+  byShape,
+  compilePhrase,
+  literalsOf,
+  type LineFacts,
+  type SampledRecord,
+} from '../../../core/trace/index.ts';
 
 /** Some records with the same words. */
 export interface Nearest {
@@ -25,13 +32,18 @@ const WORDS_MAX = 60;
 const shapesOfSample = new WeakMap<readonly SampledRecord[], readonly Shape[]>();
 
 /** Undefined if no line resembles the phrase or the label. */
-export function nearestWording(phrase: string, label: string, sample: readonly SampledRecord[]): Nearest | undefined {
+export function nearestWording(
+  phrase: string,
+  label: string,
+  { log: { sample }, isTaken }: LineFacts,
+): Nearest | undefined {
   const find = compilePhrase(phrase);
-  const taken = sample.filter(({ text, isTaken }) => isTaken && find(text) !== undefined);
-  const isClean = ({ text }: SampledRecord): boolean => alarmIn(text, `${label}\n${phrase}`) === undefined;
+  const taken = sample.filter((record) => isTaken(record) && find(record.text) !== undefined);
+  const isClean = (record: SampledRecord): boolean => alarmFinder(`${label}\n${phrase}`)(record) === undefined;
   if (taken[0] !== undefined) return { example: taken[0], count: taken.length, isLikely: isClean(taken[0]) };
   const [ofPhrase, ofLabel] = [partsOfName(literalsOf(phrase).join(' ')), partsOfName(label.replace(/\(.*/s, ''))];
   const [best] = getOrCompute(shapesOfSample, sample, () => shapesIn(sample))
+    .filter(({ example }) => !isTaken(example))
     .map((shape) => ({
       ...shape,
       share: shareIn(ofPhrase, shape.words),
@@ -48,7 +60,7 @@ export function nearestWording(phrase: string, label: string, sample: readonly S
 }
 
 const shapesIn = (sample: readonly SampledRecord[]): readonly Shape[] =>
-  byShape(sample.filter(({ isTaken }) => !isTaken)).map((records) => ({
+  byShape(sample).map((records) => ({
     example: records[0],
     count: records.length,
     words: partsOfName(records[0].text.slice(0, 1000)).slice(0, WORDS_MAX),

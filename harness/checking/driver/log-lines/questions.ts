@@ -17,6 +17,7 @@ export interface Question {
   /** That of its note, if it is not the reason of the verdict. Default: `assumed`. */
   readonly kind?: NoteKind;
   readonly subjects?: readonly string[];
+  readonly value?: string;
 }
 
 const EXAMPLE_CHARS_MAX = 160;

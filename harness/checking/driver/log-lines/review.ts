@@ -13,10 +13,16 @@ import {
   asNotes,
 } from '../../../core/verdict/index.ts';
 import { verdictOfResult } from '../../../sources/index.ts';
-import { absentLabelQuestions, absentPhraseQuestions, untakenLabelQuestions } from './absences.ts';
+import {
+  absentLabelQuestions,
+  absentPhraseQuestions,
+  absentStartQuestions,
+  failureQuestions,
+  untakenLabelQuestions,
+} from './absences.ts';
 import { allowForLateLines } from './late-lines.ts';
 import { named, type Question } from './questions.ts';
-import { doubtQuestions, guessQuestions, loggedArrowsOf, wordingQuestions } from './wordings.ts';
+import { doubtQuestions, guessQuestions, loggedArrowsOf, unusualGuesses, wordingQuestions } from './wordings.ts';
 
 const ARROWS_SHOWN = 8;
 const MISCOUNTS = ['missing', 'repeated', 'unexpected'];
@@ -42,7 +48,10 @@ export function reviewLines(checked: SpecVerdict, contract: Contract, facts: Lin
 }
 
 const questionsOf = (verdict: SpecVerdict, contract: Contract, facts: LineFacts): readonly Question[] => [
+  ...absentStartQuestions(facts, contract),
   ...facts.messages.flatMap(wordingQuestions),
+  ...failureQuestions(facts),
+  ...unusualGuesses(facts, contract),
   ...absentLabelQuestions(facts, contract),
   ...doubtQuestions(facts, contract),
   ...facts.messages.flatMap((lines) => absentPhraseQuestions(lines, facts)),
@@ -72,8 +81,10 @@ const adviceFor = ({ binding }: Contract): string =>
     ? 'bind writes a "line" for each arrow, and lists the likeliest wordings where the log has other words'
     : `in ${binding}, give each such arrow { line: PHRASE }, or { unobservable: REASON } if the log cannot show it`;
 
-const notesOf = ({ text, details = [], kind = 'assumed', subjects }: Question, isReason: boolean): readonly Note[] =>
-  asNotes(kind, [...(isReason ? [] : [text]), ...details], { subjects });
+const notesOf = (
+  { text, details = [], kind = 'assumed', subjects, value }: Question,
+  isReason: boolean,
+): readonly Note[] => asNotes(kind, [...(isReason ? [] : [text]), ...details], { subjects, value });
 
 const violationsOf = ({ instances }: SpecVerdict): readonly Violation[] =>
   instances.flatMap(({ violations }) => violations.slice(0, 1));
@@ -120,14 +131,16 @@ function unsupportedGuesses({ instances, unlisted }: SpecVerdict, { messages }: 
 }
 
 /** These rules are about messages that no arrow draws, and only an arrow makes a line a message. */
-function uncheckedRules({ forbidden, closed, closedToWrites }: Contract): readonly Question[] {
-  const rules = [forbidden && 'forbid', (closedToWrites ?? closed) && 'closed'].filter(
-    (rule) => typeof rule === 'string',
-  );
-  return rules.map((rule) => ({
+function uncheckedRules({ forbidden = [], closed, closedToWrites }: Contract): readonly Question[] {
+  const withLines = new Set(forbidden.flatMap(({ name, phrases }) => (phrases === undefined ? [] : name)));
+  const unchecked = (rule: string, advice: string): Question => ({
     prevents: 'nothing',
     kind: 'unread-rule',
     subjects: [rule],
-    text: `"${rule}" is not checked, because lines without an arrow are no messages`,
-  }));
+    text: `"${rule}" is not checked, because lines without an arrow are no messages${advice}`,
+  });
+  return [
+    ...(forbidden.every(({ name }) => withLines.has(name)) ? [] : [unchecked('forbid', '; give each entry a "line"')]),
+    ...((closedToWrites ?? closed) ? [unchecked('closed', '')] : []),
+  ];
 }

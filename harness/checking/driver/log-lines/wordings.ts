@@ -1,9 +1,11 @@
 /** The questions about lines that were read as an arrow. */
+import { partsOfName } from '../../../core/base/words/index.ts';
 import { counted, someAndMore } from '../../../core/base/text/index.ts';
 import type { Contract } from '../../../core/contract/index.ts';
 import {
   compilePhrase,
   phraseFor,
+  unusualWordIn,
   type LineDoubt,
   type LineFacts,
   type MessageLines,
@@ -60,6 +62,26 @@ function nameOf(wording: Wording, lines: MessageLines): string {
   return phrase.includes(alarm) ? named(phrase) : `${named(phrase)} with ${named(alarm)}`;
 }
 
+/** A line may only mention a label, as `capture disabled` does. */
+export function unusualGuesses({ messages }: LineFacts, { drawn, lifelines }: Contract): readonly Question[] {
+  const known = new Set(partsOfName([...drawn.map(({ text }) => text), ...lifelines.map(({ label }) => label)].join()));
+  return messages
+    .filter(({ phrases, wordings }) => phrases.length === 0 && wordings.every(({ alarm }) => alarm === undefined))
+    .flatMap((lines) =>
+      lines.wordings.slice(0, 1).flatMap((wording): Question[] => {
+        const { example, at, count } = wording;
+        const word = unusualWordIn(example.text, at, known);
+        if (word === undefined) return [];
+        const text = `${named(lines.text)} stands only beside ${named(word)}, so its lines may mean something else: ${linesLike(count, example)}`;
+        const value = JSON.stringify(lines.wordings.map((one) => phraseOf(one, lines))).replace(
+          /^\[("[^"]*")\]$/,
+          '$1',
+        );
+        return [{ prevents: 'nothing', kind: 'guessed-line', subjects: [lines.text], value, text }];
+      }),
+    );
+}
+
 /** One note for all arrows without a `line`. */
 export function guessQuestions(messages: readonly MessageLines[]): readonly Question[] {
   const guesses = messages
@@ -75,10 +97,6 @@ const DOUBTS: Readonly<Record<LineDoubt['kind'], Explain>> = {
   ambiguous: ({ text, other }) => ({
     prevents: 'any',
     text: `a line fits both ${named(text)} and ${named(other)}; give each a "line" of its own, by its key "From -> To: label"`,
-  }),
-  'late-receipt': ({ text }) => ({
-    prevents: 'any',
-    text: `both ends log ${named(text)}, but not at the start of the log; give it a "line" that only one of them writes`,
   }),
   'other-writer': ({ text, other, arrows }, { messages }) => ({
     prevents: messages.some((one) => one.arrows === arrows && one.wordings.length > 0) ? 'nothing' : 'violation',

@@ -1,7 +1,7 @@
 /** Checks all runs of a trace in memory. `harness/core/check.ts` describes this step. */
 import { ExpressionErrors } from '../../contract/index.ts';
 import type { FoundRuns } from '../../source.ts';
-import { hasSeveralLogs, type Trace } from '../../trace/index.ts';
+import { hasSeveralLogs, isComplete, type Trace } from '../../trace/index.ts';
 import { TIMELINES_MAX, withoutTimeline } from '../results/result-builder.ts';
 import { withExpressionErrors } from '../summary/expression-errors.ts';
 import type { Findings } from '../summary/findings.ts';
@@ -12,7 +12,7 @@ import type { CheckOptions } from './options.ts';
 export function monitorRuns(found: FoundRuns, trace: Omit<Trace, 'events'>, options: CheckOptions): Findings {
   const surroundings = {
     begun: trace.begun,
-    complete: options.complete ?? trace.ended,
+    complete: isComplete(trace, options.complete),
     isMerged: hasSeveralLogs(trace.merge),
   };
   const errors = new ExpressionErrors();

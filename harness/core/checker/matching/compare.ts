@@ -1,9 +1,9 @@
 /** How an event differs from a message. Hints and warnings use this; it decides no match. */
+import { partsOfName } from '../../base/words/index.ts';
 import {
   foldLabel,
   foldName,
   mistypedFrom,
-  partsOfName,
   plainLabel,
   printTemplate,
   printWords,

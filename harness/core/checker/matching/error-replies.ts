@@ -1,4 +1,5 @@
-import { foldName, mentionsError, type Contract, type ContractMessage, type Matcher } from '../../contract/index.ts';
+import { mentionsError } from '../../base/words/index.ts';
+import { foldName, type Contract, type ContractMessage, type Matcher } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { getOrCompute } from '../../base/collections/index.ts';
 import { callsByInstance } from './call-pairs.ts';

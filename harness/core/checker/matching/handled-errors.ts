@@ -1,5 +1,6 @@
 /** Decides whether the diagram handles an error that no arrow draws. */
-import { errorBranches, mentionsError, type Contract, type DrawnOperand } from '../../contract/index.ts';
+import { mentionsError } from '../../base/words/index.ts';
+import { errorBranches, type Contract, type DrawnOperand } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { groupBy } from '../../base/collections/index.ts';
 import { askAboutFollowUps, type Question } from './follow-ups.ts';

@@ -2,9 +2,9 @@
  * The rule for labels. A label fits an operation if it contains the operation's name or target as whole words, and
  * nothing in it contradicts the operation.
  */
+import { partsOfName } from '../../base/words/index.ts';
 import {
   foldLabel,
-  partsOfName,
   readClauses,
   readPattern,
   readWords,

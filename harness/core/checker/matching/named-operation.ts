@@ -1,5 +1,6 @@
 /** The names and targets of an event's operation, prepared for the rule for labels. */
-import { foldLabel, partsOfName } from '../../contract/index.ts';
+import { partsOfName } from '../../base/words/index.ts';
+import { foldLabel } from '../../contract/index.ts';
 import { conventionOf, effectOf, type Convention, type Effect } from '../../operations/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import { BoundedMap } from '../base/bounded-map.ts';

@@ -2,8 +2,9 @@
  * If a drawn `save` and an undrawn `ping` are both open, nothing but `replyTo` says which `OK` is whose. The matcher
  * keeps the likelier one. This lists what else is possible, so that the search can choose.
  */
+import { partsOfName } from '../../base/words/index.ts';
 import { countWhile, getOrCompute, groupBy } from '../../base/collections/index.ts';
-import { foldName, partsOfName, type Contract } from '../../contract/index.ts';
+import { foldName, type Contract } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { TraceMatcher, type MatchedEvent } from './matcher.ts';
 import { OVERLAPPING_CALLS_MAX } from './open-calls.ts';

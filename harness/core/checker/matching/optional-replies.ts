@@ -1,14 +1,7 @@
 /** Finds the replies that need no arrow, because their call has no drawn reply on some path. */
+import { mentionsError, mentionsSilence } from '../../base/words/index.ts';
 import { groupsOf } from '../../base/collections/index.ts';
-import {
-  callsOfReply,
-  childrenOf,
-  isSharedReply,
-  mentionsError,
-  mentionsSilence,
-  type Contract,
-  type Node,
-} from '../../contract/index.ts';
+import { callsOfReply, childrenOf, isSharedReply, type Contract, type Node } from '../../contract/index.ts';
 import { alignmentCandidates, type MatchedEvent } from './match-result.ts';
 import { isUnsuccessful } from './outcome.ts';
 import { perContract } from './per-contract.ts';

@@ -1,29 +1,16 @@
 /** A reply arrow in prose takes any text. But `error` is not `charged`, even if no event has that name. */
-import {
-  callsOfReply,
-  errorBranches,
-  partsOfName,
-  plainLabel,
-  suggestsError,
-  type Contract,
-  type ContractMessage,
-} from '../../contract/index.ts';
-import { RPC_ERROR, type TraceEvent, FOREIGN_FAILURE } from '../../trace/index.ts';
+import { ERROR, MAY_BE_FAILURE, REFUSAL, partsOfName, suggestsError, FOREIGN_FAILURE } from '../../base/words/index.ts';
+import { callsOfReply, errorBranches, plainLabel, type Contract, type ContractMessage } from '../../contract/index.ts';
+import { RPC_ERROR, type TraceEvent } from '../../trace/index.ts';
 import { perContract } from './per-contract.ts';
 import { canAgree, readStatus } from './status.ts';
 
 /** An `error` is no result at all. A `refusal` may be one, as `reject` is for `the vote`. */
 type Setback = 'error' | 'rpc-error' | 'refusal';
 
-const ERROR =
-  /\b(?:err|errors?|errored|fail|failed|failure|fatal|exception|panic|time(?:d )?out|unavailable|econn(?:refused|reset)|etimedout)\b/u;
-const REFUSAL =
-  /\b(?:nak|nack|reject|rejected|refused|denied|declined|aborted|invalid|unauthori[sz]ed|forbidden|unsuccessful|unable|cannot|insufficient|exceeded|exhausted|throttled|overloaded)\b|^(?:could )?not\b/u;
 /** `no error`, `error: null` and `failed jobs: 0` report none, but `error: no stock` does. */
 const NEGATION_BEFORE = /\b(?:no|not|without|0|ok) /u;
 const NEGATION_AFTER = /^\S+ (?:false|null|nil|none|0)\b|^\S+ \S+ 0$/u;
-/** A shortcut: most texts have none of these words. */
-const MAY_BE_SETBACK = /err|fa[it]|nac?k|re[jf]|de[nc]|ex[ch]|thro|overl|pan|time|un[as]|econn|abo|in[sv]|forb|not/iu;
 /** Later words are details, which may mention anything. */
 const LEADING_WORDS = 4;
 
@@ -94,7 +81,7 @@ export function setbackWordOf(event: TraceEvent): string | undefined {
 
 /** In `timeout=30`, the word is only the name of a field. */
 function setbackInText(label: string): { kind: Setback; word: string } | undefined {
-  if (!MAY_BE_SETBACK.test(label)) return undefined;
+  if (!MAY_BE_FAILURE.test(label)) return undefined;
   const words = partsOfName(label.replace(/\b(?!err)\w+=/giu, ''));
   const leading = words.slice(0, LEADING_WORDS).join(' ');
   const found = ERROR.exec(leading) ?? REFUSAL.exec(leading);

@@ -1,4 +1,5 @@
 /** The text of a reply gives values to placeholders, and chooses between arrows such as `approved` and `declined`. */
+import { describesError, partsOfName, isHeartbeatAnswer } from '../../base/words/index.ts';
 import {
   foldLabel,
   plainLabel,
@@ -7,10 +8,8 @@ import {
   type Contract,
   type ContractMessage,
   type Matcher,
-  describesError,
-  partsOfName,
 } from '../../contract/index.ts';
-import { isHeartbeatAnswer, KIND_WORDS, type TraceEvent } from '../../trace/index.ts';
+import { KIND_WORDS, type TraceEvent } from '../../trace/index.ts';
 import { argumentsTest, foldSpaces, hasDrawnConstant, nameOfLabel } from './arguments.ts';
 import { contentOf, messageContentOf, type ContentTest } from './content.ts';
 import { perContract } from './per-contract.ts';

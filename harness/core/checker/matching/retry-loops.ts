@@ -1,5 +1,6 @@
 /** A retry loop ends at the first success, so a write that succeeded may not be sent again. */
-import { mentionsError, retriedCalls, type Contract } from '../../contract/index.ts';
+import { mentionsError } from '../../base/words/index.ts';
+import { retriedCalls, type Contract } from '../../contract/index.ts';
 import { effectOf } from '../../operations/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { askAboutFollowUps, type Question } from './follow-ups.ts';

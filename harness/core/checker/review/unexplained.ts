@@ -1,5 +1,6 @@
 /** Warns about what a passing run did that its diagram neither checks nor explains. */
-import { callsOfReply, describesRefusal, mentionsError, type Contract } from '../../contract/index.ts';
+import { describesRefusal, mentionsError } from '../../base/words/index.ts';
+import { callsOfReply, type Contract } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import { groupBy } from '../../base/collections/index.ts';
 import { isOutage } from '../matching/handled-errors.ts';

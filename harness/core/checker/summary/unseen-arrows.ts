@@ -1,6 +1,7 @@
 /** The notes on arrows that never matched in a trace that passes. A typo or a deleted step would look the same. */
+import { isHeartbeat } from '../../base/words/index.ts';
 import { enclosingOperands, isForEach, type Contract, type ContractMessage } from '../../contract/index.ts';
-import { eventPlace, isHeartbeat, type SourcedEvent } from '../../trace/index.ts';
+import { eventPlace, type SourcedEvent } from '../../trace/index.ts';
 import { subjectOf, type ArrowVerdict, type Note, type SpecVerdict } from '../../verdict/index.ts';
 import { compare, isSimilar, patternOf } from '../matching/compare.ts';
 import { arrowsText, arrowText, messageSubjects } from './arrow-names.ts';

@@ -69,15 +69,12 @@ const retries = {
 } as const;
 
 const phrase = { type: 'string', minLength: 1, maxLength: 1000 } as const;
+const phrases = { ...phrase, type: ['string', 'array'], minItems: 1, maxItems: 100, items: phrase } as const;
 
 const ways = {
   match: { $ref: '#/definitions/pattern' },
   line: {
-    ...phrase,
-    type: ['string', 'array'],
-    minItems: 1,
-    maxItems: 100,
-    items: phrase,
+    ...phrases,
     description:
       "In a log without senders and receivers: the phrase that this arrow's lines contain, or a list of them. * is any text, and {name} is a value.",
   },
@@ -210,6 +207,10 @@ const forbidden = {
   ...part,
   properties: {
     ...part.properties,
+    line: {
+      ...phrases,
+      description: 'In a log without senders and receivers: a phrase that no line may have, or a list.',
+    },
     unlessDrawn: { type: 'boolean', description: 'Allows the message if it matches an arrow of the diagram.' },
   },
   description: 'From -> To: pattern, or just a pattern to match any participants.',
@@ -460,6 +461,13 @@ export const BINDING_SCHEMA = {
       type: 'object',
       additionalProperties: forbidden,
       description: 'Maps a name of your choice to a message that must never occur.',
+    },
+    since: {
+      type: 'object',
+      properties: { line: phrase },
+      required: ['line'],
+      additionalProperties: false,
+      description: 'In a log without senders and receivers: ignores all before the first line that has this phrase.',
     },
     vocabulary: {
       enum: ['kubernetes'],

@@ -25,6 +25,7 @@ export interface BindingContent {
   readonly exceptions?: Readonly<Record<string, ExceptionBinding>>;
   readonly within?: Readonly<Record<string, string>>;
   readonly forbid?: Readonly<Record<string, string | ForbidBinding>>;
+  readonly since?: { readonly line: string };
   readonly runs?: 'sequential' | 'once';
   readonly join?: string | readonly string[];
   readonly entryStatus?: StatusBinding;
@@ -69,7 +70,8 @@ export interface LoopBinding {
 export type EventBinding = string | { readonly match?: string; readonly when?: string };
 
 /** The map form of an entry of `forbid`. */
-interface ForbidBinding extends Exclude<EventBinding, string> {
+export interface ForbidBinding extends Exclude<EventBinding, string> {
+  readonly line?: string | readonly string[];
   readonly unlessDrawn?: boolean;
 }
 

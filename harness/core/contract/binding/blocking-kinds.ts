@@ -5,6 +5,7 @@ export const BLOCKING_KINDS = [
   'cancelled-call',
   'repeated-write',
   'other-words',
+  'guessed-line',
   'spare-reply',
   'changed-value',
   'unknown-value',

@@ -1,8 +1,8 @@
 /** Keeps a prose reply from matching a status that belongs to another branch. */
+import { describesError, mentionsError } from '../../base/words/index.ts';
 import { append } from '../../base/collections/index.ts';
 import { enclosingOperands, type PlacedOperand } from '../drawn-operands.ts';
 import { covers, isErrorRule, overlaps, readBranchStatus, rulesIn } from '../patterns/branch-labels.ts';
-import { describesError, mentionsError } from '../patterns/error-words.ts';
 import type {
   BranchCondition,
   Contract,

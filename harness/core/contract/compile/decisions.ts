@@ -3,10 +3,10 @@
  * guards that test the reply, say which result leads where. The reply gets one entry copy (see `ContractMessage.entry`)
  * for each path through the fragments, and the checker follows the path of the copy that an event matches.
  */
+import { mentionsError } from '../../base/words/index.ts';
 import { namesRead } from '../expressions/expression-names.ts';
 import type { Findings } from '../findings.ts';
 import { isErrorRule, overlaps, readBranchStatus, rulesIn, type BranchStatus } from '../patterns/branch-labels.ts';
-import { mentionsError } from '../patterns/error-words.ts';
 import { quoted } from '../patterns/names.ts';
 import type { ContractMessage, Guard, Node, SingleStatusRule, StatusRule, UntiedFragment } from '../types.ts';
 import { flatItems, mapChildren, messagesIn, nodesOf } from '../walk-term.ts';

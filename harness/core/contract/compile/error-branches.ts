@@ -1,4 +1,5 @@
 /** Finds the parts of a diagram that handle a failed call: error branches, and loops that try again. */
+import { describesError, describesRefusal } from '../../base/words/index.ts';
 import { enclosingOperands } from '../drawn-operands.ts';
 import {
   endsAtSuccess,
@@ -8,7 +9,6 @@ import {
   readBranchStatus,
   rulesIn,
 } from '../patterns/branch-labels.ts';
-import { describesError, describesRefusal } from '../patterns/error-words.ts';
 import type { Contract, DrawnFragment, DrawnOperand } from '../types.ts';
 import { messagesIn, nodesOf } from '../walk-term.ts';
 

@@ -1,6 +1,6 @@
 /** Finds the statuses that belong to branches with prose labels, such as `cleared` and `not cleared` below `200 or 403`. */
+import { describesError, describesRefusal, mentionsError } from '../../base/words/index.ts';
 import { isErrorRule, isServerError, rulesIn, type BranchStatus } from '../patterns/branch-labels.ts';
-import { describesError, describesRefusal, mentionsError } from '../patterns/error-words.ts';
 import { readStatusRule } from '../patterns/status-rule.ts';
 import type { ContractMessage, SingleStatusRule } from '../types.ts';
 import { isProse, NOT_FOUND, NOT_FOUND_RULES, SETBACK, type Drawn } from './branch-replies.ts';

@@ -1,4 +1,4 @@
-import { partsOfName } from '../patterns/label.ts';
+import { partsOfName } from '../../base/words/index.ts';
 import { printWords } from '../patterns/label-words.ts';
 import { foldLabel } from '../patterns/names.ts';
 import type { ContractMessage, Matcher, UrlTemplate } from '../types.ts';

@@ -1,3 +1,5 @@
+import { pick } from '../../base/collections/index.ts';
+import { type ForbidBinding } from '../binding/binding.ts';
 import { shareLoop } from '../arrows/drawing.ts';
 import type { ShownStep } from '../arrows/steps.ts';
 import type { BindingContent } from '../binding/binding.ts';
@@ -59,16 +61,28 @@ function millisecondsOf(duration: string): number {
 
 /** The entries of `forbid`. */
 export function forbiddenEvents(sources: Sources): readonly Forbidden[] {
-  return Object.entries(sources.content.forbid ?? {}).map(([name, binding]) => ({
-    name,
-    ...eventPattern(binding, ['forbid', name], sources),
-    ...(typeof binding !== 'string' && binding.unlessDrawn === true && { unlessDrawn: true }),
-  }));
+  return Object.entries(sources.content.forbid ?? {}).flatMap(([name, binding]) =>
+    typeof binding === 'string'
+      ? { name, ...eventPattern(binding, ['forbid', name], sources) }
+      : forbiddenByMap(name, binding, sources),
+  );
 }
 
-/** The binding's `runs`, `errors` and `exclusive` settings, where they differ from the default. */
-export function switches(content: BindingContent): Pick<Contract, 'runs' | 'errors' | 'exclusive'> {
+/** With both `match` and `line`, one binding serves a trace and a log. */
+function forbiddenByMap(name: string, { line, unlessDrawn, ...event }: ForbidBinding, sources: Sources): Forbidden[] {
+  const rule = { name, ...(unlessDrawn === true && { unlessDrawn }) };
+  const ofEvents = { ...rule, ...eventPattern(event, ['forbid', name], sources) };
+  if (line === undefined) return [ofEvents];
+  const phrases = [line].flat();
+  const { match, ...ends } = eventPattern(pick(event, ['when']), ['forbid', name], sources);
+  const ofLines = { ...rule, ...ends, match: { ...match, label: phrases.join(' | ') }, phrases };
+  return event.match === undefined ? [ofLines] : [ofLines, ofEvents];
+}
+
+/** The binding's `runs`, `errors`, `exclusive` and `since` settings, where they differ from the default. */
+export function switches(content: BindingContent): Pick<Contract, 'runs' | 'errors' | 'exclusive' | 'since'> {
   return {
+    ...(content.since && { since: content.since.line }),
     ...(content.runs === 'once' ? { runs: content.runs } : {}),
     ...(content.errors === 'violate' ? { errors: content.errors } : {}),
     ...(content.exclusive === true ? { exclusive: true } : {}),

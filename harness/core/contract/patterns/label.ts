@@ -66,7 +66,3 @@ function wordOf(token: string, isCall: boolean, label: string): LabelWord {
   const text = token.replace(PUNCTUATION, '');
   return { text, isCall, isCode: isCall || isQuoted(text, label) || CODE.test(text) };
 }
-
-/** The lower-case words of an identifier: `RunStep:score_credit` gives `run`, `step`, `score` and `credit`. */
-export const partsOfName = (name: string): string[] =>
-  (name.match(/\p{Lu}+(?!\p{Ll})\p{N}*|\p{Lu}?[\p{Ll}\p{Lo}\p{N}]+/gu) ?? []).map((part) => part.toLowerCase());

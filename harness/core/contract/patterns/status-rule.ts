@@ -1,6 +1,5 @@
+import { partsOfName, suggestsError } from '../../base/words/index.ts';
 import type { SingleStatusRule, StatusRule } from '../types.ts';
-import { suggestsError } from './error-words.ts';
-import { partsOfName } from './label.ts';
 import { plainLabel } from './spellings.ts';
 import { GRPC_ERRORS, REASON_PHRASES, statusOfPhrase } from './status-names.ts';
 

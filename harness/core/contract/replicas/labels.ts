@@ -1,7 +1,8 @@
 /** Reads the labels of fan-outs and of the branches that count their answers. docs/reference/replicas.md lists the phrases. */
+import { withSpacedWords } from '../../base/words/index.ts';
 import { groupsOf } from '../../base/collections/index.ts';
 import { normalizeLabel } from '../patterns/loop-label.ts';
-import { singular, withSpacedWords, wordsOf } from './member-names.ts';
+import { singular, wordsOf } from './member-names.ts';
 import type { Threshold } from './types.ts';
 
 const EACH = /\b(?:each|every|all|foreach|per)(?: 1)?(?: of)?((?: [\p{L}\d_-]+){1,4})/gu;

@@ -1,4 +1,5 @@
 /** Says which names in a trace are members of a lifeline, and which words in a label name it. */
+import { withSpacedWords } from '../../base/words/index.ts';
 import { foldName, onOneLine } from '../patterns/names.ts';
 import type { Contract, Lifeline } from '../types.ts';
 
@@ -39,9 +40,6 @@ export function namePatternTest(pattern: string): (name: string) => boolean {
 /** Removes the ending of an English plural. */
 export const singular = (word: string): string =>
   word.replace(/(?<=..)ies$/u, 'y').replace(/(?<=ss|x|sh)es$|(?<=..[^sui])s$/u, '');
-
-/** `Vote Yes` for `VoteYes`. */
-export const withSpacedWords = (text: string): string => text.replace(/(?<=\p{Ll})(?=\p{Lu})/gu, ' ');
 
 /** The words of a name or label in lower case. `VoteYes` and `vote_yes` have two. */
 export const wordsOf = (text: string): string[] =>

@@ -1,8 +1,7 @@
-/** Turns each record of one file into the events that it is. */
+/** Turns each record of one writer into the events that it is. */
 import { getOrCompute } from '../../base/collections/index.ts';
 import { callsOfReply } from '../../contract/index.ts';
 import type { End } from '../plain/fields.ts';
-import { readPrefix } from '../plain/lines/prefixes.ts';
 import type { TextValues } from '../plain/text-values/text-values.ts';
 import {
   allowsStatus,
@@ -16,7 +15,7 @@ import {
 import { fieldNamed, fieldsIn } from './fields.ts';
 import { statusIn } from './labels.ts';
 import { bestOf, endOf, type Hit, type LineMatcher } from './matcher.ts';
-import { isWrittenOnReceipt } from './receipts.ts';
+import { mayBeWrittenOnReceipt } from './receipts.ts';
 import type { Tally } from './tally.ts';
 import type { Target } from './targets.ts';
 import type { LogRecord } from './types.ts';
@@ -27,22 +26,18 @@ export interface Shared {
   readonly tally: Tally;
   /** The ends that have logged each message so far. */
   readonly ends: Map<Target, Set<End>>;
-  /** The messages that both ends log at the start of the files. */
+  /** The messages that both ends log. */
   readonly paired: ReadonlySet<Target>;
-}
-
-/** The events of a record, and the fields that it has. */
-export interface Converted extends Pick<Entry, 'fields'> {
-  readonly events: readonly LineEvent[];
 }
 
 const WRITER_FIELD = /^(?:service(?:[._]?name)?|app|component|container(?:_name)?)$/i;
 
-/** Reads the records of one file. */
+/** Reads the records of one writer, from the oldest. */
 export class LineConverter {
   readonly #shared: Shared;
   readonly #values: TextValues;
   readonly #fileWriter: string | undefined;
+  #hasBegun = false;
 
   /** `fileWriter` is the name of the file, if the log has several. */
   constructor(shared: Shared, values: TextValues, fileWriter: string | undefined) {
@@ -51,29 +46,30 @@ export class LineConverter {
     this.#fileWriter = fileWriter;
   }
 
-  /** Undefined for a record that is no arrow. */
-  convert(record: LogRecord): Converted | undefined {
+  /** Empty for a record that is no arrow. */
+  convert(record: LogRecord): readonly LineEvent[] {
     const { matcher, tally } = this.#shared;
-    const all = matcher.hitsIn(record.text);
-    const converted = all.length === 0 ? undefined : this.#convertHits(all, this.#entryOf(record));
-    tally.addRecord(record, converted !== undefined);
-    return converted;
+    const hits = matcher.hitsIn(record.text);
+    this.#hasBegun ||= hits.length > 0;
+    if (hits.length > 0) return this.#convertHits(hits, this.#entryOf(record));
+    for (const { target } of bestOf(matcher.mentionsIn(record.text))) tally.addMention(target, record, this.#hasBegun);
+    return [];
   }
 
   #entryOf(record: LogRecord): Entry {
     const fields = fieldsIn(record, this.#values);
-    const names = [fieldNamed(fields, WRITER_FIELD), readPrefix(record.text).container?.split('/').at(-1)];
-    return { record, fields, writer: this.#shared.matcher.writerAmong([...names, this.#fileWriter]) };
+    const names = [fieldNamed(fields, WRITER_FIELD), record.writer?.split('/').at(-1), this.#fileWriter];
+    return { record, fields, writer: this.#shared.matcher.writerAmong(names) };
   }
 
-  #convertHits(all: readonly Hit[], entry: Entry): Converted | undefined {
+  #convertHits(all: readonly Hit[], entry: Entry): readonly LineEvent[] {
     const { tally } = this.#shared;
-    const { record, writer, fields } = entry;
+    const { record, writer } = entry;
     const best = bestOf(all);
     const [first, ...tied] = best.filter(({ target }) => writer === undefined || endOf(target, writer) !== undefined);
     if (first === undefined) {
       for (const { target } of best) tally.addDoubt('other-writer', target, String(writer), record);
-      return undefined;
+      return [];
     }
     // A phrase that a call shares with its reply says that one line is both.
     const isReply = (hit: Hit): boolean => hit.phrase !== undefined && answers(hit.target, first.target);
@@ -83,7 +79,7 @@ export class LineConverter {
       this.#repliesIn(first, record),
     ];
     this.#noteAnswered(first.target, record);
-    return { fields, events: messages.flatMap((hits) => this.#take(hits, entry)) };
+    return messages.flatMap((hits) => this.#take(hits, entry));
   }
 
   /** The line of an access log is a request and its reply. */
@@ -115,7 +111,7 @@ export class LineConverter {
     if (rival !== undefined) tally.addDoubt('ambiguous', target, describe(rival.target), entry.record);
     this.#noteGaps(target, event, entry.record);
     const kind = this.#kindOf(target, entry);
-    if (kind === undefined && isWrittenOnReceipt(first, entry))
+    if (kind === undefined && mayBeWrittenOnReceipt(first, entry))
       tally.addDoubt('handled', target, target.to.name, entry.record);
     for (const hit of hits) tally.addHit(hit, entry.record, kind ?? '');
     return [{ ...(kind && { kind }), ...event }, undrawnErrorOf(first, event, entry.record) ?? []].flat();
@@ -131,12 +127,11 @@ export class LineConverter {
   }
 
   /** Undefined unless both ends log this message. */
-  #kindOf(target: Target, { writer, record }: Entry): End | undefined {
-    const { ends, paired, tally } = this.#shared;
+  #kindOf(target: Target, { writer }: Entry): End | undefined {
+    const { ends, paired } = this.#shared;
     const end = endOf(target, writer);
     if (end === undefined || paired.has(target)) return end;
-    if (getOrCompute(ends, target, () => new Set()).add(end).size > 1)
-      tally.addDoubt('late-receipt', target, String(writer), record);
+    getOrCompute(ends, target, () => new Set()).add(end);
     return undefined;
   }
 }

@@ -12,12 +12,20 @@ import { tryShapes } from '../plain/shapes.ts';
 import { createPlainSplitter } from '../plain/split.ts';
 import type { Trial } from '../plain/trial.ts';
 import type { Piece } from '../records.ts';
-import type { RecordOptions } from '../take-records.ts';
+import type { RecordOptions, TakerLimits } from '../take-records.ts';
 import { hasMarkerKind, type JsonObject } from '../validate-record.ts';
-import { isLogEntry, LogOfLines, type FileHead } from './log.ts';
-import { hasTimes, LEVEL_AT_START } from './records.ts';
-import { readsLines } from './targets.ts';
-import type { LogRecord } from './types.ts';
+import { convertLog } from './convert-log.ts';
+import { readLog } from './log.ts';
+import { isLogEntry } from './records/file.ts';
+import { hasTimes, LEVEL_AT_START } from './records/join.ts';
+import { readsLines, targetsOf } from './targets.ts';
+import type { LineFacts, LogRecord } from './types.ts';
+
+/** The start of a file. */
+export interface FileHead {
+  readonly source: string;
+  readonly text: string;
+}
 
 /** So much of the files decides. */
 export const DECIDING_CHARS = 1_000_000;
@@ -30,22 +38,16 @@ const MESSAGE_FIELDS = ['sender', 'receiver', 'node', 'peer', 'text'];
 /** A document has every label of its own diagram, in the right order. */
 const DIAGRAM = /^[ \t]*(?:sequenceDiagram|@startuml)\b/m;
 
-/** The reader for a log without senders and receivers. Undefined for any other input. */
-export function logOfLines(
-  files: readonly FileHead[],
-  options: RecordOptions,
-  charsMax: number,
-): LogOfLines | undefined {
-  const { contracts = [], fields = {} } = options;
+/** Whether some files are a log without senders and receivers. */
+export function isLogOfLines(files: readonly FileHead[], options: TakerLimits): boolean {
+  const { contracts, fields = {} } = options;
+  const isForLines = contracts?.some(readsLines) ?? true;
+  if (files.length === 0 || !isForLines || MESSAGE_FIELDS.some((name) => name in fields)) return false;
+  if (hasDrawnMessage(sampleOf(startsOf(files, QUICK_CHARS), options), options)) return false;
   const heads = startsOf(files, Math.max(65_536, DECIDING_CHARS / files.length));
-  if (options.isOfLines === true) return new LogOfLines(heads, options, charsMax);
-  const isForLines = options.contracts === undefined || contracts.some(readsLines);
-  if (files.length === 0 || !isForLines || MESSAGE_FIELDS.some((name) => name in fields)) return undefined;
-  if (hasDrawnMessage(sampleOf(startsOf(files, QUICK_CHARS), options, charsMax), options)) return undefined;
-  const sample = sampleOf(heads, options, charsMax);
-  if (hasDrawnMessage(sample, options) || heads.some(({ text }) => DIAGRAM.test(text))) return undefined;
-  const log = new LogOfLines(heads, options, charsMax);
-  return isBetterAsLines(log, sample, heads, options) ? log : undefined;
+  const sample = sampleOf(heads, options);
+  if (hasDrawnMessage(sample, options) || heads.some(({ text }) => DIAGRAM.test(text))) return false;
+  return isBetterAsLines(sample, heads, options);
 }
 
 const startsOf = (files: readonly FileHead[], chars: number): readonly FileHead[] =>
@@ -57,8 +59,8 @@ interface Sample {
   readonly trial: Trial;
 }
 
-function sampleOf(heads: readonly FileHead[], { contracts }: RecordOptions, charsMax: number): Sample {
-  const objects = heads.flatMap(({ text }) => objectsIn(text, charsMax).slice(0, OBJECTS_MAX));
+function sampleOf(heads: readonly FileHead[], { contracts, lineCharsMax }: TakerLimits): Sample {
+  const objects = heads.flatMap(({ text }) => objectsIn(text, lineCharsMax).slice(0, OBJECTS_MAX));
   return { objects, trial: withDrawnEnds((ends) => tryShapes(objects, ends), drawnFieldsOf(contracts)) };
 }
 
@@ -104,14 +106,21 @@ function hasDrawnMessage({ objects, trial }: Sample, { contracts }: RecordOption
 }
 
 /** A mail's `from` and `to` are no ends of a message. They do not count if the diagram is about other lines. */
-function isBetterAsLines(log: LogOfLines, sample: Sample, heads: readonly FileHead[], options: RecordOptions): boolean {
-  const { messages, sample: records } = log.first;
-  const { objects, trial } = sample;
+function isBetterAsLines({ objects, trial }: Sample, heads: readonly FileHead[], options: TakerLimits): boolean {
+  const { contracts = [] } = options;
+  const hasEnds = !trial.routed.every(namesCode);
+  const mayHaveEnds = trial.routed.length === 0 && adviceFor(objects, {}, options.contracts) !== undefined;
+  const hasPhrases = contracts.flatMap(targetsOf).some(({ phrases }) => phrases.length > 0);
+  if (!hasEnds && !mayHaveEnds && (hasPhrases || heads.some((head) => isLog(head, objects)))) return true;
+  const { messages, log, isTaken } = factsOf(heads, options);
   if (messages.some(({ wordings }) => wordings.some(({ phrase }) => phrase !== undefined))) return true;
-  const taken = records.filter(({ isTaken }) => isTaken).length;
-  if (!trial.routed.every(namesCode)) return Math.min(taken, records.length / 2) > countWithEnds(trial, records);
-  if (trial.routed.length === 0 && adviceFor(objects, {}, options.contracts) !== undefined) return false;
-  return taken > 0 || messages.some(({ phrases }) => phrases.length > 0) || heads.some((head) => isLog(head, objects));
+  const taken = log.sample.filter(isTaken);
+  return hasEnds ? isAboutOtherLines(trial, taken, log.sample) : !mayHaveEnds && taken.length > 0;
+}
+
+function factsOf(heads: readonly FileHead[], options: TakerLimits): LineFacts {
+  const log = readLog(heads, { ...options, keepsAll: false });
+  return convertLog(log, options.contracts ?? [], () => ({ addEvent: () => undefined })).facts;
 }
 
 /** A logger's `caller` is `main.go:12`, and its `target` is `shop::orders`. */
@@ -119,17 +128,19 @@ const namesCode = (row: Row): boolean =>
   /\.(?:go|rs|py|rb|[jt]s|java|kt|cs|c|cpp):\d+$/.test(String(textFor('sender', row))) ||
   /[a-z_]{2}::[a-z_]*[g-z_]/.test(String(textFor('receiver', row)));
 
-/** The records that have the field from which some message has its receiver. */
-function countWithEnds({ routed }: Trial, records: readonly LogRecord[]): number {
+/** Whether a line without a receiver has a label, or few lines have a receiver at all. */
+function isAboutOtherLines({ routed }: Trial, taken: readonly LogRecord[], all: readonly LogRecord[]): boolean {
   const layouts = new Set(routed.map(({ layout }) => layout));
   const fields = [...layouts].flatMap(({ candidatesFor }) => [...candidatesFor('receiver'), ...candidatesFor('peer')]);
   const keys = [...new Set(fields.map(({ name }) => lastPartOf(name)))].flatMap((name) => [`${name}=`, `"${name}"`]);
-  return Math.max(routed.length, records.filter(({ text }) => keys.some((key) => text.includes(key))).length);
+  const hasEnds = ({ text }: LogRecord): boolean => keys.some((key) => text.includes(key));
+  const areFew = 2 * Math.max(routed.length, all.filter(hasEnds).length) < all.length;
+  return taken.some((record) => areFew || (keys.length > 0 && !hasEnds(record)));
 }
 
 /** Whether a logger wrote a text in which no line has a label. */
 const isLog = ({ source, text }: FileHead, objects: readonly JsonObject[]): boolean =>
-  hasTimes(text) ||
+  hasTimes(text.split('\n', 2000)) ||
   LEVEL_AT_START.test(text) ||
   objects.some(isLogEntry) ||
   (/\.log$/i.test(source) && /\w \w/.test(text));

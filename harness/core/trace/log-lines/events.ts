@@ -1,10 +1,11 @@
-/** Writes a record as a plain event. */
-import { ellipsized } from '../../base/text/index.ts';
-import { foldValueName, matchTemplate, mentionsError, printStatusRule, readStatusRule } from '../../contract/index.ts';
+/** Says which message a record stands for. */
+import { mentionsError } from '../../base/words/index.ts';
+import { drawnValuesOf, foldValueName, matchTemplate, printStatusRule, readStatusRule } from '../../contract/index.ts';
 import { LOG_TEXT } from '../added-attributes.ts';
-import { FIELD_KEYS } from '../plain/field-map.ts';
-import { endIn, lastPartOf, type End } from '../plain/fields.ts';
+import { FIELD_KEYS, type FieldMap } from '../plain/field-map.ts';
+import { endIn, lastPartOf } from '../plain/fields.ts';
 import type { TextValues } from '../plain/text-values/text-values.ts';
+import type { Attribute } from '../types.ts';
 import { addText, fieldNamed, type Fields } from './fields.ts';
 import { requestIn, statusIn } from './labels.ts';
 import { isNamed, type Hit } from './matcher.ts';
@@ -19,48 +20,62 @@ export interface Entry {
   readonly writer: string | undefined;
 }
 
-/** A plain event. The record's own fields are attributes, so that a mail's `from` gets no role. */
-export interface LineEvent {
+/** The parts of an event as text, by the names of `--field`. */
+export interface LineEvent extends FieldMap {
   readonly sender: string;
   readonly receiver: string;
   readonly text: string;
-  readonly status?: string;
-  readonly kind?: End;
-  readonly attributes: Readonly<Record<string, unknown>>;
+  /** The record's own fields have no role, so that a mail's `from` is no sender. */
+  readonly fields: Fields;
 }
 
-const QUOTED_CHARS_MAX = 400;
+/** OpenTelemetry writes zeros outside a span. */
+const NO_TRACE_ID = /^[0-]*$/;
+/** A drawn field is a value, unless it has one of these roles. */
+const REQUIRED_ROLES = ['sender', 'receiver', 'text', 'node', 'peer'];
 const PLACEHOLDER = /\{([^{}]+)\}/g;
 
 /** The event for a hit. A placeholder without a value stays in its text. */
 export function eventOf(hit: Hit, entry: Entry, values: TextValues): LineEvent {
   const fields = fieldsOfEvent(hit, entry, values);
   const { target, found } = hit;
-  const roles = Object.fromEntries(
-    [...found.values].filter(([name]) => name !== 'status' && FIELD_KEYS.includes(name)),
-  );
-  const traceId = fieldNamed(entry.fields, /^trace[_.-]?id$/i);
   const status = statusOf(hit, entry.record);
   const isTold = status !== undefined && (target.isReply ? expectsStatus(target) : !allowsStatus(target, status));
   return {
     sender: nodeOf(target.from, target.to, entry.writer),
     receiver: nodeOf(target.to, target.from, entry.writer),
     text: isTold ? status : textOf(target, fields, entry.record),
-    ...(traceId !== undefined && { traceId }),
+    ...traceIdIn(entry.fields),
     ...(status !== undefined && target.isReply && { status }),
-    ...withOwnView(roles),
-    attributes: Object.fromEntries(fields),
+    ...withOwnView(rolesIn(found, target)),
+    fields,
   };
 }
 
+/** The trace ID among the fields of a record. */
+export function traceIdIn(fields: Fields): Pick<LineEvent, 'traceId'> {
+  const traceId = fieldNamed(fields, /^trace[_.-]?id$/i) ?? '';
+  return NO_TRACE_ID.test(traceId) ? {} : { traceId };
+}
+
+/** The values of a phrase that are named after a role. */
+function rolesIn({ values }: Hit['found'], { contract }: Target): Readonly<Record<string, string>> {
+  const isRole = (name: string): boolean =>
+    name !== 'status' &&
+    FIELD_KEYS.includes(name) &&
+    (REQUIRED_ROLES.includes(name) ||
+      ![...drawnValuesOf(contract).fields].map(foldValueName).includes(foldValueName(name)));
+  return Object.fromEntries([...values].filter(([name]) => isRole(name)));
+}
+
 function fieldsOfEvent({ target, found, phrase }: Hit, entry: Entry, values: TextValues): Fields {
-  const fields = new Map<string, unknown>();
+  const fields = new Map<string, Attribute | null>();
   // A phrase for `Vote(granted=true)` says that the vote was granted, unless the record has that field.
   for (const [name, value] of phrase === undefined ? [] : target.constants)
     if (valueOf(entry.fields, name) === undefined) addText(fields, name, value, values);
   for (const [name, value] of entry.fields) fields.set(name, value);
   for (const [name, value] of found.values) addText(fields, name, value, values);
-  fields.set(LOG_TEXT, ellipsized(entry.record.text, QUOTED_CHARS_MAX));
+  fields.set(LOG_TEXT, entry.record.text);
   return fields;
 }
 

@@ -3,10 +3,11 @@ import { flatEntries, isTooDeep, quoteLargeIntegers } from '../normalize-record.
 import { objectOf } from '../plain/event-signs.ts';
 import { NumberSample } from '../plain/text-values/number-spelling.ts';
 import { TextValues } from '../plain/text-values/text-values.ts';
+import type { Attribute } from '../types.ts';
 import type { LogRecord } from './types.ts';
 
 /** By name, with dots for a nested one. */
-export type Fields = ReadonlyMap<string, unknown>;
+export type Fields = ReadonlyMap<string, Attribute | null>;
 
 const KEY = String.raw`(?<![\p{L}\p{N}_.@-])["']?([\p{L}_@][\p{L}\p{N}_.@-]{0,100})["']?`;
 /** A value has quotes, brackets or no spaces. It is only looked at, so that a pair inside it is found too. */
@@ -16,14 +17,26 @@ const WITH_COLON = new RegExp(String.raw`${KEY}(?::[ \t]{1,20}|(?<=["']):|:(?=\d
 /** Further fields of a record are not read. */
 const FIELDS_MAX = 200;
 
-/** The first field of a name counts. JSON comes before pairs, and `order=7` before the logger's `order: created`. */
-export function fieldsIn({ raw, text }: Pick<LogRecord, 'raw' | 'text'>, values: TextValues): Fields {
-  const fields = new Map<string, unknown>(jsonEntries(raw).slice(0, FIELDS_MAX));
+/**
+ * The first field of a name counts. JSON comes before pairs, `order=7` before the logger's `order: created`, and the
+ * envelope last.
+ */
+export function fieldsIn({ raw, text, around }: LogRecord, values: TextValues): Fields {
+  const fields = new Map<string, Attribute | null>();
+  addJson(fields, raw, values);
   // The keys of the JSON would be found again as `"key": value`, without their paths.
   const nested = new Set([...fields.keys()].map((name) => name.slice(name.lastIndexOf('.') + 1)));
-  for (const [, name = '', value = ''] of [...text.matchAll(ASSIGNED), ...text.matchAll(WITH_COLON)])
-    if (fields.size < FIELDS_MAX && !fields.has(name) && !nested.has(name)) addText(fields, name, bare(value), values);
+  for (const pattern of [ASSIGNED, WITH_COLON])
+    for (const [, name = '', value = ''] of text.matchAll(pattern))
+      if (fields.size < FIELDS_MAX && !fields.has(name) && !nested.has(name))
+        addText(fields, name, bare(value), values);
+  addJson(fields, around, values);
   return fields;
+}
+
+function addJson(fields: Map<string, Attribute | null>, json: string, values: TextValues): void {
+  for (const [name, value] of jsonEntries(json).slice(0, FIELDS_MAX))
+    if (!fields.has(name)) fields.set(name, values.fieldOf(name).respell?.(value) ?? value);
 }
 
 const AS_WRITTEN = new TextValues({}, new NumberSample(() => []));
@@ -31,30 +44,31 @@ const AS_WRITTEN = new TextValues({}, new NumberSample(() => []));
 /** Whether a record has a field of exactly this name. */
 export const hasField = (record: LogRecord, name: string): boolean => fieldsIn(record, AS_WRITTEN).has(name);
 
-/** The values at the start of a file, which show how it spells numbers. */
-export const entriesIn = (head: string): readonly (readonly [string, string])[] =>
-  head
-    .split('\n', 2000)
-    .flatMap((raw) => [...fieldsIn({ raw, text: raw }, AS_WRITTEN)])
+/** The texts in some records, which show how their logger spells numbers. */
+export const entriesIn = (records: readonly LogRecord[]): readonly (readonly [string, string])[] =>
+  records
+    .flatMap((record) => [...fieldsIn(record, AS_WRITTEN)])
     .flatMap(([name, value]) => (typeof value === 'string' ? [[name, value] as const] : []));
 
 /** Gives a text the value that JSON would. */
-export function addText(fields: Map<string, unknown>, name: string, text: string, values: TextValues): void {
+export function addText(fields: Map<string, Attribute | null>, name: string, text: string, values: TextValues): void {
   const field = values.fieldOf(name);
-  fields.set(name, field.isAbsent(text) ? null : JSON.parse(quoteLargeIntegers(field.jsonOf(text))));
+  fields.set(name, field.isAbsent(text) ? null : field.valueOf(text));
 }
 
 /** Without its quotes, or without the punctuation that ends a sentence. */
 const bare = (value: string): string => (/^["'<]/.test(value) ? value.slice(1, -1) : value.replace(/[.:]$/, ''));
 
-function jsonEntries(raw: string): readonly (readonly [string, unknown])[] {
+function jsonEntries(raw: string): readonly (readonly [string, Attribute])[] {
   const start = raw.search(/\{\s*"/);
-  const object = start < 0 ? {} : objectOf(quoteLargeIntegers(raw.slice(start, raw.lastIndexOf('}') + 1)));
-  return isTooDeep(object) ? [] : flatEntries(object, '');
+  if (start < 0) return [];
+  const object = objectOf(quoteLargeIntegers(raw.slice(start, raw.lastIndexOf('}') + 1)));
+  // Flattened JSON has only strings, numbers and booleans.
+  return isTooDeep(object) ? [] : (flatEntries(object, '') as [string, Attribute][]);
 }
 
 /** The text of the first field whose name fits. */
 export function fieldNamed(fields: Fields, pattern: RegExp): string | undefined {
-  const [, value] = [...fields].find(([name, one]) => one !== null && pattern.test(name)) ?? [];
-  return typeof value === 'string' ? value : JSON.stringify(value);
+  for (const [name, value] of fields) if (value !== null && pattern.test(name)) return String(value);
+  return undefined;
 }

@@ -1,4 +1,5 @@
 /** Finds the label of an arrow in a record. */
+import { longestAnchorOf } from './anchors.ts';
 import { matchTemplate, type UrlTemplate } from '../../contract/index.ts';
 import type { Finder, Found } from './phrases.ts';
 import type { TextRange } from './types.ts';
@@ -17,9 +18,8 @@ const LABEL_CHARS_MAX = 200;
 const VALUES_MAX = 2;
 
 /** The source of a pattern that every record with these words matches. Undefined if they have no letter or digit. */
-export function patternOfWords(words: string): string | undefined {
-  const parts = words.slice(0, LABEL_CHARS_MAX).split(/\{[^{}]*\}|\*/, VALUES_MAX + 1);
-  const sources = parts.map(lettersOf);
+function patternOfWords(words: string): string | undefined {
+  const sources = literalsIn(words).map(lettersOf);
   const between = (source: string, at: number): string => {
     const before = sources[at - 1] === '' ? '(?<![^\\s"\'([{=])' : SEPARATOR;
     return `${before}(${VALUE})${source === '' ? '' : `[^\\p{L}\\p{N}]{1,4}${source}`}`;
@@ -27,14 +27,21 @@ export function patternOfWords(words: string): string | undefined {
   return sources.some(Boolean) ? sources.map((one, at) => (at === 0 ? one : between(one, at))).join('') : undefined;
 }
 
+const literalsIn = (words: string): readonly string[] =>
+  words.slice(0, LABEL_CHARS_MAX).split(/\{[^{}]*\}|\*/, VALUES_MAX + 1);
+
+/** What every record with these words has. */
+export const anchorOfWords = (words: string): string => longestAnchorOf(literalsIn(words));
+
 /** The digits of a number stay together. */
 const lettersOf = (text: string): string => (text.match(/\p{N}+|\p{L}\p{M}*/gu) ?? []).join(SEPARATOR);
 
 /** Finds whole words, ignoring case and separators. `{name}` is a value. */
 export function finderOfWords(words: string): Finder {
-  const pattern = new RegExp(patternOfWords(words) ?? '(?!)', 'giu');
+  let pattern: RegExp | undefined;
   const names = (words.match(/\{[^{}]*\}|\*/g) ?? []).map((one) => one.slice(1, -1));
   return (text) => {
+    pattern ??= new RegExp(patternOfWords(words) ?? '(?!)', 'giu');
     pattern.lastIndex = 0;
     for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) {
       const [start, end] = [match.index, match.index + match[0].length];
@@ -96,9 +103,14 @@ export const finderOfRequest =
     };
   };
 
-/** The status behind the request of an access log, or in a field. */
-const STATUS =
-  /(?: HTTP\/[\d.]+"?|\b(?:GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS) \S{1,2000}(?: ->)?|\b[sS]tatus(?:_?[cC]ode)?"?[=:]) ?"?([1-5]\d\d)(?![\w.]| ?ms\b)/;
+/** By form: what stands before a status. */
+const BEFORE_STATUS = {
+  accessLog: String.raw` HTTP\/[\d.]+"? ?`,
+  request: String.raw`\b(?:GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS) \S{1,2000}(?: ->)? `,
+  field: String.raw`\b(?:[sS]tatus(?:_?[cC]ode)?|response_code)"?[=:] ?`,
+  gin: String.raw`\[GIN\] [^|]{1,40}\| {0,3}`,
+};
+const STATUS = new RegExp(String.raw`(?:${Object.values(BEFORE_STATUS).join('|')})"?([1-5]\d\d)(?![\w.]| ?ms\b)`);
 
 /** The HTTP status that a record has. */
 export const statusIn = (text: string): string | undefined => STATUS.exec(text)?.[1];

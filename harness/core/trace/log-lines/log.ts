@@ -1,159 +1,170 @@
-/** Reads the files of a log without senders and receivers, and passes on plain events as they arrive. */
-import { counted } from '../../base/text/index.ts';
-import { createFindings, type Findings } from '../findings.ts';
+/** Reads the files of a log once, for all diagrams, and keeps the records that some diagram may need. */
+import { getOrCompute, groupsOf } from '../../base/collections/index.ts';
+import type { Diagnostic } from '../../base/diagnostics/index.ts';
+import type { Contract } from '../../contract/index.ts';
 import type { TextSink } from '../plain/detect.ts';
-import { objectOf } from '../plain/event-signs.ts';
-import type { End } from '../plain/fields.ts';
-import { createPlainSplitter, type PlainSink } from '../plain/split.ts';
-import { NumberSample } from '../plain/text-values/number-spelling.ts';
-import { TextValues } from '../plain/text-values/text-values.ts';
-import type { Piece } from '../records.ts';
-import type { RecordOptions } from '../take-records.ts';
-import { hasMarkerKind, isObject } from '../validate-record.ts';
-import { LineConverter, type Shared } from './converter.ts';
-import { entriesIn } from './fields.ts';
-import { LineMatcher } from './matcher.ts';
-import { PlainWriter } from './plain-writer.ts';
-import { hasTimes, RecordJoiner } from './records.ts';
-import { needsSorting } from './stamps.ts';
-import { Tally } from './tally.ts';
-import { readsLines, type Target } from './targets.ts';
-import type { LineFacts, LogRecord } from './types.ts';
+import { NumberList } from '../plain/merge/number-list.ts';
+import type { TakerLimits } from '../take-records.ts';
+import { Anchors } from './anchors.ts';
+import { Calendar, Direction } from './records/clock.ts';
+import { LogFile } from './records/file.ts';
+import { stampOfRecord } from './records/stamps.ts';
+import { RecordStore, visibleText } from './records/store.ts';
+import type { Line } from './records/unwrap.ts';
+import { findersOf, type Anchored } from './targets.ts';
+import type { SampledRecord } from './types.ts';
 
-/** The start of a file. */
-export interface FileHead {
-  readonly source: string;
-  readonly text: string;
+/** How a log is read. */
+export interface LogOptions extends TakerLimits {
+  /** Whether it keeps all records, so that it can also be checked against other diagrams than `contracts`. */
+  readonly keepsAll: boolean;
 }
 
-/** Gets the plain events of one file as JSON, and its markers. */
-export type LineSink = Pick<PlainSink, 'take' | 'takeEnvelope' | 'findings'>;
+/** The records of a log, apart from any diagram's reading of them. */
+export interface Log {
+  readonly sources: readonly string[];
+  readonly options: LogOptions;
+  readonly store: RecordStore;
+  readonly calendar: Calendar;
+  /** By diagram: the numbers of the records that have one of its labels or phrases. */
+  readonly candidates: ReadonlyMap<Contract, NumberList>;
+  /** The numbers of its records, if the store also has others. */
+  readonly numbers?: Int32Array;
+  /** The first records of each file. */
+  readonly sample: readonly SampledRecord[];
+  readonly recordCount: number;
+  readonly begun: boolean;
+  readonly ended: boolean;
+  readonly losses: readonly string[];
+  /** The last line of some file has no line break, so the log may go on. */
+  readonly isCut: boolean;
+  readonly diagnostics: readonly Diagnostic[];
+}
 
-const MARKER_START = /^\{\s*"kind"/;
+/** The sample has so many records or characters of all files together. */
+const SAMPLE_RECORDS = 20_000;
+const SAMPLE_CHARS = 4_000_000;
 
-/** One log, for some diagrams. */
-export class LogOfLines {
-  /** What the start of the files has. */
-  readonly first: LineFacts;
-  readonly #heads: readonly FileHead[];
-  readonly #options: RecordOptions;
-  readonly #charsMax: number;
-  readonly #matcher: LineMatcher;
-  readonly #writers: PlainWriter[] = [];
-  #shared: Shared;
+/** A label or phrase of one diagram, and the numbers of the records that have any of them. */
+interface Wanted extends Anchored {
+  readonly numbers: NumberList;
+}
 
-  constructor(heads: readonly FileHead[], options: RecordOptions, charsMax: number) {
-    this.#heads = heads;
+/** Reads the files of one log in turn. */
+export class LogReader {
+  recordCount = 0;
+  readonly #sources: readonly string[];
+  readonly #options: LogOptions;
+  readonly #store = new RecordStore();
+  readonly #calendar: Calendar;
+  readonly #candidates: ReadonlyMap<Contract, NumberList>;
+  readonly #wanted: Anchors<Wanted>;
+  readonly #sampled: number[] = [];
+  readonly #files: LogFile[] = [];
+
+  constructor(sources: readonly string[], options: LogOptions) {
+    this.#sources = sources;
     this.#options = options;
-    this.#charsMax = charsMax;
-    this.#matcher = new LineMatcher((options.contracts ?? []).filter(readsLines));
-    this.#shared = this.#begin(new Set());
-    for (const [number, { text }] of heads.entries()) {
-      const reader = this.open(number, { take: ignore, takeEnvelope: ignore, findings: createFindings('') });
-      reader.push(text);
-      reader.end();
-    }
-    this.first = this.facts();
-    const paired = [...this.#shared.ends].filter(([, ends]) => ends.size > 1).map(([target]) => target);
-    this.#shared = this.#begin(new Set(paired));
+    this.#calendar = new Calendar(options.timeUnit);
+    this.#candidates = new Map(options.contracts?.map((contract) => [contract, new NumberList(Uint32Array)]));
+    this.#wanted = new Anchors(
+      [...this.#candidates].flatMap(([contract, numbers]) =>
+        findersOf(contract).map((one) => [one.anchor, { ...one, numbers }] as const),
+      ),
+    );
   }
 
-  /** What the files have had that were opened so far. */
-  facts(): LineFacts {
-    const { tally } = this.#shared;
+  /** The sink for the text of one of the sources. */
+  open(source: string): TextSink {
+    const streams = new Map<string | undefined, { number: number; direction: Direction }>();
+    let room = 1 / this.#sources.length;
+    const take = (record: Line): void => {
+      const { number, direction } = getOrCompute(streams, record.writer, () => this.#addStream(source, record.writer));
+      const text = visibleText((record.prefix ?? '') + record.body);
+      const wanted = this.#wanted.itemsIn(text).filter(({ find }) => find(text) !== undefined);
+      this.recordCount++;
+      if (!direction.isDecided) direction.add(this.#stampOf(record));
+      if (wanted.length > 0 && !file.admits(record)) return;
+      if (wanted.length > 0 || room > 0 || this.#options.keepsAll) this.#keep(record, number, wanted);
+      if (room <= 0) return;
+      this.#sampled.push(this.#store.size - 1);
+      room -= Math.max(1 / SAMPLE_RECORDS, text.length / SAMPLE_CHARS);
+    };
+    const file = new LogFile(source, this.#options, take);
+    this.#files.push(file);
+    return file;
+  }
+
+  end(): Log {
+    const [files, store, sampled] = [this.#files, this.#store, this.#sampled];
+    const diagnostics: readonly Diagnostic[] = files.flatMap(({ findings }) => findings.all());
     return {
-      contracts: this.#options.contracts ?? [],
-      messages: this.#matcher.targets.map((target) => tally.linesOf(target)),
-      doubts: tally.doubts,
-      sample: tally.sample,
-      recordCount: tally.recordCount,
-      hasMixedClocks: new Set(this.#writers.flatMap(({ clock }) => clock.hasFractions ?? [])).size > 1,
+      sources: this.#sources,
+      options: this.#options,
+      store,
+      calendar: this.#calendar,
+      candidates: this.#candidates,
+      sample: sampled.map((number) => ({ ...store.at(number), number })),
+      recordCount: this.recordCount,
+      begun: files.some(({ taker }) => taker.isBegun),
+      ended: files.some(({ taker }) => taker.isEnded),
+      losses: files.flatMap(({ taker }) => taker.losses),
+      isCut: files.some(({ isCut }) => isCut),
+      diagnostics,
     };
   }
 
-  /** A reader for the file with this number. */
-  open(number: number, sink: LineSink): TextSink {
-    return this.#read(number, sink, this.#shared);
+  #addStream(source: string, writer: string | undefined): { number: number; direction: Direction } {
+    const direction = new Direction(this.#calendar);
+    const number = this.#store.streams.push({ source, writer, isNewestFirst: () => direction.isNewestFirst }) - 1;
+    return { number, direction };
   }
 
-  /** Like `open`, but the records are not counted again. */
-  reopen(number: number, sink: LineSink): TextSink {
-    return this.#read(number, sink, this.#begin(this.#shared.paired));
+  #keep(record: Line, stream: number, wanted: readonly Wanted[]): void {
+    const number = this.#store.add(record, this.#stampOf(record), stream);
+    for (const { numbers } of wanted)
+      if (numbers.length === 0 || numbers.at(numbers.length - 1) !== number) numbers.push(number);
   }
 
-  #begin(paired: ReadonlySet<Target>): Shared {
-    return { matcher: this.#matcher, tally: new Tally(this.#heads.length), ends: new Map<Target, Set<End>>(), paired };
-  }
-
-  #read(number: number, sink: LineSink, shared: Shared): TextSink {
-    const { source, text } = this.#heads[number] ?? noSuchFile();
-    const values = new TextValues(this.#options, new NumberSample(() => entriesIn(text)));
-    const converter = new LineConverter(shared, values, this.#heads.length > 1 ? stemOf(source) : undefined);
-    const writer = new PlainWriter(this.#options, this.#heads.length > 1 || needsSorting(text) ? 'times' : 'lines');
-    const counts = { records: 0, taken: 0 };
-    const take = (record: LogRecord): void => {
-      const converted = converter.convert(record);
-      counts.records++;
-      if (converted === undefined) return;
-      counts.taken++;
-      for (const piece of writer.piecesOf(converted, record)) sink.take(piece);
-    };
-    const namesArrow = (line: string): boolean => this.#matcher.hitsIn(line).length > 0;
-    const joiner = new RecordJoiner({ source, isTimed: hasTimes(text), namesArrow, take });
-    const splitter = this.#split(joiner, sink);
-    this.#writers[number] = writer;
-    return {
-      push: splitter.push,
-      end() {
-        splitter.end();
-        joiner.end();
-        report(counts, values, sink.findings);
-      },
-    };
-  }
-
-  #split(joiner: RecordJoiner, sink: LineSink): TextSink {
-    const take = (piece: Piece, isItem: boolean): void => {
-      const isRecord = piece.kind === 'record' && !isMarker(piece.record.text);
-      // The last line of a log that is still being written may end inside a value.
-      if (isRecord && !(piece.isLast && this.#options.partial)) joiner.add(piece.record);
-      if (isItem || !isRecord) joiner.end();
-      if (!isRecord) sink.take(piece);
-    };
-    return createPlainSplitter(this.#charsMax, {
-      ...sink,
-      isEventLike: isLogEntry,
-      take: (piece) => {
-        take(piece, true);
-      },
-      forLines: () => (piece) => {
-        take(piece, false);
-      },
-    });
+  #stampOf({ body, stamp = stampOfRecord(body) }: Line): string | undefined {
+    if (stamp !== undefined) this.#calendar.add(stamp);
+    return stamp;
   }
 }
 
-const ignore = (): void => undefined;
-
-function noSuchFile(): never {
-  throw new Error('A log is opened only for the files whose starts it was given.');
+/** Reads files whose texts are in memory. */
+export function readLog(
+  texts: readonly { readonly source: string; readonly text: string }[],
+  options: LogOptions,
+): Log {
+  const reader = new LogReader(
+    texts.map(({ source }) => source),
+    options,
+  );
+  for (const { source, text } of texts) {
+    const file = reader.open(source);
+    file.push(text);
+    file.end();
+  }
+  return reader.end();
 }
 
-const isMarker = (text: string): boolean => MARKER_START.test(text) && hasMarkerKind(objectOf(text));
+/** The numbers of the records that have a label or a phrase of these diagrams, in ascending order. */
+export function candidatesIn({ candidates, store, numbers }: Log, contracts: readonly Contract[]): Int32Array {
+  const known = contracts.flatMap((contract) => candidates.get(contract)?.toIntegers() ?? []);
+  const [only] = known;
+  if (only !== undefined && contracts.length === 1) return only;
+  if (known.length === contracts.length) return Int32Array.from(new Set(known.flatMap((one) => [...one]))).sort();
+  const anchors = new Anchors(contracts.flatMap(findersOf).map((one) => [one.anchor, one] as const));
+  const all = numbers ?? Int32Array.from({ length: store.size }, (_, number) => number);
+  return all.filter((number) => anchors.itemsIn(store.at(number).text).length > 0);
+}
 
-/** Whether an item of a list was written by a logger. */
-export const isLogEntry = (value: unknown): boolean =>
-  isObject(value) && Object.keys(value).some((name) => /^@?(?:msg|message|event|log|line|text)$/i.test(name));
-
-/** `shop` for `logs/shop.log`. */
-const stemOf = (file: string): string => file.replace(/^.*[\\/]/, '').replace(/\..*$/, '');
-
-function report(counts: { records: number; taken: number }, { contradiction }: TextValues, findings: Findings): void {
-  if (contradiction !== undefined) findings.add(contradiction);
-  findings.add({
-    code: 'TRC120',
-    severity: 'info',
-    message: `read as log lines: ${counts.taken} of ${counted(counts.records, 'record')} are arrows; the diagram gives their senders and receivers`,
-    hint: 'docs/reference/log-lines.md says which line is which arrow',
-  });
+/** The first records of each file, as a log of their own. */
+export function startOfLog(log: Log, recordsMax: number): Log {
+  const files = groupsOf(log.sample, ({ source }) => source);
+  const sample = files.flatMap((records) => records.slice(0, recordsMax / files.length));
+  const numbers = Int32Array.from(sample, ({ number }) => number);
+  const ended = log.ended && sample.length === log.recordCount;
+  return { ...log, candidates: new Map(), numbers, sample, recordCount: sample.length, ended };
 }

@@ -1,7 +1,10 @@
 /** Decides which arrow a record is. */
+import { CONTAINER } from '../plain/lines/prefixes.ts';
+import { getOrCompute } from '../../base/collections/index.ts';
 import { foldName, isNamePattern, nameBeforeNumber, namePatternTest, type Contract } from '../../contract/index.ts';
 import type { End } from '../plain/fields.ts';
-import type { Found } from './phrases.ts';
+import { Anchors } from './anchors.ts';
+import type { Finder, Found } from './phrases.ts';
 import { targetsOf, type Party, type Target } from './targets.ts';
 
 /** A target that a record has. */
@@ -12,42 +15,71 @@ export interface Hit {
   readonly phrase: string | undefined;
 }
 
+/** A label or a phrase of a target. `rank` is its place among all. */
+interface Search extends Omit<Hit, 'found'> {
+  readonly find: Finder;
+  readonly rank: number;
+  /** It is the label of a target that has phrases. */
+  readonly isMention: boolean;
+}
+
 /** Looks for the messages of some diagrams. */
 export class LineMatcher {
   readonly targets: readonly Target[];
-  readonly #bound: readonly Target[];
-  readonly #guessed: readonly Target[];
-  /** Most lines are no arrow, and one search rules them out. */
-  readonly #filter: RegExp;
+  readonly #searches: Anchors<Search>;
   readonly #parties: readonly Party[];
+  readonly #participants = new Map<string, boolean>();
 
   constructor(contracts: readonly Contract[]) {
     this.targets = contracts.flatMap(targetsOf);
-    this.#bound = this.targets.filter(({ phrases }) => phrases.length > 0);
-    this.#guessed = this.targets.filter(({ filter }) => filter !== undefined);
-    this.#filter = new RegExp(['(?!)', ...new Set(this.#guessed.map(({ filter }) => filter))].join('|'), 'iu');
+    const all = this.targets.flatMap((target) =>
+      [...target.finders, target.mention ?? []]
+        .flat()
+        .map((one, at) => ({ ...one, target, phrase: target.phrases[at], isMention: one === target.mention })),
+    );
+    this.#searches = new Anchors(all.map((one, rank) => [one.anchor, { ...one, rank }] as const));
     this.#parties = this.targets.flatMap(({ from, to }) => [from, to]);
   }
 
   /** The phrases of the binding that a text has, or else the labels. */
   hitsIn(text: string): readonly Hit[] {
-    const bound = hitsOf(this.#bound, text);
-    return bound.length > 0 || !this.#filter.test(text) ? bound : hitsOf(this.#guessed, text);
+    const searches = this.#searches.itemsIn(text).filter(({ isMention }) => !isMention);
+    const bound = hitsOf(
+      searches.filter(({ phrase }) => phrase !== undefined),
+      text,
+    );
+    if (bound.length > 0) return bound;
+    return hitsOf(
+      searches.filter(({ phrase }) => phrase === undefined),
+      withoutContainer(text),
+    );
+  }
+
+  /** The labels that a text has, of the targets with phrases. */
+  mentionsIn(text: string): readonly Hit[] {
+    return hitsOf(
+      this.#searches.itemsIn(text).filter(({ isMention }) => isMention),
+      withoutContainer(text),
+    );
   }
 
   /** The first of these names that is a participant's. */
   writerAmong(names: readonly (string | undefined)[]): string | undefined {
-    return names.find((name) => name !== undefined && this.#parties.some((party) => isNamed(party, name)));
+    const isParticipant = (name: string): boolean =>
+      getOrCompute(this.#participants, name, () => this.#parties.some((party) => isNamed(party, name)));
+    return names.find((name) => name !== undefined && isParticipant(name));
   }
 }
 
-function hitsOf(targets: readonly Target[], text: string): readonly Hit[] {
+/** The container `capture-1` writes no label. The other characters keep their places. */
+const withoutContainer = (text: string): string => text.replace(CONTAINER, (prefix) => ' '.repeat(prefix.length));
+
+function hitsOf(searches: Search[], text: string): readonly Hit[] {
   const hits: Hit[] = [];
-  for (const target of targets)
-    target.finders.forEach((find, at) => {
-      const found = find(text);
-      if (found !== undefined) hits.push({ target, found, phrase: target.phrases[at] });
-    });
+  for (const { target, phrase, find } of searches.sort((one, other) => one.rank - other.rank)) {
+    const found = find(text);
+    if (found !== undefined) hits.push({ target, found, phrase });
+  }
   return hits;
 }
 

@@ -1,5 +1,6 @@
 /** Finds a phrase of a binding's `line` in a record, in time that is linear in the record. */
-import { visibleText } from './records.ts';
+import { longestAnchorOf } from './anchors.ts';
+import { visibleText } from './records/store.ts';
 import type { TextRange } from './types.ts';
 
 /** Where a record has a label or a phrase, and the values in it. */
@@ -30,12 +31,18 @@ const NOT_IN_VALUE = String.raw`\s,;"'()[\]{}`;
 export function compilePhrase(written: string): Finder {
   const phrase = visibleText(written);
   const texts = phrase.split('*');
-  const chunks = texts.map((text, at) =>
-    chunkOf(text, at === 0 ? boundaryBefore(text) : '', at === texts.length - 1 ? boundaryAfter(phrase) : ''),
-  );
+  const compile = (): readonly Chunk[] =>
+    texts.map((text, at) =>
+      chunkOf(text, at === 0 ? boundaryBefore(text) : '', at === texts.length - 1 ? boundaryAfter(phrase) : ''),
+    );
+  let chunks: readonly Chunk[] | undefined;
   const [longest = ''] = literalsOf(phrase).toSorted((one, other) => other.length - one.length);
-  return (text) => (text.includes(longest) ? findChunks(chunks, text) : undefined);
+  return (text) => (text.includes(longest) ? findChunks((chunks ??= compile()), text) : undefined);
 }
+
+/** What every record with a phrase has. */
+export const anchorOfPhrase = (phrase: string): string =>
+  longestAnchorOf(visibleText(phrase).split(/\{[A-Za-z_][\w.-]*\}|\*/));
 
 /** The words of a phrase that are neither a star nor a value. */
 export const literalsOf = (phrase: string): readonly string[] => phrase.split(/\{[A-Za-z_][\w.-]*\}|[*\s]+/);

@@ -3,48 +3,45 @@ import { getOrCompute } from '../../base/collections/index.ts';
 import type { Hit } from './matcher.ts';
 import { withValues } from './phrase-writer.ts';
 import type { Target } from './targets.ts';
-import type { LineDoubt, LogRecord, MessageLines, SampledRecord, Wording } from './types.ts';
-import { alarmIn, wordingKey } from './wordings.ts';
+import type { FailedLines, LineDoubt, LogRecord, MessageLines, Wording } from './types.ts';
+import { alarmFinder, wordingKey } from './wordings.ts';
 
-type Counted = { -readonly [Field in keyof Wording]: Wording[Field] };
+type Counted<Lines> = Lines & { count: number };
 
 /** Further wordings of a message are counted with the last one. Two are enough to prevent a verdict. */
 const WORDINGS_MAX = 50;
-/** The sample has so many records or characters of all files together. */
-const SAMPLE_RECORDS = 20_000;
-const SAMPLE_CHARS = 4_000_000;
+const UNTAKEN_MAX = 2000;
 
 /** What the files of one log have had so far. */
 export class Tally {
-  recordCount = 0;
-  readonly sample: SampledRecord[] = [];
-  readonly #wordings = new Map<Target, Map<string, Counted>>();
+  readonly untaken: LogRecord[] = [];
+  readonly #wordings = new Map<Target, Map<string, Counted<Wording>>>();
   readonly #doubts = new Map<string, LineDoubt>();
-  /** By file: the share of the sample that it may still use. */
-  readonly #room = new Map<string, number>();
-  readonly #fileCount: number;
+  readonly #failures = new Map<Target, Counted<FailedLines>>();
+  /** By meaning and phrase. */
+  readonly #alarmFinders = new Map<string, ReturnType<typeof alarmFinder>>();
 
-  constructor(fileCount: number) {
-    this.#fileCount = fileCount;
+  get failures(): readonly FailedLines[] {
+    return [...this.#failures.values()];
   }
 
   get doubts(): readonly LineDoubt[] {
     return [...this.#doubts.values()];
   }
 
-  addRecord(record: LogRecord, isTaken: boolean): void {
-    this.recordCount++;
-    const room = this.#room.get(record.source) ?? 1 / this.#fileCount;
-    if (room <= 0) return;
-    this.sample.push({ ...record, isTaken });
-    this.#room.set(record.source, room - Math.max(1 / SAMPLE_RECORDS, record.raw.length / SAMPLE_CHARS));
+  /** Takes a record that has the label of a target, but none of its phrases. Before the first run, nothing can fail. */
+  addMention(target: Target, example: LogRecord, isOfRun: boolean): void {
+    const { text, meaning, phrases } = target;
+    const alarm = isOfRun ? this.#alarmIn(example, [meaning, ...phrases].join('\n')) : undefined;
+    if (alarm !== undefined) getOrCompute(this.#failures, target, () => ({ text, alarm, count: 0, example })).count++;
+    else if (this.untaken.length < UNTAKEN_MAX) this.untaken.push(example);
   }
 
   /** `end` separates the send from the receipt, which have a wording each. */
   addHit({ target, found, phrase }: Hit, example: LogRecord, end: string): void {
     const { text } = example;
-    const alarm = alarmIn(text, `${target.meaning}\n${phrase}`);
-    const own = getOrCompute(this.#wordings, target, () => new Map<string, Counted>());
+    const alarm = this.#alarmIn(example, `${target.meaning}\n${phrase}`);
+    const own = getOrCompute(this.#wordings, target, () => new Map<string, Counted<Wording>>());
     const said = [phrase ?? wordingKey(text, found, found.parts ?? [found]), alarm?.toLowerCase(), end].join('\n');
     const key = own.has(said) || own.size < WORDINGS_MAX ? said : '';
     const at = { start: found.start, end: found.end };
@@ -61,5 +58,9 @@ export class Tally {
     const { arrows, text, label: words, meaning, phrases } = target;
     const wordings = [...(this.#wordings.get(target)?.values() ?? [])];
     return { arrows, text, words, meaning, phrases, wordings: wordings.sort((one, other) => other.count - one.count) };
+  }
+
+  #alarmIn(record: LogRecord, drawn: string): string | undefined {
+    return getOrCompute(this.#alarmFinders, drawn, () => alarmFinder(drawn))(record);
   }
 }

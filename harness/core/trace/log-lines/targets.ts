@@ -1,5 +1,5 @@
 /** The messages of a diagram, as the reader of log lines looks for them. */
-import { groupsOf } from '../../base/collections/index.ts';
+import { getOrCompute, groupsOf } from '../../base/collections/index.ts';
 import {
   drawnValuesOf,
   enclosingOperands,
@@ -13,8 +13,9 @@ import {
   type DrawnArgument,
   type UrlTemplate,
 } from '../../contract/index.ts';
-import { finderOfRequest, finderOfWords, patternOfWords } from './labels.ts';
-import { compilePhrase, type Finder } from './phrases.ts';
+import { anchorOf } from './anchors.ts';
+import { anchorOfWords, finderOfRequest, finderOfWords } from './labels.ts';
+import { anchorOfPhrase, compilePhrase, type Finder } from './phrases.ts';
 
 /** A sender or a receiver. */
 export interface Party {
@@ -47,16 +48,36 @@ export interface Target {
   /** Empty unless the binding has `line`. */
   readonly phrases: readonly string[];
   /** One for each phrase, or else one for the label. */
-  readonly finders: readonly Finder[];
-  /** Without phrases: the source of a pattern that each of its records matches. */
-  readonly filter: string | undefined;
+  readonly finders: readonly Anchored[];
+  /** With phrases: finds the label, which a line that reports a failure may have instead. */
+  readonly mention: Anchored | undefined;
+}
+
+/** A label or a phrase, and the letters that every record with it has. */
+export interface Anchored {
+  readonly anchor: string;
+  readonly find: Finder;
 }
 
 /** The vocabulary of control planes has its own rules. */
 export const readsLines = ({ flow, isOfControlPlane }: Contract): boolean => (flow ?? isOfControlPlane) === undefined;
 
+const targets = new WeakMap<Contract, readonly Target[]>();
+
 /** The targets of a diagram, from top to bottom. */
-export function targetsOf(contract: Contract): readonly Target[] {
+export const targetsOf = (contract: Contract): readonly Target[] =>
+  getOrCompute(targets, contract, () => (readsLines(contract) ? findTargets(contract) : []));
+
+/** All that a diagram and its binding look for in a log. */
+export function findersOf(contract: Contract): readonly Anchored[] {
+  const { forbidden = [], since = [] } = contract;
+  const ofRules = [since, ...forbidden.map(({ phrases = [] }) => phrases)].flat().map(anchoredPhrase);
+  return [...targetsOf(contract).flatMap(({ finders, mention }) => [...finders, mention ?? []].flat()), ...ofRules];
+}
+
+const anchoredPhrase = (phrase: string): Anchored => ({ anchor: anchorOfPhrase(phrase), find: compilePhrase(phrase) });
+
+function findTargets(contract: Contract): readonly Target[] {
   const all = contract.messages.filter(({ entry }) => entry === undefined).map((one) => targetOf(one, contract));
   const keyOf = ({ from, to, label, constants, phrases }: Target): string =>
     JSON.stringify([from, to, label, phrases.length > 0 && constants, phrases]);
@@ -90,8 +111,8 @@ function targetOf(message: ContractMessage, contract: Contract): Target {
     constants: constantsOf(own?.arguments ?? []),
     phrases,
     ...(phrases.length > 0
-      ? { finders: phrases.map(compilePhrase), filter: undefined }
-      : guessOf(words, match.template)),
+      ? { finders: phrases.map(anchoredPhrase), mention: guessOf(words, match.template) }
+      : { finders: [guessOf(words, match.template)], mention: undefined }),
   };
 }
 
@@ -102,10 +123,10 @@ const constantsOf = (drawn: readonly DrawnArgument[]): Target['constants'] =>
     one.kind === 'constant' && one.field !== undefined && one.isWord !== true ? [[one.field, one.value] as const] : [],
   );
 
-const guessOf = (words: string, template: UrlTemplate | undefined): Pick<Target, 'finders' | 'filter'> =>
+const guessOf = (words: string, template: UrlTemplate | undefined): Anchored =>
   template === undefined
-    ? { finders: [finderOfWords(words)], filter: patternOfWords(words) }
-    : { finders: [finderOfRequest(template)], filter: template.method };
+    ? { anchor: anchorOfWords(words), find: finderOfWords(words) }
+    : { anchor: anchorOf(template.method), find: finderOfRequest(template) };
 
 /** The label without its bracket, or else the binding's pattern. */
 function wordsOf({ match, pattern }: ContractMessage, text: string): string {

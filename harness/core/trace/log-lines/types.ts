@@ -1,5 +1,6 @@
 /** What the reader of log lines found. docs/reference/log-lines.md has the rules. */
 import type { Contract } from '../../contract/index.ts';
+import type { Log } from './log.ts';
 
 /** A line of a log, with the lines that continue it. */
 export interface LogRecord {
@@ -9,6 +10,12 @@ export interface LogRecord {
   readonly raw: string;
   readonly source: string;
   readonly line: number;
+  /** Its time as it is written, or else empty. */
+  readonly stamp: string;
+  /** The other fields of its envelope as JSON, or else empty. */
+  readonly around: string;
+  /** The container or service that its envelope names. */
+  readonly writer: string | undefined;
 }
 
 /** A part of a record's text. `end` is the offset behind it. */
@@ -52,7 +59,6 @@ export interface MessageLines {
  *
  * - `ambiguous`: it fits the `other` arrow as well.
  * - `other-writer`: it was left out, because its writer is the `other` participant.
- * - `late-receipt`: both ends log this message, but the start of the log did not show that.
  * - `no-value`: it lacks the value of the `other` placeholder.
  * - `no-member`: it does not say which node of the `other` participant it is about.
  * - `other-status`: it has the `other` status, which no arrow with its phrase draws.
@@ -60,35 +66,40 @@ export interface MessageLines {
  * - `handled`: the `other` participant, which receives this one-way message, may have written it long after the send.
  */
 export interface LineDoubt {
-  readonly kind:
-    | 'handled'
-    | 'ambiguous'
-    | 'other-writer'
-    | 'late-receipt'
-    | 'no-value'
-    | 'no-member'
-    | 'other-status'
-    | 'answered';
+  readonly kind: 'handled' | 'ambiguous' | 'other-writer' | 'no-value' | 'no-member' | 'other-status' | 'answered';
   readonly arrows: readonly number[];
   readonly text: string;
   readonly other: string;
   readonly example: LogRecord;
 }
 
+/** The lines that have the label of an arrow and report a failure, although no phrase takes them. */
+export interface FailedLines {
+  readonly text: string;
+  readonly alarm: string;
+  readonly count: number;
+  readonly example: LogRecord;
+}
+
 /** How the lines of a log became events. */
 export interface LineFacts {
-  /** The diagrams that it was read for. Each is checked against a reading of its own. */
+  readonly log: Log;
+  /** The diagrams that these events are for. Each is checked against events of its own. */
   readonly contracts: readonly Contract[];
   readonly messages: readonly MessageLines[];
   readonly doubts: readonly LineDoubt[];
-  /** The first records of each file. */
-  readonly sample: readonly SampledRecord[];
-  readonly recordCount: number;
+  readonly failures: readonly FailedLines[];
+  /** The first records that have the label of an arrow, but none of its phrases. */
+  readonly untaken: readonly LogRecord[];
+  /** Whether a record was read as an arrow. */
+  readonly isTaken: (record: SampledRecord) => boolean;
   /** Some files have whole seconds and others have fractions, so their times do not order them. */
   readonly hasMixedClocks: boolean;
+  /** No line has the phrase of the binding's `since`. */
+  readonly lacksStart: boolean;
 }
 
-/** A record, and whether it was read as an arrow. */
+/** One of the first records of a file, with its number in the store. */
 export interface SampledRecord extends LogRecord {
-  readonly isTaken: boolean;
+  readonly number: number;
 }

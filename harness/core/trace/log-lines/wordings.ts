@@ -1,7 +1,6 @@
 /** What a record says around a label. Records with one label may mean different things. */
-import { mentionsError } from '../../contract/index.ts';
-import { FOREIGN_ALARM } from './other-languages.ts';
-import type { TextRange } from './types.ts';
+import { alarmTest, CALM_LEVELS, errorLevelIn } from '../../base/words/index.ts';
+import type { LogRecord, TextRange } from './types.ts';
 
 /** The nearest word on each side is looked for in so many characters. */
 const NEAR_CHARS = 80;
@@ -30,13 +29,6 @@ export function wordAfter(text: string, { end }: TextRange): TextRange | undefin
 /** `Sending message capture` and `Received message capture` have the same words next to the label. */
 const PHASE =
   /\b(?:sen[dt](?:ing)?|publish(?:ing|ed)|rec(?:v|eiv(?:ed|ing))|start(?:ed|ing)|begin|complet(?:ed|ing)|finish(?:ed|ing)|done|succe(?:eded|ss)|retry(?:ing)?)\b(?!"?[=:]\S)|\bWARN(?:ING)?\b|(?<!\S)(?:-+>|<-+|>>+|<<+)(?!\S)/gi;
-const NEGATION =
-  /\b(?:not|no|never|cannot|\w+n't|without|unable|skip(?:ped|ping|s)?|ignor(?:ed|ing)|dropp(?:ed|ing)|discard(?:ed|ing)|would|dry[- ]?run)\b/i;
-const ERROR =
-  /\b(?:err(?:or)?|fatal|panic|crit(?:ical)?|severe|fail(?:s|ed|ing|ure)?|declined|denied|rejected|refused|time(?:d )?out|unavailable|invalid|forbidden|aborted|cancell?ed|giving up)\b|\w+(?:Exception|Error)\b/i;
-/** `timeout=30` and `"error":null` report nothing, but `level=error` and `err=EOF` do. */
-const HARMLESS =
-  /\b[\w-]+"?\s?[=:]\s?"?(?:null|<?nil>?|none|false|0|""|'')(?!\w)|\b(?!err(?:or)?\b)[\w-]+(?==|":)|(?<![\w/])\/\S*/gi;
 
 /** The first word outside these parts that says which step of a message a record is about. */
 export function phaseIn(text: string, parts: readonly TextRange[]): TextRange | undefined {
@@ -46,17 +38,18 @@ export function phaseIn(text: string, parts: readonly TextRange[]): TextRange | 
   return undefined;
 }
 
-/** A word which says that something did not happen, or failed. An arrow that is `drawn` as an error may have errors. */
-export function alarmIn(text: string, drawn: string): string | undefined {
-  const said = text
-    .slice(0, SEARCHED_CHARS)
-    .replace(HARMLESS, ' ')
-    .replace(/(?<=\p{Ll})(?=Fail|Skip|Not\b)|_/gu, ' ');
-  const rules =
-    mentionsError(drawn) || ERROR.test(drawn)
-      ? []
-      : [NEGATION, ERROR, FOREIGN_ALARM].filter((rule) => !rule.test(drawn));
-  return rules.map((rule) => rule.exec(said)?.[0]).find(Boolean);
+const CALM_LEVEL = new RegExp(String.raw`\b(?:${CALM_LEVELS})\b`, 'i');
+
+/**
+ * Finds a word or a level which says that something did not happen, or failed. An arrow that is `drawn` as an error may
+ * have errors. A collector gives all of standard error the level of an error, so the line's own level comes first.
+ */
+export function alarmFinder(drawn: string): (record: LogRecord) => string | undefined {
+  const wordIn = alarmTest(drawn);
+  if (wordIn === undefined) return () => undefined;
+  const levelIn = ({ text, around }: LogRecord): string | undefined =>
+    errorLevelIn(text.slice(0, SEARCHED_CHARS)) ?? (CALM_LEVEL.test(text) ? undefined : errorLevelIn(around));
+  return (record) => wordIn(record.text) ?? levelIn(record);
 }
 
 /** Equal for the records that say the same around their label. */

@@ -4,8 +4,6 @@ export {
   cluesOf,
   decideKinds,
   inferKinds,
-  isHeartbeat,
-  isHeartbeatAnswer,
   inferredId,
   isInferredId,
   noSuchEvent,

@@ -1,4 +1,5 @@
 /** Decides which events are replies, for events that do not record their kind. */
+import { isHeartbeatAnswer, isHeartbeatRequest } from '../../base/words/index.ts';
 import { getOrCompute } from '../../base/collections/index.ts';
 import { isSentBeforeReceipt } from '../proven-order.ts';
 import type { EventKind, SourcedEvent, TraceEvent } from '../types.ts';
@@ -65,20 +66,12 @@ export const NOT_DRAWN: DrawnAs = { calls: [], repliesTo: [], awaitsText: false,
 /** A request line that no status follows. */
 const REQUEST_LINE = /^(?:GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) +(?:\/|http)\S*$/;
 const STATUS_LINE = /^[1-5]\d\d(?: |$)/;
-const HEARTBEAT = /^(?:heart.?beat|keep.?alive|ping)$/i;
 /** How many open calls are considered for a reply: of its own run, and in all. */
 const OWN_CALLS_MAX = 100;
 const CALLS_MAX = 10_000;
 const NONE = -1;
 /** Starts the IDs that calls get for their inferred replies. */
 const INFERRED_ID = 'inferred:';
-
-/** Whether a text is only that of a heartbeat's answer, such as `heartbeatAck` or `pong`. */
-export const isHeartbeatAnswer = (label: string): boolean =>
-  /^(?:pong|(?:heart.?beat|keep.?alive|ping).?(?:ack|ok|resp|response|reply))$/i.test(label);
-
-/** Whether a text is only that of a heartbeat, or of its answer. */
-export const isHeartbeat = (label: string): boolean => HEARTBEAT.test(label) || isHeartbeatAnswer(label);
 
 /** The ID of a call that has none of its own. */
 export const inferredId = (seq: number): string => `${INFERRED_ID}${seq}`;
@@ -140,7 +133,7 @@ export function cluesOf(event: TraceEvent, drawn: DrawnAs, channels: Map<string,
     otherwise: drawn.repliesTo.length > 0 ? (drawn.request ?? 'reply') : unanswering,
     isInferred: event.isKindInferred === true,
     hasStatus: status !== undefined || STATUS_LINE.test(label),
-    isHeartbeat: HEARTBEAT.test(label),
+    isHeartbeat: isHeartbeatRequest(label),
     answersHeartbeat: isHeartbeatAnswer(label),
     channel: numberOf(`${from}\n${to}`),
     back: numberOf(`${to}\n${from}`),

@@ -1,6 +1,6 @@
 /** Tells replies from other messages, and reads their outcome. */
+import { mentionsError } from '../../../core/base/words/index.ts';
 import { statusOfPhrase } from '../../../core/contract/index.ts';
-import { mentionsError } from '../../../core/contract/patterns/error-words.ts';
 import { EVENT_WORDS, wordsOf } from '../vocabulary/index.ts';
 import { valuesAt, withoutIds } from './fields.ts';
 import type { Message } from './message.ts';

@@ -1,10 +1,10 @@
 /** Turns the vocabulary's reading of a diagram into the binding entries that the diagram's own binding lacks. */
+import { describesError } from '../../../core/base/words/index.ts';
 import { omissionOf, type Bound } from '../../../core/contract/arrows/bound-arrows.ts';
 import type { Arrow } from '../../../core/contract/arrows/drawing.ts';
 import { NEEDS_REVIEW } from '../../../core/contract/arrows/unsettled.ts';
 import type { BindingContent, MessageDetails } from '../../../core/contract/binding/binding.ts';
 import type { Interpreted } from '../../../core/contract/compile/sources.ts';
-import { describesError } from '../../../core/contract/patterns/error-words.ts';
 import { readStatusRule } from '../../../core/contract/patterns/status-rule.ts';
 import { foldName } from '../../../core/contract/patterns/names.ts';
 import { findRequest } from '../../../core/contract/patterns/request-line.ts';

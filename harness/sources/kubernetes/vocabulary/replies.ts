@@ -1,5 +1,5 @@
 /** Decides which arrows are replies, and to which call. */
-import { describesError } from '../../../core/contract/patterns/error-words.ts';
+import { describesError } from '../../../core/base/words/index.ts';
 import { kindOf } from './actions.ts';
 import type { Label } from './label-types.ts';
 import { EVENT_WORDS } from './phrases.ts';

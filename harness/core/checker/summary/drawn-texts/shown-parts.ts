@@ -1,11 +1,11 @@
 /** Says which parts of an arrow's label one event shows to be true. */
+import { partsOfName } from '../../../base/words/index.ts';
 import { getOrCompute } from '../../../base/collections/index.ts';
 import {
   argumentsIn,
   foldLabel,
   foldValueName,
   onOneLine,
-  partsOfName,
   splitLabel,
   unquoted,
   type Contract,

@@ -1,4 +1,6 @@
 /** Reads what Docker, Kubernetes, syslog and loggers write before a record. */
+import { CALM_LEVELS } from '../../../base/words/index.ts';
+import { withoutColors } from './colors.ts';
 
 /** What a line says apart from its record. */
 export interface Prefix {
@@ -11,10 +13,10 @@ export interface Prefix {
 }
 
 /** `web-1  | ` of `docker compose logs`, or `[pod/web-1/app] ` of `kubectl logs --prefix`. */
-const CONTAINER = /^(?:([A-Za-z\d][\w.-]*) +\| ?|\[pod\/([^\]\s]+)\] ?)/;
+export const CONTAINER = /^(?:([A-Za-z\d][\w.-]*) +\| ?|\[pod\/([^\]\s]+)\] ?)/;
 const TIME = String.raw`\d{4}[-/]\d\d[-/]\d\d[T ][\d:.,]+(?:Z|[+-][\d:]+)?`;
 /** A warning or an error may be about a message that was not sent, so its level stays in the text. */
-const LEVEL = '(?:TRACE|DEBUG|INFO|TRAC|DEBU|INF|DBG|trace|debug|info)';
+const LEVEL = `(?:${CALM_LEVELS}|${CALM_LEVELS.toLowerCase()})`;
 const LOGGER = String.raw`[\w./-]+`;
 /** Each may be absent. */
 const PARTS = [
@@ -37,11 +39,10 @@ const PARTS = [
   ].join('|')})`,
 ];
 const TIME_AND_LEVEL = new RegExp(`^${PARTS.map((part) => `(?:${part})?`).join('')}`);
-const COLORS = /\u001b\[[\d;]*[A-Za-z]/g;
 
 /** Splits the known parts from the start of a line. */
 export function readPrefix(colored: string): Prefix {
-  const line = colored.replace(COLORS, '');
+  const line = withoutColors(colored);
   const [name = '', compose, pod] = CONTAINER.exec(line) ?? [];
   const behindName = line.slice(name.length);
   const { time, ownTime, level } = { ...TIME_AND_LEVEL.exec(behindName)?.groups };

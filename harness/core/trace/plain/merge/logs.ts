@@ -29,7 +29,7 @@ export interface Logs {
 export type Report = (row: number, finding: Finding) => void;
 
 /**
- * Parts that record the same participant, such as a rotated log, are joined by their times. Unless receipts connect
+ * Parts that record the same participant, such as a rotated log, or that have one clock, are joined by their times. Unless receipts connect
  * the parts (`showsDelivery`), all are.
  */
 export function formLogs(rows: Rows, showsDelivery: boolean, report: Report): Logs {
@@ -84,8 +84,9 @@ function groupsByParticipant(rows: Rows, parts: readonly Log[]): readonly (reado
     return leader === undefined ? part : leaderOf(leader);
   };
   const firsts = new Map<string, Log>();
+  const clocks = new Map([...rows.parts.values()].map(({ name, clock }) => [name, clock && `\n${clock}`]));
   for (const part of parts)
-    for (const name of recordersOf(rows, part)) {
+    for (const name of [...recordersOf(rows, part), clocks.get(part.name) ?? []].flat()) {
       const [own, other] = [leaderOf(part), leaderOf(getOrCompute(firsts, name, () => part))];
       if (own !== other) leaders.set(own, other);
     }

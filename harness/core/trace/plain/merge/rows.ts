@@ -17,6 +17,8 @@ export interface Route {
 /** The rows of one file, or of one domain in it. */
 export interface Part {
   readonly name: string;
+  /** The times of parts with one clock can be compared. */
+  readonly clock: string | undefined;
   readonly rows: NumberList;
 }
 
@@ -29,6 +31,8 @@ export interface RowOrigin {
   readonly domain: string | undefined;
   /** Its `seq` was recorded, and is not just its place in the file. */
   readonly isNumbered: boolean;
+  /** In place of the file: the list in which the row has its place, such as all files of a rotation. */
+  readonly part?: Omit<Part, 'rows'>;
   /** Orders rows with equal times. */
   readonly fineTime?: number;
 }
@@ -109,10 +113,12 @@ export class Rows {
   }
 
   /** Positions continue from one file to the next, so only their domain separates numbered rows. */
-  #partOf({ file, domain, isNumbered }: RowOrigin): Part {
+  #partOf({ file: own, part = { name: own, clock: undefined }, domain, isNumbered }: RowOrigin): Part {
+    const { name: file, clock } = part;
     const key = isNumbered ? `\n${domain ?? ''}` : domain === undefined ? file : `${file}\n${domain}`;
     return getOrCompute(this.parts, key, () => ({
       name: key.trim().replace('\n', ': '),
+      clock,
       rows: new NumberList(Uint32Array),
     }));
   }

@@ -3,10 +3,12 @@
  * value becomes a number or a boolean only where an expression needs one. Everything else compares strings by their
  * meaning, and `1.10` may be a version.
  */
+import { quoteLargeIntegers } from '../../normalize-record.ts';
 import { getOrCompute } from '../../../base/collections/index.ts';
 import { isDoubtful } from '../../../contract/index.ts';
 import type { Finding } from '../../findings.ts';
 import type { RecordOptions } from '../../take-records.ts';
+import type { Attribute } from '../../types.ts';
 import { quoted } from '../messages.ts';
 import { FieldUses } from './field-uses.ts';
 import { NumberSpelling, type NumberSample } from './number-spelling.ts';
@@ -15,6 +17,9 @@ import { NumberSpelling, type NumberSample } from './number-spelling.ts';
 export interface TextField {
   readonly isAbsent: (text: string) => boolean;
   readonly jsonOf: (text: string) => string;
+  /** What `jsonOf` stands for. An integer that a number cannot hold stays text. */
+  readonly valueOf: (text: string) => Attribute;
+  readonly respell: Respell | undefined;
 }
 
 /** Spells the number in a string so that it has a single reading. Undefined for a value that is no string. */
@@ -75,7 +80,11 @@ export class TextValues {
     const uses = this.#loadUses();
     const respell = this.respellerOf(name);
     const write = uses.isTyped(name) ? jsonOfTyped : jsonOfText;
-    return { isAbsent: absenceTest(name, uses), jsonOf: (text) => write(respell?.(text) ?? text) };
+    const jsonOf = (text: string): string => write(respell?.(text) ?? text);
+    const valueOf = uses.isTyped(name)
+      ? (text: string) => JSON.parse(quoteLargeIntegers(` ${jsonOf(text)}`)) as Attribute
+      : (text: string) => respell?.(text) ?? text;
+    return { isAbsent: absenceTest(name, uses), jsonOf, valueOf, respell };
   }
 
   #loadUses(): FieldUses {

@@ -1,5 +1,6 @@
 /** Decides which reply arrows allow the way in which a call ended. */
-import { mentionsError, readStatusRule, type Contract } from '../../../../core/contract/index.ts';
+import { mentionsError } from '../../../../core/base/words/index.ts';
+import { readStatusRule, type Contract } from '../../../../core/contract/index.ts';
 import type { TraceEvent } from '../../../../core/trace/index.ts';
 import { groupBy } from '../../../../core/base/collections/index.ts';
 import { isUnsuccessful } from '../../../../core/checker/matching/outcome.ts';

@@ -1,0 +1,27 @@
+/** A record is one arrow. So a line below it that is another arrow must not become a part of it. */
+import { newlinesIn } from '../records.ts';
+import type { LineMatcher } from './matcher.ts';
+import { visibleText } from './records/store.ts';
+import type { LogRecord } from './types.ts';
+
+/** An indented line, a header of a message that is dumped, or the last line of a Python traceback. */
+const DETAIL = /^(?:\s|[\w.-]+: )/;
+const JSON_MEMBER = /^\s*"[^"]*"\s*:/;
+
+/** The record itself, unless several of its lines are arrows. */
+export function partsOf(record: LogRecord, matcher: LineMatcher): readonly LogRecord[] {
+  if (!record.raw.includes('\n') && !record.raw.includes('\r')) return [record];
+  const [first = '', ...others] = record.raw.split(/(?<![\r\n])(?=[\r\n])/);
+  let open = { raw: first, line: record.line, isArrow: matcher.hitsIn(visibleText(first)).length > 0 };
+  const parts = [open];
+  let { line } = record;
+  for (const other of others) {
+    const raw = other.replace(/^[\r\n]+/, '');
+    const hits = JSON_MEMBER.test(raw) ? [] : matcher.hitsIn(visibleText(raw));
+    line += newlinesIn(other);
+    if (open.isArrow && hits.some(({ phrase }) => phrase !== undefined || !DETAIL.test(raw)))
+      parts.push((open = { raw: raw.trimStart(), line, isArrow: true }));
+    else Object.assign(open, { raw: open.raw + other, isArrow: open.isArrow || hits.length > 0 });
+  }
+  return parts.map((part) => ({ ...record, raw: part.raw, text: visibleText(part.raw), line: part.line }));
+}

@@ -1,0 +1,144 @@
+/** Turns the times of a log's records into numbers. */
+import { getOrCompute } from '../../../base/collections/index.ts';
+import { numberOfTime } from '../../plain/layout.ts';
+import { dayOf, formatsOf, localTimeOf } from '../../plain/local-times.ts';
+import { suspectedUnit, toMilliseconds, type TimeUnit } from '../../time-units.ts';
+import { MONTHS } from './stamps.ts';
+
+/** A time, in milliseconds. One without a date or a year is the same again after `periodMs`, which is otherwise 0. */
+export interface Moment {
+  readonly ms: number;
+  readonly periodMs: number;
+}
+
+const DAY_MS = 86_400_000;
+/** Any leap year will do for dates without one. */
+const [ANY_YEAR, YEAR_MS] = [2000, 366 * DAY_MS];
+/** `Jan 4`, or klog's `0104`. */
+const WITHOUT_YEAR = /^(?:([A-Z][a-z]{2}) (\d\d?)|(\d\d)(\d\d))$/;
+/** A clock that goes back by more than this share of its period has begun the next one. */
+const BACKWARD_SHARE_MAX = 1 / 24;
+
+/** The dates of a log, which together show whether the day or the month comes first. */
+export class Calendar {
+  readonly #dates = new Set<string>();
+  readonly #days = new Map<string, Moment | undefined>();
+  readonly #unit: TimeUnit;
+
+  /** `unit` is that of a number whose size does not show it. */
+  constructor(unit: TimeUnit = 'ms') {
+    this.#unit = unit;
+  }
+
+  /** Takes note of a time. Most begin with their year, and need none. */
+  add(stamp: string): void {
+    const date = /^\d\d?[-/.]/.test(stamp) ? localTimeOf(stamp)?.date : undefined;
+    if (date === undefined || this.#dates.has(date)) return;
+    this.#dates.add(date);
+    this.#days.clear();
+  }
+
+  /** Undefined for a time in an unknown format. */
+  momentOf(stamp: string): Moment | undefined {
+    const number = numberOfTime(stamp);
+    if (!Number.isNaN(number)) return { ms: toMilliseconds(number, this.#unitOf(stamp, number)), periodMs: 0 };
+    const local = localTimeOf(stamp);
+    const day = local && getOrCompute(this.#days, local.date, () => this.#dayOf(local.date));
+    return day && { ms: day.ms + Number(local?.ms), periodMs: day.periodMs };
+  }
+
+  #unitOf(stamp: string, number: number): TimeUnit {
+    return stamp.includes(':') ? 'ms' : (suspectedUnit(number) ?? this.#unit);
+  }
+
+  #dayOf(date: string): Moment | undefined {
+    if (date === '') return { ms: 0, periodMs: DAY_MS };
+    const [whole, name, named, month, day = named] = WITHOUT_YEAR.exec(date) ?? [];
+    if (whole !== undefined) {
+      const index = name === undefined ? Number(month) - 1 : MONTHS.indexOf(name);
+      return { ms: Date.UTC(ANY_YEAR, index, Number(day)), periodMs: YEAR_MS };
+    }
+    const [format] = formatsOf(this.#dates.has(date) ? [...this.#dates] : [date]);
+    return format === undefined ? undefined : { ms: dayOf(date, format), periodMs: 0 };
+  }
+}
+
+/** Of the times that a moment may stand for, the one that is nearest to `aroundMs`. */
+export const nearestTo = (aroundMs: number, { ms, periodMs }: Moment): number =>
+  periodMs === 0 ? ms : ms + Math.round((aroundMs - ms) / periodMs) * periodMs;
+
+/** Follows the times of one writer, from its oldest record. */
+export class Clock {
+  /** Whether some time has a fraction of a second. Undefined before the first time. */
+  hasFractions: boolean | undefined;
+  readonly #calendar: Calendar;
+  /** The first time of the log. */
+  readonly #start: { moment?: Moment };
+  #format: string | undefined;
+  #latestMs: number | undefined;
+
+  constructor(calendar: Calendar, start: { moment?: Moment }) {
+    this.#calendar = calendar;
+    this.#start = start;
+  }
+
+  /**
+   * Undefined if the time cannot be compared with the first ones: beside `10:00:01.500`, another logger's `10:00:01` is
+   * not earlier, and a time without a date is on any day.
+   */
+  read(stamp: string): number | undefined {
+    const format = formatOf(stamp);
+    const moment = format === (this.#format ??= format) ? this.#calendar.momentOf(stamp) : undefined;
+    if (moment === undefined) return undefined;
+    const start = (this.#start.moment ??= moment);
+    if (moment.periodMs !== start.periodMs) return undefined;
+    this.hasFractions ||= /[.,]\d+(?![\d.])|^\d{13}/.test(stamp.replace(/^[\d.]{8,10} /, ''));
+    const aheadMs = moment.periodMs * (1 / 2 - BACKWARD_SHARE_MAX);
+    this.#latestMs = nearestTo(this.#latestMs === undefined ? start.ms : this.#latestMs + aheadMs, moment);
+    return this.#latestMs;
+  }
+}
+
+/** RFC 3339 and Unix times are exact, although their writers leave out a fraction of zero. */
+function formatOf(stamp: string): string {
+  if (/^\d{4}-\d\d-\d\dT|^[\d.]+$/.test(stamp)) return 'exact';
+  return stamp.replace(/\d+/g, '0').replace(/[A-Za-z ]+/g, 'a');
+}
+
+/** So many steps of its clock show in which direction a file runs. */
+const STEPS_MAX = 200;
+const RECORDS_MAX = 20_000;
+
+/** Finds out whether the newest record of a writer comes first. */
+export class Direction {
+  readonly #calendar: Calendar;
+  #previous: { readonly stamp: string; readonly ms: number } | undefined;
+  #records = 0;
+  #rises = 0;
+  #falls = 0;
+
+  constructor(calendar: Calendar) {
+    this.#calendar = calendar;
+  }
+
+  get isDecided(): boolean {
+    return this.#rises + this.#falls >= STEPS_MAX || this.#records >= RECORDS_MAX;
+  }
+
+  /** The threads of a program write some records late, in either direction. */
+  get isNewestFirst(): boolean {
+    return this.#falls > 4 * this.#rises && this.#records > 2;
+  }
+
+  add(stamp: string | undefined): void {
+    this.#records++;
+    if (stamp === undefined || stamp === this.#previous?.stamp) return;
+    const moment = this.#calendar.momentOf(stamp);
+    if (moment === undefined) return;
+    const previousMs = this.#previous?.ms ?? moment.ms;
+    const ms = nearestTo(previousMs, moment);
+    this.#rises += Number(ms > previousMs);
+    this.#falls += Number(ms < previousMs);
+    this.#previous = { stamp, ms };
+  }
+}

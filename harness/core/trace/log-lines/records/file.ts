@@ -1,0 +1,95 @@
+/** Turns the text of one file into records: it splits the lines, unwraps them, and joins those that belong together. */
+import { createFindings, type Findings } from '../../findings.ts';
+import type { TextSink } from '../../plain/detect.ts';
+import { objectOf } from '../../plain/event-signs.ts';
+import { lossesIn, problemMarker, signsOfFullPage, signsOfMorePages } from '../../plain/more-pages.ts';
+import { createPlainSplitter } from '../../plain/split.ts';
+import type { Piece } from '../../records.ts';
+import { RecordTaker, type TakerLimits } from '../../take-records.ts';
+import { hasMarkerKind, isObject, type JsonObject } from '../../validate-record.ts';
+import { RecordJoiner } from './join.ts';
+import { LineUnwrapper, type Line } from './unwrap.ts';
+
+const MARKER_START = /^\{\s*"kind"/;
+const MESSAGE_FIELD = /^(?:@?(?:msg|message|event|log|line|text)|@mt?|resourceLogs)$/i;
+
+/** Whether an item of a list was written by a logger. */
+export const isLogEntry = (value: unknown): boolean =>
+  isObject(value) && Object.keys(value).some((name) => MESSAGE_FIELD.test(name));
+
+const isMarker = (text: string): boolean => MARKER_START.test(text) && hasMarkerKind(objectOf(text));
+
+/** Gets the text in chunks. */
+export class LogFile implements TextSink {
+  readonly findings: Findings;
+  /** Follows the markers and the limits. */
+  readonly taker: RecordTaker;
+  /** The last line has no line break, and is no whole JSON object. */
+  isCut = false;
+  readonly #limits: TakerLimits;
+  readonly #splitter: TextSink;
+  readonly #unwrapper: LineUnwrapper;
+  readonly #joiner: RecordJoiner;
+  #fullPage: readonly string[] = [];
+
+  constructor(source: string, limits: TakerLimits, take: (record: Line) => void) {
+    this.findings = createFindings(source);
+    this.taker = new RecordTaker(this.findings, limits, { take: () => undefined });
+    this.#limits = limits;
+    this.#joiner = new RecordJoiner(take);
+    this.#unwrapper = new LineUnwrapper(this.#joiner.add.bind(this.#joiner), limits.lineCharsMax);
+    this.#splitter = createPlainSplitter(limits.lineCharsMax, {
+      findings: this.findings,
+      isEventLike: isLogEntry,
+      takeEnvelope: this.#takeEnvelope.bind(this),
+      forLines: () => this.#takeLine.bind(this),
+      take: this.#takeItem.bind(this),
+    });
+  }
+
+  push(chunk: string): void {
+    this.#splitter.push(chunk);
+  }
+
+  end(): void {
+    this.#splitter.end();
+    this.#unwrapper.end();
+    this.#joiner.flush();
+    for (const title of this.taker.isEnded ? [] : this.#fullPage) this.taker.takePiece(problemMarker(title));
+  }
+
+  /** Counts a record that some diagram needs. False, with an error, if it is past a limit. */
+  admits({ body, line }: Line): boolean {
+    if (body.length < this.#limits.lineCharsMax) return this.taker.count(line);
+    this.taker.takePiece({ kind: 'too-long', line });
+    return false;
+  }
+
+  /** Each item of a list is a record. */
+  #takeItem(piece: Piece): void {
+    this.#takeLine(piece);
+    this.#joiner.flush();
+  }
+
+  #takeLine(piece: Piece): void {
+    if (piece.kind === 'too-long' && piece.start !== undefined) {
+      this.#unwrapper.add({ body: piece.start, line: piece.line }, 0);
+    } else if (piece.kind !== 'record' || isMarker(piece.record.text)) {
+      this.#joiner.flush();
+      this.taker.takePiece(piece);
+    } else this.#takeText(piece);
+  }
+
+  #takeText({ record: { text, line, column }, isLast }: Extract<Piece, { kind: 'record' }>): void {
+    this.isCut = isLast === true && Object.keys(objectOf(text)).length === 0;
+    // The last line of a log that is still being written may end inside a value.
+    if (this.isCut && this.#limits.partial === true) return;
+    this.#unwrapper.add({ body: column > 1 && !text.startsWith('{') ? ` ${text}` : text, line });
+  }
+
+  #takeEnvelope(envelope: JsonObject, count: number): void {
+    this.#fullPage = signsOfFullPage(envelope, count);
+    for (const title of [...lossesIn(envelope), ...signsOfMorePages(envelope, count)])
+      this.taker.takePiece(problemMarker(title));
+  }
+}

@@ -1,0 +1,56 @@
+/** Puts the records of a log into lists whose order is known: one for each writer, across the files of a rotation. */
+import { groupBy, groupsOf } from '../../base/collections/index.ts';
+import { cell } from '../plain/merge/number-list.ts';
+import { byAge, rotatedFileOf, type RotatedFile } from './records/rotation.ts';
+import type { Log } from './log.ts';
+
+/** The records of one writer, the oldest first. */
+export interface Sequence {
+  readonly name: string;
+  /** The name of its file without a rotation's suffix. The containers of one file have the same clock. */
+  readonly file: string;
+  /** The name of its file, if the log has several. It may be that of a participant. */
+  readonly stem: string | undefined;
+  readonly numbers: readonly number[];
+}
+
+interface Part extends RotatedFile {
+  readonly source: string;
+  readonly writer: string | undefined;
+  readonly numbers: readonly number[];
+}
+
+/** Threads may write a record to the next file that is this much older than the last of the previous one. */
+const OVERLAP_MS_MAX = 1000;
+
+/** `numbers` are those of some records, in ascending order. */
+export function sequencesOf(log: Log, numbers: Iterable<number>): readonly Sequence[] {
+  const { store } = log;
+  const parts = [...groupBy([...numbers], (number) => store.streamNumberAt(number))].map(([stream, own]): Part => {
+    const { source, writer, isNewestFirst } = cell(store.streams, stream);
+    return { ...rotatedFileOf(source), source, writer, numbers: isNewestFirst() ? own.toReversed() : own };
+  });
+  const isOfSeveral = new Set(log.sources.map((source) => rotatedFileOf(source).log)).size > 1;
+  const sequenceOf = (file: string, own: readonly Part[]): Sequence => ({
+    name: [file, own[0]?.writer ?? []].flat().join(': '),
+    file,
+    stem: isOfSeveral ? stemOf(file) : undefined,
+    numbers: own.flatMap((part) => part.numbers),
+  });
+  return groupsOf(parts, (part) => `${part.log}\n${part.writer}`).flatMap((group) => {
+    const sorted = group.toSorted(byAge);
+    const isInTurn = sorted.slice(1).every((part, at) => !overlaps(log, cell(sorted, at), part));
+    return isInTurn ? sequenceOf(group[0].log, sorted) : group.map((part) => sequenceOf(part.source, [part]));
+  });
+}
+
+/** Whether full dates contradict the names: some loggers number their files upwards, or write several at once. */
+function overlaps({ store, calendar }: Log, older: Part, newer: Part): boolean {
+  const [last, first] = [cell(older.numbers, older.numbers.length - 1), cell(newer.numbers, 0)]
+    .map((number) => calendar.momentOf(store.at(number).stamp))
+    .map((moment) => (moment?.periodMs === 0 ? moment.ms : NaN));
+  return Number(last) - Number(first) > OVERLAP_MS_MAX;
+}
+
+/** `shop` for `logs/shop.log`. */
+const stemOf = (file: string): string => file.replace(/^.*[\\/]/, '').replace(/\..*$/, '');

@@ -1,0 +1,36 @@
+/** A guess stands only if the other words of its message cannot change what the label means. */
+import {
+  LEVELS,
+  LINKING_WORDS,
+  MESSAGE_WORDS,
+  partsOfName,
+  RECEIVING_WORDS,
+  SENDING_WORDS,
+  SUCCESS_WORDS,
+} from '../../base/words/index.ts';
+import type { TextRange } from './types.ts';
+
+const USUAL_WORD = new RegExp(
+  `^(?:${[SENDING_WORDS, RECEIVING_WORDS, SUCCESS_WORDS, LEVELS, MESSAGE_WORDS, LINKING_WORDS].join('|')})$`,
+  'i',
+);
+/** All before a message: a time, a level, a logger's name, or the name of the message's field. */
+const PREFIX = new RegExp(
+  String.raw`^.*(?:[\]|\t"=\n]|: | - |\b(?:${LEVELS})\b(?: +[\w$]+(?:\.[\w$]+)+ )?|\d:\d\S*)`,
+  'is',
+);
+/** The message ends with its string, its line, or where its fields begin. */
+const SUFFIX = /["\t\n{].*/s;
+/** `amount=5`, `amount: 5`, a quoted text, a list, and any token with a digit or a slash. */
+const VALUE = /[\w.-]+ ?= ?\S*|[\w.-]+: \S*\d\S*|'[^']*'|\[[^\]]*\]|\S*[\d@/]\S*/g;
+const CHARS_MAX = 300;
+
+/** The first other word of the message around a label, such as `disabled`. `drawn` are the words of the diagram. */
+export function unusualWordIn(text: string, { start, end }: TextRange, drawn: ReadonlySet<string>): string | undefined {
+  const before = text.slice(Math.max(0, start - CHARS_MAX), start).replace(PREFIX, '');
+  const after = text.slice(end, end + CHARS_MAX).replace(SUFFIX, '');
+  const isKnown = (word: string): boolean => word.length === 1 || USUAL_WORD.test(word) || drawn.has(word);
+  return partsOfName(`${before} ${after}`.replace(/\babout to\b/i, ' ').replace(VALUE, ' ')).find(
+    (word) => !isKnown(word),
+  );
+}
