@@ -1,6 +1,7 @@
 import { isSdkSpan, toOtlp } from './sdk-spans.ts';
 
-const EXPECTED = 'toConformTo: expected an array of spans or events, an in-memory span exporter, a recorder or a trace';
+const EXPECTED =
+  'toConformTo: expected an array of spans or events, an in-memory span exporter, a recorder, a trace or the text of a log';
 
 const ENVELOPE_LEVELS_MAX = 6;
 
@@ -31,7 +32,8 @@ function jsonLines(records: readonly unknown[]): string {
 /** Serializes the value under test in a format that `--trace` reads. Returns the empty string if it is empty. */
 export function traceText(received: unknown): string {
   if (Array.isArray(received)) return listText(received, true);
-  if (typeof received === 'string' && /^\s*[[{]|\{"/.test(received)) return received;
+  // A test has the whole log, so its last line is not cut.
+  if (typeof received === 'string' && /^\s*[[{]|\S\s+\S/.test(received)) return received.replace(/\n?$/, '\n');
   if (!isObject(received))
     throw new TypeError(`${EXPECTED}, but received ${received === null ? 'null' : typeof received}.`);
   return objectText(received);

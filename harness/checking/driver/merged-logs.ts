@@ -74,7 +74,12 @@ function drawsField({ drawn, parameters }: Contract, field: string): boolean {
 function doubtOfTies({ instances }: SpecVerdict, { tiedTimes }: MergeFacts): string | undefined {
   const isTied = ({ violations: [first] }: InstanceVerdict): boolean => tiedTimes.has(first?.event?.time ?? NaN);
   const violating = instances.filter(({ outcome }) => outcome === 'violates');
-  if (violating.length === 0 || !violating.every(isTied)) return undefined;
+  // Without a key, the event that one run has too often is the one that the next run lacks.
+  const mayLackTied = ({ key, violations: [first], excerpt }: InstanceVerdict): boolean =>
+    Object.keys(key).length === 0 &&
+    first?.kind === 'missing' &&
+    excerpt.some(({ event }) => tiedTimes.has(event.time ?? NaN));
+  if (!violating.some(isTied) || !violating.every((run) => isTied(run) || mayLackTied(run))) return undefined;
   return 'events of different files have the same time, so their order is unknown; record finer times, or receipts too';
 }
 

@@ -1,5 +1,5 @@
 import type { Diagnostic, Read } from '../../core/base/diagnostics/index.ts';
-import { canReadZstd, contentOf, headOf, isZstd, type ByteInput } from '../../sources/files/index.ts';
+import { canReadZstd, contentOf, headOf, isZstd, textOf, textsOf, type ByteInput } from '../../sources/files/index.ts';
 import { holdsSpans, openSpanSource, type SpanFormat } from '../../sources/span-files/index.ts';
 import { collectTrace, type EventSource, type Trace, type TraceReadOptions } from '../../core/trace/index.ts';
 import { fileError, problem, type Problem } from '../files.ts';
@@ -30,6 +30,7 @@ export async function openContent(
     if (typeof kind !== 'string') return kind;
     found[kind].push(kind === 'native' ? await withTableAsEvents(input, readOptions) : input);
   }
+  if (await areOtlpLogs(found.spans)) found.native.push(...found.spans.splice(0));
   const [[spans], [native]] = [found.spans, found.native];
   // A table is a known format, whatever its columns are.
   const unknown = await formatProblems(
@@ -47,6 +48,15 @@ export async function openContent(
     `this is not a span file, so it cannot be combined with ${spans.name}`,
     'check native traces and span files in separate runs',
   );
+}
+
+/** The Collector may write logs and spans to one file. Without any span, its logs are the trace. */
+async function areOtlpLogs(inputs: readonly ByteInput[]): Promise<boolean> {
+  for (const input of inputs) {
+    if (!/^\s*\{\s*"resourceLogs"/.test(textOf(await headOf(contentOf(input), 100)))) return false;
+    for await (const text of textsOf(contentOf(input))) if (/"resource_?[sS]pans"\s*:/.test(text)) return false;
+  }
+  return true;
 }
 
 /** How events are read for these options. */

@@ -17,7 +17,8 @@ import { FILE_BYTES_MAX, fileError } from '../files.ts';
 import type { Io } from '../io.ts';
 import { formatsOf } from './formats.ts';
 import { STREAM_BYTES_MIN } from './spool.ts';
-import { holdsEvents, unreadable } from './trace-files.ts';
+import { holdsEvents } from './folder.ts';
+import { unreadable } from './trace-files.ts';
 import type { TraceContent } from './types.ts';
 import { UnreadableTrace } from '../../sources/event-files/index.ts';
 

@@ -1,6 +1,6 @@
 export type * from './types.ts';
 export { CAPTURE_SOURCE, describeOmission } from './omissions.ts';
-export { createTraceReader, LINE_CHARS_MAX, readTraceText } from './read-trace.ts';
+export { createTraceReader, LINE_CHARS_MAX, readTraceText, withLimits } from './read-trace.ts';
 export { readForContract } from './read-for-contract.ts';
 export { mergeTraces } from './merge-traces.ts';
 export { readTraceTexts, type TraceText } from './read-logs.ts';

@@ -72,6 +72,12 @@ export const failureQuestions = ({ failures }: LineFacts): readonly Question[] =
     text: `${named(text)} may have failed: its label stands with ${named(alarm)} in ${linesLike(count, example)}; draw that case and give it a "line"`,
   }));
 
-/** Without that line, nothing says where the start-up ends. */
-export const absentStartQuestions = ({ lacksStart }: LineFacts, { since }: Contract): readonly Question[] =>
-  lacksStart ? [{ prevents: 'any', text: `no line has the phrase ${quotedPhrase(String(since))} of "since"` }] : [];
+/** The lines of a start-up leave only their own run undecided. */
+export function startQuestions({ lacksStart, startUp }: LineFacts, { since }: Contract): readonly Question[] {
+  if (lacksStart)
+    return [{ prevents: 'any', text: `no line has the phrase ${quotedPhrase(String(since))} of "since"` }];
+  return startUp.slice(0, 1).map((first) => ({
+    prevents: 'pass',
+    text: `the log begins within a run: ${linesLike(startUp.length, first)}; if that is the start-up, add since: { line: PHRASE } with the line that ends it`,
+  }));
+}

@@ -16,11 +16,12 @@ import { verdictOfResult } from '../../../sources/index.ts';
 import {
   absentLabelQuestions,
   absentPhraseQuestions,
-  absentStartQuestions,
+  startQuestions,
   failureQuestions,
   untakenLabelQuestions,
 } from './absences.ts';
 import { allowForLateLines } from './late-lines.ts';
+import { overlapQuestions } from './overlaps.ts';
 import { named, type Question } from './questions.ts';
 import { doubtQuestions, guessQuestions, loggedArrowsOf, unusualGuesses, wordingQuestions } from './wordings.ts';
 
@@ -33,7 +34,11 @@ export function reviewLines(checked: SpecVerdict, contract: Contract, facts: Lin
   if (facts === undefined) return checked;
   const verdict = allowForLateLines(checked, contract, facts);
   const questions = questionsOf(verdict, contract, facts);
-  const open = [...questions, ...unsupportedGuesses(verdict, facts)].find((question) => isOpen(question, verdict));
+  const open = [
+    ...questions,
+    ...unsupportedGuesses(verdict, facts),
+    ...overlapQuestions(verdict, contract, facts),
+  ].find((question) => isOpen(question, verdict));
   const guesses = open?.prevents === 'any' ? [] : guessQuestions(facts.messages);
   const notes = [...questions, ...guesses].flatMap((question) => notesOf(question, question === open));
   if (open === undefined) return withNotes(verdict, [...notes, ...adviceOnRuns(verdict, contract, guesses.length > 0)]);
@@ -48,7 +53,7 @@ export function reviewLines(checked: SpecVerdict, contract: Contract, facts: Lin
 }
 
 const questionsOf = (verdict: SpecVerdict, contract: Contract, facts: LineFacts): readonly Question[] => [
-  ...absentStartQuestions(facts, contract),
+  ...startQuestions(facts, contract),
   ...facts.messages.flatMap(wordingQuestions),
   ...failureQuestions(facts),
   ...unusualGuesses(facts, contract),

@@ -73,10 +73,7 @@ export function unusualGuesses({ messages }: LineFacts, { drawn, lifelines }: Co
         const word = unusualWordIn(example.text, at, known);
         if (word === undefined) return [];
         const text = `${named(lines.text)} stands only beside ${named(word)}, so its lines may mean something else: ${linesLike(count, example)}`;
-        const value = JSON.stringify(lines.wordings.map((one) => phraseOf(one, lines))).replace(
-          /^\[("[^"]*")\]$/,
-          '$1',
-        );
+        const value = phraseOf(wording, lines);
         return [{ prevents: 'nothing', kind: 'guessed-line', subjects: [lines.text], value, text }];
       }),
     );

@@ -13,11 +13,11 @@ import { LineConverter, type Shared } from './converter.ts';
 import { ORDER_OF_LINES, orderOfTimes, orderOfWriters, type EventOrder } from './event-order.ts';
 import type { LineEvent } from './events.ts';
 import { entriesIn } from './fields.ts';
+import { runsOf, type Runs } from './keyless.ts';
 import { candidatesIn, type Log } from './log.ts';
 import { LineMatcher } from './matcher.ts';
 import { partsOf } from './parts.ts';
 import { Clock } from './records/clock.ts';
-import { areReplicas } from './replicas.ts';
 import { forbiddenLines, sequencesSince, type ForbiddenLines } from './rules.ts';
 import { sequencesOf, type Sequence } from './streams.ts';
 import { Tally } from './tally.ts';
@@ -41,10 +41,9 @@ export interface ConvertedLog<List> {
 }
 
 /** What holds for all records of one reading. */
-interface Setting {
+interface Setting extends Runs {
   readonly log: Log;
   readonly contracts: readonly Contract[];
-  readonly sequences: readonly Sequence[];
   readonly matcher: LineMatcher;
   readonly mapped: readonly MappedField[];
   readonly forbidden: ForbiddenLines;
@@ -52,8 +51,7 @@ interface Setting {
   readonly roles: ReadonlySet<string>;
   /** The messages that both ends log. */
   readonly paired: ReadonlySet<Target>;
-  /** Each writer has runs of its own. */
-  readonly areSeparate: boolean;
+  readonly lacksStart: boolean;
 }
 
 const SPELLING_RECORDS = 2000;
@@ -64,11 +62,11 @@ export function convertLog<List extends EventList>(
   contracts: readonly Contract[],
   createList: () => List,
 ): ConvertedLog<List> {
-  const { setting, lacksStart } = settingOf(log, contracts);
+  const setting = settingOf(log, contracts);
   const first = new Conversion(setting, createList());
   const { paired } = first;
   const final = paired.size === 0 ? first : new Conversion({ ...setting, paired, areSeparate: false }, createList());
-  return final.end(lacksStart);
+  return final.end();
 }
 
 /** What a log says about its whole trace. */
@@ -77,21 +75,17 @@ export function factsOfLog(lines: LineFacts): Pick<Trace, 'begun' | 'ended' | 'l
   return { begun, ended, ...(losses.length > 0 && { losses }), lines };
 }
 
-function settingOf(log: Log, contracts: readonly Contract[]): { setting: Setting; lacksStart: boolean } {
+function settingOf(log: Log, contracts: readonly Contract[]): Setting {
   const only = contracts.length === 1 ? contracts[0] : undefined;
   const all = sequencesOf(log, candidatesIn(log, contracts));
   const started = only?.since === undefined ? all : sequencesSince(only.since, all, log);
-  const sequences = started ?? all;
   const matcher = new LineMatcher(contracts);
   const mapped = compileFields(log.options.fields ?? {});
   const inPhrases = matcher.targets.flatMap(({ phrases }) => phrases.join().match(/(?<=\{)\w+(?=\})/g) ?? []);
   const roles = new Set([...inPhrases, ...mapped.flatMap(({ key, source }) => (source === '' ? [] : key))]);
-  const areSeparate = only !== undefined && areReplicas(sequences, only, matcher, log);
-  const forbidden = forbiddenLines(contracts);
-  return {
-    setting: { log, contracts, sequences, matcher, mapped, forbidden, roles, paired: new Set(), areSeparate },
-    lacksStart: started === undefined,
-  };
+  const runs = runsOf(started ?? all, log, matcher, roles.has('traceId'));
+  const [forbidden, lacksStart] = [forbiddenLines(contracts), started === undefined];
+  return { ...runs, log, contracts, matcher, mapped, forbidden, roles, paired: new Set(), lacksStart };
 }
 
 function orderFor({ log: { sources, options, ended }, sequences, paired, roles, areSeparate }: Setting): EventOrder {
@@ -167,8 +161,8 @@ class Conversion<List extends EventList> {
     return new Set([...this.#shared.ends].flatMap(([target, ends]) => (ends.size > 1 ? [target] : [])));
   }
 
-  end(lacksStart: boolean): ConvertedLog<List> {
-    const { log, contracts, matcher, areSeparate } = this.#setting;
+  end(): ConvertedLog<List> {
+    const { log, contracts, matcher, areSeparate, startUp, lacksStart } = this.#setting;
     const [{ tally }, taken] = [this.#shared, this.#taken];
     const { value: arrangement, diagnostics } = this.#order.arrange();
     const facts: LineFacts = {
@@ -180,6 +174,7 @@ class Conversion<List extends EventList> {
       untaken: tally.untaken,
       isTaken: ({ number }) => taken[number] === 1,
       hasMixedClocks: !areSeparate && new Set(this.#readers.flatMap(({ clock }) => clock.hasFractions ?? [])).size > 1,
+      startUp,
       lacksStart,
     };
     const all = [...log.diagnostics, ...diagnostics, ...this.#diagnostics()];

@@ -84,12 +84,17 @@ function hitsOf(searches: Search[], text: string): readonly Hit[] {
 }
 
 /** The hits that start first, and of those the longest. */
-export function bestOf(hits: readonly Hit[]): readonly Hit[] {
+export function bestOf(all: readonly Hit[]): readonly Hit[] {
+  if (all.length < 2) return all;
+  // Gin writes the status before the request.
+  const hits = all.some(isRequest) ? all.filter(({ target }) => !target.isReply) : all;
   const start = Math.min(...hits.map(({ found }) => found.start));
   const first = hits.filter(({ found }) => found.start === start);
   const end = Math.max(...first.map(({ found }) => found.end));
   return first.filter(({ found }) => found.end === end);
 }
+
+const isRequest = ({ target, phrase }: Hit): boolean => target.template !== undefined && phrase === undefined;
 
 /** `shop`, `shop-1` and `shop-2` are all `Shop`. */
 export const isNamed = ({ names }: Party, writer: string): boolean =>

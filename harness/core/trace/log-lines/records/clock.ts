@@ -40,6 +40,7 @@ export class Calendar {
 
   /** Undefined for a time in an unknown format. */
   momentOf(stamp: string): Moment | undefined {
+    if (stamp === '') return undefined;
     const number = numberOfTime(stamp);
     if (!Number.isNaN(number)) return { ms: toMilliseconds(number, this.#unitOf(stamp, number)), periodMs: 0 };
     const local = localTimeOf(stamp);
@@ -87,6 +88,7 @@ export class Clock {
    * not earlier, and a time without a date is on any day.
    */
   read(stamp: string): number | undefined {
+    if (stamp === '') return undefined;
     const format = formatOf(stamp);
     const moment = format === (this.#format ??= format) ? this.#calendar.momentOf(stamp) : undefined;
     if (moment === undefined) return undefined;

@@ -1,0 +1,64 @@
+/** What the first arrow says about the runs of a log in which no value separates them. */
+import { drawnValuesOf, outerMessages, type Contract } from '../../contract/index.ts';
+import type { Log } from './log.ts';
+import type { LineMatcher } from './matcher.ts';
+import { partsOf } from './parts.ts';
+import type { Sequence } from './streams.ts';
+import type { Target } from './targets.ts';
+import type { LogRecord } from './types.ts';
+
+/** The records to check, and how their runs are told apart. */
+export interface Runs {
+  readonly sequences: readonly Sequence[];
+  /** Each writer has runs of its own, as the replicas of one service do. */
+  readonly areSeparate: boolean;
+  /** The arrows before the first run, which were left out. */
+  readonly startUp: readonly LogRecord[];
+}
+
+const TRACE_ID = /trace[_.-]?id\W{1,4}0*[^\W0]/i;
+
+/** `hasIds`: a phrase or `--field` gives the events an ID of their run. */
+export function runsOf(sequences: readonly Sequence[], log: Log, matcher: LineMatcher, hasIds: boolean): Runs {
+  const asGiven = { sequences, areSeparate: false, startUp: [] };
+  const [contract, ...others] = new Set(matcher.targets.map((target) => target.contract));
+  if (contract === undefined || others.length > 0 || hasIds || hasKey(contract)) return asGiven;
+  const starts = sequences.map((sequence) => startOf(sequence, log, matcher, opensRunOf(contract)));
+  const [only] = sequences;
+  if (only === undefined || starts.includes(undefined)) return asGiven;
+  const early = new Set(starts.flatMap((numbers) => numbers ?? []));
+  if (sequences.length > 1) return { ...asGiven, areSeparate: early.size === 0 && !matcher.targets.some(hasGroup) };
+  const numbers = log.begun ? only.numbers : only.numbers.filter((number) => !early.has(number));
+  const startUp = log.begun ? [] : [...early].map((number) => log.store.at(number));
+  return { sequences: [{ ...only, numbers }], areSeparate: false, startUp };
+}
+
+const hasGroup = ({ from, to }: Target): boolean => from.isGroup || to.isGroup;
+
+function hasKey(contract: Contract): boolean {
+  const { fields } = drawnValuesOf(contract);
+  return contract.key.length + contract.parameters.length + [...fields].length > 0;
+}
+
+function opensRunOf({ term }: Contract): (target: Target) => boolean {
+  const first = outerMessages(term, 'first').messages;
+  return ({ messages }) => messages.some(({ index }) => first.includes(index));
+}
+
+/** The numbers of the arrows before a writer's first run. Undefined if it has no run, or if that has a trace ID. */
+function startOf(
+  { numbers }: Sequence,
+  { store }: Log,
+  matcher: LineMatcher,
+  opensRun: (target: Target) => boolean,
+): readonly number[] | undefined {
+  const early: number[] = [];
+  for (const number of numbers) {
+    const record = store.at(number);
+    const hits = partsOf(record, matcher).flatMap(({ text }) => matcher.hitsIn(text));
+    if (hits.some(({ target }) => opensRun(target)))
+      return TRACE_ID.test(record.text + record.around) ? undefined : early;
+    if (hits.length > 0) early.push(number);
+  }
+  return undefined;
+}
