@@ -4,6 +4,8 @@ import { hasErrors, type Diagnostic, type Read } from '../../core/base/diagnosti
 import { contentOf, headOf, textOf, textsOf, type ByteInput } from '../../sources/files/index.ts';
 import type { SpanFormat } from '../../sources/span-files/index.ts';
 import {
+  isLogOfLines,
+  withLimits,
   readTraceText,
   readTraceTexts,
   sourceOfTrace,
@@ -95,6 +97,7 @@ export async function formatProblems(
     const head = (await headOf(bytesOf(input), HEAD_BYTES)).toString('utf8', 0, HEAD_BYTES);
     // Blank lines have no format. They are all that is left of a table without rows.
     if (head.trim() === '' || holdsEvents(head)) continue;
+    if (isLogOfLines([{ source: input.name, text: head }], withLimits({ contracts }))) continue;
     const { value, diagnostics } = await sampleOf(input, { partial: true, contracts });
     // TRC105 lists the fields of the records, and says how to map them.
     if (value.events.length === 0 && hasErrors(diagnostics) && !diagnostics.some(({ code }) => code === 'TRC105'))

@@ -35,14 +35,18 @@ export function alarmTest(drawn: string): ((text: string) => string | undefined)
   if (mentionsError(drawn) || FAILURE.test(drawn)) return undefined;
   const rules = [NEGATION, FAILURE, FOREIGN_ALARM].filter((rule) => !rule.test(drawn));
   return (text) => {
-    const said = text
-      .slice(0, SEARCHED_CHARS)
-      .replace(HARMLESS, ' ')
-      .replace(/(?<=[a-z])(?=Fail|Skip|Not\b)|_/g, ' ');
+    const start = text.slice(0, SEARCHED_CHARS);
+    // Most texts have none of the words, not even a harmless one.
+    const spaced = withSpaces(start);
+    if (!rules.some((one) => one.test(spaced))) return undefined;
+    const said = withSpaces(start.replace(HARMLESS, ' '));
     const rule = rules.find((one) => one.test(said));
     return rule && wholeWordAt(said, said.search(rule), rule);
   };
 }
+
+const withSpaces = (text: string): string =>
+  text.replace(/(?:Fail|Skip|Not\b)(?<=[a-z](?:Fail|Skip|Not))|_/g, (part) => ` ${part.replace('_', '')}`);
 
 /** `IOException` for `Exception`. */
 function wholeWordAt(text: string, start: number, rule: RegExp): string {

@@ -1,10 +1,14 @@
 /** Finds, in one search, which of many labels and phrases a text may have. */
-import { append, getOrCompute, groupBy } from '../../base/collections/index.ts';
 
 /** Further characters of a text rule out no more lines. */
 const ANCHOR_CHARS_MAX = 40;
 const OTHER_CHARS = /[^A-Za-z0-9]+/g;
-const GAP = '[^a-z0-9]*';
+const SYMBOLS = 36;
+/** By ASCII code: the value of a letter or digit in base 36, plus one. */
+const SYMBOL_OF = Uint8Array.from(
+  { length: 128 },
+  (_, code) => Number.parseInt(String.fromCharCode(code), SYMBOLS) + 1,
+);
 
 /** The ASCII letters and digits of a text. Every line that has the text has these in a row, whatever separates them. */
 export const anchorOf = (text: string): string =>
@@ -14,48 +18,60 @@ export const anchorOf = (text: string): string =>
 export const longestAnchorOf = (texts: readonly string[]): string =>
   texts.map(anchorOf).reduce((longest, one) => (one.length > longest.length ? one : longest), '');
 
-/** Items by their anchors. */
+/** Items by their anchors. It is the automaton of Aho and Corasick, so its speed does not depend on their number. */
 export class Anchors<Item> {
-  readonly #items = new Map<string, Item[]>();
-  /** By anchor: its items, and those of the anchors with which it begins. */
-  readonly #withShorter = new Map<string, readonly Item[]>();
-  /** Those without an anchor. */
-  readonly #always: readonly Item[];
-  readonly #pattern: RegExp;
+  /** By state and symbol. State 0 is the start. */
+  readonly #next: Int32Array;
+  /** By state: the items whose anchors end there. The start has those without an anchor. */
+  readonly #items: (readonly Item[] | undefined)[] = [[]];
 
-  constructor(entries: Iterable<readonly [anchor: string, item: Item]>) {
-    for (const [anchor, item] of entries) append(this.#items, anchor, item);
-    const anchors = [...this.#items.keys()].filter(Boolean);
-    this.#always = this.#items.get('') ?? [];
-    this.#pattern = new RegExp(anchors.length === 0 ? '(?!)' : treeOf(anchors), 'gi');
+  constructor(entries: readonly (readonly [anchor: string, item: Item])[]) {
+    this.#next = new Int32Array(SYMBOLS * entries.reduce((sum, [anchor]) => sum + anchor.length, 1));
+    for (const [anchor, item] of entries) this.#insert(anchor, item);
+    this.#link();
   }
 
-  /** The items whose anchors a text has. One may be listed several times. */
+  /** The items whose anchors a text has. */
   itemsIn(text: string): readonly Item[] {
-    const pattern = this.#pattern;
-    let items = this.#always;
-    pattern.lastIndex = 0;
-    for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) {
-      const own = this.#itemsOf(anchorOf(match[0]));
-      items = items.length === 0 ? own : [...new Set([...items, ...own])];
-      pattern.lastIndex = match.index + 1;
+    const [next, byState] = [this.#next, this.#items];
+    let items = byState[0] ?? [];
+    for (let at = 0, state = 0; at < text.length; at++) {
+      const code = text.charCodeAt(at);
+      const symbol = code < 128 ? Number(SYMBOL_OF[code]) : 0;
+      if (symbol === 0) continue;
+      state = Number(next[state * SYMBOLS + symbol - 1]);
+      const own = state === 0 ? undefined : byState[state];
+      if (own !== undefined) items = items.length === 0 ? own : [...items, ...own.filter(isNotAmong(items))];
     }
     return items;
   }
 
-  #itemsOf(anchor: string): readonly Item[] {
-    return getOrCompute(this.#withShorter, anchor, () =>
-      Array.from(anchor, (_, at) => this.#items.get(anchor.slice(0, at + 1)) ?? []).flat(),
-    );
+  #insert(anchor: string, item: Item): void {
+    let state = 0;
+    for (const character of anchor) {
+      const edge = state * SYMBOLS + Number.parseInt(character, SYMBOLS);
+      state = this.#next[edge] ||= this.#items.push(undefined) - 1;
+    }
+    this.#items[state] = [...(this.#items[state] ?? []), item];
+  }
+
+  /** Gives each state the missing edges and the items of its longest suffix that is a state too. */
+  #link(): void {
+    const [next, items] = [this.#next, this.#items];
+    const queue = [...next.subarray(0, SYMBOLS)].filter(Boolean).map((state) => ({ state, suffix: 0 }));
+    for (const { state, suffix } of queue) {
+      const inherited = suffix === 0 ? undefined : items[suffix];
+      if (inherited !== undefined) items[state] = [...(items[state] ?? []), ...inherited];
+      for (let symbol = 0; symbol < SYMBOLS; symbol++) {
+        const [own, other] = [Number(next[state * SYMBOLS + symbol]), Number(next[suffix * SYMBOLS + symbol])];
+        if (own === 0) next[state * SYMBOLS + symbol] = other;
+        else queue.push({ state: own, suffix: other });
+      }
+    }
   }
 }
 
-/** A pattern in which anchors with one start share it, and which finds the longest of them. */
-function treeOf(anchors: readonly string[]): string {
-  const branches = [...groupBy(anchors, (anchor) => anchor.charAt(0))].map(([first, own]) => {
-    const rests = own.map((anchor) => anchor.slice(1)).filter(Boolean);
-    if (rests.length === 0) return first;
-    return rests.length < own.length ? `${first}(?:${GAP}${treeOf(rests)})?` : `${first}${GAP}${treeOf(rests)}`;
-  });
-  return branches.length === 1 ? branches.join() : `(?:${branches.join('|')})`;
-}
+const isNotAmong =
+  <Item>(items: readonly Item[]) =>
+  (item: Item): boolean =>
+    !items.includes(item);

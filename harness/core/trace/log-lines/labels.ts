@@ -16,6 +16,7 @@ const VALUE = String.raw`[^\s,;"'()[\]{}=#][^\s,;"'()[\]{}]{0,200}(?<![.:])`;
 /** Further words of a label are not looked for. */
 const LABEL_CHARS_MAX = 200;
 const VALUES_MAX = 2;
+const NOT_ASCII = /[\u0080-\uffff]/;
 
 /** The source of a pattern that every record with these words matches. Undefined if they have no letter or digit. */
 function patternOfWords(words: string): string | undefined {
@@ -38,10 +39,14 @@ const lettersOf = (text: string): string => (text.match(/\p{N}+|\p{L}\p{M}*/gu) 
 
 /** Finds whole words, ignoring case and separators. `{name}` is a value. */
 export function finderOfWords(words: string): Finder {
-  let pattern: RegExp | undefined;
+  const patterns: { ascii?: RegExp; unicode?: RegExp } = {};
+  const source = patternOfWords(words) ?? '(?!)';
   const names = (words.match(/\{[^{}]*\}|\*/g) ?? []).map((one) => one.slice(1, -1));
   return (text) => {
-    pattern ??= new RegExp(patternOfWords(words) ?? '(?!)', 'giu');
+    // Unicode's classes are slow to compile, and an ASCII text needs none.
+    const pattern = NOT_ASCII.test(text)
+      ? (patterns.unicode ??= new RegExp(source, 'giu'))
+      : (patterns.ascii ??= new RegExp(source.replaceAll(String.raw`\p{L}\p{N}`, 'a-z0-9'), 'gi'));
     pattern.lastIndex = 0;
     for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) {
       const [start, end] = [match.index, match.index + match[0].length];

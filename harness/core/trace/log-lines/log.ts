@@ -81,7 +81,7 @@ export class LogReader {
     const take = (record: Line): void => {
       const { number, direction } = getOrCompute(streams, record.writer, () => this.#addStream(source, record.writer));
       const text = visibleText((record.prefix ?? '') + record.body);
-      const wanted = this.#wanted.itemsIn(text).filter(({ find }) => find(text) !== undefined);
+      const wanted = this.#wantedFor(text);
       this.recordCount++;
       if (!direction.isDecided) direction.add(this.#stampOf(record));
       if (wanted.length > 0 && !file.admits(record)) return;
@@ -114,16 +114,23 @@ export class LogReader {
     };
   }
 
+  /** The lists of the diagrams that have a label or a phrase in this text. */
+  #wantedFor(text: string): readonly NumberList[] {
+    const lists: NumberList[] = [];
+    for (const { find, numbers } of this.#wanted.itemsIn(text))
+      if (!lists.includes(numbers) && find(text) !== undefined) lists.push(numbers);
+    return lists;
+  }
+
   #addStream(source: string, writer: string | undefined): { number: number; direction: Direction } {
     const direction = new Direction(this.#calendar);
     const number = this.#store.streams.push({ source, writer, isNewestFirst: () => direction.isNewestFirst }) - 1;
     return { number, direction };
   }
 
-  #keep(record: Line, stream: number, wanted: readonly Wanted[]): void {
+  #keep(record: Line, stream: number, wanted: readonly NumberList[]): void {
     const number = this.#store.add(record, this.#stampOf(record), stream);
-    for (const { numbers } of wanted)
-      if (numbers.length === 0 || numbers.at(numbers.length - 1) !== number) numbers.push(number);
+    for (const numbers of wanted) numbers.push(number);
   }
 
   #stampOf({ body, stamp = stampOfRecord(body) }: Line): string | undefined {

@@ -1,6 +1,6 @@
 /** Decides which arrow a record is. */
 import { CONTAINER } from '../plain/lines/prefixes.ts';
-import { getOrCompute } from '../../base/collections/index.ts';
+import { groupsOf, getOrCompute } from '../../base/collections/index.ts';
 import { foldName, isNamePattern, nameBeforeNumber, namePatternTest, type Contract } from '../../contract/index.ts';
 import type { End } from '../plain/fields.ts';
 import { Anchors } from './anchors.ts';
@@ -28,7 +28,6 @@ export class LineMatcher {
   readonly targets: readonly Target[];
   readonly #searches: Anchors<Search>;
   readonly #parties: readonly Party[];
-  readonly #participants = new Map<string, boolean>();
 
   constructor(contracts: readonly Contract[]) {
     this.targets = contracts.flatMap(targetsOf);
@@ -38,7 +37,8 @@ export class LineMatcher {
         .map((one, at) => ({ ...one, target, phrase: target.phrases[at], isMention: one === target.mention })),
     );
     this.#searches = new Anchors(all.map((one, rank) => [one.anchor, { ...one, rank }] as const));
-    this.#parties = this.targets.flatMap(({ from, to }) => [from, to]);
+    const parties = this.targets.flatMap(({ from, to }) => [from, to]);
+    this.#parties = groupsOf(parties, ({ names }) => names.join()).map(([party]) => party);
   }
 
   /** The phrases of the binding that a text has, or else the labels. */
@@ -65,9 +65,7 @@ export class LineMatcher {
 
   /** The first of these names that is a participant's. */
   writerAmong(names: readonly (string | undefined)[]): string | undefined {
-    const isParticipant = (name: string): boolean =>
-      getOrCompute(this.#participants, name, () => this.#parties.some((party) => isNamed(party, name)));
-    return names.find((name) => name !== undefined && isParticipant(name));
+    return names.find((name) => name !== undefined && this.#parties.some((party) => isNamed(party, name)));
   }
 }
 
@@ -97,12 +95,19 @@ export function bestOf(all: readonly Hit[]): readonly Hit[] {
 const isRequest = ({ target, phrase }: Hit): boolean => target.template !== undefined && phrase === undefined;
 
 /** `shop`, `shop-1` and `shop-2` are all `Shop`. */
-export const isNamed = ({ names }: Party, writer: string): boolean =>
-  names.some((name) =>
-    isNamePattern(name)
-      ? namePatternTest(name)(writer)
-      : [writer, nameBeforeNumber(writer)].map(foldName).includes(foldName(name)),
-  );
+export function isNamed(party: Party, writer: string): boolean {
+  const known = getOrCompute(namesTried, party, () => new Map<string, boolean>());
+  if (known.size > NAMES_KEPT_MAX) known.clear();
+  return getOrCompute(known, writer, () => party.names.some((name) => isNameOf(name, writer)));
+}
+
+const namesTried = new WeakMap<Party, Map<string, boolean>>();
+const NAMES_KEPT_MAX = 1000;
+
+const isNameOf = (name: string, writer: string): boolean =>
+  isNamePattern(name)
+    ? namePatternTest(name)(writer)
+    : [writer, nameBeforeNumber(writer)].map(foldName).includes(foldName(name));
 
 /** The end of the message at which this participant is. */
 export function endOf({ from, to }: Target, writer: string | undefined): End | undefined {

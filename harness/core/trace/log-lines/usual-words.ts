@@ -23,10 +23,13 @@ const PREFIX = new RegExp(
 const SUFFIX = /["\t\n{].*/s;
 /** `amount=5`, `amount: 5`, a quoted text, a list, and any token with a digit or a slash. */
 const VALUE = /[\w.-]+ ?= ?\S*|[\w.-]+: \S*\d\S*|'[^']*'|\[[^\]]*\]|\S*[\d@/]\S*/g;
+const STATUS_CODE = /^[1-5]\d\d\b/;
 const CHARS_MAX = 300;
 
 /** The first other word of the message around a label, such as `disabled`. `drawn` are the words of the diagram. */
 export function unusualWordIn(text: string, { start, end }: TextRange, drawn: ReadonlySet<string>): string | undefined {
+  // The words behind a status code only explain it.
+  if (STATUS_CODE.test(text.slice(start, end))) return undefined;
   const before = text.slice(Math.max(0, start - CHARS_MAX), start).replace(PREFIX, '');
   const after = text.slice(end, end + CHARS_MAX).replace(SUFFIX, '');
   const isKnown = (word: string): boolean => word.length === 1 || USUAL_WORD.test(word) || drawn.has(word);
