@@ -40,26 +40,13 @@ describe('a file is read as text', () => {
     expect(await textOfStream(chunksOf(...chunks), 'f')).toBe('ä→b');
   });
 
-  test.each<[string, readonly (readonly number[])[], number, number]>([
-    ['an invalid UTF-8 byte', [[0x61, 0x0a, 0x62, 0xff, 0x63]], 2, 2],
-    [
-      'an invalid byte in a later chunk',
-      [
-        [0x61, 0x0a],
-        [0x62, 0x0a, 0xc0],
-      ],
-      3,
-      1,
-    ],
-    ['a character that is cut at the end', [[0x61, 0xe2, 0x86]], 1, 2],
-    ['half a surrogate pair', [[0xff, 0xfe, 0x00, 0xd8, 0x61, 0x00]], 1, 1],
-  ])('but not %s, whose position is reported', async (_, chunks, line, column) => {
-    expect(await textOfStream(chunksOf(...chunks), 'f')).toMatchObject({ problem: { code: 'CLI108', line, column } });
+  test('in Windows-1252, also beside a line in UTF-8', async () => {
+    expect(await textOfStream(chunksOf([0x80, 0xe4, 0x0a], [...Buffer.from('ä→b')]), 'f')).toBe('€ä\nä→b');
   });
 
   test('but not a compressed file, and the hint says so', async () => {
     expect(await textOfStream(chunksOf([0x1f, 0x8b, 0x08, 0x00]), 'f')).toMatchObject({
-      problem: { code: 'CLI108', hint: expect.stringContaining('gunzip') },
+      problem: { code: 'CLI108', hint: expect.stringContaining('unpack') },
     });
   });
 

@@ -52,12 +52,12 @@ table('other languages', 'A-)B: Bestellung anlegen; A-)C: Zahlung buchen', '', [
     `a failure in every run: ${word}`,
     `Bestellung anlegen; Zahlung buchen ${word}`,
   ]),
-  ['noted', 'a success', 'Bestellung anlegen; Zahlung buchen erfolgreich'],
-  ['noted', 'a part of a word is no failure', 'Bestellung anlegen; Zahlung buchen fehlerfrei fallback'],
+  ['blocked', 'a success', 'Bestellung anlegen; Zahlung buchen erfolgreich'],
+  ['blocked', 'a part of a word is no failure', 'Bestellung anlegen; Zahlung buchen fehlerfrei fallback'],
 ]);
 
 table('a failure that is drawn', 'A-)B: Bestellung anlegen; A-)C: Zahlung abgelehnt', '', [
-  ['noted', 'it is no alarm', 'Bestellung anlegen; Zahlung abgelehnt, nicht gedeckt'],
+  ['blocked', 'it is no alarm', 'Bestellung anlegen; Zahlung abgelehnt, nicht gedeckt'],
 ]);
 
 const ORDER = 'Shop-)Stock: reserve(orderId); Shop-)Bank: capture(orderId); Shop-)Depot: ship(orderId)';
@@ -140,6 +140,57 @@ table('phrases', ORDER, PHRASES, [
     /nearest wording has 2 lines such as t:2: .*invoking capture/,
   ],
   ['inconclusive', 'another case', always('Calling Capture')],
+]);
+
+table('other words', ORDER, '', [
+  ['blocked', 'beside the label', always('capture disabled'), /"disabled"/],
+  ['blocked', 'further on', `${run(1)}`.replace('capture orderId=1', 'capture orderId=1 was bypassed')],
+  ['noted', 'a logger is no word', always('shop.billing: calling capture')],
+  ['noted', 'a word for success', always('capture succeeded')],
+  [
+    'inconclusive',
+    'a late line that may be no send',
+    'reserve orderId=1; ship orderId=1; capture orderId=1',
+    /unordered/,
+  ],
+  ['violates', 'a late send', 'reserve orderId=1; ship orderId=1; sent capture orderId=1'],
+]);
+
+const failed = (line: string): string => `${withCapture(`calling capture orderId=2; ${line}`)}`;
+table('a line that no phrase takes', ORDER, PHRASES, [
+  ['blocked', 'an error', failed('capture failed orderId=2'), /may have failed/],
+  ['blocked', "an error's level", failed('|E0104 10:00:15.000000 7 bank.go:9] capture: EOF'), /"E0104"/],
+  ['blocked', "pino's level", failed('|{"level":50,"time":1799056800250,"msg":"capture"}')],
+  ['conforms', 'an error of something else', failed('|10:00:15 ERROR metrics export failed')],
+  ['conforms', 'an error before the first run', `capture is not ready; ${run(1)}`],
+]);
+
+table('repeats', ORDER, PHRASES, [
+  ['violates', 'syslog counts them', failed('last message repeated 2 times'), /happened again/],
+  ['conforms', 'those of another line', failed('cache cleaned; last message repeated 2 times')],
+]);
+
+table('since', ORDER, `${PHRASES}\nsince: { line: listening }`, [
+  ['conforms', 'a fault before it', `calling reserve orderId=0; listening; ${run(1)}`],
+  ['violates', 'a fault before a restart', `listening; calling reserve orderId=0; listening; ${run(1)}`],
+  ['inconclusive', 'no such line', run(1), /"since"/],
+]);
+
+table('forbid', ORDER, `${PHRASES}\nforbid: { no refund: { line: 'refund {amount}', when: amount > 5 } }`, [
+  ['violates', 'its line', `${run(1)}; refund 9`, /no refund/],
+  ['conforms', 'its condition is false', `${run(1)}; refund 2`],
+]);
+
+const STEPS = 'messages: { open: { line: opening }, close: { line: closing } }';
+table('a start-up', 'A-)B: open; A-)B: close', STEPS, [
+  ['violates', 'a later fault', 'closing; opening; closing; opening; closing; closing; opening; closing'],
+  ['inconclusive', 'correct runs', 'closing; opening; closing', /begins within a run/],
+]);
+
+const LOOP = 'loop each use; A->>B: stage; A->>B: publish; end';
+table('runs in a loop', LOOP, '', [
+  ['inconclusive', 'they may overlap', 'stage; stage; publish; publish', /may overlap/],
+  ['violates', 'one lacks a step', 'stage; stage; publish'],
 ]);
 
 const PAYMENT =
@@ -252,7 +303,7 @@ for (const label of ['201', 'the new order'])
 
 table('a negation in a branch', 'A-)B: open; opt not cached; A-)C: fetch; end', '', [
   ['inconclusive', 'it excuses no error', 'open; fetch failed'],
-  ['noted', 'it excuses a negation', 'open; not cached, so fetch'],
+  ['noted', 'it excuses a negation', 'open; not cached: fetch'],
 ]);
 
 table(
@@ -395,7 +446,7 @@ describe('advice on fields', () => {
 describe('several diagrams and files', () => {
   test('each diagram has its own reading of a line', async () => {
     const contracts = [contractOf('A-)B: open; A-)B: capture'), contractOf('C-)D: capture payment; C-)D: close')];
-    const text = logOf('open; capture payment; close');
+    const text = logOf('open; payment: capture payment=1; close');
     const bytes = async function* () {
       yield await Promise.resolve(Buffer.from(text));
     };
@@ -429,6 +480,35 @@ describe('several diagrams and files', () => {
   ])('times order a file with %s', async (_, lines) => {
     expect((await verdictOfLog(ORDER, `${lines.join('\n')}\n`)).outcome).toBe('conforms');
   });
+});
+
+describe('one file for each replica', () => {
+  const outcomeOf = (...logs: string[]): string => {
+    const contract = contractOf('A-)B: open; A-)B: close', STEPS);
+    const texts = logs.map((lines, at) => ({ source: `pod-${at}.log`, text: logOf(lines) }));
+    return check(contract, readTraceTexts(texts, { contracts: [contract] }).value, { complete: true }).outcome;
+  };
+
+  test('each has its own runs', () => {
+    expect(outcomeOf('opening; closing; opening; closing', 'opening; closing')).toBe('conforms');
+    expect(outcomeOf('opening; closing; closing', 'opening')).toBe('violates');
+  });
+});
+
+test('a run that lacks its end is incomplete only if the last line has no line break', async () => {
+  const log = logOf(`${run(1)}; calling reserve orderId=2`);
+  const [whole, cut] = [await verdictOfLog(ORDER, log), await verdictOfLog(ORDER, log.trimEnd())];
+  expect([whole.outcome, cut.outcome]).toEqual(['violates', 'incomplete']);
+  expect(said(whole)).toContain('--partial');
+});
+
+test('a line that is too long is an error only if it has a label', () => {
+  const options = { contracts: [contractOf(ORDER)], lineCharsMax: 200 };
+  const errorsOf = (start: string) =>
+    readTraceText(logOf(`${run(1)}; ${start} ${'x'.repeat(300)}`), 't', options).diagnostics.filter(
+      ({ severity }) => severity === 'error',
+    );
+  expect([errorsOf('dump').length, errorsOf('calling capture').length]).toEqual([0, 1]);
 });
 
 describe('a phrase', () => {

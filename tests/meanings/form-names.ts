@@ -3,6 +3,7 @@ export type FormName =
   | 'native events'
   | 'plain events'
   | 'plain events with receipts'
+  | 'log lines'
   | 'spans'
   | 'calls without a lock'
   | 'calls of a locked test'

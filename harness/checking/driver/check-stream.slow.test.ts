@@ -1,3 +1,4 @@
+import { contractOf } from '../../testing/log-tables.ts';
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { compileContract } from '../../sources/index.ts';
@@ -272,8 +273,11 @@ describe('a second write in a trace without parents', () => {
   });
 });
 
-test('a byte that is not UTF-8 is reported with its line', async () => {
-  const text = ndjsonOf(readShorthand(`${'A -> B ping\n'.repeat(40)}A -> B café`));
-  const { summary } = await checkStream([], byteSourceOf(Buffer.from(text, 'latin1')));
-  expect(summary.diagnostics).toMatchObject([{ code: 'TRC602', line: 41 }]);
+test('names in Windows-1252 stay apart', async () => {
+  const contract = contractOf('A->>B: café');
+  const outcomeOf = async (label: string) => {
+    const text = ndjsonOf(readShorthand(`begin\nA -> B ${label}`));
+    return (await checkStream([contract], byteSourceOf(Buffer.from(text, 'latin1')))).verdicts[0]?.outcome;
+  };
+  expect([await outcomeOf('café'), await outcomeOf('cafü')]).toEqual(['conforms', 'vacuous']);
 });

@@ -92,12 +92,13 @@ export async function formatProblems(
   io: Io,
   { contracts = [] }: TraceReadOptions,
 ): Promise<readonly Diagnostic[]> {
+  const heads = new Map<ByteInput, string>();
+  for (const input of inputs) heads.set(input, textOf(await headOf(bytesOf(input), HEAD_BYTES)).slice(0, HEAD_BYTES));
+  // Blank lines have no format. They are all that is left of a table without rows.
+  const unknown = [...heads].filter(([, head]) => head.trim() !== '' && !holdsEvents(head));
+  const texts = unknown.map(([{ name: source }, text]) => ({ source, text }));
   const problems: Diagnostic[] = [];
-  for (const input of inputs) {
-    const head = (await headOf(bytesOf(input), HEAD_BYTES)).toString('utf8', 0, HEAD_BYTES);
-    // Blank lines have no format. They are all that is left of a table without rows.
-    if (head.trim() === '' || holdsEvents(head)) continue;
-    if (isLogOfLines([{ source: input.name, text: head }], withLimits({ contracts }))) continue;
+  for (const [input] of isLogOfLines(texts, withLimits({ contracts })) ? [] : unknown) {
     const { value, diagnostics } = await sampleOf(input, { partial: true, contracts });
     // TRC105 lists the fields of the records, and says how to map them.
     if (value.events.length === 0 && hasErrors(diagnostics) && !diagnostics.some(({ code }) => code === 'TRC105'))

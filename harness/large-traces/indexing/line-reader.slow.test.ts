@@ -1,3 +1,4 @@
+import { textOf } from '../../sources/files/index.ts';
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { byteSourceOf } from '../../testing/stream-cases.ts';
@@ -56,28 +57,17 @@ const essenceOf = ({ event, line: at }: SourcedEvent): string =>
 
 const scanned = (bytes: Uint8Array, piece: number) => indexBytes(byteSourceOf(bytes, SOURCE, piece), OPTIONS);
 
-const textOf = (bytes: Uint8Array): string | null => {
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-  } catch {
-    return null;
-  }
-};
-
 /** Expects the events and diagnostics of `readTraceText`. Returns whether the line reader handled the input itself. */
 async function expectSame(bytes: Uint8Array, piece: number): Promise<'same' | 'left'> {
   const text = textOf(bytes);
-  if (holdsPlainEvents(text ?? '')) return 'left';
+  if (holdsPlainEvents(text)) return 'left';
   const { index, summary, hasOneEventPerLine } = await scanned(bytes, piece);
-  if (text === null) expect(summary.diagnostics.map(({ code }) => code)).toContain('TRC602');
-  else {
-    const {
-      value: { events, ...facts },
-      diagnostics,
-    } = readTraceText(text, SOURCE);
-    expect(summary).toEqual({ ...facts, diagnostics });
-    expect(Array.from({ length: index.size }, (_, at) => essenceOf(index.eventAt(at)))).toEqual(events.map(essenceOf));
-  }
+  const {
+    value: { events, ...facts },
+    diagnostics,
+  } = readTraceText(text, SOURCE);
+  expect(summary).toEqual({ ...facts, diagnostics });
+  expect(Array.from({ length: index.size }, (_, at) => essenceOf(index.eventAt(at)))).toEqual(events.map(essenceOf));
   return hasOneEventPerLine ? 'same' : 'left';
 }
 

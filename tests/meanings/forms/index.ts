@@ -3,6 +3,7 @@ import { callsOfLockedTest, callsWithoutLock } from './calls.ts';
 import { nativeEvents, plainEvents, plainEventsWithReceipts } from './events.ts';
 import { kubernetesWithInstance, kubernetesWithoutBinding } from './kubernetes.ts';
 import { largeNativeTrace, largeSpanTrace } from './large.ts';
+import { logLines } from './log-lines.ts';
 import { spans } from './spans.ts';
 
 /** Every kind of trace that the table is checked in. */
@@ -10,6 +11,7 @@ export const FORMS: readonly Form[] = [
   nativeEvents,
   plainEvents,
   plainEventsWithReceipts,
+  logLines,
   spans,
   callsWithoutLock,
   callsOfLockedTest,

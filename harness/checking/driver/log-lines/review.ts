@@ -27,6 +27,7 @@ import { doubtQuestions, guessQuestions, loggedArrowsOf, unusualGuesses, wording
 
 const ARROWS_SHOWN = 8;
 const MISCOUNTS = ['missing', 'repeated', 'unexpected'];
+const IF_CUT = 'if the log was copied while a run was still going on, add --partial';
 const IF_MISREAD = 'if a quoted line belongs to another flow, or is written late, see docs/guides/log.md#common-cases';
 
 /** Adds what was guessed, and makes a verdict inconclusive that an open question could change. */
@@ -74,9 +75,13 @@ function withoutRuns({ counts }: SpecVerdict, contract: Contract, facts: LineFac
   return { ...empty, arrows, counts };
 }
 
+const isAtEnd = ({ kind, event }: Violation): boolean => kind === 'missing' && event === null;
+
 /** The checker asks for trace IDs or a marker, but most logs already have some ID. */
-function adviceOnRuns({ outcome }: SpecVerdict, { key }: Contract, hasGuesses: boolean): readonly Note[] {
-  if (outcome === 'violates') return [{ kind: 'advice', text: IF_MISREAD }];
+function adviceOnRuns(verdict: SpecVerdict, { key }: Contract, hasGuesses: boolean): readonly Note[] {
+  const { outcome } = verdict;
+  if (outcome === 'violates')
+    return [{ kind: 'advice', text: violationsOf(verdict).every(isAtEnd) ? IF_CUT : IF_MISREAD }];
   const text = 'bind shows which lines are which arrow, and looks for a value in them that separates the runs';
   return outcome === 'inconclusive' && (hasGuesses || key.length === 0) ? [{ kind: 'open-lines', text }] : [];
 }

@@ -129,7 +129,7 @@ export class Direction {
 
   /** The threads of a program write some records late, in either direction. */
   get isNewestFirst(): boolean {
-    return this.#falls > 4 * this.#rises && this.#records > 2;
+    return this.#falls > 4 * this.#rises;
   }
 
   add(stamp: string | undefined): void {

@@ -84,7 +84,8 @@ export class LogFile implements TextSink {
     this.isCut = isLast === true && Object.keys(objectOf(text)).length === 0;
     // The last line of a log that is still being written may end inside a value.
     if (this.isCut && this.#limits.partial === true) return;
-    this.#unwrapper.add({ body: column > 1 && !text.startsWith('{') ? ` ${text}` : text, line });
+    const body = text.endsWith('\r') ? text.slice(0, -1) : text;
+    this.#unwrapper.add({ body: column > 1 && !body.startsWith('{') ? ` ${body}` : body, line });
   }
 
   #takeEnvelope(envelope: JsonObject, count: number): void {
