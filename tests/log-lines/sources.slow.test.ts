@@ -4,6 +4,8 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
+import { createMatcher } from '../../harness/matcher/to-conform-to.ts';
+import { BUILT_CLI } from '../../harness/testing/built-cli.ts';
 import { inCopyOf, runIn } from '../../harness/testing/cases.ts';
 
 const EXAMPLE = 'docs/examples/text-log';
@@ -45,3 +47,9 @@ test('a large log is streamed for each diagram, and its failure still quotes the
     expect([code, output]).toEqual([1, expect.stringMatching(/✗ \S*large.log:4012 .*calling ship orderId=2/)]);
     expect(output).toMatch(/2 diagrams: 1 violates, 1 conforms/);
   }));
+
+test('the test matcher takes the text of a log', () => {
+  const passes = (name: string): boolean =>
+    createMatcher(BUILT_CLI).call({}, logOf(name).trimEnd(), join(EXAMPLE, 'checkout.mmd')).pass;
+  expect([passes('good.log'), passes('bug.log')]).toEqual([true, false]);
+});

@@ -1,3 +1,4 @@
+import { withSpacedWords } from '../../core/base/words/index.ts';
 import { getOrCompute, groupBy } from '../../core/base/collections/index.ts';
 import { conventionOf } from '../../core/operations/index.ts';
 import { printShape, type CallTree } from '../bind/index.ts';
@@ -87,8 +88,7 @@ const NAME_LENGTH_MAX = 60;
 
 const slug = (text: string): string =>
   (
-    text
-      .replace(/(\p{Ll})(\p{Lu})/gu, '$1 $2')
+    withSpacedWords(text)
       .slice(0, NAME_LENGTH_MAX)
       .toLowerCase()
       .match(/[\p{L}\p{N}]+/gu) ?? ['request']

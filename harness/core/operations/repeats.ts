@@ -1,4 +1,5 @@
 /** Recognizes the writes that undo another, and those that may be repeated without harm. */
+import { withSpacedWords } from '../base/words/index.ts';
 import type { TraceEvent } from '../trace/index.ts';
 import { firstText } from './attributes.ts';
 import type { Attributes } from './convention.ts';
@@ -12,7 +13,7 @@ export const isDeletion = ({ label }: Pick<TraceEvent, 'label'>): boolean => DEL
 
 /** Whether the label says that the operation takes back an earlier write, as `POST /refunds` or `ROLLBACK` does. */
 export const isUndo = (event: Pick<TraceEvent, 'label'>): boolean =>
-  isDeletion(event) || UNDO_WORD.test(event.label.replace(/(?<=[a-z])(?=[A-Z])/gu, ' '));
+  isDeletion(event) || UNDO_WORD.test(withSpacedWords(event.label));
 
 const CONDITIONAL_STATEMENT =
   /\bON\s+CONFLICT\b[^;]{0,300}?\bDO\s+NOTHING\b|^\s*INSERT\s+(?:OR\s+)?IGNORE\b|^(?:SETNX|MSETNX|HSETNX)\b|^SET \S+ \S+ (?:\w+ \d+ )?NX\b/iu;

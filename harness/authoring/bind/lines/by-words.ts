@@ -1,4 +1,5 @@
 /** The likeliest wordings for an arrow whose label is not in the log. */
+import { CALM_LEVELS } from '../../../core/base/words/index.ts';
 import {
   byShape,
   stampRangeIn,
@@ -24,7 +25,7 @@ export interface Candidate extends Choice {
   readonly likeness: number;
 }
 
-const LEVEL = /^(?:TRACE|DEBUG|INFO|NOTICE|LOG|UTC|level|info|debug|notice|time|ts|msg|message)$/;
+const LEVEL = new RegExp(`^(?:${CALM_LEVELS}|LOG|UTC|level|time|ts|msg|message)$`, 'i');
 const SHAPES_TRIED = 40;
 const CANDIDATES_MAX = 4;
 /** A line with so much less of the label than the best one is not listed. */

@@ -1,4 +1,5 @@
 /** Requires the headers, query parameters and body fields that a label names, as `(DPoP Proof)` names a header. */
+import { withSpacedWords } from '../../../core/base/words/index.ts';
 import { parseDocument } from 'yaml';
 import type { ContractMessage } from '../../../core/contract/index.ts';
 import type { TraceEvent } from '../../../core/trace/index.ts';
@@ -44,7 +45,7 @@ interface Condition {
 
 /** Finds a name in a label as whole words, whatever separates them, and the value that is drawn after it. */
 function mention(label: string, name: string): { readonly value: string | undefined } | undefined {
-  const words = name.split(/[-_]|(?<=\p{Ll})(?=\p{Lu})/u).map(escapeRegExp);
+  const words = withSpacedWords(name).split(/[-_ ]/u).map(escapeRegExp);
   const pattern = `(?<![\\p{L}\\d_/-])${words.join('[-_ ]?')}(?![\\p{L}\\d_/-])(?:"?\\s*[=:]\\s*"?([\\w./-]+))?`;
   const found = /\p{L}{2}/u.test(name) ? new RegExp(pattern, 'iu').exec(label) : null;
   return found === null ? undefined : { value: found[1] };

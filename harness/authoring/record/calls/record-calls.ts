@@ -1,4 +1,5 @@
 /** Draws diagrams of recorded calls. README.md describes the steps. */
+import { partsOfName } from '../../../core/base/words/index.ts';
 import { counted } from '../../../core/base/text/index.ts';
 import { callsIn, callTreesOf, type CallNode } from '../../../extras/calls/checker/index.ts';
 import type { CallsFacts, Outlines, Trace } from '../../../core/trace/index.ts';
@@ -259,11 +260,7 @@ const namesOf = (candidates: readonly Candidate[]): string[] => [
 
 /** One word, such as `create`, needs its receiver. */
 function headingOf({ kind, label, title, receiver }: Entry): string {
-  const words =
-    label
-      .replace(/(\p{Ll})(\p{Lu})/gu, '$1 $2')
-      .toLowerCase()
-      .match(/[\p{L}\p{N}]+/gu) ?? [];
+  const words = partsOfName(label);
   const text = words.length > 1 ? words.join(' ') : `${words.join()} (${receiver})`;
   return kind === 'route' ? title : text.replace(/^./u, (first) => first.toUpperCase());
 }

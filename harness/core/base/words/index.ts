@@ -4,6 +4,6 @@ export { alarmTest, ERROR, MAY_BE_FAILURE, REFUSAL } from './failures.ts';
 export { HEARTBEAT_WORDS, isHeartbeat, isHeartbeatAnswer, isHeartbeatRequest } from './heartbeats.ts';
 export { CALM_LEVELS, errorLevelIn, LEVELS } from './levels.ts';
 export { partsOfName, withSpacedWords } from './names.ts';
-export { NOT_WORDS, OMISSION_WORDS } from './negations.ts';
+export { hasNegation, NOT_WORDS } from './negations.ts';
 export { FOREIGN_FAILURE } from './other-languages.ts';
 export { LINKING_WORDS, MESSAGE_WORDS, RECEIVING_WORDS, SENDING_WORDS, SUCCESS_WORDS } from './steps.ts';

@@ -1,5 +1,13 @@
 /** A reply arrow in prose takes any text. But `error` is not `charged`, even if no event has that name. */
-import { ERROR, MAY_BE_FAILURE, REFUSAL, partsOfName, suggestsError, FOREIGN_FAILURE } from '../../base/words/index.ts';
+import {
+  NOT_WORDS,
+  ERROR,
+  MAY_BE_FAILURE,
+  REFUSAL,
+  partsOfName,
+  suggestsError,
+  FOREIGN_FAILURE,
+} from '../../base/words/index.ts';
 import { callsOfReply, errorBranches, plainLabel, type Contract, type ContractMessage } from '../../contract/index.ts';
 import { RPC_ERROR, type TraceEvent } from '../../trace/index.ts';
 import { perContract } from './per-contract.ts';
@@ -9,7 +17,7 @@ import { canAgree, readStatus } from './status.ts';
 type Setback = 'error' | 'rpc-error' | 'refusal';
 
 /** `no error`, `error: null` and `failed jobs: 0` report none, but `error: no stock` does. */
-const NEGATION_BEFORE = /\b(?:no|not|without|0|ok) /u;
+const NEGATION_BEFORE = new RegExp(String.raw`\b(?:${NOT_WORDS}|0|ok) `, 'u');
 const NEGATION_AFTER = /^\S+ (?:false|null|nil|none|0)\b|^\S+ \S+ 0$/u;
 /** Later words are details, which may mention anything. */
 const LEADING_WORDS = 4;

@@ -1,9 +1,9 @@
 /** The sender of a one-way message does not wait. So a line that its receiver writes may come after any later step. */
-import { SENDING_WORDS } from '../../base/words/index.ts';
+import { RECEIVING_WORDS, SENDING_WORDS } from '../../base/words/index.ts';
 import type { Entry } from './events.ts';
 import { endOf, isNamed, type Hit } from './matcher.ts';
 
-const HANDLING = /\b(?:receiv(?:ed|ing)|handl(?:ed|ing)|consum(?:ed|ing))\b/i;
+const HANDLING = new RegExp(String.raw`\b(?:${RECEIVING_WORDS})\b(?!=)`, 'i');
 const SENDING = new RegExp(String.raw`(?<![a-z])(?:${SENDING_WORDS})(?![a-z=])|->`, 'i');
 /** The last word of a logger or a tag, as in `shop.mailer:`, `[Mailer]` and `Mailer -`. `to mailer:` is none. */
 const LOGGER = /(?<!\bto |> ?|[\p{L}\p{N}_-])[\p{L}\p{N}_-]+(?=:|\]| - )/giu;

@@ -1,4 +1,5 @@
 /** The names that people give to the fields of an event. They are compared ignoring case and punctuation. */
+import { withSpacedWords } from '../../base/words/index.ts';
 import { flatEntries, isTooDeep, KIND_WORDS } from '../normalize-record.ts';
 import type { JsonObject } from '../validate-record.ts';
 
@@ -83,8 +84,7 @@ export const endIn = (value: string): End | undefined => END_WORDS.get(value.toL
 
 /** The lower-case words of a name or a short value: `onMessage_sent` has three. */
 export const wordsOf = (text: string): readonly string[] =>
-  text
-    .replace(/([a-z])([A-Z])/g, '$1 $2')
+  withSpacedWords(text)
     .toLowerCase()
     .match(/[a-z]+/g) ?? [];
 

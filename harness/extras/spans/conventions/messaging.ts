@@ -1,4 +1,5 @@
 /** Message brokers and task queues. */
+import { withSpacedWords } from '../../../core/base/words/index.ts';
 import {
   allTexts,
   firstText,
@@ -86,9 +87,8 @@ export const messaging: Convention = {
   effect: () => 'write',
   targetIn: (label) => label,
   isVerb: (word, isBesideName) =>
-    word
-      .replace(/^basic\./u, '')
-      .split(/_|(?<=[a-z])(?=[A-Z])/u)
+    withSpacedWords(word.replace(/^basic\./u, ''))
+      .split(/[_ ]/u)
       .every((part) => VERB.test(part.toLowerCase()) || (isBesideName && VERB_OR_TOPIC.test(part.toLowerCase()))),
   isCommand: (word) => /^(?:(?:un)?sub(?:scribes?)?|n?ack\w*)$/iu.test(word),
 };

@@ -1,3 +1,5 @@
+import { withSpacedWords } from '../../../core/base/words/index.ts';
+
 /** Recognizes the stores that people draw as participants, and the libraries through which code reaches them. */
 
 /** A kind of store. The name is also the word that a diagram uses most for it. */
@@ -68,8 +70,7 @@ export function storesOf(code: {
   if (isQuerySet(code)) return ['database'];
   // A variable called `io` is usually a socket server.
   const names = [library, ...receiver.filter((name) => name !== 'io')].join(' ');
-  const words = names
-    .replace(/(?<=[a-z])(?=[A-Z])/gu, ' ')
+  const words = withSpacedWords(names)
     .toLowerCase()
     .replace(/socket\.io/u, '')
     .split(/[^a-z0-9]+/u);

@@ -1,4 +1,5 @@
 /** Reads the type and the content of a server-sent event or a WebSocket message. */
+import { HEARTBEAT_WORDS } from '../../../core/base/words/index.ts';
 import { contentOf, fieldsOf, isFields, limited, textOf, type Content } from './bodies.ts';
 import type { Body, StreamMessage } from './exchange.ts';
 
@@ -16,7 +17,7 @@ export interface Payload {
 }
 
 const TYPE_FIELDS = ['type', 'kind', 'event', 'action', 't', 'op'];
-const HEARTBEAT = /^(?:\w+[:._])?(?:ping|pong|heart_?beat(?:_ack)?|keep[-_]?alive|ka)$/iu;
+const HEARTBEAT = new RegExp(String.raw`^(?:\w+[:._])?(?:(?:${HEARTBEAT_WORDS})(?:_ack)?|pong|ka)$`, 'iu');
 /** What a message type must look like. Any other value in a field such as `type` is treated as data. */
 const NAME = /^[\w$@[][\w$@\]:./ -]{0,79}$/u;
 const TEXT_CHARS_MAX = 1024;

@@ -1,4 +1,5 @@
 /** Finds values among the fields of an event, whatever their spelling and depth. */
+import { withSpacedWords } from '../../../core/base/words/index.ts';
 import { flatEntries, isTooDeep } from '../../../core/trace/normalize-record.ts';
 import { inferredId } from '../../../core/trace/plain/index.ts';
 import type { TraceEvent } from '../../../core/trace/index.ts';
@@ -18,11 +19,7 @@ const PAIR = /"(\w+)":\s*"?([\w./-]+)/g;
 const IGNORED = /\.(?:labels|annotations|selector|template)\.|^\.(?:from|to|source|src|dst|dest|sender|receiver)\./;
 
 const pathOf = (name: string): string =>
-  `.${name}`
-    .replace(/([a-z])([A-Z])/g, '$1 $2')
-    .toLowerCase()
-    .replace(/[-_]/g, ' ')
-    .replace('replica set', 'replicaset');
+  withSpacedWords(`.${name}`).toLowerCase().replace(/[-_]/g, ' ').replace('replica set', 'replicaset');
 
 /** The fields that have a value, followed by those that the text has as `pod=web`. */
 export function fieldsOf(event: TraceEvent): readonly Field[] {

@@ -1,4 +1,5 @@
 /** The usual names of Kubernetes components and resources. */
+import { withSpacedWords } from '../../../core/base/words/index.ts';
 import { foldName } from '../../../core/contract/patterns/names.ts';
 import { plainLabel } from '../../../core/contract/patterns/spellings.ts';
 import type { Lifeline, Selector } from '../../../core/contract/types.ts';
@@ -127,9 +128,8 @@ export const LABEL_LENGTH_MAX = 300;
 
 /** A name or label as lower-case words with one space between them: `createRS()` is `create replicaset`. */
 export const wordsOf = (text: string): string =>
-  inEnglish(plainLabel(text.slice(0, LABEL_LENGTH_MAX)))
-    .replaceAll('\\n', ' ')
-    .replace(/([a-z])([A-Z])|([A-Z])([A-Z][a-z]{2})|([a-z]{2})(\d)/g, '$1$3$5 $2$4$6')
+  withSpacedWords(inEnglish(plainLabel(text.slice(0, LABEL_LENGTH_MAX))).replaceAll('\\n', ' '))
+    .replace(/(?<=[a-z]{2})(?=\d)/g, ' ')
     .toLowerCase()
     .replace(/[^a-z\d]+/g, ' ')
     .replace(/\b(replica sets?|rs)\b/g, 'replicaset')

@@ -1,4 +1,5 @@
 /** Finds the failures that a diagram draws as a branch, as `alt PaymentError` does below a call. */
+import { hasNegation } from '../../../../core/base/words/index.ts';
 import { errorBranches, type Contract, type DrawnOperand } from '../../../../core/contract/index.ts';
 import { perContract } from '../../../../core/checker/matching/per-contract.ts';
 import { lockedName, partsOfCall } from '../../lock-entries/index.ts';
@@ -37,7 +38,7 @@ const branchesOf = perContract((contract): Branch[] => {
   const { around, branches } = errorBranches(contract);
   const labelled = new Set([...branches.values()].flat());
   const isError = (one: DrawnOperand): boolean =>
-    labelled.has(one) || (CATCHES.test(one.text) && !/\b(?:no|not|without)\s/iu.test(one.text));
+    labelled.has(one) || (CATCHES.test(one.text) && !hasNegation(one.text));
   const messagesIn = (operands: readonly DrawnOperand[]): number[] =>
     contract.messages
       .filter(({ drawn }) => around.get(drawn)?.some((one) => operands.includes(one)))
