@@ -258,6 +258,7 @@ const CHECKER_LAYERS = [
   'summary',
   'planning',
   'review',
+  'rules',
   'results',
   'separate-logs',
   'values',

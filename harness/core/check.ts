@@ -9,6 +9,7 @@
  * does the rest. A large trace takes the same steps one partition at a time, and recorded calls one run at a time
  * (checker/in-memory/check-run.ts).
  */
+import { withRules } from './checker/rules/apply.ts';
 import type { Contract } from './contract/index.ts';
 import type { Trace } from './trace/index.ts';
 import type { SpecVerdict } from './verdict/index.ts';
@@ -67,8 +68,8 @@ export function findingsOfTrace(drawn: Contract, trace: Trace, source: Source, o
   //      A search that reaches its bound is inconclusive. monitor/search/declined.ts lists what it leaves to the monitor.
   const findings = monitorRuns(runs, trace, options);
 
-  // 5. A value that could not be compared is a finding too.
-  return withValueFindings(findings, values, trace.events);
+  // 5. The rules that the diagram states in words compare the runs. A value that could not be compared is a finding too.
+  return withValueFindings(withRules(findings, trace), values, trace.events);
 }
 
 /** The source of native and plain events, which say themselves what they belong to: by a key, a trace ID or a parent. */

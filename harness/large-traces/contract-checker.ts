@@ -295,6 +295,7 @@ export class ContractChecker {
       plan: { ...this.plan, losses },
       begun,
       complete: isComplete(facts, this.#options.complete),
+      merge,
       isMerged: hasSeveralLogs(merge),
     };
     const result = withinLimits(() =>

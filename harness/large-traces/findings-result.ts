@@ -1,6 +1,6 @@
 /** Reduces the findings of a check in memory to a result that can be saved and merged. */
 import type { PartitionOptions } from '../core/checker/in-memory/options.ts';
-import type { PartitionResult } from '../core/checker/results/partition-result.ts';
+import { emptyResult, withMarks, type PartitionResult } from '../core/checker/results/partition-result.ts';
 import { ResultBuilder } from '../core/checker/results/result-builder.ts';
 import { plainEvent, tabulate } from '../core/checker/results/tabulate.ts';
 import { danglingIdWarnings } from '../core/checker/summary/dangling-ids.ts';
@@ -24,6 +24,7 @@ export function resultOfFindings(
   const builder = new ResultBuilder(options.listAll);
   for (const instance of findings.instances) builder.addInstance(instance);
   builder.addTables(tabulate(findings), 1);
+  if (findings.marks !== undefined) builder.add(withMarks(emptyResult(), findings.marks));
   addEvents(builder, findings);
   addUnmatched(builder, findings);
   if (valuePlan === undefined) {

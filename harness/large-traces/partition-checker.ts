@@ -1,5 +1,5 @@
 import { HAS } from './indexing/index.ts';
-import type { SourcedEvent } from '../core/trace/index.ts';
+import type { MergeFacts, SourcedEvent } from '../core/trace/index.ts';
 import { type CheckPlan, type Prepared, runsOfAdapted, sourceOf } from '../sources/index.ts';
 import type { MatcherOptions } from '../core/checker/matching/matcher.ts';
 import type { EventClasses } from './partition/event-classes.ts';
@@ -18,6 +18,7 @@ import { PARTITION_EVENTS_MAX, type PartitionOptions } from '../core/checker/in-
 /** An indexed trace, or one batch of it, ready to be checked against one contract. */
 export interface IndexedInput extends Pick<Surroundings, 'begun' | 'complete' | 'isMerged'> {
   readonly plan: CheckPlan;
+  readonly merge?: MergeFacts | undefined;
   readonly classes: EventClasses;
   /**
    * The reasons why violations in some traces are unreliable, by trace ID. They were found while adapting span events,

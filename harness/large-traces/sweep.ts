@@ -1,4 +1,6 @@
-import type { InstanceVerdict, Outcome } from '../core/verdict/index.ts';
+import type { RuleRun } from '../core/checker/rules/runs.ts';
+import { withRuleResults } from './rule-runs.ts';
+import { EMPTY_RUN, type InstanceVerdict, type Outcome } from '../core/verdict/index.ts';
 import { blockingCalls, findUnawaited } from '../core/checker/review/unawaited.ts';
 import { ALIGNMENT_BOUNDS } from '../core/checker/alignment/align.ts';
 import type { Signatures } from './fast-path/signature.ts';
@@ -44,6 +46,7 @@ export class Sweep {
    * the numbering from there.
    */
   readonly #lastRuns = new Map<string, number>();
+  readonly #ruleRuns: RuleRun[] = [];
   #isInSegment = false;
   #dfaChecker: ReturnType<typeof createDfaChecker> | undefined;
 
@@ -102,7 +105,9 @@ export class Sweep {
   result(): PartitionResult {
     this.#addReuses();
     addTraceTables(this.#builder, this.#checker.input.plan.contract, this.#checker, this.#isUnmatched);
-    return this.#builder.build();
+    const { contract, spans } = this.#checker.input.plan;
+    const hasRules = contract.rules !== undefined && spans === null && contract.flow === undefined;
+    return hasRules ? withRuleResults(this.#builder.build(), this.#ruleRuns, this.#checker) : this.#builder.build();
   }
 
   /** Checks the entire index as one partition, without a shortcut. */
@@ -141,19 +146,40 @@ export class Sweep {
   }
 
   #addChecked(events: readonly number[], checked: Checked): Checked {
-    for (const instance of checked.instances) this.#addInstance(instance);
+    checked.instances.forEach((instance, at) => {
+      this.#addRuleRun(this.#addInstance(instance), events, checked.steps?.[at]);
+    });
     this.#builder.addTables(checked.tables, 1);
     this.#addEvents(events, checked);
     return checked;
   }
 
-  #addInstance(instance: InstanceVerdict): void {
+  #addRuleRun(
+    { key, run, outcome, taken }: InstanceVerdict,
+    events: readonly number[],
+    steps: NonNullable<Checked['steps']>[number],
+  ): void {
+    if (steps !== undefined)
+      this.#ruleRuns.push({
+        key,
+        run,
+        outcome,
+        taken,
+        arrows: steps.arrows,
+        events: steps.events.map((at) => Number(events[at])),
+      });
+  }
+
+  /** Returns the instance with its final number. */
+  #addInstance(instance: InstanceVerdict): InstanceVerdict {
     const name = JSON.stringify(instance.key);
     const isRenumbered = this.#isInSegment || (name === '{}' && instance.outcome === 'conforms');
     const run = Math.max(instance.run, isRenumbered ? (this.#lastRuns.get(name) ?? 0) + 1 : 0);
     if (isRenumbered && (this.#lastRuns.has(name) || this.#builder.hasRoomFor(instance.outcome)))
       this.#lastRuns.set(name, run);
-    this.#builder.addInstance(run === instance.run ? instance : { ...instance, run });
+    const numbered = run === instance.run ? instance : { ...instance, run };
+    this.#builder.addInstance(numbered);
+    return numbered;
   }
 
   #addEvents(events: readonly number[], { unmatched, timed }: Checked): void {
@@ -186,24 +212,32 @@ export class Sweep {
     const needsRunNumbers = this.#isInSegment && !this.#checker.input.complete;
     if (!needsRunNumbers && !variant.instances.some(({ outcome }) => this.#mayList(outcome))) {
       reuses.unlisted++;
+      variant.steps?.forEach((steps, at) => {
+        this.#addRuleRun(this.#repeatOf(variant, at), events, steps);
+      });
       return;
     }
     this.#listRepeat(events, variant, reuses.all);
   }
 
   /** Lists the instances of a variant with the keys and events of its nth repeat. */
-  #listRepeat(events: readonly number[], { instances, keys, quotes }: Variant, nth: number): void {
-    const { partitions, options } = this.#checker;
-    const valueOf = (number: number): string =>
-      partitions.index.values.decode(this.#signatures.values.values[number] ?? 0);
+  #listRepeat(events: readonly number[], variant: Variant, nth: number): void {
+    const { instances, quotes, steps } = variant;
     const mayBeShown =
-      options.listAll === true || nth <= SHOWN_MAX.repeats || this.#listed('violates') < SHOWN_MAX.runs;
-    instances.forEach((instance, at) => {
-      const key = Object.fromEntries((keys[at] ?? []).map(([name, number]) => [name, valueOf(number)]));
-      const run = { ...instance, key };
-      if (quotes === undefined) this.#addInstance(run);
-      else this.#addInstance(withOwnEvents(this.#checker, events, mayBeShown ? run : withShortExcerpt(run), quotes));
-    });
+      this.#checker.options.listAll === true || nth <= SHOWN_MAX.repeats || this.#listed('violates') < SHOWN_MAX.runs;
+    for (const at of instances.keys()) {
+      const run = this.#repeatOf(variant, at);
+      const own = quotes && withOwnEvents(this.#checker, events, mayBeShown ? run : withShortExcerpt(run), quotes);
+      this.#addRuleRun(this.#addInstance(own ?? run), events, steps?.[at]);
+    }
+  }
+
+  /** An instance of a variant with the key that it has in the current partition. */
+  #repeatOf({ instances, keys }: Variant, at: number): InstanceVerdict {
+    const valueOf = (number: number): string =>
+      this.#checker.partitions.index.values.decode(this.#signatures.values.values[number] ?? 0);
+    const key = Object.fromEntries((keys[at] ?? []).map(([name, number]) => [name, valueOf(number)]));
+    return { ...(instances[at] ?? EMPTY_RUN), key };
   }
 
   #addReuses(): void {

@@ -7,7 +7,7 @@ import type { ValueTrace } from '../core/checker/values/survey.ts';
 import { isMark, isValueMark } from '../core/checker/matching/value-marks.ts';
 import { checkedMarksOf } from '../core/checker/monitor/values/run-values.ts';
 import { indexMarked, type TraceIndex } from './indexing/index.ts';
-import { projectionOf } from './partition/projection.ts';
+import { fieldsInWords, projectionOf } from './partition/projection.ts';
 
 /** The result of `check` for the trace as its values read it. Undefined if no value applies. */
 export function resultByValues(
@@ -55,6 +55,7 @@ export function indexOfReading(recorded: TraceIndex, { contract, forEach }: Valu
   const projection = projectionOf([contract]);
   const isMatched = (name: string): boolean =>
     projection.isMatched(name) || checkedMarksOf(contract).computed.includes(name);
-  const isKept = (name: string): boolean => isMark(name) && !isMatched(name);
+  const isKept = (name: string): boolean =>
+    !isMatched(name) && (isMark(name) || fieldsInWords(contract).some((fields) => fields.isRead(name)));
   return indexMarked(recorded, { ...projection, isMatched, isKept }, forEach);
 }

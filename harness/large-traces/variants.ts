@@ -1,3 +1,4 @@
+import { placesOf, stepsAmong, withoutSteps, type RuleRun } from '../core/checker/rules/runs.ts';
 import { NumberLists } from './indexing/index.ts';
 import type { InstanceVerdict, QuotedEvent } from '../core/verdict/index.ts';
 import type { MatchedEvent } from '../core/checker/matching/matcher.ts';
@@ -14,6 +15,8 @@ export type QuotePositions = ReadonlyMap<QuotedEvent, number>;
 /** What checking a partition found. Events are given by their position in the partition. */
 export interface Checked {
   readonly instances: readonly InstanceVerdict[];
+  /** By instance, if the diagram has rules. */
+  readonly steps?: readonly (Pick<RuleRun, 'events' | 'arrows'> | undefined)[];
   readonly tables: PartitionResult['tables'];
   readonly dependencies: Dependencies;
   readonly matched: readonly MatchedEvent[];
@@ -65,8 +68,10 @@ export function summarize(checker: PartitionChecker, events: readonly number[], 
   const { contract, instances, inside, trace } = findings;
   const { isMember, hasSeveralClocks } = checker.partitions;
   const unmatched = new Set(findings.unmatched);
+  const places = contract.rules && placesOf(trace.events);
   return {
-    instances,
+    instances: instances.map(withoutSteps),
+    ...(places && { steps: instances.map((one) => stepsAmong(one, places)) }),
     tables: tabulate(findings),
     // Only a partition of native events may need other partitions to prove an order. Spans of different traces prove
     // nothing about each other's order.

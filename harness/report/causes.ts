@@ -153,6 +153,7 @@ function violationTitle(spec: SpecVerdict, violation: Violation, { quoteArrow, d
   const ends = event === null ? '' : ` from ${event.from} to ${event.to}`;
   const subject = drawn === undefined ? `a message${ends}` : quoteArrow(drawn, kind === 'missing' ? null : event);
   const other = spec.arrows[mustFollow ?? -1];
+  if (violation.rule !== undefined) return `${subject} breaks the rule ${quote(violation.rule.text)}`;
   switch (kind) {
     case 'out-of-order':
       if (violation.isUnawaited === true) return `${subject} is not awaited`;

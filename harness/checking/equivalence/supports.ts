@@ -56,6 +56,8 @@ const SUPPORT: Readonly<Record<Part, 'compared' | 'ignored' | Declined>> = {
   closedToWrites: rule('closed', ({ closedToWrites }) => closedToWrites),
   forbidden: rule('forbid', ({ forbidden }) => forbidden),
   since: rule('since', ({ since }) => since),
+  rules: rule('rules in notes', ({ rules }) => rules?.map((one) => ({ ...one, file: '', line: 0 }))),
+  unreadRules: 'ignored',
   ends: rule('ends', ({ ends }) => ends),
   runs: rule('runs', ({ runs }) => runs),
   errors: rule('errors', ({ errors }) => errors),

@@ -11,7 +11,7 @@ const TEXT_MAX = 200;
 
 /** The lines on the texts that are checked, and on the others. Only the diagram has the notes. */
 export function textSections(contract: Contract, diagram: Diagram | undefined): [string, string[]][] {
-  const notes = diagram === undefined ? [] : readNotes(diagram, arrowsAboveExits(contract));
+  const notes = diagram === undefined ? [] : readNotes(diagram, arrowsAboveExits(contract), contract.rules);
   const texts = [...readTexts(contract), ...notes].sort(byPosition);
   const linesOf = (isChecked: boolean): string[] =>
     textLines(

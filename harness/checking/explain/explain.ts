@@ -1,4 +1,4 @@
-import { callsOfReply } from '../../core/contract/index.ts';
+import { describeRule, callsOfReply } from '../../core/contract/index.ts';
 import { overtakenPairs } from '../../core/contract/ordering/overtaking.ts';
 import { forbiddenRule } from '../../core/contract/patterns/event-pattern.ts';
 import { printWords } from '../../core/contract/patterns/label-words.ts';
@@ -149,6 +149,10 @@ function ruleLines(contract: Contract): string[] {
         : [],
     ),
     ...timings.map(({ from, to, maxMs }) => `${linesOf(to)} comes within ${maxMs} ms after ${linesOf(from)}`),
+    ...(contract.rules ?? []).map((rule) => `"${clean(rule.text)}": ${clean(describeRule(contract, rule))}`),
+    ...(contract.unreadRules ?? []).map(
+      ({ text, advice }) => `"${clean(text)}" is not read as a rule: ${clean(advice)}`,
+    ),
     ...forbidden.map((rule) => `"${clean(rule.name)}" ${forbiddenRule(rule)}: ${patternText(contract, rule)}`),
     ...(contract.ends === undefined ? [] : [`an instance ends at ${patternText(contract, contract.ends)}`]),
     ...exceptionLines(contract, (pattern) => patternText(contract, pattern)),

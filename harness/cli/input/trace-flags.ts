@@ -64,7 +64,9 @@ export const traceReadOptions = (
 ): TraceReadOptions => ({
   contracts,
   partial: partial === true,
-  hasTimeRules: contracts.some(({ timings = [] }) => timings.length > 0),
+  hasTimeRules: contracts.some(
+    ({ timings = [], rules = [] }) => timings.length > 0 || rules.some(({ kind }) => kind === 'within'),
+  ),
   ...(timeUnit === undefined ? {} : { timeUnit }),
   ...(field === undefined ? {} : { fields: field }),
 });

@@ -1,5 +1,5 @@
-import { randomUUID } from 'node:crypto';
-import { emptyResult } from '../../core/checker/index.ts';
+import { createHash, randomUUID } from 'node:crypto';
+import { emptyResult, type PartitionResult } from '../../core/checker/index.ts';
 import type { StreamedCheck } from '../../checking/driver/index.ts';
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { planOfResult, specResultOf } from '../../checking/shards/index.ts';
@@ -90,7 +90,7 @@ export function saveCheckResult(
   checked: StreamedCheck & { readonly errors: readonly Diagnostic[] },
 ): Promise<readonly Diagnostic[]> {
   const results = loaded.specs.map(({ contract }, index) => {
-    const partition = checked.results[index] ?? emptyResult();
+    const partition = withDigests(checked.results[index] ?? emptyResult());
     return specResultOf(partition, planOfResult(contract, partition));
   });
   return saveResult(io, file, loaded, {
@@ -98,4 +98,11 @@ export function saveCheckResult(
     results,
     diagnostics: [...checked.summary.diagnostics, ...checked.errors],
   });
+}
+
+/** The values of a group may be secret. Masking would make them all equal. */
+function withDigests(result: PartitionResult): PartitionResult {
+  const digestOf = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 24);
+  const marks = result.marks?.map((own) => own.map((mark) => ({ ...mark, group: digestOf(mark.group) })));
+  return { ...result, ...(marks && { marks }) };
 }

@@ -26,7 +26,7 @@ const HEAD_BYTES = 4096;
 const LOG_HEAD_BYTES = 65_536;
 const FILES_SHOWN = 8;
 /** For a name without compression and rotation. */
-const LOG_NAME = /\.(?:log|out|jsonl|ndjson)(?:-\d+)?$|(?:^|[\\/])(?:syslog|messages)$/i;
+const LOG_NAME = /\.(?:log|out|jsonl|ndjson|clef)(?:-\d+)?$|(?:^|[\\/])(?:syslog|messages)$/i;
 
 /** The size is fixed here, so that every pass reads the same bytes of a file that is still growing. */
 export async function fileInput(name: string): Promise<ByteInput> {

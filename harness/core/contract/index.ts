@@ -115,3 +115,5 @@ export { valueRulesOf } from './values/rules.ts';
 export { recordedField, unrecordedFieldNotes } from './replicas/counted-fields.ts';
 export { BLOCKING_KINDS, type BlockingKind } from './binding/blocking-kinds.ts';
 export { isForEach } from './patterns/loop-label.ts';
+export { describeRule, namesOfRule, spellingsOf } from './rules/describe.ts';
+export type { Rule, RuleText } from './rules/types.ts';

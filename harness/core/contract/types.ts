@@ -7,6 +7,7 @@ import type { Diagram, FragmentKind } from '../diagram/index.ts';
 import type { LockState } from './lock-types.ts';
 import type { ArrowReading, Flow } from './flow-types.ts';
 import type { FanOut, Group, Roles, UnreadText } from './replicas/types.ts';
+import type { Rule, UnreadRule } from './rules/types.ts';
 import type { CheckedValues, ValueSettings } from './values/types.ts';
 import type { TextReading } from './text-readings.ts';
 
@@ -532,6 +533,9 @@ export interface Contract {
   readonly untied?: readonly UntiedFragment[];
   readonly exceptions?: readonly ContractException[];
   readonly timings?: readonly Timing[];
+  /** The rules that the diagram states in words, and the texts that only look like one. */
+  readonly rules?: readonly Rule[];
+  readonly unreadRules?: readonly UnreadRule[];
   readonly forbidden?: readonly Forbidden[];
   /** A phrase. The lines of a log before the first one with it are left out. */
   readonly since?: string;

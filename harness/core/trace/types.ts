@@ -92,6 +92,8 @@ export interface MergeFacts {
   /** The times that events of several such files share. */
   readonly tiedTimes: ReadonlySet<number>;
   readonly doubts: readonly MergeDoubt[];
+  /** The time of the send or receipt at a position, on the clock of its own log. */
+  readonly timeAt?: (position: number) => number;
 }
 
 /** Why a merged trace may not be what happened. It concerns only diagrams that draw its `event` and `field`, if it has them. */

@@ -1,4 +1,5 @@
 /** The texts of a diagram that say more than its arrows do, and whether they are checked. */
+import type { RuleText } from '../contract/index.ts';
 import type { Diagram, Note } from '../diagram/index.ts';
 import type { SpecVerdict, UncheckedText } from './types.ts';
 
@@ -25,23 +26,30 @@ export const byPosition = (one: UncheckedText, other: UncheckedText): number =>
 
 /** Adds the unchecked notes of a diagram to its verdict. A contract has no notes, so the checker cannot list them. */
 export function withDrawnNotes(verdict: SpecVerdict, diagram: Diagram): SpecVerdict {
-  const { outcome, uncheckedTexts = [], arrowsAboveExits } = verdict;
+  const { outcome, uncheckedTexts = [], arrowsAboveExits, rules } = verdict;
   if (outcome === 'vacuous') return verdict;
-  const others = uncheckedTexts.filter(({ kind }) => kind !== 'note').map((text) => ({ ...text, isChecked: false }));
-  return { ...verdict, ...listUnchecked([...others, ...readNotes(diagram, arrowsAboveExits)]) };
+  const isNote = ({ kind, line }: UncheckedText): boolean =>
+    kind === 'note' && diagram.notes.some(({ at }) => at.line === line);
+  const others = uncheckedTexts.filter((text) => !isNote(text)).map((text) => ({ ...text, isChecked: false }));
+  return { ...verdict, ...listUnchecked([...others, ...readNotes(diagram, arrowsAboveExits, rules)]) };
 }
 
 type Reading = Pick<DrawnText, 'isChecked' | 'how'>;
 
 const PROSE: Reading = {
   isChecked: false,
-  how: 'a note is prose; in the binding, `within` checks a time limit, and `forbid` a message that must not occur',
+  how: 'a note is prose, unless it is one of the sentences in docs/reference/rules.md',
 };
 const EXIT: Reading = { isChecked: true, how: "with recorded calls, the participant's call ends here" };
+const RULE: Reading = { isChecked: true, how: 'it states a rule' };
 const TITLE: Reading = { isChecked: true, how: "the binding's `scenario` begins here" };
 
 /** The notes of a diagram. The last note directly below each of `arrowsAboveExits` ends a call. */
-export function readNotes(diagram: Diagram, arrowsAboveExits: readonly number[] = []): DrawnText[] {
+export function readNotes(
+  diagram: Diagram,
+  arrowsAboveExits: readonly number[] = [],
+  rules: readonly RuleText[] = [],
+): DrawnText[] {
   const exits = new Set(
     arrowsAboveExits.map((arrow) =>
       diagram.notes.findLast(({ before, borders = 0 }) => before === arrow + 1 && borders === 0),
@@ -50,6 +58,7 @@ export function readNotes(diagram: Diagram, arrowsAboveExits: readonly number[] 
   const titles = new Set(diagram.scenario?.own.map((key) => onOneLine(key).toLowerCase()));
   const readingOf = (note: Note): Reading => {
     if (exits.has(note)) return EXIT;
+    if (rules.some(({ file, line }) => line === note.at.line && file === (note.at.file ?? diagram.file))) return RULE;
     return note.before === 0 && titles.has(onOneLine(note.text).toLowerCase()) ? TITLE : PROSE;
   };
   return diagram.notes

@@ -1,5 +1,5 @@
-import type { Contract, DrawnArrow, LockEntry, Order } from '../contract/index.ts';
-import type { CodeSite, Attribute } from '../trace/index.ts';
+import type { Contract, DrawnArrow, LockEntry, Order, RuleText } from '../contract/index.ts';
+import type { CodeSite, Attribute, SourcedEvent } from '../trace/index.ts';
 import type { EditedDiagram, Remedy } from './remedy.ts';
 import type { Finding, Note } from './findings.ts';
 import type { Outcome } from './kinds.ts';
@@ -72,6 +72,8 @@ export interface Violation {
   readonly expected: readonly number[];
   /** For `wrong-status`: the status is drawn for another arrow of the same request, so a lost event could explain it. */
   readonly isDrawnElsewhere?: true;
+  /** The sentence of the diagram that it breaks. */
+  readonly rule?: RuleText;
   /** For `out-of-order`: the arrow's caller went on without waiting for it. */
   readonly isUnawaited?: true;
   /** The members of a group that it is about: those at fault, or those that had answered. */
@@ -95,6 +97,8 @@ export interface Excerpt {
   readonly violating: boolean;
   /** The members at the two ends, where those are on lifelines with members. */
   readonly members?: { readonly from?: string; readonly to?: string };
+  /** With a rule between runs: the event is of the other run. */
+  readonly isOfOtherRun?: true;
   /** An answer that had arrived when a count fell short. */
   readonly isCounted?: true;
   /** Only in a timeline: the earlier hops of a relayed message. */
@@ -135,6 +139,8 @@ export interface InstanceVerdict {
   readonly finding?: Finding;
   /** From the monitor. They become notes of the diagram, so no verdict keeps them. */
   readonly valueNotes?: readonly ValueNote[];
+  /** From the monitor, if the diagram has rules: the events that arrows consumed. No verdict keeps them. */
+  readonly steps?: readonly { readonly sourced: SourcedEvent; readonly arrow: number }[];
   /** The number of events that arrows consumed. */
   readonly events: number;
   readonly violations: readonly Violation[];
@@ -341,6 +347,8 @@ export interface SpecVerdict {
   readonly uncheckedTexts?: readonly UncheckedText[];
   /** With recorded calls: the arrows below which a note was read as the end of a call. Left out of JSON. */
   readonly arrowsAboveExits?: readonly number[] | undefined;
+  /** The rules that the diagram states in words. */
+  readonly rules?: readonly RuleText[];
   /** Counts the arrows that have a `callStatus`. Present if one was not checked, so that a pass conforms only in part. */
   readonly calls?: { readonly checked: number; readonly drawn: number };
   /** With recorded calls: present if some tests in the lock did not run. */

@@ -25,6 +25,8 @@ const SUPPORT: Readonly<Record<Part, 'supported' | 'declined' | ((contract: Cont
   isOfControlPlane: 'supported',
   roles: 'supported',
   since: 'supported',
+  unreadRules: 'supported',
+  rules: 'declined',
   ...forParts('declined', ['isBindingShipped', 'readings', 'outdated', 'uncompared', 'flow', 'join']),
   ...forParts('declined', ['entryStatus', 'tests', 'lock', 'checked', 'unawaited', 'closed', 'closedToWrites']),
   ...forParts('declined', ['connections', 'hasMembers', 'exceptions', 'timings', 'forbidden', 'ends', 'runs']),

@@ -1,3 +1,5 @@
+import { conditionFieldsOf } from '../../core/checker/summary/unread-rules.ts';
+import { ruleFieldsOf } from '../../core/checker/rules/runs.ts';
 import { compileExpression, conditionExpressionsIn, namesRead, type Contract } from '../../core/contract/index.ts';
 import { FIELDS_MARK, hashOfAttributes } from '../../core/trace/index.ts';
 import type { Projection } from '../indexing/index.ts';
@@ -5,6 +7,7 @@ import { isPairedInOrder } from '../../core/checker/monitor/search/flights.ts';
 import { MATCHED_ATTRIBUTES } from '../../core/checker/matching/content.ts';
 import { frameAttributes } from '../../core/checker/matching/frames.ts';
 import { mayUseValues } from '../../core/checker/values/read-by-values.ts';
+import type { Fields } from '../../core/checker/matching/field-values.ts';
 import { fieldsOf } from '../../core/checker/values/event-values.ts';
 import { HISTORY_ATTRIBUTES } from '../../sources/kubernetes/objects/index.ts';
 import { OBJECT_ATTRIBUTES } from '../../sources/kubernetes/owners/index.ts';
@@ -24,7 +27,7 @@ export const relayLinksOf = ({ messages }: Contract): readonly string[] => [
 export function projectionOf(contracts: readonly Contract[]): Projection {
   const { identifiers, prefixes, ...read } = attributesRead(contracts);
   const frames = contracts.flatMap(({ messages }) => messages.flatMap(({ match }) => match.frame ?? []));
-  const drawnFields = contracts.filter(mayUseValues).map(fieldsOf);
+  const drawnFields = [...contracts.filter(mayUseValues).map(fieldsOf), ...contracts.flatMap(fieldsInWords)];
   const followed = contracts.some(({ flow }) => flow !== undefined)
     ? [...HISTORY_ATTRIBUTES, ...OBJECT_ATTRIBUTES]
     : [];
@@ -62,3 +65,9 @@ export function attributesRead(contracts: readonly Contract[]): {
   }
   return { matched, identifiers, prefixes };
 }
+
+/** The fields that the rules and the unread conditions of a diagram name. */
+export const fieldsInWords = (contract: Contract): readonly Fields[] => [
+  ruleFieldsOf(contract),
+  conditionFieldsOf(contract),
+];

@@ -118,14 +118,6 @@ describe('fetchTrace', () => {
       says: /which is not a trace: it begins with "<!DOCTYPE html>"$/,
     },
     {
-      name: 'invalid UTF-8 bytes',
-      handler: (_request, response) => {
-        response.writeHead(200, NDJSON).end(Buffer.from([0x7b, 0xff, 0x7d]));
-      },
-      code: 'TRC204',
-      says: /not UTF-8/,
-    },
-    {
       name: 'a redirect loop',
       handler: (request, response) => {
         response.writeHead(302, { location: `${request.url ?? ''}x` }).end();

@@ -69,15 +69,15 @@ export const failureQuestions = ({ failures }: LineFacts): readonly Question[] =
     prevents: 'nothing',
     kind: 'undrawn-error',
     subjects: [text],
-    text: `${named(text)} may have failed: its label stands with ${named(alarm)} in ${linesLike(count, example)}; draw that case and give it a "line"`,
+    text: `${named(text)} may have failed: its label stands with ${named(alarm)} in ${linesLike(count, example)}; draw that case, or make it violate with forbid: { NAME: { line: PHRASE } }`,
   }));
 
 /** The lines of a start-up leave only their own run undecided. */
-export function startQuestions({ lacksStart, startUp }: LineFacts, { since }: Contract): readonly Question[] {
+export function startQuestions({ lacksStart, startUp, messages }: LineFacts, { since }: Contract): readonly Question[] {
   if (lacksStart)
     return [{ prevents: 'any', text: `no line has the phrase ${quotedPhrase(String(since))} of "since"` }];
   return startUp.slice(0, 1).map((first) => ({
-    prevents: 'pass',
-    text: `the log begins within a run: ${linesLike(startUp.length, first)}; if that is the start-up, add since: { line: PHRASE } with the line that ends it`,
+    prevents: messages.every(({ wordings }) => wordings.length > 0) ? 'pass' : 'any',
+    text: `the log begins within a run: ${linesLike(startUp.length, first)}; if that is the start-up, add since: { line: PHRASE } with the line that ends it; if the newest line comes first, reverse the file`,
   }));
 }

@@ -58,7 +58,8 @@ const questionsOf = (verdict: SpecVerdict, contract: Contract, facts: LineFacts)
   ...facts.messages.flatMap(wordingQuestions),
   ...failureQuestions(facts),
   ...unusualGuesses(facts, contract),
-  ...absentLabelQuestions(facts, contract),
+  ...(facts.startUp.length === 0 ? absentLabelQuestions(facts, contract) : []),
+  ...(facts.areSeparate ? [SEPARATE_FILES] : []),
   ...doubtQuestions(facts, contract),
   ...facts.messages.flatMap((lines) => absentPhraseQuestions(lines, facts)),
   ...unsettledQuestions(contract),
@@ -121,6 +122,11 @@ function unsettledQuestions({ notes, drawn }: Contract): readonly Question[] {
   const text = `the binding says "${NEEDS_REVIEW}" for ${someAndMore(labels, ARROWS_SHOWN)}`;
   return labels.length === 0 ? [] : [{ prevents: 'pass', text }];
 }
+
+const SEPARATE_FILES: Question = {
+  prevents: 'nothing',
+  text: 'each file was taken to have runs of its own; if a run goes through several, draw its ID or name it as "instance"',
+};
 
 const MIXED_CLOCKS: Question = {
   prevents: 'violation',

@@ -36,7 +36,7 @@ const alarmedPhrase = (text: string, { phrase, alarm, count, example }: Wording)
   prevents: 'nothing',
   kind: 'undrawn-error',
   subjects: [text],
-  text: `the phrase ${quotedPhrase(String(phrase))} of ${named(text)} also takes ${linesLike(count, example)}; if ${named(String(alarm))} means that it did not happen, make the phrase longer, and otherwise add a phrase with that word`,
+  text: `the phrase ${quotedPhrase(String(phrase))} of ${named(text)} also takes ${linesLike(count, example)}; if ${named(String(alarm))} means that it did not happen, make the phrase longer or forbid that line, and otherwise add a phrase with that word`,
 });
 
 const phraseOf = (wording: Wording, { wordings }: MessageLines): string =>

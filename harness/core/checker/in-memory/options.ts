@@ -20,6 +20,8 @@ export interface CheckOptions extends SliceBounds {
 
 /** Options for checking a trace in partitions. The limits of `CheckOptions` apply to each partition. */
 export interface PartitionOptions extends CheckOptions {
+  /** False if the result will not be merged with others, so that it needs no marks for the diagram's rules. */
+  readonly keepsMarks?: boolean;
   /** Maximum number of events that are checked together in memory. Default: 1,000,000. */
   readonly partitionEventsMax?: number;
   /** Traces up to this size are checked in one piece, and spans are read in batches of this size. Default: 5,000 events. */

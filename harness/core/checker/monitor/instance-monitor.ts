@@ -15,7 +15,7 @@ import { withParallelHint } from '../violations/loop-hints.ts';
 import { diagnoseRun, nextArrows } from './diagnosis.ts';
 import { explainByNearMatch } from './near-match.ts';
 import { Recovery } from './recovery.ts';
-import { countByArrow, runExcerpt, runTimeline } from './run-report.ts';
+import { runSteps, countByArrow, runExcerpt, runTimeline } from './run-report.ts';
 import { Run } from './run.ts';
 import { withAssumedSend } from './send-search.ts';
 import type { InstanceContext, TraceFacts } from './trace-facts.ts';
@@ -364,6 +364,9 @@ export class InstanceMonitor {
       expected: [],
       excerpt: [],
       taken: countByArrow(this.#machine, this.#run.counts),
+      ...(this.#machine.contract.rules && {
+        steps: runSteps(this.#context, this.#run, this.#letters.slice(this.#runStart, this.#runEnd)),
+      }),
       ...details,
     };
     if (this.#facts.timelines !== true || this.#facts.outcomeOnly === true) return verdict;

@@ -1,4 +1,4 @@
-import type { Excerpt, Violation } from '../../verdict/index.ts';
+import type { InstanceVerdict, Excerpt, Violation } from '../../verdict/index.ts';
 import type { Machine } from '../automaton/step.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { hasFullKey, type Slice } from '../slicing/slices.ts';
@@ -39,6 +39,19 @@ export function runTimeline(
   violation?: Violation,
 ): Excerpt[] {
   return timelineOf(ownEvents(slice, assigned, events), violation?.event ?? null, arrowLookup(machine, assigned));
+}
+
+/** The events among these letters that the run has consumed. */
+export function runSteps(
+  { machine }: InstanceContext,
+  { assigned }: Run,
+  letters: readonly { readonly matchedEvent: MatchedEvent }[],
+): NonNullable<InstanceVerdict['steps']> {
+  const arrowOf = arrowLookup(machine, assigned);
+  return [...new Set(letters.map(({ matchedEvent }) => matchedEvent))].flatMap((event) => {
+    const arrow = arrowOf(event);
+    return arrow === null ? [] : { sourced: event.sourced, arrow };
+  });
 }
 
 /** Omits the events that other instances may have consumed. */

@@ -3,6 +3,7 @@ import type { SourcedEvent, TestStatus } from '../../trace/index.ts';
 import type { PathKind, ValuePlan } from '../../contract/index.ts';
 import type { Finding, InstanceVerdict, NewStep, QuotedEvent, UndrawnWrite } from '../../verdict/index.ts';
 import type { Counted } from '../summary/counted.ts';
+import type { SavedMark } from '../summary/saved-mark.ts';
 import type { LatencyCounts } from './latency-histogram.ts';
 
 /** The first of `count` items that have the same key. */
@@ -167,7 +168,15 @@ export interface PartitionResult {
   readonly instances: readonly InstanceVerdict[];
   readonly tables: { readonly [Table in keyof Items]?: readonly Row<Items[Table]>[] };
   readonly latencies: readonly LatencyCounts[];
+  /** For each trace whose rules were checked. Unlike the rest, these grow with the runs. */
+  readonly marks?: readonly (readonly SavedMark[])[];
 }
+
+/** The result of one trace whose rules were checked. */
+export const withMarks = (result: PartitionResult, marks: () => readonly SavedMark[]): PartitionResult => ({
+  ...result,
+  marks: [marks()],
+});
 
 /** The result of checking no events. */
 export const emptyResult = (): PartitionResult => ({ instances: [], tables: {}, latencies: [] });

@@ -33,6 +33,7 @@ export class ResultBuilder {
   readonly #listed = new Map<Outcome, number>();
   readonly #tables = new Map<keyof Items, Map<string, { key: string; count: number; first: unknown }>>();
   readonly #latencies = new Map<number, LatencyHistogram>();
+  readonly #marks: NonNullable<PartitionResult['marks']>[number][] = [];
   #hasRepeatedId = false;
 
   constructor(listsAll = false) {
@@ -47,7 +48,8 @@ export class ResultBuilder {
     return this.#listsAll || this.listedCount(outcome) < LISTED_MAX[outcome === 'conforms' ? 'conforming' : 'other'];
   }
 
-  add({ instances, tables, latencies }: PartitionResult): void {
+  add({ instances, tables, latencies, marks = [] }: PartitionResult): void {
+    this.#marks.push(...marks);
     for (const instance of instances) this.addInstance(instance);
     this.addTables(tables, 1);
     for (const { arrow, counts, maxMs } of latencies)
@@ -130,6 +132,7 @@ export class ResultBuilder {
       instances: [...this.#instances, ...this.#strayTraffic.values()],
       tables: Object.fromEntries([...this.#tables].map(([table, rows]) => [table, [...rows.values()]])),
       latencies: [...this.#latencies].map(([arrow, { counts, maxMs }]) => ({ arrow, counts, maxMs })),
+      ...(this.#marks.length > 0 && { marks: this.#marks }),
     };
   }
 }

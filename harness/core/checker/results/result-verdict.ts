@@ -1,3 +1,4 @@
+import { withRulesAcross } from '../rules/apply.ts';
 import type { Contract } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import { withArrows, withStatus, type InstanceVerdict, type Outcome, type SpecVerdict } from '../../verdict/index.ts';
@@ -17,7 +18,9 @@ const REPEATS_MAX = 10_000_000;
  */
 export function verdictOfPlanned(contract: Contract, result: PartitionResult): SpecVerdict {
   const { unlisted = [] } = result.tables;
-  const verdict = assemble(findingsOf(contract, result), { isOfCalls: result.tables.layers !== undefined });
+  const verdict = assemble(withRulesAcross(findingsOf(contract, result), result.marks), {
+    isOfCalls: result.tables.layers !== undefined,
+  });
   return withOmitted(
     verdict,
     unlisted.filter(({ first }) => first.outcome !== 'conforms'),

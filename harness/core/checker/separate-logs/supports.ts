@@ -45,7 +45,7 @@ const SUPPORT: Readonly<Record<Part, 'supported' | 'ignored' | Declined>> = {
   isOfControlPlane: 'ignored',
   roles: 'ignored',
   ...forParts('ignored', ['flow', 'join', 'tests', 'lock', 'checked', 'unawaited', 'uncompared']),
-  ...forParts('ignored', ['message.isNeverRetried', 'since']),
+  ...forParts('ignored', ['message.isNeverRetried', 'since', 'rules', 'unreadRules']),
 
   ...forParts('supported', ['v', 'spec', 'binding', 'isBindingShipped', 'drawn', 'bound', 'readings', 'fragments']),
   ...forParts('supported', ['notes', 'unmarked', 'replaced', 'gaps', 'inlined', 'untied', 'unreadTexts']),

@@ -1,3 +1,5 @@
+import { allowForEqualBranches, allowForUnreadCounts } from './unread-diagram.ts';
+import { unreadConditionNotes, unreadRuleNotes } from './unread-rules.ts';
 import { pick } from '../../base/collections/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import type { Trace } from '../../trace/index.ts';
@@ -9,6 +11,7 @@ import {
   worstOf,
   type ArrowVerdict,
   type Finding,
+  type InstanceVerdict,
   type Note,
   type Outcome,
   type SpecVerdict,
@@ -57,7 +60,10 @@ export function assemble(
   monitored: Findings,
   { hints = true, isOfCalls = false, knownMissing = [] }: AssembleOptions = {},
 ): SpecVerdict {
-  const doubted = allowForOtherRoles(monitored.contract, allowForUnknownMembers(monitored));
+  const doubted = [allowForOtherRoles, allowForUnreadCounts, allowForEqualBranches].reduce(
+    (runs: readonly InstanceVerdict[], allow) => allow(monitored.contract, runs),
+    allowForUnknownMembers(monitored),
+  );
   const findings = {
     ...monitored,
     instances: allowForFailedConditions(monitored, allowForGenericKey(monitored.contract, doubted)),
@@ -98,6 +104,7 @@ export function assemble(
     key: contract.key,
     ...listGroups(contract),
     ...kindOfRuns(contract),
+    ...(findings.marks && { rules: (contract.rules ?? []).map(({ text, file, line }) => ({ text, file, line })) }),
     counts: { events, taken, outside: events - inside },
     unmatched: hints ? traffic(findings) : [],
     ...(hints && !isVacuous && listUndrawnWrites(tally?.undrawnWrites ?? undrawnWrites(findings))),
@@ -117,6 +124,7 @@ export function assemble(
     ...contradictionNotes(contract, arrows),
     ...unseenArrowNotes(findings, verdict),
     ...mistypedRuleNotes(findings),
+    ...(isVacuous ? [] : [...unreadRuleNotes(findings), ...unreadConditionNotes(findings, verdict)]),
     ...repeatedIdNotes(contract, instances),
     ...(findings.counted ?? []).map(countedNote),
     ...asNotes('advice', clockWarnings(contract, latencies)),

@@ -4,6 +4,7 @@ import type { Finding, InstanceVerdict, UndrawnWrite } from '../../verdict/index
 import type { FailedCalls } from '../matching/error-replies.ts';
 import type { Failure } from '../matching/handled-errors.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
+import type { SavedMark } from './saved-mark.ts';
 import type { Counted } from './counted.ts';
 import type { CrossInstanceCause } from './cross-instance.ts';
 
@@ -45,6 +46,8 @@ export interface Findings {
   readonly repeats?: { readonly events: number; readonly unmatched: ReadonlySet<SourcedEvent> };
   /** How the drawn values were used, if any was. */
   readonly valuePlan?: ValuePlan;
+  /** Present if the diagram's rules were checked: what a saved result keeps for them. */
+  readonly marks?: () => readonly SavedMark[];
   /** Present if the event lists in these findings hold only one example of each kind. */
   readonly tally?: Tally;
 }

@@ -1,3 +1,4 @@
+import { readRules } from '../rules/read-rules.ts';
 import type { Read } from '../../base/diagnostics/index.ts';
 import type { Diagram, Place } from '../../diagram/index.ts';
 import { detailsOf } from '../arrows/bound-arrows.ts';
@@ -128,6 +129,7 @@ function compileSources(sources: Sources, binding: Binding | null, options: Comp
   const { term } = decisions;
   const unordered = [...unorderedArrows(sources), ...backgroundPolls(diagram, drawing.arrows)];
   const drawnOrder = new DrawnOrder(sources, unordered);
+  const fanOuts = readFanOuts({ ...drawn, lifelines, term }, diagram, choices.boundLoops);
   if (messages.length === 0) warnOfNoMessages(sources);
   return {
     v: 1,
@@ -140,7 +142,8 @@ function compileSources(sources: Sources, binding: Binding | null, options: Comp
     ...listed('fragments', drawn.fragments),
     messages: withDecidingCopies(withEntries(withBranchConditions(drawn), term), decisions),
     term,
-    ...readFanOuts({ ...drawn, lifelines, term }, diagram, choices.boundLoops),
+    ...fanOuts,
+    ...readRules({ ...drawn, lifelines, ...fanOuts }, diagram),
     parameters: [...parameters.list, ...memberParameters(lifelines)],
     ...sharedPlaceholders({ ...sources, messages, term }),
     ...valueSettingsOf(content, choices.boundLoops),

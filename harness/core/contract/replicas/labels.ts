@@ -60,7 +60,9 @@ export function readThreshold(label: string): Threshold | undefined {
   const needed = OTHER_ARITHMETIC.test(text) ? undefined : neededIn(text);
   if (needed === undefined) return undefined;
   if (/\b(?:excluding|not (?:including|counting))\b/u.test(text)) return { needed, includesSelf: false };
-  return /\b(?:including|incl|counting)\b/u.test(text) ? { needed, includesSelf: true } : { needed };
+  return /\b(?:including|incl|counting|majority of the (?:whole )?cluster)\b/u.test(text)
+    ? { needed, includesSelf: true }
+    : { needed };
 }
 
 function neededIn(text: string): Threshold['needed'] | undefined {

@@ -3,7 +3,15 @@ import { getOrCompute } from '../../base/collections/index.ts';
 import type { BindingContent } from '../binding/binding.ts';
 import type { Contract, ContractMessage } from '../types.ts';
 import { messagesIn } from '../walk-term.ts';
-import { foldValueName, readCondition, readDrawnCall, readListLoop, readOperation, readSpacedCall } from './grammar.ts';
+import {
+  foldValueName,
+  readCondition,
+  readDrawnCall,
+  readFlag,
+  readListLoop,
+  readOperation,
+  readSpacedCall,
+} from './grammar.ts';
 import { isStemOf } from './stems.ts';
 import type { DrawnCall, ValueExpression } from './types.ts';
 
@@ -29,8 +37,9 @@ const NO_VALUES: DrawnValues = { calls: new Map(), labels: [], fields: [] };
 export function drawnValuesOf(contract: Contract): DrawnValues {
   if ((contract.flow ?? contract.isOfControlPlane ?? contract.values) !== undefined) return NO_VALUES;
   return getOrCompute(parsed, contract, () => {
-    const [calls, labels] = [callsOf(contract), labelsOf(contract)];
+    const calls = callsOf(contract);
     const drawn = [...calls.values()].flatMap((call) => call.arguments).flatMap(({ field }) => field ?? []);
+    const labels = labelsOf(contract, (name) => drawn.map(foldValueName).includes(foldValueName(name)));
     const tested = labels.flatMap((one) => (one.kind === 'condition' ? one.expression.names : (one.list ?? [])));
     return { calls, labels, fields: [...new Set([...drawn, ...tested])] };
   });
@@ -73,7 +82,10 @@ function renamed(call: DrawnCall | undefined, pattern: string): DrawnCall | unde
 
 const BRANCHES: ReadonlySet<string> = new Set(['alt', 'opt', 'break']);
 
-function labelsOf({ fragments = [], guards = [], valueSettings }: Contract): OperandLabel[] {
+function labelsOf(
+  { fragments = [], guards = [], valueSettings }: Contract,
+  isDrawn: (name: string) => boolean,
+): OperandLabel[] {
   // A status comes from the labels, and not from the binding. Its fragment has a guard for each other branch too.
   const byLabels = new Set(guards.filter(({ status }) => status !== undefined).map(({ fragment }) => fragment));
   const bound = new Set([
@@ -84,7 +96,7 @@ function labelsOf({ fragments = [], guards = [], valueSettings }: Contract): Ope
     (bound.has(fragment) ? [] : operands).flatMap(({ text }, operand): OperandLabel[] => {
       const loop = kind === 'loop' ? readListLoop(text) : undefined;
       if (loop !== undefined) return [{ kind: 'list', fragment, operand, ...loop }];
-      const expression = BRANCHES.has(kind) ? readCondition(text) : undefined;
+      const expression = BRANCHES.has(kind) ? (readCondition(text) ?? readFlag(text, isDrawn)) : undefined;
       return expression === undefined ? [] : [{ kind: 'condition', fragment, operand, expression }];
     }),
   );

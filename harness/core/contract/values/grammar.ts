@@ -168,8 +168,32 @@ const COMPARISON_SIGN = /[<>=≥≤≠]|\sin\s/u;
 export const isConditionTooLong = (label: string): boolean =>
   label.length > EXPRESSION_CHARS_MAX && COMPARISON_SIGN.test(label);
 
+const SIGNS = {
+  '>': 'over|above|exceeds|(?:more|greater|higher) than',
+  '<': 'below|under|(?:less|fewer|lower) than',
+  '>=': 'at least',
+  '<=': 'at most',
+};
+const IN_WORDS_SIGNS = Object.entries(SIGNS).map(
+  ([sign, words]) =>
+    [new RegExp(String.raw`^(?:the )?(${NAME}) (?:is )?(?:${words}) (-?\d+(?:\.\d+)?|${NAME})$`, 'iu'), sign] as const,
+);
+
+/** `amount > 1000` for `amount is over 1000`. */
+const withSigns = (label: string): string =>
+  IN_WORDS_SIGNS.reduce((text, [pattern, sign]) => text.replace(pattern, `$1 ${sign} $2`), label.trim());
+
+const FLAG = new RegExp(String.raw`^(?:if )?(not |!)?(${NAME})$`, 'iu');
+
+/** Reads `approved` or `not approved`, if that name `isDrawn`. It has a value only if the field is a boolean. */
+export function readFlag(label: string, isDrawn: (name: string) => boolean): ValueExpression | undefined {
+  const [text, negation, name = ''] = FLAG.exec(label.trim()) ?? [];
+  return text === undefined || !isDrawn(name) ? undefined : { text, cel: negation ? '!v0' : '!(!v0)', names: [name] };
+}
+
 /** Reads the label of a branch, which may be in brackets, as in UML, and may compare with a single `=`. */
-export function readCondition(label: string): ValueExpression | undefined {
+export function readCondition(written: string): ValueExpression | undefined {
+  const label = written.length > EXPRESSION_CHARS_MAX ? written : withSigns(written);
   if (label.length > EXPRESSION_CHARS_MAX || !COMPARISON_SIGN.test(label)) return undefined;
   const text = withAsciiSigns(onOneLine(label).trim()).replace(/^[[`](.*)[\]`]$/u, '$1');
   const expression = readExpression(

@@ -19,7 +19,7 @@ import { LineMatcher } from './matcher.ts';
 import { partsOf } from './parts.ts';
 import { Clock } from './records/clock.ts';
 import { forbiddenLines, sequencesSince, type ForbiddenLines } from './rules.ts';
-import { sequencesOf, type Sequence } from './streams.ts';
+import { recordOf, sequencesOf, type Sequence } from './streams.ts';
 import { Tally } from './tally.ts';
 import type { Target } from './targets.ts';
 import { traceEventOf, withMappedRoles } from './trace-events.ts';
@@ -116,7 +116,7 @@ class SequenceReader {
   read(number: number, position: number, take: (sourced: SourcedEvent, roles: LineEvent) => void): boolean {
     const { log, matcher, forbidden, mapped } = this.#setting;
     let [count, isArrow] = [0, false];
-    for (const record of partsOf(log.store.at(number), matcher)) {
+    for (const record of partsOf(recordOf(this.#sequence, number, log), matcher)) {
       const drawn = this.#converter.convert(record);
       const all = [...drawn, ...forbidden(record, drawn.length > 0, this.values)];
       isArrow ||= drawn.length > 0;
@@ -174,6 +174,7 @@ class Conversion<List extends EventList> {
       untaken: tally.untaken,
       isTaken: ({ number }) => taken[number] === 1,
       hasMixedClocks: !areSeparate && new Set(this.#readers.flatMap(({ clock }) => clock.hasFractions ?? [])).size > 1,
+      areSeparate,
       startUp,
       lacksStart,
     };

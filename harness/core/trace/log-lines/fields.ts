@@ -44,11 +44,11 @@ const AS_WRITTEN = new TextValues({}, new NumberSample(() => []));
 /** Whether a record has a field of exactly this name. */
 export const hasField = (record: LogRecord, name: string): boolean => fieldsIn(record, AS_WRITTEN).has(name);
 
-/** The texts in some records, which show how their logger spells numbers. */
+/** The fields of some records, as they are written. */
 export const entriesIn = (records: readonly LogRecord[]): readonly (readonly [string, string])[] =>
   records
     .flatMap((record) => [...fieldsIn(record, AS_WRITTEN)])
-    .flatMap(([name, value]) => (typeof value === 'string' ? [[name, value] as const] : []));
+    .flatMap(([name, value]) => (value === null ? [] : [[name, String(value)] as const]));
 
 /** Gives a text the value that JSON would. */
 export function addText(fields: Map<string, Attribute | null>, name: string, text: string, values: TextValues): void {

@@ -1,9 +1,10 @@
 /** What the first arrow says about the runs of a log in which no value separates them. */
+import { entriesIn } from './fields.ts';
 import { drawnValuesOf, outerMessages, type Contract } from '../../contract/index.ts';
 import type { Log } from './log.ts';
 import type { LineMatcher } from './matcher.ts';
 import { partsOf } from './parts.ts';
-import type { Sequence } from './streams.ts';
+import { recordOf, type Sequence } from './streams.ts';
 import type { Target } from './targets.ts';
 import type { LogRecord } from './types.ts';
 
@@ -16,6 +17,8 @@ export interface Runs {
   readonly startUp: readonly LogRecord[];
 }
 
+const COMPARED_RECORDS = 2000;
+const ID_FIELD = /(?<!process|thread|event|container)(?:[_.-]id|Id|ID)$|^id$/;
 const TRACE_ID = /trace[_.-]?id\W{1,4}0*[^\W0]/i;
 
 /** `hasIds`: a phrase or `--field` gives the events an ID of their run. */
@@ -27,10 +30,25 @@ export function runsOf(sequences: readonly Sequence[], log: Log, matcher: LineMa
   const [only] = sequences;
   if (only === undefined || starts.includes(undefined)) return asGiven;
   const early = new Set(starts.flatMap((numbers) => numbers ?? []));
-  if (sequences.length > 1) return { ...asGiven, areSeparate: early.size === 0 && !matcher.targets.some(hasGroup) };
+  if (sequences.length > 1)
+    return { ...asGiven, areSeparate: early.size === 0 && areReplicas(sequences, log, matcher) };
   const numbers = log.begun ? only.numbers : only.numbers.filter((number) => !early.has(number));
   const startUp = log.begun ? [] : [...early].map((number) => log.store.at(number));
-  return { sequences: [{ ...only, numbers }], areSeparate: false, startUp };
+  return {
+    sequences: [early.size === 0 ? only : { name: only.name, file: only.file, stem: only.stem, numbers }],
+    areSeparate: false,
+    startUp,
+  };
+}
+
+/** A run that goes through several files leaves its ID in each. */
+function areReplicas(sequences: readonly Sequence[], { store }: Log, { targets }: LineMatcher): boolean {
+  const idsOf = ({ numbers }: Sequence): readonly string[] => {
+    const entries = entriesIn(numbers.slice(0, COMPARED_RECORDS).map((number) => store.at(number)));
+    return [...new Set(entries.filter(([name]) => ID_FIELD.test(name)).map((entry) => entry.join('=')))];
+  };
+  const ids = sequences.flatMap(idsOf);
+  return !targets.some(hasGroup) && new Set(ids).size === ids.length;
 }
 
 const hasGroup = ({ from, to }: Target): boolean => from.isGroup || to.isGroup;
@@ -47,14 +65,14 @@ function opensRunOf({ term }: Contract): (target: Target) => boolean {
 
 /** The numbers of the arrows before a writer's first run. Undefined if it has no run, or if that has a trace ID. */
 function startOf(
-  { numbers }: Sequence,
-  { store }: Log,
+  sequence: Sequence,
+  log: Log,
   matcher: LineMatcher,
   opensRun: (target: Target) => boolean,
 ): readonly number[] | undefined {
   const early: number[] = [];
-  for (const number of numbers) {
-    const record = store.at(number);
+  for (const number of sequence.numbers) {
+    const record = recordOf(sequence, number, log);
     const hits = partsOf(record, matcher).flatMap(({ text }) => matcher.hitsIn(text));
     if (hits.some(({ target }) => opensRun(target)))
       return TRACE_ID.test(record.text + record.around) ? undefined : early;

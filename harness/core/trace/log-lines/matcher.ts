@@ -1,4 +1,5 @@
 /** Decides which arrow a record is. */
+import { requestIn, statusIn } from './labels.ts';
 import { CONTAINER } from '../plain/lines/prefixes.ts';
 import { groupsOf, getOrCompute } from '../../base/collections/index.ts';
 import { foldName, isNamePattern, nameBeforeNumber, namePatternTest, type Contract } from '../../contract/index.ts';
@@ -49,10 +50,17 @@ export class LineMatcher {
       text,
     );
     if (bound.length > 0) return bound;
-    return hitsOf(
+    const guessed = hitsOf(
       searches.filter(({ phrase }) => phrase === undefined),
       withoutContainer(text),
     );
+    return this.#isOtherRequest(guessed, text) ? [] : guessed;
+  }
+
+  /** In an access log, the `200` of `GET /health` is not the reply to a drawn request. */
+  #isOtherRequest(hits: readonly Hit[], text: string): boolean {
+    if (!hits.every(({ target }) => target.isReply) || !this.targets.some(({ template }) => template)) return false;
+    return requestIn(text) !== undefined && statusIn(text) !== undefined;
   }
 
   /** The labels that a text has, of the targets with phrases. */

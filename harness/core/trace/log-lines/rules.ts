@@ -1,11 +1,12 @@
 /** The rules of a binding that name lines: `since`, and `forbid` with a `line`. */
+import { visibleText } from './records/store.ts';
 import type { Contract } from '../../contract/index.ts';
 import { LOG_TEXT } from '../added-attributes.ts';
 import type { TextValues } from '../plain/text-values/text-values.ts';
 import { traceIdIn, type LineEvent } from './events.ts';
 import { addText, fieldsIn } from './fields.ts';
 import type { Log } from './log.ts';
-import { compilePhrase } from './phrases.ts';
+import { compilePhrase, type Finder } from './phrases.ts';
 import { nearestTo } from './records/clock.ts';
 import type { Sequence } from './streams.ts';
 import type { LogRecord } from './types.ts';
@@ -26,8 +27,20 @@ export function sequencesSince(phrase: string, all: readonly Sequence[], log: Lo
   };
   return all.map(({ numbers, ...sequence }, at) => {
     const first = starts[at] ?? numbers.find((number) => !isEarlier(number));
-    return { ...sequence, numbers: first === undefined ? [] : numbers.slice(numbers.indexOf(first)) };
+    if (first === undefined) return { ...sequence, numbers: [] };
+    return { ...sequence, numbers: numbers.slice(numbers.indexOf(first)), first: fromLineWith(find, store.at(first)) };
   });
+}
+
+/** The lines of a start-up often have no time, and so form one record. */
+function fromLineWith(find: Finder, record: LogRecord): LogRecord {
+  const lines = record.raw.split('\n');
+  const at = Math.max(
+    0,
+    lines.findIndex((line) => find(visibleText(line)) !== undefined),
+  );
+  const raw = lines.slice(at).join('\n');
+  return { ...record, raw, text: visibleText(raw), line: record.line + at };
 }
 
 /** Gives the events of a record that break a `forbid`. `isDrawn`: the record is also an arrow. */

@@ -3,6 +3,7 @@ import { groupBy, groupsOf } from '../../base/collections/index.ts';
 import { cell } from '../plain/merge/number-list.ts';
 import { byAge, rotatedFileOf, type RotatedFile } from './records/rotation.ts';
 import type { Log } from './log.ts';
+import type { LogRecord } from './types.ts';
 
 /** The records of one writer, the oldest first. */
 export interface Sequence {
@@ -12,7 +13,13 @@ export interface Sequence {
   /** The name of its file, if the log has several. It may be that of a participant. */
   readonly stem: string | undefined;
   readonly numbers: readonly number[];
+  /** In place of its first record: the end of it. */
+  readonly first?: LogRecord;
 }
+
+/** A record of a writer. */
+export const recordOf = ({ numbers, first }: Sequence, number: number, { store }: Log): LogRecord =>
+  first !== undefined && number === numbers[0] ? first : store.at(number);
 
 interface Part extends RotatedFile {
   readonly source: string;

@@ -69,6 +69,12 @@ function verdictOf(context: InstanceContext, run: PlacedRun, rules: readonly Rul
       machine,
       consumed.map(({ message }) => [message, 1]),
     ),
+    ...(machine.contract.rules && {
+      steps: consumed.map(({ event, message }) => ({
+        sourced: event.sourced,
+        arrow: Number(machine.contract.messages[message]?.drawn),
+      })),
+    }),
   };
   const faults = fault === undefined ? checkOneOfMany(machine.contract, consumed) : describeFault(context, run, fault);
   const violated = withViolations(withValueNotes(counts, [...values.notes, ...run.notes]), [

@@ -1,6 +1,7 @@
 /** Says of each condition and loop label whether it is checked. */
 import { groupBy } from '../../../base/collections/index.ts';
 import {
+  describeRule,
   messagesIn,
   nodesOf,
   printStatusRule,
@@ -28,11 +29,15 @@ interface Label extends Subject {
   readonly around: DrawnFragment;
 }
 
+/** The label of a `critical` fragment is listed like a note. */
+type Kind = 'condition' | 'loop' | 'note';
+
 /** A rule gives a reading if it applies, and the first that does decides. */
 type Rule = (label: Label) => Reading | undefined;
 
-const RULES: Readonly<Record<'condition' | 'loop', readonly Rule[]>> = {
-  condition: [byContract, byUnreadCount, byCount, byGuard, byOtherGuards, byOwnReply],
+const RULES: Readonly<Record<Kind, readonly Rule[]>> = {
+  note: [bySentence],
+  condition: [byContract, bySentence, byUnreadCount, byCount, byGuard, byOtherGuards, byOwnReply],
   loop: [byContract, byUnreadCount, byFanOut, byGuard, byBounds, byRetry],
 };
 
@@ -50,17 +55,18 @@ export function readLabels(subject: Subject): DrawnText[] {
   });
 }
 
-/** The label of a `par`, a `critical` or a group is only a title, unless it speaks of replicas. */
-function kindOf(label: Label): 'condition' | 'loop' | undefined {
+/** The label of a `par` or a group is only a title, unless it speaks of replicas. */
+function kindOf(label: Label): Kind | undefined {
   const { kind } = label.around;
   if (kind === 'alt' || kind === 'opt' || kind === 'break') return 'condition';
-  if (kind === 'critical') return label.operand > 0 ? 'condition' : undefined;
+  if (kind === 'critical') return label.operand > 0 ? 'condition' : 'note';
   return kind === 'loop' || (byContract(label) ?? fanOutOf(label) ?? unreadOf(label)) !== undefined
     ? 'loop'
     : undefined;
 }
 
-function asProse({ evidence }: Label, kind: 'condition' | 'loop'): Reading {
+function asProse({ evidence }: Label, kind: Kind): Reading {
+  if (kind === 'note') return unchecked('other runs may be inside at once; to forbid that, write "one at a time"');
   if (kind === 'loop')
     return unchecked(
       'any number of iterations passes; to check a count, write it in the label or set `loops` in the binding',
@@ -72,6 +78,12 @@ function asProse({ evidence }: Label, kind: 'condition' | 'loop'): Reading {
 
 const isAt = (label: Label, place: Pick<FanOut, 'fragment' | 'operand'> | undefined): boolean =>
   place?.fragment === label.fragment && place.operand === label.operand;
+
+function bySentence({ contract, drawn, around }: Label): Reading | undefined {
+  const rule = contract.rules?.find(({ file, line }) => file === around.file && line === drawn.line);
+  if (rule !== undefined) return checked(describeRule(contract, rule));
+  return around.kind === 'critical' && contract.exclusive ? checked('the binding makes it exclusive') : undefined;
+}
 
 function byContract(label: Label): Reading | undefined {
   const { textReadings = [] } = label.contract;

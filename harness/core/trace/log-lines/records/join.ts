@@ -11,6 +11,9 @@ const JSON_ENTRY = /"(?:msg|message|level|time|ts|timestamp)"\s*:.*\}$/;
 const STACK_FRAME =
   /^\s+(?:at [\w$.<>/ [\]`@+|,-]+(?:\(.*\)|:\d+:\d+)(?: ~?\[.*\]| in .*:line \d+)?|File ".*", line \d+.*)$/;
 
+/** Gin lists its routes when it starts, in the form of requests. */
+const GIN_ROUTE = /^\[GIN-debug\] [A-Z]+ +\/\S* +--> /;
+
 /** The first lines of the loggers that write their message below it. The group is the part to keep. */
 const HEADERS = [
   // .NET's console, and the scopes below that line.
@@ -72,7 +75,7 @@ export class RecordJoiner {
   }
 
   #join(line: Line): void {
-    if (STACK_FRAME.test(line.body)) return;
+    if (STACK_FRAME.test(line.body) || GIN_ROUTE.test(line.body)) return;
     const writer = getOrCompute(this.#writers, line.writer, () => ({ open: undefined }));
     writer.open = writer.open === undefined ? opened(line) : this.#behind(writer.open, line);
   }

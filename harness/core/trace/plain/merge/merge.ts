@@ -42,6 +42,7 @@ export class Merge implements Arrangement {
   readonly #setting: Setting;
   readonly #pairs: Pairs;
   readonly #positions: Int32Array;
+  readonly #byPosition: Int32Array;
   /** By row: the number of its log. */
   readonly #logNumbers: Int32Array;
   /** Participants, such as an outside client, that have no log but sent something. Their receipts are unknown, not absent. */
@@ -57,7 +58,7 @@ export class Merge implements Arrangement {
     this.#logNumbers = new Int32Array(rows.size);
     for (const [number, log] of logs.entries()) for (const row of log.rows) this.#logNumbers[row] = number;
     this.#positions = interleave(rows, logs, this.#pairs.partners, this.#logNumbers);
-    const all = new Int32Array(rows.size);
+    const all = (this.#byPosition = new Int32Array(rows.size));
     this.#positions.forEach((position, row) => (all[position - 1] = row));
     this.order = all.filter((row) => rows.endAt(row) !== 'receive' || this.#partnerOf(row) === NO_ROW);
     for (const row of this.order) this.#review(row);
@@ -99,6 +100,8 @@ export class Merge implements Arrangement {
       unlogged: [...this.#unlogged],
       orderedByTime: joined,
       tiedTimes,
+      timeAt: (position) =>
+        position > this.#rows.size ? NaN : this.#rows.timeAt(cell(this.#byPosition, position - 1)),
       doubts: [...general.map((reason) => ({ reason })), ...doubts],
     };
   };

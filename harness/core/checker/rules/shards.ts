@@ -1,0 +1,50 @@
+/** The rules across the shards of a trace. Nothing orders two shards, so a result keeps one mark for each group. */
+import { groupsOf } from '../../base/collections/index.ts';
+import type { Rule } from '../../contract/index.ts';
+import type { Excerpt } from '../../verdict/index.ts';
+import type { SavedMark } from '../summary/saved-mark.ts';
+import type { Mark } from './checks.ts';
+
+/** Two marks of one group, from different shards. */
+export interface ShardPair {
+  readonly rule: Rule;
+  readonly isBroken: boolean;
+  readonly one: SavedMark;
+  readonly other: SavedMark;
+}
+
+/** One mark for each group and value. */
+export function savedMarksOf(
+  number: number,
+  rule: Rule,
+  groups: ReadonlyMap<string, readonly Mark[]>,
+  describe: (mark: Mark) => Excerpt & { readonly shown: string },
+): readonly SavedMark[] {
+  return [...groups].flatMap(([group, marks]) =>
+    groupsOf(marks, ({ value }) => String(value)).map(([mark]) => {
+      const { event: whole, arrow, shown } = describe(mark);
+      const { seq, source, line, from, to, kind, label } = whole;
+      const value = rule.kind === 'one-at-a-time' ? '' : String(mark.value);
+      return { rule: number, group, shown, value, arrow, event: { seq, source, line, from, to, kind, label } };
+    }),
+  );
+}
+
+/** For each group with marks in several shards: a pair that breaks its rule in any order, or else one that may. */
+export function pairsAcross(shards: readonly (readonly SavedMark[])[], rules: readonly Rule[]): readonly ShardPair[] {
+  const all = shards.flatMap((marks, shard) => marks.map((mark) => ({ ...mark, shard })));
+  return groupsOf(all, ({ rule, group }) => `${rule} ${group}`).flatMap((marks): ShardPair[] => {
+    const [first] = marks;
+    const rule = rules[first.rule];
+    const other = marks.find(({ shard }) => shard !== first.shard);
+    if (rule === undefined || other === undefined) return [];
+    const byValue = groupsOf(marks, ({ value }) => value);
+    const [one, equal] = byValue.find(({ length }) => length > 1) ?? [];
+    if (one !== undefined && equal !== undefined && forbidsEqual(rule))
+      return [{ rule, isBroken: true, one, other: equal }];
+    return byValue.length > 1 || rule.kind === 'one-at-a-time' ? [{ rule, isBroken: false, one: first, other }] : [];
+  });
+}
+
+const forbidsEqual = (rule: Rule): boolean =>
+  rule.kind === 'once' || (rule.kind === 'never-decreases' && rule.isStrict);

@@ -1,0 +1,47 @@
+/** The violations that only our reading of a diagram causes. */
+import { enclosingOperands, type Contract } from '../../contract/index.ts';
+import type { InstanceVerdict, Violation } from '../../verdict/index.ts';
+import { downgradeToInconclusive } from '../violations/downgrade.ts';
+
+/** A fan-out whose count was not read waits for every answer, which its author did not ask for. */
+export function allowForUnreadCounts(
+  contract: Contract,
+  instances: readonly InstanceVerdict[],
+): readonly InstanceVerdict[] {
+  const { unreadTexts = [], fanOuts = [], fragments = [], drawn, lifelines } = contract;
+  const count = unreadTexts.find(({ kind }) => kind === 'count');
+  if (count === undefined) return instances;
+  const isAnswer = (arrow: number | null): boolean =>
+    fanOuts.some(
+      ({ fragment, lifeline, counts }) =>
+        counts.length === 0 &&
+        drawn[arrow ?? -1]?.from === lifelines[lifeline]?.label &&
+        enclosingOperands(fragments)(Number(arrow)).some((one) => one.fragment === fragments[fragment]),
+    );
+  const lacksAnswer = ({ kind, arrow, mustFollow }: Violation): boolean =>
+    isAnswer(kind === 'missing' ? arrow : mustFollow);
+  const reason = `the count in line ${count.line} was not read, so it is unknown how many must answer`;
+  return instances.map((run) => (run.violations.every(lacksAnswer) ? downgradeToInconclusive(run, reason) : run));
+}
+
+/** If the branches of a `par` begin alike, only their values say which request is which. */
+export function allowForEqualBranches(
+  contract: Contract,
+  instances: readonly InstanceVerdict[],
+): readonly InstanceVerdict[] {
+  const { fragments = [], drawn } = contract;
+  const startOf = ([first = -1]: readonly number[]): string =>
+    [drawn[first]?.from, drawn[first]?.to, drawn[first]?.text.replace(/\{[^{}]*\}/g, '{}')].join('\n');
+  const alike = fragments.flatMap(({ kind, operands }) =>
+    operands.filter(
+      (one) =>
+        kind === 'par' && operands.some((other) => other !== one && startOf(other.arrows) === startOf(one.arrows)),
+    ),
+  );
+  const isOfEqual = ({ arrow, mustFollow }: Violation): boolean =>
+    alike.some(({ arrows }) => arrows.includes(Number(arrow)) && arrows[0] === mustFollow);
+  const reason = 'the branches of a par begin alike, so either request may be either branch';
+  return instances.map((run) =>
+    run.violations.every(isOfEqual) ? downgradeToInconclusive(run, reason, ['wrong-value']) : run,
+  );
+}

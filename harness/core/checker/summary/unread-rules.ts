@@ -1,0 +1,65 @@
+/** A text that states a rule, and was not checked, prevents a pass. */
+import { partsOfName } from '../../base/words/index.ts';
+import { foldValueName, placeName, type Contract } from '../../contract/index.ts';
+import { subjectOf, type Note, type SpecVerdict } from '../../verdict/index.ts';
+import { Fields } from '../matching/field-values.ts';
+import { perContract } from '../matching/per-contract.ts';
+import type { Findings } from './findings.ts';
+
+/** The notes on the sentences that were not read, and on the rules that this kind of trace cannot check. */
+export function unreadRuleNotes({ contract, marks }: Pick<Findings, 'contract' | 'marks'>): readonly Note[] {
+  const { unreadRules = [], rules = [] } = contract;
+  const otherSource = 'only plain events, native events and log lines show it; a binding has "within" and "exclusive"';
+  const unchecked = marks === undefined ? rules.map((rule) => ({ ...rule, advice: otherSource })) : [];
+  return [...unreadRules, ...unchecked].map(({ text, advice, ...place }) => ({
+    kind: 'unread-rule',
+    subjects: [text],
+    text: `"${text}" (${placeName(contract, place)}) seems to be a rule, but is not checked: ${advice}`,
+  }));
+}
+
+/** These name a part of every event, or say which run it is of. */
+const NO_VALUE = /^(?:time|timestamp|ts|status|kind|type|level|message|msg|event|text|label|from|to|seq|error|\w*id)$/u;
+
+const wordsOf = (label: string): readonly string[] =>
+  (label.match(/[\p{L}_][\p{L}\p{N}_]+/gu) ?? []).filter((word) => !NO_VALUE.test(foldValueName(word)));
+
+const conditionsOf = ({ fragments = [] }: Contract): readonly string[] =>
+  fragments.flatMap(({ kind, operands }) =>
+    ['alt', 'opt', 'break'].includes(kind) ? operands.map(({ text }) => text) : [],
+  );
+
+/** The fields that the words of a diagram's conditions may name. */
+export const conditionFieldsOf = perContract((contract) => new Fields(conditionsOf(contract).flatMap(wordsOf)));
+
+/** A condition that was not read, although it names a number or a boolean that the events of the runs have. */
+export function unreadConditionNotes(
+  { contract, inside }: Findings,
+  { uncheckedTexts = [] }: SpecVerdict,
+): readonly Note[] {
+  const conditions = uncheckedTexts.filter(({ kind }) => kind === 'condition');
+  if (conditions.length === 0 || (contract.flow ?? contract.isOfControlPlane) !== undefined) return [];
+  const fields = conditionFieldsOf(contract);
+  const values = inside.flatMap(({ sourced: { event } }) => (event.span === undefined ? [fields.read(event)] : []));
+  const typeOf = (word: string): string | undefined =>
+    values.map((one) => typeOfValue(one[fields.numberOf(word)])).find((type) => type !== undefined);
+  return conditions.flatMap((condition): Note[] => {
+    const field = wordsOf(condition.text).find((word) => decides(typeOf(word), word, condition.text));
+    if (field === undefined) return [];
+    const example = typeOf(field) === 'number' ? `${field} > 1000` : `${field} == true`;
+    const text = `the condition "${condition.text}" (${placeName(contract, condition)}) names the field "${field}", but is not checked; write it as in "${example}"`;
+    return [{ kind: 'unread-value', subjects: [subjectOf(condition)], text }];
+  });
+}
+
+function typeOfValue(value: unknown): 'number' | 'boolean' | undefined {
+  if (/^(?:true|false)$/iu.test(String(value))) return 'boolean';
+  return /^-?\d[\d.,]*$/u.test(String(value)) ? 'number' : undefined;
+}
+
+const SIZE_WORD =
+  /^(?:\d+|over|above|under|below|exceed\w*|more|less|fewer|greater|higher|lower|larger|smaller|bigger|newer|older|high|low|large|small|big|least|most|zero|negative|positive|equals?|between|enough|limit|stale|reached|matches|differs)$/u;
+
+/** In `order is valid`, a numeric `order` only says which one is meant. */
+const decides = (type: string | undefined, word: string, label: string): boolean =>
+  type === 'boolean' || (type === 'number' && partsOfName(label.replace(word, '')).some((one) => SIZE_WORD.test(one)));
