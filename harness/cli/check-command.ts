@@ -29,7 +29,8 @@ export async function checkCommand(io: Io, named: readonly string[], flags: Chec
   const gone = goneDiagrams(found, found.settings.paths, found.settings);
   const diagrams = usableDiagrams(io, found, gone);
   return withRecording(io, diagrams, sourceOf(settings), async (recording) => {
-    const result = await checkRecording(io, diagrams, recording, settings.verdict);
+    const keepsMarks = settings.output.saveResult !== undefined;
+    const result = await checkRecording(io, diagrams, recording, { ...settings.verdict, keepsMarks });
     const details = await detailsOf(io, result, recording, settings);
     const acceptsPaths = flags.updateLock === true && !hasLostEvents(result.streamed.summary.diagnostics);
     const code = await writeReports(io, result, { ...details, lacksEndMarker: !recording.isOver }, settings);

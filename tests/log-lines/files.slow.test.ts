@@ -51,3 +51,37 @@ test('a file that is not read is named', () =>
     writeFileSync(join(copy, 'logs/shop.txt'), readFileSync(join(copy, 'bug.log')));
     expect((await runIn(copy, ['check', 'checkout.mmd', '--trace', 'logs'])).output).toContain('skipped: shop.txt');
   }));
+
+describe('other systems', () => {
+  const NEWCOMER = join(import.meta.dirname, 'newcomer');
+  const codeOf = async (name: string, trace: string): Promise<number> =>
+    (await runIn(join(NEWCOMER, name), ['check', 'flow.mmd', '--trace', trace, '--no-config'])).code;
+
+  test.each([
+    ['backup-journal', '-r.log'],
+    ['backup-journal', '.json'],
+    ['biblio-jul', '.log'],
+    ['claims-kubectl', '.log'],
+    ['dns-jsonfile', ''],
+    ['door-syslog', ''],
+    ['firmware-otlp', '.json'],
+    ['lab-serilog', ''],
+    ['oauth-nginx', ''],
+    ['operator-cri', ''],
+    ['payroll-dotnet', '.log'],
+    ['scooter-gin', '.log'],
+    ['scooter-gin', '-envoy.log'],
+    ['video-compose', '-t.log'],
+  ])('%s%s passes, and its bug violates', async (name, end) => {
+    expect([await codeOf(name, `good${end}`), await codeOf(name, `bug${end}`)]).toEqual([0, 1]);
+  });
+
+  test('runs that go through several files are not taken for those of replicas', async () => {
+    expect([await codeOf('x-replicas', 'good'), await codeOf('x-replicas', 'bug')]).toEqual([3, 3]);
+  });
+
+  test("neither Gin's routes nor a health check are a run", async () => {
+    expect([await codeOf('x-gin-since', 'good.log'), await codeOf('x-nginx-since', 'good')]).toEqual([0, 0]);
+    expect(await codeOf('x-gin-since', 'bug.log')).not.toBe(0);
+  });
+});

@@ -38,6 +38,8 @@ export interface VerdictSettings extends Gate, LimitFlags {
   readonly finish?: boolean;
   /** Keep the events of each listed instance. */
   readonly timelines?: boolean;
+  /** False if no result is saved. */
+  readonly keepsMarks?: boolean;
 }
 
 /** The settings that can change a result. The others add details to it. */
@@ -68,7 +70,7 @@ export const checkerOptions = ({ isOver }: Pick<Recorded, 'isOver'>, settings: V
   ...limitOptions(settings),
   complete: isOver && settings.partial !== true,
   listAll: settings.listAll === true,
-  ...pick(settings, ['finish', 'timelines']),
+  ...pick(settings, ['finish', 'timelines', 'keepsMarks']),
 });
 
 /** Applies the config's rules, the lists of checked arrows, the notes and `--sure`. */

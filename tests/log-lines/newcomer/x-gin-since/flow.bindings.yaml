@@ -1,0 +1,2 @@
+since: { line: 'Listening and serving HTTP' }
+errors: violate

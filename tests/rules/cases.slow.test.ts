@@ -1,0 +1,7 @@
+import { join } from 'node:path';
+import { describe } from '@jest/globals';
+import { testCases } from '../../harness/testing/cases.ts';
+
+describe('cases', () => {
+  testCases(join(import.meta.dirname, 'cases'));
+});
