@@ -4,7 +4,7 @@ import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { TextDecoder } from 'node:util';
 import type { Diagnostic } from '../core/base/diagnostics/index.ts';
 import type { InputKind } from './input/protected-files.ts';
-import { replaceFile } from './replace-file.ts';
+import { replaceFile, type Content } from './replace-file.ts';
 
 /** Files are read whole, so larger ones are refused. The limit is below V8's maximum string length. */
 export const FILE_BYTES_MAX = 500 * 1024 * 1024;
@@ -91,11 +91,11 @@ function newlines(text: string): number {
   return count;
 }
 
-/** Writes a file in one step, and creates its folder. A failure is returned as a diagnostic. */
-export async function writeText(file: string, text: string): Promise<Problem | null> {
+/** Writes a file in one step, and creates its folder. A failure is returned as a diagnostic. For an output, use `writeOutput`. */
+export async function writeText(file: string, text: Content, newMode?: number): Promise<Problem | null> {
   try {
     await makeFolder(dirname(file));
-    await replaceFile(file, text);
+    await replaceFile(file, text, newMode);
     return null;
   } catch (error) {
     return unwritable(file, error);

@@ -10,6 +10,8 @@ export interface Io {
   readonly err: (text: string) => void;
   /** Prints our own workflow commands to standard output. Their arguments must be escaped. */
   readonly annotate: (text: string) => void;
+  /** Prints a report to standard output. It is masked already, and masking its text could change a line to paste. */
+  readonly printReport?: (text: string) => void;
   /** Streams standard input, since a trace may be too large for a string. */
   readonly openStdin: () => AsyncIterable<Buffer> | Iterable<Buffer>;
   /** Where to buffer a large trace that can be read only once. Default: the system's temporary folder. */

@@ -30,12 +30,14 @@ export async function runProgram(
   // `listen` runs until it is stopped, so its warnings cannot wait for the verdict.
   const warnings = new WarningLog({ holds: VERDICT_COMMANDS.has(args[0] ?? '') && args[0] !== 'listen' });
   // Results and errors quote user text, which must not reach the terminal or a CI runner as commands.
+  const out = (text: string): void => {
+    world.out(withoutWorkflowCommands(text));
+  };
   const io: Io = maskOutput({
     ...world,
     annotate: maskOutput(world).out,
-    out: (text) => {
-      world.out(withoutWorkflowCommands(text));
-    },
+    out,
+    printReport: out,
     err: (text) => {
       const clear = world.isErrorTerminal === true && text.startsWith(CLEAR_LINE) ? CLEAR_LINE : '';
       if (clear === '') run.lastText = text;

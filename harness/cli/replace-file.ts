@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { chmod, readFile, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 
-type Content = string | Buffer | AsyncIterable<string | Uint8Array>;
+export type Content = string | Buffer | AsyncIterable<string | Uint8Array> | Iterable<Uint8Array>;
 
 /** New content under a temporary name. `discard` does nothing after `commit`. */
 export interface StagedFile {

@@ -66,7 +66,7 @@ function printText(io: Io, input: ReportInput, options: ReportFiles): void {
     otherLines: LATER_LINES + (sharesScreen ? io.warnings.errorLines : 0),
     footer: [...(input.text?.footer ?? []), ...files],
   };
-  io.out(render('text', { ...input, colour: io.isColour, text }));
+  (io.printReport ?? io.out)(render('text', { ...input, colour: io.isColour, text }));
 }
 
 async function writeFiles(io: Io, input: ReportInput, paths: ReportPaths): Promise<Problem | null> {
@@ -81,10 +81,10 @@ async function writeFiles(io: Io, input: ReportInput, paths: ReportPaths): Promi
 }
 
 async function writeReport(io: Io, name: keyof ReportPaths, path: string, input: ReportInput): Promise<Problem | null> {
-  if (name === 'badge') return writeOutput(io, path, await renderBadge(input));
-  if (name !== 'svg') return writeOutput(io, path, render(name, input));
-  if (!isSvgFolder(path)) return writeOutput(io, path, renderSvg(input));
-  return (await import('./gate/svg-folder.ts')).writeSvgFolder(path, input);
+  if (name === 'svg' && isSvgFolder(path))
+    return (await import('./gate/svg-folder.ts')).writeSvgFolder(io, path, input);
+  const content = name === 'badge' ? await renderBadge(input) : name === 'svg' ? renderSvg(input) : render(name, input);
+  return writeOutput(io, path, { kind: 'report', content });
 }
 
 /** Does nothing outside a GitHub job. */

@@ -31,3 +31,4 @@ export { causeSummary, verdictLine } from './text/early-lines.ts';
 export { isLargeRun } from './large-run.ts';
 export { OTHER_TIMINGS, withScenarioCounts } from './scenario-totals.ts';
 export { element, fuzzJunit, testCase } from './ci/fuzz-junit.ts';
+export { disclosureOf } from './disclosure.ts';

@@ -18,7 +18,7 @@ import { findBindingFile } from '../../cli/binding-file.ts';
 import { exists, outputProblem, problem, readText, type Problem } from '../../cli/files.ts';
 import { lockEntryOf } from '../../extras/calls/cli/lock-entry.ts';
 import { addToLock, type NewEntry } from '../../extras/calls/cli/write-lock.ts';
-import { writeWithBackup } from '../../cli/gate/backup.ts';
+import { writeOutput } from '../../cli/gate/write-output.ts';
 import { bindingSummary, strengthLine, type Measured } from './generate/binding-summary.ts';
 import { checkableSampleOf, emptySample, fail, type CheckableSample } from './generate/sample-input.ts';
 import { withSample, type SampleOptions } from '../../cli/steps/sample.ts';
@@ -106,7 +106,8 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
         const text =
           (await refusalOf(out, options, traceFiles)) ??
           (own.length < count ? await merged(out, own, bound) : joined(bound));
-        const failed = typeof text === 'string' ? await writeWithBackup(io, out, text) : text;
+        const failed =
+          typeof text === 'string' ? await writeOutput({ err: io.out }, out, { kind: 'draft', content: text }) : text;
         if (failed !== null) return fail(io, failed);
         io.out(`written: ${printable(out)}\n`);
         written.push(...bound);

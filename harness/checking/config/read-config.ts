@@ -63,7 +63,8 @@ function parseConfig(text: string, file: string): ConfigRead {
   // The schema uses only built-in keywords, so every error is a DefinedError.
   if (!validate(config)) return failed((validate.errors as DefinedError[]).map((error) => errorAt(...explain(error))));
 
-  const invalid = Object.entries(config.mask ?? {}).flatMap(([key, sources]) =>
+  const { values = [], attributes = [] } = config.mask ?? {};
+  const invalid = Object.entries({ values, attributes }).flatMap(([key, sources]) =>
     sources.flatMap((source, index) => expressionProblems(source).map((one) => errorAt(['mask', key, index], one))),
   );
   if (invalid.length > 0) return failed(invalid);

@@ -32,7 +32,7 @@ export interface Config extends NonNullable<CompileOptions['rules']> {
     readonly github?: boolean;
     readonly traceUrl?: string;
   };
-  readonly mask?: { readonly values?: readonly string[]; readonly attributes?: readonly string[] };
+  readonly mask?: Readonly<Partial<Record<'values' | 'attributes' | 'show', readonly string[]>>>;
   readonly minCoverage?: number;
   readonly sure?: boolean;
   readonly partial?: boolean;
@@ -134,9 +134,10 @@ export const CONFIG_SCHEMA = {
           pattern: '^https?://[^/{]+/.*\\{traceId\\}',
         },
       }),
-      mask: mapping('Further secrets to mask in reports and result files, as JavaScript regular expressions.', {
+      mask: mapping('What reports and result files show of a trace. Expressions are JavaScript regular expressions.', {
         values: list('A list of expressions. Every match is masked.', TEXT),
         attributes: list('A list of expressions. An attribute whose name contains a match is masked entirely.', TEXT),
+        show: list('The names of undrawn fields whose values are shown. * stands for any text.', TEXT),
       }),
       minCoverage: {
         description: 'Fail if diagram coverage is below this percentage (0 to 100).',

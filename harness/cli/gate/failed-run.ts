@@ -3,7 +3,7 @@ import { stat } from 'node:fs/promises';
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { decide, judgeRun } from '../../core/verdict/index.ts';
 import { renderBadge, type ReportInput } from '../../report/index.ts';
-import { problem, writeText } from '../files.ts';
+import { problem } from '../files.ts';
 import type { Io } from '../io.ts';
 import { findOrigin } from '../origin/find-origin.ts';
 import { appendJobSummary, render, type ReportFiles } from '../write-reports.ts';
@@ -17,6 +17,7 @@ import {
   VERDICT_COMMANDS,
   type ReportPaths,
 } from './report-files.ts';
+import { writeOutput } from './write-output.ts';
 
 /** What a run printed to the error stream. */
 export interface Failure {
@@ -57,7 +58,7 @@ export async function reportFailedRun(io: Io, args: readonly string[], failure: 
   if (result !== undefined && !result.startsWith('-')) {
     const { markUnfinished, explainUnfinished } = await import('../shards/save-result.ts');
     if (failure.isUsageError) await markUnfinished(result, { keepsEarlier: name === 'listen' });
-    await explainUnfinished(result, errors);
+    await explainUnfinished(io, result, errors);
   }
   const { outcome } = decide([{ kind: 'partly-checked', text: 'the command failed before it had a verdict' }]);
   const input = {
@@ -69,12 +70,12 @@ export async function reportFailedRun(io: Io, args: readonly string[], failure: 
   };
   const pathOf = (report: keyof ReportPaths): string | undefined => valuesOf(report)[0] ?? configured[report];
   for (const report of ['junit', 'sarif', 'markdown'] as const)
-    await writeIfFree(pathOf(report), async (file) => {
+    await writeIfFree(io, pathOf(report), async (file) => {
       const origin = await findOrigin({ diagrams: [], outputs: [...outputs, ...reportFiles(configured), file] });
       return render(report, { ...input, origin });
     });
   // Without a new badge, a site that is published by copying files would keep the green one.
-  await writeIfFree(pathOf('badge'), () => renderBadge(input));
+  await writeIfFree(io, pathOf('badge'), () => renderBadge(input));
   await printFailure(
     io,
     input,
@@ -107,8 +108,9 @@ async function printFailure(
 }
 
 /** A path that cannot be written has been reported already, or will be by the next run. */
-async function writeIfFree(file: string | undefined, textOf: (file: string) => Promise<string>): Promise<void> {
-  if (file !== undefined && (await isFree(file))) await writeText(file, await textOf(file));
+async function writeIfFree(io: Io, file: string | undefined, textOf: (file: string) => Promise<string>): Promise<void> {
+  if (file !== undefined && (await isFree(file)))
+    await writeOutput(io, file, { kind: 'report', content: await textOf(file) });
 }
 
 /**

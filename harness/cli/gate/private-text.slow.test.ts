@@ -76,13 +76,17 @@ test('application data and the secrets of the config are masked in reports and r
     },
     { 'db.system': 'redis', 'db.statement': 'SET k FAKE', 'gen_ai.input.messages': 'FAKE' },
   );
-  writeFileSync('asdrawn.config.yaml', "version: 1\nmask: { values: ['card-\\w+'], attributes: ['^user\\.'] }");
+  writeFileSync(
+    'asdrawn.config.yaml',
+    "version: 1\nmask: { values: ['card-\\w+'], attributes: ['^user\\.'], show: ['*'] }",
+  );
   for (const args of [CHECK, [...CHECK, '--json'], ['merge', 'out/save-result', '--no-config', '--json']]) {
     const { code, all } = await run(...args);
     expect([code, all.match(/FAKE.{0,80}/)]).toEqual([1, null]);
     expect(all).toContain('SET k •••');
   }
-  expect((await run(...CHECK, '--no-config')).all).toContain('card-FAKE');
+  writeFileSync('asdrawn.config.yaml', 'version: 1\nmask: { show: [note] }');
+  expect((await run(...CHECK)).all).toContain('card-FAKE');
 });
 
 test.each(['.+', '\\d*', '[a-z"]'])('the pattern %s changes no verdict and breaks no format', async (pattern) => {

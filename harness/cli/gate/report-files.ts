@@ -1,6 +1,7 @@
-import { lstat, readdir, rm, stat, truncate } from 'node:fs/promises';
+import { lstat, readdir } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { readStart } from '../input/file-start.ts';
+import { isReportStart, isUnchangedOutput, startOf } from './own-outputs.ts';
+import { removeOutput } from './write-output.ts';
 
 /** The reports that are written to a file. Each name is a flag and a key under `reports` in the config. */
 export const FILE_REPORTS = ['html', 'junit', 'sarif', 'markdown', 'badge', 'svg'] as const;
@@ -24,38 +25,18 @@ export const outputPath = (name: string, path: string): string =>
 export const reportFiles = (options: ReportPaths): string[] =>
   FILE_REPORTS.flatMap((name) => (options[name] === undefined ? [] : outputPath(name, options[name])));
 
-/** How our reports begin. The HTML report of version 0.1 has no generator tag, and is recognized by its style sheet. */
-const SIGNATURES = [
-  /^<!doctype html>[^]*(?:name="generator" content="asdrawn"|--strong-rule: #b9c0cc)/,
-  /^<\?xml [^>]*>\s*<testsuites name="asdrawn"/,
-  /^\{[^]*"driver": \{\s*"name": "asdrawn"/,
-  /^<!-- asdrawn report -->/,
-  /^<svg data-asdrawn="/,
-];
-const RESULT_SIGNATURE = /^\{"v":\d+,"format":"asdrawn/;
-/** How much of a file's start is needed to recognize it. */
-const SIGNATURE_BYTES = 4096;
-
-/** The start of a file, by which to recognize it. Empty for any other path, since opening a named pipe would block. */
-export const startOf = async (file: string): Promise<string> =>
-  (await stat(file).catch(() => null))?.isFile() === true ? (await readStart(file, SIGNATURE_BYTES)).toString() : '';
-
-/** Whether this is the start of a report or result file that asdrawn wrote. */
-export const isOwnOutput = (start: string): boolean =>
-  [...SIGNATURES, RESULT_SIGNATURE].some((signature) => signature.test(start.slice(0, SIGNATURE_BYTES)));
-
 /** Whether a file is an SVG of a diagram that asdrawn wrote. A link is not, since it may lead out of its folder. */
 export const isOwnSvg = async (file: string): Promise<boolean> =>
   (await lstat(file).catch(() => null))?.isFile() === true &&
   (await startOf(file)).startsWith('<svg data-asdrawn="diagram"');
 
-/** The file itself, or for `FOLDER/*.svg` our SVGs in that folder. */
+/** The file itself, or for `FOLDER/*.svg` our SVGs in that folder. One that was edited may be in use, and stays. */
 async function expand(file: string): Promise<readonly string[]> {
   if (basename(file) !== ANY_SVG) return [file];
   const names = await readdir(dirname(file)).catch(() => []);
   const own: string[] = [];
   for (const path of names.map((name) => join(dirname(file), name)))
-    if (path.endsWith('.svg') && (await isOwnSvg(path))) own.push(path);
+    if (path.endsWith('.svg') && (await isOwnSvg(path)) && (await isUnchangedOutput(path))) own.push(path);
   return own;
 }
 
@@ -64,13 +45,6 @@ async function expand(file: string): Promise<readonly string[]> {
  * Files that asdrawn did not write are never touched: the path may be a mistake.
  */
 export async function removeStaleReports(files: readonly string[]): Promise<void> {
-  for (const file of (await Promise.all(files.map(expand))).flat()) {
-    const start = await startOf(file);
-    if (!SIGNATURES.some((signature) => signature.test(start))) continue;
-    try {
-      await ((await lstat(file)).isSymbolicLink() ? truncate(file) : rm(file));
-    } catch {
-      // A missing file needs no removal, and an unwritable one is reported when the report is written.
-    }
-  }
+  for (const file of (await Promise.all(files.map(expand))).flat())
+    if (isReportStart(await startOf(file))) await removeOutput(file);
 }

@@ -6,20 +6,22 @@ import { groupBy } from '../../core/base/collections/index.ts';
 import { maskText } from '../../core/base/secrets/index.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
 import { renderSvgs, type ReportInput } from '../../report/index.ts';
-import { problem, writeText, type Problem } from '../files.ts';
+import { problem, type Problem } from '../files.ts';
 import { isOwnSvg } from './report-files.ts';
 import { repositoryPath } from './repository-path.ts';
+import { writeOutput } from './write-output.ts';
+import type { Io } from '../io.ts';
 
 /** At four bytes each, this leaves room for the hash and a temporary suffix within the 255 bytes of a file name. */
 const NAME_CHARACTERS_MAX = 50;
 const NAME_BYTES_MAX = 4 * NAME_CHARACTERS_MAX;
 
 /** The user did not choose these names, so a file of theirs is neither replaced nor backed up. */
-export async function writeSvgFolder(folder: string, input: ReportInput): Promise<Problem | null> {
+export async function writeSvgFolder(io: Io, folder: string, input: ReportInput): Promise<Problem | null> {
   const names = svgNames(input.run.specs);
   for (const [index, svg] of renderSvgs(input).entries()) {
     const file = join(folder, names[index] ?? '');
-    const failed = (await foreignFileProblem(file)) ?? (await writeText(file, svg));
+    const failed = (await foreignFileProblem(file)) ?? (await writeOutput(io, file, { kind: 'report', content: svg }));
     if (failed !== null) return failed;
   }
   return null;

@@ -1,5 +1,5 @@
 import { fileTypeOf, loadDocument } from '../../notations/lazy.ts';
-import { isOwnOutput } from '../gate/report-files.ts';
+import { isOwnOutput } from '../gate/own-outputs.ts';
 import { readStart } from './file-start.ts';
 
 /** The kinds of file that are the user's work, and that an output must not replace by accident. */

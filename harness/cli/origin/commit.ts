@@ -2,8 +2,9 @@ import { spawnSync } from 'node:child_process';
 import { realpathSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Origin } from '../../report/index.ts';
-import { ANY_SVG, isOwnOutput, startOf } from '../gate/report-files.ts';
+import { isOwnOutput, startOf } from '../gate/own-outputs.ts';
 import { isInside } from '../input/project.ts';
+import { ANY_SVG } from '../gate/report-files.ts';
 
 /** The files of a run that decide whether the work tree has changes. */
 export interface RunFiles {

@@ -2,7 +2,7 @@ import { basename, join, resolve } from 'node:path';
 import { XMLParser } from 'fast-xml-parser';
 import { maskText } from '../../core/base/secrets/index.ts';
 import { ellipsized } from '../../core/base/text/index.ts';
-import { startOf } from '../gate/report-files.ts';
+import { startOf } from '../gate/own-outputs.ts';
 import { readStart } from '../input/file-start.ts';
 import { foldersAbove } from '../input/folders-above.ts';
 import { isInside, isLinkToPrivateFile, projectRootOf } from '../input/project.ts';

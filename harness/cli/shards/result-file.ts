@@ -2,16 +2,24 @@
 import { createHash } from 'node:crypto';
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import type { Shard } from '../../checking/shards/index.ts';
-import { maskData, maskKeepingLength } from '../../core/base/secrets/index.ts';
+import { maskData, maskSource } from '../../core/base/secrets/index.ts';
 import { problem, readText, type Problem } from '../files.ts';
 import { skippedDiagrams } from '../gate/conclude-specs.ts';
 import type { LoadedSpec, LoadedSpecs } from '../specs.ts';
 import { migrateResult } from './stored-results.ts';
+import { namesUsedBy } from '../../core/contract/index.ts';
+import type { TraceEvent } from '../../core/trace/index.ts';
 
 /** Raise it whenever `SavedResult` changes incompatibly, including the contracts and partition results in it. */
 const FORMAT_VERSION = 2;
 const READABLE_VERSIONS: readonly unknown[] = [1, FORMAT_VERSION];
 const FORMAT = 'asdrawn-result';
+
+const EVENT_FIELDS: Readonly<Record<keyof TraceEvent, true>> = {
+  ...{ seq: true, from: true, to: true, kind: true, label: true, status: true, attributes: true, span: true },
+  ...{ id: true, replyTo: true, likelyReplyTo: true, parent: true, causes: true, traceId: true, isKindInferred: true },
+  ...{ point: true, time: true, domain: true, receivedSeq: true, receivedTime: true, receivedDomain: true },
+};
 
 export interface RunResult extends Shard {
   /** Identifies the run, so that it cannot be counted twice. */
@@ -39,22 +47,29 @@ export const isResultText = (text: string): boolean => text.slice(0, 100).includ
 export function resultText({ specs, sources, diagnostics }: LoadedSpecs, run: RunResult): string {
   const files = new Set(specs.flatMap(({ contract }) => contract.drawn.map(({ file }) => file)));
   const specErrors = diagnostics.filter(({ severity }) => severity === 'error');
+  const disclosure = { used: specs.map(({ contract }) => namesUsedBy(contract)) };
   return savedResultText({
     specs,
     sources: [...sources]
       .filter(([file]) => files.has(file))
-      .map(([file, text]) => [file, text.split('\n').map(maskKeepingLength).join('\n')]),
-    ...maskData({
-      ...run,
-      diagnostics: [...specErrors, ...skippedDiagrams({ specs, diagnostics }), ...run.diagnostics],
-    }),
+      .map(([file, text]) => [file, maskSource(text, disclosure)]),
+    ...maskData(
+      { ...run, diagnostics: [...specErrors, ...skippedDiagrams({ specs, diagnostics }), ...run.diagnostics] },
+      disclosure,
+    ),
   });
 }
 
 /** The text of a result whose secrets are already masked. */
 export function savedResultText(result: SavedResult): string {
-  const json = JSON.stringify(result);
+  const json = JSON.stringify(result, withoutOwnFields);
   return `{"v":${FORMAT_VERSION},"format":"${FORMAT}","sha256":"${checksumOf(json)}","result":${json}}\n`;
+}
+
+/** A native event may have the application's fields beside those of the format. No check reads them. */
+function withoutOwnFields(this: object, name: string, value: unknown): unknown {
+  if (name !== 'event' || !('source' in this) || !(value instanceof Object)) return value;
+  return Object.fromEntries(Object.entries(value).filter(([field]) => Object.hasOwn(EVENT_FIELDS, field)));
 }
 
 export async function readResult(file: string): Promise<SavedResult | Problem> {

@@ -4,7 +4,7 @@ import type { StreamedCheck } from '../../checking/driver/index.ts';
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { planOfResult, specResultOf } from '../../checking/shards/index.ts';
 import { maskData } from '../../core/base/secrets/index.ts';
-import { exists, problem, statOf, writeText } from '../files.ts';
+import { exists, problem, statOf } from '../files.ts';
 import { writeOutput } from '../gate/write-output.ts';
 import { readStart } from '../input/file-start.ts';
 import type { Io } from '../io.ts';
@@ -44,11 +44,14 @@ export async function markUnfinished(
   );
   const diagnostics = [...withoutStartMark(result).diagnostics, error];
   // An unwritable file is reported when the run checks its outputs.
-  await writeText(file, savedResultText({ ...result, diagnostics }));
+  await writeOutput({ err: () => undefined }, file, {
+    kind: 'result',
+    content: savedResultText({ ...result, diagnostics }),
+  });
 }
 
 /** Puts the errors that ended a run into its unfinished result, so that `merge` can report them. */
-export async function explainUnfinished(file: string, errors: readonly Diagnostic[]): Promise<void> {
+export async function explainUnfinished(io: Io, file: string, errors: readonly Diagnostic[]): Promise<void> {
   const result = (await isResultFile(file)) ? await readResult(file) : null;
   if (result === null || 'problem' in result || !result.diagnostics.some(({ code }) => code === NOT_STARTED)) return;
   const marks = errors.slice(0, CARRIED_ERRORS_MAX).map((error) => {
@@ -57,7 +60,7 @@ export async function explainUnfinished(file: string, errors: readonly Diagnosti
     return { ...error, code: NOT_STARTED, file, line: 1, column: 1, message };
   });
   const diagnostics = [...withoutStartMark(result).diagnostics, ...maskData(marks)];
-  await writeText(file, savedResultText({ ...result, diagnostics }));
+  await writeOutput(io, file, { kind: 'result', content: savedResultText({ ...result, diagnostics }) });
 }
 
 export const withoutStartMark = (result: SavedResult): SavedResult => ({
@@ -76,7 +79,7 @@ export async function saveResult(
   loaded: LoadedSpecs,
   run: RunResult,
 ): Promise<readonly Diagnostic[]> {
-  const failed = await writeOutput(io, file, resultText(loaded, run));
+  const failed = await writeOutput(io, file, { kind: 'result', content: resultText(loaded, run) });
   const errors = failed === null ? [] : [failed.problem];
   printDiagnostics(io, errors, loaded.sources);
   return errors;

@@ -18,7 +18,6 @@ import {
   type SystemUnderTest,
 } from '../scenario-runner/index.ts';
 import type { ScenarioView } from '../../report/index.ts';
-import { toNdjson } from '../../core/trace/index.ts';
 import { withExercises, withLack } from './conformance/exercise.ts';
 import { decidesLevels, firstFailingLevel, levelLine, scenarioOfLevel, specsInLevel } from './conformance/levels.ts';
 import {
@@ -32,7 +31,7 @@ import {
 } from './conformance/run.ts';
 import { shortFuzz, type Fuzzed } from './conformance/short-fuzz.ts';
 import { stallText } from './conformance/stall.ts';
-import { outputProblem, writeText, type Problem } from '../../cli/files.ts';
+import { outputProblem, type Problem } from '../../cli/files.ts';
 import { concludeSpecs } from '../../cli/gate/conclude-specs.ts';
 import { settleVerdicts } from '../../cli/input/conclude.ts';
 import { interruptibleWithDeadline, killable } from '../../cli/interrupt.ts';
@@ -54,6 +53,8 @@ import { serverArguments } from './server/options.ts';
 import { withServer } from './server/start.ts';
 import { withTrailingDiagrams } from './server/trailing-diagrams.ts';
 import { report, reportFiles } from '../../cli/write-reports.ts';
+import { savedTrace } from '../../cli/gate/saved-trace.ts';
+import { writeOutput } from '../../cli/gate/write-output.ts';
 
 export type ConformanceOptions = GridFlags;
 
@@ -211,7 +212,10 @@ async function publish(context: Context, result: Result): Promise<number> {
   }
   const { run, verdict, fuzzed, levels } = result;
   const { scenario, played, omissions } = run;
-  const unsaved = options.saveTrace === undefined ? null : await writeText(options.saveTrace, toNdjson(played.trace));
+  const unsaved =
+    options.saveTrace === undefined
+      ? null
+      : await writeOutput(io, options.saveTrace, savedTrace(played.trace, loaded.specs));
   if (unsaved !== null) return fail(io, unsaved);
   if (printDiagnostics(io, played.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
   for (const line of omissions) io.err(`${printable(line)}\n`);

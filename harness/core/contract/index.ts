@@ -122,3 +122,4 @@ export { valueRulesOf } from './values/rules.ts';
 export { recordedField, unrecordedFieldNotes } from './replicas/counted-fields.ts';
 export { BLOCKING_KINDS, type BlockingKind } from './binding/blocking-kinds.ts';
 export { isForEach } from './patterns/loop-label.ts';
+export { namesUsedBy, quotableLine } from './used-names.ts';

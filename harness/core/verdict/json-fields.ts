@@ -6,6 +6,7 @@ import type { SpecVerdict } from './types.ts';
 const TYPED_FIELDS: ReadonlyMap<string, readonly string[]> = new Map([
   ['finding', ['remarks', 'excerpt']],
   ['notes', ['remarks']],
+  ['used', ['remarks']],
   ['topic', ['expected']],
 ]);
 

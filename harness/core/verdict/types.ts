@@ -3,6 +3,7 @@ import type { CodeSite, Attribute } from '../trace/index.ts';
 import type { EditedDiagram, Remedy } from './remedy.ts';
 import type { Finding, Note } from './findings.ts';
 import type { Outcome } from './kinds.ts';
+import type { UsedNames } from '../base/secrets/index.ts';
 
 export type { Outcome };
 
@@ -353,6 +354,8 @@ export interface SpecVerdict {
   readonly isRemedySearchCut?: true;
   /** With recorded calls: the paths of the tests. Left out of JSON. */
   readonly paths?: PathReport | undefined;
+  /** What the diagram and its binding refer to. Reports show the values of only those fields. Left out of JSON. */
+  readonly used?: UsedNames | undefined;
   /** Present when this spec counts towards the exit code differently from its `outcome`. */
   readonly waiver?: Waiver;
 }

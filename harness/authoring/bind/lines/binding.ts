@@ -46,7 +46,7 @@ export function bindingForLines(
   const start = startOf(trace, facts, Infinity);
   const contract = compileContract(diagram, []).value;
   const own = readForContract(start, contract).lines ?? facts;
-  const sample = new LogSample(facts.sample);
+  const sample = new LogSample(facts.sample, contract);
   const plans = plansFor(own, contract, sample);
   const tried = startOf(trace, facts, TRIED_RECORDS_MAX);
   const verdictOf = (lines: readonly string[], on: Trace): SpecVerdict =>

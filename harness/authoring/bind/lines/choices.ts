@@ -1,6 +1,7 @@
 /** A set of lines that an arrow may be, and the phrase that takes them. */
 import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { alarmIn, compilePhrase, phraseOf, type KeptRange, type LogRecord } from '../../../core/trace/index.ts';
+import { quotableLine, type Contract } from '../../../core/contract/index.ts';
 
 /** One possible `line`. */
 export interface Choice {
@@ -19,10 +20,17 @@ export interface Choice {
 /** Tries phrases on the first records of a log. */
 export class LogSample {
   readonly records: readonly LogRecord[];
+  readonly #contract: Contract;
   readonly #lines = new Map<string, readonly LogRecord[]>();
 
-  constructor(records: readonly LogRecord[]) {
+  constructor(records: readonly LogRecord[], contract: Contract) {
     this.records = records;
+    this.#contract = contract;
+  }
+
+  /** A binding is committed, so its comments have only the values that a report has. */
+  quote(line: string): string {
+    return quotableLine(line, this.#contract);
   }
 
   linesWith(phrase: string): readonly LogRecord[] {

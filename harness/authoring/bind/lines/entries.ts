@@ -33,7 +33,11 @@ export function bindingLines(
     phrasesOf(phraseWithKey(choice, key), sample).flatMap((one) => sample.linesWith(one));
   const taken = new Set(chosen.flatMap((one, at) => (one && plans[at]?.kind === 'found' ? linesOf(one) : [])));
   const belowOf = (plan: Plan, choice: Choice | undefined): readonly string[] =>
-    plan.kind === 'found' ? untakenOf(plan, taken) : plan.kind === 'unseen' ? [] : candidatesOf(plan, choice, valueOf);
+    plan.kind === 'found'
+      ? untakenOf(plan, taken, sample)
+      : plan.kind === 'unseen'
+        ? []
+        : candidatesOf(plan, choice, valueOf, sample);
   const entries = plans.flatMap((plan, at) => {
     const choice = chosen[at];
     const value =
@@ -41,7 +45,7 @@ export function bindingLines(
     const lines = addressesFor(plan, diagram).map((address) => `  ${scalar(address)}: ${value}`);
     return use === 'trial'
       ? lines
-      : ['', ...headOf(plan, choice && linesOf(choice)), ...lines, ...belowOf(plan, choice)];
+      : ['', ...headOf(plan, sample, choice && linesOf(choice)), ...lines, ...belowOf(plan, choice)];
   });
   return [...(key === undefined ? [] : keyLines(key)), 'messages:', ...entries.slice(Number(use === 'file'))];
 }
@@ -100,10 +104,10 @@ function addressesFor({ message: { arrows } }: Plan, diagram: Diagram): readonly
   return [...new Set(arrows.map(addressFor))];
 }
 
-function headOf({ kind, shown }: Plan, lines: readonly LogRecord[] = []): readonly string[] {
+function headOf({ kind, shown }: Plan, sample: LogSample, lines: readonly LogRecord[] = []): readonly string[] {
   const below = shown.length > 0 ? 'one of the lines below, or by ' : '';
   const heads = {
-    found: linesLike(lines),
+    found: linesLike(lines, sample),
     open: `Replace "${NEEDS_REVIEW}" by ${below}{ unobservable: REASON }.`,
     unseen: 'REVIEW: no line of the sample has this label. Correct the phrase if the log has other words.',
     answered: 'REVIEW: if another line is written when this request arrives, use that one.',
@@ -116,27 +120,28 @@ const candidatesOf = (
   { shown }: Plan,
   choice: Choice | undefined,
   valueOf: (one: Choice) => string,
+  sample: LogSample,
 ): readonly string[] =>
   [...new Set([choice ?? [], shown].flat())].slice(0, OTHERS_SHOWN).flatMap((one) => {
     const { lines, alarmed } = one;
     const notes = [
-      linesLike(lines),
-      ...(alarmed.length > 0 ? [`CAUTION, a negation or an error in ${linesLike(alarmed)}`] : []),
+      linesLike(lines, sample),
+      ...(alarmed.length > 0 ? [`CAUTION, a negation or an error in ${linesLike(alarmed, sample)}`] : []),
     ];
     return [`  #   ${valueOf(one)}`, ...notes.map((note) => comment(note, 2).replace('# ', '#       '))];
   });
 
 /** The lines that have the label, and that no arrow takes. Those with a negation or an error come first. */
-function untakenOf({ shown }: Plan, taken: ReadonlySet<LogRecord>): readonly string[] {
+function untakenOf({ shown }: Plan, taken: ReadonlySet<LogRecord>, sample: LogSample): readonly string[] {
   const left = [...new Set([...shown.flatMap(({ alarmed }) => alarmed), ...shown.flatMap(({ lines }) => lines)])];
   return byShape(left.filter((line) => !taken.has(line)))
     .slice(0, OTHERS_SHOWN)
-    .map((lines) => comment(`REVIEW: not taken: ${linesLike(lines)}`, 2));
+    .map((lines) => comment(`REVIEW: not taken: ${linesLike(lines, sample)}`, 2));
 }
 
-function linesLike(lines: readonly LogRecord[]): string {
+function linesLike(lines: readonly LogRecord[], sample: LogSample): string {
   const [{ source, line, text } = { source: '', line: 0, text: '' }] = lines;
   const stamp = stampRangeIn(text);
   const said = stamp !== undefined && stamp.start < 2 ? text.slice(stamp.end).replace(/^[\]:]/, '') : text;
-  return `${counted(lines.length, 'line')}${lines.length === 1 ? ',' : ' such as'} ${source}:${line}: ${maskText(said).replaceAll('\t', ' ')}`;
+  return `${counted(lines.length, 'line')}${lines.length === 1 ? ',' : ' such as'} ${source}:${line}: ${sample.quote(said).replaceAll('\t', ' ')}`;
 }

@@ -7,7 +7,7 @@ import { exists, outputProblem, problem, readText, type Problem } from '../../..
 import type { Io } from '../../../cli/io.ts';
 import { shellWord } from '../../../cli/shell-word.ts';
 import { traceArguments } from '../../../cli/trace-input.ts';
-import { writeWithBackup } from '../../../cli/gate/backup.ts';
+import { writeOutput } from '../../../cli/gate/write-output.ts';
 import { paragraph, sampleLines } from './binding-summary.ts';
 import { drawCalls, drawingRequest, drawnText, moreText } from './draw-calls.ts';
 import { emptySample, fail } from './sample-input.ts';
@@ -81,7 +81,7 @@ async function writeFiles(
     (options.force === true ? null : await conflictIn(files));
   if (refused !== null) return fail(io, refused);
   for (const [file, { text, summary }] of files) {
-    const failed = await writeWithBackup(io, file, text);
+    const failed = await writeOutput({ err: io.out }, file, { kind: 'draft', content: text });
     if (failed !== null) return fail(io, failed);
     io.out(summary(`written: ${file}`));
   }

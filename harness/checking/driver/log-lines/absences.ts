@@ -37,14 +37,18 @@ function needsAny(node: Node, isOne: (message: number) => boolean): boolean {
 }
 
 /** A phrase that is nearly in the log is mistyped or outdated. Otherwise its arrow did not happen. */
-export function absentPhraseQuestions({ text, phrases, wordings, arrows }: MessageLines, facts: LineFacts): Question[] {
+export function absentPhraseQuestions(
+  { text, phrases, wordings, arrows }: MessageLines,
+  facts: LineFacts,
+  contract: Contract,
+): Question[] {
   return phrases
     .filter((phrase) => !wordings.some((wording) => wording.phrase === phrase))
     .map((phrase) => {
       const nearest = nearestWording(phrase, text, facts.sample);
       const absence = `no line has the phrase ${quotedPhrase(phrase)} of ${named(text)}`;
       if (nearest === undefined) return { prevents: 'nothing', text: absence, kind: 'advice' };
-      const lines = linesLike(nearest.count, nearest.example);
+      const lines = linesLike(nearest.count, nearest.example, contract);
       const said = nearest.example.isTaken
         ? `another arrow takes each line of ${named(text)}: ${lines}; a call and its reply share a line only if they have the same phrase`
         : `${absence}; the nearest wording has ${lines}`;
@@ -55,13 +59,13 @@ export function absentPhraseQuestions({ text, phrases, wordings, arrows }: Messa
 }
 
 /** A phrase may be too narrow. The rarest wordings come first, because a failure is rare. */
-export function untakenLabelQuestions({ messages, sample }: LineFacts): readonly Question[] {
+export function untakenLabelQuestions({ messages, sample }: LineFacts, contract: Contract): readonly Question[] {
   const finders = messages.flatMap(({ phrases, words }) =>
     phrases.length > 0 ? finderOfWords(words.replace(/\s?\(.*/s, '')) : [],
   );
   const untaken = sample.filter(({ isTaken, text }) => !isTaken && finders.some((find) => find(text) !== undefined));
   const shapes = byShape(untaken).toSorted((one, other) => one.length - other.length);
-  const examples = shapes.slice(0, UNTAKEN_SHOWN).map((lines) => linesLike(lines.length, lines[0]));
+  const examples = shapes.slice(0, UNTAKEN_SHOWN).map((lines) => linesLike(lines.length, lines[0], contract));
   const more = shapes.length > UNTAKEN_SHOWN ? `; and ${counted(shapes.length - UNTAKEN_SHOWN, 'other wording')}` : '';
   const text = `some lines have a label, but no phrase takes them: ${examples.join('; ')}${more}`;
   return shapes.length === 0 ? [] : [{ prevents: 'nothing', text, kind: 'advice' }];

@@ -25,7 +25,9 @@ export function allowForLateLines(verdict: SpecVerdict, contract: Contract, { do
   const instances = verdict.instances.map((run) => {
     const causes = run.violations.map((violation) => lateLineOf(violation, handled, contract));
     const [first] = causes;
-    return first === undefined || causes.includes(undefined) ? run : instanceWithMissingEvidence(run, reasonOf(first));
+    return first === undefined || causes.includes(undefined)
+      ? run
+      : instanceWithMissingEvidence(run, reasonOf(first, contract));
   });
   if (instances.every((run, at) => run === verdict.instances[at])) return verdict;
   const left = instances.flatMap(({ violations }) => violations);
@@ -41,9 +43,9 @@ export function allowForLateLines(verdict: SpecVerdict, contract: Contract, { do
   return specWithMissingEvidence({ ...verdict, instances, arrows, outcome }, 'a one-way message may be logged late');
 }
 
-function reasonOf({ doubt, early }: LateLine): string {
+function reasonOf({ doubt, early }: LateLine, contract: Contract): string {
   const entry = `unordered: [[${JSON.stringify(doubt.text)}, ${JSON.stringify(early.text)}]]`;
-  return `${doubt.other} may log ${named(doubt.text)} long after it was sent (${exampleOf(doubt.example)}); if so, add \`${entry}\` to the binding, and otherwise draw the arrow with ->>`;
+  return `${doubt.other} may log ${named(doubt.text)} long after it was sent (${exampleOf(doubt.example, contract)}); if so, add \`${entry}\` to the binding, and otherwise draw the arrow with ->>`;
 }
 
 function lateLineOf(violation: Violation, handled: readonly LineDoubt[], contract: Contract): LateLine | undefined {

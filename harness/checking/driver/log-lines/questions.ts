@@ -1,8 +1,8 @@
 /** What the reading of a log's lines leaves open. */
-import { maskText } from '../../../core/base/secrets/index.ts';
 import { counted, ellipsized } from '../../../core/base/text/index.ts';
 import type { LogRecord } from '../../../core/trace/index.ts';
 import type { NoteKind } from '../../../core/verdict/index.ts';
+import { quotableLine, type Contract } from '../../../core/contract/index.ts';
 
 /**
  * One open point. `prevents` says which outcome it rules out: `any` verdict, a `pass`, a `violation`, or `nothing`. With
@@ -26,12 +26,12 @@ const LABEL_CHARS_MAX = 60;
 export const named = (text: string): string => `"${ellipsized(text, LABEL_CHARS_MAX)}"`;
 
 /** `app.log:7: 10:01:02 INFO calling capture`. */
-export const exampleOf = ({ source, line, text }: LogRecord): string =>
-  `${source}:${line}: ${ellipsized(maskText(text).replace(/\s+/g, ' '), EXAMPLE_CHARS_MAX)}`;
+export const exampleOf = ({ source, line, text }: LogRecord, contract: Contract): string =>
+  `${source}:${line}: ${ellipsized(quotableLine(text, contract).replace(/\s+/g, ' '), EXAMPLE_CHARS_MAX)}`;
 
 /** `3 lines such as app.log:7: …`. */
-export const linesLike = (count: number, example: LogRecord): string =>
-  `${counted(count, 'line')}${count === 1 ? ',' : ' such as'} ${exampleOf(example)}`;
+export const linesLike = (count: number, example: LogRecord, contract: Contract): string =>
+  `${counted(count, 'line')}${count === 1 ? ',' : ' such as'} ${exampleOf(example, contract)}`;
 
 /** A phrase as YAML. */
 export const quotedPhrase = (phrase: string): string => `'${phrase.replaceAll("'", "''")}'`;

@@ -42,14 +42,14 @@ export function reviewLines(checked: SpecVerdict, contract: Contract, facts: Lin
 }
 
 const questionsOf = (verdict: SpecVerdict, contract: Contract, facts: LineFacts): readonly Question[] => [
-  ...facts.messages.flatMap(wordingQuestions),
+  ...facts.messages.flatMap((lines) => wordingQuestions(lines, contract)),
   ...absentLabelQuestions(facts, contract),
   ...doubtQuestions(facts, contract),
-  ...facts.messages.flatMap((lines) => absentPhraseQuestions(lines, facts)),
+  ...facts.messages.flatMap((lines) => absentPhraseQuestions(lines, facts, contract)),
   ...unsettledQuestions(contract),
   ...(facts.hasMixedClocks && verdict.outcome === 'violates' ? [MIXED_CLOCKS] : []),
   ...uncheckedRules(contract),
-  ...(verdict.outcome === 'conforms' ? untakenLabelQuestions(facts) : []),
+  ...(verdict.outcome === 'conforms' ? untakenLabelQuestions(facts, contract) : []),
 ];
 
 /** Runs that were made from doubtful lines would only mislead. */

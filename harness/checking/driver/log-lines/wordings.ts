@@ -15,11 +15,11 @@ const WORDINGS_SHOWN = 6;
 const GUESSES_SHOWN = 20;
 
 /** A guess needs one wording, which reports no failure. A binding may take any line, but an error in one is worth a look. */
-export function wordingQuestions(lines: MessageLines): readonly Question[] {
+export function wordingQuestions(lines: MessageLines, contract: Contract): readonly Question[] {
   const { text, phrases, wordings } = lines;
   const alarmed = wordings.find(({ alarm }) => alarm !== undefined);
-  if (phrases.length > 0) return alarmed === undefined ? [] : [alarmedPhrase(text, alarmed)];
-  const details = wordings.slice(0, WORDINGS_SHOWN).map((wording) => entryFor(wording, lines));
+  if (phrases.length > 0) return alarmed === undefined ? [] : [alarmedPhrase(text, alarmed, contract)];
+  const details = wordings.slice(0, WORDINGS_SHOWN).map((wording) => entryFor(wording, lines, contract));
   if (new Set(wordings.map(({ end }) => end)).size < wordings.length) {
     const all = wordings.map((wording) => nameOf(wording, lines));
     return [
@@ -30,11 +30,11 @@ export function wordingQuestions(lines: MessageLines): readonly Question[] {
   return [{ prevents: 'any', text: `the lines of ${named(text)} say ${named(String(alarmed.alarm))}`, details }];
 }
 
-const alarmedPhrase = (text: string, { phrase, alarm, count, example }: Wording): Question => ({
+const alarmedPhrase = (text: string, { phrase, alarm, count, example }: Wording, contract: Contract): Question => ({
   prevents: 'nothing',
   kind: 'undrawn-error',
   subjects: [text],
-  text: `the phrase ${quotedPhrase(String(phrase))} of ${named(text)} also takes ${linesLike(count, example)}; if ${named(String(alarm))} means that it did not happen, make the phrase longer, and otherwise add a phrase with that word`,
+  text: `the phrase ${quotedPhrase(String(phrase))} of ${named(text)} also takes ${linesLike(count, example, contract)}; if ${named(String(alarm))} means that it did not happen, make the phrase longer, and otherwise add a phrase with that word`,
 });
 
 const phraseOf = (wording: Wording, { wordings }: MessageLines): string =>
@@ -44,13 +44,13 @@ const phraseOf = (wording: Wording, { wordings }: MessageLines): string =>
   );
 
 /** No phrase can leave out a line that only adds words, such as `failed` at its end. */
-function entryFor(wording: Wording, lines: MessageLines): string {
+function entryFor(wording: Wording, lines: MessageLines, contract: Contract): string {
   const phrase = phraseOf(wording, lines);
   const find = compilePhrase(phrase);
   const others = lines.wordings.filter((other) => other !== wording && find(other.example.text) !== undefined);
   const more = others.reduce((sum, { count }) => sum + count, 0);
   const also = more === 0 ? '' : `${counted(more, 'line')} of another wording, and `;
-  return `${JSON.stringify(lines.text)}: { line: ${quotedPhrase(phrase)} } takes ${also}${linesLike(wording.count, wording.example)}`;
+  return `${JSON.stringify(lines.text)}: { line: ${quotedPhrase(phrase)} } takes ${also}${linesLike(wording.count, wording.example, contract)}`;
 }
 
 /** The phrase, and the word that sets its lines apart if the phrase lacks it. */
@@ -126,5 +126,7 @@ export function hasInnerLines(arrows: readonly number[], logged: ReadonlySet<num
 export const doubtQuestions = (facts: LineFacts, contract: Contract): readonly Question[] =>
   facts.doubts.flatMap((doubt) => {
     const question = DOUBTS[doubt.kind](doubt, facts, contract);
-    return question === undefined ? [] : [{ ...question, text: `${question.text} (${exampleOf(doubt.example)})` }];
+    return question === undefined
+      ? []
+      : [{ ...question, text: `${question.text} (${exampleOf(doubt.example, contract)})` }];
   });

@@ -11,15 +11,15 @@ import {
   type FuzzOptions,
   type FuzzResult,
 } from '../../scenario-search/index.ts';
-import { reporters, type Origin, type ReportInput } from '../../../report/index.ts';
+import { disclosureOf, reporters, type Origin, type ReportInput } from '../../../report/index.ts';
 import { maskData } from '../../../core/base/secrets/index.ts';
-import { readTraceText, toNdjson } from '../../../core/trace/index.ts';
+import { readTraceText } from '../../../core/trace/index.ts';
 import { exitCodeOf } from '../../../core/verdict/index.ts';
 import { outputProblem } from '../../../cli/files.ts';
 import { interruptibleWithDeadline } from '../../../cli/interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../../../cli/io.ts';
 import { removeStaleReports, reportFiles } from '../../../cli/gate/report-files.ts';
-import { writeOutput } from '../../../cli/gate/write-output.ts';
+import { savedTrace } from '../../../cli/gate/saved-trace.ts';
 import { findOrigin } from '../../../cli/origin/find-origin.ts';
 import { failedInvariant, maskedJson } from '../scenario-view.ts';
 import { type LoadedSpecs } from '../../../cli/specs.ts';
@@ -129,7 +129,7 @@ async function runSearch(context: Context, signal: AbortSignal): Promise<FuzzRes
     context.totals.add(verdicts);
     for (const { invariant } of reached) tested.add(invariant);
     if (keepTraces === true && phase === 'search')
-      await writeOrThrow(join(out, 'traces', `${++kept}.ndjson`), toNdjson(trace));
+      await writeOrThrow(io, join(out, 'traces', `${++kept}.ndjson`), savedTrace(trace, context.loaded.specs));
   };
   const pool = jobs > 1 ? new WorkerPool(invocation, signal) : undefined;
   try {
@@ -154,7 +154,7 @@ async function withReplay(
   const text = formatJson(scenario);
   const [savedFile] = [...saved].find(([, example]) => formatJson(example) === text) ?? [];
   const file = savedFile ?? join(invocation.options.out, 'error-scenario.json');
-  if (savedFile === undefined) await writeOrThrow(file, text);
+  if (savedFile === undefined) await writeOrThrow(io, file, { kind: 'data', content: text });
   const isSavedFailure = savedFile !== undefined && invocation.options.replay === undefined;
   return new FuzzError(
     `${message}\nscenario: ${maskedJson(scenario)}\nreplay: ${replayCommand(io.command, invocation, file)}`,
@@ -199,12 +199,15 @@ async function publish(
   // A single scenario is not expected to exercise every spec.
   const isCleanReplay = options.replay !== undefined && result.outcome === 'vacuous' && result.explored.instances > 0;
   const outcome = isCleanReplay ? 'conforms' : result.outcome;
-  const summary: Summary = maskData({
-    ...result,
-    outcome,
-    exitCode: interrupted ?? exitCodeOf(outcome),
-    ...(written && { failure: written }),
-  });
+  const summary: Summary = maskData(
+    {
+      ...result,
+      outcome,
+      exitCode: interrupted ?? exitCodeOf(outcome),
+      ...(written && { failure: written }),
+    },
+    disclosureOf(written?.verdicts ?? []),
+  );
   await writeSummaries(context, summary);
   io.out(printedSummary(context, summary));
   return summary.exitCode;
@@ -236,13 +239,13 @@ async function writeFailure(context: Context, failure: FuzzFailure): Promise<Fai
   const replay = replayCommand(
     io.command,
     invocation,
-    await saveFailure(invocation.options.out, search.system, scenario),
+    await saveFailure(io, invocation.options.out, search.system, scenario),
   );
-  const ndjson = toNdjson(failure.trace);
-  await writeOrThrow(files.scenario, formatJson(scenario));
-  await writeOrThrow(files.trace, ndjson);
+  const saved = savedTrace(failure.trace, loaded.specs);
+  await writeOrThrow(io, files.scenario, { kind: 'data', content: formatJson(scenario) });
+  await writeOrThrow(io, files.trace, saved);
   // Parse the saved trace again, so that the report quotes lines of a file that still exists when the system is gone.
-  const trace = { ...failure.trace, events: readTraceText(ndjson, files.trace).value.events };
+  const trace = { ...failure.trace, events: readTraceText(saved.content, files.trace).value.events };
   const failing = loaded.specs.filter((_, index) =>
     ['violates', 'incomplete'].includes(failure.verdicts[index]?.outcome ?? ''),
   );
@@ -266,15 +269,16 @@ async function writeFailure(context: Context, failure: FuzzFailure): Promise<Fai
     sources: loaded.sources,
   };
   const origin = await originOf(context);
-  const page = failing.length > 0 ? render('html', { ...input, origin }) : failureHtml(maskData(summary), origin);
+  const page =
+    failing.length > 0
+      ? render('html', { ...input, origin })
+      : failureHtml(maskData(summary, disclosureOf([])), origin);
   await writeReport(io, files.report, page);
   return summary;
 }
 
-async function writeReport(io: Io, file: string, text: string): Promise<void> {
-  const failed = await writeOutput(io, file, text);
-  if (failed !== null) throw toFuzzError(failed);
-}
+const writeReport = (io: Io, file: string, content: string): Promise<void> =>
+  writeOrThrow(io, file, { kind: 'report', content });
 
 const render = (format: string, input: ReportInput): string =>
   reporters.find(({ name }) => name === format)?.render(input) ?? '';

@@ -50,9 +50,9 @@ export async function readScenarioFile(io: Io, file: string, system: System): Pr
 }
 
 /** Saves a scenario under the hash of its content, so that no earlier failure is overwritten. Returns the file. */
-export async function saveFailure(out: string, system: System, scenario: unknown): Promise<string> {
+export async function saveFailure(io: Io, out: string, system: System, scenario: unknown): Promise<string> {
   const text = formatJson(scenario);
   const file = join(folderOf(out, system), `${createHash('sha256').update(text).digest('hex').slice(0, 12)}.json`);
-  await writeOrThrow(file, text);
+  await writeOrThrow(io, file, { kind: 'data', content: text });
   return file;
 }

@@ -3,8 +3,7 @@ import { FuzzError, printable, type Diagnostic } from '../../../core/base/diagno
 import { counted } from '../../../core/base/text/index.ts';
 import type { RunVerdict } from '../../../core/verdict/index.ts';
 import type { RunGrid } from '../../../report/index.ts';
-import { toNdjson } from '../../../core/trace/index.ts';
-import { fileError, writeText, type Problem } from '../../../cli/files.ts';
+import { fileError, type Problem } from '../../../cli/files.ts';
 import { concludeSpecs } from '../../../cli/gate/conclude-specs.ts';
 import { settleVerdicts } from '../../../cli/input/conclude.ts';
 import { endpointOptions, traceReadOptions } from '../../../cli/input/trace-flags.ts';
@@ -25,6 +24,8 @@ import { earlyResults, withTimingNote } from './early-results.ts';
 import { gridProgress } from './progress.ts';
 import { brokenLines, cellsOf, gridReport, shownCell, type GridContext } from './report-input.ts';
 import { chooseGridSystem } from './system.ts';
+import { savedTrace } from '../../../cli/gate/saved-trace.ts';
+import { writeOutput } from '../../../cli/gate/write-output.ts';
 
 export interface GridFlags extends SpecOptions, RunOptions, ReportFiles, Gate, ServerFlags {
   readonly grid?: boolean;
@@ -151,7 +152,7 @@ async function publish(
   flags: GridFlags,
 ): Promise<number> {
   const { loaded } = context;
-  const unsaved = await saveTrace(result, flags);
+  const unsaved = await saveTrace(io, result, loaded, flags);
   if (unsaved !== null) {
     printDiagnostics(io, [unsaved.problem], loaded.sources);
     return EXIT_AUTHOR_ERROR;
@@ -180,11 +181,16 @@ function errorsOfEnd(
   return [fileError('CLI418', systemName, stoppedBy.message, stoppedBy.hint)];
 }
 
-async function saveTrace(result: GridResult, { saveTrace: file }: GridFlags): Promise<Problem | null> {
+async function saveTrace(
+  io: Io,
+  result: GridResult,
+  { specs }: LoadedSpecs,
+  { saveTrace: file }: GridFlags,
+): Promise<Problem | null> {
   const cell = shownCell(result) ?? result.diagrams.flatMap(cellsOf).at(-1);
   if (file === undefined || cell === undefined) return null;
   const { played } = await cell.recording();
-  return writeText(file, toNdjson(played.trace));
+  return writeOutput(io, file, savedTrace(played.trace, specs));
 }
 
 function failureLines(result: GridResult, grids: readonly RunGrid[], context: GridContext): readonly string[] {

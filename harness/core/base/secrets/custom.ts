@@ -6,16 +6,22 @@ export interface CustomSecrets {
   readonly values?: readonly string[];
   /** An attribute is masked entirely if its name contains a match. */
   readonly attributes?: readonly string[];
+  /** The names of further fields whose values are shown. These are no expressions: a star stands for any text. */
+  readonly show?: readonly string[];
 }
 
 let values: readonly RegExp[] = [];
 let attributes: readonly RegExp[] = [];
+let shown: readonly string[] = [];
 
 /** Replaces the custom secrets. Throws if an expression is invalid. */
 export function setCustomSecrets(secrets: CustomSecrets = {}): void {
   values = (secrets.values ?? []).map((source) => new RegExp(source, 'g'));
   attributes = (secrets.attributes ?? []).map((source) => new RegExp(source));
+  shown = secrets.show ?? [];
 }
+
+export const customShownFields = (): readonly string[] => shown;
 
 export const isCustomSecretName = (name: string): boolean => attributes.some((pattern) => pattern.test(name));
 

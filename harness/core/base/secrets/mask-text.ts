@@ -1,5 +1,5 @@
 import { customRanges } from './custom.ts';
-import { isHashed, isPlaceholder, SECRET_PATTERNS } from './patterns.ts';
+import { isHashed, isPlaceholder, looksGenerated, SECRET_PATTERNS } from './patterns.ts';
 
 /** The text that replaces a secret. */
 export const MASK = '•••';
@@ -7,7 +7,7 @@ export const MASK = '•••';
 /** Known values shorter than this are not searched for: they would match ordinary text. */
 const KNOWN_LENGTH_MIN = 4;
 
-type Range = readonly [start: number, end: number];
+export type Range = readonly [start: number, end: number];
 
 /** Masks the secrets in a text. `known` lists further values to mask wherever they occur, such as header values. */
 export const maskText = (text: string, known: Iterable<string> = []): string =>
@@ -41,41 +41,71 @@ export const maskOutput = <T extends Output>(output: T): T => ({
   },
 });
 
-/** Indexes the known values once for many texts. The result masks them, the built-in secrets, and any `more` ranges. */
-export function createMasker(known: Iterable<string>): (text: string, more?: readonly Range[]) => string {
+/**
+ * Indexes the known values once for many texts. The result masks them, the built-in secrets, and any `more` ranges.
+ * `isDrawn` says whether a diagram has a text such as `token=fresh`, whose value is then a name.
+ */
+export function createMasker(
+  known: Iterable<string>,
+  isDrawn?: (text: string) => boolean,
+): (text: string, more?: readonly Range[]) => string {
+  const findKnown = knownRanges(known);
+  return (text, more = []) =>
+    replaceRanges(text, [...patternRanges(text, isDrawn), ...more, ...findKnown(text)], keepLineBreaks);
+}
+
+/** Makes a function that finds these values in a text. */
+export function knownRanges(known: Iterable<string>): (text: string) => Range[] {
   const values = new Set([...known].filter((value) => value.length >= KNOWN_LENGTH_MIN));
   const lengthsByPrefix = new Map<string, Set<number>>();
   for (const value of values) {
     const prefix = value.slice(0, KNOWN_LENGTH_MIN);
     lengthsByPrefix.set(prefix, (lengthsByPrefix.get(prefix) ?? new Set<number>()).add(value.length));
   }
-  return (text, more = []) => {
-    const ranges = [...patternRanges(text), ...more];
+  return (text) => {
+    const ranges: Range[] = [];
     for (let start = 0; values.size > 0 && start < text.length; start++)
       for (const length of lengthsByPrefix.get(text.slice(start, start + KNOWN_LENGTH_MIN)) ?? [])
         if (values.has(text.slice(start, start + length))) ranges.push([start, start + length]);
-    return replaceRanges(text, ranges, keepLineBreaks);
+    return ranges;
   };
 }
 
 /** Line breaks stay, so that line numbers after a multi-line key remain correct. */
 const keepLineBreaks = (secret: string): string => MASK + secret.replace(/[^\n]+/g, '');
 
-function patternRanges(text: string): Range[] {
+export function patternRanges(text: string, isDrawn?: (text: string) => boolean): Range[] {
   const ranges: Range[] = [];
   for (const { pattern, accepts } of SECRET_PATTERNS) {
     for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) {
       const { name = '', value = '' } = match.groups ?? {};
       const range = match.indices?.groups?.['value'];
       if (range === undefined || accepts?.(name, value) === false || isPlaceholder(value) || isHashed(value)) continue;
-      ranges.push(range);
+      if (!isName(match, range, isDrawn)) ranges.push(range);
       pattern.lastIndex = Math.max(pattern.lastIndex, range[1]);
     }
   }
   return ranges;
 }
 
-function replaceRanges(text: string, ranges: readonly Range[], replace: (secret: string) => string): string {
+/** The line that maps a participant such as `Auth` to its name in the trace. */
+const IN_PARTICIPANTS = /participants: \{[^{}\n]*$/;
+const PARTICIPANTS_CHARS_MAX = 1_000;
+
+/** Whether a pair with a secret's name is a part of a diagram or of a line for its binding. */
+function isName(
+  { input, index, groups }: RegExpExecArray,
+  [start, end]: Range,
+  isDrawn = (_: string) => false,
+): boolean {
+  if (groups?.['name'] === undefined) return false;
+  const value = input.slice(start, end).replace(/[),:.]+$/, '');
+  const isMapped = IN_PARTICIPANTS.test(input.slice(Math.max(0, index - PARTICIPANTS_CHARS_MAX), index));
+  const opening = input.slice(index, start);
+  return (isMapped && /: "?$/.test(opening)) || (!looksGenerated(value) && isDrawn(opening + value));
+}
+
+export function replaceRanges(text: string, ranges: readonly Range[], replace: (secret: string) => string): string {
   const merged: [number, number][] = [];
   for (const [start, end] of ranges.toSorted(([a], [b]) => a - b)) {
     const last = merged.at(-1);

@@ -73,7 +73,7 @@ export const SECRET_PATTERNS: readonly SecretPattern[] = [
   named('=', String.raw`(?<value>[^=&;\s"'<>\\][^=&;\n"'<>\\]{0,200});\w`),
   // password = 'value', "password": "value" and token == "value"
   named(`'? ?(?:==?|:) ?'`, String.raw`(?<value>(?:[^'"\\\n]|\\[^"\n]){1,8192})'`),
-  named(String.raw`" ?: ?\[?"`, JSON_STRING),
+  named(String.raw`" ?(?::|=>) ?\[?"`, JSON_STRING),
   named(String.raw`(?:\\{1,7}" ?:| ?==?|:) ?\\{0,7}"(?![,:}\]])`, INNER_STRING),
   // An attribute in OTLP or Jaeger JSON
   named(String.raw`", ?(?:"type": ?"string", ?)?"value": ?(?:\{ ?"stringValue": ?)?"`, JSON_STRING),

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { hasSecret, maskData, maskKeepingLength, maskOutput, maskText } from './index.ts';
+import { hideFields, ShownFields, hasSecret, maskData, maskKeepingLength, maskOutput, maskText } from './index.ts';
 
 const SECRETS = [
   ['GET /x?api_key=FAKE1&page=3', 'GET /x?api_key=•••&page=3'],
@@ -163,4 +163,34 @@ test("masks a statement among the labels of an event's span", () => {
 test('masks a statement of any length', () => {
   const event = (value: string) => ({ attributes: { 'db.statement': `{"a":"${value}"` } });
   expect(maskData(event('x'.repeat(20_000_000)))).toEqual(event('•••'));
+});
+
+const SHOWN = new ShownFields([{ fields: ['orderId'], texts: ['capture(orderId)', 'BEGIN'] }]);
+
+test.each([
+  [
+    '10:00:11 INFO shop: calling capture order_id=7 card=4111 1111 ok',
+    '10:00:11 INFO shop: calling capture order_id=7 card=••• ok',
+  ],
+  ['shop: orderId=7, city: Oslo, sum=1,250,n=2', 'shop: orderId=7, city: •••, sum=•••,n=•••'],
+  ['LOG: statement: BEGIN', 'LOG: statement: BEGIN'],
+  ['msg="capture for ann@x.org" user="ann@x.org" level=info', 'msg="capture for •••" user="•••" level=info'],
+  ['{"orderId":7,"a":{"b":"say "hi", ann"},"c":[["x]"],2],"d":1}', '{"orderId":7,"a":{"b":"•••"},"c":•••,"d":•••}'],
+  [String.raw`{"log":"{\"card\":\"4 1\",\"orderId\":7}"}`, String.raw`{"log":"{\"card\":\"•••\",\"orderId\":7}"}`],
+  ['Parameters: {"name"=>"Ann Lee", :age => 41}', 'Parameters: {"name"=>"•••", :age => •••}'],
+  ["{Name:O'Hara Tags:{a b}} mail=<a@b>", '{Name:••• Tags:•••} mail=•••'],
+  ['GET http://shop/x?orderId=7&card=41 200', 'GET http://shop/x?orderId=7&card=••• 200'],
+  ['password=capture note="not closed 41', 'password=••• note="•••'],
+])('hides the other fields of %j', (line, hidden) => {
+  expect(hideFields(line, SHOWN)).toBe(hidden);
+  expect(hideFields(hidden, SHOWN)).toBe(hidden);
+});
+
+test('hides a field of any length', () => {
+  expect(hideFields(`a="${'x '.repeat(5_000_000)}" b=${'y'.repeat(5_000_000)}`, SHOWN)).toBe('a="•••" b=•••');
+});
+
+test('leaves the line that maps a participant alone', () => {
+  const line = 'add `participants: { "Auth": "idp-2", TokenStore: redis01 }`';
+  expect(maskText(`${line} token: abc123`)).toBe(`${line} token: •••`);
 });

@@ -42,6 +42,7 @@ import { hasUnsettledEntry, unreadNotes, unsettledNotes } from './unsettled.ts';
 import { adviceOn, neverSeenNotes, uncheckedIn } from './warnings.ts';
 import { allowForGenericKey } from './generic-key.ts';
 import { allowForOtherRoles } from './assumed-roles.ts';
+import { namesUsedBy } from '../../contract/index.ts';
 
 interface AssembleOptions {
   /** False omits advice that affects no outcome or count. */
@@ -102,6 +103,7 @@ export function assemble(
     unmatched: hints ? traffic(findings) : [],
     ...(hints && !isVacuous && listUndrawnWrites(tally?.undrawnWrites ?? undrawnWrites(findings))),
     notes: [],
+    used: namesUsedBy(contract),
     ...(!isVacuous && countCalls(arrows)),
     ...listUncheckedTexts(
       contract,

@@ -2,6 +2,7 @@
 import { compilePhrase } from './phrases.ts';
 import type { LogRecord, TextRange, Wording } from './types.ts';
 import { phaseIn, wordAfter, wordBefore } from './wordings.ts';
+import { replaceLineSecrets } from '../../base/secrets/index.ts';
 
 /** A part of a record that a phrase keeps. With a `name`, it is a value. */
 export interface KeptRange extends TextRange {
@@ -10,8 +11,9 @@ export interface KeptRange extends TextRange {
 
 const LEVEL = /\b(?:TRACE|DEBUG|INFO|NOTICE|info|debug|notice)\b/;
 
-/** The kept parts of a text, with a star for each gap that has a word. */
-export function phraseOf(text: string, ranges: readonly KeptRange[]): string {
+/** The kept parts of a text, with a star for each gap that has a word, and for each secret. */
+export function phraseOf(line: string, ranges: readonly KeptRange[]): string {
+  const text = replaceLineSecrets(line, (secret) => '*'.repeat(secret.length));
   let phrase = '';
   let reached: number | undefined;
   for (const { start, end, name } of ranges.toSorted((one, other) => one.start - other.start)) {
@@ -20,7 +22,10 @@ export function phraseOf(text: string, ranges: readonly KeptRange[]): string {
     phrase += name === undefined ? text.slice(from, Math.max(from, end)) : `{${name}}`;
     reached = Math.max(end, from);
   }
-  return phrase.replace(/\s+/g, ' ').replace(/\*(?: ?\*)+/g, '*');
+  return phrase
+    .replace(/\s+/g, ' ')
+    .replace(/\*(?: ?\*)+/g, '*')
+    .replace(/^\* | \*$/g, '');
 }
 
 function gapOf(gap: string): string {

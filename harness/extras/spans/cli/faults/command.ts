@@ -14,10 +14,10 @@ import {
   type FaultResult,
 } from '../../faults/index.ts';
 import type { RequestPlan } from '../../inject/index.ts';
-import { specsText } from '../../../../report/index.ts';
+import { disclosureOf, specsText } from '../../../../report/index.ts';
 import { faultsHtml, faultsJunit, faultsText } from '../../fault-reports/index.ts';
 import { maskData } from '../../../../core/base/secrets/index.ts';
-import { toNdjson } from '../../../../core/trace/index.ts';
+import { savedTrace } from '../../../../cli/gate/saved-trace.ts';
 import { exitCodeOf, judgeRun } from '../../../../core/verdict/index.ts';
 import { outputProblem } from '../../../../cli/files.ts';
 import { removeStaleReports, reportFiles } from '../../../../cli/gate/report-files.ts';
@@ -82,7 +82,8 @@ async function fuzzWithFaults(context: Context): Promise<number> {
   const saved = replay !== undefined ? [await readFaultFile(replay)] : options.saved ? await readSavedFaults(out) : [];
   const startMs = performance.now();
   progress.show('without faults');
-  for (const name of ['baseline', 'latest']) await writeOrThrow(logOf(options, name), '');
+  for (const name of ['baseline', 'latest'])
+    await writeOrThrow(io, logOf(options, name), { kind: 'data', content: '' });
   const first = await untilOverdue(
     interruption,
     play(io, withDelay(context, NO_DELAY), [], logOf(options, 'baseline')),
@@ -160,7 +161,11 @@ function faultedPlayer(context: Context, first: Played) {
     const played = await untilOverdue(interruption, playing);
     if (played === undefined) return undefined;
     if (options.keepTraces === true)
-      await writeOrThrow(join(options.out, 'traces', `${++count}.ndjson`), toNdjson(played.trace));
+      await writeOrThrow(
+        io,
+        join(options.out, 'traces', `${++count}.ndjson`),
+        savedTrace(played.trace, context.loaded.specs),
+      );
     return played;
   };
 }
@@ -174,7 +179,7 @@ async function failedWithoutFaults({ io, options }: Context, failure: string): P
 
 function violatedWithoutFaults({ io, paths, options }: Context, violated: readonly Baseline[]): FaultResult {
   const run = judgeRun(violated.map(({ verdict }) => verdict));
-  io.err(specsText({ run: maskData(run), colour: io.isColour }));
+  io.err(specsText({ run: maskData(run, disclosureOf(run.specs)), colour: io.isColour }));
   const names = violated.map(({ verdict }) => verdict.spec.name).join('", "');
   const check = `${io.command} check ${[...paths, ...(options.calls === true ? ['--calls'] : []), '--', ...options.command].map(shellWord).join(' ')}`;
   return {
@@ -214,7 +219,7 @@ async function publish({ io, paths, options, interruption }: Context, result: Fa
   const { html, junit, replay, seed } = options;
   const findings: FaultReport['findings'][number][] = [];
   for (const finding of result.findings) {
-    const file = replay ?? (await saveFinding(options.out, finding));
+    const file = replay ?? (await saveFinding(io, options.out, finding));
     const isConfirmed = finding.isConfirmed || replay !== undefined;
     findings.push({ ...finding, isConfirmed, ...replayOf(io.command, paths, options, file) });
   }
@@ -238,7 +243,7 @@ async function publish({ io, paths, options, interruption }: Context, result: Fa
     findings,
   });
   if (interruption.signal.aborted) io.err('asdrawn: interrupted; the command was stopped\n');
-  await writeReports(report, paths, options);
+  await writeReports(io, report, paths, options);
   io.out(options.json === true ? formatJson(report) : faultsText(report, { colour: io.isColour }));
   for (const [format, file] of Object.entries({ html, junit }))
     if (file !== undefined && options.json !== true) io.out(`${format}: ${printable(file)}\n`);
@@ -246,6 +251,7 @@ async function publish({ io, paths, options, interruption }: Context, result: Fa
 }
 
 async function writeReports(
+  io: Io,
   report: FaultReport,
   diagrams: readonly string[],
   options: Context['options'],
@@ -253,8 +259,8 @@ async function writeReports(
   const { html, junit, out } = options;
   if (html === undefined && junit === undefined) return;
   const origin = await findOrigin({ diagrams, outputs: [...reportFiles(options), out] });
-  if (html !== undefined) await writeOrThrow(html, faultsHtml(report, origin));
-  if (junit !== undefined) await writeOrThrow(junit, faultsJunit(report, origin));
+  if (html !== undefined) await writeOrThrow(io, html, { kind: 'report', content: faultsHtml(report, origin) });
+  if (junit !== undefined) await writeOrThrow(io, junit, { kind: 'report', content: faultsJunit(report, origin) });
 }
 
 const onlyTried = (table: FaultResult['tables'][number]): typeof table => ({

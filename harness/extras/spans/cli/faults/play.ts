@@ -10,6 +10,7 @@ import { printDiagnostics } from '../../../../cli/print-diagnostics.ts';
 import { withTrace } from '../../../../cli/trace-input.ts';
 import type { Trial } from '../../../../cli/trace-sources/types.ts';
 import type { FaultOptions } from './options.ts';
+import { rememberOutput } from '../../../../cli/gate/own-outputs.ts';
 
 export interface Played extends FaultRun {
   /** False if the run gave no spans that could be read. Its trace is then empty. */
@@ -68,5 +69,6 @@ export async function play(
   } finally {
     injector.close();
     closeSync(output);
+    await rememberOutput(log);
   }
 }

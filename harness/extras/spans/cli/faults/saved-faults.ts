@@ -8,6 +8,7 @@ import type { RequestPlan } from '../../inject/index.ts';
 import { maskData } from '../../../../core/base/secrets/index.ts';
 import { readText, reasonOf } from '../../../../cli/files.ts';
 import { formatJson, toFuzzError, writeOrThrow } from '../../../../cli/fuzz/output-files.ts';
+import type { Io } from '../../../../cli/io.ts';
 
 /** Separate from `failures`, whose subfolders are named after the user's system modules. */
 const folderOf = (out: string): string => join(out, 'faults');
@@ -33,10 +34,11 @@ export async function readFaultFile(file: string): Promise<readonly RequestPlan[
 }
 
 /** The name depends on the faulted calls but not on a delay's length, so a finding that recurs replaces its file. */
-export async function saveFinding(out: string, finding: FaultFinding): Promise<string> {
+export async function saveFinding(io: Io, out: string, finding: FaultFinding): Promise<string> {
   const faults = finding.plans.flatMap((plan) => plan.faults.map(({ kind, call }) => [plan.request.entry, kind, call]));
   const name = createHash('sha256').update(JSON.stringify(faults)).digest('hex').slice(0, 12);
   const file = join(folderOf(out), `${name}.json`);
-  await writeOrThrow(file, formatJson(savedFormOf({ ...finding, message: maskData(finding.message) })));
+  const content = formatJson(savedFormOf({ ...finding, message: maskData(finding.message) }));
+  await writeOrThrow(io, file, { kind: 'data', content });
   return file;
 }

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { printable, type Diagnostic } from '../../../../core/base/diagnostics/index.ts';
 import { sumOfShards, withFewerDetails, type Shard } from '../../../../checking/shards/index.ts';
-import { problem, reasonOf, statOf, writeText, type Problem } from '../../../../cli/files.ts';
+import { problem, reasonOf, statOf, type Problem } from '../../../../cli/files.ts';
 import { writeOutput } from '../../../../cli/gate/write-output.ts';
 import type { Io } from '../../../../cli/io.ts';
 import { replaceWithCopy } from '../../../../cli/replace-file.ts';
@@ -59,7 +59,7 @@ export class ListenerResult {
     const isDue = this.#hasChanged && performance.now() - this.#savedMs >= CHECKPOINT_PERIOD_MS;
     if (this.#file === undefined || !this.#hasCheckpoints || !isDue) return null;
     this.#hasChanged = false;
-    const failed = await writeOutput(this.#io, this.#file, this.currentText());
+    const failed = await writeOutput(this.#io, this.#file, { kind: 'result', content: this.currentText() });
     this.#savedMs = performance.now();
     if (failed !== null) this.noteChange();
     return failed;
@@ -116,6 +116,6 @@ export class ListenerResult {
       return problem('CLI102', file, message, 'move it away, or pass another file to --save-result');
     }
     this.#io.err(`the earlier result ${why}, so it was moved to ${printable(kept)}\n`);
-    return text === undefined ? null : writeText(kept, text);
+    return text === undefined ? null : writeOutput(this.#io, kept, { kind: 'result', content: text });
   }
 }

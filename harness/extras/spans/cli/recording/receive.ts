@@ -1,21 +1,16 @@
 /** Records the spans of `-- COMMAND` or `--listen` as OTLP JSON lines, which are then read like any span file. */
 import { once } from 'node:events';
 import { readdir } from 'node:fs/promises';
-import { PassThrough } from 'node:stream';
-import { pipeline } from 'node:stream/promises';
 import { setTimeout as delay } from 'node:timers/promises';
-import { createGzip } from 'node:zlib';
 import type { CallsSession, RunResults } from '../../../calls/recorders/index.ts';
 import type { Capture } from '../../capture/index.ts';
 import { hasErrors, type Diagnostic } from '../../../../core/base/diagnostics/index.ts';
 import { RECEIVER_SOURCE, type Receiver } from '../../receiver/index.ts';
 import { callsDocument, decodeOtlpJson, isOtlpJson, lossDocument } from '../../../../sources/span-files/index.ts';
-import type { ByteInput } from '../../../../sources/files/index.ts';
-import { fileError, outputProblem, problem, reasonOf, type Problem } from '../../../../cli/files.ts';
+import { fileError, outputProblem, problem, type Problem } from '../../../../cli/files.ts';
 import { interruptible, killable, type Interruption } from '../../../../cli/interrupt.ts';
 import { EXIT_AUTHOR_ERROR } from '../../../../cli/io.ts';
 import { printDiagnostics } from '../../../../cli/print-diagnostics.ts';
-import { replaceFile } from '../../../../cli/replace-file.ts';
 import { keepRecording } from '../../../calls/cli/kept-recording.ts';
 import { withProgress } from '../../../../cli/streaming/progress-line.ts';
 import { callsDiagnostics, isEmptyPart, openCalls } from '../../../calls/cli/command-calls.ts';
@@ -36,6 +31,7 @@ import {
   type RawTrace,
   type TraceOptions,
 } from '../../../../cli/trace-sources/types.ts';
+import { saveSpans } from './save-spans.ts';
 
 const QUIET_MS = 1000;
 const PROMPT_QUIET_MS = 100;
@@ -115,7 +111,11 @@ export async function receiveSpans(context: OpenContext): Promise<RawTrace> {
   if (options.keepsRecording === true && options.command !== undefined && !('problem' in input))
     await keepRecording(input, options, { bytes: recording.spool.bytes, hasFailed: recording.isIncomplete });
   if (saveTrace === undefined || 'problem' in input) return { ...rawTraceOf(input, diagnostics), failure };
-  return { ...rawTraceOf((await save(input, saveTrace)) ?? input, diagnostics), files: [saveTrace], failure };
+  return {
+    ...rawTraceOf((await saveSpans(input, saveTrace, context)) ?? input, diagnostics),
+    files: [saveTrace],
+    failure,
+  };
 }
 
 /** Runs the command, or waits for a signal or the timeout if there is none, and then waits for late spans. */
@@ -284,14 +284,4 @@ async function noSpans(
     ['no spans were received', ...clues].join('; '),
     failure === undefined ? steps : `the command may have ended before it sent any; otherwise, ${steps}`,
   );
-}
-
-async function save(input: ByteInput, file: string): Promise<Problem | null> {
-  try {
-    const encoder = file.endsWith('.gz') ? createGzip() : new PassThrough();
-    await pipeline(input.read(), encoder, (bytes: AsyncIterable<Buffer>) => replaceFile(file, bytes));
-    return null;
-  } catch (error) {
-    return problem('CLI102', file, `cannot be written: ${reasonOf(error)}`, 'pass another file to --save-trace');
-  }
 }

@@ -1,0 +1,97 @@
+/** Finds the values of the fields inside a line of text: its JSON, and its `name=value` and `name: value` pairs. */
+import { customRanges, isCustomSecretName } from './custom.ts';
+import { createMasker, MASK, patternRanges, replaceRanges, type Range } from './mask-text.ts';
+import { isHashed, isSecretName } from './patterns.ts';
+import type { ShownFields } from './shown-fields.ts';
+
+interface Field {
+  readonly name: string;
+  readonly value: string;
+  /** It has the form `name: value`, which prose and the name of a logger have too. */
+  readonly mayBeProse: boolean;
+}
+
+const NAME = String.raw`[\p{L}_@][\p{L}\p{N}_.@-]{0,100}`;
+const PAIR = new RegExp(
+  String.raw`(?<![\p{L}\p{N}_.@-])(${NAME})(\\{0,7}["']|\])?( ?=> ?| = |=|(?<=["']) ?: {0,20}|:[ \t]{1,20}(?!${NAME}(?:=[^=\s]|: ))|:(?![\s/:]))`,
+  'gu',
+);
+const IN_VALUE = String.raw`[^\s,;&"'\\)\]}]`;
+/** A number may have groups, as in `4111 1111` and `1,250`. */
+const BARE = new RegExp(
+  String.raw`${IN_VALUE}+(?:(?: (?=\d{4}\b)|[,'\\](?!${NAME}["']?[=:]))${IN_VALUE}+){0,200}`,
+  'uy',
+);
+/** The escapes of a line may have been decoded, so a quote ends a value only where something else can follow. */
+const QUOTED = /(\\{0,7}["'])([^]*?)(?:(?<!\\)\1(?=[\s,;.&)\]}"']|$)|$)/y;
+const QUOTED_IN_JSON = /(\\{0,7}["'])([^]*?)(?:(?<!\\)\1(?=\s*(?:[}\]]|,\s*\\{0,7}["']|$))|$)/y;
+/** An object with names is not one value, since each of its fields is found. */
+const UNNAMED = /<[^<>]*>|\{[^{}=:]*\}/y;
+/** After a colon, only these names are certain to have a credential. `auth` may be a logger. */
+const CREDENTIAL = /(?:passw(?:or)?d|passphrase|pwd|pass|secret|key|token|otp|credentials?)$/i;
+/** A shorter value would also match other text. */
+const REPEATED_LENGTH_MIN = 6;
+
+/** Masks the secrets of a line, and the value of every field that is not shown, also where the line repeats it. */
+export function hideFields(line: string, shown: ShownFields): string {
+  const hidden = valueRanges(
+    line,
+    (one) => isSecret(one) || !(shown.hasInLine(one.name) || shown.isWording(one.value)),
+  );
+  const kept = new Set(
+    textsAt(
+      line,
+      valueRanges(line, ({ name }) => shown.has(name)),
+    ),
+  );
+  const repeated = textsAt(line, hidden).filter((value) => value.length >= REPEATED_LENGTH_MIN && !kept.has(value));
+  return createMasker(repeated)(line, [...hidden, ...customRanges(line)]);
+}
+
+/** Masks only the secrets of a line. */
+export const maskLine = (line: string): string => replaceLineSecrets(line, () => MASK);
+
+/** Replaces each secret of a line by a value computed from it. */
+export const replaceLineSecrets = (line: string, replace: (secret: string) => string): string =>
+  replaceRanges(line, [...valueRanges(line, isSecret), ...patternRanges(line), ...customRanges(line)], replace);
+
+const isSecret = ({ name, mayBeProse }: Field): boolean =>
+  isCustomSecretName(name) || (isSecretName(name) && (!mayBeProse || CREDENTIAL.test(name)));
+
+const textsAt = (line: string, ranges: readonly Range[]): string[] => ranges.map((range) => line.slice(...range));
+
+/** The values of the chosen fields. The others may have fields inside them, as a message does. */
+function valueRanges(line: string, isChosen: (field: Field) => boolean): Range[] {
+  const ranges: Range[] = [];
+  PAIR.lastIndex = 0;
+  for (let pair = PAIR.exec(line); pair !== null; pair = PAIR.exec(line)) {
+    const [, name = '', quote, separator = ''] = pair;
+    const range = valueAt(line, PAIR.lastIndex, quote === undefined ? QUOTED : QUOTED_IN_JSON);
+    const value = line.slice(...range);
+    const mayBeProse = quote === undefined && /^:\s/.test(separator);
+    if (value === '' || isHashed(value) || !isChosen({ name, value, mayBeProse })) continue;
+    ranges.push(range);
+    PAIR.lastIndex = range[1];
+  }
+  return ranges;
+}
+
+/** A value in quotes is found without them. */
+function valueAt(line: string, start: number, quoted: RegExp): Range {
+  const matchOf = (pattern: RegExp): RegExpExecArray | null => Object.assign(pattern, { lastIndex: start }).exec(line);
+  if (line[start] === '[') return [start, endOfList(line, start)];
+  const [, quote, text = ''] = matchOf(quoted) ?? [];
+  if (quote !== undefined) return [start + quote.length, start + quote.length + text.length];
+  const [value = ''] = matchOf(UNNAMED) ?? (line[start] === '{' ? null : matchOf(BARE)) ?? [];
+  return [start, start + value.length];
+}
+
+/** A list that is not closed takes the rest of the line. */
+function endOfList(line: string, start: number): number {
+  let depth = 0;
+  for (const { 0: token, index } of line.slice(start).matchAll(/"[^"]*"|[[\]]/g)) {
+    depth += Number(token === '[') - Number(token === ']');
+    if (depth === 0) return start + index + 1;
+  }
+  return line.length;
+}

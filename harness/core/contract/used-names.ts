@@ -1,0 +1,60 @@
+/** Lists what a diagram and its binding refer to. Reports show the values of only those fields. */
+import { getOrCompute } from '../base/collections/index.ts';
+import { hideFields, ShownFields, type UsedNames } from '../base/secrets/index.ts';
+import { expressionsIn } from './expressions/contract-expressions.ts';
+import { namesRead } from './expressions/expression-names.ts';
+import type { Contract } from './types.ts';
+import { drawnValuesOf } from './values/drawn-values.ts';
+
+/** `{id}` reads the field `id`, and in a phrase such as `oid={id}` also the field `oid`. */
+const PLACEHOLDER = /(?:(?<![\w.-])([\w.-]+)["']?[=:] ?["']?)?\{([\w.-]+)\}/g;
+const QUERY_NAME = /(?<=[?&])[\w.-]+/g;
+
+const known = new WeakMap<Contract, UsedNames>();
+
+/** The fields and texts of a contract. */
+export const namesUsedBy = (contract: Contract): UsedNames =>
+  getOrCompute(known, contract, () => {
+    const { spec, lifelines, drawn, fragments = [], messages } = contract;
+    const expressions = expressionsIn([contract]);
+    const patterns = [
+      ...drawn.map(({ text }) => text),
+      ...messages.flatMap(({ pattern = '', phrases = [] }) => [pattern, ...phrases]),
+    ];
+    const fields = [
+      ...fieldsOfValues(contract),
+      ...expressions.flatMap(namesRead).flatMap(({ name, isOnlyAskedFor }) => (isOnlyAskedFor ? [] : name)),
+      ...patterns.flatMap(fieldsOfPattern),
+    ];
+    const texts = [
+      spec.name,
+      ...lifelines.flatMap(({ id, label }) => [id, label]),
+      ...fragments.flatMap(({ operands }) => operands.map(({ text }) => text)),
+      ...patterns,
+      ...expressions,
+    ];
+    return { fields: [...new Set(fields)].filter(Boolean), texts: [...new Set(texts)] };
+  });
+
+/** A line of a log as a note or a comment may quote it. */
+export const quotableLine = (line: string, contract: Contract): string =>
+  hideFields(line, new ShownFields([namesUsedBy(contract)]));
+
+function fieldsOfValues(contract: Contract): string[] {
+  const { values, key, messages, fanOuts = [], join = [] } = contract;
+  const drawn = [...drawnValuesOf(contract).fields, ...(values?.fields ?? [])];
+  return [
+    // `entries.index` may be a member of each element of the list `entries`.
+    ...drawn.flatMap((name) => [name, name.replace(/\.[^.]*$/u, '')]),
+    ...key,
+    ...join,
+    ...fanOuts.flatMap(({ counts }) => counts.flatMap(({ field }) => field?.name ?? [])),
+    ...messages.flatMap(({ match }) => match.via?.link ?? []),
+    ...messages.flatMap(({ match }) => match.frame?.fields ?? []).map(({ path }) => `http.*.body${path}`),
+  ];
+}
+
+const fieldsOfPattern = (text: string): string[] => [
+  ...[...text.matchAll(PLACEHOLDER)].flatMap((match) => match.slice(1)),
+  ...(text.match(QUERY_NAME) ?? []),
+];
