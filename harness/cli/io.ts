@@ -12,6 +12,8 @@ export interface Io {
   readonly annotate: (text: string) => void;
   /** Prints a report to standard output. It is masked already, and masking its text could change a line to paste. */
   readonly printReport?: (text: string) => void;
+  /** The command line has `--verbose`. */
+  readonly isVerbose?: boolean;
   /** Streams standard input, since a trace may be too large for a string. */
   readonly openStdin: () => AsyncIterable<Buffer> | Iterable<Buffer>;
   /** Where to buffer a large trace that can be read only once. Default: the system's temporary folder. */

@@ -1,6 +1,7 @@
 import { groupsOf } from '../core/base/collections/index.ts';
 import { hasErrors, printable, renderDiagnostic, type Diagnostic } from '../core/base/diagnostics/index.ts';
 import { counted } from '../core/base/text/index.ts';
+import { frameMask } from './frame-mask.ts';
 import { isLinkToPrivateFile, withoutPrivateText } from './input/project.ts';
 import type { Io } from './io.ts';
 
@@ -47,7 +48,8 @@ export function printAllDiagnostics(io: Io, all: readonly Diagnostic[], sources:
     JSON.stringify([code, severity, message, hint]),
   );
   for (const [first, ...repeats] of groups.slice(0, PRINTED_MAX)) {
-    io.err(`${renderDiagnostic(first, isLinkToPrivateFile(first.file) ? undefined : sources.get(first.file))}\n`);
+    const source = isLinkToPrivateFile(first.file) ? undefined : sources.get(first.file);
+    io.err(`${renderDiagnostic(first, source, frameMask(io, first))}\n`);
     if (repeats.length > 0) io.err(`(${repeats.length + 1} times; also at ${locationsOf(repeats)})\n`);
   }
   for (const rest of groupsOf(groups.slice(PRINTED_MAX).flat(), ({ code }) => code))

@@ -48,6 +48,7 @@ export async function runProgram(
   const observed: Io = {
     ...io,
     warnings,
+    isVerbose: args.slice(0, [...args, '--'].indexOf('--')).includes('--verbose'),
     onErrors: (errors) => (run.errors = run.errors.concat(errors)),
     onReported: (exitCode) => {
       run.isReported = true;

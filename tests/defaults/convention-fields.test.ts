@@ -8,7 +8,10 @@ import { OBJECT_ATTRIBUTES } from '../../harness/sources/kubernetes/owners/index
 
 const FOLDER = 'harness/extras/spans/conventions';
 /** The names of systems and libraries, and texts with the application's data, from which only a label is taken. */
-const NO_FIELDS = ['graphql.document', 'graphql.source', 'stream.text', 'stream.event_id'];
+const NO_FIELDS = [
+  ...['aws.dynamodb', 'aws.sns', 'aws.sqs', 'microsoft.sql_server', 'oracle.db'],
+  ...['graphql.document', 'graphql.source', 'http.request.body', 'http.response.body', 'stream.text'],
+];
 
 test('a report has the value of each attribute that the checker or a convention reads', () => {
   const named = readdirSync(FOLDER)

@@ -5,7 +5,7 @@ import { globSync } from 'tinyglobby';
 
 /** The readers of stored files, each with what it reads. */
 const READERS: Readonly<Record<string, string>> = {
-  'harness/cli/gate/report-files.ts': 'HTML reports, which a new run replaces',
+  'harness/cli/gate/own-outputs.ts': 'HTML reports, which a new run replaces',
   'harness/cli/shards/align-results.ts': 'the contracts in saved results',
   'harness/cli/shards/stored-results.ts': 'saved results',
   'harness/core/base/text/index.ts': 'the names of diagrams in locks, bindings and configs',

@@ -65,7 +65,7 @@ test.each([
   ['out/mine.mjs', ['check', 'flow.mmd', '--save-trace=out/mine.mjs', ...SEND]],
   ['out/mine.jsonl', ['check', 'flow.mmd', '--save-trace=out/mine.jsonl', ...SEND]],
   ['out/mine.mjs', ['conformance', ...SYSTEM, '--save-trace=out/mine.mjs']],
-  ['out/mine.mjs', ['conformance', ...SYSTEM, '--grid', '--quick', '--fuzz=0', '--save-trace=out/mine.mjs']],
+  ['out/mine.mjs', ['conformance', ...SYSTEM, '--grid', '--quick', '--replay=pod', '--save-trace=out/mine.mjs']],
   ['out/mine.mjs', [...FUZZ, '--html=out/mine.mjs']],
   ['out/mine.mjs', [...FUZZ, '--junit=out/mine.mjs']],
   ['out/traces/1.ndjson', [...FUZZ, '--keep-traces']],

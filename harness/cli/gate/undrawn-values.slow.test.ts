@@ -162,6 +162,15 @@ describe('a failing line', () => {
   });
 });
 
+test('the code frame of an error in a trace has its undrawn values only with --verbose, and never a secret', async () => {
+  const line = String.raw`{"v":1,"seq":1,"kind":"async","from":"Web","to":"Shop","label":"order","card":"4111","log":"\u001b[36mpassword\u001b[0m=zq1"`;
+  writeFileSync('trace.log', `{"kind":"begin"}\n${line}\n`);
+  const [plain, verbose] = [await check(), await check('--verbose')];
+  expect([plain.code, HIDDEN.exec(plain.all + verbose.all)]).toEqual([2, null]);
+  expect(plain.all).toContain('"label":"order","card":"••••"');
+  expect(verbose.all).toContain('"label":"order","card":"4111"');
+});
+
 test('a line is masked before it is cut', async () => {
   const line = `ship ${'x '.repeat(185)}https://app:zq8Zr4kTw9xLm2Vb7q8Zr4kTw9xLm2Vb7@db/x`;
   const event = {

@@ -21,8 +21,11 @@ export const countsIn = (steps: readonly Step[]): readonly number[] =>
   steps.flatMap((step) => (step.do === 'create' || step.do === 'scale' ? (step.replicas ?? 1) : []));
 
 /** The counts of the operation's own object: `2`, or `2 → 3`. */
-export const replicasIn = (steps: readonly Step[]): string =>
-  countsIn(steps.filter((step, at) => at === 0 || step.do !== 'create')).join(' → ');
+export function replicasIn(steps: readonly Step[]): string {
+  // A fault may be planted before the object is created.
+  const own = steps.find((step) => step.do === 'create');
+  return countsIn(steps.filter((step) => step === own || step.do !== 'create')).join(' → ');
+}
 
 /** The sizes that agree with the counts in the diagram's requests. Undefined if they name none. */
 export function namedSizes({ flow }: Contract): readonly Size[] | undefined {

@@ -7,11 +7,11 @@ const FRAME_COLUMNS = 120;
 
 /**
  * Formats a diagnostic for a terminal: `file:line:col CODE message`, a code frame if the source text is given, and
- * the hint. The severity is printed unless it is an error.
+ * the hint. The severity is printed unless it is an error. `mask` must keep the length of the frame's line.
  */
-export function renderDiagnostic(diagnostic: Diagnostic, sourceText?: string): string {
+export function renderDiagnostic(diagnostic: Diagnostic, sourceText?: string, mask = maskKeepingLength): string {
   const lines = [headLine(diagnostic)];
-  if (sourceText !== undefined) lines.push(...codeFrame(diagnostic, sourceText));
+  if (sourceText !== undefined) lines.push(...codeFrame(diagnostic, sourceText, mask));
   if (diagnostic.hint !== '') lines.push(`hint: ${printable(maskText(diagnostic.hint))}`);
   return lines.join('\n');
 }
@@ -21,11 +21,11 @@ function headLine({ file, line, column, code, severity, message }: Diagnostic): 
   return `${printable(maskText(file))}:${line}:${column} ${code} ${printable(maskText(said))}`;
 }
 
-function codeFrame(diagnostic: Diagnostic, sourceText: string): readonly string[] {
+function codeFrame(diagnostic: Diagnostic, sourceText: string, mask: typeof maskKeepingLength): readonly string[] {
   const bounds = boundsOfLine(sourceText, diagnostic.line);
   if (bounds === undefined) return [];
   const part = partAround(sourceText, bounds, bounds[0] + diagnostic.column - 1);
-  const line = maskKeepingLength(sourceText.slice(...part)).replace(/\r$/, '');
+  const line = mask(sourceText.slice(...part)).replace(/\r$/, '');
   const shift = part[0] - bounds[0];
   const start = Math.min(Math.max(diagnostic.column - 1 - shift, 0), line.length);
   const wanted = (diagnostic.endColumn ?? diagnostic.column + 1) - 1 - shift;

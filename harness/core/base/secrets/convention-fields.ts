@@ -5,7 +5,7 @@ const under = (prefix: string, names: string): string[] => names.split(' ').map(
 /** A star stands for any text. Only the namespaces that no application uses for its own data have one. */
 export const CONVENTION_FIELDS: readonly string[] = [
   ...['asdrawn.*', 'asdrawn_*', 'k8s.*', 'inferred.*', 'recorded.*', 'otel.*', 'etcd.key', 'etcd.revision'],
-  ...['level', 'severity', 'logger', 'log.container', 'log.time', 'span.kind', 'test.case.name'],
+  ...['level', 'severity', 'logger', 'log.container', 'log.time', 'span.kind', 'test.case.name', 'client.name'],
   ...['error', 'success', 'ok', 'result', 'outcome', 'status', 'status.text'],
   ...under('error', 'code kind message msg type'),
   ...under('exception', 'frame message type'),

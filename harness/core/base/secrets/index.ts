@@ -2,6 +2,6 @@ export { hasSecret, MASK, maskKeepingLength, maskOutput, maskText, replaceSecret
 export { maskData, maskSource, type Disclosure } from './mask-data.ts';
 export { isSecretName, looksGenerated } from './patterns.ts';
 export { isCustomSecretName, setCustomSecrets } from './custom.ts';
-export { hideFields, replaceLineSecrets } from './line-fields.ts';
+export { hideFields, hideFieldsKeepingLength, replaceLineSecrets } from './line-fields.ts';
 export { ShownFields, type UsedNames } from './shown-fields.ts';
 export { Placeholders } from './placeholders.ts';

@@ -1,6 +1,7 @@
 /** Finds the values of the fields inside a line of text: its JSON, and its `name=value` and `name: value` pairs. */
+import { ignoringColours } from './colours.ts';
 import { customRanges, isCustomSecretName } from './custom.ts';
-import { createMasker, MASK, patternRanges, replaceRanges, type Range } from './mask-text.ts';
+import { blotOut, createMasker, MASK, patternRanges, replaceRanges, type Range } from './mask-text.ts';
 import { isHashed, isSecretName } from './patterns.ts';
 import type { ShownFields } from './shown-fields.ts';
 
@@ -19,34 +20,42 @@ const PAIR = new RegExp(
 const IN_VALUE = String.raw`[^\s,;&"'\\)\]}]`;
 /** A number may have groups, as in `4111 1111` and `1,250`. */
 const BARE = new RegExp(
-  String.raw`${IN_VALUE}+(?:(?: (?=\d{4}\b)|[,'\\](?!${NAME}["']?[=:]))${IN_VALUE}+){0,200}`,
-  'uy',
+  String.raw`${IN_VALUE}+(?:(?: (?=\d{4}\b)|[,'\\](?![\w.@-]{1,100}["']?[=:]))${IN_VALUE}+){0,200}`,
+  'y',
 );
 /** The escapes of a line may have been decoded, so a quote ends a value only where something else can follow. */
 const QUOTED = /(\\{0,7}["'])([^]*?)(?:(?<!\\)\1(?=[\s,;.&)\]}"']|$)|$)/y;
-const QUOTED_IN_JSON = /(\\{0,7}["'])([^]*?)(?:(?<!\\)\1(?=\s*(?:[}\]]|,\s*\\{0,7}["']|$))|$)/y;
+const QUOTED_IN_JSON = /(\\{0,7}["'])([^]*?)(?:(?<!\\)\1(?=\s*(?:[}\]]|,\s*(?:\\{0,7}["']|:\w)|$))|$)/y;
 /** An object with names is not one value, since each of its fields is found. */
 const UNNAMED = /<[^<>]*>|\{[^{}=:]*\}/y;
 /** After a colon, only these names are certain to have a credential. `auth` may be a logger. */
 const CREDENTIAL = /(?:passw(?:or)?d|passphrase|pwd|pass|secret|key|token|otp|credentials?)$/i;
 /** A shorter value would also match other text. */
 const REPEATED_LENGTH_MIN = 6;
+/** The search for a longer value could take quadratic time. */
+const REPEATED_LENGTH_MAX = 200;
 
 /** Masks the secrets of a line, and the value of every field that is not shown, also where the line repeats it. */
 export function hideFields(line: string, shown: ShownFields): string {
-  const hidden = valueRanges(
-    line,
-    (one) => isSecret(one) || !(shown.hasInLine(one.name) || shown.isWording(one.value)),
-  );
+  const hidden = hiddenRanges(line, shown);
   const kept = new Set(
     textsAt(
       line,
       valueRanges(line, ({ name }) => shown.has(name)),
     ),
   );
-  const repeated = textsAt(line, hidden).filter((value) => value.length >= REPEATED_LENGTH_MIN && !kept.has(value));
+  const repeated = textsAt(line, hidden).filter((value) => isSearchable(value) && !kept.has(value));
   return createMasker(repeated)(line, [...hidden, ...customRanges(line)]);
 }
+
+const isSearchable = ({ length }: string): boolean => length >= REPEATED_LENGTH_MIN && length <= REPEATED_LENGTH_MAX;
+
+/** The same for a code frame, whose columns must stay valid. */
+export const hideFieldsKeepingLength = (line: string, shown: ShownFields): string =>
+  replaceRanges(line, [...hiddenRanges(line, shown), ...patternRanges(line), ...customRanges(line)], blotOut);
+
+const hiddenRanges = (line: string, shown: ShownFields): Range[] =>
+  valueRanges(line, (one) => isSecret(one) || !(shown.hasInLine(one.name) || shown.isWording(one.value)));
 
 /** Masks only the secrets of a line. */
 export const maskLine = (line: string): string => replaceLineSecrets(line, () => MASK);
@@ -61,7 +70,10 @@ const isSecret = ({ name, mayBeProse }: Field): boolean =>
 const textsAt = (line: string, ranges: readonly Range[]): string[] => ranges.map((range) => line.slice(...range));
 
 /** The values of the chosen fields. The others may have fields inside them, as a message does. */
-function valueRanges(line: string, isChosen: (field: Field) => boolean): Range[] {
+const valueRanges = (line: string, isChosen: (field: Field) => boolean): Range[] =>
+  ignoringColours(line, (plain) => plainValueRanges(plain, isChosen));
+
+function plainValueRanges(line: string, isChosen: (field: Field) => boolean): Range[] {
   const ranges: Range[] = [];
   PAIR.lastIndex = 0;
   for (let pair = PAIR.exec(line); pair !== null; pair = PAIR.exec(line)) {

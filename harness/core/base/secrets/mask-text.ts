@@ -1,3 +1,4 @@
+import { ignoringColours } from './colours.ts';
 import { customRanges } from './custom.ts';
 import { isHashed, isPlaceholder, looksGenerated, SECRET_PATTERNS } from './patterns.ts';
 
@@ -15,7 +16,9 @@ export const maskText = (text: string, known: Iterable<string> = []): string =>
 
 /** Masks each character of a secret separately, so that columns stay valid. Use it for code frames. */
 export const maskKeepingLength = (text: string): string =>
-  replaceRanges(text, [...patternRanges(text), ...customRanges(text)], (secret) => secret.replace(/[^\n]/g, '•'));
+  replaceRanges(text, [...patternRanges(text), ...customRanges(text)], blotOut);
+
+export const blotOut = (secret: string): string => secret.replace(/[^\n]/g, '•');
 
 /** Replaces each secret in a text by a value computed from it. */
 export const replaceSecrets = (text: string, replace: (secret: string) => string): string =>
@@ -72,9 +75,13 @@ export function knownRanges(known: Iterable<string>): (text: string) => Range[] 
 }
 
 /** Line breaks stay, so that line numbers after a multi-line key remain correct. */
-const keepLineBreaks = (secret: string): string => MASK + secret.replace(/[^\n]+/g, '');
+const keepLineBreaks = (secret: string): string => MASK + '\n'.repeat(secret.split('\n').length - 1);
 
-export function patternRanges(text: string, isDrawn?: (text: string) => boolean): Range[] {
+/** The ranges of the built-in secrets. */
+export const patternRanges = (text: string, isDrawn?: (text: string) => boolean): Range[] =>
+  ignoringColours(text, (plain) => plainPatternRanges(plain, isDrawn));
+
+function plainPatternRanges(text: string, isDrawn?: (text: string) => boolean): Range[] {
   const ranges: Range[] = [];
   for (const { pattern, accepts } of SECRET_PATTERNS) {
     for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) {
@@ -105,6 +112,7 @@ function isName(
   return (isMapped && /: "?$/.test(opening)) || (!looksGenerated(value) && isDrawn(opening + value));
 }
 
+/** Ranges that overlap or touch are replaced as one. */
 export function replaceRanges(text: string, ranges: readonly Range[], replace: (secret: string) => string): string {
   const merged: [number, number][] = [];
   for (const [start, end] of ranges.toSorted(([a], [b]) => a - b)) {

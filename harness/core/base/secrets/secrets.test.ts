@@ -194,3 +194,14 @@ test('leaves the line that maps a participant alone', () => {
   const line = 'add `participants: { "Auth": "idp-2", TokenStore: redis01 }`';
   expect(maskText(`${line} token: abc123`)).toBe(`${line} token: •••`);
 });
+
+test.each(['\u001b', '\\u001b', '\\\\u001b', '\\x1b'])(
+  'a colour code with %j hides no secret and no field',
+  (escape) => {
+    const pair = (name: string, value: string): string => `${escape}[36m${name}${escape}[0m=${value}`;
+    const line = (...[password, card]: string[]): string => `${pair('password', password!)} ${pair('card', card!)} ok`;
+    expect(maskText(line('sunshine', '41'))).toBe(line('•••', '41'));
+    expect(maskKeepingLength(line('sunshine', '41'))).toBe(line('••••••••', '41'));
+    expect(hideFields(line('sunshine', '41'), SHOWN)).toBe(line('•••', '•••'));
+  },
+);
