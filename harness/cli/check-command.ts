@@ -5,6 +5,7 @@ import { goneDiagrams, goneErrors } from './gate/gone-diagrams.ts';
 import { hasLostEvents } from './input/conclude.ts';
 import { Stopped, type Io } from './io.ts';
 import { removeStaleReports } from './gate/report-files.ts';
+import { inputLines } from './input/input-lines.ts';
 import { shippedSpecs } from './input/shipped-specs.ts';
 import { printDiagnostics } from './print-diagnostics.ts';
 import { loadDiagrams, type Diagrams } from './steps/diagrams.ts';
@@ -84,6 +85,7 @@ async function detailsOf(
   return {
     errors,
     sources: recording.sources,
+    inputs: inputLines(io, recording.files, result.streamed.summary.diagnostics),
     addInvariants: result.plane?.addInvariants,
     ...(result.mayNeedBinding && { example: recording.sample, exampleWith: recording.sampleWith }),
     ...(io.skipsRemedies !== true && hasRemedies(result) && { remedied }),

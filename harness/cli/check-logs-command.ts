@@ -5,6 +5,7 @@ import { readTraceText, type Trace, type TraceReadOptions } from '../core/trace/
 import { reportFiles } from './write-reports.ts';
 import { outputProblem, readText } from './files.ts';
 import { hasLostEvents, settleVerdicts } from './input/conclude.ts';
+import { inputLines } from './input/input-lines.ts';
 import { traceReadOptions } from './input/trace-flags.ts';
 import { EXIT_AUTHOR_ERROR, refuse, type Io } from './io.ts';
 import type { LoadedSpecs } from './specs.ts';
@@ -39,7 +40,7 @@ export async function checkLogsCommand(io: Io, settings: Settings, flags: LogFla
   return writeReports(
     io,
     applyGate(loaded, verdicts, { ...settings.verdict, ...(cut && { partial: true }) }),
-    { sources },
+    { sources, inputs: inputLines(io, [...named.values()]) },
     settings,
   );
 }

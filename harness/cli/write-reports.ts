@@ -22,7 +22,15 @@ export interface ReportFiles extends ReportPaths {
 export async function report(io: Io, verdict: ReportInput, options: ReportFiles): Promise<number> {
   const { traceUrl, junitNames } = options;
   const origin = await originOf(verdict, options);
-  const input = { ...verdict, origin, repositoryPath, junitNames, ...(traceUrl === undefined ? {} : { traceUrl }) };
+  const text = { ...verdict.text, warnings: io.warnings?.count ?? 0 };
+  const input = {
+    ...verdict,
+    text,
+    origin,
+    repositoryPath,
+    junitNames,
+    ...(traceUrl === undefined ? {} : { traceUrl }),
+  };
   const failed =
     (await writeFiles(io, input, options)) ?? (options.github === true ? await appendJobSummary(input) : null);
   if (failed !== null) {
@@ -62,7 +70,6 @@ function printText(io: Io, input: ReportInput, options: ReportFiles): void {
   const text = {
     ...input.text,
     verbose,
-    warnings: io.warnings?.count ?? 0,
     otherLines: LATER_LINES + (sharesScreen ? io.warnings.errorLines : 0),
     footer: [...(input.text?.footer ?? []), ...files],
   };

@@ -1,5 +1,5 @@
 import { counted } from '../core/base/text/index.ts';
-import { headlineShare, shareText, shareTotals } from './checked-share.ts';
+import { checkedShare, shareText, shareTotals } from './checked-share.ts';
 import { specViewsOf } from './html/spec-view.ts';
 import { reportExitCode, runHead } from './summary.ts';
 import type { ReportInput } from './types.ts';
@@ -16,7 +16,7 @@ export async function renderBadge(input: ReportInput): Promise<string> {
 function resultOf(input: ReportInput): { readonly message: string; readonly color: string } {
   const { word, tone } = runHead(input);
   if (reportExitCode(input) !== 0) return { message: `failing: ${word}`, color: 'red' };
-  const totals = shareTotals(specViewsOf(input).map(({ spec }) => headlineShare(spec)));
+  const totals = shareTotals(specViewsOf(input).map(({ spec }) => checkedShare(spec)));
   const waivers = input.run.specs.flatMap(({ waiver }) => waiver?.kind ?? []);
   const failures = waivers.filter((kind) => kind === 'expected-failure').length;
   const count = `${totals.map(shareText).join(' and ')} checked`;

@@ -10,16 +10,12 @@ export interface CheckedShare {
   readonly unit: 'call' | 'arrow' | 'step';
 }
 
-/** Calls for recorded calls, and otherwise arrows, which include replies and preconditions. The result has no effect on the unit. */
+/** Calls for recorded calls and for a diagram that conforms in part, as in its heading. Otherwise arrows, which include replies. */
 export function checkedShare(spec: SpecVerdict): CheckedShare {
-  if (spec.isOfCalls === true) return { ...callCountOf(spec.arrows), unit: 'call' };
+  if (spec.isOfCalls === true || conformsInPart(spec)) return { ...callCountOf(spec.arrows), unit: 'call' };
   const unit = spec.spec.dialect === 'steps' ? 'step' : 'arrow';
   return { checked: checkedArrowCount(spec), drawn: spec.arrows.length, unit };
 }
-
-/** The count in a headline. A diagram that conforms in part has that of its calls, as in the terminal. */
-export const headlineShare = (spec: SpecVerdict): CheckedShare =>
-  conformsInPart(spec) ? { ...callCountOf(spec.arrows), unit: 'call' } : checkedShare(spec);
 
 /** `5 of 6 calls`. */
 export const shareText = ({ checked, drawn, unit }: CheckedShare): string => `${checked} of ${counted(drawn, unit)}`;

@@ -16,26 +16,41 @@ export function disclosed(given: ReportInput, hasWholeLines = false): ReportInpu
   });
   const input = { ...given, run: { ...given.run, specs } };
   if (input.showSecrets === true) return input;
-  const { run, scenario, grids, diagrams, errors = [], updates = [], text = {} } = input;
+  const { run, scenario, grids, diagrams, errors = [], updates = [], inputs = [], text = {} } = input;
   // Reports quote only the specs. The other sources include the trace, which can be very large.
   const specFiles = new Set(specs.map(({ spec }) => spec.file));
   const quoted = [...input.sources].filter(([file]) => specFiles.has(file));
   const disclosure = { ...disclosureOf(specs), hasWholeLines };
-  const data = { run, diagrams, errors, updates, ...(scenario && { scenario }), ...(grids && { grids }) };
+  const data = { run, diagrams, errors, updates, inputs, ...(scenario && { scenario }), ...(grids && { grids }) };
   return {
     ...input,
     ...maskData(data, disclosure),
     sources: new Map(quoted.map(([file, source]) => [file, maskSource(source, disclosure)])),
-    text: maskedOptions(text),
+    text: maskedOptions(text, disclosure),
   };
 }
 
-/** The suggestions were made from masked events. Masking them again would take `Auth: idp-2` for a credential. */
-function maskedOptions(options: TextOptions): TextOptions {
-  const { commandsFor, footer = [] } = options;
+function maskedOptions(options: TextOptions, disclosure: Disclosure): TextOptions {
+  const { commandsFor, footer = [], suggestions = [] } = options;
+  const mask = (lines: readonly string[]): string[] => lines.map((line) => maskSuggested(line, disclosure));
   return {
     ...options,
     footer: footer.map((line) => maskText(line)),
     commandsFor: (spec) => maskData(commandsFor?.(spec) ?? {}),
+    suggestions: suggestions.map((one) => ({
+      ...one,
+      lines: mask(one.lines),
+      brief: mask(one.brief),
+      command: one.command && maskText(one.command),
+    })),
   };
+}
+
+const MAPPING = /^ +"?([^":]+)"?: "?[\w.-]+/;
+
+/** The entry `Auth: idp-2` looks like a credential. Its name in the trace comes from an event that was masked already. */
+function maskSuggested(line: string, disclosure: Disclosure): string {
+  const [mapping = '', name = ''] = MAPPING.exec(line) ?? [];
+  const kept = disclosure.used.some(({ texts }) => texts.includes(name)) ? mapping : '';
+  return kept + maskSource(line.slice(kept.length), disclosure);
 }

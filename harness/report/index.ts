@@ -32,3 +32,4 @@ export { isLargeRun } from './large-run.ts';
 export { OTHER_TIMINGS, withScenarioCounts } from './scenario-totals.ts';
 export { element, fuzzJunit, testCase } from './ci/fuzz-junit.ts';
 export { disclosureOf } from './disclosure.ts';
+export { headOf } from './summary.ts';

@@ -85,3 +85,7 @@ const specCause = (spec: SpecVerdict, cause: Cause, index: number): ScenarioCaus
 
 const firstPosition = ({ instances }: Cause): number =>
   instances.reduce((first, { violations }) => Math.min(first, violations[0]?.event?.seq ?? first), END_OF_TRACE);
+
+/** The command that plays the scenario of a report again. */
+export const replayOf = ({ run, scenario }: Pick<ReportInput, 'run' | 'scenario'>): string | undefined =>
+  run.replay ?? scenario?.replay;

@@ -23,7 +23,7 @@ import { callStatusWord, callCountText, reasonBeyondStatus } from './call-status
 import { LINE_BREAK } from './sequence/text-width.ts';
 import { usedDifferences, usesDifference } from './differences.ts';
 import { hasScenarios, scenariosText, variedTexts } from './scenario-totals.ts';
-import type { ReportInput } from './types.ts';
+import type { Head, ReportInput } from './types.ts';
 import { listedAttributes } from './exchange-attributes.ts';
 
 /** Wording and counts that all reports share, so that they agree. */
@@ -68,8 +68,12 @@ export const ARROW_MEANING: Readonly<Record<ArrowVerdict['status'], string>> = {
 /** What happened to an arrow, or why a call was not checked. */
 export function meaningOf(arrow: ArrowVerdict): string {
   if (arrow.mismatch !== undefined) return MISMATCH_WORDS;
-  return isUncheckedCall(arrow) ? callStatusWord(arrow) : ARROW_MEANING[arrow.status];
+  return isUncheckedCall(arrow) ? callStatusWord(arrow) : statusMeaning(arrow);
 }
+
+/** An arrow whose events are in the trace is not called "never seen". */
+export const statusMeaning = (arrow: ArrowVerdict): string =>
+  arrow.status === 'unseen' ? callStatusWord({ ...arrow, callStatus: 'not-reached' }) : ARROW_MEANING[arrow.status];
 
 const MISMATCH_WORDS = 'not checked as drawn';
 
@@ -292,12 +296,7 @@ export function coverageGate(run: RunVerdict): string | null {
   return `coverage ${minCoverage.reached} % is below --min-coverage ${minCoverage.percent} %`;
 }
 
-/** A result as a heading shows it. `tone` selects the colour. */
-export interface Head {
-  readonly glyph: string;
-  readonly word: string;
-  readonly tone: Outcome;
-}
+export type { Head };
 
 export const headOf = (tone: Outcome, word: string = tone): Head => ({ glyph: OUTCOME_GLYPH[tone], word, tone });
 

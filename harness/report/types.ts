@@ -3,6 +3,13 @@ import type { Diagram } from '../core/diagram/index.ts';
 import type { Outcome, QuotedEvent, RunVerdict, SpecVerdict } from '../core/verdict/index.ts';
 import type { Origin } from './origin.ts';
 
+/** A result as a heading shows it. `tone` selects the colour. */
+export interface Head {
+  readonly glyph: string;
+  readonly word: string;
+  readonly tone: Outcome;
+}
+
 /** The input of every reporter. */
 export interface ReportInput {
   readonly run: RunVerdict;
@@ -18,6 +25,8 @@ export interface ReportInput {
   readonly scenario?: ScenarioView;
   /** The project, commit and date, for the reports that are kept as files. Text and JSON never show them. */
   readonly origin?: Origin | undefined;
+  /** The files that were read, and how, for the HTML report. The terminal has printed this as it read them. */
+  readonly inputs?: readonly string[];
   /** Use terminal colours in the text report. Default: false. */
   readonly colour?: boolean;
   /** Options of the text report. */
@@ -63,7 +72,7 @@ export interface SourceExcerpt {
   readonly note?: string;
 }
 
-/** What the text report shows besides the verdict. */
+/** What the text report shows besides the verdict. The page has its advice too. */
 export interface TextOptions {
   /** Show every note and cause, and several examples in full. */
   readonly verbose?: boolean;
@@ -100,6 +109,9 @@ export interface TextOptions {
 export interface Suggestion {
   readonly lines: readonly string[];
   readonly brief: readonly string[];
+  /** The command that `lines` name, and the binding entries that they end with, for the page to offer as copies. */
+  readonly command?: string | undefined;
+  readonly entryCount?: number;
 }
 
 /** An edit after which the trace conforms: a unified diff, and one line for each change and each warning. */
@@ -133,6 +145,8 @@ export interface ScenarioView {
   readonly fuzzed?: FuzzedScenarios | undefined;
   /** Which conformance levels pass, and what the next one needs. */
   readonly levels?: string | undefined;
+  /** The command that plays it again, if the verdict has none. */
+  readonly replay?: string | undefined;
   /** Only a fault has an `effect`. */
   readonly steps: readonly { readonly text: string; readonly effect?: string }[];
 }
@@ -154,7 +168,7 @@ export type RunResult = 'holds' | 'fails' | 'not reached';
 export interface RunGrid {
   /** Where the diagram holds, such as `holds for 2 replicas, fails for 1`. */
   readonly summary: string;
-  /** Lines to show as they are, such as a command. */
+  /** Lines to show as they are, such as the smallest failure. */
   readonly notes: readonly string[];
   /** The number of squares that were left out, because they could not change the failure. `rows` lacks them. */
   readonly skipped?: number | undefined;
@@ -206,5 +220,6 @@ export interface SummaryTable {
   readonly note: string;
   readonly isOpen: boolean;
   readonly headings: readonly string[];
-  readonly rows: readonly (readonly string[])[];
+  /** A cell that is a result has its colour. */
+  readonly rows: readonly (readonly (string | Head)[])[];
 }

@@ -68,9 +68,13 @@ export function suggestBindings(
     if (entries.length > 0 && !stillPasses({ diagram, contract }, entries, { trace, sources, options })) return [];
     const header = found.entries.length === 0 ? [] : bindingHeaderOf(contract);
     const lines = unmatchedLines({ ...found, entries: [...header, ...found.entries] });
+    const copies = {
+      command: lines.some((line) => line.endsWith(command)) ? command : undefined,
+      entryCount: header.length + found.entries.length,
+    };
     return lines.length === 0
       ? []
-      : [{ lines, brief: briefLines(found, contract.binding === null ? command : undefined) }];
+      : [{ lines, ...copies, brief: briefLines(found, contract.binding === null ? command : undefined) }];
   });
   if (unmatched[limit]?.conforms !== false)
     return quick.length > 0 ? quick : suggestBind(specs, { run, trace }, commandFor);
@@ -105,7 +109,7 @@ function suggestBind(
     .map(({ contract }) => {
       const findings = [`${contract.spec.name}: a binding can make this trace conform`];
       const lines = unmatchedLines({ findings, advice: [bindAdvice(commandFor(contract))], entries: [] });
-      return { lines, brief: lines };
+      return { lines, brief: lines, command: commandFor(contract) };
     });
 }
 

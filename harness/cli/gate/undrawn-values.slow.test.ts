@@ -163,9 +163,10 @@ describe('a failing line', () => {
 });
 
 test('the code frame of an error in a trace has its undrawn values only with --verbose, and never a secret', async () => {
-  const line = String.raw`{"v":1,"seq":1,"kind":"async","from":"Web","to":"Shop","label":"order","card":"4111","log":"\u001b[36mpassword\u001b[0m=zq1"`;
-  writeFileSync('trace.log', `{"kind":"begin"}\n${line}\n`);
-  const [plain, verbose] = [await check(), await check('--verbose')];
+  const line = String.raw`{"from":"Web","to":"Shop","label":"order","card":"4111","log":"\u001b[36mpassword\u001b[0m=zq1"`;
+  writeFileSync('trace.jsonl', `{"from":"Web","to":"Shop","label":"order"}\n${line}`);
+  const args = ['check', 'flow.mmd', '--trace=trace.jsonl'];
+  const [plain, verbose] = [await run(...args), await run(...args, '--verbose')];
   expect([plain.code, HIDDEN.exec(plain.all + verbose.all)]).toEqual([2, null]);
   expect(plain.all).toContain('"label":"order","card":"••••"');
   expect(verbose.all).toContain('"label":"order","card":"4111"');
@@ -195,7 +196,15 @@ test('masking changes neither a name in the diagram nor the lines to paste', asy
   ];
   writeFileSync('trace.log', events.map((event) => `${JSON.stringify(event)}\n`).join(''));
   const { printed, all } = await check(...FILES);
+  expect(readFileSync('out/html.svg', 'utf8')).toMatch(/<code>[^<]*participants:\n {2}Auth: idp-svc2/);
   expect(printed).toMatch(/Auth: idp-svc2 .*\n +TokenStore: redis01/);
   expect(all).toContain('put(token=fresh)');
   expect(all).not.toContain('•');
+});
+
+test('a suggestion has no secret of the command line or of a label', async () => {
+  writeFileSync('flow.mmd', 'sequenceDiagram\n  Client->>Shop: GET /orders?api_key=zq1a2b3c4d\n');
+  writeFileSync('token=zq8Zr4kT.jsonl', `${JSON.stringify({ from: 'Client', to: 'Shop', type: 'GET /order' })}\n`);
+  const { printed, all } = await run('check', 'flow.mmd', '--trace', 'token=zq8Zr4kT.jsonl', ...FILES.slice(0, -1));
+  expect([printed.includes('asdrawn bind'), HIDDEN.exec(all)?.[0]]).toEqual([true, undefined]);
 });

@@ -8,6 +8,7 @@ import { removeStaleReports } from '../gate/report-files.ts';
 import { settleVerdicts } from '../input/conclude.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
 import type { LoadedSpec, LoadedSpecs } from '../specs.ts';
+import { inputLines } from '../input/input-lines.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
 import type { Flags } from '../steps/flags.ts';
 import { writeLock, writeReports } from '../steps/output.ts';
@@ -70,7 +71,11 @@ export async function mergeCommand(io: Io, paths: readonly string[], flags: Merg
     judgeRun(settings.verdict.policy?.(verdicts, false).value ?? verdicts).exitCode === 0 ? unfinished : [];
   printDiagnostics(io, errors, new Map());
   const result = applyGate(loaded, verdicts, settings.verdict);
-  const code = await writeReports(io, result, { errors }, settings);
+  const inputs = inputLines(
+    io,
+    shards.map(({ file }) => file),
+  );
+  const code = await writeReports(io, result, { errors, inputs }, settings);
   // The calls of a shard that failed may be incomplete.
   if (code !== EXIT_AUTHOR_ERROR) await writeLock(io, result, [], settings.output);
   return code;

@@ -34,6 +34,8 @@ interface ReportSettings {
 export interface ReportDetails {
   /** The texts of the trace files. */
   readonly sources?: ReadonlyMap<string, string>;
+  /** The files that were read, and how. */
+  readonly inputs?: readonly string[];
   /** The trace comes from an endpoint that sent no end marker. */
   readonly lacksEndMarker?: boolean;
   /** The trace or a sample of it, from which binding entries are suggested. */
@@ -75,6 +77,7 @@ export async function writeReports(
     diagrams: loaded.specs.map(({ diagram }) => diagram),
     sources,
     errors,
+    inputs: details.inputs ?? [],
     text,
     excerptsAt: lazySourceReader(projectFolder(settings.diagrams)),
     ...details.addInvariants?.(run),

@@ -5,7 +5,7 @@ import { shortened } from '../long-text.ts';
 import { notCheckedLines } from '../scenario-causes.ts';
 import { hasScenarios, isUnfinished, scenarioCounts, passProviso } from '../scenario-totals.ts';
 import { coverageProviso, uncheckedLines } from '../call-statuses.ts';
-import { headlineShare, shareText } from '../checked-share.ts';
+import { checkedShare, shareText } from '../checked-share.ts';
 import { instanceCounts, instanceTotal, resultLine, specHead, specNames } from '../summary.ts';
 import type { ProposedUpdate, ReportInput } from '../types.ts';
 import { diffLines, UPDATE_COMMAND, updatesOf, wordingOf } from '../proposed-update.ts';
@@ -141,7 +141,7 @@ function tableRow(spec: SpecVerdict, name: string, { cellsOf }: CountColumns): s
   const counts = cellsOf(spec).join(' | ');
   // Parsers disagree about a backslash before an escaped pipe, so a space separates them.
   const cell = code(name).replaceAll('\\|', '\\ |').replaceAll('|', '\\|');
-  return `| ${cell} | ${glyph} ${word}${passProviso(spec)} | ${shareText(headlineShare(spec))} | ${counts} | ${spec.coverage.percent}%${coverageProviso(spec)} |`;
+  return `| ${cell} | ${glyph} ${word}${passProviso(spec)} | ${shareText(checkedShare(spec))} | ${counts} | ${spec.coverage.percent}%${coverageProviso(spec)} |`;
 }
 
 function writeItems(spec: SpecVerdict, name: string): string[] {

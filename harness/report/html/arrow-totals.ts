@@ -6,6 +6,8 @@ import type { RunGrid } from '../types.ts';
 /** An arrow with the number of instances that violate it. */
 export interface ArrowTotal extends ArrowVerdict {
   readonly failures: number;
+  /** With a grid, this replaces `latencyMs`. The percentiles of several scenarios cannot be combined. */
+  readonly slowestMs?: number;
 }
 
 /** With a grid, every arrow counts the runs of all scenarios, although the verdict describes only one of them. */
@@ -21,11 +23,13 @@ export function arrowTotals(spec: SpecVerdict, grid: RunGrid | undefined): reado
   );
 }
 
-function summed(arrow: ArrowVerdict, all: readonly ArrowTotal[]): ArrowTotal {
+function summed({ latencyMs: _, ...arrow }: ArrowVerdict, all: readonly ArrowTotal[]): ArrowTotal {
   const sum = (field: 'events' | 'instances' | 'violations' | 'failures'): number =>
     all.reduce((total, one) => total + one[field], 0);
+  const slowest = all.flatMap(({ latencyMs }) => latencyMs?.max ?? []);
   return {
     ...arrow,
+    ...(slowest.length > 0 && { slowestMs: Math.max(...slowest) }),
     status: all.some(({ status }) => status === 'violates') ? 'violates' : arrow.status,
     events: sum('events'),
     instances: sum('instances'),
@@ -57,3 +61,6 @@ function repeatedViolations({ instances }: SpecVerdict): ReadonlyMap<number | nu
   }
   return repeats;
 }
+
+/** Follows a figure that a grid sums up. */
+export const inAllScenarios = (grid: RunGrid | undefined): string => (grid === undefined ? '' : ' in all scenarios');

@@ -116,8 +116,15 @@ export const originLine = (origin: Origin | undefined): Markup =>
 export const pageTitle = ({ glyph, word }: Head, subject: string, origin: Origin | undefined): string =>
   [`${glyph} ${word}`, subject, origin?.project ?? []].flat().join(' - ');
 
-/** A whole report. `policy` is its content security policy. */
-export function reportPage(title: string, policy: string, style: string, body: Markup): string {
+/** A generated script, and the hash by which the content security policy allows it. */
+export interface PageScript {
+  readonly SCRIPT: string;
+  readonly SCRIPT_HASH: string;
+}
+
+/** A whole report. It can load nothing, and run no other script. */
+export function reportPage(title: string, { SCRIPT, SCRIPT_HASH }: PageScript, style: string, body: Markup): string {
+  const policy = `default-src 'none'; style-src 'unsafe-inline'; script-src '${SCRIPT_HASH}'; base-uri 'none'; form-action 'none'`;
   const page = html`<html lang="en">
     <head>
       <meta charset="utf-8" />
@@ -128,8 +135,18 @@ export function reportPage(title: string, policy: string, style: string, body: M
       ${verbatim(`<style>${style}</style>`)}
     </head>
     <body>
-      ${body}
+      ${body}${verbatim(`<script>${SCRIPT}</script>`)}
     </body>
   </html>`;
   return `<!doctype html>\n${page.markup}\n`;
 }
+
+/** A command, or lines to paste, with a button that copies them. */
+export const commandBlock = (text: string): Markup =>
+  html`<div class="command">
+    <code>${text}</code><button class="scripted" data-copy="" aria-live="polite">Copy</button>
+  </div>`;
+
+/** The command that plays a scenario again, if there is one. */
+export const replayBlock = (command = ''): Markup =>
+  command === '' ? NOTHING : html`<div class="step"><b>Replay:</b> ${commandBlock(command)}</div>`;

@@ -16,6 +16,7 @@ export interface PageSpec {
   /** Unique in the page and stable between runs, for deep links. */
   readonly address: string;
   readonly name: string;
+  readonly title: string;
   /** What the page calls an instance, such as `run`. */
   readonly noun: string;
   readonly file: string;
@@ -37,6 +38,8 @@ export interface PageScenario {
   readonly result: RunResult;
   readonly replay: PackedText;
   readonly notes: PackedText;
+  /** For each arrow, the index in `Tables.labels` of its latency in this scenario, which may be empty. */
+  readonly latencies: readonly number[];
   /** Includes the runs that `instances` has no space for. */
   readonly runCount: number;
   readonly instances: PageInstance[];

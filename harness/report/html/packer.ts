@@ -58,7 +58,11 @@ export class Packer {
   }
 
   packText(text: string): PackedText {
-    return text.split(' ').map((word) => this.#intern(this.tables.labels, word));
+    return this.packLabels(text.split(' '));
+  }
+
+  packLabels(texts: readonly string[]): readonly number[] {
+    return texts.map((text) => this.#intern(this.tables.labels, text));
   }
 
   #packSource(source: Detail['source']): [] | [number] {

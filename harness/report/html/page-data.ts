@@ -1,9 +1,9 @@
 import { counted } from '../../core/base/text/index.ts';
-import { IN_NO_RUN, type InstanceVerdict } from '../../core/verdict/index.ts';
+import type { InstanceVerdict } from '../../core/verdict/index.ts';
 import { shortened } from '../long-text.ts';
-import { ARROW_MEANING, arrowName, instanceName, latencyText } from '../summary.ts';
+import { arrowName, instanceName, latencyText, milliseconds, statusMeaning } from '../summary.ts';
 import { withUniqueNames } from '../unique-names.ts';
-import type { ArrowTotal } from './arrow-totals.ts';
+import { inAllScenarios, type ArrowTotal } from './arrow-totals.ts';
 import { detailOf, detailWithoutRun } from './instance-detail.ts';
 import type { Fact, PageData, PageInstance, PageSpec } from './model.ts';
 import { clip, NAME_LENGTH_MAX, Packer } from './packer.ts';
@@ -75,6 +75,7 @@ const pageSpecOf = (view: SpecView, runs: Pick<PageSpec, 'instances' | 'scenario
   address: view.address,
   noun: view.noun,
   name: shortened(view.name, NAME_LENGTH_MAX),
+  title: clip(view.diagram?.title ?? ''),
   file: view.spec.spec.file,
   outcome: view.spec.outcome,
   participants: (view.diagram?.participants ?? []).map(({ id, label, kind }) => ({ id, label: clip(label), kind })),
@@ -83,13 +84,16 @@ const pageSpecOf = (view: SpecView, runs: Pick<PageSpec, 'instances' | 'scenario
   ...runs,
 });
 
-function arrowFacts({ noun }: SpecView, arrow: ArrowTotal): readonly Fact[] {
+function arrowFacts({ noun, grid }: SpecView, arrow: ArrowTotal): readonly Fact[] {
+  const meaning = statusMeaning(arrow);
   const failures = arrow.status === 'violates' ? ` in ${counted(arrow.failures, noun)}` : '';
-  const result = ARROW_MEANING[arrow.status] + failures + (arrow.reason === undefined ? '' : `: ${clip(arrow.reason)}`);
+  const { reason = meaning, slowestMs } = arrow;
+  const latencies = slowestMs === undefined ? latencyText(arrow) : [`max ${milliseconds(slowestMs)}`];
+  const scope = inAllScenarios(grid);
   return [
     ['Location', `${arrow.file}:${arrow.line}`],
-    ['Result', arrow.status === 'unseen' && arrow.reason === IN_NO_RUN ? IN_NO_RUN : result],
-    ['Matched', `${counted(arrow.events, 'event')} in ${counted(arrow.instances, noun)}`],
-    ...latencyText(arrow).map((text): Fact => ['Latency', text]),
+    [`Result${scope}`, meaning + failures + (reason === meaning ? '' : `: ${clip(reason)}`)],
+    [`Matched${scope}`, `${counted(arrow.events, 'event')} in ${counted(arrow.instances, noun)}`],
+    ...latencies.map((text): Fact => [`Latency${scope}`, text]),
   ];
 }

@@ -9,6 +9,7 @@ afterAll(() => stop());
 
 describe.each([
   ['../page/main.ts', 'page-script.generated.ts'],
+  ['../page/summary.ts', 'summary-script.generated.ts'],
   ['../../authoring/review-page/script/main.ts', '../../authoring/review-page/script.generated.ts'],
 ])('the script %s', (entry, output) => {
   const generated = new URL(output, import.meta.url);

@@ -2,7 +2,7 @@
 import { counted } from '../../core/base/text/index.ts';
 import { html, NOTHING, type Markup } from '../markup.ts';
 import type { RunResult } from '../types.ts';
-import type { Tone } from './elements.ts';
+import { replayBlock, type Tone } from './elements.ts';
 import { unpackText, type PageScenario, type Tables } from './model.ts';
 
 /** How a square shows its result. */
@@ -17,7 +17,6 @@ export function scenarioBanner(scenario: PageScenario | undefined, tables: Table
   if (scenario === undefined) return NOTHING;
   const { name, result, runCount, instances } = scenario;
   const { glyph, tone } = RESULT_LOOKS[result];
-  const replay = unpackText(scenario.replay, tables);
   const shown = instances.length < runCount ? `, ${instances.length} in this report` : '';
   return html`<div class="banner ${tone}">
     <div class="title">
@@ -27,6 +26,6 @@ export function scenarioBanner(scenario: PageScenario | undefined, tables: Table
       <button class="end" data-grid="">Back to the grid</button>
     </div>
     <pre>${unpackText(scenario.notes, tables)}</pre>
-    ${replay === '' ? NOTHING : html`<p>Replay: <code>${replay}</code></p>`}
+    ${replayBlock(unpackText(scenario.replay, tables))}
   </div>`;
 }

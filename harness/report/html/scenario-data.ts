@@ -1,7 +1,7 @@
 /** The runs behind the squares of the grids, for the page's script. */
 import type { InstanceVerdict } from '../../core/verdict/index.ts';
 import { shortened } from '../long-text.ts';
-import { instanceName, instanceTotal, OUTCOMES } from '../summary.ts';
+import { instanceName, instanceTotal, latencyText, OUTCOMES } from '../summary.ts';
 import { withUniqueNames } from '../unique-names.ts';
 import { detailOf, detailWithoutRun } from './instance-detail.ts';
 import type { PageScenario } from './model.ts';
@@ -55,6 +55,7 @@ function scenarioOf(
     result,
     replay: packer.packText(replay),
     notes: packer.packText(shortened([...lines].join('\n'))),
+    latencies: packer.packLabels((verdict?.arrows ?? []).map((arrow) => latencyText(arrow).join())),
     runCount: verdict === undefined ? 0 : instanceTotal(verdict),
     instances: [],
     unmatched: unmatched && packer.pack(unmatched),

@@ -1,10 +1,10 @@
 import { counted } from '../../core/base/text/index.ts';
 import type { QuotedEvent } from '../../core/verdict/index.ts';
 import { html, NOTHING, type Markup } from '../markup.ts';
-import { causeHeading, scenarioCauses, type ScenarioCause } from '../scenario-causes.ts';
+import { causeHeading, replayOf, scenarioCauses, type ScenarioCause } from '../scenario-causes.ts';
 import { labelWithStatus } from '../summary.ts';
 import type { ReportInput, ScenarioView } from '../types.ts';
-import { factList, OUTCOME_TONES, outcomeText, section, table } from './elements.ts';
+import { factList, OUTCOME_TONES, outcomeText, replayBlock, section, table } from './elements.ts';
 import { drawSteps } from './instance-view.ts';
 import type { Step } from './model.ts';
 
@@ -12,20 +12,15 @@ const CAUSES_MAX = 8;
 
 /** Why a scenario failed, next to its steps and faults. Empty if the trace did not come from a scenario. */
 export function scenarioPanel(input: Pick<ReportInput, 'run' | 'scenario'>): Markup {
-  const { scenario, run } = input;
+  const { scenario } = input;
+  const replay = replayOf(input);
   const causes = scenarioCauses(input);
   if (scenario === undefined) return NOTHING;
   if (causes.length === 0) return scenarioCard(input);
   return html`<div class="failure">
     <section class="card" aria-labelledby="cause">
       <header><h2 id="cause">Cause</h2></header>
-      ${causeList(causes)}
-      ${
-        run.replay === undefined
-          ? NOTHING
-          : html`<h3>Replay</h3>
-              <p class="command"><code>${run.replay}</code></p>`
-      }
+      ${replay === undefined ? NOTHING : html`<div class="next">${replayBlock(replay)}</div>`} ${causeList(causes)}
     </section>
     <section class="card" aria-labelledby="scenario">
       <header>
@@ -53,7 +48,7 @@ export function scenarioCard({
       list.length === 0 ? [] : [[title, list.join(', ')] as const],
     ),
   );
-  return html`<div class="card">${section(heading, html`${scenarioBody(scenario)}${names}`)}</div>`;
+  return html`<div class="card one-scenario">${section(heading, html`${scenarioBody(scenario)}${names}`)}</div>`;
 }
 
 /** A grid that passes by URL has no single scenario to show, and checks no invariant. */

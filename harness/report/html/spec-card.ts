@@ -1,13 +1,14 @@
+import { groupsOf } from '../../core/base/collections/index.ts';
 import { counted } from '../../core/base/text/index.ts';
 import { usesDifference } from '../differences.ts';
 import { shortened } from '../long-text.ts';
 import { coverageProviso } from '../call-statuses.ts';
 import { shareText } from '../checked-share.ts';
 import { html, NOTHING, type Markup } from '../markup.ts';
+import { uncheckedProviso } from '../pass-proviso.ts';
 import { drawSequence, type Mark, type RowStyle } from '../sequence/sequence-svg.ts';
 import {
   ARROW_GLYPH,
-  ARROW_MEANING,
   countTexts,
   arrowName,
   headOf,
@@ -18,14 +19,16 @@ import {
   meaningOf,
   OUTCOMES,
   specHead,
+  statusMeaning,
   totalsLine,
 } from '../summary.ts';
 import { GREY_LEGEND, uncheckedAtOf } from '../unchecked-texts.ts';
-import type { ArrowTotal } from './arrow-totals.ts';
+import { inAllScenarios, type ArrowTotal } from './arrow-totals.ts';
 import { changeSection } from './change-section.ts';
 import { capitalized, chips, outcomeText, section } from './elements.ts';
 import { actualDiagram, instanceDetails, INSTANCES_PER_PAGE, instanceTable, traceLink } from './instance-view.ts';
 import { unpackDetail, type PageData, type PageSpec } from './model.ts';
+import { nextBox } from './next-box.ts';
 import { runGrid } from './run-grid.ts';
 import { violationLines } from './source-lines.ts';
 import { ARROW_TONES, specTables } from './spec-tables.ts';
@@ -40,7 +43,7 @@ export function specCard(view: SpecView, page: PageSpec, { tables, traceUrl }: P
   const detail = packed && unpackDetail(packed, tables);
   const marks = new Map(detail?.marks);
   return html`<section class="card" id="${id}">
-    ${cardHeader(view, traceLink(traceUrl, detail))} ${smallestFailure(view)}
+    ${cardHeader(view, traceLink(traceUrl, detail))} ${smallestFailure(view)}${nextBox(view)}
     <div data-slot="scenario"></div>
     <div class="compare with-lines">
       <div data-slot="source">${violationLines(detail?.source)}</div>
@@ -150,27 +153,44 @@ function stepList(view: SpecView, marks: ReadonlyMap<number, Mark>): Markup {
   </ol>`;
 }
 
+const ANSWER_LEGEND = html`<li><span class="tone ok">had arrived:</span> an answer that came in time</li>
+  <li><span class="tone warn">not counted:</span> an answer that came too late or does not qualify</li>`;
+
 function legend({ spec, arrows, noun, grid }: SpecView): Markup {
-  const entries = [...new Set(arrows.map(({ status }) => status))].map(
-    (status) =>
-      html`<li><span class="tone ${ARROW_TONES[status]}">${ARROW_GLYPH[status]}</span> ${ARROW_MEANING[status]}</li>`,
+  const entries = groupsOf(arrows, statusMeaning).map(
+    ([arrow]) =>
+      html`<li>
+        <span class="tone ${ARROW_TONES[arrow.status]}">${ARROW_GLYPH[arrow.status]}</span> ${statusMeaning(arrow)}
+      </li>`,
   );
+  const hasCount = spec.instances.some(({ violations }) => violations[0]?.count !== undefined);
   const errata = spec.arrows.some(usesDifference) ? html`<li>≠ corrected by the binding</li>` : NOTHING;
   const grey = spec.uncheckedTexts === undefined ? NOTHING : html`<li class="prose">${GREY_LEGEND}</li>`;
   return html`<ul class="facts">
-    ${entries}${errata}${grey}
-    <li>Beside each arrow: its source line and a count of ${noun}s${grid === undefined ? '' : ' in all scenarios'}</li>
+    ${entries}${errata}${grey}${hasCount ? ANSWER_LEGEND : NOTHING}
+    <li>Beside each arrow: its source line and a count of ${noun}s${inAllScenarios(grid)}</li>
     <li class="scripted end">Click an arrow for its events</li>
   </ul>`;
+}
+
+/** A passing grid counts the runs of all scenarios, and lists those of one. */
+function scopeOfRuns({ spec, grid }: Pick<SpecView, 'spec' | 'grid'>): string {
+  if (grid === undefined) return '';
+  return (
+    { violates: ' of the smallest failure', conforms: ' of all scenarios' }[String(spec.outcome)] ?? ' of one scenario'
+  );
 }
 
 function instanceSection({ spec, noun, grid }: SpecView, page: PageSpec): Markup {
   if (page.instances.length === 0) return NOTHING;
   const hidden = page.instances.length - INSTANCES_PER_PAGE;
   const unlisted = instanceTotal(spec) - page.instances.length;
-  const scope = grid !== undefined && spec.outcome === 'violates' ? ' of the smallest failure' : '';
   const list = section(
-    { title: `${capitalized(noun)}s${scope}`, note: instancesLine(spec, noun), isOpen: spec.outcome !== 'conforms' },
+    {
+      title: `${capitalized(noun)}s${scopeOfRuns({ spec, grid })}`,
+      note: instancesLine(spec, noun),
+      isOpen: spec.outcome !== 'conforms',
+    },
     html`<div class="instances" data-slot="instances">
         ${instanceTable(page, page.instances.slice(0, INSTANCES_PER_PAGE))}
         ${hidden > 0 ? html`<p class="muted">Enable JavaScript to see ${counted(hidden, `more ${noun}`)}.</p>` : NOTHING}
@@ -180,11 +200,13 @@ function instanceSection({ spec, noun, grid }: SpecView, page: PageSpec): Markup
   return html`<div class="of-verdict">${list}</div>`;
 }
 
-const facts = ({ spec, noun }: SpecView): Markup =>
+const facts = ({ spec, noun, grid }: SpecView): Markup =>
   html`<ul class="facts">
+    ${grid === undefined ? html`<li>${counted(spec.counts.events, 'event')} read</li>` : html`<li>In all scenarios:</li>`}
     <li>${countTexts(spec).join(' · ')}</li>
-    <li>coverage of arrows, branches and loops: ${spec.coverage.percent}%${coverageProviso(spec)}</li>
-    <li>${spec.counts.taken} of ${spec.counts.events} events matched</li>
+    <li>
+      coverage of arrows, branches and loops: ${spec.coverage.percent}%${coverageProviso(spec)}${uncheckedProviso(spec)}
+    </li>
     <li>order: ${spec.order}</li>
     ${spec.key.length === 0 ? NOTHING : html`<li>${noun} key: ${spec.key.join(', ')}</li>`}
     <li>${spec.binding === null ? 'no binding' : html`binding: <code>${spec.binding}</code>`}</li>

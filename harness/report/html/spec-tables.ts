@@ -3,8 +3,9 @@ import {
   type ArrowVerdict,
   type ChoiceCoverage,
   type SpecVerdict,
+  IN_NO_RUN,
   remarksOf,
-  settlementSentences,
+  UNDECIDED,
   uncheckedCount,
 } from '../../core/verdict/index.ts';
 import { html, NOTHING, type Markup } from '../markup.ts';
@@ -22,6 +23,7 @@ import {
   unmatchedTraffic,
 } from '../summary.ts';
 import { firstPlaceText, UNDRAWN_WRITES_HINT, undrawnWritesOf, writeText } from '../undrawn-writes.ts';
+import { inAllScenarios, type ArrowTotal } from './arrow-totals.ts';
 import { capitalized, cell, row, section, tableSection, type Tone } from './elements.ts';
 import type { SpecView } from './spec-view.ts';
 import { updateSection } from './update-section.ts';
@@ -53,7 +55,7 @@ export const specTables = (view: SpecView, marks: ReadonlyMap<number, Mark>): re
   uncheckedTextTable(view.spec),
   arrowTable(view),
   fragmentTable(view),
-  unmatchedTable(view.spec),
+  unmatchedTable(view),
   sourceListing(view, marks),
 ];
 
@@ -68,7 +70,7 @@ function notes({ spec, isOfScenario }: SpecView): Markup {
   const remarks = remarksOf(spec);
   if (remarks.length === 0) return NOTHING;
   const list = html`<ul class="notes">
-    ${[...remarks, ...settlementSentences(spec)].map((text) => html`<li>${text}</li>`)}
+    ${remarks.map((text) => html`<li>${text}</li>`)}
   </ul>`;
   return section(
     { title: 'Notes', note: String(remarks.length), isOpen: !isOfScenario || uncheckedCount(spec) > 0 },
@@ -76,9 +78,25 @@ function notes({ spec, isOfScenario }: SpecView): Markup {
   );
 }
 
+/** For the words that the terminal prints without a reason. */
+const PLAIN_REASONS: Readonly<Partial<Record<string, string>>> = {
+  [UNDECIDED]: 'the log has lines for it, but nothing is checked until it is settled which lines are which arrow',
+  [IN_NO_RUN]: 'the trace has such an event, but in no run of this diagram',
+  'never seen': 'no event of a run matched it',
+  'needs review': 'the binding does not yet say which event it is',
+  mocked: 'a mock took the call',
+  'other sender': 'another participant made the call',
+  'not recorded': 'the recording cannot show it',
+};
+
 function differences(spec: SpecVerdict): Markup {
   const rows = inDiagramOrder([...notedArrows(spec), ...uncheckedRows(spec)]).map(({ word, arrow, reason }) =>
-    row(lineCell(spec, arrow), cell(word), cell(arrowName(arrow), 'long'), cell(reason, 'long')),
+    row(
+      lineCell(spec, arrow),
+      cell(word),
+      cell(arrowName(arrow), 'long'),
+      cell(reason || PLAIN_REASONS[word] || 'no reason was given', 'long'),
+    ),
   );
   const heading = { title: 'Not checked as drawn', note: counted(rows.length, 'arrow'), isOpen: true };
   return tableSection(heading, ['#Line', 'Kind', 'Arrow', 'Reason'], rows);
@@ -93,13 +111,13 @@ function uncheckedTextTable(spec: SpecVerdict): Markup {
 }
 
 /** The diagram as text, with the numbers that do not fit beside an arrow. */
-function arrowTable({ spec, arrows, diagram, noun }: SpecView): Markup {
-  const latencies = spec.arrows.some(({ latencyMs }) => latencyMs !== undefined)
-    ? (['p50', 'p95', 'max'] as const)
-    : [];
+function arrowTable({ spec, arrows, diagram, noun, grid }: SpecView): Markup {
+  const latencies = (['p50', 'p95', 'max'] as const).filter((name) =>
+    arrows.some((arrow) => timeOf(arrow, name) !== ''),
+  );
   const rows = arrows.map((arrow) => {
-    const { events, instances, violations, latencyMs } = arrow;
-    const times = latencies.map((name) => (latencyMs === undefined ? '' : milliseconds(latencyMs[name])));
+    const { events, instances, violations } = arrow;
+    const times = latencies.map((name) => timeOf(arrow, name));
     const numbers = [events, instances, violations, ...times].map((value) => cell(value, 'number'));
     return row(
       lineCell(spec, arrow),
@@ -109,11 +127,20 @@ function arrowTable({ spec, arrows, diagram, noun }: SpecView): Markup {
     );
   });
   const numbered = ['Events', `${capitalized(noun)}s`, 'Violations', ...latencies].map((name) => `#${name}`);
-  const heading = { title: 'Every arrow', note: counted(rows.length, 'row'), isOpen: diagram === null };
+  const heading = {
+    title: 'Every arrow',
+    note: counted(rows.length, 'row') + inAllScenarios(grid),
+    isOpen: diagram === null,
+  };
   return tableSection(heading, ['#Line', 'Arrow', 'Result', ...numbered], rows);
 }
 
-function fragmentTable({ spec, noun }: SpecView): Markup {
+function timeOf({ latencyMs, slowestMs }: ArrowTotal, name: 'p50' | 'p95' | 'max'): string {
+  const ms = { max: slowestMs, ...latencyMs }[name];
+  return ms === undefined ? '' : milliseconds(ms);
+}
+
+function fragmentTable({ spec, noun, grid }: SpecView): Markup {
   const { fragments, seen, possible } = spec.coverage;
   const rows = fragments.flatMap((fragment) =>
     fragment.choices.map((choice, index) => {
@@ -127,7 +154,10 @@ function fragmentTable({ spec, noun }: SpecView): Markup {
       );
     }),
   );
-  const heading = { title: 'Branches and loops', note: `${seen} of ${possible} seen, including arrows` };
+  const heading = {
+    title: 'Branches and loops',
+    note: `${seen} of ${possible} seen${inAllScenarios(grid)}, including arrows`,
+  };
   return tableSection(heading, ['#Line', 'Fragment', 'Path', 'Coverage', `#${capitalized(noun)}s`], rows);
 }
 
@@ -144,11 +174,14 @@ function undrawnWritesTable({ spec, isOfScenario }: SpecView): Markup {
   );
 }
 
-function unmatchedTable(spec: SpecVerdict): Markup {
+function unmatchedTable({ spec, grid }: SpecView): Markup {
   const rows = unmatchedTraffic(spec).map(({ from, to, label, events }) =>
     row(cell(events, 'number'), cell(html`${from} → ${to}: ${label}`, 'long')),
   );
-  const heading = { title: 'Unmatched events', note: 'between participants of the diagram' };
+  const heading = {
+    title: 'Unmatched events',
+    note: `between participants of the diagram${grid === undefined ? '' : ', in one scenario'}`,
+  };
   return tableSection(heading, ['#Events', 'Message'], rows);
 }
 

@@ -4,7 +4,8 @@ import { gateOutcome, type SpecVerdict } from '../../core/verdict/index.ts';
 import { causesOf, type Cause } from '../causes.ts';
 import { checkedShare, type CheckedShare } from '../checked-share.ts';
 import { shortened } from '../long-text.ts';
-import { scenarioCauses } from '../scenario-causes.ts';
+import { adviceOptions, nextSteps, type NextStep } from '../next-steps.ts';
+import { replayOf, scenarioCauses } from '../scenario-causes.ts';
 import { instanceNoun, OUTCOMES, reportExitCode, shortSpecNames, specHead, specNames } from '../summary.ts';
 import { updatesOf } from '../proposed-update.ts';
 import type { ProposedUpdate, ReportInput, RunGrid, SourceReader } from '../types.ts';
@@ -32,6 +33,9 @@ export interface SpecView {
   /** The trace comes from a scenario. Its diagrams describe only a part of what the system does. */
   readonly isOfScenario: boolean;
   readonly causes: readonly Cause[];
+  readonly steps: readonly NextStep[];
+  /** The command that plays its failure again. */
+  readonly replay: string | undefined;
   /** For each arrow, its message in the diagram. */
   readonly messages: readonly (Message | undefined)[];
   /** The verdict's arrows, with the numbers to show. */
@@ -49,7 +53,8 @@ export function specViewsOf(input: ReportInput): readonly SpecView[] {
   const linesOf = (file: string): readonly string[] =>
     getOrCompute(files, file, () => sources.get(file)?.split(/\r?\n/) ?? []);
   return run.specs
-    .map((spec, index): SpecView => ({
+    .map((spec) => ({ spec, causes: causesOf(spec, { isOfScenario }) }))
+    .map(({ spec, causes }, index): SpecView => ({
       id: `spec-${index + 1}`,
       name: names[index] ?? spec.spec.name,
       address: addresses[index] ?? '',
@@ -62,7 +67,9 @@ export function specViewsOf(input: ReportInput): readonly SpecView[] {
       updates: updatesOf(input, index),
       grid: input.grids?.[index],
       isOfScenario,
-      causes: causesOf(spec, { isOfScenario }),
+      causes,
+      steps: nextSteps(spec, causes, adviceOptions(input)),
+      replay: input.grids?.[index]?.scenario?.replay ?? (failsGate(spec) ? replayOf(input) : undefined),
       messages: messagesOf(spec, diagrams[index]?.messages ?? []),
       arrows: arrowTotals(spec, input.grids?.[index]),
     }))

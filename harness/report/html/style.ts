@@ -68,7 +68,7 @@ figure { background: var(--card); }
 figcaption { display: flex; align-items: center; gap: 10px; height: 38px; padding: 0 10px 0 16px; background: var(--inset); border-bottom: 1px solid var(--rule); font-size: 13px; white-space: nowrap; }
 figcaption .mono { overflow: hidden; text-overflow: ellipsis; }
 .picker { display: flex; flex: 1; align-items: center; gap: 6px; min-width: 0; font-size: 12px; }
-.picker select { flex: 1; width: 0; padding: 3px 4px; text-overflow: ellipsis; } .picker button { padding: 3px 10px; }
+.picker select { flex: 1; width: 0; padding: 3px 4px; text-overflow: ellipsis; } .picker button { padding: 3px 10px; } .js .picker [aria-disabled=true] { opacity: 0.4; cursor: default; }
 .pane { overflow: auto; scrollbar-width: thin; scroll-padding-block: 70px 30px; }
 .js .pane { max-height: max(240px, 100vh - var(--pane-top, 200px) - 12px); }
 .fold { position: sticky; bottom: 0; left: 0; padding: 4px 16px; background: var(--card); color: var(--info); font-size: 12px; text-align: center; }
@@ -79,7 +79,7 @@ dt { color: var(--muted); } dd { white-space: pre-line; }
 section details { border-top: 1px solid var(--rule); }
 summary { padding: 8px 16px; font-weight: 600; } summary .muted { margin-left: 6px; font-weight: 400; }
 details p { padding: 8px 16px; } .notes { padding: 0 16px 12px 34px; overflow-wrap: anywhere; }
-.scroll { overflow: auto; } .instances .scroll { max-height: 340px; }
+.scroll { overflow: auto; } @media screen { details > .scroll:not(.grid) { max-height: 60vh; } } .instances .scroll { max-height: 340px; }
 table { width: 100%; border-collapse: collapse; font-size: 13px; }
 th, td { padding: 4px 16px; border-top: 1px solid var(--rule); text-align: left; }
 th { background: var(--inset); color: var(--muted); font-weight: 500; white-space: nowrap; }
@@ -154,7 +154,11 @@ details h3 { padding: 8px 16px; }
 .reasons { list-style: none; } .reasons .tone { white-space: normal; } .reasons .message { white-space: pre-wrap; }
 .reasons li:first-child { background: var(--soft); box-shadow: inset 3px 0 0 var(--tone); } .reasons li:first-child .message { font-size: 17px; }
 .reasons .sequence { --soft: var(--card); } .reasons .scroll { margin: 8px 0 4px; background: var(--card); } .reasons th, .reasons td { padding: 3px 8px; } .decisive { color: var(--tone); font-weight: 600; }
-.command { padding: 0 16px 12px; overflow-wrap: anywhere; user-select: all; }
+.next { display: grid; gap: 4px; padding: 6px 10px 6px 16px; border-top: 1px solid var(--rule); font-size: 13px; overflow-wrap: anywhere; } .next:first-child { border-top: 0; } .next p { padding: 0; }
+.suggestions { max-height: 40vh; overflow: auto; } .suggestions pre { white-space: pre-wrap; }
+.step { display: flex; flex-wrap: wrap; align-items: baseline; gap: 2px 10px; }
+.command { display: flex; flex: 1 1 360px; align-items: baseline; gap: 6px; min-width: 0; } .command button { flex: none; width: 72px; padding: 1px 0; }
+.command code { flex: 1; min-width: 0; padding: 2px 8px; border: 1px solid var(--rule); border-radius: 6px; background: var(--inset); white-space: pre-wrap; overflow-wrap: anywhere; user-select: all; }
 .warning { background: var(--soft); } .warning:first-child { border-top: 0; }
 .scenario-steps { max-height: 320px; overflow-y: auto; padding: 0 16px 10px 44px; overflow-wrap: anywhere; }
 .scenario-steps li { padding: 2px 8px; } .scenario-steps ::marker { color: var(--muted); }
@@ -174,8 +178,8 @@ const GRID = `
 .grid [scope=rowgroup] { padding-top: 8px; color: var(--text); font-weight: 600; text-align: left; } .grid [scope=rowgroup] span { position: sticky; left: 2px; }
 .opening { padding: 5px 16px; border-top: 1px solid var(--rule); background: var(--soft); font-size: 13px; }
 .banner { padding: 6px 10px 8px 16px; border-top: 1px solid var(--rule); background: var(--soft); box-shadow: inset 3px 0 0 var(--tone); font-size: 13px; overflow-wrap: anywhere; }
-.banner .title { display: flex; flex-wrap: wrap; align-items: baseline; gap: 2px 12px; } .banner h3 { outline: none; } .banner button { padding: 2px 10px; } .banner code { user-select: all; }
-.link[data-grid] { color: var(--info); } .card:has(.banner) :is(.of-verdict, .filters), .picker:has(select:empty) { display: none; }
+.banner .title { display: flex; flex-wrap: wrap; align-items: baseline; gap: 2px 12px; } .banner h3 { outline: none; } .banner button { padding: 2px 10px; }
+.link[data-grid] { color: var(--info); } .card:has(.banner) :is(.of-verdict, .filters), main:has(.banner) :is(.one-scenario, .failure), .picker:has(select:empty) { display: none; }
 @media print { .grid { max-height: none; } }`;
 
 const SEQUENCE = `

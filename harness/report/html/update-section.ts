@@ -1,7 +1,7 @@
 import { html, NOTHING, type Markup } from '../markup.ts';
 import { diffLines, UPDATE_COMMAND, wordingOf } from '../proposed-update.ts';
 import type { ProposedUpdate } from '../types.ts';
-import { cell, row, section, table } from './elements.ts';
+import { cell, commandBlock, row, section, table } from './elements.ts';
 
 const toneOf = (line: string): string => (/^\+(?!\+\+ )/.test(line) ? 'ok' : /^-(?!-- )/.test(line) ? 'bad' : '');
 
@@ -13,8 +13,14 @@ export function updateSection(update: ProposedUpdate, position: number): Markup 
   );
   const lines = diffLines(update).map((line) => html`<span class="${toneOf(line)}"> ${line}</span>`);
   return section(
-    { title, note: `${hint} ${update.command ?? UPDATE_COMMAND}`, isOpen: position === 0 },
-    html`${table(['Change'], notes)}
-    ${lines.length === 0 ? NOTHING : html`<pre class="source" tabindex="0">${lines}</pre>`}`,
+    { title, note: '', isOpen: position === 0 },
+    html`<div class="next">
+        <div class="step">
+          <p>${hint}</p>
+          ${commandBlock(update.command ?? UPDATE_COMMAND)}
+        </div>
+      </div>
+      ${table(['Change'], notes)}
+      ${lines.length === 0 ? NOTHING : html`<pre class="source" tabindex="0">${lines}</pre>`}`,
   );
 }

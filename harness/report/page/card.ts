@@ -2,6 +2,7 @@ import { actualDiagram, instanceDetails, INSTANCES_PER_PAGE, instanceTable, trac
 import {
   unpackDetail,
   type Detail,
+  type Fact,
   type PageData,
   type PageInstance,
   type PageScenario,
@@ -93,12 +94,23 @@ export class Card {
     this.#list(position - (position % INSTANCES_PER_PAGE));
     required('select', HTMLSelectElement, this.element).value = String(position);
     this.#slot('position').textContent = `${position + 1} of ${this.matches.length}`;
+    for (const button of this.element.querySelectorAll('[data-move]')) {
+      const target = this.matches[position + Number(button.getAttribute('data-move'))];
+      button.setAttribute('aria-disabled', String(target === undefined));
+    }
     if (instance !== this.selected) this.#draw(instance);
   }
 
   /** The instance so many positions after the selected one, if there is one. */
   neighbour(offset: number): PageInstance | undefined {
     return this.matches[this.matches.findIndex((instance) => instance === this.selected) + offset];
+  }
+
+  /** The facts about an arrow, with its latency in the open square. */
+  factsOf(arrow: number): readonly Fact[] {
+    const latency = this.#data.tables.labels[this.scenario?.latencies[arrow] ?? -1] ?? '';
+    const facts = this.spec.arrows[arrow]?.facts ?? [];
+    return latency === '' ? facts : [...facts, ['Latency in this scenario', latency]];
   }
 
   /** Lets the diagrams fill the rest of the screen, and scrolls them to their marks. */
@@ -109,7 +121,7 @@ export class Card {
     const start = topOf(this.element) + scrollY > innerHeight / 2 ? topOf(this.element) : -scrollY;
     this.element.style.setProperty('--pane-top', `${topOf(this.#slot('expected')) - start}px`);
     for (const pane of [this.#slot('expected'), this.#slot('actual')]) {
-      scrollWithin(pane, pane.querySelector('[data-mark=bad]') ?? pane.querySelector('[data-mark=warn]'));
+      scrollWithin(pane, pane.querySelector('[data-mark=bad]:not(.loop)') ?? pane.querySelector('[data-mark=warn]'));
       keepMarksVisible(pane);
     }
   }

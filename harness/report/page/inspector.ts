@@ -29,7 +29,7 @@ export function showInspector(card: Card | undefined, state: State): void {
         <button class="end" data-close="">Close</button>
       </div>
       <div class="columns">
-        ${arrow === undefined ? html`<p>No arrow of the diagram consumed this event.</p>` : factList(arrow.facts)}
+        ${arrow === undefined ? html`<p>No arrow of the diagram consumed this event.</p>` : factList(card.factsOf(index))}
         ${events.length === 0 ? html`<p>The selected ${card.spec.noun} has no event to show here.</p>` : events}
       </div>`,
   );

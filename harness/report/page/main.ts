@@ -1,10 +1,12 @@
 // The entry point of the report's script: connects clicks and keys to the page.
 import type { PageData } from '../html/model.ts';
 import type { Card } from './card.ts';
+import { connectCopyButtons } from './copy.ts';
 import { required } from './dom.ts';
 import { keepMarksVisible } from './marks.ts';
 import { moveInIndex } from './pages.ts';
 import { ReportPage } from './report-page.ts';
+import { restoreTheme, switchTheme } from './theme.ts';
 
 const root = document.documentElement;
 const search = required('#search', HTMLInputElement);
@@ -78,8 +80,8 @@ function openCause(id: string, link: Element): void {
   if (card === undefined) return;
   if (!card.isMatch) page.filter({ q: '', outcome: '' });
   const cause = Number(link.getAttribute('data-cause') ?? -1);
-  // The first instance is the default, so a link to it stays valid in the next report.
-  const instance = card.matches.find((one) => one.cause === cause);
+  // The first instance is the worst and the default, so a link to it stays valid in the next report.
+  const instance = card.matches.find((one) => one.cause >= 0 && one.cause === cause);
   page.select(card, instance === card.matches[0] ? undefined : instance);
   page.reveal();
 }
@@ -94,6 +96,12 @@ function closeInspector(): void {
   opener = null;
 }
 
+/** Closes the inspector, or else ends the search. */
+function dismiss(): void {
+  if (inspector.hidden) page.search('');
+  else closeInspector();
+}
+
 function showIndex(): void {
   if (page.cards.length > 1) page.showIndex();
 }
@@ -105,7 +113,7 @@ function move(offset: number): void {
 
 const SHORTCUTS: ReadonlyMap<string, () => void> = new Map([
   ['/', search.focus.bind(search)],
-  ['Escape', closeInspector],
+  ['Escape', dismiss],
   ['i', showIndex],
   ['j', move.bind(null, 1)],
   ['k', move.bind(null, -1)],
@@ -114,6 +122,7 @@ const SHORTCUTS: ReadonlyMap<string, () => void> = new Map([
 /** Returns whether the key was a shortcut. */
 function handleKey({ key, target }: KeyboardEvent): boolean {
   if (target === search) {
+    if (key === 'Escape') page.search('');
     if (key === 'Enter' || key === 'Escape') search.blur();
     return false;
   }
@@ -140,11 +149,9 @@ onClick(root, 'data-result', (result) => {
 onClick(root, 'data-index', showIndex);
 onClick(inspector, 'data-close', closeInspector);
 search.addEventListener('input', () => {
-  page.filter({ q: search.value });
+  page.search(search.value);
 });
-required('#theme', HTMLElement).addEventListener('click', () => {
-  root.dataset['theme'] = getComputedStyle(root).colorScheme === 'dark' ? 'light' : 'dark';
-});
+required('#theme', HTMLElement).addEventListener('click', switchTheme);
 addEventListener('keydown', (event) => {
   if (!event.ctrlKey && !event.metaKey && !event.altKey && handleKey(event)) event.preventDefault();
 });
@@ -152,5 +159,7 @@ addEventListener('hashchange', () => {
   page.restore();
 });
 
+connectCopyButtons();
+restoreTheme();
 root.classList.add('js');
 page.restore();

@@ -36,9 +36,11 @@ export class ReportPage {
   /** Shows the state in the URL. */
   restore(): void {
     const state = stateOf(location.hash);
+    const withSquare = this.cards.find(({ scenario }) => scenario !== undefined);
     this.#render(state);
-    if (state.spec !== '') this.reveal();
     const card = this.#active;
+    if (card === withSquare && state.scenario === '') card?.showGrid();
+    else if (state.spec !== '') this.reveal();
     const absent = [
       { noun: 'diagram', name: state.spec, isShown: this.#cardAt(state.spec) !== undefined },
       { noun: 'scenario', name: state.scenario, isShown: card?.scenario !== undefined },
@@ -47,12 +49,16 @@ export class ReportPage {
     if (absent !== undefined) showStatus(`The linked ${absent.noun} is not in this report: ${absent.name}`);
   }
 
-  update(change: Partial<State>): void {
+  update(change: Partial<State>, entry: 'pushState' | 'replaceState' = 'pushState'): void {
     const state = { ...(this.#state ?? stateOf('')), ...change };
-    // The history comes first, so that it keeps the old scroll position. Typing a query should not add an entry per key.
-    if (hashOf(state) !== (location.hash || '#'))
-      history['q' in change ? 'replaceState' : 'pushState'](null, '', hashOf(state));
+    // The history comes first, so that it keeps the old scroll position.
+    if (hashOf(state) !== (location.hash || '#')) history[entry](null, '', hashOf(state));
     this.#render(state);
+  }
+
+  /** Typing a query does not add an entry to the history for each key. */
+  search(q: string): void {
+    if (q !== this.#state?.q) this.update({ instance: '', arrow: '', event: '', q }, 'replaceState');
   }
 
   select(card: Card, instance: PageInstance | undefined, change: Partial<State> = {}): void {
@@ -74,13 +80,11 @@ export class ReportPage {
     this.update({ spec: '', scenario: '', instance: '', arrow: '', event: '', outcome: '' });
   }
 
-  /** Selects the next or previous instance, continuing in the neighbouring spec. */
+  /** Selects the next or previous instance, if there is one. */
   move(card: Card, offset: number): void {
-    const cards = this.cards.filter(({ matches }) => matches.length > 0);
     const instance = card.neighbour(offset);
-    const other = cards[cards.indexOf(card) + offset];
-    if (instance !== undefined) this.select(card, instance);
-    else if (other !== undefined) this.select(other, other.matches.at(offset > 0 ? 0 : -1));
+    if (instance === undefined) return;
+    this.select(card, instance);
     this.reveal();
   }
 
@@ -124,7 +128,7 @@ export class ReportPage {
   }
 
   #applyFilter(state: State): void {
-    const filter = createFilter(state, this.#data.tables);
+    const filter = createFilter(state, this.#data);
     for (const card of this.cards) {
       card.openScenario(card === this.#active ? state.scenario : undefined);
       card.filter(filter);

@@ -3,7 +3,7 @@
  * or counts of instances: it changes only with the diagram or its result.
  */
 import { firstOf } from '../../core/base/text/index.ts';
-import { headlineShare, shareText } from '../checked-share.ts';
+import { checkedShare, shareText } from '../checked-share.ts';
 import { failsGate, specViewsOf, type SpecView } from '../html/spec-view.ts';
 import { html, NOTHING, verbatim, type Markup } from '../markup.ts';
 import { OUTCOME_MEANING, reportExitCode, runHead, specHead, waiverText } from '../summary.ts';
@@ -92,7 +92,7 @@ function sectionBlocks(view: SpecView, figure: Figure, width: number): readonly 
 /** `◐ conforms in part (12 of 14 calls checked)`. */
 function resultText({ spec }: SpecView): string {
   const { glyph, word } = specHead(spec);
-  return `${glyph} ${word} (${shareText(headlineShare(spec))} checked)`;
+  return `${glyph} ${word} (${shareText(checkedShare(spec))} checked)`;
 }
 
 /** What the arrows cannot show: a waiver, an outcome that is neither a pass nor a violation, or an undrawn message. */
@@ -116,7 +116,7 @@ function legend({ spec }: SpecView): Block {
       html`<g class="${kind}"><text class="glyph start" x="${x}" y="13">${GLYPHS[kind]}</text></g
         ><text class="start muted" x="${x + 15}" y="13">${words}</text>`,
   );
-  const proviso = headlineShare(spec).drawn < spec.arrows.length ? 'The count includes only calls.' : '';
+  const proviso = checkedShare(spec).drawn < spec.arrows.length ? 'The count includes only calls.' : '';
   return { markup: html`${keys}<text class="start muted" x="270" y="13">${proviso}</text>`, height: 20 };
 }
 

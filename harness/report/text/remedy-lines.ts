@@ -20,15 +20,22 @@ export function remedyLines(
 export const noRemedyLines = ({ remedies, isRemedySearchCut, isOfCalls, outcome }: SpecVerdict): string[] =>
   isOfCalls === true && outcome === 'violates' && remedies?.length === 0 && isRemedySearchCut !== true ? [NONE] : [];
 
-function linesOf({ steps, stopsChecking, command }: Remedy, head: string, listedMax: number): string[] {
+function linesOf(remedy: Remedy, head: string, listedMax: number): string[] {
+  const { edits, loss } = remedyTexts(remedy, listedMax);
+  return [`${head}: ${edits}`, ...(loss === '' ? [] : [`  ${loss}`]), `  ${remedy.command}`];
+}
+
+/** What a remedy changes, and what is then no longer checked, which may be empty. */
+export function remedyTexts(
+  { steps, stopsChecking }: Remedy,
+  listedMax = LISTED_MAX,
+): Record<'edits' | 'loss', string> {
   const listed = (items: readonly string[]): string =>
     items.slice(0, listedMax).join('; ') + (items.length > listedMax ? `; and ${items.length - listedMax} more` : '');
   // What the lock accepts along with an edit is never left out.
   const accepted = steps.slice(listedMax).filter((step) => step.startsWith('accept '));
-  const edits = listed(steps.filter((step) => !accepted.includes(step)));
-  return [
-    `${head}: ${[edits, ...accepted].join('; ')}`,
-    ...(stopsChecking.length === 0 ? [] : [`  no longer checked: ${listed(stopsChecking)}`]),
-    `  ${command}`,
-  ];
+  return {
+    edits: [listed(steps.filter((step) => !accepted.includes(step))), ...accepted].join('; '),
+    loss: stopsChecking.length === 0 ? '' : `no longer checked: ${listed(stopsChecking)}`,
+  };
 }

@@ -1,10 +1,12 @@
 /** The terminal report. A failing run is shortened until it fits, and counts what it leaves out. */
 import { displayWidth, printable } from '../../core/base/diagnostics/index.ts';
 import { counted } from '../../core/base/text/index.ts';
-import { type SpecVerdict, uncheckedCount } from '../../core/verdict/index.ts';
+import type { SpecVerdict } from '../../core/verdict/index.ts';
 import { policyLines, uncheckedLines } from '../call-statuses.ts';
 import { causesOf, type Cause } from '../causes.ts';
 import { EXPLAINED_MAX, isLargeRun, isUnexercised, unexercisedLines } from '../large-run.ts';
+import { adviceOptions } from '../next-steps.ts';
+import { resultProviso } from '../pass-proviso.ts';
 import { causeHeading, INVARIANTS_ONLY, notCheckedLines, scenarioCauses } from '../scenario-causes.ts';
 import { notCheckedSummary } from '../scenario-pass.ts';
 import {
@@ -49,9 +51,7 @@ export function renderText(input: ReportInput): string {
   );
   const isOrderRight = run.failedInvariants !== undefined && run.specs.every(({ outcome }) => outcome === 'conforms');
   const footer = [...(isOrderRight ? [INVARIANTS_ONLY] : []), ...held, ...names, ...files, ...replay.map(printable)];
-  // The diagrams of a level are not the user's to update.
-  const options = { ...text, hasOwnNextStep: scenario?.levels !== undefined };
-  return fitted({ ...input, text: options, isOfScenario: scenario !== undefined }, (specs, omitted) =>
+  return fitted({ ...input, text: adviceOptions(input), isOfScenario: scenario !== undefined }, (specs, omitted) =>
     [causes, specs, joinLines([...omitted, ...footer, lastLine(input, paint)])]
       .filter((part) => part !== '')
       .join('\n'),
@@ -90,25 +90,9 @@ export function causesText({ run, colour = false }: Pick<ReportInput, 'run' | 'c
   return joinLines([...lines, ...more]);
 }
 
-/**
- * The result. A pass also counts the warnings and notes above it, because a reader may look at no other line. The brief
- * report of a scenario has no notes above it.
- */
 function lastLine(input: ReportInput, paint: Paint, { isBrief = false } = {}): string {
-  const line = resultLine(input, paint);
-  if (reportExitCode(input) !== 0) return line;
-  const specs = input.run.specs.filter(({ outcome }) => outcome === 'conforms');
-  const counts = new Omissions();
-  counts.add(input.text?.warnings ?? 0, 'warning');
-  for (const { notes } of isBrief ? [] : specs) counts.add(notes.length, 'note');
-  for (const spec of isBrief ? [] : specs) counts.add(undrawnWritesOf(spec, 0).more, 'undrawn write');
-  const isPartial = specs.some((spec) => uncheckedCount(spec) > 0) || (input.run.notChecked ?? []).length > 0;
-  const listed = counts
-    .list()
-    .join(', ')
-    .replace(/, (?!.*, )/, ' and ');
-  const end = isPartial ? '; not everything was checked' : isBrief ? '; --verbose shows more' : '';
-  return `${line}${listed === '' ? '' : `, with ${listed}`}${end}`;
+  const { counts, unchecked } = resultProviso(input, isBrief);
+  return resultLine(input, paint) + counts + (isBrief && unchecked === '' ? '; --verbose shows more' : unchecked);
 }
 
 /** Composes the report at the first level of detail that fits, or at the last level. A pass is not shortened. */

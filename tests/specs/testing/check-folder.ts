@@ -11,7 +11,7 @@ import type { Io } from '../../../harness/cli/io.ts';
 import { loadSpecs, type LoadedSpec, type LoadedSpecs } from '../../../harness/cli/specs.ts';
 import { report } from '../../../harness/cli/write-reports.ts';
 import { controlPlane } from '../../../harness/control-plane/cli/index.ts';
-import { brokenLines, gridReport } from '../../../harness/control-plane/cli/grid/report-input.ts';
+import { brokenLines, gridLines, gridReport } from '../../../harness/control-plane/cli/grid/report-input.ts';
 import { gridProgress } from '../../../harness/control-plane/cli/grid/progress.ts';
 import type { Simulator } from '../../../harness/control-plane/grid/index.ts';
 import { readScenario, type Scenario } from '../../../harness/control-plane/scenario-runner/index.ts';
@@ -156,7 +156,7 @@ function failureText({ run, grids = [], sources }: ReportInput, at: number): str
   if (verdict.outcome === 'conforms') return '';
   const heading = verdict.outcome === 'violates' ? `${DIFFERS}.\n${grid.summary}` : `${UNCHECKED}.`;
   const text = specsText({ run: judgeRun([verdict]), sources, isOfScenario: true, text: { hasOwnNextStep: true } });
-  return `${heading}\n\n${text}\n${grid.notes.join('\n')}\n`;
+  return `${heading}\n\n${text}\n${gridLines(grid).join('\n')}\n`;
 }
 
 /** The conformance scenario. */

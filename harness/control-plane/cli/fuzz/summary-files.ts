@@ -1,7 +1,7 @@
 import { dirname, relative, sep } from 'node:path';
 import type { Exploration, FuzzFinding, SpecExploration } from '../../scenario-search/index.ts';
 import { NOT_VARIED } from '../../scenario-runner/index.ts';
-import { element, escapeText, fuzzJunit, renderSummaryPage, testCase } from '../../../report/index.ts';
+import { element, escapeText, fuzzJunit, headOf, renderSummaryPage, testCase } from '../../../report/index.ts';
 import type { ExploredDiagram, Origin, ReportInput, SummaryTable } from '../../../report/index.ts';
 import { requirementOf, scenarioView } from '../scenario-view.ts';
 import {
@@ -133,7 +133,11 @@ function invariantTable(summary: Summary): SummaryTable {
     rows: [
       ...invariants.map((name) => [
         name,
-        hasFailed(name) ? '✗ failed' : isUntested(name, summary) ? '○ not put to the test' : '✓ held',
+        hasFailed(name)
+          ? headOf('violates', 'failed')
+          : isUntested(name, summary)
+            ? '○ not put to the test'
+            : headOf('conforms', 'held'),
         requirementOf(name) ?? '',
       ]),
       ...notChecked.map(({ name, needs }) => [

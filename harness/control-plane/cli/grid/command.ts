@@ -22,7 +22,7 @@ import { DEFAULT_IMAGE, DEFAULT_ROLLOUT_IMAGE, targetFlags } from '../target/opt
 import { serverArguments, type ServerFlags } from '../server/options.ts';
 import { earlyResults, withTimingNote } from './early-results.ts';
 import { gridProgress } from './progress.ts';
-import { brokenLines, cellsOf, gridReport, shownCell, type GridContext } from './report-input.ts';
+import { brokenLines, cellsOf, gridLines, gridReport, shownCell, type GridContext } from './report-input.ts';
 import { chooseGridSystem } from './system.ts';
 import { savedTrace } from '../../../cli/gate/saved-trace.ts';
 import { writeOutput } from '../../../cli/gate/write-output.ts';
@@ -195,7 +195,7 @@ async function saveTrace(
 
 function failureLines(result: GridResult, grids: readonly RunGrid[], context: GridContext): readonly string[] {
   const lines = result.diagrams.flatMap(({ smallestFailure, verdict, summary }, at) => {
-    const notes = grids[at]?.notes ?? [];
+    const notes = grids.slice(at, at + 1).flatMap(gridLines);
     return smallestFailure === undefined
       ? []
       : [`${verdict.spec.name}: ${summary}`, ...notes.map((note) => `  ${note}`)];

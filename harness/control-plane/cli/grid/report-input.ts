@@ -48,14 +48,19 @@ function replayCommand({ diagram: { file, name } }: LoadedSpec, { id }: Cell, co
 /** The lines about the scenario that got stuck or broke an invariant. None if there is no such scenario. */
 export function brokenLines(result: GridResult, context: GridContext): readonly string[] {
   const { broken } = result;
-  const spec = context.loaded.specs.find(({ contract }) => contract.spec === broken?.verdict.spec);
-  if (broken === undefined || spec === undefined) return [];
-  return [
-    `in the scenario "${broken.scenario.name}":`,
-    ...broken.problems,
-    `replay: ${replayCommand(spec, broken, context)}`,
-  ];
+  const replay = replayOfBroken(result, context);
+  if (broken === undefined || replay === undefined) return [];
+  return [`in the scenario "${broken.scenario.name}":`, ...broken.problems, `replay: ${replay}`];
 }
+
+function replayOfBroken({ broken }: GridResult, context: GridContext): string | undefined {
+  const spec = context.loaded.specs.find(({ contract }) => contract.spec === broken?.verdict.spec);
+  return broken && spec && replayCommand(spec, broken, context);
+}
+
+/** The notes of a grid as text, with the command that replays its smallest failure. */
+export const gridLines = ({ notes, scenario }: RunGrid): readonly string[] =>
+  scenario === undefined ? notes : [...notes, `replay: ${scenario.replay}`];
 
 /** `verdicts` are those of the result's diagrams, after the caller's gate. */
 export async function gridReport(
@@ -74,6 +79,7 @@ export async function gridReport(
       summary: diagram.summary,
       notes,
       rows: rowsOf(diagram, spec, context),
+      scenario: failureView(diagram.smallestFailure, spec, context),
     });
   }
   const withCounts = verdicts.map((verdict, at) => withScenarioCounts(verdict, grids[at]));
@@ -82,12 +88,13 @@ export async function gridReport(
       ...(await withBroken(judgeRun(withCounts, undefined, options.minCoverage), result)),
       varied: variedIn(withCounts),
     },
-    grids: grids.map((grid, at) => ({ ...grid, scenario: failureView(result.diagrams[at]?.smallestFailure) })),
+    grids,
     diagrams: loaded.specs.map(({ diagram }) => diagram),
     errors: loaded.diagnostics.filter(({ severity }) => severity === 'error'),
     sources: loaded.sources,
     scenario: {
       ...(await shownScenario(result)),
+      replay: replayOfBroken(result, context),
       subject: `Testing ${context.systemName} against ${counted(grids.length, 'sequence diagram')}`,
       fuzzed: { summary: totals(result), scenarios: [], varied: variedIn(withCounts), fixedTiming: result.fixedTiming },
     },
@@ -108,7 +115,6 @@ async function failureLines(diagram: DiagramGrid, spec: LoadedSpec, context: Gri
     `smallest failure: ${smallest.scenario.name}`,
     ...(delays === '' ? [] : [`delays: ${delays}`]),
     ...(diagram.failsAgain === false ? [PASSES_ALONE] : []),
-    `replay: ${replayCommand(spec, smallest, context)}`,
   ];
 }
 
@@ -120,7 +126,7 @@ const rowsOf = ({ rows }: DiagramGrid, spec: LoadedSpec, context: GridContext): 
       result: cell.result,
       verdict: cell.verdict,
       replay: replayCommand(spec, cell, context),
-      notes: [delaysText(cell.schedule), ...cell.problems].filter((line) => line !== ''),
+      notes: [...cell.problems, ...descriptionOf(cell)],
     })),
   }));
 
@@ -145,8 +151,17 @@ async function shownScenario(result: GridResult): Promise<ScenarioView> {
   return { ...scenarioView(scenario, scenario.name), ...heldInvariants(played, result.reached) };
 }
 
-const failureView = (cell: Cell | undefined): ScenarioView | undefined =>
-  cell && { ...scenarioView(cell.scenario, cell.scenario.name), settings: settingsOf(cell) };
+const failureView = (cell: Cell | undefined, spec: LoadedSpec, context: GridContext): ScenarioView | undefined =>
+  cell && {
+    ...scenarioView(cell.scenario, cell.scenario.name),
+    settings: settingsOf(cell),
+    replay: replayCommand(spec, cell, context),
+  };
+
+function descriptionOf(cell: Cell): readonly string[] {
+  const steps = scenarioView(cell.scenario, '').steps.map(({ text }) => text);
+  return [`Steps: ${steps.join('; ')}`, ...settingsOf(cell).map((setting) => setting.join(': '))];
+}
 
 const settingsOf = ({ schedule }: Cell): ScenarioView['settings'] => [['Delays', delaysText(schedule) || 'none']];
 

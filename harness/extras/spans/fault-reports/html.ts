@@ -1,6 +1,15 @@
 import type { Diagram } from '../../../core/diagram/index.ts';
 import type { FaultCell, FaultReport, FaultStep, FaultTable } from '../faults/index.ts';
-import { cell, factList, OUTCOME_TONES, row, section, table, warningCard } from '../../../report/html/elements.ts';
+import {
+  cell,
+  factList,
+  replayBlock,
+  OUTCOME_TONES,
+  row,
+  section,
+  table,
+  warningCard,
+} from '../../../report/html/elements.ts';
 import { diagramOfMessages, messageOf } from '../../../report/html/instance-view.ts';
 import { staticPage } from '../../../report/html/summary-page.ts';
 import { html, type Markup } from '../../../report/markup.ts';
@@ -26,7 +35,7 @@ const STYLE = `
 .faults td { vertical-align: top; overflow-wrap: anywhere; padding-block: 8px; } .faults td p { padding: 0; font-size: 12px; }
 .faults td.bad, .faults td.warn { background: var(--soft); }
 .finding header { background: var(--soft); box-shadow: inset 3px 0 0 var(--tone); } .finding > .bad .tone { white-space: normal; }
-.finding .pane { padding: 8px 0; border-top: 1px solid var(--rule); } .finding .pairs:last-child dd { font-family: monospace; user-select: all; }`;
+.finding .pane { padding: 8px 0; border-top: 1px solid var(--rule); }`;
 
 /** A self-contained page with each finding as a sequence diagram, and the tables. The caller masks secrets. */
 export function faultsHtml(report: FaultReport, origin?: Origin): string {
@@ -53,8 +62,8 @@ function findingCard(finding: Finding): Markup {
       ...notesOf(finding).map((text) => ['Note', text] as const),
       ['Hint', hint],
     ])}
+    <div class="next">${replayBlock(replay)}</div>
     <div class="pane" tabindex="0">${drawSequence({ diagram: diagramOf(finding), styles })}</div>
-    ${factList([['Replay', replay]])}
   </div>`;
 }
 

@@ -2,10 +2,12 @@
 import type { Contract } from '../../../contract/index.ts';
 import type { Excerpt, InstanceVerdict, QuotedEvent } from '../../../verdict/index.ts';
 import { candidatesOfEvent } from '../../matching/matcher.ts';
-import { deferExcerpt, excerptAround, timelineOf } from '../../violations/excerpt.ts';
+import { deferExcerpt, excerptAround, isQuoted, timelineOf } from '../../violations/excerpt.ts';
 import { messageAt } from './layout.ts';
 import { memberAt } from './nodes.ts';
 import type { Consumed } from './one-of-many.ts';
+
+const ANSWERS_MAX = 10;
 
 interface Shown {
   readonly events: readonly (Omit<Consumed, 'message'> & { readonly message: number | undefined })[];
@@ -34,9 +36,16 @@ export function withMemberRows(
         ? row
         : { ...row, members: membersOf(contract, own), ...(counted.includes(own.event.index) && { isCounted: true }) };
     });
+  // The answers that came in time explain a count, however early they were.
+  const withAnswers: typeof timelineOf = (_, culprit, arrowOf) => {
+    const rows = excerptAround(events, culprit, arrowOf);
+    const answers = events.filter(({ index }) => counted.includes(index)).slice(-ANSWERS_MAX);
+    const earlier = answers.filter(({ sourced }) => !rows.some(({ event }) => isQuoted(sourced, event)));
+    return [...timelineOf(earlier, null, arrowOf), ...rows];
+  };
   return {
     ...verdict,
-    excerpt: verdict.outcome === 'conforms' ? [] : deferExcerpt(() => rowsOf(excerptAround)),
+    excerpt: verdict.outcome === 'conforms' ? [] : deferExcerpt(() => rowsOf(withAnswers)),
     ...(hasTimeline && { timeline: rowsOf(timelineOf) }),
   };
 }

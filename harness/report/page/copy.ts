@@ -1,0 +1,27 @@
+/** The buttons that copy a command. */
+
+const CONFIRMATION_MS = 2_000;
+
+/** Handles every such button, including those rendered later. */
+export function connectCopyButtons(): void {
+  addEventListener('click', ({ target }) => {
+    const code = target instanceof Element ? target.closest('[data-copy]')?.previousElementSibling : null;
+    if (code instanceof Element) void copy(code).then(confirm.bind(null, code.nextElementSibling));
+  });
+}
+
+/** A page on plain HTTP or in a sandbox has no clipboard API. If the older way fails too, the text is left selected. */
+async function copy(code: Element): Promise<boolean> {
+  try {
+    await navigator.clipboard.writeText(code.textContent);
+    return true;
+  } catch {
+    getSelection()?.selectAllChildren(code);
+    return document.execCommand('copy');
+  }
+}
+
+function confirm(button: Element | null, isCopied: boolean): void {
+  button?.replaceChildren(isCopied ? 'Copied' : 'Selected');
+  setTimeout(() => button?.replaceChildren('Copy'), CONFIRMATION_MS);
+}
