@@ -46,7 +46,7 @@ function maskedOptions(options: TextOptions, disclosure: Disclosure): TextOption
   };
 }
 
-const MAPPING = /^ +"?([^":]+)"?: "?[\w.-]+/;
+const MAPPING = /^ +"?([\p{L}\w .-]+)"?: "?[\w.-]+/u;
 
 /** The entry `Auth: idp-2` looks like a credential. Its name in the trace comes from an event that was masked already. */
 function maskSuggested(line: string, disclosure: Disclosure): string {
