@@ -13,14 +13,13 @@ const CAUSES_MAX = 8;
 /** Why a scenario failed, next to its steps and faults. Empty if the trace did not come from a scenario. */
 export function scenarioPanel(input: Pick<ReportInput, 'run' | 'scenario'>): Markup {
   const { scenario } = input;
-  const replay = replayOf(input);
   const causes = scenarioCauses(input);
   if (scenario === undefined) return NOTHING;
   if (causes.length === 0) return scenarioCard(input);
   return html`<div class="failure">
     <section class="card" aria-labelledby="cause">
       <header><h2 id="cause">Cause</h2></header>
-      ${replay === undefined ? NOTHING : html`<div class="next">${replayBlock(replay)}</div>`} ${causeList(causes)}
+      ${causeList(causes, replayOf(input))}
     </section>
     <section class="card" aria-labelledby="scenario">
       <header>
@@ -72,14 +71,15 @@ export function causeItem(cause: ScenarioCause): Markup {
   </li>`;
 }
 
-function causeList(causes: readonly ScenarioCause[]): Markup {
+/** The command stands above the evidence of the first cause, which may be long. */
+function causeList(causes: readonly ScenarioCause[], replay: string | undefined): Markup {
   const items = causes.slice(0, CAUSES_MAX).map(
     (cause, index) =>
       html`<li class="${OUTCOME_TONES[cause.outcome]}">
         <p>${outcomeText(cause.outcome, causeHeading(cause))}</p>
         <p class="message">${cause.message}</p>
         ${cause.detail === undefined ? NOTHING : html`<p class="muted">${cause.detail}</p>`}
-        ${index === 0 ? evidenceDiagram(cause.events ?? []) : NOTHING}${evidence(cause.events ?? [])}
+        ${index === 0 ? [replayBlock(replay), evidenceDiagram(cause.events ?? [])] : NOTHING}${evidence(cause.events ?? [])}
       </li>`,
   );
   const more =

@@ -128,7 +128,7 @@ function badgeText(arrow: ArrowTotal): string {
   const { status, instances, failures } = arrow;
   if (arrow.mismatch !== undefined) return '?';
   const count = status === 'violates' ? failures : instances;
-  const isCounted = status === 'conforms' || status === 'violates' || status === 'unseen';
+  const isCounted = ['seen', 'violated', 'never seen'].includes(statusMeaning(arrow));
   return `${ARROW_GLYPH[status]}${isCounted ? ` ${count}` : ''}${usesDifference(arrow) ? ' ≠' : ''}`;
 }
 

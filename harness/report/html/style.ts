@@ -153,7 +153,7 @@ const SCENARIO = `
 details h3 { padding: 8px 16px; }
 .reasons { list-style: none; } .reasons .tone { white-space: normal; } .reasons .message { white-space: pre-wrap; }
 .reasons li:first-child { background: var(--soft); box-shadow: inset 3px 0 0 var(--tone); } .reasons li:first-child .message { font-size: 17px; }
-.reasons .sequence { --soft: var(--card); } .reasons .scroll { margin: 8px 0 4px; background: var(--card); } .reasons th, .reasons td { padding: 3px 8px; } .decisive { color: var(--tone); font-weight: 600; }
+.reasons .step { margin-top: 6px; } .reasons .sequence { --soft: var(--card); } .reasons .scroll { margin: 8px 0 4px; background: var(--card); } .reasons th, .reasons td { padding: 3px 8px; } .decisive { color: var(--tone); font-weight: 600; }
 .next { display: grid; gap: 4px; padding: 6px 10px 6px 16px; border-top: 1px solid var(--rule); font-size: 13px; overflow-wrap: anywhere; } .next:first-child { border-top: 0; } .next p { padding: 0; }
 .suggestions { max-height: 40vh; overflow: auto; } .suggestions pre { white-space: pre-wrap; }
 .step { display: flex; flex-wrap: wrap; align-items: baseline; gap: 2px 10px; }

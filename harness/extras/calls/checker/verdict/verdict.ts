@@ -78,11 +78,11 @@ function verdictOfRuns(contract: Contract, result: PartitionResult, comparison: 
     ...warnings,
   ];
   const taken = arrows.reduce((sum, { events }) => sum + events, 0);
-  const { v, spec, binding, order, instances, unlisted, omitted, counts } = base;
+  const { v, spec, binding, order, instances, unlisted, omitted, counts, used } = base;
   const { entry, newSteps, earlyExits } = comparison;
   const quoted = new Set(facts.of('quoted').map(({ arrow }) => arrow));
   return {
-    ...{ v, spec, binding, order },
+    ...{ v, spec, binding, order, used },
     ...outcome,
     ...(outcome.finding?.kind === 'tests-not-run' && { waiver: { kind: 'unexercised', reason: outcome.finding.text } }),
     ...(partialRun && { partialRun }),
