@@ -516,7 +516,7 @@ module.exports = {
           '^harness/testing/',
           HOME_TESTING,
           '^tests/clients/main\\.ts$',
-          '^tests/(stacks|runners|own-gate)/',
+          '^tests/(stacks|runners|own-gate|report/testing)/',
         ],
       },
       { path: [TEST, '^harness/testing/', HOME_TESTING] },

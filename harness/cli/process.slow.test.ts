@@ -59,7 +59,7 @@ describe('the process itself', () => {
     const child = start([...CHECK, '--junit', 'piped.xml']);
     child.stdout?.destroy();
     expect(await codeOf(child)).toBe(1);
-    expect(readFileSync(join(folder, 'piped.xml'), 'utf8')).toMatch(/<\/testsuites>\s*$/);
+    expect(readFileSync(join(folder, 'piped.xml'), 'utf8')).toMatch(/<\/testsuites>\n<!-- asdrawn sha256:\w+ -->\n$/);
   });
 
   test('a closed error stream changes no exit code', async () => {

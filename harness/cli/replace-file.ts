@@ -1,6 +1,7 @@
 /** Replaces files in one step, so that a killed process leaves the old content or the new, and never a part. */
 import { randomBytes } from 'node:crypto';
-import { chmod, readFile, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { createReadStream } from 'node:fs';
+import { chmod, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 
 export type Content = string | Buffer | AsyncIterable<string | Uint8Array> | Iterable<Uint8Array>;
@@ -38,5 +39,11 @@ export async function stageFile(file: string, content: Content, newMode?: number
 
 /** Copies a file in one step, with its permissions. */
 export async function replaceWithCopy(file: string, original: string): Promise<void> {
-  await replaceFile(file, await readFile(original), (await stat(original)).mode);
+  const { mode } = await stat(original);
+  await replaceFile(file, chunksOf(original), mode);
+}
+
+/** Opens the file when the first chunk is asked for, so that an error has a listener. */
+async function* chunksOf(file: string): AsyncGenerator<Uint8Array> {
+  yield* createReadStream(file);
 }

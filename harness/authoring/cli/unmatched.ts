@@ -69,7 +69,7 @@ export function suggestBindings(
     const header = found.entries.length === 0 ? [] : bindingHeaderOf(contract);
     const lines = unmatchedLines({ ...found, entries: [...header, ...found.entries] });
     const copies = {
-      command: lines.some((line) => line.endsWith(command)) ? command : undefined,
+      command: commandIn(lines, command),
       entryCount: header.length + found.entries.length,
     };
     return lines.length === 0
@@ -84,6 +84,9 @@ export function suggestBindings(
   ];
   return [...quick, { lines, brief: lines }];
 }
+
+const commandIn = (lines: readonly string[], command: string): string | undefined =>
+  lines.some((line) => line.endsWith(command)) ? command : undefined;
 
 /** A note may still block the pass. */
 const hasConformingRuns = (verdict: SpecVerdict | undefined): boolean =>

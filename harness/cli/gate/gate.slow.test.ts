@@ -101,7 +101,7 @@ async function gate() {
   expect(sum(out, /::(\d+) of \d+ /g)).toBe(failing);
   expect(sum(markdown, /` ?(\d+) of \d+ /g)).toBe(failing);
   expect(sum(junit, /&#10;(\d+) of \d+ /g)).toBe(failing);
-  expect(read('summary.md')).toContain(markdown);
+  expect(read('summary.md')).toContain(markdown.replace(/<!-- asdrawn sha256:.*\n$/, ''));
   return { code, all, verdict, html, junit, sarif, markdown };
 }
 

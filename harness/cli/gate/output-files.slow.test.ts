@@ -122,7 +122,8 @@ describe('a saved trace', () => {
 
   test('of spans is private, has equal placeholders for equal secrets, and replays', async () => {
     writeFileSync('out/t.jsonl.gz', '', { mode: 0o644 });
-    for (const _ of [1, 2]) expect(await run('check', 'flow.mmd', '--save-trace=out/t.jsonl.gz', ...SEND)).toBe(0);
+    for (let count = 0; count < 2; count++)
+      expect(await run('check', 'flow.mmd', '--save-trace=out/t.jsonl.gz', ...SEND)).toBe(0);
     const text = gunzipSync(readFileSync('out/t.jsonl.gz')).toString();
     const [token, password, ...repeats] = text.match(/hashed-\w+/g) ?? [];
     expect([text.includes('FAKE'), text.includes('4111'), token === password]).toEqual([false, true, false]);

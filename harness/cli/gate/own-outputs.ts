@@ -1,11 +1,5 @@
-/** Recognizes the files that asdrawn wrote, and whether somebody has changed them since. */
-import { createHash } from 'node:crypto';
-import { createReadStream } from 'node:fs';
-import { readFile, realpath } from 'node:fs/promises';
-import { homedir } from 'node:os';
-import { join } from 'node:path';
-import { pipeline } from 'node:stream/promises';
-import { readText, statOf, writeText } from '../files.ts';
+/** Recognizes the reports and results that asdrawn wrote. */
+import { stat } from 'node:fs/promises';
 import { readStart } from '../input/file-start.ts';
 
 /** How our reports begin. The HTML report of version 0.1 has no generator tag, and is recognized by its style sheet. */
@@ -20,16 +14,9 @@ const RESULT_SIGNATURE = /^\{"v":\d+,"format":"asdrawn/;
 /** How much of a file's start is needed to recognize it. */
 const SIGNATURE_BYTES = 4096;
 
-/** Each finds a checksum and the text that it covers: in markup, in SARIF, and in a result. */
-const SEALS = [
-  /^(?<text>[^]*)<!-- asdrawn sha256:(?<sum>\w{64}) -->\n$/,
-  /^(?<text>[^]*),\n {2}"properties": \{ "asdrawn\.sha256": "(?<sum>\w{64})" \}\n\}\n$/,
-  /^\{"v":\d+,"format":"[\w-]+","sha256":"(?<sum>\w{64})","result":(?<text>[^]*)\}\n$/,
-];
-
 /** The start of a file, by which to recognize it. Empty for any other path, since opening a named pipe would block. */
 export const startOf = async (file: string): Promise<string> =>
-  (await statOf(file))?.isFile() === true ? (await readStart(file, SIGNATURE_BYTES)).toString() : '';
+  (await stat(file).catch(() => null))?.isFile() === true ? (await readStart(file, SIGNATURE_BYTES)).toString() : '';
 
 /** Whether this is the start of a report that asdrawn wrote. */
 export const isReportStart = (start: string): boolean =>
@@ -37,44 +24,3 @@ export const isReportStart = (start: string): boolean =>
 
 /** Whether this is the start of a report or result file that asdrawn wrote. */
 export const isOwnOutput = (start: string): boolean => isReportStart(start) || RESULT_SIGNATURE.test(start);
-
-/** A report with its checksum. It is inside the file, because an SVG may be committed and then replaced on another machine. */
-export function sealed(report: string): string {
-  if (!report.startsWith('{')) return `${report}<!-- asdrawn sha256:${checksumOf(report)} -->\n`;
-  const open = report.slice(0, report.lastIndexOf('}')).trimEnd();
-  return `${open},\n  "properties": { "asdrawn.sha256": "${checksumOf(open)}" }\n}\n`;
-}
-
-/** Whether a file is exactly as asdrawn wrote it. If that cannot be shown, it counts as changed. */
-export async function isUnchangedOutput(file: string): Promise<boolean> {
-  try {
-    if (!isOwnOutput(await startOf(file)))
-      return (await readText(await entryOf(file))) === (await checksumOfFile(file));
-    const whole = withUnixLines(await readFile(file, 'utf8'));
-    const { text = '', sum } = SEALS.map((seal) => seal.exec(whole)).find(Boolean)?.groups ?? {};
-    return checksumOf(text) === sum;
-  } catch {
-    return false;
-  }
-}
-
-/** Keeps the checksum of a file whose format has no place for one. If that fails, the next run makes a needless copy. */
-export async function rememberOutput(file: string): Promise<void> {
-  if ((await statOf(file))?.isFile() === true) await writeText(await entryOf(file), await checksumOfFile(file));
-}
-
-async function entryOf(file: string): Promise<string> {
-  const caches = process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache');
-  return join(caches, 'asdrawn', 'written', checksumOf(await realpath(file)));
-}
-
-/** Git may convert the line ends of a committed file. */
-const withUnixLines = (text: string): string => text.replaceAll('\r\n', '\n');
-
-const checksumOf = (text: string): string => createHash('sha256').update(withUnixLines(text)).digest('hex');
-
-async function checksumOfFile(file: string): Promise<string> {
-  const hash = createHash('sha256');
-  await pipeline(createReadStream(file), hash);
-  return hash.digest('hex');
-}

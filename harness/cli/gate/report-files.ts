@@ -1,6 +1,7 @@
 import { lstat, readdir } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { isReportStart, isUnchangedOutput, startOf } from './own-outputs.ts';
+import { isReportStart, startOf } from './own-outputs.ts';
+import { isUnchangedOutput } from './unchanged-outputs.ts';
 import { removeOutput } from './write-output.ts';
 
 /** The reports that are written to a file. Each name is a flag and a key under `reports` in the config. */

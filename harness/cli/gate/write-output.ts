@@ -1,11 +1,10 @@
 /** The one way to write an output file. The path may be a mistake, so nothing of the user's is lost by it. */
-import { constants } from 'node:fs';
-import { chmod, copyFile, lstat, rm, truncate } from 'node:fs/promises';
+import { chmod, lstat, rm, truncate } from 'node:fs/promises';
 import { printable } from '../../core/base/diagnostics/index.ts';
 import { exists, problem, readText, reasonOf, statOf, writeText, type Problem } from '../files.ts';
 import type { Io } from '../io.ts';
-import type { Content } from '../replace-file.ts';
-import { isUnchangedOutput, rememberOutput, sealed } from './own-outputs.ts';
+import { replaceWithCopy, type Content } from '../replace-file.ts';
+import { isUnchangedOutput, rememberOutput, sealed } from './unchanged-outputs.ts';
 
 const PRIVATE = 0o600;
 
@@ -49,7 +48,7 @@ async function backUp(file: string): Promise<string | Problem> {
   let backup = `${file}.bak`;
   for (let count = 2; await exists(backup); count += 1) backup = `${file}.${count}.bak`;
   try {
-    await copyFile(file, backup, constants.COPYFILE_EXCL);
+    await replaceWithCopy(backup, file);
     return backup;
   } catch (error) {
     const message = `not replaced, because the backup ${backup} cannot be written: ${reasonOf(error)}`;

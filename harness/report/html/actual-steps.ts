@@ -89,14 +89,21 @@ interface StepParts {
   readonly hasAttributes: boolean;
 }
 
-function stepMaker({ endsOf, timesOf, hasAttributes }: StepParts): (row: Excerpt) => Omit<Step, 'mark'> {
+function stepMaker({ endsOf, timesOf, hasAttributes }: StepParts): (row: Excerpt) => Step {
   return (row) => {
     const { event, arrow } = row;
     const { kind, source, line, column } = event;
     const attributes = hasAttributes ? attributesOf(event) : [];
+    const { from, to, members } = endsOf(row);
+    const { startMs, durationMs } = timesOf(event);
+    // Spreading those two objects would take a tenth of the time of a large report.
     return {
-      ...endsOf(row),
-      ...timesOf(event),
+      from,
+      to,
+      members,
+      startMs,
+      durationMs,
+      mark: null,
       kind,
       arrow,
       source,

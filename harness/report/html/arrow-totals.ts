@@ -6,7 +6,7 @@ import type { RunGrid } from '../types.ts';
 /** An arrow with the number of instances that violate it. */
 export interface ArrowTotal extends ArrowVerdict {
   readonly failures: number;
-  /** With a grid, this replaces `latencyMs`. The percentiles of several scenarios cannot be combined. */
+  /** With a grid, this is shown in place of `latencyMs`, which is that of one scenario. The percentiles of several scenarios cannot be combined. */
   readonly slowestMs?: number;
 }
 
@@ -23,7 +23,7 @@ export function arrowTotals(spec: SpecVerdict, grid: RunGrid | undefined): reado
   );
 }
 
-function summed({ latencyMs: _, ...arrow }: ArrowVerdict, all: readonly ArrowTotal[]): ArrowTotal {
+function summed(arrow: ArrowVerdict, all: readonly ArrowTotal[]): ArrowTotal {
   const sum = (field: 'events' | 'instances' | 'violations' | 'failures'): number =>
     all.reduce((total, one) => total + one[field], 0);
   const slowest = all.flatMap(({ latencyMs }) => latencyMs?.max ?? []);

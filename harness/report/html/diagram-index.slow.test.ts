@@ -77,9 +77,9 @@ suite('the index of the HTML report (needs Chromium on PATH or in CHROMIUM_PATH)
     const page = await open(url);
     const rows = (await texts(page, '.index :is(.totals, .caption)')).map((text) => text.replace(/ \S+flows\.md/, ''));
     expect(rows).toEqual([
-      'All 4 diagrams 8 of 9 arrows checked 8 requests',
+      'All 4 diagrams 6 of 6 arrows checked 2 of 3 calls checked 8 requests',
       'Pay ✗ violates 2 of 2 arrows checked 2 requests (1 violate, 1 conform) 1 of 2 requests: "second" is missing',
-      'Ship ◐ conforms in part 2 of 3 arrows checked 2 requests never seen: line 32',
+      'Ship ◐ conforms in part 2 of 3 calls checked 2 requests never seen: line 32',
       'Browse ✓ conforms 2 of 2 arrows checked 2 requests',
       `${HOSTILE} ✓ conforms 2 of 2 arrows checked 2 requests`,
     ]);

@@ -174,6 +174,6 @@ function header(input: ReportInput): Markup {
       placeholder="Search names, labels and attributes"
     />
     <button id="theme" class="scripted" aria-label="Switch between light and dark">◐</button>
-    ${(input.inputs ?? []).map((line) => html`<p class="origin muted">${line}</p>`)}
+    ${(input.inputs ?? []).map((line) => html`<p class="input muted">${line}</p>`)}
   </header>`;
 }

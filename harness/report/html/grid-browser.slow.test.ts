@@ -79,7 +79,7 @@ suite('a report with a grid (needs Chromium on PATH or in CHROMIUM_PATH)', () =>
     await page.keyboard.press('j');
     await page.reload();
     expect(await textOf('position')).toBe('2 of 2');
-    expect(await textOf('scenario')).toMatch(/create, replicas: 2, slow disk[^]*2 runs[^]*Replay: play "slow disk"/);
+    expect(await textOf('scenario')).toMatch(/create, replicas: 2, slow disk[^]*2 runs[^]*Replay: +play "slow disk"/);
     expect(await textOf('scenario')).toContain(MARKUP);
     expect(await page.content()).not.toContain('hunter2secret');
     expect(await page.locator('[data-mark=bad]').count()).toBe(0);

@@ -65,10 +65,8 @@ function trafficNote(spec: SpecVerdict, { violations }: InstanceVerdict): readon
 }
 
 /** Empty for recorded calls, which no trace viewer has. */
-function traceIdOf(
-  { isOfCalls }: SpecVerdict,
-  { violations, key, excerpt, timeline = excerpt }: InstanceVerdict,
-): string {
+function traceIdOf({ isOfCalls }: SpecVerdict, instance: InstanceVerdict): string {
+  const { violations, key, timeline = instance.excerpt } = instance;
   if (isOfCalls === true) return '';
   const events = [violations[0]?.event, ...timeline.map(({ event }) => event)];
   return events.find((event) => event?.traceId !== undefined)?.traceId ?? key['trace'] ?? '';

@@ -9,11 +9,11 @@ import type { SpecView } from './spec-view.ts';
 /** The terminal indents the entries, which a binding must have at the start of a line. */
 const ENTRY_INDENT = 2;
 
-/** Further remedies are with their diffs, below the pictures. */
+/** All remedies are with their diffs, below the pictures. Without the script, which fits the pictures, there is no room for one here. */
 export function nextBox({ spec, steps, replay }: SpecView): Markup {
   const remedies = (spec.remedies ?? []).slice(0, 1).map((remedy) => {
     const { edits, loss } = remedyTexts(remedy);
-    return html`<div class="step">
+    return html`<div class="step scripted">
       <p><b>Remedy:</b> ${edits}${loss === '' ? NOTHING : html`<span class="muted"> · ${loss}</span>`}</p>
       ${commandBlock(remedy.command)}
     </div>`;

@@ -1,4 +1,5 @@
 /** Keeps the page's data small. */
+import { getOrCompute } from '../../core/base/collections/index.ts';
 import { shortened } from '../long-text.ts';
 import type { Detail, Fact, PackedDetail, PackedText, StepShape, ViolationSource } from './model.ts';
 
@@ -34,16 +35,17 @@ export class Packer {
   };
   /** The tables hold values of different JSON shapes, so they can share one index. */
   readonly #indexes = new Map<string, number>();
-  readonly #encoder = new TextEncoder();
+  readonly #labels = new Map<string, number>();
+  readonly #facts = new Map<string, Map<string, number>>();
 
   pack({ traceId, steps, marks, explanation, source }: Detail): PackedDetail {
     const { tables } = this;
-    const fact = ([name, value]: Fact): number => this.#intern<Fact>(tables.facts, [clip(name), clip(value)]);
+    const fact = (one: Fact): number => this.#fact(one);
     const detail: PackedDetail = [
       clip(traceId),
       steps.map(({ label, line, column, startMs, durationMs, attributes, ...shape }) => [
         this.#intern(tables.shapes, shape),
-        this.#intern(tables.labels, clip(label)),
+        this.#label(clip(label)),
         column === undefined ? line : [line, column],
         startMs,
         durationMs,
@@ -62,7 +64,17 @@ export class Packer {
   }
 
   packLabels(texts: readonly string[]): readonly number[] {
-    return texts.map((text) => this.#intern(this.tables.labels, text));
+    return texts.map((text) => this.#label(text));
+  }
+
+  /** Labels and facts are most of the data, and are found faster without their JSON. */
+  #label(text: string): number {
+    return getOrCompute(this.#labels, text, () => this.#add(this.tables.labels, text));
+  }
+
+  #fact([name, value]: Fact): number {
+    const values = getOrCompute(this.#facts, name, () => new Map<string, number>());
+    return getOrCompute(values, value, () => this.#add<Fact>(this.tables.facts, [clip(name), clip(value)]));
   }
 
   #packSource(source: Detail['source']): [] | [number] {
@@ -70,14 +82,14 @@ export class Packer {
   }
 
   count(value: unknown): void {
-    this.bytes += this.#encoder.encode(embeddedJson(value)).length + 1;
+    this.bytes += Buffer.byteLength(embeddedJson(value)) + 1;
   }
 
   #intern<T>(table: T[], value: T): number {
-    const key = JSON.stringify(value);
-    const known = this.#indexes.get(key);
-    if (known !== undefined) return known;
-    this.#indexes.set(key, table.length);
+    return getOrCompute(this.#indexes, JSON.stringify(value), () => this.#add(table, value));
+  }
+
+  #add<T>(table: T[], value: T): number {
     this.count(value);
     return table.push(value) - 1;
   }

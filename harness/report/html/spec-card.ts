@@ -173,12 +173,15 @@ function legend({ spec, arrows, noun, grid }: SpecView): Markup {
   </ul>`;
 }
 
+const SCOPES: Readonly<Partial<Record<SpecView['spec']['outcome'], string>>> = {
+  violates: ' of the smallest failure',
+  conforms: ' of all scenarios',
+};
+
 /** A passing grid counts the runs of all scenarios, and lists those of one. */
 function scopeOfRuns({ spec, grid }: Pick<SpecView, 'spec' | 'grid'>): string {
   if (grid === undefined) return '';
-  return (
-    { violates: ' of the smallest failure', conforms: ' of all scenarios' }[String(spec.outcome)] ?? ' of one scenario'
-  );
+  return SCOPES[spec.outcome] ?? ' of one scenario';
 }
 
 function instanceSection({ spec, noun, grid }: SpecView, page: PageSpec): Markup {

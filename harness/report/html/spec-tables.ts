@@ -136,7 +136,8 @@ function arrowTable({ spec, arrows, diagram, noun, grid }: SpecView): Markup {
 }
 
 function timeOf({ latencyMs, slowestMs }: ArrowTotal, name: 'p50' | 'p95' | 'max'): string {
-  const ms = { max: slowestMs, ...latencyMs }[name];
+  const times: Partial<typeof latencyMs> = slowestMs === undefined ? latencyMs : { max: slowestMs };
+  const ms = times?.[name];
   return ms === undefined ? '' : milliseconds(ms);
 }
 

@@ -42,7 +42,7 @@ kbd { margin-left: 8px; padding: 1px 5px; border: 1px solid var(--strong-rule); 
 
 const PAGE = `
 .top { display: flex; flex-wrap: wrap; align-items: center; gap: 8px 14px; padding: 12px 0; }
-.origin { flex: 0 0 100%; margin: -4px 0; font-size: 13px; overflow-wrap: anywhere; }
+.origin, .input { flex: 0 0 100%; margin: -4px 0; font-size: 13px; overflow-wrap: anywhere; }
 .result { display: flex; align-items: center; gap: 9px; color: var(--tone); }
 h1 { font-size: 20px; } h1::first-letter { text-transform: uppercase; }
 .seal { display: grid; place-items: center; width: 28px; height: 28px; border-radius: 50%; background: var(--tone); color: var(--on-strong); font-weight: 700; }

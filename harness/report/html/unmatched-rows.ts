@@ -16,8 +16,9 @@ const periodsOfVerdicts = new WeakMap<SpecVerdict, readonly Period[]>();
 
 /** The unmatched events that may belong to the run, and that it does not quote itself. */
 export function unmatchedOf(spec: SpecVerdict, run: InstanceVerdict): readonly QuotedEvent[] {
+  if (spec.unmatchedEvents === undefined) return [];
   const [period] = periodOf(run);
-  if (spec.unmatchedEvents === undefined || period === undefined) return [];
+  if (period === undefined) return [];
   const own = (run.timeline ?? run.excerpt).flatMap(({ event, hops = [] }) => [event, ...hops]);
   const quoted = new Set(own.map(idOf));
   const ownerOf = ownerTest(run, own);
@@ -45,7 +46,8 @@ const idOf = ({ source, line, seq }: QuotedEvent): string => `${seq} ${line} ${s
 
 const isWithin = ({ first, last }: Period, { seq }: QuotedEvent): boolean => seq >= first && seq <= last;
 
-function periodOf({ key, excerpt, timeline = excerpt }: InstanceVerdict): readonly Period[] {
+function periodOf(run: InstanceVerdict): readonly Period[] {
+  const { key, timeline = run.excerpt } = run;
   const [first] = timeline;
   const last = timeline.at(-1);
   if (first === undefined || last === undefined) return [];

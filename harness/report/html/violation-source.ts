@@ -43,7 +43,10 @@ function aroundMissingCall(view: SpecView, instance: InstanceVerdict, steps: rea
 }
 
 /** Undefined unless the events were read from the lines of a log. Each file has the lines around the violation. */
-function loggedLines({ excerpt }: InstanceVerdict): Code | undefined {
+function loggedLines(instance: InstanceVerdict): Code | undefined {
+  // Reading the excerpt masks it, which a run with a timeline needs only here.
+  if (instance.timeline?.every(({ event }) => loggedLine(event) === undefined) === true) return undefined;
+  const { excerpt } = instance;
   const at = excerpt.findIndex(({ violating }) => violating);
   const rows = (at < 0 ? excerpt : excerpt.slice(0, at + 2)).slice(-LOGGED_LINES_MAX);
   const code = groupsOf(rows, ({ event }) => event.source).map((own): SourceExcerpt => {

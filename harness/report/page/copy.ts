@@ -1,7 +1,5 @@
 /** The buttons that copy a command. */
 
-const CONFIRMATION_MS = 2_000;
-
 /** Handles every such button, including those rendered later. */
 export function connectCopyButtons(): void {
   addEventListener('click', ({ target }) => {
@@ -17,11 +15,16 @@ async function copy(code: Element): Promise<boolean> {
     return true;
   } catch {
     getSelection()?.selectAllChildren(code);
+    // oxlint-disable-next-line typescript/no-deprecated -- it is the only way without the clipboard API
     return document.execCommand('copy');
   }
 }
 
 function confirm(button: Element | null, isCopied: boolean): void {
   button?.replaceChildren(isCopied ? 'Copied' : 'Selected');
-  setTimeout(() => button?.replaceChildren('Copy'), CONFIRMATION_MS);
+  for (const event of ['blur', 'pointerleave']) button?.addEventListener(event, reset, { once: true });
+}
+
+function reset({ target }: Event): void {
+  if (target instanceof Element) target.replaceChildren('Copy');
 }

@@ -1,5 +1,6 @@
 /** A logger may colour a name and its value differently, which puts a code between them. */
-import type { Range } from './mask-text.ts';
+
+export type Range = readonly [start: number, end: number];
 
 /** A terminal's code for a colour, as it is or as JSON, Go or a shell escapes it. */
 const COLOUR = /(?:\u001b|\\{1,7}(?:u001[bB]|x1[bB]|033))\[[\d;:]{0,40}m/g;

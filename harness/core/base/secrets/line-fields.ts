@@ -1,7 +1,7 @@
 /** Finds the values of the fields inside a line of text: its JSON, and its `name=value` and `name: value` pairs. */
-import { ignoringColours } from './colours.ts';
+import { ignoringColours, type Range } from './colours.ts';
 import { customRanges, isCustomSecretName } from './custom.ts';
-import { blotOut, createMasker, MASK, patternRanges, replaceRanges, type Range } from './mask-text.ts';
+import { blotOut, createMasker, MASK, patternRanges, replaceRanges } from './mask-text.ts';
 import { isHashed, isSecretName } from './patterns.ts';
 import type { ShownFields } from './shown-fields.ts';
 
@@ -17,17 +17,19 @@ const PAIR = new RegExp(
   String.raw`(?<![\p{L}\p{N}_.@-])(${NAME})(\\{0,7}["']|\])?( ?=> ?| = |=|(?<=["']) ?: {0,20}|:[ \t]{1,20}(?!${NAME}(?:=[^=\s]|: ))|:(?![\s/:]))`,
   'gu',
 );
-const IN_VALUE = String.raw`[^\s,;&"'\\)\]}]`;
+/** A longer value without quotes takes the rest of its line, since it could exhaust the stack of a regular expression. */
+const BARE_CHARS_MAX = 2_000;
+const IN_VALUE = String.raw`[^\s,;&"'\\)\]}]{1,${BARE_CHARS_MAX}}`;
 /** A number may have groups, as in `4111 1111` and `1,250`. */
 const BARE = new RegExp(
-  String.raw`${IN_VALUE}+(?:(?: (?=\d{4}\b)|[,'\\](?![\w.@-]{1,100}["']?[=:]))${IN_VALUE}+){0,200}`,
+  String.raw`${IN_VALUE}(?:(?: (?=\d{4}\b)|[,'\\](?![\w.@-]{1,100}["']?[=:]))${IN_VALUE}){0,200}`,
   'y',
 );
 /** The escapes of a line may have been decoded, so a quote ends a value only where something else can follow. */
 const QUOTED = /(\\{0,7}["'])([^]*?)(?:(?<!\\)\1(?=[\s,;.&)\]}"']|$)|$)/y;
 const QUOTED_IN_JSON = /(\\{0,7}["'])([^]*?)(?:(?<!\\)\1(?=\s*(?:[}\]]|,\s*(?:\\{0,7}["']|:\w)|$))|$)/y;
 /** An object with names is not one value, since each of its fields is found. */
-const UNNAMED = /<[^<>]*>|\{[^{}=:]*\}/y;
+const UNNAMED = /<[^<>]{0,8192}>|\{[^{}=:]{0,8192}\}/y;
 /** After a colon, only these names are certain to have a credential. `auth` may be a logger. */
 const CREDENTIAL = /(?:passw(?:or)?d|passphrase|pwd|pass|secret|key|token|otp|credentials?)$/i;
 /** A shorter value would also match other text. */
@@ -38,13 +40,18 @@ const REPEATED_LENGTH_MAX = 200;
 /** Masks the secrets of a line, and the value of every field that is not shown, also where the line repeats it. */
 export function hideFields(line: string, shown: ShownFields): string {
   const hidden = hiddenRanges(line, shown);
-  const kept = new Set(
-    textsAt(
-      line,
-      valueRanges(line, ({ name }) => shown.has(name)),
-    ),
+  const copied = textsAt(line, hidden).filter(
+    (value) => isSearchable(value) && line.indexOf(value) !== line.lastIndexOf(value),
   );
-  const repeated = textsAt(line, hidden).filter((value) => isSearchable(value) && !kept.has(value));
+  const kept = new Set(
+    copied.length === 0
+      ? []
+      : textsAt(
+          line,
+          valueRanges(line, ({ name }) => shown.has(name)),
+        ),
+  );
+  const repeated = copied.filter((value) => !kept.has(value));
   return createMasker(repeated)(line, [...hidden, ...customRanges(line)]);
 }
 
@@ -95,7 +102,7 @@ function valueAt(line: string, start: number, quoted: RegExp): Range {
   const [, quote, text = ''] = matchOf(quoted) ?? [];
   if (quote !== undefined) return [start + quote.length, start + quote.length + text.length];
   const [value = ''] = matchOf(UNNAMED) ?? (line[start] === '{' ? null : matchOf(BARE)) ?? [];
-  return [start, start + value.length];
+  return [start, value.length < BARE_CHARS_MAX ? start + value.length : line.length];
 }
 
 /** A list that is not closed takes the rest of the line. */

@@ -16,6 +16,9 @@ const STRUCTURE = new Set([
   ...['kind', 'outcome', 'status', 'severity', 'code', 'order', 'protocol'],
 ]);
 
+/** The events of a run. A report may count thousands of runs and show a few, so these are masked when they are read. */
+const ROWS = new Set(['excerpt', 'timeline']);
+
 /** The longest line of a log that a report quotes. */
 const LINE_CHARS_MAX = 400;
 
@@ -69,7 +72,11 @@ export function maskData<T>(data: T, disclosure?: Disclosure): T {
     const copy = { ...value };
     const { span, attributes } = value;
     if (isRecord(span) && isRecord(attributes)) copy['span'] = maskSpanLabels(span, attributes);
-    for (const name of Object.keys(copy)) copy[name] = maskField(name, copy[name], mask);
+    for (const name of Object.keys(copy)) {
+      const field = copy[name];
+      if (ROWS.has(name)) defineLazily(copy, name, () => maskValue(field, mask));
+      else copy[name] = maskField(name, field, mask);
+    }
     return copy;
   };
   // The copy has the same shape as the original, which the compiler cannot infer.
@@ -92,7 +99,7 @@ function secretValuesIn(data: unknown, isSecret: (name: string) => boolean): Rea
   const visit = (value: unknown, hasNames: boolean): void => {
     if (Array.isArray(value)) for (const item of value) visit(item, false);
     if (!isRecord(value)) return;
-    for (const name of Object.keys(value)) {
+    for (const name in value) {
       if (!hasNames || !isSecret(name)) visit(value[name], NAMED_VALUES.has(name));
       else
         for (const item of [value[name]].flat())
@@ -101,6 +108,11 @@ function secretValuesIn(data: unknown, isSecret: (name: string) => boolean): Rea
   };
   visit(data, false);
   return secrets;
+}
+
+function defineLazily(fields: Fields, name: string, compute: () => unknown): void {
+  let value: unknown;
+  Object.defineProperty(fields, name, { get: () => (value ??= compute()) });
 }
 
 const isRecord = (value: unknown): value is Record<string, unknown> =>

@@ -1,6 +1,6 @@
-import { ignoringColours } from './colours.ts';
+import { ignoringColours, type Range } from './colours.ts';
 import { customRanges } from './custom.ts';
-import { isHashed, isPlaceholder, looksGenerated, SECRET_PATTERNS } from './patterns.ts';
+import { isHashed, isPlaceholder, looksGenerated, patternsFor } from './patterns.ts';
 
 /** The text that replaces a secret. */
 export const MASK = '•••';
@@ -8,7 +8,8 @@ export const MASK = '•••';
 /** Known values shorter than this are not searched for: they would match ordinary text. */
 const KNOWN_LENGTH_MIN = 4;
 
-export type Range = readonly [start: number, end: number];
+/** Most distinct texts of a trace are such IDs, and no pattern matches one. */
+const BARE_ID = /^(?:[\da-f]{0,64}|[a-zA-Z\d]{1,12})$/;
 
 /** Masks the secrets in a text. `known` lists further values to mask wherever they occur, such as header values. */
 export const maskText = (text: string, known: Iterable<string> = []): string =>
@@ -79,11 +80,11 @@ const keepLineBreaks = (secret: string): string => MASK + '\n'.repeat(secret.spl
 
 /** The ranges of the built-in secrets. */
 export const patternRanges = (text: string, isDrawn?: (text: string) => boolean): Range[] =>
-  ignoringColours(text, (plain) => plainPatternRanges(plain, isDrawn));
+  BARE_ID.test(text) ? [] : ignoringColours(text, (plain) => plainPatternRanges(plain, isDrawn));
 
 function plainPatternRanges(text: string, isDrawn?: (text: string) => boolean): Range[] {
   const ranges: Range[] = [];
-  for (const { pattern, accepts } of SECRET_PATTERNS) {
+  for (const { pattern, accepts } of patternsFor(text)) {
     for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) {
       const { name = '', value = '' } = match.groups ?? {};
       const range = match.indices?.groups?.['value'];
@@ -103,7 +104,7 @@ const PARTICIPANTS_CHARS_MAX = 1_000;
 function isName(
   { input, index, groups }: RegExpExecArray,
   [start, end]: Range,
-  isDrawn = (_: string) => false,
+  isDrawn: (text: string) => boolean = () => false,
 ): boolean {
   if (groups?.['name'] === undefined) return false;
   const value = input.slice(start, end).replace(/[),:.]+$/, '');

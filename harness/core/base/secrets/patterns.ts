@@ -49,7 +49,7 @@ const named = (separator: string, value: string): SecretPattern => ({
   accepts: isSecretName,
 });
 
-export const SECRET_PATTERNS: readonly SecretPattern[] = [
+const SECRET_PATTERNS: readonly SecretPattern[] = [
   // postgres://user:password@host, including passwords with an unescaped "/", "?" or "#"
   {
     pattern: /:\/\/(?<=(?<name>[\w+]{0,30}):\/\/)(?<value>[^\s/?#"<>\\]+)@/dg,
@@ -109,6 +109,13 @@ export const SECRET_PATTERNS: readonly SecretPattern[] = [
   },
   { pattern: /BEGIN [A-Z ]{0,20}PRIVATE KEY-----(?<value>(?:[A-Za-z\d+/=\s]|\\[nr]){1,16384})/dg },
 ];
+
+const HAS_STEM = new RegExp(STEM, 'i');
+const WITHOUT_STEM = SECRET_PATTERNS.filter(({ pattern: { source } }) => !source.includes(STEM));
+
+/** The patterns that may match in a text. Those for names are the slowest, and most texts have no such name. */
+export const patternsFor = (text: string): readonly SecretPattern[] =>
+  HAS_STEM.test(text) ? SECRET_PATTERNS : WITHOUT_STEM;
 
 /** Basic credentials are `user:password` in Base64, which distinguishes them from prose such as "basic checks". */
 function isBasicCredential(value: string): boolean {

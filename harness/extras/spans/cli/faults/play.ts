@@ -10,7 +10,7 @@ import { printDiagnostics } from '../../../../cli/print-diagnostics.ts';
 import { withTrace } from '../../../../cli/trace-input.ts';
 import type { Trial } from '../../../../cli/trace-sources/types.ts';
 import type { FaultOptions } from './options.ts';
-import { rememberOutput } from '../../../../cli/gate/own-outputs.ts';
+import { rememberOutput } from '../../../../cli/gate/unchanged-outputs.ts';
 
 export interface Played extends FaultRun {
   /** False if the run gave no spans that could be read. Its trace is then empty. */
