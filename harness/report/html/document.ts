@@ -55,7 +55,7 @@ export function renderHtml(given: ReportInput): string {
   const isOnlyStep = reportExitCode(input) !== 0 && views.every(({ steps }) => steps.length === 0);
   const body = html`${header(input)}
     <main>
-      ${above}${isOnlyStep ? suggestions : NOTHING}${layout.pages}${isOnlyStep ? NOTHING : suggestions}${differencesCard(views)}${policyLines(input.run.specs).map((line) => html`<p class="policy muted">${line}</p>`)}${below}
+      ${above}${isOnlyStep ? [suggestions, ...layout.pages] : [...layout.pages, suggestions]}${differencesCard(views)}${policyLines(input.run.specs).map((line) => html`<p class="policy muted">${line}</p>`)}${below}
     </main>
     <aside id="inspector" aria-label="Arrow details" tabindex="0" hidden="hidden"></aside>
     <footer>
@@ -142,8 +142,9 @@ function surroundings({ input, views }: Content, { causes, index }: Layout): Rec
     ? [NOTHING, scenarioCard(input)]
     : [scenarioPanel(input), NOTHING];
   const [first, last] =
-    reportExitCode(input) === 0 ? [notChecked, NOTHING] : [warningCard([scenario?.levels ?? []].flat()), notChecked];
-  const hasReplayAbove = scenario !== undefined || views.some(({ replay }) => replay !== undefined);
+    reportExitCode(input) === 0
+      ? [notChecked, replayCard(input)]
+      : [warningCard([scenario?.levels ?? []].flat()), notChecked];
   const table = index === NOTHING ? NOTHING : html`<div class="card of-index">${index}</div>`;
   return {
     above: html`<div class="of-index">${panel}</div>
@@ -151,7 +152,7 @@ function surroundings({ input, views }: Content, { causes, index }: Layout): Rec
       <div class="of-index">${first}</div>
       ${MATCHES}${table}`,
     below: html`<div class="${input.grids === undefined ? '' : 'of-index'}">${card}</div>
-      ${last}${hasReplayAbove ? NOTHING : replayCard(input)}`,
+      ${last}`,
   };
 }
 

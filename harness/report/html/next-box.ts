@@ -14,7 +14,7 @@ export function nextBox({ spec, steps, replay }: SpecView): Markup {
   const remedies = (spec.remedies ?? []).slice(0, 1).map((remedy) => {
     const { edits, loss } = remedyTexts(remedy);
     return html`<div class="step scripted">
-      <p><b>Remedy:</b> ${edits}${loss === '' ? NOTHING : html`<span class="muted"> · ${loss}</span>`}</p>
+      <p><b>Remedy:</b> ${edits}<span class="muted loss">${loss}</span></p>
       ${commandBlock(remedy.command)}
     </div>`;
   });

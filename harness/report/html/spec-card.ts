@@ -173,15 +173,17 @@ function legend({ spec, arrows, noun, grid }: SpecView): Markup {
   </ul>`;
 }
 
-const SCOPES: Readonly<Partial<Record<SpecView['spec']['outcome'], string>>> = {
-  violates: ' of the smallest failure',
-  conforms: ' of all scenarios',
+const SCOPES: Readonly<Record<SpecView['spec']['outcome'], string>> = {
+  violates: 'the smallest failure',
+  conforms: 'all scenarios',
+  incomplete: 'one scenario',
+  inconclusive: 'one scenario',
+  vacuous: 'one scenario',
 };
 
 /** A passing grid counts the runs of all scenarios, and lists those of one. */
 function scopeOfRuns({ spec, grid }: Pick<SpecView, 'spec' | 'grid'>): string {
-  if (grid === undefined) return '';
-  return SCOPES[spec.outcome] ?? ' of one scenario';
+  return grid === undefined ? '' : ` of ${SCOPES[spec.outcome]}`;
 }
 
 function instanceSection({ spec, noun, grid }: SpecView, page: PageSpec): Markup {

@@ -156,6 +156,7 @@ details h3 { padding: 8px 16px; }
 .reasons .step { margin-top: 6px; } .reasons .sequence { --soft: var(--card); } .reasons .scroll { margin: 8px 0 4px; background: var(--card); } .reasons th, .reasons td { padding: 3px 8px; } .decisive { color: var(--tone); font-weight: 600; }
 .next { display: grid; gap: 4px; padding: 6px 10px 6px 16px; border-top: 1px solid var(--rule); font-size: 13px; overflow-wrap: anywhere; } .next:first-child { border-top: 0; } .next p { padding: 0; }
 .suggestions { max-height: 40vh; overflow: auto; } .suggestions pre { white-space: pre-wrap; }
+.loss:not(:empty)::before { content: " · "; }
 .step { display: flex; flex-wrap: wrap; align-items: baseline; gap: 2px 10px; }
 .command { display: flex; flex: 1 1 360px; align-items: baseline; gap: 6px; min-width: 0; } .command button { flex: none; width: 72px; padding: 1px 0; }
 .command code { flex: 1; min-width: 0; padding: 2px 8px; border: 1px solid var(--rule); border-radius: 6px; background: var(--inset); white-space: pre-wrap; overflow-wrap: anywhere; user-select: all; }

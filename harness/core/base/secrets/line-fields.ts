@@ -14,7 +14,7 @@ interface Field {
 
 const NAME = String.raw`[\p{L}_@][\p{L}\p{N}_.@-]{0,100}`;
 const PAIR = new RegExp(
-  String.raw`(?<![\p{L}\p{N}_.@-])(${NAME})(\\{0,7}["']|\])?( ?=> ?| = |=|(?<=["']) ?: {0,20}|:[ \t]{1,20}(?!${NAME}(?:=[^=\s]|: ))|:(?![\s/:]))`,
+  String.raw`(?<![\p{L}\p{N}_.@-])(${NAME}|\d{1,9}(?=\]=))(\\{0,7}["']|\])?( ?=> ?| = |=|(?<=["']) ?: {0,20}|:[ \t]{1,20}(?!${NAME}(?:=[^=\s]|: ))|:(?![\s/:]))`,
   'gu',
 );
 /** A longer value without quotes takes the rest of its line, since it could exhaust the stack of a regular expression. */
@@ -22,12 +22,15 @@ const BARE_CHARS_MAX = 2_000;
 const IN_VALUE = String.raw`[^\s,;&"'\\)\]}]{1,${BARE_CHARS_MAX}}`;
 /** A number may have groups, as in `4111 1111` and `1,250`. */
 const BARE = new RegExp(
-  String.raw`${IN_VALUE}(?:(?: (?=\d{4}\b)|[,'\\](?![\w.@-]{1,100}["']?[=:]))${IN_VALUE}){0,200}`,
+  String.raw`${IN_VALUE}(?:(?: (?=\d{4}\b)|[,;)'\\](?![\w.@[\]-]{1,100}["']?[=:]))${IN_VALUE}){0,200}`,
   'y',
 );
 /** The escapes of a line may have been decoded, so a quote ends a value only where something else can follow. */
 const QUOTED = /(\\{0,7}["'])([^]*?)(?:(?<!\\)\1(?=[\s,;.&)\]}"']|$)|$)/y;
 const QUOTED_IN_JSON = /(\\{0,7}["'])([^]*?)(?:(?<!\\)\1(?=\s*(?:[}\]]|,\s*(?:\\{0,7}["']|:\w)|$))|$)/y;
+/** A value without quotes may have further words: those of a name such as `Ann Lee`, or those before the next field of a record. */
+const MORE_WORDS =
+  /(?<=[=:] ?\p{Lu}\S{0,100})(?: \p{Lu}[\p{L}'.-]{0,40}){1,5}(?=$|[,;)\]}]| [\w.-]+[=:])|(?<==[^\s=]{1,100})(?: [^\s=:,;()[\]{}"]{1,100}){1,12}(?=[,;] ?[\w.-]+=|[)}])|/uy;
 /** An object with names is not one value, since each of its fields is found. */
 const UNNAMED = /<[^<>]{0,8192}>|\{[^{}=:]{0,8192}\}/y;
 /** After a colon, only these names are certain to have a credential. `auth` may be a logger. */
@@ -62,7 +65,12 @@ export const hideFieldsKeepingLength = (line: string, shown: ShownFields): strin
   replaceRanges(line, [...hiddenRanges(line, shown), ...patternRanges(line), ...customRanges(line)], blotOut);
 
 const hiddenRanges = (line: string, shown: ShownFields): Range[] =>
-  valueRanges(line, (one) => isSecret(one) || !(shown.hasInLine(one.name) || shown.isWording(one.value)));
+  valueRanges(line, (one) => isSecret(one) || !(shown.hasInLine(one.name) || shown.isWording(one.value))).map(
+    ([start, end]) => [start, end + String(matchAt(MORE_WORDS, line, end)).length],
+  );
+
+const matchAt = (pattern: RegExp, line: string, start: number): RegExpExecArray | null =>
+  Object.assign(pattern, { lastIndex: start }).exec(line);
 
 /** Masks only the secrets of a line. */
 export const maskLine = (line: string): string => replaceLineSecrets(line, () => MASK);
@@ -97,7 +105,7 @@ function plainValueRanges(line: string, isChosen: (field: Field) => boolean): Ra
 
 /** A value in quotes is found without them. */
 function valueAt(line: string, start: number, quoted: RegExp): Range {
-  const matchOf = (pattern: RegExp): RegExpExecArray | null => Object.assign(pattern, { lastIndex: start }).exec(line);
+  const matchOf = (pattern: RegExp): RegExpExecArray | null => matchAt(pattern, line, start);
   if (line[start] === '[') return [start, endOfList(line, start)];
   const [, quote, text = ''] = matchOf(quoted) ?? [];
   if (quote !== undefined) return [start + quote.length, start + quote.length + text.length];

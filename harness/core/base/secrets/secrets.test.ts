@@ -180,6 +180,9 @@ test.each([
   ['Parameters: {"name"=>"Ann Lee", :age => 41}', 'Parameters: {"name"=>"•••", :age => •••}'],
   ["{Name:O'Hara Tags:{a b}} mail=<a@b>", '{Name:••• Tags:•••} mail=•••'],
   ['GET http://shop/x?orderId=7&card=41 200', 'GET http://shop/x?orderId=7&card=••• 200'],
+  ['name=Ann Lee city: New York, req=Order(to=2 long road, n=2)', 'name=••• city: •••, req=•••, n=•••)'],
+  ['User(note=ring me, n=2) user=ann was refused orderId=7', 'User(note=•••, n=•••) user=••• was refused orderId=7'],
+  ['sshd[12]: capture a[0]=41 b=x;y c=x)y;orderId=7', 'sshd[12]: capture a[0]=••• b=••• c=•••;orderId=7'],
   ['password=capture note="not closed 41', 'password=••• note="•••'],
 ])('hides the other fields of %j', (line, hidden) => {
   expect(hideFields(line, SHOWN)).toBe(hidden);
