@@ -11,7 +11,7 @@ const FROM_SOURCE = /^(?:asdrawn[._]|code\.|test\.case\.name$)/;
 /** The scheme of a credential and the names of cookies stay, so that `Bearer X` and `sid=X` still have the token X. */
 const CREDENTIALS = /^((?:basic|bearer|token) +)?([^]*)$/i;
 const COOKIE_VALUE = /(?<==)[^;]+/g;
-const REPLACED = /hashed-[\da-f]{20}|•/;
+const REPLACED = /hashed-[\da-f]{20}|•|^REDACTED$/;
 
 /** Gives equal secrets equal placeholders. */
 export class Placeholders {

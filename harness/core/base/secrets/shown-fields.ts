@@ -13,7 +13,7 @@ export interface UsedNames {
 
 /** In `shop: calling capture`, the name of the logger looks like that of a field. */
 const STEP_WORD =
-  /^(?:(?:send|call|publish|start|receiv|handl|process|complet|finish|skipp?|fail|retry|reject)(?:e|s|es|ed|ing)?|sent|recv|got|done|about|to|no|not|cannot)$/;
+  /^(?:(?:send|call|publish|start|receiv|handl|process|complet|finish|skipp?|fail|retry|reject)(?:e|s|es|ed|ing)?|sent|recv|got|done|about|to|no|not|never|can|cannot|could|couldn|t|did|didn|will|would|unable|error|timeout|timed)$/;
 
 /** The fields that some diagrams, their bindings, the conventions and the config use. */
 export class ShownFields {
