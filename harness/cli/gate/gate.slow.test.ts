@@ -356,8 +356,8 @@ test('markup, control characters and workflow commands stay text in every format
     expect(html + junit).not.toMatch(/<img|\]\]>/);
     expect(sarif).not.toContain('[a](b)');
     expect(sarif).toContain(`"uri": "${encodeURIComponent(file)}.mmd"`);
-    // The one HTML node is the comment that identifies the report.
-    expect(JSON.stringify(fromMarkdown(markdown)).match(/"type":"(?:html|link|image)"/g)).toHaveLength(1);
+    // The HTML nodes are the comment that identifies the report, and its checksum.
+    expect(JSON.stringify(fromMarkdown(markdown)).match(/"type":"(?:html|link|image)"/g)).toHaveLength(2);
   }
 });
 

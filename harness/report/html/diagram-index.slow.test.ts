@@ -98,7 +98,7 @@ suite('the index of the HTML report (needs Chromium on PATH or in CHROMIUM_PATH)
 
   test('has chips that count diagrams, and a diagram has chips that count its runs', async () => {
     const page = await open(url);
-    expect(await texts(page, '.top p:not(.origin)')).toEqual([
+    expect(await texts(page, '.top .outcome')).toEqual([
       expect.stringMatching(/^4 diagrams: 1 violates, 2 conform, 1 conforms in part/),
     ]);
     expect(await texts(page, '.filters button')).toEqual([

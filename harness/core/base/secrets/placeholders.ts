@@ -8,9 +8,9 @@ import type { ShownFields } from './shown-fields.ts';
 
 /** The recorders copy these from the source code, and the lock names tests and calls by them. */
 const FROM_SOURCE = /^(?:asdrawn[._]|code\.|test\.case\.name$)/;
-/** The scheme of a credential and the names of cookies stay, so that `Bearer X` and `sid=X` still have the token X. */
+/** The scheme of a credential and the names and attributes of cookies stay, so that `Bearer X` and `sid=X` still have the token X. */
 const CREDENTIALS = /^((?:basic|bearer|token) +)?([^]*)$/i;
-const COOKIE_VALUE = /(?<==)[^;]+/g;
+const COOKIE_VALUE = /(?<==)(?<!; ?(?:path|domain|expires|max-age|samesite)=)[^;]+/gi;
 const REPLACED = /hashed-[\da-f]{20}|•|^REDACTED$/;
 
 /** Gives equal secrets equal placeholders. */
