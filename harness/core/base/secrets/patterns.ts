@@ -14,7 +14,7 @@ export const looksGenerated = (value: string): boolean =>
 
 /** Whether a value is the hash that replaced a credential of an HTTP exchange. It is safe to show, and names a run. */
 export const isHashed = (value: unknown): boolean =>
-  typeof value === 'string' && /^(?:\w+ )?hashed-[\da-f]{20}(?: #\d+)?$/.test(value);
+  typeof value === 'string' && /^(?:\w{1,40} )?hashed-[\da-f]{20}(?: #\d+)?$/.test(value);
 
 /** `{token}`, `<token>`, `${TOKEN}`, `$1`, `:token`, `*`, `?` and `...` stand for a value and reveal nothing. */
 export const isPlaceholder = (value: string): boolean =>

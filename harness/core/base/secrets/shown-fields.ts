@@ -15,6 +15,9 @@ export interface UsedNames {
 const STEP_WORD =
   /^(?:(?:send|call|publish|start|receiv|handl|process|complet|finish|skipp?|fail|retry|reject)(?:e|s|es|ed|ing)?|sent|recv|got|done|about|to|no|not|never|can|cannot|could|couldn|t|did|didn|will|would|unable|error|timeout|timed)$/;
 
+/** No wording is longer, and a very long text could exhaust the stack of a regular expression. */
+const WITHOUT_DIGITS = /^\P{N}{0,1000}$/u;
+
 /** The fields that some diagrams, their bindings, the conventions and the config use. */
 export class ShownFields {
   readonly #names: ReadonlySet<string>;
@@ -50,7 +53,7 @@ export class ShownFields {
 
   /** Whether a value has only words of the diagrams and bindings, and words for the steps of a message. */
   isWording(value: string): boolean {
-    return !/\p{N}/u.test(value) && wordsOf(value).every((word) => this.#words.has(word) || STEP_WORD.test(word));
+    return WITHOUT_DIGITS.test(value) && wordsOf(value).every((word) => this.#words.has(word) || STEP_WORD.test(word));
   }
 
   /** Whether a diagram or a binding has exactly this text. */
