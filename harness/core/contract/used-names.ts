@@ -10,6 +10,9 @@ import { drawnValuesOf } from './values/drawn-values.ts';
 const PLACEHOLDER = /(?:(?<![\w.-])([\w.-]+)["']?[=:] ?["']?)?\{([\w.-]+)\}/g;
 const QUERY_NAME = /(?<=[?&])[\w.-]+/g;
 
+/** The checker's marks are attributes too, but no verdict may name them. */
+const OWN_FIELD = /^(?!asdrawn_)./s;
+
 const known = new WeakMap<Contract, UsedNames>();
 
 /** The fields and texts of a contract. */
@@ -33,7 +36,7 @@ export const namesUsedBy = (contract: Contract): UsedNames =>
       ...patterns,
       ...expressions,
     ];
-    return { fields: [...new Set(fields)].filter(Boolean), texts: [...new Set(texts)] };
+    return { fields: [...new Set(fields)].filter((name) => OWN_FIELD.test(name)), texts: [...new Set(texts)] };
   });
 
 /** A line of a log as a note or a comment may quote it. */
