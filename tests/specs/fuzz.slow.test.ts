@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from '@jest/globals';
 import { XMLParser } from 'fast-xml-parser';
 import type { Summary } from '../../harness/control-plane/cli/fuzz/summary.ts';
+import { SCRIPT } from '../../harness/report/html/summary-script.generated.ts';
 import { runProgram } from '../../harness/cli/index.ts';
 import { simplerScenarios, sizeOf } from '../../harness/control-plane/scenario-search/index.ts';
 import type { Scenario } from '../../harness/control-plane/scenario-runner/index.ts';
@@ -148,7 +149,7 @@ describe('asdrawn fuzz', () => {
       expect(out).not.toContain('\u001b');
       expect(out).not.toContain('hunter2');
       for (const file of [html, junit, join(folder, 'index.html')])
-        expect(readFileSync(file, 'utf8')).not.toMatch(/<script|hunter2/);
+        expect(readFileSync(file, 'utf8').replace(`<script>${SCRIPT}</script>`, '')).not.toMatch(/<script|hunter2/);
       expect(existsSync(join(folder, 'failures/-script-'))).toBe(true);
     },
     TIMEOUT_MS,

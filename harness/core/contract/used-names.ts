@@ -10,9 +10,6 @@ import { drawnValuesOf } from './values/drawn-values.ts';
 const PLACEHOLDER = /(?:(?<![\w.-])([\w.-]+)["']?[=:] ?["']?)?\{([\w.-]+)\}/g;
 const QUERY_NAME = /(?<=[?&])[\w.-]+/g;
 
-/** The checker's marks are attributes too, but no verdict may name them. */
-const OWN_FIELD = /^(?!asdrawn_)./s;
-
 const known = new WeakMap<Contract, UsedNames>();
 
 /** The fields and texts of a contract. */
@@ -36,8 +33,15 @@ export const namesUsedBy = (contract: Contract): UsedNames =>
       ...patterns,
       ...expressions,
     ];
-    return { fields: [...new Set(fields)].filter((name) => OWN_FIELD.test(name)), texts: [...new Set(texts)] };
+    return { fields: withoutMarks(fields), texts: withoutMarks(texts) };
   });
+
+/** The checker's marks are attributes too, but no verdict may name them. */
+const withoutMarks = (texts: readonly string[]): string[] =>
+  [...new Set(texts)]
+    .filter(Boolean)
+    .map((text) => text.replace(/asdrawn_\w*/g, ''))
+    .filter(Boolean);
 
 /** A line of a log as a note or a comment may quote it. */
 export const quotableLine = (line: string, contract: Contract): string =>
