@@ -22,7 +22,15 @@ export interface ReportFiles extends ReportPaths {
 export async function report(io: Io, verdict: ReportInput, options: ReportFiles): Promise<number> {
   const { traceUrl, junitNames } = options;
   const origin = await originOf(verdict, options);
-  const input = { ...verdict, origin, repositoryPath, junitNames, ...(traceUrl === undefined ? {} : { traceUrl }) };
+  const text = { ...verdict.text, warnings: io.warnings?.count ?? 0 };
+  const input = {
+    ...verdict,
+    text,
+    origin,
+    repositoryPath,
+    junitNames,
+    ...(traceUrl === undefined ? {} : { traceUrl }),
+  };
   const failed =
     (await writeFiles(io, input, options)) ?? (options.github === true ? await appendJobSummary(input) : null);
   if (failed !== null) {
@@ -62,11 +70,10 @@ function printText(io: Io, input: ReportInput, options: ReportFiles): void {
   const text = {
     ...input.text,
     verbose,
-    warnings: io.warnings?.count ?? 0,
     otherLines: LATER_LINES + (sharesScreen ? io.warnings.errorLines : 0),
     footer: [...(input.text?.footer ?? []), ...files],
   };
-  io.out(render('text', { ...input, colour: io.isColour, text }));
+  (io.printReport ?? io.out)(render('text', { ...input, colour: io.isColour, text }));
 }
 
 async function writeFiles(io: Io, input: ReportInput, paths: ReportPaths): Promise<Problem | null> {
@@ -81,10 +88,10 @@ async function writeFiles(io: Io, input: ReportInput, paths: ReportPaths): Promi
 }
 
 async function writeReport(io: Io, name: keyof ReportPaths, path: string, input: ReportInput): Promise<Problem | null> {
-  if (name === 'badge') return writeOutput(io, path, await renderBadge(input));
-  if (name !== 'svg') return writeOutput(io, path, render(name, input));
-  if (!isSvgFolder(path)) return writeOutput(io, path, renderSvg(input));
-  return (await import('./gate/svg-folder.ts')).writeSvgFolder(path, input);
+  if (name === 'svg' && isSvgFolder(path))
+    return (await import('./gate/svg-folder.ts')).writeSvgFolder(io, path, input);
+  const content = name === 'badge' ? await renderBadge(input) : name === 'svg' ? renderSvg(input) : render(name, input);
+  return writeOutput(io, path, { kind: 'report', content });
 }
 
 /** Does nothing outside a GitHub job. */

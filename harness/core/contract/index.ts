@@ -117,3 +117,4 @@ export { BLOCKING_KINDS, type BlockingKind } from './binding/blocking-kinds.ts';
 export { isForEach } from './patterns/loop-label.ts';
 export { describeRule, namesOfRule, spellingsOf } from './rules/describe.ts';
 export type { Rule, RuleText } from './rules/types.ts';
+export { namesUsedBy, quotableLine } from './used-names.ts';

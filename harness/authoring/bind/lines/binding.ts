@@ -39,7 +39,7 @@ export function bindingForLines(
   const start = startOf(trace, facts, Infinity);
   const contract = compileContract(diagram, []).value;
   const own = readForContract(start, contract).lines ?? facts;
-  const sample = new LogSample(facts.log.sample);
+  const sample = new LogSample(facts.log.sample, contract);
   const plans = plansFor(own, contract, sample);
   const tried = startOf(trace, facts, TRIED_RECORDS_MAX);
   const verdictOf = (lines: readonly string[], on: Trace): SpecVerdict =>

@@ -37,14 +37,18 @@ function needsAny(node: Node, isOne: (message: number) => boolean): boolean {
 }
 
 /** A phrase that is nearly in the log is mistyped or outdated. Otherwise its arrow did not happen. */
-export function absentPhraseQuestions({ text, phrases, wordings, arrows }: MessageLines, facts: LineFacts): Question[] {
+export function absentPhraseQuestions(
+  { text, phrases, wordings, arrows }: MessageLines,
+  facts: LineFacts,
+  contract: Contract,
+): Question[] {
   return phrases
     .filter((phrase) => !wordings.some((wording) => wording.phrase === phrase))
     .map((phrase) => {
       const nearest = nearestWording(phrase, text, facts);
       const absence = `no line has the phrase ${quotedPhrase(phrase)} of ${named(text)}`;
       if (nearest === undefined) return { prevents: 'nothing', text: absence, kind: 'advice' };
-      const lines = linesLike(nearest.count, nearest.example);
+      const lines = linesLike(nearest.count, nearest.example, contract);
       const said = facts.isTaken(nearest.example)
         ? `another arrow takes each line of ${named(text)}: ${lines}; a call and its reply share a line only if they have the same phrase`
         : `${absence}; the nearest wording has ${lines}`;
@@ -55,29 +59,29 @@ export function absentPhraseQuestions({ text, phrases, wordings, arrows }: Messa
 }
 
 /** A phrase may be too narrow. The rarest wordings come first, because a failure is rare. */
-export function untakenLabelQuestions({ untaken }: LineFacts): readonly Question[] {
+export function untakenLabelQuestions({ untaken }: LineFacts, contract: Contract): readonly Question[] {
   const shapes = byShape(untaken).toSorted((one, other) => one.length - other.length);
-  const examples = shapes.slice(0, UNTAKEN_SHOWN).map((lines) => linesLike(lines.length, lines[0]));
+  const examples = shapes.slice(0, UNTAKEN_SHOWN).map((lines) => linesLike(lines.length, lines[0], contract));
   const more = shapes.length > UNTAKEN_SHOWN ? `; and ${counted(shapes.length - UNTAKEN_SHOWN, 'other wording')}` : '';
   const text = `some lines have a label, but no phrase takes them: ${examples.join('; ')}${more}`;
   return shapes.length === 0 ? [] : [{ prevents: 'nothing', text, kind: 'advice' }];
 }
 
 /** The lines of a failed step often have its label, but not the phrase of a successful one. */
-export const failureQuestions = ({ failures }: LineFacts): readonly Question[] =>
+export const failureQuestions = ({ failures }: LineFacts, contract: Contract): readonly Question[] =>
   failures.map(({ text, alarm, count, example }) => ({
     prevents: 'nothing',
     kind: 'undrawn-error',
     subjects: [text],
-    text: `${named(text)} may have failed: its label stands with ${named(alarm)} in ${linesLike(count, example)}; draw that case, or make it violate with forbid: { NAME: { line: PHRASE } }`,
+    text: `${named(text)} may have failed: its label stands with ${named(alarm)} in ${linesLike(count, example, contract)}; draw that case, or make it violate with forbid: { NAME: { line: PHRASE } }`,
   }));
 
 /** The lines of a start-up leave only their own run undecided. */
-export function startQuestions({ lacksStart, startUp, messages }: LineFacts, { since }: Contract): readonly Question[] {
+export function startQuestions({ lacksStart, startUp, messages }: LineFacts, contract: Contract): readonly Question[] {
   if (lacksStart)
-    return [{ prevents: 'any', text: `no line has the phrase ${quotedPhrase(String(since))} of "since"` }];
+    return [{ prevents: 'any', text: `no line has the phrase ${quotedPhrase(String(contract.since))} of "since"` }];
   return startUp.slice(0, 1).map((first) => ({
     prevents: messages.every(({ wordings }) => wordings.length > 0) ? 'pass' : 'any',
-    text: `the log begins within a run: ${linesLike(startUp.length, first)}; if that is the start-up, add since: { line: PHRASE } with the line that ends it; if the newest line comes first, reverse the file`,
+    text: `the log begins within a run: ${linesLike(startUp.length, first, contract)}; if that is the start-up, add since: { line: PHRASE } with the line that ends it; if the newest line comes first, reverse the file`,
   }));
 }

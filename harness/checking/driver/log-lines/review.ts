@@ -55,17 +55,17 @@ export function reviewLines(checked: SpecVerdict, contract: Contract, facts: Lin
 
 const questionsOf = (verdict: SpecVerdict, contract: Contract, facts: LineFacts): readonly Question[] => [
   ...startQuestions(facts, contract),
-  ...facts.messages.flatMap(wordingQuestions),
-  ...failureQuestions(facts),
+  ...facts.messages.flatMap((lines) => wordingQuestions(lines, contract)),
+  ...failureQuestions(facts, contract),
   ...unusualGuesses(facts, contract),
   ...(facts.startUp.length === 0 ? absentLabelQuestions(facts, contract) : []),
   ...(facts.areSeparate ? [SEPARATE_FILES] : []),
   ...doubtQuestions(facts, contract),
-  ...facts.messages.flatMap((lines) => absentPhraseQuestions(lines, facts)),
+  ...facts.messages.flatMap((lines) => absentPhraseQuestions(lines, facts, contract)),
   ...unsettledQuestions(contract),
   ...(facts.hasMixedClocks && verdict.outcome === 'violates' ? [MIXED_CLOCKS] : []),
   ...uncheckedRules(contract),
-  ...(verdict.outcome === 'conforms' ? untakenLabelQuestions(facts) : []),
+  ...(verdict.outcome === 'conforms' ? untakenLabelQuestions(facts, contract) : []),
 ];
 
 /** Runs that were made from doubtful lines would only mislead. */

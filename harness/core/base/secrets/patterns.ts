@@ -14,7 +14,7 @@ export const looksGenerated = (value: string): boolean =>
 
 /** Whether a value is the hash that replaced a credential of an HTTP exchange. It is safe to show, and names a run. */
 export const isHashed = (value: unknown): boolean =>
-  typeof value === 'string' && /^(?:\w+ )?hashed-[\da-f]{20}(?: #\d+)?$/.test(value);
+  typeof value === 'string' && /^(?:\w{1,40} )?hashed-[\da-f]{20}(?: #\d+)?$/.test(value);
 
 /** `{token}`, `<token>`, `${TOKEN}`, `$1`, `:token`, `*`, `?` and `...` stand for a value and reveal nothing. */
 export const isPlaceholder = (value: string): boolean =>
@@ -49,7 +49,7 @@ const named = (separator: string, value: string): SecretPattern => ({
   accepts: isSecretName,
 });
 
-export const SECRET_PATTERNS: readonly SecretPattern[] = [
+const SECRET_PATTERNS: readonly SecretPattern[] = [
   // postgres://user:password@host, including passwords with an unescaped "/", "?" or "#"
   {
     pattern: /:\/\/(?<=(?<name>[\w+]{0,30}):\/\/)(?<value>[^\s/?#"<>\\]+)@/dg,
@@ -73,7 +73,7 @@ export const SECRET_PATTERNS: readonly SecretPattern[] = [
   named('=', String.raw`(?<value>[^=&;\s"'<>\\][^=&;\n"'<>\\]{0,200});\w`),
   // password = 'value', "password": "value" and token == "value"
   named(`'? ?(?:==?|:) ?'`, String.raw`(?<value>(?:[^'"\\\n]|\\[^"\n]){1,8192})'`),
-  named(String.raw`" ?: ?\[?"`, JSON_STRING),
+  named(String.raw`" ?(?::|=>) ?\[?"`, JSON_STRING),
   named(String.raw`(?:\\{1,7}" ?:| ?==?|:) ?\\{0,7}"(?![,:}\]])`, INNER_STRING),
   // An attribute in OTLP or Jaeger JSON
   named(String.raw`", ?(?:"type": ?"string", ?)?"value": ?(?:\{ ?"stringValue": ?)?"`, JSON_STRING),
@@ -109,6 +109,13 @@ export const SECRET_PATTERNS: readonly SecretPattern[] = [
   },
   { pattern: /BEGIN [A-Z ]{0,20}PRIVATE KEY-----(?<value>(?:[A-Za-z\d+/=\s]|\\[nr]){1,16384})/dg },
 ];
+
+const HAS_STEM = new RegExp(STEM, 'i');
+const WITHOUT_STEM = SECRET_PATTERNS.filter(({ pattern: { source } }) => !source.includes(STEM));
+
+/** The patterns that may match in a text. Those for names are the slowest, and most texts have no such name. */
+export const patternsFor = (text: string): readonly SecretPattern[] =>
+  HAS_STEM.test(text) ? SECRET_PATTERNS : WITHOUT_STEM;
 
 /** Basic credentials are `user:password` in Base64, which distinguishes them from prose such as "basic checks". */
 function isBasicCredential(value: string): boolean {

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { hasSecret, maskData, maskKeepingLength, maskOutput, maskText } from './index.ts';
+import { hideFields, ShownFields, hasSecret, maskData, maskKeepingLength, maskOutput, maskText } from './index.ts';
 
 const SECRETS = [
   ['GET /x?api_key=FAKE1&page=3', 'GET /x?api_key=•••&page=3'],
@@ -164,3 +164,47 @@ test('masks a statement of any length', () => {
   const event = (value: string) => ({ attributes: { 'db.statement': `{"a":"${value}"` } });
   expect(maskData(event('x'.repeat(20_000_000)))).toEqual(event('•••'));
 });
+
+const SHOWN = new ShownFields([{ fields: ['orderId'], texts: ['capture(orderId)', 'BEGIN'] }]);
+
+test.each([
+  [
+    '10:00:11 INFO shop: calling capture order_id=7 card=4111 1111 ok',
+    '10:00:11 INFO shop: calling capture order_id=7 card=••• ok',
+  ],
+  ['shop: orderId=7, city: Oslo, sum=1,250,n=2', 'shop: orderId=7, city: •••, sum=•••,n=•••'],
+  ['LOG: statement: BEGIN', 'LOG: statement: BEGIN'],
+  ['msg="capture for ann@x.org" user="ann@x.org" level=info', 'msg="capture for •••" user="•••" level=info'],
+  ['{"orderId":7,"a":{"b":"say "hi", ann"},"c":[["x]"],2],"d":1}', '{"orderId":7,"a":{"b":"•••"},"c":•••,"d":•••}'],
+  [String.raw`{"log":"{\"card\":\"4 1\",\"orderId\":7}"}`, String.raw`{"log":"{\"card\":\"•••\",\"orderId\":7}"}`],
+  ['Parameters: {"name"=>"Ann Lee", :age => 41}', 'Parameters: {"name"=>"•••", :age => •••}'],
+  ["{Name:O'Hara Tags:{a b}} mail=<a@b>", '{Name:••• Tags:•••} mail=•••'],
+  ['GET http://shop/x?orderId=7&card=41 200', 'GET http://shop/x?orderId=7&card=••• 200'],
+  ['name=Ann Lee city: New York, req=Order(to=2 long road, n=2)', 'name=••• city: •••, req=•••, n=•••)'],
+  ['User(note=ring me, n=2) user=ann was refused orderId=7', 'User(note=•••, n=•••) user=••• was refused orderId=7'],
+  ['sshd[12]: capture a[0]=41 b=x;y c=x)y;orderId=7', 'sshd[12]: capture a[0]=••• b=••• c=•••;orderId=7'],
+  ['password=capture note="not closed 41', 'password=••• note="•••'],
+])('hides the other fields of %j', (line, hidden) => {
+  expect(hideFields(line, SHOWN)).toBe(hidden);
+  expect(hideFields(hidden, SHOWN)).toBe(hidden);
+});
+
+test('hides a field of any length', () => {
+  expect(hideFields(`a="${'x '.repeat(5_000_000)}" b=${'y'.repeat(5_000_000)}`, SHOWN)).toBe('a="•••" b=•••');
+});
+
+test('leaves the line that maps a participant alone', () => {
+  const line = 'add `participants: { "Auth": "idp-2", TokenStore: redis01 }`';
+  expect(maskText(`${line} token: abc123`)).toBe(`${line} token: •••`);
+});
+
+test.each(['\u001b', '\\u001b', '\\\\u001b', '\\x1b'])(
+  'a colour code with %j hides no secret and no field',
+  (escape) => {
+    const pair = (name: string, value: string): string => `${escape}[36m${name}${escape}[0m=${value}`;
+    const line = (...[password, card]: string[]): string => `${pair('password', password!)} ${pair('card', card!)} ok`;
+    expect(maskText(line('sunshine', '41'))).toBe(line('•••', '41'));
+    expect(maskKeepingLength(line('sunshine', '41'))).toBe(line('••••••••', '41'));
+    expect(hideFields(line('sunshine', '41'), SHOWN)).toBe(line('•••', '•••'));
+  },
+);
