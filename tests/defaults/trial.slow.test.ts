@@ -11,7 +11,7 @@ const CODES = {
   bank: [0, 1, 0],
   charger: [0, 3, 3],
   deploy: [4, 1, 3],
-  door: [0, 0, 1],
+  door: [3, 3, 1],
   mail: [0, 1, 0],
   payroll: [0, 1, 0],
   pharmacy: [3, 3, 3],

@@ -49,7 +49,9 @@ function storedIn(name: string): Stored[] {
     contracts: [contract],
   });
   const isUsable = !hasErrors(diagnostics) && trace.losses === undefined && trace.events.length < 500;
-  return isUsable && trace.events.every(({ event }) => fitsLine(event, contract))
+  // The lines get times of their own.
+  const usesTimes = contract.rules?.some(({ kind }) => kind === 'within') === true;
+  return isUsable && !usesTimes && trace.events.every(({ event }) => fitsLine(event, contract))
     ? [{ name, diagram: diagram!, contract, trace }]
     : [];
 }

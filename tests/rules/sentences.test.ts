@@ -23,6 +23,13 @@ describe('a note', () => {
     ['a token is single-use', 'write "once per FIELD"'],
     ['must answer in under 2 s', 'write "within 300 ms of ARROW"'],
     ['only one leader may write', 'write "critical one at a time per FIELD"'],
+    ['the offset of a partition never moves backward', 'write "FIELD never decreases per FIELD"'],
+    ["the version doesn't go down", 'write "FIELD never decreases per FIELD"'],
+    ['the cursor only moves forward', 'write "FIELD never decreases per FIELD"'],
+    ['After shutdown, it sends nothing', 'write "no ARROW after this per FIELD"'],
+    ['must go out within 60 s of the previous one', 'write "within 60 s of the previous ARROW"'],
+    ['within 1 s of the previous work', 'no earlier "work" is drawn; put the arrow in a loop'],
+    ['after that, it goes back to sleep', ''],
     ['once it is ready, it goes on', ''],
     ['waits 5 s', ''],
   ])('%s', (note, reading) => {
@@ -38,6 +45,11 @@ describe('a note', () => {
       'line 4 comes within 1000 ms after line 3',
       expect.stringContaining('add "of ARROW"'),
     ]);
+  });
+
+  test('below the arrow that it names has two readings in a loop', () => {
+    const reading = readingOf('loop; A->>B: ping; Note over A: within 1 s of ping; B-->>A: pong; end');
+    expect(reading).toContain('write "of the previous ping"');
   });
 
   test('below the end of a fragment has no arrow', () => {
@@ -57,6 +69,16 @@ table('a section in a loop', 'A-)B: job; loop; critical one at a time; B-)A: gra
     'A>B job traceId=t1; A>B job traceId=t2; B>A grant traceId=t1; A>B free traceId=t1; B>A grant traceId=t1; B>A grant traceId=t2; A>B free traceId=t2; A>B free traceId=t1',
   ],
 ]);
+
+table(
+  'a limit that repeats',
+  'A-)B: open; loop; A-)B: ping; Note over A: within 1 s of the previous ping or open; end; A-)B: close',
+  [
+    ['conforms', 'in time', 'A>B open time=0; A>B ping time=900; A>B ping time=1800; A>B close time=1900'],
+    ['violates', 'the first is late', 'A>B open time=0; A>B ping time=1100; A>B close time=1900'],
+    ['violates', 'a later one is late', 'A>B open time=0; A>B ping time=500; A>B ping time=1800; A>B close time=1900'],
+  ],
+);
 
 table('values', 'A-)B: put(id, version); Note over B: version increases; B-)A: done(id)', [
   [

@@ -203,6 +203,8 @@ async function merged(
   return text ?? problem('CLI503', file, message, 'fix the file first, or use --out - to print the new binding');
 }
 
-/** `update` cannot redraw a diagram from an audit log. */
+/** `update` cannot redraw a diagram from an audit log or from log lines. */
 const mayNeedUpdate = (written: readonly Completed[], trace: Trace): boolean =>
-  !isAuditLog(trace) && written.some(({ binding }) => binding.sample?.outcome === 'violates');
+  !isAuditLog(trace) &&
+  trace.lines === undefined &&
+  written.some(({ binding }) => binding.sample?.outcome === 'violates');

@@ -25,6 +25,7 @@ export {
   SAMPLE_CHARS,
   signsOfMorePages,
   TextValues,
+  domainsOf,
   withLogDomains,
   type DrawnAs,
   type FieldMap,

@@ -3,7 +3,7 @@ import { traceOfLog, type LineFacts, type Log } from './log-lines/index.ts';
 import { getOrCompute } from '../base/collections/index.ts';
 import type { Read } from '../base/diagnostics/index.ts';
 import { drawnValuesOf, foldValueName, type Contract } from '../contract/index.ts';
-import type { RecordOptions } from './take-records.ts';
+import type { RecordOptions } from './record-options.ts';
 import type { Trace } from './types.ts';
 import { DrawnNames, READS_NAMES } from './drawn-names.ts';
 

@@ -17,7 +17,8 @@ import {
 } from './plain/index.ts';
 import { withOrigin } from './read-for-contract.ts';
 import { createRecordSplitter } from './records.ts';
-import { type RecordOptions, RecordTaker, type TakerLimits } from './take-records.ts';
+import { RecordTaker } from './take-records.ts';
+import type { RecordOptions, TakerLimits } from './record-options.ts';
 import type { SourcedEvent, Trace } from './types.ts';
 import type { JsonObject } from './validate-record.ts';
 

@@ -1,38 +1,15 @@
 import { hasErrors } from '../base/diagnostics/index.ts';
-import type { Contract } from '../contract/index.ts';
 import { drawnFieldsOf, type DrawnFields } from './drawn-fields.ts';
 import type { Findings } from './findings.ts';
 import { isField, MistypedFields } from './mistyped.ts';
 import { isInexact } from './normalize-record.ts';
 import { attributesIn, hasInexactAttribute, parseRecord } from './parse-record.ts';
 import type { Marker, ParsedRecord } from './parse-record.ts';
-import type { FieldMap } from './plain/field-map.ts';
+import type { TakerLimits } from './record-options.ts';
 import { placeOfField, splitFinding } from './record-findings.ts';
 import type { Piece, TraceRecord } from './records.ts';
 import { suspectedUnit, TIME_UNIT_NAMES, type TimeUnit } from './time-units.ts';
 import type { SourcedEvent, Trace, TraceEvent } from './types.ts';
-
-/** How the records of a native trace are interpreted. */
-export interface RecordOptions {
-  /** The trace is still being written: a truncated last record is skipped with a warning. */
-  readonly partial?: boolean;
-  /** Says which field of a plain event is which, by its path or a CEL expression: `{ text: 'body.type' }`. */
-  readonly fields?: FieldMap;
-  /** The diagrams that the trace is read for. A field that they draw is a value, whatever its name suggests. */
-  readonly contracts?: readonly Contract[];
-  /** The unit of numeric times. Default: milliseconds. */
-  readonly timeUnit?: TimeUnit;
-  /**
-   * Whether a contract uses times. Without `timeUnit`, a time that looks like another unit than milliseconds is an error if
-   * this is true, ignored if it is false, and a warning if it is not set.
-   */
-  readonly hasTimeRules?: boolean;
-}
-
-export interface TakerLimits extends RecordOptions {
-  readonly eventsMax: number;
-  readonly lineCharsMax: number;
-}
 
 /** The most attributes that are reported for inexact numbers. */
 const INEXACT_MAX = 100;

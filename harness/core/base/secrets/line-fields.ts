@@ -13,8 +13,10 @@ interface Field {
 }
 
 const NAME = String.raw`[\p{L}_@][\p{L}\p{N}_.@-]{0,100}`;
+/** Rails writes the parameters of a query as `[["id", 7], ["city", "Oslo"]]`. */
+const IN_LIST_OF_PAIRS = String.raw`(?<=(?:\[|\], ?)\["\w{1,100}"), ?`;
 const PAIR = new RegExp(
-  String.raw`(?<![\p{L}\p{N}_.@-])(${NAME}|\d{1,9}(?=\]=))(\\{0,7}["']|\])?( ?=> ?| = |=|(?<=["']) ?: {0,20}|:[ \t]{1,20}(?!${NAME}(?:=[^=\s]|: ))|:(?![\s/:]))`,
+  String.raw`(?<![\p{L}\p{N}_.@-])(${NAME}|\d{1,9}(?=\]=))(\\{0,7}["']|\])?( ?=> ?| = |=|(?<=["']) ?: {0,20}|:[ \t]{1,20}(?!${NAME}(?:=[^=\s]|: ))|:(?![\s/:])|${IN_LIST_OF_PAIRS})`,
   'gu',
 );
 /** A longer value without quotes takes the rest of its line, since it could exhaust the stack of a regular expression. */
@@ -35,6 +37,11 @@ const MORE_WORDS =
 const UNNAMED = /<[^<>]{0,8192}>|\{[^{}=:]{0,8192}\}/y;
 /** After a colon, only these names are certain to have a credential. `auth` may be a logger. */
 const CREDENTIAL = /(?:passw(?:or)?d|passphrase|pwd|pass|secret|key|token|otp|credentials?)$/i;
+/** These need no name to be private: an e-mail address, and the rows of an SQL `INSERT`. */
+const PRIVATE =
+  /(?<![\w.+-])[\w.+-]{1,64}@(?:[\w-]{1,63}\.){1,8}[a-z]{2,24}\b|(?<=\bVALUES ?\()(?:'[^']{0,8192}'|[^')]){1,2000}/gi;
+/** Further ones are hidden without a search for their name, which would take quadratic time. */
+const COMPARED_MAX = 10;
 /** A shorter value would also match other text. */
 const REPEATED_LENGTH_MIN = 6;
 /** The search for a longer value could take quadratic time. */
@@ -64,10 +71,20 @@ const isSearchable = ({ length }: string): boolean => length >= REPEATED_LENGTH_
 export const hideFieldsKeepingLength = (line: string, shown: ShownFields): string =>
   replaceRanges(line, [...hiddenRanges(line, shown), ...patternRanges(line), ...customRanges(line)], blotOut);
 
-const hiddenRanges = (line: string, shown: ShownFields): Range[] =>
-  valueRanges(line, (one) => isSecret(one) || !(shown.hasInLine(one.name) || shown.isWording(one.value))).map(
-    ([start, end]) => [start, end + String(matchAt(MORE_WORDS, line, end)).length],
-  );
+const hiddenRanges = (line: string, shown: ShownFields): Range[] => [
+  ...valueRanges(line, (one) => isSecret(one) || !(shown.hasInLine(one.name) || shown.isWording(one.value))).map(
+    ([start, end]): Range => [start, end + String(matchAt(MORE_WORDS, line, end)).length],
+  ),
+  ...ignoringColours(line, (plain) => privateRanges(plain, shown)),
+];
+
+function privateRanges(line: string, shown: ShownFields): Range[] {
+  const isShown = (value: string): boolean =>
+    shown.isDrawn(value) || plainValueRanges(line, (one) => one.value === value && shown.has(one.name)).length > 0;
+  return [...line.matchAll(PRIVATE)]
+    .filter(([value], count) => count >= COMPARED_MAX || !isShown(value))
+    .map(({ 0: value, index }) => [index, index + value.length]);
+}
 
 const matchAt = (pattern: RegExp, line: string, start: number): RegExpExecArray | null =>
   Object.assign(pattern, { lastIndex: start }).exec(line);

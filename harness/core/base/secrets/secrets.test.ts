@@ -183,6 +183,12 @@ test.each([
   ['name=Ann Lee city: New York, req=Order(to=2 long road, n=2)', 'name=••• city: •••, req=•••, n=•••)'],
   ['User(note=ring me, n=2) user=ann was refused orderId=7', 'User(note=•••, n=•••) user=••• was refused orderId=7'],
   ['sshd[12]: capture a[0]=41 b=x;y c=x)y;orderId=7', 'sshd[12]: capture a[0]=••• b=••• c=•••;orderId=7'],
+  [
+    'SELECT 1 [["city", "Oslo 5"], ["orderId", 7], ["n", 41]]',
+    'SELECT 1 [["city", "•••"], ["orderId", 7], ["n", •••]]',
+  ],
+  ["INSERT INTO t (a, b) VALUES ('Oslo (5)', 41) ok", 'INSERT INTO t (a, b) VALUES (•••) ok'],
+  ['sent to ann@mail.example for orderId=o7@shop.example', 'sent to ••• for orderId=o7@shop.example'],
   ['password=capture note="not closed 41', 'password=••• note="•••'],
 ])('hides the other fields of %j', (line, hidden) => {
   expect(hideFields(line, SHOWN)).toBe(hidden);

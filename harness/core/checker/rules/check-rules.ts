@@ -166,8 +166,8 @@ class RuleChecker {
     });
   }
 
-  #rowsAround({ run, step }: Pick<Mark, 'run' | 'step'>): readonly Excerpt[] {
-    const steps = [...run.events.keys()].slice(Math.max(0, step - SHOWN_EACH_SIDE), step + SHOWN_EACH_SIDE + 1);
+  #rowsAround({ run, step, lastStep }: Pick<Mark, 'run' | 'step' | 'lastStep'>): readonly Excerpt[] {
+    const steps = [...run.events.keys()].filter((one) => Math.abs(one - step) <= SHOWN_EACH_SIDE || one === lastStep);
     return steps.map((one) => this.#rowOf(run, one));
   }
 

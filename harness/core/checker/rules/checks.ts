@@ -13,6 +13,8 @@ export interface Mark {
   readonly run: RuleRun;
   /** The step of the run that it is about. */
   readonly step: number;
+  /** The last step of a section. */
+  readonly lastStep?: number;
   readonly start: Point;
   /** For a section: where it ends, unless it is still open. For a value: the other end of its event. */
   readonly end?: Point | undefined;
@@ -55,7 +57,7 @@ export interface RunCheck<Own extends Rule = Rule> {
 type Checks = { readonly [Kind in Rule['kind']]: PairCheck<Rule & { kind: Kind }> | RunCheck<Rule & { kind: Kind }> };
 
 const stepsOf = ({ reader }: Setting, arrows: readonly number[]): number[] =>
-  reader.run.arrows.flatMap((arrow, step) => (arrows.includes(arrow) ? step : []));
+  reader.run.arrows.map((arrow, step) => (arrows.includes(arrow) ? step : -1)).filter((step) => step >= 0);
 
 const pointOf = ({ reader, order }: Setting, step: number, end: End): Point =>
   order.pointOf(Number(reader.run.events[step]), reader.eventOf(step).event, end);
@@ -92,7 +94,9 @@ const CHECKS: Checks = {
     violation: 'wrong-value',
     marksOf: ({ arrow, field, isOfReceiver }, setting) =>
       stepsOf(setting, [arrow]).map((step) => ({
-        ...markOf(setting, step, isOfReceiver ? 'receipt' : 'send'),
+        run: setting.reader.run,
+        step,
+        start: pointOf(setting, step, isOfReceiver ? 'receipt' : 'send'),
         end: pointOf(setting, step, isOfReceiver ? 'send' : 'receipt'),
         value: setting.reader.valueOf(field, step) ?? '',
       })),
@@ -185,7 +189,10 @@ function sectionMark(steps: readonly number[], setting: Setting): Mark {
   const isOpen =
     reader.run.outcome === 'incomplete' && last === reader.run.events.length - 1 && !hasEnded(setting, last);
   return {
-    ...markOf(setting, first, opening?.to === server ? 'receipt' : 'send'),
+    run: reader.run,
+    step: first,
+    lastStep: last,
+    start: pointOf(setting, first, opening?.to === server ? 'receipt' : 'send'),
     end: isOpen ? undefined : pointOf(setting, last, closing?.from === server ? 'send' : 'receipt'),
   };
 }

@@ -1,5 +1,6 @@
 /** The order between the ends of events that a trace proves: by one writer's log, or by the messages between logs. */
 import {
+  domainsOf,
   hasSeveralLogs,
   proveOrder,
   receiptEnd,
@@ -8,7 +9,6 @@ import {
   type SourcedEvent,
   type TraceEvent,
 } from '../../trace/index.ts';
-import { domainsOf } from '../../trace/plain/index.ts';
 
 /** The events of a trace, in memory or in an index. */
 export interface RuleTrace {

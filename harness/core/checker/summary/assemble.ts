@@ -1,5 +1,5 @@
 import { allowForEqualBranches, allowForUnreadCounts } from './unread-diagram.ts';
-import { unreadConditionNotes, unreadRuleNotes } from './unread-rules.ts';
+import { listRules, unreadConditionNotes, unreadRuleNotes } from './unread-rules.ts';
 import { pick } from '../../base/collections/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import type { Trace } from '../../trace/index.ts';
@@ -105,7 +105,7 @@ export function assemble(
     key: contract.key,
     ...listGroups(contract),
     ...kindOfRuns(contract),
-    ...(findings.marks && { rules: (contract.rules ?? []).map(({ text, file, line }) => ({ text, file, line })) }),
+    ...listRules(findings),
     counts: { events, taken, outside: events - inside },
     unmatched: hints ? traffic(findings) : [],
     ...(hints && !isVacuous && listUndrawnWrites(tally?.undrawnWrites ?? undrawnWrites(findings))),

@@ -6,6 +6,10 @@ import { Fields } from '../matching/field-values.ts';
 import { perContract } from '../matching/per-contract.ts';
 import type { Findings } from './findings.ts';
 
+/** The verdict's list of the rules that were checked. */
+export const listRules = ({ contract: { rules = [] }, marks }: Findings): Pick<SpecVerdict, 'rules'> =>
+  marks === undefined ? {} : { rules: rules.map(({ text, file, line }) => ({ text, file, line })) };
+
 /** The notes on the sentences that were not read, and on the rules that this kind of trace cannot check. */
 export function unreadRuleNotes({ contract, marks }: Pick<Findings, 'contract' | 'marks'>): readonly Note[] {
   const { unreadRules = [], rules = [] } = contract;

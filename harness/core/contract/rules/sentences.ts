@@ -1,12 +1,13 @@
 /** The sentences that state a rule. `harness/core/checker/rules/checks.ts` has a check for each. */
 import { callsOfReply } from '../walk-term.ts';
+import { enclosingOperands } from '../drawn-operands.ts';
 import { partsOfName } from '../../base/words/index.ts';
 import type { Note } from '../../diagram/index.ts';
 import type { Contract } from '../types.ts';
 import type { Demand } from './types.ts';
 
 /** The arrows of a diagram, and a note among them. */
-export interface NotePlace extends Pick<Contract, 'drawn' | 'messages' | 'lifelines'> {
+export interface NotePlace extends Pick<Contract, 'drawn' | 'messages' | 'lifelines' | 'fragments'> {
   readonly note: Note;
   /** The arrow directly above the note. */
   readonly above: number;
@@ -49,7 +50,7 @@ export const SENTENCES: readonly Sentence[] = [
   },
   {
     grammar: whole(
-      `(?:the )?(?<field>${NAME}(?: ${NAME})??) (?:never (?:decreases|goes back)|(?:always |strictly |only )?(?<strict>increases))${PER}?`,
+      `(?:the )?(?<field>${NAME}(?: ${NAME})??) (?:never (?:decreases|(?:goes|moves) back(?:wards?)?)|(?:always |strictly |only )?(?<strict>increases))${PER}?`,
     ),
     read: ({ field = '', strict }, place) => ({
       kind: 'never-decreases',
@@ -78,6 +79,7 @@ export const SENTENCES: readonly Sentence[] = [
 
 /** By a sign of a rule in other words: the sentence that would be read. */
 export const NEAR_SENTENCES: readonly (readonly [RegExp, string])[] = [
+  [/\b(?:within|at least|no more than)\b.*\b(?:every \d|previous\b|apart\b)/iu, 'within 60 s of the previous ARROW'],
   [
     /\b(?:within|in (?:under|less than)|no later than|at most|max(?:imum)?|deadline(?: of|:)?|SLA:?|SLO:?|not? (?:longer|more) than) \d[\d.]* ?(?:ms|m|s|h|millisec|sec|min|hour)(?:ond|ute)?s?\b|[<≤]=? ?\d[\d.]* ?(?:ms|s)\b/iu,
     'within 300 ms of ARROW',
@@ -91,10 +93,13 @@ export const NEAR_SENTENCES: readonly (readonly [RegExp, string])[] = [
     'critical one at a time per FIELD',
   ],
   [
-    /\bnever (?:decreas|go(?:es)? (?:back|down))|\bmonotonic|\b(?:always|strictly|only|must) (?:increas|grow)/iu,
+    /(?:\bnever|not|n't|\bnon)[ -](?:decreas|regress|rewind|shrink|\w+ (?:back(?:wards?)?|down|lower|smaller)\b)|\bmonotonic|\b(?:always|strictly|only|must) (?:increas|grow|\w+ (?:forwards?|upwards?)\b)/iu,
     'FIELD never decreases per FIELD',
   ],
-  [/\bmust (?:never|not)\b|\b(?:no|nothing|never)\b.*\bafter (?:this|that)\b/iu, 'no ARROW after this per FIELD'],
+  [
+    /\b(?:must|may|shall) (?:never|not)\b|\b(?:no|nothing|never)\b.*\bafter\b|\bafter\b.*\b(?:nothing|never|no (?:more|further|other|new))\b/iu,
+    'no ARROW after this per FIELD',
+  ],
 ];
 
 const noSuchArrow = (named: string): string => `no arrow has the label "${named}"`;
@@ -113,13 +118,33 @@ function arrowsNamed(named: string, { drawn }: NotePlace): readonly number[] {
 
 type Limit = Pick<Extract<Demand, { kind: 'within' }>, 'from' | 'arrow'>;
 
-/** A note directly below the arrow that it names limits the next one. */
+const PREVIOUS = /^(?:the )?(?:previous|last) /iu;
+
+/** `of open or the previous ping` has two starts. The later one counts. */
 function limitFrom(named: string, place: NotePlace): Limit | string {
-  const { above, drawn } = place;
-  const from = arrowsNamed(named, place).filter((arrow) => arrow <= above);
+  const limits = named.split(/ or /iu).map((name) => limitFromOne(name, place));
+  const read = limits.filter((limit) => typeof limit !== 'string');
+  const whole = { from: read.flatMap(({ from }) => from), arrow: Math.min(...read.map(({ arrow }) => arrow)) };
+  return limits.find((limit) => typeof limit === 'string') ?? whole;
+}
+
+/** A note directly below the arrow that it names limits the next one. In a loop, it could also mean its last pass. */
+function limitFromOne(name: string, place: NotePlace): Limit | string {
+  const { above, drawn, fragments = [] } = place;
+  const own = arrowsNamed(name, place);
+  const repeats = enclosingOperands(fragments)(above).some(({ fragment }) => fragment.kind === 'loop');
+  if (own.length === 0 && PREVIOUS.test(name)) return limitFromPrevious(name.replace(PREVIOUS, ''), place, repeats);
+  const from = own.filter((arrow) => arrow <= above);
   const earlier = from.filter((arrow) => arrow < above);
   if (earlier.length > 0) return { from: earlier, arrow: above };
-  return from.length > 0 && above + 1 < drawn.length ? { from, arrow: above + 1 } : `${noSuchArrow(named)} above it`;
+  if (from.length === 0 || above + 1 === drawn.length) return `${noSuchArrow(name)} above it`;
+  const advice = `write "of the previous ${name}", or put it below the arrow that it limits`;
+  return repeats ? advice : { from, arrow: above + 1 };
+}
+
+function limitFromPrevious(name: string, place: NotePlace, repeats: boolean): Limit | string {
+  const from = arrowsNamed(name, place).filter((arrow) => repeats || arrow < place.above);
+  return from.length > 0 ? { from, arrow: place.above } : `no earlier "${name}" is drawn; put the arrow in a loop`;
 }
 
 function limitAround(place: NotePlace): Limit | string {

@@ -14,7 +14,8 @@ import { ORDER_OF_LINES, orderOfTimes, orderOfWriters, type EventOrder } from '.
 import type { LineEvent } from './events.ts';
 import { entriesIn } from './fields.ts';
 import { runsOf, type Runs } from './keyless.ts';
-import { candidatesIn, type Log } from './log.ts';
+import { candidatesIn } from './log.ts';
+import type { Log, LineFacts, LogRecord } from './types.ts';
 import { LineMatcher } from './matcher.ts';
 import { partsOf } from './parts.ts';
 import { Clock } from './records/clock.ts';
@@ -23,7 +24,6 @@ import { recordOf, sequencesOf, type Sequence } from './streams.ts';
 import { Tally } from './tally.ts';
 import type { Target } from './targets.ts';
 import { traceEventOf, withMappedRoles } from './trace-events.ts';
-import type { LineFacts, LogRecord } from './types.ts';
 
 /** Collects events. They are numbered from 0 in the order in which it gets them. */
 export interface EventList {

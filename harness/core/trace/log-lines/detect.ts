@@ -12,7 +12,7 @@ import { tryShapes } from '../plain/shapes.ts';
 import { createPlainSplitter } from '../plain/split.ts';
 import type { Trial } from '../plain/trial.ts';
 import type { Piece } from '../records.ts';
-import type { RecordOptions, TakerLimits } from '../take-records.ts';
+import type { RecordOptions, TakerLimits } from '../record-options.ts';
 import { hasMarkerKind, type JsonObject } from '../validate-record.ts';
 import { convertLog } from './convert-log.ts';
 import { readLog } from './log.ts';

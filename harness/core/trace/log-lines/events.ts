@@ -2,7 +2,7 @@
 import { mentionsError } from '../../base/words/index.ts';
 import { drawnValuesOf, foldValueName, matchTemplate, printStatusRule, readStatusRule } from '../../contract/index.ts';
 import { LOG_TEXT } from '../added-attributes.ts';
-import { FIELD_KEYS, type FieldMap } from '../plain/field-map.ts';
+import { FIELD_KEYS, type FieldMap } from '../plain/field-keys.ts';
 import { endIn, lastPartOf } from '../plain/fields.ts';
 import type { TextValues } from '../plain/text-values/text-values.ts';
 import type { Attribute } from '../types.ts';

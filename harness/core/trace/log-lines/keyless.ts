@@ -1,12 +1,11 @@
 /** What the first arrow says about the runs of a log in which no value separates them. */
 import { entriesIn } from './fields.ts';
 import { drawnValuesOf, outerMessages, type Contract } from '../../contract/index.ts';
-import type { Log } from './log.ts';
+import type { Log, LogRecord } from './types.ts';
 import type { LineMatcher } from './matcher.ts';
 import { partsOf } from './parts.ts';
 import { recordOf, type Sequence } from './streams.ts';
 import type { Target } from './targets.ts';
-import type { LogRecord } from './types.ts';
 
 /** The records to check, and how their runs are told apart. */
 export interface Runs {
@@ -32,12 +31,14 @@ export function runsOf(sequences: readonly Sequence[], log: Log, matcher: LineMa
   const early = new Set(starts.flatMap((numbers) => numbers ?? []));
   if (sequences.length > 1)
     return { ...asGiven, areSeparate: early.size === 0 && areReplicas(sequences, log, matcher) };
-  const numbers = log.begun ? only.numbers : only.numbers.filter((number) => !early.has(number));
-  const startUp = log.begun ? [] : [...early].map((number) => log.store.at(number));
+  return log.begun || early.size === 0 ? asGiven : withoutStartUp(only, early, log);
+}
+
+function withoutStartUp({ name, file, stem, numbers }: Sequence, early: ReadonlySet<number>, { store }: Log): Runs {
   return {
-    sequences: [early.size === 0 ? only : { name: only.name, file: only.file, stem: only.stem, numbers }],
+    sequences: [{ name, file, stem, numbers: numbers.filter((number) => !early.has(number)) }],
     areSeparate: false,
-    startUp,
+    startUp: [...early].map((number) => store.at(number)),
   };
 }
 

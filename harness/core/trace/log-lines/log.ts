@@ -4,7 +4,6 @@ import type { Diagnostic } from '../../base/diagnostics/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import type { TextSink } from '../plain/detect.ts';
 import { NumberList } from '../plain/merge/number-list.ts';
-import type { TakerLimits } from '../take-records.ts';
 import { Anchors } from './anchors.ts';
 import { Calendar, Direction } from './records/clock.ts';
 import { LogFile } from './records/file.ts';
@@ -12,34 +11,7 @@ import { stampOfRecord } from './records/stamps.ts';
 import { RecordStore, visibleText } from './records/store.ts';
 import type { Line } from './records/unwrap.ts';
 import { findersOf, type Anchored } from './targets.ts';
-import type { SampledRecord } from './types.ts';
-
-/** How a log is read. */
-export interface LogOptions extends TakerLimits {
-  /** Whether it keeps all records, so that it can also be checked against other diagrams than `contracts`. */
-  readonly keepsAll: boolean;
-}
-
-/** The records of a log, apart from any diagram's reading of them. */
-export interface Log {
-  readonly sources: readonly string[];
-  readonly options: LogOptions;
-  readonly store: RecordStore;
-  readonly calendar: Calendar;
-  /** By diagram: the numbers of the records that have one of its labels or phrases. */
-  readonly candidates: ReadonlyMap<Contract, NumberList>;
-  /** The numbers of its records, if the store also has others. */
-  readonly numbers?: Int32Array;
-  /** The first records of each file. */
-  readonly sample: readonly SampledRecord[];
-  readonly recordCount: number;
-  readonly begun: boolean;
-  readonly ended: boolean;
-  readonly losses: readonly string[];
-  /** The last line of some file has no line break, so the log may go on. */
-  readonly isCut: boolean;
-  readonly diagnostics: readonly Diagnostic[];
-}
+import type { Log, LogOptions, SampledRecord } from './types.ts';
 
 /** The sample has so many records or characters of all files together. */
 const SAMPLE_RECORDS = 20_000;

@@ -5,11 +5,10 @@ import { LOG_TEXT } from '../added-attributes.ts';
 import type { TextValues } from '../plain/text-values/text-values.ts';
 import { traceIdIn, type LineEvent } from './events.ts';
 import { addText, fieldsIn } from './fields.ts';
-import type { Log } from './log.ts';
+import type { Log, LogRecord } from './types.ts';
 import { compilePhrase, type Finder } from './phrases.ts';
 import { nearestTo } from './records/clock.ts';
 import type { Sequence } from './streams.ts';
-import type { LogRecord } from './types.ts';
 
 /**
  * Leaves out all before the first line with a phrase. A writer without that line loses the records that are older than

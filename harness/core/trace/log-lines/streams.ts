@@ -2,8 +2,7 @@
 import { groupBy, groupsOf } from '../../base/collections/index.ts';
 import { cell } from '../plain/merge/number-list.ts';
 import { byAge, rotatedFileOf, type RotatedFile } from './records/rotation.ts';
-import type { Log } from './log.ts';
-import type { LogRecord } from './types.ts';
+import type { Log, LogRecord } from './types.ts';
 
 /** The records of one writer, the oldest first. */
 export interface Sequence {

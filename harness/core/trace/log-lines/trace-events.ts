@@ -1,7 +1,8 @@
 /** Turns the messages that records stand for into the events of a trace. */
 import { KIND_WORDS, normalizeStatus } from '../normalize-record.ts';
 import { attributeName } from '../plain/convert.ts';
-import { valuesOf, type FieldMap, type MappedField } from '../plain/field-map.ts';
+import type { FieldMap } from '../plain/field-keys.ts';
+import { valuesOf, type MappedField } from '../plain/field-map.ts';
 import type { Draft } from '../plain/kinds.ts';
 import type { Attribute } from '../types.ts';
 import type { LineEvent } from './events.ts';

@@ -5,7 +5,7 @@ import { finishEvents } from '../finish-events.ts';
 import { createFindings } from '../findings.ts';
 import type { SourcedEvent, Trace } from '../types.ts';
 import { convertLog, factsOfLog } from './convert-log.ts';
-import type { Log } from './log.ts';
+import type { Log } from './types.ts';
 
 /** The trace that the records stand for in these diagrams. */
 export function traceOfLog(log: Log, contracts: readonly Contract[]): Read<Trace> {

@@ -1,6 +1,8 @@
 /** What the reader of log lines found. docs/reference/log-lines.md has the rules. */
+import type { Diagnostic } from '../../base/diagnostics/index.ts';
 import type { Contract } from '../../contract/index.ts';
-import type { Log } from './log.ts';
+import type { NumberList } from '../plain/merge/number-list.ts';
+import type { TakerLimits } from '../record-options.ts';
 
 /** A line of a log, with the lines that continue it. */
 export interface LogRecord {
@@ -16,6 +18,63 @@ export interface LogRecord {
   readonly around: string;
   /** The container or service that its envelope names. */
   readonly writer: string | undefined;
+}
+
+/** The records that one writer has in one file. */
+export interface Stream {
+  readonly source: string;
+  readonly writer: string | undefined;
+  readonly isNewestFirst: () => boolean;
+}
+
+/** The records of a log, by their numbers. */
+export interface Records {
+  readonly size: number;
+  readonly streams: readonly Stream[];
+  at(number: number): LogRecord;
+  /** Whether a record is on one of these lines of its file. */
+  hasLineAmong(number: number, lines: ReadonlySet<number>): boolean;
+  /** An index into `streams`. */
+  streamNumberAt(number: number): number;
+}
+
+/** A time, in milliseconds. One without a date or a year is the same again after `periodMs`, which is otherwise 0. */
+export interface Moment {
+  readonly ms: number;
+  readonly periodMs: number;
+}
+
+/** Reads the times of a log. */
+export interface Moments {
+  /** Undefined for a time in an unknown format. */
+  momentOf(stamp: string): Moment | undefined;
+}
+
+/** How a log is read. */
+export interface LogOptions extends TakerLimits {
+  /** Whether it keeps all records, so that it can also be checked against other diagrams than `contracts`. */
+  readonly keepsAll: boolean;
+}
+
+/** The records of a log, apart from any diagram's reading of them. */
+export interface Log {
+  readonly sources: readonly string[];
+  readonly options: LogOptions;
+  readonly store: Records;
+  readonly calendar: Moments;
+  /** By diagram: the numbers of the records that have one of its labels or phrases. */
+  readonly candidates: ReadonlyMap<Contract, NumberList>;
+  /** The numbers of its records, if the store also has others. */
+  readonly numbers?: Int32Array;
+  /** The first records of each file. */
+  readonly sample: readonly SampledRecord[];
+  readonly recordCount: number;
+  readonly begun: boolean;
+  readonly ended: boolean;
+  readonly losses: readonly string[];
+  /** The last line of some file has no line break, so the log may go on. */
+  readonly isCut: boolean;
+  readonly diagnostics: readonly Diagnostic[];
 }
 
 /** A part of a record's text. `end` is the offset behind it. */

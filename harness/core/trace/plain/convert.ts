@@ -4,7 +4,7 @@ import { foldValueName } from '../../contract/index.ts';
 import { drawnFieldsOf, type DrawnFields } from '../drawn-fields.ts';
 import type { Finding } from '../findings.ts';
 import { KIND_WORDS } from '../normalize-record.ts';
-import type { RecordOptions } from '../take-records.ts';
+import type { RecordOptions } from '../record-options.ts';
 import type { TraceEvent } from '../types.ts';
 import type { JsonObject } from '../validate-record.ts';
 import { endIn, hasRole, isKind, REQUIRED_ROLES, type Role } from './fields.ts';

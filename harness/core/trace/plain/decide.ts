@@ -5,13 +5,14 @@ import { drawnFieldsOf, type DrawnFields } from '../drawn-fields.ts';
 import type { Finding } from '../findings.ts';
 import { quoteLargeIntegers } from '../normalize-record.ts';
 import type { Piece, TraceRecord } from '../records.ts';
-import type { RecordOptions } from '../take-records.ts';
+import type { RecordOptions } from '../record-options.ts';
 import { hasMarkerKind, type JsonObject } from '../validate-record.ts';
 import { attributeName } from './convert.ts';
 import { isNative } from './detect.ts';
 import { objectOf, resemblesEvent } from './event-signs.ts';
 import { withDrawnEnds, yieldToDiagrams, type Sample } from './drawn-roles.ts';
-import { problemOfField, readsField, type FieldMap, type MappedField } from './field-map.ts';
+import type { FieldMap } from './field-keys.ts';
+import { problemOfField, readsField, type MappedField } from './field-map.ts';
 
 import { adviceFor, hasGoodTexts } from './guess-fields.ts';
 import { textFor, type Row } from './layout.ts';

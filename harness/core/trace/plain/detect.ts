@@ -3,7 +3,7 @@ import { isField, meantBy } from '../mistyped.ts';
 import type { Piece } from '../records.ts';
 import { traceEventSchema } from '../schema.ts';
 import { hasMarkerKind, isObject, type JsonObject } from '../validate-record.ts';
-import type { FieldMap } from './field-map.ts';
+import type { FieldMap } from './field-keys.ts';
 import { candidatesFor, fieldsOf } from './fields.ts';
 import type { Row } from './layout.ts';
 import { createLogSplitter, PREFIX_FIELDS } from './log-lines.ts';

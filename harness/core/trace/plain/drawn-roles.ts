@@ -2,7 +2,7 @@
 import { groupsOf } from '../../base/collections/index.ts';
 import { foldValueName } from '../../contract/index.ts';
 import type { DrawnFields } from '../drawn-fields.ts';
-import type { FieldMap } from './field-map.ts';
+import type { FieldMap } from './field-keys.ts';
 import { foldField, hasRole, lastPartOf, REQUIRED_ROLES, type Role } from './fields.ts';
 import { guessEnds } from './guess-ends.ts';
 import { numberOfTime, textFor, textNamed, type Row } from './layout.ts';

@@ -1,6 +1,7 @@
 /** Tells events from the other records of a log by the names of their fields. */
 import { isObject, type JsonObject } from '../validate-record.ts';
-import { compileFields, type FieldMap } from './field-map.ts';
+import type { FieldMap } from './field-keys.ts';
+import { compileFields } from './field-map.ts';
 import { candidatesFor, fieldsOf, REQUIRED_ROLES, type Field } from './fields.ts';
 import { RowReader } from './layout.ts';
 import { isPacketList } from './packet-texts.ts';

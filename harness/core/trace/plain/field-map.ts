@@ -8,34 +8,9 @@ import {
   type CompiledExpression,
   type ExpressionScope,
 } from '../../contract/index.ts';
+import { ROLES, type FieldMap } from './field-keys.ts';
 import type { Role } from './fields.ts';
 import { joinTime, timePartsIn, type TimePart } from './time-parts.ts';
-
-const ROLES = {
-  sender: 'sender',
-  receiver: 'receiver',
-  text: 'text',
-  kind: 'kind',
-  time: 'time',
-  seq: 'position',
-  status: 'status',
-  traceId: 'trace ID',
-  id: 'ID',
-  parent: 'parent',
-  replyTo: 'call',
-  node: 'node',
-  peer: 'peer',
-  isMessage: 'filter',
-} as const satisfies Record<string, Role>;
-
-/**
- * Says where the records of a log have each part of an event. A value is a field's path, such as `body.type`, or a CEL
- * expression over the fields. The empty string says that the records have no such field.
- */
-export type FieldMap = { readonly [Key in keyof typeof ROLES]?: string };
-
-/** The keys of a `FieldMap`. */
-export const FIELD_KEYS: readonly string[] = Object.keys(ROLES);
 
 /** One entry of a `FieldMap`. */
 export interface MappedField {

@@ -1,5 +1,6 @@
 /** Guesses which fields have the sender and the receiver. */
-import { celName, type FieldMap } from './field-map.ts';
+import type { FieldMap } from './field-keys.ts';
+import { celName } from './field-map.ts';
 import { endWithin, foldField, lastPartOf, wordsOf } from './fields.ts';
 import { bestOf, hasBothEnds, namesEnds, profilesOf, shareOf, weigh, type Profile } from './profiles.ts';
 import { isTime } from './times.ts';

@@ -2,7 +2,8 @@
 import type { Contract } from '../../contract/index.ts';
 import { drawnFieldsOf, type DrawnFields } from '../drawn-fields.ts';
 import type { JsonObject } from '../validate-record.ts';
-import { celName, type FieldMap } from './field-map.ts';
+import type { FieldMap } from './field-keys.ts';
+import { celName } from './field-map.ts';
 import { guessEnds } from './guess-ends.ts';
 import { endIn } from './fields.ts';
 import { textFor, textNamed, type Row } from './layout.ts';

@@ -13,7 +13,8 @@ export {
   type InferredKinds,
 } from './kinds.ts';
 export { decideReadings, type Decision } from './decide.ts';
-export { FIELD_KEYS, problemOfField, type FieldMap } from './field-map.ts';
+export { FIELD_KEYS, type FieldMap } from './field-keys.ts';
+export { problemOfField } from './field-map.ts';
 export { FIELDS_MAX, RowReader, textFor } from './layout.ts';
 export { domainsOf, hasSeveralLogs, withLogDomains } from './merge/domains.ts';
 export { hashOfAttributes } from './merge/field-hashes.ts';

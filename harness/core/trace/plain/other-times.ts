@@ -2,7 +2,7 @@
 import { groupsOf } from '../../base/collections/index.ts';
 import { foldValueName } from '../../contract/index.ts';
 import type { Finding } from '../findings.ts';
-import type { FieldMap } from './field-map.ts';
+import type { FieldMap } from './field-keys.ts';
 import { foldField, hasRole, lastPartOf } from './fields.ts';
 import { numberOfTime, textNamed, type Row } from './layout.ts';
 import { optionText, quoted } from './messages.ts';

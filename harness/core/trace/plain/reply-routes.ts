@@ -1,7 +1,8 @@
 /** Turns the replies that are logged with the ends of their calls, as middleware and packet monitors do. */
 import { groupBy } from '../../base/collections/index.ts';
 import { KIND_WORDS } from '../normalize-record.ts';
-import { celName, type FieldMap } from './field-map.ts';
+import type { FieldMap } from './field-keys.ts';
+import { celName } from './field-map.ts';
 import { foldField, hasRole, lastPartOf, type Role } from './fields.ts';
 import { textFor, textNamed, type Row } from './layout.ts';
 import { namesIn } from './shapes.ts';

@@ -1,7 +1,7 @@
 /** The shapes of log that need no option. Each gives the mapping that a user would otherwise write. */
 import { groupBy } from '../../base/collections/index.ts';
 import type { JsonObject } from '../validate-record.ts';
-import type { FieldMap } from './field-map.ts';
+import type { FieldMap } from './field-keys.ts';
 import { endIn, endWithin, foldField, lastPartOf, wordsOf } from './fields.ts';
 import { textFor, textNamed, type Row } from './layout.ts';
 import { PREFIX_FIELDS } from './log-lines.ts';

@@ -5,7 +5,7 @@ import { createArraySplitter, type ArraySplitter, type Piece } from '../records.
 import { hasMarkerKind, type JsonObject } from '../validate-record.ts';
 import { chooseByStart, ENVELOPE_LEVELS_MAX, hasEnvelope, type TextSink } from './detect.ts';
 import { eventTest, objectOf } from './event-signs.ts';
-import type { FieldMap } from './field-map.ts';
+import type { FieldMap } from './field-keys.ts';
 import { adviceFor } from './guess-fields.ts';
 import { createLogSplitter, type PieceSink } from './log-lines.ts';
 import { noList, twoLists } from './messages.ts';

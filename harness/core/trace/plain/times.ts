@@ -1,7 +1,7 @@
 /** Reads the times of plain events, and reports those that leave the order of the events in doubt. */
 import { getOrCompute } from '../../base/collections/index.ts';
 import type { Finding } from '../findings.ts';
-import type { RecordOptions } from '../take-records.ts';
+import type { RecordOptions } from '../record-options.ts';
 import { suspectedUnit, toMilliseconds, type TimeUnit } from '../time-units.ts';
 import type { MappedField } from './field-map.ts';
 import { foldField } from './fields.ts';

@@ -3,24 +3,21 @@ import { getOrCompute } from '../../../base/collections/index.ts';
 import { numberOfTime } from '../../plain/layout.ts';
 import { dayOf, formatsOf, localTimeOf } from '../../plain/local-times.ts';
 import { suspectedUnit, toMilliseconds, type TimeUnit } from '../../time-units.ts';
+import type { Moment, Moments } from '../types.ts';
 import { MONTHS } from './stamps.ts';
-
-/** A time, in milliseconds. One without a date or a year is the same again after `periodMs`, which is otherwise 0. */
-export interface Moment {
-  readonly ms: number;
-  readonly periodMs: number;
-}
 
 const DAY_MS = 86_400_000;
 /** Any leap year will do for dates without one. */
 const [ANY_YEAR, YEAR_MS] = [2000, 366 * DAY_MS];
 /** `Jan 4`, or klog's `0104`. */
 const WITHOUT_YEAR = /^(?:([A-Z][a-z]{2}) (\d\d?)|(\d\d)(\d\d))$/;
+/** `20270104 101558`. */
+const COMPACT = /^(\d{4})(\d\d)(\d\d)[ T-](\d\d)(\d\d)(\d\d)/;
 /** A clock that goes back by more than this share of its period has begun the next one. */
 const BACKWARD_SHARE_MAX = 1 / 24;
 
 /** The dates of a log, which together show whether the day or the month comes first. */
-export class Calendar {
+export class Calendar implements Moments {
   readonly #dates = new Set<string>();
   readonly #days = new Map<string, Moment | undefined>();
   readonly #unit: TimeUnit;
@@ -38,12 +35,11 @@ export class Calendar {
     this.#days.clear();
   }
 
-  /** Undefined for a time in an unknown format. */
   momentOf(stamp: string): Moment | undefined {
     if (stamp === '') return undefined;
     const number = numberOfTime(stamp);
     if (!Number.isNaN(number)) return { ms: toMilliseconds(number, this.#unitOf(stamp, number)), periodMs: 0 };
-    const local = localTimeOf(stamp);
+    const local = localTimeOf(stamp.replace(COMPACT, '$1-$2-$3 $4:$5:$6'));
     const day = local && getOrCompute(this.#days, local.date, () => this.#dayOf(local.date));
     return day && { ms: day.ms + Number(local?.ms), periodMs: day.periodMs };
   }
@@ -72,13 +68,13 @@ export const nearestTo = (aroundMs: number, { ms, periodMs }: Moment): number =>
 export class Clock {
   /** Whether some time has a fraction of a second. Undefined before the first time. */
   hasFractions: boolean | undefined;
-  readonly #calendar: Calendar;
+  readonly #calendar: Moments;
   /** The first time of the log. */
   readonly #start: { moment?: Moment };
   #format: string | undefined;
   #latestMs: number | undefined;
 
-  constructor(calendar: Calendar, start: { moment?: Moment }) {
+  constructor(calendar: Moments, start: { moment?: Moment }) {
     this.#calendar = calendar;
     this.#start = start;
   }
@@ -113,13 +109,13 @@ const RECORDS_MAX = 20_000;
 
 /** Finds out whether the newest record of a writer comes first. */
 export class Direction {
-  readonly #calendar: Calendar;
+  readonly #calendar: Moments;
   #previous: { readonly stamp: string; readonly ms: number } | undefined;
   #records = 0;
   #rises = 0;
   #falls = 0;
 
-  constructor(calendar: Calendar) {
+  constructor(calendar: Moments) {
     this.#calendar = calendar;
   }
 

@@ -13,8 +13,10 @@ const DATE = [
   String.raw`\d\d?[-/ ]${MONTH}[-/ ]\d{4}[: ]`,
   String.raw`${MONTH} +\d\d?,? (?:\d{4} )?`,
 ].join('|');
+/** A Unix time, or `20270104 101558.250`. */
+const WITHOUT_COLONS = String.raw`1\d{9}(?:\d{3}|\.\d+)?|20\d\d[01]\d[0-3]\d[ T-][0-2]\d[0-5]\d[0-5]\d(?:\.\d+)?`;
 const STAMP = new RegExp(
-  String.raw`(?:${DATE}|(?<![\w:]))${CLOCK}(?:\s?[AP]M\b)?(?:Z| ?[+-]\d\d:?\d\d\b)?|(?<=^\[?)1\d{9}(?:\d{3}|\.\d+)?\b`,
+  String.raw`(?:${DATE}|(?<![\w:]))${CLOCK}(?:\s?[AP]M\b)?(?:Z| ?[+-]\d\d:?\d\d\b)?|(?<=^\[?)(?:${WITHOUT_COLONS})\b`,
 );
 const TIME_FIELD = /"@?(?:t|time|timestamp|ts|asctime|datetime)" ?: ?"?((?=[^",}]*\d:\d)[^"]{8,60}|1\d{9}[\d.]*)/i;
 /** A logger writes its time at the start. A later one is a part of the message. */

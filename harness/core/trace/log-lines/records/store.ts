@@ -1,16 +1,11 @@
 /** Keeps the records of a log as bytes, outside the JavaScript heap. */
 import { newlinesIn } from '../../records.ts';
 import { cell, NumberList } from '../../plain/merge/number-list.ts';
-import type { LogRecord } from '../types.ts';
+import type { LogRecord, Records, Stream } from '../types.ts';
 import type { Line } from './unwrap.ts';
 
-/** The records that one writer has in one file. */
-export interface Stream {
-  readonly source: string;
-  readonly writer: string | undefined;
-  readonly isNewestFirst: () => boolean;
-}
-
+/** Outside quotes, a backslash is itself, as in `C:\new`. The last string of a line may be cut off. */
+const QUOTED = /"[^"\\]*(?:\\.[^"\\]*)*"?/g;
 const ESCAPE = /\\(?:u[\da-fA-F]{4}|["\\/nrt])/g;
 const [FIRST_BLOCK_BYTES, BLOCK_BYTES_MAX] = [65_536, 16 * 1024 * 1024];
 const BYTES_PER_CHAR_MAX = 3;
@@ -22,11 +17,13 @@ const DECODER = new TextDecoder('utf-8', { ignoreBOM: true });
 
 /** The text that a person sees. */
 export function visibleText(raw: string): string {
-  return raw.includes('\\') ? raw.replace(ESCAPE, (escape) => String(JSON.parse(`"${escape}"`))).trimEnd() : raw;
+  return raw.includes('\\') ? raw.replace(QUOTED, unescaped).trimEnd() : raw;
 }
 
+const unescaped = (quoted: string): string => quoted.replace(ESCAPE, (escape) => String(JSON.parse(`"${escape}"`)));
+
 /** The records are numbered from 0, in the order in which they were added. */
-export class RecordStore {
+export class RecordStore implements Records {
   size = 0;
   readonly streams: Stream[] = [];
   readonly #blocks = [new Uint8Array(FIRST_BLOCK_BYTES)];
@@ -63,7 +60,6 @@ export class RecordStore {
     return { text: visibleText(raw), raw, source, line: this.#lines.at(number), stamp, around, writer };
   }
 
-  /** Whether a record is on one of these lines of its file. */
   hasLineAmong(number: number, lines: ReadonlySet<number>): boolean {
     const first = this.#lines.at(number);
     for (let line = first; line < first + this.#lineCounts.at(number); line++) if (lines.has(line)) return true;

@@ -1,7 +1,7 @@
 /** Finds the record in a line of a log: behind a prefix, as `key=value` pairs, or inside a string of another record. */
 import { quoteLargeIntegers } from '../../normalize-record.ts';
 import type { Piece } from '../../records.ts';
-import type { RecordOptions } from '../../take-records.ts';
+import type { RecordOptions } from '../../record-options.ts';
 import type { JsonObject } from '../../validate-record.ts';
 import { eventTest, namesEventFields, objectOf } from '../event-signs.ts';
 import { compileFields, readsField, type MappedField } from '../field-map.ts';

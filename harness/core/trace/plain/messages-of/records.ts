@@ -2,7 +2,7 @@
 import { foldValueName, type Contract } from '../../../contract/index.ts';
 import { drawnNamesOf, type DrawnNames } from '../../drawn-names.ts';
 import type { Finding } from '../../findings.ts';
-import type { RecordOptions } from '../../take-records.ts';
+import type { RecordOptions } from '../../record-options.ts';
 import type { TraceEvent } from '../../types.ts';
 import type { Converter } from '../convert.ts';
 import type { Decision } from '../decide.ts';

@@ -2,7 +2,7 @@
 import { append } from '../../../base/collections/index.ts';
 import { conditionExpressionsIn, expressionsIn, textUsesOf } from '../../../contract/index.ts';
 import { drawnFieldsOf, type DrawnFields } from '../../drawn-fields.ts';
-import type { RecordOptions } from '../../take-records.ts';
+import type { RecordOptions } from '../../record-options.ts';
 import { celName, compileFields } from '../field-map.ts';
 import { foldField, hasRole, lastPartOf, REQUIRED_ROLES, type Role } from '../fields.ts';
 

@@ -7,7 +7,7 @@ import { quoteLargeIntegers } from '../../normalize-record.ts';
 import { getOrCompute } from '../../../base/collections/index.ts';
 import { isDoubtful } from '../../../contract/index.ts';
 import type { Finding } from '../../findings.ts';
-import type { RecordOptions } from '../../take-records.ts';
+import type { RecordOptions } from '../../record-options.ts';
 import type { Attribute } from '../../types.ts';
 import { quoted } from '../messages.ts';
 import { FieldUses } from './field-uses.ts';

@@ -1,0 +1,24 @@
+/** A model wrote the systems in `newcomer/` before it read the manual, with private values in fields that are not drawn. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from '@jest/globals';
+import { inCopyOf, runIn } from '../../harness/testing/cases.ts';
+
+const PRIVATE = /tok_[A-Z]|mail\.example|\b[456]\d{15}\b|Gooseberry|Quince|Tamarind|Marzipan|Pumpernickel/;
+
+test.each([
+  ['login', 'log'],
+  ['rails', 'log'],
+  ['redeem', 'csv'],
+  ['ship', 'log'],
+  ['shop', 'jsonl'],
+])('the outputs for %s have none of its private values', async (name, ending) => {
+  await inCopyOf(join(import.meta.dirname, 'newcomer', name), async (copy) => {
+    const [result, json] = [join(copy, 'result.json'), join(copy, 'verdict.json')];
+    const args = ['check', 'd.mmd', '--trace', `bad.${ending}`, '--no-config', '--save-result', result, '--json', json];
+    const { code, output } = await runIn(copy, args);
+    expect(code).toBe(1);
+    expect(readFileSync(join(copy, `bad.${ending}`), 'utf8')).toMatch(PRIVATE);
+    expect([output, readFileSync(result, 'utf8'), readFileSync(json, 'utf8')].join()).not.toMatch(PRIVATE);
+  });
+});
