@@ -6,6 +6,7 @@ import {
   arrowName,
   instanceNoun,
   instanceTotal,
+  loggedLine,
   OUTCOME_MEANING,
   OUTCOMES,
   strayName,
@@ -81,9 +82,10 @@ function signatureOf(
   // Reasons quote line numbers and IDs, which differ between instances with the same problem.
   if (first === undefined || outcome !== 'violates')
     return JSON.stringify([outcome, expected[0], reason.replace(/\w+/g, (word) => (/\d/.test(word) ? '#' : word))]);
-  const { kind, arrow, mustFollow, event, change } = first;
+  const { kind, arrow, mustFollow, event, change, rule } = first;
   return JSON.stringify([
     change,
+    rule?.text,
     kind,
     arrow,
     // Group by the call instead of its reply. Whether the call had not started or had not returned is often only
@@ -103,7 +105,9 @@ function titleOf(
     return (
       first.change ??
       countTitle(spec, first, names) ??
+      forbiddenLineTitle(first) ??
       partOrderTitle(spec, first, excerpt, names) ??
+      ruleTitle(spec, first, names) ??
       violationTitle(spec, first, names)
     );
   const awaited = spec.arrows[expected[0] ?? -1];
@@ -122,6 +126,12 @@ function countTitle(
   return answer === undefined
     ? `too few members sent ${quoteArrow(drawn)}`
     : `${quoteArrow(drawn)} sent before enough members sent ${quoteArrow(answer)}`;
+}
+
+/** A line that is no arrow has no sender and receiver to name: both are the same placeholder. */
+function forbiddenLineTitle({ kind, event }: Violation): string | undefined {
+  if (kind !== 'forbidden' || event === null || event.from !== event.to) return undefined;
+  return loggedLine(event) === undefined ? undefined : 'the log has a line that the binding forbids';
 }
 
 /** A step or a folded arrow has several messages. If they are out of order, only their labels tell them apart. */
@@ -146,6 +156,15 @@ function partOrderTitle(
   return `${quote(event.label)} sent ${open === undefined ? 'too early' : `before ${quote(open.label)} completed`}, within ${quoteArrow(drawn, event)}`;
 }
 
+function ruleTitle(
+  { arrows }: SpecVerdict,
+  { rule, arrow, event }: Violation,
+  { quoteArrow }: ArrowNames,
+): string | undefined {
+  const drawn = arrows[arrow ?? -1];
+  return rule && drawn && `${quoteArrow(drawn, event)} breaks the rule ${quote(rule.text)}`;
+}
+
 function violationTitle(spec: SpecVerdict, violation: Violation, { quoteArrow, describeArrow }: ArrowNames): string {
   const { kind, arrow, mustFollow, event } = violation;
   const call = pendingCall(spec, violation);
@@ -153,7 +172,6 @@ function violationTitle(spec: SpecVerdict, violation: Violation, { quoteArrow, d
   const ends = event === null ? '' : ` from ${event.from} to ${event.to}`;
   const subject = drawn === undefined ? `a message${ends}` : quoteArrow(drawn, kind === 'missing' ? null : event);
   const other = spec.arrows[mustFollow ?? -1];
-  if (violation.rule !== undefined) return `${subject} breaks the rule ${quote(violation.rule.text)}`;
   switch (kind) {
     case 'out-of-order':
       if (violation.isUnawaited === true) return `${subject} is not awaited`;

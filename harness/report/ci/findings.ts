@@ -1,6 +1,7 @@
 import { counted } from '../../core/base/text/index.ts';
 import { gateOutcome, isUncheckedCall, type SpecVerdict } from '../../core/verdict/index.ts';
 import { causeLine, causesOf } from '../causes.ts';
+import { bothRuns, type RunLine } from '../example-rows.ts';
 import { isSkippedAfterViolation } from '../scenario-totals.ts';
 import {
   checkedCount,
@@ -30,6 +31,8 @@ export interface Finding {
   readonly detail?: string;
   /** The errors and code locations of the example, one line each. */
   readonly sites?: readonly string[];
+  /** The events of the example and of the other run, if they break a rule together. */
+  readonly runs?: readonly RunLine[];
   /** The number of instances with this problem. */
   readonly count?: number;
   /** Counts the instances that the other findings of its diagram leave out. It is not a cause of its own. */
@@ -117,6 +120,7 @@ function specFindings(spec: SpecVerdict, subject: string, isOfScenario: boolean)
       sites: (instance.codeSites ?? []).map(
         (site) => `${site.isFailed === true ? 'Error' : 'Code'}: ${siteText(spec, site)}`,
       ),
+      runs: bothRuns(instance),
       count: cause.instances.length,
       location: cause.arrow ?? base.location,
     };

@@ -1,6 +1,7 @@
 import { printable } from '../../core/base/diagnostics/index.ts';
 import { counted } from '../../core/base/text/index.ts';
 import { type SpecVerdict, remarksOf, settlementSentences } from '../../core/verdict/index.ts';
+import type { RunLine } from '../example-rows.ts';
 import { shortened } from '../long-text.ts';
 import { notCheckedLines } from '../scenario-causes.ts';
 import { hasScenarios, isUnfinished, scenarioCounts, passProviso } from '../scenario-totals.ts';
@@ -165,11 +166,14 @@ function updateBlock(update: ProposedUpdate, name: string): string {
   ].join('\n');
 }
 
-function findingItem({ level, message, detail = '', sites = [], location }: Finding): string {
+function findingItem({ level, message, detail = '', sites = [], runs = [], location }: Finding): string {
   const place = location === undefined ? '' : ` at ${code(`${location.file}:${location.line}`)}`;
   const details = [detail, ...sites].flatMap((text) => (text === '' ? [] : `\n  - ${code(text)}`));
-  return `- ${level === 'error' ? '✗' : '○'} ${code(message)}${place}${details.join('')}`;
+  return `- ${level === 'error' ? '✗' : '○'} ${code(message)}${place}${[...details, ...runs.map(runItem)].join('')}`;
 }
+
+const runItem = ({ run, place, text, tone }: RunLine): string =>
+  `\n  - ${run}, ${code(place)}: ${code(text)}${tone === 'bad' ? ' ✗' : ''}`;
 
 /** User text goes in a code span: backslash escapes would not stop autolinks, @mentions or issue references. */
 function code(text: string): string {

@@ -1,6 +1,7 @@
 import { groupBy } from '../../core/base/collections/index.ts';
 import type { Excerpt, InstanceVerdict, QuotedEvent } from '../../core/verdict/index.ts';
 import { movesOf, type Move } from '../alignment-words.ts';
+import { ownRows } from '../example-rows.ts';
 import { shortened } from '../long-text.ts';
 import type { Mark } from '../sequence/sequence-svg.ts';
 import { RECORDED_TEXT, recordedLabel, violationWords } from '../summary.ts';
@@ -27,7 +28,7 @@ export function actualSteps(
   instance: InstanceVerdict,
   { hasAttributes, unmatched = [] }: { readonly hasAttributes: boolean; readonly unmatched?: readonly QuotedEvent[] },
 ): readonly Step[] {
-  const rows = instance.timeline ?? instance.excerpt;
+  const rows = rowsOf(instance);
   if (rows.length === 0) return [];
   const moves = instance.alignment?.kind === 'found' ? movesOf(instance.alignment.edits) : missingMoves(instance, rows);
   const endsOf = participantFinder(view, rows);
@@ -60,6 +61,14 @@ export function actualSteps(
     return [...placeholdersBefore(event), ...unmatchedBefore(row), ...hops, stepOf(row)];
   });
   return [...steps, ...placeholdersBefore(null), ...unmatchedBefore(undefined)];
+}
+
+/** The run's own events. Its timeline is made before the rules are checked, so it lacks the mark of a rule's violation. */
+function rowsOf(instance: InstanceVerdict): readonly Excerpt[] {
+  const rows = instance.timeline ?? ownRows(instance);
+  const [first] = instance.violations;
+  if (first?.rule === undefined) return rows;
+  return rows.map((row) => ({ ...row, violating: row.arrow === first.arrow && isSameEvent(row.event, first.event) }));
 }
 
 const eventsOf = (rows: readonly Excerpt[]): readonly QuotedEvent[] =>

@@ -1,5 +1,6 @@
 import type { ParticipantKind } from '../../core/diagram/index.ts';
 import type { Outcome } from '../../core/verdict/index.ts';
+import type { RunLine } from '../example-rows.ts';
 import type { Mark } from '../sequence/sequence-svg.ts';
 import type { RunResult, SourceExcerpt } from '../types.ts';
 
@@ -82,6 +83,8 @@ export interface ViolationSource {
   readonly code: readonly SourceExcerpt[];
   /** Without `code`: the place that could not be read, as `file:line`. */
   readonly unread: readonly string[];
+  /** With a rule between runs: the events of both, which are shown instead of the other lines. */
+  readonly runs?: readonly RunLine[];
 }
 
 /** The part of a step that repeats across instances. */

@@ -1,4 +1,5 @@
 /** The markup for lines of code and of diagrams. The page's script uses it too. */
+import { runName, type RunLine } from '../example-rows.ts';
 import { html, NOTHING, type Markup } from '../markup.ts';
 import type { SourceExcerpt } from '../types.ts';
 import type { ViolationSource } from './model.ts';
@@ -17,7 +18,8 @@ export function excerptBlock({ file, first, lines, numbers = [], marked, note }:
 /** The diagram's line on the left and the code on the right, like the two panes below them. */
 export function violationLines(source: ViolationSource | undefined): Markup {
   if (source === undefined) return NOTHING;
-  const { diagram, code, unread } = source;
+  const { diagram, code, unread, runs } = source;
+  if (runs !== undefined) return runsTable(runs);
   const missing = unread.map(
     (place) => html`<p class="muted">Cannot show <code>${place}</code>: the project's source has no such line.</p>`,
   );
@@ -27,6 +29,26 @@ export function violationLines(source: ViolationSource | undefined): Markup {
   ];
   return html`<div class="lines ${code.length === 0 ? 'brief' : ''}">${sides}</div>`;
 }
+
+/** This run is on the right, above its picture. Each event has its own row, so that an overlap is visible. */
+function runsTable(lines: readonly RunLine[]): Markup {
+  const names = [runName({ isOfOtherRun: true }), runName({})];
+  const rows = lines.map(
+    (line) =>
+      html`<tr>
+        ${names.map((name) => (name === line.run ? runCell(line) : html`<td></td>`))}
+      </tr>`,
+  );
+  return html`<table class="both-runs" aria-label="The two runs that break the rule">
+    <tr>
+      ${names.map((name) => html`<th scope="col">${name}</th>`)}
+    </tr>
+    ${rows}
+  </table>`;
+}
+
+const runCell = ({ place, text, tone }: RunLine): Markup =>
+  html`<td class="mono ${tone ?? ''}"><span class="muted">${place}</span> ${text}${tone === 'bad' ? ' ✗' : ''}</td>`;
 
 const side = (label: string, blocks: readonly Markup[]): Markup =>
   blocks.length === 0 ? NOTHING : html`<div tabindex="0" role="group" aria-label="${label}">${blocks}</div>`;

@@ -115,6 +115,9 @@ const LINES = `
 .lines .source i { width: 3.5em; } .lines .marked { --soft: var(--bad-soft); box-shadow: inset 3px 0 0 var(--bad); font-weight: 600; }
 .lines.brief > div { display: flex; align-items: center; } .brief .file, .brief p { position: static; flex: none; max-width: 100%; padding-block: 4px; }
 .brief .source { flex: 1 0 auto; min-width: 0; padding: 0; } .brief .source i { display: none; } .brief .source span { padding: 4px 12px; }
+.both-runs { table-layout: fixed; margin-bottom: 1px; background: var(--card); } .both-runs th::first-letter { text-transform: uppercase; }
+.both-runs :is(th, td) { padding-block: 0; border: 0; overflow-wrap: anywhere; } .both-runs tr > :first-child { border-right: 1px solid var(--rule); }
+.both-runs :is(.bad, .warn) { background: var(--soft); box-shadow: inset 3px 0 0 var(--tone); font-weight: 600; } .both-runs .muted { margin-right: 6px; }
 @media (max-width: 900px) { .lines { grid-auto-flow: row; } .lines.brief > div { display: block; } }
 @media print { .lines > div { max-height: none; } }`;
 

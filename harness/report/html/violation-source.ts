@@ -1,6 +1,7 @@
 /** Chooses the lines that the page shows above the diagrams of a failing instance. */
 import { groupsOf } from '../../core/base/collections/index.ts';
 import type { InstanceVerdict } from '../../core/verdict/index.ts';
+import { bothRuns } from '../example-rows.ts';
 import { shortened } from '../long-text.ts';
 import { excerptOf } from '../source-excerpt.ts';
 import { placeOfSite, placesAround, withAttributes } from '../source-places.ts';
@@ -13,6 +14,7 @@ import type { SpecView } from './spec-view.ts';
 const CONTEXT_LINES = 2;
 const LOGGED_LINES_MAX = 5;
 const PLACE_LENGTH_MAX = 200;
+const EVENT_LENGTH_MAX = 300;
 
 /** Undefined for an instance that conforms, or that points to no line. */
 export function violationSource(
@@ -21,6 +23,8 @@ export function violationSource(
   steps: readonly Step[],
 ): ViolationSource | undefined {
   if (instance.outcome === 'conforms') return undefined;
+  const runs = bothRuns(instance).map((line) => ({ ...line, text: shortened(line.text, EVENT_LENGTH_MAX) }));
+  if (runs.length > 0) return { diagram: [], code: [], unread: [], runs };
   const { code, unread } =
     aroundMissingCall(view, instance, steps) ?? loggedLines(instance) ?? codeAt(view, instance, sitePlaces(instance));
   const diagram = diagramLines(view, instance, code.length === 0 ? 0 : CONTEXT_LINES);

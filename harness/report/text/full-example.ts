@@ -10,6 +10,7 @@ import {
   type Violation,
 } from '../../core/verdict/index.ts';
 import { alignmentWords } from '../alignment-words.ts';
+import { hasOtherRun, runName } from '../example-rows.ts';
 import {
   arrowName,
   eventDetails,
@@ -29,6 +30,7 @@ const EXPECTED_MAX = 6;
 const LATER_MAX = 20;
 const EDITS_SHOWN = 6;
 const DETAILS_COLUMNS = 100;
+const RUN_COLUMNS = 9;
 
 /** The instance's violations, code locations, smallest fix and events. */
 export function fullExample(spec: SpecVerdict, instance: InstanceVerdict, paint: Paint): readonly string[] {
@@ -46,7 +48,7 @@ export function fullExample(spec: SpecVerdict, instance: InstanceVerdict, paint:
     ...indent(2, codeLines(spec, instance)),
     ...indent(2, laterLines(later)),
     ...indent(2, alignmentLines(spec, instance)),
-    ...indent(2, excerptLines(spec, instance.excerpt)),
+    ...indent(2, excerptLines(spec, instance)),
   ];
 }
 
@@ -93,8 +95,21 @@ export function alignmentLines(spec: SpecVerdict, { alignment }: InstanceVerdict
   return [printable(said), ...shown, ...(sentences.length > EDITS_SHOWN ? ['  and more'] : [])];
 }
 
-const excerptLines = (spec: SpecVerdict, excerpt: readonly Excerpt[]): readonly string[] =>
-  eventTable(excerpt.map((row) => ({ cells: excerptCells(spec, row), isMarked: row.violating })));
+function excerptLines(spec: SpecVerdict, instance: InstanceVerdict): readonly string[] {
+  const isOfTwoRuns = hasOtherRun(instance);
+  return eventTable(
+    instance.excerpt.map((row) => {
+      const cells = excerptCells(spec, row);
+      return { cells: isOfTwoRuns ? withRunName(row, cells) : cells, isMarked: row.violating };
+    }),
+  );
+}
+
+/** Starts the first cell with `this run` or `other run`. */
+export const withRunName = (row: Excerpt, [first, ...rest]: readonly string[]): readonly string[] => [
+  `${padded(runName(row), RUN_COLUMNS)}  ${first}`,
+  ...rest,
+];
 
 /** The last event is the one that broke the invariant. */
 export const evidenceLines = (events: readonly QuotedEvent[]): readonly string[] =>

@@ -2,12 +2,13 @@
 import { groupsOf } from '../../core/base/collections/index.ts';
 import { printable } from '../../core/base/diagnostics/index.ts';
 import { eventPlace } from '../../core/base/text/index.ts';
-import type { Excerpt, InstanceVerdict, SpecVerdict } from '../../core/verdict/index.ts';
+import type { Excerpt, SpecVerdict } from '../../core/verdict/index.ts';
 import type { Cause } from '../causes.ts';
+import { exampleRows, hasOtherRun } from '../example-rows.ts';
 import { instanceName, loggedLine, recordedLabel, placeName, strayName } from '../summary.ts';
 import { cut } from '../terminal.ts';
 import type { TextContext } from './context.ts';
-import { alignmentLines, codeLines, eventTable } from './full-example.ts';
+import { alignmentLines, codeLines, eventTable, withRunName } from './full-example.ts';
 
 const LABEL_COLUMNS = 60;
 const LOGGED_COLUMNS = 200;
@@ -22,8 +23,9 @@ export function shortExample(spec: SpecVerdict, cause: Cause, context: TextConte
   const also = omissions.take(later, strayName(instance) === undefined ? 0 : detail.unmatched - 1, 'later violation');
   const event = violation?.event ?? instance.excerpt.at(-1)?.event;
   const place = event === undefined ? '' : ` (${eventPlace(event)})`;
-  const rows = eventsToShow(instance, detail.events).map((row) => ({
-    cells: cellsOf(spec, row),
+  const isOfTwoRuns = hasOtherRun(instance);
+  const rows = exampleRows(instance, detail.events).map((row) => ({
+    cells: isOfTwoRuns ? withRunName(row, placedCells(spec, row)) : cellsOf(spec, row),
     isMarked: row.violating,
   }));
 
@@ -38,24 +40,16 @@ export function shortExample(spec: SpecVerdict, cause: Cause, context: TextConte
   ];
 }
 
-/** The violating event, the event that it should have followed, and those nearest to it. Without one, the last events. */
-function eventsToShow({ excerpt, violations }: InstanceVerdict, max: number): readonly Excerpt[] {
-  const at = excerpt.findIndex(({ violating }) => violating);
-  if (at < 0) return excerpt.slice(-max);
-  const [violation] = violations;
-  const related = violation?.kind === 'out-of-order' ? violation.mustFollow : null;
-  const relatedAt = excerpt.findIndex(({ arrow }, index) => index > at && arrow !== null && arrow === related);
-  const end = Math.max(at, relatedAt) + 1;
-  if (end - at < max) return excerpt.slice(Math.max(0, end - max)).slice(0, max);
-  return excerpt.filter((_, index) => index === relatedAt || (index >= at && index < at + max - 1));
-}
-
 /** One line of a log may be a request and its reply. */
 const withoutRepeatedLines: (rows: Parameters<typeof eventTable>[0]) => typeof rows = (rows) =>
   groupsOf(rows, (row) => (row.cells.length === 2 ? row.cells.join() : row)).map((equal) => ({
     cells: equal[0].cells,
     isMarked: equal.some(({ isMarked }) => isMarked),
   }));
+
+/** The cells of a line of a log start with its place already. */
+const placedCells = (spec: SpecVerdict, row: Excerpt): readonly string[] =>
+  loggedLine(row.event) === undefined ? [printable(eventPlace(row.event)), ...cellsOf(spec, row)] : cellsOf(spec, row);
 
 function cellsOf(spec: SpecVerdict, { event, arrow }: Excerpt): readonly string[] {
   const drawn = spec.arrows[arrow ?? -1];
