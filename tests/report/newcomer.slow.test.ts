@@ -14,11 +14,12 @@ test.each([
   ['shop', 'jsonl'],
 ])('the outputs for %s have none of its private values', async (name, ending) => {
   await inCopyOf(join(import.meta.dirname, 'newcomer', name), async (copy) => {
-    const [result, json] = [join(copy, 'result.json'), join(copy, 'verdict.json')];
-    const args = ['check', 'd.mmd', '--trace', `bad.${ending}`, '--no-config', '--save-result', result, '--json', json];
+    const result = join(copy, 'result.json');
+    const args = ['check', 'd.mmd', '--trace', `bad.${ending}`, '--no-config', '--save-result', result];
     const { code, output } = await runIn(copy, args);
     expect(code).toBe(1);
     expect(readFileSync(join(copy, `bad.${ending}`), 'utf8')).toMatch(PRIVATE);
-    expect([output, readFileSync(result, 'utf8'), readFileSync(json, 'utf8')].join()).not.toMatch(PRIVATE);
+    const json = await runIn(copy, [...args, '--json']);
+    expect([output, readFileSync(result, 'utf8'), json.output].join()).not.toMatch(PRIVATE);
   });
 });

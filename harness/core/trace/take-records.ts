@@ -8,7 +8,7 @@ import type { Marker, ParsedRecord } from './parse-record.ts';
 import type { TakerLimits } from './record-options.ts';
 import { placeOfField, splitFinding } from './record-findings.ts';
 import type { Piece, TraceRecord } from './records.ts';
-import { suspectedUnit, TIME_UNIT_NAMES, type TimeUnit } from './time-units.ts';
+import { suspectedUnit, TIME_UNIT_NAMES } from './time-units.ts';
 import type { SourcedEvent, Trace, TraceEvent } from './types.ts';
 
 /** The most attributes that are reported for inexact numbers. */

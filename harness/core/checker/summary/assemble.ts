@@ -56,19 +56,24 @@ interface AssembleOptions {
   readonly knownMissing?: readonly string[];
 }
 
+/** The runs, without the violations that rest on a guess. */
+function doubtedRuns(monitored: Findings): readonly InstanceVerdict[] {
+  const doubted = [allowForOtherRoles, allowForUnreadCounts, allowForEqualBranches, allowForGenericKey].reduce(
+    (runs: readonly InstanceVerdict[], allow) => allow(monitored.contract, runs),
+    allowForUnknownMembers(monitored),
+  );
+  return allowForFailedConditions(monitored, doubted);
+}
+
+const unreadTextNotes = (findings: Findings, verdict: SpecVerdict, isVacuous: boolean): readonly Note[] =>
+  isVacuous ? [] : [...unreadRuleNotes(findings), ...unreadConditionNotes(findings, verdict)];
+
 /** Builds a spec's verdict from the findings. */
 export function assemble(
   monitored: Findings,
   { hints = true, isOfCalls = false, knownMissing = [] }: AssembleOptions = {},
 ): SpecVerdict {
-  const doubted = [allowForOtherRoles, allowForUnreadCounts, allowForEqualBranches].reduce(
-    (runs: readonly InstanceVerdict[], allow) => allow(monitored.contract, runs),
-    allowForUnknownMembers(monitored),
-  );
-  const findings = {
-    ...monitored,
-    instances: allowForFailedConditions(monitored, allowForGenericKey(monitored.contract, doubted)),
-  };
+  const findings = { ...monitored, instances: doubtedRuns(monitored) };
   const { contract, trace, instances, tally } = findings;
   const unlisted = tally?.unlisted ?? [];
   const left = unlisted.reduce((sum, { count }) => sum + count, 0);
@@ -126,7 +131,7 @@ export function assemble(
     ...contradictionNotes(contract, arrows),
     ...unseenArrowNotes(findings, verdict),
     ...mistypedRuleNotes(findings),
-    ...(isVacuous ? [] : [...unreadRuleNotes(findings), ...unreadConditionNotes(findings, verdict)]),
+    ...unreadTextNotes(findings, verdict, isVacuous),
     ...repeatedIdNotes(contract, instances),
     ...(findings.counted ?? []).map(countedNote),
     ...asNotes('advice', clockWarnings(contract, latencies)),

@@ -11,7 +11,7 @@ import { stampOfRecord } from './records/stamps.ts';
 import { RecordStore, visibleText } from './records/store.ts';
 import type { Line } from './records/unwrap.ts';
 import { findersOf, type Anchored } from './targets.ts';
-import type { Log, LogOptions, SampledRecord } from './types.ts';
+import type { Log, LogOptions } from './types.ts';
 
 /** The sample has so many records or characters of all files together. */
 const SAMPLE_RECORDS = 20_000;

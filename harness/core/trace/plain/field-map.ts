@@ -8,7 +8,7 @@ import {
   type CompiledExpression,
   type ExpressionScope,
 } from '../../contract/index.ts';
-import { ROLES, type FieldMap } from './field-keys.ts';
+import { FIELD_KEYS, ROLES, type FieldMap } from './field-keys.ts';
 import type { Role } from './fields.ts';
 import { joinTime, timePartsIn, type TimePart } from './time-parts.ts';
 
