@@ -120,6 +120,7 @@ export const withoutBreaks = (label: string): string => label.split(LINE_BREAK).
 /** Violations that belong to no instance are reported as a pseudo-instance with one of these names. */
 const STRAY_NAMES: Partial<Readonly<Record<ViolationKind | NonNullable<Violation['topic']>, string>>> = {
   'pod-count': 'the number of pods',
+  shards: 'runs of different shards',
   'not-drawn': 'messages that are not in the diagram',
   'no-such-connection': 'messages between unconnected services',
 };

@@ -57,7 +57,9 @@ export function withRulesAcross(findings: Findings, shards: readonly (readonly S
       { event: one.event, arrow: one.arrow, violating: false, isOfOtherRun: true },
       { event: other.event, arrow: other.arrow, violating: true },
     ] as const;
-    return isBroken ? withBreach({ ...EMPTY_RUN, isUnnamed: true }, { violations: [violation], excerpt }) : [];
+    return isBroken
+      ? withBreach({ ...EMPTY_RUN, isUnnamed: true }, { violations: [{ ...violation, topic: 'shards' }], excerpt })
+      : [];
   });
   const why = 'several shards have runs with the same values, and nothing orders them; check those traces together';
   const open = new Set(pairs.flatMap(({ rule, isBroken }) => (isBroken ? [] : rule)));

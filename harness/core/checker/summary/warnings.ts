@@ -30,7 +30,8 @@ export function neverSeenNotes({ contract, instances }: Findings, arrows: readon
 
 /** Says what to record if the trace does not show where a run begins. */
 function runBoundaryHints({ contract, inside, instances }: Findings): string[] {
-  const isRepeated = instances.some(({ violations }) => violations.some(({ kind }) => kind === 'repeated'));
+  const ofArrows = instances.flatMap(({ violations }) => violations).filter(({ rule }) => rule === undefined);
+  const isRepeated = ofArrows.some(({ kind }) => kind === 'repeated');
   const lacksTraceIds = inside.some(({ sourced }) => sourced.event.traceId === undefined);
   return [
     hasNoKey(contract) &&
