@@ -144,7 +144,7 @@ table('phrases', ORDER, PHRASES, [
 
 table('other words', ORDER, '', [
   ['blocked', 'beside the label', always('capture disabled'), /"disabled"/],
-  ['blocked', 'further on', `${run(1)}`.replace('capture orderId=1', 'capture orderId=1 was bypassed')],
+  ['blocked', 'further on', run(1).replace('capture orderId=1', 'capture orderId=1 was bypassed')],
   ['noted', 'a logger is no word', always('shop.billing: calling capture')],
   ['noted', 'a word for success', always('capture succeeded')],
   [
@@ -156,7 +156,7 @@ table('other words', ORDER, '', [
   ['violates', 'a late send', 'reserve orderId=1; ship orderId=1; sent capture orderId=1'],
 ]);
 
-const failed = (line: string): string => `${withCapture(`calling capture orderId=2; ${line}`)}`;
+const failed = (line: string): string => withCapture(`calling capture orderId=2; ${line}`);
 table('a line that no phrase takes', ORDER, PHRASES, [
   ['blocked', 'an error', failed('capture failed orderId=2'), /may have failed/],
   ['blocked', "an error's level", failed('|E0104 10:00:15.000000 7 bank.go:9] capture: EOF'), /"E0104"/],

@@ -62,7 +62,7 @@ describe.each(Object.entries(SENTENCES))('%s', (sentence, [, breaks]) => {
           const source = {
             name: 'logs',
             files,
-            read: files[0]!.bytes as never,
+            read: files[0]!.bytes.bind(files[0]) as never,
             summary: () => ({ begun: false, ended: false, diagnostics: [] }),
           };
           const [indexed] = (await checkStream(contracts, source, OPTIONS)).verdicts;

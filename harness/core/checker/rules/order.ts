@@ -50,14 +50,14 @@ export function orderOf(trace: RuleTrace): Order | string {
   if (!hasDomains && !isJoinedByTime && !hasSeveralLogs(merge)) return totalOrder(timeOf);
   const proof = proveOrder(Array.from({ length: size }, (_, at) => withDomains(trace.eventAt(at), trace)));
   if (proof.kind !== 'order') return 'the order between the logs could not be worked out';
-  const { rankOf, domainOf, isBefore } = proof.order;
+  const { order } = proof;
   return {
     isTotal: false,
     pointOf(at, event, wanted) {
       const end = isReceived(event, wanted) || event.point === 'receive' ? receiptEnd(at, event) : 2 * at;
-      return { rank: rankOf(end), clock: domainOf(end), timeMs: timeOf(event, wanted), end };
+      return { rank: order.rankOf(end), clock: order.domainOf(end), timeMs: timeOf(event, wanted), end };
     },
-    isBefore: (earlier, later) => isBefore(earlier.end, later.end),
+    isBefore: (earlier, later) => order.isBefore(earlier.end, later.end),
   };
 }
 

@@ -41,7 +41,7 @@ export class Calendar implements Moments {
     if (!Number.isNaN(number)) return { ms: toMilliseconds(number, this.#unitOf(stamp, number)), periodMs: 0 };
     const local = localTimeOf(stamp.replace(COMPACT, '$1-$2-$3 $4:$5:$6'));
     const day = local && getOrCompute(this.#days, local.date, () => this.#dayOf(local.date));
-    return day && { ms: day.ms + Number(local?.ms), periodMs: day.periodMs };
+    return day && { ms: day.ms + local.ms, periodMs: day.periodMs };
   }
 
   #unitOf(stamp: string, number: number): TimeUnit {
