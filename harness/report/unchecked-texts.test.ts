@@ -19,11 +19,11 @@ const ORDER = [
   'loop up to 2 times',
   'Shop->>Bank: charge',
   'end',
-  'Note over Shop,Bank: within 300 ms',
+  'Note over Shop,Bank: usually quick',
 ];
 const order = checked(ORDER, ['Web>Shop order', 'Shop>Risk review', 'Shop>Bank charge']);
 const LINE =
-  'text not checked: note "within 300 ms" (line 9), condition "a large order" (line 3), arguments "orderId, amount" (line 2)';
+  'text not checked: note "usually quick" (line 9), condition "a large order" (line 3), arguments "orderId, amount" (line 2)';
 
 const jsonOf = (input: ReportInput): RunVerdict => JSON.parse(rendered('json', input)) as RunVerdict;
 const lineOf = (input: ReportInput): string | undefined => /text not checked.*/.exec(rendered('text', input))?.[0];
@@ -43,8 +43,8 @@ describe('unchecked text', () => {
   });
 
   test('is in Markdown and JUnit', () => {
-    expect(rendered('markdown', order)).toContain('note "within 300 ms" (line 9)');
-    expect(rendered('junit', order)).toContain('within 300 ms');
+    expect(rendered('markdown', order)).toContain('note "usually quick" (line 9)');
+    expect(rendered('junit', order)).toContain('usually quick');
   });
 
   test('changes no exit code, also with --sure', () => {
@@ -58,7 +58,7 @@ describe('unchecked text', () => {
       { kind: 'argument', text: 'orderId', file: 'flow.mmd', line: 2, column: 1 },
       { kind: 'argument', text: 'amount', line: 2 },
       { kind: 'condition', text: 'a large order', line: 3, how: expect.stringContaining('`guards`') },
-      { kind: 'note', text: 'within 300 ms', line: 9, how: expect.stringMatching(/`within`.*`forbid`/) },
+      { kind: 'note', text: 'usually quick', line: 9, how: expect.stringContaining('rules.md') },
     ]);
     const schema = JSON.parse(readFileSync('specs/verdict.schema.json', 'utf8')) as object;
     expect(new Ajv({ strict: false }).validate(schema, json)).toBe(true);
@@ -70,7 +70,7 @@ describe('unchecked text', () => {
   ])('is grey in the %s, which has a legend', (_, markup) => {
     expect(greyIn(markup.replace(/<script[^]*?<\/script>/g, ''))).toEqual([
       '[a large order]',
-      'within 300 ms',
+      'usually quick',
       'orderId',
       'amount',
     ]);
