@@ -12,12 +12,12 @@ catches_bug() {
   test "$code" -eq 1
 }
 
-for number in 2 3; do
+for number in 2 3 4; do
   script=$(block "$number")
   (cd .. && bash -c "$script")
 done
 
-script=$(block 4)
+script=$(block 5)
 cp -r "$example" drawn
 (cd drawn && bash -c "$script" && catches_bug)
 cp -r "$example" undrawn

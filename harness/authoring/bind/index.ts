@@ -41,6 +41,7 @@ export { bindAdvice, describeUnmatched, unmatchedLines, type Unmatched } from '.
 export { describeSample, sampleCheckOf, verify, type SampleCheck } from './verify.ts';
 export { isSolvedByBind } from './trial.ts';
 export { scalar } from './yaml-text.ts';
+/** @internal */
 export { completeBinding, judgeTogether, type Completed, type Judged } from './checked-arrows.ts';
 export { bindScenarios, emptyBinding, type Bound } from './scenarios.ts';
 export { keyAttributesOf } from './key-attribute.ts';

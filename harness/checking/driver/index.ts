@@ -6,4 +6,5 @@ export { checkCalls, checkRuns, checkWithUnmatched, checkWithoutHints } from './
 export { withCheckedArrows } from './checked-arrows.ts';
 export { arrowsOfEvents, arrowsSeen, matchEvents } from './event-arrows.ts';
 export { prepareTrace } from './prepare-trace.ts';
+/** @internal */
 export { hasInnerLines } from './log-lines/wordings.ts';

@@ -31,6 +31,7 @@ export {
   type FieldMap,
   type TextField,
 } from './plain/index.ts';
+/** @internal */
 export * from './log-lines/index.ts';
 export { FIELDS_MARK, LOG_TEXT, RECORDED_TEXT, RPC_ERROR } from './added-attributes.ts';
 export { TOLERANCES } from './tolerances.ts';

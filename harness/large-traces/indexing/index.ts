@@ -16,4 +16,5 @@ export {
 export { HAS, NO_EVENT, SHAPE, TraceIndex, type Projection } from './trace-index.ts';
 export { withKinds } from './index-kinds.ts';
 export { indexWithLogDomains } from './log-domains.ts';
+/** @internal */
 export { indexLog, readLargeLog } from './index-log.ts';

@@ -13,7 +13,8 @@ import type { TraceFacts } from '../monitor/trace-facts.ts';
 import { BroadcastEvents } from '../slicing/broadcast-events.ts';
 import { hasEach } from '../slicing/expand-each.ts';
 import { anonymousKey, TRACE_KEY, type Slice, type Slicing } from '../slicing/slices.ts';
-import { compileFor, monitorFor, type SliceBounds } from './slice-monitor.ts';
+import type { SliceBounds } from './options.ts';
+import { compileFor, monitorFor } from './slice-monitor.ts';
 import { hasFanOuts } from '../monitor/members/layout.ts';
 
 /** With an `each` loop, the contract is expanded and compiled for each instance. */

@@ -1,6 +1,22 @@
 import { limitExceeded, type Finding } from '../../verdict/index.ts';
 import type { AlignmentBounds } from '../alignment/align.ts';
-import type { SliceBounds } from './slice-monitor.ts';
+
+/** Limits on monitoring. Exceeding one gives an `inconclusive` verdict that names it. */
+export interface SliceBounds {
+  /** Maximum number of runs that are checked together. Default: 100,000. */
+  readonly runsMax?: number;
+  /** Maximum number of states of a compiled contract. Default: 500,000. */
+  readonly termsMax?: number;
+  /** Maximum number of states in one search: through the orders that several clocks allow, or the readings of a run. Default: 50,000. */
+  readonly orderStatesMax?: number;
+  /** Maximum number of messages of one instance after expanding its `each` loops. Default: 20,000. */
+  readonly messagesMax?: number;
+  /**
+   * Above this many pairs of an instance and an uncorrelated event, a failing instance is offered only the
+   * uncorrelated events near its own. Default: 100,000.
+   */
+  readonly commonMax?: number;
+}
 
 /** Options of `check`. Exceeding a limit gives an `inconclusive` verdict that names it. */
 export interface CheckOptions extends SliceBounds {

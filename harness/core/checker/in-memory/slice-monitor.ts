@@ -13,23 +13,7 @@ import { checkMembers } from '../monitor/members/check-members.ts';
 import { hasFanOuts } from '../monitor/members/layout.ts';
 import { withOwnCalls } from '../slicing/own-calls.ts';
 import { conformsInParallel, expanded, type CompiledSlice } from './expand-loops.ts';
-
-/** Limits on monitoring. Exceeding one gives an `inconclusive` verdict that names it. */
-export interface SliceBounds {
-  /** Maximum number of runs that are checked together. Default: 100,000. */
-  readonly runsMax?: number;
-  /** Maximum number of states of a compiled contract. Default: 500,000. */
-  readonly termsMax?: number;
-  /** Maximum number of states in one search: through the orders that several clocks allow, or the readings of a run. Default: 50,000. */
-  readonly orderStatesMax?: number;
-  /** Maximum number of messages of one instance after expanding its `each` loops. Default: 20,000. */
-  readonly messagesMax?: number;
-  /**
-   * Above this many pairs of an instance and an uncorrelated event, a failing instance is offered only the
-   * uncorrelated events near its own. Default: 100,000.
-   */
-  readonly commonMax?: number;
-}
+import type { SliceBounds } from './options.ts';
 
 /** Each purpose has its own compiled contract, and so its own limit on states. Throws `LimitExceeded`. */
 export const compileFor = (purpose: string, contract: Contract, { termsMax = TERMS_MAX }: SliceBounds): Machine =>
