@@ -21,6 +21,8 @@ describe('a note', () => {
     ['checks the shelf<br>once per item', /^line 3 happens at most once/],
     ['no payment after this', 'no arrow has the label "payment"'],
     ['a token is single-use', 'write "once per FIELD"'],
+    ['no duplicate grants', 'write "once per FIELD"'],
+    ['never sent more than once', 'write "once per FIELD"'],
     ['must answer in under 2 s', 'write "within 300 ms of ARROW"'],
     ['only one leader may write', 'write "critical one at a time per FIELD"'],
     ['the offset of a partition never moves backward', 'write "FIELD never decreases per FIELD"'],

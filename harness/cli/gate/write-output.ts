@@ -16,7 +16,7 @@ export type Output =
   | { readonly kind: 'report' | 'result' | 'draft' | 'data'; readonly content: string }
   | { readonly kind: 'trace'; readonly content: Content };
 
-/** Writes a file. Earlier content is first copied to `FILE.bak`, unless asdrawn wrote it and nobody has changed it. */
+/** Writes a file. Earlier content is first copied to `FILE.bak`, unless asdrawn wrote it and it is unchanged. */
 export async function writeOutput({ err }: Pick<Io, 'err'>, file: string, output: Output): Promise<Problem | null> {
   const content = output.kind === 'report' ? sealed(output.content) : output.content;
   if (await wouldLose(file, content)) {

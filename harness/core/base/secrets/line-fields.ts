@@ -39,7 +39,9 @@ const UNNAMED = /<[^<>]{0,8192}>|\{[^{}=:]{0,8192}\}/y;
 const CREDENTIAL = /(?:passw(?:or)?d|passphrase|pwd|pass|secret|key|token|otp|credentials?)$/i;
 /** These need no name to be private: an e-mail address, and the rows of an SQL `INSERT`. */
 const PRIVATE =
-  /(?<![\w.+-])[\w.+-]{1,64}@(?:[\w-]{1,63}\.){1,8}[a-z]{2,24}\b|(?<=\bVALUES ?\()(?:'[^']{0,8192}'|[^')]){1,2000}/gi;
+  /(?<![\w.+-])[\w.+-]{1,64}@(?:[\w-]{1,63}\.){1,8}[a-z]{2,24}\b|(?<=\bVALUES ?\()(?:'[^']{0,8192}'|[^')]|\), ?\(){1,2000}/gi;
+const SQL_START = /\b(?:SELECT .{1,500}? FROM|INSERT INTO|UPDATE \S{1,100} SET|DELETE FROM)\b/i;
+const SQL_LITERAL = /'([^']*)'/g;
 /** Further ones are hidden without a search for their name, which would take quadratic time. */
 const COMPARED_MAX = 10;
 /** A shorter value would also match other text. */
@@ -81,9 +83,17 @@ const hiddenRanges = (line: string, shown: ShownFields): Range[] => [
 function privateRanges(line: string, shown: ShownFields): Range[] {
   const isShown = (value: string): boolean =>
     shown.isDrawn(value) || plainValueRanges(line, (one) => one.value === value && shown.has(one.name)).length > 0;
-  return [...line.matchAll(PRIVATE)]
-    .filter(([value], count) => count >= COMPARED_MAX || !isShown(value))
-    .map(({ 0: value, index }) => [index, index + value.length]);
+  const found = [...line.matchAll(PRIVATE)].map(({ 0: value, index }): Range => [index, index + value.length]);
+  return [...found, ...sqlLiterals(line)].filter(
+    (range, count) => count >= COMPARED_MAX || !isShown(line.slice(...range)),
+  );
+}
+
+/** The texts in single quotes, from the start of an SQL statement to the end of the line. */
+function sqlLiterals(line: string): Range[] {
+  const start = line.search(SQL_START);
+  const literals = start < 0 ? [] : [...line.slice(start).matchAll(SQL_LITERAL)];
+  return literals.map(({ 0: quoted, index }) => [start + index + 1, start + index + quoted.length - 1]);
 }
 
 const matchAt = (pattern: RegExp, line: string, start: number): RegExpExecArray | null =>

@@ -188,6 +188,11 @@ test.each([
     'SELECT 1 [["city", "•••"], ["orderId", 7], ["n", •••]]',
   ],
   ["INSERT INTO t (a, b) VALUES ('Oslo (5)', 41) ok", 'INSERT INTO t (a, b) VALUES (•••) ok'],
+  ["INSERT INTO t (a) VALUES ('Oslo 5'), (41) ok", 'INSERT INTO t (a) VALUES (•••) ok'],
+  [
+    "select * from t where a in ('Oslo 5', 'x7') or b like 'Ann%'",
+    "select * from t where a in ('•••', '•••') or b like '•••'",
+  ],
   ['sent to ann@mail.example for orderId=o7@shop.example', 'sent to ••• for orderId=o7@shop.example'],
   ['password=capture note="not closed 41', 'password=••• note="•••'],
 ])('hides the other fields of %j', (line, hidden) => {

@@ -85,7 +85,7 @@ export const NEAR_SENTENCES: readonly (readonly [RegExp, string])[] = [
     'within 300 ms of ARROW',
   ],
   [
-    /\b(?:only|at most|exactly) once\b|\bonce (?:per|only|for each)\b|\bsingle[- ]use\b|\b(?:never|not)\b.*\btwice\b/iu,
+    /\b(?:only|at most|exactly) once\b|\bonce (?:per|only|for each)\b|\bsingle[- ]use\b|\b(?:never|not)\b.*\b(?:twice|more than once|a second time)\b|\bno (?:duplicate|double)/iu,
     'once per FIELD',
   ],
   [

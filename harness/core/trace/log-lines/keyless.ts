@@ -7,7 +7,7 @@ import { partsOf } from './parts.ts';
 import { recordOf, type Sequence } from './streams.ts';
 import type { Target } from './targets.ts';
 
-/** The records to check, and how their runs are told apart. */
+/** The records to check, and what separates their runs. */
 export interface Runs {
   readonly sequences: readonly Sequence[];
   /** Each writer has runs of its own, as the replicas of one service do. */
