@@ -33,6 +33,7 @@ import {
 } from './verify.ts';
 import { usesVocabulary, vocabularyBinding } from './vocabulary.ts';
 import { bindingForLines } from './lines/binding.ts';
+import { studyOf } from './lines/study.ts';
 import { comment, scalar } from './yaml-text.ts';
 import { contractForAuditLog } from '../../sources/index.ts';
 
@@ -103,7 +104,7 @@ export function firstBinding(
 export function bindingFor(diagram: Diagram, sample: Sample, options: BindingTextOptions): BindingText {
   const { trace } = sample;
   if (trace.lines === undefined) return bindingForEvents(diagram, sample, options);
-  return bindingForLines(diagram, trace, trace.lines, options.isOneOfSeveral);
+  return bindingForLines(studyOf(diagram, trace, trace.lines.log), options.isOneOfSeveral);
 }
 
 function bindingForEvents(diagram: Diagram, sample: Sample, options: BindingTextOptions): BindingText {

@@ -46,3 +46,5 @@ export { completeBinding, judgeTogether, type Completed, type Judged } from './c
 export { bindScenarios, emptyBinding, type Bound } from './scenarios.ts';
 export { keyAttributesOf } from './key-attribute.ts';
 export { isNamingKey } from './attributes.ts';
+/** @internal */
+export * from './lines/index.ts';

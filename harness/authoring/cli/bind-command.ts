@@ -3,7 +3,7 @@ import { compileContract } from '../../sources/index.ts';
 import { inlineReferences, NEEDS_REVIEW } from '../../core/contract/index.ts';
 import { printable, type Diagnostic, type Read } from '../../core/base/diagnostics/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
-import { isAuditLog, type Trace } from '../../core/trace/index.ts';
+import { isAuditLog, type Log, type Trace } from '../../core/trace/index.ts';
 import {
   bindingFor,
   bindScenarios,
@@ -13,12 +13,15 @@ import {
   type Bound,
   type Completed,
   type Judged,
+  type LogProposal,
 } from '../bind/index.ts';
 import { findBindingFile } from '../../cli/binding-file.ts';
 import { exists, outputProblem, problem, readText, type Problem } from '../../cli/files.ts';
 import { lockEntryOf } from '../../extras/calls/cli/lock-entry.ts';
 import { addToLock, type NewEntry } from '../../extras/calls/cli/write-lock.ts';
 import { writeOutput } from '../../cli/gate/write-output.ts';
+import { stopOnProblem } from '../../cli/stop.ts';
+import { bindLog, logSummary, nextAfterLog } from './bind-log.ts';
 import { bindingSummary, strengthLine, type Measured } from './generate/binding-summary.ts';
 import { checkableSampleOf, emptySample, fail, type CheckableSample } from './generate/sample-input.ts';
 import { withSample, type SampleOptions } from '../../cli/steps/sample.ts';
@@ -64,8 +67,10 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
   if (printDiagnostics(io, compiled.flatMap(compileErrors), sources)) return EXIT_AUTHOR_ERROR;
   const outputs = new Map<string, string>();
   for (const file of files) outputs.set(file, options.out ?? (await usualFileOf(file)));
+  // A log continues the binding that exists. Only a command is slow, and it never gives a log.
+  const early = { ...options, force: options.force === true || options.command === undefined };
   for (const out of outputs.values()) {
-    const refused = await refusalOf(out, options, [...sources.keys(), ...[options.trace ?? []].flat()]);
+    const refused = await refusalOf(out, early, [...sources.keys(), ...[options.trace ?? []].flat()]);
     if (refused !== null) return fail(io, refused);
   }
   const contracts = compiled.map(({ value }) => value);
@@ -74,7 +79,11 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
     { ...options, callsRequest: { contracts }, keepsRecording: true },
     sources.keys(),
     async (trace, { files: traceFiles }) => {
-      if (trace.events.length === 0 && (options.trace ?? trace.lines) === undefined)
+      const args = await argumentsOf(spec, files[0] ?? spec, options);
+      const job = { wanted, all, outputs, options, args, traceFiles };
+      if (trace.lines !== undefined) return bindToLog({ io, print }, job, trace, trace.lines.log);
+      for (const out of outputs.values()) stopOnProblem(io, await refusalOf(out, options, traceFiles));
+      if (trace.events.length === 0 && options.trace === undefined)
         return fail(io, emptySample([...outputs.values()].join(', ')));
       const sample = checkableSampleOf(trace, options.sampleEvents);
       const written: Completed[] = [];
@@ -102,10 +111,7 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
         io.out(summary);
         // In a folder, a diagram without a binding may match nothing, but one with a binding may not.
         if (files.length > 1 && bound.every(({ binding }) => binding.matched === 0)) continue;
-        // Checked again, since a trace folder or the traced command may have produced this file.
-        const text =
-          (await refusalOf(out, options, traceFiles)) ??
-          (own.length < count ? await merged(out, own, bound) : joined(bound));
+        const text = own.length < count ? await merged(out, own, bound) : joined(bound);
         const failed =
           typeof text === 'string' ? await writeOutput({ err: io.out }, out, { kind: 'draft', content: text }) : text;
         if (failed !== null) return fail(io, failed);
@@ -115,8 +121,6 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
       }
       const unlocked = await addToLock(io, entries);
       if (unlocked !== null) return fail(io, unlocked);
-      const binding = options.out === (await usualFileOf(files[0] ?? spec)) ? undefined : options.out;
-      const args = `${shellWord(spec)}${flagsText({ binding, diagram: options.diagram })} ${traceArguments(options)}`;
       io.out(`next: ${stepBeforeCheck(written)}${io.command} check ${args}\n`);
       if (mayNeedUpdate(written, trace))
         io.out(`if the code is right, see the edit that the diagram needs: ${io.command} update ${args}\n`);
@@ -124,6 +128,54 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
       return 0;
     },
   );
+}
+
+/** The arguments with which other commands find the same diagram, binding and trace. */
+async function argumentsOf(spec: string, file: string, options: BindOptions): Promise<string> {
+  const binding = [await usualFileOf(file), '-'].includes(String(options.out)) ? undefined : options.out;
+  return `${shellWord(spec)}${flagsText({ binding, diagram: options.diagram })} ${traceArguments(options)}`;
+}
+
+/** What one command binds. `outputs` has the binding of each file with `wanted` diagrams. */
+interface Job {
+  readonly wanted: readonly Diagram[];
+  readonly all: readonly Diagram[];
+  readonly outputs: ReadonlyMap<string, string>;
+  readonly options: BindOptions;
+  readonly args: string;
+  readonly traceFiles: readonly string[];
+}
+
+async function bindToLog(
+  { io, print }: { readonly io: Io; readonly print: Io['out'] },
+  { wanted, all, outputs, options, args, traceFiles }: Job,
+  trace: Trace,
+  log: Log,
+): Promise<number> {
+  const proposals: LogProposal[] = [];
+  for (const [file, out] of outputs) {
+    stopOnProblem(io, await refusalOf(out, { force: true }, traceFiles));
+    const task = {
+      diagrams: wanted.filter((diagram) => diagram.file === file),
+      isOneOfSeveral: all.filter((diagram) => diagram.file === file).length > 1,
+      source: (await exists(out)) ? out : await usualFileOf(file),
+      isForced: options.force === true,
+    };
+    const bound = await bindLog(task, trace, log);
+    if ('problem' in bound) return fail(io, bound);
+    const summary = bound.proposals.map((one) => logSummary(one, `${io.command} review ${args}`)).join('');
+    if (out === '-') {
+      print(bound.text);
+      io.err(summary);
+      return 0;
+    }
+    io.out(summary);
+    stopOnProblem(io, await writeOutput({ err: io.out }, out, { kind: 'draft', content: bound.text }));
+    io.out(`written: ${printable(out)}\n`);
+    proposals.push(...bound.proposals);
+  }
+  io.out(nextAfterLog(io, proposals, args));
+  return 0;
 }
 
 /** An entry that is not commented out. */
@@ -203,8 +255,6 @@ async function merged(
   return text ?? problem('CLI503', file, message, 'fix the file first, or use --out - to print the new binding');
 }
 
-/** `update` cannot redraw a diagram from an audit log or from log lines. */
+/** `update` cannot redraw a diagram from an audit log. */
 const mayNeedUpdate = (written: readonly Completed[], trace: Trace): boolean =>
-  !isAuditLog(trace) &&
-  trace.lines === undefined &&
-  written.some(({ binding }) => binding.sample?.outcome === 'violates');
+  !isAuditLog(trace) && written.some(({ binding }) => binding.sample?.outcome === 'violates');

@@ -21,7 +21,7 @@ export function actions(review: Review, arrows: readonly Selectable[], { rounds 
   const enabledIf = (count: number): Markup => (count > 0 ? NOTHING : html`disabled`);
   return html`<span id="progress" class="tone ${tone}" data-left="${left}">${progress}${proviso}</span>
     <button id="confirm" data-answers="${jsonAttribute(guesses)}" ${enabledIf(guesses.length)}>
-      Confirm all good guesses (${guesses.length})
+      ${review.diagrams[0]?.log === undefined ? 'Confirm all good guesses' : 'Accept all proposals'} (${guesses.length})
     </button>
     <button id="undo" ${enabledIf(unsaved.length)}>Undo</button>
     <button id="save" ${enabledIf(unsaved.length)}>Save ${unsaved.join(' and ')}</button>`;

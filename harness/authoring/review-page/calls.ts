@@ -35,7 +35,7 @@ export const arrowTitle = ({ from, to, text }: ReviewedArrow): string =>
   shortened(withoutBreaks(`${from} → ${to}${text === '' ? '' : `: ${text}`}`), TEXT_MAX);
 
 /** The heading of the selected arrow. */
-const questionHeading = (arrow: ReviewedArrow): Markup =>
+export const questionHeading = (arrow: ReviewedArrow): Markup =>
   html`<h2 id="question">${arrowTitle(arrow)} <span class="muted">line ${arrow.line}</span></h2>`;
 
 /** The ways to answer for an arrow. */

@@ -97,8 +97,8 @@ export function reviewDocument(): string {
       </main>
       <footer>
         <kbd>↑</kbd> <kbd>↓</kbd> move <kbd>Enter</kbd> choose <kbd>Esc</kbd> back to the diagram
-        <kbd>1–5</kbd> candidate <kbd>n</kbd> not a call <kbd>/</kbd> search <kbd>r</kbd> remedies <kbd>u</kbd> undo
-        <kbd>s</kbd> save · * marks an unsaved answer
+        <kbd>1–5</kbd> candidate <kbd>n</kbd> not a call, or not logged <kbd>/</kbd> search <kbd>r</kbd> remedies
+        <kbd>u</kbd> undo <kbd>s</kbd> save · * marks an unsaved answer
       </footer>
       ${verbatim(`<script>${REVIEW_SOURCES.script}</script>`)}
     </body>

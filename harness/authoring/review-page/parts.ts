@@ -10,6 +10,7 @@ import { specHead } from '../../report/summary.ts';
 import { actions } from './actions.ts';
 import { answerPanel, arrowTitle, foundList, guessList, pathList } from './calls.ts';
 import { failureParts } from './failure.ts';
+import { foundLines, LOG_CAPTION, logAnswerPanel, logRun } from './log.ts';
 import { isGoodGuess, isRed, isUnsettled, select, selectableArrows, type Selectable } from './selection.ts';
 import type { PageParts, PageSources, PageState, ReviewView, Selection } from './types.ts';
 
@@ -51,8 +52,9 @@ export async function reviewParts(view: ReviewView, state: PageState, sources: P
     details: detailList(shown),
     guesses: guessList(arrows.filter(isGoodGuess)),
     paths: pathList(shown.paths),
-    ...questionParts(selected, state, sources),
-    ...(await failureParts(spec, own, selection, sources)),
+    ...(shown.log === undefined
+      ? { ...questionParts(selected, state, sources), ...(await failureParts(spec, own, selection, sources)) }
+      : { ...logParts(selected, state, sources), paths: logRun(shown, shown.log) }),
   };
   return { parts: markupOf(parts), selection };
 }
@@ -73,6 +75,15 @@ function questionParts(selected: Selectable | undefined, state: PageState, { sea
   return {
     answer: answerPanel(selected, isAnswered(state, selected)),
     ...(state.search !== undefined && { found: foundList(search(state.search), state.search) }),
+  };
+}
+
+function logParts(selected: Selectable | undefined, state: PageState, { search }: PageSources): Parts {
+  return {
+    caption: LOG_CAPTION,
+    guesses: NOTHING,
+    ...(selected !== undefined && { answer: logAnswerPanel(selected, isAnswered(state, selected)) }),
+    ...(state.search !== undefined && { found: foundLines(search(state.search)) }),
   };
 }
 

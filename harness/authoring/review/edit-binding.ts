@@ -44,7 +44,7 @@ export function withAnswers(
 }
 
 /** Cuts out the diagram's document, or starts one at the end. The functions below edit that text. */
-function ownDocument(
+export function ownDocument(
   text: string,
   diagram: Diagram,
   isOneOfSeveral: boolean,
@@ -81,6 +81,15 @@ function ownDocument(
 
 /** The keys of an entry that say what its arrow means. An answer replaces them, and keeps the others. */
 const MEANING_KEYS = ['match', 'fold', 'absent', 'unobservable'];
+/** A pattern stays beside a `line`, since one binding may serve a log and another trace. */
+const LINE_KEYS = ['line', 'untested', 'absent', 'unobservable'];
+
+const keysReplacedBy = (given: Fields): readonly string[] =>
+  'line' in given || 'untested' in given ? LINE_KEYS : MEANING_KEYS;
+
+/** An entry as a map. */
+const detailsOf = (value: unknown): Fields =>
+  typeof value === 'string' && !isUnchecked(value) ? { match: value } : fieldsOf(value);
 
 function withMessage(
   text: string,
@@ -93,8 +102,8 @@ function withMessage(
   const written = /^\{.*: .*\}$/su.test(value) ? fieldsOf(dataOf(value)) : {};
   const given = Object.keys(written).length > 0 ? written : { match: value };
   const isOmitted = isUnchecked(value) || 'absent' in given || 'unobservable' in given;
-  const kept = Object.entries(isOmitted ? {} : fieldsOf(old?.value)).filter(
-    ([name]) => !MEANING_KEYS.includes(name) && !(name in given),
+  const kept = Object.entries(isOmitted ? {} : detailsOf(old?.value)).filter(
+    ([name]) => !keysReplacedBy(given).includes(name) && !(name in given),
   );
   const merged = { ...given, ...Object.fromEntries(kept) };
   const whole = Object.keys(merged).join() === 'match' ? given['match'] : merged;
@@ -111,10 +120,9 @@ function withMessage(
     return setValue(text.slice(0, end) + text.slice(end).replace(GUESS_COMMENT, ''), path, whole);
   }
   const set = Object.entries(given).reduce((next, [name, one]) => setValue(next, [...path, name], one), text);
-  return MEANING_KEYS.filter((name) => !(name in given)).reduce(
-    (next, name) => deleteEntry(next, [...path, name]),
-    set,
-  );
+  return keysReplacedBy(given)
+    .filter((name) => !(name in given))
+    .reduce((next, name) => deleteEntry(next, [...path, name]), set);
 }
 
 const GUESS_COMMENT = /^[ \t]+#[ \t]*(?:no )?(?:guess|candidate).*/u;
@@ -130,7 +138,7 @@ interface Entry {
 }
 
 /** The most specific entry that selects the arrow. */
-function entryOf(text: string, addresses: Addresses, arrow: number): Entry | undefined {
+export function entryOf(text: string, addresses: Addresses, arrow: number): Entry | undefined {
   const entries = Object.entries(sectionOf(text, 'messages')).flatMap(([key, value]): Entry[] => {
     const { arrows = [], rank = 0 } = addresses.find(key) ?? {};
     const position = arrows.indexOf(arrow);
@@ -204,4 +212,5 @@ function dataOf(text: string): unknown {
 const fieldsOf = (value: unknown): Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value) ? { ...value } : {};
 const sectionOf = (text: string, section: string): Fields => fieldsOf(fieldsOf(dataOf(text))[section]);
-const lineBreakOf = (text: string): string => /\r?\n/u.exec(text)?.[0] ?? '\n';
+/** The line break that a text uses. */
+export const lineBreakOf = (text: string): string => /\r?\n/u.exec(text)?.[0] ?? '\n';

@@ -4,3 +4,5 @@ export { recordedCalls, suggestForCalls } from './calls.ts';
 export { withAnswers } from './edit-binding.ts';
 export { participantsOfAnswer, recordedSpans, searchOperations } from './search.ts';
 export { suggestForSpans } from './spans.ts';
+/** @internal */
+export * from './log-lines/index.ts';

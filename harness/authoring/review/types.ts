@@ -80,6 +80,36 @@ export interface ReviewedArrow {
   readonly isGoodGuess: boolean;
 }
 
+/** A line of a log. `call` is its text, `location` its number, and `testCount` the number of lines like it. */
+export interface LoggedLine extends TestedOperation {
+  /** The arrows that it is, or is proposed to be, by `ReviewedArrow.index`. */
+  readonly arrows: readonly number[];
+}
+
+/** A change to the binding that was tried on the log. */
+export interface LogOffer {
+  /** The answer that makes it. */
+  readonly name: string;
+  readonly lines: readonly string[];
+  /** What it means for the check, and the result of the sample with it. */
+  readonly effect: string;
+  readonly result: string;
+}
+
+/** What a log without senders and receivers shows for a diagram. */
+export interface LogReview {
+  readonly runs: number;
+  /** One of the runs. */
+  readonly run: readonly LoggedLine[];
+  /** One line of each kind that this run lacks, and the number of further kinds. */
+  readonly others: readonly LoggedLine[];
+  readonly omitted: number;
+  /** The result of the sample with all proposals, and its likeliest cause. */
+  readonly outlook: readonly string[];
+  readonly passes: boolean;
+  readonly offers: readonly LogOffer[];
+}
+
 /** One diagram, or one scenario of a diagram. */
 export interface DiagramReview {
   readonly file: string;
@@ -94,6 +124,7 @@ export interface DiagramReview {
   readonly strength: string;
   readonly arrows: readonly ReviewedArrow[];
   readonly paths: readonly RecordedPath[];
+  readonly log?: LogReview | undefined;
   /** As in a verdict. They are searched for once a diagram fails for another reason than missing answers. */
   readonly remedies?: readonly Remedy[] | undefined;
 }

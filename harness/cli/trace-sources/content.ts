@@ -39,7 +39,12 @@ export async function openContent(
     readOptions,
   );
   if (spans === undefined)
-    return openNative(native === undefined ? inputs : found.native, readOptions, [...diagnostics, ...unknown]);
+    return openNative(
+      native === undefined ? inputs : found.native,
+      readOptions,
+      [...diagnostics, ...unknown],
+      options.isSample === true,
+    );
   if (native === undefined) return openSpans(found.spans, diagnostics, await formatsOf(io), context);
   if (unknown[0] !== undefined) return { problem: unknown[0] };
   return problem(

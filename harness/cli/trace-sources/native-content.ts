@@ -25,6 +25,8 @@ import type { TraceContent } from './types.ts';
 import { UnreadableTrace } from '../../sources/event-files/index.ts';
 
 const HEAD_BYTES = 4096;
+/** More than the sample of a log keeps, so a log that is cut here never counts as ended. */
+const LOG_SAMPLE_BYTES = 5_000_000;
 const FILES_SHOWN = 5;
 const NO_EVENTS: Trace = { events: [], begun: false, ended: false };
 
@@ -33,6 +35,7 @@ export async function openNative(
   inputs: readonly ByteInput[],
   options: TraceReadOptions,
   earlier: readonly Diagnostic[],
+  isSample: boolean,
 ): Promise<TraceContent> {
   const sources = new Map<string, string>();
   const readAll = async (how: TraceReadOptions): Promise<Read<Trace>> => {
@@ -45,11 +48,15 @@ export async function openNative(
   };
   let loading: Promise<Read<Trace>> | undefined;
   const load = (): Promise<Read<Trace>> => (loading ??= readAll(options));
+  const loadSample = async (): Promise<Read<Trace>> => {
+    const start = await startOfLog(inputs, options);
+    return start === undefined ? load() : { ...start, diagnostics: [...earlier, ...start.diagnostics] };
+  };
   const withFields = (fields: FieldMap): TraceReadOptions => ({ ...options, fields: { ...options.fields, ...fields } });
   const [first] = inputs;
   if (first !== undefined && (await areStreamed(inputs)))
     return {
-      source: largeSource(first, inputs, load, earlier),
+      source: largeSource(first, inputs, isSample ? loadSample : load, earlier),
       sources,
       load,
       sample: () => sampleOf(first, options),
@@ -63,6 +70,15 @@ export async function openNative(
     sample: load,
     sampleWith: (fields) => readAll(withFields(fields)),
   };
+}
+
+/** The start of each file, if they are a log without senders and receivers. A sample needs no more of it. */
+async function startOfLog(inputs: readonly ByteInput[], options: TraceReadOptions): Promise<Read<Trace> | undefined> {
+  const bytesMax = Math.ceil(LOG_SAMPLE_BYTES / inputs.length);
+  const heads: { readonly source: string; readonly text: string }[] = [];
+  for (const input of inputs)
+    heads.push({ source: input.name, text: textOf(await headOf(bytesOf(input), bytesMax)).slice(0, bytesMax) });
+  return isLogOfLines(heads, withLimits(options)) ? readTraceTexts(heads, options) : undefined;
 }
 
 async function areStreamed(inputs: readonly ByteInput[]): Promise<boolean> {

@@ -1,147 +1,79 @@
-/** The text of a binding for a log's lines. */
+/** The text of the entries for a log's lines. */
 import { counted } from '../../../core/base/text/index.ts';
-import { maskText } from '../../../core/base/secrets/index.ts';
-import { addressesOf, addressOf, NEEDS_REVIEW } from '../../../core/contract/index.ts';
-import type { Diagram } from '../../../core/diagram/index.ts';
-import { byShape, stampRangeIn, type LogRecord } from '../../../core/trace/index.ts';
+import { NEEDS_REVIEW } from '../../../core/contract/index.ts';
+import { alarmFinder } from '../../../core/trace/index.ts';
 import { comment, scalar } from '../yaml-text.ts';
-import type { Choice, LogSample } from './choices.ts';
-import type { Plan } from './plans.ts';
-import { phraseWithKey, type RunKey } from './run-keys.ts';
+import { entryOf, proposedEntry, type Plan, type LogProposal } from './proposal.ts';
+import type { Step } from './steps.ts';
+import type { Study } from './study.ts';
+import type { Line } from './templates.ts';
+import type { Entry } from './trials.ts';
 
-/** One possible binding. */
-export interface Draft {
-  readonly plans: readonly Plan[];
-  /** By plan. */
-  readonly chosen: readonly (Choice | undefined)[];
-  readonly key: RunKey | undefined;
+/** The value of a step under `messages`, and the comments that stand below it. */
+export interface EntryText {
+  readonly step: Step;
+  readonly value: string;
+  readonly comments: readonly string[];
 }
 
-const OTHERS_SHOWN = 4;
-const ANSWERED = 'the log has this request only when it is answered';
-
-/** The lines of the binding. A `trial` has the likeliest line in place of `needs review`, and no comments. */
-export function bindingLines(
-  draft: Draft,
-  diagram: Diagram,
-  sample: LogSample,
-  use: 'trial' | 'file',
-): readonly string[] {
-  const { plans, chosen, key } = draft;
-  const valueOf = (choice: Choice): string => lineValue(phraseWithKey(choice, key), sample);
-  const linesOf = (choice: Choice): readonly LogRecord[] =>
-    phrasesOf(phraseWithKey(choice, key), sample).flatMap((one) => sample.linesWith(one));
-  const taken = new Set(chosen.flatMap((one, at) => (one && plans[at]?.kind === 'found' ? linesOf(one) : [])));
-  const belowOf = (plan: Plan, choice: Choice | undefined): readonly string[] =>
-    plan.kind === 'found'
-      ? untakenOf(plan, taken, sample)
-      : plan.kind === 'unseen'
-        ? []
-        : candidatesOf(plan, choice, valueOf, sample);
-  const entries = plans.flatMap((plan, at) => {
-    const choice = chosen[at];
-    const value =
-      use === 'trial' ? trialValue(plan, choice && valueOf(choice)) : fileValue(plan, choice && valueOf(choice));
-    const lines = addressesFor(plan, diagram).map((address) => `  ${scalar(address)}: ${value}`);
-    return use === 'trial'
-      ? lines
-      : ['', ...headOf(plan, sample, choice && linesOf(choice)), ...lines, ...belowOf(plan, choice)];
-  });
-  return [...(key === undefined ? [] : keyLines(key)), 'messages:', ...entries.slice(Number(use === 'file'))];
-}
-
-const keyLines = ({ name, values, prefix }: RunKey): readonly string[] => [
-  comment(
-    `REVIEW: each value of ${name} is one run, such as ${maskText(`${name}=${[...values].slice(0, 1).join().slice(prefix.length)}`)}.`,
-  ),
-  `parameters: { ${scalar(name)}: ${scalar(name)} }`,
-  `instance: ${scalar(name)}`,
-  '',
-];
-
-const trialValue = (plan: Plan, value: string | undefined): string =>
-  value ?? (plan.kind === 'open' ? '{ unobservable: not in this log }' : fileValue(plan, value));
-
-function fileValue({ kind, message }: Plan, value: string | undefined): string {
-  switch (kind) {
-    case 'found':
-      return String(value);
-    case 'open':
-      return NEEDS_REVIEW;
-    case 'unseen':
-      return `{ line: ${quotedPhrase(message.words)} }`;
-    case 'answered':
-      return `{ unobservable: ${ANSWERED} }`;
-  }
-}
-
-/** A path may have a query in other lines. */
-function phrasesOf(phrase: string, sample: LogSample): readonly string[] {
-  const withQuery = phrase.replace(/(?<=(?:^|[\s*"])\/[^\s*"?]*)(?: \*|")/, '?*');
-  return withQuery !== phrase && sample.linesWith(withQuery).length > 0 ? [phrase, withQuery] : [phrase];
-}
-
-function lineValue(phrase: string, sample: LogSample): string {
-  const phrases = phrasesOf(phrase, sample).map(quotedPhrase);
-  return `{ line: ${phrases.length > 1 ? `[${phrases.join(', ')}]` : phrases.join()} }`;
-}
+/** The comments below an entry that `bind` and `review` write, and so may replace. */
+export const OWN_COMMENT =
+  /^ *#(?: {3}\{ (?:line|unobservable|untested): | {7}(?:\d+ lines?\b|CAUTION, |no line fits))/;
 
 const quotedPhrase = (phrase: string): string =>
   /\p{C}/u.test(phrase) ? scalar(phrase) : `'${phrase.replaceAll("'", "''")}'`;
 
-/** The label, if it selects only arrows of this message. */
-function addressesFor({ message: { arrows } }: Plan, diagram: Diagram): readonly string[] {
-  const addresses = addressesOf(diagram);
-  const isOwn = (address: string): boolean =>
-    addresses.find(address)?.arrows.every((one) => arrows.includes(one)) === true;
-  const addressFor = (arrow: number): string => {
-    const { text = '', at } = diagram.messages[arrow] ?? {};
-    return (
-      [text.replace(/\s+/gu, ' ').trim(), addressOf(diagram, arrow)].find((one) => one !== '' && isOwn(one)) ??
-      `line ${at?.line}`
-    );
+/** An entry as YAML on one line. */
+export function printEntry(entry: Entry): string {
+  if (!('line' in entry)) return `{ ${Object.entries(entry).flat().join(': ')} }`;
+  const { line } = entry;
+  return `{ line: ${typeof line === 'string' ? quotedPhrase(line) : `[${line.map(quotedPhrase).join(', ')}]`} }`;
+}
+
+/** The lines of the sample that an entry takes. */
+export const linesOfEntry = (entry: Entry | undefined, { phrases }: Study): readonly Line[] =>
+  entry !== undefined && 'line' in entry ? phrases.linesWith([entry.line].flat()) : [];
+
+/** An entry that is in force, with one of its lines. */
+export const answerText = (step: Step, entry: Entry, study: Study): EntryText => ({
+  step,
+  value: printEntry(entry),
+  comments: notesOn(entry, step, study),
+});
+
+/** The confirmed entry of an open step, or else `needs review` with the likeliest entries. */
+export function openText(plan: Plan, proposal: LogProposal): EntryText {
+  const { step, choices, isConfirmed, suggestion } = plan;
+  const { study } = proposal;
+  const proposed = proposedEntry(plan, proposal);
+  if (isConfirmed && proposed !== undefined) return answerText(step, proposed, study);
+  const others = choices.slice(Number(suggestion === 'line')).map(({ statement }) => entryOf([statement], proposal));
+  const listed = [proposed ?? [], others]
+    .flat()
+    .flatMap((entry) => [`  #   ${printEntry(entry)}`, ...notesOn(entry, step, study)]);
+  return {
+    step,
+    value: NEEDS_REVIEW,
+    comments: [...(proposed === undefined ? [note('no line fits well')] : []), ...listed],
   };
-  return [...new Set(arrows.map(addressFor))];
 }
 
-function headOf({ kind, shown }: Plan, sample: LogSample, lines: readonly LogRecord[] = []): readonly string[] {
-  const below = shown.length > 0 ? 'one of the lines below, or by ' : '';
-  const heads = {
-    found: linesLike(lines, sample),
-    open: `Replace "${NEEDS_REVIEW}" by ${below}{ unobservable: REASON }.`,
-    unseen: 'REVIEW: no line of the sample has this label. Correct the phrase if the log has other words.',
-    answered: 'REVIEW: if another line is written when this request arrives, use that one.',
-  };
-  return [comment(heads[kind], 2)];
+const note = (text: string): string => comment(text, 2).replace('# ', '#       ');
+
+/** The lines of an entry that have a negation or an error, of which the arrow says nothing. */
+export function alarmedLines(entry: Entry | undefined, { target }: Step, study: Study): readonly Line[] {
+  const alarmIn = alarmFinder(target.meaning);
+  return linesOfEntry(entry, study).filter(({ record }) => alarmIn(record) !== undefined);
 }
 
-/** The lines to choose from, each with its entry. */
-const candidatesOf = (
-  { shown }: Plan,
-  choice: Choice | undefined,
-  valueOf: (one: Choice) => string,
-  sample: LogSample,
-): readonly string[] =>
-  [...new Set([choice ?? [], shown].flat())].slice(0, OTHERS_SHOWN).flatMap((one) => {
-    const { lines, alarmed } = one;
-    const notes = [
-      linesLike(lines, sample),
-      ...(alarmed.length > 0 ? [`CAUTION, a negation or an error in ${linesLike(alarmed, sample)}`] : []),
-    ];
-    return [`  #   ${valueOf(one)}`, ...notes.map((note) => comment(note, 2).replace('# ', '#       '))];
-  });
-
-/** The lines that have the label, and that no arrow takes. Those with a negation or an error come first. */
-function untakenOf({ shown }: Plan, taken: ReadonlySet<LogRecord>, sample: LogSample): readonly string[] {
-  const left = [...new Set([...shown.flatMap(({ alarmed }) => alarmed), ...shown.flatMap(({ lines }) => lines)])];
-  return byShape(left.filter((line) => !taken.has(line)))
-    .slice(0, OTHERS_SHOWN)
-    .map((lines) => comment(`REVIEW: not taken: ${linesLike(lines, sample)}`, 2));
-}
-
-function linesLike(lines: readonly LogRecord[], sample: LogSample): string {
-  const [{ source, line, text } = { source: '', line: 0, text: '' }] = lines;
-  const stamp = stampRangeIn(text);
-  const said = stamp !== undefined && stamp.start < 2 ? text.slice(stamp.end).replace(/^[\]:]/, '') : text;
-  return `${counted(lines.length, 'line')}${lines.length === 1 ? ',' : ' such as'} ${source}:${line}: ${sample.quote(said).replaceAll('\t', ' ')}`;
+function notesOn(entry: Entry, step: Step, study: Study): readonly string[] {
+  const linesLike = (lines: readonly Line[]): readonly string[] =>
+    lines.slice(0, 1).map((first) => {
+      const { source, line } = first.record;
+      return `${counted(lines.length, 'line')}${lines.length === 1 ? ',' : ' such as'} ${source}:${line}: ${study.quote(first)}`;
+    });
+  const cautions = linesLike(alarmedLines(entry, step, study)).map(
+    (text) => `CAUTION, a negation or an error in ${text}`,
+  );
+  return [...linesLike(linesOfEntry(entry, study)), ...cautions].map(note);
 }

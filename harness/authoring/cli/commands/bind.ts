@@ -13,7 +13,10 @@ export function addBindCommand(program: Command, run: Run): void {
     .argument('<diagram>', 'file or folder with diagrams')
     .option('--out <file>', 'file to write, or - to print (default: next to the diagram)', once)
     .option('--diagram <name>', 'bind only this diagram, and keep the other bindings', once)
-    .option('--force', 'replace an existing binding, and keep a copy as FILE.bak')
+    .option(
+      '--force',
+      'replace an existing binding, and keep a copy as FILE.bak; with a log, it is otherwise continued',
+    )
     .option(
       '--search-width <n>',
       'candidate mappings to keep after each arrow; a fifth as many repairs are tried (default: 200)',

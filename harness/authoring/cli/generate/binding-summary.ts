@@ -5,7 +5,8 @@ import type { Diagram } from '../../../core/diagram/index.ts';
 import type { Strength } from '../../strength/index.ts';
 import { callCountText } from '../../../report/index.ts';
 
-const listLines = (label: string, lines: readonly number[] = []): readonly string[] =>
+/** For example `never seen: lines 3, 4`. Empty without lines. */
+export const listLines = (label: string, lines: readonly number[] = []): readonly string[] =>
   lines.length === 0 ? [] : [`${label}: line${lines.length === 1 ? '' : 's'} ${lines.join(', ')}`];
 
 /** The result of checking the sample, and the first problem if there is one. */

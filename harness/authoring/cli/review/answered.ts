@@ -1,7 +1,7 @@
 /** Puts answers into the bindings, in memory. A binding is read anew each time, so edits by hand are kept. */
 import { hasPendingRules, withPendingRules } from '../../bind/index.ts';
 import { bindingKeyOf, withAnswers, type Reviewed } from '../../review/index.ts';
-import type { Answer } from '../../review/index.ts';
+import type { Answer, ReviewedArrow } from '../../review/index.ts';
 import { groupBy } from '../../../core/base/collections/index.ts';
 import { unsettledArrows } from '../../../core/verdict/index.ts';
 import { exists, readText } from '../../../cli/files.ts';
@@ -15,31 +15,56 @@ export interface Refusal {
 }
 
 /** Any arrow can be answered, also one that `view` does not list because only another answer makes it a call. */
-export async function answered(
-  view: View,
-  answers: readonly Answer[],
-  { sample, evidence }: Views,
-): Promise<Project | Refusal> {
+export async function answered(view: View, answers: readonly Answer[], views: Views): Promise<Project | Refusal> {
   let { project } = view;
   const byDiagram = groupBy(answers, ({ diagram }) => diagram);
   for (const at of new Set([...byDiagram.keys(), ...dueForRules(view)])) {
     const own = byDiagram.get(at) ?? [];
     const spec = view.specs[at];
-    const { binding = '', arrows = [] } = view.review.diagrams[at] ?? {};
     if (spec === undefined || own.some(({ arrow }) => spec.diagram.messages[arrow] === undefined))
       return { error: 'there is no such arrow; reload the page' };
-    const { diagram } = spec;
-    const keyed = own
-      .flatMap((one) => evidence.of(spec).complete(spec, one, arrows))
-      .map((one) => ({ ...one, key: bindingKeyOf(diagram, one.arrow) }));
-    const text = project.diagrams.editedTexts?.get(binding) ?? ((await exists(binding)) ? await readText(binding) : '');
-    const isOneOfSeveral = (view.loaded.documented ?? []).filter(({ file }) => file === diagram.file).length > 1;
-    const edited =
-      typeof text === 'string' ? withAnswers(withVocabulary(text, spec), diagram, isOneOfSeveral, keyed) : null;
-    if (edited === null) return { error: `${binding} cannot be read as YAML; fix it first` };
-    project = withTexts(project, [[binding, withPendingRules(diagram, edited, sample)]]);
+    const arrows = view.review.diagrams[at]?.arrows ?? [];
+    const edited = await withBinding({ ...view, project }, at, (file) =>
+      views.log === undefined ? withCalls(file, { spec, arrows }, own, views) : views.log.withAnswers(file, spec, own),
+    );
+    if ('error' in edited) return edited;
+    project = edited;
   }
   return project;
+}
+
+/** The text of a binding. `isOneOfSeveral`: its diagram's file has other diagrams. */
+interface BindingFile {
+  readonly text: string;
+  readonly isOneOfSeveral: boolean;
+}
+
+/** The project with the binding of one diagram edited. `edit` returns null if that is not valid YAML. */
+export async function withBinding(
+  { project, review, loaded }: View,
+  at: number,
+  edit: (file: BindingFile) => string | Refusal | null,
+): Promise<Project | Refusal> {
+  const { binding = '', file } = review.diagrams[at] ?? {};
+  const text = project.diagrams.editedTexts?.get(binding) ?? ((await exists(binding)) ? await readText(binding) : '');
+  const isOneOfSeveral = (loaded.documented ?? []).filter((one) => one.file === file).length > 1;
+  const edited = typeof text === 'string' ? edit({ text, isOneOfSeveral }) : null;
+  if (typeof edited === 'string') return withTexts(project, [[binding, edited]]);
+  return edited ?? { error: `${binding} cannot be read as YAML; fix it first` };
+}
+
+function withCalls(
+  { text, isOneOfSeveral }: BindingFile,
+  { spec, arrows }: { readonly spec: Reviewed; readonly arrows: readonly ReviewedArrow[] },
+  answers: readonly Answer[],
+  { sample, evidence }: Views,
+): string | null {
+  const { diagram } = spec;
+  const keyed = answers
+    .flatMap((one) => evidence.of(spec).complete(spec, one, arrows))
+    .map((one) => ({ ...one, key: bindingKeyOf(diagram, one.arrow) }));
+  const edited = withAnswers(withVocabulary(text, spec), diagram, isOneOfSeveral, keyed);
+  return edited === null ? null : withPendingRules(diagram, edited, sample);
 }
 
 /** A diagram with a binding has the vocabulary only if the binding names it. */

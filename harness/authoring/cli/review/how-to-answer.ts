@@ -9,12 +9,13 @@ import { traceArguments } from '../../../cli/trace-input.ts';
 import { PLACEHOLDER } from './given-answers.ts';
 import { addressOf, questionsOf, type Question } from './questions.ts';
 
-type Flags = Pick<SpecOptions, 'diagram'> & SampleOptions;
+type Flags = Pick<SpecOptions, 'diagram' | 'binding'> & SampleOptions;
 
 /** `review` with these diagrams. A test command is not repeated, since its recording is kept. */
 export function reviewCommandLine(io: Io, named: readonly string[], flags: Flags): string {
-  const { config, diagram, sampleEvents, trace, endpoint } = flags;
+  const { config, binding, diagram, sampleEvents, trace, endpoint } = flags;
   const settings = {
+    binding,
     diagram,
     'no-config': config === false,
     config,

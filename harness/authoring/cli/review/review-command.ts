@@ -15,11 +15,12 @@ import type { Flags } from '../../../cli/steps/flags.ts';
 import { withRecording, type RecordingSettings } from '../../../cli/steps/recording.ts';
 import type { Settings } from '../../../cli/steps/settings.ts';
 import { stopOnErrors, stopOnProblem } from '../../../cli/stop.ts';
-import { refusalOfLines } from '../log-lines.ts';
+import { sampleTraceOf } from '../../bind/index.ts';
 import { testCommand } from '../../../cli/test-command.ts';
 import { hasTraceSource } from '../../../cli/trace-input.ts';
 import { isCurrent, keptRecording, type KeptRecording } from '../../../extras/calls/cli/kept-recording.ts';
 import { reviewCommandLine } from './how-to-answer.ts';
+import { reviewLogInTerminal } from './log-terminal.ts';
 import { loadSelected } from './named-diagram.ts';
 import { Session } from './session.ts';
 import { reviewInTerminal, type TerminalOptions } from './terminal.ts';
@@ -59,14 +60,16 @@ export async function reviewCommand(
   const { kept, warnings, rerun } = source;
   return withRecording(io, loaded, { ...source.recording, isSample: true }, async (recording) => {
     const recorded = await readSample(io, recording, flags.sampleEvents);
-    stopOnProblem(io, refusalOfLines('review', recorded.trace));
-    const project = projectOf({ ...recorded, trace: source.prepare(recorded.trace) }, { ...settings, rerun });
+    const { lines } = recorded.trace;
+    const trace = lines === undefined ? source.prepare(recorded.trace) : sampleTraceOf(recorded.trace, lines.log);
+    const project = projectOf({ ...recorded, trace }, { ...settings, rerun });
     const isFresh = source.isCurrent && recording.errors.length === 0;
     const read = await diagramsFor(project.trace, loaded);
     const session = new Session({ project, loaded: read, selects, warnings, isCurrent: isFresh });
     if (flags.page === true) return serve(io, session, flags.port, print);
     const command = reviewCommandLine(io, named, flags);
-    return reviewInTerminal({ io, print, kept, command, linesUsed }, session, flags);
+    const inTerminal = lines === undefined || flags.setAside === true ? reviewInTerminal : reviewLogInTerminal;
+    return inTerminal({ io, print, kept, command, linesUsed }, session, flags);
   });
 }
 

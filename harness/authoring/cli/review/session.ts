@@ -1,15 +1,17 @@
 /** Checks the user's answers and remedies against a recording, and saves them. */
 import { searchOperations, type Answer, type TestedOperation } from '../../review/index.ts';
+import type { LogProposal } from '../../bind/index.ts';
 import { getOrCompute } from '../../../core/base/collections/index.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
 import type { Choices, Offered, PageSources, ReviewView, Round } from '../../review-page/index.ts';
 import { exists, readText } from '../../../cli/files.ts';
 import type { FileChange } from '../remedies/changes.ts';
+import { SET_ASIDE } from '../remedies/set-aside.ts';
 import { withDiagrams, type Project } from '../remedies/project.ts';
 import { projectFolder } from '../../../cli/gate/load-config.ts';
 import type { LoadedSpecs } from '../../../cli/specs.ts';
 import { writeChanges } from '../update/write-changes.ts';
-import { answered, type Refusal } from './answered.ts';
+import { answered, withBinding, type Refusal } from './answered.ts';
 import { writeLock, type Saved } from './lock.ts';
 import { offeredFor, remedied } from './remedies.ts';
 import { sourceReader } from '../../../extras/calls/cli/source-lines.ts';
@@ -53,6 +55,12 @@ export class Session {
     return this.#saved;
   }
 
+  /** For a log: the proposal for each diagram of the saved view. */
+  get proposals(): readonly LogProposal[] {
+    const { specs, loaded } = this.#saved;
+    return specs.flatMap((spec) => this.#views.log?.proposalOf(spec, loaded) ?? []);
+  }
+
   /** The review as it would be with these choices. It writes nothing. */
   readonly view = async (choices: Choices): Promise<PageView | Refusal> => {
     const view = await this.#apply(choices);
@@ -65,7 +73,7 @@ export class Session {
 
   /** The recorded operations that have these words. */
   readonly search = (text: string): readonly TestedOperation[] =>
-    searchOperations((this.#operations ??= this.#views.operationsFor(this.#saved.specs)), text);
+    searchOperations((this.#operations ??= this.#views.operationsFor(this.#saved)), text);
 
   /** Writes the choices, and updates the lock. */
   readonly save = async (choices: Choices): Promise<Saved> => {
@@ -124,7 +132,12 @@ export class Session {
   async #withRemedy(view: View, { diagram, rule }: Round): Promise<View | Refusal> {
     const spec = view.specs[diagram];
     if (spec === undefined) return { error: 'there is no such diagram; reload the page' };
-    const project = await remedied(view.project, spec.verdict, rule);
+    const { log } = this.#views;
+    const missing = { error: `"${rule}" is not offered here; an offer needs an answer for every arrow, and must help` };
+    const project =
+      log === undefined || rule === SET_ASIDE.name
+        ? await remedied(view.project, spec.verdict, rule)
+        : await withBinding(view, diagram, (file) => log.withOffer(file, spec, rule) ?? missing);
     return 'error' in project ? project : this.#load(project);
   }
 

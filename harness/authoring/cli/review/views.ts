@@ -1,6 +1,6 @@
 /** Reviews one version of a project: checks its recording, and finds the candidates of its arrows. */
 import { sampleOf, type Sample } from '../../bind/index.ts';
-import { reviewArrows } from '../../review/index.ts';
+import { logArrows, loggedLine, logReview, reviewArrows } from '../../review/index.ts';
 import type { DiagramReview, Reviewed, Suggestions, TestedOperation } from '../../review/index.ts';
 import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { maskData } from '../../../core/base/secrets/index.ts';
@@ -13,6 +13,7 @@ import type { Project } from '../remedies/project.ts';
 import type { LoadedSpecs } from '../../../cli/specs.ts';
 import { checkRecorded } from '../../../cli/steps/verdict.ts';
 import { evidenceIn, type EvidenceTable } from './evidence.ts';
+import { LogEvidence } from './log-evidence.ts';
 import { detailsOf, reviewedOf, strengthOfSpec } from './judge.ts';
 
 /** A review with its origin. `specs` has the diagrams that it shows, and `all` every one of `loaded`. */
@@ -23,10 +24,15 @@ export interface View extends ReviewView {
   readonly project: Project;
 }
 
+/** So many kinds of line can be searched. */
+const LINES_MAX = 1_000;
+
 /** The views of one recording. */
 export class Views {
   readonly sample: Sample;
   readonly evidence: EvidenceTable;
+  /** If the recording is a log without senders and receivers. */
+  readonly log: LogEvidence | undefined;
   readonly #trace: Trace;
   readonly #warnings: readonly string[];
   readonly #selects: (diagram: Diagram) => boolean;
@@ -36,6 +42,7 @@ export class Views {
   constructor(trace: Trace, warnings: readonly string[], selects: (diagram: Diagram) => boolean) {
     this.sample = sampleOf(trace);
     this.evidence = evidenceIn(this.sample);
+    this.log = trace.lines && new LogEvidence(trace, trace.lines.log);
     this.#trace = trace;
     this.#warnings = warnings;
     this.#selects = selects;
@@ -45,22 +52,22 @@ export class Views {
     const loaded = withLocks(read);
     const { specs: all, exitCode } = reviewedOf(checkRecorded(loaded, project, { ...project.gate, timelines: true }));
     const specs = all.filter(({ diagram }) => this.#selects(diagram));
-    const diagrams = specs.map((spec) => this.#reviewOf(spec, project));
+    const diagrams = specs.map((spec) => this.#reviewOf(spec, project, loaded));
     return { review: { v: 1, exitCode, warnings: this.#warnings, diagrams }, specs, all, loaded, project };
   }
 
   /** Every recorded operation that an arrow of these diagrams may mean. */
-  operationsFor(specs: readonly Reviewed[]): readonly TestedOperation[] {
+  operationsFor({ specs, loaded }: View): readonly TestedOperation[] {
+    const [proposal] = specs.flatMap((spec) => this.log?.proposalOf(spec, loaded) ?? []);
+    if (proposal !== undefined)
+      return proposal.study.statements.all.slice(0, LINES_MAX).map(({ example }) => loggedLine(example, proposal));
     const used = new Set(specs.map(this.evidence.of));
     return maskData(this.evidence.all.filter((one) => used.has(one)).flatMap((one) => one.operations()));
   }
 
-  #reviewOf(spec: Reviewed, { diagrams }: Project): DiagramReview {
-    const { diagram, contract, verdict } = spec;
-    const costly = getOrCompute(this.#costly, JSON.stringify({ ...contract, lock: undefined }), () => ({
-      suggestions: masked(this.#suggest(spec)),
-      strength: strengthOfSpec(spec, this.#trace),
-    }));
+  #reviewOf(spec: Reviewed, { diagrams }: Project, loaded: LoadedSpecs): DiagramReview {
+    const { diagram, verdict } = spec;
+    const proposal = this.log?.proposalOf(spec, loaded);
     return {
       file: diagram.file,
       name: diagram.name,
@@ -68,10 +75,22 @@ export class Views {
       result: specHead(verdict).word,
       details: detailsOf(spec),
       calls: callCountOf(verdict.arrows),
-      strength: costly.strength,
-      arrows: reviewArrows(spec, costly.suggestions),
-      paths: costly.suggestions.paths,
+      ...(proposal === undefined
+        ? this.#arrowsOf(spec)
+        : { strength: '', arrows: logArrows(proposal), paths: [], log: logReview(proposal) }),
     };
+  }
+
+  #arrowsOf(spec: Reviewed): Pick<DiagramReview, 'strength' | 'arrows' | 'paths'> {
+    const { suggestions, strength } = getOrCompute(
+      this.#costly,
+      JSON.stringify({ ...spec.contract, lock: undefined }),
+      () => ({
+        suggestions: masked(this.#suggest(spec)),
+        strength: strengthOfSpec(spec, this.#trace),
+      }),
+    );
+    return { strength, arrows: reviewArrows(spec, suggestions), paths: suggestions.paths };
   }
 
   #suggest(spec: Reviewed): Suggestions {

@@ -75,7 +75,7 @@ export async function updateCommand(
     const { maxPartitionEvents = recording.kind.eventsMax.update } = flags;
     const recorded = await readRecording(recording, maxPartitionEvents);
     stopOnErrors(io, recorded.diagnostics, recording.sources);
-    stopOnProblem(io, refusalOfLines('update', recorded.trace));
+    stopOnProblem(io, refusalOfLines(recorded.trace));
     const refusal = refuseLarge(recorded, maxPartitionEvents) ?? refuseIncomplete(recording, recorded.diagnostics);
     if (refusal !== null) {
       printDiagnostics(io, [errorOf(refusal, diagrams.specs[0]?.diagram.file ?? '', 'nothing was updated')], new Map());

@@ -79,9 +79,11 @@ export function planArrows(
   return plans;
 }
 
-/** Many logs have only the outcome of a call. A reply with a `line` is then a message of its own. */
+/** Many logs have only the outcome of a call. A reply with a `line`, or an `untested` one, is then a message of its own. */
 const answeredCalls = (calls: readonly number[], entry: Bound | null, plans: readonly ArrowPlan[]): readonly number[] =>
-  entry?.details.line === undefined ? calls : calls.filter((call) => plans[call]?.omitted?.kind !== 'unobservable');
+  (entry?.details.line ?? entry?.details.untested) === undefined
+    ? calls
+    : calls.filter((call) => plans[call]?.omitted?.kind !== 'unobservable');
 
 /** The messages of these arrows. */
 export const messagesOf = (plans: readonly ArrowPlan[], arrows: readonly number[]): number[] =>

@@ -36,10 +36,7 @@ function gapOf(gap: string): string {
 }
 
 /** The label with the words next to it, and with more if that leaves out more of the `others`. */
-export function rangesFor(
-  { example: { text }, at, parts }: Wording,
-  others: readonly LogRecord[],
-): readonly KeptRange[] {
+function rangesFor({ example: { text }, at, parts }: Wording, others: readonly LogRecord[]): readonly KeptRange[] {
   const level = LEVEL.exec(text.slice(0, at.start));
   const near = [...parts, ...[wordBefore(text, at), wordAfter(text, at)].flatMap((word) => word ?? [])];
   const withPhase = [...near, ...[phaseIn(text, parts) ?? []].flat()];

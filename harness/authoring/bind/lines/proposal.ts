@@ -1,0 +1,196 @@
+/** Proposes a line for each arrow that a binding leaves open. The binding's own entries are evidence for the rest. */
+import { hasInnerLines } from '../../../checking/driver/index.ts';
+import { groupsOf } from '../../../core/base/collections/index.ts';
+import { bestAlignment, linesWith, rankedOptions, type Alignment, type Option } from './alignment.ts';
+import { isConfirmed } from './confirmation.ts';
+import { isWrittenWithReply } from './evidence.ts';
+import { capturedBy, instanceFieldIn, keySettings, nameOfKey } from './key-names.ts';
+import { signatureOf } from './keys.ts';
+import type { NamedKey } from './phrases.ts';
+import { doOverlap, meanOf, splitsByKey, type Split } from './runs.ts';
+import type { Statement } from './statements.ts';
+import { givenFor, type Given, type Step } from './steps.ts';
+import type { Study } from './study.ts';
+import type { Line } from './templates.ts';
+import { combined, type Content, type Edit, type Entry } from './trials.ts';
+
+/** Some lines that a step may be. */
+export interface Choice {
+  readonly statement: Statement;
+  readonly example: Line;
+}
+
+/**
+ * - `line`: the first of its choices.
+ * - `answered`: it is a request that has a line only when it is answered.
+ * - `untested`: no arrow of its branch has a line, so the sample may not take that branch.
+ * - `none`: no line fits.
+ */
+export type Suggestion = 'line' | 'answered' | 'untested' | 'none';
+
+/** What a binding and a log say about one step. */
+export interface Plan {
+  readonly step: Step;
+  readonly given: Given;
+  readonly suggestion: Suggestion;
+  /** The suggestion needs no review. */
+  readonly isConfirmed: boolean;
+  /** The likeliest first. */
+  readonly choices: readonly Choice[];
+  /** Those that the binding's phrases take, or else the suggested one. */
+  readonly statements: readonly Statement[];
+}
+
+/** What is proposed for a binding. */
+export interface LogProposal {
+  readonly study: Study;
+  readonly content: Content;
+  readonly plans: readonly Plan[];
+  readonly alignment: Alignment;
+  /** The key that phrases capture. It may be new to the binding. */
+  readonly key: NamedKey | undefined;
+  readonly otherKeys: readonly NamedKey[];
+}
+
+const CHOICES_MAX = 3;
+/** The entry for an arrow that the log does not show. */
+export const NOT_LOGGED: Entry = { unobservable: 'not logged' };
+/** The entry for an arrow in a branch that the sample does not take. Its label is still looked for. */
+export const UNTESTED: Entry = { untested: 'no run of the sample takes this branch' };
+const ANSWERED: Entry = { unobservable: 'the log has this request only when it is answered' };
+
+const phrasesIn = (given: Given): readonly string[] => (given.kind === 'line' ? given.phrases : []);
+
+/** Whether the binding does not say yet which lines a step is. */
+export const isOpen = ({ given }: Pick<Plan, 'given'>): boolean => ['open', 'other'].includes(given.kind);
+
+/** `content` is the binding so far, which may be empty. */
+export function propose(study: Study, content: Content): LogProposal {
+  const contract = study.trials.compile(content);
+  const givens = study.steps.map((step) => ({ step, given: givenFor(step, contract) }));
+  const statementsOf = (given: Given): readonly Statement[] =>
+    study.statements.of(study.phrases.linesWith(phrasesIn(given)));
+  // A later log may take an untested branch.
+  const fixed = givens.filter(({ given }) => ['line', 'omitted'].includes(given.kind));
+  const settled = new Map(fixed.map(({ step, given }) => [step, statementsOf(given)]));
+  const own = ownSplits(
+    study,
+    content,
+    givens.flatMap(({ given }) => phrasesIn(given)),
+  );
+  const splits = own.length > 0 ? own : [...study.keyedSplits, ...study.otherSplits];
+  const alignment = bestAlignment(splits, { ...study, statements: study.statements.all, settled });
+  const plans = givens.map((one) => planOf(one, settled.get(one.step), alignment, study));
+  const keys = namedKeys([alignment.split, ...study.keyedSplits], study, instanceFieldIn(content));
+  const draft = { study, content, plans, alignment, key: undefined, otherKeys: keys };
+  const key = own.length > 0 ? keys[0] : chooseKey(draft);
+  return { ...draft, key, otherKeys: keys.filter((one) => one !== key) };
+}
+
+/** The runs by the ID that the binding's phrases capture. */
+function ownSplits(study: Study, content: Content, phrases: readonly string[]): readonly Split[] {
+  const key = study.keys.with(capturedBy(phrases, instanceFieldIn(content) ?? '', study));
+  return key === undefined ? [] : splitsByKey(study.lines, [key]);
+}
+
+/** A key whose field the binding names comes first. */
+function namedKeys(splits: readonly Split[], study: Study, field: string | undefined): readonly NamedKey[] {
+  const distinct = groupsOf(
+    splits.flatMap(({ key }) => key ?? []),
+    signatureOf,
+  );
+  const keys = distinct.map(([key]) => ({ ...key, name: nameOfKey(key, study) }));
+  const isNamed = ({ name }: NamedKey): number => Number(name === field && name !== 'run');
+  return keys.sort((one, other) => isNamed(other) - isNamed(one)).map((key) => ({ ...key, name: field ?? key.name }));
+}
+
+function planOf(
+  { step, given }: Pick<Plan, 'step' | 'given'>,
+  settled: readonly Statement[] | undefined,
+  alignment: Alignment,
+  study: Study,
+): Plan {
+  const { chosen } = alignment;
+  const option = chosen.find((one) => one.step === step);
+  const suggestion = option === undefined ? withoutLine(step, chosen) : withLine(option, chosen, study);
+  const choices = rankedOptions(step, alignment)
+    .slice(0, CHOICES_MAX)
+    .map(({ occurrences: { statement, status } }) => ({
+      statement,
+      example: linesWith(statement, status)[0] ?? statement.example,
+    }));
+  return {
+    ...{ step, given, suggestion, choices },
+    isConfirmed: option !== undefined && given.kind === 'open' && isConfirmed(option, chosen, study),
+    statements: settled ?? choices.slice(0, Number(suggestion === 'line')).map(({ statement }) => statement),
+  };
+}
+
+function withLine(option: Option, chosen: readonly Option[], { contract }: Study): Suggestion {
+  const logged = new Set(chosen.flatMap(({ step }) => step.arrows));
+  return isWrittenWithReply(option) && hasInnerLines(option.step.arrows, logged, contract) ? 'answered' : 'line';
+}
+
+function withoutLine({ branch }: Step, chosen: readonly Option[]): Suggestion {
+  const isTaken = chosen.some(
+    ({ step, occurrences }) => occurrences.share > 0 && step.operands.some(({ operand }) => operand === branch),
+  );
+  return branch === undefined || isTaken ? 'none' : 'untested';
+}
+
+/**
+ * Without a key, runs may conform only because they borrow each other's lines. So any key that works is better. But a
+ * line without the key may be given to any run, which hides a bug, and so most lines must have it.
+ */
+function chooseKey(draft: LogProposal): NamedKey | undefined {
+  const { study, content, plans, alignment, otherKeys } = draft;
+  const hasInstance = instanceFieldIn(content) !== undefined;
+  if (!hasInstance && plans.some(({ given }) => given.kind === 'line')) return undefined;
+  const isOverlapping = doOverlap(alignment.split.runs);
+  const tried = otherKeys
+    .map((key) => ({ key, share: shareOf(key, plans) }))
+    .filter(({ share }) => share >= (isOverlapping ? 0.5 : 1))
+    .map((one) => ({ ...one, worth: study.trials.run(content, proposedEdit({ ...draft, key: one.key })).worth }));
+  const rankOf = ({ share, worth }: (typeof tried)[number]): number => Math.sign(worth) + share + worth / 20;
+  const [best] = tried.sort((one, other) => rankOf(other) - rankOf(one));
+  return isOverlapping || hasInstance || Number(best?.worth) > 0 ? best?.key : undefined;
+}
+
+/** The share of the arrows with lines whose lines have the key. */
+export const shareOf = ({ columns }: NamedKey, plans: readonly Plan[]): number =>
+  meanOf(plans.flatMap(({ statements }) => statements.map(({ example }) => Number(columns.has(example.template)))));
+
+/** The entry that takes the lines of these statements. */
+export function entryOf(statements: readonly Statement[], { study, key }: Pick<LogProposal, 'study' | 'key'>): Entry {
+  const phrases = [...new Set(statements.flatMap((statement) => study.phrases.phrasesOf(statement, key)))];
+  return { line: phrases.length === 1 ? phrases.join() : phrases };
+}
+
+/** The entry that is proposed for an open step. Only a person can say that a step is not logged. */
+export function proposedEntry(plan: Plan, proposal: LogProposal): Entry | undefined {
+  switch (plan.suggestion) {
+    case 'line':
+      return entryOf(plan.statements, proposal);
+    case 'answered':
+      return ANSWERED;
+    case 'untested':
+      return UNTESTED;
+    case 'none':
+      return undefined;
+  }
+}
+
+/** The key, if the binding lacks it. */
+export const keyEdit = ({ key, content }: LogProposal): Edit => ({
+  entries: new Map(),
+  settings: key === undefined || instanceFieldIn(content) !== undefined ? [] : keySettings(key.name),
+});
+
+/** The binding as it would be with all proposals, and with the other open steps as not logged. */
+export const proposedEdit = (proposal: LogProposal): Edit =>
+  combined(keyEdit(proposal), {
+    entries: new Map(
+      proposal.plans.filter(isOpen).map((plan) => [plan.step, proposedEntry(plan, proposal) ?? NOT_LOGGED]),
+    ),
+    settings: [],
+  });

@@ -1,0 +1,89 @@
+/** All that follows from a diagram and a log alone. A review checks many bindings against one study. */
+import { basename } from 'node:path';
+import { getOrCompute, groupsOf } from '../../../core/base/collections/index.ts';
+import { maskText } from '../../../core/base/secrets/index.ts';
+import { quotableLine, type Contract } from '../../../core/contract/index.ts';
+import type { Diagram } from '../../../core/diagram/index.ts';
+import { stampRangeIn, type Log, type Trace } from '../../../core/trace/index.ts';
+import { compileContract } from '../../../sources/index.ts';
+import { WordEvidence } from './evidence.ts';
+import { Keys } from './keys.ts';
+import { PhraseWriter } from './phrases.ts';
+import { splitsByKey, splitsInTurn, type Split } from './runs.ts';
+import { Statements } from './statements.ts';
+import { Vocabulary } from './step-words.ts';
+import { stepsOf, type Step } from './steps.ts';
+import { linesOf, templatesOf, type Line } from './templates.ts';
+import { Trials } from './trials.ts';
+
+/** A diagram with the sample of a log. */
+export class Study {
+  readonly diagram: Diagram;
+  /** Without a binding. */
+  readonly contract: Contract;
+  readonly steps: readonly Step[];
+  readonly vocabulary: Vocabulary;
+  readonly lines: readonly Line[];
+  readonly statements: Statements;
+  readonly words: WordEvidence;
+  readonly phrases: PhraseWriter;
+  readonly keys: Keys;
+  /** The best first. */
+  readonly keyedSplits: readonly Split[];
+  readonly otherSplits: readonly Split[];
+  readonly trials: Trials;
+  readonly #sources: readonly string[];
+
+  /** `log` is that of `trace`. */
+  constructor(diagram: Diagram, trace: Trace, log: Log) {
+    this.diagram = diagram;
+    this.contract = compileContract(diagram, []).value;
+    this.steps = stepsOf(this.contract);
+    this.vocabulary = new Vocabulary(this.steps.map(({ text }) => text));
+    this.lines = linesOf(log, this.vocabulary);
+    this.statements = new Statements(this.lines, this.steps, this.vocabulary);
+    this.words = new WordEvidence(this.statements.all);
+    this.phrases = new PhraseWriter(this);
+    this.keys = new Keys(templatesOf(this.lines));
+    this.keyedSplits = splitsByKey(this.lines, this.keys.all());
+    this.otherSplits = splitsInTurn(this.lines);
+    this.trials = new Trials(diagram, trace, log);
+    this.#sources = log.sources;
+  }
+
+  /** How an answer names a line: by its number, and by its file if the log has several. */
+  numberOf({ record: { source, line } }: Line): string {
+    if (this.#sources.length === 1) return String(line);
+    const isUnique = groupsOf(this.#sources, (one) => basename(one)).length === this.#sources.length;
+    return `${isUnique ? basename(source) : source}:${line}`;
+  }
+
+  /** The first line of a record, without its time. */
+  messageOf({ record: { text } }: Line): string {
+    const stamp = stampRangeIn(text);
+    const said = stamp !== undefined && stamp.start < 12 ? text.slice(0, stamp.start) + text.slice(stamp.end) : text;
+    return said
+      .replace(/\n.*/s, '')
+      .replace(/^[\s:]+|(?<=^.{0,12})\[\] ?|(?<=^\[): /g, '')
+      .replace(/\s+/gu, ' ')
+      .trim();
+  }
+
+  /** A binding is committed, so its comments have only the values that a report has. */
+  quote(line: Line): string {
+    return maskText(quotableLine(this.messageOf(line), this.contract));
+  }
+
+  /** The line of the diagram's file on which a step is first drawn. */
+  drawnLineOf({ arrows: [first] }: Step): number {
+    return Number(this.contract.drawn[first]?.line);
+  }
+}
+
+const studies = new WeakMap<Log, Map<string, Study>>();
+
+/** The study of a diagram and a log. It is made only once, although a review loads the diagram many times. */
+export function studyOf(diagram: Diagram, trace: Trace, log: Log): Study {
+  const known = getOrCompute(studies, log, () => new Map<string, Study>());
+  return getOrCompute(known, JSON.stringify(diagram), () => new Study(diagram, trace, log));
+}

@@ -1,0 +1,119 @@
+/** Reads the values of `--answer` for a log, such as `all`, `12=34` and `rest=0`. */
+import { resolve } from 'node:path';
+import { entryOf, NOT_LOGGED, printEntry, UNTESTED, type Line, type LogProposal } from '../../bind/index.ts';
+import type { Answer, Review, ReviewedArrow } from '../../review/index.ts';
+import { someAndMore } from '../../../core/base/text/index.ts';
+import { problem, type Problem } from '../../../cli/files.ts';
+import { addressOf, placedArrows, type PlacedArrow } from './questions.ts';
+
+/** The answers for arrows, and the names of the offers to apply after them. */
+export interface LogAnswers {
+  readonly answers: readonly Answer[];
+  readonly offers: readonly string[];
+}
+
+export const ACCEPT_ALL = 'all';
+export const REST_NOT_LOGGED = 'rest=0';
+const OFFERS = ['instance', 'since', 'unordered', 'accept', 'forbid'];
+const WORDS: Readonly<Record<string, string>> = { '0': printEntry(NOT_LOGGED), untested: printEntry(UNTESTED) };
+const LISTED_MAX = 20;
+const NUMBERS = /^(?:[^\s,]+:)?\d+(?:,(?:[^\s,]+:)?\d+)*$/u;
+
+const refusal = (message: string, hint: string): Problem => problem('CLI512', '--answer', message, hint);
+const answerOf = ({ at, arrow }: PlacedArrow, value: string): Answer => ({ diagram: at, arrow: arrow.index, value });
+
+/** An answer for one arrow wins over `all`, and that over `rest=0`. `proposals` has the order of the review's diagrams. */
+export function readLogAnswers(
+  texts: readonly string[],
+  review: Review,
+  proposals: readonly LogProposal[],
+): LogAnswers | Problem {
+  const own: Answer[] = [];
+  for (const text of texts.filter((one) => ![ACCEPT_ALL, REST_NOT_LOGGED, ...OFFERS].includes(one))) {
+    const read = readOne(text, review, proposals);
+    if ('problem' in read) return read;
+    own.push(read);
+  }
+  const isAnswered = ({ at, arrow }: PlacedArrow): boolean =>
+    own.some((one) => one.diagram === at && one.arrow === arrow.index);
+  const open = placedArrows(review).filter((one) => one.arrow.state !== 'known' && !isAnswered(one));
+  const general = open.flatMap((one) => {
+    const proposed = texts.includes(ACCEPT_ALL)
+      ? proposalOf(
+          one.arrow,
+          own.filter(({ diagram }) => diagram === one.at),
+        )
+      : undefined;
+    const value = proposed ?? (texts.includes(REST_NOT_LOGGED) ? WORDS['0'] : undefined);
+    return value === undefined ? [] : answerOf(one, value);
+  });
+  return { answers: [...general, ...own], offers: texts.filter((text) => OFFERS.includes(text)) };
+}
+
+/** A line that an answer gives to another arrow is no longer proposed, unless it has a status for both. */
+function proposalOf({ isGoodGuess, candidates: [first] }: ReviewedArrow, own: readonly Answer[]): string | undefined {
+  const isGivenAway = own.some(({ value }) => value === first?.value && /^\{ line: (?!.*\{status\})/.test(value));
+  return isGoodGuess && !isGivenAway ? first?.value : undefined;
+}
+
+function readOne(text: string, review: Review, proposals: readonly LogProposal[]): Answer | Problem {
+  const [, file, line, choice = ''] = /^(?:([^=]+):)?(\d+)=\s*(\S\P{Cc}*)$/u.exec(text) ?? [];
+  if (line === undefined)
+    return refusal(
+      `"${text}" is not an answer`,
+      `write ${ACCEPT_ALL}, or ARROW=LINE with the numbers that review shows, such as 12=34`,
+    );
+  const placed = arrowAt(review, proposals, file, Number(line));
+  if ('problem' in placed) return placed;
+  const value = valueOf(choice.trim(), proposals[placed.at]);
+  return typeof value === 'string' ? answerOf(placed, value) : value;
+}
+
+/** Equal arrows are one question, so any of their lines will do. */
+function arrowAt(
+  review: Review,
+  proposals: readonly LogProposal[],
+  file: string | undefined,
+  line: number,
+): PlacedArrow | Problem {
+  const all = placedArrows(review);
+  const isOnLine = ({ at, arrow }: PlacedArrow): boolean => {
+    const { steps = [], diagram } = proposals[at]?.study ?? {};
+    const { arrows = [] } = steps.find((step) => step.arrows[0] === arrow.index) ?? {};
+    return arrows.some((index) => diagram?.messages[index]?.at.line === line);
+  };
+  const [first, second] = all.filter(
+    (one) => (file === undefined || resolve(one.diagram.file) === resolve(file)) && isOnLine(one),
+  );
+  if (first === undefined)
+    return refusal(
+      `no arrow is drawn on line ${line}`,
+      `use one of: ${someAndMore(
+        all.map((one) => addressOf(review, one)),
+        LISTED_MAX,
+      )}`,
+    );
+  if (second === undefined) return first;
+  return refusal(
+    `several files have an arrow on line ${line}`,
+    `name the file, as in ${first.diagram.file}:${line}=34`,
+  );
+}
+
+/** A word, the numbers of lines, or a phrase that some line has. */
+function valueOf(choice: string, proposal: LogProposal | undefined): string | Problem {
+  if (proposal === undefined || Object.hasOwn(WORDS, choice)) return String(WORDS[choice]);
+  const { study } = proposal;
+  const hint = 'use a number that review shows, 0 for "not logged", or a phrase; --find WORD lists more lines';
+  if (!NUMBERS.test(choice))
+    return study.phrases.linesWith([choice]).length > 0
+      ? printEntry({ line: choice })
+      : refusal(`no line of the sample has the phrase "${choice}"`, hint);
+  const lines: Line[] = [];
+  for (const number of choice.split(',')) {
+    const line = study.lines.find((one) => study.numberOf(one) === number);
+    if (line === undefined) return refusal(`no record of the sample begins at ${number}`, hint);
+    lines.push(line);
+  }
+  return printEntry(entryOf(study.statements.of(lines), proposal));
+}

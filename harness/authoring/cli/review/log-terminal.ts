@@ -1,0 +1,58 @@
+/** The review of a log in a terminal: it saves the answers on the command line, and prints what is left. */
+import { printable, printableJson, withoutWorkflowCommands } from '../../../core/base/diagnostics/index.ts';
+import { problem, type Problem } from '../../../cli/files.ts';
+import { fail } from '../generate/sample-input.ts';
+import { readLogAnswers } from './log-answers.ts';
+import { foundLogLines, logReviewLines } from './log-text.ts';
+import type { Session } from './session.ts';
+import type { Terminal, TerminalOptions } from './terminal.ts';
+
+const textOf = (lines: readonly string[]): string =>
+  withoutWorkflowCommands(lines.map((line) => `${printable(line)}\n`).join(''));
+
+/** Returns the exit code. */
+export async function reviewLogInTerminal(
+  { io, print, command }: Terminal,
+  session: Session,
+  { find, answer = [], json, all }: TerminalOptions,
+): Promise<number> {
+  if (find !== undefined) {
+    const calls = session.search(find);
+    print(json === true ? `${printableJson({ v: 1, calls })}\n` : textOf(foundLogLines(calls, find)));
+    return 0;
+  }
+  const saved = answer.length === 0 ? [] : await saveAnswers(session, answer);
+  if ('problem' in saved) return fail(io, saved);
+  const { review } = session.saved;
+  if (json === true) {
+    print(`${printableJson(review)}\n`);
+    io.err(textOf(saved));
+    return 0;
+  }
+  const check = command.replace(`${io.command} review`, `${io.command} check`).replace(/ --sample-events \d+/, '');
+  print(textOf([...saved, ...logReviewLines(review, { review: command, check }, all === true)]));
+  return 0;
+}
+
+/** Writes all the answers, or none. Each offer is made for the binding that the answers before it give. */
+async function saveAnswers(session: Session, texts: readonly string[]): Promise<readonly string[] | Problem> {
+  const { review } = session.saved;
+  const read = readLogAnswers(texts, review, session.proposals);
+  if ('problem' in read) return read;
+  const rounds = read.offers.map((rule, at) => ({ answers: at === 0 ? read.answers : [], diagram: 0, rule }));
+  if (rounds.length > 0 && review.diagrams.length > 1)
+    return problem(
+      'CLI512',
+      '--answer',
+      `"${read.offers.join()}" is for one diagram`,
+      'name it, as in: review FILE#NAME',
+    );
+  const written = await session.write({ rounds, answers: rounds.length === 0 ? read.answers : [] });
+  if ('error' in written)
+    return problem('CLI512', '--answer', written.error, 'correct that, and give the answers again');
+  const echoes = read.answers.map(({ diagram, arrow, value }) => {
+    const { line, text } = review.diagrams[diagram]?.arrows.find(({ index }) => index === arrow) ?? {};
+    return `answered: line ${line}, ${text}: ${value}`;
+  });
+  return [...echoes, ...written.lines, ''];
+}

@@ -1,0 +1,112 @@
+/** Renders the right side of the review page for a log: the selected arrow, one run, and the changes that help. */
+import type {
+  DiagramReview,
+  LoggedLine,
+  LogOffer,
+  LogReview,
+  ReviewedArrow,
+  TestedOperation,
+} from '../review/index.ts';
+import { NOT_LOGGED, printEntry, UNTESTED } from '../bind/index.ts';
+import { counted } from '../../core/base/text/index.ts';
+import { html, NOTHING, type Markup } from '../../report/markup.ts';
+import { jsonAttribute, meaningOf, questionHeading } from './calls.ts';
+
+export const LOG_CAPTION = html`<b>The log</b> <span class="muted">Choose the line of this arrow</span>`;
+
+const lineButton = (line: TestedOperation, arrows = ''): Markup =>
+  html`<li>
+    <button data-meaning="${jsonAttribute(meaningOf(line))}">
+      <span class="muted">${line.location ?? ''}</span> <code>${line.call}</code> <b>${arrows}</b>
+    </button>
+  </li>`;
+
+const entryButton = (key: string, value: string, text: string): Markup =>
+  html`<button type="button" data-key="${key}" aria-describedby="question" data-meaning="${jsonAttribute({ value })}">
+    <kbd>${key}</kbd> ${text}
+  </button>`;
+
+/** The ways to answer for an arrow. */
+export function logAnswerPanel(arrow: ReviewedArrow, isAnswered: boolean): Markup {
+  const { candidates, note, value } = arrow;
+  const known = html`${isAnswered ? 'Your answer, not saved yet:' : 'The binding says:'} <code>${value ?? ''}</code>`;
+  const items = candidates.map(
+    (one, at) =>
+      html`<li>
+        <button
+          class="candidate"
+          data-key="${at + 1}"
+          aria-describedby="question"
+          data-meaning="${jsonAttribute(meaningOf(one))}"
+        >
+          <kbd>${at + 1}</kbd> <span><code>${one.call}</code></span>
+          <span class="muted"
+            >${one.location === undefined ? '' : `${counted(one.testCount, 'line')}, such as ${one.location}`}</span
+          >
+        </button>
+      </li>`,
+  );
+  return html`${questionHeading(arrow)}
+    <p class="row">
+      <span>${value === undefined ? 'Which line of the log is this arrow?' : known}</span>
+      ${isAnswered ? html`<button id="remove">Remove this answer</button>` : NOTHING}
+    </p>
+    ${note === undefined ? NOTHING : html`<p class="muted">${note}</p>`}
+    <ol>
+      ${items}
+    </ol>
+    <form class="row" role="search">
+      ${entryButton('n', printEntry(NOT_LOGGED), 'Not logged')}
+      ${entryButton('b', printEntry(UNTESTED), 'No run takes its branch')}
+      <input
+        id="typed"
+        aria-label="Search the log"
+        placeholder="Search all lines"
+        autocomplete="off"
+        spellcheck="false"
+      />
+      <button>List</button>
+    </form>`;
+}
+
+/** The result of a search. */
+export const foundLines = (found: readonly TestedOperation[]): Markup =>
+  html`<h3 role="status">${counted(found.length, 'kind')} of line</h3>
+    <ul>
+      ${found.map((line) => lineButton(line))}
+    </ul>`;
+
+/** One run and the other lines, each with its arrow, and then the result. */
+export function logRun({ arrows }: DiagramReview, { runs, run, others, outlook, offers }: LogReview): Markup {
+  const labelsOf = (line: LoggedLine): string =>
+    arrows
+      .filter(({ index }) => line.arrows.includes(index))
+      .map(({ text, state }) => `← ${text}${state === 'known' ? '' : ' (proposed)'}`)
+      .join(' ');
+  const list = (lines: readonly LoggedLine[]): Markup =>
+    html`<ul>
+      ${lines.map((line) => lineButton(line, labelsOf(line)))}
+    </ul>`;
+  const isSettled = arrows.every(({ state }) => state === 'known');
+  return html`<h3>${runs > 1 ? `One of ${runs} runs` : 'The log'}</h3>
+    ${list(run)}
+    ${
+      others.length === 0
+        ? NOTHING
+        : html`<h3>Other lines</h3>
+            ${list(others)}`
+    }
+    <h3>The sample</h3>
+    ${outlook.map((text) => html`<p>${text}</p>`)}
+    <ul>
+      ${offers.map((offer) => offerItem(offer, isSettled))}
+    </ul>`;
+}
+
+const offerItem = ({ name, lines, effect, result }: LogOffer, isSettled: boolean): Markup =>
+  html`<li>
+    <button data-rule="${name}" ${isSettled ? NOTHING : html`disabled title="Answer every arrow first"`}>
+      <span class="apply">Add</span> <code>${lines.join('; ')}</code>
+      <span class="muted">With it, ${effect}; ${result}.</span>
+    </button>
+  </li>`;

@@ -1,0 +1,34 @@
+import { join } from 'node:path';
+import { describe, expect, test } from '@jest/globals';
+import { inCopyOf, runIn } from '../../harness/testing/cases.ts';
+import { bindingIn, exitCodes, logIn, proposalsIn } from './bind-tools.ts';
+
+const OWN_LOGS = join(import.meta.dirname, 'own-logs');
+
+describe('the own logs of real programs', () => {
+  test.each([
+    ['celery', 4],
+    ['httpx', 6],
+    ['sentinel', 7],
+  ])('bind proposes most lines of %s, takes no wrong one, and leads to no wrong verdict', (name, proposedMin) =>
+    inCopyOf(join(OWN_LOGS, name), async (copy) => {
+      await runIn(copy, ['bind', 'flow.mmd', '--trace', logIn(copy, 'good')]);
+      const proposals = proposalsIn(copy);
+      expect(proposals.filter(({ isTaken, isRight }) => isTaken && !isRight)).toEqual([]);
+      expect(proposals.filter(({ isRight }) => isRight).length).toBeGreaterThanOrEqual(proposedMin);
+      expect(await exitCodes(copy)).toMatch(/^[03]{2}[13]{2}$/);
+    }),
+  );
+
+  test('bind finds the ID of overlapping runs', () =>
+    inCopyOf(join(OWN_LOGS, 'celery'), async (copy) => {
+      await runIn(copy, ['bind', 'flow.mmd', '--trace', 'good.log']);
+      expect(bindingIn(copy)).toMatch(/^instance: (\w+)$[^]*\[\{\1\}\] received/m);
+    }));
+
+  test('one answer binds httpx', () =>
+    inCopyOf(join(OWN_LOGS, 'httpx'), async (copy) => {
+      await runIn(copy, ['review', 'flow.mmd', '--trace', 'good.log', '--answer', 'all']);
+      expect(await exitCodes(copy)).toBe('0011');
+    }));
+});
