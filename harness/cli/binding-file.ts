@@ -7,3 +7,7 @@ export async function findBindingFile(spec: string, variant?: string): Promise<s
   for (const file of [preferred, preferred.replace(/yaml$/, 'yml')]) if (await exists(file)) return file;
   return null;
 }
+
+/** The binding beside a diagram's file, which need not exist yet. */
+export const usualFileOf = async (file: string): Promise<string> =>
+  (await findBindingFile(file)) ?? bindingFileOf(file);

@@ -48,7 +48,7 @@ export function nextCommands(
     return {
       bind: `${program} bind ${shellWord(file)} ${source}`,
       explain: `${program} explain ${selection}`,
-      settle: `${program} review${isFromConfig ? '' : ` ${shellWord(file)} ${source}`}`,
+      settle: `${program} review${isFromConfig ? '' : ` ${shellWord(file)}${flagsText({ binding: options.binding })} ${source}`}`,
       stories,
       ...(isUnproven && { review: `${program} explain ${selection} ${source}` }),
     };

@@ -81,15 +81,12 @@ const wholeRunAdvice = ({ lacksEndMarker }: TextOptions): string =>
     ? 'if the run is over, end its trace with {"kind":"end"}, so that a missing message is a violation; or else raise --quiet-period'
     : 'check a trace that covers the whole run';
 
-/** Undefined unless it is open which lines of a log are the arrows. An existing binding is only compared with a new one. */
+/** Undefined unless it is open which lines of a log are the arrows. */
 function bindStep(spec: SpecVerdict, options: TextOptions): readonly NextStep[] | undefined {
-  const command = options.commandsFor?.(spec).bind;
+  const { bind, settle } = options.commandsFor?.(spec) ?? {};
+  const command = spec.binding === null ? bind : settle;
   if (command === undefined || !hasNote(spec, 'open-lines', 'no-lines')) return undefined;
-  const [text, flags] =
-    spec.binding === null
-      ? ['say which lines are which arrow', '']
-      : ['edit the binding; to list the likeliest lines again', ' --out -'];
-  return step(text, command.replace(/(?= --trace| --endpoint|$)/, flags));
+  return step('say which lines are which arrow', command);
 }
 
 /** `review` offers recorded calls, and knows no kinds of object. */

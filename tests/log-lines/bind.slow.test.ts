@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 import { inCopyOf, runIn } from '../../harness/testing/cases.ts';
-import { bindingIn, exitCodes, logIn, proposalsIn } from './bind-tools.ts';
+import { bindingIn, exitCodes, logIn, proposalsIn } from '../../harness/testing/bound-logs.ts';
 
 const OWN_LOGS = join(import.meta.dirname, 'own-logs');
 

@@ -28,11 +28,13 @@ describe('bind', () => {
       }),
   );
 
-  test('leaves a label in other words for review, and shows a line with a negation', () =>
+  test('leaves a label in other words for review, and one that a line with a negation has too', () =>
     inCopyOf(join(CASES, 'could-not-capture-bad'), async (copy) => {
       await runIn(copy, BIND);
       expect(bindingIn(copy)).toMatch(/create order \(order_id\): needs review\n {2}# {3}\{ line: 'order created' \}/);
-      expect(bindingIn(copy)).toMatch(/line: 'payments: capture payment' \}\n.*not taken: 1 line.*could not capture/);
+      expect(bindingIn(copy)).toMatch(
+        /capture payment \(order_id\): needs review\n.*line: 'payments: capture payment'/,
+      );
       expect(bindingIn(copy)).toContain('instance: order_id');
     }));
 
@@ -57,7 +59,9 @@ test('bind takes a label that has a name next to it', () =>
     writeFileSync(join(copy, 'flow.mmd'), 'sequenceDiagram\nA-)B: login\nopt\nA-)B: logout\nend\n');
     writeFileSync(join(copy, 'app.log'), users.map((user) => `INFO login ${user}\nINFO logout ${user}\n`).join(''));
     await runIn(copy, BIND);
-    expect(bindingIn(copy)).toMatch(/login: \{ line: 'INFO login' \}[^]*logout: \{ line: 'INFO logout' \}/);
+    expect(bindingIn(copy)).toMatch(
+      /login: \{ line: 'INFO login \{run\}' \}[^]*logout: \{ line: 'INFO logout \{run\}' \}/,
+    );
   }));
 
 describe('real programs', () => {
@@ -115,8 +119,8 @@ describe('a failure', () => {
       expect((await runIn(copy, ['check', 'flow.mmd', '--trace', 'logs'])).code).toBe(1);
     }));
 
-  test.each(['update', 'review'])('gets no edit from %s', async (command) => {
-    const { code, output } = await runIn(join(CASES, 'dhcp-bad'), [command, 'flow.mmd', '--trace', 'app.log']);
+  test('gets no edit from update', async () => {
+    const { code, output } = await runIn(join(CASES, 'dhcp-bad'), ['update', 'flow.mmd', '--trace', 'app.log']);
     expect([code, output]).toEqual([2, expect.stringContaining('CLI513')]);
   });
 });

@@ -3,7 +3,7 @@ import { compileContract } from '../../sources/index.ts';
 import { inlineReferences, NEEDS_REVIEW } from '../../core/contract/index.ts';
 import { printable, type Diagnostic, type Read } from '../../core/base/diagnostics/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
-import { isAuditLog, type Log, type Trace } from '../../core/trace/index.ts';
+import { isAuditLog, type Trace } from '../../core/trace/index.ts';
 import {
   bindingFor,
   bindScenarios,
@@ -13,15 +13,14 @@ import {
   type Bound,
   type Completed,
   type Judged,
-  type LogProposal,
 } from '../bind/index.ts';
-import { findBindingFile } from '../../cli/binding-file.ts';
+import { usualFileOf } from '../../cli/binding-file.ts';
 import { exists, outputProblem, problem, readText, type Problem } from '../../cli/files.ts';
 import { lockEntryOf } from '../../extras/calls/cli/lock-entry.ts';
 import { addToLock, type NewEntry } from '../../extras/calls/cli/write-lock.ts';
 import { writeOutput } from '../../cli/gate/write-output.ts';
 import { stopOnProblem } from '../../cli/stop.ts';
-import { bindLog, logSummary, nextAfterLog } from './bind-log.ts';
+import { bindToLog } from './bind-log.ts';
 import { bindingSummary, strengthLine, type Measured } from './generate/binding-summary.ts';
 import { checkableSampleOf, emptySample, fail, type CheckableSample } from './generate/sample-input.ts';
 import { withSample, type SampleOptions } from '../../cli/steps/sample.ts';
@@ -31,7 +30,6 @@ import { readDiagrams } from '../../cli/specs.ts';
 import { printDiagnostics } from '../../cli/print-diagnostics.ts';
 import { withProgress } from '../../cli/streaming/progress-line.ts';
 import { traceArguments } from '../../cli/trace-input.ts';
-import { bindingFileOf } from '../../core/verdict/index.ts';
 
 export interface BindOptions extends SampleOptions {
   /** `-` prints the binding. Default: next to the spec, where the other commands find it. */
@@ -68,11 +66,8 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
   const outputs = new Map<string, string>();
   for (const file of files) outputs.set(file, options.out ?? (await usualFileOf(file)));
   // A log continues the binding that exists. Only a command is slow, and it never gives a log.
-  const early = { ...options, force: options.force === true || options.command === undefined };
-  for (const out of outputs.values()) {
-    const refused = await refusalOf(out, early, [...sources.keys(), ...[options.trace ?? []].flat()]);
-    if (refused !== null) return fail(io, refused);
-  }
+  const early = options.command === undefined ? { force: true } : options;
+  await stopOnRefusal(io, outputs, early, [...sources.keys(), ...[options.trace ?? []].flat()]);
   const contracts = compiled.map(({ value }) => value);
   return withSample(
     io,
@@ -80,9 +75,9 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
     sources.keys(),
     async (trace, { files: traceFiles }) => {
       const args = await argumentsOf(spec, files[0] ?? spec, options);
-      const job = { wanted, all, outputs, options, args, traceFiles };
+      const job = { wanted, all, outputs, args, isForced: options.force === true };
+      await stopOnRefusal(io, outputs, trace.lines === undefined ? options : { force: true }, traceFiles);
       if (trace.lines !== undefined) return bindToLog({ io, print }, job, trace, trace.lines.log);
-      for (const out of outputs.values()) stopOnProblem(io, await refusalOf(out, options, traceFiles));
       if (trace.events.length === 0 && options.trace === undefined)
         return fail(io, emptySample([...outputs.values()].join(', ')));
       const sample = checkableSampleOf(trace, options.sampleEvents);
@@ -136,48 +131,6 @@ async function argumentsOf(spec: string, file: string, options: BindOptions): Pr
   return `${shellWord(spec)}${flagsText({ binding, diagram: options.diagram })} ${traceArguments(options)}`;
 }
 
-/** What one command binds. `outputs` has the binding of each file with `wanted` diagrams. */
-interface Job {
-  readonly wanted: readonly Diagram[];
-  readonly all: readonly Diagram[];
-  readonly outputs: ReadonlyMap<string, string>;
-  readonly options: BindOptions;
-  readonly args: string;
-  readonly traceFiles: readonly string[];
-}
-
-async function bindToLog(
-  { io, print }: { readonly io: Io; readonly print: Io['out'] },
-  { wanted, all, outputs, options, args, traceFiles }: Job,
-  trace: Trace,
-  log: Log,
-): Promise<number> {
-  const proposals: LogProposal[] = [];
-  for (const [file, out] of outputs) {
-    stopOnProblem(io, await refusalOf(out, { force: true }, traceFiles));
-    const task = {
-      diagrams: wanted.filter((diagram) => diagram.file === file),
-      isOneOfSeveral: all.filter((diagram) => diagram.file === file).length > 1,
-      source: (await exists(out)) ? out : await usualFileOf(file),
-      isForced: options.force === true,
-    };
-    const bound = await bindLog(task, trace, log);
-    if ('problem' in bound) return fail(io, bound);
-    const summary = bound.proposals.map((one) => logSummary(one, `${io.command} review ${args}`)).join('');
-    if (out === '-') {
-      print(bound.text);
-      io.err(summary);
-      return 0;
-    }
-    io.out(summary);
-    stopOnProblem(io, await writeOutput({ err: io.out }, out, { kind: 'draft', content: bound.text }));
-    io.out(`written: ${printable(out)}\n`);
-    proposals.push(...bound.proposals);
-  }
-  io.out(nextAfterLog(io, proposals, args));
-  return 0;
-}
-
 /** An entry that is not commented out. */
 const OPEN_ENTRY = new RegExp(String.raw`^[^#\n]*: ${NEEDS_REVIEW}\b`, 'm');
 
@@ -190,8 +143,6 @@ function newEntryOf({ contract, verdict }: Judged): NewEntry[] {
 }
 
 const measured = ({ diagram, measure }: Completed): Measured => ({ diagram, strength: measure?.() });
-
-const usualFileOf = async (file: string): Promise<string> => (await findBindingFile(file)) ?? bindingFileOf(file);
 
 function draftBindings(
   io: Io,
@@ -225,6 +176,15 @@ const compileErrors = ({ diagnostics }: Read<unknown>): readonly Diagnostic[] =>
 function withoutProse(diagrams: readonly Diagram[]): readonly Diagram[] {
   const drawn = diagrams.filter(({ dialect }) => dialect !== 'steps');
   return drawn.length > 0 ? drawn : diagrams;
+}
+
+async function stopOnRefusal(
+  io: Io,
+  outputs: ReadonlyMap<string, string>,
+  options: BindOptions,
+  inputs: readonly string[],
+): Promise<void> {
+  for (const out of outputs.values()) stopOnProblem(io, await refusalOf(out, options, inputs));
 }
 
 async function refusalOf(out: string, { force }: BindOptions, inputs: readonly string[]): Promise<Problem | null> {

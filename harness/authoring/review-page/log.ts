@@ -7,7 +7,6 @@ import type {
   ReviewedArrow,
   TestedOperation,
 } from '../review/index.ts';
-import { NOT_LOGGED, printEntry, UNTESTED } from '../bind/index.ts';
 import { counted } from '../../core/base/text/index.ts';
 import { html, NOTHING, type Markup } from '../../report/markup.ts';
 import { jsonAttribute, meaningOf, questionHeading } from './calls.ts';
@@ -27,7 +26,7 @@ const entryButton = (key: string, value: string, text: string): Markup =>
   </button>`;
 
 /** The ways to answer for an arrow. */
-export function logAnswerPanel(arrow: ReviewedArrow, isAnswered: boolean): Markup {
+export function logAnswerPanel(arrow: ReviewedArrow, isAnswered: boolean, log: LogReview): Markup {
   const { candidates, note, value } = arrow;
   const known = html`${isAnswered ? 'Your answer, not saved yet:' : 'The binding says:'} <code>${value ?? ''}</code>`;
   const items = candidates.map(
@@ -41,7 +40,7 @@ export function logAnswerPanel(arrow: ReviewedArrow, isAnswered: boolean): Marku
         >
           <kbd>${at + 1}</kbd> <span><code>${one.call}</code></span>
           <span class="muted"
-            >${one.location === undefined ? '' : `${counted(one.testCount, 'line')}, such as ${one.location}`}</span
+            >${one.location === undefined ? '' : `${counted(one.testCount, 'line')}, such as line ${one.location}`}</span
           >
         </button>
       </li>`,
@@ -56,8 +55,7 @@ export function logAnswerPanel(arrow: ReviewedArrow, isAnswered: boolean): Marku
       ${items}
     </ol>
     <form class="row" role="search">
-      ${entryButton('n', printEntry(NOT_LOGGED), 'Not logged')}
-      ${entryButton('b', printEntry(UNTESTED), 'No run takes its branch')}
+      ${entryButton('n', log.notLogged, 'Not logged')} ${entryButton('b', log.untested, 'No run takes its branch')}
       <input
         id="typed"
         aria-label="Search the log"

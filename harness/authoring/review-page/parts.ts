@@ -1,5 +1,5 @@
 /** Renders the parts of the review page that change: the result, the diagram and what its selected arrow needs. */
-import type { DiagramReview, Review, ReviewedArrow } from '../review/index.ts';
+import type { DiagramReview, LogReview, Review, ReviewedArrow } from '../review/index.ts';
 import { isUncheckedCall, type ArrowVerdict } from '../../core/verdict/index.ts';
 import { NOT_A_CALL } from '../../core/contract/arrows/unsettled.ts';
 import { callStatusWord } from '../../report/call-statuses.ts';
@@ -39,7 +39,15 @@ export async function reviewParts(view: ReviewView, state: PageState, sources: P
   const selected = own.find(({ arrow }) => arrow === selection.arrow);
   const styles = spec.diagram.messages.map((_, index) => {
     const arrow = own.find((one) => one.arrow === index);
-    return arrow && rowStyle(arrow, isAnswered(state, arrow), arrow === selected);
+    // Any proposal for a log can be accepted, but none is known to be good.
+    return (
+      arrow &&
+      rowStyle(
+        shown.log === undefined ? arrow : { ...arrow, isGoodGuess: false },
+        isAnswered(state, arrow),
+        arrow === selected,
+      )
+    );
   });
   const parts = {
     ...common,
@@ -54,7 +62,7 @@ export async function reviewParts(view: ReviewView, state: PageState, sources: P
     paths: pathList(shown.paths),
     ...(shown.log === undefined
       ? { ...questionParts(selected, state, sources), ...(await failureParts(spec, own, selection, sources)) }
-      : { ...logParts(selected, state, sources), paths: logRun(shown, shown.log) }),
+      : { ...logParts(selected, shown.log, state, sources), paths: logRun(shown, shown.log) }),
   };
   return { parts: markupOf(parts), selection };
 }
@@ -78,11 +86,11 @@ function questionParts(selected: Selectable | undefined, state: PageState, { sea
   };
 }
 
-function logParts(selected: Selectable | undefined, state: PageState, { search }: PageSources): Parts {
+function logParts(selected: Selectable | undefined, log: LogReview, state: PageState, { search }: PageSources): Parts {
   return {
     caption: LOG_CAPTION,
     guesses: NOTHING,
-    ...(selected !== undefined && { answer: logAnswerPanel(selected, isAnswered(state, selected)) }),
+    ...(selected !== undefined && { answer: logAnswerPanel(selected, isAnswered(state, selected), log) }),
     ...(state.search !== undefined && { found: foundLines(search(state.search)) }),
   };
 }

@@ -108,6 +108,9 @@ export interface LogReview {
   readonly outlook: readonly string[];
   readonly passes: boolean;
   readonly offers: readonly LogOffer[];
+  /** The values of the two answers that name no line. */
+  readonly notLogged: string;
+  readonly untested: string;
 }
 
 /** One diagram, or one scenario of a diagram. */

@@ -119,9 +119,10 @@ function fitOfOutcome({ isFailure, isNearFailure }: Step, { isAlarmed, hasStatus
 }
 
 /** A reply is the end of its call. Of a send and its receipt, the send keeps the drawn order. */
-function fitOfStage({ target }: Step, { isStart, isCompletion, isReceipt }: Statement): number {
+function fitOfStage({ target }: Step, { isStart, isCompletion, isSend, isReceipt }: Statement): number {
   const progress = Number(isCompletion) - Number(isStart);
-  return (target.isDashed ? 0.4 * progress - 0.4 * Number(progress < 0) : -0.2 * progress) - 0.35 * Number(isReceipt);
+  const ofProgress = target.isDashed ? 0.4 * progress - 0.4 * Number(progress < 0) : -0.2 * progress;
+  return ofProgress + 0.3 * Number(isSend) - 0.2 * Number(isReceipt);
 }
 
 /** How the lines of two steps stand to each other, as shares of the runs. */

@@ -110,10 +110,18 @@ export class PhraseWriter {
     // Drawn words alone may be those of a logger's name.
     const isVague =
       label.length === 0 && drawn.every((token) => statements.spreadOf(token.text) > statement.templates.length);
-    const ranges = withNeighbors(line, [...core, ...marks, ...rarest.slice(0, Number(isVague))], vocabulary);
+    const ranges = withNeighbors(
+      line,
+      [...core, ...marks, ...wordBefore(line, label), ...rarest.slice(0, Number(isVague))],
+      vocabulary,
+    );
     return [...ranges, ...ranges.flatMap(({ start }) => signBefore(text, start))];
   }
 }
+
+/** With `payments: capture`, the line `payments: skipping capture` is not taken. */
+const wordBefore = (line: Line, [first]: readonly KeptRange[]): readonly KeptRange[] =>
+  wordsIn(line).filter(({ end }) => first !== undefined && /^:? $/.test(line.record.text.slice(end, first.start)));
 
 /** The sign of `+sdown`. */
 const signBefore = (text: string, start: number): readonly KeptRange[] =>
@@ -128,9 +136,11 @@ const spreadOver = (lines: readonly Line[]): readonly Line[] =>
 const isFieldOfKey = (line: Line, key: NamedKey): boolean =>
   key.columns.get(line.template)?.prefix === '' && hasField(line.record, key.name);
 
-/** The label that `check` would find in all lines of the template, with its values. It must not be part of a word. */
+/** The label that `check` would find in all lines of the template, with its values. It must not be part of a word, or of a logger's name. */
 function labelRanges({ record: { text }, template, tokens }: Line, steps: readonly Step[]): readonly KeptRange[] {
-  const isInToken = (offset: number): boolean => tokens.some(({ start, end }) => start < offset && offset < end);
+  const isInToken = (offset: number): boolean =>
+    /\w\.\w/.test(text.slice(offset - 2, offset + 1)) ||
+    tokens.some(({ start, end }) => start < offset && offset < end);
   const labels = steps.flatMap(({ find }) => {
     const found = find(text);
     const isSteady = found !== undefined && spreadOver(template.lines).every(({ record }) => find(record.text));

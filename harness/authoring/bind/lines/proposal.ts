@@ -53,6 +53,8 @@ export interface LogProposal {
 }
 
 const CHOICES_MAX = 3;
+/** Another key is worth a try if its runs have this share of the chosen ones' quality. */
+const RIVAL_SHARE = 0.4;
 /** The entry for an arrow that the log does not show. */
 export const NOT_LOGGED: Entry = { unobservable: 'not logged' };
 /** The entry for an arrow in a branch that the sample does not take. Its label is still looked for. */
@@ -81,10 +83,22 @@ export function propose(study: Study, content: Content): LogProposal {
   const splits = own.length > 0 ? own : [...study.keyedSplits, ...study.otherSplits];
   const alignment = bestAlignment(splits, { ...study, statements: study.statements.all, settled });
   const plans = givens.map((one) => planOf(one, settled.get(one.step), alignment, study));
-  const keys = namedKeys([alignment.split, ...study.keyedSplits], study, instanceFieldIn(content));
+  const rivals = study.keyedSplits.filter(({ quality }) => quality >= RIVAL_SHARE * alignment.split.quality);
+  const keys = namedKeys([alignment.split, ...rivals], study, instanceFieldIn(content));
   const draft = { study, content, plans, alignment, key: undefined, otherKeys: keys };
   const key = own.length > 0 ? keys[0] : chooseKey(draft);
-  return { ...draft, key, otherKeys: keys.filter((one) => one !== key) };
+  return withoutDoubtfulLines({ ...draft, key, otherKeys: keys.filter((one) => one !== key) });
+}
+
+/** If most runs violate with the confirmed lines, those prove little: runs may overlap without an ID, for example. */
+function withoutDoubtfulLines(proposal: LogProposal): LogProposal {
+  const { study, content, plans } = proposal;
+  if (!plans.some((plan) => plan.isConfirmed)) return proposal;
+  const unconfirmed = plans.filter((plan) => isOpen(plan) && !plan.isConfirmed);
+  const rest = { entries: new Map(unconfirmed.map(({ step }) => [step, NOT_LOGGED])), settings: [] };
+  const { verdict, worth } = study.trials.run(content, combined(proposedEdit(proposal), rest));
+  const isDoubtful = verdict.outcome === 'violates' && verdict.instances.length > 1 && worth < 0.5;
+  return isDoubtful ? { ...proposal, plans: plans.map((plan) => ({ ...plan, isConfirmed: false })) } : proposal;
 }
 
 /** The runs by the ID that the binding's phrases capture. */

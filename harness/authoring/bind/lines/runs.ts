@@ -16,6 +16,8 @@ export interface Split {
 
 const KEYS_MAX = 4;
 const STARTS_MAX = 60;
+/** In a large sample, fewer starts are tried, so that all their splits have this many lines. */
+const SPLIT_LINES_MAX = 200_000;
 const COMPARED_RUNS = 12;
 const COMPARED_STEPS = 60;
 /** An ID is better evidence than a line that repeats. */
@@ -41,7 +43,9 @@ export function splitsByKey(lines: readonly Line[], keys: readonly RunKey[]): re
 /** The splits into runs that do not overlap. The whole log is one of them, since it may have only one run. */
 export function splitsInTurn(lines: readonly Line[]): readonly Split[] {
   const repeated = templatesOf(lines).filter((template) => template.lines.length > 1);
-  const frequent = repeated.sort((one, other) => other.lines.length - one.lines.length).slice(0, STARTS_MAX);
+  const frequent = repeated
+    .sort((one, other) => other.lines.length - one.lines.length)
+    .slice(0, Math.min(STARTS_MAX, SPLIT_LINES_MAX / lines.length));
   const splits = frequent.map((first) => {
     const leads = leadsOf(first, lines);
     const begins = ({ template, index }: Line, before = lines[index - 1]?.template): boolean =>

@@ -1,7 +1,7 @@
 /** What each logging statement says. One statement may have several templates, as when a path has more segments. */
 import { getOrCompute, groupsOf } from '../../../core/base/collections/index.ts';
 import { alarmFinder, statusRangeIn, type Token } from '../../../core/trace/index.ts';
-import { COMPLETION, LEVEL, RECEIPT, START, termsOfTokens, type Vocabulary } from './step-words.ts';
+import { COMPLETION, LEVEL, RECEIPT, SEND, START, termsOfTokens, type Vocabulary } from './step-words.ts';
 import type { Step } from './steps.ts';
 import { templatesOf, type Line, type Template } from './templates.ts';
 
@@ -18,6 +18,7 @@ export interface Statement {
   /** It has a negation or an error. */
   readonly isAlarmed: boolean;
   readonly isStart: boolean;
+  readonly isSend: boolean;
   readonly isReceipt: boolean;
   readonly isCompletion: boolean;
   /** It has the status of an HTTP reply. */
@@ -140,6 +141,7 @@ export class Statements {
       words: termsOfTokens(textsOf(false)),
       fields: termsOfTokens(textsOf(true)),
       isAlarmed: alarmFinder('')(record) !== undefined,
+      isSend: parts.some((part) => SEND.test(part)),
       isReceipt: parts.some((part) => RECEIPT.test(part)),
       isStart: parts.some((part) => START.test(part)),
       isCompletion: hasStatus || parts.some((part) => COMPLETION.test(part)),

@@ -9,6 +9,7 @@ const wordPattern = (...sources: readonly string[]): RegExp => new RegExp(`^(?:$
 export const START = wordPattern('start(?:s|ed|ing)?|begin(?:s|ning)?|calling|trying|attempt(?:ing)?|requesting');
 /** The words of a line that is written when a step has ended. */
 export const COMPLETION = wordPattern(SUCCESS_WORDS, 'returned|responded|replied|accepted|acked|end|ended');
+export const SEND = wordPattern('sen(?:t|ding)|publish(?:ed|ing)|emit(?:ted|ting)|dispatch(?:ed|ing)?');
 export const RECEIPT = wordPattern(RECEIVING_WORDS);
 export const LEVEL = wordPattern(LEVELS, 'LOG|UTC|level|time|ts|msg|message');
 const STAGE = wordPattern(START.source, COMPLETION.source, SENDING_WORDS, RECEIVING_WORDS);

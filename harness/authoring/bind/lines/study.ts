@@ -1,5 +1,4 @@
 /** All that follows from a diagram and a log alone. A review checks many bindings against one study. */
-import { basename } from 'node:path';
 import { getOrCompute, groupsOf } from '../../../core/base/collections/index.ts';
 import { maskText } from '../../../core/base/secrets/index.ts';
 import { quotableLine, type Contract } from '../../../core/contract/index.ts';
@@ -40,22 +39,22 @@ export class Study {
     this.contract = compileContract(diagram, []).value;
     this.steps = stepsOf(this.contract);
     this.vocabulary = new Vocabulary(this.steps.map(({ text }) => text));
-    this.lines = linesOf(log, this.vocabulary);
+    this.trials = new Trials(diagram, trace, log);
+    this.lines = linesOf(this.trials.whole.lines?.log ?? log, this.vocabulary);
     this.statements = new Statements(this.lines, this.steps, this.vocabulary);
     this.words = new WordEvidence(this.statements.all);
     this.phrases = new PhraseWriter(this);
     this.keys = new Keys(templatesOf(this.lines));
     this.keyedSplits = splitsByKey(this.lines, this.keys.all());
     this.otherSplits = splitsInTurn(this.lines);
-    this.trials = new Trials(diagram, trace, log);
     this.#sources = log.sources;
   }
 
   /** How an answer names a line: by its number, and by its file if the log has several. */
   numberOf({ record: { source, line } }: Line): string {
     if (this.#sources.length === 1) return String(line);
-    const isUnique = groupsOf(this.#sources, (one) => basename(one)).length === this.#sources.length;
-    return `${isUnique ? basename(source) : source}:${line}`;
+    const isUnique = groupsOf(this.#sources, nameOf).length === this.#sources.length;
+    return `${isUnique ? nameOf(source) : source}:${line}`;
   }
 
   /** The first line of a record, without its time. */
@@ -79,6 +78,8 @@ export class Study {
     return Number(this.contract.drawn[first]?.line);
   }
 }
+
+const nameOf = (file: string): string => file.replace(/.*[/\\]/, '');
 
 const studies = new WeakMap<Log, Map<string, Study>>();
 

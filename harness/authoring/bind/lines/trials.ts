@@ -34,10 +34,14 @@ export interface Tried {
 /** The worth of a sample in which nothing speaks against the diagram. Otherwise, it is about the share of the runs that conform. */
 export const PASS = 2;
 /** A first look checks so many records. */
-const FIRST_RECORDS = 1_500;
+const FIRST_RECORDS = 1_000;
+/** So many records are the sample of `bind` and `review`. */
+const SAMPLE_RECORDS = 10_000;
+/** No trial needs the smallest fix of a failed run. */
+const NO_ALIGNMENT = { instancesMax: 0, lettersMax: 0, statesMax: 0, stepsMax: 0 };
 
 /** The sample of a log as a trace of its own. */
-export const sampleTraceOf = ({ begun, ended, ...trace }: Trace, log: Log, recordsMax = Infinity): Trace => ({
+export const sampleTraceOf = ({ begun, ended, ...trace }: Trace, log: Log, recordsMax = SAMPLE_RECORDS): Trace => ({
   ...trace,
   ...traceOfLog(startOfLog({ ...log, begun, ended }, recordsMax), []).value,
 });
@@ -64,7 +68,7 @@ export class Trials {
   /** The result of a binding with these changes. */
   run(content: Content, edit: Edit, trace = this.start): Tried {
     const contract = this.compile(this.#edited(content, edit));
-    const verdict = check(contract, trace, { complete: trace.ended });
+    const verdict = check(contract, trace, { complete: trace.ended, alignment: NO_ALIGNMENT });
     return { verdict, worth: worthOf(verdict, trace) };
   }
 

@@ -9,7 +9,9 @@ import {
   describeSample,
   entryOf,
   isOpen,
+  NOT_LOGGED,
   printEntry,
+  UNTESTED,
   proposedEntry,
   type Line,
   type Offer,
@@ -107,6 +109,8 @@ export function logReview(proposal: LogProposal): LogReview {
     run: run.map((line) => loggedLine(line, proposal)),
     others: others.map((line) => loggedLine(line, proposal)),
     omitted: study.statements.all.length - inRun.size - others.length,
+    notLogged: printEntry(NOT_LOGGED),
+    untested: printEntry(UNTESTED),
     ...outlookOf(proposal),
   };
 }

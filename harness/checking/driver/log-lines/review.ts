@@ -89,8 +89,8 @@ function adviceOnRuns(verdict: SpecVerdict, { key }: Contract, hasGuesses: boole
 
 const adviceFor = ({ binding }: Contract): string =>
   binding === null
-    ? 'bind writes a "line" for each arrow, and lists the likeliest wordings where the log has other words'
-    : `in ${binding}, give each such arrow { line: PHRASE }, or { unobservable: REASON } if the log cannot show it`;
+    ? 'bind proposes a "line" for each arrow, also where the log has other words'
+    : `answer with review, or in ${binding} give each such arrow { line: PHRASE }, or { unobservable: REASON } if the log cannot show it`;
 
 const notesOf = (
   { text, details = [], kind = 'assumed', subjects, value }: Question,

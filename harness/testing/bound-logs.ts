@@ -1,7 +1,8 @@
+/** Compares what bind proposes for a real program's log with its true lines. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { compilePhrase } from '../../harness/core/trace/index.ts';
-import { runIn } from '../../harness/testing/cases.ts';
+import { compilePhrase } from '../core/trace/index.ts';
+import { runIn } from './cases.ts';
 
 const LOGS = ['good', 'good2', 'bug1', 'bug2'];
 
