@@ -10,6 +10,10 @@ describe('the own logs of real programs', () => {
     ['celery', 4],
     ['httpx', 6],
     ['sentinel', 7],
+    ['huey', 3],
+    ['nats', 8],
+    ['pyftpdlib', 8],
+    ['tinyproxy', 4],
   ])('bind proposes most lines of %s, takes no wrong one, and leads to no wrong verdict', (name, proposedMin) =>
     inCopyOf(join(OWN_LOGS, name), async (copy) => {
       await runIn(copy, ['bind', 'flow.mmd', '--trace', logIn(copy, 'good')]);
@@ -26,9 +30,16 @@ describe('the own logs of real programs', () => {
       expect(bindingIn(copy)).toMatch(/^instance: (\w+)$[^]*\[\{\1\}\] received/m);
     }));
 
-  test('one answer binds httpx', () =>
-    inCopyOf(join(OWN_LOGS, 'httpx'), async (copy) => {
-      await runIn(copy, ['review', 'flow.mmd', '--trace', 'good.log', '--answer', 'all']);
+  test.each([
+    ['httpx', 'all'],
+    ['huey', 'all 9=0 16=11 rest=0 once'],
+    ['nats', 'all 10=27 since'],
+    ['pyftpdlib', 'all 11=47 12=49 13=0'],
+    ['tinyproxy', 'all 10=15 11=16 12=0'],
+  ])('%s passes after the answers %s, and both its bugs violate', (name, answers) =>
+    inCopyOf(join(OWN_LOGS, name), async (copy) => {
+      await runIn(copy, ['review', 'flow.mmd', '--trace', 'good.log', '--answer', ...answers.split(' ')]);
       expect(await exitCodes(copy)).toBe('0011');
-    }));
+    }),
+  );
 });

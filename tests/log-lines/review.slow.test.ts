@@ -179,6 +179,14 @@ describe('review', () => {
       );
     }));
 
+  test('a line that only its place speaks for is not proposed if another would fit as well', () => {
+    const log = logOf([101, 102, 103].flatMap((id) => [...run(id), `label printed for ${id}`]));
+    return inProject({ 'app.log': log }, async ({ answer, binding }) => {
+      await answer('all', '2=1', '5=0');
+      expect(binding()).toContain('ship: needs review');
+    });
+  });
+
   test('an arrow may have two wordings', () => {
     const log = IN_TURN.replace('parcel handed over for 102', 'courier collected 102');
     return inProject({ 'app.log': log }, async ({ answer, check }) => {

@@ -44,10 +44,18 @@ test("JUnit quotes a control plane's event in its own words", async () => {
   expect(report).toMatch(/event: [^;]*; [\w ]+: (update status|start container)&/);
 });
 
-test('bind says to edit a binding that cannot pass yet', async () => {
+test('bind says to review a binding that cannot pass yet', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'asdrawn-newcomer-'));
   const out = join(folder, 'lab.bindings.yaml');
-  const { output } = await run('bind', file('text-log/lab.mmd'), '--trace', file('text-log/good.log'), '--out', out);
+  const { output } = await run(
+    'bind',
+    file('text-log/lab.mmd'),
+    '--trace',
+    file('text-log/good.log'),
+    '--force',
+    '--out',
+    out,
+  );
   rmSync(folder, { recursive: true });
-  expect(output).toMatch(/^next: replace each "needs review" in the binding, and run: .* check /m);
+  expect(output).toMatch(/^next: to see one run .* review .* --binding /m);
 });

@@ -148,3 +148,9 @@ export function rankedOptions(step: Step, { options, chosen }: Alignment): reado
   const ranked = rated.sort((one, other) => other.worth - one.worth).map(({ option }) => option);
   return groupsOf(ranked, ({ occurrences }) => occurrences.statement).map(([first]) => first);
 }
+
+/** Whether other lines would fit a step about as well as the chosen ones, beside the choices of `others`. */
+export function hasRival(option: Option, others: readonly Option[], { options }: Alignment): boolean {
+  const worthOf = (one: Option): number => one.score - costOf(one, others);
+  return (options.get(option.step) ?? []).some((one) => one !== option && worthOf(one) > worthOf(option) - 0.1);
+}

@@ -1,7 +1,7 @@
 /** Checks the sample with all proposals, and says what to change if it does not pass. */
 import { maskText } from '../../../core/base/secrets/index.ts';
 import { sampleCheckOf, type SampleCheck } from '../verify.ts';
-import { CHANGE_FINDERS, errorRuleFor, type Change, type Failure } from './offers.ts';
+import { CHANGE_FINDERS, errorRuleFor, onceRuleFor, type Change, type Failure } from './offers.ts';
 import { entryOf, NOT_LOGGED, proposedEdit, type Plan, type LogProposal } from './proposal.ts';
 import type { Step } from './steps.ts';
 import { combined, PASS, type Edit, type Entry, type Tried } from './trials.ts';
@@ -19,16 +19,22 @@ export interface Diagnosis {
   /** The step whose entry is the likeliest cause of a failure. */
   readonly cause: Step | undefined;
   readonly offers: readonly Offer[];
+  /** The line at which the first run fails. */
+  readonly failsAt?: { readonly source: string; readonly line: number } | undefined;
 }
 
 /** There are at most so many tries, and together they check at most so many records. */
 const [TRIES_MAX, RECORDS_MAX] = [80, 120_000];
 const SUSPECTS_MAX = 16;
 
-/** The runs of a binding with open questions would give a misleading first problem. */
+/** The runs of a binding with open questions would give a misleading first problem. A log has lines, and no calls to count. */
 export function sampleOfTry({ verdict }: Pick<Tried, 'verdict'>): SampleCheck {
+  const { calls: _calls, ...counted } = verdict;
   const { reason } = verdict;
-  return { ...sampleCheckOf(verdict), ...(reason !== undefined && { problem: maskText(reason) }) };
+  return {
+    ...sampleCheckOf(counted),
+    ...(reason !== undefined && { problem: maskText(reason) }),
+  };
 }
 
 /** Changes are tried on the first records if those already fail. */
@@ -38,13 +44,11 @@ export function diagnose(proposal: LogProposal): Diagnosis {
   const base = proposedEdit(proposal);
   const whole = trials.run(content, base, trials.whole);
   const sample = sampleOfTry(whole);
-  if (whole.worth === PASS)
-    return {
-      sample,
-      passes: true,
-      cause: undefined,
-      offers: errorRuleFor(proposal).map((one) => ({ ...one, sample, passes: true })),
-    };
+  if (whole.worth === PASS) {
+    const stricter = [...errorRuleFor(proposal), ...onceRuleFor(proposal)];
+    const holding = stricter.filter(({ edit }) => trials.run(content, combined(base, edit)).worth === PASS);
+    return { sample, passes: true, cause: undefined, offers: holding.map((one) => ({ ...one, sample, passes: true })) };
+  }
   const first = trials.run(content, base);
   const [tried, trace] = first.worth === PASS ? [whole, trials.whole] : [first, trials.start];
   let triesLeft = Math.min(TRIES_MAX, RECORDS_MAX / (trace.lines?.log.recordCount ?? 1));
@@ -52,9 +56,13 @@ export function diagnose(proposal: LogProposal): Diagnosis {
   const failure = { ...tried, proposal, tryEdit };
   const general = CHANGE_FINDERS.flatMap((find) => bestOffer(find(failure), failure));
   const cause = likeliestCause(failure);
-  const offers = [...(cause === undefined ? [] : bestOffer(otherLines(cause, proposal), failure)), ...general];
+  const offers = [
+    ...(cause === undefined ? [] : bestOffer(otherLines(cause, proposal), failure).filter(({ passes }) => passes)),
+    ...general,
+  ];
   const complete = offers.filter(({ passes }) => passes);
-  return { sample, passes: false, cause: cause?.step, offers: complete.length > 0 ? complete : offers };
+  const [failsAt] = tried.verdict.instances.flatMap(({ violations }) => violations[0]?.event ?? []);
+  return { sample, failsAt, passes: false, cause: cause?.step, offers: complete.length > 0 ? complete : offers };
 }
 
 /** A change helps if it settles at least half of the runs that fail, or all that still blocks a pass. */
@@ -81,11 +89,13 @@ function likeliestCause({ proposal, verdict, worth, tryEdit }: Failure): Plan | 
   return helpful[0]?.plan ?? suspects.find((plan) => blameOf(plan) > 0);
 }
 
-/** Each other line in place of a step's own, and beside it. */
+/** Each other line in place of a step's own, and beside it. `skipping capture` would make any run conform. */
 function otherLines({ step, statements, choices }: Plan, proposal: LogProposal): readonly Change[] {
   const { study, plans } = proposal;
   const taken = new Set(plans.flatMap((plan) => plan.statements));
-  const others = choices.map(({ statement }) => statement).filter((statement) => !taken.has(statement));
+  const others = choices
+    .map(({ statement }) => statement)
+    .filter((statement) => !taken.has(statement) && statement.isAlarmed === step.isFailure);
   return others
     .flatMap((other) => [[other], [...statements, other]])
     .map((own) => ({

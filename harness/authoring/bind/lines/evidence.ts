@@ -153,9 +153,24 @@ function relationOf(one: Occurrences, other: Occurrences): Relation {
 /** The points that two choices cost together. The step of `one` is drawn first. */
 export function clashOf(one: Placed, other: Placed): number {
   if (one.occurrences.statement === other.occurrences.statement) return mayShare(one, other) ? 0.1 : IMPOSSIBLE;
-  const [first, second] = [one.step, other.step];
   const haveStatuses = [one, other].every(({ occurrences }) => occurrences.statement.hasStatus);
-  if (haveStatuses && second.call === first.target) return 2;
+  if (haveStatuses && other.step.call === one.step.target) return 2;
+  return clashOfDirections(one, other) + clashOfPlaces(one, other);
+}
+
+/** In `<- USER` and `-> 331`, the sign says who sends. */
+function clashOfDirections(one: Placed, other: Placed): number {
+  const [first, second] = [one, other].map(({ step: { target }, occurrences }) => ({
+    route: `${target.from.name} ${target.to.name}`,
+    back: `${target.to.name} ${target.from.name}`,
+    sign: occurrences.statement.direction,
+  }));
+  if (!first?.sign || !second?.sign) return 0;
+  return first.route === (first.sign === second.sign ? second.back : second.route) ? 0.8 : 0;
+}
+
+function clashOfPlaces(one: Placed, other: Placed): number {
+  const [first, second] = [one.step, other.step];
   const { late, meet, same } = relationOf(one.occurrences, other.occurrences);
   if (areApart(first.operands, second.operands, 'alt')) return first.isInLoop ? 0 : 1.5 * meet;
   const isOrdered = !areApart(first.operands, second.operands, 'par') && !isWrittenWithReply(one);

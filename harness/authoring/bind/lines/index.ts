@@ -1,7 +1,15 @@
 export { addressAmong } from './addresses.ts';
 export { firstTextOf, summaryOf } from './binding.ts';
 export { diagnose, type Diagnosis, type Offer } from './diagnosis.ts';
-export { alarmedLines, answerText, openText, OWN_COMMENT, printEntry, type EntryText } from './entries.ts';
+export {
+  alarmedLines,
+  answerText,
+  linesOfEntry,
+  openText,
+  OWN_COMMENT,
+  printEntry,
+  type EntryText,
+} from './entries.ts';
 export { entryOf, isOpen, keyEdit, NOT_LOGGED, propose, proposedEntry, UNTESTED } from './proposal.ts';
 export type { Plan, LogProposal } from './proposal.ts';
 export type { Statement } from './statements.ts';

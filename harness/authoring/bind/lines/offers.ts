@@ -137,18 +137,29 @@ const LEVEL_SPELLINGS: readonly (readonly [RegExp, string])[] = [
   [/\b(?:INF|DBG|TRC)\b/, 'ERR'],
   [/\b(?:INFO|DEBUG|NOTICE)\b/, 'ERROR'],
   [/\bLOG:/, 'ERROR:'],
+  [/^\[[DI](?= \d)/, '[E'],
 ];
 
 /** A run that fails before its first arrow has no line of the diagram. Only a rule against errors notices it. */
 export function errorRuleFor({ study: { statements }, content }: LogProposal): readonly Change[] {
   const texts = statements.all.map(({ example }) => example.record.text);
   if (content['forbid'] !== undefined || texts.some((text) => errorLevelIn(text) !== undefined)) return [];
-  const phrases = LEVEL_SPELLINGS.flatMap(([level, error]) =>
-    texts.flatMap((text) => level.exec(text)?.[0].replace(level, error) ?? []).slice(0, 1),
+  const spelled = LEVEL_SPELLINGS.map(([level, error]) =>
+    texts.flatMap((text) => level.exec(text)?.[0].replace(level, error) ?? []),
   );
+  const [phrases = []] = spelled.sort((one, other) => other.length - one.length);
   return phrases.slice(0, 1).map((line) => ({
     name: 'forbid',
     edit: settingsEdit([[['forbid', 'errors'], { line }]]),
     effect: 'any line with that level violates',
   }));
+}
+
+/** Without this rule, a step that starts a run again is allowed, or leaves the verdict undecided. */
+export function onceRuleFor({ key, content, alignment: { split } }: LogProposal): readonly Change[] {
+  const isUnique = key !== undefined && split.key !== undefined && split.runs.length <= split.key.ids.size;
+  const effect = `a second run with one value of ${key?.name} violates`;
+  return isUnique && content['runs'] === undefined
+    ? [{ name: 'once', edit: settingsEdit([[['runs'], 'once']]), effect }]
+    : [];
 }

@@ -78,7 +78,7 @@ export class PhraseWriter {
   #phraseOf(line: Line, statement: Statement, key: NamedKey | undefined): string {
     const { text } = line.record;
     const kept = withStatus(this.#tellingRanges(line, statement), text, this.#setting.steps);
-    const alike = this.linesWith([phraseOf(text, kept)]).filter(
+    const alike = this.linesWith([phraseFrom(text, kept)]).filter(
       ({ template }) => !statement.templates.includes(template),
     );
     const foreign = groupsOf(alike, ({ template }) => template).map(([first]) => first);
@@ -86,7 +86,7 @@ export class PhraseWriter {
     const id = key && idRangeIn(line, key);
     const needsId = key !== undefined && id !== undefined && !isFieldOfKey(line, key);
     const keyed = needsId ? narrowed(withCapture(line, kept, { ...id, name: key.name }), { ...trial, key }) : undefined;
-    return phraseOf(text, keyed ?? narrowed(kept, trial) ?? kept);
+    return phraseFrom(text, keyed ?? narrowed(kept, trial) ?? kept);
   }
 
   /** A label that the line has, or else its rarest drawn words, with the words for its stage and its error. */
@@ -96,7 +96,9 @@ export class PhraseWriter {
     const shared = new Set(statement.tokens.map((token) => token.text));
     const words = wordsIn(line).filter((token) => shared.has(token.text) && !isFieldName(text, token));
     const rarest = words.toSorted((one, other) => statements.spreadOf(one.text) - statements.spreadOf(other.text));
-    const drawn = rarest.filter((token) => vocabulary.likenessOf(token.text) >= 0.6).slice(0, WORDS_MAX);
+    const alike = rarest.filter((token) => vocabulary.likenessOf(token.text) >= 0.4);
+    // The words behind a value are often optional, as in `Executing 7f3a, 2 retries`.
+    const drawn = alike.filter((token) => partOf(line, token) === partOf(line, alike[0])).slice(0, WORDS_MAX);
     const label = labelRanges(line, steps);
     const [core = []] = [label, drawn, rarest.slice(0, 1), wordsIn(line).slice(0, 1)].filter(
       ({ length }) => length > 0,
@@ -122,6 +124,10 @@ export class PhraseWriter {
 /** With `payments: capture`, the line `payments: skipping capture` is not taken. */
 const wordBefore = (line: Line, [first]: readonly KeptRange[]): readonly KeptRange[] =>
   wordsIn(line).filter(({ end }) => first !== undefined && /^:? $/.test(line.record.text.slice(end, first.start)));
+
+/** The number of values before a token. */
+const partOf = ({ template, tokens }: Line, token: Token | undefined): number =>
+  template.slots.filter((at) => Number(tokens[at]?.start) < Number(token?.start)).length;
 
 /** The sign of `+sdown`. */
 const signBefore = (text: string, start: number): readonly KeptRange[] =>
@@ -214,9 +220,9 @@ interface Trial {
 /** Adds the words and signs that leave out other lines, or that lead to the ID. Undefined if it still misses own lines. */
 function narrowed(start: readonly KeptRange[], trial: Trial): readonly KeptRange[] | undefined {
   let best = { ranges: start, faults: faultsOf(start, trial) };
-  for (const more of additionsFor(trial)) {
+  for (const more of additionsFor(trial).filter((one) => !overlapsValue(one, start))) {
     if (best.faults === 0) break;
-    const ranges = [...best.ranges, ...more.filter((one) => !overlapsValue(one, start))];
+    const ranges = [...best.ranges, more];
     const faults = faultsOf(ranges, trial);
     if (faults < best.faults) best = { ranges, faults };
   }
@@ -226,28 +232,31 @@ function narrowed(start: readonly KeptRange[], trial: Trial): readonly KeptRange
 const overlapsValue = (range: KeptRange, ranges: readonly KeptRange[]): boolean =>
   ranges.some(({ start, end, name }) => name !== undefined && range.start < end && start < range.end);
 
-/** Signs, words, and pairs of tokens that are the same in several lines. A level comes last, since a logger's settings may change it. */
-function additionsFor({ line, own }: Trial): readonly (readonly KeptRange[])[] {
+/** Signs, words, and then neighbors that never change. A level or a version may change with the next release. */
+function additionsFor({ line, own }: Trial): readonly KeptRange[] {
   const { tokens, record } = line;
   const signs = [...record.text.slice(0, tokens.at(-1)?.end).matchAll(/(?<!\S)(?:[<>-]*[<>][<>-]*|[+-](?=\p{L}))/gu)];
-  const [levels, words] = [true, false].map((isLevel) =>
-    wordsIn(line).filter(({ text }) => LEVEL.test(text) === isLevel),
+  const words = wordsIn(line).toSorted((one, other) => Number(LEVEL.test(one.text)) - Number(LEVEL.test(other.text)));
+  const isSteady = (token: Token, at: number): boolean =>
+    own.length > 2 && /^\p{L}[^.]*$/u.test(token.text) && own.every((other) => other.tokens[at]?.text === token.text);
+  const steady = tokens.filter(isSteady);
+  const pairs = steady.flatMap((token) =>
+    steady.filter((next) => next === tokens[tokens.indexOf(token) + 1]).map(({ end }) => ({ start: token.start, end })),
   );
-  const isSteady = (at: number): boolean =>
-    own.length > 2 && own.every((other) => other.tokens[at]?.text === tokens[at]?.text);
-  const pairs = [...tokens.keys()]
-    .filter((at) => isSteady(at) && isSteady(at + 1))
-    .map((at) => tokens.slice(at, at + 2));
-  const singles = [
-    ...signs.map(({ 0: sign, index }) => ({ start: index, end: index + sign.length })),
-    ...(words ?? []),
-    ...(levels ?? []),
-  ];
-  return [...singles.map((range) => [range]), ...pairs];
+  return [...signs.map(({ 0: sign, index }) => ({ start: index, end: index + sign.length })), ...words, ...pairs];
+}
+
+/** Behind a star, `connect` would also be found in `disconnect`. So a word keeps the sign before it. */
+function phraseFrom(text: string, ranges: readonly KeptRange[]): string {
+  const first = Math.min(...ranges.map(({ start }) => start));
+  const edges = ranges.filter(
+    ({ start }) => start > first && /^[^\p{L}\p{N}\s*]\p{L}/u.test(text.slice(start - 1, start + 1)),
+  );
+  return phraseOf(text, [...edges.map(({ start }) => ({ start: start - 1, end: start })), ...ranges]);
 }
 
 function faultsOf(ranges: readonly KeptRange[], { line, own, foreign, key }: Trial): number {
-  const find = compilePhrase(phraseOf(line.record.text, ranges));
+  const find = compilePhrase(phraseFrom(line.record.text, ranges));
   const isMissed = (one: Line): boolean => {
     const found = find(one.record.text);
     return found === undefined || (key !== undefined && found.values.get(key.name) !== idOf(one, key));

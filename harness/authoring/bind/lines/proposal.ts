@@ -1,7 +1,7 @@
 /** Proposes a line for each arrow that a binding leaves open. The binding's own entries are evidence for the rest. */
 import { hasInnerLines } from '../../../checking/driver/index.ts';
 import { groupsOf } from '../../../core/base/collections/index.ts';
-import { bestAlignment, linesWith, rankedOptions, type Alignment, type Option } from './alignment.ts';
+import { bestAlignment, hasRival, linesWith, rankedOptions, type Alignment, type Option } from './alignment.ts';
 import { isConfirmed } from './confirmation.ts';
 import { isWrittenWithReply } from './evidence.ts';
 import { capturedBy, instanceFieldIn, keySettings, nameOfKey } from './key-names.ts';
@@ -126,7 +126,11 @@ function planOf(
 ): Plan {
   const { chosen } = alignment;
   const option = chosen.find((one) => one.step === step);
-  const suggestion = option === undefined ? withoutLine(step, chosen) : withLine(option, chosen, study);
+  // Without a word of the label, only the place speaks for a line.
+  const hasWords = (one: Option): boolean => study.words.hasWordOf(one.step, one.occurrences.statement);
+  const isArbitrary = (one: Option): boolean => !hasWords(one) && hasRival(one, chosen.filter(hasWords), alignment);
+  const suggestion =
+    option === undefined || isArbitrary(option) ? withoutLine(step, chosen) : withLine(option, chosen, study);
   const choices = rankedOptions(step, alignment)
     .slice(0, CHOICES_MAX)
     .map(({ occurrences: { statement, status } }) => ({

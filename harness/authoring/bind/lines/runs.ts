@@ -22,6 +22,8 @@ const COMPARED_RUNS = 12;
 const COMPARED_STEPS = 60;
 /** An ID is better evidence than a line that repeats. */
 const KEY_BONUS = 1.5;
+/** A retry also looks like an ID that is used again, so such runs count less. */
+const REUSE_SHARE = 0.7;
 /** A line without an ID joins a run only within so many lines of it. */
 const DISTANCE_MAX = 8;
 
@@ -31,7 +33,8 @@ export function splitsByKey(lines: readonly Line[], keys: readonly RunKey[]): re
     const own = lines.filter((line) => key.columns.has(line.template) && key.ids.has(String(idOf(line, key))));
     const whole = groupsOf(own, (line) => idOf(line, key));
     const cut = whole.flatMap((run) => cutAt(run, (line) => line.template === run[0].template));
-    return bestOf((cut.length > whole.length ? [whole, cut] : [whole]).map((runs) => splitOf(runs, key)));
+    const reused = splitOf(cut.length > whole.length ? cut : [], key);
+    return bestOf([splitOf(whole, key), { ...reused, quality: REUSE_SHARE * reused.quality }]);
   });
   return splits
     .sort(([one], [other]) => (other?.quality ?? 0) - (one?.quality ?? 0))

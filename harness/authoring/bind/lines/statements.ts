@@ -18,6 +18,8 @@ export interface Statement {
   /** It has a negation or an error. */
   readonly isAlarmed: boolean;
   readonly isStart: boolean;
+  /** `<` or `>` if it has a sign such as `<-`, and otherwise empty. */
+  readonly direction: string;
   readonly isSend: boolean;
   readonly isReceipt: boolean;
   readonly isCompletion: boolean;
@@ -141,6 +143,7 @@ export class Statements {
       words: termsOfTokens(textsOf(false)),
       fields: termsOfTokens(textsOf(true)),
       isAlarmed: alarmFinder('')(record) !== undefined,
+      direction: marksOf(example).replace(/[^<>]/g, '').charAt(0),
       isSend: parts.some((part) => SEND.test(part)),
       isReceipt: parts.some((part) => RECEIPT.test(part)),
       isStart: parts.some((part) => START.test(part)),

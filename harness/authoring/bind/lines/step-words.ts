@@ -19,11 +19,11 @@ const alarmIn = alarmTest('');
 export const SAME_WORD = 0.9;
 const SHARED_LETTERS_MIN = 4;
 
-/** From 0 to 1. `promoted` is like `promotion`, and `sdown` a little like `down`. */
+/** From 0 to 1. `promoted` is like `promotion`, and `SUB` a little like `subscribe`. */
 function likenessOf(one: string, other: string): number {
   const [short, long] = one.length < other.length ? [stem(one), stem(other)] : [stem(other), stem(one)];
   if (short === long) return one === other ? 1 : SAME_WORD;
-  if (short.length < SHARED_LETTERS_MIN) return 0;
+  if (short.length < SHARED_LETTERS_MIN) return short.length === 3 && long.startsWith(short) ? 0.4 : 0;
   if (long.startsWith(short) || isSameWord(one, other)) return 0.6;
   return long.endsWith(short) ? 0.3 : 0;
 }

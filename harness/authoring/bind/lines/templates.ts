@@ -1,5 +1,5 @@
 /** Groups the lines of a log by the statement that wrote them. */
-import { append, groupsOf } from '../../../core/base/collections/index.ts';
+import { groupsOf } from '../../../core/base/collections/index.ts';
 import {
   stampRangeIn,
   statusRangeIn,
@@ -37,7 +37,7 @@ interface Scanned extends Omit<Line, 'template'> {
 }
 type Group = readonly [Scanned, ...Scanned[]];
 
-/** Two words are names if they replace each other in so many templates. */
+/** Two words are names if they replace each other in so many kinds of line. */
 const SWAPS_MIN = 3;
 /** More words than this are names if they share one place in one template. */
 const ALTERNATIVES_MAX = 12;
@@ -72,7 +72,9 @@ function inOrderOfTime({ sample, store, calendar }: Log): readonly SampledRecord
 function scan(record: SampledRecord, index: number, vocabulary: Vocabulary): Scanned {
   const { text } = record;
   const stamp = stampRangeIn(text) ?? { start: 0, end: 0 };
-  const tokens = tokensOf(text).filter(({ start, end }) => end <= stamp.start || start >= stamp.end);
+  const tokens = tokensOf(text)
+    .flatMap(withoutStem)
+    .filter(({ start, end }) => end <= stamp.start || start >= stamp.end);
   const isWord = ({ text: token }: Token): boolean =>
     !/[\p{N}@]/u.test(token) || (vocabulary.hasCode(token) && statusRangeIn(text) === undefined);
   const words = tokens.map((token) => (isWord(token) ? token.text : ''));
@@ -80,6 +82,16 @@ function scan(record: SampledRecord, index: number, vocabulary: Vocabulary): Sca
     text.slice(tokens[at - 1]?.end ?? 0, start).replace(/[\s\p{L}\p{N}]+/gu, ''),
   );
   return { record, index, tokens, words, frame: `${gaps.join(' ')}\n${placesOf(words)}` };
+}
+
+/** `INBOX.a7f3` is a word and a value. */
+function withoutStem(token: Token): readonly Token[] {
+  const [, word, value = ''] = /^([\p{L}_]+)\.(.*\d.*)$/u.exec(token.text) ?? [];
+  if (word === undefined) return [token];
+  return [
+    { ...token, text: word, end: token.start + word.length },
+    { ...token, text: value, start: token.end - value.length },
+  ];
 }
 
 const placesOf = (words: readonly string[]): string => words.map((word) => Number(word !== '')).join('');
@@ -111,20 +123,30 @@ function split(group: Group, vocabulary: Vocabulary): readonly Group[] {
 
 /** The words that stand for users, hosts and the like. */
 function namesIn(groups: readonly Group[], vocabulary: Vocabulary): ReadonlySet<string> {
-  const alternatives = new Map<string, string[]>();
-  for (const [{ words, frame }] of groups)
-    for (const word of new Set(words)) {
-      if (word === '' || vocabulary.isMeaningful(word)) continue;
-      append(alternatives, frame + words.map((one) => (one === word ? '?' : one)).join(' '), word);
-    }
-  const sets = [...alternatives.values()].filter(({ length }) => length > 1);
-  const pairs = sets
+  const uses = groups.flatMap(([{ words, frame }]) => {
+    const meaning = frame + words.filter((word) => vocabulary.isMeaningful(word)).join();
+    return [...new Set(words)]
+      .filter((word) => word !== '' && !vocabulary.isMeaningful(word))
+      .map((word) => ({ word, meaning, place: frame + words.map((one) => (one === word ? '?' : one)).join(' ') }));
+  });
+  const sets = groupsOf(uses, ({ place }) => place).filter(({ length }) => length > 1);
+  const swaps = sets
     .filter(({ length }) => length <= ALTERNATIVES_MAX)
-    .flatMap((set) => set.flatMap((one) => set.filter((other) => one < other).map((other) => [one, other])));
+    .flatMap((set) =>
+      set.flatMap(({ word, meaning }) =>
+        set.filter((other) => word < other.word).map((other) => ({ pair: [word, other.word], meaning })),
+      ),
+    );
+  // `PASS` and `PASV` replace each other once for each user, but always in the same kind of line.
+  const areNames = (same: typeof swaps): boolean => new Set(same.map(({ meaning }) => meaning)).size >= SWAPS_MIN;
+  const many = sets.filter(({ length }) => length > ALTERNATIVES_MAX).flatMap((set) => set.map(({ word }) => word));
   return new Set([
     ...groups.flatMap(columnsOf).flatMap(({ words }) => (words.size > 2 ? [...words] : [])),
-    ...sets.filter(({ length }) => length > ALTERNATIVES_MAX).flat(),
-    ...groupsOf(pairs, String).flatMap((swaps) => (swaps.length >= SWAPS_MIN ? swaps[0] : [])),
+    // The commands of a protocol are in capitals.
+    ...many.filter((word) => word !== word.toUpperCase()),
+    ...groupsOf(swaps, ({ pair }) => pair.join())
+      .filter(areNames)
+      .flatMap(([{ pair }]) => pair),
   ]);
 }
 

@@ -14,7 +14,7 @@ export interface LogAnswers {
 
 export const ACCEPT_ALL = 'all';
 export const REST_NOT_LOGGED = 'rest=0';
-const OFFERS = ['instance', 'since', 'unordered', 'accept', 'forbid'];
+const OFFERS = ['instance', 'since', 'unordered', 'accept', 'forbid', 'once'];
 const WORDS: Readonly<Record<string, string>> = { '0': printEntry(NOT_LOGGED), untested: printEntry(UNTESTED) };
 const LISTED_MAX = 20;
 const NUMBERS = /^(?:[^\s,]+:)?\d+(?:,(?:[^\s,]+:)?\d+)*$/u;

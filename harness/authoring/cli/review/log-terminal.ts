@@ -54,5 +54,5 @@ async function saveAnswers(session: Session, texts: readonly string[]): Promise<
     const { line, text } = review.diagrams[diagram]?.arrows.find(({ index }) => index === arrow) ?? {};
     return `answered: line ${line}, ${text}: ${value}`;
   });
-  return [...echoes, ...written.lines, ''];
+  return [...echoes, ...read.offers.map((name) => `added: ${name}`), ...written.lines, ''];
 }

@@ -24,7 +24,7 @@ export function logReviewLines(review: Review, commands: LogCommands, listsAll: 
       const address = (arrow: ReviewedArrow): string => addressOf(review, { at, diagram, arrow });
       const run = log !== undefined && showsRun(diagram) ? runLines(log, arrows, address) : [];
       return [
-        `${file}#${name}: ${stateOf(arrows)}`,
+        `${file.endsWith(name) ? file : `${file}#${name}`}: ${stateOf(arrows)}`,
         ...run,
         ...arrowLines(arrows, address),
         '',
@@ -89,13 +89,13 @@ function remarkOn({ state, candidates, note, value = '' }: ReviewedArrow): strin
 
 /** The result with all proposals, and each offer with the answer that takes it. */
 export function outlookLines(
-  log: Pick<LogReview, 'outlook' | 'offers'> | undefined,
+  log: Pick<LogReview, 'outlook' | 'offers' | 'passes'> | undefined,
   review: string,
   isSettled: boolean,
 ): string[] {
   const offers = (log?.offers ?? []).flatMap(({ name, lines, effect, result }) => [
-    `${name === 'forbid' ? 'stricter' : 'tried, and helps'}: ${lines.join('; ')}`,
-    `  with it, ${effect}; ${result}`,
+    `${log?.passes === true ? 'stricter' : 'tried, and helps'}: ${lines.join('; ')}`,
+    `  with it, ${effect}${log?.passes === true ? '' : `; ${result}`}`,
     isSettled
       ? `  to add it: ${review} --answer ${shellWord(name)}`
       : `  to add it, give the answer ${shellWord(name)} with the others`,
@@ -108,6 +108,7 @@ const howToAnswer = (review: string): string[] => [
   'A proposal is a guess, so read its line. Give any of these answers together:',
   `  ${ACCEPT_ALL}          accepts every proposal`,
   '  12=34        the arrow on line 12 of the diagram is line 34 of the log; 12=34,56 if it has two wordings',
+  "  12='PHRASE'  it is the lines with that phrase, as in a binding",
   '  12=0         that arrow is not logged, and so is not checked',
   '  12=untested  no run of this log takes its branch',
   `  ${REST_NOT_LOGGED}       no other open arrow is logged`,
@@ -117,7 +118,10 @@ const howToAnswer = (review: string): string[] => [
 /** Only a person can say that an arrow is not logged, so no command says it. */
 function nextCommand(review: Review, commands: LogCommands): string {
   const open = placedArrows(review).filter(({ arrow }) => arrow.state !== 'known');
-  if (open.length === 0) return commands.check;
+  const passes = review.diagrams.every(({ log }) => log?.passes);
+  if (open.length === 0 && passes) return commands.check;
+  if (open.length === 0)
+    return `correct an entry with --answer ARROW=LINE, or take an offer; to see the failing runs: ${commands.check}`;
   const unproposed = open
     .filter(({ arrow }) => !arrow.isGoodGuess)
     .map((one) => shellWord(`${addressOf(review, one)}=N`));

@@ -1,6 +1,6 @@
 /** What a review shows for a log: one run with the arrow beside each line, and the changes that help. */
 import { stringify } from 'yaml';
-import { groupsOf } from '../../../core/base/collections/index.ts';
+import { getOrCompute, groupsOf } from '../../../core/base/collections/index.ts';
 import { maskText } from '../../../core/base/secrets/index.ts';
 import { counted, ellipsized } from '../../../core/base/text/index.ts';
 import {
@@ -9,6 +9,7 @@ import {
   describeSample,
   entryOf,
   isOpen,
+  linesOfEntry,
   NOT_LOGGED,
   printEntry,
   UNTESTED,
@@ -28,11 +29,21 @@ const OTHERS_MAX = 20;
 /** A run shows so many lines of one statement. */
 const REPEATS_MAX = 3;
 
+const planLines = new WeakMap<Plan, ReadonlySet<Line>>();
+
+/** The lines that the entry or the proposal of a step takes. A phrase may take more than it was written for. */
+const linesOf = (plan: Plan, proposal: LogProposal): ReadonlySet<Line> =>
+  getOrCompute(planLines, plan, () => {
+    const { given } = plan;
+    const proposed = isOpen(plan) ? proposedEntry(plan, proposal) : undefined;
+    return new Set(linesOfEntry(given.kind === 'line' ? { line: given.phrases } : proposed, proposal.study));
+  });
+
 /** A line as a possible answer. */
 export function loggedLine(line: Line, proposal: LogProposal): LoggedLine {
   const { study, plans } = proposal;
   const statements = study.statements.of([line]);
-  const own = plans.filter((plan) => statements.some((statement) => plan.statements.includes(statement)));
+  const own = plans.filter((plan) => linesOf(plan, proposal).has(line));
   return {
     value: printEntry(entryOf(statements, proposal)),
     call: ellipsized(maskText(study.messageOf(line)), TEXT_MAX),
@@ -115,8 +126,17 @@ export function logReview(proposal: LogProposal): LogReview {
   };
 }
 
-/** The run with most arrows. If it is long, the lines of arrows stay. */
-function exampleRun({ study: { statements }, alignment, plans }: LogProposal): readonly Line[] {
+/** The first run that fails, or else the one with most arrows. If it is long, the lines of arrows stay. */
+function exampleRun(proposal: LogProposal): readonly Line[] {
+  const {
+    study: { statements },
+    alignment,
+    plans,
+  } = proposal;
+  const { source, line: number } = diagnosisOf(proposal).failsAt ?? {};
+  const failing = alignment.split.runs.find((run) =>
+    run.some(({ record }) => record.source === source && record.line === number),
+  );
   const wanted = new Set(plans.flatMap((plan) => plan.statements));
   const isWanted = (line: Line): number => Number(statements.of([line]).some((one) => wanted.has(one)));
   const rated = alignment.split.runs.map((run) => ({
@@ -124,7 +144,7 @@ function exampleRun({ study: { statements }, alignment, plans }: LogProposal): r
     count: statements.of(run).filter((one) => wanted.has(one)).length,
   }));
   const [best] = rated.sort((one, other) => other.count - one.count);
-  return groupsOf(best?.run ?? [], (line) => statements.of([line])[0])
+  return groupsOf(failing ?? best?.run ?? [], (line) => statements.of([line])[0])
     .flatMap((lines) => lines.slice(0, REPEATS_MAX).map((line, place) => ({ line, rank: place - 2 * isWanted(line) })))
     .sort((one, other) => one.rank - other.rank)
     .slice(0, RUN_LINES_MAX)
