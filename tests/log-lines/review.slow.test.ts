@@ -141,6 +141,20 @@ messages:
       },
     ));
 
+  test('reads a JSON log as lines, although one record has "from" and "to"', () => {
+    const records = [101, 102, 103, 104].flatMap(run).map((msg) => ({ level: 'info', msg }));
+    const log = [...records, { level: 'info', msg: 'upgraded', from: '3.4', to: '3.5' }].map(
+      (one) => `${JSON.stringify(one)}\n`,
+    );
+    return inProject(
+      { 'flow.mmd': 'sequenceDiagram\nA-)B: fill basket\n', 'app.log': log.join('') },
+      async ({ asdrawn, binding }) => {
+        await asdrawn('bind');
+        expect(binding()).toMatch(/fill basket: needs review\n.*line: '.*basket/);
+      },
+    );
+  });
+
   test('starts anew with --force, and keeps a copy', () =>
     inProject({ 'flow.bindings.yaml': OWN }, async ({ asdrawn, binding, folder }) => {
       await asdrawn('bind', '--force');

@@ -20,7 +20,7 @@ import { lockEntryOf } from '../../extras/calls/cli/lock-entry.ts';
 import { addToLock, type NewEntry } from '../../extras/calls/cli/write-lock.ts';
 import { writeOutput } from '../../cli/gate/write-output.ts';
 import { stopOnProblem } from '../../cli/stop.ts';
-import { bindToLog } from './bind-log.ts';
+import { bindToLog, type Job } from './bind-log.ts';
 import { bindingSummary, strengthLine, type Measured } from './generate/binding-summary.ts';
 import { checkableSampleOf, emptySample, fail, type CheckableSample } from './generate/sample-input.ts';
 import { withSample, type SampleOptions } from '../../cli/steps/sample.ts';
@@ -78,51 +78,59 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
       const job = { wanted, all, outputs, args, isForced: options.force === true };
       await stopOnRefusal(io, outputs, trace.lines === undefined ? options : { force: true }, traceFiles);
       if (trace.lines !== undefined) return bindToLog({ io, print }, job, trace, trace.lines.log);
-      if (trace.events.length === 0 && options.trace === undefined)
-        return fail(io, emptySample([...outputs.values()].join(', ')));
-      const sample = checkableSampleOf(trace, options.sampleEvents);
-      const written: Completed[] = [];
-      const entries: NewEntry[] = [];
-      const drafts = await draftBindings(io, wanted, sample, options);
-      const judged = judgeTogether(drafts, sample.checked);
-      for (const [file, out] of outputs) {
-        const own = wanted.filter((diagram) => diagram.file === file);
-        const count = all.filter((diagram) => diagram.file === file).length;
-        const bound = drafts.flatMap((draft, at) =>
-          draft.diagram.file === file
-            ? completeBinding(draft, sample.checked, {
-                isOneOfSeveral: count > 1,
-                ofCalls: judged[at]?.verdict,
-                writesLock: out !== '-',
-              })
-            : [],
-        );
-        const summary = bound.map(({ diagram, binding }) => bindingSummary(diagram.name, binding)).join('');
-        if (out === '-') {
-          print(joined(bound));
-          io.err(summary + strengthLine(bound.map(measured)));
-          return 0;
-        }
-        io.out(summary);
-        // In a folder, a diagram without a binding may match nothing, but one with a binding may not.
-        if (files.length > 1 && bound.every(({ binding }) => binding.matched === 0)) continue;
-        const text = own.length < count ? await merged(out, own, bound) : joined(bound);
-        const failed =
-          typeof text === 'string' ? await writeOutput({ err: io.out }, out, { kind: 'draft', content: text }) : text;
-        if (failed !== null) return fail(io, failed);
-        io.out(`written: ${printable(out)}\n`);
-        written.push(...bound);
-        entries.push(...judged.filter(({ contract }) => contract.spec.file === file).flatMap(newEntryOf));
-      }
-      const unlocked = await addToLock(io, entries);
-      if (unlocked !== null) return fail(io, unlocked);
-      io.out(`next: ${stepBeforeCheck(written)}${io.command} check ${args}\n`);
-      if (mayNeedUpdate(written, trace))
-        io.out(`if the code is right, see the edit that the diagram needs: ${io.command} update ${args}\n`);
-      io.out(strengthLine(written.map(measured)));
-      return 0;
+      return bindToEvents({ io, print }, { ...job, options }, trace);
     },
   );
+}
+
+async function bindToEvents(
+  { io, print }: { readonly io: Io; readonly print: Io['out'] },
+  { wanted, all, outputs, args, options }: Job & { readonly options: BindOptions },
+  trace: Trace,
+): Promise<number> {
+  if (trace.events.length === 0 && options.trace === undefined)
+    return fail(io, emptySample([...outputs.values()].join(', ')));
+  const sample = checkableSampleOf(trace, options.sampleEvents);
+  const written: Completed[] = [];
+  const entries: NewEntry[] = [];
+  const drafts = await draftBindings(io, wanted, sample, options);
+  const judged = judgeTogether(drafts, sample.checked);
+  for (const [file, out] of outputs) {
+    const own = wanted.filter((diagram) => diagram.file === file);
+    const count = all.filter((diagram) => diagram.file === file).length;
+    const bound = drafts.flatMap((draft, at) =>
+      draft.diagram.file === file
+        ? completeBinding(draft, sample.checked, {
+            isOneOfSeveral: count > 1,
+            ofCalls: judged[at]?.verdict,
+            writesLock: out !== '-',
+          })
+        : [],
+    );
+    const summary = bound.map(({ diagram, binding }) => bindingSummary(diagram.name, binding)).join('');
+    if (out === '-') {
+      print(joined(bound));
+      io.err(summary + strengthLine(bound.map(measured)));
+      return 0;
+    }
+    io.out(summary);
+    // In a folder, a diagram without a binding may match nothing, but one with a binding may not.
+    if (outputs.size > 1 && bound.every(({ binding }) => binding.matched === 0)) continue;
+    const text = own.length < count ? await merged(out, own, bound) : joined(bound);
+    const failed =
+      typeof text === 'string' ? await writeOutput({ err: io.out }, out, { kind: 'draft', content: text }) : text;
+    if (failed !== null) return fail(io, failed);
+    io.out(`written: ${printable(out)}\n`);
+    written.push(...bound);
+    entries.push(...judged.filter(({ contract }) => contract.spec.file === file).flatMap(newEntryOf));
+  }
+  const unlocked = await addToLock(io, entries);
+  if (unlocked !== null) return fail(io, unlocked);
+  io.out(`next: ${stepBeforeCheck(written)}${io.command} check ${args}\n`);
+  if (mayNeedUpdate(written, trace))
+    io.out(`if the code is right, see the edit that the diagram needs: ${io.command} update ${args}\n`);
+  io.out(strengthLine(written.map(measured)));
+  return 0;
 }
 
 /** The arguments with which other commands find the same diagram, binding and trace. */

@@ -16,7 +16,7 @@ import { listLines, paragraph } from './generate/binding-summary.ts';
 import { outlookLines } from './review/log-text.ts';
 
 /** What one command binds. `outputs` has the binding of each file with `wanted` diagrams. */
-interface Job {
+export interface Job {
   readonly wanted: readonly Diagram[];
   readonly all: readonly Diagram[];
   readonly outputs: ReadonlyMap<string, string>;

@@ -1,4 +1,5 @@
 /** Checks the sample with all proposals, and says what to change if it does not pass. */
+import { pick } from '../../../core/base/collections/index.ts';
 import { maskText } from '../../../core/base/secrets/index.ts';
 import { sampleCheckOf, type SampleCheck } from '../verify.ts';
 import { CHANGE_FINDERS, errorRuleFor, onceRuleFor, type Change, type Failure } from './offers.ts';
@@ -29,12 +30,9 @@ const SUSPECTS_MAX = 16;
 
 /** The runs of a binding with open questions would give a misleading first problem. A log has lines, and no calls to count. */
 export function sampleOfTry({ verdict }: Pick<Tried, 'verdict'>): SampleCheck {
-  const { calls: _calls, ...counted } = verdict;
   const { reason } = verdict;
-  return {
-    ...sampleCheckOf(counted),
-    ...(reason !== undefined && { problem: maskText(reason) }),
-  };
+  const sample = pick(sampleCheckOf(verdict), ['outcome', 'instances', 'conforming', 'problem']);
+  return { ...sample, ...(reason !== undefined && { problem: maskText(reason) }) };
 }
 
 /** Changes are tried on the first records if those already fail. */

@@ -161,7 +161,9 @@ export function outlookOf(proposal: LogProposal): Pick<LogReview, 'outlook' | 'o
     : '';
   const outlook = [
     plans.some(isOpen) ? `with the proposals${rest}, ${describeSample(sample)}` : describeSample(sample),
-    ...(passes || sample.problem === undefined ? [] : [`first problem: ${sample.problem}`]),
+    ...(passes || sample.problem === undefined || sample.outcome === 'vacuous'
+      ? []
+      : [`first problem: ${sample.problem}`]),
     ...(cause === undefined
       ? []
       : [

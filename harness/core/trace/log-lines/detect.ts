@@ -32,6 +32,8 @@ export const DECIDING_CHARS = 1_000_000;
 /** Most logs of messages show it in so much. */
 const QUICK_CHARS = 8_192;
 const OBJECTS_MAX = 2_000;
+/** Records with `from` and `to` that are as rare as this, and are not drawn, tell of something else, such as an upgrade. */
+const RARE_SHARE = 0.1;
 /** A user who names one of these fields says that the records are messages. */
 const MESSAGE_FIELDS = ['sender', 'receiver', 'node', 'peer', 'text'];
 
@@ -134,8 +136,8 @@ function isAboutOtherLines({ routed }: Trial, taken: readonly LogRecord[], all: 
   const fields = [...layouts].flatMap(({ candidatesFor }) => [...candidatesFor('receiver'), ...candidatesFor('peer')]);
   const keys = [...new Set(fields.map(({ name }) => lastPartOf(name)))].flatMap((name) => [`${name}=`, `"${name}"`]);
   const hasEnds = ({ text }: LogRecord): boolean => keys.some((key) => text.includes(key));
-  const areFew = 2 * Math.max(routed.length, all.filter(hasEnds).length) < all.length;
-  return taken.some((record) => areFew || (keys.length > 0 && !hasEnds(record)));
+  const share = Math.max(routed.length, all.filter(hasEnds).length) / all.length;
+  return share < RARE_SHARE || taken.some((record) => share < 0.5 || (keys.length > 0 && !hasEnds(record)));
 }
 
 /** Whether a logger wrote a text in which no line has a label. */
