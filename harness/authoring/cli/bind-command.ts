@@ -116,10 +116,7 @@ async function bindToEvents(
     io.out(summary);
     // In a folder, a diagram without a binding may match nothing, but one with a binding may not.
     if (outputs.size > 1 && bound.every(({ binding }) => binding.matched === 0)) continue;
-    const text = own.length < count ? await merged(out, own, bound) : joined(bound);
-    const failed =
-      typeof text === 'string' ? await writeOutput({ err: io.out }, out, { kind: 'draft', content: text }) : text;
-    if (failed !== null) return fail(io, failed);
+    await writeBinding(io, out, own.length < count ? await merged(out, own, bound) : joined(bound));
     io.out(`written: ${printable(out)}\n`);
     written.push(...bound);
     entries.push(...judged.filter(({ contract }) => contract.spec.file === file).flatMap(newEntryOf));
@@ -131,6 +128,13 @@ async function bindToEvents(
     io.out(`if the code is right, see the edit that the diagram needs: ${io.command} update ${args}\n`);
   io.out(strengthLine(written.map(measured)));
   return 0;
+}
+
+async function writeBinding(io: Io, out: string, text: string | Problem): Promise<void> {
+  stopOnProblem(
+    io,
+    typeof text === 'string' ? await writeOutput({ err: io.out }, out, { kind: 'draft', content: text }) : text,
+  );
 }
 
 /** The arguments with which other commands find the same diagram, binding and trace. */
