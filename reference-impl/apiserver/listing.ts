@@ -49,12 +49,13 @@ interface Page {
 
 function pageOf(query: Query, prefix: string): Page {
   const token = query.text('continue');
+  const wanted = query.count('resourceVersion') ?? 0;
   if (token !== undefined) {
+    if (wanted !== 0) throw badRequest('a list with continue may not have a resourceVersion');
     const { revision, after } = readToken(token, prefix);
     // A space sorts before every character that a key may contain.
     return { revision, notBefore: 0, from: `${after} ` };
   }
-  const wanted = query.count('resourceVersion') ?? 0;
   const isExact = query.text('resourceVersionMatch') === 'Exact';
   return { revision: isExact ? wanted : 0, notBefore: wanted, from: prefix };
 }

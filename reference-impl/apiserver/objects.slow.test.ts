@@ -258,6 +258,15 @@ describe('list', () => {
     expect((await server.get(`${PODS}?${query}`).expect(code)).body).toMatchObject(failure(code, reason));
   });
 
+  test('continue is refused beside a resourceVersion other than 0', async () => {
+    const { metadata } = (await server.get(`${PODS}?limit=1`).expect(200)).body;
+    await server.get(`${PODS}?continue=${metadata.continue}&resourceVersion=0`).expect(200);
+    const refused = await server.get(
+      `${PODS}?continue=${metadata.continue}&resourceVersion=${metadata.resourceVersion}`,
+    );
+    expect(refused.body).toMatchObject(failure(400, 'BadRequest'));
+  });
+
   test('a page of a compacted revision has expired', async () => {
     const first = (await server.get(`${PODS}?limit=1`).expect(200)).body;
     await server.post(PODS, podNamed('z')).expect(201);

@@ -136,6 +136,18 @@ describe('watch', () => {
     });
   });
 
+  test('sendInitialEvents decides whether the existing objects are sent, whatever the version', async () => {
+    await start();
+    const a = await create('a');
+    const path = `${PODS}?watch=true&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true`;
+    const relist = await server.watch(`${path}&sendInitialEvents=true&resourceVersion=${a}`);
+    await relist.lines(2);
+    expect(relist.events).toMatchObject([{ type: 'ADDED' }, { type: 'BOOKMARK' }]);
+    const changes = await server.watch(`${path}&sendInitialEvents=false`);
+    const b = await create('b');
+    expect(await changes.lines(1)).toEqual([`ADDED b@${b}`]);
+  });
+
   test('a bad selector is rejected before the stream begins', async () => {
     await start();
     const watch = await server.watch(`${PODS}?watch=true&labelSelector=%3D`);

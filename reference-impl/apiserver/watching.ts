@@ -43,7 +43,7 @@ const BOOKMARK_INTERVAL_MS = 60_000;
 
 /**
  * Serves a watch until the client disconnects, `timeoutSeconds` elapse or the server closes. Without a resourceVersion,
- * or with 0, it starts with the existing objects. With N, it sends the changes after N, or an error if N is too old.
+ * with 0 or with `sendInitialEvents`, it starts with the existing objects. With N alone, it sends the changes after N, or an error if N is too old.
  */
 export async function serveWatch(tools: WatchTools, request: WatchRequest): Promise<void> {
   const { query, exchange, response, resource } = request;
@@ -65,7 +65,9 @@ export async function serveWatch(tools: WatchTools, request: WatchRequest): Prom
   response.once('close', () => {
     for (const end of endings) end();
   });
-  const after = from === 0 ? await sendPresent(tools, request, stream, selects) : from;
+  const after = startsWithObjects(query, from)
+    ? await sendPresent(tools, request, stream, selects)
+    : from || tools.cache.releasedRevision;
   const isJustTooOld = tools.mutants.has('watch-window-off-by-one') && after === tools.cache.windowStart - 1;
   const start = after + Number(isJustTooOld);
   const unsubscribe = (await isForgotten(tools, request, after))
@@ -90,6 +92,10 @@ export async function serveWatch(tools: WatchTools, request: WatchRequest): Prom
   // The client may have disconnected during the initial list.
   if (response.destroyed) for (const end of endings) end();
 }
+
+/** With `sendInitialEvents`, a version only says how old the objects may be. The store's are the newest. */
+const startsWithObjects = (query: Query, from: number): boolean =>
+  query.text('sendInitialEvents') === undefined ? from === 0 : query.flag('sendInitialEvents');
 
 /** Sends the existing objects, and returns the revision at which they were read. */
 async function sendPresent(
