@@ -19,6 +19,7 @@ export const CONTROLLER_MUTANTS = [
   { name: 'collection-skips-pods', does: 'collects the ReplicaSets of a deleted Deployment, but no pods' },
   { name: 'min-ready-never-rechecked', does: 'does not sync again when minReadySeconds has passed' },
   { name: 'scale-down-kills-running', does: 'picks the pods to delete regardless of their state' },
+  { name: 'scale-down-ignores-ready-time', does: 'picks among ready pods by name, however long they have been ready' },
   { name: 'expectations-outlive-owner', does: "lets a recreated ReplicaSet inherit its predecessor's expectations" },
   { name: 'deleted-owner-adopts', does: 'adopts a pod without confirming that the ReplicaSet still exists' },
   { name: 'prune-newest-revisions', does: 'deletes the newest old ReplicaSets instead of the oldest' },

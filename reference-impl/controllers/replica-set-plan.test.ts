@@ -79,6 +79,17 @@ describe('planReplicas', () => {
     ]);
   });
 
+  test('deletes by cost before age, and by restarts before the time of creation', () => {
+    const [old, young] = [pod('old', { node: 'n' }), pod('young', { node: 'n', created: '2026-01-02T00:00:00Z' })];
+    const annotations = { 'controller.kubernetes.io/pod-deletion-cost': '-1' };
+    const containerStatuses = [{ name: 'main', image: '', imageID: '', ready: false, restartCount: 2 }];
+    for (const first of [
+      { ...old, metadata: { ...old.metadata, annotations } },
+      { ...old, status: { ...old.status, containerStatuses } },
+    ])
+      expect(planReplicas(replicaSet(1), [young, first])).toEqual({ kind: 'delete', pods: [first] });
+  });
+
   test('deletes the later of two pods created in the same second', () => {
     const plan = planReplicas(replicaSet(1), [pod('first', { revision: '9' }), pod('second', { revision: '10' })]);
     expect(plan).toMatchObject({ kind: 'delete', pods: [{ metadata: { name: 'second' } }] });

@@ -7,4 +7,5 @@ export const SCHEDULER_MUTANTS = [
   { name: 'ended-pods-hold-capacity', does: 'counts finished pods against their node' },
   { name: 'in-flight-pod-misses-change', does: 'does not retry a pod if room appears while it reports that none fits' },
   { name: 'assumed-pod-expires', does: 'forgets a binding that its watch has not shown within 30 s' },
+  { name: 'released-room-wakes-nobody', does: 'offers the room of a failed binding to no waiting pod' },
 ] as const;
