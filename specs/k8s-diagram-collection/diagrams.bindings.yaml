@@ -2,6 +2,7 @@
 diagram: k8s-event-seq-complicate.md
 vocabulary: kubernetes
 only: has(k8s.replicaset.name) && !has(k8s.deployment.name)
+errors: note # a read has no reply arrow, and may be refused; the invariant failures-respected checks what follows
 instance: [replicaset, pod]
 parameters:
   namespace: { example: default }

@@ -36,6 +36,10 @@ exceptions: # besides those of the vocabulary
     after: ["ApiServer -> Etcd: DELETE /registry/pods/*/{pod}"]
     before: ["Kubelet -> ApiServer: DELETE /api/v1/namespaces/*/pods/{pod}"] # its own deletion excuses no second one
     fail: [404, 409]
+  another client's deletion overtook the kubelet's: # the removal is still required, unless the next exception applies
+    after: ['ApiServer --> Kubelet: http.request.method == "DELETE" && status == 404']
+    before: ['ApiServer --> Kubelet: http.request.method == "DELETE" && status == 200']
+    fail: [404]
   another client removed the pod once it had its final phase:
     after: ['kind == "reply" && to != "Kubelet" && http.request.method == "DELETE" && k8s.pod.phase in ["Succeeded", "Failed"]']
     omit: [delete pod, remove pod]

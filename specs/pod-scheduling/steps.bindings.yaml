@@ -1,6 +1,7 @@
 # How a pod gets scheduled, in twelve steps. Each step lists the messages that correspond to it.
 vocabulary: kubernetes
 only: has(k8s.deployment.name)
+errors: note # the steps mention no replies, and a request may be refused; the invariant failures-respected checks what follows
 instance: [deployment, pod]
 parameters:
   deployment: k8s.deployment.name
