@@ -20,6 +20,8 @@ const scenarioOf = (mutant: string) =>
 test.each([
   ['rollover-budget', 'rollout-available'],
   ['assumed-pod-expires', 'node-fits'],
+  ['scale-down-ignores-ready-time', 'scale-down-order'],
+  ['released-room-wakes-nobody', 'replicas-running'],
 ])('%s breaks %s in a scenario that passes without it', async (mutant, invariant) => {
   expect(await failedProperties([], scenarioOf(mutant), [mutant])).toContain(invariant);
   expect(await failedProperties([], scenarioOf(mutant), [])).toEqual([]);
@@ -121,6 +123,23 @@ describe('a long delay raises no alarm', () => {
     ];
     expect(await failedProperties([], scenarioWith(...steps), [])).toEqual([]);
   });
+});
+
+test('a ReplicaSet may give up an available pod on a crowded node for one that is only ready', async () => {
+  const steps: Step[] = [
+    { do: 'cordon', node: 1 },
+    { do: 'create', ...FRONT, replicas: 3, minReadySeconds: 30 },
+    SETTLE,
+    { do: 'uncordon', node: 1 },
+    { do: 'scale', ...FRONT, replicas: 4 },
+    { do: 'wait', ms: 3_000 },
+    { do: 'scale', ...FRONT, replicas: 3 },
+    SETTLE,
+  ];
+  const trace = await simulate(steps);
+  const stopped = trace.events.find(({ event }) => event.label === 'StopContainer');
+  expect(stopped?.event.attributes?.['k8s.node.name']).toBe('node-1');
+  expect(checkHistory(steps, trace).broken).toEqual([]);
 });
 
 describe('a replica count that the controller has left behind', () => {

@@ -126,19 +126,25 @@ const stepView = (step: Step): ScenarioView['steps'][number] => ({
   ...(step.do === 'fault' && { effect: describeFault(step) }),
 });
 
-/** The other values of a request mean nothing without their keys. */
-const REQUEST_WORDS = ['do', 'verb', 'resource', 'object'];
+/** These name the step and what it acts on. Other values mean nothing without their keys. */
+const BARE_KEYS = ['do', 'kind', 'name', 'verb', 'resource', 'object', 'fault', 'component', 'channel', 'dispatch'];
 
 /** `scale replicaset shop replicas=1`. */
 export const describeFields = (fields: object): string =>
-  Object.entries(fields)
+  Object.entries(withPlainSubject(fields))
     .map(([key, field]) =>
-      typeof field === 'string' && (!('verb' in fields) || REQUEST_WORDS.includes(key))
-        ? field
-        : `${key}=${JSON.stringify(field)}`,
+      typeof field === 'string' && BARE_KEYS.includes(key) ? field : `${key}=${JSON.stringify(field)}`,
     )
     .filter((word) => !/=(\[\]|\{\})$/.test(word))
     .join(' ');
+
+/** Puts the flags of a request into words: `pod of front in a second namespace`. */
+function withPlainSubject(fields: object): object {
+  const { member, elsewhere, ...rest }: { member?: unknown; elsewhere?: unknown; object?: unknown } = fields;
+  if (typeof rest.object !== 'string') return rest;
+  const words = [member === true && 'of', rest.object, elsewhere === true && 'in a second namespace'];
+  return { ...rest, object: words.filter(Boolean).join(' ') };
+}
 
 function startSettings(start: StartOptions): ScenarioView['settings'] {
   const { nodes, dispatch, replyDelaysMs, watchDelaysMs, latencyMs = {}, choices = [], mutants } = start;

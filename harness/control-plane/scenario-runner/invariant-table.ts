@@ -55,11 +55,12 @@ export const INVARIANT_TABLE = {
     needs: ['k8s.replicas.desired'],
   },
   'scale-down-order': {
-    requirement: 'A ReplicaSet deletes unscheduled pods first, then pending ones, then those that are not ready.',
+    requirement:
+      'A ReplicaSet deletes pods in the order of Kubernetes: unscheduled, pending, unknown, not ready, on a node with more pods of its Deployment, recently ready, often restarted, new.',
     needs: ['k8s.replicas.desired', 'k8s.pod.ready'],
   },
   'rollout-available': {
-    requirement: 'A rolling update keeps replicas - maxUnavailable pods available.',
+    requirement: 'A Deployment keeps replicas - maxUnavailable pods available while it rolls out or scales down.',
     needs: ['k8s.replicas.desired'],
   },
   'rollout-surge': {
@@ -93,6 +94,10 @@ export const INVARIANT_TABLE = {
   'live-owners-adopt': { requirement: 'A ReplicaSet that was deleted adopts no pod.', needs: [] },
   'watch-versions': {
     requirement: 'The object in a watch event has the version of the change, also for a deletion.',
+    needs: ['k8s.object.resource_version'],
+  },
+  'watch-once': {
+    requirement: 'A watch reports each change once, also when it is resumed.',
     needs: ['k8s.object.resource_version'],
   },
   'same-object': {

@@ -191,6 +191,10 @@ const CONDITION_TABLE: Readonly<Record<InvariantName, Readonly<Record<string, Si
       'pod',
       (pod) => isScaleDown(pod) && !isReady(pod.before) && siblingsOf(pod).some(isReady),
     ),
+    'a ReplicaSet chose between two ready pods': wrote(
+      'pod',
+      (pod) => isScaleDown(pod) && isReady(pod.before) && siblingsOf(pod).some(isReady),
+    ),
   },
   'rollout-available': {
     'a rolling update deleted a ready pod': wrote(
@@ -263,6 +267,10 @@ const CONDITION_TABLE: Readonly<Record<InvariantName, Readonly<Record<string, Si
     'a deleted ReplicaSet found a pod to adopt': called(/^ReplicaSetController GET \S*\/replicasets\/\S* 404$/),
   },
   'watch-versions': { 'an object was removed': ({ versions }) => versions.some(({ isGone }) => isGone) },
+  'watch-once': {
+    'a watch broke while it had events in flight': ({ events }) =>
+      events.some(({ kind, label }) => kind === 'lost' && label.startsWith('watch ')),
+  },
   'same-object': {
     "a pod's name was used again": reused('pod', () => true),
     "a kubelet's deletion reached the successor of its pod": called(/^Kubelet DELETE .* 409$/),

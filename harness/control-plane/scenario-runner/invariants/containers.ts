@@ -130,7 +130,7 @@ export function* wrongRestarts(history: History): Generator<Breach> {
       };
     else if (first !== undefined && elapsedMs < BACKOFF_MS && kubeletStarts(history, first.at, at) === 0)
       yield {
-        message: `the container of ${nameOf(pod)} was started 3 times in ${Math.round(elapsedMs)} ms, without a back-off`,
+        message: `the container of ${nameOf(pod)} was started 3 times in ${Math.round(elapsedMs)} ms, without a back-off of ${BACKOFF_MS / 1000} s`,
         events: [first.event, exit.event, event],
       };
   }
@@ -195,7 +195,10 @@ function* unreportedExits(history: History): Generator<Breach> {
     if (status?.attributes['k8s.pod.ready'] !== true || !isActive(status) || kubeletStarts(history, exit.at, at) > 0)
       continue;
     if (!history.events.slice(exit.at, at).some(hindersKubelet))
-      yield { message: `${nameOf(pod)} stayed ready while its container was not running`, events: [exit.event, event] };
+      yield {
+        message: `${nameOf(pod)} stayed ready while its container was not running, for ${Math.round(idleMs(history, exit, event) / 1000)} s`,
+        events: [exit.event, event],
+      };
   }
 }
 

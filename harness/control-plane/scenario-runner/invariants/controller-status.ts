@@ -40,8 +40,11 @@ export function wrongStatus({ kind, name, replicas, created }: Workload, { objec
   const ofReplicaSets = replicaSets.flatMap((replicaSet) => compare(replicaSet, podsOf([replicaSet])));
   if (kind === 'replicaset') return ofReplicaSets;
   const updatedReplicas = podsOf(replicaSets.filter((one) => templateOf(one) === templateOf(object))).length;
-  const isAvailable =
-    numberAt(object, 'status', 'availableReplicas') >= replicas - limitsOf(created, replicas).unavailable;
+  const [available, needed] = [
+    numberAt(object, 'status', 'availableReplicas'),
+    replicas - limitsOf(created, replicas).unavailable,
+  ];
+  const isAvailable = available >= needed;
   const isConditionWrong =
     created.strategy !== 'Recreate' &&
     fieldAt(object, 'status', 'conditions') !== undefined &&
@@ -50,7 +53,9 @@ export function wrongStatus({ kind, name, replicas, created }: Workload, { objec
     ...ofReplicaSets,
     ...compare(object, podsOf(replicaSets), { updatedReplicas }),
     ...(isConditionWrong
-      ? [`deployment ${name} should have the condition Available=${isAvailable ? 'True' : 'False'}`]
+      ? [
+          `deployment ${name} has ${available} of ${replicas} pods available and needs ${needed}, so it should have the condition Available=${isAvailable ? 'True' : 'False'}`,
+        ]
       : []),
   ];
 }
@@ -76,10 +81,13 @@ export function wrongRevisions({ kind, name, created }: Workload, { objects }: S
   const problems: readonly (readonly [boolean, string])[] = [
     [current === undefined, 'has no ReplicaSet for its template'],
     [new Set(all.map(templateOf)).size < all.length, 'has two ReplicaSets for one template'],
-    [old.some((one) => numberAt(one, 'spec', 'replicas') > 0), 'has an old ReplicaSet that is not scaled to 0'],
+    [
+      old.some((one) => numberAt(one, 'spec', 'replicas') > 0),
+      `has an old ReplicaSet that is not scaled to 0: the old ones ask for ${old.map((one) => numberAt(one, 'spec', 'replicas')).join(', ')} pods`,
+    ],
     [
       old.some((one) => Number(revisionOf(one)) >= Number(revisionOf(current))),
-      'does not give its current ReplicaSet the highest revision',
+      `does not give its current ReplicaSet the highest revision: it has ${String(revisionOf(current))}, and the old ones ${old.map(revisionOf).join(', ')}`,
     ],
     [old.length > limit, `keeps ${old.length} old ReplicaSets, but its revisionHistoryLimit is ${limit}`],
   ];

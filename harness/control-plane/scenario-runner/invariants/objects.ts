@@ -1,6 +1,7 @@
 /** Invariants of who may change an object, and how. */
 import { desiredState, type Workload } from '../desired-state.ts';
 import { DEFAULT_HISTORY_LIMIT } from './controller-status.ts';
+import type { CreateStep } from '../scenario.ts';
 import type { Breach, Call, History, Version } from './history.ts';
 import {
   childrenAt,
@@ -104,6 +105,8 @@ export function* wrongDeletions(history: History): Generator<Breach> {
   }
 }
 
+const limitOf = ({ revisionHistoryLimit = DEFAULT_HISTORY_LIMIT }: CreateStep): number => revisionHistoryLimit;
+
 function objectionTo(deletion: Version): string | undefined {
   const { owner, object, at, request } = deletion;
   switch (writerOf(deletion)) {
@@ -123,12 +126,12 @@ function objectionTo(deletion: Version): string | undefined {
       if (
         object.kind === 'replicaset' &&
         owner?.step !== undefined &&
-        childrenAt(owner, at).length <= (owner.step.revisionHistoryLimit ?? DEFAULT_HISTORY_LIMIT)
+        childrenAt(owner, at).length <= limitOf(owner.step)
       )
-        return 'it is within the revisionHistoryLimit';
+        return `it is within the revisionHistoryLimit: ${childrenAt(owner, at).length} old ReplicaSets, of ${limitOf(owner.step)} to keep`;
       return object.kind === 'replicaset' &&
         ((desiredOf(deletion.before) ?? 0) > 0 || childrenAt(object, at).some(isActive))
-        ? 'it still has replicas'
+        ? `it still has replicas: ${String(desiredOf(deletion.before))} desired, ${childrenAt(object, at).filter(isActive).length} existing`
         : undefined;
     case 'Kubelet':
     case 'Scheduler':

@@ -37,7 +37,8 @@ function nodeWithRoom(pod: unknown, snapshot: Snapshot): unknown {
 export const overfullNodes = (snapshot: Snapshot): string[] =>
   (snapshot.nodes ?? []).flatMap((node) =>
     exhausted(node, podsOn(node, snapshot)).map(
-      (name) => `the pods on ${nameOf(node)} request more ${name} than it has`,
+      ({ name, requested, offered }) =>
+        `the pods on ${nameOf(node)} request more ${name} than it has: ${requested} of ${offered}`,
     ),
   );
 
@@ -51,15 +52,22 @@ const podsOn = (node: unknown, { objects }: Snapshot): unknown[] =>
   objects.pod.filter((pod) => nodeOf(pod) === nameOf(node) && !hasEnded(pod));
 
 /** The resources of which the pods together request more than the node has. */
-function exhausted(node: unknown, pods: readonly unknown[]): string[] {
+function exhausted(
+  node: unknown,
+  pods: readonly unknown[],
+): readonly { readonly name: string; readonly requested: number; readonly offered: number }[] {
   const requested = (name: string): number =>
     pods.reduce(
       (sum: number, pod) => sum + (amountAt(pod, 'spec', 'containers', 0, 'resources', 'requests', name) ?? 0),
       0,
     );
-  return ['cpu', 'memory'].filter(
-    (name) => requested(name) > (amountAt(node, 'status', 'allocatable', name) ?? Infinity),
-  );
+  return ['cpu', 'memory']
+    .map((name) => ({
+      name,
+      requested: requested(name),
+      offered: amountAt(node, 'status', 'allocatable', name) ?? Infinity,
+    }))
+    .filter((one) => one.requested > one.offered);
 }
 
 /** A quantity such as `500m` or `2Gi`, as a number. */

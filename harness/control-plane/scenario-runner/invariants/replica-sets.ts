@@ -7,11 +7,9 @@ import {
   eventOf,
   hasEnded,
   isActive,
-  isReady,
   isScaleDown,
   nameOf,
   numberOf,
-  phaseOf,
   versionAt,
   versionsOf,
   writerOf,
@@ -35,7 +33,10 @@ export function* replicasOutOfBounds(history: History): Generator<Breach> {
         message: `${nameOf(owner)} wants ${Math.max(...counts)} pods, but creating ${pod.object.name} made ${active}`,
       };
     if (isCleanUp && !mayLookExcess(pod, owner))
-      yield { events, message: `${nameOf(owner)} had no excess pod, but deleted ${pod.object.name}, which had ended` };
+      yield {
+        events,
+        message: `${nameOf(owner)} had no excess pod (${active} for ${Math.max(...counts)} wanted), but deleted ${pod.object.name}, which had ended`,
+      };
     if (isScaleDown(pod) && active + lostPods(owner, at) < Math.min(...counts))
       yield {
         events,
@@ -58,7 +59,7 @@ function mayLookExcess({ object, at }: Version, owner: ClusterObject): boolean {
  * The specs that the controller may be acting on, oldest first. Its cache can lag, but not behind the generation that it
  * has reported as observed. Without generations, every earlier spec counts.
  */
-function specsInEffect(replicaSet: ClusterObject, at: number): readonly Version[] {
+export function specsInEffect(replicaSet: ClusterObject, at: number): readonly Version[] {
   const observed = numberOf(versionAt(replicaSet, at), 'k8s.object.observed_generation') ?? 0;
   return specsOf(replicaSet).filter((spec) => spec.at <= at && (generationOf(spec) ?? Infinity) >= observed);
 }
@@ -85,54 +86,12 @@ const generationOf = (version: Version): number | undefined => numberOf(version,
  * Counts the ReplicaSet's pods that ended, or that another component deleted. The controller may still have counted
  * them as replicas when it chose how many pods to delete.
  */
-const lostPods = (replicaSet: ClusterObject, at: number): number =>
+export const lostPods = (replicaSet: ClusterObject, at: number): number =>
   lossesOf(replicaSet).filter((loss) => loss.at <= at).length;
 
 const isLoss = (pod: Version): boolean =>
   isActive(pod.before) && !isActive(pod) && writerOf(pod) !== 'ReplicaSetController';
 const lossesOf = perObject(({ children }) => [...children].flatMap(({ versions }) => versions.find(isLoss) ?? []));
-
-const STAGES = ['unscheduled', 'pending', 'not ready', 'ready'] as const;
-
-function stageOf(pod: Version): number {
-  if (pod.attributes['k8s.node.name'] === undefined) return 0;
-  if (phaseOf(pod) === 'Pending') return 1;
-  return isReady(pod) ? 3 : 2;
-}
-
-/**
- * Finds a scale-down that deleted the wrong pod: throughout the controller's decision, the deleted pod was closer to
- * being ready than a pod that was kept.
- */
-export function* wrongVictims(history: History): Generator<Breach> {
-  const targeted = new Set(
-    history.events
-      .filter(({ from, label }) => from === 'ReplicaSetController' && label.startsWith('DELETE '))
-      .map(({ label }) => label.slice(label.lastIndexOf('/') + 1)),
-  );
-  for (const victim of versionsOf(history, 'pod').filter(isScaleDown)) {
-    const { owner, at } = victim;
-    if (owner === undefined) continue;
-    const others = childrenAt(owner, at).filter(isActive);
-    const spec = specsInEffect(owner, at).find((one) => (desiredOf(one) ?? 0) <= others.length + lostPods(owner, at));
-    const stages = ({ object }: Version): readonly number[] => stagesDuring(object, spec?.at ?? 0, at - 1);
-    const least = Math.min(...stages(victim));
-    const kept = others.find(
-      (pod) => !targeted.has(pod.object.name) && stages(pod).every((stage) => stage >= 0 && stage < least),
-    );
-    if (kept !== undefined)
-      yield {
-        message: `${nameOf(owner)} deleted the ${STAGES[least] ?? ''} pod ${victim.object.name} and kept the ${STAGES[stageOf(kept)] ?? ''} pod ${kept.object.name}`,
-        events: [eventOf(spec), eventOf(victim)],
-      };
-  }
-}
-
-/** The stages that a pod went through in a range. -1 means that it did not exist or had no owner. */
-function stagesDuring(pod: ClusterObject, from: number, to: number): readonly number[] {
-  const versions = [versionAt(pod, from), ...pod.versions.filter(({ at }) => at > from && at <= to)];
-  return versions.map((version) => (version?.owner === undefined ? -1 : stageOf(version)));
-}
 
 /** Finds an adoption by a ReplicaSet that was gone before the pod existed, or before the sync began. */
 export function* adoptionsByDeleted(history: History): Generator<Breach> {

@@ -34,11 +34,19 @@ interface Rollout {
 
 /** Finds a deletion that takes a rolling update below `replicas - maxUnavailable` available pods. */
 export function* unavailableRollouts(history: History): Generator<Breach> {
+  const standIns = new Set<ClusterObject>();
   for (const [pod, { deployment, floor, losses, cause }] of rolloutWrites(history)) {
     if (!isScaleDown(pod) || !isReady(pod.before)) continue;
-    const left = podsAt(deployment, pod.at).filter((other) =>
-      mayBeAvailable(other, history.events[pod.at]?.time),
-    ).length;
+    const counts = (one: Version | undefined): boolean =>
+      one !== undefined &&
+      isReady(one) &&
+      (standIns.has(one.object) || mayBeAvailable(one, history.events[pod.at]?.time));
+    const pods = podsAt(deployment, pod.at);
+    // Kubernetes' ranking does not know availability. On a crowded node, a ReplicaSet deletes an available pod and keeps
+    // one that is only ready. Its Deployment cannot prevent that, and `scale-down-order` checks the choice.
+    const standIn = pods.find((one) => one.owner === pod.owner && isReady(one) && !counts(one));
+    if (standIn !== undefined && counts(pod.before)) standIns.add(standIn.object);
+    const left = pods.filter(counts).length;
     if (left + losses < floor)
       yield {
         message: `${nameOf(deployment)} must keep ${floor} available, but deleting pod ${pod.object.name} left ${left}`,
@@ -93,7 +101,7 @@ export function* rolloutsWhilePaused(history: History): Generator<Breach> {
       recent.some((version) => desiredOf(version) !== wanted) || total < wanted || total > wanted + surge;
     if (pause.some(isObserved) && (before === undefined || !needsScaling))
       yield {
-        message: `${nameOf(deployment)} is paused, but ${nameOf(write.object)} was ${before === undefined ? 'created' : 'scaled'}`,
+        message: `${nameOf(deployment)} is paused, but ${nameOf(write.object)} was ${before === undefined ? 'created' : `scaled from ${String(desiredOf(before))} to ${String(desiredOf(write))}`}`,
         events: [eventOf(pause[0]), eventOf(write)],
       };
   }

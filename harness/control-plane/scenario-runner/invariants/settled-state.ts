@@ -194,13 +194,16 @@ function wrongPausedReplicas(
 ): string[] {
   const running = pods.filter(isRunning).length;
   const waiting = pods.filter((pod) => hasNoRoom(pod, snapshot)).length;
-  const isInRange = pods.length >= replicas && pods.length <= replicas + limitsOf(created, replicas).surge;
+  const { surge } = limitsOf(created, replicas);
+  const isInRange = pods.length >= replicas && pods.length <= replicas + surge;
   if (
     (isInRange && running + waiting === pods.length) ||
     !snapshot.objects.replicaset.some((one) => appOf(one) === name)
   )
     return [];
-  return [`deployment ${name} is paused: ${replicas} desired, ${pods.length} existing, ${running} running`];
+  return [
+    `deployment ${name} is paused: ${replicas} desired, ${pods.length} existing, ${running} running, ${waiting} waiting for room, maxSurge ${surge}`,
+  ];
 }
 
 function orphans(workloads: readonly Workload[], { objects }: Snapshot): string[] {

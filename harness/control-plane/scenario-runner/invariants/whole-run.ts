@@ -18,18 +18,20 @@ import {
   wrongDeletions,
   wrongGenerations,
 } from './objects.ts';
-import { adoptionsByDeleted, replicasOutOfBounds, wrongVictims } from './replica-sets.ts';
+import { adoptionsByDeleted, replicasOutOfBounds } from './replica-sets.ts';
 import { ignoredFailures } from './refusals.ts';
 import { hotLoops } from './retries.ts';
 import { excessSurges, overlappingRevisions, rolloutsWhilePaused, unavailableRollouts } from './rollouts.ts';
+import { wrongVictims } from './scale-down-order.ts';
 import { unfitBindings } from './scheduling.ts';
 import { needsOfComparisons, VALUE_INVARIANTS, wrongValues } from './values.ts';
-import { wrongWatchVersions } from './watches.ts';
+import { repeatedWatchEvents, wrongWatchVersions } from './watches.ts';
 
 /** Of two invariants that the same event breaks, the one listed first is reported first. */
 const CHECKS: Partial<Record<InvariantName, (history: History) => Iterable<Breach>>> = {
   'failures-respected': ignoredFailures,
   'watch-versions': wrongWatchVersions,
+  'watch-once': repeatedWatchEvents,
   'live-owners-adopt': adoptionsByDeleted,
   'same-object': mistakenIdentities,
   'owned-objects-kept': wrongDeletions,
@@ -178,6 +180,8 @@ const NEED_SCENARIO: readonly InvariantName[] = [
   'pause-holds',
   'restart-policy',
   'selector-matches',
+  // The lists that it counts are in another part of a recorded trace than the events.
+  'watch-once',
 ];
 
 /** Whether the invariant can be checked on a trace whose scenario is not known. */
