@@ -1,6 +1,6 @@
 /** Makes one result of the scenarios of a diagram. */
 import { checkRuns } from '../../checking/driver/index.ts';
-import { withFinding, withNotes, type SpecVerdict, type Note } from '../../core/verdict/index.ts';
+import { failsAgain, withFinding, withNotes, type SpecVerdict, type Note } from '../../core/verdict/index.ts';
 import type { RunResult } from '../../report/index.ts';
 import type { Filled } from './fill.ts';
 import { failingVerdict, mergeVerdicts } from './merge-verdicts.ts';
@@ -66,10 +66,9 @@ async function chooseFailure(
     return { smallest: failures.toSorted(bySize)[0], failsAgain: true };
   const candidates = candidatesAmong(failures);
   for (const smallest of candidates) {
-    // One more failure could be jitter too.
-    const failsAgain = (await player.failsAgain(contract, smallest)) && (await player.failsAgain(contract, smallest));
-    if (failsAgain === undefined) return { smallest };
-    if (failsAgain) return { smallest, failsAgain };
+    const repeats = await failsAgain(() => player.failsAlone(contract, smallest));
+    if (repeats === undefined) return { smallest };
+    if (repeats) return { smallest, failsAgain: true };
   }
   return { smallest: candidates[0], failsAgain: false };
 }

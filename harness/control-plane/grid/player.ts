@@ -84,7 +84,7 @@ export class Player {
   }
 
   /** Whether a failed scenario fails again when it is played alone, as its replay command does. Undefined after a stop. */
-  async failsAgain(contract: Contract, { scenario, schedule }: Cell): Promise<boolean | undefined> {
+  async failsAlone(contract: Contract, { scenario, schedule }: Cell): Promise<boolean | undefined> {
     return this.#unlessStopped(async () =>
       isFailure(squareVerdict(contract, recordingOf(await this.#playAlone(scenario, schedule)))),
     );

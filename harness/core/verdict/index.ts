@@ -64,3 +64,5 @@ export {
   withStatus,
 } from './checked-calls.ts';
 export { ASSUMED_ROLES } from './assumed-roles.ts';
+/** @internal */
+export { failsAgain } from './fails-again.ts';

@@ -77,7 +77,7 @@ export const faultsOf = ({ faults }: Finding): readonly string[] =>
 
 export const notesOf = ({ isConfirmed, isCutShort = false, faults, unset }: Finding): readonly string[] => [
   ...(isConfirmed ? [] : ['it was seen once and not confirmed, so the replay may need several tries']),
-  ...(isCutShort && faults.length > 1 ? ['shrinking ran out of runs, so fewer faults may be enough'] : []),
+  ...(isCutShort && faults.length > 1 ? ['shrinking ended early, so fewer faults may be enough'] : []),
   ...(unset === undefined ? [] : [`before the replay, set ${unset.join(', ')} to the secret text of your command`]),
 ];
 

@@ -4,16 +4,18 @@ import type { ContractMessage } from '../../../core/contract/index.ts';
 import type { CallDelay } from '../conventions/index.ts';
 import type { RequestPlan } from '../inject/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
+import { failsAgain } from '../../../core/verdict/index.ts';
 import type { Baseline } from './baseline.ts';
 import { arrowOf, severityOf } from './board.ts';
 import { judgeDelay, slackMs, type DelayResult } from './delayed-call.ts';
 import { aroundFault } from './finding.ts';
 import type { SearchOptions } from './search.ts';
+import { ShrinkBudget } from './shrink-budget.ts';
 import type { CallArrow, FaultCell, FaultFinding, FaultResult, FaultRun, FaultStep } from './types.ts';
 
 export interface DelayOptions extends Pick<
   SearchOptions,
-  'baselines' | 'saved' | 'mayRun' | 'shrinkRunsMax' | 'onProgress'
+  'baselines' | 'saved' | 'mayRun' | 'shrinkRunsMax' | 'shrinkMs' | 'onFound' | 'onProgress'
 > {
   /** The run without delays. */
   readonly trace: Trace;
@@ -40,6 +42,7 @@ const DELAY_MARGIN_MS = 25;
 /** Searches for a function call whose caller does not wait for it. */
 export async function searchDelays(options: DelayOptions): Promise<FaultResult> {
   const { baselines, mayRun = () => true, shrinkRunsMax = Infinity } = options;
+  const budget = new ShrinkBudget(shrinkRunsMax, options.shrinkMs);
   const saved = options.saved?.flat() ?? [];
   const targets = baselines.flatMap((baseline) => targetsOf(baseline, options.trace));
   const open = targets.filter(({ calls }) => calls.length > 0);
@@ -72,8 +75,11 @@ export async function searchDelays(options: DelayOptions): Promise<FaultResult> 
       requests: results.filter((one) => one.status !== 'inconclusive').length,
     };
     if (worst?.status !== 'violated') continue;
-    const again = runs.shrinking < shrinkRunsMax ? await play('shrinking') : undefined;
-    findings.push(findingOf(target, worst, again?.[0]?.status === 'violated'));
+    await options.onFound?.(findingOf(target, worst, false));
+    const repeats = await failsAgain(
+      async () => (await budget.spend(() => play('shrinking')))?.[0]?.status === 'violated',
+    );
+    findings.push(findingOf(target, worst, repeats === true));
   }
   const tables = baselines.map((baseline) => ({
     name: baseline.verdict.spec.name,

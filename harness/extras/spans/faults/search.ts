@@ -9,6 +9,7 @@ import { findingOf, isViolated, type Sighting } from './finding.ts';
 import { judgeRun, type Judgement } from './judge.ts';
 import { aimAt, combination, plansOf, shotsOf, slowCalls, type Aim } from './plan.ts';
 import { clearest, shrink, signatureOf } from './shrink.ts';
+import { ShrinkBudget } from './shrink-budget.ts';
 import { callKey, everyAttemptAt, requestKey, shotsAt, sitesIn, type Shot, type Site } from './sites.ts';
 import { wasRetried, whyUndecided } from './strike.ts';
 import type { FaultFinding, FaultResult, FaultRun } from './types.ts';
@@ -25,6 +26,10 @@ export interface SearchOptions {
   /** Whether the search may start another run, given the number so far. Default: all single faults, and 3 more runs. */
   readonly mayRun?: ((runs: number) => boolean) | undefined;
   readonly shrinkRunsMax?: number | undefined;
+  /** No run of shrinking starts once those before it have taken this long. */
+  readonly shrinkMs?: number | undefined;
+  /** Called when a violation with a new cause is first seen, before any other run. */
+  readonly onFound?: (finding: FaultFinding) => Promise<void>;
   /** Called before each run. */
   readonly onProgress?: (progress: SearchProgress) => void;
 }
@@ -79,7 +84,7 @@ class Search {
   async trySaved(plans: readonly RequestPlan[]): Promise<void> {
     const played = await this.#play('saved', shotsOf(plans));
     if (played === undefined) return;
-    this.#record(played);
+    await this.#record(played);
     // Warn only about the first fault. The later faults may target retries that a fix has since removed.
     const [first] = played.run.injection.plans.flat();
     if (first !== undefined && first.status !== 'injected')
@@ -96,7 +101,7 @@ class Search {
       if (played === undefined) return;
       const tries = (): number => aims.reduce((sum, { cell }) => sum + cell.requests + cell.misses, 0);
       const before = tries();
-      this.#record(played);
+      await this.#record(played);
       // If the run gave no result at all, count a miss only for its first fault. A failed test or a crash may have
       // prevented the others, so they get another run.
       if (tries() === before) for (const aim of aims.slice(0, 1)) this.#board.record(aim.cell, missed(aim, played));
@@ -113,26 +118,25 @@ class Search {
       const { sites } = this.#board;
       const isFirst = this.#runs.combined === 0;
       const played = await this.#play('combined', isFirst ? slowCalls(sites) : combination(sites, this.#nextSeed()));
-      if (played !== undefined) this.#record(played, (status) => status === 'violated');
+      if (played !== undefined) await this.#record(played, (status) => status === 'violated');
     }
   }
 
   async shrinkAll(): Promise<readonly FaultFinding[]> {
-    const { shrinkRunsMax = SHRINK_RUNS_MAX } = this.#options;
+    const { shrinkRunsMax = SHRINK_RUNS_MAX, shrinkMs } = this.#options;
+    const budget = new ShrinkBudget(shrinkRunsMax, shrinkMs);
     const findings: FaultFinding[] = [];
     for (const seen of this.#sightings.values()) {
-      const refused: (readonly Shot[])[] = [];
       const { sighting, isConfirmed } = await shrink(clearest(...seen), async (shots) => {
-        const played = this.#runs.shrinking < shrinkRunsMax ? await this.#play('shrinking', shots) : undefined;
-        if (played === undefined) refused.push(shots);
+        const played = await budget.spend(() => this.#play('shrinking', shots));
         return played && sightingsIn(played);
       });
       // List the other faults with the same cause only if no combinations were tried, since the faults of a combination
       // may cause the violation only together.
       const finding = findingOf(sighting, isConfirmed, this.#runs.combined === 0 ? seen : []);
-      const isCutShort = shrinkRunsMax > 0 && refused.length > 0 && !this.#isInterrupted;
-      if (isCutShort) this.#warnings.add(`shrinking stopped after ${shrinkRunsMax} runs; raise --max-shrink-runs`);
-      findings.push({ ...finding, isCutShort });
+      const warning = this.#isInterrupted ? undefined : budget.warning;
+      if (warning !== undefined) this.#warnings.add(warning);
+      findings.push({ ...finding, isCutShort: warning !== undefined });
     }
     const lineOf = ({ faults }: FaultFinding): number => faults[0]?.arrow?.line ?? 0;
     return findings.sort(
@@ -203,7 +207,7 @@ class Search {
    * Records a run's results in the table. The table is about single faults, so a run with combined faults passes
    * `counts` to record only its violations.
    */
-  #record(played: Played, counts: (status: string) => boolean = () => true): void {
+  async #record(played: Played, counts: (status: string) => boolean = () => true): Promise<void> {
     for (const { drawing, strike, decision } of played.judgements) {
       const cell = strike && this.#board.cell(strike.message, strike.fault.kind, strike.variant);
       if (strike === undefined && decision.status === 'warning')
@@ -217,10 +221,15 @@ class Search {
     for (const { service, message } of injection.crashes) this.#warnings.add(`${service} crashed: ${message}`);
     if (timedOutAtMs !== undefined && !played.judgements.some(isViolated)) this.#warnings.add(TIMED_OUT);
     this.#hasBrokenRun ||= injection.crashes.length > 0 || timedOutAtMs !== undefined;
+    await this.#noteSightings(played);
+  }
+
+  async #noteSightings(played: Played): Promise<void> {
     for (const sighting of sightingsIn(played)) {
       const signature = signatureOf(sighting.violated);
       const earlier = this.#sightings.get(signature);
       this.#sightings.set(signature, earlier === undefined ? [sighting] : [...earlier, sighting]);
+      if (earlier === undefined) await this.#options.onFound?.(findingOf(sighting, false, []));
     }
   }
 

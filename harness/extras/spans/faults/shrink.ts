@@ -1,4 +1,5 @@
 /** Confirms a violation, and reduces its faults to the fewest that still cause it. */
+import { failsAgain } from '../../../core/verdict/index.ts';
 import type { Sighting, Violated } from './finding.ts';
 import { callKey, type Shot } from './sites.ts';
 
@@ -30,16 +31,34 @@ export function clearest(first: Sighting, ...others: readonly Sighting[]): Sight
 export async function shrink(seen: Sighting, attempt: Attempt): Promise<{ sighting: Sighting; isConfirmed: boolean }> {
   const signature = signatureOf(seen.violated);
   const tried = new Set<string>();
-  const reproduce = async (shots: readonly Shot[]): Promise<Sighting | undefined> => {
-    const key = shots.map(callKey).join();
-    if (tried.has(key)) return undefined;
-    tried.add(key);
-    return (await attempt(shots))?.find(({ violated }) => signatureOf(violated) === signature);
+  let latest = seen;
+  const fails = async (shots: readonly Shot[]): Promise<boolean> => {
+    const found = (await attempt(shots))?.find(({ violated }) => signatureOf(violated) === signature);
+    latest = found ?? latest;
+    return found !== undefined;
   };
+  const isNew = (shots: readonly Shot[]): boolean => {
+    const key = shots.map(callKey).join();
+    return !tried.has(key) && tried.add(key).has(key);
+  };
+  const confirm = async (shots: readonly Shot[]): Promise<Sighting | undefined> =>
+    (await failsAgain(() => fails(shots))) === true ? latest : undefined;
   const own = ownShots(seen);
-  let best: Sighting | undefined;
-  for (const shots of [own.fault, own.request, seen.shots]) best ??= await reproduce(shots);
-  if (best === undefined) return { sighting: seen, isConfirmed: false };
+  let confirmed: Sighting | undefined;
+  for (const shots of [own.fault, own.request, seen.shots])
+    confirmed ??= isNew(shots) ? await confirm(shots) : undefined;
+  if (confirmed === undefined) return { sighting: seen, isConfirmed: false };
+  const fewest = await withFewerFaults(confirmed, async (shots) =>
+    isNew(shots) && (await fails(shots)) ? latest : undefined,
+  );
+  return { sighting: (fewest === confirmed ? undefined : await confirm(fewest.shots)) ?? confirmed, isConfirmed: true };
+}
+
+async function withFewerFaults(
+  first: Sighting,
+  reproduce: (shots: readonly Shot[]) => Promise<Sighting | undefined>,
+): Promise<Sighting> {
+  let best = first;
   for (let size = best.shots.length; size > 1;) {
     size = Math.ceil(Math.min(size, best.shots.length) / 2);
     const keys = best.shots.map(callKey).reverse();
@@ -49,7 +68,7 @@ export async function shrink(seen: Sighting, attempt: Attempt): Promise<{ sighti
       if (rest.length > 0 && rest.length < best.shots.length) best = (await reproduce(rest)) ?? best;
     }
   }
-  return { sighting: best, isConfirmed: true };
+  return best;
 }
 
 /** The violation's own fault, and all faults of its request. Both are empty for a request without a fault. */

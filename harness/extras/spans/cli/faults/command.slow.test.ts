@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
@@ -57,6 +57,8 @@ test('a retry that charges twice is found, reported and saved, and its replay pa
   const { status, stdout, stderr } = fuzz(`fuzz buy.mmd ${flags} -- node test.mjs`, 'retry');
   expect([status, stderr]).toEqual([1, expect.stringContaining('run 2, single faults (0 of 4 done)')]);
   const { findings, tables, warnings } = JSON.parse(stdout) as FaultReport;
+  expect(stderr).toMatch(/failed .*\nfuzz: saved as \S+\.json\n[^]*confirming a finding/);
+  expect(readdirSync(join(folder, 'reports/fuzz/faults'))).toHaveLength(1);
   expect(warnings).toEqual([expect.stringMatching(/proxy for DATABASE_URL .* fixture/)]);
   expect(tables[0]?.rows[0]?.cells.map((cell) => cell.status)).toEqual(['held', 'held', 'held', 'violated']);
   expect(findings).toMatchObject([{ kind: 'repeated-write', isConfirmed: true, faults: [{ arrow: { line: 4 } }] }]);

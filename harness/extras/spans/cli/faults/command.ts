@@ -10,6 +10,7 @@ import {
   searchDelays,
   searchFaults,
   type Baseline,
+  type FaultFinding,
   type FaultReport,
   type FaultResult,
 } from '../../faults/index.ts';
@@ -27,11 +28,12 @@ import { findOrigin } from '../../../../cli/origin/find-origin.ts';
 import { shellWord } from '../../../../cli/shell-word.ts';
 import { loadSpecs, type LoadedSpecs } from '../../../../cli/specs.ts';
 import { printDiagnostics } from '../../../../cli/print-diagnostics.ts';
+import type { FailureStore } from '../../../../cli/fuzz/failure-store.ts';
 import { formatJson, toFuzzError, writeOrThrow } from '../../../../cli/fuzz/output-files.ts';
 import { replayOf, type FaultOptions } from './options.ts';
 import { play, type Played } from './play.ts';
 import { createFaultProgress, type FaultProgress } from './progress.ts';
-import { readFaultFile, readSavedFaults, saveFinding } from './saved-faults.ts';
+import { readFaultFile, readSavedFaults, storedFinding, storeOf } from './saved-faults.ts';
 
 interface Context {
   readonly io: Io;
@@ -40,6 +42,7 @@ interface Context {
   readonly loaded: LoadedSpecs;
   readonly progress: FaultProgress;
   readonly interruption: Interruption;
+  readonly store: FailureStore;
 }
 
 /** A fault can make a request hang. Such a run is stopped after this many times the first run, plus a margin. */
@@ -62,7 +65,7 @@ export async function faultsCommand(io: Io, paths: readonly string[], options: F
     const blocked = await outputProblem(outputs, [...loaded.sources.keys(), ...[options.replay ?? []].flat()]);
     if (blocked !== null) throw toFuzzError(blocked);
     return await interruptible((interruption) =>
-      fuzzWithFaults({ io, paths, options, loaded, progress, interruption }),
+      fuzzWithFaults({ io, paths, options, loaded, progress, interruption, store: storeOf(io, options.out) }),
     );
   } catch (error) {
     if (!(error instanceof FuzzError)) throw error;
@@ -77,9 +80,10 @@ export async function faultsCommand(io: Io, paths: readonly string[], options: F
 const logOf = ({ out }: FaultOptions, name: string): string => join(out, `${name}.log`);
 
 async function fuzzWithFaults(context: Context): Promise<number> {
-  const { io, options, loaded, progress, interruption } = context;
-  const { replay, out } = options;
-  const saved = replay !== undefined ? [await readFaultFile(replay)] : options.saved ? await readSavedFaults(out) : [];
+  const { io, options, loaded, progress, interruption, store } = context;
+  const { replay } = options;
+  const saved =
+    replay !== undefined ? [await readFaultFile(replay)] : options.saved ? await readSavedFaults(store) : [];
   const startMs = performance.now();
   progress.show('without faults');
   for (const name of ['baseline', 'latest'])
@@ -113,7 +117,9 @@ async function fuzzWithFaults(context: Context): Promise<number> {
           ? (done: number) => done < runs && performance.now() - startMs < time
           : undefined,
     shrinkRunsMax: options.maxShrinkRuns ?? (replay === undefined ? undefined : 0),
+    shrinkMs: options.time,
     onProgress: progress.update,
+    onFound: (finding: FaultFinding) => saveFound(context, finding),
   };
   const player = faultedPlayer(context, first);
   const result = await (options.calls === true
@@ -130,6 +136,26 @@ async function fuzzWithFaults(context: Context): Promise<number> {
   if (result.outcome === 'vacuous' && result.runs.saved > 0 && replay !== undefined && saved.flat().length === 0)
     return publish(context, { ...result, outcome: 'conforms' });
   return publish(context, withProxyLimits(context, withSetUpHint(context, result, first)));
+}
+
+/** A replay has its file already, and reports at once. */
+async function saveFound({ options, progress, store }: Context, finding: FaultFinding): Promise<void> {
+  if (options.replay === undefined) progress.announce(finding, await store.saveFound(storedFinding(finding)));
+}
+
+async function saveShrunk(
+  { io, paths, options, store }: Context,
+  found: readonly FaultFinding[],
+): Promise<FaultReport['findings']> {
+  const { replay } = options;
+  const findings: FaultReport['findings'][number][] = [];
+  for (const finding of found) {
+    const file = replay ?? (await store.saveShrunk(storedFinding(finding)));
+    const isConfirmed = finding.isConfirmed || replay !== undefined;
+    findings.push({ ...finding, isConfirmed, ...replayOf(io.command, paths, options, file) });
+  }
+  if (findings.every(({ isConfirmed }) => isConfirmed)) await store.removeUnshrunk();
+  return findings;
 }
 
 const isAbout = ({ injection: { calls } }: Played, plans: readonly RequestPlan[]): boolean =>
@@ -215,14 +241,10 @@ function withSetUpHint({ io, options }: Context, result: FaultResult, first: Pla
   return { ...result, warnings: [...result.warnings, `no fault could be injected: ${hint}`] };
 }
 
-async function publish({ io, paths, options, interruption }: Context, result: FaultResult): Promise<number> {
+async function publish(context: Context, result: FaultResult): Promise<number> {
+  const { io, paths, options, interruption } = context;
   const { html, junit, replay, seed } = options;
-  const findings: FaultReport['findings'][number][] = [];
-  for (const finding of result.findings) {
-    const file = replay ?? (await saveFinding(io, options.out, finding));
-    const isConfirmed = finding.isConfirmed || replay !== undefined;
-    findings.push({ ...finding, isConfirmed, ...replayOf(io.command, paths, options, file) });
-  }
+  const findings = await saveShrunk(context, result.findings);
   const command = options.command.map(shellWord).join(' ');
   const tables =
     replay === undefined ? result.tables : result.tables.map(onlyTried).filter(({ rows }) => rows.length > 0);

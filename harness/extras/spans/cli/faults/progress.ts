@@ -1,10 +1,14 @@
-import type { SearchProgress } from '../../faults/index.ts';
+import type { FaultFinding, SearchProgress } from '../../faults/index.ts';
+import { printable } from '../../../../core/base/diagnostics/index.ts';
+import { foundLine } from '../../../../cli/fuzz/failure-store.ts';
 import { CLEAR_LINE, type Io } from '../../../../cli/io.ts';
 
 export interface FaultProgress {
   /** Announces the start of a run and its purpose. */
   readonly show: (purpose: string) => void;
   readonly update: (progress: SearchProgress) => void;
+  /** Prints a finding of the last run, and the file that it was saved in. */
+  readonly announce: (finding: FaultFinding, file: string) => void;
   /** Clears the line, so that something else can be printed. */
   readonly end: () => void;
 }
@@ -40,5 +44,9 @@ export function createFaultProgress(io: Pick<Io, 'err' | 'isErrorTerminal'>): Fa
     const tried = phase === 'single' ? ` (${done} of ${total} done)` : '';
     show(`${PURPOSES[phase]}${tried}${violations === 0 ? '' : `, ${violations} found`}`);
   };
-  return { show, update, end };
+  const announce = ({ spec, message }: FaultFinding, file: string): void => {
+    end();
+    io.err(`${foundLine(runs, spec, message)}fuzz: saved as ${printable(file)}\n`);
+  };
+  return { show, update, announce, end };
 }
