@@ -21,10 +21,10 @@ export function addFuzzCommand(program: Command, run: Run, { addTargetOptions, l
   addConfigOptions(addSpecOptions(command))
     .option(
       '--runs <n>',
-      'scenarios, or runs with faults (default: 20; simulated: 800; with -- command, all single faults and 3 more runs; no limit with --time)',
+      'scenarios, or runs with faults (default: 20; simulated: 1200; with -- command, all single faults and 3 more runs; no limit with --time)',
       count,
     )
-    .option('--time <duration>', 'stop generating scenarios after this long', duration)
+    .option('--time <duration>', 'time limit for searching, and again for shrinking', duration)
     .option('--seed <n>', 'random seed', integerBetween(0, Number.MAX_SAFE_INTEGER), 1)
     .option('--jobs <n>', 'processes that run scenarios', integerBetween(1, 256), 1)
     .addOption(

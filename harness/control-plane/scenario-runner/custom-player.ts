@@ -1,7 +1,8 @@
 import type { Read } from '../../core/base/diagnostics/index.ts';
+import type { Contract } from '../../core/contract/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import { describeError } from './describe-error.ts';
-import { readReturnedTrace } from './returned-trace.ts';
+import { readReturnedGroups, readReturnedText, readReturnedTrace } from './returned-trace.ts';
 import { asError, TIMEOUTS, within } from './timeouts.ts';
 import { captureSpans, type SpanCapture } from './span-capture.ts';
 import { watchUncaughtErrors } from './uncaught-errors.ts';
@@ -33,19 +34,25 @@ export interface PlayableSystem<Scenario> {
   start?(context: PlayContext): unknown;
   /**
    * Plays one scenario. Its events are the spans that reach the receiver, unless it returns `{ endpoint }` with the URL of a
-   * trace endpoint, or `{ trace }`. A failed assertion or a result of `false` is a finding; any other error ends the search.
+   * trace endpoint, `{ trace }`, or a log as text. The result may also have `groups`; see `StatedGroups`.
+   * A failed assertion or a result of `false` is a finding; any other error ends the search.
    */
   play(scenario: Scenario, context: PlayContext): unknown;
   /** Called once at the end, also if `start` failed or was interrupted. */
   stop?(): unknown;
 }
 
+/** For each participant that stands for several nodes: their traced names, or their number. */
+export type StatedGroups = Readonly<Record<string, readonly string[] | number>>;
+
 /** The events of one scenario, and the message of a failed assertion. */
-export type CustomPlayed = Read<Trace> & { readonly assertion?: string };
+export type CustomPlayed = Read<Trace> & { readonly assertion?: string; readonly groups?: StatedGroups };
 
 /** Runs a `PlayableSystem` with time limits. */
 export class CustomPlayer<Scenario> {
   readonly #system: PlayableSystem<Scenario>;
+  /** A log of plain lines is read by the labels of these diagrams. */
+  readonly #contracts: readonly Contract[];
   readonly #timeoutMs: number;
   readonly #uncaught = watchUncaughtErrors(process);
   readonly #cancelled = new AbortController();
@@ -57,7 +64,13 @@ export class CustomPlayer<Scenario> {
   /** Whether play() has returned its events, so that no spans are expected. */
   #returnsTrace = false;
 
-  constructor(system: PlayableSystem<Scenario>, timeoutMs = TIMEOUTS.stepMs, signal?: AbortSignal) {
+  constructor(
+    system: PlayableSystem<Scenario>,
+    timeoutMs = TIMEOUTS.stepMs,
+    signal?: AbortSignal,
+    contracts: readonly Contract[] = [],
+  ) {
+    this.#contracts = contracts;
     this.#system = system;
     this.#timeoutMs = timeoutMs;
     this.#signal = AbortSignal.any([this.#uncaught.signal, this.#cancelled.signal, ...(signal ? [signal] : [])]);
@@ -82,7 +95,7 @@ export class CustomPlayer<Scenario> {
     );
     if (assertion !== undefined && this.#returnsTrace) return { ...NO_TRACE, assertion };
     const read = await this.#call('reading the trace', TIMEOUTS.finishMs, () => this.#readEvents(result, capture));
-    return { ...read, ...(assertion !== undefined && { assertion }) };
+    return { ...read, ...readReturnedGroups(result), ...(assertion !== undefined && { assertion }) };
   }
 
   /** Rejects if the system cannot be stopped, or if it sent spans too late for them to be checked. */
@@ -121,9 +134,14 @@ export class CustomPlayer<Scenario> {
 
   async #readEvents(result: unknown, capture: SpanCapture): Promise<Read<Trace>> {
     const { quietMs = QUIET_MS } = this.#system;
-    const returned = await readReturnedTrace(result, { quietMs, intervalMs: quietMs / 3, signal: this.#signal });
-    this.#returnsTrace ||= returned !== undefined;
-    return returned ?? { value: await capture.collect(), diagnostics: [] };
+    const polling = { quietMs, intervalMs: quietMs / 3, signal: this.#signal };
+    const isLog = this.#returnsTrace && typeof result === 'string';
+    const returned = await readReturnedTrace(isLog ? { trace: result } : result, polling, this.#contracts);
+    const spans = returned ?? { value: await capture.collect(), diagnostics: [] };
+    // A play() that sends spans may return any text, such as the body of a response.
+    const log = spans.value.events.length === 0 ? readReturnedText(result, this.#contracts) : undefined;
+    this.#returnsTrace ||= (returned ?? log) !== undefined;
+    return log ?? spans;
   }
 
   async #call<T>(what: string, timeoutMs: number, work: () => T | Promise<T>): Promise<T> {

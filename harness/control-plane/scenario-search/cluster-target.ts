@@ -2,6 +2,7 @@ import {
   API_GOALS,
   CONDITIONS,
   desiredState,
+  fieldAt,
   INVARIANTS,
   isInvariantInLevel,
   isStepInLevel,
@@ -18,11 +19,13 @@ import {
 import { clusterScenario, plainScenario } from './cluster-scenarios.ts';
 import { exercisesFor, lackOf, scenarioOfExercise, type Exercise } from './exercises.ts';
 import { requestScenario, SWEEPS } from './request-scenarios.ts';
+import { reversalScenarios } from './reversals.ts';
 import { simplerOrFaster, simplerScenarios, sizeOf } from './simplify.ts';
 import { FuzzError } from '../../core/base/diagnostics/index.ts';
 import type { Target } from './target.ts';
 import { LARGE, themeOfLevel, THEMES, TIMING_THEMES, type Theme } from './themes.ts';
 import type { FuzzOptions, Sample } from './types.ts';
+import { OPENINGS, undisturbed, windowScenarios, writesIn, type Write } from './windows.ts';
 
 /** A kubelet's default limit of 110, halved to leave room for surge and terminating pods. */
 const PODS_PER_NODE = 55;
@@ -78,13 +81,14 @@ export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Ta
   const unsimulated = invariants
     .filter((name) => !isSimulated && needsSimulation(name))
     .map((name) => ({ name, needs: ['a simulation'] }));
-  return {
+  const target: Target = {
     invariants,
     // Most conditions of interest need a fault or a deletion, which the lower levels do not have.
     ...(hasAll && { conditions: CONDITIONS }),
     isDeterministic: isSimulated,
     themes: [...themes.keys()],
     ...(space.isSimulated && { sweeps: [...SWEEPS.keys()], apiGoals: API_GOALS }),
+    ...(space.isSimulated && faults && { enumerate: () => shortWindows(target, replicasMax) }),
     fixedTheme: (index) => {
       if (index === 0) return 'plain';
       if (index % LARGE_PERIOD === FIRST_LARGE_RUN) return 'large';
@@ -133,6 +137,18 @@ export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Ta
       shrinkGreedily(prepare(scenario), isSimulated ? simplerOrFaster : simplerScenarios, fails),
     stop: () => Promise.resolve(),
   };
+  return target;
+}
+
+/** The openings come first as runs of their own, so that a failure without any fault is reported as such. */
+async function* shortWindows(target: Target, replicasMax: number): AsyncGenerator<readonly Scenario[]> {
+  const allowed = (scenarios: readonly Scenario[]): readonly Scenario[] =>
+    scenarios.filter(({ steps }) => steps.every((step) => Number(fieldAt(step, 'replicas') ?? 0) <= replicasMax));
+  yield allowed(OPENINGS.map(undisturbed));
+  const writes: Write[] = [];
+  for (const opening of OPENINGS) writes.push(...writesIn(opening, (await target.play(undisturbed(opening))).trace));
+  yield allowed([...reversalScenarios(), ...windowScenarios(writes, 'main')]);
+  yield allowed(windowScenarios(writes, 'variants'));
 }
 
 function playable(

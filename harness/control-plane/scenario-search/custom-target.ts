@@ -4,6 +4,7 @@ import { isSecretName, MASK } from '../../core/base/secrets/index.ts';
 import { asError, CustomPlayer, fieldAt, TimeoutError } from '../scenario-runner/index.ts';
 import { IsolationCheck } from './isolation.ts';
 import { FuzzError } from '../../core/base/diagnostics/index.ts';
+import { rejectUnknownGroups } from './stated-groups.ts';
 import type { Target } from './target.ts';
 import type { CustomSystem, FuzzOptions, Sample } from './types.ts';
 
@@ -23,7 +24,7 @@ export function customTarget(system: CustomSystem, { contracts, waitTimeoutMs, s
     if (typeof fieldAt(arbitrary, 'generate') !== 'function') throw new Error('`scenarios` is not an arbitrary');
     return arbitrary;
   });
-  const player = new CustomPlayer(system, waitTimeoutMs, signal);
+  const player = new CustomPlayer(system, waitTimeoutMs, signal, contracts);
   const rethrow = (error: unknown, scenario?: unknown): never => {
     throw new FuzzError(`${system.name}: ${asError(error).message}`, hintFor(error), scenario);
   };
@@ -37,7 +38,8 @@ export function customTarget(system: CustomSystem, { contracts, waitTimeoutMs, s
     generate: (seed) => generating(() => copyAsJson(fc.sample(scenarios, singleRun(seed))[0])),
     play: async (scenario) => {
       await player.start().catch(rethrow);
-      const { value: trace, diagnostics, assertion } = await play(scenario);
+      const { value: trace, diagnostics, assertion, groups } = await play(scenario);
+      rejectUnknownGroups(contracts, groups);
       if (assertion === undefined && !hasErrors(diagnostics) && trace.losses === undefined)
         await isolation.verify(scenario, trace);
       const broken = assertion === undefined ? [] : [{ invariant: 'assertions', message: assertion }];
@@ -48,6 +50,7 @@ export function customTarget(system: CustomSystem, { contracts, waitTimeoutMs, s
         diagnostics,
         isComplete: trace.ended && assertion === undefined,
         broken,
+        ...(groups && { groups }),
         samples: describeValue('scenario', scenario),
       };
     },

@@ -153,10 +153,53 @@ const messages = (...labels: string[]) => labels.map((label) => ({ from: 'A', to
 test.each<[string, (size: number) => unknown]>([
   ['false', (size) => size < 42 && { trace: GOOD }],
   ['NDJSON text', (size) => ({ trace: toNdjson(size < 42 ? GOOD : BAD) })],
+  [
+    'a log as text',
+    (size) =>
+      (size < 42 ? messages('first', 'second') : messages('first')).map((one) => JSON.stringify(one)).join('\n'),
+  ],
   ['a complete list of events', (size) => ({ trace: size < 42 ? messages('first', 'second') : messages('first') })],
   ['no events for some scenarios', (size) => ({ trace: size < 42 ? [] : BAD })],
 ])('play() can return %s', async (_, play) => {
   expect(await search({ play })).toMatchObject({ outcome: 'violates', failure: { scenario: 42 } });
+});
+
+test('text without events is no log', async () => {
+  expect(await search({ play: () => 'ok' }, { runs: 1 })).toMatchObject({ outcome: 'vacuous' });
+});
+
+describe('the groups that play() states', () => {
+  const text = 'sequenceDiagram\nloop for each follower\nLeader-)Follower: append\nend\n';
+  const fanOut = { contracts: [compileContract(readDocument(text, 'd.mmd').value[0]!, []).value] };
+  const names = (count: number) => Array.from({ length: count }, (_, at) => `follower-${at + 1}`);
+  /** The leader forgets every follower after the third. */
+  const replicate = (groupsOf: (size: number) => unknown) =>
+    search(
+      {
+        scenarios: fc.integer({ min: 1, max: 9 }),
+        play: (size) => ({
+          trace: names(Math.min(size, 3)).map((to) => ({ from: 'Leader', to, message: 'append' })),
+          groups: groupsOf(size),
+        }),
+      },
+      fanOut,
+    );
+
+  test.each([
+    ['members', names],
+    ['size', (size: number) => size],
+  ])('show a forgotten replica by their %s', async (_, stated) => {
+    expect(await replicate((size) => ({ Follower: stated(size) }))).toMatchObject({
+      outcome: 'violates',
+      failure: { scenario: 4 },
+    });
+    expect(await replicate((size) => ({ Follower: stated(Math.min(size, 3)) }))).toMatchObject({ outcome: 'conforms' });
+  });
+
+  test('must be drawn, and be names or a number', async () => {
+    await expect(replicate(() => ({ Replica: 2 }))).rejects.toThrow('no diagram has this participant');
+    await expect(replicate(() => ({ Follower: 'two' }))).rejects.toThrow('must be a list of names');
+  });
 });
 
 test('a system that goes silent does not pass', async () => {

@@ -7,6 +7,7 @@ import { createTarget, runScenario } from './run.ts';
 import { shrink, type CandidateRun } from './shrink.ts';
 import { Steering, STEERING_PERIOD } from './steering.ts';
 import type { Candidate, Target } from './target.ts';
+import { withShrinkLimit } from './time-limit.ts';
 import type { Exploration, FuzzFailure, FuzzOptions, FuzzResult, FuzzRun } from './types.ts';
 import { validateOptions } from './validate.ts';
 
@@ -22,8 +23,8 @@ export interface Executor {
 }
 
 export const DEFAULT_RUNS = 20;
-/** A simulated run is fast, and this many reach every condition of interest, and play each sweep of the API once. */
-const SIMULATED_RUNS = 800;
+/** A simulated run is fast. This many reach every condition of interest, and play each sweep of the API and each window. */
+const SIMULATED_RUNS = 1_200;
 
 /** Scenarios of requests are compared with the model, so they need no instance of a diagram to pass. */
 const ONLY_REQUESTS: NotChecked = { name: 'the order of messages', needs: ['a scenario without request steps'] };
@@ -43,7 +44,7 @@ export async function fuzz<Scenario = unknown>(options: FuzzOptions<Scenario>): 
   const untyped = options as FuzzOptions;
   validateOptions(untyped);
   const contracts = untyped.contracts.filter(({ spec }) => isDiagramInLevel(spec, untyped.level ?? 'kubernetes'));
-  return (await fuzzWith({ ...untyped, contracts })) as FuzzResult<Scenario>;
+  return (await withShrinkLimit(untyped.timeMs, { ...untyped, contracts }, fuzzWith)) as FuzzResult<Scenario>;
 }
 
 /** Like `fuzz`, on a pool of workers. Results are read in the order of the scenarios, so the pool's size does not affect them. */
@@ -74,7 +75,7 @@ export async function fuzzWith(options: FuzzOptions, pool?: Executor): Promise<F
     )) {
       const reached = counter.add(run);
       groups.add(run);
-      if (candidate.seed !== undefined && run.covered === undefined) steering.add(candidate, candidate.seed, reached);
+      if (isSteered(candidate, run)) steering.add(candidate, candidate.seed, reached);
       if (run.covered !== undefined) requestRuns++;
       for (const check of run.notChecked ?? []) notChecked.set(check.name, check);
       await options.onRun?.(run, 'search');
@@ -114,6 +115,10 @@ export async function fuzzWith(options: FuzzOptions, pool?: Executor): Promise<F
   };
 }
 
+/** A goal stays rare for the random scenarios, however often the others reach it. */
+const isSteered = (candidate: Candidate, { covered }: FuzzRun): candidate is Candidate & { readonly seed: number } =>
+  candidate.seed !== undefined && candidate.isEnumerated !== true && covered === undefined;
+
 function outcomeWithoutFailure(
   { instances, inconclusive, specs }: Exploration,
   notChecked: ReadonlyMap<string, NotChecked>,
@@ -129,18 +134,18 @@ function outcomeWithoutFailure(
 /** A marker that waits for the results of all earlier candidates before the next one is generated. */
 const DRAIN = Symbol('drain');
 
-function* candidates(
+async function* candidates(
   target: Target,
   steering: Steering,
   options: FuzzOptions & { readonly last: Iterable<Candidate> },
   isTimeUp: () => boolean,
-): Generator<Candidate | typeof DRAIN> {
+): AsyncGenerator<Candidate | typeof DRAIN> {
   const { examples = [], seed = 1, signal } = options;
   const count = runCount(options);
   for (const scenario of examples) yield { scenario };
-  const all = inTurn(steered(target, steering, seed), swept(target, seed));
+  const all = inTurn(steered(target, steering, seed), swept(target, seed), enumerated(target, seed));
   for (let generated = 0; generated < count && !isTimeUp() && signal?.aborted !== true;) {
-    const { value } = all.next();
+    const { value } = await all.next();
     if (value !== DRAIN) generated++;
     yield value;
   }
@@ -166,24 +171,40 @@ function* exercises(
 
 type Candidates = Generator<Candidate | typeof DRAIN, never>;
 
-/** Follows each steered candidate with one of the sweeps, if there are any. */
-function* inTurn(first: Candidates, second: Iterator<Candidate, undefined>): Candidates {
+type Others = Iterator<Candidate, undefined> | AsyncIterator<Candidate, undefined>;
+
+/** Follows each steered candidate with one from each of the other sources that has any. */
+async function* inTurn(
+  first: Candidates,
+  ...others: readonly Others[]
+): AsyncGenerator<Candidate | typeof DRAIN, never> {
   for (;;) {
     const { value } = first.next();
     yield value;
-    const other = value === DRAIN ? undefined : second.next().value;
-    if (other !== undefined) yield other;
+    for (const source of value === DRAIN ? [] : others) {
+      const { value: other } = await source.next();
+      if (other !== undefined) yield other;
+    }
   }
 }
 
-/** Takes all sweeps in a random order, and then again, so that a short search has a fair sample. */
+/** Gives each item a seed, and sorts by it, so that a short search has a fair sample. */
+const shuffled = <T>(items: readonly T[], first: number): readonly { readonly item: T; readonly seed: number }[] =>
+  items.map((item, index) => ({ item, seed: scramble(first + index) })).sort((a, b) => a.seed - b.seed);
+
+/** Takes all sweeps in a random order, and then again. */
 function* swept(target: Target, seed: number): Generator<Candidate, undefined> {
   const { sweeps = [] } = target;
-  for (let first = 0; sweeps.length > 0; first += sweeps.length) {
-    const round = sweeps.map((theme, index) => ({ theme, seed: scramble(scramble(~seed) + first + index) }));
-    for (const one of round.sort((a, b) => a.seed - b.seed))
-      yield { ...one, scenario: target.generate(one.seed, one.theme) };
-  }
+  for (let first = 0; sweeps.length > 0; first += sweeps.length)
+    for (const { item: theme, seed: own } of shuffled(sweeps, scramble(~seed) + first))
+      yield { theme, seed: own, scenario: target.generate(own, theme) };
+}
+
+/** Takes each list of enumerated scenarios once, in a random order. */
+async function* enumerated(target: Target, seed: number): AsyncGenerator<Candidate, undefined> {
+  for await (const scenarios of target.enumerate?.() ?? [])
+    for (const { item, seed: own } of shuffled(scenarios, scramble(seed)))
+      yield { scenario: item, seed: own, isEnumerated: true };
 }
 
 function* steered(target: Target, steering: Steering, seed: number): Candidates {
@@ -208,7 +229,7 @@ function scramble(value: number): number {
 }
 
 async function* runInOrder(
-  all: Iterable<Candidate | typeof DRAIN>,
+  all: AsyncIterable<Candidate | typeof DRAIN>,
   executor: Executor,
   isTimeUp: () => boolean,
 ): AsyncGenerator<CandidateRun> {
@@ -221,7 +242,7 @@ async function* runInOrder(
       if (isTimeUp() && pending.length <= generated) pending.length -= executor.clear?.() ?? 0;
     }
   }
-  for (const candidate of all) {
+  for await (const candidate of all) {
     if (candidate === DRAIN) {
       yield* drain();
       continue;

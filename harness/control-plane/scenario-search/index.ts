@@ -8,3 +8,7 @@ export type { Target } from './target.ts';
 export { FuzzError } from '../../core/base/diagnostics/index.ts';
 export { exercisesCausing, exercisesFor, lackOf, reachedArrows, type Exercise } from './exercises.ts';
 export { linkCause } from './recorded-links.ts';
+/** @internal */
+export { isExternal, isSimulated, phaseLimitMs, TimeLimit, withShrinkLimit } from './time-limit.ts';
+/** @internal */
+export { withStatedGroups } from './stated-groups.ts';

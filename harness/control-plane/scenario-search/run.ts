@@ -7,6 +7,7 @@ import { clusterTarget } from './cluster-target.ts';
 import { customTarget, isCustomSystem } from './custom-target.ts';
 import { FuzzError } from '../../core/base/diagnostics/index.ts';
 import { linkCause } from './recorded-links.ts';
+import { withStatedGroups } from './stated-groups.ts';
 import type { Target } from './target.ts';
 import type { FuzzFinding, FuzzOptions, FuzzRun } from './types.ts';
 
@@ -32,21 +33,21 @@ export async function runScenario(target: Target, contracts: readonly Contract[]
     skipped,
     unrecorded,
     samples,
+    groups,
   } = await target.play(input);
   const error = diagnostics.find(({ severity }) => severity === 'error');
   if (error !== undefined)
     throw new FuzzError(`${error.file}:${error.line} ${error.code} ${error.message}`, error.hint, scenario);
   // Hints and alignments only explain a failure, and most failing runs are discarded while shrinking.
-  const verdicts = contracts.map((contract) =>
-    conclude(
-      checkWithoutHints(contract, skipped?.has(contract) === true ? { ...trace, events: [] } : trace, {
-        complete: isComplete,
-        alignment: NO_ALIGNMENT,
-      }),
+  const verdicts = contracts.map((given) => {
+    const contract = withStatedGroups(given, groups);
+    const own = skipped?.has(given) === true ? { ...trace, events: [] } : trace;
+    return conclude(
+      checkWithoutHints(contract, own, { complete: isComplete, alignment: NO_ALIGNMENT }),
       contract,
       ONE_SCENARIO,
-    ),
-  );
+    );
+  });
   if (unrecorded !== undefined) rejectUnrecorded(contracts, verdicts, unrecorded, trace);
   const invariants = broken.map(({ invariant, message, events }): FuzzFinding => ({
     kind: 'invariant',
@@ -66,6 +67,7 @@ export async function runScenario(target: Target, contracts: readonly Contract[]
     samples,
     ...(reached && { reached }),
     ...(covered && { covered }),
+    ...(groups && { groups }),
   };
 }
 
@@ -88,7 +90,9 @@ function rejectUnrecorded(
 export function explainRun(run: FuzzRun, contracts: readonly Contract[]): FuzzRun {
   const verdicts = contracts.map((contract, index) => {
     const known = run.verdicts[index];
-    return known?.counts.events === 0 ? known : checkAfresh(contract, run.trace, run.isComplete);
+    return known?.counts.events === 0
+      ? known
+      : checkAfresh(withStatedGroups(contract, run.groups), run.trace, run.isComplete);
   });
   const findings = allFindings(
     verdicts,

@@ -18,6 +18,8 @@ export interface Observation extends Omit<FuzzRun, 'verdicts' | 'findings'> {
 export interface Candidate extends Recipe {
   readonly scenario: unknown;
   readonly seed?: number;
+  /** It comes from `Target.enumerate`, and its seed only gave it its turn. */
+  readonly isEnumerated?: true;
 }
 
 /** One kind of system, as the search sees it. */
@@ -27,7 +29,7 @@ export interface Target {
   readonly isDeterministic: boolean;
   /** The kinds of scenario among which the search may choose. */
   readonly themes?: readonly string[];
-  /** Themes that take every second run, each in its turn, whatever the runs reach. */
+  /** Themes that take a fixed share of the runs, each in its turn, whatever the runs reach. */
   readonly sweeps?: readonly string[];
   /** What the sweeps try to reach. */
   readonly apiGoals?: readonly ApiGoal[];
@@ -35,6 +37,8 @@ export interface Target {
   fixedTheme?(index: number): string | undefined;
   /** With `ancestors`, the result is a variation of the scenario that they generated. */
   generate(seed: number, theme?: string, ancestors?: readonly number[]): unknown;
+  /** Lists of scenarios that take a fixed share of the runs, until each has been played. The first list comes first. */
+  enumerate?(): AsyncIterable<readonly unknown[]>;
   /** The scenarios that start a diagram's flow, and the operations that would but that this run cannot perform. */
   exercise?(
     contract: Contract,

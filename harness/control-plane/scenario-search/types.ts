@@ -7,6 +7,7 @@ import type {
   NotChecked,
   PlayableSystem,
   StartOptions,
+  StatedGroups,
   SystemUnderTest,
 } from '../scenario-runner/index.ts';
 import type { Trace, TraceEvent } from '../../core/trace/index.ts';
@@ -24,9 +25,9 @@ export interface FuzzOptions<Scenario = unknown> {
   readonly system: SystemUnderTest | CustomSystem<Scenario>;
   /** Default: 1. */
   readonly seed?: number | undefined;
-  /** The number of generated scenarios. Default: 20, or 800 for a simulation, or no limit with `timeMs`. */
+  /** The number of generated scenarios. Default: 20, or 1,200 for a simulation, or no limit with `timeMs`. */
   readonly runs?: number | undefined;
-  /** No scenario is generated after this time. Shrinking may take longer. */
+  /** No scenario is generated after this time. Shrinking may take as long again. */
   readonly timeMs?: number | undefined;
   /** Scenarios that run before the generated ones, such as earlier failures. */
   readonly examples?: readonly Scenario[] | undefined;
@@ -78,17 +79,24 @@ export interface FuzzRun<Scenario = unknown> {
   readonly reached?: readonly Condition[];
   /** Only for a scenario of requests, which no diagram describes: the names of the API goals that it reached. */
   readonly covered?: readonly string[];
+  /** The members or the size of each group that `play` stated, by participant. */
+  readonly groups?: StatedGroups;
   /** Named values that describe the scenario, such as `['replicas', 3]`. */
   readonly samples: readonly Sample[];
 }
 
 export type Sample = readonly [name: string, value: number | string];
 
+/** `not-repeated`: a smaller scenario failed only sometimes. `error`: see `shrinkError`. */
+export type ShrinkStop = 'run-limit' | 'not-repeated' | 'error';
+
 /** The smallest failing run that was found. */
 export interface FuzzFailure<Scenario = unknown> extends FuzzRun<Scenario> {
   readonly shrinkRuns: number;
   /** False if shrinking ended early, or if a smaller scenario failed only sometimes. */
   readonly isMinimal: boolean;
+  /** Why it is not minimal. */
+  readonly shrinkStop?: ShrinkStop;
   /** Whether the scenario failed again when it was repeated. */
   readonly isReproduced: boolean;
   /** The error or interruption that ended shrinking or repeating. */

@@ -118,3 +118,5 @@ export { isForEach } from './patterns/loop-label.ts';
 export { describeRule, namesOfRule, spellingsOf } from './rules/describe.ts';
 export type { Rule, RuleText } from './rules/types.ts';
 export { namesUsedBy, quotableLine } from './used-names.ts';
+/** @internal */
+export { lifelineNamed } from './arrows/addresses.ts';

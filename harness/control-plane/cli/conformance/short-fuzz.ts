@@ -7,10 +7,18 @@ import {
   type Scenario,
   type SystemUnderTest,
 } from '../../scenario-runner/index.ts';
-import { fuzz, FuzzError, type Exploration, type FuzzFailure, type FuzzOptions } from '../../scenario-search/index.ts';
+import {
+  fuzz,
+  FuzzError,
+  isSimulated,
+  phaseLimitMs,
+  withShrinkLimit,
+  type Exploration,
+  type FuzzFailure,
+  type FuzzOptions,
+} from '../../scenario-search/index.ts';
 import type { ScenarioView } from '../../../report/index.ts';
 import { createFuzzProgress } from '../fuzz/progress.ts';
-import { isSimulated, phaseLimitMs, withShrinkLimit } from '../fuzz/time-limit.ts';
 import type { Io } from '../../../cli/io.ts';
 import { scenarioLines } from '../scenario-view.ts';
 import type { LoadedSpecs } from '../../../cli/specs.ts';

@@ -6,7 +6,11 @@ import {
   FuzzError,
   fuzzWith,
   isCustomSystem,
+  isExternal,
+  phaseLimitMs,
   runCount,
+  withShrinkLimit,
+  withStatedGroups,
   type FuzzFailure,
   type FuzzOptions,
   type FuzzResult,
@@ -28,14 +32,14 @@ import { printDiagnostics } from '../../../cli/print-diagnostics.ts';
 import { describeLevels, isInLevel } from './levels.ts';
 import { WorkerPool } from './pool.ts';
 import { createFuzzProgress } from './progress.ts';
+import type { FailureStore } from '../../../cli/fuzz/failure-store.ts';
 import { formatJson, toFuzzError, writeOrThrow } from '../../../cli/fuzz/output-files.ts';
-import { readSavedFailures, readScenarioFile, saveFailure } from './saved-failures.ts';
+import { readSavedFailures, readScenarioFile, storedScenario, storeOf } from './saved-failures.ts';
 import { replayCommand, loadAllSpecs, specsOfLevel, toFuzzOptions, type Invocation } from './setup.ts';
 import { failureHtml, failureReport, summaryHtml, summaryJunit } from './summary-files.ts';
 import { ArrowTotals } from './arrow-totals.ts';
 import { briefPassText } from './brief-pass.ts';
 import { summaryText, type FailureSummary, type Summary } from './summary.ts';
-import { isExternal, isSimulated, phaseLimitMs, withShrinkLimit } from './time-limit.ts';
 
 interface Context {
   readonly io: Io;
@@ -43,6 +47,7 @@ interface Context {
   readonly loaded: LoadedSpecs;
   readonly search: FuzzOptions;
   readonly totals: ArrowTotals;
+  readonly store: FailureStore;
 }
 
 /** `asdrawn fuzz`: searches for a failing scenario, shrinks and saves it, and prints the command that replays it. */
@@ -56,7 +61,14 @@ export async function fuzzCommand(io: Io, invocation: Invocation): Promise<numbe
     const search = await withCleanStdout(invocation, () => toFuzzOptions(io, loaded, options));
     // Checked first, so that a failure is never found and then lost.
     await checkOutputs(invocation, loaded);
-    const context = { io, invocation, loaded, search, totals: new ArrowTotals() };
+    const context = {
+      io,
+      invocation,
+      loaded,
+      search,
+      totals: new ArrowTotals(),
+      store: storeOf(io, options.out, search.system),
+    };
     return await interruptibleWithDeadline(io, async ({ signal, code }) => {
       const result = await withCleanStdout(invocation, () => runSearch(context, signal));
       const { scenario } = result.failure ?? {};
@@ -105,10 +117,11 @@ async function readExamples({
   io,
   invocation: { options },
   search: { system },
+  store,
 }: Context): Promise<ReadonlyMap<string, unknown>> {
   if (options.replay !== undefined)
     return new Map([[options.replay, await readScenarioFile(io, options.replay, system)]]);
-  const saved = options.saved ? await readSavedFailures(io, options.out, system) : [];
+  const saved = options.saved ? await readSavedFailures(io, store, system) : [];
   return new Map([...saved].filter(([, scenario]) => isInLevel(scenario, options.level)));
 }
 
@@ -119,13 +132,14 @@ async function runSearch(context: Context, signal: AbortSignal): Promise<FuzzRes
   const examples = [...saved.values()];
   const runs = runCount(search);
   if (json !== true) io.out(heading(context, runs, examples.length));
-  const limitMs = search.shrinkRunsMax === undefined ? phaseLimitMs(search) : undefined;
-  const shrinking = isSimulated(search.system) || search.shrinkRunsMax === 0 ? undefined : { limitMs };
+  const limitMs = phaseLimitMs(search);
+  const shrinking = search.shrinkRunsMax === 0 ? undefined : { limitMs };
   const progress = createFuzzProgress(io, { runs: runs + examples.length, shrinking }, () => performance.now());
   const tested = new Set<string>();
   let kept = 0;
-  const onRun: FuzzOptions['onRun'] = async ({ trace, verdicts, findings, reached = [] }, phase) => {
-    progress.endRun(findings[0]);
+  const onRun: FuzzOptions['onRun'] = async ({ scenario, trace, verdicts, findings, reached = [] }, phase) => {
+    const isFound = phase === 'search' && findings.length > 0;
+    progress.endRun(findings[0], isFound ? await context.store.saveFound(storedScenario(scenario)) : undefined);
     context.totals.add(verdicts);
     for (const { invariant } of reached) tested.add(invariant);
     if (keepTraces === true && phase === 'search')
@@ -233,14 +247,11 @@ function printedSummary({ io, invocation: { options }, search }: Context, summar
 }
 
 async function writeFailure(context: Context, failure: FuzzFailure): Promise<FailureSummary> {
-  const { io, invocation, loaded, search } = context;
-  const { scenario, findings, shrinkRuns, isMinimal, isReproduced, shrinkError, isComplete } = failure;
+  const { io, invocation, loaded, store } = context;
+  const { scenario, findings, shrinkRuns, isMinimal, isReproduced, shrinkStop, shrinkError, isComplete } = failure;
   const files = failureFiles(invocation.options.out);
-  const replay = replayCommand(
-    io.command,
-    invocation,
-    await saveFailure(io, invocation.options.out, search.system, scenario),
-  );
+  const replay = replayCommand(io.command, invocation, await store.saveShrunk(storedScenario(scenario)));
+  if (isReproduced) await store.removeUnshrunk();
   const saved = savedTrace(failure.trace, loaded.specs);
   await writeOrThrow(io, files.scenario, { kind: 'data', content: formatJson(scenario) });
   await writeOrThrow(io, files.trace, saved);
@@ -249,6 +260,7 @@ async function writeFailure(context: Context, failure: FuzzFailure): Promise<Fai
   const failing = loaded.specs.filter((_, index) =>
     ['violates', 'incomplete'].includes(failure.verdicts[index]?.outcome ?? ''),
   );
+  const contracts = failing.map(({ contract }) => withStatedGroups(contract, failure.groups));
   const summary = {
     scenario,
     findings,
@@ -256,13 +268,14 @@ async function writeFailure(context: Context, failure: FuzzFailure): Promise<Fai
     shrinkRuns,
     isMinimal,
     isReproduced,
+    ...(shrinkStop && { shrinkStop }),
     ...(shrinkError !== undefined && { shrinkError }),
     replay,
     files,
-    verdicts: failing.map(({ contract }) => checkAfresh(contract, trace, isComplete)),
+    verdicts: contracts.map((contract) => checkAfresh(contract, trace, isComplete)),
   };
   // Only the page has every event of a run. The summary is also printed as JSON.
-  const verdicts = failing.map(({ contract }) => checkAfresh(contract, trace, isComplete, { timelines: true }));
+  const verdicts = contracts.map((contract) => checkAfresh(contract, trace, isComplete, { timelines: true }));
   const input = {
     ...failureReport({ ...summary, verdicts }),
     diagrams: failing.map(({ diagram }) => diagram),

@@ -1,12 +1,19 @@
 /** Finds the conformance levels that a control plane passes, after a search has failed. */
 import { isStepInLevel, readScenario, type Level } from '../../scenario-runner/index.ts';
-import { fuzz, FuzzError, isCustomSystem, type FuzzOptions } from '../../scenario-search/index.ts';
+import {
+  fuzz,
+  FuzzError,
+  isCustomSystem,
+  isSimulated,
+  phaseLimitMs,
+  TimeLimit,
+  type FuzzOptions,
+} from '../../scenario-search/index.ts';
 import { decidesLevels, firstFailingLevel, levelLine, undecidedLevelLine } from '../conformance/levels.ts';
 import type { Io } from '../../../cli/io.ts';
 import type { LoadedSpecs } from '../../../cli/specs.ts';
 import { limitText } from './progress.ts';
 import { toFuzzOptions, type FuzzCommandOptions } from './setup.ts';
-import { isSimulated, phaseLimitMs, TimeLimit } from './time-limit.ts';
 
 /** Each lower level gets a short search, so that the failure is reported soon. */
 const RUNS_PER_LEVEL = 5;

@@ -1,7 +1,7 @@
 import { printable } from '../../../core/base/diagnostics/index.ts';
 import { counted } from '../../../core/base/text/index.ts';
-import { maskData } from '../../../core/base/secrets/index.ts';
 import type { FuzzFinding } from '../../scenario-search/index.ts';
+import { foundLine } from '../../../cli/fuzz/failure-store.ts';
 import { CLEAR_LINE, type Io } from '../../../cli/io.ts';
 
 /** The interval between progress lines when standard error is not a terminal. It doubles while all runs pass. */
@@ -9,8 +9,8 @@ const QUIET_MS = 10_000;
 const QUIET_MAX_MS = 300_000;
 
 export interface FuzzProgress {
-  /** A run has ended, with its first finding if it failed. After the first failure, runs count as shrinking. */
-  readonly endRun: (finding: FuzzFinding | undefined) => void;
+  /** A run has ended, with its first finding if it failed, and the file that it was saved in. After the first failure, runs count as shrinking. */
+  readonly endRun: (finding: FuzzFinding | undefined, file?: string) => void;
   /** No run follows. */
   readonly end: () => void;
 }
@@ -48,20 +48,21 @@ export function createFuzzProgress(
     io.err(`${clear}fuzz: ${status}, ${Math.round((printedAt - start) / 1_000)} s${isTerminal ? '' : '\n'}`);
     if (!isShrinking) quietMs = Math.min(2 * quietMs, QUIET_MAX_MS);
   };
-  const startShrinking = ({ name, message }: FuzzFinding): void => {
+  const startShrinking = ({ name, message }: FuzzFinding, file: string | undefined): void => {
     isShrinking = true;
     quietMs = QUIET_MS;
     if (shrinking === undefined) return;
     printedAt = now();
-    io.err(`${clear}${printable(maskData(`fuzz: run ${done} failed ${name}: ${message.replace(/\n[^]*/, '')}`))}\n`);
-    io.err(`fuzz: shrinking its scenario${limitText(shrinking.limitMs)}\n`);
+    io.err(clear + foundLine(done, name, message));
+    const saved = file === undefined ? '' : `saved as ${printable(file)}; `;
+    io.err(`fuzz: ${saved}shrinking its scenario${limitText(shrinking.limitMs)}\n`);
   };
   if (isTerminal) print();
   return {
-    endRun(finding) {
+    endRun(finding, file) {
       if (isShrinking) shrinks += 1;
       else done += 1;
-      if (finding !== undefined && !isShrinking) startShrinking(finding);
+      if (finding !== undefined && !isShrinking) startShrinking(finding, file);
       if (isTerminal || now() - printedAt >= quietMs) print();
     },
     end() {

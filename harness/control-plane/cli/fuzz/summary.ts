@@ -1,6 +1,6 @@
 import { counted } from '../../../core/base/text/index.ts';
 import { printable } from '../../../core/base/diagnostics/index.ts';
-import type { Exploration, FuzzFailure, FuzzResult, SpecExploration } from '../../scenario-search/index.ts';
+import type { Exploration, FuzzFailure, FuzzResult, ShrinkStop, SpecExploration } from '../../scenario-search/index.ts';
 import { NOT_VARIED } from '../../scenario-runner/index.ts';
 import { causesText, notCheckedLines, notCheckedSummary, scenarioCauses, specsText } from '../../../report/index.ts';
 import { judgeRun, withFailedInvariants, type FailedInvariant, type RunVerdict } from '../../../core/verdict/index.ts';
@@ -207,10 +207,16 @@ export function specLine({ name, instances, paths }: SpecExploration): string {
   return `${name}: ${[counted(instances, 'instance'), ...shares].join(', ')}`;
 }
 
+const SHRINK_STOPS: Readonly<Record<ShrinkStop, string>> = {
+  'run-limit': '; to go on, raise --max-shrink-runs',
+  'not-repeated': '; a smaller scenario failed, but not again',
+  error: '; a smaller scenario may also fail',
+};
+
 /** How the failing scenario was shrunk. */
-export function shrinkNote({ shrinkRuns, isMinimal }: FailureSummary): string {
-  if (shrinkRuns === 0 && !isMinimal) return 'not shrunk';
-  return `shrunk in ${counted(shrinkRuns, 'more run')}${isMinimal ? '' : '; a smaller scenario may also fail (see --max-shrink-runs)'}`;
+export function shrinkNote({ shrinkRuns, shrinkStop }: FailureSummary): string {
+  if (shrinkRuns === 0 && shrinkStop !== undefined) return 'not shrunk';
+  return `shrunk in ${counted(shrinkRuns, 'more run')}${shrinkStop === undefined ? '' : SHRINK_STOPS[shrinkStop]}`;
 }
 
 /** Why a replay may not fail in the same way. */

@@ -1,7 +1,12 @@
 import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
-import type { FuzzOptions, FuzzResult, FuzzRun } from '../../scenario-search/index.ts';
+import {
+  phaseLimitMs,
+  withShrinkLimit,
+  type FuzzOptions,
+  type FuzzResult,
+  type FuzzRun,
+} from '../../scenario-search/index.ts';
 import { undecidedLevelLine } from '../conformance/levels.ts';
-import { phaseLimitMs, withShrinkLimit } from './time-limit.ts';
 
 const start = () => Promise.reject(new Error('not started'));
 const CLUSTER = { name: 'cluster', external: true, start } as const;
@@ -28,10 +33,12 @@ test('the time limit of shrinking starts at the failure, and is not reported as 
   expect(await shrinkError(15, 1, AbortSignal.abort())).toBe('interrupted');
 });
 
-test('only a running cluster has a time limit, which is --time or one minute', () => {
+test('the time limit is --time, or one minute on a running cluster', () => {
   expect(phaseLimitMs({ system: CLUSTER, timeMs: 15_000 })).toBe(15_000);
   expect(phaseLimitMs({ system: CLUSTER })).toBe(60_000);
-  expect(phaseLimitMs({ system: { name: 'own', start }, timeMs: 15_000 })).toBeUndefined();
+  expect(phaseLimitMs({ system: { name: 'own', start }, timeMs: 15_000, shrinkRunsMax: 9 })).toBe(15_000);
+  expect(phaseLimitMs({ system: { name: 'own', start } })).toBeUndefined();
+  expect(phaseLimitMs({ system: CLUSTER, shrinkRunsMax: 9 })).toBeUndefined();
 });
 
 test('a level whose time ran out is not said to fail', () => {

@@ -56,7 +56,10 @@ async function replyOf(running: Promise<FuzzRun>, { options }: Invocation): Prom
   try {
     const run = await running;
     const needsTrace = run.findings.length > 0 || options.keepTraces === true;
-    return { run: needsTrace ? run : { ...run, trace: { ...run.trace, events: [] } } };
+    // How a log was read is no JSON data. Its events are.
+    const trace = { ...run.trace };
+    delete trace.lines;
+    return { run: { ...run, trace: needsTrace ? trace : { ...trace, events: [] } } };
   } catch (error) {
     if (!(error instanceof FuzzError)) throw error;
     return { message: error.message, hint: error.hint, scenario: error.scenario };

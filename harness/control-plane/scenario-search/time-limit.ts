@@ -1,9 +1,11 @@
-/** Bounds the phases that follow a failure on a running cluster, where one stuck scenario can take 20 seconds. */
-import { isCustomSystem, type FuzzOptions, type FuzzResult } from '../../scenario-search/index.ts';
+/** Bounds the phases that follow a failure. On a running cluster, one stuck scenario can take 20 seconds. */
+import { isCustomSystem } from './custom-target.ts';
+import { INTERRUPTED } from './shrink.ts';
+import type { FuzzOptions, FuzzResult } from './types.ts';
 
 const PHASE_MS = 60_000;
 const TIMER_MAX_MS = 2 ** 31 - 1;
-const TIME_IS_UP = 'its time was up; fuzz --max-shrink-runs replaces the time limit';
+const TIME_IS_UP = 'its time was up; fuzz --time sets the limit';
 
 /** Whether the system is a cluster that was already running. */
 export const isExternal = (system: FuzzOptions['system']): boolean =>
@@ -14,8 +16,12 @@ export const isSimulated = (system: FuzzOptions['system']): boolean =>
   !isCustomSystem(system) && system.simulated === true;
 
 /** How long shrinking may take, and then the lower levels. Undefined if only their numbers of runs are limited. */
-export const phaseLimitMs = ({ system, timeMs }: Pick<FuzzOptions, 'system' | 'timeMs'>): number | undefined =>
-  isExternal(system) ? (timeMs ?? PHASE_MS) : undefined;
+export const phaseLimitMs = ({
+  system,
+  timeMs,
+  shrinkRunsMax,
+}: Pick<FuzzOptions, 'system' | 'timeMs' | 'shrinkRunsMax'>): number | undefined =>
+  timeMs ?? (isExternal(system) && shrinkRunsMax === undefined ? PHASE_MS : undefined);
 
 /** Runs the search, and ends its shrinking `limitMs` after the first failure. The smallest failure so far is kept. */
 export async function withShrinkLimit<Scenario>(
@@ -32,7 +38,7 @@ export async function withShrinkLimit<Scenario>(
     limit.stop();
   });
   const { failure } = result;
-  return limit.hasExpired() && failure?.shrinkError !== undefined
+  return limit.hasExpired() && failure?.shrinkError === INTERRUPTED
     ? { ...result, failure: { ...failure, shrinkError: TIME_IS_UP } }
     : result;
 }
