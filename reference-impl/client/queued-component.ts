@@ -21,6 +21,8 @@ export abstract class QueuedComponent implements Component {
   protected readonly client: ApiClient;
   protected readonly queue: WorkQueue;
   readonly #owned: Owned[] = [];
+  #isPrepared = false;
+  #isPaused = false;
 
   protected constructor({ environment, client, workers = 1, reportsAs = client.participant }: QueuedParts) {
     this.client = client;
@@ -37,15 +39,18 @@ export abstract class QueuedComponent implements Component {
 
   async start(): Promise<void> {
     await this.prepare();
-    this.queue.resume();
+    this.#isPrepared = true;
+    if (!this.#isPaused) this.queue.resume();
   }
 
   pause(): void {
+    this.#isPaused = true;
     this.queue.pause();
   }
 
   resume(): void {
-    this.queue.resume();
+    this.#isPaused = false;
+    if (this.#isPrepared) this.queue.resume();
   }
 
   isBusy(): boolean {

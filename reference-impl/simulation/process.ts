@@ -56,15 +56,11 @@ export class SimulatedProcess {
       report: () => undefined,
     };
     const component = this.#options.create(environment, link);
-    component.start().then(
-      () => {
-        if (this.#isPaused) component.pause();
-      },
-      // A process that cannot start exits, and its supervisor starts it again.
-      () => {
-        link.crash({ downtimeMs: DOWNTIME_MS, isNodeFailure: false });
-      },
-    );
+    if (this.#isPaused) component.pause();
+    // A process that cannot start exits, and its supervisor starts it again.
+    component.start().catch(() => {
+      link.crash({ downtimeMs: DOWNTIME_MS, isNodeFailure: false });
+    });
     return component;
   }
 

@@ -5,6 +5,7 @@ import { describe, expect, test } from '@jest/globals';
 import { delayLines } from '../../harness/control-plane/cli/scenario-view.ts';
 import {
   checkHistory,
+  COMPONENTS,
   PLAIN_START,
   readScenario,
   type Scenario,
@@ -57,6 +58,19 @@ test('a slow channel delays every message until its time is over', async () => {
   ]);
   const requests = events.filter(({ event }) => event.from === 'Scheduler' && event.label.includes('/namespaces/'));
   expect(requests.map(({ event }) => Math.round((event.receivedTime! - event.time!) / 1000))).toEqual([1, 1, 0, 0]);
+});
+
+test.each(COMPONENTS)('a %s that restarts while it is paused does nothing until it is resumed', async (component) => {
+  const { events } = await simulate([
+    { do: 'pause', component },
+    { do: 'fault', fault: 'restart', component, skip: 0 },
+    { do: 'create', ...FRONT },
+    { do: 'wait', ms: 5_000 },
+    { do: 'resume', component },
+    SETTLE,
+  ]);
+  const start = events.find(({ event }) => event.label === 'StartContainer')!;
+  expect(start.event.time! - events[0]!.event.time!).toBeGreaterThan(5_000);
 });
 
 describe('a long delay raises no alarm', () => {
