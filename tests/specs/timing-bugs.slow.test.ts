@@ -5,6 +5,7 @@ import { describe, expect, test } from '@jest/globals';
 import { delayLines } from '../../harness/control-plane/cli/scenario-view.ts';
 import {
   checkHistory,
+  COMPONENTS,
   PLAIN_START,
   readScenario,
   type Scenario,
@@ -20,6 +21,8 @@ const scenarioOf = (mutant: string) =>
 test.each([
   ['rollover-budget', 'rollout-available'],
   ['assumed-pod-expires', 'node-fits'],
+  ['scale-down-ignores-ready-time', 'scale-down-order'],
+  ['released-room-wakes-nobody', 'replicas-running'],
 ])('%s breaks %s in a scenario that passes without it', async (mutant, invariant) => {
   expect(await failedProperties([], scenarioOf(mutant), [mutant])).toContain(invariant);
   expect(await failedProperties([], scenarioOf(mutant), [])).toEqual([]);
@@ -55,6 +58,19 @@ test('a slow channel delays every message until its time is over', async () => {
   ]);
   const requests = events.filter(({ event }) => event.from === 'Scheduler' && event.label.includes('/namespaces/'));
   expect(requests.map(({ event }) => Math.round((event.receivedTime! - event.time!) / 1000))).toEqual([1, 1, 0, 0]);
+});
+
+test.each(COMPONENTS)('a %s that restarts while it is paused does nothing until it is resumed', async (component) => {
+  const { events } = await simulate([
+    { do: 'pause', component },
+    { do: 'fault', fault: 'restart', component, skip: 0 },
+    { do: 'create', ...FRONT },
+    { do: 'wait', ms: 5_000 },
+    { do: 'resume', component },
+    SETTLE,
+  ]);
+  const start = events.find(({ event }) => event.label === 'StartContainer')!;
+  expect(start.event.time! - events[0]!.event.time!).toBeGreaterThan(5_000);
 });
 
 describe('a long delay raises no alarm', () => {
@@ -121,6 +137,23 @@ describe('a long delay raises no alarm', () => {
     ];
     expect(await failedProperties([], scenarioWith(...steps), [])).toEqual([]);
   });
+});
+
+test('a ReplicaSet may give up an available pod on a crowded node for one that is only ready', async () => {
+  const steps: Step[] = [
+    { do: 'cordon', node: 1 },
+    { do: 'create', ...FRONT, replicas: 3, minReadySeconds: 30 },
+    SETTLE,
+    { do: 'uncordon', node: 1 },
+    { do: 'scale', ...FRONT, replicas: 4 },
+    { do: 'wait', ms: 3_000 },
+    { do: 'scale', ...FRONT, replicas: 3 },
+    SETTLE,
+  ];
+  const trace = await simulate(steps);
+  const stopped = trace.events.find(({ event }) => event.label === 'StopContainer');
+  expect(stopped?.event.attributes?.['k8s.node.name']).toBe('node-1');
+  expect(checkHistory(steps, trace).broken).toEqual([]);
 });
 
 describe('a replica count that the controller has left behind', () => {
