@@ -450,7 +450,9 @@ module.exports = {
           ANY_CLI,
           ...['testing', 'matcher', 'scenario-runner', 'kubernetes', 'spans/inject', 'spans/har'].map(folder),
           HOME_TESTING,
-          ...['spans/receiver', 'spans/capture', 'calls/recorders', 'calls/runners', 'grid/url'].map(folder),
+          ...['spans/receiver', 'spans/capture', 'calls/recorders', 'calls/runners', 'grid/url', 'grid/nodes'].map(
+            folder,
+          ),
           ...[
             'files',
             'event-files',

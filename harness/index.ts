@@ -99,7 +99,7 @@ export { startReceiver } from './extras/spans/receiver/index.ts';
 export { auditLogFormat } from './sources/kubernetes/audit/index.ts';
 export { recordDiagrams } from './authoring/record/index.ts';
 export { fuzz, FuzzError } from './control-plane/scenario-search/index.ts';
-export { playGrid, type GridOptions, type GridResult } from './control-plane/grid/index.ts';
+export { playGrid, type GridNodes, type GridOptions, type GridResult } from './control-plane/grid/index.ts';
 export type { ByteSource } from './large-traces/indexing/index.ts';
 export type { ByteInput } from './sources/files/index.ts';
 export type { Receiver, ReceiverOptions } from './extras/spans/receiver/index.ts';

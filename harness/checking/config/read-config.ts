@@ -67,12 +67,27 @@ function parseConfig(text: string, file: string): ConfigRead {
   const invalid = Object.entries({ values, attributes }).flatMap(([key, sources]) =>
     sources.flatMap((source, index) => expressionProblems(source).map((one) => errorAt(['mask', key, index], one))),
   );
-  if (invalid.length > 0) return failed(invalid);
+  const errors = [...invalid, ...systemProblems(config).map((one) => errorAt(['conformance'], one))];
+  if (errors.length > 0) return failed(errors);
 
   const [first, second] = ['trace', 'endpoint', 'command'].filter((key) => key in config);
   if (first === undefined || second === undefined) return { value: { config, errorAt }, diagnostics: [], reportPaths };
   const message = `"${first}" and "${second}" are both trace sources`;
   return failed([errorAt([second], { code: 'CFG104', message, hint: 'keep one of them' })]);
+}
+
+/** `conformance` describes a server or a system of nodes. */
+function systemProblems({ conformance }: Config): readonly Problem[] {
+  if (conformance === undefined) return [];
+  const [server, nodes] = [
+    ['target', 'endpoint', 'command'],
+    ['nodes', 'client', 'fresh'],
+  ].map((keys) => keys.find((key) => key in conformance));
+  const hint = 'give the "target" of a control plane, or the "nodes" and the "client" of any other system';
+  if (server !== undefined && nodes !== undefined)
+    return [{ code: 'CFG104', message: `"${server}" and "${nodes}" describe two systems`, hint }];
+  const missing = (nodes === undefined ? ['target'] : ['nodes', 'client']).filter((key) => !(key in conformance));
+  return missing.map((key) => ({ code: 'CFG103', message: `"conformance" has no "${key}"`, hint }));
 }
 
 const invalidYaml = (reason: string): Problem => ({

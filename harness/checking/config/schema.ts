@@ -14,7 +14,22 @@ export interface Config extends NonNullable<CompileOptions['rules']> {
   readonly fields?: FieldMap;
   readonly command?: string | readonly string[];
   readonly conformance?: {
-    readonly target: string;
+    readonly target?: string;
+    readonly nodes?: Readonly<
+      Record<
+        string,
+        | string
+        | {
+            readonly command: string;
+            readonly count?: number | string;
+            readonly ready?: string;
+            readonly trace?: string;
+            readonly endpoint?: string;
+          }
+      >
+    >;
+    readonly client?: string | { readonly command: string; readonly count?: number; readonly trace?: 'stdout' };
+    readonly fresh?: boolean;
     readonly endpoint?: string;
     readonly command?: string | readonly string[];
   };
@@ -60,6 +75,11 @@ const mapping = (description: string, properties: object, required: readonly str
   properties,
 });
 
+const commandOr = (description: string, others: object): object => ({
+  ...mapping(description, { command: text('A shell line.'), ...others }, ['command']),
+  type: ['string', 'object'],
+});
+
 /** A key of bindings that the config sets for all diagrams. */
 function rule(key: keyof NonNullable<CompileOptions['rules']>, values: string): object {
   const schema = BINDING_SCHEMA.properties[key];
@@ -94,7 +114,7 @@ export const CONFIG_SCHEMA = {
         items: { type: 'string' },
       },
       conformance: mapping(
-        'The server that "asdrawn conformance" tests, for example "target: http://127.0.0.1:8001".',
+        'What "asdrawn conformance" tests: a server, for example "target: http://127.0.0.1:8001", or "nodes" and "client".',
         {
           target: text("The URL of the server's API."),
           endpoint: text("The URL of the server's trace."),
@@ -102,8 +122,28 @@ export const CONFIG_SCHEMA = {
             ...oneOrMore('The command that starts the server: a shell line, or a list of arguments.'),
             items: { type: 'string' },
           },
+          nodes: {
+            description: 'Maps a participant to the shell line that starts it, or to its "command" and further keys.',
+            type: 'object',
+            minProperties: 1,
+            additionalProperties: commandOr('The shell line that starts a node, or a mapping with its "command".', {
+              count: {
+                description: 'The number of nodes, or a range such as 1..5.',
+                type: ['integer', 'string'],
+                minimum: 0,
+                pattern: '^\\d+\\.\\.\\d+$',
+              },
+              ready: text('A phrase that the node prints when it is ready. By default, its port is open.'),
+              trace: text("The file with the node's log. By default, it is its output."),
+              endpoint: text("The URL of the node's trace, such as '{url}/trace'."),
+            }),
+          },
+          client: commandOr('The shell line that starts one run, or a mapping with its "command".', {
+            count: { description: 'The most clients at a time.', type: 'integer', minimum: 1 },
+            trace: { description: "Write stdout if the client's output is a part of the trace.", const: 'stdout' },
+          }),
+          fresh: flag('Start new nodes for each scenario, and check their start too.'),
         },
-        ['target'],
       ),
       calls: flag('Record the function calls between the participants.'),
       capture: flag("Record the HTTP requests of the command's Node.js processes."),

@@ -83,9 +83,9 @@ export async function conformanceCommand(
   given: Partial<ConformanceOptions>,
 ): Promise<number> {
   const { paths: specs, flags } = withTrailingDiagrams(named, given);
-  const stray = flags.grid === true ? undefined : GRID_FLAGS.find((name) => name in flags);
-  if (stray !== undefined) return fail(io, { message: `--${stray} is an option of the grid`, hint: 'add --grid' });
   const settings = await withConfig(io, specs, flags);
+  const stray = settings.flags.grid === true ? undefined : GRID_FLAGS.find((name) => name in flags);
+  if (stray !== undefined) return fail(io, { message: `--${stray} is an option of the grid`, hint: 'add --grid' });
   const { paths, options } = withShippedSpecs<ConformanceOptions>(settings.paths, {
     level: 'kubernetes',
     ...settings.flags,
@@ -100,7 +100,12 @@ export async function conformanceCommand(
   // A replay finds the config's diagrams again, whose globs are more than their folders.
   const replay = replayCommand(io, specs.length < settings.paths.length ? [] : paths, options);
   const inputs = { io, options, all, loaded, replay };
-  return runCommand(inputs, { isGridAlone: isGridAlone(flags) });
+  return options.nodes === undefined ? runCommand(inputs, { isGridAlone: isGridAlone(flags) }) : playNodes(inputs);
+}
+
+async function playNodes({ io, loaded, options }: Omit<Context, 'system'>): Promise<number> {
+  const blocked = await blockedOutput(loaded, options);
+  return blocked === null ? gridCommand(io, loaded, options) : fail(io, blocked);
 }
 
 /** The scenario of `--level` or `--scenario` must pass before the grid is played. */

@@ -1,14 +1,10 @@
 /** Makes one result of the scenarios of a diagram. */
 import { checkRuns } from '../../checking/driver/index.ts';
-import { failsAgain, withFinding, withNotes, type SpecVerdict, type Note } from '../../core/verdict/index.ts';
+import { withFinding, withNotes, type SpecVerdict, type Note } from '../../core/verdict/index.ts';
 import type { RunResult } from '../../report/index.ts';
-import type { Filled } from './fill.ts';
 import { failingVerdict, mergeVerdicts } from './merge-verdicts.ts';
-import type { Player } from './player.ts';
-import { bySize, candidatesAmong } from './smallest.ts';
 import { resultOf, whereItHolds } from './sometimes.ts';
-import type { Cell, Row } from './types.ts';
-import { isFailure } from './verdicts.ts';
+import type { AnyCell, AnyScenario, Filled, Row, Workload } from './types.ts';
 
 export const OTHERS_NOT_PLAYED = 'the other scenarios were not played';
 
@@ -18,7 +14,7 @@ export interface DiagramGrid {
   readonly verdict: SpecVerdict;
   /** Where the diagram holds, such as `holds for 2 replicas, fails for 1`. */
   readonly summary: string;
-  readonly smallestFailure?: Cell;
+  readonly smallestFailure?: AnyCell;
   /** Whether that scenario failed again when it was played alone. Unknown if the grid ended early. */
   readonly failsAgain?: boolean;
   /** The operations that the system cannot perform, each with the reason. */
@@ -26,17 +22,17 @@ export interface DiagramGrid {
   /** The number of squares that were left out, because they could not change the failure. */
   readonly skipped?: number;
   readonly rows: readonly (Omit<Row, 'cells'> & {
-    readonly cells: readonly (Cell & { readonly result: RunResult })[];
+    readonly cells: readonly (AnyCell & { readonly result: RunResult })[];
   })[];
 }
 
 /** Explains the smallest failure, or sums up the scenarios if none fails. */
-export async function sumUp(filled: Filled, player: Player): Promise<DiagramGrid> {
+export async function sumUp<Of extends AnyScenario>(filled: Filled<Of>, workload: Workload<Of>): Promise<DiagramGrid> {
   const { skipped = 0 } = filled;
   const rows = [...filled.rows, ...filled.generated];
   const cells = rows.flatMap((row) => row.cells);
-  const { smallest, ...repetition } = await chooseFailure(filled, cells, player);
-  const notPlayed = player.notPlayed(filled.contract);
+  const { smallest, ...repetition } = await workload.chooseFailure(filled.contract, cells);
+  const notPlayed = workload.notPlayed(filled.contract);
   const verdict = await (smallest === undefined
     ? passingVerdict(filled, cells, notPlayed)
     : failingVerdict(filled.contract, smallest, cells));
@@ -55,27 +51,9 @@ export async function sumUp(filled: Filled, player: Player): Promise<DiagramGrid
   return { ...result, smallestFailure: smallest, ...repetition, summary };
 }
 
-/** Prefers a failure that its replay command will show. */
-async function chooseFailure(
-  { contract }: Filled,
-  cells: readonly Cell[],
-  player: Player,
-): Promise<{ readonly smallest: Cell | undefined; readonly failsAgain?: boolean }> {
-  const failures = cells.filter(({ verdict }) => isFailure(verdict));
-  if (player.stage.isSimulated || cells.length === 1)
-    return { smallest: failures.toSorted(bySize)[0], failsAgain: true };
-  const candidates = candidatesAmong(failures);
-  for (const smallest of candidates) {
-    const repeats = await failsAgain(() => player.failsAlone(contract, smallest));
-    if (repeats === undefined) return { smallest };
-    if (repeats) return { smallest, failsAgain: true };
-  }
-  return { smallest: candidates[0], failsAgain: false };
-}
-
 async function passingVerdict(
-  { contract }: Filled,
-  cells: readonly Cell[],
+  { contract }: Filled<AnyScenario>,
+  cells: readonly AnyCell[],
   notPlayed: readonly string[],
 ): Promise<SpecVerdict> {
   const texts = notPlayed.map((line) => `not played: ${line}`);

@@ -11,7 +11,7 @@ import { PLAIN, randomSchedules, slowRoute, type Schedule } from './schedules.ts
 import { search } from './search.ts';
 import { bySize } from './smallest.ts';
 import { idOf } from './squares.ts';
-import type { Row, Square } from './types.ts';
+import type { Filled, Row, Square } from './types.ts';
 import { hasFailed } from './verdicts.ts';
 
 export interface FillOptions {
@@ -22,16 +22,6 @@ export interface FillOptions {
   readonly isQuick: boolean;
   /** Called with what is played next. */
   readonly onPhase: (phase: string) => void;
-}
-
-/** The scenarios of one diagram. */
-export interface Filled {
-  readonly contract: Contract;
-  readonly rows: readonly Row[];
-  /** Those that fast-check has generated, or tried while shrinking. */
-  readonly generated: readonly Row[];
-  /** The number of squares that were left out, because they could not change the failure. */
-  readonly skipped?: number;
 }
 
 interface Sheet extends Plan {
@@ -92,7 +82,7 @@ async function withoutSchedules(plan: Plan, player: Player, options: FillOptions
   const cell = last && (await player.cell(plan.contract, last));
   if (last && cell) sheet.played.push({ ...last, cell });
   // A grid that has stopped may not know its routes.
-  const columns = player.stoppedBy === undefined ? columnsOf([sheet], player, options) : [];
+  const columns = player.course.stoppedBy === undefined ? columnsOf([sheet], player, options) : [];
   const ids = columns.flatMap((column) => requestsOf(sheet, column)).map(({ square }) => idOf(square));
   return { ...filledOf(sheet), skipped: ids.filter((id) => id !== cell?.id).length };
 }

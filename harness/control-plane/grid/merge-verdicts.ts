@@ -11,17 +11,17 @@ import {
   blockingNotes,
   type Note,
 } from '../../core/verdict/index.ts';
-import type { Cell } from './types.ts';
+import type { AnyCell } from './types.ts';
 import { explainedVerdict } from './verdicts.ts';
 import { excusedEverywhereNotes } from '../../core/checker/summary/unchecked-arrows.ts';
 import { groupsOf } from '../../core/base/collections/index.ts';
 
 const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0);
-const reachOf = ({ verdict }: Cell): number => verdict.arrows.filter(({ events }) => events > 0).length;
-const uncheckedIn = ({ verdict }: Cell): number => uncheckedCount(verdict);
+const reachOf = ({ verdict }: AnyCell): number => verdict.arrows.filter(({ events }) => events > 0).length;
+const uncheckedIn = ({ verdict }: AnyCell): number => uncheckedCount(verdict);
 
 /** For scenarios of which none fails: the verdict on the one that reaches most arrows, with the counts of all. */
-export async function mergeVerdicts(contract: Contract, cells: readonly Cell[]): Promise<SpecVerdict> {
+export async function mergeVerdicts(contract: Contract, cells: readonly AnyCell[]): Promise<SpecVerdict> {
   const [widest] = cells.toSorted(
     (one, other) => reachOf(other) - reachOf(one) || uncheckedIn(one) - uncheckedIn(other),
   );
@@ -59,7 +59,11 @@ function notesOfAll(shown: SpecVerdict, verdicts: readonly SpecVerdict[]): reado
 }
 
 /** The verdict on a failing scenario. An arrow that it does not reach has the result of the other scenarios. */
-export async function failingVerdict(contract: Contract, failure: Cell, cells: readonly Cell[]): Promise<SpecVerdict> {
+export async function failingVerdict(
+  contract: Contract,
+  failure: AnyCell,
+  cells: readonly AnyCell[],
+): Promise<SpecVerdict> {
   const shown = await explainedVerdict(contract, failure);
   const verdicts = cells.map(({ verdict }) => verdict);
   const arrows = shown.arrows.map((arrow) => {

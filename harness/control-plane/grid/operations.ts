@@ -2,6 +2,7 @@
 import type { Contract, FlowStep, ReplicaCounts } from '../../core/contract/index.ts';
 import { USUAL_SIZE, type Size } from '../../sources/kubernetes/situations/index.ts';
 import type { Kind, Step } from '../scenario-runner/index.ts';
+import type { AnyScenario } from './types.ts';
 
 /** The path at which Kubernetes serves the objects of a kind. */
 export const collectionOf = (kind: Kind, namespace: string): string =>
@@ -19,6 +20,10 @@ export const SIZES: readonly Size[] = [
 /** The replica counts that the steps ask for, in order. */
 export const countsIn = (steps: readonly Step[]): readonly number[] =>
   steps.flatMap((step) => (step.do === 'create' || step.do === 'scale' ? (step.replicas ?? 1) : []));
+
+/** The replica counts of a scenario of any kind. */
+export const countsOf = (scenario: AnyScenario): readonly number[] =>
+  'counts' in scenario ? scenario.counts : countsIn(scenario.steps);
 
 /** The counts of the operation's own object: `2`, or `2 → 3`. */
 export function replicasIn(steps: readonly Step[]): string {

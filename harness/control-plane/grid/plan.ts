@@ -118,7 +118,7 @@ export class Planner {
     for (const { operation, size } of rows) played.push(...this.#kept(await this.#try(operation, size)));
     // A grid that has stopped keeps the trials that it has.
     const isLost = ({ cell }: Trial): boolean => played.every((one) => one.cell.id !== cell.id);
-    return this.#player.stoppedBy === undefined ? played : [...played, ...trials.filter(isLost)];
+    return this.#player.course.stoppedBy === undefined ? played : [...played, ...trials.filter(isLost)];
   }
 
   #kept(trials: readonly Trial[]): readonly Trial[] {

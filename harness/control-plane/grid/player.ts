@@ -3,23 +3,17 @@ import { getOrCompute, groupBy } from '../../core/base/collections/index.ts';
 import { FuzzError } from '../../core/base/diagnostics/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import { operationName } from '../../sources/kubernetes/situations/index.ts';
-import { asError, isStepInLevel, type Condition, type Level, type Scenario } from '../scenario-runner/index.ts';
+import { isStepInLevel, type Level, type Scenario } from '../scenario-runner/index.ts';
+import type { Course } from './course.ts';
 import { PLAIN, type Schedule } from './schedules.ts';
 import { idOf, scenarioOf } from './squares.ts';
 import type { Cell, NotPlayed, Recording, Square, Stage } from './types.ts';
-import { isFailure, isViolation, problemsOf, squareVerdict } from './verdicts.ts';
+import { isFailure, squareVerdict } from './verdicts.ts';
 
 /** The ID of the fixed scenario, which is no square of the grid. */
 export const GENERAL_ID = 'conformance';
 
 const NO_RESULT = 'a stage yields a result for each scenario';
-
-export interface PlayerOptions {
-  readonly level?: Level | undefined;
-  readonly signal?: AbortSignal | undefined;
-  readonly onPlayed: () => void;
-  readonly onFirstViolation: (cell: Cell) => void;
-}
 
 /** A diagram's request for the cell of a square. */
 export interface Request {
@@ -30,20 +24,15 @@ export interface Request {
 
 export class Player {
   readonly stage: Stage;
-  /** One condition of interest for each invariant that was put to the test. */
-  readonly reached = new Map<string, Condition>();
-  /** The first scenario that got stuck or broke an invariant. */
-  firstBroken: Cell | undefined;
-  /** Why the grid has ended early. Nothing is played from then on, and the results so far remain. */
-  stoppedBy: Error | undefined;
-  readonly #options: PlayerOptions;
+  readonly course: Course;
+  readonly #level: Level;
   readonly #results = new Map<string, Promise<Recording | NotPlayed | undefined>>();
   readonly #lacks = new Map<Contract, Map<string, string>>();
-  #hasViolation = false;
 
-  constructor(stage: Stage, options: PlayerOptions) {
+  constructor(stage: Stage, course: Course, level: Level = 'kubernetes') {
     this.stage = stage;
-    this.#options = options;
+    this.course = course;
+    this.#level = level;
   }
 
   /** Plays a square alone. Undefined if the system cannot perform it. */
@@ -51,7 +40,7 @@ export class Player {
     const id = idOf(square);
     const result = await getOrCompute(this.#results, id, () => this.#tryAlone(scenarioOf(square), square.schedule));
     if (result === undefined) return undefined;
-    if (!('lack' in result)) return this.#check(contract, { id, schedule: square.schedule }, result);
+    if (!('lack' in result)) return this.course.check(contract, { id, schedule: square.schedule }, result);
     const lacks = getOrCompute(this.#lacks, contract, () => new Map<string, string>());
     lacks.set(operationName(square.operation), result.lack);
     return undefined;
@@ -59,9 +48,8 @@ export class Player {
 
   /** Announces a cell that will be part of a verdict. A scenario that was only tried is not. */
   keep(cell: Cell): void {
-    if (this.#hasViolation || !isViolation(cell)) return;
-    this.#hasViolation = true;
-    this.#options.onFirstViolation(cell);
+    this.course.announce(cell);
+    this.course.bailAt(cell);
   }
 
   /** Plays a diagram's squares without delays together, which saves a server's time. `cell` then finds their results. */
@@ -69,23 +57,23 @@ export class Player {
     const squares = rows
       .map((row) => ({ ...row, schedule: PLAIN }))
       .filter((square) => !this.#results.has(idOf(square)));
-    await this.#unlessStopped(async () => {
+    await this.course.unlessStopped(async () => {
       for await (const result of this.stage.play(squares.map(scenarioOf), PLAIN)) {
-        this.#options.onPlayed();
+        this.course.countPlay();
         const square = squares.shift();
         if (square === undefined) throw new Error(NO_RESULT);
         this.#results.set(idOf(square), Promise.resolve(result));
         // A server that gets one scenario at a time should not have to finish the others before a violation is known.
         const cell = await this.cell(contract, square);
         if (cell !== undefined) this.keep(cell);
-        if (this.stoppedBy !== undefined) return;
+        if (this.course.stoppedBy !== undefined) return;
       }
     });
   }
 
   /** Whether a failed scenario fails again when it is played alone, as its replay command does. Undefined after a stop. */
   async failsAlone(contract: Contract, { scenario, schedule }: Cell): Promise<boolean | undefined> {
-    return this.#unlessStopped(async () =>
+    return this.course.unlessStopped(async () =>
       isFailure(squareVerdict(contract, recordingOf(await this.#playAlone(scenario, schedule)))),
     );
   }
@@ -93,32 +81,32 @@ export class Player {
   /** Plays the fixed scenario. */
   async generalCell(contract: Contract, scenario: Scenario): Promise<Cell | undefined> {
     const result = await getOrCompute(this.#results, GENERAL_ID, () => this.#tryAlone(scenario, PLAIN));
-    return result && this.#check(contract, { id: GENERAL_ID, schedule: PLAIN }, recordingOf(result));
+    return result && this.course.check(contract, { id: GENERAL_ID, schedule: PLAIN }, recordingOf(result));
   }
 
   /** The routes to delay for a diagram with these scenarios. */
   async routesOf(contract: Contract, trials: readonly { readonly cell: Cell }[]): Promise<readonly string[]> {
     const recordings = await Promise.all(trials.map(({ cell }) => cell.recording()));
-    return (await this.#unlessStopped(() => this.stage.routesOf(contract, recordings))) ?? [];
+    return (await this.course.unlessStopped(() => this.stage.routesOf(contract, recordings))) ?? [];
   }
 
   /** Plays squares that have this schedule, and that the system has performed under another. Calls `onEach` after each request. */
   async column(requests: readonly Request[], schedule: Schedule, onEach: () => void): Promise<void> {
-    await this.#unlessStopped(() => this.#playColumn(requests, schedule, onEach));
+    await this.course.unlessStopped(() => this.#playColumn(requests, schedule, onEach));
   }
 
   async #playColumn(requests: readonly Request[], schedule: Schedule, onEach: () => void): Promise<void> {
     const groups = [...groupBy(requests, ({ square }) => idOf(square)).values()];
     const scenarios = groups.flatMap((group) => group.slice(0, 1)).map(({ square }) => scenarioOf(square));
     for await (const result of this.stage.play(scenarios, schedule)) {
-      this.#options.onPlayed();
+      this.course.countPlay();
       for (const { contract, square, onCell } of groups.shift() ?? []) {
-        const cell = this.#check(contract, { id: idOf(square), schedule }, recordingOf(result));
+        const cell = this.course.check(contract, { id: idOf(square), schedule }, recordingOf(result));
         this.keep(cell);
         onCell(this.stage.isSimulated ? { ...cell, recording: this.#replayer(square) } : cell);
         onEach();
       }
-      if (this.stoppedBy !== undefined) return;
+      if (this.course.stoppedBy !== undefined) return;
     }
   }
 
@@ -131,42 +119,18 @@ export class Player {
     return async () => recordingOf(await this.#playAlone(scenarioOf(square), square.schedule));
   }
 
-  async #unlessStopped<Result>(play: () => Promise<Result>): Promise<Result | undefined> {
-    if (this.stoppedBy !== undefined) return undefined;
-    const { signal } = this.#options;
-    try {
-      signal?.throwIfAborted();
-      return await play();
-    } catch (error) {
-      if (signal?.aborted === true) this.stoppedBy = asError(signal.reason);
-      else if (error instanceof FuzzError) this.stoppedBy = error;
-      else throw error;
-      return undefined;
-    }
-  }
-
   #tryAlone(scenario: Scenario, schedule: Schedule): Promise<Recording | NotPlayed | undefined> {
-    return this.#unlessStopped(() => this.#playAlone(scenario, schedule));
+    return this.course.unlessStopped(() => this.#playAlone(scenario, schedule));
   }
 
   async #playAlone(scenario: Scenario, schedule: Schedule): Promise<Recording | NotPlayed> {
-    const { level = 'kubernetes' } = this.#options;
+    const level = this.#level;
     if (!scenario.steps.every((step) => isStepInLevel(step, level))) return { lack: `it is above the level ${level}` };
     for await (const result of this.stage.play([scenario], schedule)) {
-      this.#options.onPlayed();
+      this.course.countPlay();
       return result;
     }
     throw new Error(NO_RESULT);
-  }
-
-  #check(contract: Contract, place: Pick<Cell, 'id' | 'schedule'>, recording: Recording): Cell {
-    const { scenario, played } = recording;
-    const verdict = squareVerdict(contract, recording);
-    const problems = problemsOf(played);
-    const cell = { ...place, scenario, verdict, problems, recording: () => Promise.resolve(recording) };
-    for (const condition of played.reached) this.reached.set(condition.invariant, condition);
-    if (problems.length > 0) this.firstBroken ??= cell;
-    return cell;
   }
 }
 

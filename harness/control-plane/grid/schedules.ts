@@ -8,7 +8,7 @@ export interface Schedule {
   readonly name: string;
   /** By route: a channel of a simulation, or `Sender:Receiver` on a server. */
   readonly delaysMs: Readonly<Record<string, number>>;
-  /** Simulation only: the seed of the node count, and of the order in which messages overtake each other. */
+  /** The seed of the order in which messages overtake each other, and in a simulation of the node count. A server has none. */
   readonly order?: number | undefined;
 }
 

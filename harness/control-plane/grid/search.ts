@@ -1,6 +1,7 @@
 /** Goes beyond the grid: fast-check generates further replica counts and delays, and shrinks a failure. */
 import fc from 'fast-check';
 import type { Size } from '../../sources/kubernetes/situations/index.ts';
+import { explore } from './explore.ts';
 import { namedSizes } from './operations.ts';
 import type { Plan, Trial } from './plan.ts';
 import type { Player } from './player.ts';
@@ -40,8 +41,7 @@ export async function search(
   const rows = failing === undefined ? own : [failing];
   const keepsSize = failing !== undefined || namedSizes(contract) !== undefined;
   const trials: Trial[] = [];
-  const errors: unknown[] = [];
-  const passes = async (...[at, replicas, change, delays]: Choice): Promise<boolean> => {
+  const passes = async ([at, replicas, change, delays]: Choice): Promise<boolean> => {
     const row = rows[at];
     if (row === undefined) throw new Error('only the indexes of rows are generated');
     const size = keepsSize ? row.size : sizeOf(replicas, change);
@@ -52,28 +52,12 @@ export async function search(
     player.keep(cell);
     return !hasFailed(cell);
   };
-  // fast-check would take an error, such as a lost connection, for a failure to shrink.
-  const guarded = async (...choice: Choice): Promise<boolean> => {
-    if (errors.length > 0 || trials.length >= count + SHRINK_PLAYS_MAX) return true;
-    try {
-      return await passes(...choice);
-    } catch (error) {
-      errors.push(error);
-      return true;
-    }
-  };
   const anyChange = fc.integer({ min: 1, max: REPLICAS_MAX / 2 });
-  const property = fc.asyncProperty(
-    fc.nat(rows.length - 1),
-    fc.nat(REPLICAS_MAX),
-    anyChange,
-    anyDelays(routes),
-    guarded,
-  );
+  const choices = fc.tuple(fc.nat(rows.length - 1), fc.nat(REPLICAS_MAX), anyChange, anyDelays(routes));
   // The largest count comes first, so that a limit below it is found with any seed.
   const delays = Object.fromEntries(routes.map((route) => [route, failing?.cell.schedule.delaysMs[route] ?? 0]));
   const first: Choice = [rows.length - 1, REPLICAS_MAX, 1, delays];
-  await fc.check(property, { seed, numRuns: count, examples: [first], plugins: [fc.unbiased()] });
-  if (errors.length > 0) throw errors[0];
+  const isSpent = (): boolean => trials.length >= count + SHRINK_PLAYS_MAX;
+  await explore({ choices, first, count, seed, isSpent }, passes);
   return trials;
 }

@@ -1,17 +1,17 @@
 import { groupsOf } from '../../core/base/collections/index.ts';
-import { countsIn } from './operations.ts';
-import type { Cell } from './types.ts';
+import { countsOf } from './operations.ts';
+import type { AnyCell, Cell } from './types.ts';
 
-/** A violation comes before an undecided scenario. Then fewer steps, fewer pods and fewer delays come first. */
-const MEASURES: readonly ((cell: Cell) => number)[] = [
+/** A violation comes before an undecided scenario. Then fewer steps or clients, fewer replicas and fewer delays come first. */
+const MEASURES: readonly ((cell: AnyCell) => number)[] = [
   ({ verdict }) => Number(verdict.outcome !== 'violates'),
-  ({ scenario }) => scenario.steps.length,
-  ({ scenario }) => Math.max(0, ...countsIn(scenario.steps)),
+  ({ scenario }) => ('clients' in scenario ? scenario.clients : scenario.steps.length),
+  ({ scenario }) => Math.max(0, ...countsOf(scenario)),
   ({ schedule }) => Object.keys(schedule.delaysMs).length,
 ];
 
 /** Orders failures, with the one that is easiest to understand first. */
-export function bySize(one: Cell, other: Cell): number {
+export function bySize(one: AnyCell, other: AnyCell): number {
   const differing = MEASURES.find((measure) => measure(one) !== measure(other));
   return differing === undefined ? 0 : differing(one) - differing(other);
 }

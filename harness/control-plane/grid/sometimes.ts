@@ -2,11 +2,11 @@
 import { groupBy } from '../../core/base/collections/index.ts';
 import { type Violation, hasNote } from '../../core/verdict/index.ts';
 import type { RunResult } from '../../report/index.ts';
-import type { Cell, Row } from './types.ts';
+import type { AnyCell, AnyScenario, Row } from './types.ts';
 import { hasFailed } from './verdicts.ts';
 
 /** A scenario that was excused before it got to the violated arrow, such as one without pods, does not speak for the diagram. */
-export function resultOf(cell: Cell, violation: Violation | undefined): RunResult {
+export function resultOf(cell: AnyCell, violation: Violation | undefined): RunResult {
   const { verdict } = cell;
   if (hasFailed(cell)) return 'fails';
   if (hasNote(verdict, 'uncounted-replicas')) return 'not reached';
@@ -15,8 +15,8 @@ export function resultOf(cell: Cell, violation: Violation | undefined): RunResul
 }
 
 /** One sentence on where the diagram holds. */
-export function whereItHolds(rows: readonly Row[], violation: Violation | undefined): string {
-  const count = (own: readonly Row[], result: RunResult): number =>
+export function whereItHolds(rows: readonly Row<AnyScenario>[], violation: Violation | undefined): string {
+  const count = (own: readonly Row<AnyScenario>[], result: RunResult): number =>
     own.flatMap(({ cells }) => cells).filter((cell) => resultOf(cell, violation) === result).length;
   const holding = rows.filter((row) => count([row], 'holds') > 0);
   const failing = rows.filter((row) => count([row], 'fails') > 0);
@@ -30,18 +30,19 @@ export function whereItHolds(rows: readonly Row[], violation: Violation | undefi
     : `depends on the timing: holds in ${share}`;
 }
 
-function byReplicas(holding: readonly Row[], failing: readonly Row[]): string | undefined {
+function byReplicas(holding: readonly Row<AnyScenario>[], failing: readonly Row<AnyScenario>[]): string | undefined {
   const holdingByOperation = groupBy(holding, ({ operation }) => operation);
   const operation = failing.find((row) => holdingByOperation.has(row.operation))?.operation;
   if (operation === undefined) return undefined;
-  const counts = (rows: readonly Row[]): string =>
+  const counts = (rows: readonly Row<AnyScenario>[]): string =>
     listOf(rows.filter((row) => row.operation === operation).map(({ replicas }) => replicas));
   const unit = counts(holding) === '1' ? 'replica' : 'replicas';
   return `holds for ${counts(holding)} ${unit}, fails for ${counts(failing)} (${operation})`;
 }
 
-function byOperation(holding: readonly Row[], failing: readonly Row[]): string {
-  const names = (rows: readonly Row[]): string => listOf([...new Set(rows.map(({ operation }) => operation))]);
+function byOperation(holding: readonly Row<AnyScenario>[], failing: readonly Row<AnyScenario>[]): string {
+  const names = (rows: readonly Row<AnyScenario>[]): string =>
+    listOf([...new Set(rows.map(({ operation }) => operation))]);
   return `holds for ${names(holding)}; fails for ${names(failing)}`;
 }
 

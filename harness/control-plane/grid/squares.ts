@@ -7,7 +7,7 @@ import { scheduleOf } from './schedules.ts';
 import type { Square } from './types.ts';
 
 const REPLICAS_MAX = 1000;
-const DELAY_MAX_MS = 10_000;
+export const DELAY_MAX_MS = 10_000;
 
 type Entry = readonly [name: string, value: number | undefined];
 
@@ -40,7 +40,8 @@ export function idOf({ operation: { kind, actions }, size, schedule }: Square): 
     .join('/');
 }
 
-const entryText = ([name, value]: Entry): string => (value === undefined ? name : `${name}=${value}`);
+/** `name=value`, or only the name. */
+export const entryText = ([name, value]: Entry): string => (value === undefined ? name : `${name}=${value}`);
 
 /** The square with this ID. Throws `FuzzError` if there is none. */
 export function squareOf(id: string): Square {
@@ -57,12 +58,14 @@ export function squareOf(id: string): Square {
   return { ...row, schedule: scheduleOf(delays, order) };
 }
 
-function withValue([name, value]: Entry): readonly [string, number] {
+/** Throws `FuzzError` for an entry without a number. */
+export function withValue([name, value]: Entry): readonly [string, number] {
   if (value === undefined) throw invalid(`"${name}" needs a number of milliseconds`);
   return [name, value];
 }
 
-function entriesIn(text: string, max: number): readonly Entry[] {
+/** The entries of one part of an ID. */
+export function entriesIn(text: string, max: number): readonly Entry[] {
   return text.split(',').map((entry) => {
     const [, name = entry, value] = /^(.*)=(\d+)$/.exec(entry) ?? [];
     if (Number(value) > max) throw invalid(`the number in "${entry}" is above ${max}`);
@@ -70,8 +73,9 @@ function entriesIn(text: string, max: number): readonly Entry[] {
   });
 }
 
-const invalid = (problem: string): FuzzError =>
+/** The error for an ID that cannot be replayed. */
+export const invalid = (problem: string): FuzzError =>
   new FuzzError(
     `cannot replay: ${problem}`,
-    'copy the command from a report, or write it like replicaset=3,down=1/Docker:Kubelet=150',
+    'copy the command from a report, or write it like replicaset=3,down=1/Docker:Kubelet=150; for nodes, like backup=3,clients=2/primary:backup=200',
   );

@@ -1,4 +1,5 @@
 /** Checks one recording against one diagram. */
+import { withStatedGroups } from '../scenario-runner/index.ts';
 import { checkRuns, checkWithoutHints } from '../../checking/driver/index.ts';
 import { getOrCompute } from '../../core/base/collections/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
@@ -6,7 +7,7 @@ import type { Contract } from '../../core/contract/index.ts';
 import { withFinding, type SpecVerdict } from '../../core/verdict/index.ts';
 import { withDifferences } from '../../sources/kubernetes/own-words/index.ts';
 import { countRun, placesOfCount } from './count-run.ts';
-import type { Cell, Recording } from './types.ts';
+import type { AnyCell, AnyScenario, Recording } from './types.ts';
 
 const NO_ALIGNMENT = { instancesMax: 0, lettersMax: 0, statesMax: 0, stepsMax: 0 };
 const QUICK = { alignment: NO_ALIGNMENT, timelines: true };
@@ -15,12 +16,12 @@ const QUICK = { alignment: NO_ALIGNMENT, timelines: true };
 export const isFailure = ({ outcome }: SpecVerdict): boolean => outcome !== 'conforms' && outcome !== 'vacuous';
 
 /** Whether the scenario fails the diagram, or broke an invariant. */
-export const hasFailed = ({ verdict, problems }: Cell): boolean => isFailure(verdict) || problems.length > 0;
+export const hasFailed = ({ verdict, problems }: AnyCell): boolean => isFailure(verdict) || problems.length > 0;
 
 const STUCK = 'stuck: ';
 
 /** Whether the scenario makes the exit code 1, whatever the others show. */
-export const isViolation = ({ verdict, problems }: Cell): boolean =>
+export const isViolation = ({ verdict, problems }: AnyCell): boolean =>
   verdict.outcome === 'violates' || problems.some((problem) => !problem.startsWith(STUCK));
 
 /** By trace. A server's trace is checked while the grid waits, and again when it is over. */
@@ -43,7 +44,8 @@ export function failsWhateverFollows(contract: Contract, trace: Trace): boolean 
 }
 
 /** The verdict of a square. A failing one also has the unmatched events, which the report draws. */
-export function squareVerdict(contract: Contract, recording: Recording): SpecVerdict {
+export function squareVerdict(drawn: Contract, recording: Recording<AnyScenario>): SpecVerdict {
+  const contract = withStatedGroups(drawn, recording.groups);
   const { trace, stuck } = recording.played;
   const quick = quickCheck(contract, recording.played);
   const verdict = isFailure(quick)
@@ -53,8 +55,9 @@ export function squareVerdict(contract: Contract, recording: Recording): SpecVer
 }
 
 /** The verdict on one scenario, with its explanations and timelines. */
-export async function explainedVerdict(contract: Contract, cell: Cell): Promise<SpecVerdict> {
+export async function explainedVerdict(drawn: Contract, cell: AnyCell): Promise<SpecVerdict> {
   const recording = await cell.recording();
+  const contract = withStatedGroups(drawn, recording.groups);
   const { trace, stuck } = recording.played;
   return withObjection(
     contract,
@@ -63,7 +66,7 @@ export async function explainedVerdict(contract: Contract, cell: Cell): Promise<
   );
 }
 
-function withObjection(contract: Contract, verdict: SpecVerdict, { objection }: Recording): SpecVerdict {
+function withObjection(contract: Contract, verdict: SpecVerdict, { objection }: Recording<AnyScenario>): SpecVerdict {
   if (objection === undefined || verdict.outcome === 'vacuous') return verdict;
   const { count, ...finding } = objection;
   if (count === undefined) return withFinding(verdict, finding);

@@ -56,3 +56,5 @@ export {
   levelsUpTo,
   type Level,
 } from './levels.ts';
+/** @internal */
+export { rejectUnknownGroups, withStatedGroups } from './stated-groups.ts';

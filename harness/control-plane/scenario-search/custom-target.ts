@@ -1,10 +1,9 @@
 import fc from 'fast-check';
 import { hasErrors } from '../../core/base/diagnostics/index.ts';
 import { isSecretName, MASK } from '../../core/base/secrets/index.ts';
-import { asError, CustomPlayer, fieldAt, TimeoutError } from '../scenario-runner/index.ts';
+import { rejectUnknownGroups, asError, CustomPlayer, fieldAt, TimeoutError } from '../scenario-runner/index.ts';
 import { IsolationCheck } from './isolation.ts';
 import { FuzzError } from '../../core/base/diagnostics/index.ts';
-import { rejectUnknownGroups } from './stated-groups.ts';
 import type { Target } from './target.ts';
 import type { CustomSystem, FuzzOptions, Sample } from './types.ts';
 

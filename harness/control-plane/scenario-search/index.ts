@@ -10,5 +10,3 @@ export { exercisesCausing, exercisesFor, lackOf, reachedArrows, type Exercise } 
 export { linkCause } from './recorded-links.ts';
 /** @internal */
 export { isExternal, isSimulated, phaseLimitMs, TimeLimit, withShrinkLimit } from './time-limit.ts';
-/** @internal */
-export { withStatedGroups } from './stated-groups.ts';

@@ -1,13 +1,12 @@
 import { checkRuns, checkWithoutHints } from '../../checking/driver/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
-import { attributeCause, specName } from '../scenario-runner/index.ts';
+import { withStatedGroups, attributeCause, specName } from '../scenario-runner/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import { type SpecVerdict, conclude } from '../../core/verdict/index.ts';
 import { clusterTarget } from './cluster-target.ts';
 import { customTarget, isCustomSystem } from './custom-target.ts';
 import { FuzzError } from '../../core/base/diagnostics/index.ts';
 import { linkCause } from './recorded-links.ts';
-import { withStatedGroups } from './stated-groups.ts';
 import type { Target } from './target.ts';
 import type { FuzzFinding, FuzzOptions, FuzzRun } from './types.ts';
 

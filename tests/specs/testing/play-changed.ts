@@ -2,7 +2,7 @@
 import { judgeRun } from '../../../harness/core/verdict/index.ts';
 import {
   playUntilStopped,
-  type Cell,
+  type AnyCell,
   type DiagramGrid,
   type GridOptions,
   type GridResult,
@@ -48,8 +48,11 @@ export async function playChanged(
   };
 }
 
-function withRecordings(grid: DiagramGrid, recordingOf: (cell: Cell) => Cell['recording'] | undefined): DiagramGrid {
-  const convert = <One extends Cell>(cell: One): One => ({ ...cell, recording: recordingOf(cell) });
+function withRecordings(
+  grid: DiagramGrid,
+  recordingOf: (cell: AnyCell) => AnyCell['recording'] | undefined,
+): DiagramGrid {
+  const convert = <One extends AnyCell>(cell: One): One => ({ ...cell, recording: recordingOf(cell) });
   return {
     ...grid,
     ...(grid.smallestFailure && { smallestFailure: convert(grid.smallestFailure) }),
@@ -57,7 +60,8 @@ function withRecordings(grid: DiagramGrid, recordingOf: (cell: Cell) => Cell['re
   };
 }
 
-function replayerOf({ scenario }: Cell, simulator: Simulator): Cell['recording'] {
+function replayerOf({ scenario }: AnyCell, simulator: Simulator): AnyCell['recording'] {
+  if (!('start' in scenario)) throw new Error('only a control plane is played here');
   return async () => {
     const [playing] = simulator.playAll([scenario], { areStepsValid: true });
     const played = await playing;

@@ -21,7 +21,7 @@ export function addConformanceCommand(program: Command, run: Run): void {
   const command = program
     .command('conformance')
     .description(
-      'create and scale pods on a control plane, and check its trace; for a trace that already exists, use "check"',
+      'create and scale pods on a control plane, or start the nodes in the config, and check the trace; for a trace that already exists, use "check"',
     )
     .argument(
       '[diagram...]',
@@ -43,22 +43,26 @@ export function addConformanceCommand(program: Command, run: Run): void {
     )
     .option(
       '--grid',
-      'play what the diagrams draw, for 0 to 5 replicas (a few scenarios have up to 12) and with each route slow in turn; with --kubeconfig or --trace, only the counts vary',
+      "play what the diagrams draw, for 0 to 5 replicas (a few scenarios have up to 12) and with each route slow in turn; with --kubeconfig or --trace, only the counts vary; the config's nodes always get their own grid",
     )
     .option('--bail', 'with --grid: stop at the first violation')
-    .option('--quick', 'with --grid: play fewer scenarios, by making the routes slow only with one replica')
+    .option('--quick', 'with --grid: play fewer scenarios, by making the routes slow only at one count')
     .option(
       '--seed <n>',
       'with --grid: seed of the random counts and delays (default: 1)',
       integerBetween(0, 2 ** 31 - 1),
     )
-    .option('--slow <duration>', 'with --grid: delay of a slow route (default: 150ms; simulated: 200ms)', duration)
+    .option(
+      '--slow <duration>',
+      'with --grid: delay of a slow route (default: 150ms; simulated: 200ms; nodes: 50, 200 and 800ms)',
+      duration,
+    )
     .option('--replay <scenario>', 'with --grid: play only this scenario, as a report names it', once)
     .addOption(levelOption())
     .option('--fuzz <runs>', 'then run this many random scenarios of replica counts and timings', positiveCount)
     .option(
       '--wait-timeout <duration>',
-      'time limit of each step that waits for pods (default: 20s; --grid by URL: 10s of silence)',
+      'time limit of each step that waits for pods, nodes or a client (default: 20s; --grid by URL: 10s of silence)',
       duration,
     )
     .option('--save-trace <file>', "save the run's trace, for `check --trace`", once)

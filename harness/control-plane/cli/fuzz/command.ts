@@ -1,3 +1,4 @@
+import { withStatedGroups } from '../../scenario-runner/index.ts';
 import { join } from 'node:path';
 import { counted } from '../../../core/base/text/index.ts';
 import { printable, printableLines } from '../../../core/base/diagnostics/index.ts';
@@ -10,7 +11,6 @@ import {
   phaseLimitMs,
   runCount,
   withShrinkLimit,
-  withStatedGroups,
   type FuzzFailure,
   type FuzzOptions,
   type FuzzResult,

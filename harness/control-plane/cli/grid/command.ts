@@ -1,4 +1,5 @@
 /** `asdrawn conformance --grid`: plays the diagrams for many replica counts and timings. */
+import { projectFolder } from '../../../cli/gate/load-config.ts';
 import { FuzzError, printable, type Diagnostic } from '../../../core/base/diagnostics/index.ts';
 import { counted } from '../../../core/base/text/index.ts';
 import type { RunVerdict } from '../../../core/verdict/index.ts';
@@ -14,7 +15,14 @@ import { flagsText } from '../../../cli/shell-word.ts';
 import type { LoadedSpecs, SpecOptions } from '../../../cli/specs.ts';
 import type { Gate } from '../../../cli/steps/verdict.ts';
 import { report, type ReportFiles } from '../../../cli/write-reports.ts';
-import { CLEAN_UP_MS, playUntilStopped, whyStopped, type GridResult, type StageOptions } from '../../grid/index.ts';
+import {
+  CLEAN_UP_MS,
+  playUntilStopped,
+  whyStopped,
+  type GridNodes,
+  type GridResult,
+  type StageOptions,
+} from '../../grid/index.ts';
 import type { Scenario } from '../../scenario-runner/index.ts';
 import type { RunOptions } from '../conformance/run.ts';
 import { auditBindingHints } from '../target/audit-hint.ts';
@@ -38,6 +46,8 @@ export interface GridFlags extends SpecOptions, RunOptions, ReportFiles, Gate, S
   /** In milliseconds. */
   readonly slow?: number;
   readonly replay?: string;
+  /** From the config: a system of nodes, in place of a control plane. */
+  readonly nodes?: GridNodes;
 }
 
 const delaysAdvice = (path: string): string[] => [
@@ -48,7 +58,7 @@ const delaysAdvice = (path: string): string[] => [
 ];
 
 /** Returns the exit code. `general` is the scenario of the level, which a simulation plays too. */
-export async function gridCommand(io: Io, loaded: LoadedSpecs, flags: GridFlags, general: Scenario): Promise<number> {
+export async function gridCommand(io: Io, loaded: LoadedSpecs, flags: GridFlags, general?: Scenario): Promise<number> {
   try {
     const chosen = await chooseGridSystem(io, loaded, flags);
     if ('problem' in chosen) {
@@ -59,7 +69,7 @@ export async function gridCommand(io: Io, loaded: LoadedSpecs, flags: GridFlags,
     const options = { ...gridOptions(io, loaded, flags), ...earlyResults(io, loaded, flags), ...stage, general };
     const { result, signalCode } = await playUntilInterrupted(io, options);
     const replay = { command: io.command, systemFlags: systemFlags(flags), serverArguments: serverArguments(flags) };
-    const context = { ...replay, loaded, options: flags, systemName };
+    const context = { ...replay, loaded, options: flags, systemName, project: projectFolder(flags) };
     if (result !== undefined && hasReport(result)) {
       const exitCode = await publish(io, { result, signalCode }, context, flags);
       if ('cluster' in stage.system) await printBindingHints(io, result, flags);
@@ -81,7 +91,7 @@ interface Ending {
 }
 
 const printError = (io: Io, { message, hint }: FuzzError): number =>
-  refuse(io, `asdrawn: ${printable(message)}\nhint: ${printable(hint)}`);
+  refuse(io, `asdrawn: ${printable(message)}\nhint: ${hint.split('\n').map(printable).join('\n')}`);
 
 async function printBindingHints(io: Io, result: GridResult, flags: GridFlags): Promise<void> {
   const failure = await shownCell(result)?.recording();
@@ -178,7 +188,7 @@ function errorsOfEnd(
   { systemName }: GridContext,
 ): readonly Diagnostic[] {
   if (outcome === 'violates' || !(stoppedBy instanceof FuzzError)) return [];
-  return [fileError('CLI418', systemName, stoppedBy.message, stoppedBy.hint)];
+  return [fileError('CLI418', systemName, stoppedBy.message, stoppedBy.hint.replace(/\n.*/s, ''))];
 }
 
 async function saveTrace(

@@ -1,4 +1,5 @@
 /** Prints results to standard error while the grid is still playing. The report on standard output keeps its order. */
+import { projectFolder } from '../../../cli/gate/load-config.ts';
 import { printable } from '../../../core/base/diagnostics/index.ts';
 import type { Contract } from '../../../core/contract/index.ts';
 import { withNotes, type SpecVerdict } from '../../../core/verdict/index.ts';
@@ -8,6 +9,7 @@ import { CLEAR_LINE, type Io } from '../../../cli/io.ts';
 import type { LoadedSpecs } from '../../../cli/specs.ts';
 import { causeSummary, OTHER_TIMINGS, specNames, verdictLine, withScenarioCounts } from '../../../report/index.ts';
 import type { GridResult, StageOptions } from '../../grid/index.ts';
+import { keepLogs } from './node-logs.ts';
 import { gridTotals } from './totals.ts';
 
 /** Adds the note that `--sure` counts if the timing could not be varied. */
@@ -23,7 +25,7 @@ export const withTimingNote = (verdict: SpecVerdict, { fixedTiming }: Pick<GridR
 export function earlyResults(
   io: Io,
   loaded: LoadedSpecs,
-  flags: Parameters<typeof concludeSpecs>[2] & Pick<StageOptions, 'replay'>,
+  flags: Parameters<typeof concludeSpecs>[2] & Pick<StageOptions, 'replay'> & Parameters<typeof projectFolder>[0],
 ): Pick<StageOptions, 'onFirstViolation' | 'onDiagram'> {
   if (flags.replay !== undefined) return {};
   const contracts = loaded.specs.map(({ contract }) => contract);
@@ -34,10 +36,13 @@ export function earlyResults(
     io.err(`${line}\n`);
   };
   return {
-    onFirstViolation({ verdict, scenario, problems }) {
+    onFirstViolation(cell) {
+      const { verdict, scenario, problems } = cell;
       const name = names[contracts.findIndex(({ spec }) => spec === verdict.spec)] ?? verdict.spec.name;
       const cause = verdict.outcome === 'violates' ? causeSummary(verdict) : problems.join('; ');
       print(printable(`first failure: ${name} (${scenario.name}): ${cause}`));
+      // A time limit of CI must not lose them.
+      void keepLogs(cell, projectFolder(flags)).then((lines) => lines.map(printable).forEach(print));
     },
     onDiagram(diagram, { contract, ...stage }) {
       const noted = withTimingNote(

@@ -5,9 +5,10 @@ import { withScenarioCounts, type ReportInput, type RunGrid, type ScenarioView }
 import { judgementFlags } from '../../../cli/judgement-flags.ts';
 import { flagsText, shellWord } from '../../../cli/shell-word.ts';
 import type { LoadedSpec, LoadedSpecs, SpecOptions } from '../../../cli/specs.ts';
-import { countsIn, delaysText, GENERAL_ID, type Cell, type DiagramGrid, type GridResult } from '../../grid/index.ts';
+import { countsOf, delaysText, GENERAL_ID, type AnyCell, type DiagramGrid, type GridResult } from '../../grid/index.ts';
 import { heldInvariants, scenarioView, withInvariants } from '../scenario-view.ts';
 import { gridTotals, variedIn } from './totals.ts';
+import { keepLogs } from './node-logs.ts';
 import { suggestPar } from './suggest-par.ts';
 
 /** What was checked, and how to check it again. */
@@ -19,6 +20,8 @@ export interface GridContext {
   /** The flags that select the system, each after a space. */
   readonly systemFlags: string;
   readonly systemName: string;
+  /** The folder in which the logs of nodes are kept. */
+  readonly project?: string;
   /** The arguments that start the server, after a space. They come last. */
   readonly serverArguments?: string;
 }
@@ -35,10 +38,10 @@ function withSpecs({ diagrams }: GridResult, { specs }: LoadedSpecs): readonly (
   });
 }
 
-export const cellsOf = ({ rows }: DiagramGrid): readonly Cell[] => rows.flatMap(({ cells }) => cells);
+export const cellsOf = ({ rows }: DiagramGrid): readonly AnyCell[] => rows.flatMap(({ cells }) => cells);
 
 /** The command that plays one scenario again, and checks it against one diagram. */
-function replayCommand({ diagram: { file, name } }: LoadedSpec, { id }: Cell, context: GridContext): string {
+function replayCommand({ diagram: { file, name } }: LoadedSpec, { id }: AnyCell, context: GridContext): string {
   const { loaded, options, command, systemFlags, serverArguments = '' } = context;
   const hasSiblings = loaded.diagrams.filter((other) => other.file === file).length > 1;
   const selection = judgementFlags({ ...options, ...(hasSiblings && { diagram: name }) });
@@ -115,6 +118,7 @@ async function failureLines(diagram: DiagramGrid, spec: LoadedSpec, context: Gri
     `smallest failure: ${smallest.scenario.name}`,
     ...(delays === '' ? [] : [`delays: ${delays}`]),
     ...(diagram.failsAgain === false ? [PASSES_ALONE] : []),
+    ...(await keepLogs(smallest, context.project ?? '.')),
   ];
 }
 
@@ -137,7 +141,7 @@ async function withBroken(run: RunVerdict, { broken }: GridResult): Promise<RunV
 }
 
 /** The scenario that the report describes: the first failure, or else the fixed scenario. */
-export function shownCell({ diagrams, broken }: GridResult): Cell | undefined {
+export function shownCell({ diagrams, broken }: GridResult): AnyCell | undefined {
   const [failure = broken] = diagrams.flatMap(({ smallestFailure }) => smallestFailure ?? []);
   return failure ?? diagrams.flatMap(cellsOf).find(({ id }) => id === GENERAL_ID);
 }
@@ -147,28 +151,33 @@ async function shownScenario(result: GridResult): Promise<ScenarioView> {
   const cell = result.broken ?? shownCell(result);
   if (cell === undefined) return { note: 'see the grid of each diagram', warnings: [], settings: [], steps: [] };
   const { scenario, played } = await cell.recording();
-  if (cell.id !== GENERAL_ID) return { ...scenarioView(scenario, scenario.name), settings: settingsOf(cell) };
-  return { ...scenarioView(scenario, scenario.name), ...heldInvariants(played, result.reached) };
+  if (cell.id !== GENERAL_ID) return { ...viewOf(scenario), settings: settingsOf(cell) };
+  return { ...viewOf(scenario), ...heldInvariants(played, result.reached) };
 }
 
-const failureView = (cell: Cell | undefined, spec: LoadedSpec, context: GridContext): ScenarioView | undefined =>
+const viewOf = (scenario: AnyCell['scenario']): ScenarioView =>
+  'start' in scenario
+    ? scenarioView(scenario, scenario.name)
+    : { note: scenario.name, warnings: [], settings: [], steps: scenario.steps.map((text) => ({ text })) };
+
+const failureView = (cell: AnyCell | undefined, spec: LoadedSpec, context: GridContext): ScenarioView | undefined =>
   cell && {
-    ...scenarioView(cell.scenario, cell.scenario.name),
+    ...viewOf(cell.scenario),
     settings: settingsOf(cell),
     replay: replayCommand(spec, cell, context),
   };
 
-function descriptionOf(cell: Cell): readonly string[] {
-  const steps = scenarioView(cell.scenario, '').steps.map(({ text }) => text);
+function descriptionOf(cell: AnyCell): readonly string[] {
+  const steps = viewOf(cell.scenario).steps.map(({ text }) => text);
   return [`Steps: ${steps.join('; ')}`, ...settingsOf(cell).map((setting) => setting.join(': '))];
 }
 
-const settingsOf = ({ schedule }: Cell): ScenarioView['settings'] => [['Delays', delaysText(schedule) || 'none']];
+const settingsOf = ({ schedule }: AnyCell): ScenarioView['settings'] => [['Delays', delaysText(schedule) || 'none']];
 
 /** `312 scenarios, with 0 to 12 replicas (seed 1)`. Each square counts, as in the HTML report. */
 function totals({ diagrams, seed }: GridResult): string {
   const cells = diagrams.flatMap(cellsOf);
-  const counts = new Set(cells.flatMap(({ scenario }) => countsIn(scenario.steps)));
+  const counts = new Set(cells.flatMap(({ scenario }) => countsOf(scenario)));
   const range = counts.size > 1 ? `, with ${Math.min(...counts)} to ${Math.max(...counts)} replicas` : '';
   return `${counted(cells.length, 'scenario')}${range} (seed ${seed})`;
 }

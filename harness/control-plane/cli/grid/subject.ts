@@ -6,7 +6,7 @@ import { needsVocabulary } from '../../../sources/index.ts';
 /** What to say if no diagram is about a control plane. */
 export const NO_CONTROL_PLANE = {
   message: '--grid creates pods and workloads, but no diagram is about a Kubernetes control plane; nothing was sent',
-  hint: 'to vary the replicas and timing of another system, use fuzz --system MODULE; see docs/guides/own-trace.md',
+  hint: 'to vary the replicas and timing of another system, list its nodes in the config; see docs/guides/nodes.md',
 };
 
 /** Whether the diagram has the words of Kubernetes, or its binding leads to an API server. */

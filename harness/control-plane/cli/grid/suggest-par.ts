@@ -1,7 +1,8 @@
 /** Finds a `par` around two racing arrows with which the diagram holds in all of its scenarios. */
+import { withStatedGroups } from '../../scenario-runner/index.ts';
 import { loadSpecs, type LoadedSpec } from '../../../cli/specs.ts';
 import type { Violation } from '../../../core/verdict/index.ts';
-import { isFailure, quickCheck, type Cell } from '../../grid/index.ts';
+import { isFailure, quickCheck, type AnyCell } from '../../grid/index.ts';
 
 /** Line numbers: the first of each branch, and the last of the second branch. */
 interface Span {
@@ -19,7 +20,7 @@ export async function suggestPar(
   { diagram, contract }: LoadedSpec,
   source: string,
   violation: Violation,
-  cells: readonly Cell[],
+  cells: readonly AnyCell[],
 ): Promise<readonly string[]> {
   const { file, name, dialect } = diagram;
   const separator = SEPARATORS[dialect];
@@ -47,10 +48,10 @@ export async function suggestPar(
   return [];
 }
 
-async function holdsInAll({ contract }: LoadedSpec, cells: readonly Cell[]): Promise<boolean> {
+async function holdsInAll({ contract }: LoadedSpec, cells: readonly AnyCell[]): Promise<boolean> {
   for (const cell of cells.filter(({ verdict }) => verdict.outcome !== 'vacuous')) {
-    const { played } = await cell.recording();
-    if (quickCheck(contract, played).outcome !== 'conforms') return false;
+    const { played, groups } = await cell.recording();
+    if (quickCheck(withStatedGroups(contract, groups), played).outcome !== 'conforms') return false;
   }
   return true;
 }

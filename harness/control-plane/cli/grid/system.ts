@@ -3,19 +3,20 @@ import { FuzzError } from '../../../core/base/diagnostics/index.ts';
 import type { Problem } from '../../../cli/files.ts';
 import type { Io } from '../../../cli/io.ts';
 import type { LoadedSpecs } from '../../../cli/specs.ts';
-import type { StageOptions } from '../../grid/index.ts';
+import type { GridNodes, StageOptions } from '../../grid/index.ts';
 import { chooseSystem, type RunOptions } from '../conformance/run.ts';
 import type { ServerFlags } from '../server/options.ts';
 
 type Chosen = Pick<StageOptions, 'system' | 'randomSchedules'> & { readonly systemName: string };
 
-/** A module, a server with a trace endpoint, or a cluster. Throws `FuzzError` if the flags select none. */
+/** The config's nodes, a module, a server with a trace endpoint, or a cluster. Throws `FuzzError` if the flags select none. */
 export async function chooseGridSystem(
   io: Io,
   loaded: LoadedSpecs,
-  flags: RunOptions & ServerFlags,
+  flags: RunOptions & ServerFlags & { readonly nodes?: GridNodes },
 ): Promise<Chosen | Problem> {
-  const { target, endpoint, trace, command } = flags;
+  const { target, endpoint, trace, command, nodes } = flags;
+  if (nodes !== undefined) return { system: nodes, systemName: 'the nodes of the config' };
   if (target !== undefined && trace === undefined)
     return { system: { target, endpoint: endpoint ?? target, isTemporary: command !== undefined }, systemName: target };
   const system = await chooseSystem(io, loaded, flags);

@@ -1,7 +1,7 @@
 /** Says what a grid has varied, from the scenarios that it has played. */
 import type { SpecVerdict } from '../../../core/verdict/index.ts';
 import type { RunGrid } from '../../../report/index.ts';
-import { countsIn, delaysText, type DiagramGrid, type GridResult } from '../../grid/index.ts';
+import { countsOf, delaysText, type DiagramGrid, type GridResult } from '../../grid/index.ts';
 
 /** What the reports count besides a diagram's squares. */
 export function gridTotals(
@@ -9,7 +9,7 @@ export function gridTotals(
   { fixedTiming }: Pick<GridResult, 'fixedTiming'>,
 ): Pick<RunGrid, 'skipped' | 'varied'> {
   const cells = rows.flatMap((row) => row.cells);
-  const counts = new Set(cells.flatMap(({ scenario }) => countsIn(scenario.steps)));
+  const counts = new Set(cells.flatMap(({ scenario }) => countsOf(scenario)));
   const timings = new Set(cells.map(({ schedule }) => delaysText(schedule)));
   return { skipped, varied: { replicas: counts.size > 1, timings: fixedTiming === undefined && timings.size > 1 } };
 }

@@ -41,9 +41,14 @@ export async function withConfig(io: Io, named: readonly string[], flags: Flags)
 }
 
 /** A system on the command line replaces the whole server, whose command would start something else. */
-function serverOf({ command, ...urls }: NonNullable<Config['conformance']>, flags: Flags): Flags {
+function serverOf(
+  { command, nodes, client, fresh = false, ...urls }: NonNullable<Config['conformance']>,
+  flags: Flags,
+): Flags {
   if ((flags.target ?? flags.system ?? flags.kubeconfig) !== undefined) return {};
-  const server = flags.trace === undefined ? urls : { target: urls.target };
+  if (nodes !== undefined && client !== undefined)
+    return { grid: true, nodes: { nodes, client, fresh, folder: projectFolder(flags) } };
+  const server = flags.trace === undefined ? urls : pick(urls, ['target']);
   if (command === undefined || flags.command !== undefined) return server;
   const words = typeof command === 'string' ? shellCommand(command) : command;
   return { ...server, command: words, commandFolder: projectFolder(flags) };

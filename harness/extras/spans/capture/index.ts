@@ -2,7 +2,7 @@ import type { startProxy as start } from './proxy/proxy.ts';
 import type { Capture, CaptureOptions } from './session.ts';
 
 export { withPreload } from './node-options.ts';
-export { packagePath, preloadPath } from './preload-path.ts';
+export { preloadPath } from './preload-path.ts';
 export type { ProxiedCall, RunningProxy } from './proxy/proxy.ts';
 export { isHttpTarget, parseProxyTarget, tcpAddressOf, urlThroughProxy } from './proxy/target.ts';
 export type { ProxyTarget } from './proxy/target.ts';

@@ -1,11 +1,11 @@
 /** Gets the OpenTelemetry agent with the user's build tool, and compiles our extension with the user's JDK. */
+import { packagePath } from '../../../../sources/files/index.ts';
 import spawn from 'cross-spawn';
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { copyFile, mkdir, readdir, readFile, rename, stat, writeFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
-import { packagePath } from '../../../spans/capture/index.ts';
 
 /** The version of the agent that is downloaded. */
 export const AGENT_VERSION = '2.34.0';

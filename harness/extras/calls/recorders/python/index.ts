@@ -1,7 +1,7 @@
 /** Makes a command's Python processes load the recorder in `recorder/`. */
+import { packagePath } from '../../../../sources/files/index.ts';
 import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, delimiter, join } from 'node:path';
-import { packagePath } from '../../../spans/capture/index.ts';
 import type { Recorder } from '../protocol.ts';
 
 const SOURCE = import.meta.url.endsWith('.ts') ? 'harness/extras/calls/recorders/python/recorder' : 'dist/python';

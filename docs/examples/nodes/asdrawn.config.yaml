@@ -1,0 +1,7 @@
+version: 1
+specs: put.mmd
+conformance:
+  nodes:
+    Store: node store.mjs {port} {Cache.urls}
+    Cache: { count: 1..5, command: 'node cache.mjs {port} {name}' }
+  client: node client.mjs {Store.url} {run}

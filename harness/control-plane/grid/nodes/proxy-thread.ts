@@ -1,0 +1,123 @@
+/** The proxies of all links. They have a thread of their own, so that starting a process or checking a log delays no message. */
+import { createHash } from 'node:crypto';
+import { once } from 'node:events';
+import { connect, createServer, type Server, type Socket } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { parentPort } from 'node:worker_threads';
+import type { End, Link, ProxyReply, ProxyRequest, Timing, Traffic } from './proxy-types.ts';
+
+const HOST = '127.0.0.1';
+/** A sender waits while so many of its bytes are held back. */
+const HELD_BYTES_MAX = 8 * 1024 * 1024;
+
+/** The links of one cluster. */
+class Network {
+  readonly #servers: Server[] = [];
+  readonly #sockets = new Set<Socket>();
+  #timing: Timing = { delaysMs: {} };
+  /** By sender and receiver: the number of chunks so far. */
+  #counts = new Map<string, number>();
+  #routes = new Set<string>();
+  #held = 0;
+  #activeAt = 0;
+
+  async open(link: Link): Promise<void> {
+    const server = createServer({ allowHalfOpen: true, noDelay: true }, (near) => {
+      const far = connect({ host: HOST, port: link.target, allowHalfOpen: true, noDelay: true });
+      this.#pipe(near, far, link.from, link.to);
+      this.#pipe(far, near, link.to, link.from);
+    });
+    this.#servers.push(server);
+    await once(server.listen(link.port, HOST), 'listening');
+  }
+
+  /** A new scenario counts its messages from the start. */
+  begin(timing: Timing): void {
+    [this.#timing, this.#counts, this.#routes] = [timing, new Map(), new Set()];
+  }
+
+  /** The messages that are held stay held. */
+  endDelays(): void {
+    this.#timing = { delaysMs: {} };
+  }
+
+  traffic(): Traffic {
+    return { held: this.#held, quietMs: performance.now() - this.#activeAt, routes: [...this.#routes] };
+  }
+
+  close(): void {
+    for (const server of this.#servers) server.close();
+    for (const socket of this.#sockets) socket.destroy();
+  }
+
+  /** A replay gives the nth chunk of a link the same delay. */
+  #delayOf(from: End, to: End): number {
+    const { delaysMs, order } = this.#timing;
+    const link = `${from.name}:${to.name}`;
+    const count = (this.#counts.get(link) ?? 0) + 1;
+    this.#counts.set(link, count);
+    const isLate =
+      order === undefined || createHash('sha1').update(`${order} ${link} ${count}`).digest().readUInt8() < 64;
+    return isLate ? Math.max(...routesOf(from, to).map((route) => delaysMs[route] ?? 0)) : 0;
+  }
+
+  /** One direction of one connection. Its bytes, its end and its failure keep their order. */
+  #pipe(source: Socket, target: Socket, from: End, to: End): void {
+    let queue: Promise<unknown> = Promise.resolve();
+    let bytes = 0;
+    const later = (delayMs: number, deliver: () => unknown): void => {
+      this.#held += Math.sign(delayMs);
+      this.#activeAt = performance.now();
+      queue = Promise.all([queue, delayMs > 0 && sleep(delayMs)]).then(() => {
+        this.#held -= Math.sign(delayMs);
+        this.#activeAt = performance.now();
+        deliver();
+      });
+    };
+    this.#sockets.add(source);
+    source.on('close', () => this.#sockets.delete(source));
+    source.on('data', (chunk: Buffer) => {
+      for (const route of routesOf(from, to)) this.#routes.add(route);
+      bytes += chunk.length;
+      if (bytes > HELD_BYTES_MAX) source.pause();
+      later(this.#delayOf(from, to), () =>
+        target.write(chunk, () => {
+          bytes -= chunk.length;
+          if (bytes <= HELD_BYTES_MAX) source.resume();
+        }),
+      );
+    });
+    source.on('end', () => later(0, () => target.end()));
+    // The other end must see a refused or broken connection as a failure, and not as an empty reply.
+    source.on('error', () =>
+      later(0, () => (target.readyState === 'open' ? target.resetAndDestroy() : target.destroy())),
+    );
+  }
+}
+
+/** A route may name each end by its participant or by its node. */
+const routesOf = (from: End, to: End): readonly string[] =>
+  [from.role, from.name].flatMap((sender) => [to.role, to.name].map((receiver) => `${sender}:${receiver}`));
+
+const networks = new Map<number, Network>();
+
+async function serve(request: ProxyRequest): Promise<Traffic> {
+  const network = networks.get(request.cluster) ?? new Network();
+  networks.set(request.cluster, network);
+  if (request.kind === 'open') await network.open(request.link);
+  if (request.kind === 'begin') network.begin(request.timing);
+  if (request.kind === 'end-delays') network.endDelays();
+  if (request.kind === 'close') {
+    network.close();
+    networks.delete(request.cluster);
+  }
+  return network.traffic();
+}
+
+parentPort?.on('message', ({ id, request }: { id: number; request: ProxyRequest }) => {
+  const reply = (message: ProxyReply): void => parentPort?.postMessage(message);
+  serve(request).then(
+    (traffic) => reply({ id, traffic }),
+    (error: unknown) => reply({ id, error: String(error) }),
+  );
+});
