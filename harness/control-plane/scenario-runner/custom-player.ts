@@ -6,6 +6,7 @@ import { readReturnedGroups, readReturnedText, readReturnedTrace } from './retur
 import { asError, TIMEOUTS, within } from './timeouts.ts';
 import { captureSpans, type SpanCapture } from './span-capture.ts';
 import { watchUncaughtErrors } from './uncaught-errors.ts';
+import type { StatedGroups } from './types.ts';
 import { fieldAt } from './field-at.ts';
 
 const QUIET_MS = 300;
@@ -41,9 +42,6 @@ export interface PlayableSystem<Scenario> {
   /** Called once at the end, also if `start` failed or was interrupted. */
   stop?(): unknown;
 }
-
-/** For each participant that stands for several nodes: their traced names, or their number. */
-export type StatedGroups = Readonly<Record<string, readonly string[] | number>>;
 
 /** The events of one scenario, and the message of a failed assertion. */
 export type CustomPlayed = Read<Trace> & { readonly assertion?: string; readonly groups?: StatedGroups };

@@ -40,7 +40,7 @@ export {
 export { manifestOf, templatePatchOf } from './manifest.ts';
 export { USER_AGENT } from './user-client.ts';
 export { desiredState } from './desired-state.ts';
-export { CustomPlayer, type PlayableSystem, type PlayContext, type StatedGroups } from './custom-player.ts';
+export { CustomPlayer, type PlayableSystem, type PlayContext } from './custom-player.ts';
 export { CONTROL_PLANE, findInvalid, FUNCTION, oneOfRule, optional, STRING, type FieldRules } from './field-rules.ts';
 export { fieldAt } from './field-at.ts';
 export { checkHistory, CONDITIONS, namespaceOf, type Condition } from './invariants/index.ts';

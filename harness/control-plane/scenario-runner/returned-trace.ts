@@ -2,7 +2,7 @@ import type { Read } from '../../core/base/diagnostics/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import { pollTrace, type PollTraceOptions } from '../../sources/endpoint/index.ts';
 import { namesEventFields, readTraceText, type Trace } from '../../core/trace/index.ts';
-import type { StatedGroups } from './custom-player.ts';
+import type { StatedGroups } from './types.ts';
 import { fieldAt } from './field-at.ts';
 
 const SOURCE = '<trace returned by play()>';

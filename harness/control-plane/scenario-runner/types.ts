@@ -105,6 +105,9 @@ export interface Simulation {
   timeline?(): Timeline;
 }
 
+/** For each participant that stands for several nodes: their traced names, or their number. */
+export type StatedGroups = Readonly<Record<string, readonly string[] | number>>;
+
 /** A stretch of time, on the clock of the trace. */
 export interface Period {
   readonly from: number;
