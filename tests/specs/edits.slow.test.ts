@@ -48,6 +48,7 @@ const STILL_TRUE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
   'specs/lifecycle/restart.mmd: restart.mmd': {
     '1 swapped': 'the container that exits was created before, and another is started after it',
+    '4 swapped': 'the kubelet also reports the exit, and that report is persisted before the next one',
   },
   'specs/lifecycle/rolling-update.mmd: rolling-update.mmd': {
     '1 swapped': IS_WRITTEN_EARLIER,
