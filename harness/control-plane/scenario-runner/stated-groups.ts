@@ -1,7 +1,7 @@
 /** Applies the groups that `play` stated to the diagrams, as `groups` in a binding would. */
 import { FuzzError } from '../../core/base/diagnostics/index.ts';
 import { lifelineNamed, type Contract } from '../../core/contract/index.ts';
-import type { StatedGroups } from './custom-player.ts';
+import type { StatedGroups } from './types.ts';
 
 /** The contract for one run. What `play` stated replaces the binding's `members` and `size`. */
 export function withStatedGroups(contract: Contract, groups: StatedGroups = {}): Contract {

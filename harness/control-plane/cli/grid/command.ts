@@ -1,5 +1,4 @@
 /** `asdrawn conformance --grid`: plays the diagrams for many replica counts and timings. */
-import { projectFolder } from '../../../cli/gate/load-config.ts';
 import { FuzzError, printable, type Diagnostic } from '../../../core/base/diagnostics/index.ts';
 import { counted } from '../../../core/base/text/index.ts';
 import type { RunVerdict } from '../../../core/verdict/index.ts';
@@ -69,7 +68,7 @@ export async function gridCommand(io: Io, loaded: LoadedSpecs, flags: GridFlags,
     const options = { ...gridOptions(io, loaded, flags), ...earlyResults(io, loaded, flags), ...stage, general };
     const { result, signalCode } = await playUntilInterrupted(io, options);
     const replay = { command: io.command, systemFlags: systemFlags(flags), serverArguments: serverArguments(flags) };
-    const context = { ...replay, loaded, options: flags, systemName, project: projectFolder(flags) };
+    const context = { ...replay, loaded, options: flags, systemName, project: flags.nodes?.folder };
     if (result !== undefined && hasReport(result)) {
       const exitCode = await publish(io, { result, signalCode }, context, flags);
       if ('cluster' in stage.system) await printBindingHints(io, result, flags);

@@ -1,5 +1,4 @@
 /** Prints results to standard error while the grid is still playing. The report on standard output keeps its order. */
-import { projectFolder } from '../../../cli/gate/load-config.ts';
 import { printable } from '../../../core/base/diagnostics/index.ts';
 import type { Contract } from '../../../core/contract/index.ts';
 import { withNotes, type SpecVerdict } from '../../../core/verdict/index.ts';
@@ -8,7 +7,7 @@ import { adjustedVerdicts } from '../../../cli/input/conclude.ts';
 import { CLEAR_LINE, type Io } from '../../../cli/io.ts';
 import type { LoadedSpecs } from '../../../cli/specs.ts';
 import { causeSummary, OTHER_TIMINGS, specNames, verdictLine, withScenarioCounts } from '../../../report/index.ts';
-import type { GridResult, StageOptions } from '../../grid/index.ts';
+import type { GridNodes, GridResult, StageOptions } from '../../grid/index.ts';
 import { keepLogs } from './node-logs.ts';
 import { gridTotals } from './totals.ts';
 
@@ -25,7 +24,7 @@ export const withTimingNote = (verdict: SpecVerdict, { fixedTiming }: Pick<GridR
 export function earlyResults(
   io: Io,
   loaded: LoadedSpecs,
-  flags: Parameters<typeof concludeSpecs>[2] & Pick<StageOptions, 'replay'> & Parameters<typeof projectFolder>[0],
+  flags: Parameters<typeof concludeSpecs>[2] & Pick<StageOptions, 'replay'> & { readonly nodes?: GridNodes },
 ): Pick<StageOptions, 'onFirstViolation' | 'onDiagram'> {
   if (flags.replay !== undefined) return {};
   const contracts = loaded.specs.map(({ contract }) => contract);
@@ -42,7 +41,7 @@ export function earlyResults(
       const cause = verdict.outcome === 'violates' ? causeSummary(verdict) : problems.join('; ');
       print(printable(`first failure: ${name} (${scenario.name}): ${cause}`));
       // A time limit of CI must not lose them.
-      void keepLogs(cell, projectFolder(flags)).then((lines) => lines.map(printable).forEach(print));
+      void keepLogs(cell, flags.nodes?.folder).then((lines) => lines.map(printable).forEach(print));
     },
     onDiagram(diagram, { contract, ...stage }) {
       const noted = withTimingNote(

@@ -21,7 +21,7 @@ export interface GridContext {
   readonly systemFlags: string;
   readonly systemName: string;
   /** The folder in which the logs of nodes are kept. */
-  readonly project?: string;
+  readonly project?: string | undefined;
   /** The arguments that start the server, after a space. They come last. */
   readonly serverArguments?: string;
 }
@@ -118,7 +118,7 @@ async function failureLines(diagram: DiagramGrid, spec: LoadedSpec, context: Gri
     `smallest failure: ${smallest.scenario.name}`,
     ...(delays === '' ? [] : [`delays: ${delays}`]),
     ...(diagram.failsAgain === false ? [PASSES_ALONE] : []),
-    ...(await keepLogs(smallest, context.project ?? '.')),
+    ...(await keepLogs(smallest, context.project)),
   ];
 }
 

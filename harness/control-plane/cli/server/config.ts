@@ -1,4 +1,5 @@
 /** Combines the command line of `conformance` with the config. */
+import { dirname } from 'node:path';
 import { pick } from '../../../core/base/collections/index.ts';
 import type { Diagnostic } from '../../../core/base/diagnostics/index.ts';
 import type { Config } from '../../../checking/config/index.ts';
@@ -27,7 +28,7 @@ export async function withConfig(io: Io, named: readonly string[], flags: Flags)
   const { reportOptions, selectSpecs } = await import('../../../cli/gate/merge-config.ts');
   const { paths, includesFile, unmatchedGlobs } = selectSpecs(loaded, named);
   const merged = {
-    ...serverOf(loaded.config.conformance, flags),
+    ...serverOf(loaded.config.conformance, flags, dirname(file ?? '.')),
     ...reportOptions(loaded),
     ...pick(config, ['minCoverage', 'sure']),
     ...compileOptionsOf(config),
@@ -44,10 +45,10 @@ export async function withConfig(io: Io, named: readonly string[], flags: Flags)
 function serverOf(
   { command, nodes, client, fresh = false, ...urls }: NonNullable<Config['conformance']>,
   flags: Flags,
+  folder: string,
 ): Flags {
   if ((flags.target ?? flags.system ?? flags.kubeconfig) !== undefined) return {};
-  if (nodes !== undefined && client !== undefined)
-    return { grid: true, nodes: { nodes, client, fresh, folder: projectFolder(flags) } };
+  if (nodes !== undefined && client !== undefined) return { grid: true, nodes: { nodes, client, fresh, folder } };
   const server = flags.trace === undefined ? urls : pick(urls, ['target']);
   if (command === undefined || flags.command !== undefined) return server;
   const words = typeof command === 'string' ? shellCommand(command) : command;

@@ -4,7 +4,7 @@ import { foldName, lifelineNamed, namePatternTest, type Contract } from '../../.
 import type { Trace } from '../../../core/trace/index.ts';
 import type { StatedGroups } from '../../scenario-runner/index.ts';
 
-/** The error if some member is in no event, while another name is neither a member nor a participant. */
+/** The error if some member is in no event, or not in one that it wrote, while another name is neither a member nor a participant. */
 export function foreignNamesError(
   { events, lines }: Trace,
   members: Readonly<Record<string, readonly string[]>> & StatedGroups,
@@ -22,11 +22,15 @@ export function foreignNamesError(
   const isOther = (name: string): boolean =>
     has(others, name.replace(/[-_ ]?\d+$/, '')) || others.some((one) => namePatternTest(one)(name));
   const foreign = used.filter((name) => !has(own, name) && !isOther(name));
-  const missing = own.filter((name) => !has(used, name));
+  const isMissing = (name: string): boolean => {
+    const written = events.filter(({ source }) => source === `${name}.log`);
+    return !has(used, name) || written.some(({ event }) => !has([event.from, event.to], name));
+  };
+  const missing = own.filter(isMissing);
   // In a log without senders and receivers, the file says which node wrote a line.
   if (lines !== undefined || foreign.length === 0 || missing.length === 0) return undefined;
   return new FuzzError(
-    `the logs name ${foreign.join(', ')}, but not ${missing.join(', ')}`,
+    `the logs name ${foreign.join(', ')} in place of ${missing.join(', ')}`,
     "pass {name} or {index} to each node, so that it logs that name; for other names, give the participant a pattern in the binding, as in participants: { Backup: 'node*' }",
   );
 }
