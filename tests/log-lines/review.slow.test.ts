@@ -155,6 +155,19 @@ messages:
     );
   });
 
+  test('reads a text log as lines, although its words for sending suggest a client and a server', () => {
+    const log = logOf(
+      ['fb40', 'cb60', 'fb04'].flatMap((id) => [
+        `[broker] search received req=${id} term=a`,
+        `[broker] sending results req=${id} total=4`,
+      ]),
+    );
+    const flow = 'sequenceDiagram\nClient->>Broker: search\nBroker-->>Client: results\n';
+    return inProject({ 'flow.mmd': flow, 'app.log': log }, async ({ asdrawn }) => {
+      expect([(await asdrawn('bind')).code, (await asdrawn('check')).code]).toEqual([0, 0]);
+    });
+  });
+
   test('starts anew with --force, and keeps a copy', () =>
     inProject({ 'flow.bindings.yaml': OWN }, async ({ asdrawn, binding, folder }) => {
       await asdrawn('bind', '--force');

@@ -7,6 +7,8 @@ import { parentPort } from 'node:worker_threads';
 import type { End, Link, ProxyReply, ProxyRequest, Timing, Traffic } from './proxy-types.ts';
 
 const HOST = '127.0.0.1';
+/** Every message takes this long, so that logs with milliseconds show its receipt after its send. */
+const LATENCY_MS = 2;
 /** A sender waits while so many of its bytes are held back. */
 const HELD_BYTES_MAX = 8 * 1024 * 1024;
 
@@ -68,7 +70,7 @@ class Network {
     const later = (delayMs: number, deliver: () => unknown): void => {
       this.#held += Math.sign(delayMs);
       this.#activeAt = performance.now();
-      queue = Promise.all([queue, delayMs > 0 && sleep(delayMs)]).then(() => {
+      queue = Promise.all([queue, sleep(Math.max(LATENCY_MS, delayMs))]).then(() => {
         this.#held -= Math.sign(delayMs);
         this.#activeAt = performance.now();
         deliver();

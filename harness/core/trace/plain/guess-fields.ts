@@ -50,27 +50,35 @@ export function adviceFor(
   const [first] = trial.messages;
   const isRefused = trial.routed.some((row) => trial.converter.rivalsIn(row));
   if (first === undefined || isRefused || Object.keys(added).length === 0) return undefined;
-  if (contracts.length > 0 && hasGuessedEnds(added) && !hasDrawnEnds(trial, drawnFieldsOf(contracts))) return undefined;
+  if (contracts.length > 0 && !fitsDiagrams(added, trial, drawnFieldsOf(contracts))) return undefined;
   const { from, to, label } = trial.converter.convert(first, {}, 1);
   const example = `${quoted(String(label))} from ${quoted(String(from))} to ${quoted(String(to))}`;
   const count = `${trial.messages.length} of ${trial.rows.size} records as messages`;
   return `add${optionText(added)} (it reads ${count}, such as ${example})`;
 }
 
-const hasGuessedEnds = ({ sender, node }: FieldMap): boolean => (sender ?? node) !== undefined;
+/** Ends that no field has, such as `node="Client"`, prove nothing by their names. The texts must then be drawn. */
+function fitsDiagrams({ sender, node }: FieldMap, trial: Trial, drawn: DrawnFields): boolean {
+  const guessed = sender ?? node;
+  if (guessed === undefined) return true;
+  return hasDrawnEnds(trial, drawn) && (!guessed.startsWith('"') || hasDrawnText(trial, drawn));
+}
+
+const hasDrawnText = ({ messages, converter }: Trial, drawn: DrawnFields): boolean =>
+  messages.some((row) => drawn.namesArrow(converter.textOf(row)));
 
 /**
  * Whether the ends are participants: by their names, or as nodes that have drawn messages. A span's ID and that of its
  * parent are neither, because no ID receives twice.
  */
-function hasDrawnEnds({ messages, converter }: Trial, drawn: DrawnFields): boolean {
+function hasDrawnEnds(trial: Trial, drawn: DrawnFields): boolean {
+  const { messages } = trial;
   const [senders = [], receivers = []] = (['sender', 'receiver'] as const).map((role) =>
     messages.map((row) => String(textFor(role, row))),
   );
   const areNodes = [senders, receivers].every((names) => new Set(names).size < names.length);
-  const hasDrawnText = messages.some((row) => drawn.namesArrow(converter.textOf(row)));
   const isNamed = [...senders, ...receivers].some((name) => drawn.namesParticipant(name));
-  return isNamed || (areNodes && hasDrawnText && senders.some((name) => receivers.includes(name)));
+  return isNamed || (areNodes && hasDrawnText(trial, drawn) && senders.some((name) => receivers.includes(name)));
 }
 
 /** All the JSON follows some text, such as that of a logger. */
