@@ -74,6 +74,38 @@ describe('the grid of a system of nodes', () => {
   );
 
   test(
+    "reaches a node at its second port, and reads that address in a log as the node's name",
+    () =>
+      played(
+        [
+          ['{port} {Cache.urls}', `{port} {Cache.urls2} | sed -u 's/cache-1/{Cache.address2}/'`],
+          ['{port} {name}', '{port2} {name} & echo up; wait'],
+          ['count:', 'ready: up, count:'],
+        ],
+        ['--replay', 'cache=1,clients=1/store:cache=20'],
+        ({ code }) => {
+          expect(code).toBe(0);
+        },
+      ),
+    LIMIT_MS,
+  );
+
+  test(
+    "finds a forgotten shard in a stranger's text logs",
+    () =>
+      inCopyOf(join(import.meta.dirname, 'nodes-trial/scatter-search'), async (folder) => {
+        writeFileSync(
+          join(folder, CONFIG),
+          readFileSync(join(folder, CONFIG), 'utf8').replace('Broker: ', 'Broker: BUG=fanout '),
+        );
+        const codeAt = async (shards: number): Promise<number> =>
+          (await runIn(folder, ['conformance', '--config', CONFIG, '--replay', `shard=${shards},clients=1`])).code;
+        expect([await codeAt(3), await codeAt(4)]).toEqual([0, 1]);
+      }),
+    LIMIT_MS,
+  );
+
+  test(
     'finds the bug of overlapping clients',
     () =>
       played([withBug('overlap')], ['--replay', 'cache=1,clients=6,every=40/cache:store=150'], ({ code }) => {

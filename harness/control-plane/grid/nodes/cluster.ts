@@ -7,7 +7,16 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { FuzzError } from '../../../core/base/diagnostics/index.ts';
 import { lastOutput, NodeLog, textOfFile } from './logs.ts';
 import type { Machine, Port, Started } from './machine.ts';
-import { expand, HOST, rolesIn, valuesOfNode, type OwnValues } from './placeholders.ts';
+import {
+  expand,
+  FIRST_PORT,
+  HOST,
+  peerPortsIn,
+  portNumbersOf,
+  valuesOfNode,
+  type OwnValues,
+  type PeerPort,
+} from './placeholders.ts';
 import type { End, Link, ProxyOrder, Traffic } from './proxy-types.ts';
 import type { Counts } from './scenarios.ts';
 import { CLIENT, nameOf, type Role, type System } from './system.ts';
@@ -19,7 +28,8 @@ const CLIENTS: End = { role: CLIENT, name: CLIENT };
 interface Node extends End {
   readonly settings: Role;
   readonly index: number;
-  readonly port: number;
+  /** By number. */
+  readonly ports: ReadonlyMap<string, number>;
   readonly values: OwnValues;
   readonly output: string;
   /** Set once it has ended. */
@@ -36,7 +46,7 @@ export class Cluster {
   readonly #machine: Machine;
   readonly #signal: AbortSignal;
   readonly #nodes: Node[] = [];
-  readonly #links: Link[] = [];
+  readonly #links: (Link & { readonly number: string })[] = [];
   readonly #ports: Port[] = [];
   readonly #started: Started[] = [];
   #isStopped = false;
@@ -80,6 +90,15 @@ export class Cluster {
     );
   }
 
+  /** Many programs know a peer only by the address that they were given. */
+  withNames(text: string): string {
+    const names = new Map([
+      ...this.#nodes.flatMap(({ name, ports }) => [...ports.values()].map((port) => [port, name] as const)),
+      ...this.#links.map(({ port, to }) => [port, to.name] as const),
+    ]);
+    return text.replace(/\b127\.0\.0\.1:(\d+)/g, (address, port: string) => names.get(Number(port)) ?? address);
+  }
+
   /** Starts a command that ends with the cluster at the latest. */
   run(command: string, files: readonly [output: string, errors: string]): Started {
     this.#throwIfStopped();
@@ -101,7 +120,8 @@ export class Cluster {
   /** The error for the first node that has ended, if one has. */
   exitError(when: string): FuzzError | undefined {
     const node = this.#nodes.find(({ exit }) => exit !== undefined);
-    const advice = 'its command must start the node, and keep running in the foreground';
+    const advice =
+      'its command must start the node, keep running in the foreground, and use no fixed port or folder, since several copies run at once';
     return (
       node && new FuzzError(`${node.name} ended with ${node.exit} ${when}`, advice + lastOutput(node.name, node.output))
     );
@@ -131,7 +151,8 @@ export class Cluster {
   }
 
   async #addNode(settings: Role, index: number): Promise<void> {
-    const [name, port] = [nameOf(settings, index), await this.#freePort()];
+    const [name, ports] = [nameOf(settings, index), new Map<string, number>()];
+    for (const number of portNumbersOf(settings)) ports.set(number, await this.#freePort());
     const dir = join(this.folder, name);
     mkdirSync(dir);
     this.#nodes.push({
@@ -139,25 +160,30 @@ export class Cluster {
       name,
       settings,
       index,
-      port,
-      values: valuesOfNode(name, index, port, dir),
+      ports,
+      values: valuesOfNode(name, index, ports, dir),
       output: `${dir}.out`,
     });
   }
 
-  async #addLinks({ role, name }: End, command: string): Promise<void> {
-    for (const to of rolesIn(command, this.#system).flatMap((one) => this.#nodesOf(one)))
-      this.#links.push({
-        from: { role, name },
-        to: { role: to.role, name: to.name },
-        port: await this.#freePort(),
-        target: to.port,
-      });
+  async #addLinks(sender: End, command: string): Promise<void> {
+    const endOf = ({ role, name }: End): End => ({ role, name });
+    for (const { role, number } of peerPortsIn(command, this.#system))
+      for (const to of this.#nodesOf(role))
+        this.#links.push({
+          from: endOf(sender),
+          to: endOf(to),
+          number,
+          port: await this.#freePort(),
+          target: Number(to.ports.get(number)),
+        });
   }
 
   #expand(template: string, { name, index }: End & { readonly index: number }, own: OwnValues): string {
-    const portsOf = (role: Role, which: 'one' | 'all'): readonly number[] => {
-      const links = this.#links.filter(({ from, to }) => from.name === name && to.role === role.id);
+    const portsOf = ({ role, number }: PeerPort, which: 'one' | 'all'): readonly number[] => {
+      const links = this.#links.filter(
+        (link) => link.from.name === name && link.to.role === role.id && link.number === number,
+      );
       const wanted = links.filter(({ to }, at) =>
         which === 'all' ? to.name !== name : at === (index - 1) % links.length,
       );
@@ -175,18 +201,26 @@ export class Cluster {
 
   /** The proxies to a node listen only once it does, so that a connection before that is refused. */
   async #startNode(node: Node, command: string): Promise<void> {
-    const { name, port, output, settings } = node;
+    const {
+      name,
+      ports,
+      output,
+      settings: { ready },
+    } = node;
     void this.run(command, [output, output]).ended.then((exit) => (node.exit = exit));
-    const links = this.#links.filter(({ target }) => target === port);
-    const { ready } = settings;
-    if (ready === undefined || links.length > 0)
+    const links = this.#links.filter(({ to }) => to.name === name);
+    const needed = new Set([...(ready === undefined ? [FIRST_PORT] : []), ...links.map(({ number }) => number)]);
+    const listening = [...needed].map(async (number) => {
+      const hint = `pass {port${number}} to it; if it has no port, name a phrase that it prints as "ready"`;
       await this.#waitFor(
         node,
-        () => isOpen(port),
-        `${name} did not listen on its {port}`,
-        'pass {port} to it; if it has none, name a phrase that it prints as "ready"',
+        () => isOpen(Number(ports.get(number))),
+        `${name} did not listen on its {port${number}}`,
+        hint,
       );
-    for (const link of links) await this.tell({ kind: 'open', link });
+      for (const link of links.filter((one) => one.number === number)) await this.tell({ kind: 'open', link });
+    });
+    await Promise.all(listening);
     if (ready !== undefined)
       await this.#waitFor(
         node,
@@ -214,7 +248,7 @@ export class Cluster {
 /** The roles that need no other waiting role, or else all. */
 function nextToStart(waiting: readonly Role[], system: System): readonly Role[] {
   const free = waiting.filter((role) =>
-    rolesIn(role.command, system).every((one) => one === role || !waiting.includes(one)),
+    peerPortsIn(role.command, system).every(({ role: one }) => one === role || !waiting.includes(one)),
   );
   return free.length > 0 ? free : waiting;
 }

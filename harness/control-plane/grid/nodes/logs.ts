@@ -11,7 +11,7 @@ import type { LogText } from '../types.ts';
 
 const SHOWN_LINES = 10;
 const SHOWN_CHARS = 200;
-const ENDPOINT_MS = 10_000;
+const [ENDPOINT_MS, ENDPOINT_TRIES] = [10_000, 3];
 const NO_EVENTS = 'TRC111';
 
 /** Empty if the file does not exist yet. */
@@ -66,8 +66,8 @@ export class NodeLog {
   }
 }
 
-/** A JSON list becomes one line for each event, so that it grows at its end. */
-async function fetchLog(name: string, url: string): Promise<string> {
+/** A JSON list becomes one line for each event, so that it grows at its end. A busy node may miss a request. */
+async function fetchLog(name: string, url: string, triesLeft = ENDPOINT_TRIES): Promise<string> {
   try {
     const { statusCode, body } = await sendRequest(new URL(url), { signal: AbortSignal.timeout(ENDPOINT_MS) });
     const text = await textOfStream(body);
@@ -75,6 +75,7 @@ async function fetchLog(name: string, url: string): Promise<string> {
     const events: unknown = /^\s*\[\s*[{\]]/.test(text) ? JSON.parse(text) : undefined;
     return Array.isArray(events) ? events.map((event) => `${JSON.stringify(event)}\n`).join('') : text;
   } catch (error) {
+    if (triesLeft > 1) return fetchLog(name, url, triesLeft - 1);
     throw new FuzzError(
       `the endpoint of ${name} cannot be read: ${String(error)}`,
       'write its whole URL, as in {url}/trace',

@@ -1,10 +1,13 @@
 /** Fills in `{port}` and `{Backup.urls}`. Other braces are left to the shell. */
+import { groupsOf } from '../../../core/base/collections/index.ts';
 import { FuzzError } from '../../../core/base/diagnostics/index.ts';
 import { foldName } from '../../../core/contract/index.ts';
 import type { Role, System } from './system.ts';
 
 export const HOST = '127.0.0.1';
-const PLACEHOLDER = /(?<![$%])\{(?:(\p{L}[\p{L}\p{N}_ -]*)\.)?([a-z]+)\}/gu;
+const PLACEHOLDER = /(?<![$%])\{(?:(\p{L}[\p{L}\p{N}_ -]*)\.)?([a-z]+)([2-9]?)\}/gu;
+/** The first port of a node has no number. */
+export const FIRST_PORT = '';
 
 const FORMS = {
   port: (port: number): string => String(port),
@@ -21,16 +24,37 @@ const OF_ONE = new Map(Object.entries(FORMS));
 /** The values of a command's own process, such as `name`. */
 export type OwnValues = Readonly<Record<string, string>>;
 
-/** The own values of a node. */
-export const valuesOfNode = (name: string, index: number, port: number, dir: string): OwnValues => ({
+/** The own values of a node. `ports` are by their numbers, as in `{port2}`. */
+export const valuesOfNode = (
+  name: string,
+  index: number,
+  ports: ReadonlyMap<string, number>,
+  dir: string,
+): OwnValues => ({
   ...{ name, index: String(index), dir },
-  ...Object.fromEntries([...OF_ONE].map(([key, form]) => [key, form(port)])),
+  ...Object.fromEntries(
+    [...ports].flatMap(([number, port]) => [...OF_ONE].map(([key, form]) => [key + number, form(port)])),
+  ),
 });
+
+/** The numbers of the ports that a role's command gives to its node. */
+export const portNumbersOf = ({ command }: Role): readonly string[] => [
+  ...new Set([
+    FIRST_PORT,
+    ...[...command.matchAll(PLACEHOLDER)].flatMap(([, other, , number = '']) => (other === undefined ? number : [])),
+  ]),
+];
+
+/** One port of a role's nodes. */
+export interface PeerPort {
+  readonly role: Role;
+  readonly number: string;
+}
 
 /** How a command reaches the nodes of a role: one of them, or all but its own. */
 export interface Peers {
   readonly countOf: (role: Role) => number;
-  readonly portsOf: (role: Role, which: 'one' | 'all') => readonly number[];
+  readonly portsOf: (port: PeerPort, which: 'one' | 'all') => readonly number[];
 }
 
 const roleNamed = (name: string, { roles }: System): Role | undefined =>
@@ -38,40 +62,46 @@ const roleNamed = (name: string, { roles }: System): Role | undefined =>
 
 /** Throws `FuzzError` for an unknown placeholder. */
 export function expand(template: string, own: OwnValues, system: System, peers: Peers): string {
-  return template.replace(PLACEHOLDER, (whole: string, participant: string | undefined, key: string) => {
-    const role = participant === undefined ? undefined : roleNamed(participant, system);
-    const value =
-      participant === undefined ? new Map(Object.entries(own)).get(key) : role && valueOfRole(role, key, peers);
-    if (value !== undefined) return value;
-    const others = [...OF_ONE.keys(), ...OF_ALL.keys(), 'count'].join(', ');
-    const names = system.roles.map((one) => one.participant).join(', ');
-    throw new FuzzError(
-      `unknown placeholder ${whole} in: ${template}`,
-      `this command has ${Object.keys(own)
-        .map((name) => `{${name}}`)
-        .join(
-          ', ',
-        )}, and {NODE.VALUE} with a node (${names}) and a value (${others}); for the shell's own braces, add a space, as in awk '{ print }'`,
-    );
-  });
+  return template.replace(
+    PLACEHOLDER,
+    (whole: string, participant: string | undefined, key: string, number: string) => {
+      const role = participant === undefined ? undefined : roleNamed(participant, system);
+      const value =
+        participant === undefined
+          ? new Map(Object.entries(own)).get(key + number)
+          : role && valueOfRole({ role, number }, key, peers);
+      if (value !== undefined) return value;
+      const others = [...OF_ONE.keys(), ...OF_ALL.keys(), 'count'].join(', ');
+      const names = system.roles.map((one) => one.participant).join(', ');
+      throw new FuzzError(
+        `unknown placeholder ${whole} in: ${template}`,
+        `this command has ${Object.keys(own)
+          .map((name) => `{${name}}`)
+          .join(
+            ', ',
+          )}, and {NODE.VALUE} with a node (${names}) and a value (${others}); for the shell's own braces, add a space, as in awk '{ print }'`,
+      );
+    },
+  );
 }
 
-function valueOfRole(role: Role, key: string, { countOf, portsOf }: Peers): string | undefined {
-  if (key === 'count') return String(countOf(role));
+function valueOfRole(port: PeerPort, key: string, { countOf, portsOf }: Peers): string | undefined {
+  if (!portNumbersOf(port.role).includes(port.number)) return undefined;
+  if (key === 'count') return String(countOf(port.role));
   const form = OF_ONE.get(key) ?? OF_ALL.get(key);
   return (
     form &&
-    portsOf(role, OF_ONE.has(key) ? 'one' : 'all')
+    portsOf(port, OF_ONE.has(key) ? 'one' : 'all')
       .map(form)
       .join()
   );
 }
 
-/** The roles that a command connects to. */
-export const rolesIn = (template: string, system: System): readonly Role[] => [
-  ...new Set(
-    [...template.matchAll(PLACEHOLDER)].flatMap(([, name = '', key]) =>
-      key === 'count' ? [] : (roleNamed(name, system) ?? []),
-    ),
-  ),
-];
+/** The ports that a command connects to. */
+export function peerPortsIn(template: string, system: System): readonly PeerPort[] {
+  const all = [...template.matchAll(PLACEHOLDER)].flatMap(([, name = '', key, number = '']) => {
+    const role = roleNamed(name, system);
+    return role === undefined || key === 'count' ? [] : { role, number };
+  });
+  return groupsOf(all, ({ role, number }) => `${role.id} ${number}`).map(([first]) => first);
+}

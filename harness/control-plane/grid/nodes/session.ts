@@ -168,7 +168,10 @@ const NO_INVARIANTS = {
   reached: [],
 } as const;
 
-const readLogs = ({ logs }: Cluster): Promise<readonly LogText[]> => Promise.all(logs.map((log) => log.read()));
+async function readLogs(cluster: Cluster): Promise<readonly LogText[]> {
+  const logs = await Promise.all(cluster.logs.map((log) => log.read()));
+  return logs.map(({ source, text }) => ({ source, text: cluster.withNames(text) }));
+}
 
 /** Waits until no message is held back, and then for a pause. */
 async function rest(cluster: Cluster): Promise<{ readonly routes: readonly string[] }> {
