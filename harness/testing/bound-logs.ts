@@ -14,7 +14,10 @@ export const logIn = (folder: string, name: string): string => (existsSync(join(
 /** The exit codes of the two correct and the two faulty logs, such as `0011`. */
 export async function exitCodes(folder: string): Promise<string> {
   let codes = '';
-  for (const name of LOGS) codes += (await runIn(folder, ['check', 'flow.mmd', '--trace', logIn(folder, name)])).code;
+  for (const name of LOGS) {
+    const { code } = await runIn(folder, ['check', 'flow.mmd', '--trace', logIn(folder, name)]);
+    codes += String(code);
+  }
   return codes;
 }
 

@@ -81,7 +81,8 @@ export function propose(study: Study, content: Content): LogProposal {
     givens.flatMap(({ given }) => phrasesIn(given)),
   );
   const splits = own.length > 0 ? own : [...study.keyedSplits, ...study.otherSplits];
-  const alignment = bestAlignment(splits, { ...study, statements: study.statements.all, settled });
+  const { steps, words, statements } = study;
+  const alignment = bestAlignment(splits, { steps, words, statements: statements.all, settled });
   const plans = givens.map((one) => planOf(one, settled.get(one.step), alignment, study));
   const rivals = study.keyedSplits.filter(({ quality }) => quality >= RIVAL_SHARE * alignment.split.quality);
   const keys = namedKeys([alignment.split, ...rivals], study, instanceFieldIn(content));

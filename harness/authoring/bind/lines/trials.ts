@@ -84,7 +84,7 @@ export class Trials {
       arrows.map((arrow): Setting => [['messages', `line ${this.#diagram.messages[arrow]?.at.line}`], entry]),
     );
     return [...messages, ...settings].reduce(
-      (data, [path, value]) => ({ ...Object(withValueAt(data, path, value)) }),
+      (data, [path, value]) => Object.assign<Content, unknown>({}, withValueAt(data, path, value)),
       content,
     );
   }

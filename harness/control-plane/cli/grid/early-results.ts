@@ -41,7 +41,9 @@ export function earlyResults(
       const cause = verdict.outcome === 'violates' ? causeSummary(verdict) : problems.join('; ');
       print(printable(`first failure: ${name} (${scenario.name}): ${cause}`));
       // A time limit of CI must not lose them.
-      void keepLogs(cell, flags.nodes?.folder).then((lines) => lines.map(printable).forEach(print));
+      void keepLogs(cell, flags.nodes?.folder).then((lines) => {
+        for (const line of lines) print(printable(line));
+      });
     },
     onDiagram(diagram, { contract, ...stage }) {
       const noted = withTimingNote(

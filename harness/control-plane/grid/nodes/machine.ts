@@ -74,7 +74,7 @@ export class Machine {
     // Python holds back what it prints to a file.
     const env = { PYTHONUNBUFFERED: '1', ...process.env, ASDRAWN_GRID: this.#mark };
     const child = spawn(command, { shell: true, cwd, env, detached: !IS_WINDOWS, stdio: ['ignore', ...descriptors] });
-    descriptors.forEach((descriptor) => closeSync(descriptor));
+    for (const descriptor of descriptors) closeSync(descriptor);
     const ended = once(child, 'exit').then(() => child.exitCode ?? String(child.signalCode), String);
     this.#track(child, 'add');
     const stop = async (): Promise<void> => {

@@ -35,7 +35,9 @@ class Network {
 
   /** A new scenario counts its messages from the start. */
   begin(timing: Timing): void {
-    [this.#timing, this.#counts, this.#routes] = [timing, new Map(), new Set()];
+    this.#timing = timing;
+    this.#counts = new Map();
+    this.#routes = new Set();
   }
 
   /** The messages that are held stay held. */
@@ -89,11 +91,13 @@ class Network {
         }),
       );
     });
-    source.on('end', () => later(0, () => target.end()));
+    source.on('end', () => {
+      later(0, () => target.end());
+    });
     // The other end must see a refused or broken connection as a failure, and not as an empty reply.
-    source.on('error', () =>
-      later(0, () => (target.readyState === 'open' ? target.resetAndDestroy() : target.destroy())),
-    );
+    source.on('error', () => {
+      later(0, () => (target.readyState === 'open' ? target.resetAndDestroy() : target.destroy()));
+    });
   }
 }
 
@@ -117,9 +121,12 @@ async function serve(request: ProxyRequest): Promise<Traffic> {
 }
 
 parentPort?.on('message', ({ id, request }: { id: number; request: ProxyRequest }) => {
-  const reply = (message: ProxyReply): void => parentPort?.postMessage(message);
-  serve(request).then(
-    (traffic) => reply({ id, traffic }),
-    (error: unknown) => reply({ id, error: String(error) }),
-  );
+  void serve(request)
+    .then(
+      (traffic): ProxyReply => ({ id, traffic }),
+      (error: unknown): ProxyReply => ({ id, error: String(error) }),
+    )
+    .then((reply) => {
+      parentPort?.postMessage(reply);
+    });
 });

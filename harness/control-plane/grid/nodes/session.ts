@@ -127,7 +127,9 @@ export class Session {
     const limitMs = system.waitMs + DELAYS_WAITED * Math.max(0, ...Object.values(schedule.delaysMs));
     const over = new AbortController();
     const limit = sleep(limitMs, undefined, { signal: AbortSignal.any([signal, over.signal]) });
-    const exit = await Promise.race([ended, limit]).finally(() => over.abort());
+    const exit = await Promise.race([ended, limit]).finally(() => {
+      over.abort();
+    });
     await stop();
     return { run, exit, errors };
   }
@@ -140,7 +142,7 @@ export class Session {
     const { trace: options, quietMs } = this.#setting;
     const contracts = this.#setting.contracts.map((contract) => withStatedGroups(contract, cluster.members));
     const deadline = performance.now() + quietMs;
-    for (let before = ''; ; await cluster.wait(LOOK_AGAIN_MS)) {
+    for (let before = ''; ;) {
       const logs = await readLogs(cluster);
       const played = { ...NO_INVARIANTS, trace: traceOf(logs, options), stuck };
       const verdicts = contracts.map((contract) => ({ contract, verdict: quickCheck(contract, played) }));
@@ -154,6 +156,7 @@ export class Session {
       if ((hasRun && isFinal) || performance.now() > deadline)
         return { logs, played, outcomes: failing.map(({ verdict }) => verdict.outcome) };
       before = all;
+      await cluster.wait(LOOK_AGAIN_MS);
     }
   }
 }
@@ -175,10 +178,11 @@ async function readLogs(cluster: Cluster): Promise<readonly LogText[]> {
 
 /** Waits until no message is held back, and then for a pause. */
 async function rest(cluster: Cluster): Promise<{ readonly routes: readonly string[] }> {
-  for (let waitedMs = 0; ; await cluster.wait(POLL_MS)) {
+  for (let waitedMs = 0; ;) {
     const traffic = await cluster.tell({ kind: 'look' });
     waitedMs = traffic.held > 0 ? 0 : waitedMs + POLL_MS;
     if (waitedMs > REST_WAIT_MAX_MS || (traffic.held === 0 && traffic.quietMs >= REST_MS)) return traffic;
+    await cluster.wait(POLL_MS);
   }
 }
 

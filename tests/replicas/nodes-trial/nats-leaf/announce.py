@@ -4,11 +4,12 @@ import sys
 import time
 import uuid
 
+
 def connect(addr, name):
     host, port = addr.rsplit(":", 1)
     f = socket.create_connection((host, int(port)), timeout=10).makefile("rwb")
     f.readline()
-    send(f, 'CONNECT {"verbose":false,"name":"%s"}' % name)
+    send(f, f'CONNECT {{"verbose":false,"name":"{name}"}}')
     return f
 
 def send(f, text):

@@ -1,17 +1,22 @@
-// node search.js shard PORT | broker PORT SHARD,SHARD,... | client BROKER [TERM]
-const net = require('net');
-const readline = require('readline');
+// node search.mjs shard PORT | broker PORT SHARD,SHARD,... | client BROKER [TERM]
+import net from 'node:net';
+import readline from 'node:readline';
 const [role, ...args] = process.argv.slice(2);
 const BUG = process.env.BUG || '';
 const log = (text) => console.log(`${new Date().toISOString()} INFO [${role}] ${text}`);
 
 function serve(port, handle) {
-  net.createServer((sock) => {
-    sock.on('error', () => {});
-    readline.createInterface({ input: sock }).on('error', () => {}).on('line', async (line) => {
-      sock.end(JSON.stringify(await handle(JSON.parse(line))) + '\n');
-    });
-  }).listen(Number(port), '127.0.0.1', () => log(`listening on ${port}`));
+  net
+    .createServer((sock) => {
+      sock.on('error', () => {});
+      readline
+        .createInterface({ input: sock })
+        .on('error', () => {})
+        .on('line', async (line) => {
+          sock.end(JSON.stringify(await handle(JSON.parse(line))) + '\n');
+        });
+    })
+    .listen(Number(port), '127.0.0.1', () => log(`listening on ${port}`));
 }
 
 function call(addr, body) {
@@ -19,7 +24,10 @@ function call(addr, body) {
   return new Promise((resolve, reject) => {
     const sock = net.connect(Number(port), host);
     sock.write(JSON.stringify(body) + '\n');
-    readline.createInterface({ input: sock }).on('error', reject).once('line', (l) => resolve(JSON.parse(l)));
+    readline
+      .createInterface({ input: sock })
+      .on('error', reject)
+      .once('line', (l) => resolve(JSON.parse(l)));
   });
 }
 const sleep = (ms) => new Promise((r) => setTimeout(r, ms));
@@ -48,11 +56,14 @@ if (role === 'shard') {
       if (BUG === 'deadline') setTimeout(done, 120);
       for (const addr of targets) {
         log(`querying shard ${addr} req=${id}`);
-        call(addr, { id, term }).then(({ hits }) => {
-          log(`got hits from ${addr} req=${id} count=${hits.length}`);
-          all.push(...hits);
-          if (++state.answered >= targets.length) done();
-        }, (err) => log(`shard ${addr} failed req=${id}: ${err.message}`));
+        call(addr, { id, term }).then(
+          ({ hits }) => {
+            log(`got hits from ${addr} req=${id} count=${hits.length}`);
+            all.push(...hits);
+            if (++state.answered >= targets.length) done();
+          },
+          (err) => log(`shard ${addr} failed req=${id}: ${err.message}`),
+        );
       }
     });
     const hits = [...all].sort();
