@@ -185,6 +185,6 @@ together('nothing is sent for a diagram of another system', async () => {
   const found = await plane.serve((url) =>
     cli('conformance', 'docs/examples/express/specs', '--grid', '--target', url),
   );
-  expect(found).toEqual(result(2, /nothing was sent\nhint: .*fuzz --system/));
+  expect(found).toEqual(result(2, /nothing was sent\nhint: .*list its nodes in the config/));
   expect(requests).toBe(0);
 });
