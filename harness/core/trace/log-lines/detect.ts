@@ -32,7 +32,7 @@ export const DECIDING_CHARS = 1_000_000;
 /** Most logs of messages show it in so much. */
 const QUICK_CHARS = 8_192;
 const OBJECTS_MAX = 2_000;
-/** Records with `from` and `to` that are as rare as this, and are not drawn, tell of something else, such as an upgrade. */
+/** Records with `from` and `to` that are as rare as this, and are not drawn, are not messages: they may log an upgrade. */
 const RARE_SHARE = 0.1;
 /** A user who names one of these fields says that the records are messages. */
 const MESSAGE_FIELDS = ['sender', 'receiver', 'node', 'peer', 'text'];
