@@ -378,23 +378,26 @@ test.each([
     /line 4 is not in the vocabulary/,
   ],
   ['a write of another kind', `${POD} | API->>etcd: persist Service | ${BIND}`, /line 3 is not in the vocabulary/],
-  ['an amount that is not read', `${WEB} | ${RS}: create half of the Pods`, /number of replicas in line 3/],
-  ['a number that may be a step', `${WEB} | ${RS}: create Pods (7)`, /number of replicas in line 3/],
-  ['the containers of one pod', `${POD} | Kubelet->>Runtime: start 2 containers`, /number of replicas in line 3/],
   ['ready pods without a count', `${WEB} | ${RS}: update status (3/3 ready)`, /number of replicas in line 3/],
   ['a guard with a number', `${WEB} | opt replicas == 0 | ${RS}: create Pod | end`, /guard in line 3/],
   ['a pod of the same name', `${DELETE} | ${STOP} | ${RS}: create a Pod with the same name`, /follows "same name"/],
-  ['a loop over nodes', `${WEB} | loop for each node | ${RS}: create Pod | end`, /label of the loop at line 3/],
-  [
-    'pods that take turns',
-    `${WEB} | loop each replica in turn | ${RS}: create Pod | end`,
-    /label of the loop at line 3/,
-  ],
   ['a count that no run has', `${WEB} (replicas=4) | ${RS}: create 9 Pods`, /number of replicas in line 3/],
 ])('%s has conforming runs, but does not pass --sure', (_, arrows, says) => {
   const { outcome, reason, remarks } = withRemarks(sureVerdictOf(arrows));
   expect(outcomeOfRuns(check(contractOf(arrows), trace))).toBe('conforms');
   expect([outcome, [reason, ...remarks].join('\n')]).toEqual(['inconclusive', expect.stringMatching(says)]);
+});
+
+test.each([
+  ['an amount that is not read', `${WEB} | ${RS}: create half of the Pods`, 'create half of the Pods'],
+  ['a number that may be a step', `${WEB} | ${RS}: create Pods (7)`, 'create Pods (7)'],
+  ['the containers of one pod', `${POD} | Kubelet->>Runtime: start 2 containers`, 'start 2 containers'],
+  ['a loop over nodes', `${WEB} | loop for each node | ${RS}: create Pod | end`, 'for each node'],
+  ['pods that take turns', `${WEB} | loop each replica in turn | ${RS}: create Pod | end`, 'each replica in turn'],
+])('%s blocks a pass, until the binding accepts it', (_, arrows, label) => {
+  const { outcome, reason } = check(contractOf(arrows), trace);
+  expect([outcome, reason]).toEqual(['inconclusive', expect.stringContaining('line 3')]);
+  expect(check(contractOf(arrows, `accept: { unread-count: [${label}] }`), trace).outcome).toBe('conforms');
 });
 
 test('the binding that an unread arrow is offered declares the gap', () => {

@@ -86,7 +86,7 @@ export const BLOCKING = {
   'unread-arrow': { line: ACCEPT, givesUp: 'that arrow may be false' },
   'unread-reference': { line: ACCEPT, givesUp: 'the messages of that "ref" are not checked' },
   'unread-value': { line: ACCEPT, givesUp: 'that value or condition is not checked' },
-  'unread-count': { line: ACCEPT, givesUp: 'a run that leaves out a member or an answer passes' },
+  'unread-count': { line: ACCEPT, givesUp: 'a run with another number of members, answers or objects passes' },
   'unread-rule': { line: ACCEPT, givesUp: 'a run that breaks that rule passes' },
   'mistyped-rule': { line: ACCEPT, givesUp: 'that rule does not forbid the similar message' },
   'unchecked-reply': { line: ACCEPT, givesUp: 'that reply may be missing or misplaced' },

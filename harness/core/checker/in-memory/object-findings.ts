@@ -128,9 +128,11 @@ export function uncheckedClaims(
   for (const { arrow, result } of claims) if (result !== 'unknown') unknown.delete(arrow);
   const notes = [
     ...(flow?.uncounted ?? []).map((loop): Note => ({
-      kind: 'unrecorded',
+      kind: 'unread-count',
       text: `the label of the loop at ${placeName(contract, fragments[loop])} was not checked, because each pod or request in it has its own run`,
+      subjects: [subjectOf(fragments[loop]?.operands[0])],
     })),
+    ...unreadAmounts(contract, claims),
     ...(flow?.unguarded ?? []).map((line): Note => ({
       kind: 'unread-count',
       text: `the guard in line ${line} was not checked; write "too few Pods" or "too many Pods" above the arrow that creates or deletes one`,
@@ -142,7 +144,7 @@ export function uncheckedClaims(
   ];
   const uncounted = [...unknown].map(
     (arrow) =>
-      `the number of replicas in ${placeName(contract, drawn[arrow])} was not checked; that takes a wording such as "2 Pods", a first arrow with "(replicas=2)", and an undisturbed run with that count`,
+      `the number of replicas in ${placeName(contract, drawn[arrow])} was not checked; that takes a first arrow with "(replicas=2)", and an undisturbed run with that count`,
   );
   const isTrivial = new Set(messages.map((one) => one.drawn)).size < 2 && taken.size > 0;
   if (instances.length === 0) return [];
@@ -152,6 +154,15 @@ export function uncheckedClaims(
     ...asNotes('uncounted-replicas', uncounted).map(counted),
     ...asNotes('only-first-arrow', isTrivial ? [ONLY_FIRST_ARROW] : []).map(counted),
   ];
+}
+
+function unreadAmounts(contract: Contract, claims: readonly ClaimResult[]): readonly Note[] {
+  const arrows = new Set(claims.filter(({ result }) => result === 'unread').map(({ arrow }) => contract.drawn[arrow]));
+  return [...arrows].map((arrow) => ({
+    kind: 'unread-count',
+    text: `the amount in ${placeName(contract, arrow)} was not checked; write it as in "2 Pods" or "at least 2 Pods"`,
+    subjects: [subjectOf(arrow)],
+  }));
 }
 
 const ONLY_FIRST_ARROW = 'nothing was checked beyond the arrow that starts a run';

@@ -5,10 +5,10 @@ import { withViolations, type InstanceVerdict, type Violation } from '../../verd
 import { nameArrow } from '../violations/messages.ts';
 import type { Amounts, SourceRun } from './source-run.ts';
 
-/** One claim of an arrow in one run. It is `unknown` if the run lacks the number. */
+/** One claim of an arrow in one run. It is `unknown` if the run lacks the number, and `unread` if the label does. */
 export interface ClaimResult {
   readonly arrow: number;
-  readonly result: 'holds' | 'unknown' | Pick<Violation, 'kind' | 'text'>;
+  readonly result: 'holds' | 'unknown' | 'unread' | Pick<Violation, 'kind' | 'text'>;
 }
 
 type Result = ClaimResult['result'] | undefined;
@@ -56,7 +56,8 @@ function checkGuard({ guard }: FlowStep, { shortfall }: Amounts): Result {
 
 function checkCount({ count }: FlowStep, { objects, size, total }: Amounts, { isComplete }: SourceRun): Result {
   if (count === undefined) return undefined;
-  const factor = { change: 1, 'affected pod': size, pod: total, unread: undefined }[count.per];
+  if (count.per === 'unread') return 'unread';
+  const factor = { change: 1, 'affected pod': size, pod: total }[count.per];
   if (objects === undefined || factor === undefined) return 'unknown';
   const [min, max] = [count.min * factor, (count.max ?? Infinity) * factor];
   const textOf = (bound: string): string =>
