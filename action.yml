@@ -15,7 +15,7 @@ inputs:
     description: The folder of the project that has asdrawn installed.
     default: .
   artifact-name:
-    description: The name under which the HTML report is uploaded, with the trace of conformance or the failure of fuzz. Set it to an empty string to skip the upload.
+    description: The name under which the HTML report is uploaded, with the failing scenarios of fuzz. Set it to an empty string to skip the upload.
     default: asdrawn-report
 
 outputs:
@@ -61,7 +61,7 @@ runs:
             own="$(sed '/^--$/,$d' <<<"$ASDRAWN_ARGS")"
             grep -qxE -e '--save-result(=.*)?|--update-lock|-u' <<<"$own" || args+=(--all-tests)
             ;;
-          conformance) args=(conformance --github --save-trace "$folder/trace.ndjson") ;;
+          conformance) args=(conformance --github) ;;
           # Each workflow run has its own seed, and keeps it when it is run again. The replay command names this folder.
           fuzz) folder="$PWD/reports/fuzz" args=(fuzz --seed "${GITHUB_RUN_ID:-1}") ;;
           *)
@@ -87,4 +87,9 @@ runs:
       uses: actions/upload-artifact@v6
       with:
         name: ${{ inputs.artifact-name }}
-        path: ${{ steps.check.outputs.folder }}
+        # Traces and logs have every field, so they stay on the runner.
+        path: |
+          ${{ steps.check.outputs.folder }}/*.html
+          ${{ steps.check.outputs.folder }}/scenario.json
+          ${{ steps.check.outputs.folder }}/failures
+          ${{ steps.check.outputs.folder }}/faults

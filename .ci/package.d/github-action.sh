@@ -20,6 +20,17 @@ done
 # A failed upload does not fail the job.
 (cd "$root" && node -e "assert(require('yaml').parse(fs.readFileSync('action.yml', 'utf8')).runs.steps[1]['continue-on-error'])")
 
+# The artifact has the reports and what replays a failure, but no trace or log.
+(cd "$root" && node --input-type=commonjs) <<'END'
+const assert = require('node:assert');
+const { path } = require('yaml').parse(require('node:fs').readFileSync('action.yml', 'utf8')).runs.steps[1].with;
+const patterns = path.trim().replace(/\$\{\{.*\}\}/g, 'out').split('\n');
+const isUploaded = require('picomatch')(patterns.flatMap((one) => [one, `${one}/**`]));
+const uploaded = ['out/asdrawn.html', 'out/failures/shop/1.json', 'out/faults/1.json'];
+const kept = ['out/trace.ndjson', 'out/traces/1.ndjson', 'out/baseline.log'];
+assert.deepEqual([...uploaded, ...kept].filter((file) => isUploaded(file)), uploaded);
+END
+
 event 1 first >trace.ndjson
 if bash -eo pipefail step.sh >log; then exit 1; fi
 grep -qx 'exit-code=1' outputs

@@ -86,8 +86,9 @@ async function fuzzWithFaults(context: Context): Promise<number> {
     replay !== undefined ? [await readFaultFile(replay)] : options.saved ? await readSavedFaults(store) : [];
   const startMs = performance.now();
   progress.show('without faults');
+  // The command's output is not masked, so it is as private as a trace.
   for (const name of ['baseline', 'latest'])
-    await writeOrThrow(io, logOf(options, name), { kind: 'data', content: '' });
+    await writeOrThrow(io, logOf(options, name), { kind: 'trace', content: '' });
   const first = await untilOverdue(
     interruption,
     play(io, withDelay(context, NO_DELAY), [], logOf(options, 'baseline')),
