@@ -1,4 +1,4 @@
-/** The README's shop as a text log in which one line in ten is an arrow, and as many plain events. */
+/** The shop of `docs/examples/text-log` as a text log in which one line in ten is an arrow, and as many plain events. */
 import { writeFileSync } from 'node:fs';
 
 export const TEXT_LOG_DIAGRAM = 'docs/examples/text-log/checkout.mmd';

@@ -1,4 +1,4 @@
-/** The README's example with values: overlapping writes, batches, and cumulative answers. */
+/** The example in `docs/examples/log`: overlapping writes, batches, and cumulative answers. */
 import { appendFileSync, readFileSync } from 'node:fs';
 
 export const VALUES_DIAGRAM = 'docs/examples/log/write.mmd';

@@ -83,22 +83,19 @@ describe('a page', () => {
 
 describe('the README', () => {
   const readme = readFileSync('README.md', 'utf8');
-  const [setUp, ...examples] = commandBlocksOf(readme);
+  const blocks = commandBlocksOf(readme);
 
-  test('has commands only in `sh` blocks, which run here, and in `shell` blocks, which the package tests run', () => {
+  test('has commands only in `sh` blocks, which CI runs, and in `shell` blocks, which the package tests run', () => {
     expect(findUnrunBlocks(readme, ['sh', 'shell'])).toEqual([]);
   });
 
   test('has the set-up commands that CI runs', () => {
-    for (const command of setUp!.script.replace(/#.*/g, '').trim().split(/&&|\n/))
-      expect(readFileSync('.ci/run', 'utf8')).toContain(command.trim());
+    expect(blocks.map(({ script }) => script)).toEqual(['npm ci\nnpm test']);
+    for (const command of ['npm ci', 'npm test']) expect(readFileSync('.ci/run', 'utf8')).toContain(command);
   });
 
-  test.each(examples)('shows the result of $script', (block) => {
-    const project = createProject();
-    cpSync('docs/examples/shop', project, { recursive: true });
-    cpSync('docs/examples/shop/checkout.md', join(project, 'docs/checkout.md'));
-    expect(failureOf([block], block.script.includes('npx') ? project : '.')).toBe('');
+  test('has the config of its example', () => {
+    expect(readme).toContain(readFileSync('docs/examples/nodes/asdrawn.config.yaml', 'utf8'));
   });
 });
 

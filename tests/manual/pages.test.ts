@@ -92,6 +92,7 @@ describe('the first layer of the manual', () => {
   test('is in the order of its readers', () => {
     expect(sectionsOf('docs/README.md')).toEqual([
       'Start here',
+      'Choose a way',
       'Logs, values and replicas',
       'Kubernetes',
       'Semantics and verdicts',

@@ -1,5 +1,6 @@
 version: 1
 specs: put.mmd
+reports: { html: reports/asdrawn.html }
 conformance:
   nodes:
     Store: node store.mjs {port} {Cache.urls}
