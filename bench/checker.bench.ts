@@ -1,9 +1,10 @@
 // Times the built CLI as a process. README.md describes the variables.
-import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { inputOf, WORKLOAD_NAMES, type Input } from './checker/inputs.ts';
+import { measure, mediansOf, type Run, type Usage } from './checker/measure.ts';
 import type { Figure } from './run.ts';
 
 const EVENTS = Number(process.env['BENCH_EVENTS'] ?? 1_000_000);
@@ -12,19 +13,7 @@ const NAMES = process.env['BENCH_ONLY']?.split(',') ?? WORKLOAD_NAMES;
 const OTHER_BUILD = process.env['BENCH_OTHER'];
 const CACHE = process.env['BENCH_CACHE'];
 
-const REPORT_USAGE = `process.on('exit', () => require('node:fs').writeSync(3, JSON.stringify(process.resourceUsage())));`;
-
 export const printsOwnTable = true;
-
-interface Usage {
-  readonly seconds: number;
-  readonly megabytes: number;
-}
-
-interface Run extends Usage {
-  readonly code: number | null;
-  readonly output: string;
-}
 
 /** The medians of one workload. `other` says why, if the other build does not give the expected verdict. */
 interface Row {
@@ -36,8 +25,7 @@ interface Row {
 export async function bench(): Promise<readonly Figure[]> {
   execFileSync(process.execPath, ['harness/cli/bundle.mjs']);
   const scratch = mkdtempSync(join(tmpdir(), 'asdrawn-bench-'));
-  const [preload, inputs] = [join(scratch, 'usage.cjs'), join(scratch, 'inputs')];
-  writeFileSync(preload, REPORT_USAGE);
+  const inputs = join(scratch, 'inputs');
   const headings = ['Workload', 'Ratio', 'CPU s', 'Peak MB'];
   if (OTHER_BUILD !== undefined) headings.push('Other: ratio', 'Other: CPU s', 'Other: peak MB', 'CPU / other');
   printRow(headings);
@@ -46,7 +34,7 @@ export async function bench(): Promise<readonly Figure[]> {
   try {
     for (const name of NAMES) {
       const input = await inputOf(name, EVENTS, resolve(CACHE ?? inputs));
-      const row = measureWorkload(input, name === 'small' ? 5 * RUNS : RUNS, preload);
+      const row = measureWorkload(input, name === 'small' ? 5 * RUNS : RUNS);
       rmSync(inputs, { recursive: true, force: true });
       printRow([name, ...cellsOf(row.own, row), ...otherCellsOf(row)]);
       figures.push(...figuresOf(name, row.own, row));
@@ -59,12 +47,12 @@ export async function bench(): Promise<readonly Figure[]> {
 }
 
 /** The programs take turns, so that a change in the machine's speed affects them all. */
-function measureWorkload(input: Input, rounds: number, preload: string): Row {
-  const check = (build: string): Run => measure(preload, [build, 'check', ...input.specs, '--trace', input.trace]);
+function measureWorkload(input: Input, rounds: number): Row {
+  const check = (build: string): Run => measure([build, 'check', ...input.specs, '--trace', input.trace]);
   const isWrong = ({ code, output }: Run): boolean => code !== input.code || !output.includes(input.text);
   const [parsing, own, other]: [Run[], Run[], Run[]] = [[], [], []];
   for (let round = 0; round < rounds; round++) {
-    parsing.push(measure(preload, input.baseline));
+    parsing.push(measure(input.baseline));
     const run = check('dist/asdrawn.js');
     if (isWrong(run)) throw new Error(`expected exit code ${input.code} and "${input.text}":\n${run.output}`);
     own.push(run);
@@ -77,29 +65,6 @@ function measureWorkload(input: Input, rounds: number, preload: string): Row {
 
 const describe = ({ code, seconds, megabytes }: Run): string =>
   `cannot check it: another result (exit code ${code}) after ${seconds.toFixed(2)} s and ${megabytes} MB`;
-
-function measure(preload: string, args: readonly string[]): Run {
-  const { status, stdout, stderr, output } = spawnSync(process.execPath, ['-r', preload, ...args], {
-    encoding: 'utf8',
-    stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
-  });
-  // A process that crashes reports nothing.
-  const usage = (output[3] ? JSON.parse(output[3]) : {}) as Partial<NodeJS.ResourceUsage>;
-  const { userCPUTime = NaN, systemCPUTime = NaN, maxRSS = NaN } = usage;
-  return {
-    code: status,
-    output: stdout + stderr,
-    seconds: (userCPUTime + systemCPUTime) / 1e6,
-    megabytes: Math.round((maxRSS * 1024) / 1e6),
-  };
-}
-
-const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1] ?? NaN;
-
-const mediansOf = (runs: readonly Run[]): Usage => ({
-  seconds: median(runs.map(({ seconds }) => seconds)),
-  megabytes: median(runs.map(({ megabytes }) => megabytes)),
-});
 
 const cellsOf = ({ seconds, megabytes }: Usage, { parsing }: Row): string[] => [
   (seconds / parsing.seconds).toFixed(1),
