@@ -7,20 +7,24 @@ import { join, relative } from 'node:path';
 
 const ENTRY_POINTS = ['index', 'matcher/index'];
 
-/** @type {import('esbuild').BuildOptions} */
-const common = { bundle: true, platform: 'node', target: 'node20', logLevel: 'warning' };
+/** These are loaded only when needed, or shared with the user's code. */
+const EXTERNAL = ['fast-check', 'protobufjs', 'tsx', 'undici'];
 
 /**
- * CommonJS is for default Jest and for TypeScript with `module: commonjs`. Dependencies are bundled, because several
- * exist only as ES modules, which Jest cannot require.
+ * Other dependencies are bundled. Loading their many files took longer than a small check, and several exist only as ES
+ * modules, which Jest cannot require.
+ * @type {import('esbuild').BuildOptions}
+ */
+const common = { bundle: true, platform: 'node', target: 'node20', logLevel: 'warning', external: EXTERNAL };
+
+/**
+ * CommonJS is for default Jest and for TypeScript with `module: commonjs`.
  * @type {import('esbuild').BuildOptions}
  */
 const commonJs = {
   ...common,
   format: 'cjs',
   outdir: 'dist/cjs',
-  // These have CommonJS builds of their own.
-  external: ['fast-check', 'protobufjs', 'tsx', 'undici'],
   minifyWhitespace: true,
   lineLimit: 200,
   // Jest supports import() only with a flag.
@@ -56,7 +60,11 @@ await Promise.all([
     entryPoints,
     format: 'esm',
     outdir: 'dist/harness',
-    packages: 'external',
+    external: [...EXTERNAL, '@mermaid-js/parser'],
+    // The dependencies that are CommonJS require Node's own modules.
+    banner: {
+      js: "import { createRequire as requireFor } from 'node:module'; const require = requireFor(import.meta.url);",
+    },
     splitting: true,
     chunkNames: 'chunks/[name]-[hash]',
   }),
