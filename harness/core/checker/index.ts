@@ -28,7 +28,7 @@ export {
   subtreeOf,
   type RecordedCall,
 } from './retries/recorded-calls.ts';
-export { isSameCall, requestKeyOf } from './retries/same-call.ts';
+export { isSameCall, mayShareReceiver, requestKeyOf } from './retries/same-call.ts';
 export { TERMS_MAX } from './algebra/terms.ts';
 export { machineOf } from './automaton/compile.ts';
 export { Automaton, DEAD } from './automaton/lazy-dfa.ts';

@@ -12,15 +12,15 @@ export const requestKeyOf = (event: TraceEvent): string =>
 /** Equal for two events with the same participants and request. */
 export const callKeyOf = (event: TraceEvent): string => JSON.stringify([event.from, event.to]) + requestKeyOf(event);
 
-/**
- * Whether two calls stand for the same arrow, even if a retry chose a new ID. A call that never arrived has no span from
- * its callee, so its receiver may be an address instead of the service's name.
- */
+/** Whether two calls stand for the same arrow, even if a retry chose a new ID. */
 export function isSameCall(one: RecordedCall, other: RecordedCall): boolean {
   if (one.messages.length > 0 && other.messages.length > 0)
     return one.messages.some((message) => other.messages.includes(message));
-  const isUnnamed = ({ event: { span } }: RecordedCall): boolean => span?.receiver.aliases !== undefined;
-  return (
-    one.event.label === other.event.label && (one.event.to === other.event.to || isUnnamed(one) !== isUnnamed(other))
-  );
+  return one.event.label === other.event.label && mayShareReceiver(one, other);
 }
+
+/** A call that never arrived has no span from its callee, so its receiver may be an address instead of the service's name. */
+export const mayShareReceiver = (one: RecordedCall, other: RecordedCall): boolean =>
+  one.event.to === other.event.to || isUnnamed(one) !== isUnnamed(other);
+
+const isUnnamed = ({ event: { span } }: RecordedCall): boolean => span?.receiver.aliases !== undefined;

@@ -1,5 +1,12 @@
 /** Finds the retries of a failed call, and the writes that they repeat. */
-import { compareWrites, isIdempotent, isSameCall, tookEffect, undoes } from '../../../core/checker/index.ts';
+import {
+  compareWrites,
+  isIdempotent,
+  isSameCall,
+  mayShareReceiver,
+  tookEffect,
+  undoes,
+} from '../../../core/checker/index.ts';
 import type { ContractMessage } from '../../../core/contract/index.ts';
 import { effectOf, isConditionalWrite, isUndo } from '../../../core/operations/index.ts';
 import { ancestorsOf, hasFailed, isDrawn, isUnsuccessful, laterSiblings, subtreeOf, type Call } from './call-tree.ts';
@@ -27,7 +34,7 @@ export function attemptsOf(call: Call, usual: number): readonly Call[] {
   const rereads =
     effectOf(call.event) === 'read' ? identical.findIndex((one) => !hasFailed(one)) + 1 || identical.length : 0;
   const extra = Math.max(same.length - usual, rereads);
-  const toSameReceiver = identical.filter(({ event }) => event.to === call.event.to);
+  const toSameReceiver = identical.filter((one) => mayShareReceiver(one, call));
   const likeliest = [toSameReceiver, identical].find(({ length }) => length > 0) ?? later;
   return [call, ...likeliest.slice(0, extra)];
 }

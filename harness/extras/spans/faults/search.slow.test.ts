@@ -354,7 +354,8 @@ test.each([
   ['no answer', (s: Service) => (s.call(PRICE), s.call(PRICE), s.call(PRICE), 201), 'violates'],
 ])('a poll that fails twice in a row and depends on %s', async (_name, handler, outcome) => {
   const contract = contractOf(`loop until ready; ${price}; end`);
-  expect((await search([contract], times(4, handler), { seed: 5 })).outcome).toBe(outcome);
+  // With seed 6, neither failed call reaches the server, so only the third names its receiver.
+  for (const seed of [5, 6]) expect((await search([contract], times(4, handler), { seed })).outcome).toBe(outcome);
 });
 
 test.each(Array.from({ length: isDeepRun ? 10 : 1 }, (_, index) => index + 2))(
