@@ -79,17 +79,19 @@ function isErrorBranch({ kind, operands }: DrawnFragment, operand: DrawnOperand)
 
 /**
  * The calls that a loop repeats until they succeed, each with the messages of that loop. Nested loops are left out,
- * because a further call may begin the next outer iteration. So are loops with a `break`, which says when they end.
+ * because a further call may begin the next outer iteration. So are loops with a `break` such as `lock acquired`,
+ * which may need more than a success.
  */
 export function retriedCalls({ term, messages, fragments }: Contract): ReadonlyMap<number, ReadonlySet<number>> {
   const loops = nodesOf(term).flatMap((node) =>
     node.kind === 'loop' ? [{ node, body: new Set(messagesIn(node)) }] : [],
   );
+  const labelOf = ({ fragment }: { readonly fragment: number | null }): string =>
+    fragments?.[fragment ?? -1]?.operands[0]?.text ?? '';
   const found = new Map<number, ReadonlySet<number>>();
   for (const { node, body } of loops) {
-    const label = fragments?.[node.fragment ?? -1]?.operands[0]?.text ?? '';
-    if (!endsAtSuccess(label) || (node.each ?? node.parallel) !== undefined) continue;
-    if (nodesOf(node).some(({ kind }) => kind === 'break')) continue;
+    if (!endsAtSuccess(labelOf(node)) || (node.each ?? node.parallel) !== undefined) continue;
+    if (nodesOf(node).some((one) => one.kind === 'break' && !namesOutcome(labelOf(one)))) continue;
     const requests = [...body]
       .flatMap((index) => messages[index] ?? [])
       .filter(({ kind, from, to, oneWay }) => kind !== 'reply' && from !== to && oneWay !== true);
@@ -99,6 +101,8 @@ export function retriedCalls({ term, messages, fragments }: Contract): ReadonlyM
   }
   return found;
 }
+
+const namesOutcome = (label: string): boolean => readBranchStatus(label)?.isSufficient ?? describesError(label);
 
 /** A call in a loop whose reply is drawn after that loop. */
 export interface LoopedCall {
