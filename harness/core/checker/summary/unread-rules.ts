@@ -25,8 +25,13 @@ export function unreadRuleNotes({ contract, marks }: Pick<Findings, 'contract' |
 /** These name a part of every event, or say which run it is of. */
 const NO_VALUE = /^(?:time|timestamp|ts|status|kind|type|level|message|msg|event|text|label|from|to|seq|error|\w*id)$/u;
 
+/** A single letter counts only in a comparison, as in `n > 5`. */
+const WORD = /[\p{L}_](?:[\p{L}\p{N}_]+|(?= ?[<>=!]))/gu;
+/** An arrow such as `->` compares nothing. */
+const COMPARISON = /[=!<>]=|(?<![-=])>|<(?!-)/u;
+
 const wordsOf = (label: string): readonly string[] =>
-  (label.match(/[\p{L}_][\p{L}\p{N}_]+/gu) ?? []).filter((word) => !NO_VALUE.test(foldValueName(word)));
+  (label.match(WORD) ?? []).filter((word) => !NO_VALUE.test(foldValueName(word)));
 
 const conditionsOf = ({ fragments = [] }: Contract): readonly string[] =>
   fragments.flatMap(({ kind, operands }) =>
@@ -36,7 +41,7 @@ const conditionsOf = ({ fragments = [] }: Contract): readonly string[] =>
 /** The fields that the words of a diagram's conditions may name. */
 export const conditionFieldsOf = perContract((contract) => new Fields(conditionsOf(contract).flatMap(wordsOf)));
 
-/** A condition that was not read, although it names a number or a boolean that the events of the runs have. */
+/** A condition that was not read, although it tests a value that the events of the runs have. */
 export function unreadConditionNotes(
   { contract, inside }: Findings,
   { uncheckedTexts = [] }: SpecVerdict,
@@ -51,19 +56,24 @@ export function unreadConditionNotes(
     const field = wordsOf(condition.text).find((word) => decides(typeOf(word), word, condition.text));
     if (field === undefined) return [];
     const example = typeOf(field) === 'number' ? `${field} > 1000` : `${field} == true`;
-    const text = `the condition "${condition.text}" (${placeName(contract, condition)}) names the field "${field}", but is not checked; write it as in "${example}"`;
+    const advice = COMPARISON.test(condition.text) ? '' : `; write it as in "${example}"`;
+    const text = `the condition "${condition.text}" (${placeName(contract, condition)}) names the field "${field}", but is not checked${advice}`;
     return [{ kind: 'unread-value', subjects: [subjectOf(condition)], text }];
   });
 }
 
-function typeOfValue(value: unknown): 'number' | 'boolean' | undefined {
+function typeOfValue(value: unknown): 'number' | 'boolean' | 'text' | undefined {
+  if (value === undefined) return undefined;
   if (/^(?:true|false)$/iu.test(String(value))) return 'boolean';
-  return /^-?\d[\d.,]*$/u.test(String(value)) ? 'number' : undefined;
+  return /^-?\d[\d.,]*$/u.test(String(value)) ? 'number' : 'text';
 }
 
 const SIZE_WORD =
   /^(?:\d+|over|above|under|below|exceed\w*|more|less|fewer|greater|higher|lower|larger|smaller|bigger|newer|older|high|low|large|small|big|least|most|zero|negative|positive|equals?|between|enough|limit|stale|reached|matches|differs)$/u;
 
 /** In `order is valid`, a numeric `order` only says which one is meant. */
-const decides = (type: string | undefined, word: string, label: string): boolean =>
-  type === 'boolean' || (type === 'number' && partsOfName(label.replace(word, '')).some((one) => SIZE_WORD.test(one)));
+function decides(type: string | undefined, word: string, label: string): boolean {
+  if (type === undefined) return false;
+  if (type === 'boolean' || COMPARISON.test(label)) return true;
+  return type === 'number' && partsOfName(label.replace(word, '')).some((one) => SIZE_WORD.test(one));
+}

@@ -1,0 +1,4 @@
+parameters: {item: item}
+instance: traceId
+loops:
+  items: {each: item}
