@@ -14,10 +14,10 @@ import { WarningLog } from './warning-log.ts';
 const USES = `Run the diagrams in specs/ as tests, in a checkout of asdrawn:
   npm test
 Check another implementation by URL:
-  asdrawn conformance docs --grid --sure --target http://127.0.0.1:8001 \\
+  asdrawn conformance docs --grid --target http://127.0.0.1:8001 \\
     --endpoint http://127.0.0.1:8001/trace -- ./server
 Gate CI on the exit code, and keep the report:
-  asdrawn check docs --trace app.log --sure --html report.html --junit junit.xml
+  asdrawn check docs --trace app.log --html report.html --junit junit.xml
 `;
 
 /** Runs one command line; returns the exit code (docs/reference/verdicts.md). */

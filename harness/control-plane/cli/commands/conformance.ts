@@ -71,7 +71,7 @@ export function addConformanceCommand(program: Command, run: Run): void {
     .addHelpText(
       'after',
       examples(
-        'conformance docs --grid --sure --target http://127.0.0.1:8001 --endpoint http://127.0.0.1:8001/trace -- ./server',
+        'conformance docs --grid --target http://127.0.0.1:8001 --endpoint http://127.0.0.1:8001/trace -- ./server',
         'conformance specs --system system.mjs',
         'conformance --target http://127.0.0.1:8001 --endpoint http://127.0.0.1:8002 --level pod',
         'conformance --kubeconfig test.kubeconfig --trace audit.log --html report.html',
