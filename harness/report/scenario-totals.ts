@@ -35,8 +35,11 @@ export function scenarioCounts(specs: readonly SpecVerdict[]): ScenarioCounts & 
 export function scenariosText(specs: readonly SpecVerdict[]): string {
   const { total, holds, fails, notReached, notPlayed } = scenarioCounts(specs);
   if (total === 0) return '0 scenarios';
+  // A diagram is inconclusive only if none of its scenarios violates it.
+  const undecided = scenarioCounts(specs.filter(({ outcome }) => outcome === 'inconclusive')).fails;
   const parts = [
-    fails === 0 ? [] : counted(fails, 'fails', 'fail'),
+    fails === undecided ? [] : counted(fails - undecided, 'fails', 'fail'),
+    undecided === 0 ? [] : `${undecided} inconclusive`,
     holds === 0 ? [] : counted(holds, 'holds', 'hold'),
     notReached === 0 ? [] : `${notReached} not reached`,
   ];
