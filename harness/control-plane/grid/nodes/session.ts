@@ -9,6 +9,7 @@ import { PLAIN } from '../schedules.ts';
 import type { LogText, NodeScenario, Recording } from '../types.ts';
 import { failsWhateverFollows, isFailure, quickCheck } from '../verdicts.ts';
 import { Cluster } from './cluster.ts';
+import { hasStray, isClean, joinedLogs } from './late-lines.ts';
 import { lastOutput, NodeLog, traceOf } from './logs.ts';
 import type { Machine } from './machine.ts';
 import { foreignNamesError } from './names.ts';
@@ -31,6 +32,12 @@ export interface NodeRecording extends Recording<NodeScenario> {
   readonly routes: readonly string[];
 }
 
+/** A square, and what happened in it. */
+export interface SquareRecording {
+  readonly square: NodeSquare;
+  readonly recording: NodeRecording;
+}
+
 /** How one client ended. */
 interface ClientEnd {
   readonly run: string;
@@ -51,28 +58,61 @@ let runCount = 0;
 export class Session {
   readonly #setting: Setting;
   #cluster: Cluster | undefined;
+  /** What its nodes have logged in all their scenarios, and the last of those. */
+  #served: readonly LogText[] = [];
+  #last: SquareRecording | undefined;
 
   constructor(setting: Setting) {
     this.#setting = setting;
   }
 
-  /** Only a violation counts on nodes that have served before. Any other failure may be a leftover, and is played again. */
+  /** On nodes that have served before, a failure that may be a leftover is played again on new ones. */
   async play(square: NodeSquare): Promise<NodeRecording> {
     const isUsed = this.#cluster !== undefined;
     try {
       const { recording, outcomes } = await this.#playOn(this.#cluster ?? (await this.#start(square)), square);
       const hasFailed = outcomes.length > 0 || recording.played.stuck !== null;
-      if (hasFailed || this.#setting.system.isFresh) await this.stop();
-      return isUsed && hasFailed && !outcomes.includes('violates') ? await this.play(square) : recording;
+      this.#served = joinedLogs(this.#served, recording.logs ?? []);
+      this.#last = { square, recording };
+      const isUndecided = hasFailed && !outcomes.includes('violates');
+      const isLeftover = isUsed && (isUndecided || this.#straysIn(recording, this.#served) === 'of-earlier-runs');
+      if (hasFailed || isLeftover || this.#setting.system.isFresh) await this.stop();
+      return isLeftover ? await this.play(square) : recording;
     } catch (error) {
       await this.stop();
       throw error;
     }
   }
 
+  /** The last scenario with what the nodes have logged since, if that speaks against the diagram. No later one would see it. */
+  async lateFailure(contract: Contract): Promise<SquareRecording | undefined> {
+    const [cluster, last] = [this.#cluster, this.#last];
+    if (cluster === undefined || last === undefined) return undefined;
+    const late = await readLogs(cluster);
+    if (late.every(({ text }) => text === '')) return undefined;
+    const logs = joinedLogs(last.recording.logs ?? [], late);
+    const played = { ...last.recording.played, trace: traceOf(logs, this.#setting.trace) };
+    const recording = { ...last.recording, logs, played };
+    const strays = this.#straysIn(recording, joinedLogs(this.#served, late), [contract]);
+    return strays === 'wrong' ? { ...last, recording } : undefined;
+  }
+
+  /** A message that is out of place in its scenario may be the end of an earlier run. The logs of all scenarios tell. */
+  #straysIn(
+    { played, groups }: NodeRecording,
+    all: readonly LogText[],
+    drawn = this.#setting.contracts,
+  ): 'none' | 'of-earlier-runs' | 'wrong' {
+    const contracts = drawn.map((contract) => withStatedGroups(contract, groups));
+    const doubted = contracts.filter((contract) => !isClean(contract, played.trace));
+    if (!doubted.some((contract) => hasStray(contract, played.trace))) return 'none';
+    const whole = traceOf(all, this.#setting.trace);
+    return doubted.every((contract) => isClean(contract, whole)) ? 'of-earlier-runs' : 'wrong';
+  }
+
   async stop(): Promise<void> {
     const cluster = this.#cluster;
-    this.#cluster = undefined;
+    [this.#cluster, this.#served, this.#last] = [undefined, [], undefined];
     await cluster?.stop();
   }
 

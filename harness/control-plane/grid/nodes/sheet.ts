@@ -38,8 +38,11 @@ export class Sheet {
   /** A pass counts only if the scenario did what it says. `routes` are those that its messages took. */
   add(trial: Trial, routes: readonly string[]): void {
     const lack = hasFailed(trial.cell) ? undefined : this.#lackOf(trial, routes);
-    if (lack === undefined) this.trials.push(trial);
-    else this.#untried.add(lack);
+    const earlier = this.trials.find(({ square }) => square === trial.square);
+    if (lack !== undefined) this.#untried.add(lack);
+    else if (earlier === undefined) this.trials.push(trial);
+    // The same scenario, with the lines that were logged after its end.
+    else this.trials[this.trials.indexOf(earlier)] = { ...earlier, cell: trial.cell };
   }
 
   /** What was not tried, with the reason. `routes` are all that had messages. */

@@ -110,6 +110,16 @@ export class NodesWorkload implements Workload<NodeScenario> {
       this.#course.phase = `further counts and delays, ${counted(this.#sheets.size - at, 'diagram')} left`;
       await this.#search(sheet, delaysMs);
     }
+    await this.#addLateFailures();
+  }
+
+  /** Checks what the nodes have logged since their last scenario. */
+  async #addLateFailures(): Promise<void> {
+    for (const sheet of [...this.#sheets.values()].filter(({ isDecided }) => !isDecided))
+      for (const session of this.#sessions.values()) {
+        const late = await this.#course.unlessStopped(() => session.lateFailure(sheet.contract));
+        if (late !== undefined) this.#add(late.square, late.recording, [sheet], false);
+      }
   }
 
   /** The sizes are played side by side, but their results are taken in order, so the first failure is the smallest. */
@@ -124,8 +134,10 @@ export class NodesWorkload implements Workload<NodeScenario> {
         const recording = await this.#course.unlessStopped(() => playing);
         for (const trial of this.#add(square, recording, open, false)) await this.#confirm(trial, triesLeft);
       }
+      if (lanes.length <= LANES) continue;
+      await this.#addLateFailures();
       // The nodes of many sizes would not fit in memory together.
-      if (lanes.length > LANES) await Promise.all([...this.#sessions.values()].map((session) => session.stop()));
+      await Promise.all([...this.#sessions.values()].map((session) => session.stop()));
     }
   }
 
