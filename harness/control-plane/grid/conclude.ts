@@ -47,7 +47,8 @@ export async function sumUp<Of extends AnyScenario>(filled: Filled<Of>, workload
     })),
   };
   if (smallest === undefined) return { ...result, summary: 'no scenario contradicts the diagram' };
-  const summary = [whereItHolds(rows, violation), ...(skipped > 0 ? [OTHERS_NOT_PLAYED] : [])].join('; ');
+  const where = whereItHolds(rows, violation, repetition.failsAgain);
+  const summary = [where, ...(skipped > 0 ? [OTHERS_NOT_PLAYED] : [])].join('; ');
   return { ...result, smallestFailure: smallest, ...repetition, summary };
 }
 

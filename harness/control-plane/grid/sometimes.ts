@@ -14,14 +14,20 @@ export function resultOf(cell: AnyCell, violation: Violation | undefined): RunRe
   return verdict.outcome === 'conforms' && atFault.every(({ events }) => events > 0) ? 'holds' : 'not reached';
 }
 
-/** One sentence on where the diagram holds. */
-export function whereItHolds(rows: readonly Row<AnyScenario>[], violation: Violation | undefined): string {
+/** One sentence on where the diagram holds. A failure that did not repeat is no matter of counts or operations. */
+export function whereItHolds(
+  rows: readonly Row<AnyScenario>[],
+  violation: Violation | undefined,
+  failsAgain = true,
+): string {
   const count = (own: readonly Row<AnyScenario>[], result: RunResult): number =>
     own.flatMap(({ cells }) => cells).filter((cell) => resultOf(cell, violation) === result).length;
   const holding = rows.filter((row) => count([row], 'holds') > 0);
   const failing = rows.filter((row) => count([row], 'fails') > 0);
   if (holding.length === 0) return 'fails in every scenario that gets this far';
-  const racing = holding.filter((row) => failing.includes(row)).map(({ operation }) => operation);
+  const racing = (failsAgain ? holding.filter((row) => failing.includes(row)) : [...holding, ...failing]).map(
+    ({ operation }) => operation,
+  );
   if (racing.length === 0) return byReplicas(holding, failing) ?? byOperation(holding, failing);
   const raced = rows.filter(({ operation }) => racing.includes(operation));
   const share = `${count(raced, 'holds')} of ${count(raced, 'holds') + count(raced, 'fails')} schedules`;
