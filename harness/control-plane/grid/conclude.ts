@@ -7,6 +7,8 @@ import { resultOf, whereItHolds } from './sometimes.ts';
 import type { AnyCell, AnyScenario, Filled, Row, Workload } from './types.ts';
 
 export const OTHERS_NOT_PLAYED = 'the other scenarios were not played';
+/** The scenarios that hold may only have been watched for a shorter time. */
+const FAILS_LATE = 'fails on a message that came after its scenario had ended';
 
 /** What the grid found for one diagram. */
 export interface DiagramGrid {
@@ -47,7 +49,7 @@ export async function sumUp<Of extends AnyScenario>(filled: Filled<Of>, workload
     })),
   };
   if (smallest === undefined) return { ...result, summary: 'no scenario contradicts the diagram' };
-  const where = whereItHolds(rows, violation, repetition.failsAgain);
+  const where = smallest.lateMs === undefined ? whereItHolds(rows, violation, repetition.failsAgain) : FAILS_LATE;
   const summary = [where, ...(skipped > 0 ? [OTHERS_NOT_PLAYED] : [])].join('; ');
   return { ...result, smallestFailure: smallest, ...repetition, summary };
 }

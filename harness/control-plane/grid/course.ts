@@ -76,10 +76,10 @@ export class Course {
     place: Pick<Cell, 'id' | 'schedule'>,
     recording: Recording<Played>,
   ): Cell<Played> {
-    const { scenario, played } = recording;
+    const { scenario, played, lateMs } = recording;
     const verdict = squareVerdict(contract, recording);
     const problems = problemsOf(played);
-    const cell = { ...place, scenario, verdict, problems, recording: () => Promise.resolve(recording) };
+    const cell = { ...place, scenario, verdict, problems, lateMs, recording: () => Promise.resolve(recording) };
     for (const condition of played.reached) this.reached.set(condition.invariant, condition);
     if (problems.length > 0) this.firstBroken ??= cell;
     return cell;

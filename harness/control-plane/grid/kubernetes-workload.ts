@@ -4,6 +4,7 @@ import { failsAgain } from '../../core/verdict/index.ts';
 import type { Level, Scenario, SystemUnderTest } from '../scenario-runner/index.ts';
 import type { Course } from './course.ts';
 import { fillGrid, fillSquare } from './fill.ts';
+import { withLateCells } from './late-cells.ts';
 import { namedSizes } from './operations.ts';
 import { GENERAL_ID, Player } from './player.ts';
 import { simulatedStage, simulatorOf } from './simulated-stage.ts';
@@ -48,7 +49,8 @@ export async function kubernetesWorkload(
   const player = new Player(stage, course, options.level);
   return {
     async *fill() {
-      for await (const filled of fill(player, options)) yield withGeneral(filled, player, options);
+      for await (const filled of fill(player, options))
+        yield withGeneral(await withLateCells(filled, player), player, options);
     },
     chooseFailure: (contract, cells) => chooseFailure(contract, cells, player),
     notPlayed: (contract) => player.notPlayed(contract),
@@ -107,8 +109,10 @@ async function withGeneral(
 /** Prefers a failure that its replay command will show. */
 async function chooseFailure(contract: Contract, cells: readonly Cell[], player: Player): Promise<ChosenFailure> {
   const failures = cells.filter(({ verdict }) => isFailure(verdict));
-  if (player.stage.isSimulated || cells.length === 1)
-    return { smallest: failures.toSorted(bySize)[0], failsAgain: true };
+  const [first] = failures.toSorted(bySize);
+  if (player.stage.isSimulated || cells.length === 1) return { smallest: first, failsAgain: true };
+  // Played again, it would end before its late events once more.
+  if (first?.lateMs !== undefined) return { smallest: first };
   const candidates = candidatesAmong(failures);
   for (const smallest of candidates) {
     const repeats = await failsAgain(() => player.failsAlone(contract, smallest));

@@ -37,6 +37,8 @@ export interface Recording<Of = Scenario> {
   readonly played: Extract<Played, { kind: 'played' }>;
   /** What only the grid knows to be wrong, such as a missing pod. It overrules a diagram's pass. */
   readonly objection?: Objection | undefined;
+  /** How long after the scenario's end its late events arrived, if it has any. */
+  readonly lateMs?: number | undefined;
   /** For a system of nodes: the members of its participants, and each node's log. */
   readonly groups?: StatedGroups;
   readonly logs?: readonly LogText[];
@@ -81,6 +83,9 @@ export interface NotPlayed {
   readonly lack: string;
 }
 
+/** Adds its late events to a recording. Undefined if it has none. */
+export type Extend = (recording: Recording) => Recording | undefined;
+
 /** Where scenarios are played: a simulation, a server or a cluster. */
 export interface Stage {
   /** A simulation can perform every operation, and gives the same trace each time. */
@@ -89,6 +94,8 @@ export interface Stage {
   play(scenarios: readonly Scenario[], schedule: Schedule): AsyncIterable<Recording | NotPlayed>;
   /** The routes to delay for a diagram with these recordings. None if timing cannot be varied. */
   routesOf(contract: Contract, recordings: readonly Recording[]): Promise<readonly string[]>;
+  /** Only on a server, which goes on working after a scenario has ended. */
+  readLateEvents?(): Promise<Extend>;
   /** Why timing cannot be varied, as far as that is known. */
   fixedTiming(): string | undefined;
   /** Ends the delays, and deletes the objects that were created. */
@@ -113,6 +120,8 @@ export interface Cell<Of = Scenario> {
   readonly verdict: SpecVerdict;
   /** Why the scenario did not end, and the invariants that it broke. */
   readonly problems: readonly string[];
+  /** That of its recording. A replay must wait longer than this. */
+  readonly lateMs?: number | undefined;
   /** The traces of a whole grid would not fit in memory, so a simulation plays the scenario again. */
   readonly recording: () => Promise<Recording<Of>>;
 }

@@ -41,11 +41,13 @@ function withSpecs({ diagrams }: GridResult, { specs }: LoadedSpecs): readonly (
 export const cellsOf = ({ rows }: DiagramGrid): readonly AnyCell[] => rows.flatMap(({ cells }) => cells);
 
 /** The command that plays one scenario again, and checks it against one diagram. */
-function replayCommand({ diagram: { file, name } }: LoadedSpec, { id }: AnyCell, context: GridContext): string {
+function replayCommand({ diagram: { file, name } }: LoadedSpec, { id, lateMs }: AnyCell, context: GridContext): string {
   const { loaded, options, command, systemFlags, serverArguments = '' } = context;
   const hasSiblings = loaded.diagrams.filter((other) => other.file === file).length > 1;
   const selection = judgementFlags({ ...options, ...(hasSiblings && { diagram: name }) });
-  return `${command} conformance ${shellWord(file)}${selection} --grid${systemFlags}${flagsText({ replay: id })}${serverArguments}`;
+  const quiet = lateMs === undefined ? undefined : `${Math.ceil(lateMs / 1000) + 1}s`;
+  const square = flagsText({ 'quiet-period': quiet, replay: id });
+  return `${command} conformance ${shellWord(file)}${selection} --grid${systemFlags}${square}${serverArguments}`;
 }
 
 /** The lines about the scenario that got stuck or broke an invariant. None if there is no such scenario. */

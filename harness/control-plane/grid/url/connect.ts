@@ -15,7 +15,7 @@ import { errorOf, TraceWindow } from './trace-window.ts';
 export async function connect(
   { target, endpoint, isTemporary = false }: GridServer & Temporary,
   options: ServerOptions,
-): Promise<Stage> {
+): Promise<ServerStage> {
   const { namespace = 'default', images = ['pause', 'pause:2'], signal = new AbortController().signal } = options;
   const trace = { timeoutMs: REQUEST_MS, pollMs: REQUEST_MS, ...options.trace, signal };
   const server = await serverUrl(target);
@@ -45,6 +45,7 @@ export async function startAndConnect(system: SystemUnderTest, options: ServerOp
       isSimulated: false,
       play: (scenarios, schedule) => stage.play(scenarios, schedule),
       routesOf: (contract, recordings) => stage.routesOf(contract, recordings),
+      readLateEvents: () => stage.readLateEvents(),
       fixedTiming: () => stage.fixedTiming(),
       close: () => stage.close().finally(() => running.stop()),
     };

@@ -17,6 +17,10 @@ type PlayableStep = ApiStep | Extract<Step, { do: 'evict' }>;
 /** A diagram's loop lets these repeat. The other invariants need more than a trace of what the diagrams draw. */
 const INVARIANTS: readonly string[] = ['bound-once', 'one-container'];
 
+/** Those of them that the trace of these steps breaks. */
+export const brokenInvariants = (steps: readonly Step[], trace: Trace): readonly BrokenInvariant[] =>
+  checkHistory(steps, trace).broken.filter(({ invariant }) => INVARIANTS.includes(invariant));
+
 const isPlayable = (step: Step): step is PlayableStep =>
   ['create', 'scale', 'rollout', 'delete', 'evict'].includes(step.do) && !('cpu' in step || 'unschedulable' in step);
 
@@ -104,7 +108,7 @@ export class LiveScenario {
     if (refusal !== undefined && 'lack' in refusal) return refusal;
     const broken: readonly BrokenInvariant[] = [
       ...(refusal === undefined ? [] : [{ invariant: 'accepts-requests', message: refusal.error } as const]),
-      ...checkHistory(done, trace).broken.filter(({ invariant }) => INVARIANTS.includes(invariant)),
+      ...brokenInvariants(done, trace),
     ];
     const unused = { diagnostics: [], notChecked: [], held: [], reached: [], firedFaults: [] };
     return {

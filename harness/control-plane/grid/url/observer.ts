@@ -1,8 +1,7 @@
 /** Gives the scenarios that are being played their events. */
 import type { Trace } from '../../../core/trace/index.ts';
-import { translateControlPlane } from '../../../sources/kubernetes/own-words/index.ts';
 import type { LiveScenario } from './live-scenario.ts';
-import { progressIn, splitByObject, withoutRetried } from './own-events.ts';
+import { eventsByObject, progressIn } from './own-events.ts';
 import type { TraceWindow } from './trace-window.ts';
 
 /** Reading the events of many scenarios is slow. So for this many polls after progress, any new record counts as more. */
@@ -54,8 +53,8 @@ export class Observer {
     const { trace } = this.#window;
     if (trace === this.#read) return;
     this.#read = trace;
-    const byName = splitByObject(
-      withoutRetried(translateControlPlane(trace)),
+    const byName = eventsByObject(
+      trace,
       this.#live.map(({ name }) => name),
     );
     for (const one of this.#live) one.observe(byName.get(one.name) ?? one.trace, this.#askedAt);

@@ -1,7 +1,7 @@
 /** Finds the events of one scenario among those of a server that has other objects too. */
 import { getOrCompute } from '../../../core/base/collections/index.ts';
 import type { SourcedEvent, Trace, TraceEvent } from '../../../core/trace/index.ts';
-import { isOfTimerSync } from '../../../sources/kubernetes/own-words/index.ts';
+import { isOfTimerSync, translateControlPlane } from '../../../sources/kubernetes/own-words/index.ts';
 import { RETRIED } from './http.ts';
 
 const OBJECT_NAMES = ['k8s.deployment.name', 'k8s.replicaset.name', 'k8s.pod.name'];
@@ -12,6 +12,10 @@ const objectsOf = ({ attributes = {} }: TraceEvent): readonly string[] =>
   OBJECT_NAMES.filter((key) => key in attributes).map((key) => String(attributes[key]));
 
 export const isAboutObject = ({ event }: SourcedEvent): boolean => objectsOf(event).length > 0;
+
+/** By name: the translated events of each of these objects, from a trace in the server's own words. */
+export const eventsByObject = (trace: Trace, names: readonly string[]): ReadonlyMap<string, Trace> =>
+  splitByObject(withoutRetried(translateControlPlane(trace)), names);
 
 /**
  * By name: the events about that object and its dependents, and those that belong to no scenario, such as the opening of
@@ -41,7 +45,7 @@ export function splitByObject(trace: Trace, names: readonly string[]): ReadonlyM
 }
 
 /** The trace without those of our own requests that we had to repeat, and without their replies and writes. */
-export function withoutRetried(trace: Trace): Trace {
+function withoutRetried(trace: Trace): Trace {
   const refusals = trace.events.filter(
     ({ event }) => event.to === 'User' && [...RETRIED, 503].includes(Number(event.status)),
   );

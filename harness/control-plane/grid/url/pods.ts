@@ -12,8 +12,10 @@ const DESIRED = 'k8s.replicas.desired';
 /** By name: the first of these events about each pod. */
 type Pods = ReadonlyMap<string, SourcedEvent>;
 
+/** The name of the pod that an event is about. */
+export const podOf = ({ event }: SourcedEvent): string => String(event.attributes?.[POD]);
+
 function podsOf({ events }: Trace, isMeant: (event: TraceEvent) => boolean): Pods {
-  const podOf = ({ event }: SourcedEvent): string => String(event.attributes?.[POD]);
   const named = events.filter(({ event }) => isMeant(event) && event.attributes?.[POD] !== undefined);
   return new Map(groupsOf(named, podOf).map(([first]) => [podOf(first), first]));
 }

@@ -8,16 +8,17 @@ import { describeTranslation } from '../../../sources/kubernetes/own-words/index
 import type { Scenario } from '../../scenario-runner/index.ts';
 import { countsIn } from '../operations.ts';
 import type { Schedule } from '../schedules.ts';
-import { CLEAN_UP_MS, type NotPlayed, type Recording, type Stage, type StageReport } from '../types.ts';
+import { CLEAN_UP_MS, type Extend, type NotPlayed, type Recording, type Stage, type StageReport } from '../types.ts';
 import type { Client } from './client.ts';
 import { drawnRoutes, type Delays } from './delays.ts';
 import { hostOf } from './hosts.ts';
+import { withLateEvents } from './late-events.ts';
 import { LiveScenario } from './live-scenario.ts';
 import { Observer } from './observer.ts';
 import type { ServerOptions } from './options.ts';
-import { isAboutObject } from './own-events.ts';
+import { eventsByObject, isAboutObject } from './own-events.ts';
 import { Pace } from './pace.ts';
-import { objectName, type TraceWindow } from './trace-window.ts';
+import { HISTORY_MAX, objectName, type TraceWindow } from './trace-window.ts';
 
 /** Python's server keeps only five connections waiting. */
 const REQUESTS_AT_ONCE = 4;
@@ -46,6 +47,8 @@ export class ServerStage implements Stage {
   readonly #token = randomBytes(3).toString('hex');
   /** By operation: its first trace, in the server's own words. */
   readonly #samples = new Map<string, Trace>();
+  /** The name of each object, by the trace of its last step. */
+  readonly #names = new Map<Trace, string>();
   #objectCount = 0;
   /** The first event that did not name its scenario's object. Scenarios that overlap could then not be separated. */
   #unnamed: SourcedEvent | undefined;
@@ -89,6 +92,19 @@ export class ServerStage implements Stage {
     return this.#fixedTiming === undefined ? routes : [];
   }
 
+  async readLateEvents(): Promise<Extend> {
+    const { window, client } = this.#server;
+    await window.poll();
+    const { trace, arrivals } = window.history();
+    const histories = eventsByObject(trace, [...this.#names.values()]);
+    const arrivalOf = (line: number): number => Number(arrivals.get(line));
+    return (recording) => {
+      const name = this.#names.get(recording.played.trace) ?? '';
+      const history = histories.get(name);
+      return history && withLateEvents(recording, { history, arrivalOf, isDeleted: !client.leftBehind.includes(name) });
+    };
+  }
+
   fixedTiming(): string | undefined {
     return this.#fixedTiming;
   }
@@ -105,6 +121,8 @@ export class ServerStage implements Stage {
       .flatMap((first) => describeTranslation({ ...first, events }))
       .map((note) => `in a sample, ${note}`);
     if (this.#unnamed !== undefined) notes.push(oneAtATimeNote(this.#unnamed));
+    if (this.#server.window.isHistoryFull)
+      notes.push(`only the first ${HISTORY_MAX} events were searched for late messages of finished scenarios`);
     if (delays.unused.size > 0)
       notes.push(`not delayed, because no message took them: ${[...delays.unused].join(', ')}`);
     if (!this.#server.isTemporary) notes.push(...this.#leftoverNotes(mayRemain));
@@ -152,6 +170,7 @@ export class ServerStage implements Stage {
       for (const operation of unseen) this.#samples.set(operation, window.trace);
     }
     this.#finished = live;
+    for (const { trace, name } of live) this.#names.set(trace, name);
     return live;
   }
 

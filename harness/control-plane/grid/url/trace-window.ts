@@ -1,4 +1,4 @@
-/** Follows a server's trace, and reads only the part since the current scenarios began. */
+/** Follows a server's trace, and usually reads only the part since the current scenarios began. */
 import { FuzzError, type Diagnostic } from '../../../core/base/diagnostics/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
 import type { TraceFollower } from '../../../sources/endpoint/index.ts';
@@ -10,9 +10,12 @@ import { openedWatches } from './watches.ts';
 interface Line {
   readonly text: string;
   readonly number: number;
+  readonly arrivedAt: number;
 }
 
 const NO_EVENTS: Trace = { events: [], begun: true, ended: true };
+/** So many records are kept, to find the late events of finished scenarios. */
+export const HISTORY_MAX = 100_000;
 const GRID_NAME = /grid-[\da-f]{6}-\d{4,}/g;
 
 /** The name of a scenario's object. None begins with another, so the name of a pod shows its owner. */
@@ -36,6 +39,8 @@ export class TraceWindow {
   #names: readonly string[] = [];
   #lines: Line[] = [];
   #lineCount = 0;
+  /** The records since the first scenario began, after the watches that were open by then. */
+  #history: Line[] = [];
   #trace: Trace | undefined;
 
   constructor(follower: TraceFollower, options: ServerOptions) {
@@ -46,6 +51,7 @@ export class TraceWindow {
   /** Forgets the events so far. */
   restart(): void {
     this.#lines = openedWatches(this.#lines, this.#options.trace);
+    if (this.#names.length === 0) this.#history = [...this.#lines];
     this.#trace = undefined;
   }
 
@@ -62,13 +68,15 @@ export class TraceWindow {
     const { value: texts, diagnostics } = await this.#follower.readNew();
     throwFirst(diagnostics);
     this.otherObjects.clear();
+    const arrivedAt = performance.now();
     for (const text of texts) {
-      this.#lineCount++;
+      const line = { text, number: ++this.#lineCount, arrivedAt };
+      if (!this.isHistoryFull) this.#history.push(line);
       if (this.#isOfOtherScenario(text)) {
         for (const [name] of text.matchAll(GRID_NAME)) this.otherObjects.add(name);
         continue;
       }
-      this.#lines.push({ text, number: this.#lineCount });
+      this.#lines.push(line);
       this.#trace = undefined;
     }
   }
@@ -79,8 +87,18 @@ export class TraceWindow {
 
   /** The events, in the server's own words. It is the same object until there is a new one. */
   get trace(): Trace {
-    this.#trace ??= this.#read();
+    this.#trace ??= this.#read(this.#lines);
     return this.#trace;
+  }
+
+  get isHistoryFull(): boolean {
+    return this.#history.length >= HISTORY_MAX;
+  }
+
+  /** The events of all scenarios so far, in the server's own words, and by position when each was read. */
+  history(): { readonly trace: Trace; readonly arrivals: ReadonlyMap<number, number> } {
+    const arrivals = new Map(this.#history.map(({ number, arrivedAt }) => [number, arrivedAt]));
+    return { trace: this.#read(this.#history), arrivals };
   }
 
   /** The positions of the records that have this name, or that name the call which they answer. */
@@ -94,8 +112,7 @@ export class TraceWindow {
     return named !== null && !named.some((name) => this.#names.includes(name));
   }
 
-  #read(): Trace {
-    const lines = this.#lines;
+  #read(lines: readonly Line[]): Trace {
     if (lines.length === 0) return NO_EVENTS;
     const { value, diagnostics } = this.#follower.traceOf(lines.map(({ text }) => text));
     throwFirst(diagnostics.filter(({ severity, code }) => severity === 'error' && code !== 'TRC111'));
