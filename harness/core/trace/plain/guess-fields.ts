@@ -61,7 +61,14 @@ export function adviceFor(
 function fitsDiagrams({ sender, node }: FieldMap, trial: Trial, drawn: DrawnFields): boolean {
   const guessed = sender ?? node;
   if (guessed === undefined) return true;
+  if (leavesOutDrawnText(trial, drawn)) return false;
   return hasDrawnEnds(trial, drawn) && (!guessed.startsWith('"') || hasDrawnText(trial, drawn));
+}
+
+/** If the record of an arrow lacks the guessed fields, they are only the values of some lines. */
+function leavesOutDrawnText({ rows, routed, converter }: Trial, drawn: DrawnFields): boolean {
+  const hasEnds = new Set(routed);
+  return [...rows.keys()].some((row) => !hasEnds.has(row) && drawn.namesArrow(converter.textOf(row)));
 }
 
 const hasDrawnText = ({ messages, converter }: Trial, drawn: DrawnFields): boolean =>
