@@ -84,6 +84,7 @@ export {
 } from './replicas/member-names.ts';
 export { outerMessages } from './replicas/outer-messages.ts';
 export { neededAnswers } from './replicas/thresholds.ts';
+export { waitingClause } from './replicas/labels.ts';
 export { answersText, operandPlace, unreadAdvice } from './replicas/describe.ts';
 export { exampleCandidates, examplesEntry } from './replicas/examples.ts';
 export { forbiddenRule } from './patterns/event-pattern.ts';

@@ -1,4 +1,4 @@
-import { allowForEqualBranches, allowForUnreadCounts } from './unread-diagram.ts';
+import { allowForEqualBranches, allowForUnreadCounts, allowForUnreadFanOuts } from './unread-diagram.ts';
 import { listRules, unreadConditionNotes, unreadRuleNotes } from './unread-rules.ts';
 import { pick } from '../../base/collections/index.ts';
 import type { Contract } from '../../contract/index.ts';
@@ -58,7 +58,13 @@ interface AssembleOptions {
 
 /** The runs, without the violations that rest on a guess. */
 function doubtedRuns(monitored: Findings): readonly InstanceVerdict[] {
-  const doubted = [allowForOtherRoles, allowForUnreadCounts, allowForEqualBranches, allowForGenericKey].reduce(
+  const doubted = [
+    allowForOtherRoles,
+    allowForUnreadCounts,
+    allowForUnreadFanOuts,
+    allowForEqualBranches,
+    allowForGenericKey,
+  ].reduce(
     (runs: readonly InstanceVerdict[], allow) => allow(monitored.contract, runs),
     allowForUnknownMembers(monitored),
   );

@@ -1,5 +1,5 @@
 /** The violations that only our reading of a diagram causes. */
-import { enclosingOperands, type Contract } from '../../contract/index.ts';
+import { enclosingOperands, waitingClause, type Contract } from '../../contract/index.ts';
 import type { InstanceVerdict, Violation } from '../../verdict/index.ts';
 import { downgradeToInconclusive } from '../violations/downgrade.ts';
 
@@ -22,6 +22,22 @@ export function allowForUnreadCounts(
     isAnswer(kind === 'missing' ? arrow : mustFollow);
   const reason = `the count in line ${count.line} was not read, so it is unknown how many must answer`;
   return instances.map((run) => (run.violations.every(lacksAnswer) ? downgradeToInconclusive(run, reason) : run));
+}
+
+/** `loop until a majority has voted` names no participant, so it is an ordinary loop, which allows no late answer. */
+export function allowForUnreadFanOuts(
+  { unreadTexts = [], fragments = [], hasMembers }: Contract,
+  instances: readonly InstanceVerdict[],
+): readonly InstanceVerdict[] {
+  const unread = unreadTexts.filter(({ kind, text }) => kind === 'fan-out' && waitingClause(text) !== undefined);
+  const loops = fragments
+    .flatMap(({ operands }) => operands)
+    .filter((one) => unread.some(({ line }) => line === one.line));
+  if (!hasMembers || loops.length === 0) return instances;
+  const isInLoop = (arrow: number | null): boolean => loops.some(({ arrows }) => arrows.includes(arrow ?? -1));
+  const isLate = ({ arrow, mustFollow }: Violation): boolean => isInLoop(arrow) || isInLoop(mustFollow);
+  const reason = `the count in line ${loops[0]?.line} was not read, so it is unknown which answers may come late`;
+  return instances.map((run) => (run.violations.every(isLate) ? downgradeToInconclusive(run, reason) : run));
 }
 
 /** If the branches of a `par` begin alike, only their values say which request is which. */

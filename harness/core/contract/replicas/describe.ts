@@ -32,7 +32,7 @@ export function unreadAdvice(
   const amount = readThreshold(waitingClause(text) ?? text)?.needed === 'all' ? 'all' : 'a majority';
   switch (kind) {
     case 'fan-out':
-      return `${subject} is not read as a fan-out, so no ${noun} is required to take part; write "for each ${noun}"`;
+      return `${subject} is not read as a fan-out, so no ${noun} is required to take part; write "for each ${noun}${/^until\b/iu.test(text) ? `, ${text}` : ''}"`;
     case 'count':
       return `the count in ${subject} is not checked; write "loop for each ${noun}, until ${amount}", or "alt ${amount} sent ANSWER" directly below that loop`;
     case 'answer':
