@@ -43,6 +43,18 @@ describe('the grid of a system of nodes', () => {
   );
 
   test(
+    'says that a node has ended, if that explains a missing message',
+    () => {
+      const crash = `node -e "http.createServer(() => process.exit(9)).listen({port}, '127.0.0.1')"`;
+      const cache = [/Cache: .*/, `Cache: { count: 1, command: ${JSON.stringify(crash)} }`] as const;
+      return played([cache], ['--replay', 'cache=1,clients=1', '--quiet-period', '200ms'], ({ code, output }) => {
+        expect([code, output]).toEqual([1, expect.stringMatching(/ended with \d in the scenario .* end of its log/)]);
+      });
+    },
+    LIMIT_MS,
+  );
+
+  test(
     'names the slow link, keeps the log of each node, and replays',
     () =>
       played([withBug('slow'), TWO, ONE_CLIENT], ['--bail', '--slow', '400ms'], async ({ code, output }, folder) => {

@@ -24,7 +24,10 @@ describe('a note', () => {
     ['no duplicate grants', 'write "once per FIELD"'],
     ['never sent more than once', 'write "once per FIELD"'],
     ['must answer in under 2 s', 'write "within 300 ms of ARROW"'],
-    ['only one leader may write', 'write "critical one at a time per FIELD"'],
+    [
+      'only one leader may write',
+      'write "critical one at a time per FIELD" above the arrow that grants access, and "end" below the one that gives it up',
+    ],
     ['the offset of a partition never moves backward', 'write "FIELD never decreases per FIELD"'],
     ["the version doesn't go down", 'write "FIELD never decreases per FIELD"'],
     ['the cursor only moves forward', 'write "FIELD never decreases per FIELD"'],

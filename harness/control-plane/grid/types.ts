@@ -42,6 +42,8 @@ export interface Recording<Of = Scenario> {
   /** For a system of nodes: the members of its participants, and each node's log. */
   readonly groups?: StatedGroups;
   readonly logs?: readonly LogText[];
+  /** Which node ended during the scenario, if one did. */
+  readonly crash?: string | undefined;
 }
 
 /** What one node wrote in one scenario. */

@@ -115,11 +115,13 @@ async function failureLines(diagram: DiagramGrid, spec: LoadedSpec, context: Gri
   const isRace = violation?.kind === 'out-of-order' && holdsSometimes && spec.contract.isBindingShipped !== true;
   const source = context.loaded.sources.get(spec.diagram.file) ?? '';
   const delays = delaysText(smallest.schedule);
+  const { crash } = await smallest.recording();
   return [
     ...(isRace ? await suggestPar(spec, source, violation, cellsOf(diagram)) : []),
     `smallest failure: ${smallest.scenario.name}`,
     ...(delays === '' ? [] : [`delays: ${delays}`]),
     ...(diagram.failsAgain === false ? [PASSES_ALONE] : []),
+    ...(crash === undefined ? [] : [`${crash}, so look at the end of its log`]),
     ...(await keepLogs(smallest, context.project)),
   ];
 }

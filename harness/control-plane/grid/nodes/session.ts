@@ -154,7 +154,7 @@ export class Session {
       (outcomes.includes('violates') ? undefined : (exited ?? failed));
     if (error !== undefined) throw error;
     for (const log of cluster.logs) log.commit();
-    return { recording: { scenario, played, groups: cluster.members, logs, routes }, outcomes };
+    return { recording: { scenario, played, groups: cluster.members, logs, routes, crash: exited?.message }, outcomes };
   }
 
   async #runClient(cluster: Cluster, { gapMs, schedule }: NodeSquare, at: number): Promise<ClientEnd> {

@@ -37,8 +37,8 @@ const namesIn = (per: string | undefined): readonly string[] =>
     .flatMap((name) => name.split('\n')) ?? [];
 
 function lookalikeOf(said: RuleText): Found {
-  const [, sentence] = NEAR_SENTENCES.find(([sign]) => sign.test(said.text)) ?? [];
-  return sentence === undefined ? [] : [{ ...said, advice: `write "${sentence}"` }];
+  const [, sentence, place = ''] = NEAR_SENTENCES.find(([sign]) => sign.test(said.text)) ?? [];
+  return sentence === undefined ? [] : [{ ...said, advice: `write "${sentence}"${place}` }];
 }
 
 /** A note may have a sentence on each line, or one sentence on several lines. */

@@ -77,8 +77,8 @@ export const SENTENCES: readonly Sentence[] = [
   },
 ];
 
-/** By a sign of a rule in other words: the sentence that would be read. */
-export const NEAR_SENTENCES: readonly (readonly [RegExp, string])[] = [
+/** By a sign of a rule in other words: the sentence that would be read, and where it stands if it is no note. */
+export const NEAR_SENTENCES: readonly (readonly [RegExp, string, string?])[] = [
   [/\b(?:within|at least|no more than)\b.*\b(?:every \d|previous\b|apart\b)/iu, 'within 60 s of the previous ARROW'],
   [
     /\b(?:within|in (?:under|less than)|no later than|at most|max(?:imum)?|deadline(?: of|:)?|SLA:?|SLO:?|not? (?:longer|more) than) \d[\d.]* ?(?:ms|m|s|h|millisec|sec|min|hour)(?:ond|ute)?s?\b|[<≤]=? ?\d[\d.]* ?(?:ms|s)\b/iu,
@@ -91,6 +91,7 @@ export const NEAR_SENTENCES: readonly (readonly [RegExp, string])[] = [
   [
     /\bat a time\b|\b(?:only|at most) one\b|\bmutual(?:ly)? exclusi|\bexclusive(?:ly)?\b|\b(?:never|no) (?:two|overlap)/iu,
     'critical one at a time per FIELD',
+    ' above the arrow that grants access, and "end" below the one that gives it up',
   ],
   [
     /(?:\bnever|not|n't|\bnon)[ -](?:decreas|regress|rewind|shrink|\w+ (?:back(?:wards?)?|down|lower|smaller)\b)|\bmonotonic|\b(?:always|strictly|only|must) (?:increas|grow|\w+ (?:forwards?|upwards?)\b)/iu,
