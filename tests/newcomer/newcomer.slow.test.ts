@@ -20,6 +20,16 @@ test.each([
   expect(await check(bug)).toMatchObject({ code: 1, output: expect.stringContaining(says) });
 });
 
+test.each([
+  ['text-log/pharmacy.mmd', 'text-log/good.log', 'text-log/bad.log'],
+  ['rule/lock-v2.mmd', 'rule/good.jsonl', 'rule/bad.jsonl'],
+])('from-readme/%s passes %s, and violates with %s', async (diagram, ...logs) => {
+  const codes = [];
+  for (const log of logs)
+    codes.push((await run('check', file(`from-readme/${diagram}`), '--trace', file(`from-readme/${log}`))).code);
+  expect(codes).toEqual([0, 1]);
+});
+
 test("JUnit quotes a control plane's event in its own words", async () => {
   const folder = mkdtempSync(join(tmpdir(), 'asdrawn-newcomer-'));
   const events = [

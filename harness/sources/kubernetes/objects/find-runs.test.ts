@@ -134,7 +134,7 @@ describe('--sure', () => {
 
   test('fails for a range of pods, which is not checked', () => {
     expect(outcomesOf('deploy, loop up to 3 times, replica, end', 'deploy: replica:a')).toEqual([
-      'conforms',
+      'inconclusive',
       'inconclusive',
     ]);
     expect(outcomesOf('deploy, loop each, replica, end', 'deploy: replica:a')).toEqual(['conforms', 'conforms']);
