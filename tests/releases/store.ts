@@ -114,6 +114,24 @@ function storeServerConfig(): void {
   );
 }
 
+/** Results with the marks of a rule between runs, from a binding with `since`, `accept` and a forbidden line. */
+function storeRules(): void {
+  const config = '--config rules/asdrawn.config.yaml';
+  keep('rules-good', 0, `check ${config} --json`);
+  for (const name of ['first', 'second'])
+    write(`check ${config} --trace rules/${name}.log --save-result rules/${name}.json`);
+  keep('rules-merge', 1, `merge rules/first.json rules/second.json ${config} --json`);
+}
+
+/** A config with nodes, the replay ID of a slow link, and the trace that the grid saves. */
+function storeNodes(): void {
+  const replay = 'conformance --config nodes/asdrawn.config.yaml --replay peer=2,clients=1/hub:peer-2=800';
+  keep('nodes-replay', 1, `${replay} --json`);
+  write(`${replay} --save-trace nodes/slow.ndjson`);
+  keep('nodes-trace', 1, 'check nodes/ping.mmd --trace nodes/slow.ndjson --no-config --json');
+  drop('nodes/.asdrawn');
+}
+
 function storeOperator(): void {
   const check = 'check operator/flow.mmd --trace operator';
   keep('operator-good', 0, `${check}/good.jsonl --json`);
@@ -259,6 +277,8 @@ storeLog();
 storeOperator();
 storeTextLog();
 storeServerConfig();
+storeRules();
+storeNodes();
 drop('node_modules', 'reports', '.asdrawn', 'spans.mjs');
 
 for (const file of fs.readdirSync('.', { recursive: true, encoding: 'utf8' })) {
