@@ -63,9 +63,9 @@ export function unreadConditionNotes(
 }
 
 function typeOfValue(value: unknown): 'number' | 'boolean' | 'text' | undefined {
-  if (value === undefined) return undefined;
   if (/^(?:true|false)$/iu.test(String(value))) return 'boolean';
-  return /^-?\d[\d.,]*$/u.test(String(value)) ? 'number' : 'text';
+  if (/^-?\d[\d.,]*$/u.test(String(value))) return 'number';
+  return value === undefined ? undefined : 'text';
 }
 
 const SIZE_WORD =
