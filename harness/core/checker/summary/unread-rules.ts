@@ -51,7 +51,7 @@ export function unreadConditionNotes(
   const fields = conditionFieldsOf(contract);
   const values = inside.flatMap(({ sourced: { event } }) => (event.span === undefined ? [fields.read(event)] : []));
   const typeOf = (word: string): string | undefined =>
-    values.map((one) => typeOfValue(one[fields.numberOf(word)])).find((type) => type !== undefined);
+    TYPES.find((type) => values.some((one) => typeOfValue(one[fields.numberOf(word)]) === type));
   return conditions.flatMap((condition): Note[] => {
     const field = wordsOf(condition.text).find((word) => decides(typeOf(word), word, condition.text));
     if (field === undefined) return [];
@@ -62,6 +62,9 @@ export function unreadConditionNotes(
   });
 }
 
+/** A field of several types has the first of these, so `n/a` does not make a number a text. */
+const TYPES = ['boolean', 'number', 'text'];
+
 function typeOfValue(value: unknown): 'number' | 'boolean' | 'text' | undefined {
   if (/^(?:true|false)$/iu.test(String(value))) return 'boolean';
   if (/^-?\d[\d.,]*$/u.test(String(value))) return 'number';
@@ -71,9 +74,11 @@ function typeOfValue(value: unknown): 'number' | 'boolean' | 'text' | undefined 
 const SIZE_WORD =
   /^(?:\d+|over|above|under|below|exceed\w*|more|less|fewer|greater|higher|lower|larger|smaller|bigger|newer|older|high|low|large|small|big|least|most|zero|negative|positive|equals?|between|enough|limit|stale|reached|matches|differs)$/u;
 
+const EQUALS_TEXT = /[=!]= ?["']/u;
+
 /** In `order is valid`, a numeric `order` only says which one is meant. */
 function decides(type: string | undefined, word: string, label: string): boolean {
-  if (type === undefined) return false;
-  if (type === 'boolean' || COMPARISON.test(label)) return true;
-  return type === 'number' && partsOfName(label.replace(word, '')).some((one) => SIZE_WORD.test(one));
+  const rest = label.replace(word, '');
+  if (type === 'number') return partsOfName(rest).some((one) => SIZE_WORD.test(one));
+  return type === 'boolean' || (type === 'text' && EQUALS_TEXT.test(rest));
 }
