@@ -9,7 +9,7 @@ for number in 1 2; do
   script=$(block "$number")
   (cd .. && bash -c "$script")
 done
-test -s ../example/reports/asdrawn.html
+test -s ../caches/reports/asdrawn.html
 
 # The examples that it only links to.
 for pair in rules/edit.mmd:log log/write.mmd:jsonl; do
@@ -24,7 +24,7 @@ done
 (cd "$root" && node -p "require('yaml').parse(fs.readFileSync('action.yml', 'utf8')).runs.steps[0].run") >step.sh
 command=$(cd "$root" && node --import tsx tests/stacks/readme-action.ts command)
 export RUNNER_TEMP=$PWD GITHUB_OUTPUT=$PWD/outputs GITHUB_STEP_SUMMARY=$PWD/summary.md
-(cd ../example && BUG=count ASDRAWN_COMMAND=$command ASDRAWN_ARGS= bash -eo pipefail "$RUNNER_TEMP/step.sh") || true
+(cd ../caches && BUG=count ASDRAWN_COMMAND=$command ASDRAWN_ARGS= bash -eo pipefail "$RUNNER_TEMP/step.sh") || true
 grep -qx 'exit-code=1' outputs
 grep -q '^### ✗ violates' summary.md
 test -s "$(sed -n 's/^html=//p' outputs)"
