@@ -1118,6 +1118,7 @@ describe('html', () => {
     expect(Buffer.byteLength(page)).toBeLessThanOrEqual(10_000_000);
     expect(page.match(/"name":"pod=/g)).toHaveLength(10_000);
     expect(page.includes('" rare "')).toBe(true);
+    expect(page.match(/"detail":/g)).toHaveLength(1_001);
   });
 
   test('JSON lists the worst of many instances in order, and counts the others', () => {

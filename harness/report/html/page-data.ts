@@ -17,6 +17,8 @@ import type { SpecView } from './spec-view.ts';
 const LIST_BYTES_MAX = 2_000_000;
 const ATTRIBUTES_BYTES_MAX = 3_000_000;
 const DATA_BYTES_MAX = 9_000_000;
+/** Further failures of one cause are listed without their events, which take longer to mask than to check. */
+const DETAILED_PER_CAUSE_MAX = 1_000;
 
 interface Entry {
   readonly view: SpecView;
@@ -36,7 +38,7 @@ export function pageDataOf(views: readonly SpecView[], traceUrl: string | undefi
     packer.count(entry.instance);
     listed.add(entry);
   }
-  for (const { view, verdict, instance } of listed) {
+  for (const { view, verdict, instance } of [...listed].filter(deservesDetail)) {
     if (packer.bytes > DATA_BYTES_MAX) break;
     instance.detail = packer.pack(detailOf(view, verdict, { isBrief: packer.bytes > ATTRIBUTES_BYTES_MAX }));
   }
@@ -47,6 +49,9 @@ export function pageDataOf(views: readonly SpecView[], traceUrl: string | undefi
   });
   return { specs: withUniqueNames(specs), tables: packer.tables, traceUrl: traceUrl ?? null };
 }
+
+const deservesDetail = ({ verdict, rank }: Entry): boolean =>
+  verdict.outcome === 'conforms' || rank < DETAILED_PER_CAUSE_MAX;
 
 const CONFORMING_EXAMPLES = 20;
 
