@@ -14,7 +14,12 @@ const FAILURES = {
   Russian: String.raw`сбой|(?:ошибк|отклон|отказ|пропущ|отмен|неудач)\p{L}*`,
 };
 
-const NEGATIONS = 'nicht|keine?[mnrs]?|aucune?|não|niet|geen|nie|tidak|не|нет';
+/** The source of a regular expression. */
+export const FOREIGN_NEGATIONS = 'nicht|keine?[mnrs]?|aucune?|não|niet|geen|nie|tidak|не|нет';
+
+/** After a negation, these state a failure, as in `nicht erfolgreich`. This is the source of a regular expression. */
+export const FOREIGN_SUCCESSES =
+  'erfolgreich|möglich|gefunden|réussie?|trouvée?|encontrad[oa]|riuscit[oa]|trovat[oa]|gelukt|gevonden|udało|berhasil|удалось';
 
 /** Chinese, Japanese and Korean words have no boundaries. */
 const SIGNS =
@@ -27,4 +32,4 @@ const patternOf = (words: readonly string[]): RegExp =>
 export const FOREIGN_FAILURE = patternOf(Object.values(FAILURES));
 
 /** Finds a word for a failure, or a negation. */
-export const FOREIGN_ALARM = patternOf([...Object.values(FAILURES), NEGATIONS]);
+export const FOREIGN_ALARM = patternOf([...Object.values(FAILURES), FOREIGN_NEGATIONS]);

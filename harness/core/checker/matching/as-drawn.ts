@@ -1,4 +1,5 @@
 /** Compares an event that a binding gave to an arrow with what the arrow itself says. */
+import { FAILED_STATUS_WORDS } from '../../base/words/index.ts';
 import {
   findCommand,
   foldName,
@@ -55,7 +56,7 @@ function labelTest(contract: Contract, message: ContractMessage): LabelTest {
 }
 
 /** In `list of errors` or `payment failed`, the word may describe the body of a successful reply. */
-const ERROR_AS_STATUS = /(?:^|\()\s*(?:error|failed|failure)\s*(?:$|[):])/iu;
+const ERROR_AS_STATUS = new RegExp(String.raw`(?:^|\()\s*(?:${FAILED_STATUS_WORDS})\s*(?:$|[):])`, 'iu');
 
 function statusTest(text: string): LabelTest {
   const status = readStatusRule(text);

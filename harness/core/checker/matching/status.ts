@@ -1,4 +1,5 @@
 /** Reads the status of a reply and compares it with the status on an arrow. HTTP and gRPC codes are kept apart. */
+import { REPORTED } from '../../base/words/index.ts';
 import {
   GRPC_ERRORS,
   readStatusRule,
@@ -70,6 +71,8 @@ const withCodes = (http: number | undefined, grpc: number | undefined): Status =
 const statusOfCode = (code: number): Status =>
   isGrpcCode(code) ? withCodes(undefined, code) : withCodes(code, undefined);
 
+const ERROR_ALONE = new RegExp(`^(?:${REPORTED.error}|refused)$`, 'iu');
+
 function statusOfText(text: string): Status | undefined {
   const grpc = grpcStatusOf({ 'rpc.status_code': text });
   if (grpc !== undefined && grpc > 0) return withCodes(GRPC_ERRORS.get(grpc)?.http?.[0], grpc);
@@ -77,7 +80,7 @@ function statusOfText(text: string): Status | undefined {
   if (kind === 'success') return { failed: false, isStatedOk: true };
   const http = statusOfPhrase(text);
   if (http !== undefined) return withCodes(http, undefined);
-  return kind === 'error' || /^(?:err|fail|timeout|timed out|refused)$/iu.test(text) ? { failed: true } : undefined;
+  return kind === 'error' || ERROR_ALONE.test(text) ? { failed: true } : undefined;
 }
 
 /** The status code to report. A gRPC error takes priority over the HTTP 200 that carried it. */

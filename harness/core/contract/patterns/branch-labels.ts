@@ -1,4 +1,5 @@
 /** Reads what the label of a branch or of a prose reply says about an outcome. */
+import { FAILED_STATUS_WORDS } from '../../base/words/index.ts';
 import type { SingleStatusRule, StatusRule } from '../types.ts';
 import { plainLabel } from './spellings.ts';
 import { REASON_PHRASES } from './status-names.ts';
@@ -40,7 +41,10 @@ const HAS_STATUS = new RegExp(
   'iu',
 );
 const GRPC_NAME = /\b[A-Z]+(?:_[A-Z]+)+\b|^(?:UNAVAILABLE|UNAUTHENTICATED|UNIMPLEMENTED)$/u;
-const OUTCOME_WORD = /^(?:(?:on|if|an?|any|the|call|request|response)\s+)*(ok|success|error|failed|failure|fails)$/iu;
+const OUTCOME_WORD = new RegExp(
+  String.raw`^(?:(?:on|if|an?|any|the|call|request|response)\s+)*(ok|success|${FAILED_STATUS_WORDS}|fails)$`,
+  'iu',
+);
 const COMPARISON = /[<>≤≥≠]|!=|\b(?:except|unless|other than|ms|seconds?)\b/iu;
 /** `not 200` negates the status, while `403 not cleared` and `not cleared (403)` explain it. */
 const NEGATED_STATUS =

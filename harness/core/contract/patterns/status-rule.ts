@@ -1,4 +1,4 @@
-import { partsOfName, suggestsError } from '../../base/words/index.ts';
+import { FAILED_STATUS_WORDS, partsOfName, suggestsError } from '../../base/words/index.ts';
 import type { SingleStatusRule, StatusRule } from '../types.ts';
 import { plainLabel } from './spellings.ts';
 import { GRPC_ERRORS, REASON_PHRASES, statusOfPhrase } from './status-names.ts';
@@ -6,16 +6,18 @@ import { GRPC_ERRORS, REASON_PHRASES, statusOfPhrase } from './status-names.ts';
 /** Whole words that imply a status, in any case. Other labels, such as `running` or `return pod object`, imply none. */
 const SUCCESS =
   /(?<![\p{L}\p{N}_])(ok|okay|success|successful|succeeded|ack|acknowledge|acknowledged|acknowledgement)(?![\p{L}\p{N}_])/iu;
-const ERROR = /(?<![\p{L}\p{N}_])(error|errors|failed|failure|fails)(?![\p{L}\p{N}_])/iu;
+const ERROR = new RegExp(String.raw`(?<![\p{L}\p{N}_])(${FAILED_STATUS_WORDS}|errors|fails)(?![\p{L}\p{N}_])`, 'iu');
 const NEGATION = /(?<![\p{L}\p{N}_])(no|not|non|without)(?![\p{L}\p{N}_])/iu;
 /**
  * A label such as `Error: no stock`, which is an outcome and its explanation. The `no` in the explanation does not
  * negate the outcome.
  */
-const EXPLAINED_OUTCOME =
-  /^(?:returns?\s+)?(ok|success|error|failed|failure)(?:\s*[:(]|\s[-–]\s)(?!.*(?:\sor\s|[/|]))/iu;
+const EXPLAINED_OUTCOME = new RegExp(
+  String.raw`^(?:returns?\s+)?(ok|success|${FAILED_STATUS_WORDS})(?:\s*[:(]|\s[-–]\s)(?!.*(?:\sor\s|[/|]))`,
+  'iu',
+);
 /** In `Acknowledge write (error)`, the first word only says that this is a reply. */
-const ACKNOWLEDGED_ERROR = /^ack(?:nowledge\w*)?\b[^()]*\((error|failed|failure)\)$/iu;
+const ACKNOWLEDGED_ERROR = new RegExp(String.raw`^ack(?:nowledge\w*)?\b[^()]*\((${FAILED_STATUS_WORDS})\)$`, 'iu');
 /** Fields such as `success: false` and `error: null`. They describe the body, so their names imply no status. */
 const UNSET_FIELD = /\b(?:ok|success|errors?|failed)"?\s*[:=]\s*(?:false|null|nil|none)\b/iu;
 /**
@@ -65,7 +67,10 @@ const SLASH = String.raw`(?<=[1-5](?:\d\d|xx)(?:\s+\p{L}+){0,4})\s*\/\s*(?=[1-5]
 const CHOICES = new RegExp(String.raw`\s+or\s+|\s+\/\s+|\s*\|\s*|${SLASH}`, 'iu');
 const LISTED = /\s*[,;]\s*/u;
 /** An alternative that is a single outcome word, such as `error` in `200 or error`. */
-const WORD_ALONE = /^\s*(?:an?\s+|any\s+)?(ok|okay|success|error|failed|failure)\s*[.!]?\s*$/iu;
+const WORD_ALONE = new RegExp(
+  String.raw`^\s*(?:an?\s+|any\s+)?(ok|okay|success|${FAILED_STATUS_WORDS})\s*[.!]?\s*$`,
+  'iu',
+);
 const HAS_CODE = /\b[1-5](?:\d\d|xx)\b/iu;
 /** Alternatives are looked for only in this many characters at the start of a label. */
 const CHOICES_WITHIN = 500;
@@ -190,8 +195,10 @@ function numberIn(text: string): SingleStatusRule | null {
 }
 
 /** An unknown word may be another error, as in `rate limited or error`. So a result is a thing, or a known state. */
-const RESULT_OR_ERROR =
-  /^((?:an?|the)\s.+|running|started|ready|created|done|found)\sor\s(?:an?\s)?(?:error|failed|failure)$/iu;
+const RESULT_OR_ERROR = new RegExp(
+  String.raw`^((?:an?|the)\s.+|running|started|ready|created|done|found)\sor\s(?:an?\s)?(?:${FAILED_STATUS_WORDS})$`,
+  'iu',
+);
 
 /** Whether the label names a result or an error, as `running or failed` does. `a timeout or error` names two errors. */
 function isResultOrError(label: string): boolean {

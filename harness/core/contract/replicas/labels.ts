@@ -1,5 +1,5 @@
 /** Reads the labels of fan-outs and of the branches that count their answers. docs/reference/replicas.md lists the phrases. */
-import { withSpacedWords } from '../../base/words/index.ts';
+import { anyWordOf, DRAWN, withSpacedWords } from '../../base/words/index.ts';
 import { groupsOf } from '../../base/collections/index.ts';
 import { normalizeLabel } from '../patterns/loop-label.ts';
 import { singular, wordsOf } from './member-names.ts';
@@ -142,11 +142,14 @@ export function withoutTexts(label: string, texts: readonly string[]): string {
 export const mentionsAmount = (label: string): boolean =>
   /\d|>|\b(?:enough|sufficient|half|threshold|many|several|at least|at most|more than)\b/u.test(normalizeLabel(label));
 
+const SHORTFALL = anyWordOf(
+  'no|not|none|never|without|less|fewer|below|miss(?:e[sd]|ing)?|(?:reject|refus)(?:s|e[sd]|ing)?|timeouts|errored',
+  DRAWN.outage,
+  DRAWN.silence,
+);
+
 /** Whether a branch is for the runs in which a count was not reached. */
-export const isNegated = (label: string): boolean =>
-  /\b(?:no|not|none|never|without|less|fewer|below|lost|miss|fail|timeout|timed? ?out|unreach|unavail|error|reject|refus)(?:s|ed|es|ing|able|ure)?\b|n't\b|</u.test(
-    label,
-  );
+export const isNegated = (label: string): boolean => SHORTFALL.test(label) || /n't\b|</u.test(label);
 
 /** Whether a label speaks of answers without naming an arrow, as `all acknowledged` does. */
 export const mentionsAnswers = (label: string): boolean =>

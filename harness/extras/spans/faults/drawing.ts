@@ -1,4 +1,5 @@
 /** What a diagram says about the failure of a call: what depends on it, and which branches handle it. */
+import { anyWordOf, DRAWN } from '../../../core/base/words/index.ts';
 import { messagesIn, type Contract, type ContractMessage, type StatusRule } from '../../../core/contract/index.ts';
 
 /** One branch of a fragment, with the messages directly inside it. */
@@ -9,10 +10,8 @@ export interface Branch {
   readonly messages: readonly ContractMessage[];
 }
 
-const FAILURE_WORDS =
-  /\b(?:errors?|fail\w*|time(?:d|s)?[ -]?out|unavailable|unreachable|down|exception|fallback|no (?:response|reply))\b/iu;
-const REFUSAL_WORDS =
-  /\b(?:not|no|declin\w*|den(?:y|ied|ies)|reject\w*|refus\w*|conflict|invalid|insufficient|out of|cancel\w*|abort\w*|roll ?back|compensat\w*)\b/iu;
+const FAILURE_WORDS = anyWordOf(DRAWN.outage, DRAWN.silence, 'down|fallback');
+const REFUSAL_WORDS = anyWordOf(DRAWN.refusal, DRAWN.cancellation, DRAWN.shortage, 'not?|roll ?back|compensat\\w*');
 const OPTIONAL_WORDS = /\b(?:best[ -]effort|fire[ -]and[ -]forget)\b/iu;
 /** `DEADLINE_EXCEEDED`, `INTERNAL` and `UNAVAILABLE`. */
 const GRPC_FAILURES = [4, 13, 14];

@@ -1,4 +1,5 @@
 /** Writes the reading of an arrow as an entry of a binding, and in words. */
+import { anyWordOf, DRAWN } from '../../../core/base/words/index.ts';
 import type { Arrow } from '../../../core/contract/arrows/drawing.ts';
 import { NEEDS_REVIEW } from '../../../core/contract/arrows/unsettled.ts';
 import type { MessageDetails } from '../../../core/contract/binding/binding.ts';
@@ -21,7 +22,7 @@ export function entryOf(one: ReadArrow, all: readonly ReadArrow[]): MessageDetai
 const STATUSES: readonly (readonly [RegExp, number | string])[] = [
   [/not ?found/i, 404],
   [/conflict|already ?exists/i, 409],
-  [/\b(error|rejected|denied|forbidden|invalid)\b/i, 'error'],
+  [anyWordOf('error', DRAWN.refusal), 'error'],
 ];
 
 /** A reply in prose stands for a success. To a read, it may also say that there is no such object. */

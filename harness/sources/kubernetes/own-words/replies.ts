@@ -1,5 +1,5 @@
 /** Tells replies from other messages, and reads their outcome. */
-import { mentionsError } from '../../../core/base/words/index.ts';
+import { anyWordOf, REPORTED, mentionsError } from '../../../core/base/words/index.ts';
 import { statusOfPhrase } from '../../../core/contract/index.ts';
 import { EVENT_WORDS, wordsOf } from '../vocabulary/index.ts';
 import { valuesAt, withoutIds } from './fields.ts';
@@ -58,7 +58,7 @@ export function outcomeOf(message: Message): Outcome {
 
 const FLAG = /\.(?:ok|success|succeeded)$/;
 const SUCCESS = /\b(?:ok|ack|acknowledg\w+|succe\w+|done|running|created|started|true)\b/;
-const FAILURE = /\b(?:err|exited|dead|crash\w*|nak|already exists|not (?:ok|running|stored|written))\b/;
+const FAILURE = anyWordOf(REPORTED.error, REPORTED.death, 'nak|already exists|not (?:ok|running|stored|written)');
 const NO_FAILURE = /\b(?:no errors?|err(?:or)? (?:nil|null|none|false)|\d+ missing|missing \d+)\b/g;
 
 function hasFailed({ fields, sourced, cause }: Message, results: readonly string[]): boolean {

@@ -1,5 +1,5 @@
 /** Decides which reply arrows allow the way in which a call ended. */
-import { mentionsError } from '../../../../core/base/words/index.ts';
+import { EXCEPTION_NAME, mentionsError } from '../../../../core/base/words/index.ts';
 import { readStatusRule, type Contract } from '../../../../core/contract/index.ts';
 import type { TraceEvent } from '../../../../core/trace/index.ts';
 import { groupBy } from '../../../../core/base/collections/index.ts';
@@ -15,9 +15,12 @@ export interface Reply extends Layer {
 }
 
 /** An exception, or an error code such as `OUT_OF_STOCK`. */
-const EXCEPTION = /[a-z](?:Error|Exception)\b|^(?:throw|raise|[A-Z]+_[A-Z_]+\b)/u;
+const EXCEPTION = new RegExp(String.raw`${EXCEPTION_NAME}|^(?:throw|raise|[A-Z]+_[A-Z_]+\b)`, 'u');
 /** An exception's name, without an alternative such as `order or NotFoundError`. */
-const ONLY_EXCEPTION = /^(?:(?:throws?|raises?)\b|[\w.]*[a-z](?:Error|Exception)\b(?!.*(?:\bor\b|[/|])))/u;
+const ONLY_EXCEPTION = new RegExp(
+  String.raw`^(?:(?:throws?|raises?)\b|[\w.]*${EXCEPTION_NAME}(?!.*(?:\bor\b|[/|])))`,
+  'u',
+);
 
 const repliesByCall = perContract((contract) => {
   const replies = [...layersOf(contract).values()]

@@ -1,5 +1,5 @@
 /** Finds the failures that a diagram draws as a branch, as `alt PaymentError` does below a call. */
-import { hasNegation } from '../../../../core/base/words/index.ts';
+import { EXCEPTION_NAME, hasNegation } from '../../../../core/base/words/index.ts';
 import { errorBranches, type Contract, type DrawnOperand } from '../../../../core/contract/index.ts';
 import { perContract } from '../../../../core/checker/matching/per-contract.ts';
 import { lockedName, partsOfCall } from '../../lock-entries/index.ts';
@@ -31,7 +31,7 @@ interface Branch {
   readonly label: 'error' | 'success' | 'unknown';
 }
 
-const CATCHES = /[a-z](?:Error|Exception)\b|\b(?:catch|except|throws?|thrown|raises?|raised)\b/u;
+const CATCHES = new RegExp(String.raw`${EXCEPTION_NAME}|\b(?:catch|except|throws?|thrown|raises?|raised)\b`, 'u');
 
 /** The branches of a diagram, each after those inside it. */
 const branchesOf = perContract((contract): Branch[] => {

@@ -1,4 +1,5 @@
 /** Lists the mutants of a correct recording, and decides for each whether the diagram rules it out. */
+import { mentionsError } from '../../../../core/base/words/index.ts';
 import { arrowsOfEvents, check } from '../../../../checking/driver/index.ts';
 import {
   messagesIn,
@@ -232,8 +233,6 @@ function targetOf({ messages }: Contract, { label, arrows, sourced }: Operation)
 const areTied = ({ event: { time = 0 } }: SourcedEvent, { event: { time: next = 0 } }: SourcedEvent): boolean =>
   Number.isInteger(time) && Number.isInteger(next) && next - time < 2;
 
-const MAY_BE_ERROR = /error|fail|declin|den[iy]|reject|refus|invalid|not found|unavailable|time(?:d )?-?out/iu;
-
 /** The arrows that remain for an operation once it has failed. */
 function asFailed(contract: Contract, operation: Operation): Operation {
   const { drawn, messages } = contract;
@@ -242,7 +241,7 @@ function asFailed(contract: Contract, operation: Operation): Operation {
   const solid = operation.replies.filter((arrow) => drawn[arrow]?.style === 'solid');
   const replies = repliesTo(contract, operation.arrows).filter((reply) =>
     reply.match.status === undefined
-      ? errors !== 'violate' || MAY_BE_ERROR.test(drawn[reply.drawn]?.text ?? '')
+      ? errors !== 'violate' || mentionsError(drawn[reply.drawn]?.text ?? '')
       : [500, 13].some((status) => allows(reply.match.status, status)),
   );
   const mayFail = (arrow: number): boolean =>
