@@ -12,7 +12,13 @@ const good = verdictOf(GOOD);
 const noLoad = verdictOf(GOOD.toSpliced(1, 1));
 const noDone = verdictOf(GOOD.slice(0, 2));
 const wrongCount = withFinding(good, { kind: 'violation', text: 'too many pods' });
-const RESULTS: Record<string, RunResult> = { conforms: 'holds', violates: 'fails', vacuous: 'not reached' };
+const undecided = withFinding(good, { kind: 'missing-evidence', text: 'a log is missing' });
+const RESULTS: Record<string, RunResult> = {
+  conforms: 'holds',
+  violates: 'fails',
+  inconclusive: 'inconclusive',
+  vacuous: 'not reached',
+};
 
 /** Each diagram has the verdict of its first scenario. */
 function played(...diagrams: readonly SpecVerdict[][]): ReportInput {
@@ -46,6 +52,22 @@ test('JSON and JUnit have the totals as data', () => {
   expect(rendered('junit', MIXED)).toContain('<property name="scenarios.fails" value="3"/>');
 });
 
+test('an undecided scenario is not counted as a failure, also beside one', () => {
+  const input = played([noLoad, undecided, undecided, good]);
+  for (const format of ['text', 'html', 'junit', 'markdown']) {
+    expect(rendered(format, input)).toContain('4 scenarios: 1 fails, 2 inconclusive, 1 holds');
+    expect(rendered(format, input)).toContain('1 of 4 scenarios');
+  }
+  expect(rendered('markdown', input)).toContain('| 4 | 1 | 2 | 1 | 0 |');
+  expect(JSON.parse(rendered('json', input))).toHaveProperty('specs.0.scenarios', {
+    fails: 1,
+    inconclusive: 2,
+    holds: 1,
+    notReached: 0,
+  });
+  expect(rendered('html', input).match(/class="run warn" data-square/g)).toHaveLength(2);
+});
+
 test('every arrow counts all scenarios, also one that only another scenario violates', () => {
   const badges = [...rendered('html', MIXED).matchAll(/>([✓✗] \d+)<\/text/g)].map(([, text]) => text);
   expect(badges).toEqual(['✓ 4', '✗ 2', '✗ 1', '✓ 2', '✓ 2', '✓ 2']);
@@ -57,7 +79,7 @@ test('the index has the worst result of each replica count', () => {
 
 test('the summary counts a violation that belongs to no single run', () => {
   expect(rendered('markdown', played([wrongCount, good, good]))).toContain(
-    'violates | 3 of 3 arrows | 3 | 1 | 2 | 0 |',
+    'violates | 3 of 3 arrows | 3 | 1 | 0 | 2 | 0 |',
   );
   expect(rendered('markdown', { ...PASS, run: judgeRun([wrongCount]) })).toContain('| 1 | 1 | whole trace | 0 | 0 |');
 });

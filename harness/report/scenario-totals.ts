@@ -14,9 +14,15 @@ export function withScenarioCounts(spec: SpecVerdict, grid: GridTotals | undefin
   if (grid === undefined) return spec;
   const cells = grid.rows.flatMap((row) => row.cells);
   const count = (wanted: RunResult): number => cells.filter(({ result }) => result === wanted).length;
-  const played = { holds: count('holds'), fails: count('fails'), notReached: count('not reached') };
   const { skipped = 0, varied } = grid;
-  return { ...spec, scenarios: skipped === 0 ? played : { ...played, notPlayed: skipped }, ...(varied && { varied }) };
+  const optional = Object.entries({ inconclusive: count('inconclusive'), notPlayed: skipped });
+  const scenarios = {
+    holds: count('holds'),
+    fails: count('fails'),
+    notReached: count('not reached'),
+    ...Object.fromEntries(optional.filter(([, total]) => total > 0)),
+  };
+  return { ...spec, scenarios, ...(varied && { varied }) };
 }
 
 /** Whether these diagrams were played in a grid. */
@@ -27,24 +33,27 @@ export const hasScenarios = (specs: readonly SpecVerdict[]): boolean =>
 export function scenarioCounts(specs: readonly SpecVerdict[]): ScenarioCounts & { readonly total: number } {
   const all = specs.flatMap(({ scenarios }) => scenarios ?? []);
   const sum = (result: keyof ScenarioCounts): number => all.reduce((total, counts) => total + (counts[result] ?? 0), 0);
-  const counts = { holds: sum('holds'), fails: sum('fails'), notReached: sum('notReached') };
-  return { ...counts, notPlayed: sum('notPlayed'), total: counts.holds + counts.fails + counts.notReached };
+  const played = {
+    holds: sum('holds'),
+    fails: sum('fails'),
+    inconclusive: sum('inconclusive'),
+    notReached: sum('notReached'),
+  };
+  return { ...played, notPlayed: sum('notPlayed'), total: Object.values(played).reduce((one, other) => one + other) };
 }
 
 /** `221 scenarios: 18 fail, 200 hold, 3 not reached; 90 more not played`. */
 export function scenariosText(specs: readonly SpecVerdict[]): string {
-  const { total, holds, fails, notReached, notPlayed } = scenarioCounts(specs);
+  const { total, holds, fails, inconclusive, notReached, notPlayed } = scenarioCounts(specs);
   if (total === 0) return '0 scenarios';
-  // A diagram is inconclusive only if none of its scenarios violates it.
-  const undecided = scenarioCounts(specs.filter(({ outcome }) => outcome === 'inconclusive')).fails;
   const parts = [
-    fails === undecided ? [] : counted(fails - undecided, 'fails', 'fail'),
-    undecided === 0 ? [] : `${undecided} inconclusive`,
-    holds === 0 ? [] : counted(holds, 'holds', 'hold'),
-    notReached === 0 ? [] : `${notReached} not reached`,
-  ];
+    counted(fails, 'fails', 'fail'),
+    `${inconclusive} inconclusive`,
+    counted(holds, 'holds', 'hold'),
+    `${notReached} not reached`,
+  ].filter((part) => !part.startsWith('0 '));
   const rest = notPlayed === 0 ? '' : `; ${notPlayed} more not played`;
-  return `${counted(total, 'scenario')}: ${parts.flat().join(', ')}${rest}`;
+  return `${counted(total, 'scenario')}: ${parts.join(', ')}${rest}`;
 }
 
 const VARIED_TEXTS = {
@@ -75,10 +84,11 @@ export const isUnfinished = ({ finding }: SpecVerdict): boolean => finding?.kind
 export const isSkippedAfterViolation = (spec: SpecVerdict, run: RunVerdict): boolean =>
   isUnfinished(spec) && run.outcome === 'violates';
 
-/** Which scenario the causes of a verdict come from. Undefined unless it is a failure among several scenarios. */
+/** Which scenario the causes of a verdict come from. Undefined unless it is one of several, and did not pass. */
 export function failingScenarioText(spec: SpecVerdict): string | undefined {
-  const { total, fails } = scenarioCounts([spec]);
-  if (total <= 1 || fails === 0) return undefined;
-  // The other scenarios may fail for other causes.
-  return fails === 1 ? `1 of ${total} scenarios` : `smallest of ${fails} failures`;
+  const { total, fails, inconclusive } = scenarioCounts([spec]);
+  const [count, noun] = spec.outcome === 'violates' ? [fails, 'failures'] : [inconclusive, 'inconclusive scenarios'];
+  if (total <= 1 || count === 0) return undefined;
+  // The other scenarios may have other causes.
+  return count === 1 ? `1 of ${total} scenarios` : `smallest of ${count} ${noun}`;
 }

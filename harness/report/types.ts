@@ -161,8 +161,8 @@ export interface FuzzedScenarios {
   readonly fixedTiming?: string | undefined;
 }
 
-/** What one scenario says about a diagram. */
-export type RunResult = 'holds' | 'fails' | 'not reached';
+/** What one scenario says about a diagram. It is `not reached` if the diagram's flow did not start in it. */
+export type RunResult = 'holds' | 'fails' | 'inconclusive' | 'not reached';
 
 /** The scenarios that were played for one diagram, by operation, replica count and schedule. */
 export interface RunGrid {
@@ -187,6 +187,8 @@ export interface GridCell {
   /** The heading of its column, such as `slow Docker → Kubelet`. Cells with the same schedule share a column. */
   readonly schedule: string;
   readonly result: RunResult;
+  /** For a scenario that was played more than once: how many of its plays failed. */
+  readonly plays?: { readonly failed: number; readonly total: number } | undefined;
   /** The diagram's verdict on this scenario alone, checked with `timelines: true`. The square opens its runs. */
   readonly verdict?: SpecVerdict | undefined;
   /** The shell command that plays this scenario again. */

@@ -52,11 +52,11 @@ together('a diagram that always fails is reported first, and the rest of its gri
   const { code, json, markdown, junit, printedAfter, creations } = await grid(HASTY, BIND, START, '--json');
   const [bind, start] = json().specs;
   expect([code, bind?.outcome, start?.outcome]).toEqual([1, 'conforms', 'violates']);
-  expect(start?.scenarios).toEqual({ fails: 6, holds: 0, notReached: 1, notPlayed: expect.any(Number) });
+  expect(start?.scenarios).toEqual({ fails: 6, holds: 1, notReached: 0, notPlayed: expect.any(Number) });
   expect(start?.scenarios?.notPlayed).toBeGreaterThan(18);
   expect(bind?.scenarios).not.toHaveProperty('notPlayed');
   expect(markdown).toMatch(/^### .* \d+ more not played/m);
-  expect(junit).toMatch(/6 fail, 1 not reached; \d+ more not played/);
+  expect(junit).toMatch(/6 fail, 1 holds; \d+ more not played/);
 
   const verdictAfter = printedAfter(/✗ violates +start\.mmd/)!;
   expect(printedAfter(/first failure: .*start\.mmd.*replicas: 2.*docker run/)).toBeLessThan(verdictAfter);

@@ -45,7 +45,7 @@ export async function sumUp<Of extends AnyScenario>(filled: Filled<Of>, workload
     skipped,
     rows: rows.map((row) => ({
       ...row,
-      cells: row.cells.map((cell) => ({ ...cell, result: resultOf(cell, violation) })),
+      cells: row.cells.map((cell) => ({ ...cell, result: resultOf(cell) })),
     })),
   };
   if (smallest === undefined) return { ...result, summary: 'no scenario contradicts the diagram' };

@@ -3,7 +3,7 @@ import type { Violation } from '../../core/verdict/index.ts';
 import type { Plan, Trial } from './plan.ts';
 import { slowRoute } from './schedules.ts';
 import { bySize } from './smallest.ts';
-import { resultOf } from './sometimes.ts';
+import { resultAtArrow } from './sometimes.ts';
 import type { Square } from './types.ts';
 import { hasFailed } from './verdicts.ts';
 
@@ -13,7 +13,7 @@ export function isHopeless({ own }: Plan): boolean {
   // Each scenario that lacks a message costs a server's whole time limit, and delays would not explain it.
   if (!failures.every(raceIn)) return true;
   const [race] = failures.map(raceIn);
-  return race !== undefined && own.every(({ cell }) => resultOf(cell, race) !== 'holds');
+  return race !== undefined && own.every(({ cell }) => resultAtArrow(cell, race) !== 'holds');
 }
 
 /** The smallest failure with its early message delayed. If that holds, both orders happen, and a `par` is suggested. */

@@ -3,10 +3,17 @@ import { groupBy } from '../../core/base/collections/index.ts';
 import { type Violation, hasNote } from '../../core/verdict/index.ts';
 import type { RunResult } from '../../report/index.ts';
 import type { AnyCell, AnyScenario, Row } from './types.ts';
-import { hasFailed } from './verdicts.ts';
+import { hasFailed, isViolation } from './verdicts.ts';
+
+/** The result that a scenario's square shows, and that every total counts. */
+export function resultOf(cell: AnyCell): RunResult {
+  if (isViolation(cell)) return 'fails';
+  if (hasFailed(cell)) return 'inconclusive';
+  return cell.verdict.outcome === 'conforms' ? 'holds' : 'not reached';
+}
 
 /** A scenario that was excused before it got to the violated arrow, such as one without pods, does not speak for the diagram. */
-export function resultOf(cell: AnyCell, violation: Violation | undefined): RunResult {
+export function resultAtArrow(cell: AnyCell, violation: Violation | undefined): RunResult {
   const { verdict } = cell;
   if (hasFailed(cell)) return 'fails';
   if (hasNote(verdict, 'uncounted-replicas')) return 'not reached';
@@ -21,7 +28,7 @@ export function whereItHolds(
   failsAgain = true,
 ): string {
   const count = (own: readonly Row<AnyScenario>[], result: RunResult): number =>
-    own.flatMap(({ cells }) => cells).filter((cell) => resultOf(cell, violation) === result).length;
+    own.flatMap(({ cells }) => cells).filter((cell) => resultAtArrow(cell, violation) === result).length;
   const holding = rows.filter((row) => count([row], 'holds') > 0);
   const failing = rows.filter((row) => count([row], 'fails') > 0);
   if (holding.length === 0) return 'fails in every scenario that gets this far';

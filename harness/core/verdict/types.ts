@@ -323,6 +323,8 @@ export interface SpecVerdict {
   readonly scenarios?: {
     readonly holds: number;
     readonly fails: number;
+    /** Those that neither hold nor violate. Absent if there are none. */
+    readonly inconclusive?: number;
     readonly notReached: number;
     /** Those that were left out, because they could not change a failure. The other counts do not include them. */
     readonly notPlayed?: number;

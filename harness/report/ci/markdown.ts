@@ -125,10 +125,10 @@ const INSTANCE_COLUMNS: CountColumns = {
 };
 
 const SCENARIO_COLUMNS: CountColumns = {
-  headings: ['Scenarios', 'Fail', 'Hold', 'Not reached'],
+  headings: ['Scenarios', 'Fail', 'Inconclusive', 'Hold', 'Not reached'],
   cellsOf(spec) {
-    const { total, fails, holds, notReached } = scenarioCounts([spec]);
-    return [total, fails, holds, notReached];
+    const { total, fails, inconclusive, holds, notReached } = scenarioCounts([spec]);
+    return [total, fails, inconclusive, holds, notReached];
   },
 };
 

@@ -8,7 +8,7 @@ import { RESULT_LOOKS } from './scenario-banner.ts';
 type GridRow = RunGrid['rows'][number];
 
 const OPERATIONS_MAX = 4;
-const WORST_FIRST: readonly RunResult[] = ['fails', 'holds', 'not reached'];
+const WORST_FIRST: readonly RunResult[] = ['fails', 'inconclusive', 'holds', 'not reached'];
 
 const rankOf = (rows: readonly GridRow[]): number =>
   Math.min(...rows.flatMap(({ cells }) => cells.map(({ result }) => WORST_FIRST.indexOf(result))));

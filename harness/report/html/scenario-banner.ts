@@ -9,6 +9,7 @@ import { unpackText, type PageScenario, type Tables } from './model.ts';
 export const RESULT_LOOKS: Readonly<Record<RunResult, { readonly glyph: string; readonly tone: Tone }>> = {
   holds: { glyph: '✓', tone: 'ok' },
   fails: { glyph: '✗', tone: 'bad' },
+  inconclusive: { glyph: '?', tone: 'warn' },
   'not reached': { glyph: '–', tone: 'quiet' },
 };
 
