@@ -1,6 +1,7 @@
 export { firstText, mergeAttributes, secondWord, allTexts, unqualified, urlParts } from './attributes.ts';
 export type { Convention, Effect, Attributes } from './convention.ts';
 export { effectOf } from './effect.ts';
+export { suppliedFields } from './fields.ts';
 export { GRPC_STATUS_KEYS, grpcStatusOf, GRPC_STATUS_NAMES } from './grpc-status.ts';
 export { conventionOf, registerConventions } from './lookup.ts';
 export { memoize, memoizeShared, sharedLike, memoizeSharedPair } from './memoize.ts';

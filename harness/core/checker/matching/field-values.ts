@@ -1,6 +1,7 @@
 /** Reads the fields that a diagram names from events, and compares their values. */
 import { foldValueName, splitCall, unquoted, withoutDoubtMark, type Comparison } from '../../contract/index.ts';
 import { getOrCompute } from '../../base/collections/index.ts';
+import { suppliedFields } from '../../operations/index.ts';
 import { quoteLargeIntegers, type Attribute, type TraceEvent } from '../../trace/index.ts';
 import { BoundedMap } from '../base/bounded-map.ts';
 import { areEqual, isInDoubt, order, sizeOf, textOf } from './numbers.ts';
@@ -49,14 +50,19 @@ export class Fields {
     return this.#lookUp(attribute).some((field) => field !== NO_FIELD);
   }
 
-  /** A named argument in the event's text wins over an attribute, and that over the last part of a nested one. */
-  read({ attributes = {}, label, status }: TraceEvent): FieldValues {
+  /**
+   * A named argument in the event's text wins over an attribute, and that over the last part of a nested one. The label
+   * and the status of a span are generated, so they are no fields.
+   */
+  read(event: TraceEvent): FieldValues {
+    const { label, status, span } = event;
+    const attributes = suppliedFields(event);
     const values: FieldValues = [];
-    if (status !== undefined && this.#status !== NO_FIELD) values[this.#status] = status;
+    if (status !== undefined && this.#status !== NO_FIELD && span === undefined) values[this.#status] = status;
     this.#readAttributes(attributes, values);
     if (this.#status !== NO_FIELD) values[this.#status] ??= attributes['status.text'];
     for (const { field, list, member } of this.#members) values[field] ??= membersOf(values[list], member);
-    if (label.endsWith(')')) this.#readArguments(label, values);
+    if (label.endsWith(')') && span === undefined) this.#readArguments(label, values);
     return values;
   }
 
@@ -79,10 +85,9 @@ export class Fields {
 
   #lookUp(name: string): readonly [number, number] {
     const numberOf = (text: string): number => this.#numbers.get(foldValueName(text)) ?? NO_FIELD;
-    return getOrCompute(this.#attributes, name, () => [
-      numberOf(name),
-      numberOf(name.slice(name.lastIndexOf('.') + 1)),
-    ]);
+    const ofLast = (parts: number): number => numberOf(name.split('.').slice(-parts).join(''));
+    // `app.order.id` is `orderId`, and otherwise `id`.
+    return getOrCompute(this.#attributes, name, () => [numberOf(name), ofLast(ofLast(2) === NO_FIELD ? 1 : 2)]);
   }
 }
 
