@@ -24,6 +24,7 @@ import { Warnings } from './checker/summary/counted.ts';
 import type { Findings } from './checker/summary/findings.ts';
 import { withRelayHops } from './checker/summary/relay-hops.ts';
 import { applyValues, withValueFindings } from './checker/values/in-memory.ts';
+import { applyOperationValues } from './checker/values/operations.ts';
 import type { FoundRuns, Source } from './source.ts';
 
 /** Checks a prepared trace that is in memory. */
@@ -59,6 +60,15 @@ export function findingsOfTrace(drawn: Contract, trace: Trace, source: Source, o
   const plan = source.plan(values.contract, withKinds);
   const runs = source.findRuns(plan, withKinds.events, options.orderStatesMax);
 
+  return withValueFindings(findingsOfRuns(runs, trace, options), values, trace.events);
+}
+
+/** The results for the runs that a source has found. */
+export function findingsOfRuns(found: FoundRuns, trace: Trace, options: CheckOptions): Findings {
+  // A span has fields only once its source has said which arrow it is.
+  const values = applyOperationValues(found.plan.contract, found.events);
+  const runs = { ...found, plan: { ...found.plan, contract: values.contract }, events: values.events };
+
   // 4. Only this step checks order, counts, branches and `break`. Its folders are in checker/.
   //    - matching/ lists the arrows that each event matches, without regard to order.
   //    - The quick monitor (monitor/quick-monitor.ts) follows the likeliest reading of a run, and may accept it.
@@ -69,7 +79,7 @@ export function findingsOfTrace(drawn: Contract, trace: Trace, source: Source, o
   const findings = monitorRuns(runs, trace, options);
 
   // 5. The rules that the diagram states in words compare the runs. A value that could not be compared is a finding too.
-  return withValueFindings(withRules(findings, trace), values, trace.events);
+  return withValueFindings(withRules(findings, trace), values, found.events);
 }
 
 /** The source of native and plain events, which say themselves what they belong to: by a key, a trace ID or a parent. */

@@ -32,8 +32,9 @@ import { drawnIndex } from './drawn-index.ts';
 import { LatestTimes } from './latest-times.ts';
 import type { PartitionOptions } from '../core/checker/in-memory/options.ts';
 import { PartitionChecker, type IndexedInput } from './partition-checker.ts';
-import { listOf } from '../core/checker/values/in-memory.ts';
-import { indexOfReading, resultByValues, traceOfIndex } from './values.ts';
+import { eventsOf, listOf } from '../core/checker/values/in-memory.ts';
+import { asOperations, operationsOf, suppliesFields } from '../core/checker/values/operations.ts';
+import { indexOfReading, projectionOfMarks, resultByValues, traceOfIndex } from './values.ts';
 import { VariantCache } from './variants.ts';
 
 type TraceFacts = Omit<Trace, 'events'>;
@@ -78,12 +79,16 @@ export class ContractChecker {
   readonly #caches = new Map<string, Caches>();
   #plan: CheckPlan;
   #planKey = '';
+  /** The fields that the spans of earlier batches had, as in `ValuePlan.found`. */
+  #fields: readonly string[] = [];
+  #hasCheckedSpans = false;
+  #hasOutdatedFields = false;
   #latestTimes = new LatestTimes();
 
-  constructor(contract: Contract, options: PartitionOptions) {
+  constructor(contract: Contract, options: PartitionOptions, projection = projectionOf([contract])) {
     this.#contract = contract;
     this.#options = options;
-    this.#projection = projectionOf([contract]);
+    this.#projection = projection;
     this.#plan = planCheck(contract, { events: [] });
   }
 
@@ -104,6 +109,11 @@ export class ContractChecker {
   /** Whether a deadline was measured before the end of the trace was known. Checking all batches again corrects that. */
   get hasOutdatedDeadlines(): boolean {
     return this.#latestTimes.isOutdated;
+  }
+
+  /** Whether spans had a field that those of an earlier batch lacked. Checking all batches again compares it there too. */
+  get hasOutdatedFields(): boolean {
+    return this.#hasOutdatedFields;
   }
 
   /** Updates the plan for further events. A trace whose shape was observed before adds nothing. */
@@ -171,7 +181,8 @@ export class ContractChecker {
     if (spans === null)
       builder.add(this.#checkEvents(withDrawnKinds(contract, batch), { earlier: builder }, batch, variants));
     else {
-      const routed = router.route(batch.traces, this.#reusableOutcomes(earlier, isAligned));
+      const hasValues = this.#fields.length > 0 || suppliesFields(contract, batch.events);
+      const routed = router.route(batch.traces, hasValues ? [] : this.#reusableOutcomes(earlier, isAligned));
       const { prepared, repeats } = routed;
       for (const warning of prepared.warnings.list) builder.count('warnings', warning.key, warning, warning.count);
       const input = {
@@ -179,15 +190,42 @@ export class ContractChecker {
         earlier,
         hasParents: repeats.length > 0 && hasParents(batch.events),
       };
-      const isEmpty = prepared.events.length === 0;
-      addWithRepeats(
-        builder,
-        contract,
-        isEmpty ? emptyResult() : this.#checkEvents(prepared, input, batch, variants),
-        routed,
-      );
+      const byValues = hasValues ? this.#checkOperations(prepared, input, batch) : undefined;
+      addWithRepeats(builder, contract, byValues ?? this.#checkSome(prepared, input, batch, variants), routed);
+      this.#hasCheckedSpans = true;
     }
     this.#addFacts(batch, builder);
+  }
+
+  #checkSome(
+    prepared: Pick<Trace, 'events'>,
+    input: Omit<Indexed, 'classes'>,
+    facts: TraceFacts,
+    cache: VariantCache,
+  ): PartitionResult {
+    return prepared.events.length === 0 ? emptyResult() : this.#checkEvents(prepared, input, facts, cache);
+  }
+
+  /** The result for spans with the drawn values. Undefined if no value applies. */
+  #checkOperations(
+    { events }: Prepared,
+    input: Omit<Indexed, 'classes'>,
+    facts: TraceFacts,
+  ): PartitionResult | undefined {
+    const { contract } = this.plan;
+    const operations = operationsOf(contract, events, this.#fields);
+    return resultByValues(
+      asOperations(contract),
+      () => operations,
+      (reading) => {
+        const { found } = reading.plan;
+        this.#hasOutdatedFields ||= this.#hasCheckedSpans && found.some((one) => !this.#fields.includes(one));
+        this.#fields = found;
+        const checker = new ContractChecker(reading.contract, this.#options, projectionOfMarks(reading.contract));
+        checker.plan = { ...this.plan, contract: reading.contract };
+        return checker.#checkSome({ events: eventsOf(reading) }, input, facts, new VariantCache());
+      },
+    );
   }
 
   /** Adds what is needed to make the plan again, for a trace that was checked elsewhere. */

@@ -9,6 +9,7 @@ import { latenciesOf } from '../core/checker/summary/latencies.ts';
 import { isUndrawnWrite, undrawnWriteKey, undrawnWriteOf } from '../core/checker/summary/undrawn-writes.ts';
 import type { Contract } from '../core/contract/index.ts';
 import type { Trace } from '../core/trace/index.ts';
+import { isOfSpans } from '../sources/index.ts';
 import { ContractChecker } from './contract-checker.ts';
 import { withoutValueMarks } from './values.ts';
 import { suspicionIn } from './trace-tables.ts';
@@ -31,8 +32,10 @@ export function resultOfFindings(
     new ContractChecker(contract, options).addPlan(trace, builder);
     return builder.build();
   }
-  new ContractChecker(findings.contract, options).addPlan({ ...trace, events: findings.trace.events }, builder);
-  builder.count('values', JSON.stringify(valuePlan), valuePlan);
+  const isOfOperations = isOfSpans(trace);
+  if (isOfOperations) new ContractChecker(contract, options).addPlan(trace, builder);
+  else new ContractChecker(findings.contract, options).addPlan({ ...trace, events: findings.trace.events }, builder);
+  builder.count(isOfOperations ? 'spanValues' : 'values', JSON.stringify(valuePlan), valuePlan);
   const result = builder.build();
   return { ...result, tables: withoutValueMarks(result.tables) };
 }

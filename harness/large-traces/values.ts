@@ -6,7 +6,7 @@ import { readByValues, type ValueReading } from '../core/checker/values/read-by-
 import type { ValueTrace } from '../core/checker/values/survey.ts';
 import { isMark, isValueMark } from '../core/checker/matching/value-marks.ts';
 import { checkedMarksOf } from '../core/checker/monitor/values/run-values.ts';
-import { indexMarked, type TraceIndex } from './indexing/index.ts';
+import { indexMarked, type Projection, type TraceIndex } from './indexing/index.ts';
 import { fieldsInWords, projectionOf } from './partition/projection.ts';
 
 /** The result of `check` for the trace as its values read it. Undefined if no value applies. */
@@ -22,7 +22,7 @@ export function resultByValues(
   const { warnings, limit } = reading.leftOut();
   const builder = new ResultBuilder(true);
   builder.add({ ...result, tables: withoutValueMarks(result.tables) });
-  builder.count('values', JSON.stringify(plan), plan);
+  builder.count(contract.valueSettings?.isOfOperations === true ? 'spanValues' : 'values', JSON.stringify(plan), plan);
   for (const warning of warnings) builder.count('warnings', warning.key, warning, warning.count);
   if (limit !== undefined) builder.addReason(limit);
   builder.count(
@@ -50,12 +50,16 @@ export const traceOfIndex = (index: TraceIndex): ValueTrace => ({
   },
 });
 
-/** The index of a reading's events. A value that a condition or expression uses is part of an event's shape. */
-export function indexOfReading(recorded: TraceIndex, { contract, forEach }: ValueReading): TraceIndex {
+/** The index of a reading's events. */
+export const indexOfReading = (recorded: TraceIndex, { contract, forEach }: ValueReading): TraceIndex =>
+  indexMarked(recorded, projectionOfMarks(contract), forEach);
+
+/** A value that a condition or expression uses is part of an event's shape. */
+export function projectionOfMarks(contract: Contract): Projection {
   const projection = projectionOf([contract]);
   const isMatched = (name: string): boolean =>
     projection.isMatched(name) || checkedMarksOf(contract).computed.includes(name);
   const isKept = (name: string): boolean =>
     !isMatched(name) && (isMark(name) || fieldsInWords(contract).some((fields) => fields.isRead(name)));
-  return indexMarked(recorded, { ...projection, isMatched, isKept }, forEach);
+  return { ...projection, isMatched, isKept };
 }

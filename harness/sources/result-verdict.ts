@@ -2,6 +2,7 @@ import type { PartitionResult } from '../core/checker/results/partition-result.t
 import { firsts, verdictOfPlanned } from '../core/checker/results/result-verdict.ts';
 import type { SpecVerdict } from '../core/verdict/index.ts';
 import type { Contract } from '../core/contract/index.ts';
+import { asOperations } from '../core/checker/values/operations.ts';
 import { withValuePlans } from '../core/checker/values/value-plan.ts';
 import { planFitted } from './choose-source.ts';
 import { TRACE_SOURCES } from './table.ts';
@@ -11,11 +12,12 @@ import { TRACE_SOURCES } from './table.ts';
  * over all partitions.
  */
 export function verdictOfResult(contract: Contract, result: PartitionResult): SpecVerdict {
-  const { layers, planned, unobservable, values } = result.tables;
+  const { layers, planned, unobservable, values, spanValues } = result.tables;
   if (layers !== undefined) return TRACE_SOURCES.calls().verdictOfCalls(contract, result);
   const plan = planFitted(withValuePlans(contract, firsts(values)), {
     events: firsts(planned),
     unobservable: firsts(unobservable),
   });
-  return verdictOfPlanned(plan.contract, result);
+  const checked = spanValues && withValuePlans(asOperations(plan.contract), firsts(spanValues));
+  return verdictOfPlanned(checked ?? plan.contract, result);
 }

@@ -51,7 +51,7 @@ export { readLoopLabel } from './patterns/loop-label.ts';
 export { readPattern } from './patterns/pattern.ts';
 export { readFunction, stringsIn, type WrittenCall } from './patterns/written-call.ts';
 export { findRequest, readRequestLine } from './patterns/request-line.ts';
-export { isGenericName } from './compile/shared-placeholders.ts';
+export { isGenericName } from './patterns/generic-names.ts';
 export { capturesOf, matchDrawnText, Parameters } from './patterns/placeholders.ts';
 export { findCommand, statedCommand, statedRequest } from './patterns/stated-operation.ts';
 export { printSegment } from './patterns/segments.ts';
@@ -90,6 +90,7 @@ export { exampleCandidates, examplesEntry } from './replicas/examples.ts';
 export { forbiddenRule } from './patterns/event-pattern.ts';
 export { forParts, partsOf, type Part } from './parts.ts';
 export type * from './values/types.ts';
+export { claimsOf } from './values/claims.ts';
 export { drawnValuesOf } from './values/drawn-values.ts';
 export {
   CONSTANT,

@@ -5,6 +5,7 @@ import {
   matchTemplate,
   readRequestLine,
   type Contract,
+  type ContractMessage,
   type Matcher,
   type PlaceholderUse,
   type SharedPlaceholder,
@@ -72,6 +73,16 @@ const readersOf = perContract(({ placeholders = [], messages }) => {
   );
   return groupBy(readers, ({ message }) => message);
 });
+
+/** The value that an event has in the place of a label's `{name}`, unless it hides it. */
+export function placeholderText(
+  name: string,
+  { index, match }: ContractMessage,
+  event: TraceEvent,
+): string | undefined {
+  const text = readerOf(name, { message: index }, match)(event);
+  return text === undefined || isHidden(text) ? undefined : decoded(text);
+}
 
 function readerOf(name: string, { query, field, expression }: PlaceholderUse, match: Matcher): Reader {
   const { template } = match;

@@ -1,7 +1,7 @@
 /** The attributes that an event gets from its values. The matcher and the monitor read them, and no verdict shows them. */
 import type { QuotedEvent } from '../../verdict/index.ts';
 import { isCustomSecretName, isSecretName, MASK } from '../../base/secrets/index.ts';
-import { splitCall, withoutRemark } from '../../contract/index.ts';
+import { foldValueName, splitCall, withoutRemark, type Contract } from '../../contract/index.ts';
 import type { Attribute, TraceEvent } from '../../trace/index.ts';
 
 const PREFIX = 'asdrawn_';
@@ -38,6 +38,10 @@ export function showValue(field: string, value: Attribute): string {
   return text.length > VALUE_CHARS_SHOWN ? `${text.slice(0, VALUE_CHARS_SHOWN)}…` : text;
 }
 
+/** Like `showValue`, for a field that `contract` compares. A drawn `number` does not allow showing `card.number`. */
+export const showDrawn = ({ values }: Contract, names: string, value: Attribute): string =>
+  values?.hidden.some((field) => foldValueName(names).includes(field)) === true ? MASK : showValue(names, value);
+
 /** The fields of an event that marks replace, as they were recorded, and its label with the values of the drawn fields. */
 export function withoutMarks(event: TraceEvent): Pick<QuotedEvent, 'traceId' | 'attributes' | 'shown'> {
   const { label, traceId, attributes = {} } = event;
@@ -52,6 +56,7 @@ export function withoutMarks(event: TraceEvent): Pick<QuotedEvent, 'traceId' | '
   return {
     ...(recorded !== undefined && { traceId: String(recorded) }),
     attributes: Object.fromEntries(entries.filter(([name]) => !isMark(name))),
-    ...(drawn.length > 0 && { shown: `${splitCall(label)?.type ?? withoutRemark(label)}(${drawn.join(', ')})` }),
+    ...(drawn.length > 0 &&
+      event.span === undefined && { shown: `${splitCall(label)?.type ?? withoutRemark(label)}(${drawn.join(', ')})` }),
   };
 }

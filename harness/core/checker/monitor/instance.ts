@@ -31,8 +31,8 @@ const stoppedEarly = ({ reason, violations }: InstanceVerdict): boolean =>
 
 function decideInstance(context: InstanceContext): InstanceVerdict[] {
   if (hasFanOuts(context.machine.contract)) return commit(context, search(context));
-  // Spans, calls and Kubernetes objects record their links and runs, which leaves nothing to search.
-  if (context.facts.search === undefined) return monitorInstance(context);
+  // Spans, calls and Kubernetes objects record their links and runs, which leaves only conditions and lists to search.
+  if (context.facts.search === undefined && !needsSearch(context.machine.contract)) return monitorInstance(context);
   const quick = draftOf(context, monitorInstance);
   if (isAccepted(context, quick) || dependsOnOrder(context, quick)) return quick.commit();
   const searched = search(context);

@@ -30,6 +30,8 @@ export interface Items {
   readonly planned: SourcedEvent;
   /** How the values of the events were used. */
   readonly values: ValuePlan;
+  /** The same for spans, whose values apply to the contract of the `CheckPlan`. */
+  readonly spanValues: ValuePlan;
   readonly unobservable: { readonly participant: string; readonly reason: string };
   readonly matched: MatchedExample;
   readonly unmatched: SourcedEvent;

@@ -40,6 +40,7 @@ import { isUndrawnWrite, listUndrawnWrites, undrawnWriteOf } from './undrawn-wri
 import { allowForUnknownMembers } from './unknown-members.ts';
 import { unknownNameWarnings } from './unknown-names.ts';
 import { UNMATCHED_ROWS } from './unmatched.ts';
+import { unsuppliedNotes } from './unsupplied-fields.ts';
 import { untestedNotes } from './untested-arrows.ts';
 import { hasUnsettledEntry, unreadNotes, unsettledNotes } from './unsettled.ts';
 import { adviceOn, neverSeenNotes, uncheckedIn } from './warnings.ts';
@@ -138,6 +139,7 @@ export function assemble(
     ...unseenArrowNotes(findings, verdict),
     ...mistypedRuleNotes(findings),
     ...unreadTextNotes(findings, verdict, isVacuous),
+    ...(isOfCalls ? [] : unsuppliedNotes(findings, verdict)),
     ...repeatedIdNotes(contract, instances),
     ...(findings.counted ?? []).map(countedNote),
     ...asNotes('advice', clockWarnings(contract, latencies)),

@@ -49,7 +49,7 @@ export function unreadConditionNotes(
   const conditions = uncheckedTexts.filter(({ kind }) => kind === 'condition');
   if (conditions.length === 0 || (contract.flow ?? contract.isOfControlPlane) !== undefined) return [];
   const fields = conditionFieldsOf(contract);
-  const values = inside.flatMap(({ sourced: { event } }) => (event.span === undefined ? [fields.read(event)] : []));
+  const values = inside.map(({ sourced }) => fields.read(sourced.event));
   const typeOf = (word: string): string | undefined =>
     TYPES.find((type) => values.some((one) => typeOfValue(one[fields.numberOf(word)]) === type));
   return conditions.flatMap((condition): Note[] => {

@@ -38,6 +38,9 @@ export interface EventValues {
   readonly values: FieldValues;
 }
 
+/** How the labels see an operation, whose source has already said which arrows it may be. */
+export type OperationValues = (event: TraceEvent) => Pick<EventValues, 'typed' | 'values'> & Pick<Route, 'others'>;
+
 interface Route {
   readonly typed: readonly number[];
   readonly others: readonly number[];
@@ -47,6 +50,7 @@ interface Route {
 
 const ROUTES_CACHED_MAX = 10_000;
 const OUTSIDE: EventValues = { typed: [], messages: [], values: [] };
+const NO_OPERATION: OperationValues = () => ({ ...OUTSIDE, others: [] });
 
 /** If both `PutItem(n)` and `PUT_ITEM(n)` are drawn, an event with one of those names is not the other. */
 function withoutOtherSpellings(calls: readonly [number, DrawnCall][], type: string): readonly [number, DrawnCall][] {
@@ -69,9 +73,16 @@ export class ValueReader {
   readonly #only: ReturnType<typeof testOf>;
   readonly #routes = new BoundedMap<Route>(ROUTES_CACHED_MAX);
   readonly #isCacheable: boolean;
+  readonly #operationOf: OperationValues;
 
   /** `contract` has the members of the trace. A constant is tested only if `hasField`. */
-  constructor(drawn: Contract, contract: Contract, hasField: (message: number, field: string) => boolean) {
+  constructor(
+    drawn: Contract,
+    contract: Contract,
+    hasField: (message: number, field: string) => boolean,
+    operationOf = NO_OPERATION,
+  ) {
+    this.#operationOf = operationOf;
     this.fields = fieldsOf(drawn);
     this.#contract = contract;
     this.#calls = drawnValuesOf(drawn).calls;
@@ -82,13 +93,20 @@ export class ValueReader {
   }
 
   read(event: TraceEvent): EventValues {
-    if (event.span !== undefined || this.#only?.(event) === false) return OUTSIDE;
+    if (event.span !== undefined) return this.#readOperation(event);
+    if (this.#only?.(event) === false) return OUTSIDE;
     const call = event.label.endsWith(')') ? splitCall(event.label) : undefined;
     const { typed, others, all, hasConstants } = this.#routeOf(event, call?.type ?? event.label);
     const values = this.fields.read(event);
     if (call !== undefined) this.#readText(typed, call.texts, values);
     if (!hasConstants) return { typed, messages: all, values };
     const fitting = typed.filter((message) => this.#hasConstants(message, values, call?.texts ?? []));
+    return { typed, messages: [...fitting, ...others], values };
+  }
+
+  #readOperation(event: TraceEvent): EventValues {
+    const { typed, others, values } = this.#operationOf(event);
+    const fitting = typed.filter((message) => this.#hasConstants(message, values, []));
     return { typed, messages: [...fitting, ...others], values };
   }
 

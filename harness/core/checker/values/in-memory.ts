@@ -14,8 +14,12 @@ export interface WithValues {
 }
 
 /** Applies the values that the diagram draws and the events have. */
-export function applyValues(contract: Contract, events: readonly SourcedEvent[]): WithValues {
-  const reading = readByValues(contract, () => listOf(events));
+export function applyValues(
+  contract: Contract,
+  events: readonly SourcedEvent[],
+  trace = (): ValueTrace => listOf(events),
+): WithValues {
+  const reading = readByValues(contract, trace);
   return reading === undefined
     ? { contract, events }
     : { contract: reading.contract, events: eventsOf(reading), reading };
@@ -48,7 +52,8 @@ export const listOf = (events: readonly SourcedEvent[]): ValueTrace => ({
   },
 });
 
-function eventsOf({ forEach }: ValueReading): readonly SourcedEvent[] {
+/** The events that a reading has marked. */
+export function eventsOf({ forEach }: ValueReading): readonly SourcedEvent[] {
   const events: SourcedEvent[] = [];
   forEach((sourced) => events.push(sourced));
   return events;

@@ -8,7 +8,7 @@ import type { EventList, EventValues, ValueReader } from './event-values.ts';
 import { isTooLong } from '../matching/field-values.ts';
 import { isInDoubt } from '../matching/numbers.ts';
 import { deliveredEvent } from './first-delivery.ts';
-import { MESSAGES_MARK, RUN_MARK, showValue, TRACE_MARK, valueMark } from '../matching/value-marks.ts';
+import { MESSAGES_MARK, RUN_MARK, showDrawn, TRACE_MARK, valueMark } from '../matching/value-marks.ts';
 import type { Place, Placement } from './run-finder.ts';
 import { keyOfRun, type RunName } from './run-table.ts';
 import { measuredFieldsOf } from './measured-fields.ts';
@@ -26,6 +26,8 @@ export type Take = (sourced: SourcedEvent) => void;
 
 interface Marking {
   readonly contract: Contract;
+  /** The contract with its values, which says whether they may be shown. */
+  readonly shown: Contract;
   readonly rules: ValueRules;
   readonly reader: ValueReader;
 }
@@ -39,6 +41,7 @@ interface MarkedField {
 
 export class EventMarker {
   readonly #contract: Contract;
+  readonly #shown: Contract;
   readonly #reader: ValueReader;
   readonly #placement: Placement | undefined;
   readonly #omissions: Omissions;
@@ -48,9 +51,10 @@ export class EventMarker {
   /** By message: the fields that it draws, and those that a condition reads from it. */
   readonly #fields: readonly (readonly MarkedField[])[];
 
-  constructor({ contract, rules, reader }: Marking, placement: Placement | undefined, omissions: Omissions) {
+  constructor({ contract, shown, rules, reader }: Marking, placement: Placement | undefined, omissions: Omissions) {
     this.#placement = placement;
     this.#contract = contract;
+    this.#shown = shown;
     this.#reader = reader;
     this.#omissions = omissions;
     this.#types = new Map(rules.calls.map(([message, { type }]) => [message, type]));
@@ -63,7 +67,9 @@ export class EventMarker {
     const drawn = rules.calls.flatMap(([message, call]) =>
       call.arguments.map(({ field = '' }) => ({ message, field })),
     );
-    const tested = rules.fragments.flatMap(({ values }) => values).flatMap(({ sources }) => sources.flat());
+    const tested = [...rules.fragments.flatMap(({ values }) => values), ...(rules.concurrent ?? [])].flatMap(
+      ({ sources }) => sources.flat(),
+    );
     const { fields } = reader;
     const measured = measuredFieldsOf(rules).map((field) => fields.numberOf(field));
     this.#fields = contract.messages.map(({ index }) =>
@@ -135,7 +141,7 @@ export class EventMarker {
     const { fields } = this.#reader;
     const shown = [...new Set(typed.flatMap((message) => this.#constants.get(message) ?? []))].flatMap((field) => {
       const value = values[fields.numberOf(field)];
-      return value === undefined ? [] : `${field}=${showValue(field, value)}`;
+      return value === undefined ? [] : `${field}=${showDrawn(this.#shown, field, value)}`;
     });
     return shown.length === 0 ? label : `${type}(${shown.join(', ')})`;
   }

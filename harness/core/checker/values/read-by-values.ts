@@ -23,7 +23,7 @@ import { keepsKey, overlapDoubt, rulesWith, withValues } from './value-plan.ts';
 import { carriedIds } from './carried-ids.ts';
 import { settlePlacement } from './unplaced-events.ts';
 import { earlierRunsOf } from './earlier-runs.ts';
-import { showValue } from '../matching/value-marks.ts';
+import { showDrawn } from '../matching/value-marks.ts';
 import { messageSubjects } from '../summary/arrow-names.ts';
 
 /** A trace as its values read it. */
@@ -104,6 +104,7 @@ function readingOf(survey: Survey): ValueReading {
     ...(placed && { ...doubtOfOwnIds(survey, placed), ...earlierRunsOf(survey, placed) }),
   };
   const { drawn, rules, events, examples } = survey;
+  const contract = withValues(drawn, plan);
   const warnings = new Warnings();
   for (const note of survey.notes) warnings.add(note);
   for (const note of placementNotes(drawn, placed)) warnings.add(note);
@@ -115,7 +116,7 @@ function readingOf(survey: Survey): ValueReading {
     inDoubt(field, value, sourced) {
       limit ??= {
         kind: 'unused-evidence',
-        text: `"${field}" is ${showValue(field, value)} in ${eventPlace(sourced)}, which has no certain size, so it was not compared; record a plain number such as 1250.5`,
+        text: `"${field}" is ${showDrawn(contract, field, value)} in ${eventPlace(sourced)}, which has no certain size, so it was not compared; record a plain number such as 1250.5`,
       };
     },
     tooLong(field, sourced) {
@@ -124,11 +125,11 @@ function readingOf(survey: Survey): ValueReading {
       );
     },
   };
-  const marker = new EventMarker(survey, placement, omissions);
+  const marker = new EventMarker({ ...survey, shown: contract }, placement, omissions);
   return {
     plan,
     contract: withMembers(
-      withValues(drawn, plan),
+      contract,
       examples.map((one) => marker.markType(one)),
     ),
     forEach: (take) => {

@@ -17,7 +17,7 @@ import { withMembers } from '../matching/members.ts';
 import { sizeOf } from '../matching/numbers.ts';
 import { withUsedTexts } from '../matching/used-texts.ts';
 import { nameCall } from '../monitor/values/run-values.ts';
-import { ValueReader, type EventList } from './event-values.ts';
+import { ValueReader, type EventList, type OperationValues } from './event-values.ts';
 import { withoutResends } from './resends.ts';
 import { fieldName, fieldTest } from './value-plan.ts';
 import type { Counted } from '../summary/counted.ts';
@@ -25,6 +25,10 @@ import type { Counted } from '../summary/counted.ts';
 /** A trace. `examples` has at least one event for each combination of names, label and attribute names. */
 export interface ValueTrace extends EventList {
   readonly examples: readonly SourcedEvent[];
+  /** Present if its events are operations. */
+  readonly operationOf?: OperationValues;
+  /** What is known about its fields beforehand, as in `ValuePlan.found`. */
+  readonly known?: ValuePlan['found'];
 }
 
 export interface Survey {
@@ -43,11 +47,12 @@ export interface Survey {
 
 /** Undefined if no value applies. */
 export function surveyOf(drawn: Contract, trace: ValueTrace): Survey | undefined {
-  const { examples } = trace;
+  const { examples, operationOf, known = [] } = trace;
   const contract = withUsedTexts(withMembers(drawn, examples), examples);
-  const unfiltered = new ValueReader(drawn, contract, () => false);
-  const { found: fields, hasTraceIds, typed } = fieldsFound(unfiltered, examples);
-  const words = wordsOf(drawn, fields);
+  const unfiltered = new ValueReader(drawn, contract, () => false, operationOf);
+  const { found: own, hasTraceIds, typed } = fieldsFound(unfiltered, examples);
+  const fields = [...new Set([...known, ...own])].sort();
+  const words = wordsOf(drawn, fields).filter(({ message, text }) => !known.includes(fieldName(message, text)));
   const constants = constantsAmong(words, unfiltered, trace);
   const others = words.filter((word) => !constants.includes(word));
   const variables = variablesAmong(others, unfiltered, examples);
@@ -67,7 +72,7 @@ export function surveyOf(drawn: Contract, trace: ValueTrace): Survey | undefined
   const rules = valueRulesOf(drawn, hasField);
   const allowsDuplicates = drawn.valueSettings?.allowsDuplicates === true && examples[0]?.event.span === undefined;
   if (rules.calls.length + rules.fragments.length === 0 && !allowsDuplicates) return undefined;
-  const reader = new ValueReader(drawn, contract, hasField);
+  const reader = new ValueReader(drawn, contract, hasField, operationOf);
   const events = allowsDuplicates ? withoutResends(contract, reader, trace) : trace;
   return {
     drawn,
@@ -78,7 +83,7 @@ export function surveyOf(drawn: Contract, trace: ValueTrace): Survey | undefined
     events,
     examples,
     hasTraceIds,
-    notes: [...unknownWords, ...absentArgumentNotes(drawn, contract, fields, typed)],
+    notes: [...unknownWords, ...(operationOf ? [] : absentArgumentNotes(drawn, contract, fields, typed))],
   };
 }
 
@@ -93,14 +98,14 @@ function fieldsFound(
   for (const { event } of examples) {
     const { typed, messages, values } = reader.read(event);
     const fields = reader.fields.names.filter((_, field) => values[field] !== undefined);
-    if (BY_PLACE.test(event.label)) fields.push(IN_TEXT);
+    if (event.span === undefined && BY_PLACE.test(event.label)) fields.push(IN_TEXT);
     for (const message of [...typed, ...messages])
       byMessage.set(message, new Set([...(byMessage.get(message) ?? []), ...fields]));
     for (const message of typed.filter((one) => reader.mayHaveRemark(one))) byMessage.get(message)?.add(HAS_TYPE);
     if (messages.length > 0) hasTraceIds &&= (event.traceId ?? event.parent ?? event.replyTo) !== undefined;
   }
   const found = [...byMessage].flatMap(([message, fields]) => [...fields].map((field) => fieldName(message, field)));
-  return { found: found.sort(), hasTraceIds, typed: [...byMessage.keys()] };
+  return { found, hasTraceIds, typed: [...byMessage.keys()] };
 }
 
 /** An argument that no event has is prose. One that only the events of other arrows have is missing here. */

@@ -1,6 +1,7 @@
 /** Compiles the values of a diagram, for one trace, to conditions, a key and placeholders. */
 import {
   allConstraints,
+  claimsOf,
   drawnValuesOf,
   foldValueName,
   readBranchStatus,
@@ -38,6 +39,9 @@ export function fieldTest(found: ValuePlan['found']): (message: number, field: s
 
 /** Says that the events of a first arrow carry an ID which only later arrows draw. */
 export const carriedName = (message: number, field: string): string => `${fieldName(message, field)} carried`;
+
+/** Says that some event has a field only as a part of a longer name. */
+export const hiddenName = (field: string): string => `${foldValueName(field)} hidden`;
 
 /** The rules for a trace with these fields. */
 export const rulesWith = (drawn: Contract, found: ValuePlan['found']): ValueRules =>
@@ -91,6 +95,10 @@ function variantOf(drawn: Contract, plan: ValuePlan): Contract {
       earlierRuns: plan.earlierRuns,
       doubt: plan.doubt,
       fields: fieldsOf(drawn).names,
+      hidden: fieldsOf(drawn)
+        .names.map(foldValueName)
+        .filter((field) => plan.found.includes(hiddenName(field))),
+      claims: claimsOf(drawn),
       constraints: allConstraints(rules).filter((one) => !(findsRuns && isServed(one))),
       fragments: rules.fragments,
     },
@@ -111,10 +119,13 @@ function withoutStatus(guard: Guard, { guards = [] }: Contract, { fragments }: V
 
 /** Whether the contract has a key of its own. One that was guessed from a `{name}` among the arguments is replaced. */
 export function keepsKey(contract: Contract, { calls }: ValueRules): boolean {
-  const { key, instance, binding } = contract;
+  const { key, instance, binding, valueSettings } = contract;
   const drawn = calls.length === 0 ? [] : [...drawnValuesOf(contract).calls.values()].flatMap((call) => call.arguments);
   const isArgument = (name: string): boolean => drawn.some((one) => one.kind === 'name' && one.name === name);
-  return instance !== undefined || key.some((name) => binding !== null || !isArgument(name));
+  return (
+    (instance ?? valueSettings?.isOfOperations) !== undefined ||
+    key.some((name) => binding !== null || !isArgument(name))
+  );
 }
 
 function keyOf(contract: Contract, rules: ValueRules, { runsBy }: ValuePlan): Partial<Contract> {

@@ -1,6 +1,7 @@
 /** Finds the placeholders that must have the same value on several arrows. */
 import { groupBy } from '../../base/collections/index.ts';
 import { type Diagram } from '../../diagram/index.ts';
+import { isGenericName } from '../patterns/generic-names.ts';
 import { quoted, suggest } from '../patterns/names.ts';
 import type { Parameters } from '../patterns/placeholders.ts';
 import { parametersIn } from '../patterns/segments.ts';
@@ -9,15 +10,6 @@ import { namesAmongArguments } from '../values/grammar.ts';
 import { scopedMessages } from '../walk-term.ts';
 import type { Sources } from './sources.ts';
 
-/**
- * Generic names, such as `{id}`, which say what kind of value it is but not what it identifies. They may end in a
- * number, because `record` writes `{id}` and `{id2}`.
- */
-const GENERIC =
-  /^(?:[a-z]|id|uuid|guid|pk|key|name|slug|path|type|value|param|token|hash|version|timestamp|page|cursor|offset|limit)\d*$/iu;
-
-/** Whether a placeholder with this name is too generic to compare: `{id}` on two arrows need not be the same ID. */
-export const isGenericName = (name: string): boolean => GENERIC.test(name);
 /**
  * Further names that are generic in drawn JSON, where they may describe a type (`string`) or any content (`payload`).
  */

@@ -12,6 +12,7 @@ import {
   readOperation,
   readSpacedCall,
 } from './grammar.ts';
+import { operationReader } from './operations.ts';
 import { isStemOf } from './stems.ts';
 import type { DrawnCall, ValueExpression } from './types.ts';
 
@@ -45,11 +46,13 @@ export function drawnValuesOf(contract: Contract): DrawnValues {
   });
 }
 
-function callsOf({ term, messages, drawn }: Contract): DrawnValues['calls'] {
+function callsOf(contract: Contract): DrawnValues['calls'] {
+  const { term, messages, drawn, valueSettings } = contract;
+  const read = valueSettings?.isOfOperations === true ? operationReader(contract) : callOf;
   const calls = new Map<number, DrawnCall>();
   const names = new Set<string>();
   for (const message of messagesIn(term).flatMap((index) => messages[index] ?? [])) {
-    const call = callOf(message, drawn[message.drawn]?.text ?? '', (name) => names.has(foldValueName(name)));
+    const call = read(message, drawn[message.drawn]?.text ?? '', (name) => names.has(foldValueName(name)));
     if (call === undefined) continue;
     calls.set(message.index, call);
     for (const one of call.arguments) if (one.kind === 'name') names.add(foldValueName(one.name));

@@ -100,7 +100,9 @@ function withoutDecoration(label: string): string {
 
 /** The variables that a label draws. */
 export const namesAmongArguments = (label: string): string[] =>
-  readDrawnCall(label, () => false)?.arguments.flatMap((one) => (one.kind === 'name' ? one.name : [])) ?? [];
+  (readDrawnCall(label, () => false) ?? readOperation(label, () => false))?.arguments.flatMap((one) =>
+    one.kind === 'name' ? one.name : [],
+  ) ?? [];
 
 function readArgument(text: string, isVariable: (name: string) => boolean): DrawnArgument {
   if (text.length > EXPRESSION_CHARS_MAX) return { kind: 'too-long', text };

@@ -1,4 +1,5 @@
 /** Turns the labels of a diagram into rules, given the fields that a trace has. */
+import { isGenericName } from '../patterns/generic-names.ts';
 import type { Contract } from '../types.ts';
 import { decidedFragments } from './decided-fragments.ts';
 import { drawnValuesOf } from './drawn-values.ts';
@@ -31,7 +32,10 @@ export function valueRulesOf(contract: Contract, hasField: HasField, carries: Ha
       .flatMap((argument) => constraintOf(variables, [message, call], argument, strictness) ?? []),
   );
   const fragments = decidedFragments(contract, variables, calls);
-  const concurrent = concurrentNames(variables, new Map(calls), strictness);
+  const concurrent = [
+    ...concurrentNames(variables, new Map(calls), strictness),
+    ...passedOnNames(variables, new Map(calls)),
+  ];
   return { calls, definitions: variables.definitions, constraints, concurrent, fragments };
 }
 
@@ -61,6 +65,27 @@ function concurrentNames(
     const isStrict = strictness(name) === 'same';
     const pairing = scopes.pairingOf(source.message, message);
     return [{ message, text, field, is: '==', to, sources: [[source]], isStrict, pairing }];
+  });
+}
+
+/** Each step may have its own, whatever the step before it had. */
+const OF_ONE_STEP = /^(?:status|state|result|code|message|reason|kind|event|error|time|ok|success)$/iu;
+
+/** Compares a name with that field of the latest earlier event, as `pay(net)` with the `net` of a reply above it. */
+function passedOnNames(variables: Variables, calls: ReadonlyMap<number, DrawnCall>): Constraint[] {
+  const { definitions, scopes } = variables;
+  const specific = definitions.filter(({ name }) => !isGenericName(name) && !OF_ONE_STEP.test(name));
+  return specific.flatMap(({ message, field, name, loop }): Constraint[] => {
+    // A loop may give the field another value in each pass, and `Reply(term={theirs})` says that it is another one.
+    const sources = variables
+      .fieldSourcesOf(field, message)
+      .filter((one) => (scopes.loopsAround(one.message)[0]?.at.fragment ?? null) === loop);
+    const text = calls.get(message)?.arguments.find((one) => one.field === field && field === name)?.text;
+    if (sources.length === 0 || text === undefined) return [];
+    const to = { text: name, cel: 'v0', names: [name] };
+    return [
+      { message, text, field, is: '==', to, sources: [sources], isStrict: false, pairing: 'latest', isImplied: true },
+    ];
   });
 }
 

@@ -43,6 +43,8 @@ export interface ValueSettings {
   /** The loops that it describes itself, by fragment. */
   readonly loops: readonly number[];
   readonly allowsDuplicates: boolean;
+  /** The checker sets this for spans. A label then says which operation it is, and its arguments only name fields. */
+  readonly isOfOperations?: true;
 }
 
 /** A field that gives a variable its value. */
@@ -74,6 +76,8 @@ export interface Constraint {
    * other event of this arrow has. `any`: any.
    */
   readonly pairing: 'latest' | 'distinct' | 'any';
+  /** The earlier arrows do not draw the field, so their events need not have it. */
+  readonly isImplied?: true;
 }
 
 /** A branch's condition, or the list of a loop. `sources` is as in `Constraint`. */
@@ -107,7 +111,7 @@ export interface ValueRules {
   readonly calls: readonly (readonly [message: number, DrawnCall])[];
   readonly definitions: readonly Definition[];
   readonly constraints: readonly Constraint[];
-  /** Those between the branches of a `par`. Either event may come first, so they lead none to its run. */
+  /** Those that lead no event to its run: between the branches of a `par`, and to a field that no arrow above draws. */
   readonly concurrent?: readonly Constraint[];
   readonly fragments: readonly DecidedFragment[];
 }
@@ -126,6 +130,17 @@ export interface CheckedValues
   /** Why a violation may come from an event in the wrong run. */
   readonly doubt: string | undefined;
   /** The fields, as their marks spell them. */
+  readonly fields: readonly string[];
+  /** The folded fields whose values no verdict may show, because an event has them only as a part of a longer name. */
+  readonly hidden: readonly string[];
+  /** As `claimsOf` lists them for the diagram. */
+  readonly claims: readonly Claim[];
+}
+
+/** An argument or a condition that a run can contradict, if its events have the fields. */
+export interface Claim {
+  readonly place: { readonly line: number; readonly file?: string };
+  readonly text: string;
   readonly fields: readonly string[];
 }
 

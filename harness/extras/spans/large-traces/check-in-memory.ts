@@ -3,7 +3,7 @@ import type { Trace } from '../../../core/trace/index.ts';
 import { planCheck, runsOfAdapted } from '../../../sources/index.ts';
 import { splitterOf, ContractChecker, eventsOfNewShapes } from '../../../large-traces/index.ts';
 import { findingsWithRepeats } from './routing/add-repeats.ts';
-import { monitorRuns } from '../../../core/checker/in-memory/monitor-runs.ts';
+import { findingsOfRuns } from '../../../core/check.ts';
 import type { PartitionOptions } from '../../../core/checker/in-memory/options.ts';
 import type { Findings } from '../../../core/checker/summary/findings.ts';
 
@@ -17,6 +17,6 @@ export function findingsOfSpans(contracts: readonly Contract[], trace: Trace, op
     const checker = new ContractChecker(contract, options);
     checker.plan = planCheck(contract, { ...trace, events: eventsOfNewShapes(contract, batch, new Set()) });
     const routed = checker.createRouter(trace).route(batch.traces, []);
-    return findingsWithRepeats(monitorRuns(runsOfAdapted(routed.prepared), trace, options), routed);
+    return findingsWithRepeats(findingsOfRuns(runsOfAdapted(routed.prepared), trace, options), routed);
   });
 }

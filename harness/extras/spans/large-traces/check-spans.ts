@@ -62,7 +62,7 @@ export async function checkSpans(
     for (const feed of feeds) feed.flush();
   }
   await checkAgain(again);
-  await checkAgain(checks.filter(({ checker }) => checker.hasOutdatedDeadlines));
+  await checkAgain(checks.filter(({ checker }) => checker.hasOutdatedDeadlines || checker.hasOutdatedFields));
   return checks.map(({ builder }) => builder.build());
 }
 

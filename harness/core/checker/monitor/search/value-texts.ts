@@ -2,7 +2,7 @@
 import { counted } from '../../../base/text/index.ts';
 import type { Contract } from '../../../contract/index.ts';
 import type { Violation } from '../../../verdict/index.ts';
-import { showValue } from '../../matching/value-marks.ts';
+import { showDrawn } from '../../matching/value-marks.ts';
 import type { Consumed } from '../members/one-of-many.ts';
 import { violationOf } from '../members/texts.ts';
 import { nameCall } from '../values/run-values.ts';
@@ -27,7 +27,7 @@ export function conditionViolation(
   entry: Placed | undefined,
 ): Violation | undefined {
   const holding = obstacle.evaluated.filter(({ result }) => result === true);
-  const facts = factsText(holding.length > 0 ? holding : obstacle.evaluated);
+  const facts = factsText(contract, holding.length > 0 ? holding : obstacle.evaluated);
   const [required] = requiredBy(obstacle);
   if (entry !== undefined) {
     const instead = required === undefined ? '' : `, and ${nameCall(contract, required)} must`;
@@ -40,11 +40,13 @@ export function conditionViolation(
 }
 
 /** `amount was 500`, or `theirs was 4 and mine was 3`. */
-function factsText(evaluated: readonly Evaluated[]): string {
+function factsText(contract: Contract, evaluated: readonly Evaluated[]): string {
   const facts = evaluated.flatMap(({ expression: { names }, inputs }) =>
     names.flatMap((name, at) => {
       const given = inputs[at]?.given;
-      return given?.value === undefined ? [] : `${name} was ${showValue(`${name} ${given.field}`, given.value)}`;
+      return given?.value === undefined
+        ? []
+        : `${name} was ${showDrawn(contract, `${name} ${given.field}`, given.value)}`;
     }),
   );
   return [...new Set(facts)].join(' and ');
@@ -58,12 +60,12 @@ export function listViolation(contract: Contract, obstacle: Of<'list'>, culprit:
   const arrow = nameCall(contract, first);
   const place = { message: first, ...culprit };
   if (stranger !== undefined) {
-    const text = `${arrow} has ${fragment.element?.field} ${showValue(name, stranger)}, which is not left in ${name} ${showValue(name, list.value)}`;
+    const text = `${arrow} has ${fragment.element?.field} ${showDrawn(contract, name, stranger)}, which is not left in ${name} ${showDrawn(contract, name, list.value)}`;
     return violationOf(contract, 'wrong-value', place, { text });
   }
   const size = `${name} had ${counted(elements.length, 'element')}, but ${arrow} happened ${counted(progress.count, 'time')}`;
   if (progress.count > elements.length) return violationOf(contract, 'repeated', place, { text: size });
   const left = fragment.element && list.places && elements.find((_, at) => !isUsed(progress, at));
-  const text = left === undefined ? size : `${size}; never for ${showValue(name, left)}`;
+  const text = left === undefined ? size : `${size}; never for ${showDrawn(contract, name, left)}`;
   return violationOf(contract, 'missing', { message: first }, { text });
 }

@@ -8,7 +8,7 @@ import type { Consumed } from '../members/one-of-many.ts';
 import { violationOf } from '../members/texts.ts';
 import { COMPARISONS } from '../../matching/field-values.ts';
 import { divisionHint, expectedFor } from '../../matching/value-expressions.ts';
-import { showValue } from '../../matching/value-marks.ts';
+import { showDrawn } from '../../matching/value-marks.ts';
 import { areOfOneMember, fieldOf, nameCall, RunValues, type Given, type ValueFaults } from './run-values.ts';
 
 export const NO_FAULTS: ValueFaults = { violations: [], notes: [] };
@@ -30,11 +30,12 @@ export const withValueNotes = <Verdict extends object>(verdict: Verdict, valueNo
   valueNotes.length === 0 ? verdict : { ...verdict, valueNotes };
 
 function checkConstraint(run: RunValues, constraint: Constraint): Partial<ValueFaults> {
-  const given = constraint.sources.map((one) => run.given(one));
+  const isCompared = (value: Attribute | undefined): boolean => value !== undefined || constraint.isImplied !== true;
+  const given = constraint.sources.map((one) => run.given(one).filter(({ value }) => isCompared(value)));
   const notes: ValueNote[] = [];
   for (const use of run.of(constraint.message)) {
     const difference = differenceOf(run, constraint, given, use);
-    if (difference === undefined) continue;
+    if (difference === undefined || !isCompared(difference.own)) continue;
     const fault = describe(run.contract, constraint, difference);
     if ('arrow' in fault) return { violations: [fault] };
     notes.push(fault);
@@ -110,7 +111,7 @@ function describe(contract: Contract, constraint: Constraint, difference: Differ
     ...changed,
     key: `${arrow} has another ${field} than ${earlier}`,
     first: `${first}: ${ownText} after ${expectedText}`,
-    fix: `if that is a fault, write {${to.text}} in the diagram`,
+    fix: `if that is a fault, write {${to.text}} ${constraint.isImplied ? 'on both arrows' : 'in the diagram'}`,
   };
 }
 
@@ -127,8 +128,8 @@ const textsOf = (
   { field, to }: Constraint,
   { own = '', expected = '', source }: Difference,
 ): Record<'ownText' | 'expectedText' | 'earlier', string> => ({
-  ownText: showValue(`${field} ${to.text}`, own),
-  expectedText: showValue(`${field} ${to.text}`, expected),
+  ownText: showDrawn(contract, `${field} ${to.text}`, own),
+  expectedText: showDrawn(contract, `${field} ${to.text}`, expected),
   earlier: source === undefined ? '' : nameCall(contract, source.message),
 });
 
