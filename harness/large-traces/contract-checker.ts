@@ -33,7 +33,8 @@ import { LatestTimes } from './latest-times.ts';
 import type { PartitionOptions } from '../core/checker/in-memory/options.ts';
 import { PartitionChecker, type IndexedInput } from './partition-checker.ts';
 import { eventsOf, listOf } from '../core/checker/values/in-memory.ts';
-import { asOperations, operationsOf, suppliesFields } from '../core/checker/values/operations.ts';
+import { asOperations } from '../core/checker/matching/as-operations.ts';
+import { operationsOf, suppliesFields } from '../core/checker/values/operations.ts';
 import { indexOfReading, projectionOfMarks, resultByValues, traceOfIndex } from './values.ts';
 import { VariantCache } from './variants.ts';
 

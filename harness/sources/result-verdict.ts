@@ -2,7 +2,7 @@ import type { PartitionResult } from '../core/checker/results/partition-result.t
 import { firsts, verdictOfPlanned } from '../core/checker/results/result-verdict.ts';
 import type { SpecVerdict } from '../core/verdict/index.ts';
 import type { Contract } from '../core/contract/index.ts';
-import { asOperations } from '../core/checker/values/operations.ts';
+import { asOperations } from '../core/checker/matching/as-operations.ts';
 import { withValuePlans } from '../core/checker/values/value-plan.ts';
 import { planFitted } from './choose-source.ts';
 import { TRACE_SOURCES } from './table.ts';

@@ -13,7 +13,6 @@ import {
   type Contract,
   type SpecVerdict,
 } from '../../../harness/index.ts';
-import { entry, har } from '../../../harness/testing/har.ts';
 import { valueOf } from '../diagram.ts';
 import { checkOtlp, otlpLine, type SpanSketch } from '../forms/otlp.ts';
 import { onlyVerdictOf } from '../forms/result.ts';
@@ -129,9 +128,14 @@ export async function checkHar(
   contract: Contract,
   run: readonly (readonly [string, unknown?, unknown?])[],
 ): ReturnType<typeof checkStream> {
-  const entries = run.map(([path, body = {}, reply = {}], at) =>
-    entry(100 * at, `POST http://depot/${path}`, { body, reply }),
-  );
-  const source = await openSpanSource([{ name: 'run.har', read: () => [Buffer.from(har(entries))] }]);
+  const json = (body: unknown): object => ({ mimeType: 'application/json', text: JSON.stringify(body) });
+  const entries = run.map(([path, body = {}, reply = {}], at) => ({
+    startedDateTime: new Date(Date.UTC(2026, 0) + 100 * at + 1).toISOString(),
+    time: 5,
+    request: { method: 'POST', url: `http://depot/${path}`, headers: [], postData: json(body) },
+    response: { status: 200, headers: [], content: json(reply) },
+  }));
+  const text = JSON.stringify({ log: { version: '1.2', entries } });
+  const source = await openSpanSource([{ name: 'run.har', read: () => [Buffer.from(text)] }]);
   return checkStream([contract], source).finally(source.dispose);
 }

@@ -2,7 +2,7 @@
 import { groupsOf } from '../../base/collections/index.ts';
 import { claimsOf, placeName } from '../../contract/index.ts';
 import type { Note, SpecVerdict } from '../../verdict/index.ts';
-import { asOperations } from '../values/operations.ts';
+import { asOperations } from '../matching/as-operations.ts';
 import type { Findings } from './findings.ts';
 
 /** The notes on the constants, shared names and conditions that were not compared. */

@@ -161,7 +161,7 @@ table('an ID that the first event carries without drawing it', 'A-)B: get; B-)C:
     'it shows a fault',
     'A>B get requestId=1; A>B get requestId=2; B>C read requestId=2; B>A got requestId=1; B>C read requestId=1; B>A got requestId=2',
   ],
-  ['conforms', 'each hop has its own', `${hops(1, 71)}; ${hops(2, 72)}`],
+  ['blocked', 'each hop has its own', `${hops(1, 71)}; ${hops(2, 72)}`],
 ]);
 
 table('an event without an ID', 'A-)B: go(jobId); B-)C: save; B-)A: done(jobId)', [

@@ -4,27 +4,14 @@ import { isHashed } from '../../base/secrets/index.ts';
 import { drawnValuesOf, foldValueName, type Contract, type ContractMessage } from '../../contract/index.ts';
 import { suppliedFields } from '../../operations/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
+import { asOperations } from '../matching/as-operations.ts';
 import type { FieldValues } from '../matching/field-values.ts';
 import { matcherOptions, TraceMatcher, type MatchResult } from '../matching/matcher.ts';
-import { perContract } from '../matching/per-contract.ts';
 import { placeholderText } from '../matching/placeholder-values.ts';
 import { fieldsOf, type OperationValues } from './event-values.ts';
 import { applyValues, listOf, type WithValues } from './in-memory.ts';
 import type { ValueTrace } from './survey.ts';
 import { hiddenName } from './value-plan.ts';
-
-/** The contract whose labels are read for operations. */
-export const asOperations = perContract((contract): Contract => ({
-  ...contract,
-  valueSettings: {
-    same: [],
-    free: [],
-    loops: [],
-    allowsDuplicates: false,
-    ...contract.valueSettings,
-    isOfOperations: true,
-  },
-}));
 
 /** `planned` is the contract of the source's plan. Any other events stay as they are. */
 export function applyOperationValues(planned: Contract, events: readonly SourcedEvent[]): WithValues {

@@ -10,7 +10,9 @@ export function readTexts(contract: Contract): DrawnText[] {
   const texts = readWithoutTrace(contract);
   if (contract.textReadings !== undefined) return texts;
   const hasField = (_message: number, field: string): boolean => field !== IN_TEXT;
-  const textReadings = valueReadings(contract, valueRulesOf(contract, hasField), { hasField, keys: [] });
+  const { concurrent = [], ...rules } = valueRulesOf(contract, hasField);
+  const drawn = { ...rules, concurrent: concurrent.filter(({ isImplied }) => isImplied !== true) };
+  const textReadings = valueReadings(contract, drawn, { hasField, keys: [] });
   const byFields = new Map(
     readWithoutTrace({ ...contract, textReadings })
       .filter(({ isChecked }) => isChecked)
