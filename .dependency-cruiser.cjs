@@ -8,6 +8,7 @@ const STAGES = {
     ...['diagram', 'mermaid', 'contract', 'trace', 'operations', 'verdict', 'checker'],
   ],
   notations: [],
+  processes: [],
   sources: [
     ...['files', 'event-files', 'span-files', 'endpoint'],
     ...['situations', 'vocabulary', 'objects', 'own-words', 'audit', 'any-kind', 'owners'].map(
@@ -17,6 +18,7 @@ const STAGES = {
   'large-traces': ['indexing'],
   checking: ['driver', 'explain', 'equivalence', 'requirements', 'shards', 'config'],
   report: [],
+  grid: [],
   cli: [],
   // Its commands are in control-plane/cli.
   'control-plane': ['scenario-runner', 'scenario-search', 'kubernetes', 'grid'],
@@ -139,6 +141,8 @@ const PUBLIC_FILES = [
   '^harness/cli/delay-optimization[.]ts$',
   // For the report's script, which would otherwise bundle the compiler.
   '^harness/core/contract/arrows/unsettled[.]ts$',
+  // So that the CLI can quote a word without loading what starts processes.
+  '^harness/processes/',
   // For preloads, which would otherwise bundle the capture's proxy.
   '^harness/extras/spans/capture/node-options[.]ts$',
 ];
@@ -448,7 +452,9 @@ module.exports = {
         path: '^harness/',
         pathNot: [
           ANY_CLI,
-          ...['testing', 'matcher', 'scenario-runner', 'kubernetes', 'spans/inject', 'spans/har'].map(folder),
+          ...['testing', 'matcher', 'processes', 'scenario-runner', 'kubernetes', 'spans/inject', 'spans/har'].map(
+            folder,
+          ),
           HOME_TESTING,
           ...['spans/receiver', 'spans/capture', 'calls/recorders', 'calls/runners', 'grid/url', 'grid/nodes'].map(
             folder,

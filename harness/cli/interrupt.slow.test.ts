@@ -69,7 +69,7 @@ test.each([
 ] as const)('%s ends the synchronous work of %s, and its temporary folder goes', async (signal, work) => {
   mkdirSync(join(folder, 'a $b'));
   const run = startScript(`const { interruptible, killable } = require('./interrupt.ts');
-require('./processes/process-group.ts').removedOnKill('a $b');
+require('../processes/guard.ts').removedOnKill('a $b');
 ${work}`);
   await until(() => run.said !== '');
   run.child.kill(signal);

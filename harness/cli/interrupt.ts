@@ -5,13 +5,12 @@
 import { once } from 'node:events';
 import { constants } from 'node:os';
 import { setImmediate as nextTurn, setTimeout as delay } from 'node:timers/promises';
+import { graceMs } from '../processes/stop.ts';
 import type { Io } from './io.ts';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 /** Under npm, one Ctrl-C arrives twice: from the terminal, and forwarded by npm. */
 const DUPLICATE_MS = 500;
-const GRACE_SECONDS = 1.5;
-const GRACE_SECONDS_MAX = 86_400;
 /** The time that killed processes need to end. */
 const KILL_MS = 250;
 
@@ -110,12 +109,6 @@ export async function killable<T>(work: () => T | Promise<T>): Promise<T> {
 export async function deliverSignals(): Promise<void> {
   await nextTurn();
   await nextTurn();
-}
-
-/** How long the user's command or system may clean up after a signal. */
-export function graceMs(): number {
-  const seconds = Number.parseFloat(process.env['ASDRAWN_GRACE_SECONDS'] ?? '');
-  return 1000 * (seconds >= 0 ? Math.min(seconds, GRACE_SECONDS_MAX) : GRACE_SECONDS);
 }
 
 /** Says that the grace period is over, and how to raise it. */

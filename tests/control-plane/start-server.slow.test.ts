@@ -8,7 +8,7 @@ import { join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, expect } from '@jest/globals';
-import { linuxProcesses } from '../../harness/cli/processes/process-group.ts';
+import { linuxProcesses } from '../../harness/processes/process-group.ts';
 import { SmallPlane } from './testing/small-plane.ts';
 import { testsTogether } from './testing/together.ts';
 

@@ -1,7 +1,6 @@
 /** Finds out whether a server is up. */
-import { once } from 'node:events';
-import { connect } from 'node:net';
 import { reasonOf } from '../../../cli/files.ts';
+import { isOpen } from '../../../processes/ports.ts';
 import { sendRequest } from '../../../sources/endpoint/index.ts';
 
 const PROBE_MS = 2000;
@@ -9,18 +8,8 @@ const PROBE_MS = 2000;
 const STARTING: ReadonlySet<unknown> = new Set([502, 503, 504]);
 
 /** Whether something accepts connections at the URL's host and port. Nothing is sent. */
-export async function isInUse({ hostname, port, protocol }: URL): Promise<boolean> {
-  const host = hostname.replace(/^\[|\]$/g, '');
-  const socket = connect({ host, port: Number(port || (protocol === 'https:' ? 443 : 80)) });
-  try {
-    await once(socket, 'connect', { signal: AbortSignal.timeout(PROBE_MS) });
-    return true;
-  } catch {
-    return false;
-  } finally {
-    socket.on('error', () => undefined).destroy();
-  }
-}
+export const isInUse = ({ hostname, port, protocol }: URL): Promise<boolean> =>
+  isOpen(Number(port || (protocol === 'https:' ? 443 : 80)), hostname.replace(/^\[|\]$/g, ''));
 
 interface Answer {
   readonly origin: string;

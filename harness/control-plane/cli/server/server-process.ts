@@ -1,14 +1,9 @@
 /** The processes of a server that `conformance` has started. */
 import { once } from 'node:events';
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Problem } from '../../../cli/files.ts';
-import { graceMs } from '../../../cli/interrupt.ts';
-import { includingDetached } from '../../../cli/processes/detached-processes.ts';
-import { cannotRun, startGroup, type ProcessGroup } from '../../../cli/processes/process-group.ts';
-
-const POLL_MS = 25;
-/** A process needs a moment to end after SIGKILL. One that is blocked in the kernel may never end. */
-const WAIT_AFTER_KILL_MS = 2000;
+import { cannotRun } from '../../../cli/processes/cannot-run.ts';
+import { includingDetached } from '../../../processes/detached-processes.ts';
+import { startGroup, type ProcessGroup } from '../../../processes/process-group.ts';
 
 /** Starts the command, whose output goes to this file descriptor. */
 export async function startServer(
@@ -33,22 +28,4 @@ export function endOf({ leader: { exitCode, signalCode }, members }: ProcessGrou
   if (signalCode !== null) return `was ended by ${signalCode}`;
   if (exitCode === null || (exitCode === 0 && members().length > 0)) return undefined;
   return `ended with exit code ${exitCode}`;
-}
-
-/** Stops every process of the server. Returns whether SIGTERM was enough. */
-export async function stopServer(group: ProcessGroup): Promise<boolean> {
-  const hasObeyed = await endsAfter(group, 'SIGTERM', graceMs());
-  if (!hasObeyed) await endsAfter(group, 'SIGKILL', WAIT_AFTER_KILL_MS);
-  group.release();
-  return hasObeyed;
-}
-
-async function endsAfter(group: ProcessGroup, signal: NodeJS.Signals, limitMs: number): Promise<boolean> {
-  const deadline = performance.now() + limitMs;
-  group.signal(signal);
-  while (group.members().length > 0) {
-    if (performance.now() > deadline) return false;
-    await sleep(POLL_MS);
-  }
-  return true;
 }

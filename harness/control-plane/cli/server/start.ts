@@ -6,14 +6,15 @@ import { Interrupted, interruptible, overdueText, type Interruption } from '../.
 import { EXIT_AUTHOR_ERROR, refuse, type Io } from '../../../cli/io.ts';
 import { printDiagnostics } from '../../../cli/print-diagnostics.ts';
 import { endOfOutput } from '../../../cli/processes/hidden-output.ts';
-import type { ProcessGroup } from '../../../cli/processes/process-group.ts';
+import type { ProcessGroup } from '../../../processes/process-group.ts';
 import { COMMAND_SOURCE } from '../../../cli/trace-sources/types.ts';
 import { TemporaryFile } from '../../../sources/files/index.ts';
 import { loadTarget, TargetError } from '../../kubernetes/index.ts';
 import type { TargetOptions } from '../target/options.ts';
 import type { ServerFlags } from './options.ts';
 import { isInUse, whyNotReady } from './readiness.ts';
-import { endOf, startServer, stopServer } from './server-process.ts';
+import { stopProcesses } from '../../../processes/stop.ts';
+import { endOf, startServer } from './server-process.ts';
 
 const START_MS = 60_000;
 const POLL_MS = 100;
@@ -117,7 +118,7 @@ function fail(io: Io, failed: Problem): number {
 }
 
 async function stop(io: Io, server: ProcessGroup): Promise<void> {
-  if (await stopServer(server)) return;
+  if (await stopProcesses(server)) return;
   const message = `${overdueText('the server')}, so it was killed`;
   const hint = 'let it exit on SIGTERM; if it is a container, stop it by hand, and start it with docker run --init';
   printDiagnostics(io, [warning('CLI462', COMMAND_SOURCE, message, hint)], new Map());

@@ -7,7 +7,7 @@ import type { TestStatus } from '../../../core/trace/index.ts';
 import { fileError, problem, reasonOf, warning, type Problem } from '../../../cli/files.ts';
 import { projectFolder } from '../../../cli/gate/load-config.ts';
 import { statementsOf } from '../../../cli/trace-sources/package-scripts.ts';
-import { removedOnKill } from '../../../cli/processes/process-group.ts';
+import { removedOnKill } from '../../../processes/guard.ts';
 import { unsupportedLanguage } from '../../spans/cli/recording/sdk-hints.ts';
 import { taskRunnerAmong } from './task-runners.ts';
 import { COMMAND_SOURCE, type OpenContext, type TraceOptions } from '../../../cli/trace-sources/types.ts';

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, expect, test } from '@jest/globals';
 import { BUILT_CLI } from '../../../../testing/built-cli.ts';
-import { linuxProcesses } from '../../../../cli/processes/process-group.ts';
+import { linuxProcesses } from '../../../../processes/process-group.ts';
 
 const SPEC = join(process.cwd(), 'docs/examples/shop/checkout.md');
 const TEST = join(process.cwd(), 'harness/extras/spans/inject/testdata/careless-test.cjs');

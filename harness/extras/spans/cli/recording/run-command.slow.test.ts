@@ -12,8 +12,8 @@ import { captureIo } from '../../../../testing/index.ts';
 import { recordedSpans, recordingPath, toOtlpJson } from '../../testing/otlp.ts';
 import { Interrupted } from '../../../../cli/interrupt.ts';
 import { runProgram } from '../../../../cli/program.ts';
-import { windowsWord, shellCommand } from '../../../../cli/shell-word.ts';
-import { startGroup } from '../../../../cli/processes/process-group.ts';
+import { windowsWord, shellCommand } from '../../../../processes/shell.ts';
+import { startGroup } from '../../../../processes/process-group.ts';
 import { runCommand } from './run-command.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'asdrawn-test-'));

@@ -3,10 +3,12 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Environment } from '../../receiver/index.ts';
 import { TemporaryFile } from '../../../../sources/files/index.ts';
 import type { Problem } from '../../../../cli/files.ts';
-import { deliverSignals, graceMs, Interrupted, overdueText, type Interruption } from '../../../../cli/interrupt.ts';
-import { includingDetached } from '../../../../cli/processes/detached-processes.ts';
+import { deliverSignals, Interrupted, overdueText, type Interruption } from '../../../../cli/interrupt.ts';
+import { includingDetached } from '../../../../processes/detached-processes.ts';
 import { endOfOutput } from '../../../../cli/processes/hidden-output.ts';
-import { cannotRun, startGroup, type ProcessGroup } from '../../../../cli/processes/process-group.ts';
+import { cannotRun } from '../../../../cli/processes/cannot-run.ts';
+import { startGroup, type ProcessGroup } from '../../../../processes/process-group.ts';
+import { graceMs } from '../../../../processes/stop.ts';
 
 /** How long the command may clean up after the timeout. */
 const KILL_AFTER_MS = 10_000;

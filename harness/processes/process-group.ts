@@ -1,22 +1,34 @@
 /** Starts a command so that it can be stopped together with every process that it starts. */
 import type { ChildProcess, SpawnOptions } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import spawn from 'cross-spawn';
-import { problem, reasonOf, type Problem } from '../files.ts';
-import { shellWord, WINDOWS_SHELL } from '../shell-word.ts';
+import { cancelGuard, guard, prepareGuard } from './guard.ts';
+import { WINDOWS_SHELL } from './shell.ts';
 
 const STDERR = 2;
 
 export type Environment = Readonly<NodeJS.ProcessEnv>;
 
-/** A command and its descendants. On POSIX systems, a descendant that starts its own group, as daemons do, is not included. */
-export interface ProcessGroup {
-  readonly leader: ChildProcess;
+/** Processes that are stopped together. */
+export interface Processes {
   readonly signal: (name: NodeJS.Signals) => void;
   /** Describes each process that is still running. On Windows, only the command itself is known. */
   readonly members: () => readonly string[];
-  /** Until this is called, the group is killed if this process ends. */
+  /** Until this is called, they are killed if this process ends. */
   readonly release: () => void;
+}
+
+/** A command and its descendants. On POSIX systems, a descendant that starts its own group, as daemons do, is not included. */
+export interface ProcessGroup extends Processes {
+  readonly leader: ChildProcess;
+}
+
+/** Where a command runs, and the file descriptors that get its standard output and its standard error. */
+interface Surroundings {
+  readonly output?: number | undefined;
+  /** Default: `output`. */
+  readonly errors?: number | undefined;
+  readonly folder?: string | undefined;
 }
 
 /** The command's output goes to the file descriptor `output`, or else to standard error, which keeps standard output free for the verdict. */
@@ -24,13 +36,13 @@ export function startGroup(
   command: readonly string[],
   env: Environment,
   { platform, start } = { platform: process.platform, start: spawn },
-  { output, folder }: { readonly output?: number | undefined; readonly folder?: string | undefined } = {},
+  { output, errors = output, folder }: Surroundings = {},
 ): ProcessGroup {
   const [program = '', ...args] = command;
   const options: SpawnOptions = {
     env,
     cwd: folder,
-    stdio: output === undefined ? ['inherit', STDERR, STDERR] : ['ignore', output, output],
+    stdio: output === undefined ? ['inherit', STDERR, STDERR] : ['ignore', output, errors],
   };
   if (platform !== 'win32') return posixGroup(() => start(program, args, { ...options, detached: true }));
   // cmd.exe does not understand Node's \" for a quote. With /s, it removes the outer quotes and runs the rest as it is.
@@ -39,19 +51,6 @@ export function startGroup(
     ? start(program, args.with(-1, `"${args.at(-1) ?? ''}"`), { ...options, windowsVerbatimArguments: true })
     : start(program, args, options);
   return windowsGroup(leader, start.sync);
-}
-
-/** The error for a command that could not be started. */
-export const cannotRun = ([program = '']: readonly string[], error: unknown): Problem =>
-  problem('CLI413', program, `cannot run the command: ${reasonOf(error)}`, hintForProgram(program, error));
-
-function hintForProgram(program: string, error: unknown): string {
-  const file = shellWord(program);
-  const interpreter = `name its interpreter first, as in -- node ${file} or -- sh ${file}`;
-  if (String(error).includes('EACCES')) return `make it executable with chmod +x ${file}, or ${interpreter}`;
-  // A name without a folder is looked up only in PATH, and a #! line may name a program that is missing.
-  if (existsSync(program)) return `give its path, as in ./NAME, and check its #! line; or ${interpreter}`;
-  return "check its name; for pipes, && or VAR=value, use -- sh -c '...'";
 }
 
 function windowsGroup(leader: ChildProcess, run: typeof spawn.sync): ProcessGroup {
@@ -73,63 +72,49 @@ function windowsGroup(leader: ChildProcess, run: typeof spawn.sync): ProcessGrou
   };
 }
 
-/**
- * A shell script that kills the group if asdrawn gets SIGKILL, on which no handler can run. It reads the group's ID
- * from a pipe, and acts if the pipe closes without a second line.
- */
-const GUARD = 'read group && { read line || kill -s KILL -- -$group; }';
+/** The IDs of the groups that have not been released. */
+const groups = new Set<number>();
 
-/** Starts a shell script that outlives this process, and reads from a pipe. */
-export function startGuard(...args: readonly string[]): ChildProcess {
-  const guard = spawn('/bin/sh', ['-c', ...args], { detached: true, stdio: ['pipe', 'ignore', 'ignore'] });
-  guard.on('error', () => undefined).stdin?.on('error', () => undefined);
-  return guard;
+function signalGroup(group: number, name: NodeJS.Signals | 0): boolean {
+  try {
+    return process.kill(-group, name);
+  } catch {
+    return false;
+  }
 }
 
-/** Removes a temporary folder if a signal ends this process before `dispose`. Without /bin/sh, the folder stays. */
-export function removedOnKill(folder: string): { readonly dispose: () => Promise<void> } {
-  const guard = startGuard('read line || rm -rf -- "$1"', 'sh', folder);
-  return {
-    dispose: () => {
-      guard.stdin?.end('\n');
-      return Promise.resolve();
-    },
-  };
-}
+/** Returns whether any group got the signal. */
+const signalAll = (name: NodeJS.Signals): boolean => [...groups].filter((one) => signalGroup(one, name)).length > 0;
+
+/** The groups have left the terminal's session, so Ctrl-Z and resizing reach them only through us. */
+const HANDLERS = Object.entries({
+  exit: () => signalAll('SIGKILL'),
+  SIGTSTP: () => signalAll('SIGSTOP') && process.kill(process.pid, 'SIGSTOP'),
+  SIGCONT: () => signalAll('SIGCONT'),
+  SIGWINCH: () => signalAll('SIGWINCH'),
+});
 
 function posixGroup(startLeader: () => ChildProcess): ProcessGroup {
-  const guard = startGuard(GUARD);
+  prepareGuard();
   let leader: ChildProcess | undefined;
   try {
     leader = startLeader();
   } finally {
-    if (leader?.pid === undefined) guard.stdin?.end();
-    else guard.stdin?.write(`${leader.pid}\n`);
+    if (leader?.pid === undefined) cancelGuard();
   }
   const { pid } = leader;
   if (pid === undefined) return { leader, signal: () => undefined, members: () => [], release: () => undefined };
-  const signal = (name: NodeJS.Signals | 0): boolean => {
-    try {
-      return process.kill(-pid, name);
-    } catch {
-      return false;
-    }
-  };
-  // The group has left the terminal's session, so Ctrl-Z and resizing reach it only through us.
-  const handlers = Object.entries({
-    exit: () => signal('SIGKILL'),
-    SIGTSTP: () => signal('SIGSTOP') && process.kill(process.pid, 'SIGSTOP'),
-    SIGCONT: () => signal('SIGCONT'),
-    SIGWINCH: () => signal('SIGWINCH'),
-  });
-  for (const [event, handler] of handlers) process.on(event, handler);
+  const unguard = guard(String(pid));
+  if (groups.size === 0) for (const [event, handler] of HANDLERS) process.on(event, handler);
+  groups.add(pid);
   return {
     leader,
-    signal,
-    members: () => (signal(0) ? (linuxMembers(pid) ?? [`process group ${pid}`]) : []),
+    signal: (name) => signalGroup(pid, name),
+    members: () => (signalGroup(pid, 0) ? (linuxMembers(pid) ?? [`process group ${pid}`]) : []),
     release: () => {
-      for (const [event, handler] of handlers) process.off(event, handler);
-      guard.stdin?.end('\n');
+      groups.delete(pid);
+      if (groups.size === 0) for (const [event, handler] of HANDLERS) process.off(event, handler);
+      unguard();
     },
   };
 }
@@ -150,7 +135,7 @@ export function linuxProcesses(): readonly { pid: number; name: string; group: n
     });
 }
 
-/** A file of a process in /proc. Empty if the process has ended, or the file cannot be read. */
+/** A file of a process, or of another folder, in /proc. Empty if the process has ended, or the file cannot be read. */
 export function procFile(pid: string | number, name: string): string {
   try {
     return readFileSync(`/proc/${pid}/${name}`, 'utf8');
