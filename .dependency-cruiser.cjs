@@ -21,7 +21,7 @@ const STAGES = {
   grid: [],
   cli: [],
   // Its commands are in control-plane/cli.
-  'control-plane': ['scenario-runner', 'scenario-search', 'kubernetes', 'grid'],
+  'control-plane': ['scenario-runner', 'scenario-search', 'kubernetes'],
 };
 const STAGE_NAMES = Object.keys(STAGES);
 /** The features beside the main job, and their modules. The commands of each are in its folder `cli`. */
@@ -42,7 +42,8 @@ const MODULES = [
   'extras/spans/large-traces/routing',
   ...Object.entries(PARENTS).flatMap(([parent, modules]) => modules.map((name) => `${parent}/${name}`)),
   ...['control-plane/cli', 'authoring/cli', 'extras/calls/cli', 'extras/spans/cli'],
-  ...['notations', 'report', 'cli', 'matcher', 'testing'],
+  'control-plane/grid',
+  ...['notations', 'report', 'grid', 'cli', 'matcher', 'testing'],
   // The files directly in these are modules too.
   'large-traces(?!/indexing/)',
   'sources(?!/[^/]+/)',
@@ -115,7 +116,9 @@ const RUN_FINDING = [
 const RUN_FINDERS = ['kubernetes/objects', 'kubernetes/owners', 'spans/adaptation', 'spans/runs', 'calls/checker'];
 /** By path: the modules whose files it may import directly, because it extends them. */
 const INSIDERS = {
-  ...Object.fromEntries([...RUN_FINDERS, 'driver', 'equivalence', 'grid'].map((name) => [folder(name), ['checker']])),
+  ...Object.fromEntries(
+    [...RUN_FINDERS, 'driver', 'equivalence', 'grid', 'control-plane/grid'].map((name) => [folder(name), ['checker']]),
+  ),
   '^harness/(?:large-traces/(?!indexing/)|sources/[^/]+$)': ['checker'],
   '^harness/sources/kubernetes/(?:vocabulary|any-kind)/': ['contract'],
   '^harness/checking/explain/': ['contract', 'checker'],
@@ -456,9 +459,14 @@ module.exports = {
             folder,
           ),
           HOME_TESTING,
-          ...['spans/receiver', 'spans/capture', 'calls/recorders', 'calls/runners', 'grid/url', 'grid/nodes'].map(
-            folder,
-          ),
+          ...[
+            'spans/receiver',
+            'spans/capture',
+            'calls/recorders',
+            'calls/runners',
+            'control-plane/grid/url',
+            'grid/nodes',
+          ].map(folder),
           ...[
             'files',
             'event-files',
@@ -481,7 +489,12 @@ module.exports = {
       'Property tooling belongs to fuzz and to tests.',
       {
         path: '^(harness|reference-impl)/',
-        pathNot: [...['scenario-search', 'grid', 'spans/faults', 'testing'].map(folder), HOME_TESTING, ORACLE, TEST],
+        pathNot: [
+          ...['scenario-search', 'grid', 'control-plane/grid', 'spans/faults', 'testing'].map(folder),
+          HOME_TESTING,
+          ORACLE,
+          TEST,
+        ],
       },
       { path: 'node_modules/fast-check/' },
     ),

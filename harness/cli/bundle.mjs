@@ -164,7 +164,7 @@ await build({
     capture: 'harness/extras/spans/capture/preload/main.ts',
     runners: 'harness/extras/calls/runners/preload/main.ts',
     inject: 'harness/extras/spans/inject/preload/main.ts',
-    proxies: 'harness/control-plane/grid/nodes/proxy-thread.ts',
+    proxies: 'harness/grid/nodes/proxy-thread.ts',
   },
   format: 'cjs',
   outdir: 'dist/preload',

@@ -1,6 +1,14 @@
 /** An argument as it can be pasted into the platform's shell. */
 export const shellWord = (text: string): string => (process.platform === 'win32' ? windowsWord : posixWord)(text);
 
+/** The text that the shell reads as exactly this value, behind a part of its line that may have opened quotes. */
+export function shellText(value: string, before: string): string {
+  if (process.platform === 'win32') return before.split('"').length % 2 === 0 ? value : windowsWord(value);
+  const [open] = /['"]/.exec(before.replace(/\\.|'[^']*'|"(?:[^"\\]|\\.)*"|(['"]).*/gs, '$1')) ?? [];
+  if (open === '"') return value.replace(/["$`\\]/g, '\\$&');
+  return open === undefined ? posixWord(value) : value.replaceAll("'", `'\\''`);
+}
+
 const posixWord = (text: string): string =>
   /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
 

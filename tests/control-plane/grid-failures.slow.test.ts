@@ -172,11 +172,11 @@ together('a kubelet that polls does not hide the effect of delays', async () => 
   expect(found).toEqual({ code: 0, out: expect.not.stringContaining('timing was not varied') });
 });
 
-together('a failure that repeats is reported in place of a smaller one that does not', async () => {
+together('the smallest failure has its share of plays, and a larger one that repeats is offered too', async () => {
   let singles = 0;
   const isHasty = (replicas: number): boolean => replicas === 4 || (replicas === 1 && singles++ === 0);
   const found = await grid(new SmallPlane({ delays: 'absent', isHasty }));
-  expect(found).toEqual(result(1, /smallest failure: creating a Deployment, replicas: 4/));
+  expect(found).toEqual(result(1, /replicas: 1, no delays \(in 1 of 3 plays.*always fails: [^\n]* deployment=4\n/s));
 });
 
 together('nothing is sent for a diagram of another system', async () => {

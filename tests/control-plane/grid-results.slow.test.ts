@@ -59,8 +59,8 @@ together('a diagram that always fails is reported first, and the rest of its gri
   expect(junit).toMatch(/6 fail, 1 holds; \d+ more not played/);
 
   const verdictAfter = printedAfter(/✗ violates +start\.mmd/)!;
-  expect(printedAfter(/first failure: .*start\.mmd.*replicas: 2.*docker run/)).toBeLessThan(verdictAfter);
-  expect(verdictAfter).toBeLessThan(printedAfter(/schedule 2 of \d+ .*, \d+ scenarios left/)!);
+  expect(printedAfter(/first failure: .*start\.mmd, line \d+ .*replicas: 2/)).toBeLessThan(verdictAfter);
+  expect(verdictAfter).toBeLessThan(printedAfter(/stage 2 of \d+ .*, \d+ scenarios left/)!);
   expect(printedAfter(/✓ conforms +bind\.mmd/)).toBe(creations);
 });
 

@@ -96,8 +96,10 @@ const [NEW, JOB, READY] = ['u create Shop/a', 'o create Job/x2 ^a', 'o status Sh
 const document = (second: string): string =>
   `# Order\n\n\`\`\`mermaid\n${diagram('Web-)Shop: order; Shop-)Depot: ship')}\`\`\`\n\n# Refund\n\n\`\`\`sequence\n${second}\n\`\`\`\n`;
 
-/** The grid's kind and that of the lock need a server and recorded calls, and have their own tests. */
-export const EXAMPLES: Readonly<Record<Exclude<BlockingKind, 'refused-operation' | 'changed-path'>, Example>> = {
+/** The grid's kinds and that of the lock need a system and recorded calls, and have their own tests. */
+export const EXAMPLES: Readonly<
+  Record<Exclude<BlockingKind, 'refused-operation' | 'unplayed-scenario' | 'changed-path'>, Example>
+> = {
   'undrawn-error': plain('errors', CHARGE, [charged('declined'), charged('409 Conflict')]),
   'unawaited-call': plain('unawaited', 'Web->>Shop: order; Shop->>Db: save; Shop-->>Web: 201', [
     unawaited('save'),

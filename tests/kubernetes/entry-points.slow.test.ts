@@ -10,7 +10,7 @@ import {
   checkWithoutHints,
   concludeAll,
 } from '../../harness/checking/driver/index.ts';
-import { failsWhateverFollows } from '../../harness/control-plane/grid/verdicts.ts';
+import { failsWhateverFollows } from '../../harness/grid/index.ts';
 import { contractsOf, diagramsFor, loadDiagrams } from '../../harness/cli/steps/diagrams.ts';
 import { quickCheck } from '../../harness/control-plane/grid/index.ts';
 import type { Contract } from '../../harness/core/contract/index.ts';

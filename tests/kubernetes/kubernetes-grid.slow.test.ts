@@ -5,10 +5,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import request from 'supertest';
 import { runProgram } from '../../harness/cli/index.ts';
-import { clusterStage } from '../../harness/control-plane/grid/cluster-stage.ts';
-import { PLAIN } from '../../harness/control-plane/grid/schedules.ts';
+import { clusterPlane } from '../../harness/control-plane/grid/cluster-plane.ts';
+import { PLAIN } from '../../harness/grid/index.ts';
 import { scenarioOf, squareOf } from '../../harness/control-plane/grid/squares.ts';
-import type { Stage } from '../../harness/control-plane/grid/types.ts';
+import type { Plane } from '../../harness/control-plane/grid/types.ts';
 import { createTargetSystem } from '../../harness/control-plane/kubernetes/target/index.ts';
 import { Workspace } from '../../harness/control-plane/kubernetes/target/workspace.ts';
 import { PLAIN_START, type RunningSystem } from '../../harness/control-plane/scenario-runner/index.ts';
@@ -88,7 +88,7 @@ test('a trace is required', async () => {
   expect(await grid(TRUE)).toEqual(result(2, /KUB209/));
 });
 
-/** A stage whose audit log has only the requests with a path that `logged` matches. */
+/** A plane whose audit log has only the requests with a path that `logged` matches. */
 function stageWith(logged: RegExp, change = (running: RunningSystem) => running) {
   const system = createTargetSystem({
     connection: { server: cluster.apiUrl },
@@ -125,12 +125,12 @@ function stageWith(logged: RegExp, change = (running: RunningSystem) => running)
       return Promise.resolve({ value: { events, begun: true, ended: true }, diagnostics: [] });
     },
   });
-  return clusterStage({ ...system, start: (options) => system.start(options).then(change) }, {});
+  return clusterPlane({ ...system, start: (options) => system.start(options).then(change) }, {});
 }
 
-async function playSquare(stage: Stage, id = 'replicaset=0') {
+async function playSquare(plane: Plane, id = 'replicaset=0') {
   const results = [];
-  for await (const one of stage.play([scenarioOf(squareOf(id))], PLAIN)) results.push(one);
+  for await (const one of plane.play([scenarioOf(squareOf(id))], PLAIN)) results.push(one);
   return results;
 }
 
@@ -153,13 +153,13 @@ test.each(['cordon', 'crash', 'pressure', 'relabel'])('a cluster does not get th
 });
 
 test('a refusal is an error, and does not hide a failed clean-up', async () => {
-  const stage = stageWith(/./, (running) => ({
+  const plane = stageWith(/./, (running) => ({
     ...running,
     fetch: () => Promise.resolve(new Response('forbidden', { status: 403 })),
     stop: () => running.stop().then(() => Promise.reject(new Error('delete these objects by hand'))),
   }));
-  await expect(playSquare(stage)).rejects.toThrow(/403/);
-  expect((await stage.close()).notes).toEqual(['delete these objects by hand']);
+  await expect(playSquare(plane)).rejects.toThrow(/403/);
+  expect((await plane.close()).notes).toEqual(['delete these objects by hand']);
 });
 
 test('an object is deleted although its creation was interrupted', async () => {

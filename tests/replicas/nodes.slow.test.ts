@@ -127,19 +127,18 @@ describe('the grid of a system of nodes', () => {
   );
 
   test(
-    'does not count a route that no proxy saw, or clients that start no run',
+    'does not count a route that no proxy saw',
     () =>
       played(
         [
-          ['{Cache.urls}', 'http://127.0.0.1:$(until cat cache-port; do sleep 0.05; done)'],
+          ['{Cache.urls}', 'http://127.0.0.1:$(until cat {dir}/../cache-port; do sleep 0.05; done)'],
           ['1..5', '1'],
-          ["'node cache", "'echo {port} > cache-port; node cache"],
-          [/client: (.*)/, "client: { count: 2, command: 'test {index} != 1 || $1' }"],
+          ["'node cache", "'echo {port} > {dir}/../cache-port; node cache"],
+          ONE_CLIENT,
         ],
         ['--fuzz', '1', '--sure', '--verbose'],
         ({ code, output }) => {
           expect(output).toMatch(/not played: slow store → cache \(no proxy saw/);
-          expect(output).toMatch(/not played: 2 clients at once \(the further clients started no run/);
           expect([code, output]).toEqual([3, expect.stringContaining('timings not varied')]);
         },
       ),

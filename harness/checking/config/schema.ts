@@ -23,7 +23,7 @@ export interface Config extends NonNullable<CompileOptions['rules']> {
             readonly command: string;
             readonly count?: number | string;
             readonly ready?: string;
-            readonly trace?: string;
+            readonly trace?: string | boolean;
             readonly endpoint?: string;
           }
       >
@@ -131,10 +131,13 @@ export const CONFIG_SCHEMA = {
                 description: 'The number of nodes, or a range such as 1..5.',
                 type: ['integer', 'string'],
                 minimum: 0,
-                pattern: '^\\d+\\.\\.\\d+$',
+                pattern: '^\\d+(\\.\\.\\d+)?$',
               },
               ready: text('A phrase that the node prints when it is ready. By default, its port is open.'),
-              trace: text("The file with the node's log. By default, it is its output."),
+              trace: {
+                ...text("The file with the node's log, or false if it has none. By default, it is its output."),
+                type: ['string', 'boolean'],
+              },
               endpoint: text("The URL of the node's trace, such as '{url}/trace'."),
             }),
           },

@@ -5,6 +5,7 @@ import { collectTrace, type EventSource, type Trace, type TraceReadOptions } fro
 import { fileError, problem, type Problem } from '../files.ts';
 import { traceReadOptions } from '../input/trace-flags.ts';
 import type { Io } from '../io.ts';
+import { emptyLogProblems } from './empty-logs.ts';
 import { formatsOf } from './formats.ts';
 import { formatProblems, openNative } from './native-content.ts';
 import { temporaryFileProblem } from './spool.ts';
@@ -42,7 +43,7 @@ export async function openContent(
     return openNative(
       native === undefined ? inputs : found.native,
       readOptions,
-      [...diagnostics, ...unknown],
+      [...diagnostics, ...unknown, ...emptyLogs(found, readOptions, options)],
       options.isSample === true,
     );
   if (native === undefined) return openSpans(found.spans, diagnostics, await formatsOf(io), context);
@@ -53,6 +54,16 @@ export async function openContent(
     `this is not a span file, so it cannot be combined with ${spans.name}`,
     'check native traces and span files in separate runs',
   );
+}
+
+/** A sample is only a part of the traffic, so an empty log does not refuse it. */
+function emptyLogs(
+  { empty, native }: Record<InputKind, readonly ByteInput[]>,
+  { contracts = [] }: TraceReadOptions,
+  { isSample }: TraceOptions,
+): readonly Diagnostic[] {
+  const namesOf = (inputs: readonly ByteInput[]): readonly string[] => inputs.map(({ name }) => name);
+  return native.length === 0 || isSample === true ? [] : emptyLogProblems(namesOf(empty), namesOf(native), contracts);
 }
 
 /** The Collector may write logs and spans to one file. Without any span, its logs are the trace. */

@@ -15,7 +15,7 @@ import { CHUNK_BYTES } from './spool.ts';
 import { rawTraceOf, type OpenContext, type RawTrace } from './types.ts';
 
 /** `other-json` looks like a trace, but is in no known format. */
-type Kind = 'spans' | 'events' | 'log' | 'other-json' | 'other';
+type Kind = 'spans' | 'events' | 'log' | 'empty-log' | 'other-json' | 'other';
 
 interface Entry {
   readonly input: ByteInput;
@@ -72,9 +72,8 @@ async function chosenAmong(entries: readonly Entry[], context: OpenContext): Pro
   const names = new Set(traces.map(logOf));
   const logs = entries.filter(({ kind }) => kind === 'log');
   const readsLogs = logs.length > 0 && (await areLogs(traces, context));
-  return new Set(
-    entries.filter((one) => traces.includes(one) || (one.kind === 'log' && (readsLogs || names.has(logOf(one))))),
-  );
+  const read = [...traces, ...logs.filter((one) => readsLogs || names.has(logOf(one)))];
+  return new Set(entries.filter((one) => read.includes(one) || (one.kind === 'empty-log' && read.length > 0)));
 }
 
 /** A log's JSON may have a `from` that is no sender. */
@@ -116,6 +115,7 @@ async function classify(input: ByteInput, formats: readonly SpanFormat[]): Promi
   const { log: name } = rotatedFileOf(input.name);
   if (/\.[ct]sv$/i.test(name)) return findHeader(head) === undefined ? 'other' : 'events';
   if (!LOG_NAME.test(name)) return classifyByContent(input, head, formats);
+  if (head === '') return 'empty-log';
   if (await holdsSpans(input, { formats })) return 'spans';
   const hasEvents = JSON_START.test(head) ? holdsEvents(head) : hasEventLine(head);
   return hasEvents && !OWN_OUTPUT.test(head) ? 'events' : kindOfOtherLines(name, head);

@@ -3,7 +3,14 @@ import { compare } from '../../core/checker/index.ts';
 import { quote } from '../../core/checker/violations/excerpt.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import { RECORDED_TEXT, type SourcedEvent } from '../../core/trace/index.ts';
-import { EMPTY_RUN, type Excerpt, type InstanceVerdict, type Violation } from '../../core/verdict/index.ts';
+import {
+  EMPTY_RUN,
+  withFinding,
+  type Excerpt,
+  type InstanceVerdict,
+  type Violation,
+} from '../../core/verdict/index.ts';
+import type { Objection } from '../../grid/index.ts';
 import { collectionOf } from './operations.ts';
 import type { PodChanges, PodCount } from './types.ts';
 
@@ -20,15 +27,30 @@ function arrowThat(verb: Verb, contract: Contract): Contract['drawn'][number] | 
   return contract.drawn.find(({ index }) => index === message?.drawn);
 }
 
+/** Fails each diagram that the scenario starts. */
+export const countObjection =
+  (count: PodCount, text: string): Objection =>
+  (verdict, contract) => {
+    if (verdict.outcome === 'vacuous') return verdict;
+    const failed = withFinding(verdict, { kind: 'violation', text: [text, ...placesOfCount(contract)].join('; ') });
+    return failed === verdict ? verdict : { ...failed, countRun: countRun(contract, count, text) };
+  };
+
+/** Leaves each diagram that the scenario starts undecided. */
+export const doubtObjection =
+  (text: string): Objection =>
+  (verdict) =>
+    verdict.outcome === 'vacuous' ? verdict : withFinding(verdict, { kind: 'missing-evidence', text });
+
 /** Names those arrows. */
-export const placesOfCount = (contract: Contract): readonly string[] =>
+const placesOfCount = (contract: Contract): readonly string[] =>
   (['creates', 'deletes'] as const).flatMap((verb) => {
     const arrow = arrowThat(verb, contract);
     return arrow === undefined ? [] : `line ${arrow.line} ${verb} pods`;
   });
 
 /** Blames the arrow that creates or deletes the pods. A diagram without it has only the user's request. */
-export function countRun(contract: Contract, count: PodCount, text: string): InstanceVerdict {
+function countRun(contract: Contract, count: PodCount, text: string): InstanceVerdict {
   const { asked, requests, creates, deletes } = count;
   const verb = creates.pods.length === creates.needed ? 'deletes' : 'creates';
   const { pods, needed } = count[verb];

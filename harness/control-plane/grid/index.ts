@@ -1,11 +1,7 @@
-export type { DiagramGrid } from './conclude.ts';
+export { delaysText, failsEveryTime, isFailure, problemsOf, quickCheck, whyStopped } from '../../grid/index.ts';
+export type { GridNodes } from '../../grid/index.ts';
 export { countsIn, countsOf, namedSizes } from './operations.ts';
-export { playGrid, playUntilStopped, type GridOptions, type GridResult, type StageOptions } from './play-grid.ts';
-export { GENERAL_ID } from './player.ts';
-export { delaysText } from './schedules.ts';
-export { simulatorOf } from './simulated-stage.ts';
-export { whyStopped } from './course.ts';
-export type { GridNodes } from './nodes/system.ts';
-export type { AnyCell, Cell, GridServer, Simulator } from './types.ts';
-export { isFailure, problemsOf, quickCheck } from './verdicts.ts';
-export { CLEAN_UP_MS } from './types.ts';
+export { playGrid, playUntilStopped, type FullGridOptions, type GridOptions, type GridResult } from './play-grid.ts';
+export { simulatorOf } from './simulated-plane.ts';
+export { GENERAL_ID } from './squares.ts';
+export { CLEAN_UP_MS, type AnyCell, type DiagramGrid, type GridServer, type Simulator } from './types.ts';

@@ -1,20 +1,14 @@
 /** Finds the operations that exercise a diagram by trying them, and plays those at each replica count, without delays. */
 import type { Contract } from '../../core/contract/index.ts';
+import { isFailure, PLAIN, type Trial as GridTrial } from '../../grid/index.ts';
 import { USUAL_SIZE, type Operation, type Size } from '../../sources/kubernetes/situations/index.ts';
 import { drawnRepertoire, firstActions, fullRepertoire, type Repertoire } from './drawn-operations.ts';
 import { namedSizes, SIZES } from './operations.ts';
-import type { Player } from './player.ts';
-import { PLAIN } from './schedules.ts';
 import { isPlayable } from './squares.ts';
-import type { Cell } from './types.ts';
-import { isFailure } from './verdicts.ts';
+import type { PlanePlayer, Recording, Square } from './types.ts';
 
 /** An operation at one replica count, which was played once. */
-export interface Trial {
-  readonly operation: Operation;
-  readonly size: Size;
-  readonly cell: Cell;
-}
+export type Trial = GridTrial<Square, Recording>;
 
 /** The rows of a diagram's grid. */
 export interface Plan {
@@ -42,7 +36,7 @@ function reachesMore(trial: Trial, others: readonly Trial[]): boolean {
 function ownAmong(trials: readonly Trial[]): Trial[] {
   const own: Trial[] = [];
   for (const trial of trials) {
-    const ofKind = own.filter(({ operation }) => operation.kind === trial.operation.kind);
+    const ofKind = own.filter(({ square }) => square.operation.kind === trial.square.operation.kind);
     if (ofKind.some(fails)) continue;
     if (fails(trial) || reachesMore(trial, ofKind)) own.push(trial);
   }
@@ -52,14 +46,16 @@ function ownAmong(trials: readonly Trial[]): Trial[] {
 /** Chooses the operations of one diagram. */
 export class Planner {
   readonly #contract: Contract;
-  readonly #player: Player;
+  readonly #player: PlanePlayer;
+  readonly #isSimulated: boolean;
   readonly #repertoire: Repertoire;
   readonly #named: readonly Size[] | undefined;
 
-  constructor(contract: Contract, player: Player) {
+  constructor(contract: Contract, player: PlanePlayer, isSimulated: boolean) {
+    this.#isSimulated = isSimulated;
     this.#contract = contract;
     this.#player = player;
-    this.#repertoire = player.stage.isSimulated ? fullRepertoire(contract) : drawnRepertoire(contract);
+    this.#repertoire = isSimulated ? fullRepertoire(contract) : drawnRepertoire(contract);
     this.#named = namedSizes(contract);
   }
 
@@ -67,13 +63,13 @@ export class Planner {
     const contract = this.#contract;
     const usual = await this.#tryUsualOperations();
     const own = ownAmong(usual);
-    const creations = usual.filter(({ operation }) => operation.actions.length === 0);
+    const creations = usual.filter(({ square }) => square.operation.actions.length === 0);
     await this.#extend(own, [...new Set([...creations, ...own])]);
     // The verdict on a creation says why nothing matched.
     if (own.length === 0) return { contract, own, others: creations };
     const others = usual.filter((trial) => !own.includes(trial) && reachedIn(trial).length > 0);
     // On a server, the other operations are drawn too, as scaling up is in a diagram of a ReplicaSet.
-    const areOthersVaried = !this.#player.stage.isSimulated && !own.some(fails);
+    const areOthersVaried = !this.#isSimulated && !own.some(fails);
     return {
       contract,
       own: await this.#atEachSize(own),
@@ -92,7 +88,9 @@ export class Planner {
 
   /** Adds to `own` the operations that reach further arrows with one more action, such as a second request. */
   async #extend(own: Trial[], queue: Trial[]): Promise<void> {
-    for (const { operation, size } of queue)
+    for (const {
+      square: { operation, size },
+    } of queue)
       for (const action of operation.actions.length < ACTIONS_MAX ? this.#repertoire.actions : []) {
         if (own.some(fails) || this.#reachesAll(own)) return;
         const longer = await this.#try({ ...operation, actions: [...operation.actions, action] }, size);
@@ -109,16 +107,18 @@ export class Planner {
 
   /** A bare pod has no count, and a diagram that names one is played only for that. */
   async #atEachSize(trials: readonly Trial[]): Promise<readonly Trial[]> {
-    const isFixed = ({ operation }: Trial): boolean => this.#named !== undefined || operation.kind === 'pod';
+    const isFixed = ({ operation }: Square): boolean => this.#named !== undefined || operation.kind === 'pod';
     const rows = trials
-      .flatMap((trial) => (isFixed(trial) ? [trial] : SIZES.map((size) => ({ operation: trial.operation, size }))))
+      .flatMap(({ square }) => (isFixed(square) ? [square] : SIZES.map((size) => ({ ...square, size }))))
       .filter(isPlayable);
-    await this.#player.prepare(this.#contract, rows);
+    await this.#player.prepare(rows, (play) => {
+      this.#player.keep(this.#player.check(this.#contract, play));
+    });
     const played: Trial[] = [];
     for (const { operation, size } of rows) played.push(...this.#kept(await this.#try(operation, size)));
     // A grid that has stopped keeps the trials that it has.
     const isLost = ({ cell }: Trial): boolean => played.every((one) => one.cell.id !== cell.id);
-    return this.#player.course.stoppedBy === undefined ? played : [...played, ...trials.filter(isLost)];
+    return this.#player.stoppedBy === undefined ? played : [...played, ...trials.filter(isLost)];
   }
 
   #kept(trials: readonly Trial[]): readonly Trial[] {
@@ -129,7 +129,8 @@ export class Planner {
   /** No trial if the operation cannot be performed. */
   async #try(operation: Operation, size: Size): Promise<readonly Trial[]> {
     if (!isPlayable({ operation, size })) return [];
-    const cell = await this.#player.cell(this.#contract, { operation, size, schedule: PLAIN });
-    return cell === undefined ? [] : [{ operation, size, cell }];
+    const square = { operation, size, schedule: PLAIN };
+    const cell = await this.#player.cell(this.#contract, square);
+    return cell === undefined ? [] : [{ square, cell }];
   }
 }

@@ -1,32 +1,13 @@
 /** The timings under which an operation is played. The same arguments always give the same schedules. */
 import fc from 'fast-check';
+import { PLAIN, routeName, type Schedule } from '../../grid/index.ts';
 import type { StartOptions } from '../scenario-runner/index.ts';
-
-/** The delays and the delivery order of one scenario. */
-export interface Schedule {
-  /** The heading of its column. */
-  readonly name: string;
-  /** By route: a channel of a simulation, or `Sender:Receiver` on a server. */
-  readonly delaysMs: Readonly<Record<string, number>>;
-  /** The seed of the order in which messages overtake each other, and in a simulation of the node count. A server has none. */
-  readonly order?: number | undefined;
-}
-
-export const PLAIN: Schedule = { name: 'no delays', delaysMs: {} };
-
-const routeName = (route: string): string => route.replace(':', ' → ');
 
 /** Each side of a race waits for a route that the other does not need, so slowing that route makes it lose. */
 export const slowRoute = (route: string, ms: number): Schedule => ({
   name: `slow ${routeName(route)}`,
   delaysMs: { [route]: ms },
 });
-
-/** `Docker → Kubelet 150 ms, Etcd → ApiServer 3 ms`. */
-export const delaysText = ({ delaysMs }: Schedule): string =>
-  Object.entries(delaysMs)
-    .map(([route, ms]) => `${routeName(route)} ${ms} ms`)
-    .join(', ');
 
 /** A schedule with those of the delays that are not 0. */
 export function scheduleOf(delays: Schedule['delaysMs'], order?: number): Schedule {

@@ -57,4 +57,5 @@ export {
   type Level,
 } from './levels.ts';
 /** @internal */
-export { rejectUnknownGroups, withStatedGroups } from './stated-groups.ts';
+export { withStatedGroups } from '../../core/contract/index.ts';
+export { rejectUnknownGroups } from './stated-groups.ts';

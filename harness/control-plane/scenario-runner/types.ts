@@ -105,8 +105,7 @@ export interface Simulation {
   timeline?(): Timeline;
 }
 
-/** For each participant that stands for several nodes: their traced names, or their number. */
-export type StatedGroups = Readonly<Record<string, readonly string[] | number>>;
+export type { StatedGroups } from '../../core/contract/index.ts';
 
 /** A stretch of time, on the clock of the trace. */
 export interface Period {

@@ -82,6 +82,9 @@ export {
   stemsOf,
   wordsOf,
 } from './replicas/member-names.ts';
+export type { StatedGroups } from './replicas/stated-groups.ts';
+/** @internal */
+export { withStatedGroups } from './replicas/stated-groups.ts';
 export { outerMessages } from './replicas/outer-messages.ts';
 export { neededAnswers } from './replicas/thresholds.ts';
 export { waitingClause } from './replicas/labels.ts';

@@ -92,6 +92,7 @@ export const BLOCKING = {
   'unchecked-reply': { line: ACCEPT, givesUp: 'that reply may be missing or misplaced' },
   'unchecked-order': { line: ACCEPT, givesUp: 'those arrows may occur in either order' },
   'refused-operation': { line: ACCEPT, givesUp: 'the diagram is not checked for that operation' },
+  'unplayed-scenario': { line: ACCEPT, givesUp: 'the grid passes without those scenarios' },
   'skipped-file': {
     line: ACCEPT,
     givesUp: 'a run that breaks the skipped diagrams or rules of that file passes',

@@ -35,6 +35,8 @@ export {
 } from './notes.ts';
 export { BLOCKING } from './blocking-kinds.ts';
 export { conclude, onlyIfSure, untakenBranch, type Scope } from './conclude.ts';
+/** @internal */
+export { isSettled, settlementOf } from './settlements.ts';
 export { bindingFileOf, bindingHeaderOf, bindingKeyOf, settlementHeading, settlementSentences } from './settlements.ts';
 export { codeSiteText } from './code-site-text.ts';
 export {

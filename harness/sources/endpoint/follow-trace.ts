@@ -1,6 +1,7 @@
 import type { Diagnostic, Read } from '../../core/base/diagnostics/index.ts';
 import { readTraceText } from '../../core/trace/read-trace.ts';
 import type { Trace } from '../../core/trace/types.ts';
+import { resolveTargets } from './http.ts';
 import { Poller } from './poller.ts';
 import { traceOfSpanLines } from './span-pages.ts';
 import { badEndpoint, holdsEvents, tryTargets } from './targets.ts';
@@ -22,9 +23,8 @@ export async function followTrace(
   options: PollTraceOptions = {},
 ): Promise<TraceFollower | Diagnostic> {
   const open = async (target: Target) => {
-    const pending: string[] = [];
-    const poller = new Poller(target, { keep: (lines) => Promise.resolve(pending.push(lines) > 0) }, options);
-    return { target, poller, pending, diagnostics: await poller.catchUp() };
+    const reader = lineReader(target, options);
+    return { target, ...reader, diagnostics: await reader.poller.catchUp() };
   };
   const opened = await waitWhile(
     () =>
@@ -37,14 +37,30 @@ export async function followTrace(
     options,
   );
   if (opened === undefined) return badEndpoint(endpoint);
-  const { target, poller, pending } = opened;
-  const readNew: TraceFollower['readNew'] = async () => {
-    const diagnostics = await poller.catchUp();
-    return { value: pending.splice(0).join('').split('\n').slice(0, -1), diagnostics };
-  };
+  const { target, poller, readNew } = opened;
   const traceOf: TraceFollower['traceOf'] = (lines) =>
     poller.format === 'spans'
       ? { value: traceOfSpanLines(lines), diagnostics: [] }
       : readTraceText(lines.map((line) => `${line}\n`).join(''), target.source, options);
   return opened.diagnostics[0] ?? { target, readNew, traceOf };
+}
+
+/** Like `readNew`, for a trace that is known to be at exactly this URL. */
+export function followUrl(url: string, options: PollTraceOptions): TraceFollower['readNew'] {
+  const target = resolveTargets(url).at(-1);
+  if (target === undefined) return () => Promise.resolve({ value: [], diagnostics: [badEndpoint(url)] });
+  return lineReader(target, options).readNew;
+}
+
+function lineReader(
+  target: Target,
+  options: PollTraceOptions,
+): Pick<TraceFollower, 'readNew'> & { readonly poller: Poller; readonly pending: readonly string[] } {
+  const pending: string[] = [];
+  const poller = new Poller(target, { keep: (lines) => Promise.resolve(pending.push(lines) > 0) }, options);
+  const readNew: TraceFollower['readNew'] = async () => {
+    const diagnostics = await poller.catchUp();
+    return { value: pending.splice(0).join('').split('\n').slice(0, -1), diagnostics };
+  };
+  return { poller, pending, readNew };
 }

@@ -1,5 +1,5 @@
 export { fetchTrace, pollTrace } from './fetch-trace.ts';
-export { followTrace, type TraceFollower } from './follow-trace.ts';
+export { followTrace, followUrl, type TraceFollower } from './follow-trace.ts';
 export { pollRecords } from './poll-records.ts';
 export { type HttpResponse, proxyNote, type RequestSettings, sendRequest } from './request.ts';
 export { retryOn } from './retry.ts';

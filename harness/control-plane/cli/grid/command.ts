@@ -2,6 +2,7 @@
 import { FuzzError, printable, type Diagnostic } from '../../../core/base/diagnostics/index.ts';
 import { counted } from '../../../core/base/text/index.ts';
 import type { RunVerdict } from '../../../core/verdict/index.ts';
+import { ErrorWithLogs } from '../../../grid/index.ts';
 import type { RunGrid } from '../../../report/index.ts';
 import { fileError, type Problem } from '../../../cli/files.ts';
 import { concludeSpecs } from '../../../cli/gate/conclude-specs.ts';
@@ -20,7 +21,7 @@ import {
   whyStopped,
   type GridNodes,
   type GridResult,
-  type StageOptions,
+  type FullGridOptions,
 } from '../../grid/index.ts';
 import type { Scenario } from '../../scenario-runner/index.ts';
 import type { RunOptions } from '../conformance/run.ts';
@@ -28,6 +29,7 @@ import { auditBindingHints } from '../target/audit-hint.ts';
 import { DEFAULT_IMAGE, DEFAULT_ROLLOUT_IMAGE, targetFlags } from '../target/options.ts';
 import { serverArguments, type ServerFlags } from '../server/options.ts';
 import { earlyResults, withTimingNote } from './early-results.ts';
+import { keepLogs, keepLogsOf, removeKeptLogs, tellingCell } from './node-logs.ts';
 import { gridProgress } from './progress.ts';
 import { brokenLines, cellsOf, gridLines, gridReport, shownCell, type GridContext } from './report-input.ts';
 import { chooseGridSystem } from './system.ts';
@@ -66,16 +68,17 @@ export async function gridCommand(io: Io, loaded: LoadedSpecs, flags: GridFlags,
     }
     const { systemName, ...stage } = chosen;
     const options = { ...gridOptions(io, loaded, flags), ...earlyResults(io, loaded, flags), ...stage, general };
+    if (flags.nodes !== undefined && flags.replay === undefined) await removeKeptLogs(flags.nodes.folder);
     const { result, signalCode } = await playUntilInterrupted(io, options);
     const replay = { command: io.command, systemFlags: systemFlags(flags), serverArguments: serverArguments(flags) };
     const context = { ...replay, loaded, options: flags, systemName, project: flags.nodes?.folder };
     if (result !== undefined && hasReport(result)) {
       const exitCode = await publish(io, { result, signalCode }, context, flags);
       if ('cluster' in stage.system) await printBindingHints(io, result, flags);
-      if (result.stoppedBy instanceof FuzzError) printError(io, result.stoppedBy);
+      if (result.stoppedBy instanceof FuzzError) await printStop(io, result.stoppedBy, flags);
       return signalCode ?? exitCode;
     }
-    return endWithoutReport(io, { result, signalCode });
+    return await endWithoutReport(io, { result, signalCode }, flags);
   } catch (error) {
     if (!(error instanceof FuzzError)) throw error;
     return printError(io, error);
@@ -92,6 +95,13 @@ interface Ending {
 const printError = (io: Io, { message, hint }: FuzzError): number =>
   refuse(io, `asdrawn: ${printable(message)}\nhint: ${hint.split('\n').map(printable).join('\n')}`);
 
+/** The error that has ended the grid, and where the logs of its scenario are. */
+async function printStop(io: Io, error: FuzzError, { nodes }: GridFlags): Promise<void> {
+  printError(io, error);
+  const lines = error instanceof ErrorWithLogs ? await keepLogs(error.id, error.logs, nodes?.folder) : [];
+  for (const line of lines) io.err(`${printable(line)}\n`);
+}
+
 async function printBindingHints(io: Io, result: GridResult, flags: GridFlags): Promise<void> {
   const failure = await shownCell(result)?.recording();
   if (failure === undefined) return;
@@ -101,14 +111,14 @@ async function printBindingHints(io: Io, result: GridResult, flags: GridFlags): 
 const hasReport = ({ stoppedBy, diagrams }: GridResult): boolean =>
   stoppedBy === undefined || diagrams.flatMap(cellsOf).length > 0;
 
-function endWithoutReport(io: Io, { result, signalCode }: Ending): number {
+async function endWithoutReport(io: Io, { result, signalCode }: Ending, flags: GridFlags): Promise<number> {
   for (const line of result?.notes ?? []) io.err(`${printable(line)}\n`);
-  if (result?.stoppedBy instanceof FuzzError) printError(io, result.stoppedBy);
+  if (result?.stoppedBy instanceof FuzzError) await printStop(io, result.stoppedBy, flags);
   else io.err('asdrawn: interrupted; the grid was stopped and nothing was checked\n');
   return signalCode ?? EXIT_AUTHOR_ERROR;
 }
 
-function gridOptions(io: Io, { specs }: LoadedSpecs, flags: GridFlags): Omit<StageOptions, 'system'> {
+function gridOptions(io: Io, { specs }: LoadedSpecs, flags: GridFlags): Omit<FullGridOptions, 'system'> {
   const contracts = specs.map(({ contract }) => contract);
   const { seed, replay, level, namespace, image = DEFAULT_IMAGE, rolloutImage = DEFAULT_ROLLOUT_IMAGE } = flags;
   return {
@@ -140,7 +150,7 @@ function systemFlags(flags: GridFlags): string {
   return targetFlags(flags) + flagsText(others);
 }
 
-function playUntilInterrupted(io: Io, options: StageOptions): Promise<Ending> {
+function playUntilInterrupted(io: Io, options: FullGridOptions): Promise<Ending> {
   const progress = gridProgress(io);
   const play = async ({ signal, code }: Interruption): Promise<Ending> => {
     try {
@@ -172,7 +182,7 @@ async function publish(
   const { fixedTiming, delaysPath } = result;
   const advice = fixedTiming === undefined || delaysPath === undefined ? [] : delaysAdvice(delaysPath);
   for (const line of [...result.notes, ...advice]) io.err(`${printable(line)}\n`);
-  const footer = input.run.exitCode === 0 ? [] : failureLines(result, input.grids, context);
+  const footer = input.run.exitCode === 0 ? [] : await footerOf(result, input.grids, context);
   if (result.stoppedBy === undefined) return report(io, { ...input, text: { footer } }, flags);
   const count = counted(result.diagrams.flatMap(cellsOf).length, 'scenario');
   const played = `the grid ended early, after ${count}: ${whyStopped(result.stoppedBy)}`;
@@ -202,12 +212,22 @@ async function saveTrace(
   return writeOutput(io, file, savedTrace(played.trace, specs));
 }
 
-function failureLines(result: GridResult, grids: readonly RunGrid[], context: GridContext): readonly string[] {
-  const lines = result.diagrams.flatMap(({ smallestFailure, verdict, summary }, at) => {
+/** Without a failing scenario, the logs of another show why the grid does not pass. */
+async function footerOf(
+  result: GridResult,
+  grids: readonly RunGrid[],
+  context: GridContext,
+): Promise<readonly string[]> {
+  const { diagrams, seed, stoppedBy } = result;
+  const lines = diagrams.flatMap(({ smallestFailure, verdict, summary }, at) => {
     const notes = grids.slice(at, at + 1).flatMap(gridLines);
     return smallestFailure === undefined
       ? []
       : [`${verdict.spec.name}: ${summary}`, ...notes.map((note) => `  ${note}`)];
   });
-  return [...(lines.length > 0 ? lines : brokenLines(result, context)), `seed: ${result.seed}`];
+  if (lines.length > 0) return [...lines, `seed: ${seed}`];
+  const diagram = diagrams.find(({ verdict }) => verdict.outcome !== 'conforms') ?? diagrams[0];
+  const logs =
+    stoppedBy instanceof ErrorWithLogs ? [] : await keepLogsOf(diagram && tellingCell(diagram), context.project);
+  return [...brokenLines(result, context), ...logs, `seed: ${seed}`];
 }

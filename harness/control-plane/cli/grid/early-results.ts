@@ -6,9 +6,9 @@ import { concludeSpecs } from '../../../cli/gate/conclude-specs.ts';
 import { adjustedVerdicts } from '../../../cli/input/conclude.ts';
 import { CLEAR_LINE, type Io } from '../../../cli/io.ts';
 import type { LoadedSpecs } from '../../../cli/specs.ts';
-import { causeSummary, OTHER_TIMINGS, specNames, verdictLine, withScenarioCounts } from '../../../report/index.ts';
-import type { GridNodes, GridResult, StageOptions } from '../../grid/index.ts';
-import { keepLogs } from './node-logs.ts';
+import { OTHER_TIMINGS, specNames, verdictLine, withScenarioCounts } from '../../../report/index.ts';
+import type { GridNodes, GridResult, FullGridOptions } from '../../grid/index.ts';
+import { keepLogsOf } from './node-logs.ts';
 import { gridTotals } from './totals.ts';
 
 /** Adds the note that `--sure` counts if the timing could not be varied. */
@@ -20,12 +20,12 @@ export const withTimingNote = (verdict: SpecVerdict, { fixedTiming }: Pick<GridR
       : [{ text: `timing was not varied: ${fixedTiming}`, kind: 'untried', skipped: OTHER_TIMINGS }],
   );
 
-/** The callbacks that print the first violation, and each diagram's verdict as the report will have it. */
+/** The callbacks that print where the first violation is, and each diagram's verdict as the report will have it. */
 export function earlyResults(
   io: Io,
   loaded: LoadedSpecs,
-  flags: Parameters<typeof concludeSpecs>[2] & Pick<StageOptions, 'replay'> & { readonly nodes?: GridNodes },
-): Pick<StageOptions, 'onFirstViolation' | 'onDiagram'> {
+  flags: Parameters<typeof concludeSpecs>[2] & Pick<FullGridOptions, 'replay'> & { readonly nodes?: GridNodes },
+): Pick<FullGridOptions, 'onFirstViolation' | 'onDiagram'> {
   if (flags.replay !== undefined) return {};
   const contracts = loaded.specs.map(({ contract }) => contract);
   const names = specNames(contracts);
@@ -38,12 +38,12 @@ export function earlyResults(
     onFirstViolation(cell) {
       const { verdict, scenario, problems } = cell;
       const name = names[contracts.findIndex(({ spec }) => spec === verdict.spec)] ?? verdict.spec.name;
-      const cause = verdict.outcome === 'violates' ? causeSummary(verdict) : problems.join('; ');
-      print(printable(`first failure: ${name} (${scenario.name}): ${cause}`));
+      const [violation] = verdict.instances.flatMap(({ violations }) => violations);
+      const line = verdict.arrows[violation?.arrow ?? -1]?.line;
+      const place = line === undefined ? problems : [`line ${line}`];
+      print(printable(`first failure: ${[name, ...place].join(', ')} (${scenario.name})`));
       // A time limit of CI must not lose them.
-      void keepLogs(cell, flags.nodes?.folder).then((lines) => {
-        for (const line of lines) print(printable(line));
-      });
+      void keepLogsOf(cell, flags.nodes?.folder);
     },
     onDiagram(diagram, { contract, ...stage }) {
       const noted = withTimingNote(

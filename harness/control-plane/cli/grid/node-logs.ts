@@ -1,23 +1,24 @@
-/** Keeps the logs of the nodes in a scenario that failed. */
-import { getOrCompute } from '../../../core/base/collections/index.ts';
-import { replaceFile } from '../../../cli/replace-file.ts';
-import { mkdir } from 'node:fs/promises';
+/** Keeps the logs of the nodes when a grid does not pass. */
+import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { AnyCell } from '../../grid/index.ts';
+import { replaceFile } from '../../../cli/replace-file.ts';
+import { blockingNotes } from '../../../core/verdict/index.ts';
+import { widestOf, type LogText } from '../../../grid/index.ts';
+import type { AnyCell, DiagramGrid } from '../../grid/index.ts';
 
-/** The first failure is often the smallest too. */
-const kept = new WeakMap<AnyCell['recording'], Promise<readonly string[]>>();
 const PRIVATE = 0o600;
 const NAME_MAX = 120;
 
-/** Writes them below `.asdrawn`, which git ignores, and returns a line that says where. None for a control plane. */
-export const keepLogs = (cell: AnyCell, project = '.'): Promise<readonly string[]> =>
-  getOrCompute(kept, cell.recording, () => writeLogs(cell, project));
+const folderOf = (project: string): string => join(project, '.asdrawn', 'grid');
 
-async function writeLogs(cell: AnyCell, project: string): Promise<readonly string[]> {
-  const { logs = [] } = await cell.recording();
+/** Removes what an earlier grid has kept, so that the folder has only the failures of this one. */
+export const removeKeptLogs = (project = '.'): Promise<void> =>
+  rm(folderOf(project), { recursive: true, force: true }).catch(() => undefined);
+
+/** Writes them below `.asdrawn`, which git ignores, and returns a line that says where. None for a control plane. */
+export async function keepLogs(id: string, logs: readonly LogText[], project = '.'): Promise<readonly string[]> {
   if (logs.length === 0) return [];
-  const folder = join(project, '.asdrawn', 'grid', cell.id.replace(/[^\w.=,-]/g, '_').slice(0, NAME_MAX));
+  const folder = join(folderOf(project), id.replace(/[^\w.=,+-]/g, '_').slice(-NAME_MAX));
   try {
     await mkdir(folder, { recursive: true });
     await replaceFile(join(project, '.asdrawn', '.gitignore'), '*\n');
@@ -26,4 +27,16 @@ async function writeLogs(cell: AnyCell, project: string): Promise<readonly strin
   } catch (error) {
     return [`the logs could not be kept: ${String(error)}`];
   }
+}
+
+/** Only a system of nodes has a `project`. */
+export const keepLogsOf = async (cell: AnyCell | undefined, project: string | undefined): Promise<readonly string[]> =>
+  cell === undefined || project === undefined ? [] : keepLogs(cell.id, (await cell.recording()).logs ?? [], project);
+
+/** For a diagram without a failing scenario: the one that its first blocking note is about, or else the one that its verdict shows. */
+export function tellingCell({ rows, verdict }: DiagramGrid): AnyCell | undefined {
+  const cells = rows.flatMap((row) => row.cells);
+  const [note] = blockingNotes(verdict);
+  const noted = cells.filter((cell) => cell.verdict.notes.some(({ text }) => text === note?.text));
+  return widestOf(noted) ?? widestOf(cells);
 }

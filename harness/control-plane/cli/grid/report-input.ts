@@ -8,8 +8,7 @@ import type { LoadedSpec, LoadedSpecs, SpecOptions } from '../../../cli/specs.ts
 import { countsOf, delaysText, GENERAL_ID, type AnyCell, type DiagramGrid, type GridResult } from '../../grid/index.ts';
 import { heldInvariants, scenarioView, withInvariants } from '../scenario-view.ts';
 import { gridTotals, variedIn } from './totals.ts';
-import { keepLogs } from './node-logs.ts';
-import { suggestPar } from './suggest-par.ts';
+import { failureLines } from './failure-lines.ts';
 
 /** What was checked, and how to check it again. */
 export interface GridContext {
@@ -25,9 +24,6 @@ export interface GridContext {
   /** The arguments that start the server, after a space. They come last. */
   readonly serverArguments?: string;
 }
-
-const PASSES_ALONE =
-  "it passed when played again alone, so it depends on the server's own timing, or on other workloads";
 
 /** Each diagram of a grid beside its spec. */
 function withSpecs({ diagrams }: GridResult, { specs }: LoadedSpecs): readonly (readonly [DiagramGrid, LoadedSpec])[] {
@@ -78,7 +74,12 @@ export async function gridReport(
   const grids: RunGrid[] = [];
   for (const [diagram, spec] of withSpecs(result, loaded)) {
     const notPlayed = diagram.notPlayed.map((line) => `not played: ${line}`);
-    const notes = [...notPlayed, ...timing, ...(await failureLines(diagram, spec, context))];
+    const failure = await failureLines(diagram, spec, {
+      source: loaded.sources.get(spec.diagram.file) ?? '',
+      project: context.project,
+      replayOf: (cell) => replayCommand(spec, cell, context),
+    });
+    const notes = [...notPlayed, ...timing, ...failure];
     grids.push({
       ...gridTotals(diagram, result),
       summary: diagram.summary,
@@ -104,26 +105,6 @@ export async function gridReport(
       fuzzed: { summary: totals(result), scenarios: [], varied: variedIn(withCounts), fixedTiming: result.fixedTiming },
     },
   };
-}
-
-async function failureLines(diagram: DiagramGrid, spec: LoadedSpec, context: GridContext): Promise<readonly string[]> {
-  const { smallestFailure: smallest, verdict } = diagram;
-  if (smallest === undefined) return [];
-  const [violation] = verdict.instances.flatMap(({ violations }) => violations);
-  const holdsSometimes = diagram.rows.some(({ cells }) => cells.some(({ result }) => result === 'holds'));
-  // The diagrams of the package are not the user's to edit.
-  const isRace = violation?.kind === 'out-of-order' && holdsSometimes && spec.contract.isBindingShipped !== true;
-  const source = context.loaded.sources.get(spec.diagram.file) ?? '';
-  const delays = delaysText(smallest.schedule);
-  const { crash } = await smallest.recording();
-  return [
-    ...(isRace ? await suggestPar(spec, source, violation, cellsOf(diagram)) : []),
-    `smallest failure: ${smallest.scenario.name}`,
-    ...(delays === '' ? [] : [`delays: ${delays}`]),
-    ...(diagram.failsAgain === false ? [PASSES_ALONE] : []),
-    ...(crash === undefined ? [] : [`${crash}, so look at the end of its log`]),
-    ...(await keepLogs(smallest, context.project)),
-  ];
 }
 
 const rowsOf = ({ rows }: DiagramGrid, spec: LoadedSpec, context: GridContext): RunGrid['rows'] =>
@@ -155,7 +136,7 @@ async function shownScenario(result: GridResult): Promise<ScenarioView> {
   const cell = result.broken ?? shownCell(result);
   if (cell === undefined) return { note: 'see the grid of each diagram', warnings: [], settings: [], steps: [] };
   const { scenario, played } = await cell.recording();
-  if (cell.id !== GENERAL_ID) return { ...viewOf(scenario), settings: settingsOf(cell) };
+  if (cell.id !== GENERAL_ID || !('held' in played)) return { ...viewOf(scenario), settings: settingsOf(cell) };
   return { ...viewOf(scenario), ...heldInvariants(played, result.reached) };
 }
 

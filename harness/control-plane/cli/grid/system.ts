@@ -3,11 +3,11 @@ import { FuzzError } from '../../../core/base/diagnostics/index.ts';
 import type { Problem } from '../../../cli/files.ts';
 import type { Io } from '../../../cli/io.ts';
 import type { LoadedSpecs } from '../../../cli/specs.ts';
-import type { GridNodes, StageOptions } from '../../grid/index.ts';
+import type { GridNodes, FullGridOptions } from '../../grid/index.ts';
 import { chooseSystem, type RunOptions } from '../conformance/run.ts';
 import type { ServerFlags } from '../server/options.ts';
 
-type Chosen = Pick<StageOptions, 'system' | 'randomSchedules'> & { readonly systemName: string };
+type Chosen = Pick<FullGridOptions, 'system' | 'randomSchedules'> & { readonly systemName: string };
 
 /** The config's nodes, a module, a server with a trace endpoint, or a cluster. Throws `FuzzError` if the flags select none. */
 export async function chooseGridSystem(

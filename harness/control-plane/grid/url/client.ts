@@ -1,6 +1,6 @@
 /** Performs steps through a server's API, and remembers which requests it accepts and which objects were created. */
 import type { Kind } from '../../scenario-runner/index.ts';
-import type { NotPlayed } from '../types.ts';
+import type { NotPlayed } from '../../../grid/index.ts';
 import {
   describeReply,
   isSuccess,

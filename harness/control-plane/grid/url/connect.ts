@@ -1,21 +1,21 @@
-/** Makes a stage of a server. Its trace is read once before anything is created. */
+/** Makes a plane of a server. Its trace is read once before anything is created. */
 import { FuzzError } from '../../../core/base/diagnostics/index.ts';
 import { followTrace } from '../../../sources/endpoint/index.ts';
 import { loadTarget, TargetError } from '../../kubernetes/index.ts';
 import { asError, PLAIN_START, type SystemUnderTest } from '../../scenario-runner/index.ts';
-import type { GridServer, Stage, Temporary } from '../types.ts';
+import type { GridServer, Plane, Temporary } from '../types.ts';
 import { Client } from './client.ts';
 import { Delays } from './delays.ts';
 import { REQUEST_MS } from './http.ts';
 import type { ServerOptions } from './options.ts';
-import { ServerStage } from './stage.ts';
+import { ServerPlane } from './server-plane.ts';
 import { errorOf, TraceWindow } from './trace-window.ts';
 
 /** Throws `FuzzError` if an address is invalid, or the endpoint serves no trace. */
 export async function connect(
   { target, endpoint, isTemporary = false }: GridServer & Temporary,
   options: ServerOptions,
-): Promise<ServerStage> {
+): Promise<ServerPlane> {
   const { namespace = 'default', images = ['pause', 'pause:2'], signal = new AbortController().signal } = options;
   const trace = { timeoutMs: REQUEST_MS, pollMs: REQUEST_MS, ...options.trace, signal };
   const server = await serverUrl(target);
@@ -29,25 +29,25 @@ export async function connect(
   // The headers may hold credentials, which are meant for the endpoint's server alone.
   const isOneServer = new URL(server).origin === new URL(source).origin;
   const client = new Client({ server, namespace, images }, isOneServer ? access : { ...access, headers: {} });
-  return new ServerStage({ client, window, delays, isTemporary, fixedTiming: await delays.reset() }, options);
+  return new ServerPlane({ client, window, delays, isTemporary, fixedTiming: await delays.reset() }, options);
 }
 
-/** Starts the system once for the whole grid, and stops it with the stage. */
-export async function startAndConnect(system: SystemUnderTest, options: ServerOptions): Promise<Stage> {
+/** Starts the system once for the whole grid, and stops it with the plane. */
+export async function startAndConnect(system: SystemUnderTest, options: ServerOptions): Promise<Plane> {
   const { signal = new AbortController().signal } = options;
   const running = await system.start(PLAIN_START, { signal }).catch((error: unknown) => {
     throw new FuzzError(`${system.name} did not start: ${asError(error).message}`, 'see its output for the cause');
   });
   const { apiUrl: target, traceUrl: endpoint, namespace, images } = running;
   try {
-    const stage = await connect({ target, endpoint, isTemporary: true }, { ...options, namespace, images });
+    const plane = await connect({ target, endpoint, isTemporary: true }, { ...options, namespace, images });
     return {
       isSimulated: false,
-      play: (scenarios, schedule) => stage.play(scenarios, schedule),
-      routesOf: (contract, recordings) => stage.routesOf(contract, recordings),
-      readLateEvents: () => stage.readLateEvents(),
-      fixedTiming: () => stage.fixedTiming(),
-      close: () => stage.close().finally(() => running.stop()),
+      play: (scenarios, schedule) => plane.play(scenarios, schedule),
+      routesOf: (contract, recordings) => plane.routesOf(contract, recordings),
+      readLateEvents: () => plane.readLateEvents(),
+      fixedTiming: () => plane.fixedTiming(),
+      close: () => plane.close().finally(() => running.stop()),
     };
   } catch (error) {
     await running.stop();

@@ -4,7 +4,7 @@ import { FuzzError } from '../../../core/base/diagnostics/index.ts';
 import { compare } from '../../../core/checker/index.ts';
 import type { Contract } from '../../../core/contract/index.ts';
 import type { Trace, TraceEvent } from '../../../core/trace/index.ts';
-import type { Schedule } from '../schedules.ts';
+import type { Schedule } from '../../../grid/index.ts';
 import { describeReply, isSuccess, NO_ROUTE, send, type Access } from './http.ts';
 import { isAboutObject } from './own-events.ts';
 

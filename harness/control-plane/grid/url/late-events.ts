@@ -1,5 +1,6 @@
 /** Adds to a finished scenario the events about its object that arrived while others were played. */
 import type { SourcedEvent, Trace } from '../../../core/trace/index.ts';
+import { doubtObjection } from '../count-run.ts';
 import type { Recording } from '../types.ts';
 import { brokenInvariants } from './live-scenario.ts';
 import { isAboutObject, messageOf, progressIn } from './own-events.ts';
@@ -79,5 +80,5 @@ function withRevival(recording: Recording, revival: SourcedEvent): Recording {
   const text =
     `a pod was created or started again after its scenario had ended: ${from} → ${to} ${label} ` +
     `(${podOf(revival)}, event ${revival.line}); the grid had deleted the workload by then, so replay the scenario`;
-  return { ...recording, objection: { kind: 'missing-evidence', text } };
+  return { ...recording, objection: doubtObjection(text) };
 }

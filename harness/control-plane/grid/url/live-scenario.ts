@@ -3,9 +3,10 @@ import type { Contract } from '../../../core/contract/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
 import { awaitsNotification } from '../../../sources/kubernetes/own-words/index.ts';
 import { checkHistory, type BrokenInvariant, type Scenario, type Step } from '../../scenario-runner/index.ts';
+import { doubtObjection } from '../count-run.ts';
 import { drawnKinds } from '../drawn-operations.ts';
-import type { NotPlayed, Objection, Recording } from '../types.ts';
-import { failsWhateverFollows, isFailure, quickCheck } from '../verdicts.ts';
+import type { Recording } from '../types.ts';
+import { failsWhateverFollows, isFailure, quickCheck, type NotPlayed, type Objection } from '../../../grid/index.ts';
 import type { Client, Refusal } from './client.ts';
 import { isAboutObject } from './own-events.ts';
 import { hasItsPods, livePods, miscount, withAskedCounts } from './pods.ts';
@@ -94,8 +95,7 @@ export class LiveScenario {
   endStep(busy: string | undefined): void {
     const { trace } = this;
     const stuck = busy ?? trace.losses?.[0] ?? null;
-    const objection =
-      stuck === null ? miscount(trace, this.#done) : ({ kind: 'missing-evidence', text: stuck } as const);
+    const objection = stuck === null ? miscount(trace, this.#done) : doubtObjection(stuck);
     this.#history.push({ done: [...this.#done], trace, stuck, objection });
   }
 

@@ -4,7 +4,9 @@ import { counted } from '../../../core/base/text/index.ts';
 import type { SourcedEvent, Trace, TraceEvent } from '../../../core/trace/index.ts';
 import type { Step } from '../../scenario-runner/index.ts';
 import { countsIn } from '../operations.ts';
-import type { Objection, PodCount } from '../types.ts';
+import type { Objection } from '../../../grid/index.ts';
+import { countObjection, doubtObjection } from '../count-run.ts';
+import type { PodCount } from '../types.ts';
 
 const POD = 'k8s.pod.name';
 const DESIRED = 'k8s.replicas.desired';
@@ -51,18 +53,14 @@ export function miscount(trace: Trace, steps: readonly Step[]): Objection | unde
   const counts = countsIn(steps);
   const created = createdPods(trace).size;
   const asked = `the request was for ${counts.join(', then ')} ${counts.at(-1) === 1 ? 'pod' : 'pods'}`;
-  const wrong = (text: string): Objection => ({
-    kind: 'violation',
-    text: `${asked}, but ${text}`,
-    count: podCount(trace, steps),
-  });
+  const wrong = (text: string): Objection => countObjection(podCount(trace, steps), `${asked}, but ${text}`);
   if (hasItsPods(trace, steps, { mustRun: false })) {
     // Any other step replaces pods.
     const isSurplus = counts.length === steps.length && created > creationsFor(counts);
     return isSurplus ? wrong(`${counted(created, 'pod')} got created`) : undefined;
   }
   if (created === 0 && trace.events.some(({ event }) => event.to === 'Docker'))
-    return { kind: 'missing-evidence', text: 'the pods cannot be counted; record the name of the pod in its events' };
+    return doubtObjection('the pods cannot be counted; record the name of the pod in its events');
   return wrong(`the trace ends with ${livePods(trace).length}`);
 }
 

@@ -29,6 +29,7 @@ export const BLOCKING_KINDS = [
   'unchecked-reply',
   'unchecked-order',
   'refused-operation',
+  'unplayed-scenario',
   'skipped-file',
 ] as const;
 

@@ -1,0 +1,49 @@
+/** Says which scenario fails a diagram, how often it did, and where its logs are. */
+import type { LoadedSpec } from '../../../cli/specs.ts';
+import { delaysText, failsEveryTime, type AnyCell, type DiagramGrid } from '../../grid/index.ts';
+import { keepLogsOf } from './node-logs.ts';
+import { suggestPar } from './suggest-par.ts';
+
+export interface FailureContext {
+  /** The text of the diagram's file. */
+  readonly source: string;
+  /** The folder in which the logs of nodes are kept. */
+  readonly project: string | undefined;
+  readonly replayOf: (cell: AnyCell) => string;
+}
+
+/** None unless a scenario fails. The command that replays the smallest failure is not among them. */
+export async function failureLines(
+  diagram: DiagramGrid,
+  spec: LoadedSpec,
+  context: FailureContext,
+): Promise<readonly string[]> {
+  const { smallestFailure: smallest, repeatingFailure: repeating = smallest } = diagram;
+  if (smallest === undefined || repeating === undefined) return [];
+  const { scenario, verdict, schedule } = smallest;
+  const delays = delaysText(schedule);
+  const { crash } = await smallest.recording();
+  const heading = verdict.outcome === 'violates' ? 'smallest failure' : 'smallest undecided scenario';
+  return [
+    ...(await parLines(diagram, spec, context.source)),
+    `${heading}: ${scenario.name}${playsText(smallest)}`,
+    ...(scenario.name.includes(delays) ? [] : [`delays: ${delays}`]),
+    ...(crash === undefined ? [] : [`${crash}, so look at the end of its log`]),
+    ...(repeating === smallest ? [] : [`a larger one that always fails: ${context.replayOf(repeating)}`]),
+    ...(await keepLogsOf(smallest, context.project)),
+  ];
+}
+
+function playsText(cell: AnyCell): string {
+  if (cell.plays === undefined) return '';
+  const { failed, total } = cell.plays;
+  return ` (in ${failed} of ${total} plays${failsEveryTime(cell) ? '' : ', so its replay may pass'})`;
+}
+
+/** The diagrams of the package are not the user's to edit. */
+async function parLines({ rows, verdict }: DiagramGrid, spec: LoadedSpec, source: string): Promise<readonly string[]> {
+  const cells = rows.flatMap((row) => row.cells);
+  const [violation] = verdict.instances.flatMap(({ violations }) => violations);
+  const isRace = violation?.kind === 'out-of-order' && cells.some(({ result }) => result === 'holds');
+  return isRace && spec.contract.isBindingShipped !== true ? suggestPar(spec, source, violation, cells) : [];
+}

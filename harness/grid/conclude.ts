@@ -1,0 +1,78 @@
+/** Makes one result of the scenarios of a diagram. */
+import { checkRuns } from '../checking/driver/index.ts';
+import type { Contract } from '../core/contract/index.ts';
+import { withFinding, withNotes, type SpecVerdict, type Note } from '../core/verdict/index.ts';
+import type { RunResult } from '../report/index.ts';
+import type { DiagramResults } from './diagram-results.ts';
+import { failingVerdict, mergeVerdicts } from './merge-verdicts.ts';
+import { withSmallestFirst } from './smallest.ts';
+import { resultOf, summaryOf } from './summary.ts';
+import type { Cell, Recording, Row } from './types.ts';
+import { failsEveryTime } from './verdicts.ts';
+
+export const OTHERS_NOT_PLAYED = 'the other scenarios were not played';
+
+/** What the grid found for one diagram. */
+export interface DiagramGrid<Of extends Recording = Recording> {
+  /** That of the smallest failure, or else the sum of all scenarios. */
+  readonly verdict: SpecVerdict;
+  /** Where the diagram holds, such as `holds for 2 replicas, fails for 1`. */
+  readonly summary: string;
+  readonly smallestFailure?: Cell<Of>;
+  /** The smallest that failed in each of several plays, if one did. */
+  readonly repeatingFailure?: Cell<Of> | undefined;
+  /** The operations that the system cannot perform, each with the reason. */
+  readonly notPlayed: readonly string[];
+  /** The number of squares that were left out, because they could not change the failure. */
+  readonly skipped?: number;
+  readonly rows: readonly (Omit<Row, 'cells'> & {
+    readonly cells: readonly (Cell<Of> & { readonly result: RunResult })[];
+  })[];
+}
+
+/** Explains the smallest failure, or sums up the scenarios if none fails. */
+export async function sumUp<Square, Of extends Recording>(
+  results: DiagramResults<Square, Of>,
+  notPlayed: readonly string[],
+): Promise<DiagramGrid<Of>> {
+  const { contract, rows, skipped } = results;
+  const cells = rows.flatMap((row) => row.cells);
+  const failures = results.failures.map(({ cell }) => cell);
+  const [smallest] = failures;
+  if (smallest === undefined) {
+    const verdict = await passingVerdict(contract, cells, notPlayed);
+    return { verdict, notPlayed, skipped, rows: withResults(rows), summary: 'no scenario contradicts the diagram' };
+  }
+  const verdict = await failingVerdict(contract, smallest, cells);
+  const [violation] = verdict.instances.flatMap(({ violations }) => violations);
+  return {
+    verdict,
+    notPlayed,
+    skipped,
+    rows: withResults(withSmallestFirst(rows, smallest)),
+    smallestFailure: smallest,
+    repeatingFailure: failures.find(failsEveryTime),
+    summary: [summaryOf(rows, smallest, violation), ...(skipped > 0 ? [OTHERS_NOT_PLAYED] : [])].join('; '),
+  };
+}
+
+const withResults = <Of extends Recording>(rows: readonly Row<Of>[]): DiagramGrid<Of>['rows'] =>
+  rows.map((row) => ({ ...row, cells: row.cells.map((cell) => ({ ...cell, result: resultOf(cell) })) }));
+
+async function passingVerdict(
+  contract: Contract,
+  cells: readonly Cell[],
+  notPlayed: readonly string[],
+): Promise<SpecVerdict> {
+  const texts = notPlayed.map((line) => `not played: ${line}`);
+  if (cells.length > 0) {
+    const merged = await mergeVerdicts(contract, cells);
+    // An arrow that no scenario has reached may draw the operation itself.
+    const kind = merged.arrows.some(({ status }) => status === 'unseen') ? 'refused-operation' : 'untried';
+    // The reason in parentheses has the server's address.
+    const notes = texts.map((text): Note => ({ kind, text, skipped: text.replace(/ \(.*/s, '') }));
+    return withNotes(merged, notes);
+  }
+  const empty = checkRuns(contract, { events: [], begun: true, ended: true });
+  return withFinding(empty, { kind: 'nothing-matched', text: texts.join('; ') });
+}

@@ -1,0 +1,87 @@
+/** Makes one verdict of the scenarios of a diagram. */
+import { arrowsForCoverage } from '../core/checker/summary/call-statuses.ts';
+import { coverageOf } from '../core/checker/summary/coverage.ts';
+import type { Contract } from '../core/contract/index.ts';
+import {
+  withArrows,
+  withoutNotes,
+  type ArrowVerdict,
+  type SpecVerdict,
+  uncheckedCount,
+  blockingNotes,
+  type Note,
+} from '../core/verdict/index.ts';
+import type { Cell } from './types.ts';
+import { explainedVerdict } from './verdicts.ts';
+import { excusedEverywhereNotes } from '../core/checker/summary/unchecked-arrows.ts';
+import { groupsOf } from '../core/base/collections/index.ts';
+
+const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0);
+const reachOf = ({ verdict }: Cell): number => verdict.arrows.filter(({ events }) => events > 0).length;
+const uncheckedIn = ({ verdict }: Cell): number => uncheckedCount(verdict);
+
+/** The scenario that reaches most arrows. */
+export const widestOf = <One extends Cell>(cells: readonly One[]): One | undefined =>
+  cells.toSorted((one, other) => reachOf(other) - reachOf(one) || uncheckedIn(one) - uncheckedIn(other))[0];
+
+/** For scenarios of which none fails: the verdict on the one that reaches most arrows, with the counts of all. */
+export async function mergeVerdicts(contract: Contract, cells: readonly Cell[]): Promise<SpecVerdict> {
+  const widest = widestOf(cells);
+  if (widest === undefined) throw new Error('only a diagram with a scenario is summed up');
+  const shown = await explainedVerdict(contract, widest);
+  if (shown.outcome !== 'conforms') return shown;
+  const verdicts = cells.map((cell) => (cell === widest ? shown : cell.verdict));
+  const arrows = shown.arrows.map((arrow) =>
+    mergeArrow(
+      arrow,
+      verdicts.flatMap((verdict) => verdict.arrows[arrow.index] ?? []),
+    ),
+  );
+  const instances = verdicts.filter(({ outcome }) => outcome === 'conforms').flatMap((verdict) => verdict.instances);
+  return {
+    ...withArrows(shown, arrows),
+    notes: [...notesOfAll(shown, verdicts), ...excusedEverywhereNotes(contract, arrows, instances)],
+    coverage: coverageOf(contract, arrowsForCoverage(arrows), instances),
+    unlisted: instances.length - shown.instances.length,
+  };
+}
+
+/** The merged arrows say which of them no scenario has reached. */
+const OF_ONE_SCENARIO = ['never-seen', 'unreached-arrow', 'empty-loop', 'unmatched-route'] as const;
+
+/** The notes of the shown scenario, and what any other adds that blocks or differs. */
+function notesOfAll(shown: SpecVerdict, verdicts: readonly SpecVerdict[]): readonly Note[] {
+  const others = verdicts
+    .map((verdict) => withoutNotes(verdict, ...OF_ONE_SCENARIO, 'only-first-arrow', 'likely-typo'))
+    .flatMap((verdict) => [...blockingNotes(verdict), ...verdict.notes.filter(({ kind }) => kind === 'difference')]);
+  const own = withoutNotes(shown, ...OF_ONE_SCENARIO).notes;
+  const topicOf = ({ kind, subjects, text }: Note): string => `${kind} ${subjects?.join() ?? text}`;
+  const known = new Set(own.map(topicOf));
+  return [...own, ...groupsOf(others, topicOf).flatMap(([first]) => (known.has(topicOf(first)) ? [] : first))];
+}
+
+/** The verdict on a failing scenario. An arrow that it does not reach has the result of the other scenarios. */
+export async function failingVerdict(contract: Contract, failure: Cell, cells: readonly Cell[]): Promise<SpecVerdict> {
+  const shown = await explainedVerdict(contract, failure);
+  const verdicts = cells.map(({ verdict }) => verdict);
+  const arrows = shown.arrows.map((arrow) => {
+    const reached = verdicts.flatMap((verdict) => verdict.arrows[arrow.index] ?? []).filter(({ events }) => events > 0);
+    const holding = reached.find(({ status }) => status === 'conforms');
+    return arrow.status === 'unseen' ? mergeArrow(holding ?? arrow, reached) : arrow;
+  });
+  const instances = verdicts.flatMap((verdict) => verdict.instances);
+  return {
+    ...withArrows(withoutNotes(shown, ...OF_ONE_SCENARIO), arrows),
+    coverage: coverageOf(contract, arrowsForCoverage(arrows), instances),
+  };
+}
+
+function mergeArrow(shown: ArrowVerdict, all: readonly ArrowVerdict[]): ArrowVerdict {
+  const telling =
+    all.find(({ mismatch }) => mismatch !== undefined) ?? [shown, ...all].find(({ status }) => status !== 'unseen');
+  return {
+    ...(telling ?? shown),
+    events: sum(all.map(({ events }) => events)),
+    instances: sum(all.map(({ instances }) => instances)),
+  };
+}

@@ -1,0 +1,110 @@
+/** Runs the clients of one scenario. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { FuzzError } from '../../core/base/diagnostics/index.ts';
+import type { Cluster } from './cluster.ts';
+import { lastOutput } from './logs.ts';
+import { withOtherMember, type NodeSquare } from './scenarios.ts';
+
+/** A client has this many delays of time, beside its usual limit. */
+const DELAYS_WAITED = 20;
+/** A member that is chosen at random is missed by so many clients for each member once in 160,000 scenarios. */
+const CLIENTS_PER_MEMBER = 12;
+
+/** Three digits keep an ID apart from a name such as `r1`. */
+let lastRun = 100;
+
+/** How one client ended. */
+export interface ClientEnd {
+  readonly run: string;
+  /** Undefined if it was stopped at the time limit. */
+  readonly exit: number | string | undefined;
+  /** The file with its standard error. */
+  readonly errors: string;
+}
+
+/** What the clients of a scenario have done. */
+export interface ClientsRun {
+  /** Another member is slow in it, if no client reached the planned one. */
+  readonly square: NodeSquare;
+  readonly clients: readonly ClientEnd[];
+  /** Whether a message has taken a route that the square delays, or it delays none. */
+  readonly hasReached: boolean;
+}
+
+/** Sends further clients until a message takes the slow route. Under round robin, the first may miss the slow member. */
+export async function runClients(cluster: Cluster, planned: NodeSquare): Promise<ClientsRun> {
+  const first = await runUntilReached(cluster, planned, []);
+  if (first.hasReached || !first.clients.every(hasEnded)) return first;
+  // A leader, for example, may be another member than in the cluster from which the square was planned.
+  const { routes } = await cluster.tell({ kind: 'look' });
+  const square = withOtherMember(planned, routes, cluster.nodes);
+  if (square === undefined) return first;
+  await cluster.tell({ kind: 'begin', timing: square.schedule });
+  return runUntilReached(cluster, square, first.clients);
+}
+
+const hasEnded = ({ exit }: ClientEnd): boolean => exit !== undefined;
+
+async function runUntilReached(
+  cluster: Cluster,
+  square: NodeSquare,
+  earlier: readonly ClientEnd[],
+): Promise<ClientsRun> {
+  const delayed = Object.keys(square.schedule.delaysMs);
+  const clients = [...earlier];
+  const limit = earlier.length + CLIENTS_PER_MEMBER * Math.max(...Object.values(square.counts));
+  const isReached = (routes: readonly string[]): boolean =>
+    delayed.length === 0 || delayed.some((route) => routes.includes(route));
+  for (;;) {
+    const wave = Array.from({ length: square.clients }, (_, at) => runClient(cluster, square, clients.length, at));
+    clients.push(...(await Promise.all(wave)));
+    const hasReached =
+      isReached((await cluster.tell({ kind: 'look' })).routes) || isReached((await cluster.rest()).routes);
+    if (hasReached || clients.length >= limit || !clients.every(hasEnded)) return { square, clients, hasReached };
+  }
+}
+
+/** `at` is its place in its wave, after `before` clients of earlier waves. */
+async function runClient(
+  cluster: Cluster,
+  { gapMs, schedule }: NodeSquare,
+  before: number,
+  at: number,
+): Promise<ClientEnd> {
+  const { system, signal } = cluster.setting;
+  await cluster.wait(at * gapMs);
+  const run = `r${++lastRun}`;
+  const { ended, stop, errors } = cluster.launchClient(before + at + 1, run);
+  const limitMs = system.waitMs + DELAYS_WAITED * Math.max(0, ...Object.values(schedule.delaysMs));
+  const over = new AbortController();
+  const limit = sleep(limitMs, undefined, { signal: AbortSignal.any([signal, over.signal]) });
+  const exit = await Promise.race([ended, limit]).finally(() => {
+    over.abort();
+  });
+  await stop();
+  return { run, exit, errors };
+}
+
+/** Null unless a client has hung. */
+export function whyStuck(clients: readonly ClientEnd[], waitMs: number): string | null {
+  const hung = clients.find((client) => !hasEnded(client));
+  return hung === undefined
+    ? null
+    : `the client ${hung.run} did not end within ${waitMs / 1000} s; raise --wait-timeout if it needs longer`;
+}
+
+/** The error for the first client that has failed, if one has. */
+export function clientError(clients: readonly ClientEnd[], scenario: string): FuzzError | undefined {
+  const failed = clients.find(({ exit = 0 }) => exit !== 0);
+  const advice =
+    clients.length > 1
+      ? 'if clients may refuse each other, end the command with "|| true", or set its count to 1'
+      : 'look for the cause in the logs of the nodes, or correct its command';
+  return (
+    failed &&
+    new FuzzError(
+      `the client ended with ${failed.exit} in the scenario "${scenario}"`,
+      advice + lastOutput('the client', failed.errors),
+    )
+  );
+}

@@ -1,0 +1,112 @@
+/** Reads the logs of nodes as they grow. */
+import { closeSync, openSync, readSync, statSync } from 'node:fs';
+import { FuzzError, type Diagnostic } from '../../core/base/diagnostics/index.ts';
+import { maskText } from '../../core/base/secrets/index.ts';
+import { followUrl, type FetchTraceOptions } from '../../sources/endpoint/index.ts';
+import { textOf } from '../../sources/files/index.ts';
+
+const MIB = 1024 * 1024;
+/** The most that one node may log in one scenario. */
+export const LOG_BYTES_MAX = 64 * MIB;
+const TAIL_BYTES = MIB;
+const SHOWN_LINES = 10;
+const SHOWN_CHARS = 200;
+const NEWLINE = 0x0a;
+
+/** The growing log of one node. */
+export interface NodeLog {
+  readonly name: string;
+  /** The whole lines that no earlier call has returned. Throws `FuzzError` if they cannot be read. */
+  readNew(): Promise<string>;
+  /** Returns a function that skips all that has been logged by now, without reading it. */
+  mark(): () => void;
+}
+
+const sizeOf = (file: string): number => statSync(file, { throwIfNoEntry: false })?.size ?? 0;
+
+function bytesOf(file: string, start: number, end: number): Buffer {
+  const bytes = Buffer.alloc(end - start);
+  if (bytes.length === 0) return bytes;
+  const descriptor = openSync(file, 'r');
+  try {
+    return bytes.subarray(0, readSync(descriptor, bytes, 0, bytes.length, start));
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+/** The end of a file, in whole lines: a line that was cut may hold the rest of a secret. */
+export function tailOf(file: string): string {
+  const size = sizeOf(file);
+  const bytes = bytesOf(file, Math.max(0, size - TAIL_BYTES), size);
+  return textOf(size > TAIL_BYTES ? bytes.subarray(bytes.indexOf(NEWLINE) + 1) : bytes);
+}
+
+/** The end of a process's output, as further lines of a hint. */
+export function lastOutput(name: string, file: string): string {
+  const lines = tailOf(file)
+    .split('\n')
+    .filter((line) => line.trim() !== '');
+  const shown = lines.slice(-SHOWN_LINES).map((line) => `\n  | ${maskText(line).slice(0, SHOWN_CHARS)}`);
+  return shown.length === 0 ? `\n${name} has printed nothing` : `\nthe last output of ${name}:${shown.join('')}`;
+}
+
+/** Returns a test of whether the file has the phrase by now. Each test reads only what is new. */
+export function phraseTest(file: string, phrase: string): () => boolean {
+  const overlap = Buffer.byteLength(phrase);
+  let searched = 0;
+  return () => {
+    for (const size = sizeOf(file); searched < size;) {
+      const [start, end] = [Math.max(0, searched - overlap), Math.min(size, searched + TAIL_BYTES)];
+      if (textOf(bytesOf(file, start, end)).includes(phrase)) return true;
+      searched = end;
+    }
+    return false;
+  };
+}
+
+export const tooLarge = (subject: string, bytesMax: number): FuzzError =>
+  new FuzzError(
+    `${subject} logged more than ${bytesMax / MIB} MiB`,
+    'lower the log level, or write the drawn lines to a file of their own, and name that as "trace"',
+  );
+
+/** A line that is not finished yet is left for later. A file that was emptied meanwhile is new as a whole. */
+export function fileLog(name: string, file: string): NodeLog {
+  let offset = 0;
+  return {
+    name,
+    readNew() {
+      const size = sizeOf(file);
+      if (size < offset) offset = 0;
+      if (size - offset > LOG_BYTES_MAX) throw tooLarge(`${name} has`, LOG_BYTES_MAX);
+      const bytes = bytesOf(file, offset, size);
+      const length = bytes.lastIndexOf(NEWLINE) + 1;
+      offset += length;
+      return Promise.resolve(textOf(bytes.subarray(0, length)));
+    },
+    mark() {
+      const size = sizeOf(file);
+      return () => void (offset = size);
+    },
+  };
+}
+
+/** An endpoint is read only once its node is ready, so none of its events are skipped. */
+export function endpointLog(name: string, url: string, options: FetchTraceOptions): NodeLog {
+  const readLines = followUrl(url, options);
+  const errorOf = ({ message, hint }: Diagnostic): FuzzError =>
+    new FuzzError(
+      `the endpoint of ${name} cannot be read: ${message}`,
+      `${hint}; write its whole URL, as in {url}/trace`,
+    );
+  return {
+    name,
+    async readNew() {
+      const { value, diagnostics } = await readLines();
+      if (diagnostics[0] !== undefined) throw errorOf(diagnostics[0]);
+      return value.map((line) => `${line}\n`).join('');
+    },
+    mark: () => () => undefined,
+  };
+}

@@ -1,0 +1,105 @@
+/** Plays one scenario on a running cluster, and reads the logs until they decide it. */
+import type { Contract } from '../../core/contract/index.ts';
+import { contractFor, isFailure, quickCheck, quickVerdict } from '../verdicts.ts';
+import { runClients, whyStuck, type ClientsRun } from './clients.ts';
+import type { Cluster } from './cluster.ts';
+import { Stretch, type History } from './history.ts';
+import { exitFailure } from './node.ts';
+import { recordingOf, violatesWhateverFollows, type Observation } from './recording.ts';
+import { scenarioOf, type NodeSquare } from './scenarios.ts';
+import { clientsServed, loggingNodes, unloggedRuns } from './silence.ts';
+
+const LOOK_AGAIN_MS = 200;
+
+/** A cluster, and what it has done so far. */
+export interface Served {
+  readonly cluster: Cluster;
+  readonly startUp: Stretch | undefined;
+  readonly earlier: readonly Observation[];
+}
+
+/** A scenario that is over. */
+export interface Outcome extends Pick<ClientsRun, 'clients'> {
+  readonly observation: Observation;
+  /** The outcomes of the diagrams that it fails. */
+  readonly failures: readonly string[];
+}
+
+/** What the nodes have logged since the last look. */
+export const readStretch = async (cluster: Cluster): Promise<Stretch> =>
+  Stretch.of(await cluster.readNew(), cluster.setting.trace);
+
+export const extended = ({ startUp, whole, own }: History, later: Stretch): History => ({
+  startUp,
+  whole: whole.followedBy(later),
+  own: own.followedBy(later),
+});
+
+/** A failure counts once the logs have stopped growing. A missing message may still come, so it is waited for. */
+export async function observe(served: Served, square: NodeSquare): Promise<Outcome> {
+  const { cluster, earlier } = served;
+  const { system, contracts, quietMs, trace } = cluster.setting;
+  const run = await runClients(cluster, square);
+  await cluster.tell({ kind: 'end-delays' });
+  await cluster.rest();
+  const deadline = performance.now() + quietMs;
+  const none = Stretch.of([], trace);
+  let history = {
+    startUp: earlier.length === 0 ? served.startUp : undefined,
+    whole: earlier.at(-1)?.history.whole ?? none,
+    own: none,
+  };
+  for (;;) {
+    const [later, { routes }] = await Promise.all([readStretch(cluster), cluster.tell({ kind: 'look' })]);
+    history = extended(history, later);
+    const observation = observationOf(served, run, history, routes);
+    const failing = contracts
+      .map((contract) => ({ contract, recording: recordingOf(observation, contract, system) }))
+      .filter(({ contract, recording }) => isFailure(quickVerdict(contract, recording)));
+    const isCertain = failing.every(
+      ({ contract, recording }) => later.isEmpty && violatesWhateverFollows(contract, recording),
+    );
+    if ((observation.started.length > 0 && isCertain) || performance.now() > deadline) {
+      const failures = failing.map(({ contract, recording }) => quickVerdict(contract, recording).outcome);
+      return { observation, clients: run.clients, failures };
+    }
+    await cluster.wait(LOOK_AGAIN_MS);
+  }
+}
+
+function observationOf(served: Served, run: ClientsRun, history: History, routes: readonly string[]): Observation {
+  const { cluster } = served;
+  const { square, clients, hasReached } = run;
+  const { system } = cluster.setting;
+  const runs = clients.map((client) => client.run);
+  const when = `in the scenario "${scenarioOf(square, system).name}"`;
+  return {
+    ...{ square, history, routes, runs, hasReached },
+    ...countRuns(served, history, runs),
+    groups: cluster.members,
+    nodes: loggingNodes(cluster, history, routes),
+    stuck: whyStuck(clients, system.waitMs),
+    crash: cluster.ended && exitFailure(cluster.ended, when).message,
+  };
+}
+
+/** Each client must start a run of some diagram. If the first clients' IDs were logged, so must each later one be. */
+function countRuns(
+  { cluster, earlier }: Served,
+  { own }: History,
+  runs: readonly string[],
+): Pick<Observation, 'idleCount' | 'started' | 'logsIds'> {
+  const { system, contracts } = cluster.setting;
+  const { trace, logs } = own.read();
+  const countOf = (contract: Contract): number =>
+    clientsServed(quickCheck(contractFor(contract, cluster.members), { trace, stuck: null }), contract, system);
+  const counts = contracts.map(countOf);
+  const unlogged = unloggedRuns(runs, logs).length;
+  const [first, last] = [earlier[0], earlier.at(-1)];
+  const logsIds = first?.logsIds ?? unlogged < runs.length;
+  return {
+    logsIds,
+    idleCount: Math.max(runs.length - counts.reduce((sum, count) => sum + count, 0), logsIds ? unlogged : 0),
+    started: contracts.filter((contract, at) => Number(counts[at]) > 0 || last?.started.includes(contract)),
+  };
+}

@@ -1,0 +1,115 @@
+/** Turns what happened in a scenario into the recording that one diagram is checked against. */
+import type { Contract, StatedGroups } from '../../core/contract/index.ts';
+import { hasNote, isSettled, settlementOf, withFinding, type Note } from '../../core/verdict/index.ts';
+import type { LogText, Objection, Played, Recording } from '../types.ts';
+import { contractFor, quickVerdict } from '../verdicts.ts';
+import { decidingLogs, type History } from './history.ts';
+import { scenarioOf, type NodeScenario, type NodeSquare } from './scenarios.ts';
+import { missingLogs, type LoggingNode } from './silence.ts';
+import { drawnRoutes, type System } from './system.ts';
+
+export interface NodeRecording extends Recording {
+  readonly scenario: NodeScenario;
+  readonly played: Played & { readonly broken: readonly never[] };
+  readonly logs: readonly LogText[];
+}
+
+/** What happened in one scenario. */
+export interface Observation {
+  readonly square: NodeSquare;
+  readonly history: History;
+  readonly groups: StatedGroups;
+  readonly nodes: readonly LoggingNode[];
+  /** The routes that its messages took. */
+  readonly routes: readonly string[];
+  /** The IDs of its clients, and how many of those started no run. */
+  readonly runs: readonly string[];
+  readonly idleCount: number;
+  /** Whether the nodes logged those IDs in the cluster's first scenario. */
+  readonly logsIds: boolean;
+  /** The diagrams that the cluster's clients have started so far. */
+  readonly started: readonly Contract[];
+  /** Whether a message took its slow route, or it has none. */
+  readonly hasReached: boolean;
+  /** Why a client or a node did not get to its end. */
+  readonly stuck: string | null;
+  readonly crash?: string | undefined;
+  readonly lateMs?: number;
+  /** The end of each node's output, if the nodes did not get ready. It is kept, but not checked. */
+  readonly outputs?: readonly LogText[];
+}
+
+export function recordingOf(observation: Observation, drawn: Contract, system: System): NodeRecording {
+  const { square, history, groups, nodes, stuck, crash, lateMs } = observation;
+  const contract = contractFor(drawn, groups);
+  const { logs, trace } = decidingLogs(history, contract);
+  const missing = missingLogs(nodes, trace, contract, system);
+  const marked = missing.length === 0 ? trace : { ...trace, losses: [...(trace.losses ?? []), ...missing] };
+  const played = { trace: marked, stuck, broken: [] };
+  const recording = {
+    scenario: scenarioOf(square, system),
+    played,
+    groups,
+    logs: observation.outputs ?? logs,
+    crash,
+    lateMs,
+  };
+  const doubt = stuck ?? crash ?? missing[0];
+  if (doubt !== undefined) return { ...recording, objection: undecidedBy(doubt) };
+  return { ...recording, ...shortfallOf(observation, drawn, system) };
+}
+
+/** Whether what came after a scenario's end fails it. Nothing was waited for, so a message that is missing may be on its way. */
+export function speaksAgainst(observation: Observation, drawn: Contract, system: System): boolean {
+  const recording = recordingOf(observation, drawn, system);
+  const isStray = hasNote(quickVerdict(drawn, recording), 'unknown-value');
+  return observation.crash !== undefined || isStray || violatesWhateverFollows(drawn, recording);
+}
+
+/** Whether no later line can undo the scenario's violation. */
+export const violatesWhateverFollows = (contract: Contract, recording: NodeRecording): boolean =>
+  quickVerdict(contract, { ...recording, played: { ...recording.played, stuck: 'not over' } }).outcome === 'violates';
+
+/** It also applies if the scenario has no run at all, as when a server hangs before its first line. */
+const undecidedBy =
+  (text: string): Objection =>
+  (verdict) =>
+    withFinding(verdict, { kind: 'missing-evidence', text });
+
+/** A scenario that did less than it says blocks. It is only listed if its route is not drawn, or the binding accepts it. */
+function shortfallOf(
+  observation: Observation,
+  contract: Contract,
+  system: System,
+): Pick<Recording, 'objection' | 'untried'> {
+  const note = idleNote(observation, contract) ?? unreachedNote(observation, contract, system);
+  if (note === undefined) return {};
+  if (note.kind === 'untried' || isSettled(note, contract)) return { untried: note.text };
+  const objection: Objection = (verdict) =>
+    verdict.outcome === 'violates'
+      ? verdict
+      : { ...undecidedBy(note.text)(verdict, contract), settlement: settlementOf([note], contract, verdict) };
+  return { objection };
+}
+
+function idleNote({ runs, idleCount, started }: Observation, contract: Contract): Note | undefined {
+  if (idleCount === 0 || !started.includes(contract)) return undefined;
+  const clients = runs.length === 1 ? 'the client' : `${idleCount} of ${runs.length} clients`;
+  return {
+    kind: 'unplayed-scenario',
+    text: `${clients} started no run, although others did`,
+    subjects: ['idle clients'],
+  };
+}
+
+function unreachedNote(
+  { square, hasReached, runs }: Observation,
+  contract: Contract,
+  system: System,
+): Note | undefined {
+  if (hasReached) return undefined;
+  const text = `${square.schedule.name} (no message of ${runs.length} clients took that route)`;
+  const isDrawn = drawnRoutes(contract, system).some(({ from, to }) => `${from}:${to}` === square.slowRoute);
+  if (!isDrawn) return { kind: 'untried', text };
+  return { kind: 'unplayed-scenario', text: `not played: ${text}`, subjects: [`slow ${square.slowRoute}`] };
+}

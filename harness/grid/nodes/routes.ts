@@ -1,0 +1,49 @@
+/** The routes that messages have taken, such as `store:cache` and `store:cache-2`. Only those can be made slow. */
+import { getOrCompute } from '../../core/base/collections/index.ts';
+import type { Contract } from '../../core/contract/index.ts';
+import { PLAIN, routeName } from '../schedules.ts';
+import type { Counts, NodeSquare } from './scenarios.ts';
+import { CLIENT, drawnRoutes, type System } from './system.ts';
+
+export class TakenRoutes {
+  readonly #system: System;
+  /** By size and route: the fewest clients that took it without delays. Infinity if it needed a delay. */
+  readonly #fewestClients = new Map<Counts, Map<string, number>>();
+
+  constructor(system: System) {
+    this.#system = system;
+  }
+
+  add({ counts, clients, schedule }: NodeSquare, routes: readonly string[]): void {
+    const known = getOrCompute(this.#fewestClients, counts, () => new Map<string, number>());
+    const needed = schedule === PLAIN ? clients : Infinity;
+    for (const route of routes) known.set(route, Math.min(needed, known.get(route) ?? Infinity));
+  }
+
+  /** Infinity if no scenario of this size took the route without delays. */
+  clientsFor(route: string, counts: Counts): number {
+    return this.#fewestClients.get(counts)?.get(route) ?? Infinity;
+  }
+
+  /** Those between participants, at one size or at any. A slow client shows only in its own log. */
+  all(counts?: Counts): readonly string[] {
+    const { roles, client } = this.#system;
+    const ends = [...roles.map(({ id }) => id), ...(client.trace === undefined ? [] : [CLIENT])];
+    const taken = [...this.#fewestClients].filter(([size]) => size === (counts ?? size));
+    return ends
+      .flatMap((from) => ends.map((to) => `${from}:${to}`))
+      .filter((route) => taken.some(([, routes]) => routes.has(route)));
+  }
+
+  /** One line for each drawn route between two participants that no proxy has seen. */
+  unseen(contract: Contract): readonly string[] {
+    const drawn = drawnRoutes(contract, this.#system)
+      .filter(({ from, to }) => from !== undefined && to !== undefined && from !== to)
+      .map(({ from, to }) => `${from}:${to}`);
+    const reason = "no proxy saw a message; a node must get the other's address from its command";
+    const seen = this.all();
+    return [...new Set(drawn)]
+      .filter((route) => !seen.includes(route))
+      .map((one) => `slow ${routeName(one)} (${reason})`);
+  }
+}

@@ -1,0 +1,154 @@
+/** Plays scenarios on the nodes of one size. They serve one scenario after another, until one fails. */
+import { FuzzError } from '../../core/base/diagnostics/index.ts';
+import type { Contract } from '../../core/contract/index.ts';
+import { ErrorWithLogs } from '../error-with-logs.ts';
+import { PLAIN } from '../schedules.ts';
+import type { LogText } from '../types.ts';
+import { isFailure, quickVerdict } from '../verdicts.ts';
+import { clientError } from './clients.ts';
+import { Cluster } from './cluster.ts';
+import { Stretch } from './history.ts';
+import { foreignNamesError } from './names.ts';
+import { exitFailure, NodeFailure, PortTaken } from './node.ts';
+import { extended, observe, readStretch, type Outcome, type Served } from './observe.ts';
+import { recordingOf, type Observation } from './recording.ts';
+import { idOf, scenarioOf, type NodeSquare } from './scenarios.ts';
+import type { Setting } from './setting.ts';
+import { readStartUp, startNodes } from './start-up.ts';
+
+const START_TRIES = 4;
+
+/** A scenario, with those that its cluster had played before it. */
+export interface SessionPlay {
+  readonly observation: Observation;
+  readonly earlier: readonly NodeSquare[];
+  readonly hasFailed: boolean;
+}
+
+export class Session {
+  /** The last scenario of each cluster that logged more, or lost a node, after it. */
+  readonly late: Observation[] = [];
+  readonly #setting: Setting;
+  #cluster: Cluster | undefined;
+  #served: Served | undefined;
+  #endedAt = 0;
+
+  constructor(setting: Setting) {
+    this.#setting = setting;
+  }
+
+  /** Plays the square's earlier scenarios, and then itself. If one of those fails, that is the result. */
+  async play(square: NodeSquare): Promise<SessionPlay> {
+    const { earlier = [] } = square;
+    for (const [at, one] of earlier.entries()) {
+      const play = await this.#playOne({ ...one, earlier: earlier.slice(0, at) });
+      if (play.hasFailed) return play;
+    }
+    return this.#playOne(square);
+  }
+
+  /** Reads what has happened since the last scenario, and stops the nodes. */
+  async retire(): Promise<void> {
+    const [cluster, last] = [this.#served?.cluster, this.#served?.earlier.at(-1)];
+    if (cluster === undefined || last === undefined) return;
+    // A node that has ended cannot serve its endpoint.
+    const crash = cluster.ended && exitFailure(cluster.ended, 'after its last scenario').message;
+    const later = crash === undefined ? await readStretch(cluster) : Stretch.of([], this.#setting.trace);
+    const lateMs = performance.now() - this.#endedAt;
+    if (crash !== undefined || !later.isEmpty)
+      this.late.push({ ...last, history: extended(last.history, later), crash, lateMs });
+    await this.stop();
+  }
+
+  async stop(): Promise<void> {
+    const cluster = this.#cluster;
+    [this.#cluster, this.#served] = [undefined, undefined];
+    await cluster?.stop();
+  }
+
+  /** Any error of the system gets the logs, in which its cause is likely to be. */
+  async #playOne(square: NodeSquare): Promise<SessionPlay> {
+    try {
+      if (this.#setting.system.isFresh) await this.retire();
+      const play = await this.#playOn(this.#served ?? (await this.#start(square)), square);
+      const needsNewNodes = play.earlier.length > 0 && this.#onlyMissesItsRoute(play.observation);
+      if (play.hasFailed || needsNewNodes) await this.stop();
+      return needsNewNodes ? await this.#playOne(square) : play;
+    } catch (error) {
+      const outputs = this.#cluster?.outputs() ?? [];
+      await this.stop();
+      if (error instanceof NodeFailure && square.schedule !== PLAIN) return this.#unready(square, error, outputs);
+      throw error instanceof FuzzError ? ErrorWithLogs.from(error, idOf(square, this.#setting.system), outputs) : error;
+    }
+  }
+
+  /** Only the first request may take a route, as when it fills a cache. A scenario that fails otherwise is never replaced. */
+  #onlyMissesItsRoute(observation: Observation): boolean {
+    const { contracts, system } = this.#setting;
+    const fails = (contract: Contract): boolean =>
+      isFailure(quickVerdict(contract, recordingOf({ ...observation, hasReached: true }, contract, system)));
+    return !observation.hasReached && !contracts.some(fails);
+  }
+
+  /** The start is a part of the scenario only if each scenario has its own. */
+  async #start(square: NodeSquare, triesLeft = START_TRIES): Promise<Served> {
+    const { isFresh } = this.#setting.system;
+    const cluster = (this.#cluster = new Cluster(this.#setting));
+    try {
+      await cluster.layOut(square.counts);
+      if (isFresh) await cluster.tell({ kind: 'begin', timing: square.schedule });
+      await startNodes(cluster);
+    } catch (error) {
+      if (!(error instanceof PortTaken) || triesLeft === 1) throw error;
+      await this.stop();
+      return this.#start(square, triesLeft - 1);
+    }
+    const startUp = isFresh ? undefined : Stretch.of(await readStartUp(cluster), this.#setting.trace);
+    return { cluster, startUp, earlier: [] };
+  }
+
+  async #playOn(served: Served, square: NodeSquare): Promise<SessionPlay> {
+    const { cluster, earlier } = served;
+    if (!this.#setting.system.isFresh) await cluster.tell({ kind: 'begin', timing: square.schedule });
+    const outcome = await observe(served, square).catch((error: unknown) => {
+      throw cluster.ended === undefined ? error : exitFailure(cluster.ended, 'while its log was read');
+    });
+    const { observation, failures } = outcome;
+    const error = this.#errorIn(served, outcome);
+    const id = idOf(square, this.#setting.system);
+    if (error !== undefined) throw ErrorWithLogs.from(error, id, observation.history.own.read().logs);
+    this.#served = { ...served, earlier: [...earlier, observation] };
+    this.#endedAt = performance.now();
+    return { observation, earlier: earlier.map((one) => one.square), hasFailed: failures.length > 0 };
+  }
+
+  /** A mistake in the config. A violation is more telling, and under a delay, a client may give up. */
+  #errorIn({ cluster, earlier }: Served, { observation, clients, failures }: Outcome): FuzzError | undefined {
+    const { system, contracts } = this.#setting;
+    const { square, history } = observation;
+    const foreign = foreignNamesError(history.own.read().trace, cluster.members, contracts);
+    if (foreign !== undefined || failures.includes('violates') || square.schedule !== PLAIN) return foreign;
+    const { name } = scenarioOf(square, system);
+    if (cluster.ended === undefined) return clientError(clients, name);
+    const isFirstRequest = earlier.length === 0 && clients.length === 1;
+    return isFirstRequest ? exitFailure(cluster.ended, `in the scenario "${name}"`) : undefined;
+  }
+
+  /** The same nodes have worked without the delay, so their failure leaves only this scenario undecided. */
+  #unready(square: NodeSquare, { message }: NodeFailure, outputs: readonly LogText[]): SessionPlay {
+    const none = Stretch.of([], this.#setting.trace);
+    const observation: Observation = {
+      ...{
+        square,
+        history: { startUp: undefined, whole: none, own: none },
+        outputs,
+        groups: {},
+        nodes: [],
+        routes: [],
+      },
+      ...{ runs: [], idleCount: 0, logsIds: false, started: [], hasReached: true },
+      stuck: `${message}, under this delay; lower --slow if the system need not stand it`,
+    };
+    return { observation, earlier: [], hasFailed: true };
+  }
+}

@@ -1,0 +1,119 @@
+/** The squares of a system of nodes, smallest first. Each stage is played for every count before the next begins. */
+import fc from 'fast-check';
+import { PLAIN, type Schedule } from '../schedules.ts';
+import type { Stage, Variations } from '../workload.ts';
+import type { TakenRoutes } from './routes.ts';
+import { scheduleWith, type Counts, type NodeSquare } from './scenarios.ts';
+import { nameOf, type System } from './system.ts';
+
+/** What the squares are chosen from. */
+export interface Planning {
+  readonly system: System;
+  readonly sizes: readonly Counts[];
+  /** The sizes that get each slow route. */
+  readonly slowed: readonly Counts[];
+  /** The delays of a slow route, the shortest first. */
+  readonly delaysMs: readonly number[];
+  readonly seed: number;
+  readonly taken: TakenRoutes;
+}
+
+/** One kind of scenario. It has a stage for each of its values, such as each delay. */
+interface Kind {
+  readonly valuesOf: (planning: Planning) => readonly number[];
+  readonly nameOf: (value: number) => string;
+  readonly squaresOf: (value: number, counts: Counts, planning: Planning) => readonly NodeSquare[];
+}
+
+const OVERLAPS = [2, 5];
+const STREAM_CLIENTS = 24;
+const SHORT_DELAYS = 2;
+const SHRINK_PLAYS_MAX = 12;
+
+const KINDS: readonly Kind[] = [
+  {
+    valuesOf: ({ system }) => overlapsOf(system),
+    nameOf: (clients) => (clients === 1 ? 'each count' : `${clients} clients at once`),
+    squaresOf: (clients, counts) => [{ counts, clients, gapMs: 0, schedule: PLAIN }],
+  },
+  {
+    valuesOf: ({ delaysMs }) => delaysMs,
+    nameOf: (ms) => `each route ${ms} ms slow`,
+    squaresOf: slowSquares,
+  },
+  {
+    valuesOf: ({ delaysMs }) => delaysMs.slice(0, SHORT_DELAYS),
+    nameOf: (ms) => `a stream of clients, with one message in four ${ms} ms late`,
+    squaresOf: streamSquares,
+  },
+];
+
+/** All diagrams get the same squares. */
+export const stagesOf = (planning: Planning): readonly Stage<NodeSquare>[] =>
+  KINDS.flatMap((kind) =>
+    kind.valuesOf(planning).map((value) => ({
+      name: kind.nameOf(value),
+      squaresFor: () => planning.sizes.flatMap((counts) => kind.squaresOf(value, counts, planning)),
+    })),
+  );
+
+/** The numbers of clients that start together. */
+const overlapsOf = ({ client: { count = Infinity } }: System): readonly number[] => [
+  ...new Set([1, ...OVERLAPS].map((clients) => Math.min(clients, count))),
+];
+
+/** A route is slow for one member at each of its ends, and then for all. It gets as many clients as it took to reach it. */
+function slowSquares(ms: number, counts: Counts, { system, slowed, taken }: Planning): readonly NodeSquare[] {
+  const routes = slowed.includes(counts) ? taken.all(counts) : [];
+  return routes.flatMap((slowRoute) => {
+    const [ends, clients] = [slowRoute.split(':'), taken.clientsFor(slowRoute, counts)];
+    const square = (shown: readonly string[], own: readonly string[]): NodeSquare => ({
+      ...{ counts, clients, gapMs: 0, slowRoute },
+      schedule: { name: `slow ${shown.join(' → ')} ${ms} ms`, delaysMs: { [own.join(':')]: ms } },
+    });
+    const forOne = ends.flatMap((end, at) => {
+      const role = system.roles.find(({ id }) => id === end && Number(counts[id]) > 1);
+      const members = Array.from({ length: Number(counts[end]) }, (_, index) => (role ? nameOf(role, index + 1) : ''));
+      const member = members.findLast((name) => taken.clientsFor(ends.with(at, name).join(':'), counts) === clients);
+      return member === undefined ? [] : [square(ends.with(at, `one ${end}`), ends.with(at, member))];
+    });
+    return clients === Infinity ? [] : [...forOne, square(ends, ends)];
+  });
+}
+
+/** A constant delay keeps the order of a link's messages. So in a stream, only some are late. */
+function streamSquares(ms: number, counts: Counts, { system, seed, taken }: Planning): readonly NodeSquare[] {
+  const schedule = scheduleWith(Object.fromEntries(taken.all(counts).map((route) => [route, ms])), seed % 10_000);
+  const clients = Math.min(STREAM_CLIENTS, system.client.count ?? Infinity);
+  return clients > 1 ? [{ counts, clients, gapMs: Math.ceil(ms / 2), schedule }] : [];
+}
+
+type Choice = [counts: Counts, clients: number, delaysMs: Schedule['delaysMs']];
+
+/** With `failing`, its clients stay as they are. */
+export function variationsOf(
+  { system, sizes, delaysMs, taken }: Planning,
+  failing: NodeSquare | undefined,
+): Variations<NodeSquare, Choice> {
+  const overlaps = overlapsOf(system);
+  const anyDelay = fc.constantFrom(0, 0, ...delaysMs.slice(0, SHORT_DELAYS));
+  const byRoute = <Value>(valueOf: (route: string) => Value): Record<string, Value> =>
+    Object.fromEntries(taken.all().map((route) => [route, valueOf(route)]));
+  const anyDelays = fc.record(
+    byRoute(() => anyDelay),
+    { noNullPrototype: true },
+  );
+  return {
+    choices: fc.tuple(fc.constantFrom(...sizes), fc.constantFrom(...overlaps), anyDelays),
+    first: [
+      failing?.counts ?? sizes.at(-1) ?? {},
+      Math.max(...overlaps),
+      byRoute((route) => failing?.schedule.delaysMs[route] ?? Number(delaysMs[0])),
+    ],
+    shrinkPlaysMax: SHRINK_PLAYS_MAX,
+    squareOf: ([counts, clients, delays]) => ({
+      ...{ clients, gapMs: 0, ...failing, counts },
+      schedule: scheduleWith(delays, failing?.schedule.order),
+    }),
+  };
+}

@@ -1,0 +1,191 @@
+/** The rows of any system: its counts of nodes and clients, with each link slow in turn. */
+import { setMaxListeners } from 'node:events';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { getOrCompute, groupsOf } from '../../core/base/collections/index.ts';
+import { FuzzError } from '../../core/base/diagnostics/index.ts';
+import type { Contract } from '../../core/contract/index.ts';
+import type { TraceReadOptions } from '../../core/trace/index.ts';
+import type { DiagramResults } from '../diagram-results.ts';
+import type { Player } from '../player.ts';
+import type { Place, Play, RowOptions, SystemReport } from '../types.ts';
+import { hasFailed } from '../verdicts.ts';
+import type { Stage, Variations, Workload } from '../workload.ts';
+import { Proxies } from './proxies.ts';
+import { recordingOf, speaksAgainst, type NodeRecording, type Observation } from './recording.ts';
+import { TakenRoutes } from './routes.ts';
+import { idOf, placeOf, sizesOf, squareOf, withHistory, type Counts, type NodeSquare } from './scenarios.ts';
+import { Session, type SessionPlay } from './session.ts';
+import { temporaryFolder, type Setting } from './setting.ts';
+import { stagesOf, variationsOf, type Planning } from './stages.ts';
+import { systemOf, type GridNodes } from './system.ts';
+
+const SLOW_MS = [50, 200, 800];
+/** So many sizes are played at a time. Their nodes mostly wait. */
+const LANES = 5;
+const QUIET_MS = 3_000;
+/** The nodes may log for so long after their last scenario, unless the user has set a quiet period. */
+const LINGER_MS = 300;
+
+export interface NodesOptions extends RowOptions {
+  readonly contracts: readonly Contract[];
+  readonly signal?: AbortSignal | undefined;
+  readonly quietMs?: number | undefined;
+  readonly waitTimeoutMs?: number | undefined;
+  readonly trace?: TraceReadOptions;
+}
+
+type NodePlay = Play<NodeSquare, NodeRecording>;
+type Results = DiagramResults<NodeSquare, NodeRecording>;
+type NodePlayer = Player<NodeSquare, NodeRecording>;
+
+export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
+  readonly isDeterministic = false;
+  readonly confirmsEachStage = true;
+  readonly #setting: Setting;
+  readonly #planning: Planning;
+  readonly #lingerMs: number;
+  readonly #removeFolder: () => Promise<void>;
+  readonly #ended = new AbortController();
+  readonly #sessions = new Map<Counts, Session>();
+  readonly #playing = new Set<Promise<unknown>>();
+  /** By the ID of a failure: the scenarios that its nodes had played before it. */
+  readonly #earlier = new Map<string, readonly NodeSquare[]>();
+  /** By code: the first warning about the logs. */
+  readonly #warnings = new Map<string, string>();
+  #playedAt = 0;
+
+  /** Throws `FuzzError` if the nodes do not fit the diagrams. */
+  constructor(nodes: GridNodes, options: NodesOptions) {
+    const { contracts, quietMs = QUIET_MS, waitTimeoutMs, seed = 1, slowMs, quick } = options;
+    const system = systemOf(nodes, contracts, waitTimeoutMs);
+    const signal = AbortSignal.any([this.#ended.signal, options.signal ?? []].flat());
+    setMaxListeners(0, signal);
+    const sizes = sizesOf(system);
+    const delaysMs = slowMs === undefined ? SLOW_MS : [slowMs];
+    const slowed = quick === true ? sizes.slice(0, 2).slice(-1) : sizes;
+    this.#planning = { system, sizes, seed, delaysMs, slowed, taken: new TakenRoutes(system) };
+    this.#lingerMs = options.quietMs ?? LINGER_MS;
+    const { path: folder, remove } = temporaryFolder();
+    this.#removeFolder = remove;
+    const trace = { ...options.trace, contracts };
+    this.#setting = { system, contracts, signal, quietMs, folder, trace, proxies: new Proxies() };
+  }
+
+  placeOf(square: NodeSquare): Place {
+    return placeOf(square, this.#setting.system);
+  }
+
+  /** The sizes are played side by side, but their results come in order, so the first failure is the smallest. */
+  async *play(squares: readonly NodeSquare[]): AsyncIterable<NodePlay> {
+    const lanes = groupsOf(squares, ({ counts }) => counts);
+    for (let first = 0; first < lanes.length; first += LANES) {
+      for (const playing of lanes.slice(first, first + LANES).flatMap((lane) => this.#playInTurn(lane)))
+        yield await playing;
+      // The nodes of many sizes would not fit in memory together.
+      if (lanes.length > LANES) await this.#retireAll();
+    }
+  }
+
+  /** Each play gets new nodes. */
+  playAlone(square: NodeSquare, times: number): Promise<readonly NodePlay[]> {
+    const playOnce = async (): Promise<NodePlay> => {
+      const session = new Session(this.#setting);
+      const { observation } = await session.play(square).finally(() => session.stop());
+      return this.#playOf(observation);
+    };
+    return Promise.all(Array.from({ length: times }, () => this.#tracked(playOnce())));
+  }
+
+  stagesFor(): Promise<readonly Stage<NodeSquare>[]> {
+    return Promise.resolve(stagesOf(this.#planning));
+  }
+
+  variationsFor(_: Contract, failing: NodeSquare | undefined): Variations<NodeSquare> | undefined {
+    return (failing?.earlier ?? []).length === 0 ? variationsOf(this.#planning, failing) : undefined;
+  }
+
+  withHistory(square: NodeSquare): readonly NodeSquare[] {
+    return withHistory(square, this.#earlier.get(idOf(square, this.#setting.system)) ?? []);
+  }
+
+  async replay(id: string, results: Results, player: NodePlayer): Promise<void> {
+    const square = squareOf(id, this.#setting.system);
+    const cell = await player.cell(results.contract, square);
+    if (cell !== undefined) results.add({ square, cell });
+  }
+
+  /** No later scenario would see what the nodes log after their last one. */
+  async finish(results: Results, player: NodePlayer): Promise<void> {
+    const { contract } = results;
+    if (results.trials.some(({ cell }) => hasFailed(cell))) return;
+    await player.unlessStopped(async () => {
+      const { signal, system } = this.#setting;
+      await sleep(Math.max(0, this.#playedAt + this.#lingerMs - performance.now()), undefined, { signal });
+      await this.#retireAll();
+      const late = [...this.#sessions.values()].flatMap((session) => session.late);
+      for (const observation of late.filter((one) => speaksAgainst(one, contract, system))) {
+        const cell = player.check(contract, this.#playOf(observation));
+        const trial = results.trials.findLast((one) => one.cell.id === cell.id);
+        if (trial === undefined) results.add({ square: observation.square, cell });
+        else results.revise(trial, { cell });
+        player.keep(cell);
+      }
+    });
+  }
+
+  notPlayed(contract: Contract): readonly string[] {
+    return this.#planning.taken.unseen(contract);
+  }
+
+  fixedTiming(): string | undefined {
+    return this.#planning.taken.all().length > 0 ? undefined : 'no proxy saw a message between two nodes';
+  }
+
+  async close(): Promise<SystemReport> {
+    this.#ended.abort(new FuzzError('the grid has ended', 'run it again'));
+    await Promise.allSettled(this.#playing);
+    await Promise.all([...this.#sessions.values()].map((session) => session.stop()));
+    await this.#setting.proxies.close();
+    await this.#removeFolder();
+    return { notes: [...this.#warnings.values()], fixedTiming: this.fixedTiming() };
+  }
+
+  async #retireAll(): Promise<void> {
+    await Promise.all([...this.#sessions.values()].map((session) => this.#tracked(session.retire())));
+  }
+
+  #playInTurn(squares: readonly NodeSquare[]): readonly Promise<NodePlay>[] {
+    let previous: Promise<unknown> = Promise.resolve();
+    return squares.map((square) => {
+      const playing = this.#tracked(previous.then(() => this.#playOnUsedNodes(square)));
+      previous = playing;
+      return playing;
+    });
+  }
+
+  /** `close` waits for it, and its error is reported only if its result is asked for. */
+  #tracked<Result>(playing: Promise<Result>): Promise<Result> {
+    const done = playing.catch(() => undefined).finally(() => this.#playing.delete(done));
+    this.#playing.add(done);
+    return playing;
+  }
+
+  async #playOnUsedNodes(asked: NodeSquare): Promise<NodePlay> {
+    const play = await getOrCompute(this.#sessions, asked.counts, () => new Session(this.#setting)).play(asked);
+    this.#learn(asked, play);
+    return { ...this.#playOf(play.observation), asked };
+  }
+
+  #learn(asked: NodeSquare, { observation, earlier, hasFailed: isFailure }: SessionPlay): void {
+    this.#playedAt = performance.now();
+    this.#planning.taken.add(asked, observation.routes);
+    if (isFailure) getOrCompute(this.#earlier, idOf(asked, this.#setting.system), () => earlier);
+    for (const { file, code, message, hint } of observation.history.own.read().warnings)
+      getOrCompute(this.#warnings, code, () => `${file} warning ${code} ${message}; ${hint}`);
+  }
+
+  #playOf(observation: Observation): NodePlay {
+    const { system } = this.#setting;
+    return { square: observation.square, recordingFor: (contract) => recordingOf(observation, contract, system) };
+  }
+}

@@ -1,0 +1,45 @@
+/** What the grid's loop asks of a kind of system. */
+import type fc from 'fast-check';
+import type { Contract } from '../core/contract/index.ts';
+import type { DiagramResults } from './diagram-results.ts';
+import type { Player } from './player.ts';
+import type { Recording, Runner, SystemReport } from './types.ts';
+
+/** One kind of scenario, such as "each route 200 ms slow". All diagrams play it before the next begins. */
+export interface Stage<Square> {
+  readonly name: string;
+  /** It may depend on what the earlier stages have shown. */
+  readonly squaresFor: (contract: Contract) => readonly Square[];
+}
+
+/** The scenarios among which fast-check chooses. */
+export interface Variations<Square, Choice = unknown> {
+  readonly choices: fc.Arbitrary<Choice>;
+  /** It is played first. */
+  readonly first: Choice;
+  /** The most plays for shrinking a failure. */
+  readonly shrinkPlaysMax: number;
+  /** Undefined if that choice cannot be played. */
+  squareOf(choice: Choice): Square | undefined;
+}
+
+/** Chooses and plays the squares of a grid: the operations of a control plane, or the clients of any system of nodes. */
+export interface Workload<Square, Of extends Recording> extends Runner<Square, Of> {
+  /** Adds the scenarios that show which rows a diagram has, if its stages need those. */
+  plan?(results: DiagramResults<Square, Of>, player: Player<Square, Of>): Promise<void>;
+  stagesFor(contracts: readonly Contract[], player: Player<Square, Of>): Promise<readonly Stage<Square>[]>;
+  /** Scenarios beyond the stages, or with `failing`, simpler forms of that square. Undefined if there are none. */
+  variationsFor(contract: Contract, failing: Square | undefined): Variations<Square> | undefined;
+  /** A failing square with what its system had done before, the simplest form first. None if the system was new. */
+  withHistory?(square: Square): readonly Square[];
+  /** Adds the scenario with this ID. Throws `FuzzError` if there is none. */
+  replay(id: string, results: DiagramResults<Square, Of>, player: Player<Square, Of>): Promise<void>;
+  /** Adds what is known only at the end, such as messages that came after their scenario. */
+  finish(results: DiagramResults<Square, Of>, player: Player<Square, Of>): Promise<void>;
+  /** One line for each route that could not be tried, with the reason. */
+  notPlayed?(contract: Contract): readonly string[];
+  /** Why timing cannot be varied, as far as that is known. */
+  fixedTiming(): string | undefined;
+  /** Leaves nothing behind in the system. */
+  close(): Promise<SystemReport>;
+}
