@@ -78,8 +78,8 @@ export function findingsOfRuns(found: FoundRuns, trace: Trace, options: CheckOpt
   //      A search that reaches its bound is inconclusive. monitor/search/declined.ts lists what it leaves to the monitor.
   const findings = monitorRuns(runs, trace, options);
 
-  // 5. The rules that the diagram states in words compare the runs. A value that could not be compared is a finding too.
-  return withValueFindings(withRules(findings, trace), values, found.events);
+  // 5. The rules of notes, labels, `within` and `exclusive` are checked. A value that could not be compared is a finding too.
+  return withValueFindings(withRules(findings, trace, options), values, found.events);
 }
 
 /** The source of native and plain events, which say themselves what they belong to: by a key, a trace ID or a parent. */

@@ -18,7 +18,7 @@ import type { VariantCache } from './variants.ts';
 export function checkIndex(checker: PartitionChecker, cache: VariantCache): PartitionResult {
   const { partitions, context, input, options } = checker;
   const { firsts } = partitions;
-  const signatures = new Signatures(input.plan.contract, partitions, context);
+  const signatures = new Signatures(partitions, context);
   const newSweep = (): Sweep => new Sweep(checker, signatures, cache);
   const eventsOf = (first: number, done: number): readonly number[] => {
     if (done % 256 === 0)

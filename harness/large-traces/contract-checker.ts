@@ -328,13 +328,14 @@ export class ContractChecker {
   }
 
   #check(indexed: Indexed, facts: TraceFacts, cache: VariantCache): PartitionResult {
-    const { begun, merge, losses = [] } = facts;
+    const { begun, merge, hasWholeSeconds, losses = [] } = facts;
     const input = {
       ...indexed,
       plan: { ...this.plan, losses },
       begun,
       complete: isComplete(facts, this.#options.complete),
       merge,
+      hasWholeSeconds,
       isMerged: hasSeveralLogs(merge),
     };
     const result = withinLimits(() =>

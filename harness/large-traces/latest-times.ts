@@ -1,5 +1,5 @@
 /**
- * The latest time of each clock domain, in the batches that were checked so far. A `within` limit whose second message
+ * The latest time of each clock, in the batches that were checked so far. A `within` limit whose second message
  * never came is measured up to that time.
  */
 export class LatestTimes extends Map<string, number> {
@@ -12,12 +12,11 @@ export class LatestTimes extends Map<string, number> {
     return super.get(domain);
   }
 
-  /** Adds the latest time of a further batch, and returns the latest of all. */
-  raise(domain: string, time: number): number {
+  /** Adds the latest time of a further batch. */
+  raise(domain: string, time: number): void {
     const known = super.get(domain) ?? -Infinity;
-    if (time <= known) return known;
+    if (time <= known) return;
     this.isOutdated ||= this.#read.has(domain);
     this.set(domain, time);
-    return time;
   }
 }

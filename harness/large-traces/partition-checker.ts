@@ -12,13 +12,14 @@ import {
   type PartitionFindings,
   type Surroundings,
 } from '../core/checker/in-memory/check-partition.ts';
-import { LatestTimes } from './latest-times.ts';
+import type { LatestTimes } from './latest-times.ts';
 import { PARTITION_EVENTS_MAX, type PartitionOptions } from '../core/checker/in-memory/options.ts';
 
 /** An indexed trace, or one batch of it, ready to be checked against one contract. */
 export interface IndexedInput extends Pick<Surroundings, 'begun' | 'complete' | 'isMerged'> {
   readonly plan: CheckPlan;
   readonly merge?: MergeFacts | undefined;
+  readonly hasWholeSeconds?: true | undefined;
   readonly classes: EventClasses;
   /**
    * The reasons why violations in some traces are unreliable, by trace ID. They were found while adapting span events,
@@ -29,7 +30,7 @@ export interface IndexedInput extends Pick<Surroundings, 'begun' | 'complete' | 
   readonly earlier: Pick<ResultBuilder, 'listedCount' | 'hasRoomFor'>;
   /** True if events that were left out of the index record their parents. */
   readonly hasParents?: boolean;
-  /** Shared by the batches of one trace. The times of this batch are added to it. */
+  /** Shared by the batches of one trace of spans. The times of this batch are added to it. */
   readonly latestTimes?: LatestTimes;
   /** Called for each latency that is recorded. */
   readonly onLatency?: (event: number, arrows: readonly number[]) => void;
@@ -55,9 +56,6 @@ export class PartitionChecker {
     this.eventsMax = options.partitionEventsMax ?? PARTITION_EVENTS_MAX;
     this.partitions = new Partitions(plan, classes, input.hasParents);
     const context = (this.context = new TraceContext(plan.contract, this.partitions));
-    const { latestTimes = new LatestTimes() } = input;
-    for (const [domain, time] of context.latestTimes)
-      context.latestTimes.set(domain, latestTimes.raise(classes.index.texts.stringOf(domain), time));
     this.#surroundings = {
       begun,
       complete,
@@ -67,7 +65,6 @@ export class PartitionChecker {
       preconditions: this.partitions.hasSeveralClocks
         ? undefined
         : new Map([...context.preconditions].map(([message, { first }]) => [message, [first]])),
-      latestTimes,
       nearMissesOf: (matched) => context.nearMissesOf(matched),
     };
   }

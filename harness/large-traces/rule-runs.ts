@@ -1,6 +1,7 @@
 /** Checks the rules between runs for an index, whose partitions list only some of their runs. */
 import { checkRules } from '../core/checker/rules/check-rules.ts';
 import { withBreach } from '../core/checker/rules/apply.ts';
+import { Clocks, type RuleTrace } from '../core/checker/rules/clocks.ts';
 import type { RuleRun } from '../core/checker/rules/runs.ts';
 import { withMarks, type PartitionResult } from '../core/checker/results/partition-result.ts';
 import { ResultBuilder } from '../core/checker/results/result-builder.ts';
@@ -15,10 +16,8 @@ export function withRuleResults(
   runs: readonly RuleRun[],
   checker: PartitionChecker,
 ): PartitionResult {
-  const { partitions, input, options } = checker;
-  const { index, hasSeveralClocks: hasDomains } = partitions;
-  const trace = { size: index.size, eventAt: index.eventAt.bind(index), merge: input.merge, hasDomains };
-  const { breaches, doubts, marks } = checkRules(input.plan.contract, runs, trace);
+  const { input, options } = checker;
+  const { breaches, doubts, marks } = checkRules(input.plan.contract, runs, ruleTraceOf(checker));
   const listed = new Map(result.instances.map((one) => [nameOf(one), one]));
   const replaced = new Set<InstanceVerdict | undefined>();
   const unlisted = (result.tables.unlisted ?? []).map((row) => ({ ...row }));
@@ -38,6 +37,16 @@ export function withRuleResults(
   builder.add({ ...result, instances: result.instances.filter((one) => !replaced.has(one)), tables });
   for (const doubt of doubts) builder.count('warnings', doubt.key, doubt, doubt.count);
   return withMarks(builder.build(), options.keepsMarks === false ? () => [] : marks);
+}
+
+function ruleTraceOf({ partitions, input, options }: PartitionChecker): RuleTrace {
+  const { index, hasSeveralClocks: hasDomains } = partitions;
+  const { merge, hasWholeSeconds, latestTimes, plan } = input;
+  const skewMs = plan.contract.skewMs ?? options.skew;
+  const trace = { size: index.size, eventAt: index.eventAt.bind(index), merge, hasWholeSeconds, hasDomains, skewMs };
+  if (plan.spans === null || latestTimes === undefined) return trace;
+  for (const [clock, timeMs] of new Clocks(trace).latestMs) latestTimes.raise(clock, timeMs);
+  return { ...trace, latestMs: latestTimes };
 }
 
 const isSame = (one: object, other: object): boolean => JSON.stringify(one) === JSON.stringify(other);

@@ -105,8 +105,7 @@ export class Sweep {
   result(): PartitionResult {
     this.#addReuses();
     addTraceTables(this.#builder, this.#checker.input.plan.contract, this.#checker, this.#isUnmatched);
-    const { contract, spans } = this.#checker.input.plan;
-    const hasRules = contract.rules !== undefined && spans === null && contract.flow === undefined;
+    const hasRules = this.#checker.input.plan.contract.rules !== undefined;
     return hasRules ? withRuleResults(this.#builder.build(), this.#ruleRuns, this.#checker) : this.#builder.build();
   }
 
@@ -165,7 +164,7 @@ export class Sweep {
         run,
         outcome,
         taken,
-        arrows: steps.arrows,
+        ...steps,
         events: steps.events.map((at) => Number(events[at])),
       });
   }

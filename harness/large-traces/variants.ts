@@ -1,4 +1,4 @@
-import { placesOf, stepsAmong, withoutSteps, type RuleRun } from '../core/checker/rules/runs.ts';
+import { placesOf, stepsAmong, withoutSteps, type Steps } from '../core/checker/rules/runs.ts';
 import { NumberLists } from './indexing/index.ts';
 import type { InstanceVerdict, QuotedEvent } from '../core/verdict/index.ts';
 import type { MatchedEvent } from '../core/checker/matching/matcher.ts';
@@ -16,7 +16,7 @@ export type QuotePositions = ReadonlyMap<QuotedEvent, number>;
 export interface Checked {
   readonly instances: readonly InstanceVerdict[];
   /** By instance, if the diagram has rules. */
-  readonly steps?: readonly (Pick<RuleRun, 'events' | 'arrows'> | undefined)[];
+  readonly steps?: readonly (Steps | undefined)[];
   readonly tables: PartitionResult['tables'];
   readonly dependencies: Dependencies;
   readonly matched: readonly MatchedEvent[];

@@ -36,6 +36,12 @@ export const events = (text: string): object[] =>
     };
   });
 
+/** Native events of two clocks. */
+const timed = (shipMs: number): object[] => [
+  { seq: 1, from: 'Web', to: 'Shop', kind: 'send', label: 'order', id: '1', domain: 'web', time: 0 },
+  { seq: 1, from: 'Shop', to: 'Depot', kind: 'send', label: 'ship', causes: ['1'], domain: 'shop', time: shipMs },
+];
+
 const plain = (key: string, arrows: string, [faulty, correct]: [string, string], binding?: string): Example => ({
   key,
   diagram: diagram(arrows),
@@ -220,6 +226,12 @@ export const EXAMPLES: Readonly<
     [`${ORDER}; ${SHIP} tries=3`, `${ORDER}; ${SHIP} tries=3 code=7`],
     'forbid:\n  third try: { match: ship, when: tries == "3" }\n',
   ),
+  'clock-skew': {
+    key: 'skew',
+    diagram: diagram('Web-)Shop: order; Note over Shop: within 2 s; Shop-)Depot: ship'),
+    faulty: timed(2_020),
+    correct: timed(1_980),
+  },
   'mistyped-rule': plain(
     'accept',
     'Web-)Shop: order; Shop-)Depot: ship',

@@ -374,8 +374,12 @@ table('a participant that is several nodes', VOTE, '', [
   ['inconclusive', 'the lines do not say which', 'propose; append; append; stored; done; stored', /do not say which/],
 ]);
 
-table('a time limit', ORDER, "within: { 'reserve .. ship': 2s }", [
-  ['violates', 'every run is late', withCapture('calling capture orderId=2').replace(/calling ship/g, 'idle; $&')],
+table('a time limit', ORDER, "within: { 'reserve .. ship': 3s }", [
+  [
+    'violates',
+    'every run is late',
+    withCapture('calling capture orderId=2').replace(/calling ship/g, 'idle; idle; $&'),
+  ],
   ['noted', 'the runs are in time', `${run(1)}; ${run(2)}`],
 ]);
 
@@ -464,7 +468,8 @@ describe('several diagrams and files', () => {
   const SHOP = '10:00:01.100 charge id=1\n10:00:01.500 ship id=1\n';
 
   test.each([
-    ['violates', '10:00:01.900 approved id=1\n10:00:02.000 idle\n'],
+    ['violates', '10:00:02.900 approved id=1\n10:00:03.000 idle\n'],
+    ['inconclusive', '10:00:01.900 approved id=1\n10:00:02.000 idle\n'],
     ['conforms', '10:00:01.300 approved id=1\n10:00:02.000 idle\n'],
     ['inconclusive', '10:00:01 approved id=1\n10:00:02 idle\n'],
   ])('times order two files: %s', (outcome, bank) => {

@@ -4,4 +4,5 @@ import { testCases } from '../../harness/testing/cases.ts';
 
 describe('cases', () => {
   testCases(join(import.meta.dirname, 'cases'));
+  testCases(join(import.meta.dirname, 'one-engine'));
 });

@@ -8,6 +8,9 @@ function readingOf(arrows: string): string {
   return [...rules.map((rule) => describeRule(contract, rule)), ...unreadRules.map(({ advice }) => advice)].join('; ');
 }
 
+/** No sentence means the same, so the advice lists all. */
+const SIX = /^if it is one, write it as /;
+
 describe('a note', () => {
   test.each([
     ['Once per coupon.', 'line 3 happens at most once in all runs with the same coupon'],
@@ -21,22 +24,19 @@ describe('a note', () => {
     ['checks the shelf<br>once per item', /^line 3 happens at most once/],
     ['no payment after this', 'no arrow has the label "payment"'],
     ['a token is single-use', 'write "once per FIELD"'],
-    ['no duplicate grants', 'write "once per FIELD"'],
-    ['never sent more than once', 'write "once per FIELD"'],
+    ['no duplicate grants', SIX],
+    ['never sent more than once', SIX],
     ['must answer in under 2 s', 'write "within 300 ms of ARROW"'],
-    [
-      'only one leader may write',
-      'write "critical one at a time per FIELD" above the arrow that grants access, and "end" below the one that gives it up',
-    ],
-    ['the offset of a partition never moves backward', 'write "FIELD never decreases per FIELD"'],
-    ["the version doesn't go down", 'write "FIELD never decreases per FIELD"'],
-    ['the cursor only moves forward', 'write "FIELD never decreases per FIELD"'],
-    ['After shutdown, it sends nothing', 'write "no ARROW after this per FIELD"'],
-    ['must go out within 60 s of the previous one', 'write "within 60 s of the previous ARROW"'],
+    ['only one leader may write', SIX],
+    ['the offset of a partition never moves backward', SIX],
+    ["the version doesn't go down", SIX],
+    ['the cursor only moves forward', SIX],
+    ['After shutdown, it sends nothing', SIX],
+    ['must go out within 60 s of the previous one', SIX],
     ['within 1 s of the previous work', 'no earlier "work" is drawn; put the arrow in a loop'],
     ['after that, it goes back to sleep', ''],
     ['once it is ready, it goes on', ''],
-    ['waits 5 s', ''],
+    ['waits 5 s', SIX],
   ])('%s', (note, reading) => {
     const said = readingOf(`A-)B: open; B-)C: work; Note over B: ${note}; B-)A: close`);
     expect(said).toEqual(typeof reading === 'string' ? reading : expect.stringMatching(reading));

@@ -200,6 +200,7 @@ export const CONFIG_SCHEMA = {
       accept: rule('accept', 'Write a map from kinds of finding to lists.'),
       retry: rule('retry', 'Write a number from 0 to 100.'),
       retryOn: rule('retryOn', 'Write a list.'),
+      skew: rule('skew', 'Write 0, or a time such as 50ms.'),
       closed: rule('closed', 'Write it as in a binding.'),
       allowUnexercised: list('A list of diagrams that may match no event.', DIAGRAM),
       expectedFailures: list(

@@ -283,7 +283,7 @@ describe('rules that need one clock', () => {
     [FORK, 'order: strict', fork, /^inconclusive: nothing orders/],
     [FLOW, 'order: strict', { A, B }, /^conforms/],
     [FLOW, 'order: strict', { A: EARLY_A, B }, /^violates/],
-    [FLOW, 'within: { copy .. kept: 1ms }', { A, B }, /^inconclusive: .*different clocks/],
+    [FLOW, 'within: { copy .. kept: 1ms }', { A, B }, /^conforms/],
     [FLOW, 'within: { copy .. adopt: 1ms }', { A, B }, /^violates/],
     [FLOW, 'within: { copy .. adopt: 9ms }', { A, B }, /^conforms/],
   ])('%s with "%s" (%#)', async (arrows, binding, logs, expected) => {
@@ -303,7 +303,8 @@ describe('logs with only sends', () => {
   });
 
   test.each<[string, Logs, RegExp]>([
-    ['times show an early step', sent('@1', '@3', '@2'), /^violates/],
+    ['times show an early step', sent('@1', '@1003', '@2'), /^violates/],
+    ['two clocks may differ by a second', sent('@1', '@1002', '@2'), /^inconclusive: .*skew: 0/],
     ['times give the order', sent('@1', '@2', '@3'), /^conforms/],
     ['an event without a time leaves the order open', sent('@1', '', '@3'), /^inconclusive/],
     ['equal times follow the messages', sent('@1', '@1', '@1'), /^conforms/],

@@ -11,20 +11,21 @@ import {
   hasSelfEvidentViolation,
   specWithMissingEvidence,
   withNotes,
-  type InstanceVerdict,
   type Note,
   type SpecVerdict,
 } from '../../core/verdict/index.ts';
 import { verdictOfResult } from '../../sources/index.ts';
 import { emptyResult } from '../../core/checker/index.ts';
+import type { CheckOptions } from '../../core/checker/in-memory/options.ts';
+import { doubtOfOrder } from './unproven-order.ts';
 
 const NAMES_SHOWN = 5;
 
 /** Whether some rule compares the events of different nodes, so that two merges of the same logs may get two verdicts. */
 export function needsOneClock(contract: Contract): boolean {
-  const { timings = [], exclusive, standing, ends, lifelines } = contract;
+  const { standing, ends, lifelines } = contract;
   const hasSeveralNodes = lifelines.some(({ isMapped, traced, group }) => isMapped && !group && traced.length > 1);
-  const hasRule = timings.length + standing.length > 0 || (exclusive ?? ends) !== undefined;
+  const hasRule = standing.length > 0 || ends !== undefined;
   return !ordersOnlyLifelines(contract) || hasRule || hasSeveralNodes;
 }
 
@@ -37,9 +38,11 @@ export function reviewMerge(
   verdict: SpecVerdict,
   contract: Contract,
   { merge, events }: Pick<Trace, 'merge' | 'events'>,
+  { skew }: CheckOptions,
 ): SpecVerdict {
   if (merge === undefined) return verdict;
-  const reason = merge.doubts.find(concerning(contract, events))?.reason ?? doubtOfTies(verdict, merge);
+  const reason =
+    merge.doubts.find(concerning(contract, events))?.reason ?? doubtOfOrder(verdict, merge, contract.skewMs ?? skew);
   const reviewed = reason === undefined ? verdict : withDoubt(verdict, contract, reason);
   return reviewed.outcome === 'vacuous' ? reviewed : withNotes(reviewed, notesOf(merge));
 }
@@ -68,19 +71,6 @@ function drawsField({ drawn, parameters }: Contract, field: string): boolean {
   const words = drawn.flatMap(({ text }) => text.replace(/^[^({]*/, '').split(/[^\p{L}\p{N}_]+/u));
   const name = foldName(field.slice(field.lastIndexOf('.') + 1));
   return [...words, ...parameters.map((parameter) => parameter.name)].some((word) => foldName(word) === name);
-}
-
-/** Events of different files with one time may have happened in the other order. */
-function doubtOfTies({ instances }: SpecVerdict, { tiedTimes }: MergeFacts): string | undefined {
-  const isTied = ({ violations: [first] }: InstanceVerdict): boolean => tiedTimes.has(first?.event?.time ?? NaN);
-  const violating = instances.filter(({ outcome }) => outcome === 'violates');
-  // Without a key, the event that one run has too often is the one that the next run lacks.
-  const mayLackTied = ({ key, violations: [first], excerpt }: InstanceVerdict): boolean =>
-    Object.keys(key).length === 0 &&
-    first?.kind === 'missing' &&
-    excerpt.some(({ event }) => tiedTimes.has(event.time ?? NaN));
-  if (!violating.some(isTied) || !violating.every((run) => isTied(run) || mayLackTied(run))) return undefined;
-  return 'events of different files have the same time, so their order is unknown; record finer times, or receipts too';
 }
 
 function withDoubt(verdict: SpecVerdict, contract: Contract, reason: string): SpecVerdict {

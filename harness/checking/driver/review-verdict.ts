@@ -20,7 +20,7 @@ type Review = (verdict: SpecVerdict, contract: Contract, prepared: PreparedTrace
 
 /** One for each step that prepares a trace, in the order in which they see a verdict. Each skips a trace that lacks its step. */
 const REVIEWS: readonly Review[] = [
-  (verdict, contract, { translated }) => reviewMerge(verdict, contract, translated),
+  (verdict, contract, { translated }, options) => reviewMerge(verdict, contract, translated, options),
   (verdict, contract, { recorded }) => reviewLines(verdict, contract, recorded.lines),
   reviewTranslation,
 ];

@@ -135,7 +135,7 @@ function drawnLines(contract: Contract): string[] {
 
 /** Describes the rules other than ordering, such as guards, time limits and forbidden messages. */
 function ruleLines(contract: Contract): string[] {
-  const { guards = [], timings = [], forbidden = [], lifetimes = [], gaps = [], inlined = [], lifelines } = contract;
+  const { guards = [], forbidden = [], lifetimes = [], gaps = [], inlined = [], lifelines } = contract;
   const linesOf = (messages: readonly number[]): string => lineNames(contract, messages);
   const messages = contract.messages.filter(({ entry }) => entry === undefined);
   return [
@@ -148,11 +148,10 @@ function ruleLines(contract: Contract): string[] {
         ? [`the loop of ${linesOf(messagesIn(node).slice(0, 1))} iterates separately for each ${clean(node.each)}`]
         : [],
     ),
-    ...timings.map(({ from, to, maxMs }) => `${linesOf(to)} comes within ${maxMs} ms after ${linesOf(from)}`),
     ...(contract.rules ?? []).map((rule) => `"${clean(rule.text)}": ${clean(describeRule(contract, rule))}`),
-    ...(contract.unreadRules ?? []).map(
-      ({ text, advice }) => `"${clean(text)}" is not read as a rule: ${clean(advice)}`,
-    ),
+    ...(contract.unreadRules ?? [])
+      .filter(({ mayBeRead }) => mayBeRead === undefined)
+      .map(({ text, advice }) => `"${clean(text)}" is not read as a rule: ${clean(advice)}`),
     ...forbidden.map((rule) => `"${clean(rule.name)}" ${forbiddenRule(rule)}: ${patternText(contract, rule)}`),
     ...(contract.ends === undefined ? [] : [`an instance ends at ${patternText(contract, contract.ends)}`]),
     ...exceptionLines(contract, (pattern) => patternText(contract, pattern)),
@@ -165,7 +164,6 @@ function ruleLines(contract: Contract): string[] {
       : [
           `replying while a call without a reply arrow is open is ${contract.unawaited === 'allow' ? 'allowed' : 'a violation'}`,
         ]),
-    ...(contract.exclusive === true ? ['no two instances are in one critical fragment at the same time'] : []),
     ...messages.flatMap(({ index, idempotent }) =>
       idempotent === undefined ? [] : `a retry may repeat the write of ${linesOf([index])}`,
     ),

@@ -1,6 +1,6 @@
 import { planFitted, verdictOfResult, type CheckPlan } from '../../sources/index.ts';
 import { ResultBuilder, type PartitionResult } from '../../core/checker/index.ts';
-import type { Contract } from '../../core/contract/index.ts';
+import { comparesRuns, type Contract } from '../../core/contract/index.ts';
 import {
   hasSelfEvidentViolation,
   instanceWithMissingEvidence,
@@ -49,8 +49,13 @@ export const planOfResult = (
   });
 
 /** Whether an instance, or a rule between instances, can involve several trace IDs. */
-export const spansTraces = ({ shape, contract: { exclusive, standing, runs, key } }: CheckPlan): boolean =>
-  shape === 'flow' || exclusive === true || standing.length > 0 || (runs === 'once' && key.length > 0);
+export const spansTraces = ({ shape, spans, contract }: CheckPlan): boolean =>
+  shape === 'flow' ||
+  (spans !== null && comparesRuns(contract)) ||
+  // The contract of a result of version 1 or 2 has this key, and no marks for it.
+  'exclusive' in contract ||
+  contract.standing.length > 0 ||
+  (contract.runs === 'once' && contract.key.length > 0);
 
 /** Adds up results, for each contract. */
 export class ResultSum {

@@ -18,8 +18,9 @@ export function compileOptionsOf({
   retryOn,
   closed,
   accept,
+  skew,
 }: Config): CompileOptions {
-  const rules = Object.entries({ errors, unawaited, retry, retryOn, closed, accept }).filter(
+  const rules = Object.entries({ errors, unawaited, retry, retryOn, closed, accept, skew }).filter(
     ([, rule]) => rule !== undefined,
   );
   return {

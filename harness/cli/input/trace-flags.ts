@@ -1,5 +1,5 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import type { Contract } from '../../core/contract/index.ts';
+import { measuresTime, type Contract } from '../../core/contract/index.ts';
 import type { PollTraceOptions } from '../../sources/endpoint/index.ts';
 import { problemOfField, type FieldMap, type TimeUnit, type TraceReadOptions } from '../../core/trace/index.ts';
 import { chosenOnce, UNIT_MS } from '../commands/option-values.ts';
@@ -64,9 +64,7 @@ export const traceReadOptions = (
 ): TraceReadOptions => ({
   contracts,
   partial: partial === true,
-  hasTimeRules: contracts.some(
-    ({ timings = [], rules = [] }) => timings.length > 0 || rules.some(({ kind }) => kind === 'within'),
-  ),
+  hasTimeRules: contracts.some(({ rules = [] }) => rules.some(measuresTime)),
   ...(timeUnit === undefined ? {} : { timeUnit }),
   ...(field === undefined ? {} : { fields: field }),
 });

@@ -11,8 +11,8 @@ import { namesUsedBy } from '../../core/contract/index.ts';
 import type { TraceEvent } from '../../core/trace/index.ts';
 
 /** Raise it whenever `SavedResult` changes incompatibly, including the contracts and partition results in it. */
-const FORMAT_VERSION = 2;
-const READABLE_VERSIONS: readonly unknown[] = [1, FORMAT_VERSION];
+const FORMAT_VERSION = 3;
+const READABLE_VERSIONS: readonly unknown[] = [1, 2, FORMAT_VERSION];
 const FORMAT = 'asdrawn-result';
 
 const EVENT_FIELDS: Readonly<Record<keyof TraceEvent, true>> = {

@@ -47,12 +47,22 @@ export class Findings {
     this.#inBinding(path, 'key', told);
   }
 
+  /** Where the binding has the key with this path. */
+  placeOf(path: Path): { file: string; line: number } {
+    const { file, line } = this.#spotOf(path, 'key');
+    return { file, line };
+  }
+
   #inBinding(path: Path, part: 'key' | 'value', told: Told): void {
+    this.#add({ severity: 'error', ...told, ...this.#spotOf(path, part) });
+  }
+
+  #spotOf(path: Path, part: 'key' | 'value'): { file: string; line: number; column: number } {
     const binding = this.#binding;
     if (binding === null) throw new Error('a binding diagnostic was reported, but there is no binding');
     const spot = binding.spots.get(pointerOf(path));
     const { line, column } = spot?.[part] ?? spot?.value ?? binding.at;
-    this.#add({ severity: 'error', ...told, file: binding.file, line, column });
+    return { file: binding.file, line, column };
   }
 
   #add(diagnostic: Diagnostic): void {

@@ -34,6 +34,7 @@ export {
   messagesIn,
   nodesOf,
   placeName,
+  scopedMessages,
 } from './walk-term.ts';
 export { printWords, readWords, wordsMatcher } from './patterns/label-words.ts';
 export { argumentsIn, splitLabel, type LabelPart } from './patterns/label-parts.ts';
@@ -120,8 +121,10 @@ export { valueRulesOf } from './values/rules.ts';
 export { recordedField, unrecordedFieldNotes } from './replicas/counted-fields.ts';
 export { BLOCKING_KINDS, type BlockingKind } from './binding/blocking-kinds.ts';
 export { isForEach } from './patterns/loop-label.ts';
-export { describeRule, namesOfRule, spellingsOf } from './rules/describe.ts';
-export type { Rule, RuleText } from './rules/types.ts';
+export { sectionOf } from './rules/fragment-rules.ts';
+export { comparesRuns, describeRule, measuresTime, namesOfRule, spellingsOf } from './rules/describe.ts';
+export type { Rule, RuleText, Stretch, UnreadRule } from './rules/types.ts';
 export { namesUsedBy, quotableLine } from './used-names.ts';
 /** @internal */
 export { lifelineNamed } from './arrows/addresses.ts';
+export { namesAmongArguments } from './values/grammar.ts';

@@ -7,7 +7,7 @@ import { nodesOf } from './walk-term.ts';
 
 type FieldOfAny<Union> = Union extends unknown ? keyof Union : never;
 
-/** A field such as `timings` or `message.retry`, or a kind of node such as `term.par`. */
+/** A field such as `rules` or `message.retry`, or a kind of node such as `term.par`. */
 export type Part =
   | keyof Contract
   | `lifeline.${keyof Lifeline}`

@@ -376,16 +376,6 @@ export interface UntiedFragment {
   readonly listsStatuses: boolean;
 }
 
-/** A time limit from any message in `from` to any in `to`. It applies per iteration if one loop contains both. */
-export interface Timing {
-  /** As the binding writes it: `create Pod .. update pod status`. */
-  readonly text: string;
-  readonly from: readonly number[];
-  readonly to: readonly number[];
-  readonly maxMs: number;
-  readonly perIteration: boolean;
-}
-
 /** A pattern for events that need no arrow. Null matches any participant or kind. */
 export interface EventPattern {
   readonly from: readonly Selector[] | null;
@@ -532,8 +522,7 @@ export interface Contract {
   readonly guards?: readonly Guard[];
   readonly untied?: readonly UntiedFragment[];
   readonly exceptions?: readonly ContractException[];
-  readonly timings?: readonly Timing[];
-  /** The rules that the diagram states in words, and the texts that only look like one. */
+  /** The rules that the diagram states in words or its binding in `within` and `exclusive`, and the texts that may be one. */
   readonly rules?: readonly Rule[];
   readonly unreadRules?: readonly UnreadRule[];
   readonly forbidden?: readonly Forbidden[];
@@ -545,8 +534,8 @@ export interface Contract {
   readonly runs?: 'once';
   /** An error reply whose arrow is missing or names no status is a violation instead of a note. */
   readonly errors?: 'violate';
-  /** Only one instance at a time may be in a critical fragment. */
-  readonly exclusive?: true;
+  /** How far two clocks may differ, if the binding or the config says so. */
+  readonly skewMs?: number;
   readonly lifetimes?: readonly Lifetime[];
   readonly replaced?: readonly Replaced[];
   /** The arrows and steps whose entry was written for another `text`. The diagram cannot pass until that is settled. */

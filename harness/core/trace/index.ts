@@ -58,3 +58,4 @@ export { eventPlace } from '../base/text/index.ts';
 export { withMessagesInFlight } from './plain/undelivered.ts';
 export { KIND_WORDS, quoteLargeIntegers } from './normalize-record.ts';
 export { isAuditLog } from './audit-log.ts';
+export { DEFAULT_SKEW_MS, elapsedBetween, type Elapsed, type Stamp } from './time-proof.ts';

@@ -104,7 +104,8 @@ export class TraceFiles {
     const arrangement = hasErrors(diagnostics) ? undefined : mergeRows(this.#rows, report, mayArrive);
     const losses = takers.flatMap((taker) => taker.losses);
     const begun = takers.some(({ isBegun }) => isBegun);
-    return { arrangement, diagnostics, begun, ended, ...(losses.length > 0 && { losses }) };
+    const coarse = takers.some(({ hasWholeSeconds }) => hasWholeSeconds) && { hasWholeSeconds: true as const };
+    return { arrangement, diagnostics, begun, ended, ...(losses.length > 0 && { losses }), ...coarse };
   }
 
   #createReader(number: number, take: (sourced: SourcedEvent) => void, rows: Rows | undefined): FileReader {

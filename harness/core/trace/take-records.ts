@@ -36,6 +36,8 @@ export class RecordTaker {
   hasSeq = true;
   /** Set by a `problem` marker; see `Trace.losses`. */
   losses: readonly string[] = [];
+  /** See `Trace.hasWholeSeconds`. */
+  hasWholeSeconds = false;
   /** The names of the fields that would be read differently if a diagram drew them. */
   readonly interpreted = new Set<string>();
   readonly #mistyped = new MistypedFields();
@@ -119,9 +121,9 @@ export class RecordTaker {
   }
 
   /** What the records have said about the whole trace. */
-  facts(): Pick<Trace, 'begun' | 'ended' | 'losses'> {
-    const { isBegun: begun, isEnded: ended, losses } = this;
-    return { begun, ended, ...(losses.length > 0 && { losses }) };
+  facts(): Pick<Trace, 'begun' | 'ended' | 'losses' | 'hasWholeSeconds'> {
+    const { isBegun: begun, isEnded: ended, losses, hasWholeSeconds } = this;
+    return { begun, ended, ...(losses.length > 0 && { losses }), ...(hasWholeSeconds && { hasWholeSeconds }) };
   }
 
   /** Reports a trace without events, unless it has other errors. */

@@ -37,3 +37,7 @@ export function parseIsoTime(text: string): number | null {
   if (Number.isNaN(time) || new Date(date).getUTCDate() !== Number(date.slice(-2))) return null;
   return time + Number(`0.${fraction}e3`);
 }
+
+/** Whether a written time ends with its seconds, as `09:00:01Z` and the Unix time `1772442001` do. */
+export const isInWholeSeconds = (text: string): boolean =>
+  /^\d{10}$/.test(text) || (/\d:\d\d/.test(text) && !/:\d\d:\d\d[.,:]\d/.test(text));

@@ -75,6 +75,8 @@ export interface Trace {
   readonly losses?: readonly string[];
   /** Present if the trace has recorded function calls. */
   readonly calls?: CallsFacts;
+  /** Some times are written without a fraction of a second. A log that has no other is no more exact than that. */
+  readonly hasWholeSeconds?: true;
   /** Present if the trace was merged from several logs. */
   readonly merge?: MergeFacts;
   /** Present if the events were made from a log without senders and receivers. Its fields may change between releases. */
@@ -91,6 +93,8 @@ export interface MergeFacts {
   readonly orderedByTime: readonly string[];
   /** The times that events of several such files share. */
   readonly tiedTimes: ReadonlySet<number>;
+  /** The trace is one list, which was sorted by time against the order of its lines. */
+  readonly isResorted?: true;
   readonly doubts: readonly MergeDoubt[];
   /** The time of the send or receipt at a position, on the clock of its own log. */
   readonly timeAt?: (position: number) => number;

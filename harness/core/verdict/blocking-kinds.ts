@@ -88,6 +88,10 @@ export const BLOCKING = {
   'unread-value': { line: ACCEPT, givesUp: 'that value or condition is not checked' },
   'unread-count': { line: ACCEPT, givesUp: 'a run with another number of members, answers or objects passes' },
   'unread-rule': { line: ACCEPT, givesUp: 'a run that breaks that rule passes' },
+  'clock-skew': {
+    line: { form: 'setting', key: 'skew', value: '0' },
+    givesUp: 'the clocks of all logs and hosts are trusted to agree exactly',
+  },
   'mistyped-rule': { line: ACCEPT, givesUp: 'that rule does not forbid the similar message' },
   'unchecked-reply': { line: ACCEPT, givesUp: 'that reply may be missing or misplaced' },
   'unchecked-order': { line: ACCEPT, givesUp: 'those arrows may occur in either order' },

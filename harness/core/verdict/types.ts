@@ -142,7 +142,12 @@ export interface InstanceVerdict {
   /** From the monitor. They become notes of the diagram, so no verdict keeps them. */
   readonly valueNotes?: readonly ValueNote[];
   /** From the monitor, if the diagram has rules: the events that arrows consumed. No verdict keeps them. */
-  readonly steps?: readonly { readonly sourced: SourcedEvent; readonly arrow: number }[];
+  readonly steps?: readonly {
+    readonly sourced: SourcedEvent;
+    readonly arrow: number;
+    readonly item: string;
+    readonly hasKey: boolean;
+  }[];
   /** The number of events that arrows consumed. */
   readonly events: number;
   readonly violations: readonly Violation[];

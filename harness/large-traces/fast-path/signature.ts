@@ -1,5 +1,4 @@
-import type { Contract } from '../../core/contract/index.ts';
-import { HAS, NO_EVENT, type NumberLists } from '../indexing/index.ts';
+import { HAS, type NumberLists } from '../indexing/index.ts';
 import type { Partitions } from '../partition/partitions.ts';
 import type { TraceContext } from '../partition/trace-context.ts';
 
@@ -35,16 +34,11 @@ export class Signatures {
   readonly #partitions: Partitions;
   readonly #context: TraceContext;
   readonly #hasPositions: boolean;
-  readonly #timings: readonly {
-    readonly starts: readonly boolean[];
-    readonly ends: readonly boolean[];
-    readonly maxMs: number;
-  }[];
   readonly #positions: { readonly sorted: number[]; size: number }[] = [];
   #items = new Int32Array(256);
   #length = 0;
 
-  constructor({ timings = [] }: Contract, partitions: Partitions, context: TraceContext) {
+  constructor(partitions: Partitions, context: TraceContext) {
     const { index, classes } = partitions;
     this.values = new Renumbering(index.values.size);
     this.#ids = new Renumbering(index.ids.size);
@@ -52,9 +46,6 @@ export class Signatures {
     this.#partitions = partitions;
     this.#context = context;
     this.#hasPositions = partitions.hasSeveralClocks || classes.all.some(({ flags }) => flags & HAS.receivedSeq);
-    const mayBe = (messages: readonly number[]): boolean[] =>
-      classes.all.map(({ candidates }) => candidates.some(({ message }) => messages.includes(message.index)));
-    this.#timings = timings.map(({ from, to, maxMs }) => ({ starts: mayBe(from), ends: mayBe(to), maxMs }));
   }
 
   /** Returns the number of the partition's signature in `known`. */
@@ -63,7 +54,6 @@ export class Signatures {
     this.#push(4 * events.length + (this.#partitions.hasParents ? 2 : 0) + (this.#hasPositions ? 1 : 0));
     for (const event of events) this.#describeEvent(event);
     if (this.#hasPositions) for (const event of events) this.#describeOrder(event);
-    if (this.#timings.length > 0) this.#describeTimes(events);
     if (this.#context.preconditions.size > 0) this.#describePreconditions(events);
     return known.find(this.#items, this.#length);
   }
@@ -103,27 +93,6 @@ export class Signatures {
     sorted[at] = position;
     this.#push(number);
     this.#push(2 * at + (at > 0 && sorted[at - 1] === position ? 1 : 0));
-  }
-
-  /** Times differ in every partition, so only their comparisons with the limits are recorded. */
-  #describeTimes(events: readonly number[]): void {
-    const { index, classes } = this.#partitions;
-    for (const { starts, ends, maxMs } of this.#timings) {
-      const endEvents = events.filter((event) => ends[classes.of(event).number]);
-      for (const start of events) {
-        if (starts[classes.of(start).number] !== true) continue;
-        const time = index.time.get(start);
-        const latest = this.#context.latestTimes.get(index.domain.get(start)) ?? time;
-        this.#push(NO_EVENT);
-        this.#push(Number(latest - time > maxMs));
-        let wasLate = false;
-        endEvents.forEach((end, at) => {
-          const isLate = index.time.get(end) - time > maxMs;
-          if (isLate !== wasLate) this.#push(at);
-          wasLate = isLate;
-        });
-      }
-    }
   }
 
   #describePreconditions(events: readonly number[]): void {

@@ -1,7 +1,6 @@
 /** The rules that put events into one partition although no link connects them. */
 import type { Contract } from '../../core/contract/index.ts';
 import { HAS, NO_EVENT, NumberLists, type DisjointSets } from '../indexing/index.ts';
-import { constraintPlanOf } from '../../core/checker/automaton/constraint-plan.ts';
 import type { EventClass, EventClasses } from './event-classes.ts';
 
 export interface Joining {
@@ -88,28 +87,4 @@ export function joinRetries({ contract, classes, sets }: Joining): void {
     if (left.length === 0) waiting.delete(request);
     else waiting.set(request, left);
   }
-}
-
-/** With `exclusive`, joins the partitions whose events in a critical fragment overlap in time. */
-export function joinCriticalSections({ contract, classes, sets }: Joining): void {
-  const { index } = classes;
-  const criticals = contract.exclusive === true ? (constraintPlanOf(contract)?.criticals ?? []) : [];
-  const overlaps: [number, number][] = [];
-  for (const { members } of criticals) {
-    const isInside = classes.all.map(({ candidates }) => candidates.some(({ message }) => members.has(message.index)));
-    const intervals = new Map<number, { readonly start: number; end: number }>();
-    for (let event = 0; event < index.size; event++) {
-      if (isInside[classes.of(event).number] !== true) continue;
-      const start = index.seq.get(event);
-      const interval = intervals.get(sets.rootOf(event)) ?? { start, end: start };
-      interval.end = Math.max(interval.end, start, index.receivedSeq.get(event));
-      intervals.set(sets.rootOf(event), interval);
-    }
-    let open = { root: 0, end: -Infinity };
-    for (const [root, { start, end }] of intervals) {
-      if (start <= open.end) overlaps.push([open.root, root]);
-      if (end > open.end) open = { root, end };
-    }
-  }
-  for (const [one, other] of overlaps) sets.join(one, other);
 }

@@ -4,7 +4,7 @@ import { LimitExceeded } from '../../core/checker/algebra/terms.ts';
 import { requiresNesting } from '../../core/checker/matching/nested-calls.ts';
 import { ANCESTORS_MAX } from '../../core/checker/slicing/key-propagation.ts';
 import type { EventClasses } from './event-classes.ts';
-import { joinByValues, joinCriticalSections, joinRetries } from './joins.ts';
+import { joinByValues, joinRetries } from './joins.ts';
 import { UnlinkedReplies } from './unlinked-replies.ts';
 
 /** The limit on events in one partition. A JavaScript array cannot grow much longer. */
@@ -49,7 +49,7 @@ export class Partitions {
     const usesTraceIds = contract.key.length === 0 || plan.shape === 'tree';
     this.#unmarkOtherReplies(usesTraceIds);
     const hasTraceIds = usesTraceIds && this.#joinByTrace(plan, joining.sets);
-    const needsGlobalOrder = this.hasSeveralClocks && (contract.exclusive === true || contract.standing.length > 0);
+    const needsGlobalOrder = this.hasSeveralClocks && contract.standing.length > 0;
     if (index.hasIrregularIds || needsGlobalOrder) this.#markLinkedEvents();
     this.#joinByLinks(joining.sets);
     if (index.hasIrregularIds || needsGlobalOrder || (contract.key.length === 0 && !hasTraceIds)) {
@@ -59,7 +59,6 @@ export class Partitions {
     }
     joinByValues(joining, infersParents);
     joinRetries(joining);
-    joinCriticalSections(joining);
     this.unlinked.join(joining, hasTraceIds);
     this.#link((event) => joining.sets.rootOf(event));
   }

@@ -1,5 +1,4 @@
 import type { Contract } from '../../core/contract/index.ts';
-import { HAS } from '../indexing/index.ts';
 import type { SourcedEvent } from '../../core/trace/index.ts';
 import { TraceMatcher, type MatchedEvent } from '../../core/checker/matching/matcher.ts';
 import { misdirectedEvents, type Misdirected } from '../../core/checker/violations/misdirected.ts';
@@ -17,8 +16,6 @@ const NEAR_MISSES_MAX = 100;
 export class TraceContext {
   /** By message: the position of the first event that satisfies a precondition, and the number of such events. */
   readonly preconditions = new Map<number, { readonly first: number; count: number }>();
-  /** The latest time of each clock domain, by its interned name. */
-  readonly latestTimes = new Map<number, number>();
   readonly #oneWayMessages: OneWayMessages;
   readonly #contract: Contract;
   readonly #partitions: Partitions;
@@ -34,7 +31,6 @@ export class TraceContext {
       for (const { message } of candidates)
         this.#firstEvents.set(message.index, Math.min(firstEvent, this.#firstEvents.get(message.index) ?? Infinity));
     if (contract.standing.length > 0) this.#findPreconditions();
-    if (contract.timings !== undefined) this.#findLatestTimes();
   }
 
   /** Whether events outside a partition may change what its failure means, so that equal partitions may fail differently. */
@@ -80,15 +76,6 @@ export class TraceContext {
         const { first = index.seq.get(at), count = 0 } = this.preconditions.get(message) ?? {};
         this.preconditions.set(message, { first, count: count + 1 });
       }
-    }
-  }
-
-  #findLatestTimes(): void {
-    const { index } = this.#partitions;
-    for (let event = index.size - 1; event >= 0; event--) {
-      const domain = index.domain.get(event);
-      if (index.flagsOf(event) & HAS.time && index.time.get(event) > (this.latestTimes.get(domain) ?? -Infinity))
-        this.latestTimes.set(domain, index.time.get(event));
     }
   }
 

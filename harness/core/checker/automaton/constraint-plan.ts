@@ -1,4 +1,4 @@
-import { messagesIn, nodesOf, type Contract, type Timing } from '../../contract/index.ts';
+import type { Contract } from '../../contract/index.ts';
 import { lifetimesOf, type Originals, type MonitoredLifetime } from '../algebra/lifetimes.ts';
 import { pairConstraintsOf } from '../algebra/ordered-pairs.ts';
 
@@ -7,14 +7,6 @@ export interface ConstraintPlan {
   /** The `ordered` pairs that are enforced by counting: the nth `earlier` precedes the nth `later`. */
   readonly ordered: readonly { readonly earlier: number; readonly later: number }[];
   readonly lifetimes: readonly MonitoredLifetime[];
-  readonly timings: readonly Timing[];
-  readonly criticals: readonly ExclusiveFragment[];
-}
-
-/** A critical fragment that excludes other instances. The monitor records when it is open. */
-export interface ExclusiveFragment {
-  readonly fragment: number;
-  readonly members: ReadonlySet<number>;
 }
 
 /** The contract's separately monitored constraints, or null if it has none. */
@@ -22,10 +14,6 @@ export function constraintPlanOf(contract: Contract, originals: Originals = new 
   const plan: ConstraintPlan = {
     ordered: pairConstraintsOf(contract).counted.map(([earlier, later]) => ({ earlier, later })),
     lifetimes: lifetimesOf(contract, originals),
-    timings: contract.timings ?? [],
-    criticals: (contract.exclusive === true ? nodesOf(contract.term) : []).flatMap((node) =>
-      node.kind === 'critical' ? { fragment: node.fragment, members: new Set(messagesIn(node)) } : [],
-    ),
   };
   return Object.values(plan).every((part: readonly unknown[]) => part.length === 0) ? null : plan;
 }

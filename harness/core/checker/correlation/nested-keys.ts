@@ -19,8 +19,7 @@ export function checkNestedInstances(
   facts: TraceFacts,
 ): InstanceVerdict[] | null {
   const [outer, inner] = contract.key;
-  if (outer === undefined || inner === undefined || facts.order !== null || facts.criticalIntervals !== undefined)
-    return null;
+  if (outer === undefined || inner === undefined || facts.order !== null) return null;
   if (!slices.every(({ events }) => events.every(({ values }) => values.has(outer)))) return null;
   // Concurrent loops already accept the iterations for other instances. So an instance that fails with all shared
   // events would fail with fewer too, and no assignment needs to be searched.

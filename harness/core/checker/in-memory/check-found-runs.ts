@@ -9,7 +9,6 @@ import { matchEvents } from '../matching/match-events.ts';
 import { type MatchedEvent, type MatcherOptions } from '../matching/matcher.ts';
 import { checkAmounts, withFalseClaims, type ClaimResult } from '../monitor/amounts.ts';
 import type { SourceRun } from '../monitor/source-run.ts';
-import { latestTimes } from '../monitor/time-limits.ts';
 import type { Findings } from '../summary/findings.ts';
 import { notDrawn, withoutImplicitReplies } from '../summary/unmatched.ts';
 import { checkRun, type MonitoredRun, type RunSurroundings } from './check-run.ts';
@@ -36,7 +35,7 @@ export function checkFoundRuns(input: RunsInput, options: CheckOptions): Finding
   const { contract, events, begun, isComplete } = input;
   const { matched, unmatched, preconditions } = matchEvents(contract, events, input.matching);
   const runs = withForbidden(input.findRuns({ contract, events, matched, isComplete }), matched);
-  const surroundings = { eventAt: (index: number) => events[index], latest: latestTimes(events) };
+  const surroundings = { eventAt: (index: number) => events[index] };
   const checked = checkAll(contract, runs, surroundings, options);
   const instances = numbered(checked.flatMap(({ verdict }) => verdict ?? []));
   const shown = new Set(checked.flatMap((run) => run.events.map(({ index }) => index)));

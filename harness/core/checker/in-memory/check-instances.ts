@@ -6,7 +6,6 @@ import { explainByAlignment } from '../alignment/explain.ts';
 import { downgradeAmbiguousRetries, type RetryableErrors } from '../correlation/ambiguous-retries.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import { AnonymousRuns } from '../monitor/anonymous-runs.ts';
-import { checkMutualExclusion, type RunInterval } from '../monitor/exclusive.ts';
 import type { TraceFacts } from '../monitor/trace-facts.ts';
 import { hasEach } from '../slicing/expand-each.ts';
 import type { ParentIndex } from '../slicing/key-propagation.ts';
@@ -40,21 +39,16 @@ export const NO_INSTANCES: CheckedInstances = { instances: [], reason: null, isU
 /** Assigns matched events to instances, and monitors each. Pass the instances that are reported to `explainRuns`. */
 export function checkInstances(input: InstanceInput, options: CheckOptions): CheckedInstances {
   if (input.matched.length === 0) return NO_INSTANCES;
-  const { contract, facts } = input;
+  const { contract } = input;
   // A parent that is not in the trace may simply be of a kind that is never recorded. So the first attempt ignores
   // missing parents. Only if it finds a problem are their descendants separated as the events of a lost parent.
   const first = monitorSlices(input, false, options);
-  const { checked, criticalIntervals, runs } =
-    first.hasOrphans && !isClean(first.checked) ? monitorSlices(input, true, options) : first;
+  const { checked, runs } = first.hasOrphans && !isClean(first.checked) ? monitorSlices(input, true, options) : first;
   const alignments = new Map(runs.flatMap(({ placeholders }) => [...placeholders]));
-  const reported = new Set(checked.instances);
-  const entered = criticalIntervals.filter(({ verdict }) => reported.has(verdict));
-  const instances = checkMutualExclusion(contract, checked.instances, entered, facts.order?.proven ?? null).map(
-    (verdict, index): InstanceVerdict => {
-      const alignment = alignments.get(checked.instances[index] ?? verdict);
-      return alignment === undefined ? verdict : explainByAlignment(verdict, alignment, contract.drawn);
-    },
-  );
+  const instances = checked.instances.map((verdict): InstanceVerdict => {
+    const alignment = alignments.get(verdict);
+    return alignment === undefined ? verdict : explainByAlignment(verdict, alignment, contract.drawn);
+  });
   return { ...checked, instances, isUncorrelated: first.checked.isUncorrelated };
 }
 
@@ -65,7 +59,6 @@ const isClean = ({ ignored = [], sharedCounts, instances }: CheckedInstances): b
 
 interface Monitored {
   readonly checked: CheckedInstances;
-  readonly criticalIntervals: readonly RunInterval[];
   /** The runs to align. */
   readonly runs: readonly FailedRuns[];
   readonly hasOrphans: boolean;
@@ -74,7 +67,6 @@ interface Monitored {
 function monitorSlices(input: InstanceInput, separatesOrphans: boolean, options: CheckOptions): Monitored {
   const { contract, matched, parentIndex, retried, aligned } = input;
   const { instancesMax, alignment = ALIGNMENT_BOUNDS } = options;
-  const criticalIntervals: RunInterval[] = [];
   const failed = new FailedRuns(alignment.instancesMax, aligned?.failed);
   const unfinished = new FailedRuns(alignment.instancesMax, aligned?.incomplete);
   const [accounted, rejected] = [new Set<number>(), new Set<number>()];
@@ -84,7 +76,6 @@ function monitorSlices(input: InstanceInput, separatesOrphans: boolean, options:
     accounted,
     rejected,
     ...input.facts,
-    ...(contract.exclusive === true && { criticalIntervals }),
     ...(options.finish === true && { unfinished }),
   };
   const [key, events] = keyedByTrace(contract, matched);
@@ -113,5 +104,5 @@ function monitorSlices(input: InstanceInput, separatesOrphans: boolean, options:
     reason,
     instances: downgradeAmbiguousRetries(found.instances, slicing.slices, retried),
   };
-  return { checked, criticalIntervals, runs: [failed, unfinished], hasOrphans: slicing.hasOrphans };
+  return { checked, runs: [failed, unfinished], hasOrphans: slicing.hasOrphans };
 }

@@ -9,7 +9,6 @@ import { answers } from '../matching/error-replies.ts';
 import { matchEvents } from '../matching/match-events.ts';
 import { matcherOptions, type MatchedEvent, type MatcherOptions } from '../matching/matcher.ts';
 import { requiresNesting } from '../matching/nested-calls.ts';
-import { latestTimes } from '../monitor/time-limits.ts';
 import { orderOfTrace, traceOrder } from '../partial-order/decide.ts';
 import { explainRuns } from '../results/explain-runs.ts';
 import { reviewFindings } from '../review/review.ts';
@@ -41,7 +40,6 @@ export interface Surroundings {
   readonly outside?: Outside;
   readonly matching?: MatcherOptions;
   readonly preconditions?: ReadonlyMap<number, readonly number[]> | undefined;
-  readonly latestTimes?: ReadonlyMap<string, number>;
   readonly nearMissesOf?: (matched: readonly MatchedEvent[]) => readonly SourcedEvent[];
   /** How many failed and incomplete runs earlier partitions have used of the alignment limit. */
   readonly aligned?: InstanceInput['aligned'];
@@ -160,7 +158,6 @@ function findingsOf(
         mergeInOrder(unmatched, surroundings.nearMissesOf?.(matched) ?? []),
       )),
     timelines: options.timelines === true,
-    ...(contract.timings !== undefined && { latest: surroundings.latestTimes ?? latestTimes(events) }),
   };
   const input = {
     contract,

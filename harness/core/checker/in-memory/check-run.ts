@@ -20,7 +20,7 @@ import { checkInstances } from './check-instances.ts';
 import type { CheckOptions } from './options.ts';
 
 /** What the monitor needs to know about the trace around a run. */
-export type RunSurroundings = Pick<TraceFacts, 'eventAt' | 'latest'>;
+export type RunSurroundings = Pick<TraceFacts, 'eventAt'>;
 
 /** The verdict of a run, and the events that it rests on. */
 export interface MonitoredRun {

@@ -68,7 +68,7 @@ export function checkSlices(
 function acceptRequests(slices: readonly Slice[], monitor: SliceMonitor, facts: TraceFacts): InstanceVerdict[] | null {
   const isOwnTrace = ({ key, events }: Slice): boolean =>
     key.has(TRACE_KEY) && events.every(({ sourced }) => sourced.event.traceId === key.get(TRACE_KEY));
-  if (facts.order !== null || facts.criticalIntervals !== undefined || !slices.every(isOwnTrace)) return null;
+  if (facts.order !== null || !slices.every(isOwnTrace)) return null;
   const trials: Trial[] = [];
   for (const slice of slices) {
     const trial = runTrial(slice, { monitor, facts, recordsSkips: false });

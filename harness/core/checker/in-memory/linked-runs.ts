@@ -2,6 +2,7 @@
  * Without trace IDs, the monitor expects one run after another. With a clock for each node, nothing shows that the last
  * one-way message of a request arrived before the next request began. But `parent` and `replyTo` may show whose it is.
  */
+import { comparesRuns } from '../../contract/index.ts';
 import { groupBy } from '../../base/collections/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import { conforms, violates } from '../correlation/trial.ts';
@@ -33,7 +34,7 @@ const isUndecided = (instances: readonly InstanceVerdict[]): boolean =>
 const hasIndependentRuns = ({ contract, trace }: Findings): boolean =>
   contract.key.length === 0 &&
   contract.runs !== 'once' &&
-  contract.exclusive === undefined &&
+  !comparesRuns(contract) &&
   trace.events.every(({ event }) => event.traceId === undefined);
 
 /** For each event, the index of the first event to which `replyTo` and `parent` link it. */

@@ -22,6 +22,8 @@ export interface SliceBounds {
 export interface CheckOptions extends SliceBounds {
   /** No more events will come, so a missing message is a violation. Default: whether the trace has an end marker. */
   readonly complete?: boolean;
+  /** How many milliseconds two clocks may differ by, unless the binding or config has `skew`. Default: 1,000. */
+  readonly skew?: number;
   /** Maximum number of instances that are checked together. Default: 100,000. */
   readonly instancesMax?: number;
   /** Limits of the search for the smallest fix of a failed run. They do not affect outcomes. */

@@ -62,8 +62,8 @@ const arrowsByContract = new WeakMap<Contract, readonly ContractMessage[]>();
 /** The arrows whose bursts can be shortened. There are none if anything but lifelines orders or times the events. */
 function burstArrowsOf(contract: Contract): readonly ContractMessage[] {
   return getOrCompute(arrowsByContract, contract, () => {
-    const { order, ordered = [], timings = [], term, messages } = contract;
-    if (order !== 'lifeline' || ordered.length + timings.length > 0) return [];
+    const { order, ordered = [], rules = [], term, messages } = contract;
+    if (order !== 'lifeline' || ordered.length + rules.length > 0) return [];
     if (messagesUnder(term, ({ kind }) => kind === 'critical').size > 0) return [];
     const overlapping = messagesUnder(term, hasOverlappingIterations);
     return messages.filter((arrow) => !overlapping.has(arrow.index) && endsAtReceiver(arrow, contract));

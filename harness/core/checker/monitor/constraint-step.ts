@@ -33,9 +33,8 @@ export function observationOf(
   consumedAs: number,
 ): Observation {
   const message = baseOf(machine, consumedAs);
-  const opens = end === 'receive' ? [] : (machine.contract.messages[consumedAs]?.entry?.criticals ?? []);
   const unobserved = end === 'only-receive' ? 'send' : end === 'only-send' ? 'receipt' : null;
-  return { message, opens, occurrences: occurrencesOf(message, end), unobserved, matchedEvent, position };
+  return { message, occurrences: occurrencesOf(message, end), unobserved, matchedEvent, position };
 }
 
 /** Updates the constraint monitor, and removes the continuations that it now forbids from the residual term. */

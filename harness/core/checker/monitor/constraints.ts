@@ -1,27 +1,17 @@
 import type { Contract } from '../../contract/index.ts';
 import { isReceipt, receiptOf, sendOf, type Occurrence } from '../algebra/occurrence.ts';
-import type { ExclusiveFragment, ConstraintPlan } from '../automaton/constraint-plan.ts';
+import type { ConstraintPlan } from '../automaton/constraint-plan.ts';
 import { append } from '../../base/collections/index.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { LifetimeMonitor } from './lifetimes.ts';
 import type { ConstraintViolation, MessageEnds, Observation } from './observation.ts';
-import { checkTimeLimits, type TimingResult } from './time-limits.ts';
 
-/** One pass of a run through a critical fragment. */
-export interface CriticalInterval {
-  readonly fragment: number;
-  readonly first: Observation;
-  readonly last: Observation;
-}
-
-/** Checks the constraints that a term cannot express: `ordered` pairs, lifetimes, time limits and mutual exclusion. */
+/** Checks the constraints that a term cannot express: `ordered` pairs and lifetimes. */
 export class ConstraintMonitor {
   readonly #contract: Contract;
   readonly #plan: ConstraintPlan;
   readonly #counts = new Map<Occurrence, number>();
   readonly #sent = new Map<number, MatchedEvent[]>();
-  readonly #openIntervals = new Map<number, CriticalInterval>();
-  readonly #closedIntervals: CriticalInterval[] = [];
   readonly lifetimes: LifetimeMonitor;
 
   constructor(contract: Contract, plan: ConstraintPlan) {
@@ -35,8 +25,6 @@ export class ConstraintMonitor {
     copy.lifetimes.copyFrom(this.lifetimes);
     for (const [occurrence, count] of this.#counts) copy.#counts.set(occurrence, count);
     for (const [message, events] of this.#sent) copy.#sent.set(message, [...events]);
-    for (const [fragment, interval] of this.#openIntervals) copy.#openIntervals.set(fragment, interval);
-    copy.#closedIntervals.push(...this.#closedIntervals);
     return copy;
   }
 
@@ -61,7 +49,6 @@ export class ConstraintMonitor {
 
   observe(observation: Observation): readonly ConstraintViolation[] {
     const { message, occurrences, matchedEvent } = observation;
-    for (const critical of this.#plan.criticals) this.#observeCritical(critical, observation);
     const violations: ConstraintViolation[] = [];
     for (const occurrence of occurrences) {
       violations.push(...this.#checkPairs(message, occurrence), ...this.lifetimes.observe(observation, occurrence));
@@ -82,14 +69,6 @@ export class ConstraintMonitor {
     });
   }
 
-  criticalIntervals(): readonly CriticalInterval[] {
-    return [...this.#closedIntervals, ...this.#openIntervals.values()];
-  }
-
-  checkTimeLimits(latest: ReadonlyMap<string, number>): TimingResult {
-    return checkTimeLimits(this.#plan.timings, this.#sent, latest);
-  }
-
   /** The n-th event of a pair's earlier message must come before the n-th event of its later message. */
   #checkPairs(message: number, occurrence: Occurrence): ConstraintViolation[] {
     return this.#plan.ordered.flatMap(({ earlier, later }): ConstraintViolation[] => {
@@ -98,14 +77,6 @@ export class ConstraintMonitor {
         ? []
         : [{ kind: 'out-of-order', message: later, mustFollow: earlier, matchedEvent }];
     });
-  }
-
-  #observeCritical({ fragment, members }: ExclusiveFragment, observation: Observation): void {
-    if (!members.has(observation.message)) return;
-    const open = this.#openIntervals.get(fragment);
-    const enters = open === undefined || observation.opens.includes(fragment);
-    if (enters && open !== undefined) this.#closedIntervals.push(open);
-    this.#openIntervals.set(fragment, { fragment, first: enters ? observation : open.first, last: observation });
   }
 
   #countOf(occurrence: Occurrence): number {

@@ -2,7 +2,6 @@
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import { BufferedRuns } from '../alignment/failed-runs.ts';
 import { AnonymousRuns } from './anonymous-runs.ts';
-import type { RunInterval } from './exclusive.ts';
 import type { InstanceContext, RunEvents, TraceFacts } from './trace-facts.ts';
 
 /** `commit` passes on what the check has collected, and returns the verdicts that are no duplicates. */
@@ -52,13 +51,10 @@ function bufferRuns(facts: Collectors, effects: (() => void)[]): void {
     facts[name] = buffer;
     effects.push(buffer.release.bind(buffer, target));
   }
-  const { criticalIntervals, runEvents } = facts;
-  const intervals: RunInterval[] = [];
+  const { runEvents } = facts;
   const runs = new Map<number, RunEvents>();
-  if (criticalIntervals !== undefined) facts.criticalIntervals = intervals;
   if (runEvents !== undefined) facts.runEvents = runs;
   effects.push(() => {
-    for (const interval of intervals) criticalIntervals?.push(interval);
     for (const [run, events] of runs) runEvents?.set(run, events);
   });
 }

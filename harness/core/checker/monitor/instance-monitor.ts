@@ -234,8 +234,6 @@ export class InstanceMonitor {
     else {
       const verdict = this.#finalVerdict(isComplete);
       this.#publish(verdict, this.#alignmentReport(verdict.outcome, isComplete));
-      for (const interval of run.residual.constraints?.criticalIntervals() ?? [])
-        this.#facts.criticalIntervals?.push({ ...interval, verdict });
       this.#runStart = this.#runEnd;
       this.#uncorrelated.clear();
       this.#runHasFullKey = false;
@@ -245,14 +243,10 @@ export class InstanceMonitor {
 
   #finalVerdict(isComplete: boolean): InstanceVerdict {
     const run = this.#run;
-    const timing = run.residual.constraints?.checkTimeLimits(this.#facts.latest ?? new Map());
-    if (timing !== undefined) run.log.addConstraints(timing.violations);
     const violations = this.#diagnose(isComplete);
     const { notes, ...values } = violations.length === 0 ? this.#checkValues() : NO_FAULTS;
     if (violations.length === 0) violations.push(...this.#wrongValues(), ...values.violations);
     if (violations.length > 0) return this.#violates(violations);
-    if (run.accepts && timing?.unproven != null)
-      return this.#undecided({ kind: 'missing-evidence', text: timing.unproven });
     if (run.accepts) return this.#verdict('conforms', withValueNotes({}, notes));
     const expected = nextArrows(this.#machine, run).arrows;
     return this.#verdict('incomplete', withValueNotes({ expected, excerpt: runExcerpt(this.#context, run) }, notes));

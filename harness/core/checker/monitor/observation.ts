@@ -15,8 +15,6 @@ export interface MessageEnds {
 export interface Observation extends MessageEnds {
   readonly matchedEvent: MatchedEvent;
   readonly position: number;
-  /** The critical fragments that the event enters. */
-  readonly opens: readonly number[];
 }
 
 /** The output of the constraint monitor. It refers to contract messages, not arrows. */

@@ -67,9 +67,9 @@ function checkOrderDependence(
   { machine, slice, facts }: InstanceContext,
   letters: readonly Letter[],
 ): InstanceVerdict[] | null {
-  const { begun, complete, preconditions, order, latest } = facts;
+  const { begun, complete, preconditions, order } = facts;
   if (order === null) return null;
-  const trial = { begun, complete, preconditions, order, ...(latest && { latest }) };
+  const trial = { begun, complete, preconditions, order };
   const instance: PartiallyOrderedInstance = {
     ...trial,
     machine,

@@ -1,6 +1,7 @@
 import type { InstanceVerdict, Excerpt, Violation } from '../../verdict/index.ts';
 import type { Machine } from '../automaton/step.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
+import { stepOf } from '../rules/runs.ts';
 import { hasFullKey, type Slice } from '../slicing/slices.ts';
 import { deferExcerpt, excerptAround, timelineOf } from '../violations/excerpt.ts';
 import type { Run } from './run.ts';
@@ -43,14 +44,14 @@ export function runTimeline(
 
 /** The events among these letters that the run has consumed. */
 export function runSteps(
-  { machine }: InstanceContext,
+  { machine, facts }: InstanceContext,
   { assigned }: Run,
   letters: readonly { readonly matchedEvent: MatchedEvent }[],
 ): NonNullable<InstanceVerdict['steps']> {
   const arrowOf = arrowLookup(machine, assigned);
   return [...new Set(letters.map(({ matchedEvent }) => matchedEvent))].flatMap((event) => {
     const arrow = arrowOf(event);
-    return arrow === null ? [] : { sourced: event.sourced, arrow };
+    return arrow === null ? [] : stepOf(facts.unexpanded ?? machine.contract, event, arrow);
   });
 }
 

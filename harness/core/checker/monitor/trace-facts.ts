@@ -6,7 +6,6 @@ import type { TraceOrder } from '../partial-order/decide.ts';
 import type { Slice } from '../slicing/slices.ts';
 import type { Misdirected } from '../violations/misdirected.ts';
 import type { AnonymousRuns } from './anonymous-runs.ts';
-import type { RunInterval } from './exclusive.ts';
 import type { OpenReplies } from '../matching/open-replies.ts';
 
 /** The input for checking one instance. */
@@ -38,8 +37,6 @@ export interface TraceFacts extends RunFacts {
   readonly order: TraceOrder | null;
   /** The positions of the events that match each precondition message. */
   readonly preconditions: ReadonlyMap<number, readonly number[]>;
-  /** The latest timestamp of each clock domain, for time limits. */
-  readonly latest?: ReadonlyMap<string, number>;
   /** Finds the events that nearly match a message. Called only if a message is missing. */
   readonly misdirected?: () => readonly Misdirected[];
   /** How many runs this instance may still report, and the limit for all instances together. */
@@ -48,8 +45,6 @@ export interface TraceFacts extends RunFacts {
   readonly search?: SearchFacts | undefined;
   /** The limit on the readings that the search tries for an instance. */
   readonly readingsMax?: number | undefined;
-  /** Collects the intervals that runs spend in exclusive critical fragments. */
-  readonly criticalIntervals?: RunInterval[];
   /** Collects violating runs for alignment. */
   readonly failed?: RunCollector | undefined;
   /** Collects incomplete runs, to compute their shortest completion. */
@@ -123,7 +118,6 @@ export function trialFacts({
   hasEnded = false,
   preconditions,
   order,
-  latest,
   mayDecline,
   search,
 }: TraceFacts): TraceFacts {
@@ -134,7 +128,6 @@ export function trialFacts({
     preconditions,
     order,
     search,
-    ...(latest && { latest }),
     ...(mayDecline && { mayDecline }),
   };
 }

@@ -10,7 +10,7 @@ interface UnorderedConstraint {
 }
 
 /**
- * Finds a constraint (`ordered` pair, lifetime, time limit or exclusive fragment) that may depend on the linearization.
+ * Finds a constraint (`ordered` pair or lifetime) that may depend on the linearization.
  * The monitor checks only one linearization. Its result holds for all if the constraint's events are totally ordered
  * and each matches a single message.
  */
@@ -44,10 +44,6 @@ interface ConstraintScope {
 function scopesOf(machine: Machine): ConstraintScope[] {
   const { constraints, contract } = machine;
   if (constraints === null) return [];
-  const isOneOf = (messages: Iterable<number>): ConstraintScope['includes'] => {
-    const all = new Set(messages);
-    return (message, { end }) => end !== 'receive' && all.has(baseOf(machine, message));
-  };
   return [
     ...constraints.ordered.map(({ earlier, later }): ConstraintScope => {
       const isEither = (message: number): boolean => [earlier, later].includes(baseOf(machine, message));
@@ -61,17 +57,6 @@ function scopesOf(machine: Machine): ConstraintScope[] {
         );
       return { reason: `${name} is created or destroyed`, includes: isOn };
     }),
-    ...constraints.timings.flatMap(({ text, from, to }): ConstraintScope[] =>
-      [from, to].map((messages) => ({
-        reason: `the time limit "${text}" depends on their order`,
-        includes: isOneOf(messages),
-      })),
-    ),
-    // All events are included, because any earlier event can decide which event enters the fragment.
-    ...constraints.criticals.map((): ConstraintScope => ({
-      reason: 'a critical fragment excludes other instances',
-      includes: () => true,
-    })),
   ];
 }
 

@@ -1,5 +1,12 @@
 /** Makes the decisions that depend on an entire trace: what an instance is, and which arrows are observable. */
-import { holdsConcurrent, mapChildren, type Contract, type ContractMessage, type Node } from '../../contract/index.ts';
+import {
+  comparesRuns,
+  holdsConcurrent,
+  mapChildren,
+  type Contract,
+  type ContractMessage,
+  type Node,
+} from '../../contract/index.ts';
 import type { Trace } from '../../trace/index.ts';
 import { enclosingLoops } from '../algebra/paths.ts';
 import { withMembers } from '../matching/members.ts';
@@ -66,7 +73,7 @@ export function keyedByShape(contract: Contract, shape: Plan['shape']): Pick<Pla
   return {
     contract: withoutKey(contract),
     shape,
-    byTrace: contract.exclusive !== true && contract.standing.length === 0,
+    byTrace: !comparesRuns(contract) && contract.standing.length === 0,
   };
 }
 

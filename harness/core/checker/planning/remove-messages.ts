@@ -13,7 +13,7 @@ export function removeMessages(contract: Contract, removed: ReadonlyMap<number, 
     [...removed].map(([message, { reason }]) => [contract.messages[message]?.drawn ?? -1, reason]),
   );
   const notes = [...reasons].map(([drawn, reason]): ContractNote => ({ kind: 'unobservable', drawn, reason }));
-  const { ordered, timings, lifetimes } = contract;
+  const { ordered, lifetimes } = contract;
   return {
     ...contract,
     term: prune(contract.term, isKept),
@@ -30,9 +30,6 @@ export function removeMessages(contract: Contract, removed: ReadonlyMap<number, 
             : (contract.messages.find(({ index }) => index >= before && isKept(index))?.index ?? null),
       })),
     ...(ordered === undefined ? {} : { ordered: ordered.filter((pair) => pair.every(isKept)) }),
-    ...(timings === undefined
-      ? {}
-      : { timings: timings.filter(({ from, to }) => from.some(isKept) && to.some(isKept)) }),
     ...(lifetimes === undefined
       ? {}
       : { lifetimes: lifetimes.filter(({ created, destroyed }) => isKept(created) && isKept(destroyed)) }),

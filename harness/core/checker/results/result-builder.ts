@@ -49,7 +49,8 @@ export class ResultBuilder {
   }
 
   add({ instances, tables, latencies, marks = [] }: PartitionResult): void {
-    this.#marks.push(...marks);
+    // One list says that the rules were checked. A listener would add an empty one for each batch.
+    this.#marks.push(...marks.filter(({ length }) => length > 0 || this.#marks.length === 0));
     for (const instance of instances) this.addInstance(instance);
     this.addTables(tables, 1);
     for (const { arrow, counts, maxMs } of latencies)

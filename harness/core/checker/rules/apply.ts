@@ -1,6 +1,7 @@
 /** Puts the results of the rules into the findings of a check in memory, and into those of merged shards. */
 import { eventPlace, hasOneDomain, type Trace } from '../../trace/index.ts';
 import { EMPTY_RUN, withViolations, type InstanceVerdict } from '../../verdict/index.ts';
+import type { CheckOptions } from '../in-memory/options.ts';
 import type { Findings } from '../summary/findings.ts';
 import type { SavedMark } from '../summary/saved-mark.ts';
 import { checkRules, uncheckedRule, violationOfRule, type Breach } from './check-rules.ts';
@@ -14,13 +15,11 @@ export const withBreach = (run: InstanceVerdict, { violations, excerpt }: Breach
   excerpt,
 });
 
-/** Only plain events, native events and log lines have their steps. */
-export function withRules(findings: Findings, { merge }: Pick<Trace, 'merge'>): Findings {
+/** Adds the violations and doubts of the contract's rules to the runs. */
+export function withRules(findings: Findings, recorded: Omit<Trace, 'events'>, { skew }: CheckOptions): Findings {
   const { contract, instances, trace } = findings;
   const { events } = trace;
   if (contract.rules === undefined) return findings;
-  if (contract.flow !== undefined || events.some(({ event }) => event.span !== undefined))
-    return { ...findings, instances: instances.map(withoutSteps) };
   const places = placesOf(events);
   const runs = instances.map((one) => {
     const steps = stepsAmong(one, places);
@@ -30,7 +29,7 @@ export function withRules(findings: Findings, { merge }: Pick<Trace, 'merge'>): 
   const { breaches, doubts, marks } = checkRules(
     contract,
     runs.filter((run) => run !== undefined),
-    { size: events.length, eventAt, merge, hasDomains: !hasOneDomain(events) },
+    { ...recorded, size: events.length, eventAt, hasDomains: !hasOneDomain(events), skewMs: contract.skewMs ?? skew },
   );
   const judged = instances.map(withoutSteps).map((one, at) => {
     const breach = runs[at] && breaches.get(runs[at]);

@@ -1,15 +1,17 @@
 /** Checks the rules of a diagram against the runs of one trace. */
 import { sizeOf } from '../matching/numbers.ts';
-import { append } from '../../base/collections/index.ts';
-import { placeName, type Contract, type Rule } from '../../contract/index.ts';
+import { append, getOrCompute } from '../../base/collections/index.ts';
+import { measuresTime, placeName, type Contract, type Rule } from '../../contract/index.ts';
 import { eventPlace, parseIsoTime } from '../../trace/index.ts';
 import type { Excerpt, InstanceVerdict, Violation } from '../../verdict/index.ts';
 import { showValue } from '../matching/value-marks.ts';
 import { Warnings, type Counted } from '../summary/counted.ts';
 import type { SavedMark } from '../summary/saved-mark.ts';
 import { quote } from '../violations/excerpt.ts';
-import { checkOf, type Mark, type PairCheck, type RunCheck, type Setting } from './checks.ts';
-import { orderOf, type Order, type RuleTrace } from './order.ts';
+import { checkOf } from './checks.ts';
+import { Clocks, type RuleTrace } from './clocks.ts';
+import type { Break, Doubt, Mark, PairCheck, Readings, RunCheck, Setting } from './marks.ts';
+import { orderOf, orderOfTimes, type Order } from './order.ts';
 import { pairsIn, type Pair } from './pairs.ts';
 import { RunReader, type RuleRun } from './runs.ts';
 import { savedMarksOf } from './shards.ts';
@@ -29,14 +31,25 @@ export interface RuleResults {
 /** The events of each run that an excerpt has on each side of the one at fault. */
 const SHOWN_EACH_SIDE = 4;
 
-/** `runs` need only be read once. */
-export function checkRules(contract: Contract, runs: Iterable<RuleRun>, trace: RuleTrace): RuleResults {
+/** Checks each rule in each run, and then between the runs. */
+export function checkRules(contract: Contract, runs: readonly RuleRun[], trace: RuleTrace): RuleResults {
   const checker = new RuleChecker(contract, trace);
-  const order = orderOf(trace);
+  const clocks = new Clocks(trace);
+  const order = contract.rules?.every(measuresTime) === true ? orderOfTimes(clocks) : orderOf(trace, clocks);
   if (typeof order === 'string') return checker.refuse(order);
-  for (const run of runs) checker.addRun({ contract, order, reader: new RunReader(run, contract, trace.eventAt) });
-  return checker.end(order);
+  const guessed = new Map<number, readonly number[]>();
+  const guessedAs = (arrow: number): readonly number[] => getOrCompute(guessed, arrow, () => guessedIn(runs, arrow));
+  for (const run of runs)
+    checker.addRun({ contract, order, clocks, guessedAs, reader: new RunReader(run, contract, trace.eventAt) });
+  return checker.end(order, clocks);
 }
+
+const guessedIn = (runs: readonly RuleRun[], arrow: number): readonly number[] =>
+  runs
+    .flatMap(({ guessed = [], events, arrows }) =>
+      guessed.flatMap((step) => (arrows[step] === arrow ? Number(events[step]) : [])),
+    )
+    .sort((one, other) => one - other);
 
 /** The note for a rule that was not checked. */
 export const uncheckedRule = (contract: Contract, { text, ...place }: Rule, why: string): Omit<Counted, 'count'> => ({
@@ -49,7 +62,7 @@ export const uncheckedRule = (contract: Contract, { text, ...place }: Rule, why:
 export function violationOfRule(
   contract: Contract,
   rule: Rule,
-  { arrow, event }: Pick<Excerpt, 'arrow' | 'event'>,
+  { arrow, event }: Pick<Violation, 'arrow' | 'event'>,
   [fault, group]: readonly [fault: string, group: string],
 ): Violation {
   const { text, file, line } = rule;
@@ -92,49 +105,58 @@ class RuleChecker {
     return { breaches: this.#breaches, doubts: this.#doubts.list, marks: () => [] };
   }
 
-  end(order: Order): RuleResults {
-    for (const [rule, groups] of this.#groups) {
-      const check = checkOf(rule);
+  end(order: Order, clocks: Clocks): RuleResults {
+    // The groups whose runs certainly are compared with each other.
+    const shared = new Set<readonly Mark[]>();
+    for (const [rule, groups] of this.#groups)
       for (const marks of groups.values())
-        if ('judge' in check && marks.length > 1)
-          for (const pair of pairsIn(marks, rule, check, order)) this.#report(pair, rule, check);
-    }
+        if (this.#checkGroup(rule, marks, { order, clocks }).certain[0] === marks) shared.add(marks);
     const marks = (): readonly SavedMark[] =>
       [...this.#groups].flatMap(([rule, groups], number) =>
-        savedMarksOf(number, rule, groups, (mark) => ({
+        savedMarksOf(number, rule, groups, (mark, group) => ({
           ...this.#rowOf(mark.run, mark.step),
           shown: this.#groupText(rule, mark),
+          isCertain: shared.has(group),
         })),
       );
     return { breaches: this.#breaches, doubts: this.#doubts.list, marks };
   }
 
+  #checkGroup(rule: Rule, marks: readonly Mark[], { order, clocks }: Pick<Setting, 'order' | 'clocks'>): Readings {
+    const check = checkOf(rule);
+    if (!('judge' in check)) return { certain: [] };
+    const readings = check.readingsOf?.(rule, marks) ?? { certain: [marks] };
+    const pairsOf = (own: readonly Mark[]): readonly Pair[] => (own.length > 1 ? pairsIn(own, rule, check, order) : []);
+    const pairs = readings.certain.flatMap(pairsOf);
+    for (const pair of pairs)
+      if (pair.judgment === 'broken') this.#report(pair, rule, check);
+      else this.#addDoubt(rule, doubtOfOrder(pair, clocks), pair.later);
+    const { marks: all = [], advice = '' } = pairs.length === 0 ? (readings.possible ?? {}) : {};
+    for (const { later } of pairsOf(all)) this.#addDoubt(rule, { doubt: advice }, later);
+    return readings;
+  }
+
   #checkRun(rule: Rule, { faultsOf }: RunCheck, setting: Setting): void {
-    const { reader } = setting;
-    for (const fault of faultsOf(rule, setting))
-      if ('doubt' in fault)
-        this.#doubts.add(uncheckedRule(this.#contract, rule, fault.doubt), reader.eventOf(fault.step));
-      else this.#addBreach(rule, { run: reader.run, step: fault.step }, [fault.text, ''], []);
+    const { run } = setting.reader;
+    for (const { step, ...fault } of faultsOf(rule, setting))
+      if ('doubt' in fault) this.#addDoubt(rule, fault, { run, step });
+      else this.#addBreach(rule, { run, step }, { ...fault, group: '' }, []);
+  }
+
+  #addDoubt(rule: Rule, { doubt, isOfSkew = false }: Doubt, { run, step }: Pick<Mark, 'run' | 'step'>): void {
+    const note = uncheckedRule(this.#contract, rule, doubt);
+    this.#doubts.add(isOfSkew ? { ...note, kind: 'clock-skew' } : note, this.#trace.eventAt(Number(run.events[step])));
   }
 
   #addMark(mark: Mark, rule: Rule, groups: Map<string, Mark[]>, reader: RunReader): void {
     const values = rule.per.map((name) => reader.valueOf(name, mark.step));
     const lack = lackIn(rule, mark, values);
     if (lack === undefined) append(groups, values.join('\n'), mark);
-    else this.#doubts.add(uncheckedRule(this.#contract, rule, lack), reader.eventOf(mark.step));
+    else this.#addDoubt(rule, { doubt: lack }, mark);
   }
 
-  #report({ judgment, earlier, later }: Pair, rule: Rule, check: PairCheck): void {
+  #report({ earlier, later }: Pair, rule: Rule, check: PairCheck): void {
     const { event, arrow } = this.#rowOf(earlier.run, earlier.step);
-    if (judgment === 'unordered') {
-      const why =
-        'no single log and no message shows the order of two runs; log both arrows at the node that they share';
-      this.#doubts.add(
-        uncheckedRule(this.#contract, rule, why),
-        this.#trace.eventAt(Number(later.run.events[later.step])),
-      );
-      return;
-    }
     const fault = check.message(
       rule,
       earlier,
@@ -142,14 +164,14 @@ class RuleChecker {
       `"${this.#contract.drawn[Number(arrow)]?.text}" (${eventPlace(event)})`,
     );
     const others = earlier.run === later.run ? [] : this.#rowsAround(earlier);
-    this.#addBreach(rule, later, [fault, this.#groupText(rule, later)], others);
+    this.#addBreach(rule, later, { text: fault, group: this.#groupText(rule, later) }, others);
   }
 
   /** The excerpt is that of the run's first violation. */
   #addBreach(
     rule: Rule,
     at: Pick<Mark, 'run' | 'step'>,
-    texts: readonly [string, string],
+    { text, group, start = -1, missing }: Break & { readonly group: string },
     others: readonly Excerpt[],
   ): void {
     const known = this.#breaches.get(at.run);
@@ -157,11 +179,13 @@ class RuleChecker {
     const culprit = this.#rowOf(at.run, at.step);
     const own = this.#rowsAround(at).map((row) => ({
       ...row,
-      violating: row.event.seq === culprit.event.seq && row.arrow === culprit.arrow,
+      violating: missing === undefined && row.event.seq === culprit.event.seq && row.arrow === culprit.arrow,
     }));
     const rows = [...others.map((row) => ({ ...row, isOfOtherRun: true }) as const), ...own];
+    const blamed = missing === undefined ? culprit : { arrow: missing, event: null };
+    const violation = violationOfRule(this.#contract, rule, blamed, [text, group]);
     this.#breaches.set(at.run, {
-      violations: [...(known?.violations ?? []), violationOfRule(this.#contract, rule, culprit, texts)],
+      violations: [...(known?.violations ?? []), { ...violation, mustFollow: at.run.arrows[start] ?? null }],
       excerpt: known?.excerpt ?? rows.sort((one, other) => one.event.seq - other.event.seq),
     });
   }
@@ -179,6 +203,16 @@ class RuleChecker {
     const reader = new RunReader(run, this.#contract, this.#trace.eventAt);
     return per.map((name) => `${name}=${showValue(name, reader.valueOf(name, step) ?? '')}`).join(' ');
   }
+}
+
+function doubtOfOrder({ earlier, later }: Pair, clocks: Clocks): Doubt {
+  const isOfSkew = [earlier.start, earlier.end ?? earlier.start].some(({ stamp }) =>
+    clocks.isSkewed(stamp, later.start.stamp),
+  );
+  const doubt = isOfSkew
+    ? 'only the times of different clocks show the order of two runs, and they are too close to prove it'
+    : 'no single log, message or time shows the order of two runs; log both arrows at the node that they share';
+  return { doubt, isOfSkew };
 }
 
 /** Why a mark cannot be compared with others. */

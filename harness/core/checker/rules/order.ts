@@ -1,82 +1,68 @@
-/** The order between the ends of events that a trace proves: by one writer's log, or by the messages between logs. */
-import {
-  domainsOf,
-  hasSeveralLogs,
-  proveOrder,
-  receiptEnd,
-  rotatedFileOf,
-  type MergeFacts,
-  type SourcedEvent,
-  type TraceEvent,
-} from '../../trace/index.ts';
-
-/** The events of a trace, in memory or in an index. */
-export interface RuleTrace {
-  readonly size: number;
-  readonly eventAt: (at: number) => SourcedEvent;
-  readonly merge?: MergeFacts | undefined;
-  /** Its events have several clock domains of their own. */
-  readonly hasDomains: boolean;
-}
+/** The order between the ends of events that a trace proves: by one writer's log, by the messages between logs, or by times. */
+import { hasSeveralLogs, proveOrder, receiptEnd, type SourcedEvent, type Stamp } from '../../trace/index.ts';
+import { isReceived, type Clocks, type End, type RuleTrace } from './clocks.ts';
 
 /** The send or the receipt of an event. */
 export interface Point {
   /** Its place in one order that the trace allows. */
   readonly rank: number;
-  /** The log that recorded it. */
-  readonly clock: number;
-  readonly timeMs: number | undefined;
   /** Its number in the proof. */
   readonly end: number;
+  readonly stamp: Stamp;
 }
-
-export type End = 'send' | 'receipt';
 
 export interface Order {
   readonly isTotal: boolean;
   /** If that end was not recorded, the other stands for it. */
-  readonly pointOf: (at: number, event: TraceEvent, end: End) => Point;
+  readonly pointOf: (at: number, sourced: SourcedEvent, end: End) => Point;
   readonly isBefore: (earlier: Point, later: Point) => boolean;
 }
 
-const isReceived = ({ receivedSeq }: TraceEvent, end: End): boolean => end === 'receipt' && receivedSeq !== undefined;
-
 /** A text says why there is none. */
-export function orderOf(trace: RuleTrace): Order | string {
+export function orderOf(trace: RuleTrace, clocks: Clocks): Order | string {
   const { merge, hasDomains, size } = trace;
-  const timeOf = (event: TraceEvent, end: End): number | undefined =>
-    isReceived(event, end) ? (event.receivedTime ?? merge?.timeAt?.(Number(event.receivedSeq))) : event.time;
-  const isJoinedByTime = (merge?.orderedByTime.length ?? 0) > 0;
-  if (!hasDomains && !isJoinedByTime && !hasSeveralLogs(merge)) return totalOrder(timeOf);
-  const proof = proveOrder(Array.from({ length: size }, (_, at) => withDomains(trace.eventAt(at), trace)));
+  const byTimes = orderOfTimes(clocks);
+  // The positions of span events say nothing about two traces.
+  if (size === 0 || trace.eventAt(0).event.span !== undefined) return byTimes;
+  if (!hasDomains && !clocks.areJoined && !hasSeveralLogs(merge)) return totalOrder(clocks);
+  const proof = proveOrder(Array.from({ length: size }, (_, at) => withDomains(trace.eventAt(at), clocks)));
   if (proof.kind !== 'order') return 'the order between the logs could not be worked out';
   const { order } = proof;
   return {
     isTotal: false,
-    pointOf(at, event, wanted) {
+    pointOf(at, sourced, wanted) {
+      const { event } = sourced;
       const end = isReceived(event, wanted) || event.point === 'receive' ? receiptEnd(at, event) : 2 * at;
-      return { rank: order.rankOf(end), clock: order.domainOf(end), timeMs: timeOf(event, wanted), end };
+      return { rank: order.rankOf(end), end, stamp: clocks.stampOf(sourced, wanted) };
     },
-    isBefore: (earlier, later) => order.isBefore(earlier.end, later.end),
+    isBefore: (earlier, later) =>
+      order.isBefore(earlier.end, later.end) ||
+      (!order.isBefore(later.end, earlier.end) && byTimes.isBefore(earlier, later)),
   };
 }
 
-const totalOrder = (timeOf: (event: TraceEvent, end: End) => number | undefined): Order => ({
+/** It needs no pass over the trace, so it also serves where no rule asks for an order. */
+export const orderOfTimes = (clocks: Clocks): Order => ({
+  isTotal: false,
+  pointOf(at, sourced, end) {
+    const stamp = clocks.stampOf(sourced, end);
+    return { rank: stamp.timeMs, end: at, stamp };
+  },
+  isBefore: (earlier, later) => clocks.elapsed(earlier.stamp, later.stamp).minMs > 0,
+});
+
+const totalOrder = (clocks: Clocks): Order => ({
   isTotal: true,
-  pointOf: (at, event, end) => ({
+  pointOf: (at, sourced, end) => ({
     // A receipt precedes a send at the same position.
-    rank: isReceived(event, end) ? Number(event.receivedSeq) - 0.5 : event.seq,
-    clock: 0,
-    timeMs: timeOf(event, end),
+    rank: isReceived(sourced.event, end) ? Number(sourced.event.receivedSeq) - 0.5 : sourced.event.seq,
     end: at,
+    stamp: clocks.stampOf(sourced, end),
   }),
   isBefore: (earlier, later) => earlier.rank < later.rank,
 });
 
-/** Files that only their times have joined are still several logs. */
-function withDomains(sourced: SourcedEvent, { merge, hasDomains }: RuleTrace): SourcedEvent {
-  if (hasDomains) return sourced;
-  const { event, source } = sourced;
-  const domains = hasSeveralLogs(merge) ? domainsOf(event, merge) : { domain: rotatedFileOf(source).log };
-  return { ...sourced, event: { ...event, ...domains } };
-}
+const withDomains = (sourced: SourcedEvent, clocks: Clocks): SourcedEvent => ({
+  ...sourced,
+  event: { ...sourced.event, ...clocks.domainsOf(sourced) },
+});

@@ -1,6 +1,6 @@
 /** One pass over the marks of a group. */
 import type { Rule } from '../../contract/index.ts';
-import type { Mark, PairCheck } from './checks.ts';
+import type { Judgment, Mark, PairCheck } from './marks.ts';
 import type { Order } from './order.ts';
 
 /** Two marks that break a rule, or that nothing orders. */
@@ -19,9 +19,7 @@ export function pairsIn(marks: readonly Mark[], rule: Rule, check: PairCheck, or
   let open: Mark[] = [];
   for (const later of inOrder(marks, rule, order)) {
     const judged = open.map((earlier) => ({ judgment: check.judge(rule, earlier, later, order), earlier, later }));
-    const found =
-      judged.findLast(({ judgment }) => judgment === 'broken') ?? judged.find(({ judgment }) => judgment !== 'holds');
-    if (found !== undefined && found.judgment !== 'holds') pairs.push({ ...found, judgment: found.judgment });
+    pairs.push(...faultAmong(judged, 'most' in rule ? rule.most : undefined));
     // With several logs, a replaced mark may still be the only one that is proven to precede a later one.
     const prunes = order.isTotal || open.length >= COMPARED_MAX;
     open = [...open.filter((earlier) => !prunes || !check.replaces(earlier, later, order)), later].slice(
@@ -31,11 +29,26 @@ export function pairsIn(marks: readonly Mark[], rule: Rule, check: PairCheck, or
   return pairs;
 }
 
+type Judged = Omit<Pair, 'judgment'> & { readonly judgment: Judgment };
+
+/** A mark breaks its rule if it conflicts with `most` earlier ones. */
+function faultAmong(judged: readonly Judged[], most = 1): Pair[] {
+  const conflicts = judged.filter((pair): pair is Pair => pair.judgment !== 'holds');
+  const broken = conflicts.filter(({ judgment }) => judgment === 'broken');
+  if (broken.length >= most) return broken.slice(-1);
+  return conflicts.length < most ? [] : conflicts.filter(({ judgment }) => judgment === 'unordered').slice(0, 1);
+}
+
+const byTime = (one: Mark, other: Mark): number => one.start.stamp.timeMs - other.start.stamp.timeMs;
+
 const byRank = (one: Mark, other: Mark): number => one.start.rank - other.start.rank;
 
 /** The values of many senders may be in order at their one receiver, and the reverse. */
 function inOrder(marks: readonly Mark[], { kind }: Rule, { isTotal, isBefore }: Order): readonly Mark[] {
-  const sorted = marks.toSorted(byRank);
+  const ranked = marks.toSorted(byRank);
+  // A trace may list one clock domain after the other.
+  const isReversed = ({ start }: Mark, at: number): boolean => isBefore(start, ranked[at - 1]?.start ?? start);
+  const sorted = ranked.some(isReversed) ? ranked.toSorted(byTime) : ranked;
   const isChain = (list: readonly Mark[]): boolean =>
     list.every(({ start }, at) => at === 0 || isBefore(list[at - 1]?.start ?? start, start));
   if (isTotal || kind !== 'never-decreases' || isChain(sorted)) return sorted;

@@ -1,34 +1,61 @@
 /** A run as the rules see it: its events, their arrows, and their values. */
-import { foldValueName, namesOfRule, spellingsOf, type Contract } from '../../contract/index.ts';
+import { foldValueName, namesOfRule, nodesOf, spellingsOf, type Contract } from '../../contract/index.ts';
 import type { Attribute, SourcedEvent } from '../../trace/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import { Fields, type FieldValues } from '../matching/field-values.ts';
+import type { MatchedEvent } from '../matching/matcher.ts';
 import { perContract } from '../matching/per-contract.ts';
 
 /** The events that a run has consumed, in order, by their numbers in the trace. */
 export interface RuleRun extends Pick<InstanceVerdict, 'key' | 'run' | 'outcome' | 'taken'> {
   readonly events: readonly number[];
   readonly arrows: readonly number[];
+  /** Equal for the steps that have one item of a loop with `each`, and empty for a step without one. */
+  readonly items?: readonly string[] | undefined;
+  /** The steps whose events lack the run's key, and so may be those of another run. */
+  readonly guessed?: readonly number[] | undefined;
 }
+
+/** The steps of a run. */
+export type Steps = Pick<RuleRun, 'events' | 'arrows' | 'items' | 'guessed'>;
 
 /** The steps of a run, as places among some events. Undefined if its reading is a guess. */
 export function stepsAmong(
   { outcome, steps }: InstanceVerdict,
   places: ReadonlyMap<string, number>,
-): Pick<RuleRun, 'events' | 'arrows'> | undefined {
+): Steps | undefined {
   if (steps === undefined || (outcome !== 'conforms' && outcome !== 'incomplete')) return undefined;
   const placed = steps
-    .map(({ sourced, arrow }) => ({ at: places.get(placeOf(sourced)) ?? -1, arrow }))
+    .map(({ sourced, ...step }) => ({ at: places.get(placeOf(sourced)) ?? -1, ...step }))
     .filter(({ at }) => at >= 0)
     .sort((one, other) => one.at - other.at);
-  return { events: placed.map(({ at }) => at), arrows: placed.map(({ arrow }) => arrow) };
+  const items = placed.some(({ item }) => item !== '') ? placed.map(({ item }) => item) : undefined;
+  const guessed = [...placed.keys()].filter((step) => placed[step]?.hasKey === false);
+  const [events, arrows] = [placed.map(({ at }) => at), placed.map(({ arrow }) => arrow)];
+  return { events, arrows, items, guessed: guessed.length > 0 ? guessed : undefined };
 }
+
+const itemNamesOf = perContract(({ term }: Contract) =>
+  nodesOf(term).flatMap((node) => (node.kind === 'loop' ? (node.each ?? []) : [])),
+);
+
+/** An event that a run has consumed as this message. `contract` has its loops as they are drawn. */
+export const stepOf = (contract: Contract, { sourced, values }: MatchedEvent, arrow: number): RunStep => ({
+  sourced,
+  arrow,
+  hasKey: contract.key.every((name) => values.has(name)),
+  item: itemNamesOf(contract)
+    .flatMap((name) => values.get(name) ?? [])
+    .join('\n'),
+});
+
+type RunStep = NonNullable<InstanceVerdict['steps']>[number];
 
 /** The stages of a check copy events, so a step knows its event only by its place. */
 export const placesOf = (events: readonly SourcedEvent[]): ReadonlyMap<string, number> =>
   new Map(events.map((sourced, at) => [placeOf(sourced), at]));
 
-const placeOf = ({ source, line, event }: SourcedEvent): string => `${source} ${line} ${event.seq}`;
+const placeOf = ({ source, line, event }: SourcedEvent): string => `${source} ${line} ${event.seq} ${event.traceId}`;
 
 /** The run without its steps, which no verdict keeps. */
 export function withoutSteps(instance: InstanceVerdict): InstanceVerdict {
@@ -45,18 +72,18 @@ export const ruleFieldsOf = perContract(
 export class RunReader {
   readonly run: RuleRun;
   readonly #contract: Contract;
-  readonly #eventAt: (at: number) => SourcedEvent;
+  readonly eventAt: (at: number) => SourcedEvent;
   readonly #events: SourcedEvent[] = [];
   readonly #values: FieldValues[] = [];
 
   constructor(run: RuleRun, contract: Contract, eventAt: (at: number) => SourcedEvent) {
     this.run = run;
     this.#contract = contract;
-    this.#eventAt = eventAt;
+    this.eventAt = eventAt;
   }
 
   eventOf(step: number): SourcedEvent {
-    return (this.#events[step] ??= this.#eventAt(Number(this.run.events[step])));
+    return (this.#events[step] ??= this.eventAt(Number(this.run.events[step])));
   }
 
   /** The value of a field in the event of one step. */

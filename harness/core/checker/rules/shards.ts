@@ -1,9 +1,9 @@
 /** The rules across the shards of a trace. Nothing orders two shards, so a result keeps one mark for each group. */
 import { groupsOf } from '../../base/collections/index.ts';
-import type { Rule } from '../../contract/index.ts';
+import { comparesRuns, type Rule } from '../../contract/index.ts';
 import type { Excerpt } from '../../verdict/index.ts';
 import type { SavedMark } from '../summary/saved-mark.ts';
-import type { Mark } from './checks.ts';
+import type { Mark } from './marks.ts';
 
 /** Two marks of one group, from different shards. */
 export interface ShardPair {
@@ -18,13 +18,15 @@ export function savedMarksOf(
   number: number,
   rule: Rule,
   groups: ReadonlyMap<string, readonly Mark[]>,
-  describe: (mark: Mark) => Excerpt & { readonly shown: string },
+  describe: (mark: Mark, group: readonly Mark[]) => Excerpt & { readonly shown: string; readonly isCertain: boolean },
 ): readonly SavedMark[] {
-  return [...groups].flatMap(([group, marks]) =>
+  return [...(comparesRuns({ rules: [rule] }) ? groups : [])].flatMap(([group, marks]) =>
     groupsOf(marks, ({ value }) => String(value)).map(([mark]) => {
-      const { event: whole, arrow, shown } = describe(mark);
+      const { event: whole, arrow, shown, isCertain } = describe(mark, marks);
       const { seq, source, line, from, to, kind, label } = whole;
-      const value = rule.kind === 'one-at-a-time' ? '' : String(mark.value);
+      const own = isOfSections(rule) ? '' : String(mark.value);
+      // If the rule may be about each run alone, an equal value in another shard proves nothing.
+      const value = isCertain ? own : `${own} in ${source}:${line}`;
       return { rule: number, group, shown, value, arrow, event: { seq, source, line, from, to, kind, label } };
     }),
   );
@@ -42,9 +44,11 @@ export function pairsAcross(shards: readonly (readonly SavedMark[])[], rules: re
     const [one, equal] = byValue.find(({ length }) => length > 1) ?? [];
     if (one !== undefined && equal !== undefined && forbidsEqual(rule))
       return [{ rule, isBroken: true, one, other: equal }];
-    return byValue.length > 1 || rule.kind === 'one-at-a-time' ? [{ rule, isBroken: false, one: first, other }] : [];
+    return byValue.length > 1 || isOfSections(rule) ? [{ rule, isBroken: false, one: first, other }] : [];
   });
 }
+
+const isOfSections = ({ kind }: Rule): boolean => kind === 'one-at-a-time' || kind === 'passes-at-a-time';
 
 const forbidsEqual = (rule: Rule): boolean =>
   rule.kind === 'once' || (rule.kind === 'never-decreases' && rule.isStrict);

@@ -24,8 +24,6 @@ const SUPPORT: Readonly<Record<Part, 'supported' | 'ignored' | Declined>> = {
     declined: 'equal values of placeholders',
     when: (contract) => contract.placeholders?.some((one) => needsComparison(contract, one)) === true,
   },
-  timings: { declined: 'timing' },
-  exclusive: { declined: ATOMICITY },
   'message.entry': {
     declined: ATOMICITY,
     when: ({ messages }) => messages.some(({ entry }) => entry !== undefined && entry.criticals.length > 0),
@@ -45,7 +43,7 @@ const SUPPORT: Readonly<Record<Part, 'supported' | 'ignored' | Declined>> = {
   isOfControlPlane: 'ignored',
   roles: 'ignored',
   ...forParts('ignored', ['flow', 'join', 'tests', 'lock', 'checked', 'unawaited', 'uncompared']),
-  ...forParts('ignored', ['message.isNeverRetried', 'since', 'rules', 'unreadRules']),
+  ...forParts('ignored', ['message.isNeverRetried', 'since', 'skewMs', 'rules', 'unreadRules']),
 
   ...forParts('supported', ['v', 'spec', 'binding', 'isBindingShipped', 'drawn', 'bound', 'readings', 'fragments']),
   ...forParts('supported', ['notes', 'unmarked', 'replaced', 'gaps', 'inlined', 'untied', 'unreadTexts']),

@@ -206,7 +206,7 @@ class Expansion {
   }
 
   contractWith(term: Node): Contract {
-    const { unordered, bridged, ordered, timings } = this.#contract;
+    const { unordered, bridged, ordered } = this.#contract;
     return {
       ...this.#contract,
       term,
@@ -215,7 +215,6 @@ class Expansion {
       unordered: this.#pairs(unordered, () => true),
       bridged: this.#pairs(bridged, agree),
       ...(ordered === undefined ? {} : { ordered: this.#pairs(ordered, agree) }),
-      ...(timings === undefined ? {} : { timings: timings.flatMap((timing) => this.#timings(timing)) }),
     };
   }
 
@@ -238,20 +237,6 @@ class Expansion {
 
   #copiesOf(message: number): readonly Copy[] {
     return this.#copies.get(message) ?? [{ index: message, values: [] }];
-  }
-
-  /** Time limits apply to each value separately. */
-  #timings(timing: NonNullable<Contract['timings']>[number]): NonNullable<Contract['timings']> {
-    const [from, to] = [timing.from, timing.to].map((messages) => messages.flatMap((one) => this.#copiesOf(one)));
-    const indexes = (copies: typeof from, values: Values | null): number[] =>
-      (copies ?? []).filter((copy) => values === null || agree(copy.values, values)).map(({ index }) => index);
-    if (!timing.perIteration) return [{ ...timing, from: indexes(from, null), to: indexes(to, null) }];
-    const distinct = new Map((from ?? []).map(({ values }) => [JSON.stringify(values), values]));
-    return [...distinct.values()].map((values) => ({
-      ...timing,
-      from: indexes(from, values),
-      to: indexes(to, values),
-    }));
   }
 }
 

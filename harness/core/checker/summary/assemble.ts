@@ -1,4 +1,5 @@
 import { allowForEqualBranches, allowForUnreadCounts, allowForUnreadFanOuts } from './unread-diagram.ts';
+import { unchosenAnswerNotes } from './unchosen-answers.ts';
 import { listRules, unreadConditionNotes, unreadRuleNotes } from './unread-rules.ts';
 import { pick } from '../../base/collections/index.ts';
 import type { Contract } from '../../contract/index.ts';
@@ -72,8 +73,20 @@ function doubtedRuns(monitored: Findings): readonly InstanceVerdict[] {
   return allowForFailedConditions(monitored, doubted);
 }
 
-const unreadTextNotes = (findings: Findings, verdict: SpecVerdict, isVacuous: boolean): readonly Note[] =>
-  isVacuous ? [] : [...unreadRuleNotes(findings), ...unreadConditionNotes(findings, verdict)];
+function unreadTextNotes(
+  findings: Findings,
+  verdict: SpecVerdict,
+  { isVacuous, isOfCalls }: { readonly isVacuous: boolean; readonly isOfCalls: boolean },
+): readonly Note[] {
+  const unsupplied = isOfCalls ? [] : unsuppliedNotes(findings, verdict);
+  if (isVacuous) return unsupplied;
+  return [
+    ...unreadRuleNotes(findings, verdict, isOfCalls),
+    ...unreadConditionNotes(findings, verdict),
+    ...unchosenAnswerNotes(findings),
+    ...unsupplied,
+  ];
+}
 
 /** Builds a spec's verdict from the findings. */
 export function assemble(
@@ -138,8 +151,7 @@ export function assemble(
     ...contradictionNotes(contract, arrows),
     ...unseenArrowNotes(findings, verdict),
     ...mistypedRuleNotes(findings),
-    ...unreadTextNotes(findings, verdict, isVacuous),
-    ...(isOfCalls ? [] : unsuppliedNotes(findings, verdict)),
+    ...unreadTextNotes(findings, verdict, { isVacuous, isOfCalls }),
     ...repeatedIdNotes(contract, instances),
     ...(findings.counted ?? []).map(countedNote),
     ...asNotes('advice', clockWarnings(contract, latencies)),

@@ -1,6 +1,6 @@
 /** A text that states a rule, and was not checked, prevents a pass. */
 import { partsOfName } from '../../base/words/index.ts';
-import { foldValueName, placeName, type Contract } from '../../contract/index.ts';
+import { foldValueName, placeName, type Contract, type Rule, type UnreadRule } from '../../contract/index.ts';
 import { subjectOf, type Note, type SpecVerdict } from '../../verdict/index.ts';
 import { Fields } from '../matching/field-values.ts';
 import { perContract } from '../matching/per-contract.ts';
@@ -10,17 +10,34 @@ import type { Findings } from './findings.ts';
 export const listRules = ({ contract: { rules = [] }, marks }: Findings): Pick<SpecVerdict, 'rules'> =>
   marks === undefined ? {} : { rules: rules.map(({ text, file, line }) => ({ text, file, line })) };
 
-/** The notes on the sentences that were not read, and on the rules that this kind of trace cannot check. */
-export function unreadRuleNotes({ contract, marks }: Pick<Findings, 'contract' | 'marks'>): readonly Note[] {
-  const { unreadRules = [], rules = [] } = contract;
-  const otherSource = 'only plain events, native events and log lines show it; a binding has "within" and "exclusive"';
-  const unchecked = marks === undefined ? rules.map((rule) => ({ ...rule, advice: otherSource })) : [];
-  return [...unreadRules, ...unchecked].map(({ text, advice, ...place }) => ({
-    kind: 'unread-rule',
+/** The notes on the texts that may be a rule, and on the rules that this kind of trace cannot check. */
+export function unreadRuleNotes(
+  { contract, marks }: Pick<Findings, 'contract' | 'marks'>,
+  { uncheckedTexts = [] }: SpecVerdict,
+  isOfCalls: boolean,
+): readonly Note[] {
+  const { unreadRules = [], rules = [], fragments = [], written } = contract;
+  // `loops` in the binding takes the place of a label.
+  const replaced = written?.countedLoops.map((fragment) => fragments[fragment]?.line) ?? [];
+  const noteOf = (kind: 'advice' | 'unread-rule', { text, advice, ...place }: UnreadRule): Note => ({
+    kind,
     subjects: [text],
     text: `"${text}" (${placeName(contract, place)}) seems to be a rule, but is not checked: ${advice}`,
-  }));
+  });
+  const isUnread = ({ mayBeRead, file, line }: UnreadRule): boolean =>
+    mayBeRead === undefined ||
+    (!replaced.includes(line) && uncheckedTexts.some((one) => one.file === file && one.line === line));
+  const advice = isOfCalls ? 'recorded calls have no values or times' : 'this kind of check cannot show it';
+  return [
+    ...unreadRules.filter(isUnread).map((one) => noteOf(isOfCalls ? 'advice' : 'unread-rule', one)),
+    ...(marks === undefined ? rules.filter((rule) => !isSequence(rule)) : []).map((rule) =>
+      noteOf('unread-rule', { ...rule, advice }),
+    ),
+  ];
 }
+
+/** Every check keeps the passes of a loop in sequence, unless its label says otherwise. */
+const isSequence = (rule: Rule): boolean => rule.kind === 'passes-at-a-time' && rule.most === 1;
 
 /** These name a part of every event, or say which run it is of. */
 const NO_VALUE = /^(?:time|timestamp|ts|status|kind|type|level|message|msg|event|text|label|from|to|seq|error|\w*id)$/u;

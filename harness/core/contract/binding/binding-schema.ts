@@ -1,4 +1,5 @@
 import { EXCEPTIONS_SCHEMA } from './exceptions-schema.ts';
+import { DURATION } from '../rules/durations.ts';
 import { BLOCKING_KINDS } from './blocking-kinds.ts';
 
 /**
@@ -193,8 +194,6 @@ const times = {
   pattern: String.raw`^[0-9]+(\.\.[0-9]*|\+)?$`,
   description: 'The number of iterations: 3, 1..5 or 1+.',
 } as const;
-
-const DURATION = String.raw`^[0-9]+(\.[0-9]+)?(ms|s|m|h)$`;
 
 const textOrMap = { type: ['string', 'object'], minLength: 1, minProperties: 1, additionalProperties: false } as const;
 
@@ -454,8 +453,8 @@ export const BINDING_SCHEMA = {
     within: {
       type: 'object',
       propertyNames: { pattern: String.raw`^\s*\S.*\s\.\.\s+\S` },
-      additionalProperties: { type: 'string', pattern: DURATION },
-      description: 'Maps "a .. b" to the longest allowed time between the two messages: 500ms, 30s, 5m or 1h.',
+      additionalProperties: { type: 'string', pattern: `^${DURATION}$` },
+      description: 'Maps "a .. b" to the longest allowed time between the two messages: 500ms, 30s, 5min or 1h.',
     },
     forbid: {
       type: 'object',
@@ -526,7 +525,14 @@ export const BINDING_SCHEMA = {
     exclusive: {
       type: 'boolean',
       default: false,
-      description: 'Only one instance at a time may be in a critical fragment.',
+      description: 'Only one run at a time may be in a critical fragment.',
+    },
+    skew: {
+      type: ['integer', 'string'],
+      minimum: 0,
+      maximum: 0,
+      pattern: `^${DURATION}$`,
+      description: 'How far the clocks of two logs or hosts may differ: 0, or a time such as 50ms. Default: 1s.',
     },
     closed: {
       enum: [true, false, 'writes'],

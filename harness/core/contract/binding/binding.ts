@@ -36,6 +36,7 @@ export interface BindingContent {
   readonly retry?: number;
   readonly retryOn?: readonly number[];
   readonly exclusive?: boolean;
+  readonly skew?: 0 | string;
   readonly closed?: boolean | 'writes';
   readonly accept?: Readonly<Record<string, string | readonly string[]>>;
 }

@@ -25,6 +25,7 @@ export const BLOCKING_KINDS = [
   'unread-value',
   'unread-count',
   'unread-rule',
+  'clock-skew',
   'mistyped-rule',
   'unchecked-reply',
   'unchecked-order',

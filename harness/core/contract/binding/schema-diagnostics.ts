@@ -168,7 +168,7 @@ function typeHint(value: unknown): string {
 }
 
 const patternHint = (pointer: string): string =>
-  pointer.startsWith('/within/') ? 'write a number and a unit: 500ms, 30s, 5m or 1h' : 'write 3, 1..5 or 1+';
+  /^\/(?:within\/|skew$)/u.test(pointer) ? 'write a number and a unit: 500ms, 30s, 5min or 1h' : 'write 3, 1..5 or 1+';
 
 function wrongName(name: string, pointer: string): Told {
   const told = (message: string, hint: string): Told => ({ code: 'BND105', message, hint, key: name });

@@ -34,7 +34,7 @@ import { outdatedEntries } from './outdated-entries.ts';
 import { connectionsOf } from './participants.ts';
 import { inlinedReferences, unresolvedReferences } from './references.ts';
 import { refuseDepth } from './refusals.ts';
-import { checkedArrows, forbiddenEvents, standingMessages, switches, timingsOf } from './rules.ts';
+import { checkedArrows, forbiddenEvents, standingMessages, switches, exclusiveRules, withinRules } from './rules.ts';
 import { sharedPlaceholders } from './shared-placeholders.ts';
 import { sourcesOf, type Sources, type Vocabulary } from './sources.ts';
 import { withStems } from '../values/stems.ts';
@@ -49,7 +49,7 @@ export interface CompileOptions {
   /** Traced names for participants that the binding does not name. Entries for other participants are ignored. */
   readonly participants?: BindingContent['participants'];
   /** Defaults for the rules that the binding does not set. */
-  readonly rules?: Pick<BindingContent, 'errors' | 'unawaited' | 'retry' | 'retryOn' | 'closed' | 'accept'>;
+  readonly rules?: Pick<BindingContent, 'errors' | 'unawaited' | 'retry' | 'retryOn' | 'closed' | 'accept' | 'skew'>;
   /** The trace is a control plane's, so a diagram of Kubernetes without a binding is read with the vocabulary. */
   readonly vocabulary?: boolean;
   /** What the lock file says about the diagram. */
@@ -143,7 +143,10 @@ function compileSources(sources: Sources, binding: Binding | null, options: Comp
     messages: withDecidingCopies(withEntries(withBranchConditions(drawn), term), decisions),
     term,
     ...fanOuts,
-    ...readRules({ ...drawn, lifelines, ...fanOuts }, diagram),
+    ...readRules({ ...drawn, lifelines, ...fanOuts }, diagram, [
+      ...exclusiveRules(sources, drawn),
+      ...withinRules(sources, drawnOrder),
+    ]),
     parameters: [...parameters.list, ...memberParameters(lifelines)],
     ...sharedPlaceholders({ ...sources, messages, term }),
     ...valueSettingsOf(content, choices.boundLoops),
@@ -163,7 +166,6 @@ function compileSources(sources: Sources, binding: Binding | null, options: Comp
     ...connectionsOf(diagram, lifelines),
     ...listed('guards', decisions.guards),
     ...listed('untied', decisions.untied),
-    ...listed('timings', timingsOf(sources, drawnOrder)),
     ...listed('forbidden', forbiddenEvents(sources)),
     ...listed('exceptions', compileExceptions(sources)),
     ...(content.ends === undefined ? {} : { ends: eventPattern(content.ends, ['ends'], sources) }),

@@ -1,30 +1,37 @@
 import { pick } from '../../base/collections/index.ts';
 import { type ForbidBinding } from '../binding/binding.ts';
-import { shareLoop } from '../arrows/drawing.ts';
 import type { ShownStep } from '../arrows/steps.ts';
 import type { BindingContent } from '../binding/binding.ts';
 import type { DrawnOrder } from '../ordering/drawn-order.ts';
 import { pairsOf } from '../ordering/order.ts';
 import { eventPattern } from '../patterns/event-pattern.ts';
 import { quoted } from '../patterns/names.ts';
-import type { Contract, Forbidden, Timing } from '../types.ts';
+import { millisecondsOf } from '../rules/durations.ts';
+import { sectionOf } from '../rules/fragment-rules.ts';
+import type { Rule } from '../rules/types.ts';
+import type { Contract, Forbidden } from '../types.ts';
 import { messagesOf, type ArrowPlan } from './arrow-plans.ts';
 import type { Sources } from './sources.ts';
-
-const UNITS: ReadonlyMap<string, number> = new Map([
-  ['ms', 1],
-  ['s', 1_000],
-  ['m', 60_000],
-  ['h', 3_600_000],
-]);
 
 /** If a `within` entry covers more pairs of arrows than this, it is not compared with the diagram's order. */
 const PAIRS_MAX = 100;
 
-/** Compiles the entries of `within`, such as `"a .. b": 30s`. */
-export function timingsOf(sources: Sources, drawnOrder: DrawnOrder): readonly Timing[] {
-  const { diagram, content, drawing, addresses, plans, findings } = sources;
-  return Object.entries(content.within ?? {}).map(([key, duration]) => {
+/** `exclusive: true` means what `one at a time` means on each `critical` fragment. */
+export function exclusiveRules({ content, findings }: Sources, drawn: Pick<Contract, 'drawn' | 'fragments'>): Rule[] {
+  const { fragments = [] } = content.exclusive === true ? drawn : {};
+  return fragments
+    .filter(({ kind }) => kind === 'critical')
+    .map((one) => ({
+      text: 'exclusive: true',
+      ...findings.placeOf(['exclusive']),
+      ...sectionOf(one, 1, drawn),
+      per: [],
+    }));
+}
+
+/** An entry of `within`, such as `"a .. b": 30s`, means what `within 30 s of a` means below each `b`. */
+export function withinRules({ content, addresses, findings }: Sources, drawnOrder: DrawnOrder): Rule[] {
+  return Object.entries(content.within ?? {}).flatMap(([key, duration]) => {
     const [from = [], to = []] = key.split(' .. ').map((address) => {
       const found = addresses.find(address);
       if (found === null) findings.atKey(['within', key], addresses.notFound(address));
@@ -42,21 +49,9 @@ export function timingsOf(sources: Sources, drawnOrder: DrawnOrder): readonly Ti
         message: `${quoted(key)}: the second message always comes before the first, so this limit has no effect`,
         hint: `put the earlier message first: ${quoted(key.split(' .. ').toReversed().join(' .. '))}`,
       });
-    return {
-      text: key,
-      maxMs: millisecondsOf(duration),
-      perIteration: pairs.every(([one, other]) => shareLoop(diagram, drawing.arrows[one], drawing.arrows[other])),
-      // An arrow with `fold` has several messages. The time limit starts at the first message of `from`, and ends at
-      // the last message of `to`.
-      from: from.flatMap((arrow) => plans[arrow]?.messages[0] ?? []),
-      to: to.flatMap((arrow) => plans[arrow]?.messages.at(-1) ?? []),
-    };
+    const said = { text: `${key}: ${duration}`, ...findings.placeOf(['within', key]), per: [] };
+    return to.map((arrow): Rule => ({ ...said, kind: 'within', from, arrow, maxMs: millisecondsOf(duration) }));
   });
-}
-
-function millisecondsOf(duration: string): number {
-  const [, number = '', unit = ''] = /^([0-9.]+)(ms|s|m|h)$/u.exec(duration) ?? [];
-  return Number(number) * (UNITS.get(unit) ?? 1);
 }
 
 /** The entries of `forbid`. */
@@ -79,13 +74,13 @@ function forbiddenByMap(name: string, { line, unlessDrawn, ...event }: ForbidBin
   return event.match === undefined ? [ofLines] : [ofLines, ofEvents];
 }
 
-/** The binding's `runs`, `errors`, `exclusive` and `since` settings, where they differ from the default. */
-export function switches(content: BindingContent): Pick<Contract, 'runs' | 'errors' | 'exclusive' | 'since'> {
+/** The binding's `runs`, `errors`, `skew` and `since` settings, where they differ from the default. */
+export function switches(content: BindingContent): Pick<Contract, 'runs' | 'errors' | 'skewMs' | 'since'> {
   return {
     ...(content.since && { since: content.since.line }),
     ...(content.runs === 'once' ? { runs: content.runs } : {}),
     ...(content.errors === 'violate' ? { errors: content.errors } : {}),
-    ...(content.exclusive === true ? { exclusive: true } : {}),
+    ...(content.skew === undefined ? {} : { skewMs: millisecondsOf(String(content.skew)) }),
   };
 }
 

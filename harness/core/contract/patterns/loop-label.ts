@@ -20,10 +20,17 @@ const LABEL_MAX = 300;
 
 /** Reads a label such as `up to 3 attempts` or `for each item, in parallel`. Any other text means zero or more, in sequence. */
 export function readLoopLabel(label: string): LoopReading {
-  const text = normalizeLabel(label);
+  const text = normalizeLabel(label).replace(OWN_NOUN, '$1 iterations');
   const clauses = text.split(/[,;:()[\]]|\s[-–—]\s|\.(?:\s|$)/u).map((clause) => clause.trim());
   return { ...(readUmlRange(text) ?? readBounds(text, clauses)), isParallel: clauses.some(saysParallel) };
 }
+
+const NO_PASS = String.raw`time|attempt|tr(?:y|ie)|retr(?:y|ie)|[kmgt]i?b|\w*byte|\w*sec(?:ond)?|min(?:ute)?|h(?:ou)?r|day|week|month|year|m`;
+/** `up to 3 pages` counts passes. After other words it may not: `fetch up to 100 rows` is the size of one pass. */
+const OWN_NOUN = new RegExp(
+  String.raw`(?<=^(?:(?:until|while) [^,;(]+[,;]? \(?)?)(up to \d+) (?!(?:${NO_PASS})s\b)\p{L}+s(?=$|[,;)]| until| while)`,
+  'u',
+);
 
 const NUMBERS = ['zero', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
 

@@ -1,9 +1,12 @@
 /** Finds the rules in the notes and labels of a diagram, and the texts that only look like one. */
-import { enclosingOperands } from '../drawn-operands.ts';
 import type { Diagram, Note } from '../../diagram/index.ts';
+import { isForEach, normalizeLabel } from '../patterns/loop-label.ts';
 import { onOneLine } from '../patterns/names.ts';
 import type { Contract, DrawnFragment } from '../types.ts';
-import { NEAR_SENTENCES, ONE_AT_A_TIME, SENTENCES } from './sentences.ts';
+import { namesAmongArguments } from '../values/grammar.ts';
+import { passesOf, sectionOf } from './fragment-rules.ts';
+import { adviceFor, hasDuration } from './possible-rules.ts';
+import { PASSES_AT_A_TIME, RUNS_AT_A_TIME, SENTENCES } from './sentences.ts';
 import type { Rule, RuleText, UnreadRule } from './types.ts';
 
 type Drawn = Pick<Contract, 'drawn' | 'messages' | 'lifelines' | 'fragments' | 'fanOuts'>;
@@ -13,12 +16,17 @@ type Found = readonly (Rule | UnreadRule)[];
 const SENTENCE_CHARS_MAX = 300;
 const FEWER_THAN = /^(?:(?:fewer|less) than |< ?)(\d{1,2})\b/iu;
 
-/** The fields of a contract for its rules. */
-export function readRules(contract: Drawn, diagram: Diagram): Pick<Contract, 'rules' | 'unreadRules'> {
+/** The fields of a contract for its rules. Those of its binding come last, since saved marks refer to a rule by its index. */
+export function readRules(
+  contract: Drawn,
+  diagram: Diagram,
+  ofBinding: readonly Rule[],
+): Pick<Contract, 'rules' | 'unreadRules'> {
   const all = [
-    ...(contract.fragments ?? []).flatMap((fragment) => ruleOfFragment(fragment, contract)),
+    ...(contract.fragments ?? []).flatMap((fragment) => rulesOfFragment(fragment, contract)),
     ...diagram.notes.flatMap((note) => rulesOfNote(note, diagram, contract)),
     ...shortfallsOf(contract),
+    ...ofBinding,
   ];
   const [rules, unreadRules] = [all.filter((one) => 'kind' in one), all.filter((one) => 'advice' in one)];
   return { ...(rules.length > 0 && { rules }), ...(unreadRules.length > 0 && { unreadRules }) };
@@ -36,9 +44,11 @@ const namesIn = (per: string | undefined): readonly string[] =>
     .map((name) => name.replace(/ per /iu, '\n'))
     .flatMap((name) => name.split('\n')) ?? [];
 
-function lookalikeOf(said: RuleText): Found {
-  const [, sentence, place = ''] = NEAR_SENTENCES.find(([sign]) => sign.test(said.text)) ?? [];
-  return sentence === undefined ? [] : [{ ...said, advice: `write "${sentence}"${place}` }];
+const argumentsOf = ({ drawn }: Drawn): readonly string[] => drawn.flatMap(({ text }) => namesAmongArguments(text));
+
+function possibleRule(said: RuleText, names: readonly string[]): readonly UnreadRule[] {
+  const advice = adviceFor(said.text, names);
+  return advice === undefined ? [] : [{ ...said, advice }];
 }
 
 /** A note may have a sentence on each line, or one sentence on several lines. */
@@ -55,7 +65,7 @@ const orElse = (found: Found, other: Found): Found => (found.length > 0 ? found 
 
 function ruleOfSentence(said: RuleText, note: Note, contract: Drawn): Found {
   const sentence = SENTENCES.find(({ grammar }) => grammar.test(said.text));
-  if (sentence === undefined) return lookalikeOf(said);
+  if (sentence === undefined) return possibleRule(said, argumentsOf(contract));
   if (note.before === 0 || (note.borders ?? 0) > 0) return [{ ...said, advice: 'put it directly below its arrow' }];
   const parts = { ...sentence.grammar.exec(said.text)?.groups };
   const demand = sentence.read(parts, { ...contract, note, above: note.before - 1 });
@@ -64,21 +74,45 @@ function ruleOfSentence(said: RuleText, note: Note, contract: Drawn): Found {
   ];
 }
 
-function ruleOfFragment(fragment: DrawnFragment, { drawn, fragments = [] }: Drawn): Found {
-  const { kind, file, line, operands } = fragment;
-  if (kind !== 'critical') return [];
-  const said = { text: sentenceOf(operands[0]?.text ?? ''), file, line };
-  const match = ONE_AT_A_TIME.exec(said.text);
-  if (match === null) return lookalikeOf(said);
-  const around = (arrow: number): DrawnFragment[] => enclosingOperands(fragments)(arrow).map((one) => one.fragment);
-  const arrows = drawn.flatMap(({ index }) => (around(index).includes(fragment) ? index : []));
-  const [first, second] = arrows;
-  if (first === undefined || second === undefined)
-    return [{ ...said, advice: 'draw the arrows that begin and end the section inside the fragment' }];
-  const repeats = around(first)
-    .slice(around(first).indexOf(fragment))
-    .some((one) => one.kind === 'loop');
-  return [{ ...said, kind: 'one-at-a-time', arrows, repeats, per: namesIn(match.groups?.['per']) }];
+function rulesOfFragment(fragment: DrawnFragment, contract: Drawn): Found {
+  const { kind, file, operands } = fragment;
+  const [first, ...others] = operands.map(({ text, line }) => ({ text: sentenceOf(text), file, line }));
+  if (first === undefined) return [];
+  if (kind === 'critical') return ruleOfCritical(first, fragment, contract);
+  if (kind === 'loop') return rulesOfLoop(first, fragment, contract);
+  return kind.startsWith('par') ? [first, ...others].flatMap((said) => possibleLabel(said, said.text, contract)) : [];
+}
+
+const countOf = (most = ''): number => Number(normalizeLabel(most));
+
+function ruleOfCritical(said: RuleText, fragment: DrawnFragment, contract: Drawn): Found {
+  const parts = RUNS_AT_A_TIME.exec(said.text)?.groups;
+  if (parts === undefined) return possibleLabel(said, said.text, contract);
+  const section = sectionOf(fragment, countOf(parts['most']), contract);
+  return section.arrows.length < 2
+    ? [{ ...said, advice: 'draw the arrows that begin and end the section inside the fragment' }]
+    : [{ ...said, ...section, per: namesIn(parts['per']) }];
+}
+
+/** In `for each broker, one broker at a time`, the noun is the loop's own. In `100 rows at a time`, it may be a batch. */
+function rulesOfLoop(said: RuleText, loop: DrawnFragment, contract: Drawn): Found {
+  const match = PASSES_AT_A_TIME.exec(said.text);
+  const { most, noun = '' } = match?.groups ?? {};
+  const rest = said.text.replace(/\S+(?: \S+)? at a time/iu, '');
+  if (match === null || !rest.toLowerCase().includes(noun.toLowerCase().replace(/s$/u, '')))
+    return possibleLabel(said, said.text, contract);
+  const passes = passesOf(loop, countOf(most), contract);
+  if (passes !== undefined)
+    return [{ ...said, ...passes, per: [] }, ...(hasDuration(rest) ? possibleLabel(said, rest, contract) : [])];
+  // The passes of a loop are in sequence anyway, unless its label says otherwise.
+  return countOf(most) === 1 ? [] : [{ ...said, advice: 'draw the arrows that begin and end a pass inside the loop' }];
+}
+
+/** `for each item` names an argument and is no rule. No count or condition reads a duration or `at a time`. */
+function possibleLabel(said: RuleText, text: string, contract: Drawn): Found {
+  const advice = isForEach(text) ? adviceFor(text.replace(/^once /iu, ''), []) : adviceFor(text, argumentsOf(contract));
+  if (advice === undefined) return [];
+  return [{ ...said, advice, ...(!hasDuration(text) && !/at a time/iu.test(text) && { mayBeRead: true }) }];
 }
 
 /** `else fewer than 2`, beside a branch that counts answers. */

@@ -70,9 +70,15 @@ export function convertLog<List extends EventList>(
 }
 
 /** What a log says about its whole trace. */
-export function factsOfLog(lines: LineFacts): Pick<Trace, 'begun' | 'ended' | 'losses' | 'lines'> {
+export function factsOfLog(lines: LineFacts): Pick<Trace, 'begun' | 'ended' | 'losses' | 'lines' | 'hasWholeSeconds'> {
   const { begun, ended, losses } = lines.log;
-  return { begun, ended, ...(losses.length > 0 && { losses }), lines };
+  return {
+    begun,
+    ended,
+    ...(losses.length > 0 && { losses }),
+    lines,
+    ...(lines.hasWholeSeconds && { hasWholeSeconds: true }),
+  };
 }
 
 function settingOf(log: Log, contracts: readonly Contract[]): Setting {
@@ -174,6 +180,7 @@ class Conversion<List extends EventList> {
       untaken: tally.untaken,
       isTaken: ({ number }) => taken[number] === 1,
       hasMixedClocks: !areSeparate && new Set(this.#readers.flatMap(({ clock }) => clock.hasFractions ?? [])).size > 1,
+      hasWholeSeconds: this.#readers.some(({ clock }) => clock.hasFractions === false),
       areSeparate,
       startUp,
       lacksStart,

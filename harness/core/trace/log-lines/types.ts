@@ -154,6 +154,8 @@ export interface LineFacts {
   readonly isTaken: (record: SampledRecord) => boolean;
   /** Some files have whole seconds and others have fractions, so their times do not order them. */
   readonly hasMixedClocks: boolean;
+  /** Some writer's times have no fractions. */
+  readonly hasWholeSeconds: boolean;
   /** Without a key: each writer was taken to have runs of its own. */
   readonly areSeparate: boolean;
   /** Without a key: the arrows before the first run, which were left out. */

@@ -126,6 +126,7 @@ class Conversion {
     const { findings, taker, options } = this.#destination;
     for (const name of this.#converter.interpreted) taker.interpreted.add(name);
     if (this.#hasFailed) return undefined;
+    taker.hasWholeSeconds = this.#decision.reading.timeField?.hasWholeSeconds === true;
     taker.losses = [...taker.losses, ...this.#finder.doubts()];
     return this.#order.arrange(findings, options.partial === true && !taker.isEnded, (counts) => {
       findings.add(howRead(this.#converter.used, counts));

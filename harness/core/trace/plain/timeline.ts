@@ -18,7 +18,7 @@ export interface Arrangement {
   readonly detailsOf: (number: number) => number;
   /** The event that is this one's receipt, if it was read as an event and has further fields. */
   readonly receiptToRead?: (number: number) => number | undefined;
-  /** Present if several logs were merged. */
+  /** Present if several logs were merged, or one was sorted. */
   readonly factsOf?: (eventAt: (number: number) => SourcedEvent) => MergeFacts;
 }
 
@@ -43,6 +43,15 @@ export function arrangedEvent(
 const [TIME, SEQ, END, PARTNER, DETAILS, FINE_TIME, WIDTH] = [0, 1, 2, 3, 4, 5, 6];
 const ENDS = [undefined, 'send', 'receive'] as const;
 const NO_ROW = -1;
+
+const RESORTED: MergeFacts = {
+  logs: new Map(),
+  unlogged: [],
+  orderedByTime: [],
+  tiedTimes: new Set(),
+  doubts: [],
+  isResorted: true,
+};
 
 /** What the list says about a row, apart from its event. */
 interface Listing {
@@ -106,7 +115,13 @@ export class Timeline {
       order,
       finish: (event, number) => this.#finish(event, cell(firsts, number), unpaired),
       detailsOf: (number) => this.#cell(cell(firsts, number), DETAILS),
+      ...this.#factsOfSorting(earlierLine),
     };
+  }
+
+  /** A list that only runs backwards has no lines out of order. */
+  #factsOfSorting(earlierLine: number | undefined): Pick<Arrangement, 'factsOf'> {
+    return earlierLine !== undefined && this.#hasLaterTime ? { factsOf: () => RESORTED } : {};
   }
 
   /** A message is sent again because it was lost. So of equal sends, a later one gets the receipt that follows it. */

@@ -2,7 +2,7 @@
 import { getOrCompute } from '../../base/collections/index.ts';
 import type { Finding } from '../findings.ts';
 import type { RecordOptions } from '../record-options.ts';
-import { suspectedUnit, toMilliseconds, type TimeUnit } from '../time-units.ts';
+import { isInWholeSeconds, suspectedUnit, toMilliseconds, type TimeUnit } from '../time-units.ts';
 import type { MappedField } from './field-map.ts';
 import { foldField } from './fields.ts';
 import { numberOfTime, textAt, textFor, type Column, type Layout, type Row } from './layout.ts';
@@ -19,6 +19,8 @@ export interface TimeField {
   readonly dates: readonly string[];
   /** The formats that fit all those dates, the likeliest first. */
   readonly formats: readonly string[];
+  /** Some of the first times have no fraction of a second. */
+  readonly hasWholeSeconds: boolean;
 }
 
 const HOUR_MS = 3_600_000;
@@ -45,7 +47,13 @@ export function timeFieldOf(rows: readonly Row[], mapped: readonly MappedField[]
   // Wireshark counts seconds.
   const unit = layouts.some(({ names }) => names.includes('No.') || isPacketList(names)) ? 's' : 'ms';
   const distinct = [...new Set(dates)].filter(Boolean);
-  return { name: field.name, unit, dates: distinct, formats: formatsOf(distinct) };
+  return {
+    name: field.name,
+    unit,
+    dates: distinct,
+    formats: formatsOf(distinct),
+    hasWholeSeconds: texts.some(isInWholeSeconds),
+  };
 }
 
 /** Whether a value is a date or a time of day. A MAC address is neither. */

@@ -97,9 +97,9 @@ export function planSpans(original: Contract, trace: PlannedTrace): CheckPlan {
  * rarely record more than the path, so for them a placeholder in a path or label remains the key.
  */
 function joiningOf(contract: Contract, { hasExchanges }: Observations): Joining | undefined {
-  const { key, join, exclusive, standing, messages } = contract;
+  const { key, join, standing, messages } = contract;
   const hasKey = messages.some(({ match }) => capturesOf(match).some((name) => key.includes(name)));
-  if (exclusive === true || standing.length > 0 || (hasKey && !hasExchanges)) return undefined;
+  if (standing.length > 0 || (hasKey && !hasExchanges)) return undefined;
   return { names: join && new Set(join.map((name) => name.toLowerCase())), placeholder: key.at(-1) };
 }
 

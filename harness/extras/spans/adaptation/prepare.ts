@@ -41,7 +41,7 @@ export const newBatch = (plan: CheckPlan, statesMax: number | undefined): Batch 
 
 /** Whether the events of different traces are put into one order. */
 export const isAcrossTraces = ({ shape, contract }: CheckPlan): boolean =>
-  shape === 'flow' || contract.exclusive === true || contract.standing.length > 0;
+  shape === 'flow' || contract.standing.length > 0;
 
 function prepareSpans(batch: Batch, presence: Presence, events: readonly SourcedEvent[]): readonly Draft[] {
   const { contract, shape } = batch.plan;

@@ -1,4 +1,5 @@
 /** Finds the traces that must be checked together, because one instance spans them. */
+import { comparesRuns } from '../../../core/contract/index.ts';
 import { DisjointSets } from '../../../large-traces/indexing/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
 import { draftsByTrace, prepareEvents, assignRuns, summarize, type CheckPlan } from '../adaptation/index.ts';
@@ -22,11 +23,11 @@ export function grouperOf(checker: ContractChecker, facts: Omit<Trace, 'events'>
 
 /** Joins the traces that share a key value. */
 function groupByValues(plan: CheckPlan, router: Router): Grouper {
-  const { key, exclusive, standing } = plan.contract;
+  const { key, standing } = plan.contract;
   const sets = new DisjointSets();
   const firstByValue = new Map<string, number>();
   const relevant: number[] = [];
-  let isSplittable = exclusive !== true && standing.length === 0;
+  let isSplittable = !comparesRuns(plan.contract) && standing.length === 0;
   let count = 0;
   const add = (shaped: ShapedTrace): void => {
     const trace = count++;

@@ -1,11 +1,10 @@
-/** Applies the rules that do not depend on the term, such as statuses, `forbid` and `within`, to a placed run. */
+/** Applies the rules that do not depend on the term, such as statuses, `forbid` and `ordered`, to a placed run. */
 import { messagesIn, type Contract } from '../../../contract/index.ts';
 import type { InstanceVerdict } from '../../../verdict/index.ts';
 import { getOrCompute } from '../../../base/collections/index.ts';
 import { receiptOf, sendOf } from '../../algebra/occurrence.ts';
 import { baseOf, type Machine } from '../../automaton/step.ts';
 import type { MatchedEvent } from '../../matching/matcher.ts';
-import type { RunInterval } from '../exclusive.ts';
 import { byMember, namedCast, type Cast } from '../members/nodes.ts';
 import { trialFacts, type InstanceContext } from '../trace-facts.ts';
 import type { PlacedEvent } from './placed-runs.ts';
@@ -17,7 +16,6 @@ export type PlainMonitor = (context: InstanceContext) => InstanceVerdict[];
 export interface RuleResult {
   readonly cast: Cast;
   readonly verdicts: readonly InstanceVerdict[];
-  readonly intervals: readonly RunInterval[];
 }
 
 /** The plain monitor knows these rules. It gets a term that allows any order, because the search has checked that. */
@@ -33,13 +31,12 @@ export function applyRules(
     : events.filter(({ event }) => event.rules !== undefined || event.messages.length === 0);
   if (concerned.length === 0) return [];
   return byMember(concerned, (one) => castOf(contract, one)).map(({ cast, items }) => {
-    const intervals: RunInterval[] = [];
     const verdicts = monitor({
       machine: getOrCompute(orderless, machine, () => withoutOrder(machine)),
       slice: { key: new Map(), events: items.map(narrowed) },
-      facts: { ...trialFacts(facts), begun: true, complete: false, criticalIntervals: intervals },
+      facts: { ...trialFacts(facts), begun: true, complete: false },
     });
-    return { cast, verdicts, intervals };
+    return { cast, verdicts };
   });
 }
 

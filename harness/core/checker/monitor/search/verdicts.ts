@@ -19,6 +19,7 @@ import { checkOneOfMany } from '../members/one-of-many.ts';
 import { forMembers } from '../members/texts.ts';
 import { arrowsOf } from '../message-lookup.ts';
 import { countByArrow } from '../run-report.ts';
+import { stepOf } from '../../rules/runs.ts';
 import type { InstanceContext } from '../trace-facts.ts';
 import { describeFault } from './faults.ts';
 import type { Obstacle } from './parts/part.ts';
@@ -47,8 +48,6 @@ export function verdictsOf(
   return runs.flatMap((run, at) => {
     const rules = applyRules(context, run.events, monitor);
     const verdict = { ...verdictOf(context, run, rules), run: at + 1 };
-    for (const interval of rules.flatMap(({ intervals }) => intervals))
-      facts.criticalIntervals?.push({ ...interval, verdict });
     return claimEvents(context, run, verdict) ? verdict : [];
   });
 }
@@ -70,10 +69,9 @@ function verdictOf(context: InstanceContext, run: PlacedRun, rules: readonly Rul
       consumed.map(({ message }) => [message, 1]),
     ),
     ...(machine.contract.rules && {
-      steps: consumed.map(({ event, message }) => ({
-        sourced: event.sourced,
-        arrow: Number(machine.contract.messages[message]?.drawn),
-      })),
+      steps: consumed.map(({ event, message }) =>
+        stepOf(facts.unexpanded ?? machine.contract, event, Number(machine.contract.messages[message]?.drawn)),
+      ),
     }),
   };
   const faults = fault === undefined ? checkOneOfMany(machine.contract, consumed) : describeFault(context, run, fault);

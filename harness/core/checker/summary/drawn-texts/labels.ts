@@ -38,7 +38,7 @@ type Rule = (label: Label) => Reading | undefined;
 const RULES: Readonly<Record<Kind, readonly Rule[]>> = {
   note: [bySentence],
   condition: [byContract, bySentence, byUnreadCount, byCount, byGuard, byOtherGuards, byOwnReply],
-  loop: [byContract, byUnreadCount, byFanOut, byGuard, byBounds, byRetry],
+  loop: [byContract, byUnreadCount, byFanOut, byGuard, byBounds, bySentence, byRetry],
 };
 
 /** The conditions and loop labels of a contract. */
@@ -81,8 +81,11 @@ const isAt = (label: Label, place: Pick<FanOut, 'fragment' | 'operand'> | undefi
 
 function bySentence({ contract, drawn, around }: Label): Reading | undefined {
   const rule = contract.rules?.find(({ file, line }) => file === around.file && line === drawn.line);
+  const isExclusive =
+    around.kind === 'critical' &&
+    contract.rules?.some(({ file, kind }) => file === contract.binding && kind === 'one-at-a-time');
   if (rule !== undefined) return checked(describeRule(contract, rule));
-  return around.kind === 'critical' && contract.exclusive ? checked('the binding makes it exclusive') : undefined;
+  return isExclusive === true ? checked('the binding makes it exclusive') : undefined;
 }
 
 function byContract(label: Label): Reading | undefined {

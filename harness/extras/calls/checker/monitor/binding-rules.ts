@@ -25,9 +25,7 @@ export interface ExtraCall {
 /** The rules that need values, times or the order of several runs, none of which a recording of calls has. */
 const UNCHECKED_RULES: readonly (readonly [key: string, isSet: (contract: Contract) => boolean])[] = [
   ['guards', ({ guards = [] }) => guards.some(({ when }) => when !== 'true')],
-  ['within', ({ timings }) => timings !== undefined],
   ['exceptions', ({ exceptions }) => exceptions !== undefined],
-  ['exclusive', ({ exclusive }) => exclusive === true],
   ['ends', ({ ends }) => ends !== undefined],
   ['runs', ({ runs }) => runs !== undefined],
   ['same', ({ placeholders = [] }) => placeholders.some(({ isRequired }) => isRequired === true)],

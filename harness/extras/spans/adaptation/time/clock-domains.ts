@@ -64,17 +64,9 @@ const arrivesBeforeItsSend = ({ event: { point, span }, cause }: Draft): boolean
   span.receiver.host === cause?.event.span.sender.host &&
   span.receiver.tickMs < cause.event.span.sender.tickMs;
 
-const comparesAcrossLifelines = ({
-  order,
-  ordered,
-  bridged,
-  standing,
-  timings,
-  ends,
-  fragments = [],
-}: Contract): boolean =>
+const comparesAcrossLifelines = ({ order, ordered, bridged, standing, ends, fragments = [] }: Contract): boolean =>
   order === 'strict' ||
-  (ordered ?? timings ?? ends) !== undefined ||
+  (ordered ?? ends) !== undefined ||
   bridged.length + standing.length > 0 ||
   fragments.some(({ kind }) => kind === 'critical');
 

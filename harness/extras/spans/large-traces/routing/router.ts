@@ -2,6 +2,7 @@
  * Decides which traces of a batch one contract has to check. The first trace of a shape is always checked with the batch. The
  * second is checked alone, and its result then stands for all later ones.
  */
+import { measuresTime } from '../../../../core/contract/index.ts';
 import type { SourcedEvent } from '../../../../core/trace/index.ts';
 import type { Outcome } from '../../../../core/verdict/index.ts';
 import {
@@ -87,7 +88,7 @@ export class Router {
   route(traces: readonly ShapedTrace[], reusable: readonly Outcome[]): Routed {
     const { plan, statesMax } = this.#context;
     const batch = newBatch(plan, statesMax);
-    const presence = plan.byTrace && plan.contract.timings === undefined ? plan.spans : null;
+    const presence = plan.byTrace && plan.contract.rules === undefined ? plan.spans : null;
     const [repeats, events]: [Repeat[], SourcedEvent[]] = [[], []];
     for (const trace of traces) {
       const key = this.#context.keyOf(trace);
@@ -204,6 +205,6 @@ const listingKeyOf = (key: ShapeKey, { ranks }: Shape): string => `${key} ${Stri
 /** Whether a trace that does not enter the diagram has no effect on the instances of other traces. */
 function mayLeaveOut(plan: CheckPlan, { traceId = '' }: ShapedTrace): boolean {
   // With time limits no trace is left out, because the timestamp of any event may show that a deadline has passed.
-  if (plan.spans === null || plan.contract.timings !== undefined) return false;
+  if (plan.spans === null || plan.contract.rules?.some(measuresTime) === true) return false;
   return plan.joining === undefined ? !isAcrossTraces(plan) : plan.runs?.has(traceId) === false;
 }
