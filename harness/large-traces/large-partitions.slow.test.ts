@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import { readShorthand } from '../testing/index.ts';
 import { byteSourceOf, ndjsonOf, outcomesOf, tryCompile } from '../testing/stream-cases.ts';
 import { check, checkStream } from '../checking/driver/index.ts';
-import { withRemarks, outcomeOfRuns } from '../testing/verdict-remarks.ts';
+import { withRemarks, outcomeWithKinds } from '../testing/verdict-remarks.ts';
 
 const LIMIT = 40;
 const KEY = 'parameters: {job: job}';
@@ -81,9 +81,9 @@ describe('a partition above the limit', () => {
         `B -> A 200 reply=a${at}`,
       ]),
     ],
-  ])('conforms as in memory if %s', async (_name, diagram, binding, lines) => {
+  ])('has the verdict that it has in memory if %s', async (name, diagram, binding, lines) => {
     const { limited, full } = await verdicts(diagram, binding, lines);
-    expect(outcomeOfRuns(limited)).toBe('conforms');
+    expect(outcomeWithKinds(limited)).toBe(name.includes('left over') ? 'inconclusive: stray-event' : 'conforms');
     expect(outcomesOf(limited)).toEqual(outcomesOf(full));
     expect([limited.arrows, withRemarks(limited).unchecked]).toEqual([full.arrows, withRemarks(full).unchecked]);
   });
@@ -153,7 +153,7 @@ describe('a partition above the limit', () => {
       `S -> W 201 reply=${at}`,
     ]);
     const { limited, full } = await verdicts('W->>S: buy;S-)O: create;S-->>W: 201', KEY, lines);
-    expect(outcomeOfRuns(full)).toBe('conforms');
+    expect(outcomeWithKinds(full)).toBe('inconclusive: shared-event');
     expect(['conforms', 'inconclusive']).toContain(limited.outcome);
   });
 });

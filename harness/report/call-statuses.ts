@@ -69,7 +69,7 @@ export function coverageProviso(spec: SpecVerdict): string {
 
 const POLICY_MEANING = {
   binding: 'a binding but no lock, so every test must follow the diagram to its end or to an error',
-  diagram: 'no binding and no lock, so a run may stop early and prose is guessed',
+  diagram: 'no binding and no lock, so an early return or a guessed call blocks a pass',
 } as const;
 
 /** One line for each policy other than the lock. It names its diagrams unless all have the same. */
@@ -79,6 +79,6 @@ export function policyLines(specs: readonly SpecVerdict[]): string[] {
     if (policy === undefined || policy === 'lock') return [];
     const names = own.map(({ spec }) => spec.name);
     const subject = byPolicy.size === 1 ? '' : ` for ${someAndMore(names, NAMES_MAX)}`;
-    return `policy${subject}: ${POLICY_MEANING[policy]}; "check --update-lock" writes a lock`;
+    return `policy${subject}: ${POLICY_MEANING[policy]}; "asdrawn init" writes a lock`;
   });
 }

@@ -8,7 +8,7 @@ import { judgeNaively, readShorthand, type Stanza } from './index.ts';
 import type { Trace } from '../core/trace/index.ts';
 import { remarksOf, type InstanceVerdict, type Outcome, type SpecVerdict } from '../core/verdict/index.ts';
 import { check } from '../checking/driver/index.ts';
-import { outcomeOfRuns } from './verdict-remarks.ts';
+import { outcomeWithKinds } from './verdict-remarks.ts';
 
 /**
  * Begins one of the transcripts in core/checker/testdata/, which specify the checker by example.
@@ -56,7 +56,7 @@ export function beginTranscript(): (stanza: Stanza) => string {
           ...(commonMax === undefined ? {} : { commonMax: Number(commonMax) }),
           ...(messagesMax === undefined ? {} : { messagesMax: Number(messagesMax) }),
         });
-        if (stanza.args.has('oracle')) expect(outcomeOfRuns(verdict)).toBe(naiveOutcome(contract, trace, stanza));
+        if (stanza.args.has('oracle')) expect(outcomeWithKinds(verdict)).toBe(naiveOutcome(contract, trace, stanza));
         return [
           print(verdict),
           ...(stanza.args.has('remarks') ? remarksOf(verdict) : []),

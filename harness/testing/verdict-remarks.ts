@@ -1,5 +1,5 @@
-/** Lets a test read the notes of a verdict, or look past them. */
-import { remarksOf, uncheckedCount, type SpecVerdict } from '../core/verdict/index.ts';
+/** Lets a test read the notes of a verdict. */
+import { blockingNotes, remarksOf, uncheckedCount, type SpecVerdict } from '../core/verdict/index.ts';
 
 /** The verdict with the fields `remarks` and `unchecked`. */
 export const withRemarks = (
@@ -10,6 +10,8 @@ export const withRemarks = (
   unchecked: uncheckedCount(verdict) || undefined,
 });
 
-/** The outcome as it is once the notes that block are settled. */
-export const outcomeOfRuns = ({ outcome, settlement }: SpecVerdict): SpecVerdict['outcome'] =>
-  settlement === undefined ? outcome : 'conforms';
+/** The user's outcome. One that notes block also has their kinds, as in `inconclusive: unread-value`. */
+export function outcomeWithKinds(verdict: SpecVerdict): string {
+  const kinds = new Set(blockingNotes(verdict).map(({ kind }) => kind));
+  return verdict.settlement === undefined ? verdict.outcome : `${verdict.outcome}: ${[...kinds].join(', ')}`;
+}

@@ -102,10 +102,20 @@ const [NEW, JOB, READY] = ['u create Shop/a', 'o create Job/x2 ^a', 'o status Sh
 const document = (second: string): string =>
   `# Order\n\n\`\`\`mermaid\n${diagram('Web-)Shop: order; Shop-)Depot: ship')}\`\`\`\n\n# Refund\n\n\`\`\`sequence\n${second}\n\`\`\`\n`;
 
-/** The grid's kinds and that of the lock need a system and recorded calls, and have their own tests. */
-export const EXAMPLES: Readonly<
-  Record<Exclude<BlockingKind, 'refused-operation' | 'unplayed-scenario' | 'changed-path'>, Example>
-> = {
+const sentTwice = (id: string): string =>
+  ['send', 'send', 'recv'].map((event) => `Web>Shop order kind=${event} orderId=${id}`).join('; ');
+const asked = (...nodes: string[]): string =>
+  [...nodes.map((node) => `Leader>${node} prepare`), 'Leader>Log commit'].join('; ');
+const caused = (...parents: string[]): string =>
+  [
+    ...['1', '2'].map((id) => `${ORDER} kind=async id=o${id} orderId=${id}`),
+    ...parents.map((parent, at) => `${SHIP} kind=async parent=o${parent} orderId=${at + 1}`),
+  ].join('; ');
+
+/** These kinds need a system or recorded calls, and have their own tests. */
+type TestedElsewhere = 'refused-operation' | 'unplayed-scenario' | 'changed-path' | 'early-return' | 'guessed-call';
+
+export const EXAMPLES: Readonly<Record<Exclude<BlockingKind, TestedElsewhere>, Example>> = {
   'undrawn-error': plain('errors', CHARGE, [charged('declined'), charged('409 Conflict')]),
   'unawaited-call': plain('unawaited', 'Web->>Shop: order; Shop->>Db: save; Shop-->>Web: 201', [
     unawaited('save'),
@@ -169,6 +179,19 @@ export const EXAMPLES: Readonly<
     `${ORDER} orderId=1; ${SHIP} orderId=1; ${ORDER} orderId=1; ${SHIP} orderId=1`,
     `${ORDER} orderId=1; ${SHIP} orderId=1; ${ORDER} orderId=2; ${SHIP} orderId=2; ${ORDER} orderId=1; ${SHIP} orderId=1`,
   ]),
+  'repeated-item': plain('accept', 'Web-)Shop: order; loop each item; Shop-)Stock: reserve(itemId); end', [
+    `${ORDER}; Shop>Stock reserve itemId=1; Shop>Stock reserve itemId=1`,
+    `${ORDER}; Shop>Stock reserve itemId=1; Shop>Stock reserve itemId=2; Shop>Stock reserve itemId=1`,
+  ]),
+  'second-send': plain('duplicates', 'Web-)Shop: order(orderId)', [sentTwice('1'), sentTwice('2')]),
+  'crossed-cause': plain('accept', 'Web-)Shop: order(orderId); Shop-)Depot: ship(orderId)', [
+    caused('1', '1'),
+    caused('2', '2'),
+  ]),
+  'undrawn-node': plain('accept', 'Leader-)Node1: prepare; Leader-)Node2: prepare; Leader-)Log: commit', [
+    `${asked('Node1', 'Node2')}; Leader>Node3 prepare`,
+    asked('Node1', 'Node2', 'Node3'),
+  ]),
   'contradicted-label': plain(
     'accept',
     'Web-)Shop: order; Shop-)Stock: DELETE /holds/{id}',
@@ -201,6 +224,15 @@ export const EXAMPLES: Readonly<
     `${NEW}; ${JOB}; ${READY}`,
     `${NEW}; ${JOB}; o get Job/x2; ${READY}`,
   ]),
+  'untied-step': {
+    key: 'accept',
+    source: 'document',
+    file: 'flow.md',
+    diagram: '# Checkout\n\n1. The customer orders.\n2. The shop ships.\n',
+    binding: 'steps:\n  1: [Web -> Shop: order]\n  2: [Shop -> Depot: ship]\n',
+    faulty: events(`${ORDER}; ${SHIP}`),
+    correct: events(`${ORDER}; ${SHIP}`),
+  },
   'unread-reference': {
     key: 'accept',
     file: 'flow.puml',

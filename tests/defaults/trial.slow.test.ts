@@ -7,12 +7,12 @@ import { runIn } from '../../harness/testing/cases.ts';
 /** The exit codes of `good`, `bug1` and `bug2`. README.md beside this file explains each 0 of a bug, and each other code of `good`. */
 const CODES = {
   airline: [0, 3, 3],
-  backup: [0, 1, 0],
+  backup: [0, 1, 3],
   bank: [0, 1, 0],
   charger: [0, 3, 3],
   deploy: [4, 1, 3],
   door: [3, 3, 1],
-  mail: [0, 1, 0],
+  mail: [0, 1, 3],
   payroll: [0, 1, 0],
   pharmacy: [3, 3, 3],
   video: [0, 0, 3],

@@ -30,6 +30,7 @@ export async function mismatchesOf(table: readonly Meaning[], form: Form): Promi
 export const rowsOf = ({ conforms, violates }: Meaning): (Run | FaultyRun)[] => [...conforms, ...violates];
 
 function expectedVerdict(row: Run | FaultyRun, form: FormName): string {
+  if (row.blockedIn === 'all' || row.blockedIn?.includes(form) === true) return 'inconclusive';
   const difference = row.differences?.map((name) => DIFFERENCES[name]).find(({ forms }) => forms.includes(form));
   if (difference !== undefined) return difference.outcome;
   if (!('at' in row)) return 'conforms';

@@ -27,7 +27,7 @@ export const DIFFERENCES: Readonly<Record<DifferenceName, Difference>> = {
   'early stop': {
     forms: ['calls without a lock'],
     situation: 'A test stops before the last arrow, and the diagram has no binding',
-    outcome: 'conforms',
+    outcome: 'inconclusive',
     reason:
       'Tests also take early returns, and only [the lock](lock.md) knows whether this one made more calls before.',
   },
@@ -76,7 +76,7 @@ export const DIFFERENCES: Readonly<Record<DifferenceName, Difference>> = {
   },
   'cached read': {
     forms: ['Kubernetes without a binding'],
-    situation: 'A drawn read is missing',
+    situation: 'A drawn read is missing from some runs',
     outcome: 'conforms',
     reason: 'A component may have the object in its cache, so a read is [optional](../kubernetes/vocabulary.md#runs).',
   },

@@ -10,6 +10,8 @@ export interface Run {
   readonly run: string;
   /** The reasons why some forms give this run another verdict. */
   readonly differences?: readonly DifferenceName[];
+  /** The forms in which the run conforms, but a note blocks the pass. */
+  readonly blockedIn?: readonly FormName[] | 'all';
 }
 
 /** A run with one fault. `at` is the first word of the arrow that the first violation must name. */

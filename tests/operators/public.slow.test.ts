@@ -25,13 +25,13 @@ const countedNotes = ({ notes }: SpecVerdict): string =>
   notes.flatMap((note) => (effectOf(note) === 'informs' ? [] : note.text)).join('\n');
 
 test.each([
-  [TREE, 11, /^the operator also sends "update Namespace" [^"]*"opt"[^"]*$/],
-  [COPIES, 14, /^the operator also sends "update Service" [^"]*"opt"[^"]*$/],
-  [CREATION, 13, /^$/],
-  [DELETION, 9, /^$/],
-])('%s holds, with %i arrows checked', (diagram, checked, notes) => {
+  [TREE, 11, /^the operator also sends "update Namespace" [^"]*"opt"[^"]*$/, ['closed: false']],
+  [COPIES, 14, /^the operator also sends "update Service" [^"]*"opt"[^"]*$/, ['closed: false']],
+  [CREATION, 13, /^$/, undefined],
+  [DELETION, 9, /^$/, undefined],
+])('%s has %i arrows that hold, and passes unless it lacks a write', (diagram, checked, notes, lines) => {
   for (const verdict of ['good-1', 'good-2'].map((log) => check(diagram, log))) {
-    expect(verdict.outcome).toBe('conforms');
+    expect([verdict.outcome, verdict.settlement?.lines]).toEqual([lines ? 'inconclusive' : 'conforms', lines]);
     expect(verdict.arrows.filter(({ status }) => status === 'conforms')).toHaveLength(checked);
     expect(countedNotes(verdict)).toMatch(notes);
   }

@@ -93,15 +93,15 @@ rule('an operator that tests call answers only when it is called', DELETION, [
 const EXTRA = 'o create Service/x3 ^a';
 const RESIZED = 'u update Shop/a spec.size=3';
 rule('a write that no arrow draws is named', FLOW, [
-  ['unsure.*"create Service" \\(x3, audit.log:5\\)', `${ALL}; ${EXTRA}`],
-  ['unsure.*"create services".*refused', `${ALL}; o create Service/a-web 403`],
+  ['blocked.*"create Service" \\(x3, audit.log:5\\)', `${ALL}; ${EXTRA}`],
+  ['blocked.*"create services".*refused', `${ALL}; o create Service/a-web 403`],
   ['blocked.*"delete ConfigMap"', `${ALL}; o delete ConfigMap/x1`],
-  ['unsure.*"update Job"', `${ALL}; o patch Job/x2 spec.v=2`],
-  ['unsure.*"add finalizer to Shop"', `${NEW}; ${ADD}; ${MAP}; ${JOB}; ${READY}`],
-  ['unsure.*"update status of Job"', `${ALL}; o status Job/x2 phase=Done`],
-  ['unsure.*"create ClusterRole"', `${ALL}; o create ClusterRole/admin`],
-  ['unsure.*"create Service"', `${ALL}; u status Job/x2 Complete=True; j create Pod/p ^Job/x2; ${EXTRA}`],
-  ['unsure.*"create Service"', `${ALL}; ${ofB(ALL)}; ${EXTRA}`],
+  ['blocked.*"update Job"', `${ALL}; o patch Job/x2 spec.v=2`],
+  ['blocked.*"add finalizer to Shop"', `${NEW}; ${ADD}; ${MAP}; ${JOB}; ${READY}`],
+  ['blocked.*"update status of Job"', `${ALL}; o status Job/x2 phase=Done`],
+  ['blocked.*"create ClusterRole"', `${ALL}; o create ClusterRole/admin`],
+  ['blocked.*"create Service"', `${ALL}; u status Job/x2 Complete=True; j create Pod/p ^Job/x2; ${EXTRA}`],
+  ['blocked.*"create Service"', `${ALL}; ${ofB(ALL)}; ${EXTRA}`],
   ['violates.*"create Service"', `${NEW}; ${MAP}; ${EXTRA}; ${READY}`],
   ['conforms', `${ALL}; ${EXTRA}`, '{ vocabulary: kubernetes, closed: false }'],
   ['conforms', `${ALL}; o create Event/a.1; o update Lease/a; o create SubjectAccessReview`],
@@ -114,7 +114,7 @@ rule('a write that no arrow draws is named', FLOW, [
   ['conforms', `u create Till.example.com/a-1; ${ALL}; o create Service/z ^Till.example.com/a-1`],
 ]);
 rule('so is an object with another name', 'U: create Shop; O: create migration Job', [
-  ['unsure.*"create Job" \\(a-seed', `${NEW}; o create Job/a-migrate ^a; o create Job/a-seed ^a`],
+  ['blocked.*"create Job" \\(a-seed', `${NEW}; o create Job/a-migrate ^a; o create Job/a-seed ^a`],
 ]);
 
 const TWO = `${NEW}; ${JOB}; o create Job/x3 ^a`;

@@ -48,8 +48,8 @@ test.each(readdirSync(`${TRIAL}/variants`).filter((file) => !UNCHECKED.includes(
   (file) => {
     const log = textOf(`variants/${file}`).includes('kopf') ? 'kopf-ok1' : 'go-guide-ok';
     const { outcome, settlement } = check(`variants/${file}`, log);
-    // One true arrow of t11 is not in the vocabulary.
-    if (file === 't11.mmd') expect(settlement?.lines).toEqual([expect.stringContaining('unread-arrow')]);
+    // One true arrow of t11 is not in the vocabulary, so its request counts as undrawn.
+    if (file === 't11.mmd') expect(settlement?.lines.join()).toMatch(/unread-arrow.*closed: false$/);
     else expect(outcome === 'conforms').toBe(file.startsWith('t'));
   },
 );

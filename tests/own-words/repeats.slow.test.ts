@@ -3,7 +3,7 @@ import { describe, expect, test } from '@jest/globals';
 import { check, compileContract, readDocument, type Contract } from '../../harness/index.ts';
 import { describeTranslation, isReadAsDrawn } from '../../harness/sources/kubernetes/own-words/index.ts';
 import { CONTRACTS, traceOf, UNBOUND } from './verdicts.ts';
-import { outcomeOfRuns } from '../../harness/testing/verdict-remarks.ts';
+import { outcomeWithKinds } from '../../harness/testing/verdict-remarks.ts';
 
 const stored = (from: string, text: string): string[] => [
   `${from}>api ${text}`,
@@ -64,7 +64,9 @@ describe.each([
   ['the ReplicaSet', CONTRACTS[1]!, ofReplica],
   ['the ReplicaSet without a binding', UNBOUND[0]!, ofReplica],
   ['the user', own, ofPod],
-])('in the diagram of %s', (_, contract, traceFor) => {
+])('in the diagram of %s', (name, contract, traceFor) => {
+  // A list stands in for the watch event of that diagram, so no run reaches its arrow.
+  const listed = name.endsWith('without a binding') ? 'inconclusive: unreached-arrow' : 'conforms';
   test.each([
     ['new read bind bound get status run status', 'violates'],
     ['new read bind bound get run unstored', 'violates'],
@@ -76,10 +78,10 @@ describe.each([
     ['new read bind bound get run status bound get status status', 'conforms'],
     ['new read bind bound get run status cut', 'conforms'],
     ['new read bind bound get run refused status', 'conforms'],
-    ['list read bind new read bound get run status', 'conforms'],
-    ['list read new bind poll get run status bound', 'conforms'],
+    ['list read bind new read bound get run status', listed],
+    ['list read new bind poll get run status bound', listed],
   ])('%s %s', (words, outcome) => {
-    expect(outcomeOfRuns(check(contract, traceFor(words), { complete: true }))).toBe(outcome);
+    expect(outcomeWithKinds(check(contract, traceFor(words), { complete: true }))).toBe(outcome);
   });
 });
 

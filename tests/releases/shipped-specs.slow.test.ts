@@ -1,5 +1,14 @@
 // A copy of any release's `specs` passes on today's reference, unchanged or after the changelog's upgrade step.
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  cpSync,
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
@@ -16,6 +25,9 @@ afterAll(() => {
 function copyOf(release: string): string {
   const folder = mkdtempSync(join(scratch, 'specs-'));
   restoreSpecs(release, folder);
+  // The steps up to 0.5.0 have no `drawn`, so they need the changelog's line.
+  const steps = join(folder, 'pod-scheduling/steps.bindings.yaml');
+  if (!readFileSync(steps, 'utf8').includes('drawn:')) appendFileSync(steps, 'accept: { untied-step: all }\n');
   return folder;
 }
 

@@ -13,7 +13,7 @@ import { falseRequestsOf, mutantsOf } from './testing/diagram-mutants.ts';
 import { withSpecsGate } from './testing/gate.ts';
 import { simulateLifecycle } from './testing/lifecycle.ts';
 import { simulate } from './testing/simulation.ts';
-import { outcomeOfRuns } from '../../harness/testing/verdict-remarks.ts';
+import { outcomeWithKinds } from '../../harness/testing/verdict-remarks.ts';
 
 const WATCHES_PODS = 'that component also gets the watch event';
 const IS_SECOND_HOP = 'the API server relays the event, and this is its second hop';
@@ -245,7 +245,7 @@ test('of two overlapping deletions of a pod, only the first must come before its
   const withoutFirst = overlapping.events.filter(
     ({ event: { from, label } }) => !(from === 'ReplicaSetController' && label.startsWith('DELETE')),
   );
-  expect(outcomeOfRuns(check(contract, overlapping))).toBe('conforms');
+  expect(outcomeWithKinds(check(contract, overlapping))).toBe('inconclusive: unreached-arrow');
   const { instances } = check(contract, { ...overlapping, events: withoutFirst });
   expect(instances.flatMap(({ violations }) => violations.map(({ text }) => text))).toContainEqual(
     expect.stringMatching(/"stop the container".*before "delete each Pod"/),

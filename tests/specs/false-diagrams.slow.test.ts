@@ -4,7 +4,7 @@ import { check } from '../../harness/checking/driver/index.ts';
 import { remarksOf, onlyIfSure, type SpecVerdict } from '../../harness/core/verdict/index.ts';
 import { compileContract, readBinding, readDocument, type Contract, type Trace } from '../../harness/index.ts';
 import { simulateLifecycle } from './testing/lifecycle.ts';
-import { withRemarks, outcomeOfRuns } from '../../harness/testing/verdict-remarks.ts';
+import { withRemarks, outcomeWithKinds } from '../../harness/testing/verdict-remarks.ts';
 
 let trace: Trace;
 beforeAll(async () => {
@@ -384,7 +384,12 @@ test.each([
   ['a count that no run has', `${WEB} (replicas=4) | ${RS}: create 9 Pods`, /number of replicas in line 3/],
 ])('%s has conforming runs, but does not pass --sure', (_, arrows, says) => {
   const { outcome, reason, remarks } = withRemarks(sureVerdictOf(arrows));
-  expect(outcomeOfRuns(check(contractOf(arrows), trace))).toBe('conforms');
+  // Only a number that this trace cannot compare, or a branch that it does not take, is left to --sure.
+  expect(outcomeWithKinds(check(contractOf(arrows), trace))).toMatch(
+    /number of|no run takes/.test(says.source)
+      ? /^conforms$/
+      : /^inconclusive: (?:unread-arrow|unread-count|only-first-arrow)$/,
+  );
   expect([outcome, [reason, ...remarks].join('\n')]).toEqual(['inconclusive', expect.stringMatching(says)]);
 });
 

@@ -10,7 +10,7 @@ import { loadSpecs } from '../../harness/cli/specs.ts';
 import { compileContract, readBinding, readDocument, type Contract, type Trace } from '../../harness/index.ts';
 import { simulateLifecycle } from './testing/lifecycle.ts';
 import { simulate } from './testing/simulation.ts';
-import { outcomeOfRuns } from '../../harness/testing/verdict-remarks.ts';
+import { outcomeWithKinds } from '../../harness/testing/verdict-remarks.ts';
 
 let trace: Trace;
 beforeAll(async () => {
@@ -191,10 +191,10 @@ const TRUE: Readonly<Record<string, readonly [arrows: string, ...unchecked: stri
   ],
 };
 
-test.each(Object.entries(TRUE))('a true diagram conforms: %s', (_, [arrows, ...unchecked]) => {
+test.each(Object.entries(TRUE))('a true diagram has no violation: %s', (name, [arrows, ...unchecked]) => {
   const verdict = verdictOf(arrows);
-  expect([outcomeOfRuns(verdict), firstViolated(verdict), uncheckedIn(verdict)]).toEqual([
-    'conforms',
+  expect([outcomeWithKinds(verdict), firstViolated(verdict), uncheckedIn(verdict)]).toEqual([
+    name === 'a failed probe, which no run has' ? 'inconclusive: unreached-arrow' : 'conforms',
     undefined,
     unchecked,
   ]);
@@ -253,7 +253,7 @@ test('a change may overlap one that has reached no pod, but a change of a Deploy
   const creation = 'DeploymentController->>API: create ReplicaSet';
   const drawn = `User->>API: set image\n${change}\n${creation}`;
   const empty = await simulate([{ do: 'create', ...web, replicas: 0 }, rollout, rollout, rollout, settle]);
-  expect(outcomeOfRuns(verdictOf(drawn, empty))).toBe('conforms');
+  expect(outcomeWithKinds(verdictOf(drawn, empty))).toBe('inconclusive: unreached-arrow');
   const restarted = await simulate([...running, { ...rollout, restart: true }, rollout, settle]);
   expect(verdictOf(drawn, restarted).outcome).toBe('conforms');
   const atRest = await simulate([...running, rollout, settle]);

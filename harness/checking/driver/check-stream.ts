@@ -28,6 +28,7 @@ import type { PartitionResult } from '../../core/checker/results/partition-resul
 import { findingsOf, reviewedVerdict } from './check.ts';
 import { prepareTrace, type PreparedTrace } from './prepare-trace.ts';
 import { wholeTraceFor } from './whole-trace.ts';
+import { withWritesOfOthers } from './other-diagrams.ts';
 import { needsOneClock } from './merged-logs.ts';
 import { reviewVerdict } from './review-verdict.ts';
 import { reviewedResult } from './reviewed-result.ts';
@@ -197,7 +198,8 @@ function checkInMemory(
   const trace = { ...summary, events };
   const options = resolve(given, summary);
   const ofSpans = contracts.length > 1 && isOfSpans(trace) ? findingsOfSpans(contracts, trace, options) : [];
-  const all = contracts.map((contract, at) => {
+  const all = contracts.map((own, at) => {
+    const contract = withWritesOfOthers(own, contracts);
     const prepared = prepareTrace(contract, trace, given);
     const findings = ofSpans[at] ?? findingsOf(contract, prepared, options);
     return { contract, prepared, findings, ...reviewedVerdict(contract, prepared, findings, options) };

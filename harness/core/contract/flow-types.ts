@@ -164,6 +164,8 @@ export interface DrawnOperator {
   readonly isShared: boolean;
   /** The writes that it may send anywhere. One without a resource is about any kind. */
   readonly allowed: readonly { readonly resource: string | undefined; readonly effect: string }[];
+  /** The creations and updates that its arrows draw. The other diagrams of a check allow them. */
+  readonly drawn?: DrawnOperator['allowed'];
   /** The binding says that the diagram leaves out writes. */
   readonly allowsUndrawn: boolean;
 }

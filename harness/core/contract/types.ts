@@ -571,4 +571,6 @@ export interface Written {
   readonly fallible: readonly number[];
   /** The loops whose `times` it gives, as indexes into `fragments`. */
   readonly countedLoops: readonly number[];
+  /** The numbered steps that have messages and no `drawn`, as indexes into `drawn`. */
+  readonly untiedSteps?: readonly number[];
 }

@@ -62,12 +62,21 @@ export const BLOCKING = {
     line: { form: 'setting', key: 'runs', value: 'sequential' },
     givesUp: 'one ID may go through the whole diagram again',
   },
+  'repeated-item': { line: ACCEPT, givesUp: 'that loop may handle one item twice' },
+  'second-send': {
+    line: { form: 'setting', key: 'duplicates', value: 'allow' },
+    givesUp: 'a message may be sent again',
+  },
+  'crossed-cause': { line: ACCEPT, givesUp: 'that message may be caused by another run' },
   'contradicted-label': { line: ACCEPT, givesUp: 'that label is not compared with what was sent' },
   'undrawn-write': {
     line: { form: 'setting', key: 'closed', value: 'false' },
     givesUp: 'the operator may send any write that no arrow draws',
   },
+  'undrawn-node': { line: ACCEPT, givesUp: 'the messages of those further nodes are not checked' },
   'changed-path': { line: ACCEPT, givesUp: 'those tests may take a path that the lock does not have' },
+  'early-return': { line: ACCEPT, givesUp: 'those tests may leave out any later call' },
+  'guessed-call': { line: ACCEPT, givesUp: 'a wrong call, or a swallowed error, passes in that place' },
 
   // A part of the diagram was not put to the test, and a bug would look the same.
   'likely-typo': { line: UNTESTED, givesUp: 'that arrow may never occur, and the similar message is not checked' },
@@ -84,6 +93,7 @@ export const BLOCKING = {
   },
   'only-first-arrow': { line: ACCEPT, givesUp: 'a pass shows only that the first arrow occurs', inPart: 'untried' },
   'unread-arrow': { line: ACCEPT, givesUp: 'that arrow may be false' },
+  'untied-step': { line: ACCEPT, givesUp: 'a step may be moved or reworded without a change to its check' },
   'unread-reference': { line: ACCEPT, givesUp: 'the messages of that "ref" are not checked' },
   'unread-value': { line: ACCEPT, givesUp: 'that value or condition is not checked' },
   'unread-count': { line: ACCEPT, givesUp: 'a run with another number of members, answers or objects passes' },

@@ -313,7 +313,7 @@ export interface SpecVerdict {
   /**
    * With recorded calls: what the tests are held to. `lock`: the paths that the lock remembers. `binding`: there is no
    * lock, so every test must follow the diagram to its end or to an error. `diagram`: there is no binding either, so a
-   * run may stop early and prose is guessed.
+   * run that stops early, or a guessed call, blocks a pass.
    */
   readonly policy?: 'lock' | 'binding' | 'diagram';
   readonly counts: {

@@ -1,4 +1,6 @@
-import { ExpressionErrors, foldName, type Contract } from '../../core/contract/index.ts';
+import { itemLoopsOf } from '../../core/checker/review/repeated-items.ts';
+import { isValueMark } from '../../core/checker/matching/value-marks.ts';
+import { type ContractMessage, ExpressionErrors, foldName, type Contract } from '../../core/contract/index.ts';
 import { getOrCompute } from '../../core/base/collections/index.ts';
 import { effectOf, isUndo } from '../../core/operations/index.ts';
 import type { TraceEvent } from '../../core/trace/index.ts';
@@ -174,7 +176,9 @@ export class TraitReader {
   #addValues({ attributes = {} }: TraceEvent, slots: Slot[]): string {
     if (this.#contract.values === undefined) return '';
     const { compared, computed } = checkedMarksOf(this.#contract);
-    const present = compared.filter((mark) => mark in attributes);
+    const present = comparesWholeSends(this.#contract)
+      ? Object.keys(attributes).filter(isValueMark)
+      : compared.filter((mark) => mark in attributes);
     for (const attribute of present) slots.push({ role: 'placeholder', name: '', attribute, value: '' });
     const values = JSON.stringify([present, computed.map((mark) => attributes[mark])]);
     return ` =${getOrCompute(this.#valueNumbers, values, () => this.#valueNumbers.size)}`;
@@ -198,13 +202,20 @@ export class TraitReader {
     if (isHop || candidates.some(({ message }) => message.match.via !== undefined))
       for (const name of this.#links)
         if (attributeOf(event, name) !== undefined) slots.push({ role: 'relay', name, attribute: name, value: '' });
-    if (event.kind === 'call' && candidates.some(({ message }) => message.retry !== undefined)) {
+    if (event.kind === 'call' && candidates.some(({ message }) => isComparedCall(this.#contract, message))) {
       const value = requestKeyOf(event);
       slots.push({ role: 'request', name: '', attribute: null, value });
     }
     return slots;
   }
 }
+
+/** Two iterations of these loops are compared in all their drawn values. */
+const comparesWholeSends = (contract: Contract): boolean =>
+  itemLoopsOf(contract).length + retryLoopsOf(contract).size > 0;
+
+const isComparedCall = (contract: Contract, { index, retry }: ContractMessage): boolean =>
+  retry !== undefined || retryLoopsOf(contract).get(index)?.isCertain === false;
 
 const isClosedTo = ({ closed, closedToWrites }: Contract, event: TraceEvent): boolean =>
   closed || (closedToWrites === true && isUndrawnWrite(event));

@@ -2,11 +2,11 @@ import type { InstanceVerdict, SpecVerdict, StreamedCheck } from '../../../harne
 import { valueOf } from '../diagram.ts';
 import type { Result } from '../types.ts';
 
-/** The outcome of a verdict's runs, and the arrow of its first violation. */
-export function resultOf({ outcome, settlement, instances, arrows }: SpecVerdict): Result {
+/** The outcome of a verdict, and the arrow of its first violation. */
+export function resultOf({ outcome, instances, arrows }: SpecVerdict): Result {
   const [first] = instances.flatMap(({ violations }) => violations);
   return {
-    outcome: settlement === undefined ? outcome : 'conforms',
+    outcome,
     line: arrows.find(({ index }) => index === first?.arrow)?.line,
   };
 }

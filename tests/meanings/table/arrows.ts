@@ -131,7 +131,11 @@ export const ARROWS: readonly Meaning[] = [
       forms: KUBERNETES,
       reason: 'No request of a control plane goes in both directions.',
     },
-    conforms: [{ run: 'reserve sync(sync-back) ship' }, { run: 'reserve(sync-back) sync ship' }],
+    // In code, the arrows below a call back to Shop are inside that call, which here returns without them.
+    conforms: [
+      { run: 'reserve sync(sync-back) ship', blockedIn: ['calls without a lock'] },
+      { run: 'reserve(sync-back) sync ship', blockedIn: ['calls without a lock'] },
+    ],
     violates: [
       { fault: 'missing', run: 'reserve sync ship', at: 'sync', differences: ['early stop'] },
       { fault: 'doubled', run: 'reserve sync(sync-back) sync ship', at: 'sync' },
@@ -220,7 +224,13 @@ export const ARROWS: readonly Meaning[] = [
       Shop->>Depot: ship`,
     conforms: [{ run: 'lookup ship' }],
     violates: [
-      { fault: 'missing', run: 'ship', at: 'lookup', differences: ['cached read'] },
+      {
+        fault: 'missing',
+        run: 'ship',
+        at: 'lookup',
+        differences: ['cached read'],
+        blockedIn: ['Kubernetes without a binding'],
+      },
       { fault: 'doubled', run: 'lookup lookup ship', at: 'lookup', differences: ['further report'] },
       { fault: 'swapped', run: 'ship lookup', at: 'ship' },
     ],

@@ -55,7 +55,8 @@ export const REPLICAS: readonly Meaning[] = [
       { run: 'reserve@1 reserve@2 charge reserve@3' },
       { run: 'reserve@1=lost reserve@2 reserve@3 charge' },
       { run: 'reserve@1 reserve@2=none reserve@3 charge' },
-      { run: 'reserve@1 reserve@2 reserve@3=503 charge' },
+      // No arrow draws the error.
+      { run: 'reserve@1 reserve@2 reserve@3=503 charge', blockedIn: 'all' },
     ],
     violates: [
       { fault: 'missing', run: 'reserve@1 reserve@2=lost reserve@3=none charge', at: 'charge' },

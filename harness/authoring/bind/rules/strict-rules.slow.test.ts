@@ -6,7 +6,7 @@ import { readBinding } from '../../../core/contract/index.ts';
 import { readDocument } from '../../../notations/index.ts';
 import { simulatedSpans } from '../../../testing/index.ts';
 import { firstBinding } from '../index.ts';
-import { outcomeOfRuns } from '../../../testing/verdict-remarks.ts';
+import { outcomeWithKinds } from '../../../testing/verdict-remarks.ts';
 
 const { http, redis, sql, traceOf } = simulatedSpans;
 type Action = ReturnType<typeof sql>;
@@ -16,7 +16,7 @@ const diagramOf = (source: string) =>
 
 function outcomeWith(source: string, binding: string) {
   const contract = compileContract(diagramOf(source), readBinding(binding, 'flow.bindings.yaml').value).value;
-  return (...runs: Action[]) => outcomeOfRuns(check(contract, traceOf(runs)));
+  return (...runs: Action[]) => outcomeWithKinds(check(contract, traceOf(runs)));
 }
 
 function bind(source: string, ...sample: Action[]) {
@@ -106,14 +106,14 @@ describe('rules', () => {
   });
 
   test.each([
-    ['each item', [1, 2, 3], { 'each item': '1+' }],
-    ['each item', [1, 2, 0, 3], undefined],
-    ['each item', [2, 2], undefined],
-    ['while items remain', [1, 2, 3], undefined],
-  ])('the loop "%s" with %j iterations gets %j', (label, counts, loops) => {
+    ['each item', [1, 2, 3], { 'each item': '1+' }, 'violates'],
+    ['each item', [1, 2, 0, 3], undefined, 'inconclusive: empty-loop'],
+    ['each item', [2, 2], undefined, 'inconclusive: empty-loop'],
+    ['while items remain', [1, 2, 3], undefined, 'conforms'],
+  ])('the loop "%s" with %j iterations gets %j', (label, counts, loops, withoutIteration) => {
     const sample = counts.map((count) => order(201, ...Array.from({ length: count }, () => insert)));
     const { yaml, outcome } = bind(`loop ${label}\nShop->>Postgres: Save the order\nend\nShop-->>User: 201`, ...sample);
-    expect([yaml.loops, outcome(order(201))]).toEqual([loops, loops === undefined ? 'conforms' : 'violates']);
+    expect([yaml.loops, outcome(order(201))]).toEqual([loops, withoutIteration]);
   });
 });
 
@@ -200,12 +200,12 @@ describe('undrawn writes', () => {
     expect(bind(FLAT, paid, deleting).text).not.toContain('closed');
   });
 
-  test('are allowed while an arrow is not mapped', () => {
+  test('are not forbidden while an arrow is not mapped', () => {
     const { text, outcome } = bind(
       FLAT.replace('Shop-->>', 'opt last item\nShop->>Postgres: Empty the cart\nend\n$&'),
       paid,
     );
-    expect([text.includes('# closed: writes'), outcome(deleting)]).toEqual([true, 'conforms']);
+    expect([text.includes('# closed: writes'), outcome(deleting)]).toEqual([true, 'inconclusive: unmatched-route']);
   });
 });
 

@@ -1,4 +1,5 @@
 /** A retry loop ends at the first success, so a write that succeeded may not be sent again. */
+import { sendKeyOf } from '../retries/same-call.ts';
 import { mentionsError } from '../../base/words/index.ts';
 import { retriedCalls, type Contract } from '../../contract/index.ts';
 import { effectOf } from '../../operations/index.ts';
@@ -8,10 +9,10 @@ import { handlersOf } from './handled-errors.ts';
 import type { MatchedEvent } from './matcher.ts';
 import { outcomeOf } from './outcome.ts';
 import { perContract } from './per-contract.ts';
-import { NO_RULES } from './rule-match.ts';
+import { NO_RULES, type RuleMatch } from './rule-match.ts';
 import { namesStatusCode, statusOf } from './status.ts';
 
-/** By call: the messages of the retry loop around it. */
+/** By call: the retry loop around it. */
 export const retryLoopsOf = perContract(retriedCalls);
 
 /** Marks each attempt that follows a successful one. `callOf` maps the index of each reply to that of its call. */
@@ -26,14 +27,15 @@ export function markRetriesAfterSuccess(
   const byIndex = new Map(events.map((event) => [event.index, event]));
   const drawnMessages = ({ messages }: MatchedEvent): number[] =>
     messages.filter((one) => contract.messages[one]?.entry === undefined);
-  const excess = new Map<MatchedEvent, number>();
+  const excess = new Map<MatchedEvent, Partial<RuleMatch>>();
   const questions = new Map<number, Question>();
   for (const [index, callIndex] of callOf) {
     const [call, reply] = [byIndex.get(callIndex), trace[index]?.event];
     const [message = -1, ...others] = call === undefined ? [] : drawnMessages(call);
-    const body = loops.get(message);
-    if (call === undefined || reply === undefined || body === undefined || others.length > 0) continue;
+    const loop = loops.get(message);
+    if (call === undefined || reply === undefined || loop === undefined || others.length > 0) continue;
     if (effectOf(call.sourced.event) !== 'write' || !isFinal(contract, reply, byIndex.get(index))) continue;
+    const { body, isCertain } = loop;
     if (!separatesRuns(contract, call.sourced.event, message, body)) continue;
     // Whether a message between two attempts only prepares the next one: it is in the loop, above the call or a
     // self-message, and in no error branch. After any other message, the new attempt may have a reason of its own.
@@ -42,17 +44,28 @@ export function markRetriesAfterSuccess(
       return body.has(one) && (one < message || from === to) && !handlersOf(contract).branches.has(drawn);
     };
     const isSettledBy = (next: MatchedEvent): boolean => {
-      if (drawnMessages(next).join() === String(message)) excess.set(next, message);
+      if (drawnMessages(next).join() === String(message))
+        excess.set(next, rulesOfRepeat(message, isCertain, [call, next]));
       return !drawnMessages(next).every(leadsToAttempt);
     };
     questions.set(index, { call, isSettledBy });
   }
   askAboutFollowUps(contract, events, questions);
   return events.map((event) => {
-    const message = excess.get(event);
-    if (message === undefined) return event;
-    return { ...event, rules: { ...(event.rules ?? NO_RULES), excess: message, followsSuccess: true } };
+    const broken = excess.get(event);
+    return broken === undefined ? event : { ...event, rules: { ...(event.rules ?? NO_RULES), ...broken } };
   });
+}
+
+/** Where a call may have a reason to follow a success, only an equal one is suspect, and it blocks. */
+function rulesOfRepeat(
+  message: number,
+  isCertain: boolean,
+  calls: readonly [MatchedEvent, MatchedEvent],
+): Partial<RuleMatch> {
+  if (isCertain) return { excess: message, followsSuccess: true };
+  const [first, second] = calls.map(({ sourced }) => sendKeyOf(sourced.event));
+  return first === second ? { repeatedWrite: { message, call: message, isCertain } } : {};
 }
 
 /**

@@ -26,6 +26,12 @@ export const isMark = (attribute: string): boolean => attribute.startsWith(PREFI
 /** Whether an attribute is the copy of a drawn field. */
 export const isValueMark = (attribute: string): boolean => attribute.startsWith(VALUE_PREFIX);
 
+/** The drawn fields of an event, with their values. */
+export const drawnFieldsOf = ({ attributes = {} }: TraceEvent): (readonly [field: string, value: Attribute])[] =>
+  Object.entries(attributes)
+    .filter(([name]) => isValueMark(name))
+    .map(([name, value]) => [name.slice(VALUE_PREFIX.length), value]);
+
 /** `names` are those that one value has, separated by spaces. */
 export const isSecretField = (names: string): boolean =>
   names.split(' ').some((name) => isSecretName(name) || isCustomSecretName(name));
@@ -48,10 +54,7 @@ export function withoutMarks(event: TraceEvent): Pick<QuotedEvent, 'traceId' | '
   if (!Object.keys(attributes).some(isMark))
     return { ...(traceId !== undefined && { traceId }), ...(event.attributes && { attributes }) };
   const entries = Object.entries(attributes);
-  const drawn = entries
-    .filter(([name]) => isValueMark(name))
-    .map(([name, value]) => [name.slice(VALUE_PREFIX.length), value] as const)
-    .map(([field, value]) => `${field}=${showValue(field, value)}`);
+  const drawn = drawnFieldsOf(event).map(([field, value]) => `${field}=${showValue(field, value)}`);
   const recorded = traceId === attributes[RUN_MARK] ? attributes[TRACE_MARK] : traceId;
   return {
     ...(recorded !== undefined && { traceId: String(recorded) }),

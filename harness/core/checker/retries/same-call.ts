@@ -1,4 +1,5 @@
 /** Decides whether two calls are the same. */
+import { drawnFieldsOf } from '../matching/value-marks.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import { attributeOf } from '../matching/content.ts';
 import type { RecordedCall } from './recorded-calls.ts';
@@ -11,6 +12,9 @@ export const requestKeyOf = (event: TraceEvent): string =>
 
 /** Equal for two events with the same participants and request. */
 export const callKeyOf = (event: TraceEvent): string => JSON.stringify([event.from, event.to]) + requestKeyOf(event);
+
+/** Equal for two events with the same participants, request and drawn values. */
+export const sendKeyOf = (event: TraceEvent): string => callKeyOf(event) + JSON.stringify(drawnFieldsOf(event));
 
 /** Whether two calls stand for the same arrow, even if a retry chose a new ID. */
 export function isSameCall(one: RecordedCall, other: RecordedCall): boolean {

@@ -9,6 +9,7 @@ import type { FoundRuns, RecordingDoubts } from '../../source.ts';
 import { messageText } from '../summary/arrow-names.ts';
 import type { Findings } from '../summary/findings.ts';
 import { firstRequestOf, hasUnsettledEntry } from '../summary/unsettled.ts';
+import { warnOfRepeatedItems } from './repeated-items.ts';
 import { reportUnawaited } from './report-unawaited.ts';
 import { warnOfDifferentValues, warnOfSwallowedErrors } from './unexplained.ts';
 import { warnOfPlan, warnOfRepeatedWrites, warnOfUncomparedValues } from './warnings.ts';
@@ -57,6 +58,7 @@ export function reviewFindings(found: FoundRuns, findings: Findings): Findings {
   doubts.warn();
   if (findings.inside.length > 0) warnOfPlan(found);
   warnOfRepeatedWrites(found, findings.inside);
+  warnOfRepeatedItems(found, findings.inside);
   warnOfUncomparedValues(found, findings.inside);
   warnOfDifferentValues(found, findings.inside);
   warnOfSwallowedErrors(found, findings);

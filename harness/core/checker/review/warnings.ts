@@ -53,7 +53,8 @@ export function warnOfRepeatedWrites(
     const [write, call] = [rules.repeatedWrite.message, rules.repeatedWrite.call].map((one) =>
       messageText(contract, one),
     );
-    const key = `${write} succeeded in two attempts of ${call}, and may have been repeated for the same item`;
+    const fact = write === call ? 'was sent again after it had succeeded' : `succeeded in two attempts of ${call}`;
+    const key = `${write} ${fact}, and may have been repeated for the same item`;
     warnings.add(
       { key, kind: 'repeated-write', subjects: messageSubjects(contract, rules.repeatedWrite.message) },
       sourced,

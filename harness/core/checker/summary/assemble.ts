@@ -24,7 +24,9 @@ import { withJoiningValue } from './joined-runs.ts';
 import { arrowsForCoverage, withCallStatuses } from './call-statuses.ts';
 import { countedNote } from './counted.ts';
 import { coverageOf } from './coverage.ts';
-import { contradictionNotes, outdatedReason, withDifferences } from './differences.ts';
+import { crossInstanceNotes } from './correlation-warnings.ts';
+import { secondSendNotes } from './second-sends.ts';
+import { contradictionNotes, untiedStepNotes, outdatedReason, withDifferences } from './differences.ts';
 import { doubtOfReplies } from './doubtful-replies.ts';
 import { listUncheckedTexts } from './drawn-texts/texts.ts';
 import { allowForFailedConditions } from './expression-errors.ts';
@@ -153,6 +155,9 @@ export function assemble(
     ...mistypedRuleNotes(findings),
     ...unreadTextNotes(findings, verdict, { isVacuous, isOfCalls }),
     ...repeatedIdNotes(contract, instances),
+    ...secondSendNotes(findings, verdict),
+    ...crossInstanceNotes(findings),
+    ...untiedStepNotes(contract),
     ...(findings.counted ?? []).map(countedNote),
     ...asNotes('advice', clockWarnings(contract, latencies)),
   ]);

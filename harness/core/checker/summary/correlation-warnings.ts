@@ -6,7 +6,7 @@ import { groupBy } from '../../base/collections/index.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import { arrowsText, arrowText, firstOf, NAMED_MAX, timesText, arrowSubjects } from './arrow-names.ts';
 import { countAll, type Findings } from './findings.ts';
-import { asNotes, type Note } from '../../verdict/index.ts';
+import { subjectOf, asNotes, type Note } from '../../verdict/index.ts';
 
 /** Warnings that something was not checked, or was guessed, because events have no instance key. */
 export function correlationWarnings(findings: Findings): readonly Note[] {
@@ -45,17 +45,20 @@ export function inheritedKeyNotes({ contract, inside, tally }: Findings, key: st
   return [`${events} had no "${key}" value of ${self} own: ${arrowsText(contract, arrows)}`];
 }
 
-/** Notes the first event of each arrow that another instance caused. */
-export function crossInstanceNotes({ contract, foreign = [] }: Findings, key: string): readonly string[] {
+/** Notes the first event of each arrow that another instance caused. For a controller, that is normal. */
+export function crossInstanceNotes({ contract, foreign = [] }: Findings): Note[] {
+  const key = contract.key.at(-1) ?? 'traceId';
+  const kind = contract.isOfControlPlane === true ? 'advice' : 'crossed-cause';
   const arrowOf = (event: MatchedEvent): DrawnArrow | undefined =>
     contract.drawn[contract.messages[candidatesOfEvent(event)[0] ?? -1]?.drawn ?? -1];
   const byArrow = groupBy(foreign, ({ event }) => arrowOf(event));
-  return [...byArrow].slice(0, NAMED_MAX).flatMap(([arrow, found]) => {
+  return [...byArrow].flatMap(([arrow, found]): Note[] => {
     const [first] = found;
     if (first === undefined) return [];
     const [place, other] = [first.event, first.cause].map(({ sourced }) => eventPlace(sourced));
     const cause = arrowOf(first.cause);
-    return `${arrowText(contract, arrow)} was caused ${timesText(found.length)} by ${arrowText(contract, cause)} of another "${key}" (${place}, by ${other}); to forbid this, add to the binding: \`inside: ${cause?.text ?? ''}\``;
+    const text = `${arrowText(contract, arrow)} was caused ${timesText(found.length)} by ${arrowText(contract, cause)} of another "${key}" (${place}, by ${other}); to forbid this, add to the binding: \`inside: ${cause?.text ?? ''}\``;
+    return [{ kind, text, subjects: [subjectOf(arrow)] }];
   });
 }
 

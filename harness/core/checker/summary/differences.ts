@@ -5,7 +5,7 @@ import { type ArrowVerdict, subjectOf, type Note } from '../../verdict/index.ts'
 import { fitsLabel, isRelayed } from '../matching/as-drawn.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { statusOf } from '../matching/status.ts';
-import { arrowText } from './arrow-names.ts';
+import { arrowText, firstOf, NAMED_MAX } from './arrow-names.ts';
 import type { Findings } from './findings.ts';
 
 /** Adds `sent` to the arrows whose events differ from them, and `mismatch` where the binding does not account for that. */
@@ -67,6 +67,19 @@ export const contradictionNotes = (contract: Contract, arrows: readonly ArrowVer
       text: `${arrowText(contract, arrow)} was not checked as drawn: its binding matched "${arrow.sent}" instead; correct the label or the binding, or declare the difference with \`erratum\``,
       subjects: [subjectOf(arrow)],
     }));
+
+/** If two steps trade places, entries that have only their numbers go on checking the old order. */
+export function untiedStepNotes(contract: Contract): Note[] {
+  const steps = contract.drawn.filter(({ index }) => contract.written?.untiedSteps?.includes(index));
+  const lines = firstOf(
+    steps.map((step) => placeName(contract, step)),
+    NAMED_MAX,
+  );
+  return steps.slice(0, 1).map(({ text }) => ({
+    kind: 'untied-step',
+    text: `the binding ties a step only by its number (${lines}); give each entry its step's text, as in \`{ drawn: ${JSON.stringify(text)}, show: [MESSAGES] }\``,
+  }));
+}
 
 /** Why the diagram cannot pass if it was edited after its binding was written, or null. */
 export function outdatedReason(contract: Contract): string | null {

@@ -1,4 +1,5 @@
 /** Says which nodes a diagram's participants stood for, and which numbered nodes or counts it did not check. */
+import type { TraceEvent } from '../../trace/index.ts';
 import {
   exampleCandidates,
   examplesEntry,
@@ -77,7 +78,8 @@ export function doubtOfGroups(findings: Findings): Finding | undefined {
 
 /** The notes on the nodes that were assumed, and on the members and counts that were not checked. */
 export const uncheckedMemberNotes = (findings: Findings): Note[] => [
-  ...asNotes('assumed', [...assumedRoleNotes(findings.contract), ...undrawnNodes(findings)]),
+  ...asNotes('assumed', assumedRoleNotes(findings.contract)),
+  ...undrawnNodes(findings),
   ...unknownMembers(findings).flatMap(({ text, isLikely, looped }) =>
     isLikely ? [] : uncounted(text, looped.lifeline.label),
   ),
@@ -152,8 +154,11 @@ function unreadLoops(contract: Contract): Note[] {
   });
 }
 
-/** `Node3` in the trace, beside the participants `Node1` and `Node2`, if it exchanges a message with any participant. */
-function undrawnNodes({ contract, trace }: Findings): string[] {
+/**
+ * `Node3` in the trace, beside the participants `Node1` and `Node2`, if it exchanges a message with any participant. It
+ * blocks if it has a message that is drawn for those.
+ */
+function undrawnNodes({ contract, trace, inside }: Findings): Note[] {
   const assumed = (contract.roles?.found ?? []).map(({ lifeline }) => lifeline);
   const numbered = contract.lifelines
     .filter(({ members }, index) => members === undefined && !assumed.includes(index))
@@ -164,17 +169,20 @@ function undrawnNodes({ contract, trace }: Findings): string[] {
   const others = participantNames(trace.events, ({ from, to }) => isDrawn(from) || isDrawn(to)).filter(
     (name) => !isDrawn(name),
   );
-  return [...new Set(others.flatMap((name) => stemOf(name) ?? []))].flatMap((stem) => {
+  const drawnShapes = new Set(others.length === 0 ? [] : inside.map(({ sourced }) => shapeOf(sourced.event)));
+  const active = participantNames(trace.events, (event) => drawnShapes.has(shapeOf(event)));
+  return [...new Set(others.flatMap((name) => stemOf(name) ?? []))].flatMap((stem): Note[] => {
     const like = [...new Set(numbered.filter((one) => one.stem === stem).map(({ label }) => label))];
-    const names = firstOf(
-      others.filter((name) => stemOf(name) === stem),
-      NAMED_MAX,
-    );
-    return like.length === 0
-      ? []
-      : `the trace also has ${names}, but only ${firstOf(like, NAMED_MAX)} ${like.length === 1 ? 'was' : 'were'} checked; to check any number, ${groupAdvice(contract, like, stem)}`;
+    if (like.length === 0) return [];
+    const names = others.filter((name) => stemOf(name) === stem);
+    const text = `the trace also has ${firstOf(names, NAMED_MAX)}, but only ${firstOf(like, NAMED_MAX)} ${like.length === 1 ? 'was' : 'were'} checked; to check any number, ${groupAdvice(contract, like, stem)}`;
+    return [{ kind: names.some((name) => active.includes(name)) ? 'undrawn-node' : 'assumed', text, subjects: [stem] }];
   });
 }
+
+/** Equal for `prepare(tx=1)` from `Leader` to `Node1`, and `prepare(tx=2)` to `Node3`. */
+const shapeOf = ({ from, to, label }: TraceEvent): string =>
+  [stemOf(from) ?? from, stemOf(to) ?? to, label.replace(/\(.*|\d+/gsu, '')].join('\n');
 
 /** `examples` needs two or more participants with the same arrows. */
 function groupAdvice(contract: Contract, labels: readonly string[], stem: string): string {

@@ -6,11 +6,14 @@ import { TRACE_KEY } from '../slicing/slices.ts';
 const ID_NAME = /(?:Id|ID|_id|^id|\.id)$/u;
 const UUID = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/iu;
 
+/** Whether a field names one thing, by its name or its value. */
+export const isId = (name: string, value: unknown): boolean => ID_NAME.test(name) || UUID.test(String(value));
+
 /** The innermost part of a run's key, if that is an ID. A trace ID may have several runs. */
 function idOf({ key }: InstanceVerdict): string | undefined {
   const [name, value] = Object.entries(key).at(-1) ?? [];
   if (name === undefined || name === TRACE_KEY || /^trace_?id$/iu.test(name)) return undefined;
-  return ID_NAME.test(name) || UUID.test(String(value)) ? `${name}=${value}` : undefined;
+  return isId(name, value) ? `${name}=${value}` : undefined;
 }
 
 /** Whether a run is not the first with its ID. A result lists one such run, however many others it has. */

@@ -15,7 +15,7 @@ import { danglingIdWarnings } from './dangling-ids.ts';
 import type { Findings } from './findings.ts';
 import { isolatedClockWarnings } from './isolated-clocks.ts';
 import { groupNotes, majorityHints } from './members.ts';
-import { correlationWarnings, inheritedKeyNotes, crossInstanceNotes } from './correlation-warnings.ts';
+import { correlationWarnings, inheritedKeyNotes } from './correlation-warnings.ts';
 import { uncheckedStatusWarnings, errorReplyNotes, proseReplyWarnings } from './reply-warnings.ts';
 import { staleEntryWarnings } from './stale-entries.ts';
 
@@ -51,7 +51,7 @@ export function adviceOn(findings: Findings): string[] {
   const key = contract.key.slice(-1);
   return [
     ...(isFromSpans ? [] : [...clockDomainWarnings(findings, isConforming), ...runBoundaryHints(findings)]),
-    ...key.flatMap((name) => [...inheritedKeyNotes(findings, name), ...crossInstanceNotes(findings, name)]),
+    ...key.flatMap((name) => inheritedKeyNotes(findings, name)),
     // Without a begin marker, dangling IDs are normal, so they are reported only next to a failure.
     ...(trace.begun || !isConforming ? danglingIds(findings) : []),
     ...staleEntryWarnings(findings),

@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import { contractOf, resultOf, table, verdictOf, verdictOfLog } from '../../../testing/log-tables.ts';
 import { readTraceText } from '../../trace/index.ts';
 import { check } from '../../../checking/driver/index.ts';
-import { withRemarks, outcomeOfRuns } from '../../../testing/verdict-remarks.ts';
+import { withRemarks, outcomeWithKinds } from '../../../testing/verdict-remarks.ts';
 
 const OPENED = 'A>B OpenRequest user=1; A>B OpenRequest user=2';
 
@@ -18,10 +18,10 @@ table('a name in words', 'A-)B: order (Order ID); B-)C: charge (same Order ID)',
 
 test.each([
   ['violates', 'A>B get; B>A sum amount=5'],
-  ['conforms', 'A>B get; B>A sum amount=5; A>C pay'],
+  ['inconclusive: other-words', 'A>B get; B>A sum amount=5; A>C pay'],
 ])('%s: a reply with a remark stays prose in %s', async (outcome, events) => {
   const verdict = await verdictOf('A->>B: get; B-->>A: the total (amount); opt amount > 1; A-)C: pay; end', events);
-  expect(outcomeOfRuns(verdict)).toBe(outcome);
+  expect(outcomeWithKinds(verdict)).toBe(outcome);
 });
 
 const commitOf = (name: string): string => `A-)B: commit; par; B-)A: done(${name}); and; B-)C: drop(${name}); end`;

@@ -22,6 +22,7 @@ import { surveyOf, type Survey, type ValueTrace } from './survey.ts';
 import { keepsKey, overlapDoubt, rulesWith, withValues } from './value-plan.ts';
 import { carriedIds } from './carried-ids.ts';
 import { settlePlacement } from './unplaced-events.ts';
+import { watchingIds } from './ids-across-traces.ts';
 import { earlierRunsOf } from './earlier-runs.ts';
 import { showDrawn } from '../matching/value-marks.ts';
 import { messageSubjects } from '../summary/arrow-names.ts';
@@ -133,7 +134,7 @@ function readingOf(survey: Survey): ValueReading {
       examples.map((one) => marker.markType(one)),
     ),
     forEach: (take) => {
-      marker.markAll(events, take);
+      marker.markAll(events, watchingIds(survey, warnings, take));
     },
     leftOut: () => ({ warnings: warnings.list, limit }),
   };

@@ -77,27 +77,35 @@ function isErrorBranch({ kind, operands }: DrawnFragment, operand: DrawnOperand)
   return operands.some(({ text }) => rulesIn(readBranchStatus(text)?.rule).some((rule) => !isErrorRule(rule)));
 }
 
-/**
- * The calls that a loop repeats until they succeed, each with the messages of that loop. Nested loops are left out,
- * because a further call may begin the next outer iteration. So are loops with a `break` such as `lock acquired`,
- * which may need more than a success.
- */
-export function retriedCalls({ term, messages, fragments }: Contract): ReadonlyMap<number, ReadonlySet<number>> {
+/** The retry loop directly around a call. */
+export interface RetryLoop {
+  /** Its messages. */
+  readonly body: ReadonlySet<number>;
+  /**
+   * False if a call may have a reason to follow a success: it may begin the next iteration of an outer loop, or a
+   * `break` such as `lock acquired` may need more than a success.
+   */
+  readonly isCertain: boolean;
+}
+
+/** The calls that a loop repeats until they succeed. */
+export function retriedCalls({ term, messages, fragments }: Contract): ReadonlyMap<number, RetryLoop> {
   const loops = nodesOf(term).flatMap((node) =>
     node.kind === 'loop' ? [{ node, body: new Set(messagesIn(node)) }] : [],
   );
   const labelOf = ({ fragment }: { readonly fragment: number | null }): string =>
     fragments?.[fragment ?? -1]?.operands[0]?.text ?? '';
-  const found = new Map<number, ReadonlySet<number>>();
+  const found = new Map<number, RetryLoop>();
   for (const { node, body } of loops) {
     if (!endsAtSuccess(labelOf(node)) || (node.each ?? node.parallel) !== undefined) continue;
-    if (nodesOf(node).some((one) => one.kind === 'break' && !namesOutcome(labelOf(one)))) continue;
+    const hasProseBreak = nodesOf(node).some((one) => one.kind === 'break' && !namesOutcome(labelOf(one)));
     const requests = [...body]
       .flatMap((index) => messages[index] ?? [])
       .filter(({ kind, from, to, oneWay }) => kind !== 'reply' && from !== to && oneWay !== true);
-    for (const { index, from, idempotent } of requests)
-      if (from === requests[0]?.from && idempotent !== true && loops.filter((one) => one.body.has(index)).length === 1)
-        found.set(index, body);
+    for (const { index } of requests.filter(({ from, idempotent }) => from === requests[0]?.from && !idempotent)) {
+      const around = loops.filter((one) => one.body.has(index));
+      if (around.at(-1)?.node === node) found.set(index, { body, isCertain: around.length === 1 && !hasProseBreak });
+    }
   }
   return found;
 }

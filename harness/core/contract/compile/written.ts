@@ -19,7 +19,8 @@ export function acceptedBy(...contents: readonly Pick<BindingContent, 'accept'>[
 }
 
 /** `binding` is the chosen one, even if it only accepts findings. */
-export function writtenIn({ content, plans, choices, diagram }: Sources, binding: Binding | null): Written {
+export function writtenIn({ content, plans, choices, diagram, steps }: Sources, binding: Binding | null): Written {
+  const untied = steps.filter(({ arrows, writtenFor }) => arrows.length > 0 && writtenFor === undefined);
   const keys = Object.entries<unknown>({ ...binding?.content, ...content });
   return {
     ...(binding === null ? { diagram: (diagram.scenario?.whole ?? diagram).name } : { file: binding.file }),
@@ -31,5 +32,6 @@ export function writtenIn({ content, plans, choices, diagram }: Sources, binding
       arrow.mayBeLost || bound?.details.mayFail !== undefined ? arrow.drawn : [],
     ),
     countedLoops: [...choices.countedLoops],
+    ...(untied.length > 0 && { untiedSteps: untied.map(({ drawn }) => drawn) }),
   };
 }

@@ -7,11 +7,11 @@ import { firstBinding } from '../../../authoring/bind/index.ts';
 import { emptyOutlines, readCalls, sourceFactsOf, unitsIn } from '../testing/call-shorthand.ts';
 import { datadriven } from '../../../testing/index.ts';
 import { updateDiagram } from '../../../authoring/update/index.ts';
-import type { SpecVerdict } from '../../../core/verdict/index.ts';
+import { conclude, type SpecVerdict } from '../../../core/verdict/index.ts';
 import { withCheckedArrows, checkCalls } from '../../../checking/driver/index.ts';
 import { migrateEntry } from '../lock-entries/index.ts';
 import { wantedCalls } from './resolve/wanted.ts';
-import { withRemarks } from '../../../testing/verdict-remarks.ts';
+import { outcomeWithKinds, withRemarks } from '../../../testing/verdict-remarks.ts';
 
 /**
  * Runs the transcripts in testdata/, which specify by example how recorded calls are checked.
@@ -122,7 +122,7 @@ datadriven(join(import.meta.dirname, 'testdata'), () => {
     entries = entries.map((entry) => asVersion(args.get('version'), entry));
     return verdicts
       .flatMap((verdict, at) => [
-        print(verdict, args.has('arrows')),
+        print(conclude(verdict, contracts[at]!, {}), args.has('arrows')),
         ...(args.has('stages')
           ? verdict.stages!.flatMap(({ name, lines }) => lines.map((line) => `${name}: ${line}`))
           : []),
@@ -155,10 +155,11 @@ const printEntry = ({ paths, undrawn, conditions = [] }: LockEntry): string[] =>
 ];
 
 function print(verdict: SpecVerdict, listsArrows: boolean): string {
-  const { outcome, reason, arrows, instances, remarks, unchecked } = withRemarks(verdict);
+  const { reason, settlement, arrows, instances, remarks, unchecked } = withRemarks(verdict);
+  const cause = reason === undefined || settlement !== undefined ? '' : `: ${reason}`;
   const checked = arrows.filter(({ events }) => events > 0).length;
   return [
-    `${outcome}${reason === undefined ? '' : `: ${reason}`} (${checked} of ${arrows.length} checked${unchecked ? `, ${unchecked} unsure` : ''})`,
+    `${outcomeWithKinds(verdict)}${cause} (${checked} of ${arrows.length} checked${unchecked ? `, ${unchecked} unsure` : ''})`,
     ...instances.flatMap(({ key, outcome: own, violations, reason: why, codeSites = [] }) =>
       own === 'conforms'
         ? []

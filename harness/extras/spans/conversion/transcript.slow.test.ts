@@ -10,7 +10,7 @@ import { sourceOfTrace, type Trace } from '../../../core/trace/index.ts';
 import type { SpecVerdict } from '../../../core/verdict/index.ts';
 import { createResource, type Span, type SpanKind } from '../../../sources/span-files/span.ts';
 import { spansToEvents } from '../../../sources/span-files/index.ts';
-import { withRemarks, outcomeOfRuns } from '../../../testing/verdict-remarks.ts';
+import { withRemarks } from '../../../testing/verdict-remarks.ts';
 
 const checked: [Contract, Trace, SpecVerdict][] = [];
 
@@ -56,7 +56,7 @@ datadriven(join(import.meta.dirname, 'testdata'), () => {
     const trace = { events, begun: true, ended: true, losses };
     const verdict = check(contract.value, trace);
     checked.push([contract.value, trace, verdict]);
-    if (!args.has(outcomeOfRuns(verdict))) throw new Error(`unexpected outcome: ${print(verdict)}`);
+    if (!args.has(verdict.outcome)) throw new Error(`unexpected outcome: ${print(verdict)}`);
     return print(verdict);
   };
 });

@@ -20,18 +20,27 @@ export interface Arrows {
 export function operatorOf(casts: Casts, { all, checked }: Arrows): Omit<DrawnOperator, 'allowsUndrawn'> {
   const own = [...casts].filter(([party]) => mayBeOperator(party));
   const isChecked = ({ arrow }: ReadArrow): boolean => checked.some((one) => one.arrow === arrow);
-  const allowed = all
-    .filter(({ from }) => mayBeOperator(from))
+  const sent = all.filter(({ from }) => mayBeOperator(from));
+  const allowed = sent
     .flatMap((one) => writesOf(one).filter(({ verb }) => verb === 'status' || !isChecked(one)))
-    .flatMap((request) => effectsOf(request).map((effect) => ({ resource: request.kind?.resource, effect })));
+    .flatMap(writesFor);
+  // A deletion that one flow draws may still undo what another draws.
+  const drawn = sent
+    .flatMap(writesOf)
+    .flatMap(writesFor)
+    .filter(({ resource, effect }) => resource !== undefined && effect !== 'delete');
   const isWriting = (party: Party): boolean => checked.some((one) => one.from === party && writesOf(one).length > 0);
   return {
     isDrawn: own.some(([party, { callers }]) => isWriting(party) && !callers.some(isComponent)),
     callers: own.flatMap(([, { callers }]) => callers.filter((one) => !isComponent(one)).map(({ name }) => name)),
     isShared: own.some(([party, cast]) => isShared(party, cast, all)),
     allowed,
+    drawn,
   };
 }
+
+const writesFor = (request: ReturnType<typeof writesOf>[number]): DrawnOperator['allowed'] =>
+  effectsOf(request).map((effect) => ({ resource: request.kind?.resource, effect }));
 
 /** Whether the participant's callers also create all objects that the runs are about. */
 function isShared(party: Party, { callers }: Cast, all: readonly ReadArrow[]): boolean {

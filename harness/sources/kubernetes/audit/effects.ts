@@ -11,6 +11,7 @@ import type { Snapshot } from './snapshots.ts';
  * - `spec`, with each changed field as in `spec.replicas`, and `up` or `down` if it is a number
  * - each state that the object has entered, as in `phase=ready`
  * - `bookkeeping` alone, if only a framework's record of its progress has changed
+ * - `same`, if it has a new version with the `spec` and the metadata of the last one
  * - `unchanged`, or `failed`, with `needless` if the object was already created or deleted
  */
 export const EFFECTS = 'k8s.request.effects';
@@ -57,8 +58,8 @@ export function addEffects(requests: readonly DraftRequest[]): void {
 }
 
 function nextVersion(before: Version, after: Snapshot, states: readonly string[]): Version {
-  const { version, finalizers, spec = before.spec, scale } = after;
-  if (scale === undefined) return { version, finalizers, spec, states };
+  const { version, finalizers, metadata, spec = before.spec, scale } = after;
+  if (scale === undefined) return { version, finalizers, metadata, spec, states };
   return { ...before, version, spec: spec && { ...spec, replicas: scale } };
 }
 
@@ -95,8 +96,14 @@ function changesBetween(before: Version, after: Version): readonly string[] {
   if (hasMore(before, after)) changes.push('remove-finalizer');
   // A custom resource may have no status subresource.
   if (entered.length > 0 && before !== UNKNOWN) changes.push('status');
-  const isSameVersion = after.version !== undefined && after.version === before.version;
-  return isSameVersion && changes.length === 0 ? ['unchanged'] : changes;
+  return changes.length > 0 ? changes : samenessOf(before, after);
+}
+
+/** The content of an object without a `spec`, such as a Secret, is not compared. */
+function samenessOf(before: Version, after: Version): readonly string[] {
+  if (after.version !== undefined && after.version === before.version) return ['unchanged'];
+  const isKnown = [before.spec, before.metadata].every((part) => part !== undefined);
+  return isKnown && before.metadata === after.metadata ? ['same'] : [];
 }
 
 function specChanges(before: Snapshot['spec'], after: Snapshot['spec']): readonly string[] {

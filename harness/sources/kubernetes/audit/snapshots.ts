@@ -7,6 +7,8 @@ export interface Snapshot {
   readonly finalizers: readonly unknown[];
   /** By field of `spec`: its number, or else a checksum of its value. */
   readonly spec: Readonly<Record<string, number | string>> | undefined;
+  /** A checksum of its labels, annotations and owners. */
+  readonly metadata?: number | string | undefined;
   /** Set if the response shows only the number of replicas. */
   readonly scale?: number;
 }
@@ -23,6 +25,7 @@ export function snapshotOf(object: unknown, subresource: string | undefined): Sn
     // A Scale omits a count of 0.
     ...(subresource === 'scale' && { scale: numberAt(object, 'spec', 'replicas') ?? 0 }),
     finalizers: listAt(object, 'metadata', 'finalizers'),
+    metadata: summarize(['labels', 'annotations', 'ownerReferences'].map((name) => valueAt(object, 'metadata', name))),
     spec: spec.length === 0 ? undefined : Object.fromEntries(spec.map(([name, value]) => [name, summarize(value)])),
   };
 }

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
 import { check, compileContract, readBinding, readDocument, readTraceText, type SpecVerdict } from '../../../index.ts';
 import { onlyIfSure } from '../../../core/verdict/index.ts';
-import { withRemarks, outcomeOfRuns } from '../../../testing/verdict-remarks.ts';
+import { withRemarks, outcomeWithKinds } from '../../../testing/verdict-remarks.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 const phase = (name: string) => ({ 'k8s.pod.phase': name });
@@ -80,11 +80,11 @@ test.each([
   // Another container is no repetition.
   [POD, 'create bind start sidecar running', 'conforms'],
   // A deletion that interrupts a run excuses the rest, but not the order of what did happen.
-  [POD, 'create bind delete', 'conforms'],
+  [POD, 'create bind delete', 'inconclusive: unreached-arrow'],
   [POD, 'create bind', 'violates'],
   ['create, bind, start, pull, running', 'create bind pull start delete', 'violates'],
   // A read may be absent, but not misplaced.
-  ['create, get, bind', 'create bind', 'conforms'],
+  ['create, get, bind', 'create bind', 'inconclusive: unreached-arrow'],
   ['create, bind, get', 'create get bind', 'violates'],
   ['create, bind, opt cold cache, get, end', 'create get bind', 'violates'],
   // A phase is reported for the first time at its arrow.
@@ -113,7 +113,7 @@ test.each([
   // No word in a label makes an arrow optional.
   ['create, Kubelet->>Runtime: pull image if needed, start', LIFE, 'violates'],
 ])('the diagram "%s" with the events "%s" %s', (lines, events, outcome) => {
-  expect(outcomeOfRuns(verdictOf(lines, events))).toBe(outcome);
+  expect(outcomeWithKinds(verdictOf(lines, events))).toBe(outcome);
 });
 
 describe('--sure', () => {
@@ -150,12 +150,12 @@ test('"never seen" is said only of an arrow whose events the trace lacks', () =>
 });
 
 test.each([
-  ['failed delete mark', 'conforms'],
-  ['failed stop', 'conforms'],
+  ['failed delete mark', 'inconclusive: likely-typo, unmatched-route'],
+  ['failed stop', 'inconclusive: unmatched-route'],
   ['delete mark failed', 'violates'],
 ])('with the binding of the shipped deletion, a pod with the events "%s" %s', (events, outcome) => {
   const read = (name: string) => readFileSync(`tests/spec-copies/pod-deletion/${name}`, 'utf8');
   const bindings = readBinding(read('diagram.bindings.yaml'), 'diagram.bindings.yaml').value;
   const { value } = compileContract(readDocument(read('diagram.mmd'), 'diagram.mmd').value[0]!, bindings);
-  expect(outcomeOfRuns(check(value, traceOf(`${LIFE} ${events}`)))).toBe(outcome);
+  expect(outcomeWithKinds(check(value, traceOf(`${LIFE} ${events}`)))).toBe(outcome);
 });

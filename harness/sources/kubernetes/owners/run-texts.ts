@@ -36,8 +36,8 @@ export function textsOf(found: Found): (run: OwnerRun) => Texts {
     flow,
   );
   const writes = listWrites([...undrawn.values()].flat(), events);
-  // A further object or update adds to the diagram, but a deletion may undo what it draws.
-  const kind = [...undrawn.values()].flat().some((one) => did(one, 'delete')) ? 'undrawn-write' : 'assumed';
+  const changesNothing = (one: ObjectRequest): boolean => did(one, 'same') && did(one, 'update');
+  const kind = [...undrawn.values()].flat().every(changesNothing) ? 'assumed' : 'undrawn-write';
   const note = `the operator also sends ${writes}, which no arrow draws; if that is no bug, draw it, in an "opt" if only some runs have it`;
   const ofAll =
     flow.operator?.allowsUndrawn === true

@@ -1,13 +1,16 @@
 /** Words the notes of a verdict on recorded calls. */
+import { partsOfName } from '../../../../core/base/words/index.ts';
 import { groupsOf } from '../../../../core/base/collections/index.ts';
 import { lockedName, titleOfTest } from '../../lock-entries/index.ts';
-import { NEEDS_REVIEW, type LockEntry } from '../../../../core/contract/index.ts';
+import { NEEDS_REVIEW, type Contract, type LockEntry } from '../../../../core/contract/index.ts';
 import {
   asNotes,
   unsettledArrows,
   type ArrowVerdict,
   type NewStep,
   type Note,
+  type NoteKind,
+  subjectOf,
 } from '../../../../core/verdict/index.ts';
 import { swallowedText } from '../lock/doubts.ts';
 import { policyOf } from '../policy.ts';
@@ -20,7 +23,7 @@ const UNRECORDED =
   'not checked, because no recorded call fits; if the receiver is a file, class or library, name it under "participants" in the binding';
 const OTHER_CALLER = 'took an undrawn path in a layer that undrawn code had called';
 const NO_LOCK =
-  'stopped early, and without a lock it is not known whether they always did ("check --update-lock" writes one)';
+  'returned without a required call, and without a lock it is not known whether they always did ("asdrawn init" writes one)';
 const STOPPED = 'stopped with an error that the diagram does not draw';
 const NEW_ARROWS = 'not in the lock yet, so a dropped call may go unnoticed ("check --update-lock" adds it)';
 const NOT_LOCKED = 'not in the lock yet, so an early return would go unnoticed ("check --update-lock" adds them)';
@@ -35,7 +38,7 @@ export function notesOf(suite: Suite, conforms: boolean): Note[] {
   const unsettled = unsettledArrows(suite);
   const testsOf = (kind: 'other-caller' | 'stopped'): string[] => facts.of(kind).map(({ test }) => test);
   const stopped = comparison.otherPaths
-    .filter(({ violation }) => violation !== undefined)
+    .filter(({ violation }) => violation !== undefined && name !== 'lock')
     .map(({ test }) => titleOfTest(test));
   const rebound = unsettled.filter(({ index }) => facts.has('rebound', index));
   const unrecorded = arrows.filter(
@@ -53,12 +56,9 @@ export function notesOf(suite: Suite, conforms: boolean): Note[] {
       rebound.map((arrow) => `${linesOf([arrow])} ${arrow.reason}`),
     ),
     ...asNotes('assumed', aboutTests(OTHER_CALLER, testsOf('other-caller')), background),
-    ...asNotes('assumed', aboutTests(NO_LOCK, name === 'lock' ? [] : stopped)),
-    // Without a lock, nothing has changed.
-    ...asNotes(locked === undefined ? 'assumed' : 'changed-path', aboutDoubts(suite, conforms), {
-      subjects: doubtedTests(suite),
-    }),
-    ...asNotes('assumed', aboutGuesses(suite)),
+    ...asNotes('early-return', aboutTests(NO_LOCK, stopped), { subjects: stopped }),
+    ...asNotes(kindOfDoubts(contract), aboutDoubts(suite, conforms), { subjects: doubtedTests(suite) }),
+    ...aboutGuesses(suite),
     ...asNotes(
       'unrecorded',
       aboutLines(unrecorded, (lines) => `${lines}: ${UNRECORDED}`),
@@ -72,6 +72,13 @@ export function notesOf(suite: Suite, conforms: boolean): Note[] {
       background,
     ),
   ];
+}
+
+/** The first lock accepts what the tests do. */
+function kindOfDoubts(contract: Contract): NoteKind {
+  const { name, locked } = policyOf(contract);
+  if (name !== 'lock') return 'guessed-call';
+  return locked === undefined ? 'assumed' : 'changed-path';
 }
 
 function aboutPartialRun({ arrows, comparison: { tests } }: Suite): string[] {
@@ -124,18 +131,24 @@ function aboutTests(text: string, names: readonly string[]): string[] {
   return tests.length === 0 ? [] : [`${text}: ${listed.join(', ')}${more}`];
 }
 
-/** Names the functions that prose was matched to, since any call between the two participants fits it. */
-function aboutGuesses({ facts, arrows }: Suite): string[] {
+/** Any call between two participants fits prose. That is a guess, unless the label has the function's own words. */
+function aboutGuesses({ facts, arrows }: Suite): Note[] {
   const namesOf = ({ index }: ArrowVerdict): string[] => facts.of('by-ends', index).map(({ name }) => name);
-  const guessed = arrows.filter((arrow) => namesOf(arrow).length > 0);
-  const guesses = guessed
-    .map((arrow) => `line ${arrow.line} to ${namesOf(arrow).slice(0, LISTED_MAX).join(' or ')}`)
-    .join(', ');
-  return aboutLines(
-    guessed,
-    () =>
-      `matched only by their participants: ${guesses}; to be sure, name each function under "messages" in the binding`,
-  );
+  const kindOf = (arrow: ArrowVerdict): NoteKind =>
+    namesOf(arrow).every((name) => isNamedBy(arrow.text, name)) ? 'assumed' : 'guessed-call';
+  const matched = arrows.filter((arrow) => namesOf(arrow).length > 0);
+  return groupsOf(matched, kindOf).map((own) => {
+    const guesses = own.map((arrow) => `line ${arrow.line} to ${namesOf(arrow).slice(0, LISTED_MAX).join(' or ')}`);
+    const text = `matched only by their participants: ${guesses.join(', ')}; to be sure, run "asdrawn init", or name each function under "messages" in the binding`;
+    return { kind: kindOf(own[0]), text, subjects: own.map(subjectOf) };
+  });
+}
+
+/** `Archives the account` names `archive` and `archiveAccount`, but neither `account` nor `archiveAll`. */
+function isNamedBy(label: string, name: string): boolean {
+  const stemsOf = (text: string): string[] => partsOfName(text).map((word) => word.replace(/(?<=...)e?s?$/u, ''));
+  const [words, own] = [stemsOf(label), stemsOf(name)];
+  return own[0] === words[0] && own.every((word) => words.includes(word));
 }
 
 const newStepText = ({ event: { from, to }, text, location }: NewStep): string =>

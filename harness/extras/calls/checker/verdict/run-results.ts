@@ -198,7 +198,11 @@ export class RunResults {
     if (this.#resolution.policy.allowsOtherPaths || kind !== 'follows') return;
     const advice = 'if the branch handles it, add "error" to its label';
     for (const guess of guessedHandlers)
-      addNote(this.builder, { kind: 'assumed', text: `${swallowedText(guess)}; ${advice}` });
+      addNote(this.builder, {
+        kind: 'guessed-call',
+        text: `${swallowedText(guess)}; ${advice}`,
+        subjects: [guess.branch],
+      });
   }
 
   #addLimitNote({ run }: CheckedRun): void {

@@ -1,0 +1,52 @@
+/** Trace IDs separate the runs, but a drawn ID still names one thing. So a second trace with it may be a double charge. */
+import type { Definition, ValueRules } from '../../contract/index.ts';
+import type { SourcedEvent } from '../../trace/index.ts';
+import { nameMessage } from '../monitor/members/texts.ts';
+import type { Warnings } from '../summary/counted.ts';
+import { isId } from '../summary/repeated-ids.ts';
+import type { Take } from './marked-events.ts';
+import { keyDefinitions } from './run-clues.ts';
+import type { Survey } from './survey.ts';
+import { keepsKey } from './value-plan.ts';
+import { MESSAGES_MARK, valueMark } from '../matching/value-marks.ts';
+
+/** In `book(flightId)`, followed by `reserve(bookingId)` and `issue(bookingId)`, many runs may have one flight. */
+function namesRun(keys: readonly Definition[], { constraints }: ValueRules): boolean {
+  const carried = constraints
+    .flatMap(({ sources }) => sources.flat())
+    .filter(({ field, isOfRun }) => isOfRun && isId(field, undefined));
+  return keys.some(({ name }) => carried.length === 0 || carried.some((one) => one.name === name));
+}
+
+/** Passes on each marked event, and warns if it starts a run with the IDs that one in another trace started with. */
+export function watchingIds({ drawn, rules, reader, hasTraceIds }: Survey, warnings: Warnings, take: Take): Take {
+  const keys = keyDefinitions(drawn, rules);
+  const isDeclared = keepsKey(drawn, rules) || drawn.written?.settings['runs'] !== undefined;
+  if (!hasTraceIds || isDeclared || !namesRun(keys, rules)) return take;
+  const { fields } = reader;
+  const marked = keys.map(({ message, field }) => ({
+    message,
+    field,
+    mark: valueMark(fields.names[fields.numberOf(field)] ?? field),
+  }));
+  const traceOf = new Map<string, string | undefined>();
+  const watch = (sourced: SourcedEvent): void => {
+    const { attributes = {}, traceId } = sourced.event;
+    const own = marked.filter(
+      ({ message, mark }) => mark in attributes && String(attributes[MESSAGES_MARK]).includes(`,${message},`),
+    );
+    const id = own.find(({ field, mark }) => isId(field, attributes[mark]));
+    if (id === undefined) return;
+    const key = JSON.stringify([id.message, ...own.map(({ mark }) => attributes[mark])]);
+    if (!traceOf.has(key)) traceOf.set(key, traceId);
+    else if (traceOf.get(key) !== traceId)
+      warnings.add(
+        { kind: 'repeated-id', key: `${nameMessage(drawn, id.message)} has the ${id.field} of a run in another trace` },
+        sourced,
+      );
+  };
+  return (sourced) => {
+    watch(sourced);
+    take(sourced);
+  };
+}
