@@ -7,6 +7,7 @@ export type {
   RunGrid,
   RunResult,
   ScenarioView,
+  SlowLink,
   SourceExcerpt,
   SourcePlace,
   SourceReader,

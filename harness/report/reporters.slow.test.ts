@@ -1093,7 +1093,7 @@ describe('html', () => {
         { event, arrow: 3, violating: true },
       ];
       const instances = [instance('p', { outcome: 'violates', violations, timeline })];
-      return render('html', inputOf([spec({ ...RED, instances })])).includes('still in flight');
+      return render('html', inputOf([spec({ ...RED, instances })])).includes('arrived too late');
     };
     expect([isMarked(9), isMarked(2)]).toEqual([true, false]);
   });

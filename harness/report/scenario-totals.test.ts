@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { judgeRun, withFinding, type SpecVerdict } from '../core/verdict/index.ts';
 import { checked, rendered } from '../testing/plain-report.ts';
-import { withScenarioCounts } from './scenario-totals.ts';
+import { scenariosText, withScenarioCounts } from './scenario-totals.ts';
 import type { ReportInput, RunResult } from './types.ts';
 
 const ARROWS = ['A-)B: ship', 'B-)C: load', 'C-)A: done'];
@@ -66,6 +66,21 @@ test('an undecided scenario is not counted as a failure, also beside one', () =>
     notReached: 0,
   });
   expect(rendered('html', input).match(/class="run warn" data-square/g)).toHaveLength(2);
+});
+
+test('a red square of a diagram that conforms is put down to an invariant', () => {
+  const broken = withScenarioCounts(good, { rows: [{ cells: [{ result: 'fails' }, { result: 'holds' }] }] });
+  expect(scenariosText([broken])).toBe('2 scenarios: 1 fails (only on an invariant), 1 holds');
+  expect(scenariosText([broken, MIXED.run.specs[0]!])).toContain(
+    '7 scenarios: 4 fail (1 only on an invariant), 2 hold',
+  );
+});
+
+test('the index says so if the timings of a diagram were not varied', () => {
+  expect(rendered('html', MIXED).match(/(?<=class="timings">)[^<]*/g)).toEqual([
+    'timings not varied',
+    'timings not varied',
+  ]);
 });
 
 test('every arrow counts all scenarios, also one that only another scenario violates', () => {

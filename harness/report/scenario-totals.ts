@@ -1,7 +1,7 @@
 /** Counts the squares of a grid, in the words that every report uses. */
 import { counted } from '../core/base/text/index.ts';
 import type { RunVerdict, SpecVerdict } from '../core/verdict/index.ts';
-import type { RunGrid, RunResult } from './types.ts';
+import type { GridCell, RunGrid, RunResult } from './types.ts';
 
 type ScenarioCounts = Required<NonNullable<SpecVerdict['scenarios']>>;
 
@@ -46,14 +46,29 @@ export function scenarioCounts(specs: readonly SpecVerdict[]): ScenarioCounts & 
 export function scenariosText(specs: readonly SpecVerdict[]): string {
   const { total, holds, fails, inconclusive, notReached, notPlayed } = scenarioCounts(specs);
   if (total === 0) return '0 scenarios';
+  // A square of a diagram that does not violate is red only because its scenario broke an invariant.
+  const broken = scenarioCounts(specs.filter(({ outcome }) => outcome !== 'violates')).fails;
+  const share = broken === fails ? '' : `${broken} `;
   const parts = [
-    counted(fails, 'fails', 'fail'),
+    counted(fails, 'fails', 'fail') + (broken === 0 ? '' : ` (${share}only on an invariant)`),
     `${inconclusive} inconclusive`,
     counted(holds, 'holds', 'hold'),
     `${notReached} not reached`,
   ].filter((part) => !part.startsWith('0 '));
   const rest = notPlayed === 0 ? '' : `; ${notPlayed} more not played`;
   return `${counted(total, 'scenario')}: ${parts.join(', ')}${rest}`;
+}
+
+/** Whether a scenario failed in some of its plays, and not in others. */
+export const isRace = ({ plays }: Pick<GridCell, 'plays'>): boolean =>
+  plays !== undefined && plays.failed > 0 && plays.failed < plays.total;
+
+/** `a race: failed in 1 of 3 plays`. Empty for a scenario that was played once. */
+export function playsTexts({ plays, result }: Pick<GridCell, 'plays' | 'result'>): readonly string[] {
+  if (plays === undefined) return [];
+  if (plays.failed === 0) return [`played ${plays.total} times`];
+  const verb = result === 'fails' ? 'failed' : 'undecided';
+  return [`${isRace({ plays }) ? 'a race: ' : ''}${verb} in ${plays.failed} of ${plays.total} plays`];
 }
 
 const VARIED_TEXTS = {

@@ -187,6 +187,12 @@ export interface GridCell {
   /** The heading of its column, such as `slow Docker → Kubelet`. Cells with the same schedule share a column. */
   readonly schedule: string;
   readonly result: RunResult;
+  /** What the terminal calls the scenario, such as its name and its replay ID. The page's search finds it by these. */
+  readonly aliases?: readonly string[] | undefined;
+  /** One for each delay. The pictures mark the messages that took them. */
+  readonly slowLinks?: readonly SlowLink[] | undefined;
+  /** It is the smallest failure, which the diagram's verdict describes. */
+  readonly isSmallest?: boolean | undefined;
   /** For a scenario that was played more than once: how many of its plays failed. */
   readonly plays?: { readonly failed: number; readonly total: number } | undefined;
   /** The diagram's verdict on this scenario alone, checked with `timelines: true`. The square opens its runs. */
@@ -195,6 +201,17 @@ export interface GridCell {
   readonly replay?: string | undefined;
   /** Lines to show when the square is open, such as its delays or a broken invariant. */
   readonly notes?: readonly string[] | undefined;
+}
+
+/** A delay of the messages from any of the names `from` to any of `to`. `kind` and `label` narrow it to some of them. */
+export interface SlowLink {
+  readonly from: readonly string[];
+  readonly to: readonly string[];
+  readonly kind?: string;
+  readonly label?: string;
+  readonly ms: number;
+  /** Only some of the messages were delayed, and it is not known which. */
+  readonly isOccasional?: boolean;
 }
 
 /** The result of many runs, or of one run in which no diagram failed. */

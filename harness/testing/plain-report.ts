@@ -14,9 +14,13 @@ export const traceText = (events: readonly string[]): string =>
   );
 
 /** Checks the events against Mermaid arrows. */
-export function checked(arrows: readonly string[], events: readonly string[]): ReportInput {
+export const checked = (arrows: readonly string[], events: readonly string[]): ReportInput =>
+  checkedTrace(arrows, traceText(events));
+
+/** The same for the text of a trace. */
+export function checkedTrace(arrows: readonly string[], text: string): ReportInput {
   const diagram = readMermaid(['sequenceDiagram', ...arrows].join('\n'), wholeFile('flow.mmd', 'flow.mmd')).value;
-  const trace = readTraceText(traceText(events), 'trace.json').value;
+  const trace = readTraceText(text, 'trace.json').value;
   const verdict = check(compileContract(diagram, []).value, trace, { complete: true, timelines: true });
   return { run: judgeRun([verdict]), diagrams: [diagram], sources: new Map() };
 }

@@ -7,6 +7,19 @@ import { inBrowser, SIMULATION, type Written } from './testing/report-tab.ts';
 
 const RESTART = 'specs/lifecycle/restart.mmd';
 const QUICK_GRID = [SIMULATION, '--grid', '--quick', '--fuzz=1'];
+/** The kubelet is first only if the controller is slow. */
+const RACE = [
+  'kubectl->>API server: evict Pod',
+  'ReplicaSet controller->>API server: create a replacement Pod',
+  'Kubelet->>API server: delete the Pod',
+];
+/** It holds only without pods. */
+const EARLY_START = [
+  'kubectl->>API server: create ReplicaSet',
+  'ReplicaSet controller->>API server: create Pod',
+  'Kubelet->>Runtime: start container',
+  'Scheduler->>API server: bind Pod to a node',
+];
 
 inBrowser('the report of a control plane', (tab) => {
   let passing: Written;
@@ -26,16 +39,19 @@ inBrowser('the report of a control plane', (tab) => {
   }
 
   beforeAll(async () => {
-    const lines = readFileSync(RESTART, 'utf8').trimEnd().split('\n');
-    const swapped = tab.write('swapped.mmd', ...lines.with(-3, lines.at(-4)!).with(-4, lines.at(-3)!));
+    const diagrams = [
+      tab.write('race.mmd', 'sequenceDiagram', ...RACE),
+      tab.write('start.mmd', 'sequenceDiagram', ...EARLY_START),
+    ];
+    const junit = `--junit=${join(tab.folder, 'failing.xml')}`;
     passing = await tab.report('conformance', RESTART, ...QUICK_GRID);
-    failing = await tab.report('conformance', swapped, ...QUICK_GRID);
+    failing = { ...(await tab.report('conformance', ...diagrams, junit, ...QUICK_GRID)), hash: '#spec=race.mmd' };
   });
 
   test('the grid of a restart has a row for each count', async () => {
     const page = await tab.open(passing);
     const rows = await page
-      .locator('.grid tbody:has-text("Deployment")')
+      .locator('.grid table:has(caption:has-text("Deployment"))')
       .first()
       .locator('[scope=row]')
       .allInnerTexts();
@@ -55,12 +71,12 @@ inBrowser('the report of a control plane', (tab) => {
     const page = await tab.open(failing);
     const seen = new Set<string>();
     for (const title of ['no delays', 'random delays 1']) {
-      await page.locator(`.grid tr:has([scope=row]:text-is("3")) [title^="${title}:"]`).first().click();
+      await page.locator(`.current .grid tr:has([scope=row]:text-is("3")) [title^="${title}:"]`).first().click();
       const banner = await tab.shown('.banner').innerText();
       expect(banner).toMatch(/Steps: .*create .*replicas=3/);
       expect(/Delays: none/.test(banner)).toBe(title === 'no delays');
       expect(await page.locator('.scenario-steps:visible').count()).toBe(0);
-      await page.locator('[data-slot=expected] [data-arrow="3"] .label').click();
+      await page.locator('.current [data-slot=expected] [data-arrow="2"] .label').click();
       const details = await tab.shown('#inspector').innerText();
       const [own, all] = [/this scenario\s+p50.* max ([\d.]+)/, /Latency in all scenarios\s+max ([\d.]+)/].map((text) =>
         Number(text.exec(details)?.[1]),
@@ -72,9 +88,50 @@ inBrowser('the report of a control plane', (tab) => {
     expect(seen.size).toBe(2);
   });
 
-  test('a failing grid shows its failure and a button that copies its replay command', async () => {
+  test('every report counts the squares, and a scenario that passes holds', async () => {
+    const page = await tab.open({ file: failing.file });
+    const totals = await tab.squareTotals();
+    for (const text of [
+      failing.printed,
+      await page.locator('.top').innerText(),
+      await tab.shown('.totals').innerText(),
+    ])
+      expect(text).toMatch(totals);
+    const tile = await page.locator('.index li:has-text("start.mmd")').innerText();
+    await tab.open({ ...failing, hash: '#spec=start.mmd' });
+    const own = await tab.squareTotals('.current');
+    const junit = readFileSync(join(tab.folder, 'failing.xml'), 'utf8');
+    for (const text of [failing.printed, tile, junit, await tab.shown('.card header').innerText()])
+      expect(text).toMatch(own);
+    const withoutPods = page.locator('.current .grid tr:has([scope=row]:text-is("0")) [data-square]').first();
+    expect(await withoutPods.getAttribute('title')).toBe('no delays: holds');
+  });
+
+  test('the index says under which timings a diagram fails, and its search finds a square', async () => {
+    const page = await tab.open({ file: failing.file });
+    expect(await page.locator('.index li:has-text("race.mmd") .timings').innerText()).toMatch(
+      /^timings varied \(\d+ schedules\); fails with slow controller-manager/,
+    );
+    await page.locator('#search').fill('deployment=3,evict');
+    expect(await page.locator('.index li:visible a').allInnerTexts()).toEqual(['race.mmd']);
+    await page.locator('#squares a').click();
+    expect(await tab.shown('.banner h3').innerText()).toBe('deleting a pod of a Deployment, replicas: 3, no delays');
+  });
+
+  test('the smallest failure is the first red square, and its slow message arrives after the early one', async () => {
+    const page = await tab.open(failing);
+    const first = page.locator('.current .grid .run.bad').first();
+    expect(await first.getAttribute('title')).toBe('slow controller-manager.reply: fails; smallest failure');
+    const arrows = await tab.arrows();
+    const slow = arrows.filter(({ badge }) => badge !== '');
+    const early = arrows.findLast(({ name }) => name === 'DELETE')!;
+    expect(slow).toMatchObject([{ name: '200', badge: 'slow 200 ms' }]);
+    expect([slow[0]!.sentY < early.sentY, slow[0]!.receivedY > early.receivedY]).toEqual([true, true]);
+  });
+
+  test('a failing grid shows its failure, its slow link and a button that copies its replay command', async () => {
     await tab.open(failing);
-    for (const selector of ['.causes li', '[data-slot=expected] .arrow[data-mark=bad] .label', '.next'])
+    for (const selector of ['.causes li', '[data-slot=expected] .arrow[data-mark=bad] .label', '.slow .badge', '.next'])
       expect([selector, await tab.isOnScreen(selector)]).toEqual([selector, true]);
     expect(await copyByKeyboard()).toBe(replayOf(failing));
   });
@@ -89,6 +146,7 @@ inBrowser('the report of a control plane', (tab) => {
       expect(await copyByKeyboard()).toBe(replayOf(written));
     }
     expect(await tab.page.locator('td .tone.bad').allInnerTexts()).toEqual(['✗ failed']);
+    expect(await tab.page.locator('td .tone').first().innerText()).toBe('✗ failed');
     expect(await tab.page.locator('td .tone.ok').first().innerText()).toBe('✓ held');
   });
 

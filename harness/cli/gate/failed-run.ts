@@ -49,7 +49,9 @@ export async function reportFailedRun(io: Io, args: readonly string[], failure: 
   if (!VERDICT_COMMANDS.has(name)) return;
   const usesConfig = !own.some((arg) => /^--(?:no-config|config-participants-only)$/.test(arg));
   // Any argument that could not be parsed may name an input.
-  const { invocation = { named: args.slice(1), flags: { config: valuesOf('config')[0] } } } = failure;
+  const {
+    invocation = { named: args.slice(1), flags: { config: valuesOf('config')[0], replay: valuesOf('replay')[0] } },
+  } = failure;
   const configured = usesConfig ? await reportsOfConfig(io, invocation, name) : {};
   await removeStaleReports(reportFiles(configured));
 

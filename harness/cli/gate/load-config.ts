@@ -36,14 +36,15 @@ function configsIn(folder: string): string[] {
 /** The paths and options of a command line. */
 export interface Invocation {
   readonly named: readonly string[];
-  readonly flags: { readonly config?: string | false | undefined };
+  readonly flags: { readonly config?: string | false | undefined; readonly replay?: string | undefined };
 }
 
 /** The options that replace the config's trace source or server. */
 const SOURCE_OPTIONS = ['trace', 'logs', 'endpoint', 'listen', 'command', 'target', 'system', 'kubeconfig'];
 
-/** Whether a command in a subfolder has its own input. Its verdict is then not the one that the config's reports are for. */
+/** Whether the verdict is not the one that the config's reports are for: a replay, or a command in a subfolder with its own input. */
 function isSeparateRun({ named, flags }: Invocation): boolean {
+  if (flags.replay !== undefined) return true;
   const sources = Object.entries(flags).filter(([name]) => SOURCE_OPTIONS.includes(name));
   const inputs = [...named, ...sources.flatMap(([, value]) => value ?? [])];
   return inputs.length > 0 && projectFolder(flags) !== '.';

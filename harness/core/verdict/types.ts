@@ -103,6 +103,8 @@ export interface Excerpt {
   readonly isOfOtherRun?: true;
   /** An answer that had arrived when a count fell short. */
   readonly isCounted?: true;
+  /** Only in a timeline whose messages overlap: the places of its send and its receipt among those of all rows. */
+  readonly ranks?: readonly [sent: number, received: number];
   /** Only in a timeline: the earlier hops of a relayed message. */
   readonly hops?: readonly QuotedEvent[];
 }

@@ -5,11 +5,14 @@ import { ownRows } from '../example-rows.ts';
 import { shortened } from '../long-text.ts';
 import type { Mark } from '../sequence/sequence-svg.ts';
 import { RECORDED_TEXT, recordedLabel, violationWords } from '../summary.ts';
+import type { SlowLink } from '../types.ts';
 import { UNMATCHED } from './folded-steps.ts';
+import { orderedRows, type OrderedRow, type Route } from './message-order.ts';
 import type { Fact, Step } from './model.ts';
+import { delayText, slowLinkOf } from './slow-links.ts';
 import type { SpecView } from './spec-view.ts';
 
-type DrawnSpec = Pick<SpecView, 'spec' | 'diagram' | 'messages'>;
+type DrawnSpec = Pick<SpecView, 'spec' | 'diagram' | 'messages'> & Partial<Pick<SpecView, 'cell'>>;
 
 const ATTRIBUTES_MAX = 64;
 
@@ -28,17 +31,23 @@ export function actualSteps(
   instance: InstanceVerdict,
   { hasAttributes, unmatched = [] }: { readonly hasAttributes: boolean; readonly unmatched?: readonly QuotedEvent[] },
 ): readonly Step[] {
-  const rows = rowsOf(instance);
-  if (rows.length === 0) return [];
+  const recorded = rowsOf(instance);
+  if (recorded.length === 0) return [];
+  const endsOf = participantFinder(view, recorded);
+  const linkOf = slowLinkFinder(view, endsOf);
+  const rows = orderedRows(recorded, (row) => routeOf(endsOf(row), linkOf(row)));
   const moves = instance.alignment?.kind === 'found' ? movesOf(instance.alignment.edits) : missingMoves(instance, rows);
-  const endsOf = participantFinder(view, rows);
   // A precondition, such as a watch that was opened at start-up, may be far older than the run.
   const own = rows.filter(({ arrow }) => view.spec.arrows[arrow ?? -1]?.status !== 'standing');
   const timesOf = timeFinder([...eventsOf(rows), ...unmatched], eventsOf(own));
-  const plainStep = stepMaker({ endsOf, timesOf, hasAttributes });
+  const plainStep = stepMaker({ endsOf, linkOf, timesOf, hasAttributes });
   const unmatchedByNextRow = groupBy(unmatched, ({ seq }) => rows.find(({ event }) => event.seq > seq));
   const unmatchedBefore = (row: Excerpt | undefined): Step[] =>
-    (unmatchedByNextRow.get(row) ?? []).map((event) => ({ ...plainStep(rowOf(event, rows)), mark: UNMATCHED }));
+    (unmatchedByNextRow.get(row) ?? []).map((event) => ({
+      ...plainStep(rowOf(event, rows)),
+      mark: UNMATCHED,
+      received: receiptByTime(event, rows),
+    }));
   const placeholdersBefore = (event: QuotedEvent | null): Step[] =>
     moves.flatMap((move) =>
       'before' in move && isSameEvent(move.before, event)
@@ -52,15 +61,52 @@ export function actualSteps(
     return {
       ...plainStep(row),
       arrow: row.arrow ?? move?.arrow ?? null,
-      mark: answerMark(row, instance) ?? markOf(row, move, instance),
+      mark: answerMark(row, instance) ?? markOf(row, move, instance) ?? inFlightMark(row, rows, instance),
     };
   };
-  const steps = rows.flatMap((row): Step[] => {
+  const groups = rows.map((row): Step[] => {
     const { event } = row;
     const hops = (row.hops ?? []).map((hop) => ({ ...stepOf({ ...row, event: hop }), mark: null }));
-    return [...placeholdersBefore(event), ...unmatchedBefore(row), ...hops, stepOf(row)];
+    return [...placeholdersBefore(event), ...unmatchedBefore(row), ...hops, { ...stepOf(row), received: row.received }];
   });
-  return [...steps, ...placeholdersBefore(null), ...unmatchedBefore(undefined)];
+  return [...withReceipts(groups), ...placeholdersBefore(null), ...unmatchedBefore(undefined)];
+}
+
+/** Joins the steps of each row, of which its own is the last. A receipt's position then counts steps, and not rows. */
+function withReceipts(groups: readonly (readonly Step[])[]): readonly Step[] {
+  const lastStepOf = (row: number): number => groups.slice(0, row + 1).flat().length - 1;
+  return groups
+    .flat()
+    .map((step) =>
+      step.received === undefined
+        ? step
+        : { ...step, received: { ...step.received, after: lastStepOf(step.received.after) } },
+    );
+}
+
+/** The checker does not order the receipt of an unmatched event, so its time decides which later rows it follows. */
+function receiptByTime({ seq, receivedTime = -Infinity }: QuotedEvent, rows: readonly Excerpt[]): Step['received'] {
+  const after = rows.findLastIndex(({ event }) => event.seq > seq && (event.time ?? Infinity) < receivedTime);
+  return after < 0 ? undefined : { after, nth: rows.length };
+}
+
+const routeOf = ({ from, to }: Pick<Step, 'from' | 'to'>, link: SlowLink | undefined): Route => ({
+  from,
+  to,
+  delayMs: link === undefined || link.isOccasional === true ? 0 : link.ms,
+});
+
+function slowLinkFinder({ cell, diagram }: DrawnSpec, endsOf: StepParts['endsOf']): StepParts['linkOf'] {
+  const links = cell?.slowLinks ?? [];
+  if (links.length === 0) return () => undefined;
+  return (row) => {
+    const [drawn, asMember] = [endsOf({ ...row, members: {} }), endsOf(row)];
+    const namesOf = (end: 'from' | 'to'): readonly string[] => {
+      const participant = diagram?.participants.find(({ id }) => id === drawn[end]);
+      return [row.event[end], asMember[end], drawn[end], participant?.label].filter((name) => name != null);
+    };
+    return slowLinkOf(links, row, { from: namesOf('from'), to: namesOf('to') });
+  };
 }
 
 /** The run's own events. Its timeline is made before the rules are checked, so it lacks the mark of a rule's violation. */
@@ -76,8 +122,10 @@ const eventsOf = (rows: readonly Excerpt[]): readonly QuotedEvent[] =>
 
 /** Unmatched events alone, for a diagram that has no run. */
 export function unmatchedSteps(view: DrawnSpec, events: readonly QuotedEvent[]): readonly Step[] {
+  const endsOf = participantFinder(view, []);
   const plainStep = stepMaker({
-    endsOf: participantFinder(view, []),
+    endsOf,
+    linkOf: slowLinkFinder(view, endsOf),
     timesOf: timeFinder(events),
     hasAttributes: true,
   });
@@ -94,17 +142,19 @@ function rowOf(event: QuotedEvent, rows: readonly Excerpt[]): Excerpt {
 
 interface StepParts {
   readonly endsOf: ReturnType<typeof participantFinder>;
+  readonly linkOf: (row: Excerpt) => SlowLink | undefined;
   readonly timesOf: ReturnType<typeof timeFinder>;
   readonly hasAttributes: boolean;
 }
 
-function stepMaker({ endsOf, timesOf, hasAttributes }: StepParts): (row: Excerpt) => Step {
+function stepMaker({ endsOf, linkOf, timesOf, hasAttributes }: StepParts): (row: Excerpt) => Step {
   return (row) => {
     const { event, arrow } = row;
     const { kind, source, line, column } = event;
     const attributes = hasAttributes ? attributesOf(event) : [];
     const { from, to, members } = endsOf(row);
     const { startMs, durationMs } = timesOf(event);
+    const link = linkOf(row);
     // Spreading those two objects would take a tenth of the time of a large report.
     return {
       from,
@@ -113,6 +163,7 @@ function stepMaker({ endsOf, timesOf, hasAttributes }: StepParts): (row: Excerpt
       startMs,
       durationMs,
       mark: null,
+      delay: link && delayText(link),
       kind,
       arrow,
       source,
@@ -163,12 +214,24 @@ function markOf(
   const isBlamed = first?.isUnawaited === true ? arrow === first.arrow && event.kind !== 'reply' : violating;
   const isAtFault = isBlamed && first !== undefined && first.kind !== 'missing';
   if (move !== undefined) return { tone: isAtFault ? 'bad' : 'warn', text: EDIT_WORDS[move.kind] };
-  // Rows are in the order of sending, which hides that an earlier message had not arrived yet.
-  const faultTime = first?.kind === 'out-of-order' && arrow === first.mustFollow ? first.event?.time : undefined;
-  if (faultTime !== undefined && (event.time ?? Infinity) < faultTime && (event.receivedTime ?? -Infinity) > faultTime)
-    return { tone: 'warn', text: 'still in flight' };
   return isAtFault ? { tone: 'bad', text: violationWords(first) } : null;
 }
+
+/** Marks a message that had to come first, and was sent before the violating one but received after it. */
+function inFlightMark(
+  row: OrderedRow,
+  rows: readonly OrderedRow[],
+  { violations: [first] }: InstanceVerdict,
+): Mark | null {
+  if (first?.kind !== 'out-of-order' || row.arrow !== first.mustFollow) return null;
+  const fault = rows.findIndex(({ violating }) => violating);
+  const isByOrder = rows.indexOf(row) < fault && fault <= (row.received?.after ?? -1);
+  return isByOrder || isInFlightAt(row.event, first.event) ? { tone: 'warn', text: 'arrived too late' } : null;
+}
+
+/** An excerpt of a large trace has no order of receipts, but may have their times. */
+const isInFlightAt = ({ time = Infinity, receivedTime = -Infinity }: QuotedEvent, fault: QuotedEvent | null): boolean =>
+  fault?.time !== undefined && time < fault.time && fault.time < receivedTime;
 
 function placeholder({ spec, messages }: DrawnSpec, { kind, arrow }: Move): Step {
   const drawn = spec.arrows[arrow];

@@ -4,5 +4,5 @@ export const fragmentOf = (parameters: Readonly<Record<string, string>>): string
     .toString()
     .replace(/%2F|%3A/g, decodeURIComponent);
 
-/** The link to a diagram, or to the index if the address is empty. */
-export const hrefOf = (address: string): string => `#${fragmentOf({ spec: address })}`;
+/** The link to a diagram or to a square of its grid, or to the index if the address is empty. */
+export const hrefOf = (address: string, scenario = ''): string => `#${fragmentOf({ spec: address, scenario })}`;

@@ -45,7 +45,7 @@ test("the index has the scenario of its leading cause, and each diagram's page i
 
 test('a small grid names its operations and counts, and a count fails under any schedule', () => {
   const [squares] = /<div class="squares">.*?<\/div>/s.exec(rendered('html', TWO_FAILURES))!;
-  expect(textOf(squares)).toMatch(/^ creating &(?:lt|#60);b&(?:gt|#62);, by replicas: ✓ 0 ✗ 1 $/);
+  expect(textOf(squares)).toMatch(/^ timings not varied creating &(?:lt|#60);b&(?:gt|#62);, by replicas: ✓ 0 ✗ 1 $/);
 });
 
 test('a thumbnail of a wide diagram has the failing arrow, and stays narrow enough to read', () => {

@@ -127,7 +127,8 @@ function leadingCause({ data, causes }: Content): Markup {
 const leadsWithDiagram = ({ scenario }: ReportInput, views: readonly SpecView[]): boolean =>
   scenario === undefined || views.some(({ causes }) => causes.length > 0);
 
-const MATCHES = html`<p id="matches" class="muted" role="status"></p>`;
+const MATCHES = html`<p id="matches" class="muted" role="status"></p>
+  <ul id="squares" aria-label="Scenarios found"></ul>`;
 
 /** What stands above the diagrams, and what below them. */
 function surroundings({ input, views }: Content, { causes, index }: Layout): Record<'above' | 'below', Markup> {

@@ -13,5 +13,15 @@ export function foldedSteps(steps: readonly Step[]): ReadonlySet<Step> {
   const unmatched = steps.filter(({ mark }) => mark?.text === UNMATCHED.text);
   if (unmatched.length <= UNFOLDED_MAX || unmatched.length === steps.length) return new Set();
   const missing = steps.filter(({ source, mark }) => source === null && mark?.tone === 'bad');
-  return new Set(unmatched.filter((step) => !missing.some(({ from, to }) => from === step.from && to === step.to)));
+  const isLikeMissing = (step: Step): boolean => missing.some(({ from, to }) => from === step.from && to === step.to);
+  const slow = slowExample(steps);
+  return new Set(unmatched.filter((step) => step !== slow && !isLikeMissing(step)));
+}
+
+/** If no arrow of the run took a slow link: the last event that did before the violation, or else the first. */
+function slowExample(steps: readonly Step[]): Step | undefined {
+  const isSlow = ({ delay }: Step): boolean => delay !== undefined;
+  if (steps.some((step) => isSlow(step) && step.arrow !== null)) return undefined;
+  const fault = steps.findIndex(({ mark }) => mark?.tone === 'bad');
+  return steps.slice(0, fault + 1).findLast(isSlow) ?? steps.find(isSlow);
 }

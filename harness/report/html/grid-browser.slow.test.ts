@@ -37,6 +37,23 @@ function report(): string {
   return rendered('html', { ...checked(ARROWS, bad), grids: [{ summary: 'fails for 1', notes: [], rows }] });
 }
 
+/** A passing operation, and then one with a race, an undecided scenario and a column that comes too early. */
+function mixedReport(): string {
+  const link = { from: ['Service0'], to: ['Service1'], ms: 30 };
+  const bad = GOOD.slice(0, -1);
+  const cells: GridCell[] = [
+    { ...cell('two links', 'fails', bad), slowLinks: [link, link], plays: { failed: 3, total: 3 } },
+    { ...cell(MARKUP, 'fails', bad), slowLinks: [link], plays: { failed: 1, total: 3 }, isSmallest: true },
+    { ...cell('no delays', 'inconclusive', GOOD), aliases: ['id=(a+'], plays: { failed: 2, total: 2 } },
+  ];
+  const rows = [
+    { operation: 'read', replicas: '1', cells: [cell('no delays', 'holds', GOOD)] },
+    { operation: 'write', replicas: '1', cells },
+  ];
+  const scenario = { note: MARKUP, warnings: [], settings: [], steps: [] };
+  return rendered('html', { ...checked(ARROWS, bad), grids: [{ summary: '', notes: [], rows, scenario }] });
+}
+
 const suite = CHROMIUM === undefined ? describe.skip : describe;
 suite('a report with a grid (needs Chromium on PATH or in CHROMIUM_PATH)', () => {
   let browser: Browser;
@@ -44,10 +61,10 @@ suite('a report with a grid (needs Chromium on PATH or in CHROMIUM_PATH)', () =>
   let folder = '';
   const errors: string[] = [];
 
-  async function open(width: number, hash = ''): Promise<void> {
+  async function open(width: number, hash = '', file = 'grid.html'): Promise<void> {
     await page.setViewportSize({ width, height: 800 });
     await page.goto('about:blank');
-    await page.goto(pathToFileURL(join(folder, 'grid.html')).href + hash);
+    await page.goto(pathToFileURL(join(folder, file)).href + hash);
   }
   const textOf = (slot: string) => page.locator(`[data-slot=${slot}]`).textContent();
   const square = (position: number) => page.locator(`[data-square="${position}"]`);
@@ -55,6 +72,7 @@ suite('a report with a grid (needs Chromium on PATH or in CHROMIUM_PATH)', () =>
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'asdrawn-'));
     writeFileSync(join(folder, 'grid.html'), report());
+    writeFileSync(join(folder, 'mixed.html'), mixedReport());
     browser = await launchBrowser();
     page = await browser.newPage();
     page.on('pageerror', (error) => errors.push(error.message));
@@ -71,6 +89,45 @@ suite('a report with a grid (needs Chromium on PATH or in CHROMIUM_PATH)', () =>
     await open(1280);
     expect(await page.locator('.grid thead th').allTextContents()).toEqual(['Replicas', 'no delays', 'slow disk']);
     expect(await page.locator('.grid td').allTextContents()).toEqual(['–', '', '✓', '✗', '', '✓']);
+  });
+
+  test('the failing operation comes first, and its columns with fewer delays', async () => {
+    await open(1280, '', 'mixed.html');
+    expect(await page.locator('.grid caption b').allTextContents()).toEqual(['write', 'read']);
+    expect(await page.locator('.grid thead span').allTextContents()).toEqual([
+      'no delays',
+      MARKUP,
+      'two links',
+      'no delays',
+    ]);
+    expect(await page.locator('.grid td').allTextContents()).toEqual(['?', '✗', '✗', '✓']);
+    expect(await axeViolations(page)).toEqual([]);
+  });
+
+  test('a square says how many of its plays failed, and is a race only if some did not', async () => {
+    await open(1280, '', 'mixed.html');
+    expect(await page.locator('.opening').innerText()).toBe(
+      `Smallest failure: ${MARKUP} a race: failed in 1 of 3 plays`,
+    );
+    expect(await square(0).getAttribute('title')).toBe('two links: fails; failed in 3 of 3 plays');
+    expect(await square(2).getAttribute('title')).toBe('no delays: inconclusive; undecided in 2 of 2 plays');
+    await page.locator('.grid .race').click();
+    expect(await textOf('scenario')).toContain('smallest failure · a race: failed in 1 of 3 plays');
+  });
+
+  test('only the messages on the slow link are marked', async () => {
+    await open(1280, '', 'mixed.html');
+    expect(await page.locator('.slow .label').allTextContents()).toEqual(['hop0', 'hop8', 'hop16']);
+  });
+
+  test.each([
+    [MARKUP, `✗ write, replicas: 1, ${MARKUP}`],
+    ['=(a+', '? write, replicas: 1, no delays'],
+  ])('a search for %s takes it as text', async (query, name) => {
+    await open(1280, '', 'mixed.html');
+    await page.locator('#search').fill(query);
+    expect(await page.locator('#squares a').allInnerTexts()).toEqual([name]);
+    expect(await page.locator('img').count()).toBe(0);
   });
 
   test('a square opens its own runs and command, which its link restores', async () => {

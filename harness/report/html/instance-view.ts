@@ -44,16 +44,27 @@ export function drawSteps(
   const participants = new Map(spec.participants.flatMap((one) => lifelinesOf(one, steps)).map((one) => [one.id, one]));
   for (const id of steps.flatMap(({ from, to }) => [from, to]))
     if (id !== null && !participants.has(id)) participants.set(id, { id, label: id, kind: 'participant' });
-  const diagram = diagramOfMessages('what actually happened', [...participants.values()], steps.map(messageOf));
+  const shownAt = (index: number): number => all.slice(0, index + 1).filter((step) => !folded.has(step)).length - 1;
+  const messages = steps.map(({ received, ...step }) => ({
+    ...messageOf(step),
+    ...(received && { received: { ...received, after: shownAt(received.after) } }),
+  }));
+  const diagram = diagramOfMessages('what actually happened', [...participants.values()], messages);
   const styles = steps.map((step) => ({
     attributes: html`data-step="${all.indexOf(step)}"`,
-    name: stepName(spec, step) + (step.mark === null ? '' : ` (${step.mark.text})`),
-    status: step.source === null ? 'placeholder' : step.arrow === null ? 'unseen' : 'matched',
+    name: [stepName(spec, step), ...[step.mark?.text ?? [], step.delay ?? []].flat().map((text) => `(${text})`)].join(
+      ' ',
+    ),
+    status: statusOf(step) + (step.delay === undefined ? '' : ' slow'),
     gutter: timeText(step.startMs),
+    badge: step.delay,
     mark: step.mark,
   }));
   return drawSequence({ diagram, styles });
 }
+
+const statusOf = ({ source, arrow }: Step): string =>
+  source === null ? 'placeholder' : arrow === null ? 'unseen' : 'matched';
 
 /** A participant with members gets one lifeline for each. */
 function lifelinesOf(participant: PageSpec['participants'][number], steps: readonly Step[]): PageSpec['participants'] {

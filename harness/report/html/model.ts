@@ -1,4 +1,4 @@
-import type { ParticipantKind } from '../../core/diagram/index.ts';
+import type { Message, ParticipantKind } from '../../core/diagram/index.ts';
 import type { Outcome } from '../../core/verdict/index.ts';
 import type { RunLine } from '../example-rows.ts';
 import type { Mark } from '../sequence/sequence-svg.ts';
@@ -37,6 +37,10 @@ export interface PageSpec {
 export interface PageScenario {
   readonly name: string;
   readonly result: RunResult;
+  /** Such as `smallest failure`, or how many of its plays failed. */
+  readonly labels: PackedText;
+  /** Further names by which a search finds it, one on each line. */
+  readonly terms: PackedText;
   readonly replay: PackedText;
   readonly notes: PackedText;
   /** For each arrow, the index in `Tables.labels` of its latency in this scenario, which may be empty. */
@@ -97,6 +101,10 @@ export interface StepShape {
   readonly kind: string;
   readonly arrow: number | null;
   readonly mark: Mark | null;
+  /** Where its receipt is, if that does not directly follow its send. `after` is an index into the steps. */
+  readonly received?: Message['received'] | undefined;
+  /** If it took a slow link: the delay, in words. */
+  readonly delay?: string | undefined;
   /** The trace file. Null for a message that should have occurred here but did not. */
   readonly source: string | null;
 }

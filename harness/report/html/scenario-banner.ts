@@ -23,6 +23,7 @@ export function scenarioBanner(scenario: PageScenario | undefined, tables: Table
     <div class="title">
       <span class="tone">${glyph} ${result}</span>
       <h3 tabindex="-1">${name}</h3>
+      <b class="tone">${unpackText(scenario.labels, tables)}</b>
       <span class="muted">${counted(runCount, 'run')}${shown}</span>
       <button class="end" data-grid="">Back to the grid</button>
     </div>

@@ -6,7 +6,7 @@ import { withUniqueNames } from '../unique-names.ts';
 import { detailOf, detailWithoutRun } from './instance-detail.ts';
 import type { PageScenario } from './model.ts';
 import { NAME_LENGTH_MAX, type Packer } from './packer.ts';
-import { squaresOf, type Square } from './run-grid.ts';
+import { squareLabels, squaresOf, type Square } from './run-grid.ts';
 import type { SpecView } from './spec-view.ts';
 
 /** Every square has its first run. Further runs are added until those of all grids have this size. */
@@ -42,17 +42,16 @@ export function packScenarios(
   return packed;
 }
 
-function scenarioOf(
-  view: SpecView,
-  { name, result, verdict, replay = '', notes = [] }: Square,
-  packer: Packer,
-): PageScenario {
+function scenarioOf(view: SpecView, square: Square, packer: Packer): PageScenario {
+  const { name, result, verdict, replay = '', notes = [] } = square;
   const [violation] = verdict?.instances.flatMap(({ violations }) => violations) ?? [];
   const lines = new Set([violation?.text ?? verdict?.reason ?? [], notes].flat());
-  const unmatched = verdict && detailWithoutRun({ ...view, spec: verdict });
+  const unmatched = verdict && detailWithoutRun({ ...view, spec: verdict, cell: square });
   return {
     name,
     result,
+    labels: packer.packText(squareLabels(square).join(' · ')),
+    terms: packer.packText(searchTerms(square).join('\n')),
     replay: packer.packText(replay),
     notes: packer.packText(shortened([...lines].join('\n'))),
     latencies: packer.packLabels((verdict?.arrows ?? []).map((arrow) => latencyText(arrow).join())),
@@ -62,13 +61,21 @@ function scenarioOf(
   };
 }
 
+const searchTerms = (square: Square): readonly string[] => [
+  ...(square.aliases ?? []),
+  `${square.row.replicas} replicas`,
+  square.result,
+  ...squareLabels(square),
+];
+
 const worstFirst = (one: InstanceVerdict, other: InstanceVerdict): number =>
   OUTCOMES.indexOf(one.outcome) - OUTCOMES.indexOf(other.outcome);
 
-function runsOf(view: SpecView, { verdict }: Square, scenario: PageScenario): readonly Run[] {
+function runsOf(view: SpecView, square: Square, scenario: PageScenario): readonly Run[] {
+  const { verdict } = square;
   if (verdict === undefined) return [];
   const runs = verdict.instances.toSorted(worstFirst).map((instance, rank) => ({
-    view: { ...view, spec: verdict },
+    view: { ...view, spec: verdict, cell: square },
     scenario,
     instance,
     name: shortened(instanceName(instance), NAME_LENGTH_MAX),

@@ -6,6 +6,7 @@ import { coverageProviso } from '../call-statuses.ts';
 import { shareText } from '../checked-share.ts';
 import { html, NOTHING, type Markup } from '../markup.ts';
 import { uncheckedProviso } from '../pass-proviso.ts';
+import { playsTexts } from '../scenario-totals.ts';
 import { drawSequence, type Mark, type RowStyle } from '../sequence/sequence-svg.ts';
 import {
   ARROW_GLYPH,
@@ -29,7 +30,8 @@ import { capitalized, chips, outcomeText, section } from './elements.ts';
 import { actualDiagram, instanceDetails, INSTANCES_PER_PAGE, instanceTable, traceLink } from './instance-view.ts';
 import { unpackDetail, type PageData, type PageSpec } from './model.ts';
 import { nextBox } from './next-box.ts';
-import { runGrid } from './run-grid.ts';
+import { runGrid, smallestText } from './run-grid.ts';
+import { RESULT_LOOKS } from './scenario-banner.ts';
 import { violationLines } from './source-lines.ts';
 import { ARROW_TONES, specTables } from './spec-tables.ts';
 import type { SpecView } from './spec-view.ts';
@@ -59,7 +61,7 @@ export function specCard(view: SpecView, page: PageSpec, { tables, traceUrl }: P
         <div class="pane" data-slot="actual" tabindex="0">${actualDiagram(page, instance, detail)}</div>
       </figure>
     </div>
-    ${legend(view)}${runGrid(view.grid)}${changeSection(view)}
+    ${legend(view)}${runGrid(view)}${changeSection(view)}
     <div data-slot="details">${instanceDetails(page, detail)}</div>
     ${instanceSection(view, page)}${specTables(view, marks)}${facts(view)}
   </section>`;
@@ -83,10 +85,13 @@ function cardHeader({ spec, diagram, name, noun, share, grid }: SpecView, link: 
 }
 
 /** Names the scenario on which the page opens. */
-const smallestFailure = ({ grid }: SpecView): Markup =>
-  grid?.scenario === undefined
-    ? NOTHING
-    : html`<p class="opening bad of-verdict"><b>Smallest failure:</b> ${grid.scenario.note}</p>`;
+function smallestFailure({ grid, cell }: SpecView): Markup {
+  if (grid?.scenario === undefined || cell === undefined) return NOTHING;
+  return html`<p class="opening ${RESULT_LOOKS[cell.result].tone} of-verdict">
+    <b>${capitalized(smallestText(cell))}:</b> ${grid.scenario.note} <b class="tone">${playsTexts(cell).join()}</b>
+    <span class="where muted">${grid.summary}</span>
+  </p>`;
+}
 
 const picker = (name: string, noun: string): Markup =>
   html`<span class="static muted mono">${name}</span
@@ -156,6 +161,10 @@ function stepList(view: SpecView, marks: ReadonlyMap<number, Mark>): Markup {
 const ANSWER_LEGEND = html`<li><span class="tone ok">had arrived:</span> an answer that came in time</li>
   <li><span class="tone warn">not counted:</span> an answer that came too late or does not qualify</li>`;
 
+const SLOW_LEGEND = html`<li class="slow-legend">
+  <span class="tone void">slow:</span> the scenario delays this link
+</li>`;
+
 function legend({ spec, arrows, noun, grid }: SpecView): Markup {
   const entries = groupsOf(arrows, statusMeaning).map(
     ([arrow]) =>
@@ -167,7 +176,7 @@ function legend({ spec, arrows, noun, grid }: SpecView): Markup {
   const errata = spec.arrows.some(usesDifference) ? html`<li>≠ corrected by the binding</li>` : NOTHING;
   const grey = spec.uncheckedTexts === undefined ? NOTHING : html`<li class="prose">${GREY_LEGEND}</li>`;
   return html`<ul class="facts">
-    ${entries}${errata}${grey}${hasCount ? ANSWER_LEGEND : NOTHING}
+    ${entries}${errata}${grey}${hasCount ? ANSWER_LEGEND : NOTHING} ${grid === undefined ? NOTHING : SLOW_LEGEND}
     <li>Beside each arrow: its source line and a count of ${noun}s${inAllScenarios(grid)}</li>
     <li class="scripted end">Click an arrow for its events</li>
   </ul>`;

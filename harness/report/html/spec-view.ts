@@ -8,7 +8,7 @@ import { adviceOptions, nextSteps, type NextStep } from '../next-steps.ts';
 import { replayOf, scenarioCauses } from '../scenario-causes.ts';
 import { instanceNoun, OUTCOMES, reportExitCode, shortSpecNames, specHead, specNames } from '../summary.ts';
 import { updatesOf } from '../proposed-update.ts';
-import type { ProposedUpdate, ReportInput, RunGrid, SourceReader } from '../types.ts';
+import type { GridCell, ProposedUpdate, ReportInput, RunGrid, SourceReader } from '../types.ts';
 import { withUniqueNames } from '../unique-names.ts';
 import { arrowTotals, type ArrowTotal } from './arrow-totals.ts';
 
@@ -30,6 +30,8 @@ export interface SpecView {
   readonly excerptsAt: SourceReader | undefined;
   readonly updates: readonly ProposedUpdate[];
   readonly grid: RunGrid | undefined;
+  /** The square whose runs `spec` lists, if that is known. */
+  readonly cell: GridCell | undefined;
   /** The trace comes from a scenario. Its diagrams describe only a part of what the system does. */
   readonly isOfScenario: boolean;
   readonly causes: readonly Cause[];
@@ -66,6 +68,7 @@ export function specViewsOf(input: ReportInput): readonly SpecView[] {
       excerptsAt: input.excerptsAt,
       updates: updatesOf(input, index),
       grid: input.grids?.[index],
+      cell: listedCell(input.grids?.[index]),
       isOfScenario,
       causes,
       steps: nextSteps(spec, causes, adviceOptions(input)),
@@ -74,6 +77,12 @@ export function specViewsOf(input: ReportInput): readonly SpecView[] {
       arrows: arrowTotals(spec, input.grids?.[index]),
     }))
     .sort((a, b) => rank(a) - rank(b) || Number(b.spec === likeliest) - Number(a.spec === likeliest));
+}
+
+/** The smallest failure, or the one square of a replay. */
+function listedCell(grid: RunGrid | undefined): GridCell | undefined {
+  const cells = (grid?.rows ?? []).flatMap((row) => row.cells);
+  return cells.find(({ isSmallest }) => isSmallest === true || cells.length === 1);
 }
 
 /** A diagram that conforms in part has the colour of an incomplete one, but comes after all that fail. */

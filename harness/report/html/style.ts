@@ -46,7 +46,7 @@ const PAGE = `
 .result { display: flex; align-items: center; gap: 9px; color: var(--tone); }
 h1 { font-size: 20px; } h1::first-letter { text-transform: uppercase; }
 .seal { display: grid; place-items: center; width: 28px; height: 28px; border-radius: 50%; background: var(--tone); color: var(--on-strong); font-weight: 700; }
-#search { flex: 1 1 180px; }
+#search { flex: 1 1 240px; } .top .outcome { flex: 9 1 420px; }
 .filters { display: flex; flex-wrap: wrap; }
 .filters button { border-radius: 0; margin-left: -1px; }
 .filters button:first-child { border-radius: 6px 0 0 6px; } .filters button:last-child { border-radius: 0 6px 6px 0; }
@@ -55,6 +55,7 @@ h1 { font-size: 20px; } h1::first-letter { text-transform: uppercase; }
 h2[tabindex] { outline: none; }
 .count { margin-left: 2px; padding: 1px 7px; border-radius: 10px; background: var(--rule); font-size: 12px; }
 #matches:not(:empty) { margin-bottom: 10px; }
+#squares:not(:empty) { display: flex; flex-wrap: wrap; gap: 4px 20px; margin-bottom: 12px; list-style: none; font-size: 13px; overflow-wrap: anywhere; }
 .card, .causes { margin-bottom: 12px; background: var(--card); border: 1px solid var(--rule); border-radius: 8px; overflow: hidden; }
 .causes { list-style: none; max-height: 146px; overflow-y: auto; font-size: 15px; }
 .causes li + li { border-top: 1px solid var(--rule); }
@@ -79,7 +80,7 @@ dt { color: var(--muted); } dd { white-space: pre-line; }
 section details { border-top: 1px solid var(--rule); }
 summary { padding: 8px 16px; font-weight: 600; } summary .muted { margin-left: 6px; font-weight: 400; }
 details p { padding: 8px 16px; } .notes { padding: 0 16px 12px 34px; overflow-wrap: anywhere; }
-.scroll { overflow: auto; } @media screen { details > .scroll:not(.grid) { max-height: 60vh; } } .instances .scroll { max-height: 340px; }
+.scroll { overflow: auto; } @media screen { details > .scroll { max-height: 60vh; } } .instances .scroll { max-height: 340px; }
 table { width: 100%; border-collapse: collapse; font-size: 13px; }
 th, td { padding: 4px 16px; border-top: 1px solid var(--rule); text-align: left; }
 th { background: var(--inset); color: var(--muted); font-weight: 500; white-space: nowrap; }
@@ -145,7 +146,7 @@ const INDEX = `
 .share { white-space: nowrap; font-variant-numeric: tabular-nums; }
 .share span { display: inline-block; width: 72px; height: 8px; margin-right: 8px; border-radius: 4px; background: var(--rule); overflow: hidden; print-color-adjust: exact; }
 .share i { display: block; height: 100%; background: var(--info); }
-.unmatched > :not(header) { display: none; } .policy { margin-bottom: 12px; }
+.unmatched > :not(header, :has(.found)) { display: none; } .policy { margin-bottom: 12px; }
 @media (max-width: 700px) {
   .card header .filters { margin-block: 2px; } [data-slot=link]:empty { display: none; } }
 @media print { .page[id]:not(.current, :target) { break-before: page; } .diagram-links, .filters, footer .scripted { display: none; } }`;
@@ -174,17 +175,22 @@ const GRID = `
 .run { display: inline-block; width: 24px; height: 24px; padding: 0; border: 0; border-radius: 4px; background: var(--soft); color: var(--tone); font-weight: 600; line-height: 24px; text-align: center; }
 .run.bad, .js .run.bad:hover { background: var(--bad); color: var(--on-strong); } .run.latest, .js button.run:hover { box-shadow: 0 0 0 2px var(--info); }
 .run-notes { padding: 8px 16px; } .run-notes, .banner pre { white-space: pre-wrap; overflow-wrap: anywhere; }
-.grid { max-height: 90vh; margin: 0 16px 10px; } .grid table { width: auto; } .grid-legend { align-items: center; }
-.grid th, .grid td { padding: 2px; border: 0; text-align: center; white-space: nowrap; } .grid th { background: var(--card); }
-.grid thead { position: sticky; top: 0; z-index: 1; vertical-align: bottom; }
-.grid thead span { max-height: 170px; writing-mode: vertical-rl; rotate: 180deg; font-size: 12px; line-height: 1.1; text-align: left; white-space: normal; }
-.grid [scope=row], .grid thead th:first-child { position: sticky; left: 0; padding-right: 10px; text-align: right; }
-.grid [scope=rowgroup] { padding-top: 8px; color: var(--text); font-weight: 600; text-align: left; } .grid [scope=rowgroup] span { position: sticky; left: 2px; }
+.run.smallest { outline: 2px solid var(--text); outline-offset: 1px; } .run.smallest:focus-visible { outline-color: var(--info); }
+.run.race, .js .run.race:hover { border: 2px dashed var(--tone); background: var(--soft); color: var(--tone); line-height: 20px; }
+.run.found { box-shadow: 0 0 0 3px var(--info); } .grid:has(.found) .run:not(.found) { opacity: 0.3; }
+.grid { display: flex; flex-wrap: wrap; align-items: stretch; gap: 10px; padding: 10px 16px; } .grid-legend { align-items: center; } .grid-legend .run { margin-right: 4px; }
+.grid .scroll { max-width: 100%; padding: 6px 8px; border: 1px solid var(--rule); border-radius: 6px; } .grid table { width: auto; }
+.grid caption { min-width: 190px; padding-bottom: 4px; text-align: left; } .grid caption span { display: block; font-size: 12px; }
+.grid th, .grid td { padding: 3px 1px; border: 0; text-align: center; white-space: nowrap; } .grid th { background: var(--card); }
+.grid thead { vertical-align: bottom; } .grid tbody tr:hover > * { background: var(--tint); }
+.grid thead span { display: inline-block; max-width: 130px; padding-inline: 4px; font-size: 12px; line-height: 1.1; white-space: normal; }
+.grid thead:has(th:nth-child(5)) span { width: 24px; writing-mode: vertical-rl; rotate: 180deg; line-height: 24px; white-space: nowrap; }
+.grid [scope=row], .grid thead th:first-child { position: sticky; left: 0; padding-right: 6px; text-align: right; }
 .opening { padding: 5px 16px; border-top: 1px solid var(--rule); background: var(--soft); font-size: 13px; }
 .banner { padding: 6px 10px 8px 16px; border-top: 1px solid var(--rule); background: var(--soft); box-shadow: inset 3px 0 0 var(--tone); font-size: 13px; overflow-wrap: anywhere; }
 .banner .title { display: flex; flex-wrap: wrap; align-items: baseline; gap: 2px 12px; } .banner h3 { outline: none; } .banner button { padding: 2px 10px; }
 .link[data-grid] { color: var(--info); } .card:has(.banner) :is(.of-verdict, .filters), main:has(.banner) :is(.one-scenario, .failure), .picker:has(select:empty) { display: none; }
-@media print { .grid { max-height: none; } }`;
+.opening :is(.tone, .where):not(:empty) { margin-left: 10px; } .banner b:empty, .card:not(:has(.slow)) .slow-legend { display: none; }`;
 
 const SEQUENCE = `
 .sequence { margin: 0 auto; font-size: 12px; }
@@ -222,6 +228,8 @@ text { fill: var(--text); text-anchor: middle; }
 .placeholder .tip { fill: var(--card); stroke: var(--tone); }
 .gutter { text-anchor: start; fill: var(--muted); font-size: 10px; }
 .badge rect { fill: none; } .badge text { fill: var(--status); font-size: 10px; font-weight: 600; }
+.slow .badge rect { fill: var(--void); } .slow .badge text { fill: var(--on-strong); }
+.slow:not([data-mark=bad]) :is(.shaft, .stick) { stroke: var(--void); stroke-width: 2.2; } .slow:not([data-mark=bad]) .tip { fill: var(--void); }
 .violates .badge rect { fill: var(--bad); } .violates .badge text { fill: var(--on-strong); }
 text.mark { text-anchor: start; fill: var(--tone); font-size: 10px; font-weight: 700; letter-spacing: 0.04em; text-transform: uppercase; }
 .loop rect { fill: none; } .loop[data-mark=bad] rect { fill: var(--bad); fill-opacity: 0.05; stroke: var(--bad); stroke-width: 2; } .loop text.mark { text-anchor: middle; stroke: var(--card); stroke-width: 7px; font-size: 11px; }

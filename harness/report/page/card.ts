@@ -24,15 +24,19 @@ export class Card {
   readonly page: HTMLElement;
   /** Its row in the index. Null if the report has only one diagram. */
   readonly row: HTMLElement | null;
-  /** Whether the spec or one of its instances passes the filter. */
+  /** Whether the spec, one of its instances or one of its squares passes the filter. */
   isMatch = true;
   /** The instances that pass the filter. */
   matches: readonly PageInstance[] = [];
+  /** The squares that the search has found. */
+  found: readonly PageScenario[] = [];
   /** The open square of the grid. Its runs replace those of the verdict. */
   scenario: PageScenario | undefined;
   selected: PageInstance | undefined;
   detail: Detail | undefined;
   readonly #data: PageData;
+  /** By position. */
+  readonly #squares: ReadonlyMap<string | null, Element>;
   /** The position in `matches` of the first listed instance; null if the lists are out of date. */
   #listStart: number | null = null;
   #isUnfolded = false;
@@ -43,6 +47,8 @@ export class Card {
     this.page = required(`.page:has(> #${spec.id})`, HTMLElement);
     this.row = document.getElementById(`${spec.id}-row`);
     this.#data = data;
+    const squares = [...this.element.querySelectorAll('[data-square]')];
+    this.#squares = new Map(squares.map((square) => [square.getAttribute('data-square'), square]));
     this.detail = spec.unmatched && unpackDetail(spec.unmatched, data.tables);
   }
 
@@ -57,12 +63,14 @@ export class Card {
     this.#draw(undefined);
     if (scenario === undefined) return;
     this.element.querySelector('.run.latest')?.classList.remove('latest');
-    required(`[data-square="${position}"]`, HTMLElement, this.element).classList.add('latest');
+    this.#squares.get(String(position))?.classList.add('latest');
   }
 
-  /** Moves the focus to the square that was opened last, or else to the first. */
+  /** Moves the focus to the square that was opened last, or else to the smallest failure or the first. */
   showGrid(): void {
-    const square = this.element.querySelector('.run.latest') ?? this.element.querySelector('[data-square]');
+    const square = ['.run.latest', '.grid .smallest', '[data-square]']
+      .map((one) => this.element.querySelector(one))
+      .find(Boolean);
     if (!(square instanceof HTMLElement)) return;
     square.closest('details')?.setAttribute('open', '');
     square.scrollIntoView({ block: 'center' });
@@ -76,10 +84,14 @@ export class Card {
     required('[data-fold]', HTMLElement, this.element).focus({ preventScroll: true });
   }
 
-  filter(passes: Filter): void {
+  filter(passes: Filter, found: ReadonlySet<PageScenario>): void {
     this.matches = (this.scenario ?? this.spec).instances.filter((instance) => passes(this.spec, instance));
-    this.isMatch = this.matches.length > 0 || passes(this.spec);
-    this.element.classList.toggle('unmatched', !this.isMatch);
+    this.found = this.spec.scenarios.filter((scenario) => found.has(scenario));
+    const hasRuns = this.matches.length > 0 || passes(this.spec);
+    this.isMatch = hasRuns || this.found.length > 0;
+    this.element.classList.toggle('unmatched', !hasRuns);
+    for (const [position, scenario] of this.spec.scenarios.entries())
+      this.#squares.get(String(position))?.classList.toggle('found', found.has(scenario));
     this.#listStart = null;
   }
 

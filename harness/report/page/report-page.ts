@@ -1,10 +1,11 @@
 import { counted } from '../../core/base/text/index.ts';
 import type { PageData, PageInstance, PageScenario } from '../html/model.ts';
 import { Card } from './card.ts';
-import { required } from './dom.ts';
+import { fill, required } from './dom.ts';
 import { showInspector } from './inspector.ts';
 import { turnPage } from './pages.ts';
 import { createFilter } from './search.ts';
+import { findScenarios, squareLinks } from './square-search.ts';
 import { hashOf, stateOf, type State } from './state.ts';
 
 const FILTER_KEYS = ['q', 'outcome', 'result'] as const;
@@ -109,13 +110,21 @@ export class ReportPage {
     const active = this.cards.length === 1 ? this.cards[0] : this.#cardAt(state.spec);
     this.#active = active;
     if (hasOtherRuns) this.#applyFilter(state);
-    showStatus(this.#matchesText(state));
+    this.#showMatches(state);
     if (active !== previous) turnPage(previous, active);
     for (const card of this.cards) card.select(card === active ? state.instance : card.selected?.name);
     if (active !== previous) active?.fit();
     for (const [link, card, cause] of this.#causeLinks())
       link.setAttribute('aria-current', String(card === active && (cause < 0 || card.selected?.cause === cause)));
     showInspector(active, state);
+  }
+
+  #showMatches(state: State): void {
+    const cards = this.#active === undefined ? this.cards : [this.#active];
+    const squares = cards.flatMap(({ spec, found }) => found.map((scenario) => ({ spec, scenario })));
+    const scenarios = squares.length === 0 ? '' : `; ${counted(squares.length, 'scenario matches', 'scenarios match')}`;
+    showStatus(this.#matchesText(state) + scenarios);
+    fill(required('#squares', HTMLElement), squareLinks(squares));
   }
 
   #matchesText({ q, outcome, result }: State): string {
@@ -129,9 +138,10 @@ export class ReportPage {
 
   #applyFilter(state: State): void {
     const filter = createFilter(state, this.#data);
+    const found = findScenarios(state.q, this.#data);
     for (const card of this.cards) {
       card.openScenario(card === this.#active ? state.scenario : undefined);
-      card.filter(filter);
+      card.filter(filter, found);
       card.row?.toggleAttribute('hidden', !card.isMatch || !['', card.row.dataset['word']].includes(state.result));
     }
     required('#search', HTMLInputElement).value = state.q;

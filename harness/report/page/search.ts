@@ -13,11 +13,14 @@ export function createFilter({ q, outcome }: State, data: PageData): Filter {
     (outcome === '' || outcome === (instance ?? spec).outcome) && words.every((matches) => matches(spec, instance));
 }
 
+/** The source of a regular expression that matches this text. */
+export const asPattern = (text: string): string => text.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&');
+
 /** `id=2` does not find `id=21`, unless no value is exactly 2, as while a long ID is being typed. */
 function textTest(word: string, { specs, tables }: PageData): TextTest {
   const hasPart: TextTest = (text) => text?.toLowerCase().includes(word) === true;
   if (!/.=./.test(word)) return hasPart;
-  const whole = new RegExp(`${word.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&')}(?![\\w-]|\\.\\w)`, 'i');
+  const whole = new RegExp(`${asPattern(word)}(?![\\w-]|\\.\\w)`, 'i');
   const hasWhole: TextTest = (text) => whole.test(text ?? '');
   const names = specs.flatMap(({ instances }) => instances.map(({ name }) => name));
   return [...names, ...tables.facts.map((fact) => fact.join('='))].some(hasWhole) ? hasWhole : hasPart;

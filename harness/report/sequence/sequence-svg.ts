@@ -36,7 +36,7 @@ export interface RowStyle {
   readonly status: string;
   /** Text in the left margin, followed by the badge. */
   readonly gutter: string;
-  readonly badge?: string;
+  readonly badge?: string | undefined;
   readonly mark: Mark | null;
 }
 

@@ -17,9 +17,19 @@ export const SIMULATION = '--system=reference-impl/simulation/index.ts';
 /** A report, and what the terminal showed with it. */
 export interface Written {
   readonly file: string;
+  /** The place in it to open. */
+  readonly hash?: string;
   readonly code: number;
   readonly printed: string;
   readonly complained: string;
+}
+
+/** An arrow of "What actually happened". `name` is the first word of its label. */
+export interface DrawnArrow {
+  readonly name: string;
+  readonly badge: string;
+  readonly sentY: number;
+  readonly receivedY: number;
 }
 
 /** The folder and the tab that the tests of a suite share. */
@@ -41,9 +51,9 @@ export class ReportTab {
     return { file, code, printed: io.printed(), complained: io.complained() };
   }
 
-  async open({ file }: Pick<Written, 'file'>): Promise<Page> {
+  async open({ file, hash = '' }: Pick<Written, 'file' | 'hash'>): Promise<Page> {
     await this.page.goto('about:blank');
-    await this.page.goto(pathToFileURL(file).href);
+    await this.page.goto(pathToFileURL(file).href + hash);
     return this.page;
   }
 
@@ -57,6 +67,22 @@ export class ReportTab {
     const isWhole = `new Promise((resolve) => new IntersectionObserver(([one]) => resolve(one.intersectionRatio > 0.98))
       .observe([...document.querySelectorAll(${JSON.stringify(selector)})].find((one) => one.getClientRects().length > 0)))`;
     return this.page.evaluate<boolean>(isWhole);
+  }
+
+  /** The arrows of the run that is shown, from top to bottom. */
+  arrows(): Promise<readonly DrawnArrow[]> {
+    return this.page.evaluate(`[...document.querySelectorAll('.current [data-slot=actual] .arrow')].map((arrow) => {
+      const { y, height } = arrow.querySelector('.shaft').getBBox();
+      const [name] = /\\w*/.exec(arrow.querySelector('.label')?.textContent ?? '');
+      return { name, badge: arrow.querySelector('.badge')?.textContent ?? '', sentY: y, receivedY: y + height };
+    })`);
+  }
+
+  /** Matches the totals of the squares, as in `8 scenarios: 6 fail, 2 hold`. Some must fail, and some hold. */
+  async squareTotals(scope = 'body'): Promise<RegExp> {
+    const glyphs = await this.page.locator(`${scope} [data-square]`).allTextContents();
+    const count = (glyph: string): number => glyphs.filter((one) => one === glyph).length;
+    return new RegExp(`\\b${glyphs.length} scenarios: ${count('✗')} fails?, ${count('✓')} hold`);
   }
 
   clipboard(): Promise<string> {

@@ -125,13 +125,14 @@ function invariantTable(summary: Summary): SummaryTable {
   const { invariants, notChecked = [], failure } = summary;
   const hasFailed = (name: string): boolean =>
     failure?.findings.some((finding) => finding.kind === 'invariant' && finding.name === name) === true;
+  const failedFirst = invariants.toSorted((one, other) => Number(hasFailed(other)) - Number(hasFailed(one)));
   return {
     title: 'Invariants',
     note: notChecked.length === 0 ? '' : `${notChecked.length} not checked`,
     isOpen: true,
     headings: ['Name', 'Result', 'Requirement'],
     rows: [
-      ...invariants.map((name) => [
+      ...failedFirst.map((name) => [
         name,
         hasFailed(name)
           ? headOf('violates', 'failed')

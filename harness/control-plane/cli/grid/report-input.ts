@@ -9,6 +9,7 @@ import { countsOf, delaysText, GENERAL_ID, type AnyCell, type DiagramGrid, type 
 import { heldInvariants, scenarioView, withInvariants } from '../scenario-view.ts';
 import { gridTotals, variedIn } from './totals.ts';
 import { failureLines } from './failure-lines.ts';
+import { slowLinksOf } from './slow-links.ts';
 
 /** What was checked, and how to check it again. */
 export interface GridContext {
@@ -107,17 +108,26 @@ export async function gridReport(
   };
 }
 
-const rowsOf = ({ rows }: DiagramGrid, spec: LoadedSpec, context: GridContext): RunGrid['rows'] =>
-  rows.map((row) => ({
+function rowsOf({ rows, smallestFailure }: DiagramGrid, spec: LoadedSpec, context: GridContext): RunGrid['rows'] {
+  // Repeats of one schedule have the same ID.
+  const smallest = rows
+    .flatMap(({ cells }) => cells)
+    .find(({ id, verdict }) => id === smallestFailure?.id && verdict.outcome === smallestFailure.verdict.outcome);
+  return rows.map((row) => ({
     ...row,
     cells: row.cells.map((cell) => ({
       schedule: cell.schedule.name,
       result: cell.result,
+      aliases: [cell.id, cell.scenario.name, delaysText(cell.schedule)],
+      slowLinks: slowLinksOf(cell),
+      plays: cell.plays,
+      isSmallest: cell === smallest,
       verdict: cell.verdict,
       replay: replayCommand(spec, cell, context),
       notes: [...cell.problems, ...descriptionOf(cell)],
     })),
   }));
+}
 
 async function withBroken(run: RunVerdict, { broken }: GridResult): Promise<RunVerdict> {
   if (broken === undefined) return run;

@@ -2,6 +2,7 @@ import type { SourcedEvent } from '../../trace/index.ts';
 import type { Excerpt, InstanceVerdict, QuotedEvent } from '../../verdict/index.ts';
 import { statusOf, type MatchedEvent } from '../matching/matcher.ts';
 import { withoutMarks } from '../matching/value-marks.ts';
+import { withEndRanks } from './end-ranks.ts';
 
 /** The number of events quoted on each side of the violating event. */
 const EXCERPT_EACH_SIDE = 5;
@@ -65,8 +66,12 @@ export const isQuoted = ({ source, line, event }: SourcedEvent, quoted: QuotedEv
 
 const TIMELINE_EVENTS_MAX = 200;
 
+/** The events of a run, with the order of their sends and receipts. */
+export const timelineOf: typeof runRows = (events, culprit, arrowOf) =>
+  withEndRanks(runRows(events, culprit, arrowOf), events);
+
 /** The events of a run. A long run is cut to those around the violating event, or else to the first ones. */
-export function timelineOf(
+export function runRows(
   events: readonly MatchedEvent[],
   culprit: QuotedEvent | null,
   arrowOf: RowContext['arrowOf'],

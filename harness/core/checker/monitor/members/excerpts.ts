@@ -2,7 +2,7 @@
 import type { Contract } from '../../../contract/index.ts';
 import type { Excerpt, InstanceVerdict, QuotedEvent } from '../../../verdict/index.ts';
 import { candidatesOfEvent } from '../../matching/matcher.ts';
-import { deferExcerpt, excerptAround, isQuoted, timelineOf } from '../../violations/excerpt.ts';
+import { deferExcerpt, excerptAround, isQuoted, runRows, timelineOf } from '../../violations/excerpt.ts';
 import { messageAt } from './layout.ts';
 import { memberAt } from './nodes.ts';
 import type { Consumed } from './one-of-many.ts';
@@ -41,7 +41,7 @@ export function withMemberRows(
     const rows = excerptAround(events, culprit, arrowOf);
     const answers = events.filter(({ index }) => counted.includes(index)).slice(-ANSWERS_MAX);
     const earlier = answers.filter(({ sourced }) => !rows.some(({ event }) => isQuoted(sourced, event)));
-    return [...timelineOf(earlier, null, arrowOf), ...rows];
+    return [...runRows(earlier, null, arrowOf), ...rows];
   };
   return {
     ...verdict,

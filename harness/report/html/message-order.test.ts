@@ -1,0 +1,83 @@
+import { expect, test } from '@jest/globals';
+import fc from 'fast-check';
+import type { Excerpt } from '../../core/verdict/index.ts';
+import { checkedTrace } from '../../testing/plain-report.ts';
+import { orderedRows } from './message-order.ts';
+
+/** `AB` is a message from A to B, in the log of A. Its first mention is its send, and the second its receipt. */
+function rowsOf(ends: readonly string[], time?: number): readonly Excerpt[] {
+  return [...new Set(ends)].map((label) => {
+    const [from = '', to = ''] = label;
+    const seq = ends.indexOf(label);
+    const event = { seq, source: from, line: seq, from, to, kind: 'call', label, ...(time !== undefined && { time }) };
+    return { event, arrow: null, violating: false, ranks: [seq, ends.lastIndexOf(label)] };
+  });
+}
+
+/** The ends in the order of the picture. */
+function drawn(rows: readonly Excerpt[], slow = ''): readonly string[] {
+  const ordered = orderedRows(rows, ({ event }) => ({ ...event, delayMs: event.label === slow ? 100 : 0 }));
+  const ends = ordered.flatMap(({ event: { label }, received }, at) => [
+    { label, row: at, nth: -2 },
+    { label, row: received?.after ?? at, nth: received?.nth ?? -1 },
+  ]);
+  return ends.sort((one, other) => one.row - other.row || one.nth - other.nth).map(({ label }) => label);
+}
+
+test.each([
+  ['a slow request arrives after what its sender did meanwhile', 'AB AB AC AC BA BA', 'AB', 'AB AC AC AB BA BA'],
+  ['a slow reply leaves before that', 'AB AB AC AC BA BA', 'BA', 'AB AB BA AC AC BA'],
+  ['a slow request without a drawn reply may have been awaited', 'AB AB BD BD AC AC', 'AB', 'AB AB BD BD AC AC'],
+  ['without a delay, no message is shown in flight', 'AB AB BA AC AC BA', '', 'AB AB AC AC BA BA'],
+  ['one of two messages that cross is late', 'AB BA AB BA', '', 'AB BA BA AB'],
+])('in logs without times, %s', (_, recorded, slow, expected) => {
+  expect(drawn(rowsOf(recorded.split(' ')), slow).join(' ')).toBe(expected);
+});
+
+const MESSAGES = ['AB', 'BA', 'AC', 'CA', 'BC', 'CB', 'AB2', 'BA2'];
+const anyEnds = fc.shuffledSubarray([...MESSAGES, ...MESSAGES], { minLength: 2 * MESSAGES.length });
+
+test('with times, the picture has the recorded order', () => {
+  fc.assert(
+    fc.property(anyEnds, fc.constantFrom(...MESSAGES), (ends, slow) => {
+      expect(drawn(rowsOf(ends, 0), slow)).toEqual(ends);
+    }),
+  );
+});
+
+test('without times, each node keeps the order of its log', () => {
+  const logOf = (node: string, ends: readonly string[]): readonly string[] =>
+    ends.filter((label, at) => label[ends.indexOf(label) === at ? 0 : 1] === node);
+  fc.assert(
+    fc.property(anyEnds, fc.constantFrom(...MESSAGES), fc.constantFrom('A', 'B', 'C'), (ends, slow, node) => {
+      expect(logOf(node, drawn(rowsOf(ends), slow))).toEqual(logOf(node, ends));
+    }),
+  );
+});
+
+test.each([
+  [
+    'one counter',
+    [1, 4],
+    [2, 3],
+    [
+      [0, 3],
+      [1, 2],
+    ],
+  ],
+  ['a counter for each domain', [1, 4], [2, 1], [undefined, undefined]],
+  ['no overlap', [1, 2], [3, 4], [undefined, undefined]],
+])('the ranks of a timeline with %s', (_, first, second, ranks) => {
+  const lines = [first, second].map(([seq, receivedSeq], at) => ({
+    from: 'A',
+    to: 'BC'[at],
+    kind: 'async',
+    label: 'go',
+    seq,
+    receivedSeq,
+    domain: 'A',
+    receivedDomain: 'BC'[at],
+  }));
+  const { run } = checkedTrace(['A-)B: go', 'A-)C: go'], lines.map((line) => JSON.stringify(line)).join('\n'));
+  expect(run.specs[0]!.instances[0]!.timeline!.map((row) => row.ranks)).toEqual(ranks);
+});
