@@ -13,7 +13,15 @@ export { delaysText, PLAIN, routeName, type Schedule } from './schedules.ts';
 export { bySize } from './smallest.ts';
 export { resultAtArrow } from './summary.ts';
 export type * from './types.ts';
-export { failsEveryTime, failsWhateverFollows, hasFailed, isFailure, problemsOf, quickCheck } from './verdicts.ts';
+export {
+  contractFor,
+  failsEveryTime,
+  failsWhateverFollows,
+  hasFailed,
+  isFailure,
+  problemsOf,
+  quickCheck,
+} from './verdicts.ts';
 export type * from './workload.ts';
 
 /** Loads what starts a system of nodes. */

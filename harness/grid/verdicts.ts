@@ -27,11 +27,14 @@ export const isViolation = ({ verdict, problems }: Cell): boolean =>
 
 const contractsByGroups = new WeakMap<StatedGroups, Map<Contract, Contract>>();
 
-/** The diagram with a cluster's members. The checker caches its work for each contract, so this is always the same object. */
+/**
+ * The diagram for a cluster of nodes, which has known members, and one clock since it runs on this machine. The checker
+ * caches its work for each contract, so this is always the same object.
+ */
 export function contractFor(drawn: Contract, groups: StatedGroups | undefined): Contract {
   if (groups === undefined) return drawn;
   const contracts = getOrCompute(contractsByGroups, groups, () => new Map<Contract, Contract>());
-  return getOrCompute(contracts, drawn, () => withStatedGroups(drawn, groups));
+  return getOrCompute(contracts, drawn, () => ({ skewMs: 0, ...withStatedGroups(drawn, groups) }));
 }
 
 /** By trace. A server's trace is checked while the grid waits, and again when it is over. */

@@ -150,9 +150,9 @@ gives(
 gives(
   'an endpoint may have pages, or no content',
   { Front: { command: FRONT, endpoint: '{url}/trace' } },
-  ['--replay', 'clients=3'],
+  ['--replay', 'clients=3,after=1'],
   0,
-  /ran 3 times/,
+  /conforms/,
 );
 
 gives(

@@ -50,7 +50,7 @@ export function recordingOf(observation: Observation, drawn: Contract, system: S
     scenario: scenarioOf(square, system),
     played,
     groups,
-    logs: observation.outputs ?? logs,
+    logs: keptLogs(observation, logs),
     crash,
     lateMs,
   };
@@ -58,6 +58,10 @@ export function recordingOf(observation: Observation, drawn: Contract, system: S
   if (doubt !== undefined) return { ...recording, objection: undecidedBy(doubt) };
   return { ...recording, ...shortfallOf(observation, drawn, system) };
 }
+
+/** If a scenario has no line, as after a hang, the earlier ones may show why. */
+const keptLogs = ({ outputs, history }: Observation, checked: readonly LogText[]): readonly LogText[] =>
+  outputs ?? (history.own.isEmpty ? history.whole.read().logs : checked);
 
 /** Whether what came after a scenario's end fails it. Nothing was waited for, so a message that is missing may be on its way. */
 export function speaksAgainst(observation: Observation, drawn: Contract, system: System): boolean {

@@ -37,7 +37,8 @@ export async function followTrace(
     options,
   );
   if (opened === undefined) return badEndpoint(endpoint);
-  const { target, poller, readNew } = opened;
+  const { target, poller, take } = opened;
+  const readNew: TraceFollower['readNew'] = () => poller.catchUp().then(take);
   const traceOf: TraceFollower['traceOf'] = (lines) =>
     poller.format === 'spans'
       ? { value: traceOfSpanLines(lines), diagnostics: [] }
@@ -49,18 +50,23 @@ export async function followTrace(
 export function followUrl(url: string, options: PollTraceOptions): TraceFollower['readNew'] {
   const target = resolveTargets(url).at(-1);
   if (target === undefined) return () => Promise.resolve({ value: [], diagnostics: [badEndpoint(url)] });
-  return lineReader(target, options).readNew;
+  const { poller, take } = lineReader(target, options);
+  return () => poller.catchUpWhole().then(take);
 }
 
-function lineReader(
-  target: Target,
-  options: PollTraceOptions,
-): Pick<TraceFollower, 'readNew'> & { readonly poller: Poller; readonly pending: readonly string[] } {
+/** A poller, and the lines that it has read. `take` removes and returns them. */
+interface LineReader {
+  readonly poller: Poller;
+  readonly pending: readonly string[];
+  readonly take: (diagnostics: readonly Diagnostic[]) => Read<readonly string[]>;
+}
+
+function lineReader(target: Target, options: PollTraceOptions): LineReader {
   const pending: string[] = [];
   const poller = new Poller(target, { keep: (lines) => Promise.resolve(pending.push(lines) > 0) }, options);
-  const readNew: TraceFollower['readNew'] = async () => {
-    const diagnostics = await poller.catchUp();
-    return { value: pending.splice(0).join('').split('\n').slice(0, -1), diagnostics };
+  return {
+    poller,
+    pending,
+    take: (diagnostics) => ({ value: pending.splice(0).join('').split('\n').slice(0, -1), diagnostics }),
   };
-  return { poller, pending, readNew };
 }

@@ -101,6 +101,16 @@ export class Poller {
     return failure === null ? errors : [toDiagnostic(this.#target.source, failure), ...errors];
   }
 
+  /** Like `catchUp`, and then without the cursor, which hides new events if their `seq` is not a position. */
+  async catchUpWhole(): Promise<readonly Diagnostic[]> {
+    const hadCursor = this.#cursor !== null;
+    const diagnostics = await this.catchUp();
+    if (diagnostics.length > 0 || !hadCursor) return diagnostics;
+    const failure = await this.#reread();
+    const found = this.#merger.hasConflict ? unreliablePaging(CONFLICT) : failure;
+    return found === null ? [] : [toDiagnostic(this.#target.source, found)];
+  }
+
   async #readWaitingPages(): Promise<Finding | null> {
     const merger = this.#merger;
     while (this.#clock.now() < this.#deadline) {

@@ -39,11 +39,14 @@ function back(_, log) {
   log('send', 'front', 'Done');
 }
 
-/** It has pages of three events, and no content while it has none. */
+/** It has pages of three events, and no content while it has none. It does not know the parameter `after`. */
 function serveTrace(url, response) {
+  if (url.includes('after=')) return void response.end('null');
   const from = Number(url.split('=')[1] ?? 0);
   if (events.length > from + 3) response.setHeader('link', `</trace?from=${from + 3}>; rel="next"`);
-  response.writeHead(events.length === 0 ? 204 : 200).end(JSON.stringify(events.slice(from, from + 3)));
+  response
+    .writeHead(events.length === 0 ? 204 : 200)
+    .end(JSON.stringify(events.slice(from, from + 3).map((one, at) => ({ ...one, seq: from + at + 1 }))));
 }
 
 async function serve(job, response) {

@@ -1,5 +1,5 @@
 /** Finds a `par` around two racing arrows with which the diagram holds in all of its scenarios. */
-import { withStatedGroups } from '../../scenario-runner/index.ts';
+import { contractFor } from '../../../grid/index.ts';
 import { loadSpecs, type LoadedSpec } from '../../../cli/specs.ts';
 import type { Violation } from '../../../core/verdict/index.ts';
 import { isFailure, quickCheck, type AnyCell } from '../../grid/index.ts';
@@ -51,7 +51,7 @@ export async function suggestPar(
 async function holdsInAll({ contract }: LoadedSpec, cells: readonly AnyCell[]): Promise<boolean> {
   for (const cell of cells.filter(({ verdict }) => verdict.outcome !== 'vacuous')) {
     const { played, groups } = await cell.recording();
-    if (quickCheck(withStatedGroups(contract, groups), played).outcome !== 'conforms') return false;
+    if (quickCheck(contractFor(contract, groups), played).outcome !== 'conforms') return false;
   }
   return true;
 }
