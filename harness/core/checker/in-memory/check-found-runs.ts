@@ -1,19 +1,20 @@
 /** Checks a trace whose source says which events form a run. */
 import { groupsOf } from '../../base/collections/index.ts';
 import type { Contract } from '../../contract/index.ts';
-import type { InstanceVerdict } from '../../verdict/index.ts';
+import { EMPTY_RUN, withFinding, withViolations, type InstanceVerdict } from '../../verdict/index.ts';
 import { ALIGNMENT_BOUNDS } from '../alignment/align.ts';
 import { violates } from '../correlation/trial.ts';
 import { answers } from '../matching/error-replies.ts';
 import { matchEvents } from '../matching/match-events.ts';
 import { type MatchedEvent, type MatcherOptions } from '../matching/matcher.ts';
-import { checkAmounts, withFalseClaims, type ClaimResult } from '../monitor/amounts.ts';
+import { checkAmounts, falseClaims, type ClaimResult } from '../monitor/amounts.ts';
 import type { SourceRun } from '../monitor/source-run.ts';
 import type { Findings } from '../summary/findings.ts';
 import { notDrawn, withoutImplicitReplies } from '../summary/unmatched.ts';
 import { checkRun, type MonitoredRun, type RunSurroundings } from './check-run.ts';
 import {
   arrowsWithoutRoute,
+  doubtsOfRun,
   insteadOfArrow,
   missingEvidence,
   missingSituation,
@@ -46,6 +47,7 @@ export function checkFoundRuns(input: RunsInput, options: CheckOptions): Finding
     (one) => one.messages.join(),
   ).map(([first]) => first);
   const undrawn = withoutImplicitReplies(contract, unmatched, { events, inside: matched });
+  const unrouted = arrowsWithoutRoute(contract, events);
   return {
     ...answers(contract, [], []),
     contract,
@@ -64,7 +66,7 @@ export function checkFoundRuns(input: RunsInput, options: CheckOptions): Finding
       runs,
     ),
     instances: [
-      ...arrowsWithoutRoute(contract, events),
+      ...(unrouted.length === 0 ? [] : [withViolations({ ...EMPTY_RUN, reason: 'topology' }, unrouted)]),
       ...instances,
       ...notDrawn(contract, undrawn, inside, instances),
     ],
@@ -88,7 +90,8 @@ function checkAll(
     if (verdict === undefined) return { verdict, events, claims: [] };
     if (violates(verdict)) instancesMax = Math.max(0, instancesMax - 1);
     const claims = checkAmounts(contract, run, verdict);
-    return { verdict: withFalseClaims(contract, withWhatHappened(contract, run, verdict), claims), events, claims };
+    const doubted = doubtsOfRun(run, verdict).reduce(withFinding, withWhatHappened(contract, run, verdict));
+    return { verdict: withViolations(doubted, falseClaims(contract, claims)), events, claims };
   });
 }
 

@@ -10,9 +10,6 @@ import {
 } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import {
-  EMPTY_RUN,
-  withFinding,
-  withViolations,
   type Finding,
   type InstanceVerdict,
   type Violation,
@@ -28,12 +25,14 @@ import { nameArrow } from '../violations/messages.ts';
 
 const UNREACHED = 'no run has it, so either no test gets that far, or the operator has a bug';
 
+/** Why the source's run cannot be decided as it stands. */
+export function doubtsOfRun({ interruption, lack }: SourceRun, { outcome }: InstanceVerdict): Finding[] {
+  if (outcome === 'incomplete' && interruption !== undefined) return [{ kind: 'unreached', text: interruption }];
+  return lack === undefined ? [] : [{ kind: 'missing-evidence', text: lack }];
+}
+
 /** Adds to each missing message what the system did in its place. */
 export function withWhatHappened({ messages }: Contract, run: SourceRun, verdict: InstanceVerdict): InstanceVerdict {
-  if (verdict.outcome === 'incomplete' && run.interruption !== undefined)
-    return withFinding(verdict, { kind: 'unreached', text: run.interruption });
-  if (verdict.outcome !== 'violates' && run.lack !== undefined)
-    return withFinding(verdict, { kind: 'missing-evidence', text: run.lack });
   const explained = (violation: Violation): Violation => {
     const message = messages.find(({ drawn }) => drawn === violation.arrow);
     if (violation.kind !== 'missing' || message === undefined) return violation;
@@ -52,7 +51,7 @@ export function insteadOfArrow({ messages }: Contract, runs: readonly SourceRun[
 const RUNS_ASKED_MAX = 100;
 
 /** An arrow between components that never talk is false, whichever branch or operation it is drawn in. */
-export function arrowsWithoutRoute(contract: Contract, events: readonly SourcedEvent[]): InstanceVerdict[] {
+export function arrowsWithoutRoute(contract: Contract, events: readonly SourcedEvent[]): Violation[] {
   const { flow, messages, drawn } = contract;
   const violationsOf = (message: ContractMessage): Violation[] => {
     const compared = events
@@ -65,10 +64,9 @@ export function arrowsWithoutRoute(contract: Contract, events: readonly SourcedE
     const text = `${nameArrow(drawn, message.drawn)} cannot happen: ${from} and ${to} exchange no messages${instead}`;
     return [{ kind: 'no-such-connection', arrow: message.drawn, event: null, mustFollow: null, expected: [], text }];
   };
-  const violations = messages
+  return messages
     .filter(({ index, match }) => flow?.steps[index]?.action === 'message' && match.when !== 'false')
     .flatMap(violationsOf);
-  return violations.length === 0 ? [] : [withViolations({ ...EMPTY_RUN, reason: 'topology' }, violations)];
 }
 
 /** Why no run began, if the first arrow names a situation. No other situation is checked in its place. */

@@ -1,7 +1,7 @@
 /** Names a field that would tell overlapping runs apart. This is advice, and changes no outcome. */
 import { groupBy } from '../../base/collections/index.ts';
 import { FIELDS_MARK, LOG_TEXT, type SourcedEvent, type TraceEvent } from '../../trace/index.ts';
-import { withFinding, type Finding, type InstanceVerdict } from '../../verdict/index.ts';
+import type { Finding, InstanceVerdict } from '../../verdict/index.ts';
 import { withDrawnKinds } from '../matching/drawn-kinds.ts';
 import { OVERLAP_REASON, OVERLAPPING } from '../monitor/search/doubts.ts';
 import type { Findings } from '../summary/findings.ts';
@@ -23,7 +23,7 @@ export function withSeparatingField(found: Findings, check: RunCheck): readonly 
   const trial = instances.some(overlaps) ? bestField(found, check, instances.length) : undefined;
   if (trial === undefined) return instances;
   const finding: Finding = { kind: 'ambiguous', text: `${OVERLAP_REASON}; ${adviceOf(trial)}` };
-  return instances.map((one) => (overlaps(one) ? withFinding(one, finding) : one));
+  return instances.map((one) => (overlaps(one) ? { ...one, finding, reason: finding.text } : one));
 }
 
 const overlaps = ({ finding }: InstanceVerdict): boolean => finding === OVERLAPPING;

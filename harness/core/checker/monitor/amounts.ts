@@ -1,7 +1,7 @@
 /** Compares what a diagram says about replicas with the numbers of a run. */
 import { counted } from '../../base/text/index.ts';
 import type { Balance, Contract, FlowStep } from '../../contract/index.ts';
-import { withViolations, type InstanceVerdict, type Violation } from '../../verdict/index.ts';
+import type { InstanceVerdict, Violation } from '../../verdict/index.ts';
 import { nameArrow } from '../violations/messages.ts';
 import type { Amounts, SourceRun } from './source-run.ts';
 
@@ -23,13 +23,9 @@ export function checkAmounts({ flow, messages }: Contract, run: SourceRun, { tak
   });
 }
 
-/** The verdict with a violation for each claim that is false. */
-export function withFalseClaims(
-  { drawn }: Contract,
-  verdict: InstanceVerdict,
-  claims: readonly ClaimResult[],
-): InstanceVerdict {
-  const violations = claims.flatMap(({ arrow, result }): Violation[] => {
+/** A violation for each claim that is false. */
+export function falseClaims({ drawn }: Contract, claims: readonly ClaimResult[]): Violation[] {
+  return claims.flatMap(({ arrow, result }): Violation[] => {
     if (typeof result === 'string') return [];
     const text = `${nameArrow(drawn, arrow)} ${result.text}`;
     return [
@@ -44,7 +40,6 @@ export function withFalseClaims(
       },
     ];
   });
-  return withViolations(verdict, violations);
 }
 
 function checkGuard({ guard }: FlowStep, { shortfall }: Amounts): Result {

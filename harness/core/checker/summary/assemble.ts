@@ -9,6 +9,7 @@ import {
   countCalls,
   decide,
   withNotes,
+  withoutViolations,
   worstOf,
   type ArrowVerdict,
   type Finding,
@@ -29,7 +30,7 @@ import { secondSendNotes } from './second-sends.ts';
 import { contradictionNotes, untiedStepNotes, outdatedReason, withDifferences } from './differences.ts';
 import { doubtOfReplies } from './doubtful-replies.ts';
 import { listUncheckedTexts } from './drawn-texts/texts.ts';
-import { allowForFailedConditions } from './expression-errors.ts';
+import { failedConditionsDoubt } from './expression-errors.ts';
 import type { Findings } from './findings.ts';
 import { identicalBranchesOf } from './identical-branches.ts';
 import { clockWarnings, latenciesOf, percentilesOf, type Latencies } from './latencies.ts';
@@ -40,7 +41,7 @@ import { unseenArrowNotes } from './unseen-arrows.ts';
 import { relaysOf } from './relay-hops.ts';
 import { excusedEverywhereNotes, withEventsInNoRun } from './unchecked-arrows.ts';
 import { isUndrawnWrite, listUndrawnWrites, undrawnWriteOf } from './undrawn-writes.ts';
-import { allowForUnknownMembers } from './unknown-members.ts';
+import { unknownMembersDoubt } from './unknown-members.ts';
 import { unknownNameWarnings } from './unknown-names.ts';
 import { UNMATCHED_ROWS } from './unmatched.ts';
 import { unsuppliedNotes } from './unsupplied-fields.ts';
@@ -48,7 +49,7 @@ import { untestedNotes } from './untested-arrows.ts';
 import { hasUnsettledEntry, unreadNotes, unsettledNotes } from './unsettled.ts';
 import { adviceOn, neverSeenNotes, uncheckedIn } from './warnings.ts';
 import { allowForGenericKey } from './generic-key.ts';
-import { allowForOtherRoles } from './assumed-roles.ts';
+import { otherRolesDoubt } from './assumed-roles.ts';
 import { namesUsedBy } from '../../contract/index.ts';
 
 interface AssembleOptions {
@@ -60,19 +61,22 @@ interface AssembleOptions {
   readonly knownMissing?: readonly string[];
 }
 
+/** Each gives the finding that may explain the violations of a run. The first one counts. */
+const DOUBTS = [unknownMembersDoubt, otherRolesDoubt, failedConditionsDoubt];
+
 /** The runs, without the violations that rest on a guess. */
 function doubtedRuns(monitored: Findings): readonly InstanceVerdict[] {
-  const doubted = [
-    allowForOtherRoles,
-    allowForUnreadCounts,
-    allowForUnreadFanOuts,
-    allowForEqualBranches,
-    allowForGenericKey,
-  ].reduce(
-    (runs: readonly InstanceVerdict[], allow) => allow(monitored.contract, runs),
-    allowForUnknownMembers(monitored),
+  const { contract, instances } = monitored;
+  if (instances.every(({ violations }) => violations.length === 0)) return instances;
+  const doubts = DOUBTS.map((doubtOf) => doubtOf(monitored));
+  const doubted = instances.map((run) => {
+    const [finding] = run.violations.length === 0 ? [] : doubts.flatMap((doubt) => doubt(run) ?? []);
+    return finding === undefined ? run : withoutViolations(run, finding);
+  });
+  return [allowForUnreadCounts, allowForUnreadFanOuts, allowForEqualBranches, allowForGenericKey].reduce(
+    (runs: readonly InstanceVerdict[], allow) => allow(contract, runs),
+    doubted,
   );
-  return allowForFailedConditions(monitored, doubted);
 }
 
 function unreadTextNotes(

@@ -1,6 +1,7 @@
 /** Says which nodes were assumed to be which participants, and withdraws a verdict that rests on a doubtful assumption. */
+import type { Findings } from './findings.ts';
 import { nounOf, type Contract, type RoleDoubt, type Roles } from '../../contract/index.ts';
-import { ASSUMED_ROLES, withoutViolations, type Finding, type InstanceVerdict } from '../../verdict/index.ts';
+import { ASSUMED_ROLES, type Finding } from '../../verdict/index.ts';
 import { entryLines, roleEntries } from '../matching/roles/index.ts';
 import { lifelineAt } from '../monitor/members/layout.ts';
 import { firstOf, NAMED_MAX } from './arrow-names.ts';
@@ -32,11 +33,10 @@ export function doubtOfRoles(contract: Contract): Finding | undefined {
   return isDecisive ? findingOf(contract) : undefined;
 }
 
-/** Withdraws the violations if other roles are possible. */
-export function allowForOtherRoles(contract: Contract, runs: readonly InstanceVerdict[]): readonly InstanceVerdict[] {
+/** Any violation may be due to the roles, if others are possible. */
+export function otherRolesDoubt({ contract }: Pick<Findings, 'contract'>): () => Finding | undefined {
   const finding = findingOf(contract);
-  if (finding === undefined) return runs;
-  return runs.map((run) => (run.violations.length === 0 ? run : withoutViolations(run, finding)));
+  return () => finding;
 }
 
 function findingOf(contract: Contract): Finding | undefined {

@@ -1,5 +1,5 @@
 import { failureOf, type ExpressionProblem } from '../../contract/index.ts';
-import { withoutViolations, type Finding, type InstanceVerdict, type Violation } from '../../verdict/index.ts';
+import type { Finding, InstanceVerdict, Violation } from '../../verdict/index.ts';
 import type { Findings } from './findings.ts';
 import type { Counted } from './counted.ts';
 
@@ -22,18 +22,15 @@ export function withExpressionErrors<Found extends Pick<Findings, 'reason' | 'co
 }
 
 /** An arrow whose `when` failed on an event may only seem to be missing. A run with no other violation is inconclusive. */
-export function allowForFailedConditions(
-  { contract, counted = [] }: Findings,
-  instances: readonly InstanceVerdict[],
-): readonly InstanceVerdict[] {
+export function failedConditionsDoubt({
+  contract,
+  counted = [],
+}: Findings): (run: InstanceVerdict) => Finding | undefined {
   const hasFailed = (when: string | undefined): boolean =>
     when !== undefined && counted.some(({ key }) => key.startsWith(failureOf(when)));
   const arrows = new Set<number | null>(
     contract.messages.filter(({ match }) => hasFailed(match.when)).map(({ drawn }) => drawn),
   );
-  if (arrows.size === 0) return instances;
   const isDoubtful = ({ kind, arrow }: Violation): boolean => kind === 'missing' && arrows.has(arrow);
-  return instances.map((run) =>
-    run.outcome === 'violates' && run.violations.every(isDoubtful) ? withoutViolations(run, FAILED) : run,
-  );
+  return ({ violations }) => (violations.every(isDoubtful) ? FAILED : undefined);
 }

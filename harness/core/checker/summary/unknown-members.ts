@@ -9,7 +9,7 @@ import {
   type Lifeline,
 } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
-import { withoutViolations, type InstanceVerdict, type Violation } from '../../verdict/index.ts';
+import type { Finding, InstanceVerdict, Violation } from '../../verdict/index.ts';
 import { testOf } from '../matching/selectors.ts';
 import { messageAt, messagesOfOperand } from '../monitor/members/layout.ts';
 import { firstOf, messageText, NAMED_MAX } from './arrow-names.ts';
@@ -46,16 +46,13 @@ export const unknownMembers = (findings: Findings): UnknownMembers[] =>
     return { text: describe(findings, looped, names, message), isLikely, looped };
   });
 
-/** Withdraws the violations that unknown members may explain: a count that is short, or an arrow that only they have. */
-export function allowForUnknownMembers(findings: Findings): readonly InstanceVerdict[] {
-  const { contract, instances } = findings;
-  if (instances.every(({ violations }) => violations.length === 0)) return instances;
+/** Unknown members may explain a count that is short, or an arrow that only they have. */
+export function unknownMembersDoubt(findings: Findings): (run: InstanceVerdict) => Finding | undefined {
   const open = unknownMembers(findings).filter(({ isLikely, looped }) => isLikely && looped.isFannedOut);
-  return instances.map((run) => {
-    const [first] = run.violations;
-    const cause = first && open.find(({ looped }) => mayExplain(contract, looped, first));
-    return cause === undefined ? run : withoutViolations(run, { kind: 'unused-evidence', text: cause.text });
-  });
+  return ({ violations: [first] }) => {
+    const cause = first && open.find(({ looped }) => mayExplain(findings.contract, looped, first));
+    return cause && { kind: 'unused-evidence', text: cause.text };
+  };
 }
 
 function mayExplain(contract: Contract, { index, messages, isAbsent }: Looped, violation: Violation): boolean {
