@@ -22,6 +22,7 @@ import { scopedEvents } from './checker/planning/scope-traces.ts';
 import { assemble } from './checker/summary/assemble.ts';
 import { Warnings } from './checker/summary/counted.ts';
 import type { Findings } from './checker/summary/findings.ts';
+import { withUnchosenAnswers } from './checker/summary/unchosen-answers.ts';
 import { withRelayHops } from './checker/summary/relay-hops.ts';
 import { applyValues, withValueFindings } from './checker/values/in-memory.ts';
 import { applyOperationValues } from './checker/values/operations.ts';
@@ -79,7 +80,7 @@ export function findingsOfRuns(found: FoundRuns, trace: Trace, options: CheckOpt
   const findings = monitorRuns(runs, trace, options);
 
   // 5. The rules of notes, labels, `within` and `exclusive` are checked. A value that could not be compared is a finding too.
-  return withValueFindings(withRules(findings, trace, options), values, found.events);
+  return withValueFindings(withRules(withUnchosenAnswers(findings), trace, options), values, found.events);
 }
 
 /** The source of native and plain events, which say themselves what they belong to: by a key, a trace ID or a parent. */

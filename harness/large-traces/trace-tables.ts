@@ -11,6 +11,7 @@ import type { Findings } from '../core/checker/summary/findings.ts';
 import { isUndrawnWrite, undrawnWriteKey, undrawnWriteOf } from '../core/checker/summary/undrawn-writes.ts';
 import type { ResultBuilder } from '../core/checker/results/result-builder.ts';
 import { plainEvent } from '../core/checker/results/tabulate.ts';
+import { unchosenAnswers } from '../core/checker/summary/unchosen-answers.ts';
 import { unknownMemberTest } from '../core/checker/summary/unknown-members.ts';
 import { mistypedRuleTest } from '../core/checker/summary/mistyped-rules.ts';
 
@@ -36,7 +37,8 @@ export function addTraceTables(
     partitions.classes.expressionErrors,
   );
   if (reason !== null) builder.addReason(reason);
-  for (const warning of counted) builder.count('warnings', warning.key, warning);
+  for (const warning of [...counted, ...unchosenAnswers(contract, (messages) => eventsAs(messages, partitions))])
+    builder.count('warnings', warning.key, warning);
   addSuspects(builder, partitions, contract);
   addExamples(builder, partitions);
   addUnmatched(builder, partitions, contract, isUnmatched);
@@ -44,6 +46,14 @@ export function addTraceTables(
   // batch's IDs are named.
   for (const { field, text } of danglingIdWarnings(danglingEvents(partitions), []))
     builder.count('dangling', String(field === 'replyTo'), text);
+}
+
+function* eventsAs(messages: readonly number[], { index, classes }: Partitions): Generator<TraceEvent> {
+  const isWanted = classes.all.map(({ candidates }) =>
+    candidates.some(({ message }) => messages.includes(message.index)),
+  );
+  for (let event = 0; event < index.size; event++)
+    if (isWanted[classes.of(event).number] === true) yield index.contentAt(event);
 }
 
 function addExamples(builder: ResultBuilder, { index, classes, hasSeveralClocks }: Partitions): void {

@@ -307,7 +307,8 @@ describe('logs with only sends', () => {
     ['two clocks may differ by a second', sent('@1', '@1002', '@2'), /^inconclusive: .*skew: 0/],
     ['times give the order', sent('@1', '@2', '@3'), /^conforms/],
     ['an event without a time leaves the order open', sent('@1', '', '@3'), /^inconclusive/],
-    ['equal times follow the messages', sent('@1', '@1', '@1'), /^conforms/],
+    ['a reply follows its call, even with an equal time', sent('@1', '@1', '@2'), /^conforms/],
+    ['equal times order nothing else', sent('@1', '@2', '@2'), /^inconclusive: .*same time/],
     [
       'a violation at a shared time is in doubt',
       { A: ['A>B copy @1', 'A>C note @2', 'A>A adopt @2'], B: ['B>A kept @2'], C: ['C>A seen @1'] },

@@ -5,7 +5,16 @@ import { withMembers } from '../../core/checker/matching/members.ts';
 import { withUsedTexts } from '../../core/checker/matching/used-texts.ts';
 import { ordersOnlyLifelines } from '../../core/checker/monitor/search/clocks.ts';
 import { foldName, plainLabel, type Contract } from '../../core/contract/index.ts';
-import { withLogDomains, type MergeDoubt, type MergeFacts, type Trace } from '../../core/trace/index.ts';
+import {
+  eventPlace,
+  rotatedFileOf,
+  withLogDomains,
+  type MergeDoubt,
+  type MergeFacts,
+  type SourcedEvent,
+  type Trace,
+  type TraceEvent,
+} from '../../core/trace/index.ts';
 import {
   asNotes,
   hasSelfEvidentViolation,
@@ -41,10 +50,30 @@ export function reviewMerge(
   { skew }: CheckOptions,
 ): SpecVerdict {
   if (merge === undefined) return verdict;
-  const reason =
-    merge.doubts.find(concerning(contract, events))?.reason ?? doubtOfOrder(verdict, merge, contract.skewMs ?? skew);
+  const [concerns, skewMs] = [concerning(contract, events), contract.skewMs ?? skew];
+  const reason = merge.doubts.find(concerns)?.reason ?? doubtOfOrder(verdict, merge, skewMs);
   const reviewed = reason === undefined ? verdict : withDoubt(verdict, contract, reason);
-  return reviewed.outcome === 'vacuous' ? reviewed : withNotes(reviewed, notesOf(merge));
+  const ties = skewMs === 0 ? [] : tieNotes(contract, merge, (event) => concerns({ reason: '', event }));
+  return reviewed.outcome === 'vacuous' ? reviewed : withNotes(reviewed, [...notesOf(merge), ...ties]);
+}
+
+/** Equal times order nothing, so two arrows of one run that have them in two logs may be in the wrong order. */
+function tieNotes(contract: Contract, { ties = [] }: MergeFacts, isDrawn: (event: SourcedEvent) => boolean): Note[] {
+  const mayShareRun = ({ traceId, attributes = {} }: TraceEvent, other: TraceEvent): boolean =>
+    traceId === other.traceId &&
+    Object.entries(attributes).every(
+      ([name, value]) => (other.attributes?.[name] ?? value) === value || !drawsField(contract, name),
+    );
+  const [one, other] =
+    ties.find(
+      ([first, second]) =>
+        rotatedFileOf(first.source).log !== rotatedFileOf(second.source).log &&
+        mayShareRun(first.event, second.event) &&
+        [first, second].every(isDrawn),
+    ) ?? [];
+  if (one === undefined || other === undefined) return [];
+  const text = `${eventPlace(one)} and ${eventPlace(other)} have the same time, so their order is not checked; record finer times, or receipts too`;
+  return [{ kind: 'unchecked-order', subjects: ['equal times'], text }];
 }
 
 function concerning(contract: Contract, events: Trace['events']): (doubt: MergeDoubt) => boolean {

@@ -93,6 +93,8 @@ export interface MergeFacts {
   readonly orderedByTime: readonly string[];
   /** The times that events of several such files share. */
   readonly tiedTimes: ReadonlySet<number>;
+  /** The first pairs of events with such a time that one participant has, in their guessed order. */
+  readonly ties?: readonly (readonly [SourcedEvent, SourcedEvent])[];
   /** The trace is one list, which was sorted by time against the order of its lines. */
   readonly isResorted?: true;
   readonly doubts: readonly MergeDoubt[];

@@ -1,4 +1,5 @@
 import { conditionFieldsOf } from '../../core/checker/summary/unread-rules.ts';
+import { answerFieldsOf } from '../../core/checker/summary/unchosen-answers.ts';
 import { ruleFieldsOf } from '../../core/checker/rules/runs.ts';
 import { compileExpression, conditionExpressionsIn, namesRead, type Contract } from '../../core/contract/index.ts';
 import { FIELDS_MARK, hashOfAttributes } from '../../core/trace/index.ts';
@@ -66,8 +67,9 @@ export function attributesRead(contracts: readonly Contract[]): {
   return { matched, identifiers, prefixes };
 }
 
-/** The fields that the rules and the unread conditions of a diagram name. */
+/** The fields that the rules, counts and unread conditions of a diagram name. */
 export const fieldsInWords = (contract: Contract): readonly Fields[] => [
   ruleFieldsOf(contract),
   conditionFieldsOf(contract),
+  answerFieldsOf(contract),
 ];

@@ -1,5 +1,4 @@
 import { allowForEqualBranches, allowForUnreadCounts, allowForUnreadFanOuts } from './unread-diagram.ts';
-import { unchosenAnswerNotes } from './unchosen-answers.ts';
 import { listRules, unreadConditionNotes, unreadRuleNotes } from './unread-rules.ts';
 import { pick } from '../../base/collections/index.ts';
 import type { Contract } from '../../contract/index.ts';
@@ -86,12 +85,7 @@ function unreadTextNotes(
 ): readonly Note[] {
   const unsupplied = isOfCalls ? [] : unsuppliedNotes(findings, verdict);
   if (isVacuous) return unsupplied;
-  return [
-    ...unreadRuleNotes(findings, verdict, isOfCalls),
-    ...unreadConditionNotes(findings, verdict),
-    ...unchosenAnswerNotes(findings),
-    ...unsupplied,
-  ];
+  return [...unreadRuleNotes(findings, verdict, isOfCalls), ...unreadConditionNotes(findings, verdict), ...unsupplied];
 }
 
 /** Builds a spec's verdict from the findings. */

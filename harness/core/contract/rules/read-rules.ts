@@ -80,7 +80,15 @@ function rulesOfFragment(fragment: DrawnFragment, contract: Drawn): Found {
   if (first === undefined) return [];
   if (kind === 'critical') return ruleOfCritical(first, fragment, contract);
   if (kind === 'loop') return rulesOfLoop(first, fragment, contract);
-  return kind.startsWith('par') ? [first, ...others].flatMap((said) => possibleLabel(said, said.text, contract)) : [];
+  return kind.startsWith('par') ? [first, ...others].flatMap((said) => possibleTitle(said, fragment, contract)) : [];
+}
+
+/** Nothing else reads the label of a `par`, unless it is a fan-out. */
+function possibleTitle(said: RuleText, par: DrawnFragment, contract: Drawn): Found {
+  const isFanOut = contract.fanOuts?.some(({ fragment }) => contract.fragments?.[fragment] === par) === true;
+  return isFanOut || isForEach(said.text)
+    ? possibleLabel(said, said.text, contract)
+    : possibleRule(said, argumentsOf(contract));
 }
 
 const countOf = (most = ''): number => Number(normalizeLabel(most));

@@ -23,7 +23,11 @@ export interface Logs {
   readonly joined: readonly string[];
   /** The times that events of several joined parts share. */
   readonly tiedTimes: ReadonlySet<number>;
+  /** The first neighbours with such a time, of which the second is no reply to the first. */
+  readonly tiedRows: readonly (readonly [number, number])[];
 }
+
+const TIED_ROWS_MAX = 1_000;
 
 /** Reports a finding at a row. */
 export type Report = (row: number, finding: Finding) => void;
@@ -44,7 +48,27 @@ export function formLogs(rows: Rows, showsDelivery: boolean, report: Report): Lo
   const areUnordered = rows.areNumbered ? joined.length > 0 : untimed.length > 0;
   const logs = areUnordered ? parts : groups.map((group) => joinByTime(rows, group, tiedTimes));
   const owners = new Map(logs.flatMap((log) => [...recordersOf(rows, log)].map((name) => [name, log] as const)));
-  return { logs, owners, areUnordered, joined: areUnordered ? [] : joined.map(({ name }) => name), tiedTimes };
+  const tiedRows = showsDelivery ? [] : logs.flatMap((log) => tiedRowsIn(rows, log, tiedTimes));
+  return {
+    logs,
+    owners,
+    areUnordered,
+    joined: areUnordered ? [] : joined.map(({ name }) => name),
+    tiedTimes,
+    tiedRows,
+  };
+}
+
+function tiedRowsIn(rows: Rows, { rows: sorted }: Log, tiedTimes: ReadonlySet<number>): [number, number][] {
+  const isTied = (earlier: number, later: number): boolean => {
+    if (!tiedTimes.has(rows.timeAt(later)) || rows.compareTimes(earlier, later) !== 0) return false;
+    const [one, other] = [rows.routeAt(earlier), rows.routeAt(later)];
+    return [one.from, one.to].includes(other.from) && !(other.from === one.to && other.to === one.from);
+  };
+  const pairs: [number, number][] = [];
+  for (let at = 1; at < sorted.length && pairs.length < TIED_ROWS_MAX; at++)
+    if (isTied(cell(sorted, at - 1), cell(sorted, at))) pairs.push([cell(sorted, at - 1), cell(sorted, at)]);
+  return pairs;
 }
 
 /** A part is in the order of its positions, or else of its lines. A list with the newest event first is reversed. */

@@ -82,7 +82,7 @@ export class Merge implements Arrangement {
   };
 
   readonly factsOf = (eventAt: (row: number) => SourcedEvent): MergeFacts => {
-    const { owners, areUnordered, joined, tiedTimes } = this.#setting.logs;
+    const { owners, areUnordered, joined, tiedTimes, tiedRows } = this.#setting.logs;
     const { circular } = this.#pairs;
     const differences = this.#setting.messages.differences
       .slice(0, DOUBTS_MAX)
@@ -100,6 +100,7 @@ export class Merge implements Arrangement {
       unlogged: [...this.#unlogged],
       orderedByTime: joined,
       tiedTimes,
+      ties: tiedRows.map(([earlier, later]) => [eventAt(earlier), eventAt(later)]),
       timeAt: (position) =>
         position > this.#rows.size ? NaN : this.#rows.timeAt(cell(this.#byPosition, position - 1)),
       doubts: [...general.map((reason) => ({ reason })), ...doubts],

@@ -14,6 +14,7 @@ import { countedNote } from '../../../../core/checker/summary/counted.ts';
 import { coverageOf } from '../../../../core/checker/summary/coverage.ts';
 import { arrowsAboveExits, listUncheckedTexts } from '../../../../core/checker/summary/drawn-texts/texts.ts';
 import { excusedEverywhereNotes } from '../../../../core/checker/summary/unchecked-arrows.ts';
+import { unreadRuleNotes } from '../../../../core/checker/summary/unread-rules.ts';
 import { contractForCalls } from '../diagram/marks.ts';
 import { compareWithLock, type Comparison } from '../lock/compare.ts';
 import { withAcceptedPaths } from '../lock/paths.ts';
@@ -76,6 +77,7 @@ function verdictOfRuns(contract: Contract, result: PartitionResult, comparison: 
     // The lock or the list of checked arrows has accepted that no test reaches them.
     ...excused.map((note): Note => ({ ...note, kind: 'untried' })),
     ...warnings,
+    ...unreadRuleNotes({ contract }, base, true),
   ];
   const taken = arrows.reduce((sum, { events }) => sum + events, 0);
   const { v, spec, binding, order, instances, unlisted, omitted, counts, used } = base;
