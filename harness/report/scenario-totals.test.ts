@@ -68,6 +68,15 @@ test('an undecided scenario is not counted as a failure, also beside one', () =>
   expect(rendered('html', input).match(/class="run warn" data-square/g)).toHaveLength(2);
 });
 
+test('the page of an undecided grid starts with the reason, and calls no scenario a failure', () => {
+  const scenario = { note: 'one client', warnings: [], settings: [], steps: [{ text: 'start' }] };
+  const cells = [{ schedule: 's0', result: 'inconclusive', verdict: undecided, isSmallest: true } as const];
+  const grids = [{ summary: '', notes: [], rows: [{ operation: 'create', replicas: '1', cells }], scenario }];
+  const page = rendered('html', { ...played([undecided]), grids, scenario }).replace(/<(script|style)[^]*?<\/\1>/g, '');
+  expect(page).toMatch(/^(?:(?!one client)[^])*a log is missing[^]*Smallest undecided scenario:/);
+  expect(page.replace(/<[^>]*>/g, '')).not.toMatch(/smallest failure|\bfails?\b/i);
+});
+
 test('a red square of a diagram that conforms is put down to an invariant', () => {
   const broken = withScenarioCounts(good, { rows: [{ cells: [{ result: 'fails' }, { result: 'holds' }] }] });
   expect(scenariosText([broken])).toBe('2 scenarios: 1 fails (only on an invariant), 1 holds');

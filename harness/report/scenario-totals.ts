@@ -102,7 +102,7 @@ export const isSkippedAfterViolation = (spec: SpecVerdict, run: RunVerdict): boo
 /** Which scenario the causes of a verdict come from. Undefined unless it is one of several, and did not pass. */
 export function failingScenarioText(spec: SpecVerdict): string | undefined {
   const { total, fails, inconclusive } = scenarioCounts([spec]);
-  const [count, noun] = spec.outcome === 'violates' ? [fails, 'failures'] : [inconclusive, 'inconclusive scenarios'];
+  const [count, noun] = spec.outcome === 'violates' ? [fails, 'failures'] : [inconclusive, 'undecided scenarios'];
   if (total <= 1 || count === 0) return undefined;
   // The other scenarios may have other causes.
   return count === 1 ? `1 of ${total} scenarios` : `smallest of ${count} ${noun}`;

@@ -125,7 +125,7 @@ function leadingCause({ data, causes }: Content): Markup {
 
 /** A failing diagram's marked arrow belongs on the first screen, so its causes get one short list above it. */
 const leadsWithDiagram = ({ scenario }: ReportInput, views: readonly SpecView[]): boolean =>
-  scenario === undefined || views.some(({ causes }) => causes.length > 0);
+  scenario === undefined || views.some(({ causes, grid }) => causes.length > 0 || grid?.scenario !== undefined);
 
 const MATCHES = html`<p id="matches" class="muted" role="status"></p>
   <ul id="squares" aria-label="Scenarios found"></ul>`;

@@ -25,7 +25,7 @@ const LABELS = [
 
 /** What the page calls the scenario that a verdict describes. An undecided one is no failure. */
 export function smallestText({ result }: GridCell): string {
-  return result === 'fails' ? 'smallest failure' : 'smallest inconclusive scenario';
+  return result === 'fails' ? 'smallest failure' : 'smallest undecided scenario';
 }
 
 const WORST_FIRST: readonly RunResult[] = ['fails', 'inconclusive', 'holds', 'not reached'];
