@@ -14,7 +14,7 @@ conformance:
     Cache: { count: 1..2, command: 'node cache.mjs {port} {name}' }
   client: { count: 1, command: 'node client.mjs {Store.url} {run}' }
 `;
-const FIRST_WRITE_IS_HASTY = "if (!fs.existsSync('written')) fs.writeFileSync('written', '');";
+const FIRST_WRITE_IS_HASTY = "if (caches.length === 1 && !fs.existsSync('written')) fs.writeFileSync('written', '');";
 const SMALLEST_ID = 'cache=1,clients=1/store:cache=400';
 
 inBrowser('the report of a system of nodes', (tab) => {

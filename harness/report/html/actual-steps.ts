@@ -12,7 +12,7 @@ import type { Fact, Step } from './model.ts';
 import { delayText, slowLinkOf } from './slow-links.ts';
 import type { SpecView } from './spec-view.ts';
 
-type DrawnSpec = Pick<SpecView, 'spec' | 'diagram' | 'messages'> & Partial<Pick<SpecView, 'cell'>>;
+type DrawnSpec = Pick<SpecView, 'spec' | 'diagram' | 'messages'> & Partial<Pick<SpecView, 'cell' | 'grid'>>;
 
 const ATTRIBUTES_MAX = 64;
 
@@ -35,7 +35,10 @@ export function actualSteps(
   if (recorded.length === 0) return [];
   const endsOf = participantFinder(view, recorded);
   const linkOf = slowLinkFinder(view, endsOf);
-  const rows = orderedRows(recorded, (row) => routeOf(endsOf(row), linkOf(row)));
+  const rows = orderedRows(recorded, {
+    routeOf: (row) => routeOf(endsOf(row), linkOf(row)),
+    hasOneClock: view.grid !== undefined,
+  });
   const moves = instance.alignment?.kind === 'found' ? movesOf(instance.alignment.edits) : missingMoves(instance, rows);
   // A precondition, such as a watch that was opened at start-up, may be far older than the run.
   const own = rows.filter(({ arrow }) => view.spec.arrows[arrow ?? -1]?.status !== 'standing');
