@@ -35,16 +35,17 @@ export class Confirmer<Square, Of extends Recording> {
 
   async #counted(trial: Trial<Square, Of>, isSmallest: boolean): Promise<Trial<Square, Of>> {
     if (trial.cell.plays !== undefined) return trial;
-    const replays = await this.#player.playAlone(this.#results.contract, trial.square, REPLAYS);
-    if (replays.length === 0) return trial;
-    const cell = worstOf([trial.cell, ...replays.map((replay) => replay.cell)]);
-    const explained = isSmallest && cell.plays.failed === 1 ? await this.#afterHistory(trial.square) : undefined;
+    const [first, ...others] = await this.#player.playAlone(this.#results.contract, trial.square, REPLAYS);
+    if (first === undefined) return trial;
+    // The logs of a replay are shorter, so it is shown if it fails.
+    const cell = worstOf([first.cell, ...others.map((replay) => replay.cell), trial.cell]);
+    const explained = isSmallest ? await this.#afterHistory(trial.square, cell.plays.failed > 1) : undefined;
     return this.#results.revise(trial, explained ?? { cell });
   }
 
-  /** A failure that never happens alone may need what the system did before, such as 30 requests. */
-  async #afterHistory(square: Square): Promise<Trial<Square, Of> | undefined> {
-    for (const longer of this.#workload.withHistory?.(square) ?? []) {
+  /** A failure may need only what the system did before, such as 30 requests, and neither its delay nor its overlap. */
+  async #afterHistory(square: Square, failsAlone: boolean): Promise<Trial<Square, Of> | undefined> {
+    for (const longer of this.#workload.withHistory?.(square, failsAlone) ?? []) {
       const replays = await this.#player.playAlone(this.#results.contract, longer, REPLAYS);
       const [first] = replays;
       // A failure at another request each time is a matter of chance.

@@ -29,11 +29,12 @@ export function summaryOf(rows: readonly Row[], smallest: Cell, violation: Viola
   if (smallest.lateMs !== undefined) return 'fails on a message that came after its scenario had ended';
   const verb = smallest.verdict.outcome === 'violates' ? 'fails' : 'is undecided';
   if (smallest.history !== undefined) return `${verb} only on used nodes, ${smallest.history}`;
-  const unsteady = [smallest, ...cells].find(comesAndGoes)?.plays;
-  if (unsteady !== undefined)
-    return `a race: one scenario ${verb} in ${unsteady.failed} of ${unsteady.total} plays, so no count is safe`;
-  if (!isViolation(smallest))
-    return `${verb} in ${cells.filter(hasFailed).length} of ${counted(cells.length, 'scenario')}`;
+  const unsteady = [smallest, ...cells].find(comesAndGoes);
+  if (unsteady?.plays !== undefined) {
+    const subject = unsteady === smallest ? 'one scenario' : `"${unsteady.scenario.name}"`;
+    return `a race: ${subject} ${verb} in ${unsteady.plays.failed} of ${unsteady.plays.total} plays, so no count is safe`;
+  }
+  if (!isViolation(smallest) || cells.length === 1) return `${verb} in ${shareOf(cells, hasFailed)}`;
   if (smallest.hasOverlap === true)
     return `a race between clients: ${verb} for ${smallest.operation}, so no count is safe`;
   return whereItHolds(rows, violation);
@@ -42,19 +43,22 @@ export function summaryOf(rows: readonly Row[], smallest: Cell, violation: Viola
 const comesAndGoes = ({ plays }: Cell): boolean =>
   plays !== undefined && plays.failed > 0 && plays.failed < plays.total;
 
+/** `3 of 34 scenarios`. Like every total, it counts the squares. */
+const shareOf = (cells: readonly Cell[], isCounted: (cell: Cell) => boolean): string =>
+  `${cells.filter(isCounted).length} of ${counted(cells.length, 'scenario')}`;
+
 function whereItHolds(rows: readonly Row[], violation: Violation | undefined): string {
-  const count = (own: readonly Row[], result: RunResult): number =>
-    own.flatMap(({ cells }) => cells).filter((cell) => resultAtArrow(cell, violation) === result).length;
-  const holding = rows.filter((row) => count([row], 'holds') > 0);
-  const failing = rows.filter((row) => count([row], 'fails') > 0);
+  const rowsWith = (result: RunResult): readonly Row[] =>
+    rows.filter(({ cells }) => cells.some((cell) => resultAtArrow(cell, violation) === result));
+  const [holding, failing] = [rowsWith('holds'), rowsWith('fails')];
   if (holding.length === 0) return 'fails in every scenario that gets this far';
-  const racing = holding.filter((row) => failing.includes(row)).map(({ operation }) => operation);
-  if (racing.length === 0) return byReplicas(holding, failing) ?? byOperation(holding, failing);
-  const raced = rows.filter(({ operation }) => racing.includes(operation));
-  const share = `${count(raced, 'holds')} of ${count(raced, 'holds') + count(raced, 'fails')} schedules`;
-  return violation?.kind === 'out-of-order'
-    ? `a race in which both orders happen: ${share} have the drawn order`
-    : `depends on the timing: holds in ${share}`;
+  if (!holding.some((row) => failing.includes(row)))
+    return byReplicas(holding, failing) ?? byOperation(holding, failing);
+  const cause = violation?.kind === 'out-of-order' ? 'a race in which both orders happen' : 'depends on the timing';
+  return `${cause}: fails in ${shareOf(
+    rows.flatMap((row) => row.cells),
+    isViolation,
+  )}`;
 }
 
 function byReplicas(holding: readonly Row[], failing: readonly Row[]): string | undefined {

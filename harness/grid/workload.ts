@@ -30,8 +30,11 @@ export interface Workload<Square, Of extends Recording> extends Runner<Square, O
   stagesFor(contracts: readonly Contract[], player: Player<Square, Of>): Promise<readonly Stage<Square>[]>;
   /** Scenarios beyond the stages, or with `failing`, simpler forms of that square. Undefined if there are none. */
   variationsFor(contract: Contract, failing: Square | undefined): Variations<Square> | undefined;
-  /** A failing square with what its system had done before, the simplest form first. None if the system was new. */
-  withHistory?(square: Square): readonly Square[];
+  /**
+   * The squares that put a failure down to earlier requests, the simplest first. Those are its own requests in a row and,
+   * unless it fails alone, what its system had done before.
+   */
+  withHistory?(square: Square, failsAlone: boolean): readonly Square[];
   /** Adds the scenario with this ID. Throws `FuzzError` if there is none. */
   replay(id: string, results: DiagramResults<Square, Of>, player: Player<Square, Of>): Promise<void>;
   /** Adds what is known only at the end, such as messages that came after their scenario. */

@@ -84,6 +84,26 @@ together(
   }),
 );
 
+together(
+  'a failure of several clients that needs no overlap is put down to their number, and its logs have them all',
+  withSystem({ Front: `WAY=repeats AFTER=1 ${FRONT}`, client: CLIENT }, async (run, folder) => {
+    expect(await run(...SHORT, '--bail')).toEqual(result(1, /fails only on used nodes, after 1 request/));
+    const log = readFileSync(join(folder, '.asdrawn/grid/clients=1,after=1/back.log'), 'utf8');
+    expect(log.match(/"Work"/g)).toHaveLength(2);
+  }),
+);
+
+gives(
+  'lines in other words get the command that binds them',
+  {
+    Front: `${FRONT} | sed -u 's/.*/front is busy/'`,
+    Back: { command: BACK, trace: false },
+  },
+  ONCE,
+  3,
+  /to bind their lines: asdrawn review \S+flow.mmd --trace \S+clients=1/,
+);
+
 gives(
   'an ID may list the earlier scenarios',
   { Front: `WAY=repeats AFTER=2 ${FRONT}` },

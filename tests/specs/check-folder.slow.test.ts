@@ -153,7 +153,7 @@ test('both orders of a race fail alike in each run, with a par that holds and a 
   expect(await check('races', RACES, options)).toEqual({ ...first, summary });
   expect(Object.keys(first.failures)).toEqual(Object.keys(RACES));
   for (const failure of Object.values(first.failures)) {
-    expect(failure).toMatch(/both orders happen: \d+ of \d+ schedules/);
+    expect(failure).toMatch(/both orders happen: fails in \d+ of \d+ scenarios/);
     expect(failure).toMatch(/in place of lines 3 to 4.*\npar\n.+\nand\n.+\nend\n/);
     const replay = /^replay: npm run -s asdrawn -- (.*)/m.exec(failure)?.[1] ?? '';
     expect(await cli(...replay.split(' '))).toEqual({ code: 1, out: expect.stringContaining('out of order') });

@@ -90,7 +90,7 @@ export function whyStuck(clients: readonly ClientEnd[], waitMs: number): string 
   const hung = clients.find((client) => !hasEnded(client));
   return hung === undefined
     ? null
-    : `the client ${hung.run} did not end within ${waitMs / 1000} s; raise --wait-timeout if it needs longer`;
+    : `the client ${hung.run} did not end within ${waitMs / 1000} s, so a node may hang; if it only needs longer, raise --wait-timeout`;
 }
 
 /** The error for the first client that has failed, if one has. */

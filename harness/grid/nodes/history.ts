@@ -108,8 +108,8 @@ export interface History {
 }
 
 /**
- * The logs on which a scenario's verdict rests. Those are its own, unless the cluster's whole history tells more: that a
- * rule between runs is broken, that a stray message repeats one of an earlier run, or that it is merely that run's end.
+ * The logs on which a scenario's verdict rests: its own if they are clean, and otherwise the cluster's whole history. That
+ * also shows a rule that is broken between scenarios, and whether a stray message repeats or merely ends an earlier run.
  */
 export function decidingLogs({ startUp, whole, own }: History, contract: Contract): ReadLogs {
   const alone = own.read();
@@ -119,8 +119,10 @@ export function decidingLogs({ startUp, whole, own }: History, contract: Contrac
   if (gravity === 0 && (contract.rules ?? []).length === 0) return alone;
   const all = whole.read();
   const ofAll = gravityOf(contract, all.trace);
-  const isExplained = gravity > 0 && ofAll === 0;
-  return isExplained || ofAll > gravity ? all : alone;
+  // A history must not turn a violation into a doubt.
+  const isWeaker = ofAll > 0 && ofAll < gravity;
+  const isClean = gravity === 0 && ofAll === 0;
+  return isWeaker || isClean ? alone : all;
 }
 
 /** The nodes' handshakes are not drawn, and may have begun before they were ready. So only `forbid` applies to them. */

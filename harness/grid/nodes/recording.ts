@@ -2,7 +2,7 @@
 import type { Contract, StatedGroups } from '../../core/contract/index.ts';
 import { hasNote, isSettled, settlementOf, withFinding, type Note } from '../../core/verdict/index.ts';
 import type { LogText, Objection, Played, Recording } from '../types.ts';
-import { contractFor, quickVerdict } from '../verdicts.ts';
+import { contractFor, isFailure, quickCheck, quickVerdict } from '../verdicts.ts';
 import { decidingLogs, type History } from './history.ts';
 import { scenarioOf, type NodeScenario, type NodeSquare } from './scenarios.ts';
 import { missingLogs, type LoggingNode } from './silence.ts';
@@ -43,8 +43,10 @@ export function recordingOf(observation: Observation, drawn: Contract, system: S
   const { square, history, groups, nodes, stuck, crash, lateMs } = observation;
   const contract = contractFor(drawn, groups);
   const { logs, trace } = decidingLogs(history, contract);
-  const missing = missingLogs(nodes, trace, contract, system);
-  const marked = missing.length === 0 ? trace : { ...trace, losses: [...(trace.losses ?? []), ...missing] };
+  const missing = missingLogs(nodes, history.own.read().trace, contract, system);
+  // As a loss, a missing log withdraws each violation that it could explain.
+  const isDoubted = missing.length > 0 && quickCheck(contract, { trace, stuck }).outcome === 'violates';
+  const marked = isDoubted ? { ...trace, losses: [...(trace.losses ?? []), ...missing] } : trace;
   const played = { trace: marked, stuck, broken: [] };
   const recording = {
     scenario: scenarioOf(square, system),
@@ -89,8 +91,9 @@ function shortfallOf(
   const note = idleNote(observation, contract) ?? unreachedNote(observation, contract, system);
   if (note === undefined) return {};
   if (note.kind === 'untried' || isSettled(note, contract)) return { untried: note.text };
+  // If the lines do not conform, the runs may not have been told apart.
   const objection: Objection = (verdict) =>
-    verdict.outcome === 'violates'
+    isFailure(verdict)
       ? verdict
       : { ...undecidedBy(note.text)(verdict, contract), settlement: settlementOf([note], contract, verdict) };
   return { objection };

@@ -91,13 +91,13 @@ export function scenarioOf(square: NodeSquare, system: System): NodeScenario {
   };
 }
 
-/** A failure on used nodes may need only their number of requests, or else their very scenarios. */
+/** A failure may need only the number of requests, one after another, or else the very scenarios before it. */
 export function withHistory(square: NodeSquare, earlier: readonly NodeSquare[]): readonly NodeSquare[] {
-  if (earlier.length === 0) return [];
   const plain = plainSquare(square.counts);
   const length = Math.min(requestsIn([...earlier, square]) - 1, EARLIER_MAX);
-  const byNumber = { ...plain, earlier: Array.from({ length }, () => plain) };
-  return [...earlier, square].every(isPlain) ? [byNumber] : [byNumber, { ...square, earlier }];
+  const byNumber = length === 0 ? [] : [{ ...plain, earlier: Array.from({ length }, () => plain) }];
+  const isOnlyNumber = earlier.length === 0 || [...earlier, square].every(isPlain);
+  return isOnlyNumber ? byNumber : [...byNumber, { ...square, earlier }];
 }
 
 /** The square with its slow member replaced by one that messages did reach. Undefined if there is none. */

@@ -52,6 +52,8 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
   readonly #earlier = new Map<string, readonly NodeSquare[]>();
   /** By code: the first warning about the logs. */
   readonly #warnings = new Map<string, string>();
+  /** One scenario does not show which routes the system has. */
+  readonly #isReplay: boolean;
   #playedAt = 0;
 
   /** Throws `FuzzError` if the nodes do not fit the diagrams. */
@@ -64,6 +66,7 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
     const delaysMs = slowMs === undefined ? SLOW_MS : [slowMs];
     const slowed = quick === true ? sizes.slice(0, 2).slice(-1) : sizes;
     this.#planning = { system, sizes, seed, delaysMs, slowed, taken: new TakenRoutes(system) };
+    this.#isReplay = options.replay !== undefined;
     this.#lingerMs = options.quietMs ?? LINGER_MS;
     const { path: folder, remove } = temporaryFolder();
     this.#removeFolder = remove;
@@ -104,8 +107,9 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
     return (failing?.earlier ?? []).length === 0 ? variationsOf(this.#planning, failing) : undefined;
   }
 
-  withHistory(square: NodeSquare): readonly NodeSquare[] {
-    return withHistory(square, this.#earlier.get(idOf(square, this.#setting.system)) ?? []);
+  withHistory(square: NodeSquare, failsAlone: boolean): readonly NodeSquare[] {
+    const earlier = failsAlone ? [] : this.#earlier.get(idOf(square, this.#setting.system));
+    return withHistory(square, earlier ?? []);
   }
 
   async replay(id: string, results: Results, player: NodePlayer): Promise<void> {
@@ -134,7 +138,7 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
   }
 
   notPlayed(contract: Contract): readonly string[] {
-    return this.#planning.taken.unseen(contract);
+    return this.#isReplay ? [] : this.#planning.taken.unseen(contract);
   }
 
   fixedTiming(): string | undefined {

@@ -29,7 +29,7 @@ import { auditBindingHints } from '../target/audit-hint.ts';
 import { DEFAULT_IMAGE, DEFAULT_ROLLOUT_IMAGE, targetFlags } from '../target/options.ts';
 import { serverArguments, type ServerFlags } from '../server/options.ts';
 import { earlyResults, withTimingNote } from './early-results.ts';
-import { keepLogs, keepLogsOf, removeKeptLogs, tellingCell } from './node-logs.ts';
+import { keepLogs, logLines, removeKeptLogs, tellingCell } from './node-logs.ts';
 import { gridProgress } from './progress.ts';
 import { brokenLines, cellsOf, gridLines, gridReport, shownCell, type GridContext } from './report-input.ts';
 import { chooseGridSystem } from './system.ts';
@@ -227,7 +227,7 @@ async function footerOf(
   });
   if (lines.length > 0) return [...lines, `seed: ${seed}`];
   const diagram = diagrams.find(({ verdict }) => verdict.outcome !== 'conforms') ?? diagrams[0];
-  const logs =
-    stoppedBy instanceof ErrorWithLogs ? [] : await keepLogsOf(diagram && tellingCell(diagram), context.project);
+  const isKept = stoppedBy instanceof ErrorWithLogs || diagram === undefined;
+  const logs = isKept ? [] : await logLines(tellingCell(diagram), diagram.verdict, context);
   return [...brokenLines(result, context), ...logs, `seed: ${seed}`];
 }

@@ -1,7 +1,7 @@
 /** Says which scenario fails a diagram, how often it did, and where its logs are. */
 import type { LoadedSpec } from '../../../cli/specs.ts';
 import { delaysText, failsEveryTime, type AnyCell, type DiagramGrid } from '../../grid/index.ts';
-import { keepLogsOf } from './node-logs.ts';
+import { logLines } from './node-logs.ts';
 import { suggestPar } from './suggest-par.ts';
 
 export interface FailureContext {
@@ -9,6 +9,8 @@ export interface FailureContext {
   readonly source: string;
   /** The folder in which the logs of nodes are kept. */
   readonly project: string | undefined;
+  /** Such as `npx asdrawn`. */
+  readonly command: string;
   readonly replayOf: (cell: AnyCell) => string;
 }
 
@@ -30,7 +32,7 @@ export async function failureLines(
     ...(scenario.name.includes(delays) ? [] : [`delays: ${delays}`]),
     ...(crash === undefined ? [] : [`${crash}, so look at the end of its log`]),
     ...(repeating === smallest ? [] : [`a larger one that always fails: ${context.replayOf(repeating)}`]),
-    ...(await keepLogsOf(smallest, context.project)),
+    ...(await logLines(smallest, diagram.verdict, context)),
   ];
 }
 

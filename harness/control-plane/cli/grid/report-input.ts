@@ -78,6 +78,7 @@ export async function gridReport(
     const failure = await failureLines(diagram, spec, {
       source: loaded.sources.get(spec.diagram.file) ?? '',
       project: context.project,
+      command: context.command,
       replayOf: (cell) => replayCommand(spec, cell, context),
     });
     const notes = [...notPlayed, ...timing, ...failure];
