@@ -121,7 +121,7 @@ export { valueRulesOf } from './values/rules.ts';
 export { recordedField, unrecordedFieldNotes } from './replicas/counted-fields.ts';
 export { BLOCKING_KINDS, type BlockingKind } from './binding/blocking-kinds.ts';
 export { isForEach } from './patterns/loop-label.ts';
-export { sectionOf } from './rules/fragment-rules.ts';
+export { statesLimit } from './rules/possible-rules.ts';
 export { comparesRuns, describeRule, measuresTime, namesOfRule, spellingsOf } from './rules/describe.ts';
 export type { Rule, RuleText, Stretch, UnreadRule } from './rules/types.ts';
 export { namesUsedBy, quotableLine } from './used-names.ts';

@@ -1,6 +1,13 @@
 /** A text that states a rule, and was not checked, prevents a pass. */
 import { partsOfName } from '../../base/words/index.ts';
-import { foldValueName, placeName, type Contract, type Rule, type UnreadRule } from '../../contract/index.ts';
+import {
+  foldValueName,
+  placeName,
+  statesLimit,
+  type Contract,
+  type Rule,
+  type UnreadRule,
+} from '../../contract/index.ts';
 import { subjectOf, type Note, type SpecVerdict } from '../../verdict/index.ts';
 import { Fields } from '../matching/field-values.ts';
 import { perContract } from '../matching/per-contract.ts';
@@ -27,9 +34,15 @@ export function unreadRuleNotes(
   const isUnread = ({ mayBeRead, file, line }: UnreadRule): boolean =>
     mayBeRead === undefined ||
     (!replaced.includes(line) && uncheckedTexts.some((one) => one.file === file && one.line === line));
+  // The vocabulary of a control plane reads its notes as situations: `the Deployment has 3 replicas`, `30 seconds pass`.
+  const mayBeRule = ({ text }: UnreadRule): boolean =>
+    (contract.flow ?? contract.isOfControlPlane) === undefined || statesLimit(text);
   const advice = isOfCalls ? 'recorded calls have no values or times' : 'this kind of check cannot show it';
   return [
-    ...unreadRules.filter(isUnread).map((one) => noteOf(isOfCalls ? 'advice' : 'unread-rule', one)),
+    ...unreadRules
+      .filter(mayBeRule)
+      .filter(isUnread)
+      .map((one) => noteOf(isOfCalls ? 'advice' : 'unread-rule', one)),
     ...(marks === undefined ? rules.filter((rule) => !isSequence(rule)) : []).map((rule) =>
       noteOf('unread-rule', { ...rule, advice }),
     ),

@@ -91,9 +91,14 @@ function namesArgument(text: string, names: readonly string[]): boolean {
   );
 }
 
+const LIMITING = /\b(?:within|under|less than|(?:later|longer) than|deadline|SL[AO])\b|[<≤]/iu;
+
+/** Whether English words say that a text limits something. `30 seconds pass` only has a duration. */
+export const statesLimit = (text: string): boolean =>
+  [AMOUNT, ...WORDINGS].some((sign) => sign.test(text)) || (hasDuration(text) && LIMITING.test(text));
+
 /** What to write instead of a text that may be a rule. Undefined for prose. `names` are the diagram's arguments. */
 export function adviceFor(text: string, names: readonly string[]): string | undefined {
-  const mayBeRule =
-    hasDuration(text) || [AMOUNT, ...WORDINGS].some((sign) => sign.test(text)) || namesArgument(text, names);
+  const mayBeRule = hasDuration(text) || statesLimit(text) || namesArgument(text, names);
   return mayBeRule ? (SAME_MEANING.find(([wording]) => wording.test(text))?.[1] ?? SIX) : undefined;
 }
