@@ -498,8 +498,9 @@ describe('times', () => {
   ])('such as %s give the order', (...times) => {
     const [early, correct] = [timed(times, EARLY_REPLY), timed(times)];
     const inDrawnOrder = [0, 2, 3, 1].map((at) => early[at] ?? {});
-    const results = [inDrawnOrder, correct, correct.toReversed()].map((records) => resultOf(linesOf(records)));
-    expect(results).toEqual(['violates', 'conforms', 'conforms']);
+    const lists = [inDrawnOrder, early.toReversed(), correct, correct.toReversed()];
+    // The lines of the first list and their times disagree.
+    expect(lists.map((one) => resultOf(linesOf(one)))).toEqual(['inconclusive', 'violates', 'conforms', 'conforms']);
   });
 
   test('a date may have its own column', () => {
