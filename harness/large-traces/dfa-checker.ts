@@ -112,7 +112,7 @@ function setupOf({ partitions, context, input: { plan, classes }, options }: Par
  */
 function needsSearch(contract: Contract, { kinds, answered }: MatchedPartition): boolean {
   const lacksArrow = (at: number): boolean => kinds[answered[at] ?? NO_EVENT]?.unansweredArrow !== undefined;
-  if (kinds.some(({ isSetback }, at) => isSetback && lacksArrow(at))) return true;
+  if (kinds.some(({ isSetback, hasAlarm }, at) => hasAlarm || (isSetback && lacksArrow(at)))) return true;
   return (
     hasHandlers(contract) &&
     kinds.some(({ isUndrawnError, error }, at) => isUndrawnError || (error !== null && lacksArrow(at)))

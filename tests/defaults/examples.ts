@@ -82,6 +82,15 @@ function spansWithoutStatus(bankEndMs: number): object[] {
   return [{ resourceSpans: [shop, service('bank', span(3, 2, '/charges', [6, bankEndMs], 200))] }];
 }
 
+/** A request to the shop, which writes to the database with this name. */
+function spansOfWrite(peer: string): object[] {
+  const common = { traceId: 'a'.repeat(16), timestamp: 1_760_000_000_000_000, localEndpoint: { serviceName: 'shop' } };
+  const tags = { 'db.system': 'postgresql', 'db.statement': 'INSERT INTO orders VALUES ($1)' };
+  const request = { ...common, id: '1'.repeat(16), kind: 'SERVER', name: 'order', duration: 9000 };
+  const write = { ...common, id: '2'.repeat(16), parentId: request.id, kind: 'CLIENT', name: 'INSERT', duration: 5000 };
+  return [[request, { ...write, tags, remoteEndpoint: { serviceName: peer } }]];
+}
+
 const CHARGE = 'Web-)Shop: order; Shop->>Bank: charge; Shop-)Depot: ship';
 const charged = (reply: string): string => `Web>Shop order; Shop>Bank charge; Bank>Shop ${reply}; Shop>Depot ship`;
 const ORDER = 'Web>Shop order';
@@ -113,7 +122,13 @@ const caused = (...parents: string[]): string =>
   ].join('; ');
 
 /** These kinds need a system or recorded calls, and have their own tests. */
-type TestedElsewhere = 'refused-operation' | 'unplayed-scenario' | 'changed-path' | 'early-return' | 'guessed-call';
+type TestedElsewhere =
+  | 'refused-operation'
+  | 'unplayed-scenario'
+  | 'changed-path'
+  | 'early-return'
+  | 'guessed-call'
+  | 'running-process';
 
 export const EXAMPLES: Readonly<Record<Exclude<BlockingKind, TestedElsewhere>, Example>> = {
   'undrawn-error': plain('errors', CHARGE, [charged('declined'), charged('409 Conflict')]),
@@ -127,6 +142,13 @@ export const EXAMPLES: Readonly<Record<Exclude<BlockingKind, TestedElsewhere>, E
     diagram: diagram('User->>Shop: POST /orders; Shop->>Bank: POST /charges; Shop-->>User: 201'),
     faulty: spansWithoutStatus(300),
     correct: spansWithoutStatus(200),
+  },
+  'opposite-peer': {
+    key: 'participants',
+    source: 'spans',
+    diagram: diagram('Web->>Shop: order; Shop->>Primary: INSERT orders'),
+    faulty: spansOfWrite('orders-replica'),
+    correct: spansOfWrite('promoted-standby'),
   },
   'repeated-write': plain(
     'messages',

@@ -8,12 +8,12 @@ import { runIn } from '../../harness/testing/cases.ts';
 const CODES = {
   airline: [0, 3, 3],
   backup: [0, 1, 3],
-  bank: [0, 1, 0],
+  bank: [0, 1, 3],
   charger: [0, 3, 3],
   deploy: [4, 1, 3],
   door: [3, 3, 1],
   mail: [0, 1, 3],
-  payroll: [0, 1, 0],
+  payroll: [0, 1, 3],
   pharmacy: [3, 3, 3],
   video: [0, 0, 3],
 };

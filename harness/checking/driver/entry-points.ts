@@ -8,6 +8,7 @@ import { verdictOfResult } from '../../sources/index.ts';
 import { checkRunsOfLogs } from './check-logs.ts';
 import { checkRunsOfStream, type StreamedCheck, type StreamOptions } from './check-stream.ts';
 import { checkRuns } from './check.ts';
+import { withoutWritesOf } from './writes-of-others.ts';
 
 /** `sure` also fails what was only assumed, like `--sure`. */
 type Sure = Pick<Scope, 'sure'>;
@@ -60,4 +61,8 @@ export const concludeAll = (
   contracts: readonly Contract[],
   scope: Scope,
 ): SpecVerdict[] =>
-  contracts.flatMap((contract, at) => (verdicts[at] === undefined ? [] : conclude(verdicts[at], contract, scope)));
+  contracts.flatMap((contract, at) => {
+    const verdict = verdicts[at];
+    const others = contracts.filter((other) => other !== contract);
+    return verdict === undefined ? [] : conclude(withoutWritesOf(others, verdict), contract, scope);
+  });

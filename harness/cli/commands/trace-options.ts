@@ -34,7 +34,7 @@ export function addTraceOptions(command: Command): Command {
       'wait until no span has arrived for this long (default: 1s; 6s with --listen)',
       duration,
     )
-    .option('--max-wait <duration>', 'longest wait while spans keep arriving (default: 30s)', duration);
+    .option('--max-wait <duration>', 'longest wait for late spans and processes (default: 30s)', duration);
   addReceiverOptions(command, 'a free port on loopback').optionsGroup(group);
   rewriteArguments(command);
   return command;

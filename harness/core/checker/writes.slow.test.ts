@@ -226,7 +226,7 @@ describe('undrawn writes', () => {
 
   test('are listed without their IDs, also to a peer that was assumed', async () => {
     expect(await verdictOf(DIAGRAM, '', [...correct, wrong(7), wrong(8)])).toMatchObject({
-      outcome: 'conforms',
+      outcome: 'inconclusive',
       undrawnWrites: [
         { from: 'Shop', to: 'Paygate', kind: 'call', label: 'POST /charges/{id}/refund', events: 2 },
         { to: 'Postgres', label: 'DELETE carts', events: 2, first: { traceId: '3'.repeat(32) } },

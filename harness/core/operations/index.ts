@@ -6,5 +6,13 @@ export { GRPC_STATUS_KEYS, grpcStatusOf, GRPC_STATUS_NAMES } from './grpc-status
 export { conventionOf, registerConventions } from './lookup.ts';
 export { memoize, memoizeShared, sharedLike, memoizeSharedPair } from './memoize.ts';
 export { other } from './other.ts';
-export { isUndo, idempotencyKeyOf, isConditionalWrite, isDeletion, isIdempotentWrite, isCache } from './repeats.ts';
+export {
+  isUndo,
+  isUpdate,
+  idempotencyKeyOf,
+  isConditionalWrite,
+  isDeletion,
+  isIdempotentWrite,
+  isCache,
+} from './repeats.ts';
 export { areOpposed, effectOfName, effectOfVerb, effectOfCacheCommand, effectOfRequest } from './verbs.ts';

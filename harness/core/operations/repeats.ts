@@ -15,6 +15,11 @@ export const isDeletion = ({ label }: Pick<TraceEvent, 'label'>): boolean => DEL
 export const isUndo = (event: Pick<TraceEvent, 'label'>): boolean =>
   isDeletion(event) || UNDO_WORD.test(withSpacedWords(event.label));
 
+const UPDATE = /^(?:PUT|PATCH|UPDATE|MERGE|TRUNCATE|DROP)\b|(?:(?<![a-z])(?:update|replace)|Update|Replace)(?![a-z])/u;
+
+/** Whether the label says that the operation changes something that exists. */
+export const isUpdate = ({ label }: Pick<TraceEvent, 'label'>): boolean => UPDATE.test(label);
+
 const CONDITIONAL_STATEMENT =
   /\bON\s+CONFLICT\b[^;]{0,300}?\bDO\s+NOTHING\b|^\s*INSERT\s+(?:OR\s+)?IGNORE\b|^(?:SETNX|MSETNX|HSETNX)\b|^SET \S+ \S+ (?:\w+ \d+ )?NX\b/iu;
 

@@ -8,7 +8,11 @@ import type { BlockingKind } from '../contract/index.ts';
  */
 export type Line =
   | { readonly form: 'setting'; readonly key: string; readonly value: string }
-  | { readonly form: 'entry'; readonly key: 'messages' | 'parameters' | 'loops'; readonly value: string }
+  | {
+      readonly form: 'entry';
+      readonly key: 'messages' | 'parameters' | 'participants' | 'loops';
+      readonly value: string;
+    }
   | { readonly form: 'accept' };
 
 /** A row cannot be written without its way out. */
@@ -69,9 +73,13 @@ export const BLOCKING = {
   },
   'crossed-cause': { line: ACCEPT, givesUp: 'that message may be caused by another run' },
   'contradicted-label': { line: ACCEPT, givesUp: 'that label is not compared with what was sent' },
+  'opposite-peer': {
+    line: { form: 'entry', key: 'participants', value: '$value' },
+    givesUp: 'that peer counts as the drawn participant',
+  },
   'undrawn-write': {
     line: { form: 'setting', key: 'closed', value: 'false' },
-    givesUp: 'the operator may send any write that no arrow draws',
+    givesUp: 'a run may send any write that no arrow draws',
   },
   'undrawn-node': { line: ACCEPT, givesUp: 'the messages of those further nodes are not checked' },
   'changed-path': { line: ACCEPT, givesUp: 'those tests may take a path that the lock does not have' },
@@ -107,6 +115,7 @@ export const BLOCKING = {
   'unchecked-order': { line: ACCEPT, givesUp: 'those arrows may occur in either order' },
   'refused-operation': { line: ACCEPT, givesUp: 'the diagram is not checked for that operation' },
   'unplayed-scenario': { line: ACCEPT, givesUp: 'the grid passes without those scenarios' },
+  'running-process': { line: ACCEPT, givesUp: 'what those processes do after the command is not checked' },
   'skipped-file': {
     line: ACCEPT,
     givesUp: 'a run that breaks the skipped diagrams or rules of that file passes',

@@ -1,3 +1,4 @@
+import { isSuspectReply } from '../../core/checker/review/reply-fields.ts';
 import { isInFlight, type TraceEvent } from '../../core/trace/index.ts';
 import { blockingCalls } from '../../core/checker/review/unawaited.ts';
 import type { Automaton, Letter } from '../../core/checker/automaton/lazy-dfa.ts';
@@ -49,6 +50,8 @@ export interface MatchKind {
   readonly error: number | null;
   /** An unmatched reply that reports an error in words. */
   readonly isSetback: boolean;
+  /** The reply of a span with a field that may report a failure. */
+  readonly hasAlarm: boolean;
   /** An error reply whose arrows name no status. */
   readonly isUndrawnError: boolean;
   /** For a call without a reply arrow: its arrow, and whether its caller should wait for it. */
@@ -102,6 +105,7 @@ export function matchKinds(
       ...(ordered.length === 0
         ? { error: errorOf(event), isSetback: reportsSetback(event) }
         : { error: null, isSetback: false }),
+      hasAlarm: isSuspectReply(contract, event),
       isUndrawnError: ordered.length > 0 && errorOf(event) !== null && ordered.every((one) => open.has(one)),
       unansweredArrow: arrowsOf(
         contract,

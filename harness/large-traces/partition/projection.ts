@@ -2,10 +2,11 @@ import { conditionFieldsOf } from '../../core/checker/summary/unread-rules.ts';
 import { answerFieldsOf } from '../../core/checker/summary/unchosen-answers.ts';
 import { ruleFieldsOf } from '../../core/checker/rules/runs.ts';
 import { compileExpression, conditionExpressionsIn, namesRead, type Contract } from '../../core/contract/index.ts';
-import { FIELDS_MARK, hashOfAttributes } from '../../core/trace/index.ts';
+import { FIELDS_MARK, hashOfAttributes, type TraceEvent } from '../../core/trace/index.ts';
 import type { Projection } from '../indexing/index.ts';
 import { isPairedInOrder } from '../../core/checker/monitor/search/flights.ts';
 import { MATCHED_ATTRIBUTES } from '../../core/checker/matching/content.ts';
+import { ALARMS_MARK, alarmsOf } from '../../core/checker/matching/failure-fields.ts';
 import { frameAttributes } from '../../core/checker/matching/frames.ts';
 import { mayUseValues } from '../../core/checker/values/read-by-values.ts';
 import type { Fields } from '../../core/checker/matching/field-values.ts';
@@ -37,10 +38,17 @@ export function projectionOf(contracts: readonly Contract[]): Projection {
     isMatched: (attribute) => matched.has(attribute) || prefixes.some((prefix) => attribute.startsWith(prefix)),
     identifiers: [...identifiers],
     isKept: (attribute) => attribute === FIELDS_MARK || drawnFields.some((fields) => fields.isRead(attribute)),
-    attributesOf: (event) =>
-      isPairedInOrder(event) ? { ...event.attributes, [FIELDS_MARK]: hashOfAttributes(event) } : undefined,
+    attributesOf: withDerivedFields,
     readsPosition: ['seq', 'time', 'traceId'].some((field) => matched.has(field)),
   };
+}
+
+/** An index keeps few attributes, so it gets what the checker would derive from the others. */
+function withDerivedFields(event: TraceEvent): TraceEvent['attributes'] {
+  const alarms = event.kind === 'reply' || event.isKindInferred === true ? alarmsOf(event) : [];
+  const attributes =
+    alarms.length === 0 ? event.attributes : { ...event.attributes, [ALARMS_MARK]: JSON.stringify(alarms) };
+  return isPairedInOrder(event) ? { ...attributes, [FIELDS_MARK]: hashOfAttributes(event) } : attributes;
 }
 
 /** What the bindings read: values that they test, values that they only compare or look for, and groups of attributes. */

@@ -194,6 +194,18 @@ export const VALUE_TABLE: readonly ValueMeaning[] = [
     ],
   },
   {
+    name: 'an `else` in words',
+    drawn: {
+      diagram:
+        '> POST /quote \n < 200 (score) \n alt score >= 700 \n > POST /ship \n else score too low \n > POST /mail \n end',
+    },
+    runs: [
+      { calls: [['quote', {}, { score: 720 }], ['ship']], verdict: 'conforms' },
+      { calls: [['quote', {}, { score: 690 }], ['mail']], verdict: 'conforms' },
+      { calls: [['quote', {}, { score: 720 }], ['mail']], verdict: 'violates' },
+    ],
+  },
+  {
     name: 'a boolean',
     drawn: { diagram: '> POST /quote \n < 200 (ready) \n alt ready \n > POST /ship \n else \n > POST /order \n end' },
     bound: {

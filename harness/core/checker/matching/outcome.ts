@@ -1,5 +1,6 @@
 /** The outcome of an operation, as its caller saw it. */
 import type { TraceEvent } from '../../trace/index.ts';
+import { alarmKeyOf } from './failure-fields.ts';
 import { readStatus, type Status } from './status.ts';
 
 /**
@@ -35,9 +36,11 @@ export const isUnsuccessful = (event: TraceEvent): boolean => (outcomeOf(event) 
  * A cache key for the span fields, other than the status, that error checking reads. Empty if the span has none of
  * them.
  */
-export function spanOutcomeKeyOf({ kind, span }: TraceEvent): string {
-  if (span === undefined || (kind !== 'lost' && (span.noResponse ?? span.isMiss ?? span.failures) === undefined))
-    return '';
+export function spanOutcomeKeyOf(event: TraceEvent): string {
+  const { kind, span } = event;
+  if (span === undefined) return '';
+  if (kind !== 'lost' && (span.noResponse ?? span.isMiss ?? span.failures) === undefined)
+    return kind === 'reply' ? alarmKeyOf(event) : '';
   return ` ${kind} ${span.noResponse ?? ''} ${span.isMiss ?? ''} ${span.failures !== undefined}`;
 }
 

@@ -8,8 +8,18 @@ import {
   suggestsError,
   FOREIGN_FAILURE,
 } from '../../base/words/index.ts';
-import { callsOfReply, errorBranches, plainLabel, type Contract, type ContractMessage } from '../../contract/index.ts';
+import {
+  callsOfReply,
+  errorBranches,
+  namesRead,
+  plainLabel,
+  type Contract,
+  type ContractMessage,
+} from '../../contract/index.ts';
+import { unqualified } from '../../operations/index.ts';
 import { RPC_ERROR, type TraceEvent } from '../../trace/index.ts';
+import { ALARMS_MARK, alarmsOf, claimsField, NO_ERROR, type Alarm } from './failure-fields.ts';
+import { Fields } from './field-values.ts';
 import { perContract } from './per-contract.ts';
 import { canAgree, readStatus } from './status.ts';
 
@@ -32,22 +42,36 @@ const NAME = /^(?:\w+_\w+|\p{L}\p{Ll}*(?: ?\p{Lu}\p{Ll}*)+)$/u;
 
 /** The fields in which a plain reply may report an error. */
 const ERROR_ATTRIBUTES: readonly string[] = ['error', 'error.message', 'error.code'];
-const NO_ERROR = /^(?:|false|null|nil|none|0|ok|-|\{\}|\[\])$/iu;
 
-/** `success: false` and `result: failed` may report an error too, but a reply may also have them as data. */
-const SUCCESS_FLAGS: readonly string[] = ['success', 'ok'];
-const OUTCOME_ATTRIBUTES: readonly string[] = ['result', 'outcome', 'status', 'status.text'];
-export const FAILURE_ATTRIBUTES: readonly string[] = [...ERROR_ATTRIBUTES, ...SUCCESS_FLAGS, ...OUTCOME_ATTRIBUTES];
+/** The fields that the index of any large trace keeps, even if it never parses an event. */
+export const FAILURE_ATTRIBUTES: readonly string[] = [
+  ...ERROR_ATTRIBUTES,
+  ...['success', 'ok', 'result', 'outcome', 'status', 'status.text', ALARMS_MARK],
+];
 
-/** The first field of a reply that says that its call failed. */
-export function failureFieldOf({ attributes }: TraceEvent): string | undefined {
-  if (attributes === undefined) return undefined;
-  const textOf = (name: string): string => String(attributes[name] ?? '');
-  return (
-    ERROR_ATTRIBUTES.find((name) => !NO_ERROR.test(textOf(name))) ??
-    SUCCESS_FLAGS.find((name) => textOf(name) === 'false') ??
-    OUTCOME_ATTRIBUTES.find((name) => setbackInText(textOf(name)) !== undefined)
-  );
+/** The arrows that an event answers, and its own if it has one. */
+interface Answered {
+  readonly calls: readonly number[];
+  readonly reply: ContractMessage | undefined;
+}
+
+/** The first field of a reply that reports a failure, unless the call asks for that or the diagram tests the field. */
+export function undrawnAlarm(contract: Contract, event: TraceEvent, { calls, reply }: Answered): Alarm | undefined {
+  const label = contract.drawn[reply?.drawn ?? -1]?.text ?? '';
+  return alarmsOf(event)
+    .filter(({ field, word }) => (word === undefined ? claimsField(label, field) : !isAskedFor(contract, calls, word)))
+    .find(({ field }) => !testedFields(contract, { calls, reply }).isRead(field.replace(/^status\.text$/u, 'status')));
+}
+
+/** With `alt status == "paid"`, or a binding's condition on that reply's `status`, the diagram says what each value means. */
+function testedFields({ values, guards = [] }: Contract, { calls, reply }: Answered): Fields {
+  const drawn = (values?.fragments ?? [])
+    .flatMap((fragment) => fragment.values)
+    .flatMap(({ sources }) => sources.flat())
+    .filter(({ message }) => message === reply?.index || calls.includes(message));
+  const conditions = [reply?.match, ...guards.filter((guard) => reply !== undefined && guard.reply === reply.index)];
+  const bound = conditions.flatMap((one) => (one?.when === undefined ? [] : namesRead(one.when)));
+  return new Fields([...drawn.map(({ field }) => field), ...bound.map(({ name }) => unqualified(name))]);
 }
 
 /** Whether a reply arrow cannot stand for an error. */
@@ -84,7 +108,12 @@ export function setbackOf({ label, attributes = {} }: TraceEvent): { kind: Setba
 /** The word or the field with which a reply may report a setback, in any language. */
 export function setbackWordOf(event: TraceEvent): string | undefined {
   const found = setbackOf(event);
-  return found?.word ?? found?.kind ?? failureFieldOf(event) ?? FOREIGN_FAILURE.exec(event.label)?.[0];
+  return (
+    found?.word ??
+    found?.kind ??
+    alarmsOf(event).find(({ word }) => word !== undefined)?.word ??
+    FOREIGN_FAILURE.exec(event.label)?.[0]
+  );
 }
 
 /** In `timeout=30`, the word is only the name of a field. */

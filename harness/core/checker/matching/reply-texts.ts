@@ -1,6 +1,7 @@
 /** The text of a reply gives values to placeholders, and chooses between arrows such as `approved` and `declined`. */
 import { describesError, partsOfName, isHeartbeatAnswer } from '../../base/words/index.ts';
 import {
+  callsOfReply,
   foldLabel,
   plainLabel,
   readStatusRule,
@@ -16,7 +17,7 @@ import { perContract } from './per-contract.ts';
 import { LEADING_STATUS, readStatus, statusFits } from './status.ts';
 import { NO_VALUES } from './value-sets.ts';
 import { allowsMessage } from './value-marks.ts';
-import { refusesDrawn, failureFieldOf, drawsSuccess, setbackWordOf } from './refusals.ts';
+import { refusesDrawn, undrawnAlarm, drawsSuccess, setbackWordOf } from './refusals.ts';
 import { subjectOf } from '../../verdict/index.ts';
 
 /** A label without its status code, markup and case. */
@@ -114,9 +115,11 @@ export function replyTextKey(contract: Contract, index: number, event: TraceEven
 export function undrawnFailureField(contract: Contract, index: number, event: TraceEvent): string | undefined {
   const message = contract.messages[index];
   if (message === undefined || event.span !== undefined || !acceptsAnyText(message)) return undefined;
-  const field = failureFieldOf(event);
+  const { field, word } = undrawnAlarm(contract, event, { calls: callsOfReply(message), reply: message }) ?? {};
   if (field === undefined || readStatus(event)?.failed === true || !drawsSuccess(contract, message)) return undefined;
-  return partsOfName(contract.drawn[message.drawn]?.text ?? '').includes(field) ? undefined : field;
+  return word !== undefined && partsOfName(contract.drawn[message.drawn]?.text ?? '').includes(field)
+    ? undefined
+    : field;
 }
 
 /** In `accept`, this allows one text for a reply arrow. */

@@ -8,6 +8,8 @@ export interface Unobservable {
   readonly silent?: number;
   /** Advice on how to get that service's messages checked, if it is something other than exporting its spans. */
   readonly fix?: string;
+  /** Nothing says that the recording would miss it, so a bug that drops it would look the same. */
+  readonly mayBeLost?: boolean;
   /** The message is a poll, whose reply arrow is the delivery and stays observable. */
   readonly keepsReply?: boolean;
 }

@@ -6,10 +6,11 @@ import { errorOf } from '../matching/error-replies.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import { TRACE_KEY } from '../slicing/slices.ts';
 import type { FoundRuns, RecordingDoubts } from '../../source.ts';
-import { messageText } from '../summary/arrow-names.ts';
+import { messageSubjects, messageText } from '../summary/arrow-names.ts';
 import type { Findings } from '../summary/findings.ts';
 import { firstRequestOf, hasUnsettledEntry } from '../summary/unsettled.ts';
 import { warnOfRepeatedItems } from './repeated-items.ts';
+import { warnOfFailureFields } from './reply-fields.ts';
 import { reportUnawaited } from './report-unawaited.ts';
 import { warnOfDifferentValues, warnOfSwallowedErrors } from './unexplained.ts';
 import { warnOfPlan, warnOfRepeatedWrites, warnOfUncomparedValues } from './warnings.ts';
@@ -62,6 +63,8 @@ export function reviewFindings(found: FoundRuns, findings: Findings): Findings {
   warnOfUncomparedValues(found, findings.inside);
   warnOfDifferentValues(found, findings.inside);
   warnOfSwallowedErrors(found, findings);
+  warnOfFailureFields(found, findings, eventsOf);
+  warnOfUnseenCalls(found, instances);
   return { ...findings, instances, counted: [...(findings.counted ?? []), ...warnings.list] };
 }
 
@@ -102,6 +105,20 @@ function reviewPass(
       ? undefined
       : `${silent[1].reason}, so ${messageText(contract, silent[0])} could not be checked`);
   return reason === undefined ? instance : instanceWithMissingEvidence(instance, reason);
+}
+
+/** Warns about each call that a run needs, and that the recording may simply be unable to show. */
+function warnOfUnseenCalls(
+  { plan: { contract, unobservable }, warnings }: FoundRuns,
+  runs: readonly InstanceVerdict[],
+): void {
+  for (const [message, { mayBeLost }] of unobservable)
+    if (mayBeLost === true && runs.some((run) => isRequired(contract, message, run)))
+      warnings.add({
+        key: `${messageText(contract, message)} was not seen: it was not sent, or it is no HTTP request`,
+        kind: 'unread-arrow',
+        subjects: messageSubjects(contract, message),
+      });
 }
 
 /**

@@ -39,6 +39,7 @@ import { repeatedIdNotes } from './repeated-ids.ts';
 import { unseenArrowNotes } from './unseen-arrows.ts';
 import { relaysOf } from './relay-hops.ts';
 import { excusedEverywhereNotes, withEventsInNoRun } from './unchecked-arrows.ts';
+import { undrawnChangeNotes } from './undrawn-changes.ts';
 import { isUndrawnWrite, listUndrawnWrites, undrawnWriteOf } from './undrawn-writes.ts';
 import { unknownMembersDoubt } from './unknown-members.ts';
 import { unknownNameWarnings } from './unknown-names.ts';
@@ -88,6 +89,12 @@ function unreadTextNotes(
   return [...unreadRuleNotes(findings, verdict, isOfCalls), ...unreadConditionNotes(findings, verdict), ...unsupplied];
 }
 
+/** Recorded calls have no values, and their lock has their writes. */
+const operationNotes = (findings: Findings, verdict: SpecVerdict, isOfCalls: boolean): readonly Note[] =>
+  isOfCalls
+    ? []
+    : [...unsuppliedNotes(findings, verdict), ...undrawnChangeNotes(findings.contract, undrawnWrites(findings))];
+
 /** Builds a spec's verdict from the findings. */
 export function assemble(
   monitored: Findings,
@@ -133,7 +140,7 @@ export function assemble(
     ...listRules(findings),
     counts: { events, taken, outside: events - inside },
     unmatched: hints ? traffic(findings) : [],
-    ...(hints && !isVacuous && listUndrawnWrites(tally?.undrawnWrites ?? undrawnWrites(findings))),
+    ...(hints && !isVacuous && listUndrawnWrites(undrawnWrites(findings))),
     notes: [],
     used: namesUsedBy(contract),
     ...(!isVacuous && countCalls(arrows)),
@@ -152,6 +159,7 @@ export function assemble(
     ...unseenArrowNotes(findings, verdict),
     ...mistypedRuleNotes(findings),
     ...unreadTextNotes(findings, verdict, { isVacuous, isOfCalls }),
+    ...operationNotes(findings, verdict, isOfCalls),
     ...repeatedIdNotes(contract, instances),
     ...secondSendNotes(findings, verdict),
     ...crossInstanceNotes(findings),
@@ -260,7 +268,8 @@ function arrowVerdicts({ contract, instances, standing, tally }: Findings, sampl
   );
 }
 
-const undrawnWrites = ({ contract, unmatched }: Findings): UndrawnWrite[] =>
+const undrawnWrites = ({ contract, unmatched, tally }: Findings): readonly UndrawnWrite[] =>
+  tally?.undrawnWrites ??
   unmatched.filter(({ event }) => isUndrawnWrite(event)).map((sourced) => undrawnWriteOf(contract, sourced));
 
 function traffic({ unmatched, tally }: Findings): UnmatchedTraffic[] {

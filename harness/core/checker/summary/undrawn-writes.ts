@@ -3,6 +3,7 @@ import { foldName, type Contract } from '../../contract/index.ts';
 import { conventionOf, effectOf, firstText } from '../../operations/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import type { UndrawnWrite } from '../../verdict/index.ts';
+import { outcomeOf } from '../matching/outcome.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { compileSelector, matchesAny } from '../matching/selectors.ts';
 
@@ -18,8 +19,11 @@ export const isUndrawnWrite = (event: TraceEvent): boolean =>
   (event.span === undefined || event.parent !== undefined || event.span.gap === 'missing-parent') &&
   effectOf(event) === 'write';
 
+/** A write that its receiver refused has changed nothing. */
+export type WriteOccurrence = UndrawnWrite & { readonly isRefused?: true };
+
 /** One occurrence of an undrawn write. Writes that differ only in their IDs have the same label. */
-export function undrawnWriteOf(contract: Contract, { event, source, line }: SourcedEvent): UndrawnWrite {
+export function undrawnWriteOf(contract: Contract, { event, source, line }: SourcedEvent): WriteOccurrence {
   const nameOf = (name: string): string => {
     const folded = foldName(name);
     return contract.lifelines[selectorsOf(contract).findIndex((own) => matchesAny(own, folded, event))]?.label ?? name;
@@ -30,6 +34,7 @@ export function undrawnWriteOf(contract: Contract, { event, source, line }: Sour
     kind: event.kind === 'call' ? 'call' : 'async',
     label: labelOf(event),
     events: 1,
+    ...(event.span !== undefined && outcomeOf({ ...event, kind: 'reply' }) === 'refusal' && { isRefused: true }),
     first: { source, line, ...(event.traceId !== undefined && { traceId: event.traceId }) },
   };
 }
@@ -45,8 +50,8 @@ function labelOf({ label, span, attributes = {} }: TraceEvent): string {
 }
 
 /** Equal for the occurrences of one write. */
-export const undrawnWriteKey = ({ from, to, kind, label }: UndrawnWrite): string =>
-  JSON.stringify([from, to, kind, label]);
+export const undrawnWriteKey = ({ from, to, kind, label, isRefused }: WriteOccurrence): string =>
+  JSON.stringify([from, to, kind, label]) + (isRefused ? ' refused' : '');
 
 /** Adds up the occurrences, and keeps the most frequent writes. */
 export function listUndrawnWrites(occurrences: readonly UndrawnWrite[]): {
@@ -54,7 +59,8 @@ export function listUndrawnWrites(occurrences: readonly UndrawnWrite[]): {
   readonly undrawnWritesOmitted?: number;
 } {
   const rows = new Map<string, UndrawnWrite>();
-  for (const write of occurrences) {
+  for (const { from, to, kind, label, events, first } of occurrences) {
+    const write = { from, to, kind, label, events, first };
     const key = undrawnWriteKey(write);
     const known = rows.get(key);
     rows.set(key, known === undefined ? write : { ...known, events: known.events + write.events });

@@ -76,7 +76,7 @@ export function unreadConditionNotes(
   { contract, inside }: Findings,
   { uncheckedTexts = [] }: SpecVerdict,
 ): readonly Note[] {
-  const conditions = uncheckedTexts.filter(({ kind }) => kind === 'condition');
+  const conditions = uncheckedTexts.filter((one) => one.kind === 'condition' && !isOnlyOtherwise(contract, one));
   if (conditions.length === 0 || (contract.flow ?? contract.isOfControlPlane) !== undefined) return [];
   const fields = conditionFieldsOf(contract);
   const values = inside.map(({ sourced }) => fields.read(sourced.event));
@@ -89,6 +89,20 @@ export function unreadConditionNotes(
     const advice = COMPARISON.test(condition.text) ? '' : `; write it as in "${example}"`;
     const text = `the condition "${condition.text}" (${placeName(contract, condition)}) names the field "${field}", but is not checked${advice}`;
     return [{ kind: 'unread-value', subjects: [subjectOf(condition)], text }];
+  });
+}
+
+/** Below `alt score >= 700`, `else score too low` only says in words what the condition above it decides. */
+function isOnlyOtherwise(
+  { values, fragments = [] }: Contract,
+  { line, text }: { line: number; text: string },
+): boolean {
+  const words = wordsOf(text).map(foldValueName);
+  return (values?.fragments ?? []).some((decided) => {
+    const { operands = [] } = fragments[decided.fragment] ?? {};
+    const names = decided.values.flatMap(({ expression }) => expression.names).map(foldValueName);
+    const isLast = operands.at(-1)?.line === line && decided.values.length === operands.length - 1;
+    return isLast && names.some((name) => words.includes(name)) && !/\d/u.test(text);
   });
 }
 

@@ -6,6 +6,7 @@ import { suppliedFields } from '../../operations/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { asOperations } from '../matching/as-operations.ts';
 import type { FieldValues } from '../matching/field-values.ts';
+import { isFramed } from '../matching/frames.ts';
 import { matcherOptions, TraceMatcher, type MatchResult } from '../matching/matcher.ts';
 import { placeholderText } from '../matching/placeholder-values.ts';
 import { fieldsOf, type OperationValues } from './event-values.ts';
@@ -58,12 +59,15 @@ const UNMATCHED: ReturnType<OperationValues> = { typed: [], others: [], values: 
 /** An arrow with another status stays a candidate, so that a violation can name the status. */
 function operationOf(contract: Contract, event: TraceEvent, match: MatchResult): ReturnType<OperationValues> {
   if (match.messages.length + match.wrongStatus.length === 0) return UNMATCHED;
+  // The matcher compares a stream message with the JSON on its arrow.
+  const isCompared = (message: number): boolean =>
+    isFramed(event) && contract.messages[message]?.match.frame !== undefined;
   const { calls } = drawnValuesOf(contract);
-  const typed = match.messages.filter((message) => calls.has(message));
+  const typed = match.messages.filter((message) => calls.has(message) && !isCompared(message));
   const values = fieldsOf(contract).read(event);
   for (const message of typed.flatMap((one) => contract.messages[one] ?? []))
     complete(contract, message, event, values);
-  return { typed, others: [...match.messages.filter((one) => !calls.has(one)), ...match.wrongStatus], values };
+  return { typed, others: [...match.messages.filter((one) => !typed.includes(one)), ...match.wrongStatus], values };
 }
 
 /** Adds the placeholders of a label. The hash of a credential can only be compared with another hash. */

@@ -19,7 +19,7 @@ import { EventMarker, type Omissions, type Take } from './marked-events.ts';
 import { keyDefinitions } from './run-clues.ts';
 import { placeByValues, type Placement } from './run-finder.ts';
 import { surveyOf, type Survey, type ValueTrace } from './survey.ts';
-import { keepsKey, overlapDoubt, rulesWith, withValues } from './value-plan.ts';
+import { keepsRuns, overlapDoubt, rulesWith, withValues } from './value-plan.ts';
 import { carriedIds } from './carried-ids.ts';
 import { settlePlacement } from './unplaced-events.ts';
 import { watchingIds } from './ids-across-traces.ts';
@@ -59,7 +59,7 @@ function withCarriedIds(survey: Survey): Survey {
 
 /** Trace IDs and declared keys win. */
 const isSeparated = ({ drawn, rules, hasTraceIds }: Survey): boolean =>
-  hasTraceIds || keepsKey(drawn, rules) || drawn.runs === 'once';
+  hasTraceIds || keepsRuns(drawn, rules) || drawn.runs === 'once';
 
 /** Whether the diagram or its binding says anything about values. */
 export const mayUseValues = (contract: Contract): boolean =>

@@ -72,7 +72,7 @@ function variantOf(drawn: Contract, plan: ValuePlan): Contract {
   const hasField = fieldTest(plan.found);
   const rules = rulesWith(drawn, plan.found);
   const findsRuns = plan.runsBy !== 'sequence';
-  const contract = keepsKey(drawn, rules) ? drawn : withoutKey(drawn);
+  const contract = keepsRuns(drawn, rules) ? drawn : withoutKey(drawn);
   const placeholders = otherPlaceholders(contract, rules);
   const { placeholders: replaced, ...rest } = contract;
   return {
@@ -117,15 +117,16 @@ function withoutStatus(guard: Guard, { guards = [] }: Contract, { fragments }: V
   return copy;
 }
 
+/** Whether something other than values finds the runs: the source of spans, or a key. */
+export const keepsRuns = (contract: Contract, rules: ValueRules): boolean =>
+  contract.valueSettings?.isOfOperations === true || keepsKey(contract, rules);
+
 /** Whether the contract has a key of its own. One that was guessed from a `{name}` among the arguments is replaced. */
 export function keepsKey(contract: Contract, { calls }: ValueRules): boolean {
-  const { key, instance, binding, valueSettings } = contract;
+  const { key, instance, binding } = contract;
   const drawn = calls.length === 0 ? [] : [...drawnValuesOf(contract).calls.values()].flatMap((call) => call.arguments);
   const isArgument = (name: string): boolean => drawn.some((one) => one.kind === 'name' && one.name === name);
-  return (
-    (instance ?? valueSettings?.isOfOperations) !== undefined ||
-    key.some((name) => binding !== null || !isArgument(name))
-  );
+  return instance !== undefined || key.some((name) => binding !== null || !isArgument(name));
 }
 
 function keyOf(contract: Contract, rules: ValueRules, { runsBy }: ValuePlan): Partial<Contract> {

@@ -16,6 +16,7 @@ export const BLOCKING_KINDS = [
   'second-send',
   'crossed-cause',
   'contradicted-label',
+  'opposite-peer',
   'undrawn-write',
   'undrawn-node',
   'changed-path',
@@ -38,6 +39,7 @@ export const BLOCKING_KINDS = [
   'unchecked-order',
   'refused-operation',
   'unplayed-scenario',
+  'running-process',
   'skipped-file',
 ] as const;
 

@@ -92,6 +92,26 @@ export function readOperation(text: string, isVariable: (name: string) => boolea
   return { type: label.replace(/(?<=\S) ?\(.*/su, ''), arguments: own, label, isOperation: true };
 }
 
+/** A flat object at the end of a label, apart from its path. */
+const BODY = /(?<=\S )\{([^{}]*)\}$/u;
+const MEMBER = /^("?)([\p{L}_][\p{L}\p{N}_]*)\1(?:\s*[:=]\s*(.+))?$/u;
+const WORD_LITERAL = /^(?:(["'])\p{L}[\p{L}_ -]*\1|true|false)$/u;
+
+/**
+ * The fields of a drawn body, as in `POST /charges {amount, currency: "EUR"}`. A value there may be a mere example. So a
+ * word is a constant only if some event has it, and a number or a value in strict JSON is none.
+ */
+export function bodyArguments(label: string): DrawnArgument[] {
+  const [, members] = BODY.exec(onOneLine(label).trim()) ?? [];
+  return (splitCall(`body(${members ?? ''})`)?.texts ?? []).flatMap((text): DrawnArgument[] => {
+    const [, quote, field, value = ''] = MEMBER.exec(text) ?? [];
+    if (field === undefined) return [];
+    if (quote === '' && WORD_LITERAL.test(value))
+      return [{ kind: 'constant', text, field, value: unquoted(value), isWord: true }];
+    return [{ kind: 'name', text, field, name: field, isBraced: false }];
+  });
+}
+
 /** Quotes are markup around a label, but they make a constant among its arguments. */
 function withoutDecoration(label: string): string {
   const [list] = /(?<=[\p{L}\p{N}_])\(.*\)/su.exec(label) ?? [];
@@ -99,10 +119,10 @@ function withoutDecoration(label: string): string {
 }
 
 /** The variables that a label draws. */
-export const namesAmongArguments = (label: string): string[] =>
-  (readDrawnCall(label, () => false) ?? readOperation(label, () => false))?.arguments.flatMap((one) =>
-    one.kind === 'name' ? one.name : [],
-  ) ?? [];
+export function namesAmongArguments(label: string): string[] {
+  const call = readDrawnCall(label, () => false) ?? readOperation(label, () => false);
+  return [...(call?.arguments ?? []), ...bodyArguments(label)].flatMap((one) => (one.kind === 'name' ? one.name : []));
+}
 
 function readArgument(text: string, isVariable: (name: string) => boolean): DrawnArgument {
   if (text.length > EXPRESSION_CHARS_MAX) return { kind: 'too-long', text };

@@ -2,7 +2,7 @@
 import { isGenericName } from '../patterns/generic-names.ts';
 import { capturesOf } from '../patterns/placeholders.ts';
 import type { Contract, ContractMessage } from '../types.ts';
-import { foldValueName, namesAmongArguments, readOperation } from './grammar.ts';
+import { bodyArguments, foldValueName, namesAmongArguments, readOperation } from './grammar.ts';
 import type { DrawnArgument, DrawnCall } from './types.ts';
 
 type Reader = (message: ContractMessage, text: string, isVariable: (name: string) => boolean) => DrawnCall | undefined;
@@ -16,7 +16,7 @@ export function operationReader({ drawn }: Contract): Reader {
   return ({ match }, text, isVariable) => {
     if ((match.when ?? match.via ?? match.or) !== undefined) return undefined;
     const call = readOperation(text, isVariable);
-    const own = call?.arguments ?? [];
+    const own = [...(call?.arguments ?? []), ...bodyArguments(text)];
     const placeholders = capturesOf(match)
       .filter((name) => bracketed.has(foldValueName(name)) && !isGenericName(name))
       .filter((name) => own.every(({ field }) => field !== name))

@@ -3,6 +3,7 @@
  * and the renaming of participants.
  */
 import type { Batch, Draft } from './batch.ts';
+import { noteContradictions } from './scope/contradictions.ts';
 import { applyExplicitEntries } from './scope/explicit-entries.ts';
 import { findGaps } from './scope/gaps.ts';
 import { advanceBackgroundSends } from './time/background-sends.ts';
@@ -26,6 +27,7 @@ const GAP_PASSES: readonly ScopePass[] = [
   excludeStreamHeaders,
   markUntimedMessages,
   findGaps,
+  noteContradictions,
   noteStatedGaps,
   markRetriedWrites,
 ];

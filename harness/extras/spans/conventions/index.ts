@@ -17,3 +17,4 @@ export {
   storesOf,
   type Store,
 } from './stores.ts';
+export { clausesOf, drawnClauses } from './sql-clauses.ts';

@@ -39,7 +39,7 @@ function ofReply(
   index: ArrowIndex,
   seen: Observations,
 ): Unobservable | undefined {
-  if (call !== undefined) return call.keepsReply === true ? undefined : call;
+  if (call !== undefined) return call.keepsReply === true ? undefined : { ...call, mayBeLost: false };
   if (message.from === message.to) return { reason: 'an internal span has no reply' };
   return seen.published.has(message.replyOf ?? -1) && ACKNOWLEDGEMENT.test(textOf(index, message))
     ? { reason: BROKER_PROTOCOL }
@@ -61,7 +61,8 @@ function ofRequest(message: ContractMessage, index: ArrowIndex, seen: Observatio
     return isBound || isMapped(index, to) ? { ...NO_REQUEST, silent: to } : BEHIND_CAPTURE;
   if (isBound || match.template !== undefined) return undefined;
   if (from === to) return { reason: seen.hasOnlyExchanges ? ONLY_HTTP : 'no internal span has this name' };
-  if (seen.hasOnlyExchanges && isOutsideRecording(to, index, seen)) return { reason: ONLY_HTTP };
+  if (seen.hasOnlyExchanges && isOutsideRecording(to, index, seen))
+    return { reason: ONLY_HTTP, mayBeLost: mayBeServer(to, index) };
   const text = textOf(index, message);
   if (TRANSACTION_CONTROL.test(text) && !seen.instrumented.has(to) && !seen.brokers.has(to))
     return recordsTransactions(from, index, seen) ? undefined : UNRECORDED_TRANSACTIONS;
@@ -86,6 +87,12 @@ const NOT_HTTP =
   /\b(?:database|cache|queue|broker|bus|postgres|mongo|redis|kafka|rabbit|disk|file ?system)|(?:db|sql|sqlite|mq)\b/iu;
 const SERVERS_NAMED_MAX = 3;
 
+/** A person and a store get no HTTP requests. */
+function mayBeServer(lifeline: number, index: ArrowIndex): boolean {
+  const { id, label } = index.contract.lifelines[lifeline] ?? {};
+  return !isActor(index, lifeline) && !NOT_HTTP.test(`${id} ${label}`);
+}
+
 /**
  * Refines the reason why a call is unobservable. If its receiver never appears but the caller reached servers that have
  * no lifeline, the receiver may be one of them, so the instance must not pass without the call.
@@ -97,9 +104,8 @@ function unlessUnmapped(
   seen: Observations,
 ): Unobservable | undefined {
   if ((why !== BEHIND_CAPTURE && why?.reason !== ONLY_HTTP) || from === null || to === null || from === to) return why;
-  const { id = '', label = '', isActor: isPerson = false } = index.contract.lifelines[to] ?? {};
-  if (isPerson || isMapped(index, to) || NOT_HTTP.test(`${id} ${label}`) || !isOutsideRecording(to, index, seen))
-    return why;
+  if (!mayBeServer(to, index) || isMapped(index, to) || !isOutsideRecording(to, index, seen)) return why;
+  const label = index.contract.lifelines[to]?.label;
   const servers = [...seen.unmappedServers].flatMap(([name, callers]) => (callers.has(from) ? name : [])).sort();
   if (servers.length === 0) return why;
   const names =

@@ -34,6 +34,7 @@ import {
 import { saveSpans } from './save-spans.ts';
 
 const QUIET_MS = 1000;
+const MAX_WAIT_MS = 30_000;
 const PROMPT_QUIET_MS = 100;
 /** Services started elsewhere do not get our variables, and SDKs export every 5 seconds by default. */
 const EXTERNAL_QUIET_MS = 6000;
@@ -126,7 +127,7 @@ async function record(
   context: OpenContext,
 ): Promise<Pick<RawTrace, 'failure' | 'diagnostics'> | Problem> {
   const { io, options } = context;
-  const { command, listen, timeout: timeoutMs, trial, commandFolder: folder } = options;
+  const { command, listen, timeout: timeoutMs, trial, commandFolder: folder, maxWait = MAX_WAIT_MS } = options;
   let isPrompt = listen === undefined;
   const afterExit = async (hasSurvivors = false): Promise<void> => {
     const { spanCount } = recording;
@@ -163,7 +164,7 @@ async function record(
     err: io.err,
     afterExit,
     onFailedOutput: options.onFailedOutput,
-    ...(trial && { output: trial.output, stopsSurvivors: true }),
+    ...(trial ? { output: trial.output, stopsSurvivors: true } : { survivorsWaitMs: maxWait }),
   });
   if ('problem' in ended) return ended;
   const diagnostics = ended.survivors.length === 0 ? [] : [survivorWarning(ended.survivors)];

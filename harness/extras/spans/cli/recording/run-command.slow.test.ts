@@ -82,16 +82,29 @@ describe('in this process', () => {
     expect((await check('--timeout', '1ms', '--listen', '0')).text).toContain('CLI414');
   });
 
-  test.each([
-    [0, []],
-    [3, ['--sure']],
-  ])('a process that outlives the command is reported, and the exit code is %i with %j', async (code, flags) => {
+  /** A script in which a process sends the spans, as `place` says. */
+  function sending(place: (send: string) => string): string[] {
     writeFileSync(join(folder, 'spans.json'), toOtlpJson(recordedSpans('quotes/good')));
     const send = `require('http').request(process.env.OTEL_EXPORTER_OTLP_ENDPOINT + '/v1/traces', { method: 'POST', headers: { 'content-type': 'application/json' } }, (reply) => reply.resume()).end(require('fs').readFileSync('spans.json'))`;
-    const line = `cd '${folder}'; sleep 60 & echo $! >pid; '${process.execPath}' -e "${send}"`;
-    const result = await check(...flags, '--', 'sh', '-c', line);
-    process.kill(Number(readFileSync(join(folder, 'pid'), 'utf8')));
-    expect(result).toEqual({ code, text: expect.stringMatching(/note: a process outlived the command[^]*CLI417/) });
+    return ['sh', '-c', `cd '${folder}'; ${place(`'${process.execPath}' -e "${send}"`)}`];
+  }
+
+  test('the spans of a process that outlives the command are checked', async () => {
+    const result = await check('--', ...sending((send) => `${send} &`));
+    expect(result).toEqual({ code: 0, text: expect.not.stringContaining('CLI417') });
+  });
+
+  test('a process that is still running after --max-wait blocks a pass, until that is accepted', async () => {
+    const command = sending((send) => `sleep 60 & echo $! >pid; ${send}`);
+    const checkWith = async (...flags: string[]) => {
+      const result = await check('--max-wait', '200ms', ...flags, '--', ...command);
+      process.kill(Number(readFileSync(join(folder, 'pid'), 'utf8')));
+      return result;
+    };
+    const line = 'accept: { running-process: all }';
+    expect(await checkWith()).toEqual({ code: 3, text: expect.stringContaining(line) });
+    writeFileSync(join(folder, 'asdrawn.config.yaml'), `version: 1\n${line}`);
+    expect(await checkWith('--config', join(folder, 'asdrawn.config.yaml'))).toMatchObject({ code: 0 });
   });
 });
 

@@ -15,6 +15,7 @@ const KILL_AFTER_MS = 10_000;
 /** A process needs a moment to end after SIGKILL. One that is blocked in the kernel may never end. */
 const WAIT_AFTER_KILL_MS = 2000;
 const POLL_MS = 50;
+const NOTICE_AFTER_MS = 2000;
 
 export interface CommandOptions {
   readonly env: Environment;
@@ -31,6 +32,8 @@ export interface CommandOptions {
   readonly output?: number | undefined;
   /** Hides the command's output, and gets its last lines if the command fails. */
   readonly onFailedOutput?: ((lines: readonly string[]) => void) | undefined;
+  /** How long to wait for the processes that the command leaves running. Default: not at all. */
+  readonly survivorsWaitMs?: number | undefined;
   /** Stop the processes that the command leaves running. `afterExit` then runs again. */
   readonly stopsSurvivors?: boolean;
 }
@@ -79,7 +82,9 @@ async function runToEnd(command: readonly string[], options: CommandOptions): Pr
     const failure = await failureOf(group).catch((error: unknown) => cannotRun(command, error));
     if (failure !== null && typeof failure !== 'string') return failure;
     await stopper.commandEnded();
-    await afterExit(options, group.members().length > 0);
+    const hasSurvivors = group.members().length > 0;
+    if (failure === null) await stopper.survivorsEnded();
+    await afterExit(options, hasSurvivors);
     await stopper.commandEnded();
     const reason = stopper.reason ?? failure;
     const hasExited = reason === failure && group.leader.exitCode !== null;
@@ -131,6 +136,17 @@ class Stopper {
     clearTimeout(this.#timeout);
     while (this.reason !== undefined && performance.now() < this.#waitsUntilMs && this.#group.members().length > 0)
       await delay(POLL_MS);
+  }
+
+  /** A worker that outlives the command may still send spans. A signal ends the wait. */
+  async survivorsEnded(): Promise<void> {
+    const { survivorsWaitMs = 0, err } = this.#options;
+    const text = `waiting up to ${survivorsWaitMs / 1000}s for the processes that the command left running (--max-wait)\n`;
+    const notice = setTimeout(err, NOTICE_AFTER_MS, text);
+    const untilMs = performance.now() + survivorsWaitMs;
+    while (this.reason === undefined && performance.now() < untilMs && this.#group.members().length > 0)
+      await delay(POLL_MS);
+    clearTimeout(notice);
   }
 
   /** Stops the processes that the command left running, and returns whether there were any. */

@@ -2,6 +2,8 @@
 import { effectOf, isUndo } from '../../../../core/operations/index.ts';
 import type { TraceEvent } from '../../../../core/trace/index.ts';
 import { isFromBrowser } from '../../adaptation/index.ts';
+import { clausesOf } from '../../conventions/index.ts';
+import { alarmKeyOf } from '../../../../core/checker/matching/failure-fields.ts';
 import { STATUS_ATTRIBUTES } from '../../../../core/checker/matching/status.ts';
 import type { Vocabulary } from './vocabulary.ts';
 
@@ -67,7 +69,12 @@ export class EventContents {
 
   #describe(event: TraceEvent): Content {
     const { kind, label, attributes = {}, span } = event;
-    const { 'http.request.method': method, 'url.path': path, 'url.query': query } = attributes;
+    const {
+      'http.request.method': method,
+      'url.path': path,
+      'url.query': query,
+      'db.query.text': statement,
+    } = attributes;
     const isQueryHidden = typeof query === 'string' && !this.#vocabulary.readsQuery;
     const values: string[] = [];
     // The label of a reply is its status, so it is kept exactly instead of having its unknown words removed.
@@ -75,6 +82,8 @@ export class EventContents {
     for (const other of span?.labels ?? NO_VALUES) key += this.#patternOf(other, values);
     key += ` ${this.#patternOf(path, values)}${isQueryHidden ? '?' : this.#patternOf(query, values)}`;
     key += ` ${this.#numberOf(method)} ${effectOf(event)} ${isFromBrowser(event)}`;
+    key += ` ${this.#numberOf(alarmKeyOf({ ...event, kind: 'reply' }))}`;
+    key += ` ${this.#numberOf(statement === undefined ? undefined : clausesOf(String(statement)).join())}`;
     for (const name of STATUS_ATTRIBUTES)
       if (attributes[name] !== undefined) key += ` ${this.#numberOf(name)}=${this.#numberOf(attributes[name])}`;
     return { id: this.#numberOf(key), values, query: isQueryHidden ? query : undefined };
