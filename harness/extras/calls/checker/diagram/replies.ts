@@ -34,6 +34,9 @@ const repliesByCall = perContract((contract) => {
   );
 });
 
+/** Whether an arrow draws a status such as `409` or `5xx`. */
+export const isErrorStatus = ({ drawn }: Layer): boolean => /\b[45](?:\d\d|xx)\b/u.test(drawn.text);
+
 /** The arrows that end a call. */
 export const repliesOf = (contract: Contract, call: number | undefined): readonly Reply[] =>
   repliesByCall(contract).get(call) ?? [];

@@ -6,7 +6,7 @@ import { lockedName, partsOfCall } from '../../lock-entries/index.ts';
 import { anyInside, endOf, hasFailed, startOf, type CallNode } from '../call-tree.ts';
 import type { DrawnCall, Run, Step } from '../cut/run.ts';
 import { layersOf } from '../diagram/layers.ts';
-import { repliesOf } from '../diagram/replies.ts';
+import { isErrorStatus, repliesOf } from '../diagram/replies.ts';
 import type { Evidence } from '../evidence.ts';
 import type { CheckedRun } from './checked-run.ts';
 import { messagesOfSteps } from './events.ts';
@@ -121,6 +121,12 @@ export function drawnFailuresIn(contract: Contract, run: Run, evidence: Evidence
   });
 }
 
+/** A branch that itself answers with an error status has not swallowed the error. */
+const reportsError = (contract: Contract, { operand }: Branch): boolean =>
+  [...layersOf(contract).values()].some(
+    (layer) => layer.kind === 'reply' && operand.arrows.includes(layer.drawn.index) && isErrorStatus(layer),
+  );
+
 /** Lists the failures of `run` whose branch has no error in its label. `opt a gift` after a swallowed error looks the same. */
 export function withGuessedHandlers(contract: Contract, run: Run, checked: CheckedRun, evidence: Evidence): CheckedRun {
   const taken = { ...checked.prefix?.taken, ...checked.instance?.taken };
@@ -130,7 +136,9 @@ export function withGuessedHandlers(contract: Contract, run: Run, checked: Check
   const guessedHandlers = [...new Set(layers)].flatMap(({ message, drawn }) => {
     const [handler] = made.flatMap(({ index }) => handlerOf(contract, message.index, index, evidence) ?? []);
     const [, , call = drawn.text] = partsOfCall(lockedName(drawn));
-    return handler?.label === 'unknown' ? { call, branch: handler.operand.text } : [];
+    return handler?.label === 'unknown' && !reportsError(contract, handler)
+      ? { call, branch: handler.operand.text }
+      : [];
   });
   return { ...checked, guessedHandlers };
 }

@@ -3,7 +3,7 @@ import type { Contract } from '../../../../core/contract/index.ts';
 import { nameArrow } from '../../../../core/checker/violations/messages.ts';
 import { hasFailed, startOf } from '../call-tree.ts';
 import { callsOf } from '../diagram/layers.ts';
-import { repliesOf, type Reply } from '../diagram/replies.ts';
+import { isErrorStatus, repliesOf, type Reply } from '../diagram/replies.ts';
 import { lastStartOf, violatedAt, type CheckedRun } from './checked-run.ts';
 
 /**
@@ -27,8 +27,6 @@ export function withWrongStatus(contract: Contract, stopped: CheckedRun): Checke
   const instance = violatedAt(node, { kind: 'wrong-status', arrow, text }, stopped.prefix);
   return { ...marked, kind: 'skips', instance };
 }
-
-const isErrorStatus = ({ drawn }: Reply): boolean => /\b[45](?:\d\d|xx)\b/u.test(drawn.text);
 
 function lastMessageOf({ taken }: CheckedRun): number {
   const last = lastStartOf(taken.keys());
