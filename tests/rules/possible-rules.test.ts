@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import { contractOf, resultOf, table, verdictOf } from '../../harness/testing/log-tables.ts';
 
 const adviceFor = (note: string): string | undefined =>
-  contractOf(`A-)B: redeem(coupon, userId); B-)C: issue; Note over B: ${note}`).unreadRules?.[0]?.advice;
+  contractOf(`A-)B: redeem(coupon, userId, etc...); B-)C: issue; Note over B: ${note}`).unreadRules?.[0]?.advice;
 
 test.each([
   ...['takes 2 seconds tops', 'wait at least 1 s before the next attempt', 'TTL 30s', 'expires after an hour'],
@@ -16,7 +16,7 @@ test.each([
 
 test.each([
   ...['validates the request', 'a second worker takes over', 'stored in S3', 'HTTP 2 is optional', 'retries on 500s'],
-  ...['once it is ready, it goes on', 'uses OAuth 2.0', 'step 3', 'the user logs in'],
+  ...['once it is ready, it goes on', 'uses OAuth 2.0', 'step 3', 'the user logs in', 'by card, cash, etc.'],
 ])('"%s" is prose', (note) => {
   expect(adviceFor(note)).toBeUndefined();
 });

@@ -78,16 +78,19 @@ const phraseOf = (name: string): string =>
       /(?<=[\p{L}\p{N}])(?=\p{sc=Latin})(?<!\p{sc=Latin}|\p{N})|(?<=\p{sc=Latin})(?=\p{L})(?!\p{sc=Latin})/gu,
       ' ',
     ),
-  )
-    .map((part) => part.replace(/s$/u, ''))
-    .join(' ');
+  ).join(' ');
 
-/** `coupons` and `coupon code` name `coupon`. A single letter is too often a word. */
+/** A single letter is too often a word, and `etc.` only ends a list. */
+const NO_NAME = /^(?:.|etc\.*)$/iu;
+
+/** `coupons` and `coupon code` name `coupon`. */
 function namesArgument(text: string, names: readonly string[]): boolean {
   const said = ` ${phraseOf(text)} `;
   const isUnspaced = (name: string): boolean => /[\p{sc=Han}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]/u.test(name);
   return names.some(
-    (name) => name.length > 1 && (isUnspaced(name) ? text.includes(name) : said.includes(` ${phraseOf(name)} `)),
+    (name) =>
+      !NO_NAME.test(name) &&
+      (isUnspaced(name) ? text.includes(name) : [' ', 's '].some((end) => said.includes(` ${phraseOf(name)}${end}`))),
   );
 }
 
