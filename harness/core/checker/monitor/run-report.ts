@@ -1,7 +1,7 @@
 import type { InstanceVerdict, Excerpt, Violation } from '../../verdict/index.ts';
 import type { Machine } from '../automaton/step.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
-import { stepOf } from '../rules/runs.ts';
+import { stepOf } from './run-step.ts';
 import { hasFullKey, type Slice } from '../slicing/slices.ts';
 import { deferExcerpt, excerptAround, timelineOf } from '../violations/excerpt.ts';
 import type { Run } from './run.ts';

@@ -1,7 +1,6 @@
 /** Puts the results of the rules into the findings of a check in memory, and into those of merged shards. */
 import { eventPlace, hasOneDomain, type Trace } from '../../trace/index.ts';
 import { EMPTY_RUN, withViolations, type InstanceVerdict } from '../../verdict/index.ts';
-import type { CheckOptions } from '../in-memory/options.ts';
 import type { Findings } from '../summary/findings.ts';
 import type { SavedMark } from '../summary/saved-mark.ts';
 import { checkRules, uncheckedRule, violationOfRule, type Breach } from './check-rules.ts';
@@ -16,7 +15,11 @@ export const withBreach = (run: InstanceVerdict, { violations, excerpt }: Breach
 });
 
 /** Adds the violations and doubts of the contract's rules to the runs. */
-export function withRules(findings: Findings, recorded: Omit<Trace, 'events'>, { skew }: CheckOptions): Findings {
+export function withRules(
+  findings: Findings,
+  recorded: Omit<Trace, 'events'>,
+  { skew }: { readonly skew?: number },
+): Findings {
   const { contract, instances, trace } = findings;
   const { events } = trace;
   if (contract.rules === undefined) return findings;

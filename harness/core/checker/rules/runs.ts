@@ -1,9 +1,8 @@
 /** A run as the rules see it: its events, their arrows, and their values. */
-import { foldValueName, namesOfRule, nodesOf, spellingsOf, type Contract } from '../../contract/index.ts';
+import { foldValueName, namesOfRule, spellingsOf, type Contract } from '../../contract/index.ts';
 import type { Attribute, SourcedEvent } from '../../trace/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import { Fields, type FieldValues } from '../matching/field-values.ts';
-import type { MatchedEvent } from '../matching/matcher.ts';
 import { perContract } from '../matching/per-contract.ts';
 
 /** The events that a run has consumed, in order, by their numbers in the trace. */
@@ -34,22 +33,6 @@ export function stepsAmong(
   const [events, arrows] = [placed.map(({ at }) => at), placed.map(({ arrow }) => arrow)];
   return { events, arrows, items, guessed: guessed.length > 0 ? guessed : undefined };
 }
-
-const itemNamesOf = perContract(({ term }: Contract) =>
-  nodesOf(term).flatMap((node) => (node.kind === 'loop' ? (node.each ?? []) : [])),
-);
-
-/** An event that a run has consumed as this message. `contract` has its loops as they are drawn. */
-export const stepOf = (contract: Contract, { sourced, values }: MatchedEvent, arrow: number): RunStep => ({
-  sourced,
-  arrow,
-  hasKey: contract.key.every((name) => values.has(name)),
-  item: itemNamesOf(contract)
-    .flatMap((name) => values.get(name) ?? [])
-    .join('\n'),
-});
-
-type RunStep = NonNullable<InstanceVerdict['steps']>[number];
 
 /** The stages of a check copy events, so a step knows its event only by its place. */
 export const placesOf = (events: readonly SourcedEvent[]): ReadonlyMap<string, number> =>

@@ -19,7 +19,7 @@ import { checkOneOfMany } from '../members/one-of-many.ts';
 import { forMembers } from '../members/texts.ts';
 import { arrowsOf } from '../message-lookup.ts';
 import { countByArrow } from '../run-report.ts';
-import { stepOf } from '../../rules/runs.ts';
+import { stepOf } from '../run-step.ts';
 import type { InstanceContext } from '../trace-facts.ts';
 import { describeFault } from './faults.ts';
 import type { Obstacle } from './parts/part.ts';
