@@ -3,7 +3,7 @@ import type { Contract } from '../../../../core/contract/index.ts';
 import { nameArrow } from '../../../../core/checker/violations/messages.ts';
 import { hasFailed, startOf } from '../call-tree.ts';
 import { callsOf } from '../diagram/layers.ts';
-import { isErrorStatus, repliesOf, type Reply } from '../diagram/replies.ts';
+import { isErrorStatus, repliesOf } from '../diagram/replies.ts';
 import { lastStartOf, violatedAt, type CheckedRun } from './checked-run.ts';
 
 /**
