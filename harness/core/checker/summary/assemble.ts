@@ -89,11 +89,9 @@ function unreadTextNotes(
   return [...unreadRuleNotes(findings, verdict, isOfCalls), ...unreadConditionNotes(findings, verdict), ...unsupplied];
 }
 
-/** Recorded calls have no values, and their lock has their writes. */
-const operationNotes = (findings: Findings, verdict: SpecVerdict, isOfCalls: boolean): readonly Note[] =>
-  isOfCalls
-    ? []
-    : [...unsuppliedNotes(findings, verdict), ...undrawnChangeNotes(findings.contract, undrawnWrites(findings))];
+/** The lock of recorded calls has their writes. */
+const changeNotes = (findings: Findings, isOfCalls: boolean): readonly Note[] =>
+  isOfCalls ? [] : undrawnChangeNotes(findings.contract, undrawnWrites(findings));
 
 /** Builds a spec's verdict from the findings. */
 export function assemble(
@@ -159,7 +157,7 @@ export function assemble(
     ...unseenArrowNotes(findings, verdict),
     ...mistypedRuleNotes(findings),
     ...unreadTextNotes(findings, verdict, { isVacuous, isOfCalls }),
-    ...operationNotes(findings, verdict, isOfCalls),
+    ...changeNotes(findings, isOfCalls),
     ...repeatedIdNotes(contract, instances),
     ...secondSendNotes(findings, verdict),
     ...crossInstanceNotes(findings),
