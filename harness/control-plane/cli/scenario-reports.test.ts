@@ -111,7 +111,7 @@ test('a stuck scenario does not list the traffic that no arrow draws as a suspec
 
 test('a pass names the step that the trace cannot show, and does not count an untested invariant as held', () => {
   const [steps] = readDocument('1. A types.\n2. A reports it.\n', 'steps.md').value;
-  const binding = 'steps:\n  1: { unobservable: it is local }\n  2: [A -> B: done]';
+  const binding = 'steps:\n  1: { unobservable: it is local }\n  2: { drawn: A reports it., show: [A -> B: done] }';
   const compiled = compileContract(steps!, readBinding(binding, 'steps.bindings.yaml').value).value;
   const run = judgeRun([check(compiled, readShorthand('begin\nA -> B  done\nend'), { complete: true })]);
   const scenario = { ...scenarioView(SCENARIO, 'test'), held: ['a', 'b', 'c'], untested: ['c'] };

@@ -42,7 +42,7 @@ export function renderText(input: ReportInput): string {
   const isPass = scenario !== undefined && reportExitCode(input) === 0;
   if (isPass && text.verbose !== true) return briefPass(input, scenario, paint);
   const held = isPass ? invariantLines(scenario, paint) : [];
-  const causes = scenario === undefined ? '' : causesText(withoutGridDiagrams(input));
+  const causes = scenario === undefined ? '' : causesText({ ...input, run: withoutGridDiagrams(run) });
   const replay = run.replay === undefined ? [] : [`replay: ${run.replay}`];
   const skipped = scenario === undefined || text.verbose === true ? notCheckedLines(run) : notCheckedSummary(run);
   const files = [...skipped, ...closingLines(input)].map(printable);
@@ -59,8 +59,10 @@ export function renderText(input: ReportInput): string {
 }
 
 /** Each diagram of a grid has its own scenario, and states its failure once, further down. */
-const withoutGridDiagrams = (input: ReportInput): ReportInput =>
-  input.grids === undefined ? input : { ...input, run: { ...input.run, specs: [] } };
+const withoutGridDiagrams = (run: ReportInput['run']): ReportInput['run'] => ({
+  ...run,
+  specs: run.specs.filter(({ scenarios }) => scenarios === undefined),
+});
 
 function briefPass(input: ReportInput, scenario: ScenarioView, paint: Paint): string {
   return joinLines([
