@@ -102,3 +102,39 @@ table(
     ['conforms', 'it names no field', 'A>B order id=1; B>C review id=1; B>A done id=1'],
   ],
 );
+
+const inEachReplica = (label: string): string =>
+  `participant A; loop for each replica; A-)Replica: check; loop ${label}; Replica->>Disk: lock; Disk-->>Replica: locked; end; end`;
+const CHECKED = 'A>replica-1 check; A>replica-2 check';
+/** `1 2 -1` has a lock of each replica, and then the reply to the first. */
+const locks = (replicas: string): string =>
+  replicas
+    .split(' ')
+    .map((one) => (one.startsWith('-') ? `Disk>replica${one} locked` : `replica-${one}>Disk lock`))
+    .join('; ');
+
+table('one pass at a time in a fan-out', inEachReplica('each file, one at a time'), [
+  ['conforms', 'a pass of each replica', `${CHECKED}; ${locks('1 2 -1 -2')}`],
+  ['violates', 'two of one replica', `${CHECKED}; ${locks('1 1 -1 -1 2 -2')}`],
+]);
+
+table('two passes at a time in a fan-out', inEachReplica('each file, 2 at a time'), [
+  ['conforms', 'two passes of each replica', `${CHECKED}; ${locks('1 2 1 2 -1 -2 -1 -2')}`],
+  ['violates', 'three of one replica', `${CHECKED}; ${locks('1 1 1 -1 -1 -1 2 -2')}`],
+]);
+
+const PUT = 'B>C put; B>C put';
+const STORED = 'C>B stored; C>B stored';
+
+table(
+  'two passes at a time in a parallel loop',
+  'A-)B: sync; loop each file, in parallel; B-)D: open; loop each part, 2 at a time; B->>C: put; C-->>B: stored; end; end',
+  [
+    ['conforms', 'two passes in all', `A>B sync; B>D open; B>D open; ${PUT}; ${STORED}`],
+    [
+      'blocked',
+      'four, which may be of two files',
+      `A>B sync; B>D open; B>D open; ${PUT}; ${PUT}; ${STORED}; ${STORED}`,
+    ],
+  ],
+);

@@ -131,8 +131,8 @@ class RuleChecker {
     for (const pair of pairs)
       if (pair.judgment === 'broken') this.#report(pair, rule, check);
       else this.#addDoubt(rule, doubtOfOrder(pair, clocks), pair.later);
-    const { marks: all = [], advice = '' } = pairs.length === 0 ? (readings.possible ?? {}) : {};
-    for (const { later } of pairsOf(all)) this.#addDoubt(rule, { doubt: advice }, later);
+    const { groups = [], advice = '' } = pairs.length === 0 ? (readings.possible ?? {}) : {};
+    for (const { later } of groups.flatMap(pairsOf)) this.#addDoubt(rule, { doubt: advice }, later);
     return readings;
   }
 

@@ -98,5 +98,5 @@ function readingsOfValues({ text, per, scope }: Rule & { kind: 'never-decreases'
   const certain = groupsOf(marks, ({ run }) => run);
   if (scope === 'each run') return { certain };
   const advice = `it holds in each run, but not between runs; write "${text} in each run" or "${text} in all runs"`;
-  return certain.length < marks.length ? { certain, possible: { marks, advice } } : { certain: [marks] };
+  return certain.length < marks.length ? { certain, possible: { groups: [marks], advice } } : { certain: [marks] };
 }

@@ -17,6 +17,8 @@ export interface Mark {
   /** For a section: where it ends, unless it is still open. For a value: the other end of its event. */
   readonly end?: Point | undefined;
   readonly value?: Attribute | undefined;
+  /** For a pass of a loop: the copy of the fan-outs around it, if that is known. */
+  readonly copy?: string | undefined;
 }
 
 /** The run and the order that a check looks at. */
@@ -51,7 +53,7 @@ export type Fault = { readonly step: number } & (Break | Doubt);
 export interface Readings {
   readonly certain: readonly (readonly Mark[])[];
   /** `advice` has the sentence for each reading. */
-  readonly possible?: { readonly marks: readonly Mark[]; readonly advice: string };
+  readonly possible?: { readonly groups: Readings['certain']; readonly advice: string };
 }
 
 /** A rule between runs compares the marks of one group in pairs. */

@@ -3,6 +3,7 @@ import { groupsOf } from '../../base/collections/index.ts';
 import type { Rule } from '../../contract/index.ts';
 import { arrowAt, pointOf, stepsOf, type Judgment, type Mark, type PairCheck, type Setting } from './marks.ts';
 import type { Order } from './order.ts';
+import { copyOf, mayOverlap, overlappingAround } from './outer-copies.ts';
 import { loopsAround } from './stretches.ts';
 
 type Sections = Rule & { kind: 'one-at-a-time' };
@@ -30,13 +31,22 @@ export const SECTIONS: PairCheck<Sections> = {
     `happened while the run of ${other} ${most === 1 ? 'was' : `and ${most - 1} more were`} still inside the fragment`,
 };
 
+const UNKNOWN_COPY =
+  'more passes are open, but they may belong to different passes of the loop around it; move the limit to that loop';
+
 export const PASSES: PairCheck<Passes> = {
   violation: 'out-of-order',
   marksOf: passesOf,
   readingsOf({ isWholeDiagram, most }, marks) {
-    const certain = groupsOf(marks, ({ run }) => run);
+    const byRun = groupsOf(marks, ({ run }) => run);
+    if (marks.some(({ copy }) => copy === undefined))
+      return { certain: [], possible: { groups: byRun, advice: UNKNOWN_COPY } };
+    const certain = byRun.flatMap((own) => groupsOf(own, ({ copy }) => copy));
     const advice = `each run has one pass, and more of these runs overlap; to forbid that, draw the arrows inside "critical ${most === 1 ? 'one' : most} at a time"`;
-    return { certain, ...(isWholeDiagram && certain.length === marks.length && { possible: { marks, advice } }) };
+    return {
+      certain,
+      ...(isWholeDiagram && certain.length === marks.length && { possible: { groups: [marks], advice } }),
+    };
   },
   judge: (_, earlier, later, order) => overlapOf(earlier, later, order),
   replaces: hasLeft,
@@ -64,12 +74,22 @@ const isUnfinished = (step: number, { contract: { fragments = [] }, reader: { ru
   step === run.events.length - 1 &&
   !fragments.some(({ operands }) => operands.some(({ arrows }) => arrows.at(-1) === run.arrows[step]));
 
+function passesOf(rule: Passes, setting: Setting): readonly Mark[] {
+  if (isSequential(rule, setting)) return [];
+  const outer = overlappingAround(Number(rule.firsts[0]), setting.contract);
+  const steps = stepsOf(setting, [...rule.firsts, ...rule.lasts]);
+  const copyAt = (step: number): string | undefined => copyOf(step, outer, setting);
+  if (steps.some((step) => copyAt(step) === undefined)) return passesAmong(steps, rule, setting);
+  return groupsOf(steps, copyAt).flatMap((own) =>
+    passesAmong(own, rule, setting).map((mark) => ({ ...mark, copy: copyAt(mark.step) })),
+  );
+}
+
 /**
  * How many passes are open does not depend on which end belongs to which start. A start without an end in a finished run
  * was retried or left by a `break`. Taking that to be the earliest one gives the fewest open passes.
  */
-function passesOf(rule: Passes, setting: Setting): readonly Mark[] {
-  const { firsts, lasts } = rule;
+function passesAmong(steps: readonly number[], { firsts }: Passes, setting: Setting): readonly Mark[] {
   const { run } = setting.reader;
   const markOfPass = (first: number, last: number | undefined): Mark => {
     const isToDriver = arrowAt(setting, last ?? first)?.to === arrowAt(setting, first)?.from;
@@ -77,7 +97,7 @@ function passesOf(rule: Passes, setting: Setting): readonly Mark[] {
     return { run, step: first, lastStep: last ?? first, start: pointOf(setting, first, 'send'), end };
   };
   const open: number[] = [];
-  const closed = (isSequential(rule, setting) ? [] : stepsOf(setting, [...firsts, ...lasts])).flatMap((step) => {
+  const closed = steps.flatMap((step) => {
     const first = firsts.includes(Number(run.arrows[step])) ? void open.push(step) : open.pop();
     return first === undefined ? [] : markOfPass(first, step);
   });
@@ -88,7 +108,9 @@ function passesOf(rule: Passes, setting: Setting): readonly Mark[] {
 const isSequential = ({ firsts, most, isWholeDiagram }: Passes, { contract }: Setting): boolean =>
   most === 1 &&
   !isWholeDiagram &&
-  loopsAround(contract, Number(firsts[0])).every(({ parallel, each }) => (parallel ?? each) === undefined);
+  loopsAround(contract, Number(firsts[0]))
+    .slice(-1)
+    .every((loop) => !mayOverlap(loop, contract));
 
 /** Of the participants at both its first and its last arrow, the server's log says when a section begins and ends. */
 function markOf(first: number, last: number, setting: Setting): Mark {
