@@ -36,6 +36,10 @@ describe.each(VALUE_FORMS)('with $name', (form) => {
     expect(await verdictOf(PLAIN, charged(reply))).toBe('conforms');
   });
 
+  test.each(['bike in use', 'Still under warranty'])('the label "%s" is prose, and needs no field', async (label) => {
+    expect(await verdictOf(`> POST /charges \n opt ${label} \n > POST /ship \n end`, charged({}))).toBe('conforms');
+  });
+
   test('a failure that the call asks for passes', async () => {
     const run: Call[] = [['cancel', {}, { state: 'cancelled' }], ['ship']];
     expect(await verdictOf('> POST /cancel \n < 200 \n > POST /ship', run, run)).toBe('conforms');
