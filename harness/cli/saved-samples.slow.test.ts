@@ -21,8 +21,9 @@ afterAll(() => {
 /** The messages in the drawn order, at these seconds. */
 const tableAt = (...seconds: number[]): Table =>
   MESSAGES.map((message, at) => [`2026-03-14T09:05:1${seconds[at]}Z`, ...message.split(' ')]);
+const byTime = ([one = '']: Table[number], [other = '']: Table[number]): number => one.localeCompare(other);
 const SAMPLES = [
-  ['faulty', tableAt(0, 2, 3, 1), 1],
+  ['faulty', tableAt(0, 2, 3, 1).toSorted(byTime), 1],
   ['correct', tableAt(0, 1, 2, 3), 0],
 ] as const;
 
@@ -47,6 +48,11 @@ describe.each([
   };
   const dated = (date: string) => (table: Table) =>
     table.map((row) => row.map((cell) => cell.replace(/2026-03-14T(.*)Z/, date)));
+
+  test('is undecided if its rows are in the drawn order, and its times are not', async () => {
+    const { code, output } = await checkText(serialize(tableAt(0, 2, 3, 1)));
+    expect([code, output]).toEqual([3, expect.stringContaining('sort the file by time')]);
+  });
 
   describe.each(SAMPLES)('that is %s', (_, clean, cleanCode) => {
     test.each([

@@ -50,7 +50,8 @@ function wouldMend(row: Excerpt, { kind, event, arrow, mustFollow, expected }: V
 }
 
 function doubtOfPair(earlier: QuotedEvent, later: QuotedEvent, merge: MergeFacts, skewMs: number): string | undefined {
-  if (merge.isResorted === true) return earlier.line > later.line ? RESORTED : undefined;
+  const { rowAt } = merge;
+  if (rowAt !== undefined) return rowAt(earlier.seq) > rowAt(later.seq) ? RESORTED : undefined;
   const [one, other] = [stampOf(earlier), stampOf(later)];
   const isOfTwoClocks = areJoined(merge) && one.clock !== other.clock;
   return isOfTwoClocks && elapsedBetween(one, other, skewMs).minMs <= 0 ? SKEWED : undefined;

@@ -95,8 +95,8 @@ export interface MergeFacts {
   readonly tiedTimes: ReadonlySet<number>;
   /** The first pairs of events with such a time that one participant has, in their guessed order. */
   readonly ties?: readonly (readonly [SourcedEvent, SourcedEvent])[];
-  /** The trace is one list, which was sorted by time against the order of its lines. */
-  readonly isResorted?: true;
+  /** If the trace is one list that was sorted by time against its own order: the row of the event at a position. */
+  readonly rowAt?: (position: number) => number;
   readonly doubts: readonly MergeDoubt[];
   /** The time of the send or receipt at a position, on the clock of its own log. */
   readonly timeAt?: (position: number) => number;

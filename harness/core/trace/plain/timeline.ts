@@ -44,13 +44,12 @@ const [TIME, SEQ, END, PARTNER, DETAILS, FINE_TIME, WIDTH] = [0, 1, 2, 3, 4, 5, 
 const ENDS = [undefined, 'send', 'receive'] as const;
 const NO_ROW = -1;
 
-const RESORTED: MergeFacts = {
+const ONE_LIST: MergeFacts = {
   logs: new Map(),
   unlogged: [],
   orderedByTime: [],
   tiedTimes: new Set(),
   doubts: [],
-  isResorted: true,
 };
 
 /** What the list says about a row, apart from its event. */
@@ -121,7 +120,10 @@ export class Timeline {
 
   /** A list that only runs backwards has no lines out of order. */
   #factsOfSorting(earlierLine: number | undefined): Pick<Arrangement, 'factsOf'> {
-    return earlierLine !== undefined && this.#hasLaterTime ? { factsOf: () => RESORTED } : {};
+    if (earlierLine === undefined || !this.#hasLaterTime) return {};
+    const rows = new Int32Array(this.size + 1);
+    for (let row = 0; row < this.size; row++) rows[this.#cell(row, SEQ)] = row;
+    return { factsOf: () => ({ ...ONE_LIST, rowAt: (position) => Number(rows[position]) }) };
   }
 
   /** A message is sent again because it was lost. So of equal sends, a later one gets the receipt that follows it. */

@@ -90,7 +90,9 @@ test.each<[string, Writer]>([
   ['a finer prefix', (one, rank) => `[pod/a/b] ${SECOND}.10000000${rank}Z ${json({ time: TIME, ...one })}`],
   ["Docker's time", (one, rank) => docker(json(one), `${SECOND}.${rank}Z`)],
 ])('%s gives the order', async (_, write) => {
-  expect(await resultFor(logOf(write, DRAWN, SWAPPED))).toBe('violates');
+  expect(await resultFor(logOf(write, SWAPPED.toReversed(), SWAPPED))).toBe('violates');
+  // Here only the times are against the diagram, and the lines are for it.
+  expect(await resultFor(logOf(write, DRAWN, SWAPPED))).toBe('inconclusive');
   expect(await resultFor(logOf(write, SWAPPED, DRAWN))).toBe('conforms');
   const files = [
     [0, 3],
