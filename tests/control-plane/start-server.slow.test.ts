@@ -157,15 +157,17 @@ together('the config holds the server, and the command line replaces it', async 
   const { run, write, url, command, folder } = await project('buggy');
   const conformance = { target: url, endpoint: `${url}/trace`, command };
   const config = { version: 1, specs: POD, command: 'exit 9', reports: { junit: 'junit.xml' }, conformance };
-  const junit = () => readFileSync(join(folder, 'junit.xml'), 'utf8');
+  const textOf = (name: string) => readFileSync(join(folder, name), 'utf8');
   write('asdrawn.config.yaml', JSON.stringify(config));
   expect(await run(...ONE_POD, '--no-config')).toEqual(result(2, /no system was given/, 0));
   expect(await run(...ONE_POD, '--target', url, '--timeout=1s')).toEqual(result(2, /TRC20/, 0));
-  expect(await run(...ONE_POD)).toEqual(result(1, /"write".* is missing/));
-  expect(junit()).toContain('<failure');
+  expect(await run(...ONE_POD, '--junit=replay.xml')).toEqual(result(1, /"write".* is missing/));
+  expect(textOf('replay.xml')).toContain('<failure');
   expect(await run(...ONE_POD, '--', ...command.with(2, 'plain'))).toEqual(result(0, /16 of 16/, 4));
-  expect(await run(...ONE_POD, '--', ...command.with(2, 'dies'))).toEqual(result(2, /CLI461/, 6));
-  expect(junit()).toContain('<error type="CLI461"');
+  // A replay leaves the config's reports alone.
+  expect(existsSync(join(folder, 'junit.xml'))).toBe(false);
+  expect(await run('--grid', '--', ...command.with(2, 'dies'))).toEqual(result(2, /CLI461/, 6));
+  expect(textOf('junit.xml')).toContain('<error type="CLI461"');
 });
 
 together('a config for check alone changes nothing, and a pattern in it must match', async () => {

@@ -16,6 +16,16 @@ const matcher = createMatcher(BUILT_CLI);
 
 /** More events than are checked in memory. They are between other participants. */
 const NOISE = events(Array.from({ length: 5_001 }, () => 'Cron>Janitor sweep').join('; '));
+/** A trace cannot mix plain events with native ones. */
+const NATIVE_NOISE = NOISE.map((_, at) => ({
+  seq: at + 1,
+  from: 'Cron',
+  to: 'Janitor',
+  kind: 'send',
+  label: 'sweep',
+  domain: 'cron',
+  time: at,
+}));
 /** In one test or scenario, these only inform. */
 const OF_ALL_TRAFFIC = ['empty-loop', 'unmatched-route', 'only-first-arrow'];
 
@@ -76,7 +86,7 @@ async function settled(example: Example): Promise<Example> {
 describe.each(Object.entries(EXAMPLES).filter(([, { source }]) => source === undefined))('%s', (kind, example) => {
   describe.each([
     ['small', []],
-    ['large', NOISE],
+    ['large', example.faulty.some((one) => 'seq' in one) ? NATIVE_NOISE : NOISE],
   ])('in a %s trace', (size, noise) => {
     const codesOf = (own: Example, records: readonly object[]) =>
       inFolder(own, textOf([...records, ...noise]), async (folder) => ({

@@ -59,7 +59,6 @@ test.each([
   ['violates', 'an answer that never arrives', COMMIT, `${WRITTEN}, >AC commit, <AC commit`],
   ['violates', 'a last message that never arrives', COMMIT, `${WRITTEN}, <BA ack, >AC commit`],
   ['conforms', 'a step after the receipt', COMMIT, `${WRITTEN}, <BA ack, >AC commit, <AC commit`],
-  ['conforms', 'a lost message that is sent again', COMMIT, `>AB write, ${WRITTEN}, <BA ack, >AC commit, <AC commit`],
   ['conforms', 'a drawn loss and its resend', RESEND, `>AB write, >AA timeout, ${WRITTEN}, <BA ack`],
   ['violates', 'a resend that is lost', RESEND, '>AB write, <AB write, >AA timeout, >AB write, >BA ack, <BA ack'],
   ['violates', "a no beside another cohort's yes", VOTES, 'AB prepare, BA vote yes, AC prepare, CA vote no, AB commit'],
@@ -206,6 +205,12 @@ test.each([
   ['inconclusive', 'the end of another request', HELLO, 'AB subscribe #z, AB hello #a, BA welcome #a, AB subscribe #a'],
 ])('%s: %s', async (outcome, _, arrows, events) => {
   expect((await verdictOf(arrows, events)).outcome).toBe(outcome);
+});
+
+test('a lost message that is sent again blocks a pass, unless the binding allows duplicates', async () => {
+  const events = `>AB write, ${WRITTEN}, <BA ack, >AC commit, <AC commit`;
+  expect((await verdictOf(COMMIT, events)).outcome).toBe('inconclusive');
+  expect((await verdictOf(COMMIT, events, 'duplicates: allow')).outcome).toBe('conforms');
 });
 
 test('a reply with a drawn text does not vanish as the answer to an undrawn call', async () => {

@@ -205,7 +205,10 @@ describe('undrawn writes', () => {
       FLAT.replace('Shop-->>', 'opt last item\nShop->>Postgres: Empty the cart\nend\n$&'),
       paid,
     );
-    expect([text.includes('# closed: writes'), outcome(deleting)]).toEqual([true, 'inconclusive: unmatched-route']);
+    expect([text.includes('# closed: writes'), outcome(deleting)]).toEqual([
+      true,
+      'inconclusive: unmatched-route, undrawn-write',
+    ]);
   });
 });
 

@@ -24,7 +24,7 @@ test.each([
   ['denial-after-500', 1, '"200 or 403" came with status 500'],
   ['denial-with-200', 1, '"403 Forbidden" came with status 200'],
   ['exception', 1, "KeyError: 'template', at badge (app.py:71)"],
-  ['extra-delete', 0, 'DELETE /doors'],
+  ['extra-delete', 3, 'DELETE /doors'],
   ['ignored-409', 1, '"201" came with status 409'],
   ['ignored-500', 1, 'OSError: controller offline, at grant (app.py:34)'],
   ['ignored-last-attempt', 1, '"200" came with status 503'],

@@ -290,7 +290,7 @@ describe('merge', () => {
     const text = readFileSync(first, 'utf8');
     const cases = [
       ['CLI420', write('verdict.json', (await run('merge', first, '--json')).out)],
-      ['CLI421', write('newer.json', text.replace('"v":2', '"v":3'))],
+      ['CLI421', write('newer.json', text.replace(/"v":\d+/, '"v":999'))],
       ['CLI422', write('cut.json', text.slice(0, -9))],
       ['CLI422', write('edited.json', text.replace('conforms', 'violates'))],
       ['CLI423', write('copy.json', text)],
