@@ -10,6 +10,8 @@ import type { Findings } from './findings.ts';
 
 /** One note for each arrow that was received, and also sent without a receipt. */
 export function secondSendNotes({ contract, inside, unmatched }: Findings, { outcome, arrows }: SpecVerdict): Note[] {
+  // A control plane must send a watch event again if a fault has dropped it.
+  if ((contract.flow ?? contract.isOfControlPlane) !== undefined) return [];
   const lost = unmatched.filter(({ event }) => event.kind === 'lost');
   if (lost.length === 0 || outcome !== 'conforms') return [];
   const received = new Set(inside.map(({ sourced }) => identityOf(sourced.event)));
