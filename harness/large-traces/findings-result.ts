@@ -6,7 +6,7 @@ import { plainEvent, tabulate } from '../core/checker/results/tabulate.ts';
 import { danglingIdWarnings } from '../core/checker/summary/dangling-ids.ts';
 import type { Findings } from '../core/checker/summary/findings.ts';
 import { latenciesOf } from '../core/checker/summary/latencies.ts';
-import { isUndrawnWrite, undrawnWriteKey, undrawnWriteOf } from '../core/checker/summary/undrawn-writes.ts';
+import { undrawnWriteKey, undrawnWritesIn } from '../core/checker/summary/undrawn-writes.ts';
 import type { Contract } from '../core/contract/index.ts';
 import type { Trace } from '../core/trace/index.ts';
 import { isOfSpans } from '../sources/index.ts';
@@ -57,9 +57,9 @@ function addUnmatched(builder: ResultBuilder, { contract, trace, inside, unmatch
   for (const sourced of unmatched) {
     const { from, to, kind, label } = sourced.event;
     builder.count('unmatched', JSON.stringify([from, to, kind, label]), plainEvent(sourced));
-    const write = isUndrawnWrite(sourced.event) ? undrawnWriteOf(contract, sourced) : undefined;
-    if (write !== undefined) builder.count('undrawnWrites', undrawnWriteKey(write), write);
   }
+  for (const write of undrawnWritesIn({ contract, inside, unmatched }))
+    builder.count('undrawnWrites', undrawnWriteKey(write), write);
   for (const { field, text } of danglingIdWarnings(
     [...inside.map(({ sourced }) => sourced), ...unmatched],
     trace.events,

@@ -106,12 +106,33 @@ export function suspicionIn(contract: Contract): (event: TraceEvent) => string |
   };
 }
 
+/** The occurrences of each kind of write, separately for the traces with a run and for the others. */
+function writesAmong(
+  shapes: ReadonlySet<number>,
+  { index, classes, isMember }: Partitions,
+  isUnmatched: Uint8Array,
+): Iterable<{ readonly event: number; readonly isOfRun: boolean; readonly count: number }> {
+  if (shapes.size === 0) return [];
+  const isMatched = (event: number): boolean =>
+    isMember[event] === 1 && isUnmatched[event] === 0 && classes.of(event).isMatchable;
+  const hasRun = new Uint8Array(index.values.size + 1);
+  for (let event = 0; event < index.size; event++) if (isMatched(event)) hasRun[index.traceId.get(event)] = 1;
+  const rows = new Map<number, { readonly event: number; readonly isOfRun: boolean; count: number }>();
+  for (let event = 0; event < index.size; event++) {
+    if (!shapes.has(index.shape.get(event)) || isMatched(event)) continue;
+    const isOfRun = hasRun[index.traceId.get(event)] === 1;
+    getOrCompute(rows, 2 * index.shape.get(event) + Number(isOfRun), () => ({ event, isOfRun, count: 0 })).count++;
+  }
+  return rows.values();
+}
+
 function addUnmatched(
   builder: ResultBuilder,
-  { index, classes, isMember }: Partitions,
+  partitions: Partitions,
   contract: Contract,
   isUnmatched: Uint8Array,
 ): void {
+  const { index, classes, isMember } = partitions;
   const counts = new Int32Array(index.shapes.size);
   const firsts: number[] = [];
   const isCounted = ({ isBetweenParticipants, isPrecondition }: (typeof classes.all)[number]): boolean =>
@@ -122,10 +143,15 @@ function addUnmatched(
     const shape = index.shape.get(event);
     if ((counts[shape] = (counts[shape] ?? 0) + 1) === 1) firsts.push(event);
   }
-  for (const event of firsts) {
-    if (!isUndrawnWrite(index.contentAt(event))) continue;
-    const write = undrawnWriteOf(contract, index.eventAt(event));
-    builder.count('undrawnWrites', undrawnWriteKey(write), write, counts[index.shape.get(event)]);
+  const writes = firsts
+    .filter((event) => isUndrawnWrite(index.contentAt(event)))
+    .map((event) => index.shape.get(event));
+  for (const { event, isOfRun, count } of writesAmong(new Set(writes), partitions, isUnmatched)) {
+    const write = {
+      ...undrawnWriteOf(contract, index.eventAt(event)),
+      ...(!isOfRun && { isOfOtherTrace: true as const }),
+    };
+    builder.count('undrawnWrites', undrawnWriteKey(write), write, count);
   }
   const labelOf = (event: number): number => index.shapes.at(index.shape.get(event), SHAPE.label);
   const rows = new Map<number, { readonly event: number; count: number }>();

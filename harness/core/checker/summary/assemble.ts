@@ -40,7 +40,7 @@ import { unseenArrowNotes } from './unseen-arrows.ts';
 import { relaysOf } from './relay-hops.ts';
 import { excusedEverywhereNotes, withEventsInNoRun } from './unchecked-arrows.ts';
 import { undrawnChangeNotes } from './undrawn-changes.ts';
-import { isUndrawnWrite, listUndrawnWrites, undrawnWriteOf } from './undrawn-writes.ts';
+import { listUndrawnWrites, undrawnWritesIn } from './undrawn-writes.ts';
 import { unknownMembersDoubt } from './unknown-members.ts';
 import { unknownNameWarnings } from './unknown-names.ts';
 import { UNMATCHED_ROWS } from './unmatched.ts';
@@ -266,9 +266,8 @@ function arrowVerdicts({ contract, instances, standing, tally }: Findings, sampl
   );
 }
 
-const undrawnWrites = ({ contract, unmatched, tally }: Findings): readonly UndrawnWrite[] =>
-  tally?.undrawnWrites ??
-  unmatched.filter(({ event }) => isUndrawnWrite(event)).map((sourced) => undrawnWriteOf(contract, sourced));
+const undrawnWrites = (findings: Findings): readonly UndrawnWrite[] =>
+  findings.tally?.undrawnWrites ?? undrawnWritesIn(findings);
 
 function traffic({ unmatched, tally }: Findings): UnmatchedTraffic[] {
   const rows = new Map<string, UnmatchedTraffic>();

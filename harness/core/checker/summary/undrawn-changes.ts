@@ -16,9 +16,8 @@ export function undrawnChangeNotes(contract: Contract, writes: readonly WriteOcc
   );
   // Without a trace ID, it may belong to any other work of the same services.
   const changes = writes
-    .filter(
-      ({ from, to, first, isRefused }) => routes.has(`${from}\n${to}`) && first.traceId !== undefined && !isRefused,
-    )
+    .filter(({ first, isOfOtherTrace }) => first.traceId !== undefined && !isOfOtherTrace)
+    .filter(({ from, to, isRefused }) => routes.has(`${from}\n${to}`) && !isRefused)
     .filter((write) => isUpdate(write) || isUndo(write));
   return groupsOf(changes, undrawnWriteKey).map(([{ from, to, label }]) => ({
     kind: 'undrawn-write',

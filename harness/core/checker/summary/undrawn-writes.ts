@@ -6,6 +6,7 @@ import type { UndrawnWrite } from '../../verdict/index.ts';
 import { outcomeOf } from '../matching/outcome.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { compileSelector, matchesAny } from '../matching/selectors.ts';
+import type { Findings } from './findings.ts';
 
 /** The most writes that a verdict lists. */
 const LISTED_MAX = 100;
@@ -19,8 +20,23 @@ export const isUndrawnWrite = (event: TraceEvent): boolean =>
   (event.span === undefined || event.parent !== undefined || event.span.gap === 'missing-parent') &&
   effectOf(event) === 'write';
 
-/** A write that its receiver refused has changed nothing. */
-export type WriteOccurrence = UndrawnWrite & { readonly isRefused?: true };
+/** A write that its receiver refused has changed nothing, and one in a trace without a run belongs to another flow. */
+export type WriteOccurrence = UndrawnWrite & { readonly isRefused?: true; readonly isOfOtherTrace?: true };
+
+/** The undrawn writes among the unmatched events of a trace in memory. */
+export function undrawnWritesIn({
+  contract,
+  inside,
+  unmatched,
+}: Pick<Findings, 'contract' | 'inside' | 'unmatched'>): WriteOccurrence[] {
+  const writes = unmatched.filter(({ event }) => isUndrawnWrite(event));
+  if (writes.length === 0) return [];
+  const traces = new Set(inside.map(({ sourced }) => sourced.event.traceId));
+  return writes.map((sourced) => ({
+    ...undrawnWriteOf(contract, sourced),
+    ...(!traces.has(sourced.event.traceId) && { isOfOtherTrace: true }),
+  }));
+}
 
 /** One occurrence of an undrawn write. Writes that differ only in their IDs have the same label. */
 export function undrawnWriteOf(contract: Contract, { event, source, line }: SourcedEvent): WriteOccurrence {
@@ -50,8 +66,8 @@ function labelOf({ label, span, attributes = {} }: TraceEvent): string {
 }
 
 /** Equal for the occurrences of one write. */
-export const undrawnWriteKey = ({ from, to, kind, label, isRefused }: WriteOccurrence): string =>
-  JSON.stringify([from, to, kind, label]) + (isRefused ? ' refused' : '');
+export const undrawnWriteKey = ({ from, to, kind, label, isRefused, isOfOtherTrace }: WriteOccurrence): string =>
+  JSON.stringify([from, to, kind, label]) + ((isRefused ?? isOfOtherTrace) ? ' harmless' : '');
 
 /** Adds up the occurrences, and keeps the most frequent writes. */
 export function listUndrawnWrites(occurrences: readonly UndrawnWrite[]): {

@@ -165,7 +165,10 @@ export const unmatchedOf = ({ known, trace }: Repeat): Row<SourcedEvent>[] =>
 /** The undrawn writes among the unmatched events of a repeat. */
 export const undrawnWritesOf = (contract: Contract, { known, trace }: Repeat): Row<UndrawnWrite>[] =>
   known.writes.map((row) => {
-    const first = undrawnWriteOf(contract, ownRowOf(row, trace).first);
+    const first = {
+      ...undrawnWriteOf(contract, ownRowOf(row, trace).first),
+      ...(known.instance === undefined && { isOfOtherTrace: true as const }),
+    };
     return { key: undrawnWriteKey(first), count: row.row.count, first };
   });
 
