@@ -11,7 +11,6 @@ import {
   withSortedInstances,
   type TranscriptCase,
 } from '../testing/stream-cases.ts';
-import { ALARMS_MARK, alarmsOf } from '../core/checker/matching/failure-fields.ts';
 import { readTraceText, sourceOfTrace, type SourcedEvent, type Trace, type TraceEvent } from '../core/trace/index.ts';
 import type { SpecVerdict } from '../core/verdict/index.ts';
 import { check, checkStream } from '../checking/driver/index.ts';
@@ -22,12 +21,6 @@ const RUNS = Number(process.env['STREAM_CASES'] ?? caseCount(2, 60));
 
 const sourced = (events: readonly TraceEvent[]): SourcedEvent[] =>
   events.map((event, at) => ({ event, source: 'trace.ndjson', line: at + 1 }));
-
-/** Any field of a reply may report a failure. The index looks for those before it drops them, and keeps the result. */
-const withAlarms = (event: TraceEvent): NonNullable<TraceEvent['attributes']> => ({
-  ...event.attributes,
-  ...(event.kind === 'reply' && { [ALARMS_MARK]: JSON.stringify(alarmsOf(event)) }),
-});
 
 /** Spreads the positions out, so that other events fit in between. */
 const moved = (event: TraceEvent, offset: number): TraceEvent => ({
@@ -150,12 +143,19 @@ describe.each(transcriptFiles())('the traces of %s', (file) => {
     for (const { contract, trace } of cases) {
       const { isMatched, identifiers } = projectionOf([contract]);
       const read = new Set<string>();
-      const spy: ProxyHandler<NonNullable<TraceEvent['attributes']>> = {
-        get: (target, name: string) => (read.add(name), target[name]),
-      };
+      // The index calls `alarmsOf` for each reply before it drops the fields, and keeps the result.
+      const isDerived = ({ kind }: TraceEvent) => kind === 'reply' && new Error().stack!.includes('alarmsOf');
+      const spyOn = (event: TraceEvent): ProxyHandler<NonNullable<TraceEvent['attributes']>> => ({
+        get(target, name: string) {
+          if (!read.has(name) && !isDerived(event)) read.add(name);
+          return target[name];
+        },
+      });
       const spied: Trace = {
         ...trace,
-        events: sourced(trace.events.map(({ event }) => ({ ...event, attributes: new Proxy(withAlarms(event), spy) }))),
+        events: sourced(
+          trace.events.map(({ event }) => ({ ...event, attributes: new Proxy(event.attributes ?? {}, spyOn(event)) })),
+        ),
       };
       const findings = check(contract, spied).instances.map(({ finding }) => finding?.text ?? '');
       // The advice for overlapping runs names any field that separates them. It changes no outcome.

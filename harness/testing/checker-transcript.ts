@@ -8,7 +8,6 @@ import { judgeNaively, readShorthand, type Stanza } from './index.ts';
 import type { Trace } from '../core/trace/index.ts';
 import { remarksOf, type InstanceVerdict, type Outcome, type SpecVerdict } from '../core/verdict/index.ts';
 import { check } from '../checking/driver/index.ts';
-import { outcomeWithKinds } from './verdict-remarks.ts';
 
 /**
  * Begins one of the transcripts in core/checker/testdata/, which specify the checker by example.
@@ -56,7 +55,7 @@ export function beginTranscript(): (stanza: Stanza) => string {
           ...(commonMax === undefined ? {} : { commonMax: Number(commonMax) }),
           ...(messagesMax === undefined ? {} : { messagesMax: Number(messagesMax) }),
         });
-        if (stanza.args.has('oracle')) expect(outcomeWithKinds(verdict)).toBe(naiveOutcome(contract, trace, stanza));
+        if (stanza.args.has('oracle')) expectOracleToAgree(verdict, naiveOutcome(contract, trace, stanza));
         return [
           print(verdict),
           ...(stanza.args.has('remarks') ? remarksOf(verdict) : []),
@@ -74,6 +73,11 @@ export function beginTranscript(): (stanza: Stanza) => string {
         throw new Error(`unknown command ${stanza.command}`);
     }
   };
+}
+
+/** The oracle knows only the runs, so a note may block what it passes. The stanza's output then has the reason. */
+function expectOracleToAgree({ outcome, settlement }: SpecVerdict, naive: Outcome): void {
+  expect(settlement === undefined ? outcome : 'conforms').toBe(naive);
 }
 
 function naiveOutcome(contract: Contract, { events }: Trace, { args }: Stanza): Outcome {

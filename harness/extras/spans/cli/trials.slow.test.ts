@@ -26,6 +26,8 @@ test.each(diagrams)(
     await runProgram(verdictIo(), ['bind', path(spec), '--trace', path('good.jsonl.gz'), '--out', binding], '0');
     // Its correct runs have a declined card, which this diagram does not draw.
     if (`${system}/${spec}` === 'temporal-saga/technical.mmd') appendFileSync(binding, 'errors: note\n');
+    // Its spans have the arguments of a tool only as JSON in one attribute.
+    if (`${system}/${spec}` === 'oaiagents/technical.mmd') appendFileSync(binding, 'accept: { unread-value: [ref] }\n');
     const rows = readFileSync(path('expected.tsv'), 'utf8')
       .split('\n')
       .map((row) => row.split('\t'))
