@@ -270,6 +270,7 @@ const CHECKER_LAYERS = [
   'separate-logs',
   'values',
   'in-memory',
+  'faults',
 ];
 const layerRules = CHECKER_LAYERS.map((layer, index) =>
   rule(

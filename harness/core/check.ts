@@ -13,6 +13,8 @@ import { withRules } from './checker/rules/apply.ts';
 import type { Contract } from './contract/index.ts';
 import type { Trace } from './trace/index.ts';
 import type { SpecVerdict } from './verdict/index.ts';
+import { attemptsIn } from './checker/faults/attempts.ts';
+import { findingsUnderFaults } from './checker/faults/check-faults.ts';
 import { monitorRuns } from './checker/in-memory/monitor-runs.ts';
 import type { CheckOptions } from './checker/in-memory/options.ts';
 import { withUnmatchedEvents } from './checker/in-memory/unmatched-events.ts';
@@ -24,7 +26,7 @@ import { Warnings } from './checker/summary/counted.ts';
 import type { Findings } from './checker/summary/findings.ts';
 import { withUnchosenAnswers } from './checker/summary/unchosen-answers.ts';
 import { withRelayHops } from './checker/summary/relay-hops.ts';
-import { applyValues, withValueFindings } from './checker/values/in-memory.ts';
+import { applyValues, withValueFindings, type WithValues } from './checker/values/in-memory.ts';
 import { applyOperationValues } from './checker/values/operations.ts';
 import type { FoundRuns, Source } from './source.ts';
 
@@ -51,6 +53,30 @@ export function verdictOfFindings(
 
 /** The results of a check, before they become a verdict. */
 export function findingsOfTrace(drawn: Contract, trace: Trace, source: Source, options: CheckOptions): Findings {
+  const { faults } = trace;
+  if (faults === undefined) {
+    const { values, found } = runsOf(drawn, trace, source, options);
+    return withValueFindings(findingsOfRuns(found, trace, options), values, trace.events);
+  }
+
+  // Under a fault, messages may be sent again and runs may stop. checker/faults/ takes steps 4 and 5 with those choices.
+  const attempts = attemptsIn(drawn, trace.events);
+  const { values, found } = runsOf(withoutDuplicates(drawn), { ...trace, events: attempts.events }, source, options);
+  return withValueFindings(findingsUnderFaults({ trace, faults, attempts, found }, options), values, trace.events);
+}
+
+/** `duplicates: allow` would hide the resends that a rule counts. */
+const withoutDuplicates = (contract: Contract): Contract =>
+  contract.valueSettings === undefined
+    ? contract
+    : { ...contract, valueSettings: { ...contract.valueSettings, allowsDuplicates: false } };
+
+function runsOf(
+  drawn: Contract,
+  trace: Trace,
+  source: Source,
+  options: CheckOptions,
+): { readonly values: WithValues; readonly found: FoundRuns } {
   // 1. Drawn values, as in `charge(orderId)`, become conditions and a key.
   const values = applyValues(drawn, trace.events);
 
@@ -59,9 +85,7 @@ export function findingsOfTrace(drawn: Contract, trace: Trace, source: Source, o
 
   // 3. The source says which events belong to a run, and which arrows may be absent.
   const plan = source.plan(values.contract, withKinds);
-  const runs = source.findRuns(plan, withKinds.events, options.orderStatesMax);
-
-  return withValueFindings(findingsOfRuns(runs, trace, options), values, trace.events);
+  return { values, found: source.findRuns(plan, withKinds.events, options.orderStatesMax) };
 }
 
 /** The results for the runs that a source has found. */

@@ -1,7 +1,7 @@
 /** Makes one result of the scenarios of a diagram. */
 import { checkRuns } from '../checking/driver/index.ts';
 import type { Contract } from '../core/contract/index.ts';
-import { withFinding, withNotes, type SpecVerdict, type Note } from '../core/verdict/index.ts';
+import { conclude, withFinding, withNotes, type SpecVerdict, type Note } from '../core/verdict/index.ts';
 import type { RunResult } from '../report/index.ts';
 import type { DiagramResults } from './diagram-results.ts';
 import { failingVerdict, mergeVerdicts } from './merge-verdicts.ts';
@@ -41,7 +41,7 @@ export async function sumUp<Square, Of extends Recording>(
   const [smallest] = failures;
   if (smallest === undefined) {
     const verdict = await passingVerdict(contract, cells, notPlayed);
-    return { verdict, notPlayed, skipped, rows: withResults(rows), summary: 'no scenario contradicts the diagram' };
+    return { verdict, notPlayed, skipped, rows: withResults(rows, contract), summary: 'no scenario contradicts the diagram' };
   }
   const verdict = await failingVerdict(contract, smallest, cells);
   const [violation] = verdict.instances.flatMap(({ violations }) => violations);
@@ -49,15 +49,22 @@ export async function sumUp<Square, Of extends Recording>(
     verdict,
     notPlayed,
     skipped,
-    rows: withResults(withSmallestFirst(rows, smallest)),
+    rows: withResults(withSmallestFirst(rows, smallest), contract),
     smallestFailure: smallest,
     repeatingFailure: failures.find(failsEveryTime),
     summary: [summaryOf(rows, smallest, violation), ...(skipped > 0 ? [OTHERS_NOT_PLAYED] : [])].join('; '),
   };
 }
 
-const withResults = <Of extends Recording>(rows: readonly Row<Of>[]): DiagramGrid<Of>['rows'] =>
-  rows.map((row) => ({ ...row, cells: row.cells.map((cell) => ({ ...cell, result: resultOf(cell) })) }));
+/** A scenario with a fault has notes of its own, so its square shows whether they block. */
+function withResults<Of extends Recording>(rows: readonly Row<Of>[], contract: Contract): DiagramGrid<Of>['rows'] {
+  const withResult = (cell: Cell<Of>): Cell<Of> & { readonly result: RunResult } => {
+    if (cell.faultCount === undefined) return { ...cell, result: resultOf(cell) };
+    const own = { ...cell, verdict: conclude(cell.verdict, contract, { partial: true }) };
+    return { ...own, result: resultOf(own) };
+  };
+  return rows.map((row) => ({ ...row, cells: row.cells.map(withResult) }));
+}
 
 async function passingVerdict(
   contract: Contract,

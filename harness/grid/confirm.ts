@@ -57,8 +57,8 @@ export class Confirmer<Square, Of extends Recording> {
   }
 
   /** The summary will say at which counts the diagram holds, and one play of a count may have been lucky. */
-  async #retestOtherCounts({ operation, hasOverlap, history }: Cell<Of>): Promise<void> {
-    if (hasOverlap === true || history !== undefined) return;
+  async #retestOtherCounts({ operation, hasOverlap, history, faultCount }: Cell<Of>): Promise<void> {
+    if (hasOverlap === true || (history ?? faultCount) !== undefined) return;
     const { contract } = this.#results;
     const ofOperation = this.#results.trials.filter(({ cell }) => cell.operation === operation);
     const lucky = groupsOf(ofOperation, ({ cell }) => cell.replicas)

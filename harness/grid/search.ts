@@ -2,15 +2,14 @@
 import fc from 'fast-check';
 import type { DiagramResults } from './diagram-results.ts';
 import type { Player } from './player.ts';
-import { delayCount } from './schedules.ts';
-import { bySize } from './smallest.ts';
-import type { Recording, RowOptions } from './types.ts';
+import { bySize, disturbanceCount } from './smallest.ts';
+import type { Recording, RowOptions, Trial } from './types.ts';
 import { hasFailed } from './verdicts.ts';
 import type { Variations, Workload } from './workload.ts';
 
 const GENERATED = 3;
 
-/** Looks for a failure if the diagram has none, and shrinks one that has several delays. */
+/** Looks for a failure if the diagram has none, and shrinks one that has several delays or faults. */
 export async function search<Square, Of extends Recording>(
   results: DiagramResults<Square, Of>,
   workload: Workload<Square, Of>,
@@ -18,15 +17,29 @@ export async function search<Square, Of extends Recording>(
   { seed = 1, generated = GENERATED }: RowOptions,
 ): Promise<void> {
   const { contract } = results;
-  const [failing] = results.trials.filter(({ cell }) => hasFailed(cell)).sort((a, b) => bySize(a.cell, b.cell));
-  const isWorthIt = failing === undefined ? !results.isDecided && generated > 0 : delayCount(failing.cell.schedule) > 1;
-  const variations = isWorthIt ? workload.variationsFor(contract, failing?.square) : undefined;
-  if (variations === undefined) return;
-  const count = failing === undefined ? generated : 1;
+  const smallest = (): Trial<Square, Of> | undefined =>
+    results.trials.filter(({ cell }) => hasFailed(cell)).sort((a, b) => bySize(a.cell, b.cell))[0];
+  const known = smallest();
+  const isOpen = known === undefined && !results.isDecided && generated > 0;
+  for (const variations of isOpen ? workload.variationsFor(contract, undefined) : [])
+    if (smallest() === undefined) await playVariations(variations, { count: generated, seed }, results, player);
+  // A generated failure has been shrunk already, unless that must keep its faults.
+  const failing = known ?? [smallest()].find((trial) => trial?.cell.faultCount !== undefined);
+  if (failing === undefined || disturbanceCount(failing.cell) <= 1) return;
+  for (const variations of workload.variationsFor(contract, failing.square))
+    await playVariations(variations, { count: 1, seed }, results, player);
+}
+
+async function playVariations<Square, Of extends Recording>(
+  variations: Variations<Square>,
+  { count, seed }: Pick<Budget, 'count' | 'seed'>,
+  results: DiagramResults<Square, Of>,
+  player: Player<Square, Of>,
+): Promise<void> {
   const ids = new Set<string>();
   const isSpent = (): boolean => ids.size >= count + variations.shrinkPlaysMax;
   await explore(variations, { count, seed, isSpent }, async (square) => {
-    const cell = await player.cell(contract, square);
+    const cell = await player.cell(results.contract, square);
     if (cell === undefined) return true;
     if (!ids.has(cell.id)) results.add({ square, cell, isGenerated: true });
     ids.add(cell.id);

@@ -35,6 +35,7 @@ export function summaryOf(rows: readonly Row[], smallest: Cell, violation: Viola
     return `a race: ${subject} ${verb} in ${unsteady.plays.failed} of ${unsteady.plays.total} plays, so no count is safe`;
   }
   if (!isViolation(smallest) || cells.length === 1) return `${verb} in ${shareOf(cells, hasFailed)}`;
+  if (smallest.faultCount !== undefined) return `${verb} under a fault, in ${shareOf(cells, isViolation)}`;
   if (smallest.hasOverlap === true)
     return `a race between clients: ${verb} for ${smallest.operation}, so no count is safe`;
   return whereItHolds(rows, violation);

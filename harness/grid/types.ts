@@ -34,6 +34,8 @@ export interface Recording {
   readonly logs?: readonly LogText[];
   /** Which node ended during the scenario, if one did. */
   readonly crash?: string | undefined;
+  /** Which node met which fault, and what the clients got. */
+  readonly account?: readonly string[];
 }
 
 /** Why the system cannot perform a scenario. */
@@ -70,6 +72,8 @@ export interface Place {
   readonly hasOverlap?: boolean;
   /** What the system must have done before, as in `after 30 requests`. */
   readonly history?: string | undefined;
+  /** Present if it has faults. */
+  readonly faultCount?: number | undefined;
 }
 
 /** How often a scenario was played, and how often it failed. */
@@ -111,6 +115,8 @@ export interface RowOptions {
   readonly seed?: number | undefined;
   /** The delay of a slow route. Default: 200 in a simulation, 150 on a server, and for nodes 50, 200 and 800. */
   readonly slowMs?: number | undefined;
+  /** For nodes: how long a pause or a partition lasts. Default: 2,500. */
+  readonly outageMs?: number | undefined;
   /** The number of further scenarios for each diagram. Default: 3. */
   readonly generated?: number | undefined;
   /** Makes the routes slow in turn only at one replica count. The other schedules still get every count. */
@@ -122,6 +128,8 @@ export interface RowOptions {
 /** What a workload has learned about its system. */
 export interface SystemReport {
   readonly notes: readonly string[];
+  /** What else the grid could play. It is a note of each verdict. */
+  readonly advice?: readonly string[];
   /** Why timing was not varied, if it was not. */
   readonly fixedTiming?: string | undefined;
   /** The path at which a server was asked for delays. */

@@ -1,8 +1,8 @@
 /** Checks one recording against one diagram. */
-import { checkRuns, checkWithoutHints } from '../checking/driver/index.ts';
+import { checkRuns, checkWithoutHints, contractOfCluster } from '../checking/driver/index.ts';
 import { getOrCompute } from '../core/base/collections/index.ts';
 import type { Trace } from '../core/trace/index.ts';
-import { withStatedGroups, type Contract, type StatedGroups } from '../core/contract/index.ts';
+import type { Contract, StatedGroups } from '../core/contract/index.ts';
 import { withFinding, type SpecVerdict } from '../core/verdict/index.ts';
 import { withDifferences } from '../sources/kubernetes/own-words/index.ts';
 import type { Cell, Played, Recording } from './types.ts';
@@ -27,14 +27,11 @@ export const isViolation = ({ verdict, problems }: Cell): boolean =>
 
 const contractsByGroups = new WeakMap<StatedGroups, Map<Contract, Contract>>();
 
-/**
- * The diagram for a cluster of nodes, which has known members, and one clock since it runs on this machine. The checker
- * caches its work for each contract, so this is always the same object.
- */
+/** The diagram for a cluster of nodes. The checker caches its work for each contract, so this is always the same object. */
 export function contractFor(drawn: Contract, groups: StatedGroups | undefined): Contract {
   if (groups === undefined) return drawn;
   const contracts = getOrCompute(contractsByGroups, groups, () => new Map<Contract, Contract>());
-  return getOrCompute(contracts, drawn, () => ({ skewMs: 0, ...withStatedGroups(drawn, groups) }));
+  return getOrCompute(contracts, drawn, () => contractOfCluster(drawn, groups));
 }
 
 /** By trace. A server's trace is checked while the grid waits, and again when it is over. */

@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import spawn from 'cross-spawn';
 import { cancelGuard, guard, prepareGuard } from './guard.ts';
 import { WINDOWS_SHELL } from './shell.ts';
+import { signalGroup } from './signal-group.ts';
 
 const STDERR = 2;
 
@@ -74,14 +75,6 @@ function windowsGroup(leader: ChildProcess, run: typeof spawn.sync): ProcessGrou
 
 /** The IDs of the groups that have not been released. */
 const groups = new Set<number>();
-
-function signalGroup(group: number, name: NodeJS.Signals | 0): boolean {
-  try {
-    return process.kill(-group, name);
-  } catch {
-    return false;
-  }
-}
 
 /** Returns whether any group got the signal. */
 const signalAll = (name: NodeJS.Signals): boolean => [...groups].filter((one) => signalGroup(one, name)).length > 0;

@@ -125,6 +125,9 @@ const caused = (...parents: string[]): string =>
 type TestedElsewhere =
   | 'refused-operation'
   | 'unplayed-scenario'
+  | 'stopped-run'
+  | 'lost-arrow'
+  | 'early-arrow'
   | 'changed-path'
   | 'early-return'
   | 'guessed-call'

@@ -1,5 +1,5 @@
 import { BINDING_SCHEMA, type CompileOptions } from '../../core/contract/index.ts';
-import { FIELD_KEYS, type FieldMap } from '../../core/trace/index.ts';
+import { FAULT_KINDS, FIELD_KEYS, type FieldMap } from '../../core/trace/index.ts';
 
 /** The file that `asdrawn check` looks for in the current folder. */
 export const CONFIG_FILE = 'asdrawn.config.yaml';
@@ -25,11 +25,13 @@ export interface Config extends NonNullable<CompileOptions['rules']> {
             readonly ready?: string;
             readonly trace?: string | boolean;
             readonly endpoint?: string;
+            readonly faults?: string | readonly string[];
           }
       >
     >;
     readonly client?: string | { readonly command: string; readonly count?: number; readonly trace?: 'stdout' };
     readonly fresh?: boolean;
+    readonly faults?: string | readonly string[];
     readonly endpoint?: string;
     readonly command?: string | readonly string[];
   };
@@ -74,6 +76,12 @@ const mapping = (description: string, properties: object, required: readonly str
   required,
   properties,
 });
+
+const FAULT = `^(all|none|${FAULT_KINDS.join('|')})$`;
+function faults(meaning: string): object {
+  const description = `${meaning}: all, none, or a list of ${FAULT_KINDS.join(', ')}.`;
+  return { description, type: ['string', 'array'], pattern: FAULT, items: { description, type: 'string', pattern: FAULT } };
+}
 
 const commandOr = (description: string, others: object): object => ({
   ...mapping(description, { command: text('A shell line.'), ...others }, ['command']),
@@ -139,6 +147,7 @@ export const CONFIG_SCHEMA = {
                 type: ['string', 'boolean'],
               },
               endpoint: text("The URL of the node's trace, such as '{url}/trace'."),
+              faults: faults('What this node should survive, in place of the "faults" of the system'),
             }),
           },
           client: commandOr('The shell line that starts one run, or a mapping with its "command".', {
@@ -146,6 +155,7 @@ export const CONFIG_SCHEMA = {
             trace: { description: "Write stdout if the client's output is a part of the trace.", const: 'stdout' },
           }),
           fresh: flag('Start new nodes for each scenario, and check their start too.'),
+          faults: faults('What the nodes should survive'),
         },
       ),
       calls: flag('Record the function calls between the participants.'),

@@ -26,7 +26,7 @@ import { contractForTranslation, describeTranslation } from '../../sources/kuber
 import { projectionOf, restoreQuotes, resultOfFindings, ContractChecker, Dispatch } from '../../large-traces/index.ts';
 import type { PartitionResult } from '../../core/checker/results/partition-result.ts';
 import { findingsOf, reviewedVerdict } from './check.ts';
-import { prepareTrace, type PreparedTrace } from './prepare-trace.ts';
+import { contractOfTrace, prepareTrace, type PreparedTrace } from './prepare-trace.ts';
 import { wholeTraceFor } from './whole-trace.ts';
 import { withWritesOfOthers } from './other-diagrams.ts';
 import { needsOneClock } from './merged-logs.ts';
@@ -199,7 +199,7 @@ function checkInMemory(
   const options = resolve(given, summary);
   const ofSpans = contracts.length > 1 && isOfSpans(trace) ? findingsOfSpans(contracts, trace, options) : [];
   const all = contracts.map((own, at) => {
-    const contract = withWritesOfOthers(own, contracts);
+    const contract = contractOfTrace(withWritesOfOthers(own, contracts), trace);
     const prepared = prepareTrace(contract, trace, given);
     const findings = ofSpans[at] ?? findingsOf(contract, prepared, options);
     return { contract, prepared, findings, ...reviewedVerdict(contract, prepared, findings, options) };

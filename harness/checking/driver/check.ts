@@ -8,12 +8,13 @@ import { createBatchChecker } from '../../large-traces/index.ts';
 import { assemble } from '../../core/checker/summary/assemble.ts';
 import type { Findings } from '../../core/checker/summary/findings.ts';
 import { withDifferences } from '../../sources/kubernetes/own-words/index.ts';
-import { prepareTrace, type PreparedTrace } from './prepare-trace.ts';
+import { contractOfTrace, prepareTrace, type PreparedTrace } from './prepare-trace.ts';
 import { reviewVerdict } from './review-verdict.ts';
 import type { Reviewed } from './reviewed-result.ts';
 
 /** Like `check`, but its notes have not taken effect. For callers that ask whether the runs follow the diagram, or add notes. */
-export function checkRuns(contract: Contract, given: Trace, options: CheckOptions = {}): SpecVerdict {
+export function checkRuns(drawn: Contract, given: Trace, options: CheckOptions = {}): SpecVerdict {
+  const contract = contractOfTrace(drawn, given);
   const prepared = prepareTrace(contract, given, options);
   const [ofCalls] = checkCalls([contract], prepared.trace, options) ?? [];
   return ofCalls ?? reviewedVerdict(contract, prepared, findingsOf(contract, prepared, options), options).verdict;

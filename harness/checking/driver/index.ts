@@ -5,6 +5,6 @@ export { checkTogether } from './check-together.ts';
 export { checkCalls, checkRuns, checkWithUnmatched, checkWithoutHints } from './check.ts';
 export { withCheckedArrows } from './checked-arrows.ts';
 export { arrowsOfEvents, arrowsSeen, matchEvents } from './event-arrows.ts';
-export { prepareTrace } from './prepare-trace.ts';
+export { contractOfCluster, prepareTrace } from './prepare-trace.ts';
 /** @internal */
 export { hasInnerLines } from './log-lines/wordings.ts';

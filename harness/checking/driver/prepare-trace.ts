@@ -1,5 +1,5 @@
 /** Turns a trace in memory, as it was read, into the trace that one contract is checked against. */
-import type { Contract } from '../../core/contract/index.ts';
+import { withStatedGroups, type Contract, type StatedGroups } from '../../core/contract/index.ts';
 import { readForContract, withMessagesInFlight, type Trace } from '../../core/trace/index.ts';
 import { translateControlPlane } from '../../sources/kubernetes/own-words/index.ts';
 import { requestsFor } from '../../sources/kubernetes/owners/index.ts';
@@ -38,3 +38,13 @@ export function prepareTrace(
 
 /** Whether the contract was compiled for the kinds and callers of an audit log. */
 export const isOfAnyKind = ({ flow }: Contract): boolean => flow?.isOfAnyKind === true;
+
+/** The diagram for a cluster of nodes, which has known members, and one clock since it runs on one machine. */
+export const contractOfCluster = (drawn: Contract, groups: StatedGroups): Contract => ({
+  skewMs: 0,
+  ...withStatedGroups(drawn, groups),
+});
+
+/** A record of faults names the members of its cluster. */
+export const contractOfTrace = (drawn: Contract, { faults }: Pick<Trace, 'faults'>): Contract =>
+  faults === undefined ? drawn : contractOfCluster(drawn, faults.groups);

@@ -21,13 +21,16 @@ type Review = (verdict: SpecVerdict, contract: Contract, prepared: PreparedTrace
 /** One for each step that prepares a trace, in the order in which they see a verdict. Each skips a trace that lacks its step. */
 const REVIEWS: readonly Review[] = [
   (verdict, contract, { translated }, options) => reviewMerge(verdict, contract, translated, options),
-  (verdict, contract, { recorded }) => reviewLines(verdict, contract, recorded.lines),
+  (verdict, contract, { recorded }) => reviewLines(verdict, contract, linesOf(recorded)),
   reviewTranslation,
 ];
 
 /** Adds what the preparation assumed, and makes a verdict inconclusive that it cannot support. */
 export const reviewVerdict: Review = (checked, contract, prepared, options) =>
   REVIEWS.reduce((verdict, review) => review(verdict, contract, prepared, options), checked);
+
+/** Under a fault, errors may be logged. */
+const linesOf = ({ lines, faults }: Trace): Trace['lines'] => (lines && faults ? { ...lines, failures: [] } : lines);
 
 function reviewTranslation(
   verdict: SpecVerdict,

@@ -17,13 +17,13 @@ import { isOfAnyKind } from './prepare-trace.ts';
 const HEAD_CHARS = 262_144;
 const HEAD_EVENTS = 1000;
 
-/** Undefined unless the source is an audit log for a diagram about any kind of object, or needs translation. */
+/** Undefined unless the source is an audit log for a diagram about any kind of object, has faults, or needs translation. */
 export async function wholeTraceFor(
   contracts: readonly Contract[],
   source: EventSource | ByteSource,
   options: TraceReadOptions,
 ): Promise<Read<Trace> | undefined> {
-  if ('read' in source && contracts.some(isOfAnyKind)) return collectTrace(source);
+  if ('read' in source && (contracts.some(isOfAnyKind) || 'faults' in source.summary())) return collectTrace(source);
   if (!contracts.some(({ isOfControlPlane }) => isOfControlPlane) || !isInOwnWords(await headOf(source, options)))
     return undefined;
   return 'read' in source ? collectTrace(source) : readBytes(source, { contracts, ...options });

@@ -1,7 +1,7 @@
 import type { Diagnostic, Read } from '../../core/base/diagnostics/index.ts';
 import { canReadZstd, contentOf, headOf, isZstd, textOf, textsOf, type ByteInput } from '../../sources/files/index.ts';
 import { holdsSpans, openSpanSource, type SpanFormat } from '../../sources/span-files/index.ts';
-import { collectTrace, type EventSource, type Trace, type TraceReadOptions } from '../../core/trace/index.ts';
+import { collectTrace, isFaultRecord, type EventSource, type Trace, type TraceReadOptions } from '../../core/trace/index.ts';
 import { fileError, problem, type Problem } from '../files.ts';
 import { traceReadOptions } from '../input/trace-flags.ts';
 import type { Io } from '../io.ts';
@@ -25,7 +25,7 @@ export async function openContent(
 ): Promise<TraceContent | Problem> {
   const { io, options } = context;
   const readOptions = readOptionsOf(options);
-  const found: Record<InputKind, ByteInput[]> = { spans: [], native: [], empty: [] };
+  const found: Record<InputKind, ByteInput[]> = { spans: [], native: [], empty: [], faults: [] };
   for (const input of inputs) {
     const kind = await kindOf(input, io);
     if (typeof kind !== 'string') return kind;
@@ -41,10 +41,10 @@ export async function openContent(
   );
   if (spans === undefined)
     return openNative(
-      native === undefined ? inputs : found.native,
+      native === undefined ? inputs : [...found.native, ...found.faults],
       readOptions,
       [...diagnostics, ...unknown, ...emptyLogs(found, readOptions, options)],
-      options.isSample === true,
+      { isSample: options.isSample === true, mayStream: found.faults.length === 0 },
     );
   if (native === undefined) return openSpans(found.spans, diagnostics, await formatsOf(io), context);
   if (unknown[0] !== undefined) return { problem: unknown[0] };
@@ -85,7 +85,7 @@ function sampleReadOptions(options: TraceOptions): TraceReadOptions {
   return { ...traceReadOptions(options, 'contracts' in request ? request.contracts : []), hasTimeRules: false };
 }
 
-type InputKind = 'spans' | 'native' | 'empty';
+type InputKind = 'spans' | 'native' | 'empty' | 'faults';
 
 /** Objects and lists that each begin with another, too many for the recursion that detects span formats. */
 const THOUSAND_LEVELS = /^(?:\s*(?:\[|\{\s*"[^"]*"\s*:)){1000}/;
@@ -102,6 +102,7 @@ async function kindOf(input: ByteInput, io: Io): Promise<InputKind | Problem> {
         'use a newer Node.js, or export the file without compression',
       );
     const start = (await headOf(contentOf(input), START_BYTES)).toString('latin1', 0, START_BYTES);
+    if (isFaultRecord(textOf(Buffer.from(start, 'latin1')))) return 'faults';
     if (startsWithEvent(start)) return 'native';
     if (THOUSAND_LEVELS.test(start))
       return problem('TRC109', input.name, 'the trace has more than 32 levels of nesting', 'leave out message bodies');

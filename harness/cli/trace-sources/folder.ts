@@ -4,7 +4,7 @@ import { stat } from 'node:fs/promises';
 import { relative } from 'node:path';
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { someAndMore } from '../../core/base/text/index.ts';
-import { hasEventLine, isLogOfLines, namesEventFields, rotatedFileOf, withLimits } from '../../core/trace/index.ts';
+import { hasEventLine, isFaultRecord, isLogOfLines, namesEventFields, rotatedFileOf, withLimits } from '../../core/trace/index.ts';
 import { findHeader } from '../../sources/event-files/index.ts';
 import { contentOf, headOf, textOf, type ByteInput } from '../../sources/files/index.ts';
 import { holdsSpans, type SpanFormat } from '../../sources/span-files/index.ts';
@@ -15,7 +15,7 @@ import { CHUNK_BYTES } from './spool.ts';
 import { rawTraceOf, type OpenContext, type RawTrace } from './types.ts';
 
 /** `other-json` looks like a trace, but is in no known format. */
-type Kind = 'spans' | 'events' | 'log' | 'empty-log' | 'other-json' | 'other';
+type Kind = 'spans' | 'events' | 'log' | 'empty-log' | 'faults' | 'other-json' | 'other';
 
 interface Entry {
   readonly input: ByteInput;
@@ -73,7 +73,8 @@ async function chosenAmong(entries: readonly Entry[], context: OpenContext): Pro
   const logs = entries.filter(({ kind }) => kind === 'log');
   const readsLogs = logs.length > 0 && (await areLogs(traces, context));
   const read = [...traces, ...logs.filter((one) => readsLogs || names.has(logOf(one)))];
-  return new Set(entries.filter((one) => read.includes(one) || (one.kind === 'empty-log' && read.length > 0)));
+  const beside = entries.filter(({ kind }) => read.length > 0 && ['empty-log', 'faults'].includes(kind));
+  return new Set(entries.filter((one) => read.includes(one) || beside.includes(one)));
 }
 
 /** A log's JSON may have a `from` that is no sender. */
@@ -112,6 +113,7 @@ const OWN_OUTPUT = /"specs"\s*:/;
 
 async function classify(input: ByteInput, formats: readonly SpanFormat[]): Promise<Kind> {
   const head = (await headOf(contentOf(input), HEAD_BYTES)).toString('latin1', 0, HEAD_BYTES);
+  if (isFaultRecord(head.replace(/^\xEF\xBB\xBF/, ''))) return 'faults';
   const { log: name } = rotatedFileOf(input.name);
   if (/\.[ct]sv$/i.test(name)) return findHeader(head) === undefined ? 'other' : 'events';
   if (!LOG_NAME.test(name)) return classifyByContent(input, head, formats);

@@ -35,7 +35,7 @@ export async function openNative(
   inputs: readonly ByteInput[],
   options: TraceReadOptions,
   earlier: readonly Diagnostic[],
-  isSample: boolean,
+  { isSample, mayStream }: { readonly isSample: boolean; readonly mayStream: boolean },
 ): Promise<TraceContent> {
   const sources = new Map<string, string>();
   const readAll = async (how: TraceReadOptions): Promise<Read<Trace>> => {
@@ -54,7 +54,7 @@ export async function openNative(
   };
   const withFields = (fields: FieldMap): TraceReadOptions => ({ ...options, fields: { ...options.fields, ...fields } });
   const [first] = inputs;
-  if (first !== undefined && (await areStreamed(inputs)))
+  if (first !== undefined && mayStream && (await areStreamed(inputs)))
     return {
       source: largeSource(first, inputs, isSample ? loadSample : load, earlier),
       sources,

@@ -74,7 +74,7 @@ type Result = (
   | { readonly failure: Failure | Problem; readonly hasStarted: boolean }
 ) & { readonly levels?: string };
 
-const GRID_FLAGS = ['bail', 'quick', 'seed', 'slow', 'replay'];
+const GRID_FLAGS = ['bail', 'quick', 'seed', 'slow', 'outage', 'replay'];
 
 /** `asdrawn conformance`: runs a scenario on a control plane and checks its trace. Returns the exit code. */
 export async function conformanceCommand(

@@ -1,5 +1,6 @@
 /** Reads several files as one trace. */
 import { hasErrors, type Diagnostic, type Read } from '../base/diagnostics/index.ts';
+import { isFaultRecord, withFaultRecord } from './faults.ts';
 import { createFindings, toDiagnostic, type Findings } from './findings.ts';
 import { arranged, finishEvents } from './finish-events.ts';
 import { isLogOfLines, readLog, traceOfLog } from './log-lines/index.ts';
@@ -32,6 +33,14 @@ export const headCharsOf = (fileCount: number): number => Math.max(65_536, Math.
  * for its send, and times only break ties.
  */
 export function readTraceTexts(texts: readonly TraceText[], options: TraceReadOptions = {}): Read<Trace> {
+  const record = texts.find(({ text }) => isFaultRecord(text));
+  const logs = texts.filter((one) => one !== record);
+  return record === undefined
+    ? readTogether(texts, options)
+    : withFaultRecord(readTogether(logs, options), record.source, record.text);
+}
+
+function readTogether(texts: readonly TraceText[], options: TraceReadOptions): Read<Trace> {
   const [first] = texts;
   if (first !== undefined && texts.length === 1) return readTraceText(first.text, first.source, options);
   const limits = withLimits(options);
@@ -52,7 +61,7 @@ export function readTraceTexts(texts: readonly TraceText[], options: TraceReadOp
   // Files may interleave, so the warning that events were sorted does not apply.
   const errors = findings.all().filter(({ severity }) => severity === 'error');
   const trace = { value: { ...finished, ...facts }, diagnostics: [...diagnostics, ...errors] };
-  return withOrigin(trace, { interpreted, options }, (other) => readTraceTexts(texts, other));
+  return withOrigin(trace, { interpreted, options }, (other) => readTogether(texts, other));
 }
 
 /** The files of one trace. Each is read once, in turn, and their events are numbered from 0 in that order. */

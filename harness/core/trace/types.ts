@@ -2,6 +2,7 @@
  * An event is one occurrence of a message. A trace lists events in an order that is consistent with causality.
  * JSON Schema of one line: specs/trace-event.schema.json.
  */
+import type { FaultFacts } from './faults.ts';
 import type { LineFacts } from './log-lines/types.ts';
 
 /** `call` expects a `reply`; `async` is a message without one; `lost` was sent and not received; `self` has one participant. */
@@ -81,6 +82,8 @@ export interface Trace {
   readonly merge?: MergeFacts;
   /** Present if the events were made from a log without senders and receivers. Its fields may change between releases. */
   readonly lines?: LineFacts;
+  /** Present if the grid played faults in it. The diagram then promises less. */
+  readonly faults?: FaultFacts;
 }
 
 /** What the order of a merged trace rests on. Its positions are one of the possible orders between the logs. */

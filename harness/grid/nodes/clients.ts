@@ -65,9 +65,9 @@ async function runUntilReached(
 }
 
 /** `at` is its place in its wave, after `before` clients of earlier waves. */
-async function runClient(
+export async function runClient(
   cluster: Cluster,
-  { gapMs, schedule }: NodeSquare,
+  { gapMs, schedule, faults = [] }: NodeSquare,
   before: number,
   at: number,
 ): Promise<ClientEnd> {
@@ -75,7 +75,8 @@ async function runClient(
   await cluster.wait(at * gapMs);
   const run = `r${++lastRun}`;
   const { ended, stop, errors } = cluster.launchClient(before + at + 1, run);
-  const limitMs = system.waitMs + DELAYS_WAITED * Math.max(0, ...Object.values(schedule.delaysMs));
+  const outageMs = faults.reduce((sum, { ms }) => sum + ms, 0);
+  const limitMs = system.waitMs + outageMs + DELAYS_WAITED * Math.max(0, ...Object.values(schedule.delaysMs));
   const over = new AbortController();
   const limit = sleep(limitMs, undefined, { signal: AbortSignal.any([signal, over.signal]) });
   const exit = await Promise.race([ended, limit]).finally(() => {

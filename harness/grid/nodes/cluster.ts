@@ -6,6 +6,7 @@ import { FuzzError } from '../../core/base/diagnostics/index.ts';
 import { freePort, portsWithSockets, type Port } from '../../processes/ports.ts';
 import type { LogText } from '../types.ts';
 import { Commands, type Started } from './commands.ts';
+import { withNames } from './log-bytes.ts';
 import { endpointLog, fileLog, tailOf, type NodeLog } from './logs.ts';
 import type { Node } from './node.ts';
 import { expand, expandCommand, peerPortsIn, portNumbersOf, valuesOfNode, type Values } from './placeholders.ts';
@@ -34,8 +35,8 @@ export class Cluster {
   readonly logs: NodeLog[] = [];
   /** By participant with a count: the names of its nodes. */
   readonly members: Record<string, readonly string[]> = {};
-  /** The first node that has ended, if one has. */
-  ended: Node | undefined;
+  /** In the order in which they have ended. */
+  readonly #exited: Node[] = [];
   readonly #id = ++clusterCount;
   readonly #commands: Commands;
   readonly #ports: Port[] = [];
@@ -46,6 +47,11 @@ export class Cluster {
     this.setting = setting;
     this.folder = mkdtempSync(join(setting.folder, 'cluster-'));
     this.#commands = new Commands(setting.system.folder);
+  }
+
+  /** The first node that has ended, and has not been started again. */
+  get ended(): Node | undefined {
+    return this.#exited.find(({ exit }) => exit !== undefined);
   }
 
   /** Chooses the names, ports and folders. Throws `FuzzError` for a wrong placeholder, before anything is started. */
@@ -65,9 +71,11 @@ export class Cluster {
 
   /** Starts a node's process. */
   launch(node: Node): void {
-    void this.#run(this.#commandOf(node), [node.output, node.output]).ended.then((exit) => {
+    node.exit = undefined;
+    node.process = this.#run(this.#commandOf(node), [node.output, node.output]);
+    void node.process.ended.then((exit) => {
       node.exit = exit;
-      this.ended ??= node;
+      this.#exited.push(node);
     });
   }
 
@@ -78,17 +86,20 @@ export class Cluster {
     return { ...this.#run(this.#clientCommand(index, run), [output, errors]), errors };
   }
 
-  /** What each node has logged since the last call. Many programs know a peer only by the address that they were given. */
+  /** What each node has logged since the last call. */
   async readNew(): Promise<readonly LogText[]> {
-    const names = new Map([
+    const names = this.namesByPort();
+    return Promise.all(
+      this.logs.map(async (log) => ({ source: sourceOf(log.name), text: withNames(await log.readNew(), names) })),
+    );
+  }
+
+  /** The ports of the nodes, and of the proxies to them. */
+  namesByPort(): ReadonlyMap<number, string> {
+    return new Map([
       ...this.nodes.flatMap(({ name, ports }) => [...ports.values()].map((port) => [port, name] as const)),
       ...this.links.map(({ port, to }) => [port, to.name] as const),
     ]);
-    const withNames = (text: string): string =>
-      text.replace(/\b127\.0\.0\.1:(\d+)/g, (address, port: string) => names.get(Number(port)) ?? address);
-    return Promise.all(
-      this.logs.map(async (log) => ({ source: sourceOf(log.name), text: withNames(await log.readNew()) })),
-    );
   }
 
   /** The end of each node's output, for an error that leaves no scenario. */

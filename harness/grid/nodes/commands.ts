@@ -8,6 +8,8 @@ import { stopProcesses } from '../../processes/stop.ts';
 
 /** A command that was started. */
 export interface Started {
+  /** It leads a process group. */
+  readonly pid: number | undefined;
   /** Its exit code, or the signal that ended it. */
   readonly ended: Promise<number | string>;
   /** Stops it with all that it has started in its group. */
@@ -33,6 +35,7 @@ export class Commands {
     const { leader } = group;
     let stopping: Promise<unknown> | undefined;
     const started = {
+      pid: leader.pid,
       ended: once(leader, 'exit').then(() => leader.exitCode ?? String(leader.signalCode), String),
       // After the first time, another process may have the group's ID.
       stop: () => (stopping ??= stopProcesses(group)),

@@ -51,8 +51,9 @@ export class Stretch {
   followedBy(later: Stretch): Stretch {
     if (this.isEmpty) return later;
     if (later.isEmpty) return this;
-    const joined = [...this.#pieces].map(
-      ([source, own]) => [source, [...own, ...(later.#pieces.get(source) ?? [])]] as const,
+    const sources = new Set([...this.#pieces.keys(), ...later.#pieces.keys()]);
+    const joined = [...sources].map(
+      (source) => [source, [this, later].flatMap((stretch) => stretch.#pieces.get(source) ?? [])] as const,
     );
     return new Stretch(new Map(joined), this.#options);
   }

@@ -1,9 +1,9 @@
 /** Reads the logs of nodes as they grow. */
-import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { FuzzError, type Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { maskText } from '../../core/base/secrets/index.ts';
 import { followUrl, type FetchTraceOptions } from '../../sources/endpoint/index.ts';
 import { textOf } from '../../sources/files/index.ts';
+import { bytesOf, sizeOf } from './log-bytes.ts';
 
 const MIB = 1024 * 1024;
 /** The most that one node may log in one scenario. */
@@ -20,19 +20,8 @@ export interface NodeLog {
   readNew(): Promise<string>;
   /** Returns a function that skips all that has been logged by now, without reading it. */
   mark(): () => void;
-}
-
-const sizeOf = (file: string): number => statSync(file, { throwIfNoEntry: false })?.size ?? 0;
-
-function bytesOf(file: string, start: number, end: number): Buffer {
-  const bytes = Buffer.alloc(end - start);
-  if (bytes.length === 0) return bytes;
-  const descriptor = openSync(file, 'r');
-  try {
-    return bytes.subarray(0, readSync(descriptor, bytes, 0, bytes.length, start));
-  } finally {
-    closeSync(descriptor);
-  }
+  /** For a file: where the next line will be. */
+  readonly position?: () => { readonly file: string; readonly offset: number };
 }
 
 /** The end of a file, in whole lines: a line that was cut may hold the rest of a secret. */
@@ -51,13 +40,13 @@ export function lastOutput(name: string, file: string): string {
   return shown.length === 0 ? `\n${name} has printed nothing` : `\nthe last output of ${name}:${shown.join('')}`;
 }
 
-/** Returns a test of whether the file has the phrase by now. Each test reads only what is new. */
-export function phraseTest(file: string, phrase: string): () => boolean {
+/** Returns a test of whether the file has the phrase by now, behind the offset `from`. Each test reads only what is new. */
+export function phraseTest(file: string, phrase: string, from = 0): () => boolean {
   const overlap = Buffer.byteLength(phrase);
-  let searched = 0;
+  let searched = from;
   return () => {
     for (const size = sizeOf(file); searched < size;) {
-      const [start, end] = [Math.max(0, searched - overlap), Math.min(size, searched + TAIL_BYTES)];
+      const [start, end] = [Math.max(from, searched - overlap), Math.min(size, searched + TAIL_BYTES)];
       if (textOf(bytesOf(file, start, end)).includes(phrase)) return true;
       searched = end;
     }
@@ -76,6 +65,7 @@ export function fileLog(name: string, file: string): NodeLog {
   let offset = 0;
   return {
     name,
+    position: () => ({ file, offset }),
     readNew() {
       const size = sizeOf(file);
       if (size < offset) offset = 0;

@@ -1,5 +1,6 @@
 /** One process of a participant, and the ways in which it fails. */
 import { FuzzError } from '../../core/base/diagnostics/index.ts';
+import type { Started } from './commands.ts';
 import { lastOutput, tailOf } from './logs.ts';
 import type { OwnValues } from './placeholders.ts';
 import type { End } from './proxy-types.ts';
@@ -13,8 +14,9 @@ export interface Node extends End {
   readonly values: OwnValues;
   /** The file that gets its output. */
   readonly output: string;
-  /** Set once it has ended. */
-  exit?: number | string;
+  /** Its latest process, and how that has ended, if it has. */
+  process?: Started;
+  exit?: number | string | undefined;
 }
 
 /** A node has ended, or was not ready in time. */

@@ -67,7 +67,8 @@ export async function observe(served: Served, square: NodeSquare): Promise<Outco
   }
 }
 
-function observationOf(served: Served, run: ClientsRun, history: History, routes: readonly string[]): Observation {
+/** What the cluster and its logs show by now. */
+export function observationOf(served: Served, run: ClientsRun, history: History, routes: readonly string[]): Observation {
   const { cluster } = served;
   const { square, clients, hasReached } = run;
   const { system } = cluster.setting;

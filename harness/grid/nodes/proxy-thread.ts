@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parentPort } from 'node:worker_threads';
+import { Striker, type Links } from './faults/striker.ts';
 import type { End, Link, ProxyReply, ProxyRequest, Timing, Traffic } from './proxy-types.ts';
 
 const HOST = '127.0.0.1';
@@ -13,9 +14,15 @@ const LATENCY_MS = 2;
 const HELD_BYTES_MAX = 8 * 1024 * 1024;
 
 /** The links of one cluster. */
-class Network {
+class Network implements Links {
+  readonly striker = new Striker(this);
   readonly #servers: Server[] = [];
-  readonly #sockets = new Set<Socket>();
+  /** Each with the names of its two ends. */
+  readonly #sockets = new Map<Socket, readonly string[]>();
+  /** By node: the end of its partition. */
+  readonly #partitions = new Map<string, Promise<void>>();
+  /** By node: the time of its latest message. */
+  readonly #activity = new Map<string, number>();
   #timing: Timing = { delaysMs: {} };
   /** By sender and receiver: the number of chunks so far. */
   #counts = new Map<string, number>();
@@ -46,12 +53,30 @@ class Network {
   }
 
   traffic(): Traffic {
-    return { held: this.#held, quietMs: performance.now() - this.#activeAt, routes: [...this.#routes] };
+    const { struck } = this.striker;
+    return { held: this.#held, quietMs: performance.now() - this.#activeAt, routes: [...this.#routes], struck };
   }
 
+  /** A node that is paused must go on, or it would not see that it is asked to end. */
   close(): void {
+    this.striker.heal();
     for (const server of this.#servers) server.close();
-    for (const socket of this.#sockets) socket.destroy();
+    for (const socket of this.#sockets.keys()) socket.destroy();
+  }
+
+  reset(node: string): void {
+    for (const [socket, ends] of this.#sockets) if (ends.includes(node)) abort(socket);
+  }
+
+  hold(node: string): () => void {
+    let end = (): void => undefined;
+    this.#partitions.set(node, new Promise((resolve) => (end = resolve)));
+    return end;
+  }
+
+  lastActive(nodes: readonly string[]): string | undefined {
+    const timeOf = (node: string): number => this.#activity.get(node) ?? 0;
+    return nodes.toSorted((one, other) => timeOf(other) - timeOf(one))[0];
   }
 
   /** A replay gives the nth chunk of a link the same delay. */
@@ -72,16 +97,21 @@ class Network {
     const later = (delayMs: number, deliver: () => unknown): void => {
       this.#held += Math.sign(delayMs);
       this.#activeAt = performance.now();
-      queue = Promise.all([queue, sleep(Math.max(LATENCY_MS, delayMs))]).then(() => {
+      queue = Promise.all([queue, sleep(Math.max(LATENCY_MS, delayMs))]).then(async () => {
+        // What was sent after an arrow's line must meet that arrow's fault.
+        this.striker.look();
+        await this.#partitions.get(from.name);
+        await this.#partitions.get(to.name);
         this.#held -= Math.sign(delayMs);
         this.#activeAt = performance.now();
         deliver();
       });
     };
-    this.#sockets.add(source);
+    this.#sockets.set(source, [from.name, to.name]);
     source.on('close', () => this.#sockets.delete(source));
     source.on('data', (chunk: Buffer) => {
       for (const route of routesOf(from, to)) this.#routes.add(route);
+      for (const { name } of [from, to]) this.#activity.set(name, performance.now());
       bytes += chunk.length;
       if (bytes > HELD_BYTES_MAX) source.pause();
       later(this.#delayOf(from, to), () =>
@@ -94,12 +124,14 @@ class Network {
     source.on('end', () => {
       later(0, () => target.end());
     });
-    // The other end must see a refused or broken connection as a failure, and not as an empty reply.
     source.on('error', () => {
-      later(0, () => (target.readyState === 'open' ? target.resetAndDestroy() : target.destroy()));
+      later(0, () => abort(target));
     });
   }
 }
+
+/** The other end must see a refused or broken connection as a failure, and not as an empty reply. */
+const abort = (socket: Socket): Socket => (socket.readyState === 'open' ? socket.resetAndDestroy() : socket.destroy());
 
 /** A route may name each end by its participant or by its node. */
 const routesOf = (from: End, to: End): readonly string[] =>
@@ -113,6 +145,9 @@ async function serve(request: ProxyRequest): Promise<Traffic> {
   if (request.kind === 'open') await network.open(request.link);
   if (request.kind === 'begin') network.begin(request.timing);
   if (request.kind === 'end-delays') network.endDelays();
+  if (request.kind === 'arm') network.striker.arm(request.trigger);
+  if (request.kind === 'disarm') network.striker.disarm();
+  if (request.kind === 'heal') network.striker.heal();
   if (request.kind === 'close') {
     network.close();
     networks.delete(request.cluster);

@@ -1,4 +1,6 @@
 /** The messages between the grid and the thread of its proxies. */
+import type { FaultKind } from '../../core/trace/index.ts';
+import type { LineExample } from './faults/line-test.ts';
 
 /** A node, or the clients. `role` is the ID of its participant. */
 export interface End {
@@ -22,6 +24,27 @@ export interface Timing {
   readonly order?: number | undefined;
 }
 
+/** A fault that waits for the line of its arrow. */
+export interface Trigger {
+  readonly kind: FaultKind;
+  readonly example: LineExample;
+  /** So many equal lines of a run are those of arrows above it. */
+  readonly skips: number;
+  /** The logs that may get the line, and how far they have been read. */
+  readonly logs: readonly { readonly name: string; readonly file: string; readonly offset: number; readonly lines: number }[];
+  /** By port: the name of its node. */
+  readonly names: ReadonlyMap<number, string>;
+  /** The nodes of which one meets the fault, with their process groups. */
+  readonly targets: readonly { readonly name: string; readonly pid: number | undefined }[];
+}
+
+/** The node that has met a fault, and the line at which it did. */
+export interface Struck {
+  readonly node: string;
+  readonly log: string;
+  readonly line: number;
+}
+
 /** The state of a cluster's links. */
 export interface Traffic {
   /** The number of chunks that wait for their delay. */
@@ -29,12 +52,15 @@ export interface Traffic {
   readonly quietMs: number;
   /** The routes that have had a message in this scenario. */
   readonly routes: readonly string[];
+  /** From a fault's strike until it has healed. */
+  readonly struck: Struck | undefined;
 }
 
 export type ProxyOrder =
   | { readonly kind: 'open'; readonly link: Link }
   | { readonly kind: 'begin'; readonly timing: Timing }
-  | { readonly kind: 'end-delays' | 'look' | 'close' };
+  | { readonly kind: 'arm'; readonly trigger: Trigger }
+  | { readonly kind: 'end-delays' | 'disarm' | 'heal' | 'look' | 'close' };
 
 export type ProxyRequest = ProxyOrder & { readonly cluster: number };
 

@@ -1,8 +1,11 @@
 /** Turns what happened in a scenario into the recording that one diagram is checked against. */
 import type { Contract, StatedGroups } from '../../core/contract/index.ts';
-import { hasNote, isSettled, settlementOf, withFinding, type Note } from '../../core/verdict/index.ts';
+import { hasNote, isSettled, settlementOf, withFinding, withNotes, type Note } from '../../core/verdict/index.ts';
+import { delayCount } from '../schedules.ts';
 import type { LogText, Objection, Played, Recording } from '../types.ts';
 import { contractFor, isFailure, quickCheck, quickVerdict } from '../verdicts.ts';
+import { accountOf } from './faults/account.ts';
+import { faultText, type Fault } from './faults/fault.ts';
 import { decidingLogs, type History } from './history.ts';
 import { scenarioOf, type NodeScenario, type NodeSquare } from './scenarios.ts';
 import { missingLogs, type LoggingNode } from './silence.ts';
@@ -35,6 +38,8 @@ export interface Observation {
   readonly stuck: string | null;
   readonly crash?: string | undefined;
   readonly lateMs?: number;
+  /** A fault whose arrow did not come. */
+  readonly unstruck?: Fault | undefined;
   /** The end of each node's output, if the nodes did not get ready. It is kept, but not checked. */
   readonly outputs?: readonly LogText[];
 }
@@ -48,8 +53,11 @@ export function recordingOf(observation: Observation, drawn: Contract, system: S
   const isDoubted = missing.length > 0 && quickCheck(contract, { trace, stuck }).outcome === 'violates';
   const marked = isDoubted ? { ...trace, losses: [...(trace.losses ?? []), ...missing] } : trace;
   const played = { trace: marked, stuck, broken: [] };
+  const scenario = scenarioOf(square, system);
+  const account = trace.faults === undefined ? [] : accountOf(trace.faults);
   const recording = {
-    scenario: scenarioOf(square, system),
+    scenario: { ...scenario, steps: [...scenario.steps, ...account] },
+    account,
     played,
     groups,
     logs: keptLogs(observation, logs),
@@ -58,7 +66,16 @@ export function recordingOf(observation: Observation, drawn: Contract, system: S
   };
   const doubt = stuck ?? crash ?? missing[0];
   if (doubt !== undefined) return { ...recording, objection: undecidedBy(doubt) };
-  return { ...recording, ...shortfallOf(observation, drawn, system) };
+  return { ...recording, ...shortfallOf(observation, drawn, system), ...unstruckOf(observation, drawn) };
+}
+
+/** A fault that did not strike was not tried. A planned one blocks, but the other faults are still played. */
+function unstruckOf({ unstruck, square }: Observation, contract: Contract): Pick<Recording, 'objection' | 'untried'> {
+  if (unstruck === undefined) return {};
+  const text = `${faultText(unstruck)} (that arrow was not logged to a file in time)`;
+  const note: Note = { kind: 'unplayed-scenario', text: `not played: ${text}`, subjects: [`faults at ${unstruck.point.id}`] };
+  const isPlanned = square.faults?.length === 1 && delayCount(square.schedule) === 0;
+  return isPlanned && !isSettled(note, contract) ? { objection: (verdict) => withNotes(verdict, [note]) } : { untried: text };
 }
 
 /** If a scenario has no line, as after a hang, the earlier ones may show why. */

@@ -3,6 +3,8 @@ import { counted } from '../../core/base/text/index.ts';
 import { delaysText, PLAIN, type Schedule } from '../schedules.ts';
 import { DELAY_MAX_MS, entriesIn, entryText, invalidId, withValue } from '../ids.ts';
 import type { Place } from '../types.ts';
+import { faultId, faultText, faultWithId, listsFaults, type Fault } from './faults/fault.ts';
+import type { Point } from './faults/points.ts';
 import type { End } from './proxy-types.ts';
 import { CLIENT, nameOf, NODES_MAX, type System } from './system.ts';
 
@@ -20,6 +22,8 @@ export interface NodeSquare {
   readonly slowRoute?: string;
   /** The scenarios that the same nodes play before it. */
   readonly earlier?: readonly NodeSquare[];
+  /** They are played on new nodes, one after the other, each with its own clients. */
+  readonly faults?: readonly Fault[];
 }
 
 /** A scenario of a system of nodes. `steps` are in words. */
@@ -56,9 +60,16 @@ const nodeCount = ({ counts }: NodeSquare, system: System): number =>
   countedRoles(system).reduce((sum, { id }) => sum + Number(counts[id]), 0);
 
 /** One client, without delays. */
-const plainSquare = (counts: Counts): NodeSquare => ({ counts, clients: 1, gapMs: 0, schedule: PLAIN });
+export const plainSquare = (counts: Counts): NodeSquare => ({ counts, clients: 1, gapMs: 0, schedule: PLAIN });
 const isPlain = ({ clients, schedule }: NodeSquare): boolean => clients === 1 && schedule === PLAIN;
 const requestsIn = (squares: readonly NodeSquare[]): number => squares.reduce((sum, { clients }) => sum + clients, 0);
+
+/** The square with these faults. Its column is named after their kinds. */
+export const withFaults = (counts: Counts, faults: readonly Fault[], schedule = PLAIN): NodeSquare => ({
+  ...plainSquare(counts),
+  faults,
+  schedule: { ...schedule, name: faults.map(({ kind }) => kind).join(', then ') },
+});
 
 /** `after 30 requests`, or nothing on new nodes. */
 function historyTexts({ earlier = [] }: NodeSquare): readonly string[] {
@@ -68,7 +79,9 @@ function historyTexts({ earlier = [] }: NodeSquare): readonly string[] {
 
 export const placeOf = (square: NodeSquare, system: System): Place => ({
   id: idOf(square, system),
-  operation: [clientsText(square), ...historyTexts(square)].join(', '),
+  operation:
+    square.faults?.map(({ role, point }) => `${role.participant} at "${point.label}"`).join(', then ') ??
+    [clientsText(square), ...historyTexts(square)].join(', '),
   replicas: countedRoles(system)
     .map(({ id }) => square.counts[id])
     .join(' + '),
@@ -76,18 +89,24 @@ export const placeOf = (square: NodeSquare, system: System): Place => ({
   size: { steps: square.clients, replicas: nodeCount(square, system) },
   hasOverlap: square.clients > 1,
   history: historyTexts(square)[0],
+  faultCount: square.faults?.length,
 });
 
 export function scenarioOf(square: NodeSquare, system: System): NodeScenario {
-  const { counts, gapMs, schedule } = square;
+  const { counts, gapMs, schedule, faults } = square;
   const nodes = (roles: System['roles']): readonly string[] =>
     roles.map(({ id, participant }) => `${counts[id]} × ${participant}`);
+  const start = `start ${nodes(system.roles).join(', ')}`;
+  if (faults !== undefined) {
+    const name = [...nodes(countedRoles(system)), faults.map(faultText).join(', then ')].join(', ');
+    return { name, counts: [nodeCount(square, system)], steps: [start] };
+  }
   const timing = schedule.order === undefined && schedule !== PLAIN ? `slow ${delaysText(schedule)}` : schedule.name;
   const run = `run ${clientsText(square)}${gapMs > 0 ? `, one every ${gapMs} ms` : ''}`;
   return {
     name: [...nodes(countedRoles(system)), clientsText(square), timing, ...historyTexts(square)].join(', '),
     counts: [nodeCount(square, system)],
-    steps: [`start ${nodes(system.roles).join(', ')}`, [run, ...historyTexts(square)].join(', ')],
+    steps: [start, [run, ...historyTexts(square)].join(', ')],
   };
 }
 
@@ -119,7 +138,7 @@ export function withOtherMember(
 
 /** Says all that a replay needs. Earlier scenarios come first, each before a `+`, unless they are only a number of requests. */
 export function idOf(square: NodeSquare, system: System): string {
-  const { counts, clients, gapMs, schedule, earlier = [] } = square;
+  const { counts, clients, gapMs, schedule, earlier = [], faults = [] } = square;
   if (!earlier.every(isPlain))
     return [...earlier, square].map((one) => idOf({ ...one, earlier: [] }, system)).join('+');
   const row = [
@@ -136,6 +155,7 @@ export function idOf(square: NodeSquare, system: System): string {
         .map(entryText)
         .join(),
     )
+    .concat(faults.map(faultId).join())
     .filter((text) => text !== '')
     .join('/');
 }
@@ -153,7 +173,18 @@ export function scheduleWith(delays: Schedule['delaysMs'], order?: number): Sche
 }
 
 /** The square with this ID. Throws `FuzzError` if there is none. */
-export function squareOf(id: string, system: System): NodeSquare {
+export function squareOf(id: string, system: System, points: readonly Point[]): NodeSquare {
+  const at = id.lastIndexOf('/');
+  if (!listsFaults(id.slice(at + 1))) return squareWithHistory(id, system);
+  const faults = id
+    .slice(at + 1)
+    .split(',')
+    .map((one) => faultWithId(one, system.roles, points));
+  const { counts, schedule } = singleSquareOf(at < 0 ? 'clients=1' : id.slice(0, at), system);
+  return withFaults(counts, faults, schedule);
+}
+
+function squareWithHistory(id: string, system: System): NodeSquare {
   const parts = id.split('+');
   const square = singleSquareOf(String(parts.pop()), system);
   const earlier = [...parts.map((part) => singleSquareOf(part, system)), ...(square.earlier ?? [])];

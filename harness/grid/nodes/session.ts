@@ -7,12 +7,13 @@ import type { LogText } from '../types.ts';
 import { isFailure, quickVerdict } from '../verdicts.ts';
 import { clientError } from './clients.ts';
 import { Cluster } from './cluster.ts';
+import { observeFaults } from './faults/play.ts';
 import { Stretch } from './history.ts';
 import { foreignNamesError } from './names.ts';
 import { exitFailure, NodeFailure, PortTaken } from './node.ts';
 import { extended, observe, readStretch, type Outcome, type Served } from './observe.ts';
 import { recordingOf, type Observation } from './recording.ts';
-import { idOf, scenarioOf, type NodeSquare } from './scenarios.ts';
+import { idOf, plainSquare, scenarioOf, type NodeSquare } from './scenarios.ts';
 import type { Setting } from './setting.ts';
 import { readStartUp, startNodes } from './start-up.ts';
 
@@ -39,7 +40,8 @@ export class Session {
 
   /** Plays the square's earlier scenarios, and then itself. If one of those fails, that is the result. */
   async play(square: NodeSquare): Promise<SessionPlay> {
-    const { earlier = [] } = square;
+    const { earlier = [], faults } = square;
+    if (faults !== undefined) return this.#playFaults(square);
     for (const [at, one] of earlier.entries()) {
       const play = await this.#playOne({ ...one, earlier: earlier.slice(0, at) });
       if (play.hasFailed) return play;
@@ -64,6 +66,13 @@ export class Session {
     const cluster = this.#cluster;
     [this.#cluster, this.#served] = [undefined, undefined];
     await cluster?.stop();
+  }
+
+  /** If the client before the faults fails, that is the result. */
+  async #playFaults(square: NodeSquare): Promise<SessionPlay> {
+    const first = await this.#playOne(plainSquare(square.counts));
+    if (this.#served === undefined) return first;
+    return { ...first, observation: await observeFaults(this.#served, first.observation, square) };
   }
 
   /** Any error of the system gets the logs, in which its cause is likely to be. */

@@ -1,7 +1,9 @@
 /** The squares of a system of nodes, smallest first. Each stage is played for every count before the next begins. */
 import fc from 'fast-check';
+import { FAULT_KINDS } from '../../core/trace/index.ts';
 import { PLAIN, type Schedule } from '../schedules.ts';
 import type { Stage, Variations } from '../workload.ts';
+import type { FaultPlan } from './faults/plan.ts';
 import type { TakenRoutes } from './routes.ts';
 import { scheduleWith, type Counts, type NodeSquare } from './scenarios.ts';
 import { nameOf, type System } from './system.ts';
@@ -16,6 +18,7 @@ export interface Planning {
   readonly delaysMs: readonly number[];
   readonly seed: number;
   readonly taken: TakenRoutes;
+  readonly faults: FaultPlan;
 }
 
 /** One kind of scenario. It has a stage for each of its values, such as each delay. */
@@ -29,6 +32,8 @@ const OVERLAPS = [2, 5];
 const STREAM_CLIENTS = 24;
 const SHORT_DELAYS = 2;
 const SHRINK_PLAYS_MAX = 12;
+/** The short faults, and then those that last for the outage. */
+const FAULT_STAGES = [FAULT_KINDS.slice(0, 2), FAULT_KINDS.slice(2)];
 
 const KINDS: readonly Kind[] = [
   {
@@ -45,6 +50,11 @@ const KINDS: readonly Kind[] = [
     valuesOf: ({ delaysMs }) => delaysMs.slice(0, SHORT_DELAYS),
     nameOf: (ms) => `a stream of clients, with one message in four ${ms} ms late`,
     squaresOf: streamSquares,
+  },
+  {
+    valuesOf: ({ faults }) => (faults.isWanted ? [...FAULT_STAGES.keys()] : []),
+    nameOf: (at) => `${FAULT_STAGES[at]?.join(' and ')} at each arrow`,
+    squaresOf: (at, counts, { faults }) => faults.squaresOf(FAULT_STAGES[at] ?? [], counts),
   },
 ];
 
@@ -90,8 +100,16 @@ function streamSquares(ms: number, counts: Counts, { system, seed, taken }: Plan
 
 type Choice = [counts: Counts, clients: number, delaysMs: Schedule['delaysMs']];
 
+/** Further counts and delays, and then further faults. With `failing`, only those of its own kind. */
+export function variationsOf(planning: Planning, failing: NodeSquare | undefined): readonly Variations<NodeSquare>[] {
+  const ofFaults = (): readonly Variations<NodeSquare>[] =>
+    planning.faults.variationsOf(planning.taken.all(), Number(planning.delaysMs[0]), failing);
+  if (failing === undefined) return [delayVariations(planning, failing), ...ofFaults()];
+  return failing.faults === undefined ? [delayVariations(planning, failing)] : ofFaults();
+}
+
 /** With `failing`, its clients stay as they are. */
-export function variationsOf(
+function delayVariations(
   { system, sizes, delaysMs, taken }: Planning,
   failing: NodeSquare | undefined,
 ): Variations<NodeSquare, Choice> {

@@ -3,7 +3,8 @@ import { FuzzError } from '../../core/base/diagnostics/index.ts';
 import { isOpen } from '../../processes/ports.ts';
 import type { LogText } from '../types.ts';
 import { sourceOf, type Cluster } from './cluster.ts';
-import { lastOutput, phraseTest } from './logs.ts';
+import { sizeOf } from './log-bytes.ts';
+import { lastOutput, phraseTest, type NodeLog } from './logs.ts';
 import { IN_USE, NodeFailure, PortTaken, startFailure, type Node } from './node.ts';
 import { FIRST_PORT, peerPortsIn } from './placeholders.ts';
 import type { Link } from './proxy-types.ts';
@@ -43,8 +44,10 @@ function nextToStart(waiting: readonly Role[], system: System): readonly Role[] 
  * accept only one connection, so its port is probed only for the nodes that start `together` with it.
  */
 async function startNode(cluster: Cluster, node: Node, together: readonly Node[]): Promise<void> {
-  const { name, output } = node;
+  const { name } = node;
   const { ready } = node.settings;
+  const log = cluster.setting.system.isFresh ? undefined : cluster.logs.find((one) => one.name === name);
+  const printed = ready === undefined ? undefined : printing(node, ready);
   cluster.launch(node);
   const links = cluster.links.filter(({ to }) => to.name === name);
   const isEarly = ({ from }: Link): boolean => from.name !== name && together.some((one) => one.name === from.name);
@@ -52,15 +55,32 @@ async function startNode(cluster: Cluster, node: Node, together: readonly Node[]
   const probed = new Set([...(ready === undefined ? [FIRST_PORT] : []), ...early.map(({ number }) => number)]);
   await Promise.all(
     [...probed].map(async (number) => {
-      await waitFor(cluster, node, listening(node, number));
+      await waitFor(cluster, node, listening(node, number), log);
       for (const link of early.filter((one) => one.number === number)) await open(cluster, link);
     }),
   );
-  if (ready === undefined) return;
-  const fault = `did not print "${ready}"`;
-  await waitFor(cluster, node, { isMet: phraseTest(output, ready), fault, hint: 'correct its "ready"' });
+  if (printed === undefined) return;
+  await waitFor(cluster, node, printed, log);
   for (const link of links.filter((one) => !early.includes(one))) await open(cluster, link);
 }
+
+/** Starts a node that was killed, with its folder and its ports. All that it logs is a part of the scenario. */
+export async function restartNode(cluster: Cluster, name: string): Promise<void> {
+  const node = cluster.nodes.find((one) => one.name === name);
+  if (node === undefined) throw new Error('A fault strikes only the nodes of its cluster.');
+  await Promise.all([node.process?.stop(), node.process?.ended]);
+  const { ready } = node.settings;
+  const condition = ready === undefined ? listening(node, FIRST_PORT) : printing(node, ready);
+  cluster.launch(node);
+  await waitFor(cluster, node, condition, undefined);
+}
+
+/** Only what it prints from now on counts. */
+const printing = ({ output }: Node, phrase: string): Condition => ({
+  isMet: phraseTest(output, phrase, sizeOf(output)),
+  fault: `did not print "${phrase}"`,
+  hint: 'correct its "ready"',
+});
 
 const listening = ({ ports }: Node, number: string): Condition => ({
   isMet: () => isOpen(Number(ports.get(number))),
@@ -74,10 +94,14 @@ async function open(cluster: Cluster, link: Link): Promise<void> {
   });
 }
 
-/** What the node had logged before the last test that failed is skipped, unless its start is a part of the scenario. */
-async function waitFor(cluster: Cluster, { name, output }: Node, { isMet, fault, hint }: Condition): Promise<void> {
-  const { waitMs, isFresh } = cluster.setting.system;
-  const log = isFresh ? undefined : cluster.logs.find((one) => one.name === name);
+/** What was in `log` before the last test that failed is skipped. */
+async function waitFor(
+  cluster: Cluster,
+  { name, output }: Node,
+  { isMet, fault, hint }: Condition,
+  log: NodeLog | undefined,
+): Promise<void> {
+  const { waitMs } = cluster.setting.system;
   const deadline = performance.now() + waitMs;
   for (let skip = log?.mark(); !(await isMet()); skip = log?.mark()) {
     skip?.();

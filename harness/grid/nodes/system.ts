@@ -1,6 +1,7 @@
 /** A system as a config describes it: the commands of its nodes, and of its client. */
 import { FuzzError } from '../../core/base/diagnostics/index.ts';
 import { lifelineNamed, type Contract } from '../../core/contract/index.ts';
+import { FAULT_KINDS, type FaultKind } from '../../core/trace/index.ts';
 
 /** How to start the nodes of one participant. */
 export interface NodeSettings {
@@ -12,6 +13,8 @@ export interface NodeSettings {
   /** The file or the URL of its trace. Default: its output. With `false`, only other nodes log its messages. */
   readonly trace?: string | boolean;
   readonly endpoint?: string;
+  /** Replaces the `faults` of the system. */
+  readonly faults?: string | readonly string[];
 }
 
 /** The command that starts one run. */
@@ -29,6 +32,8 @@ export interface GridNodes {
   readonly client: string | ClientSettings;
   /** Starts new nodes for each scenario, whose start is then a part of it. */
   readonly fresh?: boolean;
+  /** What the nodes should survive: `all`, `none`, or some of `crash`, `disconnect`, `pause` and `partition`. */
+  readonly faults?: string | readonly string[] | undefined;
   /** Where the commands run. Default: the current folder. */
   readonly folder?: string;
 }
@@ -42,6 +47,7 @@ export interface Role extends NodeSettings {
   readonly counts: readonly number[];
   /** The name of a node. A star stands for its index. */
   readonly pattern: string;
+  readonly survives: readonly FaultKind[];
 }
 
 /** A system that fits its diagrams. */
@@ -64,11 +70,11 @@ const withCommand = <Settings>(given: string | Settings): Settings | { readonly 
 
 /** Throws `FuzzError` for a participant that no diagram has. */
 export function systemOf(
-  { nodes, client, fresh = false, folder = '.' }: GridNodes,
+  { nodes, client, faults = [], fresh = false, folder = '.' }: GridNodes,
   contracts: readonly Contract[],
   waitMs = WAIT_MS,
 ): System {
-  const roles = Object.entries(nodes).map(([participant, given]) => roleOf(participant, withCommand(given), contracts));
+  const roles = Object.entries(nodes).map(([participant, given]) => roleOf(participant, { faults, ...withCommand(given) }, contracts));
   return { roles, client: withCommand(client), isFresh: fresh, folder, waitMs };
 }
 
@@ -84,7 +90,8 @@ function roleOf(participant: string, settings: NodeSettings, contracts: readonly
   const id = participant.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, '-');
   const bound = lifeline.traced.map(({ name }) => name).find((name) => /^[\w.-]*\*[\w.-]*$/.test(name));
   const pattern = settings.count === undefined ? id : (bound ?? `${id}-*`);
-  return { ...settings, participant, id, pattern, counts: countsOf(participant, settings.count ?? 1) };
+  const [counts, survives] = [countsOf(participant, settings.count ?? 1), faultKindsOf(settings.faults)];
+  return { ...settings, participant, id, pattern, counts, survives };
 }
 
 function countsOf(participant: string, count: number | string): readonly number[] {
@@ -95,6 +102,15 @@ function countsOf(participant: string, count: number | string): readonly number[
     `the count of "${participant}" is not valid: ${count}`,
     `write a number or a range up to ${NODES_MAX}, such as 1..5`,
   );
+}
+
+/** The kinds that a `faults` key names. Throws `FuzzError` for an unknown one. */
+function faultKindsOf(stated: string | readonly string[] = []): readonly FaultKind[] {
+  const names = [stated].flat();
+  const unknown = names.find((name) => !['all', 'none', ...FAULT_KINDS].includes(name));
+  if (unknown !== undefined)
+    throw new FuzzError(`unknown fault "${unknown}"`, `write all, none, or a list of ${FAULT_KINDS.join(', ')}`);
+  return FAULT_KINDS.filter((kind) => names.includes(kind) || names.includes('all'));
 }
 
 /** The name of a role's node. Indexes begin with 1. */

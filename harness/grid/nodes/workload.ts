@@ -10,6 +10,9 @@ import type { Player } from '../player.ts';
 import type { Place, Play, RowOptions, SystemReport } from '../types.ts';
 import { hasFailed } from '../verdicts.ts';
 import type { Stage, Variations, Workload } from '../workload.ts';
+import { OUTAGE_MS } from './faults/fault.ts';
+import { FaultPlan } from './faults/plan.ts';
+import { pointsOf, type Point } from './faults/points.ts';
 import { Proxies } from './proxies.ts';
 import { recordingOf, speaksAgainst, type NodeRecording, type Observation } from './recording.ts';
 import { TakenRoutes } from './routes.ts';
@@ -22,6 +25,9 @@ import { systemOf, type GridNodes } from './system.ts';
 const SLOW_MS = [50, 200, 800];
 /** So many sizes are played at a time. Their nodes mostly wait. */
 const LANES = 5;
+/** So many scenarios with faults are played at a time. */
+const FAULT_LANES = 8;
+const NO_FAULTS = 'no fault was played; to crash, pause and partition the nodes, add "faults: all" beside "nodes"';
 const QUIET_MS = 3_000;
 /** The nodes may log for so long after their last scenario, unless the user has set a quiet period. */
 const LINGER_MS = 300;
@@ -32,6 +38,7 @@ export interface NodesOptions extends RowOptions {
   readonly quietMs?: number | undefined;
   readonly waitTimeoutMs?: number | undefined;
   readonly trace?: TraceReadOptions;
+  readonly platform?: NodeJS.Platform;
 }
 
 type NodePlay = Play<NodeSquare, NodeRecording>;
@@ -43,6 +50,8 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
   readonly confirmsEachStage = true;
   readonly #setting: Setting;
   readonly #planning: Planning;
+  readonly #points: readonly Point[];
+  readonly #advice: readonly string[];
   readonly #lingerMs: number;
   readonly #removeFolder: () => Promise<void>;
   readonly #ended = new AbortController();
@@ -65,7 +74,11 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
     const sizes = sizesOf(system);
     const delaysMs = slowMs === undefined ? SLOW_MS : [slowMs];
     const slowed = quick === true ? sizes.slice(0, 2).slice(-1) : sizes;
-    this.#planning = { system, sizes, seed, delaysMs, slowed, taken: new TakenRoutes(system) };
+    const { outageMs = OUTAGE_MS, platform = process.platform } = options;
+    this.#points = pointsOf(contracts, system);
+    const faults = new FaultPlan({ system, points: this.#points, sizes, quick: quick === true, outageMs, platform });
+    this.#planning = { system, sizes, seed, delaysMs, slowed, taken: new TakenRoutes(system), faults };
+    this.#advice = faults.isWanted || nodes.faults !== undefined ? [] : [NO_FAULTS];
     this.#isReplay = options.replay !== undefined;
     this.#lingerMs = options.quietMs ?? LINGER_MS;
     const { path: folder, remove } = temporaryFolder();
@@ -80,7 +93,12 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
 
   /** The sizes are played side by side, but their results come in order, so the first failure is the smallest. */
   async *play(squares: readonly NodeSquare[]): AsyncIterable<NodePlay> {
-    const lanes = groupsOf(squares, ({ counts }) => counts);
+    const withFaults = squares.filter(({ faults }) => faults !== undefined);
+    for (const playing of this.#playSideBySide(withFaults)) yield await playing;
+    const lanes = groupsOf(
+      squares.filter((square) => !withFaults.includes(square)),
+      ({ counts }) => counts,
+    );
     for (let first = 0; first < lanes.length; first += LANES) {
       for (const playing of lanes.slice(first, first + LANES).flatMap((lane) => this.#playInTurn(lane)))
         yield await playing;
@@ -91,20 +109,15 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
 
   /** Each play gets new nodes. */
   playAlone(square: NodeSquare, times: number): Promise<readonly NodePlay[]> {
-    const playOnce = async (): Promise<NodePlay> => {
-      const session = new Session(this.#setting);
-      const { observation } = await session.play(square).finally(() => session.stop());
-      return this.#playOf(observation);
-    };
-    return Promise.all(Array.from({ length: times }, () => this.#tracked(playOnce())));
+    return Promise.all(Array.from({ length: times }, () => this.#tracked(this.#playOnNewNodes(square))));
   }
 
   stagesFor(): Promise<readonly Stage<NodeSquare>[]> {
     return Promise.resolve(stagesOf(this.#planning));
   }
 
-  variationsFor(_: Contract, failing: NodeSquare | undefined): Variations<NodeSquare> | undefined {
-    return (failing?.earlier ?? []).length === 0 ? variationsOf(this.#planning, failing) : undefined;
+  variationsFor(_: Contract, failing: NodeSquare | undefined): readonly Variations<NodeSquare>[] {
+    return (failing?.earlier ?? []).length === 0 ? variationsOf(this.#planning, failing) : [];
   }
 
   withHistory(square: NodeSquare, failsAlone: boolean): readonly NodeSquare[] {
@@ -113,7 +126,7 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
   }
 
   async replay(id: string, results: Results, player: NodePlayer): Promise<void> {
-    const square = squareOf(id, this.#setting.system);
+    const square = squareOf(id, this.#setting.system, this.#points);
     const cell = await player.cell(results.contract, square);
     if (cell !== undefined) results.add({ square, cell });
   }
@@ -138,11 +151,12 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
   }
 
   notPlayed(contract: Contract): readonly string[] {
-    return this.#isReplay ? [] : this.#planning.taken.unseen(contract);
+    const { taken, faults } = this.#planning;
+    return this.#isReplay ? [] : [...taken.unseen(contract), ...faults.notPlayed()];
   }
 
   fixedTiming(): string | undefined {
-    return this.#planning.taken.all().length > 0 ? undefined : 'no proxy saw a message between two nodes';
+    return this.#isReplay || this.#planning.taken.all().length > 0 ? undefined : 'no proxy saw a message between two nodes';
   }
 
   async close(): Promise<SystemReport> {
@@ -151,11 +165,29 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
     await Promise.all([...this.#sessions.values()].map((session) => session.stop()));
     await this.#setting.proxies.close();
     await this.#removeFolder();
-    return { notes: [...this.#warnings.values()], fixedTiming: this.fixedTiming() };
+    const advice = this.#isReplay ? [] : this.#advice;
+    return { notes: [...this.#warnings.values()], advice, fixedTiming: this.fixedTiming() };
   }
 
   async #retireAll(): Promise<void> {
     await Promise.all([...this.#sessions.values()].map((session) => this.#tracked(session.retire())));
+  }
+
+  /** Each waits for the one before it in its lane. */
+  #playSideBySide(squares: readonly NodeSquare[]): readonly Promise<NodePlay>[] {
+    const playing: Promise<NodePlay>[] = [];
+    for (const square of squares) {
+      const previous = playing.at(-FAULT_LANES) ?? Promise.resolve();
+      playing.push(this.#tracked(previous.then(() => this.#playOnNewNodes(square))));
+    }
+    return playing;
+  }
+
+  async #playOnNewNodes(asked: NodeSquare): Promise<NodePlay> {
+    this.#setting.signal.throwIfAborted();
+    const session = new Session(this.#setting);
+    const { observation } = await session.play(asked).finally(() => session.stop());
+    return { ...this.#playOf(observation), asked };
   }
 
   #playInTurn(squares: readonly NodeSquare[]): readonly Promise<NodePlay>[] {
@@ -183,6 +215,7 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
   #learn(asked: NodeSquare, { observation, earlier, hasFailed: isFailure }: SessionPlay): void {
     this.#playedAt = performance.now();
     this.#planning.taken.add(asked, observation.routes);
+    this.#planning.faults.learn(asked.counts, observation);
     if (isFailure) getOrCompute(this.#earlier, idOf(asked, this.#setting.system), () => earlier);
     for (const { file, code, message, hint } of observation.history.own.read().warnings)
       getOrCompute(this.#warnings, code, () => `${file} warning ${code} ${message}; ${hint}`);

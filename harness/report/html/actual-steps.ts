@@ -64,7 +64,7 @@ export function actualSteps(
     return {
       ...plainStep(row),
       arrow: row.arrow ?? move?.arrow ?? null,
-      mark: answerMark(row, instance) ?? markOf(row, move, instance) ?? inFlightMark(row, rows, instance),
+      mark: faultMark(row) ?? answerMark(row, instance) ?? markOf(row, move, instance) ?? inFlightMark(row, rows, instance),
     };
   };
   const groups = rows.map((row): Step[] => {
@@ -189,6 +189,8 @@ const missingMoves = ({ violations }: InstanceVerdict, rows: readonly Excerpt[])
     const next = mustFollow === null ? undefined : rows.find((row) => row.arrow === mustFollow);
     return [{ kind, arrow, before: next?.event ?? null }];
   });
+
+const faultMark = ({ isFault }: Excerpt): Mark | undefined => isFault && { tone: 'warn', text: 'fault' };
 
 /** Where a count fell short, each answer shows whether it had arrived. */
 function answerMark({ isCounted, arrow, event }: Excerpt, { violations: [first] }: InstanceVerdict): Mark | undefined {

@@ -1,7 +1,7 @@
 /** `asdrawn conformance --grid`: plays the diagrams for many replica counts and timings. */
 import { FuzzError, printable, type Diagnostic } from '../../../core/base/diagnostics/index.ts';
 import { counted } from '../../../core/base/text/index.ts';
-import type { RunVerdict } from '../../../core/verdict/index.ts';
+import { asNotes, withNotes, type RunVerdict } from '../../../core/verdict/index.ts';
 import { ErrorWithLogs } from '../../../grid/index.ts';
 import type { RunGrid } from '../../../report/index.ts';
 import { fileError, type Problem } from '../../../cli/files.ts';
@@ -29,9 +29,9 @@ import { auditBindingHints } from '../target/audit-hint.ts';
 import { DEFAULT_IMAGE, DEFAULT_ROLLOUT_IMAGE, targetFlags } from '../target/options.ts';
 import { serverArguments, type ServerFlags } from '../server/options.ts';
 import { earlyResults, withTimingNote } from './early-results.ts';
-import { keepLogs, logLines, removeKeptLogs, tellingCell } from './node-logs.ts';
+import { keepLogs, removeKeptLogs } from './node-logs.ts';
 import { gridProgress } from './progress.ts';
-import { brokenLines, cellsOf, gridLines, gridReport, shownCell, type GridContext } from './report-input.ts';
+import { brokenLines, cellsOf, gridLines, gridReport, shownCell, tellingLines, type GridContext } from './report-input.ts';
 import { chooseGridSystem } from './system.ts';
 import { savedTrace } from '../../../cli/gate/saved-trace.ts';
 import { writeOutput } from '../../../cli/gate/write-output.ts';
@@ -46,6 +46,7 @@ export interface GridFlags extends SpecOptions, RunOptions, ReportFiles, Gate, S
   readonly seed?: number;
   /** In milliseconds. */
   readonly slow?: number;
+  readonly outage?: number;
   readonly replay?: string;
   /** From the config: a system of nodes, in place of a control plane. */
   readonly nodes?: GridNodes;
@@ -131,6 +132,7 @@ function gridOptions(io: Io, { specs }: LoadedSpecs, flags: GridFlags): Omit<Ful
     quick: flags.quick,
     bail: flags.bail,
     slowMs: flags.slow,
+    outageMs: flags.outage,
     generated: flags.fuzz,
     quietMs: flags.quietPeriod,
     waitTimeoutMs: flags.waitTimeout,
@@ -176,12 +178,12 @@ async function publish(
     printDiagnostics(io, [unsaved.problem], loaded.sources);
     return EXIT_AUTHOR_ERROR;
   }
-  const noted = result.diagrams.map(({ verdict }) => withTimingNote(verdict, result));
+  const noted = result.diagrams.map(({ verdict }) => withNotes(withTimingNote(verdict, result), asNotes('advice', result.advice ?? [])));
   const verdicts = settleVerdicts(io, loaded, noted, []);
   const input = await gridReport(result, concludeSpecs(verdicts, loaded, flags), context);
   const { fixedTiming, delaysPath } = result;
   const advice = fixedTiming === undefined || delaysPath === undefined ? [] : delaysAdvice(delaysPath);
-  for (const line of [...result.notes, ...advice]) io.err(`${printable(line)}\n`);
+  for (const line of [...result.notes, ...advice, ...(result.advice ?? [])]) io.err(`${printable(line)}\n`);
   const footer = input.run.exitCode === 0 ? [] : await footerOf(result, input.grids, context);
   if (result.stoppedBy === undefined) return report(io, { ...input, text: { footer } }, flags);
   const count = counted(result.diagrams.flatMap(cellsOf).length, 'scenario');
@@ -228,6 +230,6 @@ async function footerOf(
   if (lines.length > 0) return [...lines, `seed: ${seed}`];
   const diagram = diagrams.find(({ verdict }) => verdict.outcome !== 'conforms') ?? diagrams[0];
   const isKept = stoppedBy instanceof ErrorWithLogs || diagram === undefined;
-  const logs = isKept ? [] : await logLines(tellingCell(diagram), diagram.verdict, context);
+  const logs = isKept ? [] : await tellingLines(diagram, context);
   return [...brokenLines(result, context), ...logs, `seed: ${seed}`];
 }

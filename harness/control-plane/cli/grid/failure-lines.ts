@@ -24,12 +24,13 @@ export async function failureLines(
   if (smallest === undefined || repeating === undefined) return [];
   const { scenario, verdict, schedule } = smallest;
   const delays = delaysText(schedule);
-  const { crash } = await smallest.recording();
+  const { crash, account = [] } = await smallest.recording();
   const heading = verdict.outcome === 'violates' ? 'smallest failure' : 'smallest undecided scenario';
   return [
     ...(await parLines(diagram, spec, context.source)),
     `${heading}: ${scenario.name}${playsText(smallest)}`,
     ...(scenario.name.includes(delays) ? [] : [`delays: ${delays}`]),
+    ...account,
     ...(crash === undefined ? [] : [`${crash}, so look at the end of its log`]),
     ...(repeating === smallest ? [] : [`a larger one that always fails: ${context.replayOf(repeating)}`]),
     ...(await logLines(smallest, diagram.verdict, context)),
@@ -43,9 +44,9 @@ function playsText(cell: AnyCell): string {
 }
 
 /** The diagrams of the package are not the user's to edit. */
-async function parLines({ rows, verdict }: DiagramGrid, spec: LoadedSpec, source: string): Promise<readonly string[]> {
+async function parLines({ rows, verdict, smallestFailure }: DiagramGrid, spec: LoadedSpec, source: string): Promise<readonly string[]> {
   const cells = rows.flatMap((row) => row.cells);
   const [violation] = verdict.instances.flatMap(({ violations }) => violations);
-  const isRace = violation?.kind === 'out-of-order' && cells.some(({ result }) => result === 'holds');
+  const isRace = violation?.kind === 'out-of-order' && smallestFailure?.faultCount === undefined && cells.some(({ result }) => result === 'holds');
   return isRace && spec.contract.isBindingShipped !== true ? suggestPar(spec, source, violation, cells) : [];
 }

@@ -9,6 +9,7 @@ import { countsOf, delaysText, GENERAL_ID, type AnyCell, type DiagramGrid, type 
 import { heldInvariants, scenarioView, withInvariants } from '../scenario-view.ts';
 import { gridTotals, variedIn } from './totals.ts';
 import { failureLines } from './failure-lines.ts';
+import { logLines, tellingCell } from './node-logs.ts';
 import { slowLinksOf } from './slow-links.ts';
 
 /** What was checked, and how to check it again. */
@@ -58,6 +59,16 @@ export function brokenLines(result: GridResult, context: GridContext): readonly 
 function replayOfBroken({ broken }: GridResult, context: GridContext): string | undefined {
   const spec = context.loaded.specs.find(({ contract }) => contract.spec === broken?.verdict.spec);
   return broken && spec && replayCommand(spec, broken, context);
+}
+
+/** For a diagram without a failing scenario: the logs of the one that shows why it does not pass, and its faults. */
+export async function tellingLines(diagram: DiagramGrid, context: GridContext): Promise<readonly string[]> {
+  const cell = tellingCell(diagram);
+  const logs = await logLines(cell, diagram.verdict, context);
+  const spec = context.loaded.specs.find(({ contract }) => contract.spec === diagram.verdict.spec);
+  if (cell?.faultCount === undefined || spec === undefined) return logs;
+  const { account = [] } = await cell.recording();
+  return [...account, ...logs, `replay: ${replayCommand(spec, cell, context)}`];
 }
 
 /** The notes of a grid as text, with the command that replays its smallest failure. */

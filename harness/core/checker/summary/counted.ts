@@ -43,8 +43,8 @@ function locationOf(sourced: SourcedEvent): string {
 
 /** A warning as a note of a verdict. */
 export function countedNote(warning: Counted): Note {
-  const { kind, subjects, value, isBackground } = warning;
-  return { kind, text: countedText(warning), subjects, value, isBackground };
+  const { kind, subjects, cases, value, isBackground } = warning;
+  return { kind, text: countedText(warning), subjects, cases, value, isBackground };
 }
 
 /** The text of a warning in a verdict. */

@@ -1,0 +1,123 @@
+/** Checks what a diagram promises under a fault. README.md has the steps. */
+import type { Contract } from '../../contract/index.ts';
+import type { FoundRuns } from '../../source.ts';
+import { eventPlace, type FaultFacts, type SourcedEvent, type Trace } from '../../trace/index.ts';
+import { decide, withViolations, type InstanceVerdict } from '../../verdict/index.ts';
+import { monitorRuns } from '../in-memory/monitor-runs.ts';
+import type { CheckOptions } from '../in-memory/options.ts';
+import { isUnsuccessful } from '../matching/outcome.ts';
+import { withoutSteps } from '../rules/runs.ts';
+import { Warnings, type Counted } from '../summary/counted.ts';
+import type { Findings } from '../summary/findings.ts';
+import type { Attempts } from './attempts.ts';
+import { explainRun, type Monitor } from './explain-run.ts';
+import { promisesOf, type Broken } from './promises.ts';
+import { recoveryOf } from './recovery.ts';
+import { rowsOf } from './rows.ts';
+import { rulesOf } from './rules.ts';
+import { clientsOf, eventsByRun, eventWithoutRun, sendsOf, type FaultRun } from './runs.ts';
+import { strikesText, type Scenario } from './scenario.ts';
+
+/** A trace with faults, and the runs that were found among its first attempts. */
+export interface UnderFaults {
+  readonly trace: Trace;
+  readonly faults: FaultFacts;
+  readonly attempts: Attempts;
+  readonly found: FoundRuns;
+}
+
+export function findingsUnderFaults({ trace, faults, attempts, found }: UnderFaults, options: CheckOptions): Findings {
+  const { contract } = found.plan;
+  const monitor = monitorOf(found, trace, options);
+  const first = monitor(contract, found.events);
+  const byRun = eventsByRun(first);
+  const clients = clientsOf(byRun, faults);
+  const runs = byRun.map((events, at): FaultRun => {
+    const explained = explainRun(contract, events, monitor);
+    return { ...explained, sends: sendsOf(events, explained, attempts), client: clients[at] };
+  });
+  const whole = monitor(contract, withoutUnneeded(found.events, byRun, runs));
+  const scenario = { contract, faults, sends: runs.flatMap(({ sends }) => sends) };
+  const rules = rulesOf(contract, runs, whole, { trace, options });
+  const broken = brokenPromises(runs, scenario);
+  const doubt = eventWithoutRun(first)?.sourced;
+  const instances = runs.map((run, at) =>
+    verdictOf(run, { broken: broken[at], breach: rules.breaches[at], doubt }, faults),
+  );
+  return {
+    ...whole,
+    contract,
+    instances: [...instances, ...whole.instances.filter(isOfNoRun)],
+    counted: [...notesOf(runs, broken, faults), ...rules.doubts],
+    // A scenario has its own nodes, so no rule compares its runs with those of another result.
+    marks: () => [],
+    // Errors may be logged, and messages may be lost.
+    unhandled: [],
+    unmatched: whole.unmatched.filter(({ event }) => !isUnsuccessful(event)),
+  };
+}
+
+/** With a list of rules, a verdict has the arrow of each event. */
+function monitorOf(found: FoundRuns, trace: Trace, options: CheckOptions): Monitor {
+  return (contract: Contract, events) =>
+    monitorRuns({ ...found, plan: { ...found.plan, contract: { ...contract, rules: [] } }, events }, trace, {
+      ...options,
+      complete: true,
+      alignment: { instancesMax: 0, lettersMax: 0, statesMax: 0, stepsMax: 0 },
+    });
+}
+
+function withoutUnneeded(
+  all: readonly SourcedEvent[],
+  byRun: readonly FaultRun['events'][],
+  runs: readonly FaultRun[],
+): readonly SourcedEvent[] {
+  const kept = new Set(runs.flatMap(({ events }) => events));
+  const unneeded = new Set(byRun.flat().flatMap((event) => (kept.has(event) ? [] : event.sourced)));
+  return all.filter((sourced) => !unneeded.has(sourced));
+}
+
+/** A message that is forbidden, or that `closed` refuses, is in no run. */
+const isOfNoRun = ({ violations }: InstanceVerdict): boolean =>
+  violations.some(({ kind }) => ['forbidden', 'not-drawn', 'no-such-connection'].includes(kind));
+
+/** By run. A system that has not recovered is shown with the run that met the fault. */
+function brokenPromises(runs: readonly FaultRun[], scenario: Scenario): readonly Broken[] {
+  const recovery = recoveryOf(runs, scenario);
+  const victim = runs.find(({ client }) => client?.turn === 'victim') ?? runs[1] ?? runs[0];
+  return runs.map((run) => {
+    const own = promisesOf(run, scenario);
+    if (run !== victim) return own;
+    return { violations: [...own.violations, ...recovery.violations], notes: [...own.notes, ...recovery.notes] };
+  });
+}
+
+interface Results {
+  readonly broken: Broken | undefined;
+  readonly breach: InstanceVerdict | undefined;
+  /** An event that does not say which run it is in. */
+  readonly doubt: SourcedEvent | undefined;
+}
+
+function verdictOf(run: FaultRun, { broken, breach, doubt }: Results, faults: FaultFacts): InstanceVerdict {
+  const found = [...(breach?.violations ?? []), ...(broken?.violations ?? [])];
+  const violations = found.map((one) => ({ ...one, text: `${one.text} (after ${strikesText(faults)})` }));
+  const rows = rowsOf(run, violations[0], faults);
+  const { outcome, finding } = run.verdict;
+  const decision = outcome === 'inconclusive' && finding !== undefined ? decide([finding]) : decide([]);
+  const verdict = { ...withoutSteps(run.verdict), ...decision, violations: [], expected: [], excerpt: [], timeline: rows };
+  if (violations.length === 0) return verdict;
+  const others = breach?.excerpt.filter(({ isOfOtherRun }) => isOfOtherRun) ?? [];
+  const shown = { ...verdict, excerpt: [...others, ...rows] };
+  if (doubt === undefined || found.some(({ arrow }) => arrow === null)) return withViolations(shown, violations);
+  const text = `${eventPlace(doubt)} does not say which run it is in, so log the run's ID with each arrow; in the likeliest reading, ${violations[0]?.text}`;
+  return { ...shown, ...decide([{ kind: 'ambiguous', text }]) };
+}
+
+function notesOf(runs: readonly FaultRun[], broken: readonly Broken[], faults: FaultFacts): readonly Counted[] {
+  const warnings = new Warnings();
+  for (const note of runs.flatMap(({ counted = [] }) => counted)) warnings.merge(note);
+  for (const note of broken.flatMap(({ notes }) => notes))
+    warnings.add({ ...note, key: `${note.key}, after ${strikesText(faults)}` });
+  return warnings.list;
+}

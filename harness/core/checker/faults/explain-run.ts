@@ -1,0 +1,137 @@
+/** Finds the fewest choices that a fault allows, with which the monitor accepts a run. */
+import type { Contract } from '../../contract/index.ts';
+import type { SourcedEvent } from '../../trace/index.ts';
+import { EMPTY_RUN, limitExceeded, withoutViolations, type InstanceVerdict, type Violation } from '../../verdict/index.ts';
+import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
+import { isUnsuccessful } from '../matching/outcome.ts';
+import { drawnFieldsOf } from '../matching/value-marks.ts';
+import { makeOptional } from '../monitor/exceptions.ts';
+import type { Findings } from '../summary/findings.ts';
+import { isQuoted } from '../violations/excerpt.ts';
+
+/** Checks some events of one run against a diagram. */
+export type Monitor = (contract: Contract, events: readonly SourcedEvent[]) => Findings;
+
+/** The choices so far. `contract` allows the arrows that are `absent` or `early`. */
+interface Choices {
+  readonly contract: Contract;
+  readonly events: readonly MatchedEvent[];
+  readonly absent: readonly Violation[];
+  readonly early: readonly Violation[];
+}
+
+/** A run with its choices. It still violates if no choice explains it. */
+export interface Explained extends Choices, Pick<Findings, 'counted'> {
+  readonly verdict: InstanceVerdict;
+}
+
+/** The most times that the monitor is asked about one run. */
+const CHECKS_MAX = 400;
+const TOO_MANY = limitExceeded(`${CHECKS_MAX} ways to read the resends of a run`);
+
+/** Each row gives the ways to go on after a violation. */
+const CHOICES: readonly ((violation: Violation, choices: Choices) => readonly Choices[])[] = [
+  withoutError,
+  withoutResend,
+  withAbsentArrow,
+  withEarlyArrow,
+];
+
+/** `events` are all those of one run. */
+export function explainRun(contract: Contract, events: readonly MatchedEvent[], monitor: Monitor): Explained {
+  let checksLeft = CHECKS_MAX;
+  const explain = (choices: Choices): Explained => {
+    const own = { ...choices, ...check(choices, monitor) };
+    const [violation] = own.verdict.violations;
+    if (violation === undefined) return own;
+    if (--checksLeft < 0) return { ...own, verdict: withoutViolations(own.verdict, TOO_MANY) };
+    return cheapestOf(
+      CHOICES.flatMap((choose) => choose(violation, choices)),
+      explain,
+    ) ?? own;
+  };
+  return explain({ contract: { ...contract, runs: 'once' }, events, absent: [], early: [] });
+}
+
+function check({ contract, events }: Choices, monitor: Monitor): Pick<Explained, 'verdict' | 'counted'> {
+  const { instances, counted = [] } = monitor(
+    contract,
+    events.map(({ sourced }) => sourced),
+  );
+  return { verdict: instances.find(({ outcome }) => outcome !== 'conforms') ?? instances[0] ?? EMPTY_RUN, counted };
+}
+
+/** A violation costs more than any number of choices, and a note on a value costs as much as one. */
+const costOf = ({ verdict, absent, early, counted = [] }: Explained): number =>
+  (verdict.outcome === 'conforms' ? 0 : CHECKS_MAX) +
+  absent.length +
+  early.length +
+  counted.filter(({ kind }) => kind === 'changed-value').length;
+
+/** Nothing is cheaper than a way that needs only resends, so the search ends there. */
+function cheapestOf(ways: readonly Choices[], explain: (way: Choices) => Explained): Explained | undefined {
+  let best: Explained | undefined;
+  for (const way of ways) {
+    const one = explain(way);
+    if (best === undefined || costOf(one) < costOf(best)) best = one;
+    if (costOf(best) === way.absent.length + way.early.length && way === ways[0]) break;
+  }
+  return best;
+}
+
+const without = (choices: Choices, event: MatchedEvent): Choices => ({
+  ...choices,
+  events: choices.events.filter((one) => one !== event),
+});
+
+const eventOf = ({ event }: Violation, { events }: Choices): MatchedEvent | undefined =>
+  events.find(({ sourced }) => isQuoted(sourced, event));
+
+function withoutError(violation: Violation, choices: Choices): readonly Choices[] {
+  const event = eventOf(violation, choices);
+  const isError = violation.kind === 'wrong-status' && event !== undefined && isUnsuccessful(event.sourced.event);
+  return isError ? [without(choices, event)] : [];
+}
+
+/** If a resend has other values, such as a new token, the run may go on from either. */
+function withoutResend(violation: Violation, choices: Choices): readonly Choices[] {
+  const event = eventOf(violation, choices);
+  if (event === undefined || violation.kind === 'forbidden') return [];
+  const earlier = choices.events.slice(0, choices.events.indexOf(event)).findLast((one) => isSameArrow(one, event));
+  if (earlier === undefined) return [];
+  const unneeded = valuesOf(earlier) === valuesOf(event) ? [event] : [event, earlier];
+  return unneeded.map((one) => without(choices, one));
+}
+
+/** Whether two events may be one arrow of one member. */
+export const isSameArrow = (one: MatchedEvent, other: MatchedEvent): boolean =>
+  one.sourced.event.from === other.sourced.event.from &&
+  one.sourced.event.to === other.sourced.event.to &&
+  candidatesOfEvent(one).some((message) => candidatesOfEvent(other).includes(message));
+
+/** Equal for two sends with the same label and drawn values. */
+export const valuesOf = ({ sourced: { event } }: MatchedEvent): string =>
+  JSON.stringify([event.label, drawnFieldsOf(event)]);
+
+const messagesOf = ({ messages }: Contract, arrow: number | null): readonly number[] =>
+  messages.filter(({ drawn }) => drawn === arrow).map(({ index }) => index);
+
+function withAbsentArrow(violation: Violation, choices: Choices): readonly Choices[] {
+  const { contract, absent } = choices;
+  const { kind, arrow } = violation;
+  if (kind !== 'missing' || absent.some((one) => one.arrow === arrow)) return [];
+  const term = makeOptional(contract.term, messagesOf(contract, arrow));
+  return [{ ...choices, contract: { ...contract, term }, absent: [...absent, violation] }];
+}
+
+function withEarlyArrow(violation: Violation, choices: Choices): readonly Choices[] {
+  const { contract, early } = choices;
+  const { kind, arrow, mustFollow } = violation;
+  if (kind !== 'out-of-order' || early.some((one) => one.arrow === arrow && one.mustFollow === mustFollow)) return [];
+  const pairs = messagesOf(contract, mustFollow).flatMap((earlier) =>
+    messagesOf(contract, arrow).map((later) => [earlier, later] as const),
+  );
+  return [
+    { ...choices, contract: { ...contract, unordered: [...contract.unordered, ...pairs] }, early: [...early, violation] },
+  ];
+}

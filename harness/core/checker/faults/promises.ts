@@ -1,0 +1,189 @@
+/** Says what the choices that a run needed mean: a violation, a note that blocks, or nothing. */
+import { groupsOf } from '../../base/collections/index.ts';
+import { describesError } from '../../base/words/index.ts';
+import {
+  enclosingOperands,
+  errorBranches,
+  lifelineNamed,
+  placeName,
+  type Contract,
+  type ContractMessage,
+} from '../../contract/index.ts';
+import type { FaultFacts } from '../../trace/index.ts';
+import type { Violation } from '../../verdict/index.ts';
+import { isCounted, scopeOf } from '../monitor/members/layout.ts';
+import { arrowSubjects, arrowText } from '../summary/arrow-names.ts';
+import type { Counted } from '../summary/counted.ts';
+import { isInLoop } from './attempts.ts';
+import { logNameOf, type Scenario } from './scenario.ts';
+import type { FaultRun, Sent } from './runs.ts';
+
+/** What speaks against a run. */
+export interface Broken {
+  readonly violations: readonly Violation[];
+  readonly notes: readonly Omit<Counted, 'count'>[];
+}
+
+type Note = Broken['notes'][number];
+
+/** The promises about one run. The rules between runs are in rules.ts, and those about clients and nodes in recovery.ts. */
+export function promisesOf(run: FaultRun, scenario: Scenario): Broken {
+  const { contract } = scenario;
+  const repeats = repeatedWrites(run, scenario);
+  const unexplained = run.verdict.violations.slice(0, 1);
+  const absent = [...run.absent, ...unexplained.filter(({ kind }) => kind === 'missing')];
+  const others = unexplained.filter(({ kind }) => kind !== 'missing');
+  if (run.client?.turn === 'after')
+    return { violations: [...absent, ...run.early, ...others].map(ofLastRun), notes: repeats };
+  const lacking = withoutUnloggedSteps(absent, scenario).filter((one) => !isOfDownMember(one, scenario));
+  const gaps = isConfirmed(run, scenario) ? gapsOfConfirmed(lacking, scenario) : gapsOfOther(lacking, contract);
+  return {
+    violations: [...gaps.violations, ...others],
+    notes: [...gaps.notes, ...run.early.map((one) => earlyNote(one, contract)), ...repeats],
+  };
+}
+
+const ofLastRun = (violation: Violation): Violation => ({
+  ...violation,
+  text: `${violation.text}, in a run that began after the recovery`,
+});
+
+/** The last arrow to the client on each path, unless it is an error. */
+function answersOf({ contract, faults }: Scenario): readonly number[] {
+  const { messages, lifelines, drawn } = contract;
+  const nodes = Object.keys(faults.nodes).map((participant) => lifelineNamed(lifelines, participant));
+  const client = messages[0]?.from ?? -1;
+  const toClient = messages.filter(({ from, to }) => to === client && from !== client && !nodes.includes(client));
+  const { branches, around } = errorBranches(contract);
+  const isFollowed = (one: ContractMessage): boolean =>
+    toClient.some(
+      (later) =>
+        later.drawn > one.drawn &&
+        (around.get(later.drawn) ?? []).every((branch) => around.get(one.drawn)?.includes(branch)),
+    );
+  return toClient
+    .filter((one) => !isFollowed(one) && !branches.has(one.drawn) && !describesError(String(drawn[one.drawn]?.text)))
+    .map((one) => one.drawn);
+}
+
+/** If no answer is drawn, the client's exit code stands for it. */
+export function isConfirmed({ sends, client }: FaultRun, scenario: Scenario): boolean {
+  const answers = answersOf(scenario);
+  if (answers.length === 0) return client?.exit === '0';
+  return sends.some(({ arrow, sourced }) => answers.includes(arrow) && sourced.event.kind !== 'lost');
+}
+
+const messagesOf = ({ messages }: Contract, arrow: number | null): readonly ContractMessage[] =>
+  messages.filter(({ drawn }) => drawn === arrow);
+
+const crashesIn = ({ events }: FaultFacts): readonly string[] =>
+  events.filter(({ kind }) => kind === 'crash').map(({ node }) => node);
+
+/** Whether only a node that was killed would have logged a missing arrow. */
+function isOnlyOfKilled({ arrow, members = [] }: Violation, { faults, sends }: Scenario): boolean {
+  const killed = crashesIn(faults);
+  const alike = Object.values(faults.nodes).filter((names) => names.some((name) => killed.includes(name)));
+  const isOfKilled = ({ sourced }: Sent): boolean =>
+    sourced.event.receivedSeq === undefined && alike.flat().some((name) => `${name}.log` === logNameOf(sourced));
+  const own = sends.filter((one) => one.arrow === arrow);
+  const isOfOtherMember = members.some((name) => alike.flat().includes(name) && !killed.includes(name));
+  return own.length > 0 && own.every(isOfKilled) && !isOfOtherMember;
+}
+
+const hasGoneOn = ({ event, mustFollow }: Violation): boolean => (event ?? mustFollow) !== null;
+
+/** A killed node may have done one step that it did not log, if the run goes on from it. A rule needs its line. */
+function withoutUnloggedSteps(absent: readonly Violation[], scenario: Scenario): readonly Violation[] {
+  const { contract, faults } = scenario;
+  const hasRule = ({ arrow }: Violation): boolean =>
+    (contract.rules ?? []).some((rule) => 'arrow' in rule && rule.arrow === arrow);
+  const unlogged = absent.filter((one) => hasGoneOn(one) && isOnlyOfKilled(one, scenario) && !hasRule(one));
+  return unlogged.length > crashesIn(faults).length ? absent : absent.filter((one) => !unlogged.includes(one));
+}
+
+/** Where only some answers are needed, a member that has met the fault need not be asked. */
+function isOfDownMember({ arrow, members = [], count }: Violation, { contract, faults }: Scenario): boolean {
+  const isOptional = messagesOf(contract, arrow).some(({ index }) => scopeOf(contract, index).some(isCounted));
+  const areDown = members.length > 0 && members.every((name) => faults.events.some(({ node }) => node === name));
+  return isOptional && areDown && count === undefined;
+}
+
+/** What was confirmed has happened. But a one-way message may be lost, and so may the lines of a killed node. */
+function gapsOfConfirmed(lacking: readonly Violation[], scenario: Scenario): Broken {
+  const { contract } = scenario;
+  const mayBeLost = (one: Violation): boolean =>
+    isOnlyOfKilled(one, scenario) || messagesOf(contract, one.arrow).some(({ oneWay }) => oneWay);
+  const certain = lacking.filter((one) => !mayBeLost(one));
+  return {
+    violations: certain.slice(0, 1).map((one) => ({ ...one, text: `${one.text}, although the run was confirmed` })),
+    notes: lacking.filter(mayBeLost).map(({ arrow }) => ({
+      kind: 'lost-arrow',
+      subjects: arrowSubjects(contract, [Number(arrow)]),
+      key: `a confirmed run lacks ${nameOf(contract, arrow)}`,
+      fix: 'if it may be lost, draw it inside an "opt"',
+    })),
+  };
+}
+
+const nameOf = (contract: Contract, arrow: number | null): string => arrowText(contract, contract.drawn[Number(arrow)]);
+
+/** A run without its answer has stopped, or has gone on without an arrow. */
+function gapsOfOther(lacking: readonly Violation[], contract: Contract): Broken {
+  const early = lacking.filter(hasGoneOn).map((one) => skippedNote(one, contract));
+  const stops = lacking.filter((one) => !hasGoneOn(one)).map(({ arrow }) => Number(arrow));
+  return { violations: [], notes: stops.length === 0 ? early : [...early, stoppedNote(Math.min(...stops), contract)] };
+}
+
+function stoppedNote(arrow: number, contract: Contract): Note {
+  const outermost = enclosingOperands(contract.fragments ?? [])(arrow).at(-1)?.fragment ?? contract.drawn[arrow];
+  const [first] = contract.drawn;
+  return {
+    kind: 'stopped-run',
+    subjects: arrowSubjects(contract, [arrow]),
+    cases: arrowSubjects(contract, sameStopsOf(arrow, contract)),
+    key: `a run stopped before ${nameOf(contract, arrow)}`,
+    fix: `to check how it ends, draw "break failure" above ${placeName(contract, outermost)}, with arrows such as "${first?.to}-->>${first?.from}: failed"`,
+  };
+}
+
+/**
+ * A millisecond decides whether a node has logged a request that then got lost, or the receipt of a reply that it never
+ * acted on. Such stops are one, so one line must settle them all.
+ */
+function sameStopsOf(arrow: number, contract: Contract): readonly number[] {
+  const isRequest = ({ kind, from, to }: ContractMessage): boolean => kind !== 'reply' && from !== to;
+  const earlier = messagesOf(contract, arrow - 1).some(isRequest) ? [arrow - 1] : [];
+  const isAwaited = arrow + 1 < contract.drawn.length && messagesOf(contract, arrow).some(({ kind }) => kind === 'reply');
+  return [...earlier, arrow, ...(isAwaited ? [arrow + 1] : [])];
+}
+
+function skippedNote({ arrow, mustFollow }: Violation, contract: Contract): Note {
+  return {
+    kind: 'early-arrow',
+    subjects: arrowSubjects(contract, [mustFollow ?? Number(arrow)]),
+    key: `a run went on without ${nameOf(contract, arrow)}`,
+    fix: 'if a recovery may skip that, draw it inside an "opt"',
+  };
+}
+
+const earlyNote = ({ arrow, mustFollow }: Violation, contract: Contract): Note => ({
+  kind: 'early-arrow',
+  subjects: arrowSubjects(contract, [Number(arrow)]),
+  key: `${nameOf(contract, arrow)} happened before ${nameOf(contract, mustFollow)}`,
+  fix: 'if either may come first, draw them in the two parts of a "par"',
+});
+
+/** A node's arrow to itself is a write. `once per` has its own check. */
+function repeatedWrites({ sends }: FaultRun, { contract }: Scenario): readonly Note[] {
+  const isWrite = (arrow: number): boolean =>
+    messagesOf(contract, arrow).some(({ from, to, idempotent }) => from === to && idempotent === undefined) &&
+    !isInLoop(contract, arrow) &&
+    !(contract.rules ?? []).some((rule) => rule.kind === 'once' && rule.arrow === arrow);
+  const repeated = sends.filter(({ role, arrow, sourced }) => role !== 'step' && sourced.event.kind !== 'lost' && isWrite(arrow));
+  return groupsOf(repeated, ({ arrow }) => arrow).map(([{ arrow }]) => ({
+    kind: 'repeated-write',
+    subjects: arrowSubjects(contract, [arrow]),
+    key: `${nameOf(contract, arrow)} happened twice in one run`,
+    fix: 'if it may, draw it inside a "loop"',
+  }));
+}

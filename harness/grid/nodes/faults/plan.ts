@@ -1,0 +1,139 @@
+/** Chooses the faults: each kind, at each end of each arrow that the runs have. */
+import fc from 'fast-check';
+import { append } from '../../../core/base/collections/index.ts';
+import { FAULT_KINDS, type FaultKind } from '../../../core/trace/index.ts';
+import { contractFor, quickCheck } from '../../verdicts.ts';
+import type { Variations } from '../../workload.ts';
+import type { Observation } from '../recording.ts';
+import { scheduleWith, withFaults, type Counts, type NodeSquare } from '../scenarios.ts';
+import type { Role, System } from '../system.ts';
+import { durationOf, type Fault } from './fault.ts';
+import type { Point } from './points.ts';
+
+const SHRINK_PLAYS_MAX = 6;
+const ON_LINKS: readonly FaultKind[] = ['disconnect', 'partition'];
+
+/** What is needed to choose them. */
+export interface FaultOptions {
+  readonly system: System;
+  readonly points: readonly Point[];
+  readonly sizes: readonly Counts[];
+  readonly quick: boolean;
+  readonly outageMs: number;
+  readonly platform: NodeJS.Platform;
+}
+
+type Choice = [faults: readonly Fault[], delaysMs: Readonly<Record<string, number>>];
+
+export class FaultPlan {
+  /** The smallest size that has two nodes of each participant that may, and unless it is quick, also the largest. */
+  readonly sizes: readonly Counts[];
+  readonly #options: FaultOptions;
+  /** By size: the arrows of each scenario so far. */
+  readonly #arrows = new Map<Counts, (readonly Point[])[]>();
+  /** The ends of the routes that a proxy has seen. */
+  readonly #linked = new Set<string>();
+
+  constructor(options: FaultOptions) {
+    const { system, sizes, quick } = options;
+    const hasPeers = (size: Counts): boolean =>
+      system.roles.every(({ id, counts }) => Number(size[id]) >= Math.min(2, Math.max(...counts)));
+    const withPeers = sizes.filter(hasPeers);
+    this.sizes = [...new Set([...withPeers.slice(0, 1), ...(quick ? [] : withPeers.slice(-1))])];
+    this.#options = options;
+  }
+
+  /** Whether some node should survive a fault. */
+  get isWanted(): boolean {
+    return this.#options.system.roles.some(({ survives }) => survives.length > 0);
+  }
+
+  /** Notes which arrows and links a scenario without faults has. */
+  learn(counts: Counts, { history, groups, routes }: Observation): void {
+    if (!this.isWanted || !this.sizes.includes(counts)) return;
+    const played = { trace: history.own.read().trace, stuck: null };
+    const isSeen = ({ contract, arrow }: Point['places'][number]): boolean =>
+      Number(quickCheck(contractFor(contract, groups), played).arrows[arrow]?.events) > 0;
+    append(
+      this.#arrows,
+      counts,
+      this.#options.points.filter(({ places }) => places.some(isSeen)),
+    );
+    for (const end of routes.flatMap((route) => route.split(':'))) this.#linked.add(end);
+  }
+
+  /** None for a size that gets no faults. */
+  squaresOf(kinds: readonly FaultKind[], counts: Counts): readonly NodeSquare[] {
+    return this.#faultsOf(kinds, counts).map((fault) => withFaults(counts, [fault]));
+  }
+
+  /** Up to two faults, one after the other, with a short delay on some routes. With `failing`, simpler forms of it. */
+  variationsOf(
+    routes: readonly string[],
+    delayMs: number,
+    failing: NodeSquare | undefined,
+  ): readonly Variations<NodeSquare, Choice>[] {
+    const counts = failing?.counts ?? this.sizes[0] ?? {};
+    const all = failing?.faults ?? this.#faultsOf(FAULT_KINDS, counts);
+    if (all.length === 0) return [];
+    const faults =
+      failing === undefined
+        ? fc.array(fc.constantFrom(...all), { minLength: 2, maxLength: 2 })
+        : fc.subarray([...all], { minLength: 1 });
+    const byRoute = <Value>(valueOf: (route: string) => Value): Record<string, Value> =>
+      Object.fromEntries(routes.map((route) => [route, valueOf(route)]));
+    const delays = fc.record(
+      byRoute(() => fc.constantFrom(0, 0, delayMs)),
+      { noNullPrototype: true },
+    );
+    const first = failing?.faults ?? [...all.slice(0, 1), ...all.slice(-1)];
+    const squareOf = ([chosen, delaysMs]: Choice): NodeSquare => withFaults(counts, chosen, scheduleWith(delaysMs));
+    return [
+      {
+        choices: fc.tuple(faults, delays),
+        first: [first, byRoute((route) => failing?.schedule.delaysMs[route] ?? 0)],
+        shrinkPlaysMax: failing === undefined ? 0 : SHRINK_PLAYS_MAX,
+        squareOf,
+      },
+    ];
+  }
+
+  /** One line for each fault that was asked for, and cannot be played. */
+  notPlayed(): readonly string[] {
+    const { system, points } = this.#options;
+    const ofKinds = system.roles.flatMap((role) =>
+      role.survives.flatMap((kind) => {
+        const obstacle = this.#obstacleTo(kind, role);
+        return obstacle === undefined ? [] : `${kind} of ${role.participant} (${obstacle})`;
+      }),
+    );
+    const struck = this.sizes.flatMap((counts) => this.#pointsOf(counts));
+    const unseen = points.filter((point) => !struck.includes(point) && this.#rolesAt(point).length > 0);
+    return [...ofKinds, ...unseen.map(({ label }) => `faults at "${label}" (not every run has that arrow)`)];
+  }
+
+  #obstacleTo(kind: FaultKind, { id }: Role): string | undefined {
+    if (kind === 'pause' && this.#options.platform === 'win32') return 'this platform has no SIGSTOP';
+    return ON_LINKS.includes(kind) && !this.#linked.has(id) ? 'no proxy saw a message of it' : undefined;
+  }
+
+  /** A cluster's first run shows what an arrow's line looks like, and a later one meets the fault. So both must have it. */
+  #pointsOf(counts: Counts): readonly Point[] {
+    const [first = [], ...later] = this.#arrows.get(counts) ?? [];
+    return first.filter((point) => later.length === 0 || later.some((points) => points.includes(point)));
+  }
+
+  #rolesAt({ roles }: Point): readonly Role[] {
+    return this.#options.system.roles.filter(({ id, survives }) => roles.includes(id) && survives.length > 0);
+  }
+
+  #faultsOf(kinds: readonly FaultKind[], counts: Counts): readonly Fault[] {
+    return kinds.flatMap((kind) =>
+      this.#pointsOf(counts).flatMap((point) =>
+        this.#rolesAt(point)
+          .filter((role) => role.survives.includes(kind) && this.#obstacleTo(kind, role) === undefined)
+          .map((role) => ({ kind, role, point, ms: durationOf(kind, this.#options.outageMs) })),
+      ),
+    );
+  }
+}
