@@ -41,7 +41,13 @@ export async function sumUp<Square, Of extends Recording>(
   const [smallest] = failures;
   if (smallest === undefined) {
     const verdict = await passingVerdict(contract, cells, notPlayed);
-    return { verdict, notPlayed, skipped, rows: withResults(rows, contract), summary: 'no scenario contradicts the diagram' };
+    return {
+      verdict,
+      notPlayed,
+      skipped,
+      rows: withResults(rows, contract),
+      summary: 'no scenario contradicts the diagram',
+    };
   }
   const verdict = await failingVerdict(contract, smallest, cells);
   const [violation] = verdict.instances.flatMap(({ violations }) => violations);

@@ -1,5 +1,5 @@
 // node client.mjs STORE_URL ID: makes one write, and waits for its confirmation.
-import { get } from 'node:http';
+import { getUntilAnswered } from './retry.mjs';
 
 const [url, write] = process.argv.slice(2);
-get(`${url}/${write}`, { agent: false }, (reply) => reply.resume());
+await getUntilAnswered(`${url}/${write}`);

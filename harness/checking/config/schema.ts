@@ -80,7 +80,12 @@ const mapping = (description: string, properties: object, required: readonly str
 const FAULT = `^(all|none|${FAULT_KINDS.join('|')})$`;
 function faults(meaning: string): object {
   const description = `${meaning}: all, none, or a list of ${FAULT_KINDS.join(', ')}.`;
-  return { description, type: ['string', 'array'], pattern: FAULT, items: { description, type: 'string', pattern: FAULT } };
+  return {
+    description,
+    type: ['string', 'array'],
+    pattern: FAULT,
+    items: { description, type: 'string', pattern: FAULT },
+  };
 }
 
 const commandOr = (description: string, others: object): object => ({

@@ -1,7 +1,13 @@
 import type { Diagnostic, Read } from '../../core/base/diagnostics/index.ts';
 import { canReadZstd, contentOf, headOf, isZstd, textOf, textsOf, type ByteInput } from '../../sources/files/index.ts';
 import { holdsSpans, openSpanSource, type SpanFormat } from '../../sources/span-files/index.ts';
-import { collectTrace, isFaultRecord, type EventSource, type Trace, type TraceReadOptions } from '../../core/trace/index.ts';
+import {
+  collectTrace,
+  isFaultRecord,
+  type EventSource,
+  type Trace,
+  type TraceReadOptions,
+} from '../../core/trace/index.ts';
 import { fileError, problem, type Problem } from '../files.ts';
 import { traceReadOptions } from '../input/trace-flags.ts';
 import type { Io } from '../io.ts';

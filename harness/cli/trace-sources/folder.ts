@@ -4,7 +4,14 @@ import { stat } from 'node:fs/promises';
 import { relative } from 'node:path';
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { someAndMore } from '../../core/base/text/index.ts';
-import { hasEventLine, isFaultRecord, isLogOfLines, namesEventFields, rotatedFileOf, withLimits } from '../../core/trace/index.ts';
+import {
+  hasEventLine,
+  isFaultRecord,
+  isLogOfLines,
+  namesEventFields,
+  rotatedFileOf,
+  withLimits,
+} from '../../core/trace/index.ts';
 import { findHeader } from '../../sources/event-files/index.ts';
 import { contentOf, headOf, textOf, type ByteInput } from '../../sources/files/index.ts';
 import { holdsSpans, type SpanFormat } from '../../sources/span-files/index.ts';

@@ -104,7 +104,9 @@ export class KubernetesWorkload implements Workload<AnySquare, Recording> {
   }
 
   variationsFor(contract: Contract, failing: AnySquare | undefined): readonly Variations<AnySquare>[] {
-    return failing !== undefined && 'general' in failing ? [] : [variationsOf(this.#planOf(contract), failing) ?? []].flat();
+    return failing !== undefined && 'general' in failing
+      ? []
+      : [variationsOf(this.#planOf(contract), failing) ?? []].flat();
   }
 
   /** A scenario without delays comes first, which shows the names of the routes. */

@@ -1,4 +1,4 @@
-/** The record of a scenario with faults. It is one more file beside the logs. docs/reference/faults.md has its format. */
+/** The record of a scenario with faults. It is one more file beside the logs. docs/guides/faults.md has its format. */
 import type { Diagnostic, Read } from '../base/diagnostics/index.ts';
 import { toDiagnostic } from './findings.ts';
 import type { Trace } from './types.ts';
@@ -60,7 +60,10 @@ export function faultRecordOf({ events, clients, ...cluster }: FaultFacts): { so
 }
 
 /** Where that file has the event with this index. */
-export const placeInFaultRecord = (index: number): { source: string; line: number } => ({ source: FILE, line: index + 2 });
+export const placeInFaultRecord = (index: number): { source: string; line: number } => ({
+  source: FILE,
+  line: index + 2,
+});
 
 /** Adds a record to the trace of its logs. Those have all of the scenario. */
 export function withFaultRecord({ value, diagnostics }: Read<Trace>, source: string, text: string): Read<Trace> {
@@ -87,7 +90,8 @@ function parsed(text: string): unknown {
 const EVENT_TYPES = { kind: 'string', node: 'string', detail: 'string', ms: 'number', log: 'string', line: 'number' };
 const CLIENT_TYPES = { run: 'string', turn: 'string', exit: 'string', ms: 'number' };
 
-const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> => ({ ...Object(value) }) as Record<string, unknown>;
+const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> =>
+  ({ ...Object(value) }) as Record<string, unknown>;
 
 const isListOf = (list: unknown, types: Readonly<Record<string, string>>): boolean =>
   Array.isArray(list) &&

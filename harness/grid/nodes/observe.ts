@@ -68,7 +68,12 @@ export async function observe(served: Served, square: NodeSquare): Promise<Outco
 }
 
 /** What the cluster and its logs show by now. */
-export function observationOf(served: Served, run: ClientsRun, history: History, routes: readonly string[]): Observation {
+export function observationOf(
+  served: Served,
+  run: ClientsRun,
+  history: History,
+  routes: readonly string[],
+): Observation {
   const { cluster } = served;
   const { square, clients, hasReached } = run;
   const { system } = cluster.setting;

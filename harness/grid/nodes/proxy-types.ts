@@ -31,7 +31,12 @@ export interface Trigger {
   /** So many equal lines of a run are those of arrows above it. */
   readonly skips: number;
   /** The logs that may get the line, and how far they have been read. */
-  readonly logs: readonly { readonly name: string; readonly file: string; readonly offset: number; readonly lines: number }[];
+  readonly logs: readonly {
+    readonly name: string;
+    readonly file: string;
+    readonly offset: number;
+    readonly lines: number;
+  }[];
   /** By port: the name of its node. */
   readonly names: ReadonlyMap<number, string>;
   /** The nodes of which one meets the fault, with their process groups. */

@@ -73,9 +73,15 @@ export function recordingOf(observation: Observation, drawn: Contract, system: S
 function unstruckOf({ unstruck, square }: Observation, contract: Contract): Pick<Recording, 'objection' | 'untried'> {
   if (unstruck === undefined) return {};
   const text = `${faultText(unstruck)} (that arrow was not logged to a file in time)`;
-  const note: Note = { kind: 'unplayed-scenario', text: `not played: ${text}`, subjects: [`faults at ${unstruck.point.id}`] };
+  const note: Note = {
+    kind: 'unplayed-scenario',
+    text: `not played: ${text}`,
+    subjects: [`faults at ${unstruck.point.id}`],
+  };
   const isPlanned = square.faults?.length === 1 && delayCount(square.schedule) === 0;
-  return isPlanned && !isSettled(note, contract) ? { objection: (verdict) => withNotes(verdict, [note]) } : { untried: text };
+  return isPlanned && !isSettled(note, contract)
+    ? { objection: (verdict) => withNotes(verdict, [note]) }
+    : { untried: text };
 }
 
 /** If a scenario has no line, as after a hang, the earlier ones may show why. */

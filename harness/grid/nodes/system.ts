@@ -74,7 +74,9 @@ export function systemOf(
   contracts: readonly Contract[],
   waitMs = WAIT_MS,
 ): System {
-  const roles = Object.entries(nodes).map(([participant, given]) => roleOf(participant, { faults, ...withCommand(given) }, contracts));
+  const roles = Object.entries(nodes).map(([participant, given]) =>
+    roleOf(participant, { faults, ...withCommand(given) }, contracts),
+  );
   return { roles, client: withCommand(client), isFresh: fresh, folder, waitMs };
 }
 

@@ -156,7 +156,9 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
   }
 
   fixedTiming(): string | undefined {
-    return this.#isReplay || this.#planning.taken.all().length > 0 ? undefined : 'no proxy saw a message between two nodes';
+    return this.#isReplay || this.#planning.taken.all().length > 0
+      ? undefined
+      : 'no proxy saw a message between two nodes';
   }
 
   async close(): Promise<SystemReport> {

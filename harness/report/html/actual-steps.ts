@@ -64,7 +64,8 @@ export function actualSteps(
     return {
       ...plainStep(row),
       arrow: row.arrow ?? move?.arrow ?? null,
-      mark: faultMark(row) ?? answerMark(row, instance) ?? markOf(row, move, instance) ?? inFlightMark(row, rows, instance),
+      mark:
+        faultMark(row) ?? answerMark(row, instance) ?? markOf(row, move, instance) ?? inFlightMark(row, rows, instance),
     };
   };
   const groups = rows.map((row): Step[] => {

@@ -46,7 +46,10 @@ export function addConformanceCommand(program: Command, run: Run): void {
       "play what the diagrams draw, for 0 to 5 replicas (a few scenarios have up to 12) and with each route slow in turn; with --kubeconfig or --trace, only the counts vary; the config's nodes always get their own grid",
     )
     .option('--bail', 'with --grid: stop at the first violation')
-    .option('--quick', 'with --grid: play fewer scenarios, by making the routes slow and playing the faults only at one count')
+    .option(
+      '--quick',
+      'with --grid: play fewer scenarios, by making the routes slow and playing the faults only at one count',
+    )
     .option(
       '--seed <n>',
       'with --grid: seed of the random counts and delays (default: 1)',
@@ -57,7 +60,11 @@ export function addConformanceCommand(program: Command, run: Run): void {
       'with --grid: delay of a slow route (default: 150ms; simulated: 200ms; nodes: 50, 200 and 800ms)',
       duration,
     )
-    .option('--outage <duration>', 'with the faults of nodes: length of a pause or a partition (default: 2.5s)', duration)
+    .option(
+      '--outage <duration>',
+      'with the faults of nodes: length of a pause or a partition (default: 2.5s)',
+      duration,
+    )
     .option('--replay <scenario>', 'with --grid: play only this scenario, as a report names it', once)
     .addOption(levelOption())
     .option('--fuzz <runs>', 'then run this many random scenarios of replica counts and timings', positiveCount)

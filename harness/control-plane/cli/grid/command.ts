@@ -31,7 +31,15 @@ import { serverArguments, type ServerFlags } from '../server/options.ts';
 import { earlyResults, withTimingNote } from './early-results.ts';
 import { keepLogs, removeKeptLogs } from './node-logs.ts';
 import { gridProgress } from './progress.ts';
-import { brokenLines, cellsOf, gridLines, gridReport, shownCell, tellingLines, type GridContext } from './report-input.ts';
+import {
+  brokenLines,
+  cellsOf,
+  gridLines,
+  gridReport,
+  shownCell,
+  tellingLines,
+  type GridContext,
+} from './report-input.ts';
 import { chooseGridSystem } from './system.ts';
 import { savedTrace } from '../../../cli/gate/saved-trace.ts';
 import { writeOutput } from '../../../cli/gate/write-output.ts';
@@ -178,7 +186,9 @@ async function publish(
     printDiagnostics(io, [unsaved.problem], loaded.sources);
     return EXIT_AUTHOR_ERROR;
   }
-  const noted = result.diagrams.map(({ verdict }) => withNotes(withTimingNote(verdict, result), asNotes('advice', result.advice ?? [])));
+  const noted = result.diagrams.map(({ verdict }) =>
+    withNotes(withTimingNote(verdict, result), asNotes('advice', result.advice ?? [])),
+  );
   const verdicts = settleVerdicts(io, loaded, noted, []);
   const input = await gridReport(result, concludeSpecs(verdicts, loaded, flags), context);
   const { fixedTiming, delaysPath } = result;

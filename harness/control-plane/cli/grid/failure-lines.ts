@@ -44,9 +44,16 @@ function playsText(cell: AnyCell): string {
 }
 
 /** The diagrams of the package are not the user's to edit. */
-async function parLines({ rows, verdict, smallestFailure }: DiagramGrid, spec: LoadedSpec, source: string): Promise<readonly string[]> {
+async function parLines(
+  { rows, verdict, smallestFailure }: DiagramGrid,
+  spec: LoadedSpec,
+  source: string,
+): Promise<readonly string[]> {
   const cells = rows.flatMap((row) => row.cells);
   const [violation] = verdict.instances.flatMap(({ violations }) => violations);
-  const isRace = violation?.kind === 'out-of-order' && smallestFailure?.faultCount === undefined && cells.some(({ result }) => result === 'holds');
+  const isRace =
+    violation?.kind === 'out-of-order' &&
+    smallestFailure?.faultCount === undefined &&
+    cells.some(({ result }) => result === 'holds');
   return isRace && spec.contract.isBindingShipped !== true ? suggestPar(spec, source, violation, cells) : [];
 }

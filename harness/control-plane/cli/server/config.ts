@@ -48,7 +48,8 @@ function serverOf(
   folder: string,
 ): Flags {
   if ((flags.target ?? flags.system ?? flags.kubeconfig) !== undefined) return {};
-  if (nodes !== undefined && client !== undefined) return { grid: true, nodes: { nodes, client, faults, fresh, folder } };
+  if (nodes !== undefined && client !== undefined)
+    return { grid: true, nodes: { nodes, client, faults, fresh, folder } };
   const server = flags.trace === undefined ? urls : pick(urls, ['target']);
   if (command === undefined || flags.command !== undefined) return server;
   const words = typeof command === 'string' ? shellCommand(command) : command;

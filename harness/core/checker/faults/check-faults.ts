@@ -105,7 +105,14 @@ function verdictOf(run: FaultRun, { broken, breach, doubt }: Results, faults: Fa
   const rows = rowsOf(run, violations[0], faults);
   const { outcome, finding } = run.verdict;
   const decision = outcome === 'inconclusive' && finding !== undefined ? decide([finding]) : decide([]);
-  const verdict = { ...withoutSteps(run.verdict), ...decision, violations: [], expected: [], excerpt: [], timeline: rows };
+  const verdict = {
+    ...withoutSteps(run.verdict),
+    ...decision,
+    violations: [],
+    expected: [],
+    excerpt: [],
+    timeline: rows,
+  };
   if (violations.length === 0) return verdict;
   const others = breach?.excerpt.filter(({ isOfOtherRun }) => isOfOtherRun) ?? [];
   const shown = { ...verdict, excerpt: [...others, ...rows] };

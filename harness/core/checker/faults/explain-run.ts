@@ -1,11 +1,19 @@
 /** Finds the fewest choices that a fault allows, with which the monitor accepts a run. */
-import type { Contract } from '../../contract/index.ts';
+import { pick } from '../../base/collections/index.ts';
+import { callsOfReply, type Contract, type ContractMessage } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
-import { EMPTY_RUN, limitExceeded, withoutViolations, type InstanceVerdict, type Violation } from '../../verdict/index.ts';
+import {
+  EMPTY_RUN,
+  limitExceeded,
+  withoutViolations,
+  type InstanceVerdict,
+  type Violation,
+} from '../../verdict/index.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import { isUnsuccessful } from '../matching/outcome.ts';
 import { drawnFieldsOf } from '../matching/value-marks.ts';
 import { makeOptional } from '../monitor/exceptions.ts';
+import { isCounted, scopeOf } from '../monitor/members/layout.ts';
 import type { Findings } from '../summary/findings.ts';
 import { isQuoted } from '../violations/excerpt.ts';
 
@@ -45,10 +53,12 @@ export function explainRun(contract: Contract, events: readonly MatchedEvent[], 
     const [violation] = own.verdict.violations;
     if (violation === undefined) return own;
     if (--checksLeft < 0) return { ...own, verdict: withoutViolations(own.verdict, TOO_MANY) };
-    return cheapestOf(
-      CHOICES.flatMap((choose) => choose(violation, choices)),
-      explain,
-    ) ?? own;
+    return (
+      cheapestOf(
+        CHOICES.flatMap((choose) => choose(violation, choices)),
+        explain,
+      ) ?? own
+    );
   };
   return explain({ contract: { ...contract, runs: 'once' }, events, absent: [], early: [] });
 }
@@ -116,22 +126,61 @@ export const valuesOf = ({ sourced: { event } }: MatchedEvent): string =>
 const messagesOf = ({ messages }: Contract, arrow: number | null): readonly number[] =>
   messages.filter(({ drawn }) => drawn === arrow).map(({ index }) => index);
 
+/** A call that was not made has no reply either. */
 function withAbsentArrow(violation: Violation, choices: Choices): readonly Choices[] {
-  const { contract, absent } = choices;
-  const { kind, arrow } = violation;
+  const { contract, events, absent } = choices;
+  const { kind, arrow, members } = violation;
   if (kind !== 'missing' || absent.some((one) => one.arrow === arrow)) return [];
-  const term = makeOptional(contract.term, messagesOf(contract, arrow));
-  return [{ ...choices, contract: { ...contract, term }, absent: [...absent, violation] }];
+  const own = messagesOf(contract, arrow);
+  const asLost = withLostCopies(own, members ?? [], choices);
+  if (asLost !== undefined) return [{ ...choices, events: asLost, absent: [...absent, violation] }];
+  const replies = contract.messages.filter((message) => callsOfReply(message).some((call) => own.includes(call)));
+  const hasCome = (reply: ContractMessage): boolean =>
+    events.some(
+      (one) => candidatesOfEvent(one).includes(reply.index) && members?.includes(one.sourced.event.from) !== false,
+    );
+  const [only, other] = replies;
+  const unanswered = only === undefined || other !== undefined || hasCome(only) ? [] : [only];
+  const term = makeOptional(contract.term, [...own, ...unanswered.map(({ index }) => index)]);
+  const lacking = [violation, ...unanswered.map(({ drawn }) => ({ ...violation, arrow: drawn }))];
+  return [{ ...choices, contract: { ...contract, term }, absent: [...absent, ...lacking] }];
+}
+
+/** Where answers are counted, the monitor knows a member without its request only as one whose request was lost. */
+function withLostCopies(
+  messages: readonly number[],
+  members: readonly string[],
+  { contract, events }: Choices,
+): readonly MatchedEvent[] | undefined {
+  const isRequest = (message: number): boolean =>
+    messages.includes(message) &&
+    scopeOf(contract, message).some((one) => isCounted(one) && one.first.includes(message));
+  const sent = events.find((one) => candidatesOfEvent(one).some(isRequest));
+  if (sent === undefined || members.length === 0) return undefined;
+  const { seq, from, label, ...rest } = sent.sourced.event;
+  const copies = members.map((to, at): MatchedEvent => {
+    const own = { seq: seq + (at + 1) / (members.length + 1), from, to, label, kind: 'lost' } as const;
+    return {
+      ...sent,
+      sourced: { ...sent.sourced, event: { ...pick(rest, ['traceId', 'attributes', 'domain']), ...own } },
+    };
+  });
+  return events.toSpliced(events.indexOf(sent) + 1, 0, ...copies);
 }
 
 function withEarlyArrow(violation: Violation, choices: Choices): readonly Choices[] {
   const { contract, early } = choices;
-  const { kind, arrow, mustFollow } = violation;
-  if (kind !== 'out-of-order' || early.some((one) => one.arrow === arrow && one.mustFollow === mustFollow)) return [];
+  const { kind, arrow, mustFollow, count } = violation;
+  const isKnown = early.some((one) => one.arrow === arrow && one.mustFollow === mustFollow);
+  if (kind !== 'out-of-order' || count !== undefined || isKnown) return [];
   const pairs = messagesOf(contract, mustFollow).flatMap((earlier) =>
     messagesOf(contract, arrow).map((later) => [earlier, later] as const),
   );
   return [
-    { ...choices, contract: { ...contract, unordered: [...contract.unordered, ...pairs] }, early: [...early, violation] },
+    {
+      ...choices,
+      contract: { ...contract, unordered: [...contract.unordered, ...pairs] },
+      early: [...early, violation],
+    },
   ];
 }

@@ -31,16 +31,14 @@ export function promisesOf(run: FaultRun, scenario: Scenario): Broken {
   const { contract } = scenario;
   const repeats = repeatedWrites(run, scenario);
   const unexplained = run.verdict.violations.slice(0, 1);
-  const absent = [...run.absent, ...unexplained.filter(({ kind }) => kind === 'missing')];
-  const others = unexplained.filter(({ kind }) => kind !== 'missing');
   if (run.client?.turn === 'after')
-    return { violations: [...absent, ...run.early, ...others].map(ofLastRun), notes: repeats };
-  const lacking = withoutUnloggedSteps(absent, scenario).filter((one) => !isOfDownMember(one, scenario));
-  const gaps = isConfirmed(run, scenario) ? gapsOfConfirmed(lacking, scenario) : gapsOfOther(lacking, contract);
-  return {
-    violations: [...gaps.violations, ...others],
-    notes: [...gaps.notes, ...run.early.map((one) => earlyNote(one, contract)), ...repeats],
-  };
+    return { violations: [...run.absent, ...run.early, ...unexplained].slice(0, 1).map(ofLastRun), notes: repeats };
+  const lacking = withoutUnloggedSteps(run.absent, scenario).filter((one) => !isOfDownMember(one, scenario));
+  const early = run.early.map((one) => earlyNote(one, contract));
+  const { violations, notes } = isConfirmed(run, scenario)
+    ? gapsOfConfirmed(lacking, unexplained, scenario)
+    : gapsOfOther(lacking, unexplained, contract);
+  return { violations, notes: [...notes, ...early, ...repeats] };
 }
 
 const ofLastRun = (violation: Violation): Violation => ({
@@ -97,8 +95,8 @@ function withoutUnloggedSteps(absent: readonly Violation[], scenario: Scenario):
   const { contract, faults } = scenario;
   const hasRule = ({ arrow }: Violation): boolean =>
     (contract.rules ?? []).some((rule) => 'arrow' in rule && rule.arrow === arrow);
-  const unlogged = absent.filter((one) => hasGoneOn(one) && isOnlyOfKilled(one, scenario) && !hasRule(one));
-  return unlogged.length > crashesIn(faults).length ? absent : absent.filter((one) => !unlogged.includes(one));
+  const areUnlogged = absent.every((one) => hasGoneOn(one) && isOnlyOfKilled(one, scenario) && !hasRule(one));
+  return areUnlogged && absent.length <= crashesIn(faults).length ? [] : absent;
 }
 
 /** Where only some answers are needed, a member that has met the fault need not be asked. */
@@ -109,13 +107,16 @@ function isOfDownMember({ arrow, members = [], count }: Violation, { contract, f
 }
 
 /** What was confirmed has happened. But a one-way message may be lost, and so may the lines of a killed node. */
-function gapsOfConfirmed(lacking: readonly Violation[], scenario: Scenario): Broken {
+function gapsOfConfirmed(lacking: readonly Violation[], unexplained: readonly Violation[], scenario: Scenario): Broken {
   const { contract } = scenario;
   const mayBeLost = (one: Violation): boolean =>
     isOnlyOfKilled(one, scenario) || messagesOf(contract, one.arrow).some(({ oneWay }) => oneWay);
   const certain = lacking.filter((one) => !mayBeLost(one));
   return {
-    violations: certain.slice(0, 1).map((one) => ({ ...one, text: `${one.text}, although the run was confirmed` })),
+    violations: [
+      ...certain.map((one) => ({ ...one, text: `${one.text}; the run was confirmed` })),
+      ...unexplained,
+    ].slice(0, 1),
     notes: lacking.filter(mayBeLost).map(({ arrow }) => ({
       kind: 'lost-arrow',
       subjects: arrowSubjects(contract, [Number(arrow)]),
@@ -127,12 +128,20 @@ function gapsOfConfirmed(lacking: readonly Violation[], scenario: Scenario): Bro
 
 const nameOf = (contract: Contract, arrow: number | null): string => arrowText(contract, contract.drawn[Number(arrow)]);
 
-/** A run without its answer has stopped, or has gone on without an arrow. */
-function gapsOfOther(lacking: readonly Violation[], contract: Contract): Broken {
-  const early = lacking.filter(hasGoneOn).map((one) => skippedNote(one, contract));
-  const stops = lacking.filter((one) => !hasGoneOn(one)).map(({ arrow }) => Number(arrow));
-  return { violations: [], notes: stops.length === 0 ? early : [...early, stoppedNote(Math.min(...stops), contract)] };
+/** A run without its answer may have gone on without an arrow. If it has not finished, it stopped at the first that it lacks. */
+function gapsOfOther(lacking: readonly Violation[], unexplained: readonly Violation[], contract: Contract): Broken {
+  // No choice makes up for the answers that a count lacks.
+  const short = unexplained.filter(({ kind, count }) => kind === 'missing' || count !== undefined);
+  const all = [...lacking, ...short.map((one) => (one.kind === 'missing' ? one : asMissing(one)))];
+  const first = Math.min(...all.map(({ arrow }) => Number(arrow)));
+  const stops = all.every(hasGoneOn) ? [] : [stoppedNote(first, contract)];
+  return {
+    violations: unexplained.filter((one) => !short.includes(one)),
+    notes: [...stops, ...all.filter(hasGoneOn).map((one) => skippedNote(one, contract))],
+  };
 }
+
+const asMissing = (early: Violation): Violation => ({ ...early, arrow: early.mustFollow, mustFollow: early.arrow });
 
 function stoppedNote(arrow: number, contract: Contract): Note {
   const outermost = enclosingOperands(contract.fragments ?? [])(arrow).at(-1)?.fragment ?? contract.drawn[arrow];
@@ -153,7 +162,8 @@ function stoppedNote(arrow: number, contract: Contract): Note {
 function sameStopsOf(arrow: number, contract: Contract): readonly number[] {
   const isRequest = ({ kind, from, to }: ContractMessage): boolean => kind !== 'reply' && from !== to;
   const earlier = messagesOf(contract, arrow - 1).some(isRequest) ? [arrow - 1] : [];
-  const isAwaited = arrow + 1 < contract.drawn.length && messagesOf(contract, arrow).some(({ kind }) => kind === 'reply');
+  const isAwaited =
+    arrow + 1 < contract.drawn.length && messagesOf(contract, arrow).some(({ kind }) => kind === 'reply');
   return [...earlier, arrow, ...(isAwaited ? [arrow + 1] : [])];
 }
 
@@ -179,7 +189,9 @@ function repeatedWrites({ sends }: FaultRun, { contract }: Scenario): readonly N
     messagesOf(contract, arrow).some(({ from, to, idempotent }) => from === to && idempotent === undefined) &&
     !isInLoop(contract, arrow) &&
     !(contract.rules ?? []).some((rule) => rule.kind === 'once' && rule.arrow === arrow);
-  const repeated = sends.filter(({ role, arrow, sourced }) => role !== 'step' && sourced.event.kind !== 'lost' && isWrite(arrow));
+  const repeated = sends.filter(
+    ({ role, arrow, sourced }) => role !== 'step' && sourced.event.kind !== 'lost' && isWrite(arrow),
+  );
   return groupsOf(repeated, ({ arrow }) => arrow).map(([{ arrow }]) => ({
     kind: 'repeated-write',
     subjects: arrowSubjects(contract, [arrow]),

@@ -12,7 +12,9 @@ const violationOf = (text: string): Violation => ({
 
 export function recoveryOf(runs: readonly FaultRun[], scenario: Scenario): Broken {
   const { faults } = scenario;
-  const exits = faults.events.filter(({ kind }) => kind === 'exit').map(({ node, detail }) => `${node} ended with ${detail}`);
+  const exits = faults.events
+    .filter(({ kind }) => kind === 'exit')
+    .map(({ node, detail }) => `${node} ended with ${detail}`);
   const failures = faults.clients.flatMap((client) => failureOf(client, faults) ?? []);
   return { violations: [...exits, ...failures].slice(0, 1).map(violationOf), notes: unservedNotes(runs, scenario) };
 }

@@ -34,7 +34,9 @@ export function rulesOf(
     return withRules({ ...findings, ...own }, trace, options);
   });
   return {
-    breaches: runs.map((_, at) => results.map(({ instances }) => instances[at]).find((run) => run?.outcome === 'violates')),
+    breaches: runs.map((_, at) =>
+      results.map(({ instances }) => instances[at]).find((run) => run?.outcome === 'violates'),
+    ),
     doubts: results.flatMap(({ counted = [] }) => counted),
   };
 }

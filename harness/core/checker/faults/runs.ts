@@ -61,9 +61,11 @@ export function sendsOf(all: readonly MatchedEvent[], explained: Explained, atte
       const kept = events.includes(event) ? event : (events.findLast((one) => isSameArrow(one, event)) ?? event);
       const arrow = arrows.get(placeOf(kept.sourced)) ?? messageAt(contract, Number(candidatesOfEvent(event)[0])).drawn;
       const role = roleOf(event, kept);
-      return (attempts.sends.get(placeOf(event.sourced)) ?? []).map(
-        (recorded, at): Sent => ({ sourced: asRecorded(event.sourced, recorded), arrow, role: at > 0 ? 'resend' : role }),
-      );
+      return (attempts.sends.get(placeOf(event.sourced)) ?? []).map((recorded, at): Sent => ({
+        sourced: asRecorded(event.sourced, recorded),
+        arrow,
+        role: at > 0 ? 'resend' : role,
+      }));
     })
     .sort((one, other) => one.sourced.event.seq - other.sourced.event.seq);
 }

@@ -37,6 +37,8 @@ export function faultWithId(id: string, roles: readonly Role[], points: readonly
   if (kind === undefined || Number(ms) > OUTAGE_MAX_MS)
     throw invalidId(`"${id}" is no fault; write it like crash:bank@debit=300, with ${FAULT_KINDS.join(', ')}`);
   if (role === undefined || point === undefined)
-    throw invalidId(`there is no "${roleId}" at "${pointId}"; the arrows are ${points.map((one) => one.id).join(', ')}`);
+    throw invalidId(
+      `there is no "${roleId}" at "${pointId}"; the arrows are ${points.map((one) => one.id).join(', ')}`,
+    );
   return { kind, role, point, ms: Number(ms) };
 }

@@ -13,13 +13,16 @@ export interface Findings {
 
 export const NOTHING: Findings = { texts: [], isFinal: false };
 
-export const isAmong = ({ texts }: Findings, known: Findings): boolean => texts.every((text) => known.texts.includes(text));
+export const isAmong = ({ texts }: Findings, known: Findings): boolean =>
+  texts.every((text) => known.texts.includes(text));
 
 export function findingsOf(observation: Observation, { contracts, system }: Setting): Findings {
   const failing = contracts
     .map((one) => conclude(quickVerdict(one, recordingOf(observation, one, system)), one, { partial: true }))
     .filter(isFailure);
-  const violations = failing.flatMap(({ instances }) => instances).flatMap((run) => run.violations.map((one) => ({ run, ...one })));
+  const violations = failing
+    .flatMap(({ instances }) => instances)
+    .flatMap((run) => run.violations.map((one) => ({ run, ...one })));
   return {
     texts: [
       ...failing.map(({ reason = '' }) => reason),

@@ -1,5 +1,11 @@
 /** Plays a square's faults on a cluster that has served one client. */
-import { faultRecordOf, RECOVERY_MS, type FaultClient, type FaultEvent, type FaultFacts } from '../../../core/trace/index.ts';
+import {
+  faultRecordOf,
+  RECOVERY_MS,
+  type FaultClient,
+  type FaultEvent,
+  type FaultFacts,
+} from '../../../core/trace/index.ts';
 import { runClient, type ClientEnd } from '../clients.ts';
 import { sourceOf, type Cluster } from '../cluster.ts';
 import { Stretch } from '../history.ts';
@@ -45,7 +51,8 @@ class FaultPlay {
 
   async run(): Promise<Observation> {
     await this.#cluster.tell({ kind: 'begin', timing: this.#square.schedule });
-    for (const fault of this.#square.faults ?? []) if (this.#goesOn && this.#unstruck === undefined) await this.#play(fault);
+    for (const fault of this.#square.faults ?? [])
+      if (this.#goesOn && this.#unstruck === undefined) await this.#play(fault);
     if (this.#events.length === 0) return { ...this.#first, square: this.#square, unstruck: this.#unstruck };
     if (this.#goesOn) await this.#recover();
     await this.#read();
@@ -194,7 +201,8 @@ class FaultPlay {
 
   #facts(): FaultFacts {
     const { nodes, members, setting } = this.#cluster;
-    const namesOf = (role: string): readonly string[] => nodes.filter((node) => node.role === role).map(({ name }) => name);
+    const namesOf = (role: string): readonly string[] =>
+      nodes.filter((node) => node.role === role).map(({ name }) => name);
     const exits = nodes
       .filter(({ exit }) => exit !== undefined && this.#stuck === null)
       .map(({ name, exit }): FaultEvent => ({

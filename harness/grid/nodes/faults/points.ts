@@ -26,7 +26,13 @@ export function pointsOf(contracts: readonly Contract[], system: System): readon
     const routes = groupsOf(drawnRoutes(contract, system), ({ arrow }) => arrow).map(([first]) => first);
     const own = routes.map(({ arrow, from, to }) => {
       const label = String(contract.drawn[arrow]?.text);
-      return { contract, arrow, label, roles: [...new Set([from ?? [], to ?? []].flat())], key: `${from} ${to} ${label}` };
+      return {
+        contract,
+        arrow,
+        label,
+        roles: [...new Set([from ?? [], to ?? []].flat())],
+        key: `${from} ${to} ${label}`,
+      };
     });
     return groupsOf(own, ({ key }) => key)
       .flatMap((equal) => equal.map((one, at) => ({ ...one, key: `${at} ${one.key}` })))

@@ -21,7 +21,9 @@ export function triggerOf(
     const { instances } = quickCheck(contractFor(contract, cluster.members), { trace: first.trace, stuck: null });
     const rows = instances.flatMap(({ timeline = [] }) => timeline);
     const phrases = contract.messages.filter(({ drawn }) => drawn === arrow).flatMap((one) => one.phrases ?? []);
-    return rows.filter((row) => row.arrow === arrow).map((row) => ({ row, above: rows.slice(0, rows.indexOf(row)), phrases }));
+    return rows
+      .filter((row) => row.arrow === arrow)
+      .map((row) => ({ row, above: rows.slice(0, rows.indexOf(row)), phrases }));
   });
   if (found === undefined) return undefined;
   const writers = writersLike(found.row.event.source, cluster);
@@ -32,7 +34,8 @@ export function triggerOf(
     first.logs.find((log) => log.source === source)?.text.split('\n') ?? [];
   const lineOf = ({ event }: Excerpt): string => textsOf(event.source)[event.line - 1] ?? '';
   const isEqual = (row: Excerpt): boolean =>
-    writers.map(sourceOf).includes(row.event.source) && shapeOf(lineOf(row)).join() === shapeOf(lineOf(found.row)).join();
+    writers.map(sourceOf).includes(row.event.source) &&
+    shapeOf(lineOf(row)).join() === shapeOf(lineOf(found.row)).join();
   return {
     kind,
     example: {
@@ -43,7 +46,9 @@ export function triggerOf(
     skips: found.above.filter(isEqual).length,
     logs: files,
     names: cluster.namesByPort(),
-    targets: cluster.nodes.filter((node) => node.role === role.id).map(({ name, process }) => ({ name, pid: process?.pid })),
+    targets: cluster.nodes
+      .filter((node) => node.role === role.id)
+      .map(({ name, process }) => ({ name, pid: process?.pid })),
   };
 }
 
@@ -51,5 +56,7 @@ export function triggerOf(
 function writersLike(source: string, { nodes, logs }: Cluster): readonly string[] {
   const role = nodes.find(({ name }) => sourceOf(name) === source)?.role;
   const names = logs.map(({ name }) => name);
-  return names.filter((name) => sourceOf(name) === source || nodes.some((one) => one.name === name && one.role === role));
+  return names.filter(
+    (name) => sourceOf(name) === source || nodes.some((one) => one.name === name && one.role === role),
+  );
 }

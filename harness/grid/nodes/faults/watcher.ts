@@ -24,7 +24,9 @@ export class Watcher {
       const bytes = bytesOf(log.file, log.offset, Math.max(log.offset, sizeOf(log.file)));
       const length = bytes.lastIndexOf(NEWLINE) + 1;
       log.offset += length;
-      for (const line of withNames(bytes.toString('utf8', 0, length), this.trigger.names).split('\n').slice(0, -1)) {
+      for (const line of withNames(bytes.toString('utf8', 0, length), this.trigger.names)
+        .split('\n')
+        .slice(0, -1)) {
         log.lines++;
         if (this.#isArrow(line) && this.#skipsLeft-- === 0)
           return { node: this.#targetOf(log.name, line) ?? lastActive() ?? '', log: log.name, line: log.lines };
