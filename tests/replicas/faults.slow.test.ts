@@ -74,7 +74,7 @@ together('the example survives each fault at each end of each arrow, and two in 
 together(
   'a bug that needs a crash is found, and its replay, its kept logs and its report show it',
   withSystem({ Store: { command: `BUG=crash ${STORE}`, faults: ['crash'] } }, async (run, folder) => {
-    const [code, output] = await run(...SHORT, '--bail', '--html', 'report.html');
+    const [code, output] = await run(...SHORT, '--bail', '--html', join(folder, 'report.html'));
     expect([code, output]).toEqual(
       result(1, /faults: crash of store at "\w+\(write\)", then store restarted\n +clients: r/),
     );

@@ -1,11 +1,12 @@
 /** Under a fault, a message may be sent again, to any member. The monitor gets each message once, as it first arrived. */
 import { groupsOf } from '../../base/collections/index.ts';
 import { describesError } from '../../base/words/index.ts';
-import { callsOfReply, enclosingOperands, type Contract } from '../../contract/index.ts';
+import { callsOfReply, enclosingOperands, errorBranches, type Contract } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { drawnAsIn } from '../matching/drawn-kinds.ts';
 import { withMembers } from '../matching/members.ts';
 import { isUnsuccessful } from '../matching/outcome.ts';
+import { perContract } from '../matching/per-contract.ts';
 import { withUsedTexts } from '../matching/used-texts.ts';
 import { fanOutsOf, messageAt } from '../monitor/members/layout.ts';
 import { ValueReader } from '../values/event-values.ts';
@@ -90,10 +91,18 @@ export function isInLoop(contract: Contract, arrow: number): boolean {
   );
 }
 
+/** An arrow that every run has is no error, even if its label is `Invalidated`. */
+export function isDrawnError(contract: Contract, arrow: number): boolean {
+  const { branches, around } = errorBranchesOf(contract);
+  return branches.has(arrow) || (Number(around.get(arrow)?.length) > 0 && describesError(String(contract.drawn[arrow]?.text)));
+}
+
+const errorBranchesOf = perContract(errorBranches);
+
 /** A drawn error is no outcome of its run if its call is sent again, unless a loop draws that. */
 function isRetriedError(contract: Contract, error: Send, later: readonly Send[]): boolean {
   const replies = error.messages.map((message) => messageAt(contract, message));
-  const isError = replies.every(({ drawn }) => describesError(String(contract.drawn[drawn]?.text)));
+  const isError = replies.every(({ drawn }) => isDrawnError(contract, drawn));
   const calls = replies.filter(({ drawn }) => !isInLoop(contract, drawn)).flatMap(callsOfReply);
   const isRetry = ({ messages, sourced, values }: Send): boolean =>
     messages.some((message) => calls.includes(message)) &&

@@ -1,6 +1,5 @@
 /** Says what the choices that a run needed mean: a violation, a note that blocks, or nothing. */
 import { groupsOf } from '../../base/collections/index.ts';
-import { describesError } from '../../base/words/index.ts';
 import {
   enclosingOperands,
   errorBranches,
@@ -14,7 +13,7 @@ import type { Violation } from '../../verdict/index.ts';
 import { isCounted, scopeOf } from '../monitor/members/layout.ts';
 import { arrowSubjects, arrowText } from '../summary/arrow-names.ts';
 import type { Counted } from '../summary/counted.ts';
-import { isInLoop } from './attempts.ts';
+import { isDrawnError, isInLoop } from './attempts.ts';
 import { logNameOf, type Scenario } from './scenario.ts';
 import type { FaultRun, Sent } from './runs.ts';
 
@@ -48,11 +47,11 @@ const ofLastRun = (violation: Violation): Violation => ({
 
 /** The last arrow to the client on each path, unless it is an error. */
 function answersOf({ contract, faults }: Scenario): readonly number[] {
-  const { messages, lifelines, drawn } = contract;
+  const { messages, lifelines } = contract;
   const nodes = Object.keys(faults.nodes).map((participant) => lifelineNamed(lifelines, participant));
   const client = messages[0]?.from ?? -1;
   const toClient = messages.filter(({ from, to }) => to === client && from !== client && !nodes.includes(client));
-  const { branches, around } = errorBranches(contract);
+  const { around } = errorBranches(contract);
   const isFollowed = (one: ContractMessage): boolean =>
     toClient.some(
       (later) =>
@@ -60,7 +59,7 @@ function answersOf({ contract, faults }: Scenario): readonly number[] {
         (around.get(later.drawn) ?? []).every((branch) => around.get(one.drawn)?.includes(branch)),
     );
   return toClient
-    .filter((one) => !isFollowed(one) && !branches.has(one.drawn) && !describesError(String(drawn[one.drawn]?.text)))
+    .filter((one) => !isFollowed(one) && !isDrawnError(contract, one.drawn))
     .map((one) => one.drawn);
 }
 
