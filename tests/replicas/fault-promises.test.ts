@@ -318,9 +318,20 @@ describe('members', () => {
   });
 });
 
+test('runs that a plain name separates may finish in any order', () => {
+  const contract = contractOf('Client->>Shop: place(job); par; Shop-->>Client: queued(job); and; Bank->>Bank: process(job); end');
+  const outcomeOf = (lines: string): string => {
+    const text = lines.split('; ').map((line, at) => `2027-01-01T00:00:0${at}Z INFO ${line}\n`).join('');
+    const { value } = readTraceTexts([{ source: 'all.log', text }], { contracts: [contract] });
+    return check(contract, value, { complete: true }).outcome;
+  };
+  const queued = 'place job=a; queued job=a; place job=b; queued job=b; process job=a';
+  expect([outcomeOf(`${queued}; process job=b`), outcomeOf(`${queued}; process job=a`)]).toEqual(['conforms', 'violates']);
+});
+
 test('the picture of a run has its resends and its fault', () => {
   const { instances } = verdictOf(payment, { victim: 'shop place; shop charge; shop charge; shop paid' });
-  const rows = instances.flatMap(({ excerpt }) => excerpt).map(({ event }) => event.label.replace(/\(.*/, ''));
+  const rows = (instances[1]?.timeline ?? []).map(({ event }) => event.label.replace(/\(.*/, ''));
   expect(rows.toSorted()).toEqual(['charge', 'charge', 'disconnect', 'heal', 'paid', 'place']);
 });
 

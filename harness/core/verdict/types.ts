@@ -101,7 +101,7 @@ export interface Excerpt {
   readonly members?: { readonly from?: string; readonly to?: string };
   /** With a rule between runs: the event is of the other run. */
   readonly isOfOtherRun?: true;
-  /** It is no message, but a fault that the grid played, or its end. */
+  /** Only in a timeline: it is no message, but a fault that the grid played, or its end. */
   readonly isFault?: true;
   /** An answer that had arrived when a count fell short. */
   readonly isCounted?: true;

@@ -115,7 +115,7 @@ function verdictOf(run: FaultRun, { broken, breach, doubt }: Results, faults: Fa
   };
   if (violations.length === 0) return verdict;
   const others = breach?.excerpt.filter(({ isOfOtherRun }) => isOfOtherRun) ?? [];
-  const shown = { ...verdict, excerpt: [...others, ...rows] };
+  const shown = { ...verdict, excerpt: [...others, ...rows.filter(({ isFault }) => isFault === undefined)] };
   if (doubt === undefined || found.some(({ arrow }) => arrow === null)) return withViolations(shown, violations);
   const text = `${eventPlace(doubt)} does not say which run it is in, so log the run's ID with each arrow; in the likeliest reading, ${violations[0]?.text}`;
   return { ...shown, ...decide([{ kind: 'ambiguous', text }]) };

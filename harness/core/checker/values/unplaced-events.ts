@@ -1,5 +1,5 @@
 /** Says who assigns the events that no value has placed: the search, within one instance, or ../correlation/. */
-import { flatItems, messagesIn, nodesOf, type Contract, type ValueRules } from '../../contract/index.ts';
+import { flatItems, messagesIn, nodesOf, type Contract, type Node, type ValueRules } from '../../contract/index.ts';
 import { messageAt, scopeOf } from '../monitor/members/layout.ts';
 import { lastMessagesOf } from '../monitor/last-messages.ts';
 import { isServed } from './run-clues.ts';
@@ -33,16 +33,23 @@ function decidedMessages({ term }: Contract, { fragments }: ValueRules): number[
   return [...sources.map(({ message }) => message), ...nodes.flatMap(messagesIn)];
 }
 
-/** Whether a last arrow, and the plain arrows above it, lie between the start of each run and that of the next. */
+const itemsOf = (node: Node): readonly Node[] => flatItems({ kind: 'seq', items: [node] });
+const plainMessagesIn = (node: Node): number[] => itemsOf(node).flatMap((item) => (item.kind === 'message' ? item.message : []));
+
+/** The plain arrows above a last arrow, and those beside it in a `par`. */
+function neededWith({ term }: Contract, last: number): number[] {
+  const beside = itemsOf(term).flatMap((node) => (node.kind === 'par' && messagesIn(node).includes(last) ? node.operands : []));
+  return [...plainMessagesIn(term).filter((one) => one < last), ...beside.flatMap(plainMessagesIn)];
+}
+
+/** Whether a last arrow, and the arrows that a run needs with it, lie between the start of each run and that of the next. */
 function takeTurns({ contract, reader, events }: Survey, { starts, isInterleaved }: Placement): boolean {
   if (isInterleaved) return false;
   const lasts = lastMessagesOf(contract);
-  const plain = flatItems({ kind: 'seq', items: [contract.term] }).flatMap((node) =>
-    node.kind === 'message' ? node.message : [],
-  );
   const later = new Set(starts.slice(1));
   const seen = new Set<number>();
-  const isReached = (last: number): boolean => seen.has(last) && plain.every((one) => one > last || seen.has(one));
+  const needed = new Map(lasts.map((last) => [last, neededWith(contract, last)]));
+  const isReached = (last: number): boolean => seen.has(last) && needed.get(last)?.every((one) => seen.has(one)) === true;
   for (let at = 0; later.size > 0; at++) {
     if (later.delete(at)) {
       if (!lasts.some(isReached)) return false;
