@@ -226,7 +226,7 @@ describe('the system recovers', () => {
   });
 });
 
-describe('a recovery that nobody drew blocks', () => {
+describe('a recovery that is not drawn blocks', () => {
   const settled = (scenario: Scenario): string => String(verdictOf(payment, scenario).settlement?.lines.join('\n'));
 
   test('a run that stops is named by the first arrow that it lacks, and its line allows no later stop', () => {
@@ -319,14 +319,22 @@ describe('members', () => {
 });
 
 test('runs that a plain name separates may finish in any order', () => {
-  const contract = contractOf('Client->>Shop: place(job); par; Shop-->>Client: queued(job); and; Bank->>Bank: process(job); end');
+  const contract = contractOf(
+    'Client->>Shop: place(job); par; Shop-->>Client: queued(job); and; Bank->>Bank: process(job); end',
+  );
   const outcomeOf = (lines: string): string => {
-    const text = lines.split('; ').map((line, at) => `2027-01-01T00:00:0${at}Z INFO ${line}\n`).join('');
+    const text = lines
+      .split('; ')
+      .map((line, at) => `2027-01-01T00:00:0${at}Z INFO ${line}\n`)
+      .join('');
     const { value } = readTraceTexts([{ source: 'all.log', text }], { contracts: [contract] });
     return check(contract, value, { complete: true }).outcome;
   };
   const queued = 'place job=a; queued job=a; place job=b; queued job=b; process job=a';
-  expect([outcomeOf(`${queued}; process job=b`), outcomeOf(`${queued}; process job=a`)]).toEqual(['conforms', 'violates']);
+  expect([outcomeOf(`${queued}; process job=b`), outcomeOf(`${queued}; process job=a`)]).toEqual([
+    'conforms',
+    'violates',
+  ]);
 });
 
 test('the picture of a run has its resends and its fault', () => {

@@ -1,4 +1,4 @@
-/** The record of a scenario with faults. It is one more file beside the logs. docs/guides/faults.md has its format. */
+/** The record of a scenario with faults. It is one more file beside the logs. docs/guides/node-faults.md has its format. */
 import type { Diagnostic, Read } from '../base/diagnostics/index.ts';
 import { toDiagnostic } from './findings.ts';
 import type { Trace } from './types.ts';

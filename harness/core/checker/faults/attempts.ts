@@ -94,7 +94,10 @@ export function isInLoop(contract: Contract, arrow: number): boolean {
 /** An arrow that every run has is no error, even if its label is `Invalidated`. */
 export function isDrawnError(contract: Contract, arrow: number): boolean {
   const { branches, around } = errorBranchesOf(contract);
-  return branches.has(arrow) || (Number(around.get(arrow)?.length) > 0 && describesError(String(contract.drawn[arrow]?.text)));
+  return (
+    branches.has(arrow) ||
+    (Number(around.get(arrow)?.length) > 0 && describesError(String(contract.drawn[arrow]?.text)))
+  );
 }
 
 const errorBranchesOf = perContract(errorBranches);

@@ -10,7 +10,7 @@ import {
 } from '../../contract/index.ts';
 import type { FaultFacts } from '../../trace/index.ts';
 import type { Violation } from '../../verdict/index.ts';
-import { isCounted, scopeOf } from '../monitor/members/layout.ts';
+import { isCounted, messageAt, scopeOf } from '../monitor/members/layout.ts';
 import { arrowSubjects, arrowText } from '../summary/arrow-names.ts';
 import type { Counted } from '../summary/counted.ts';
 import { isDrawnError, isInLoop } from './attempts.ts';
@@ -58,9 +58,7 @@ function answersOf({ contract, faults }: Scenario): readonly number[] {
         later.drawn > one.drawn &&
         (around.get(later.drawn) ?? []).every((branch) => around.get(one.drawn)?.includes(branch)),
     );
-  return toClient
-    .filter((one) => !isFollowed(one) && !isDrawnError(contract, one.drawn))
-    .map((one) => one.drawn);
+  return toClient.filter((one) => !isFollowed(one) && !isDrawnError(contract, one.drawn)).map((one) => one.drawn);
 }
 
 /** If no answer is drawn, the client's exit code stands for it. */
@@ -156,14 +154,18 @@ function stoppedNote(arrow: number, contract: Contract): Note {
 
 /**
  * A millisecond decides whether a node has logged a request that then got lost, or the receipt of a reply that it never
- * acted on. Such stops are one, so one line must settle them all.
+ * acted on, and how far the members of a fan-out have got. Such stops are one, so one line must settle them all.
  */
 function sameStopsOf(arrow: number, contract: Contract): readonly number[] {
+  const inFanOuts = messagesOf(contract, arrow)
+    .flatMap(({ index }) => scopeOf(contract, index))
+    .flatMap(({ messages }) => [...messages].map((message) => messageAt(contract, message).drawn));
+  const own = [...new Set([arrow, ...inFanOuts])].sort((one, other) => one - other);
+  const [before, last] = [Math.min(...own) - 1, Math.max(...own)];
   const isRequest = ({ kind, from, to }: ContractMessage): boolean => kind !== 'reply' && from !== to;
-  const earlier = messagesOf(contract, arrow - 1).some(isRequest) ? [arrow - 1] : [];
-  const isAwaited =
-    arrow + 1 < contract.drawn.length && messagesOf(contract, arrow).some(({ kind }) => kind === 'reply');
-  return [...earlier, arrow, ...(isAwaited ? [arrow + 1] : [])];
+  const earlier = before > 0 && messagesOf(contract, before).some(isRequest) ? [before] : [];
+  const isAwaited = last + 1 < contract.drawn.length && messagesOf(contract, last).some(({ kind }) => kind === 'reply');
+  return [...earlier, ...own, ...(isAwaited ? [last + 1] : [])];
 }
 
 function skippedNote({ arrow, mustFollow }: Violation, contract: Contract): Note {

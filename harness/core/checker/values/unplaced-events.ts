@@ -34,11 +34,14 @@ function decidedMessages({ term }: Contract, { fragments }: ValueRules): number[
 }
 
 const itemsOf = (node: Node): readonly Node[] => flatItems({ kind: 'seq', items: [node] });
-const plainMessagesIn = (node: Node): number[] => itemsOf(node).flatMap((item) => (item.kind === 'message' ? item.message : []));
+const plainMessagesIn = (node: Node): number[] =>
+  itemsOf(node).flatMap((item) => (item.kind === 'message' ? item.message : []));
 
 /** The plain arrows above a last arrow, and those beside it in a `par`. */
 function neededWith({ term }: Contract, last: number): number[] {
-  const beside = itemsOf(term).flatMap((node) => (node.kind === 'par' && messagesIn(node).includes(last) ? node.operands : []));
+  const beside = itemsOf(term).flatMap((node) =>
+    node.kind === 'par' && messagesIn(node).includes(last) ? node.operands : [],
+  );
   return [...plainMessagesIn(term).filter((one) => one < last), ...beside.flatMap(plainMessagesIn)];
 }
 
@@ -49,7 +52,8 @@ function takeTurns({ contract, reader, events }: Survey, { starts, isInterleaved
   const later = new Set(starts.slice(1));
   const seen = new Set<number>();
   const needed = new Map(lasts.map((last) => [last, neededWith(contract, last)]));
-  const isReached = (last: number): boolean => seen.has(last) && needed.get(last)?.every((one) => seen.has(one)) === true;
+  const isReached = (last: number): boolean =>
+    seen.has(last) && needed.get(last)?.every((one) => seen.has(one)) === true;
   for (let at = 0; later.size > 0; at++) {
     if (later.delete(at)) {
       if (!lasts.some(isReached)) return false;
