@@ -28,8 +28,8 @@ export interface Workload<Square, Of extends Recording> extends Runner<Square, O
   /** Adds the scenarios that show which rows a diagram has, if its stages need those. */
   plan?(results: DiagramResults<Square, Of>, player: Player<Square, Of>): Promise<void>;
   stagesFor(contracts: readonly Contract[], player: Player<Square, Of>): Promise<readonly Stage<Square>[]>;
-  /** Scenarios beyond the stages, or with `failing`, simpler forms of that square. There is one entry for each kind. */
-  variationsFor(contract: Contract, failing: Square | undefined): readonly Variations<Square>[];
+  /** Scenarios beyond the stages, or with `failing`, simpler forms of that square. Undefined if there are none. */
+  variationsFor(contract: Contract, failing: Square | undefined): Variations<Square> | undefined;
   /**
    * The squares that put a failure down to earlier requests, the simplest first. Those are its own requests in a row and,
    * unless it fails alone, what its system had done before.

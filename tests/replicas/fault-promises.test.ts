@@ -26,7 +26,7 @@ function contractOf(arrows: string, text?: string) {
   const binding = text === undefined ? [] : readBinding(text, 'flow.bindings.yaml').value;
   const { value, diagnostics } = compileContract(diagram!, binding);
   expect(diagnostics).toEqual([]);
-  return value!;
+  return value;
 }
 
 /** A line is 10 ms after the one before it, and `wait` adds a second. */

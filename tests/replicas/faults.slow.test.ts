@@ -68,7 +68,7 @@ together('the example survives each fault at each end of each arrow, and two in 
   const kinds = Object.entries({ crash: 300, disconnect: 0, pause: 200, partition: 200 });
   expect([outcome, diagrams[0]?.notPlayed]).toEqual(['conforms', []]);
   expect(ids).toEqual(expect.arrayContaining(kinds.flatMap(([kind, ms]) => ends.map((end) => `${kind}:${end}=${ms}`))));
-  expect(ids).toContain('crash:store@put=300,partition:store@stored=200');
+  expect(ids).toContainEqual(expect.stringMatching(/@.*,.*@/));
 });
 
 together(
@@ -84,6 +84,18 @@ together(
     expect(readFileSync(join(folder, 'report.html'), 'utf8')).toContain('restart (fault)');
     expect((await run('--replay', String(/--replay (\S+)/.exec(output)?.[1])))[0]).toBe(1);
   }),
+);
+
+together(
+  'a failure that needs two faults is shrunk to those',
+  withSystem(
+    { Store: { command: `echo >> {dir}/starts; [ $(wc -l < {dir}/starts) -lt 3 ] && ${STORE}`, faults: 'crash' } },
+    async (run) => {
+      expect(await run(...SHORT)).toEqual(
+        result(1, /--replay cache=2,clients=1\/crash:store@\w+=300,crash:store@\w+=300\n/),
+      );
+    },
+  ),
 );
 
 together(

@@ -103,10 +103,8 @@ export class KubernetesWorkload implements Workload<AnySquare, Recording> {
     return stagesOf(plans, this.#stageOptions);
   }
 
-  variationsFor(contract: Contract, failing: AnySquare | undefined): readonly Variations<AnySquare>[] {
-    return failing !== undefined && 'general' in failing
-      ? []
-      : [variationsOf(this.#planOf(contract), failing) ?? []].flat();
+  variationsFor(contract: Contract, failing: AnySquare | undefined): Variations<AnySquare> | undefined {
+    return failing !== undefined && 'general' in failing ? undefined : variationsOf(this.#planOf(contract), failing);
   }
 
   /** A scenario without delays comes first, which shows the names of the routes. */

@@ -4,8 +4,9 @@ import { FAULT_KINDS } from '../../core/trace/index.ts';
 import { PLAIN, type Schedule } from '../schedules.ts';
 import type { Stage, Variations } from '../workload.ts';
 import type { FaultPlan } from './faults/plan.ts';
+import { randomSquares } from './faults/random.ts';
 import type { TakenRoutes } from './routes.ts';
-import { scheduleWith, type Counts, type NodeSquare } from './scenarios.ts';
+import { scheduleWith, withFaults, type Counts, type NodeSquare } from './scenarios.ts';
 import { nameOf, type System } from './system.ts';
 
 /** What the squares are chosen from. */
@@ -17,6 +18,8 @@ export interface Planning {
   /** The delays of a slow route, the shortest first. */
   readonly delaysMs: readonly number[];
   readonly seed: number;
+  /** The number of random scenarios of each kind. */
+  readonly generated: number;
   readonly taken: TakenRoutes;
   readonly faults: FaultPlan;
 }
@@ -54,7 +57,17 @@ const KINDS: readonly Kind[] = [
   {
     valuesOf: ({ faults }) => (faults.isWanted ? [...FAULT_STAGES.keys()] : []),
     nameOf: (at) => `${FAULT_STAGES[at]?.join(' and ')} at each arrow`,
-    squaresOf: (at, counts, { faults }) => faults.squaresOf(FAULT_STAGES[at] ?? [], counts),
+    squaresOf: (at, counts, { faults }) =>
+      faults.faultsOf(FAULT_STAGES[at] ?? [], counts).map((one) => withFaults(counts, [one])),
+  },
+  {
+    valuesOf: ({ faults, generated }) => (faults.isWanted ? [generated] : []),
+    nameOf: () => 'two faults in a row, and delays',
+    squaresOf: (count, counts, { faults, taken, delaysMs, seed }) =>
+      randomSquares(counts, faults.faultsOf(FAULT_KINDS, counts), {
+        ...{ count, seed },
+        ...{ routes: taken.all(counts), delayMs: Number(delaysMs[0]) },
+      }),
   },
 ];
 
@@ -100,16 +113,8 @@ function streamSquares(ms: number, counts: Counts, { system, seed, taken }: Plan
 
 type Choice = [counts: Counts, clients: number, delaysMs: Schedule['delaysMs']];
 
-/** Further counts and delays, and then further faults. With `failing`, only those of its own kind. */
-export function variationsOf(planning: Planning, failing: NodeSquare | undefined): readonly Variations<NodeSquare>[] {
-  const ofFaults = (): readonly Variations<NodeSquare>[] =>
-    planning.faults.variationsOf(planning.taken.all(), Number(planning.delaysMs[0]), failing);
-  if (failing === undefined) return [delayVariations(planning, failing), ...ofFaults()];
-  return failing.faults === undefined ? [delayVariations(planning, failing)] : ofFaults();
-}
-
 /** With `failing`, its clients stay as they are. */
-function delayVariations(
+export function variationsOf(
   { system, sizes, delaysMs, taken }: Planning,
   failing: NodeSquare | undefined,
 ): Variations<NodeSquare, Choice> {

@@ -7,11 +7,13 @@ import type { Contract } from '../../core/contract/index.ts';
 import type { TraceReadOptions } from '../../core/trace/index.ts';
 import type { DiagramResults } from '../diagram-results.ts';
 import type { Player } from '../player.ts';
+import { GENERATED } from '../search.ts';
 import type { Place, Play, RowOptions, SystemReport } from '../types.ts';
 import { hasFailed } from '../verdicts.ts';
 import type { Stage, Variations, Workload } from '../workload.ts';
 import { OUTAGE_MS } from './faults/fault.ts';
 import { FaultPlan } from './faults/plan.ts';
+import { simplerFormsOf } from './faults/random.ts';
 import { pointsOf, type Point } from './faults/points.ts';
 import { Proxies } from './proxies.ts';
 import { recordingOf, speaksAgainst, type NodeRecording, type Observation } from './recording.ts';
@@ -74,10 +76,10 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
     const sizes = sizesOf(system);
     const delaysMs = slowMs === undefined ? SLOW_MS : [slowMs];
     const slowed = quick === true ? sizes.slice(0, 2).slice(-1) : sizes;
-    const { outageMs = OUTAGE_MS, platform = process.platform } = options;
+    const { generated = GENERATED, outageMs = OUTAGE_MS, platform = process.platform } = options;
     this.#points = pointsOf(contracts, system);
     const faults = new FaultPlan({ system, points: this.#points, sizes, quick: quick === true, outageMs, platform });
-    this.#planning = { system, sizes, seed, delaysMs, slowed, taken: new TakenRoutes(system), faults };
+    this.#planning = { system, sizes, seed, generated, delaysMs, slowed, taken: new TakenRoutes(system), faults };
     this.#advice = faults.isWanted || nodes.faults !== undefined ? [] : [NO_FAULTS];
     this.#isReplay = options.replay !== undefined;
     this.#lingerMs = options.quietMs ?? LINGER_MS;
@@ -116,8 +118,9 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
     return Promise.resolve(stagesOf(this.#planning));
   }
 
-  variationsFor(_: Contract, failing: NodeSquare | undefined): readonly Variations<NodeSquare>[] {
-    return (failing?.earlier ?? []).length === 0 ? variationsOf(this.#planning, failing) : [];
+  variationsFor(_: Contract, failing: NodeSquare | undefined): Variations<NodeSquare> | undefined {
+    if (failing?.faults !== undefined) return simplerFormsOf(failing, failing.faults);
+    return (failing?.earlier ?? []).length === 0 ? variationsOf(this.#planning, failing) : undefined;
   }
 
   withHistory(square: NodeSquare, failsAlone: boolean): readonly NodeSquare[] {

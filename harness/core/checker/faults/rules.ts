@@ -1,7 +1,7 @@
 /** The rules between runs hold across a fault. */
 import type { Contract, Rule } from '../../contract/index.ts';
 import type { Trace } from '../../trace/index.ts';
-import type { InstanceVerdict } from '../../verdict/index.ts';
+import { decide, type InstanceVerdict } from '../../verdict/index.ts';
 import type { CheckOptions } from '../in-memory/options.ts';
 import { withRules } from '../rules/apply.ts';
 import type { Counted } from '../summary/counted.ts';
@@ -53,5 +53,5 @@ function withSteps(run: FaultRun, counts: Counts): InstanceVerdict {
   const steps = run.sends
     .filter((sent) => counts(sent, run))
     .map(({ sourced, arrow }) => ({ sourced, arrow, item: items.get(placeOf(sourced)) ?? '', hasKey: true }));
-  return { ...run.verdict, outcome: 'conforms', violations: [], steps };
+  return { ...run.verdict, ...decide([]), violations: [], steps };
 }

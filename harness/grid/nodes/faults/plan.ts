@@ -1,16 +1,13 @@
 /** Chooses the faults: each kind, at each end of each arrow that the runs have. */
-import fc from 'fast-check';
 import { append } from '../../../core/base/collections/index.ts';
-import { FAULT_KINDS, type FaultKind } from '../../../core/trace/index.ts';
+import type { FaultKind } from '../../../core/trace/index.ts';
 import { contractFor, quickCheck } from '../../verdicts.ts';
-import type { Variations } from '../../workload.ts';
 import type { Observation } from '../recording.ts';
-import { scheduleWith, withFaults, type Counts, type NodeSquare } from '../scenarios.ts';
+import type { Counts } from '../scenarios.ts';
 import type { Role, System } from '../system.ts';
 import { durationOf, type Fault } from './fault.ts';
 import type { Point } from './points.ts';
 
-const SHRINK_PLAYS_MAX = 6;
 const ON_LINKS: readonly FaultKind[] = ['disconnect', 'partition'];
 
 /** What is needed to choose them. */
@@ -22,8 +19,6 @@ export interface FaultOptions {
   readonly outageMs: number;
   readonly platform: NodeJS.Platform;
 }
-
-type Choice = [faults: readonly Fault[], delaysMs: Readonly<Record<string, number>>];
 
 export class FaultPlan {
   /** The smallest size that has two nodes of each participant that may, and unless it is quick, also the largest. */
@@ -63,39 +58,14 @@ export class FaultPlan {
   }
 
   /** None for a size that gets no faults. */
-  squaresOf(kinds: readonly FaultKind[], counts: Counts): readonly NodeSquare[] {
-    return this.#faultsOf(kinds, counts).map((fault) => withFaults(counts, [fault]));
-  }
-
-  /** Up to two faults, one after the other, with a short delay on some routes. With `failing`, simpler forms of it. */
-  variationsOf(
-    routes: readonly string[],
-    delayMs: number,
-    failing: NodeSquare | undefined,
-  ): readonly Variations<NodeSquare, Choice>[] {
-    const counts = failing?.counts ?? this.sizes[0] ?? {};
-    const all = failing?.faults ?? this.#faultsOf(FAULT_KINDS, counts);
-    if (all.length === 0) return [];
-    const faults =
-      failing === undefined
-        ? fc.array(fc.constantFrom(...all), { minLength: 2, maxLength: 2 })
-        : fc.subarray([...all], { minLength: 1 });
-    const byRoute = <Value>(valueOf: (route: string) => Value): Record<string, Value> =>
-      Object.fromEntries(routes.map((route) => [route, valueOf(route)]));
-    const delays = fc.record(
-      byRoute(() => fc.constantFrom(0, 0, delayMs)),
-      { noNullPrototype: true },
+  faultsOf(kinds: readonly FaultKind[], counts: Counts): readonly Fault[] {
+    return kinds.flatMap((kind) =>
+      this.#pointsOf(counts).flatMap((point) =>
+        this.#rolesAt(point)
+          .filter((role) => role.survives.includes(kind) && this.#obstacleTo(kind, role) === undefined)
+          .map((role) => ({ kind, role, point, ms: durationOf(kind, this.#options.outageMs) })),
+      ),
     );
-    const first = failing?.faults ?? [...all.slice(0, 1), ...all.slice(-1)];
-    const squareOf = ([chosen, delaysMs]: Choice): NodeSquare => withFaults(counts, chosen, scheduleWith(delaysMs));
-    return [
-      {
-        choices: fc.tuple(faults, delays),
-        first: [first, byRoute((route) => failing?.schedule.delaysMs[route] ?? 0)],
-        shrinkPlaysMax: failing === undefined ? 0 : SHRINK_PLAYS_MAX,
-        squareOf,
-      },
-    ];
   }
 
   /** One line for each fault that was asked for, and cannot be played. */
@@ -125,15 +95,5 @@ export class FaultPlan {
 
   #rolesAt({ roles }: Point): readonly Role[] {
     return this.#options.system.roles.filter(({ id, survives }) => roles.includes(id) && survives.length > 0);
-  }
-
-  #faultsOf(kinds: readonly FaultKind[], counts: Counts): readonly Fault[] {
-    return kinds.flatMap((kind) =>
-      this.#pointsOf(counts).flatMap((point) =>
-        this.#rolesAt(point)
-          .filter((role) => role.survives.includes(kind) && this.#obstacleTo(kind, role) === undefined)
-          .map((role) => ({ kind, role, point, ms: durationOf(kind, this.#options.outageMs) })),
-      ),
-    );
   }
 }
