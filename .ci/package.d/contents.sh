@@ -2,7 +2,12 @@
 # The package is small, has no source maps or test code of ours, and both module formats have the same exports and types.
 set -eu
 files=$(cd ../node_modules/asdrawn && find . -type f -not -path './node_modules/*' -not -path './dist/cache/*')
-test "$(wc -l <<<"$files")" -le 1000
+# Each module that the library's types reach has a small declaration file, so those have their own limit.
+declarations=$(grep -c '\.d\.ts$' <<<"$files")
+others=$(grep -vc '\.d\.ts$' <<<"$files")
+echo "$declarations declaration files, and $others others"
+test "$declarations" -le 720
+test "$others" -le 400
 if grep -E '^\./dist/.*(\.map$|\.test\.|/testing/|/testdata/)' <<<"$files"; then exit 1; fi
 
 node --input-type=module <<'END'
