@@ -1,9 +1,16 @@
+import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { captureIo } from '../testing/index.ts';
 import { runProgram } from './index.ts';
+
+const closed = createServer().listen(0, '127.0.0.1');
+await once(closed, 'listening');
+const CLOSED_URL = `http://127.0.0.1:${(closed.address() as AddressInfo).port}`;
+await once(closed.close(), 'close');
 
 const DRAWING = 'sequenceDiagram\n  participant A\n  A->>B: ask\n  B-->>A: answer\n';
 const TRACE = [
@@ -133,9 +140,9 @@ const MISTAKES: readonly Mistake[] = [
   {
     claim: 'an endpoint that is down',
     files: {},
-    args: ['check', 'd.mmd', '--endpoint', 'http://127.0.0.1:9'],
+    args: ['check', 'd.mmd', '--endpoint', CLOSED_URL, '--timeout', '1s'],
     code: 2,
-    says: /127\.0\.0\.1:9/,
+    says: new RegExp(CLOSED_URL),
   },
   {
     claim: 'an endpoint that is not a URL',

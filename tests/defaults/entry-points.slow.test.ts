@@ -182,7 +182,7 @@ test.each([
     let onUrl: (url: string) => void;
     const listening = new Promise<string>((resolve) => (onUrl = resolve));
     const print = (text: string): void => /http:\/\/127\.0\.0\.1:\d+/.exec(text)?.forEach(onUrl);
-    const args = ['listen', join(folder, 'flow.mmd'), '--listen', '0', '--no-config'];
+    const args = ['listen', join(folder, 'flow.mmd'), '--listen', '0', '--quiet-period', '200ms', '--no-config'];
     const exited = runProgram({ ...verdictIo(), out: print, err: print }, args, '0');
     const headers = { 'content-type': 'application/json' };
     await fetch(`${await listening}/v1/traces`, { method: 'POST', headers, body: JSON.stringify(example.faulty[0]) });

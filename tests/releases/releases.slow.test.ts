@@ -5,11 +5,12 @@ import { join } from 'node:path';
 import { afterAll, afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { runProgram } from '../../harness/cli/index.ts';
 import { runCli } from '../../harness/testing/warm-cli.ts';
+import { isDeepRun } from '../../harness/testing/case-count.ts';
 import { verdictIo } from '../../harness/testing/index.ts';
 import { openDurableStore } from '../../reference-impl/store/index.ts';
 import { startCluster } from '../../reference-impl/cluster.ts';
 import { PLAIN_START } from '../../harness/control-plane/scenario-runner/index.ts';
-import { releaseNames, restoreProject } from './stored-project.ts';
+import { checksumOfInputs, releaseNames, restoreProject } from './stored-project.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 const scratch = mkdtempSync(join(tmpdir(), 'asdrawn-releases-'));
@@ -42,7 +43,16 @@ function outcomesOf(value: unknown, path = ''): string[] {
   return Object.entries(value).flatMap(([key, child]) => outcomesOf(child, `${path}.${key}`));
 }
 
+const seen = new Set<string>();
+
+/** A command that an earlier release stored with the same inputs and outcomes would only test the same again. */
+function isNew(project: string, [name, run]: [string, { line: string }]): boolean {
+  const outcomes = outcomesOf(readJson(join(project, `verdicts/${name}.json`))).sort();
+  return seen.size < seen.add(JSON.stringify([run, outcomes, checksumOfInputs(project, run.line)])).size;
+}
+
 describe.each(releases)('release $name', ({ project, runs }) => {
+  const distinct = Object.entries(runs).filter((run) => isDeepRun || isNew(project, run));
   const cwd = process.cwd();
   beforeEach(() => {
     process.chdir(project);
@@ -51,7 +61,7 @@ describe.each(releases)('release $name', ({ project, runs }) => {
     process.chdir(cwd);
   });
 
-  test.each(Object.entries(runs))('%s has the same exit code and outcomes', async (name, { line, exitCode }) => {
+  test.each(distinct)('%s has the same exit code and outcomes', async (name, { line, exitCode }) => {
     const { status, stdout, stderr } = await cli(line.split(' ').map((word) => word.replace('$ROOT', ROOT)));
     expect({ status, stderr }).toMatchObject({ status: exitCode });
     const [old, now] = [readJson(`verdicts/${name}.json`), JSON.parse(stdout) as unknown];

@@ -31,6 +31,24 @@ function checksumOf(folder: string): string {
   return hashOf(lines.join(''));
 }
 
+const stemOf = (path: string): string => path.replace(/[./].*/su, '');
+
+/** A hash of the files that a command may read: those that it names, those with their stems, and those that these name. */
+export function checksumOfInputs(project: string, line: string): string {
+  const [entries, files] = [readdirSync(project), filesIn(project)];
+  const stems = new Set(['package', 'asdrawn', ...line.split(' ').map(stemOf)]);
+  const lines: string[] = [];
+  // The loop also visits the stems that it adds.
+  for (const stem of stems)
+    for (const path of files.filter((one) => stemOf(one) === stem)) {
+      const content = readFileSync(join(project, path));
+      lines.push(`${hashOf(content)}  ${path}`);
+      const isNamed = (entry: string): boolean => content.includes(entry.includes('.') ? entry : `../${entry}`);
+      for (const entry of entries.filter(isNamed)) stems.add(stemOf(entry));
+    }
+  return hashOf(lines.sort().join('\n'));
+}
+
 /** Copies the files that no release has yet into the release's `.project`, and lists the others. */
 export function saveProject(release: string, project: string): void {
   const storedFiles = releaseNames().flatMap((name) =>
