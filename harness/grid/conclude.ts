@@ -1,14 +1,14 @@
 /** Makes one result of the scenarios of a diagram. */
 import { checkRuns } from '../checking/driver/index.ts';
 import type { Contract } from '../core/contract/index.ts';
-import { conclude, withFinding, withNotes, type SpecVerdict, type Note } from '../core/verdict/index.ts';
+import { withFinding, withNotes, type SpecVerdict, type Note } from '../core/verdict/index.ts';
 import type { RunResult } from '../report/index.ts';
 import type { DiagramResults } from './diagram-results.ts';
 import { failingVerdict, mergeVerdicts } from './merge-verdicts.ts';
 import { withSmallestFirst } from './smallest.ts';
 import { resultOf, summaryOf } from './summary.ts';
 import type { Cell, Recording, Row } from './types.ts';
-import { failsEveryTime } from './verdicts.ts';
+import { failsEveryTime, ownVerdict } from './verdicts.ts';
 
 export const OTHERS_NOT_PLAYED = 'the other scenarios were not played';
 
@@ -66,7 +66,7 @@ export async function sumUp<Square, Of extends Recording>(
 function withResults<Of extends Recording>(rows: readonly Row<Of>[], contract: Contract): DiagramGrid<Of>['rows'] {
   const withResult = (cell: Cell<Of>): Cell<Of> & { readonly result: RunResult } => {
     if (cell.faultCount === undefined) return { ...cell, result: resultOf(cell) };
-    const own = { ...cell, verdict: conclude(cell.verdict, contract, { partial: true }) };
+    const own = { ...cell, verdict: ownVerdict(cell, contract) };
     return { ...own, result: resultOf(own) };
   };
   return rows.map((row) => ({ ...row, cells: row.cells.map(withResult) }));

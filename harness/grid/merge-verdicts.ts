@@ -12,7 +12,7 @@ import {
   type Note,
 } from '../core/verdict/index.ts';
 import type { Cell } from './types.ts';
-import { explainedVerdict } from './verdicts.ts';
+import { explainedVerdict, isFailure, ownVerdict } from './verdicts.ts';
 import { excusedEverywhereNotes } from '../core/checker/summary/unchecked-arrows.ts';
 import { groupsOf } from '../core/base/collections/index.ts';
 
@@ -26,7 +26,9 @@ export const widestOf = <One extends Cell>(cells: readonly One[]): One | undefin
 
 /** For scenarios of which none fails: the verdict on the one that reaches most arrows, with the counts of all. */
 export async function mergeVerdicts(contract: Contract, cells: readonly Cell[]): Promise<SpecVerdict> {
-  const widest = widestOf(cells);
+  // A recovery that is not drawn shows only in its own scenario.
+  const blocked = cells.filter((cell) => cell.faultCount !== undefined && isFailure(ownVerdict(cell, contract)));
+  const widest = widestOf(blocked) ?? widestOf(cells);
   if (widest === undefined) throw new Error('only a diagram with a scenario is summed up');
   const shown = await explainedVerdict(contract, widest);
   if (shown.outcome !== 'conforms') return shown;

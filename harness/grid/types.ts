@@ -34,8 +34,6 @@ export interface Recording {
   readonly logs?: readonly LogText[];
   /** Which node ended during the scenario, if one did. */
   readonly crash?: string | undefined;
-  /** Which node met which fault, and what the clients got. */
-  readonly account?: readonly string[];
 }
 
 /** Why the system cannot perform a scenario. */

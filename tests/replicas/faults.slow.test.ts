@@ -76,7 +76,7 @@ together(
   withSystem({ Store: { command: `BUG=crash ${STORE}`, faults: ['crash'] } }, async (run, folder) => {
     const [code, output] = await run(...SHORT, '--bail', '--html', join(folder, 'report.html'));
     expect([code, output]).toEqual(
-      result(1, /faults: crash of store at "\w+\(write\)", then store restarted\n +clients: r/),
+      result(1, /fault: crash of store at "\w+\(write\)", then store restarted\n +clients: r/),
     );
     const [kept = ''] = readdirSync(join(folder, '.asdrawn/grid')).filter((name) => output.includes(name));
     const checked = await runIn(folder, ['check', 'put.mmd', '--trace', join(folder, '.asdrawn/grid', kept)]);

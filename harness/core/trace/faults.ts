@@ -21,6 +21,9 @@ export interface FaultEvent {
   readonly line: number;
 }
 
+/** Whether it is the start of a fault. */
+export const isStrike = ({ kind }: FaultEvent): boolean => FAULT_KINDS.some((fault) => fault === kind);
+
 /** A client of the scenario, once it has ended. */
 export interface FaultClient {
   readonly run: string;

@@ -1,10 +1,11 @@
 /** Turns what happened in a scenario into the recording that one diagram is checked against. */
 import type { Contract, StatedGroups } from '../../core/contract/index.ts';
+import type { FaultFacts } from '../../core/trace/index.ts';
 import { hasNote, isSettled, settlementOf, withFinding, withNotes, type Note } from '../../core/verdict/index.ts';
 import { delayCount } from '../schedules.ts';
 import type { LogText, Objection, Played, Recording } from '../types.ts';
 import { contractFor, isFailure, quickCheck, quickVerdict } from '../verdicts.ts';
-import { accountOf } from './faults/account.ts';
+import { clientsLine, faultLines } from './faults/account.ts';
 import { faultText, type Fault } from './faults/fault.ts';
 import { decidingLogs, type History } from './history.ts';
 import { scenarioOf, type NodeScenario, type NodeSquare } from './scenarios.ts';
@@ -53,11 +54,8 @@ export function recordingOf(observation: Observation, drawn: Contract, system: S
   const isDoubted = missing.length > 0 && quickCheck(contract, { trace, stuck }).outcome === 'violates';
   const marked = isDoubted ? { ...trace, losses: [...(trace.losses ?? []), ...missing] } : trace;
   const played = { trace: marked, stuck, broken: [] };
-  const scenario = scenarioOf(square, system);
-  const account = trace.faults === undefined ? [] : accountOf(trace.faults);
   const recording = {
-    scenario: { ...scenario, steps: [...scenario.steps, ...account] },
-    account,
+    scenario: withAccount(scenarioOf(square, system), trace.faults),
     played,
     groups,
     logs: keptLogs(observation, logs),
@@ -68,6 +66,9 @@ export function recordingOf(observation: Observation, drawn: Contract, system: S
   if (doubt !== undefined) return { ...recording, objection: undecidedBy(doubt) };
   return { ...recording, ...shortfallOf(observation, drawn, system), ...unstruckOf(observation, drawn) };
 }
+
+const withAccount = (scenario: NodeScenario, facts: FaultFacts | undefined): NodeScenario =>
+  facts === undefined ? scenario : { ...scenario, struck: faultLines(facts), answers: clientsLine(facts) };
 
 /** A fault that did not strike was not tried. A planned one blocks, but the other faults are still played. */
 function unstruckOf({ unstruck, square }: Observation, contract: Contract): Pick<Recording, 'objection' | 'untried'> {

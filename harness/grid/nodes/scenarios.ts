@@ -32,6 +32,9 @@ export interface NodeScenario {
   /** The number of nodes of the participants that have a count. */
   readonly counts: readonly number[];
   readonly steps: readonly string[];
+  /** With faults: which node met each, and what the clients got. */
+  readonly struck?: readonly string[];
+  readonly answers?: string;
 }
 
 const CLIENTS_MAX = 200;

@@ -24,17 +24,23 @@ export async function failureLines(
   if (smallest === undefined || repeating === undefined) return [];
   const { scenario, verdict, schedule } = smallest;
   const delays = delaysText(schedule);
-  const { crash, account = [] } = await smallest.recording();
+  const { crash } = await smallest.recording();
   const heading = verdict.outcome === 'violates' ? 'smallest failure' : 'smallest undecided scenario';
   return [
     ...(await parLines(diagram, spec, context.source)),
     `${heading}: ${scenario.name}${playsText(smallest)}`,
     ...(scenario.name.includes(delays) ? [] : [`delays: ${delays}`]),
-    ...account,
+    ...faultLinesOf(smallest),
     ...(crash === undefined ? [] : [`${crash}, so look at the end of its log`]),
     ...(repeating === smallest ? [] : [`a larger one that always fails: ${context.replayOf(repeating)}`]),
     ...(await logLines(smallest, diagram.verdict, context)),
   ];
+}
+
+/** Which node met which fault, and what the clients got. */
+export function faultLinesOf({ scenario }: AnyCell): readonly string[] {
+  if ('start' in scenario || scenario.answers === undefined) return [];
+  return [...(scenario.struck ?? []).map((line) => `fault: ${line}`), scenario.answers];
 }
 
 function playsText(cell: AnyCell): string {

@@ -8,7 +8,7 @@ import type { LoadedSpec, LoadedSpecs, SpecOptions } from '../../../cli/specs.ts
 import { countsOf, delaysText, GENERAL_ID, type AnyCell, type DiagramGrid, type GridResult } from '../../grid/index.ts';
 import { heldInvariants, scenarioView, withInvariants } from '../scenario-view.ts';
 import { gridTotals, variedIn } from './totals.ts';
-import { failureLines } from './failure-lines.ts';
+import { failureLines, faultLinesOf } from './failure-lines.ts';
 import { logLines, tellingCell } from './node-logs.ts';
 import { slowLinksOf } from './slow-links.ts';
 
@@ -67,8 +67,7 @@ export async function tellingLines(diagram: DiagramGrid, context: GridContext): 
   const logs = await logLines(cell, diagram.verdict, context);
   const spec = context.loaded.specs.find(({ contract }) => contract.spec === diagram.verdict.spec);
   if (cell?.faultCount === undefined || spec === undefined) return logs;
-  const { account = [] } = await cell.recording();
-  return [...account, ...logs, `replay: ${replayCommand(spec, cell, context)}`];
+  return [...faultLinesOf(cell), ...logs, `replay: ${replayCommand(spec, cell, context)}`];
 }
 
 /** The notes of a grid as text, with the command that replays its smallest failure. */
@@ -162,10 +161,13 @@ async function shownScenario(result: GridResult): Promise<ScenarioView> {
   return { ...viewOf(scenario), ...heldInvariants(played, result.reached) };
 }
 
-const viewOf = (scenario: AnyCell['scenario']): ScenarioView =>
-  'start' in scenario
-    ? scenarioView(scenario, scenario.name)
-    : { note: scenario.name, warnings: [], settings: [], steps: scenario.steps.map((text) => ({ text })) };
+function viewOf(scenario: AnyCell['scenario']): ScenarioView {
+  if ('start' in scenario) return scenarioView(scenario, scenario.name);
+  const { name, steps, struck = [], answers } = scenario;
+  const faults = struck.map((text) => ({ text, effect: '' }));
+  const all = [...steps.map((text) => ({ text })), ...faults, ...(answers === undefined ? [] : [{ text: answers }])];
+  return { note: name, warnings: [], settings: [], steps: all };
+}
 
 const failureView = (cell: AnyCell | undefined, spec: LoadedSpec, context: GridContext): ScenarioView | undefined =>
   cell && {

@@ -47,7 +47,11 @@ export function findingsUnderFaults({ trace, faults, attempts, found }: UnderFau
   return {
     ...whole,
     contract,
-    instances: [...instances, ...whole.instances.filter(isOfNoRun)],
+    // A report shows the first run that conforms, so those with a note come first.
+    instances: [
+      ...new Set([...instances.filter((_, at) => broken[at]?.notes.length), ...instances]),
+      ...whole.instances.filter(isOfNoRun),
+    ],
     counted: [...notesOf(runs, broken, faults), ...rules.doubts],
     // A scenario has its own nodes, so no rule compares its runs with those of another result.
     marks: () => [],

@@ -131,10 +131,12 @@ function gapsOfOther(lacking: readonly Violation[], unexplained: readonly Violat
   const short = unexplained.filter(({ kind, count }) => kind === 'missing' || count !== undefined);
   const all = [...lacking, ...short.map((one) => (one.kind === 'missing' ? one : asMissing(one)))];
   const first = Math.min(...all.map(({ arrow }) => Number(arrow)));
+  const inOrder = all.toSorted((one, other) => Number(one.arrow) - Number(other.arrow));
+  const skips = groupsOf(inOrder.filter(hasGoneOn), ({ mustFollow }) => mustFollow);
   const stops = all.every(hasGoneOn) ? [] : [stoppedNote(first, contract)];
   return {
     violations: unexplained.filter((one) => !short.includes(one)),
-    notes: [...stops, ...all.filter(hasGoneOn).map((one) => skippedNote(one, contract))],
+    notes: [...stops, ...skips.map(([one]) => skippedNote(one, contract))],
   };
 }
 
@@ -172,8 +174,8 @@ function skippedNote({ arrow, mustFollow }: Violation, contract: Contract): Note
   return {
     kind: 'early-arrow',
     subjects: arrowSubjects(contract, [mustFollow ?? Number(arrow)]),
-    key: `a run went on without ${nameOf(contract, arrow)}`,
-    fix: 'if a recovery may skip that, draw it inside an "opt"',
+    key: `${mustFollow === null ? 'a run went on' : `${nameOf(contract, mustFollow)} happened`} without ${nameOf(contract, arrow)}`,
+    fix: 'if a recovery does that, draw its arrows in a "break" or an "opt"',
   };
 }
 

@@ -1,6 +1,6 @@
 /** What the promises need to know about a whole scenario. */
 import type { Contract } from '../../contract/index.ts';
-import { FAULT_KINDS, type FaultEvent, type FaultFacts } from '../../trace/index.ts';
+import { isStrike, type FaultFacts } from '../../trace/index.ts';
 import type { Sent } from './runs.ts';
 
 export interface Scenario {
@@ -12,9 +12,6 @@ export interface Scenario {
 
 /** The name of an event's log, without the folder in which it was kept. */
 export const logNameOf = ({ source }: { readonly source: string }): string => source.replace(/^.*[\\/]/s, '');
-
-/** Whether it is the start of a fault. */
-export const isStrike = ({ kind }: FaultEvent): boolean => FAULT_KINDS.some((fault) => fault === kind);
 
 /** `the crash of bank at "debit(paymentId)"`. */
 export const strikesText = ({ events }: FaultFacts): string =>

@@ -1,5 +1,5 @@
 /** Says in words which node met which fault, and what the clients got. */
-import type { FaultClient, FaultEvent, FaultFacts } from '../../../core/trace/index.ts';
+import { isStrike, type FaultClient, type FaultEvent, type FaultFacts } from '../../../core/trace/index.ts';
 
 const TURNS: Readonly<Record<FaultClient['turn'], string>> = {
   before: 'before it',
@@ -8,13 +8,19 @@ const TURNS: Readonly<Record<FaultClient['turn'], string>> = {
   after: 'after it',
 };
 
-function eventText({ kind, node, detail }: FaultEvent): string {
-  if (kind === 'exit') return `${node} ended with ${detail}`;
-  return detail === '' ? `${node} ${kind === 'restart' ? 'restarted' : 'healed'}` : `${kind} of ${node} at "${detail}"`;
+const ENDS: Readonly<Partial<Record<FaultEvent['kind'], string>>> = { restart: 'restarted', heal: 'healed' };
+
+const endText = ({ kind, node, detail }: FaultEvent): string => `${node} ${ENDS[kind] ?? `ended with ${detail}`}`;
+
+/** One line for each fault, with what became of its node. */
+export function faultLines({ events }: FaultFacts): readonly string[] {
+  const strikes = events.filter(isStrike);
+  return strikes.map((strike, at) => {
+    const next = strikes[at + 1];
+    const ends = events.slice(events.indexOf(strike) + 1, next && events.indexOf(next));
+    return [`${strike.kind} of ${strike.node} at "${strike.detail}"`, ...ends.map(endText)].join(', then ');
+  });
 }
 
-/** One line for the faults, and one for the clients. */
-export const accountOf = ({ events, clients }: FaultFacts): readonly string[] => [
-  `faults: ${events.map(eventText).join(', then ')}`,
-  `clients: ${clients.map(({ run, turn, exit }) => `${run} (${TURNS[turn]}) ended with ${exit}`).join(', ')}`,
-];
+export const clientsLine = ({ clients }: FaultFacts): string =>
+  `clients: ${clients.map(({ run, turn, exit }) => `${run} (${TURNS[turn]}) ended with ${exit}`).join(', ')}`;
