@@ -121,6 +121,13 @@ describe('what was confirmed has happened', () => {
   test('only a killed node may have done a step without logging it', () => {
     const victim = 'shop place; shop charge; shop approved; shop paid';
     expect(resultOf(payment, { victim, fault: 'crash bank' })).toBe('conforms');
+    expect(resultOf(payment, { victim: 'shop place; shop charge; shop paid', fault: 'crash bank' })).toMatch(
+      /^violates/,
+    );
+    const unanswered = { arrows: `${PAY}; Shop-->>Client: paid(orderId)`, good: GOOD.replace('shop approved; ', '') };
+    expect(resultOf(unanswered, { victim: 'shop place; shop charge; shop paid', fault: 'crash bank' })).toBe(
+      'inconclusive: lost-arrow debit(orderId)',
+    );
     expect(resultOf(payment, { victim, fault: 'crash shop' })).toMatch(/^violates/);
     expect(resultOf(payment, { victim, fault: 'pause bank' })).toMatch(/^violates/);
   });
@@ -292,11 +299,10 @@ describe('members', () => {
 
   test('a member that was down may also lack its own steps', () => {
     const system = fanOut('for each replica, until a majority excluding itself');
-    const withSaves = (text: string): string => text.replace(/(replica-\d) copied/g, '$1 $1 save $1; $&');
+    const withSaves = (text: string): string => text.replace(/(replica-\d) copied/g, '$1 save; $&');
     const arrows = system.arrows.replace('Replica-->>', 'Replica->>Replica: save(orderId); $&');
     const scenario = {
       victim: withSaves(copies(1, 2)),
-      binding: "messages: { save: { line: '{sender} save {receiver}' } }",
     };
     expect(resultOf({ arrows, good: withSaves(system.good), groups }, { ...scenario, fault: 'pause replica-3' })).toBe(
       'conforms',
@@ -307,10 +313,7 @@ describe('members', () => {
     const arrows =
       'Client->>Shop: place(orderId); Shop->>Replica: copy(orderId); Replica->>Replica: save(orderId); Shop-->>Client: paid(orderId)';
     const system = { arrows, good: 'shop place; replica-1 copy; replica-1 save; shop paid', groups };
-    const binding = "messages: { save: { line: '{sender} save {receiver}' } }";
-    const lines = (text: string): string => text.replace(/(replica-\d) save/g, '$1 $1 save $1');
-    const played = (victim: string): string =>
-      resultOf({ ...system, good: lines(system.good) }, { victim: lines(victim), binding });
+    const played = (victim: string): string => resultOf(system, { victim });
     expect(played('shop place; replica-1 copy; replica-2 copy; replica-2 save; shop paid')).toBe('conforms');
     expect(played('shop place; replica-1 copy; replica-1 save; replica-2 copy; replica-2 save; shop paid')).toBe(
       'inconclusive: repeated-write save(orderId)',

@@ -65,7 +65,7 @@ together('the example survives each fault at each end of each arrow, and two in 
     'cache@invalidated',
     'store@stored',
   ];
-  const kinds = Object.entries({ crash: 300, disconnect: 0, pause: 200, partition: 200 });
+  const kinds = Object.entries({ crash: 300, disconnect: 50, pause: 200, partition: 200 });
   expect([outcome, diagrams[0]?.notPlayed]).toEqual(['conforms', []]);
   expect(ids).toEqual(expect.arrayContaining(kinds.flatMap(([kind, ms]) => ends.map((end) => `${kind}:${end}=${ms}`))));
   expect(ids).toContainEqual(expect.stringMatching(/@.*,.*@/));
@@ -152,6 +152,20 @@ together(
     );
   }),
 );
+
+for (const [system, bug, fault, reason] of [
+  ['lockers', 'swallow-error', 'disconnect:notifier@notify-recipient=50', /"notice queued".* the run was confirmed/],
+  ['flags', 'no-wal-replay', 'crash:replica@append-to-wal=300', /breaks "once per Replica and id"/],
+  ['thumbs', 'no-fencing', 'pause:worker@lease-job=2500', /breaks "once per job"/],
+] as const)
+  together(`in the trial's system "${system}", the bug ${bug} violates`, () =>
+    inCopyOf(join(import.meta.dirname, 'testdata/faults-trial', system), async (folder) => {
+      const config = readFileSync(join(folder, CONFIG), 'utf8');
+      writeFileSync(join(folder, CONFIG), config.replace(/\bnode (?=\w+\.mjs)/g, `BUG=${bug} node `));
+      const { code, output } = await runIn(folder, ['conformance', '--config', CONFIG, '--replay', fault]);
+      expect([code, output]).toEqual(result(1, reason));
+    }),
+  );
 
 for (const signal of ['SIGINT', 'SIGKILL'] as const)
   together(

@@ -27,6 +27,8 @@ class Network implements Links {
   /** By sender and receiver: the number of chunks so far. */
   #counts = new Map<string, number>();
   #routes = new Set<string>();
+  /** The node whose connections are being reset. */
+  #cutOff: string | undefined;
   #held = 0;
   #activeAt = 0;
 
@@ -35,6 +37,7 @@ class Network implements Links {
       const far = connect({ host: HOST, port: link.target, allowHalfOpen: true, noDelay: true });
       this.#pipe(near, far, link.from, link.to);
       this.#pipe(far, near, link.to, link.from);
+      if (this.#cutOff !== undefined) this.reset(this.#cutOff);
     });
     this.#servers.push(server);
     await once(server.listen(link.port, HOST), 'listening');
@@ -64,8 +67,10 @@ class Network implements Links {
     for (const socket of this.#sockets.keys()) socket.destroy();
   }
 
-  reset(node: string): void {
+  reset(node: string): () => void {
+    this.#cutOff = node;
     for (const [socket, ends] of this.#sockets) if (ends.includes(node)) abort(socket);
+    return () => (this.#cutOff = undefined);
   }
 
   hold(node: string): () => void {

@@ -105,9 +105,11 @@ async function waitFor(
   const deadline = performance.now() + waitMs;
   for (let skip = log?.mark(); !(await isMet()); skip = log?.mark()) {
     skip?.();
+    // On a busy machine, the pause may outlast the limit. One more test then follows it.
+    const isLate = performance.now() > deadline;
     await cluster.wait(POLL_MS);
     if (cluster.ended !== undefined) throw startFailure(cluster.ended);
-    if (performance.now() > deadline)
+    if (isLate)
       throw new NodeFailure(
         `${name} ${fault} within ${waitMs / 1000} s`,
         `${hint}, or raise --wait-timeout${lastOutput(name, output)}`,

@@ -3,6 +3,7 @@ import { groupsOf } from '../../base/collections/index.ts';
 import {
   enclosingOperands,
   errorBranches,
+  foldName,
   lifelineNamed,
   placeName,
   type Contract,
@@ -32,7 +33,7 @@ export function promisesOf(run: FaultRun, scenario: Scenario): Broken {
   const unexplained = run.verdict.violations.slice(0, 1);
   if (run.client?.turn === 'after')
     return { violations: [...run.absent, ...run.early, ...unexplained].slice(0, 1).map(ofLastRun), notes: repeats };
-  const lacking = withoutUnloggedSteps(run.absent, scenario).filter((one) => !isOfDownMember(one, scenario));
+  const lacking = withoutUnloggedSteps(run, scenario).filter((one) => !isOfDownMember(one, scenario));
   const early = run.early.map((one) => earlyNote(one, contract));
   const { violations, notes } = isConfirmed(run, scenario)
     ? gapsOfConfirmed(lacking, unexplained, scenario)
@@ -87,13 +88,16 @@ function isOnlyOfKilled({ arrow, members = [] }: Violation, { faults, sends }: S
 
 const hasGoneOn = ({ event, mustFollow }: Violation): boolean => (event ?? mustFollow) !== null;
 
-/** A killed node may have done one step that it did not log, if the run goes on from it. A rule needs its line. */
-function withoutUnloggedSteps(absent: readonly Violation[], scenario: Scenario): readonly Violation[] {
+/** A killed node may have done one step that it did not log, if it goes on from it. A rule needs its line. */
+function withoutUnloggedSteps({ absent, sends }: FaultRun, scenario: Scenario): readonly Violation[] {
   const { contract, faults } = scenario;
+  const killed = crashesIn(faults).map(foldName);
   const hasRule = ({ arrow }: Violation): boolean =>
     (contract.rules ?? []).some((rule) => 'arrow' in rule && rule.arrow === arrow);
-  const areUnlogged = absent.every((one) => hasGoneOn(one) && isOnlyOfKilled(one, scenario) && !hasRule(one));
-  return areUnlogged && absent.length <= crashesIn(faults).length ? [] : absent;
+  const goesOn = (gap: Violation): boolean =>
+    sends.some(({ arrow, sourced }) => arrow > Number(gap.arrow) && killed.includes(foldName(sourced.event.from)));
+  const areUnlogged = absent.every((one) => goesOn(one) && isOnlyOfKilled(one, scenario) && !hasRule(one));
+  return areUnlogged && absent.length <= killed.length ? [] : absent;
 }
 
 /** Where only some answers are needed, a member that has met the fault need not be asked. */

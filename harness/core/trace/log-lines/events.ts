@@ -114,9 +114,11 @@ const expectsStatus = ({ messages }: Target): boolean =>
     ({ match, pattern }) => (match.status ?? match.orReply?.status) !== undefined && pattern === undefined,
   );
 
-/** The writer `follower-2` says which member of a group it is. */
+/** The writer `follower-2` says which member of a group it is. It is both ends of an arrow to itself. */
 const nodeOf = (party: Party, other: Party, writer = ''): string =>
-  party.isGroup && isNamed(party, writer) && !isNamed(other, writer) ? writer : party.name;
+  party.isGroup && isNamed(party, writer) && (other.name === party.name || !isNamed(other, writer))
+    ? writer
+    : party.name;
 
 /** `{node} {kind} {peer}` has the two ends in the order that its direction gives. */
 function withOwnView({ node, peer, ...roles }: Readonly<Record<string, string>>): Readonly<Record<string, string>> {

@@ -15,10 +15,12 @@ export interface Fault {
 export const OUTAGE_MS = 2500;
 export const OUTAGE_MAX_MS = 600_000;
 const RESTART_MS = 300;
+/** Many programs log a request before they connect. */
+const DISCONNECT_MS = 50;
 
 /** How long a kind of fault lasts. */
 export const durationOf = (kind: FaultKind, outageMs: number): number =>
-  ({ crash: RESTART_MS, disconnect: 0, pause: outageMs, partition: outageMs })[kind];
+  ({ crash: RESTART_MS, disconnect: DISCONNECT_MS, pause: outageMs, partition: outageMs })[kind];
 
 /** `crash of Bank at "debit(paymentId)"`. */
 export const faultText = ({ kind, role, point }: Fault): string => `${kind} of ${role.participant} at "${point.label}"`;

@@ -78,6 +78,8 @@ export class FaultPlan {
       }),
     );
     const struck = this.sizes.flatMap((counts) => this.#pointsOf(counts));
+    // Without any arrow, the verdict has the cause.
+    if (struck.length === 0) return ofKinds;
     const unseen = points.filter((point) => !struck.includes(point) && this.#rolesAt(point).length > 0);
     return [...ofKinds, ...unseen.map(({ label }) => `faults at "${label}" (not every run has that arrow)`)];
   }

@@ -6,8 +6,8 @@ import { Watcher } from './watcher.ts';
 
 /** What a fault can do to the links of a node. */
 export interface Links {
-  /** Resets its connections. What is in flight is lost. */
-  reset(node: string): void;
+  /** Resets its connections, and its new ones until the result is called. What is in flight is lost. */
+  reset(node: string): () => void;
   /** Holds its messages back, until the result is called. */
   hold(node: string): () => void;
   /** Of these nodes, the one that had the latest message. */
@@ -20,17 +20,13 @@ interface Victim {
   readonly signal: (name: NodeJS.Signals) => void;
 }
 
-/** Each strikes, and may return what heals it. The grid restarts a node that was killed. */
-const STRIKES: Readonly<Record<FaultKind, (victim: Victim) => (() => void) | undefined>> = {
+/** Each strikes, and returns what heals it. The grid restarts a node that was killed. */
+const STRIKES: Readonly<Record<FaultKind, (victim: Victim) => () => void>> = {
   crash({ name, links, signal }) {
     signal('SIGKILL');
-    links.reset(name);
-    return undefined;
+    return links.reset(name);
   },
-  disconnect({ name, links }) {
-    links.reset(name);
-    return undefined;
-  },
+  disconnect: ({ name, links }) => links.reset(name),
   pause({ signal }) {
     signal('SIGSTOP');
     return () => {
