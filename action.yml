@@ -84,7 +84,7 @@ runs:
     - if: ${{ !cancelled() && inputs.artifact-name != '' && steps.check.outputs.folder != '' }}
       # The upload fails on GitHub Enterprise Server and Gitea, which says nothing about the diagrams.
       continue-on-error: true
-      uses: actions/upload-artifact@v6
+      uses: actions/upload-artifact@v7
       with:
         name: ${{ inputs.artifact-name }}
         # Traces and logs have every field, so they stay on the runner.

@@ -31,7 +31,7 @@ jobs:
         env:
           ASDRAWN_REQUIRE_TOOLS: '1'
       - if: ${{ !cancelled() }}
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: asdrawn-report-${{ matrix.part }}
           path: reports/index.html

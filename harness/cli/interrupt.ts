@@ -8,7 +8,8 @@ import { setImmediate as nextTurn, setTimeout as delay } from 'node:timers/promi
 import { graceMs } from '../processes/stop.ts';
 import type { Io } from './io.ts';
 
-const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+/** The signals with which a user or a CI server ends a command. */
+export const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 /** Under npm, one Ctrl-C arrives twice: from the terminal, and forwarded by npm. */
 const DUPLICATE_MS = 500;
 /** The time that killed processes need to end. */

@@ -1,15 +1,14 @@
 /** Replaces files in one step, so that a killed process leaves the old content or the new, and never a part. */
-import { randomBytes } from 'node:crypto';
 import { createReadStream } from 'node:fs';
-import { chmod, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
-import { basename, dirname, join } from 'node:path';
+import { chmod, realpath, rename, stat, writeFile } from 'node:fs/promises';
+import { removeDraft, startDraft } from './drafts.ts';
 
 export type Content = string | Buffer | AsyncIterable<string | Uint8Array> | Iterable<Uint8Array>;
 
 /** New content under a temporary name. `discard` does nothing after `commit`. */
 export interface StagedFile {
   readonly commit: () => Promise<void>;
-  readonly discard: () => Promise<void>;
+  readonly discard: () => void;
 }
 
 /** Creates or replaces a file. A device or pipe cannot be replaced, so it is written to directly. */
@@ -24,14 +23,16 @@ export async function replaceFile(file: string, content: Content, newMode?: numb
 export async function stageFile(file: string, content: Content, newMode?: number): Promise<StagedFile> {
   const target = await realpath(file).catch(() => file);
   const mode = (await stat(target).catch(() => null))?.mode;
-  const draft = join(dirname(target), `.${basename(target).slice(0, 60)}.${randomBytes(6).toString('hex')}.tmp`);
-  const discard = (): Promise<void> => rm(draft, { force: true }).catch(() => undefined);
+  const draft = await startDraft(target);
+  const discard = (): void => {
+    removeDraft(draft);
+  };
   try {
     await writeFile(draft, content, { flag: 'wx', mode: mode ?? newMode });
     // The umask may have removed some permissions.
     if (mode !== undefined) await chmod(draft, mode);
   } catch (error) {
-    await discard();
+    discard();
     throw error;
   }
   return { commit: () => rename(draft, target), discard };

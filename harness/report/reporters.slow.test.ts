@@ -764,7 +764,7 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
     const named = (file: string): SpecVerdict => spec({ spec: { name: 'shop.mmd', file, dialect: 'mermaid' } });
     const both = inputOf([named('a/shop.mmd'), named('b/shop.mmd')]);
     expect(render('text', both)).toMatch(/conforms +a\/shop\.mmd [^]*conforms +b\/shop\.mmd /);
-    expect(render('junit', both)).toMatch(/<testsuite name="a\/shop\.mmd"[^]*name="b\/shop\.mmd" file=/);
+    expect(render('junit', both)).toMatch(/<testsuite name="a\/shop\.mmd"[^]*<testsuite name="b\/shop\.mmd"/);
     expect(render('text', inputOf([named('a/shop.mmd')]))).toMatch(/conforms +shop\.mmd /);
   });
 

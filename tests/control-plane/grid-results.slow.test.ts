@@ -74,7 +74,7 @@ together('--bail ends at the first violation, and no other diagram passes', asyn
   ]);
   expect(json().varied).toEqual({ replicas: false, timings: false });
   expect(junit).toMatch(/<testsuites [^>]* failures="1"/);
-  expect(junit).toMatch(/name="other.mmd" file="[^"]*">\s*<skipped message="the grid ended early/);
+  expect(junit).toMatch(/name="other.mmd">\s*<skipped message="the grid ended early/);
   expect(markdown?.match(/^#### . .*|^- ✗ .*ended early/gm)).toEqual(['#### ✗ violates: `start.mmd`']);
   expect(markdown).not.toContain('conforms');
 });
@@ -103,7 +103,7 @@ together(
     const { code, junit } = await grid({ isFlat: true, delays: 'absent' }, scale);
     expect(code).toBe(0);
     expect(junit).toMatch(
-      /: not played: scaling[^"(]*" file="[^"]*">\s*<skipped message="not played: scaling.*returned 404/,
+      /: not played: scaling[^"(]*">\s*<skipped message="not played: scaling.*returned 404/,
     );
   },
 );
@@ -135,7 +135,7 @@ together('without delays, no headline says that timings were varied', async () =
   expect(out.trimEnd().split('\n').at(-1)).toContain(words);
   expect(markdown?.split('\n').find((line) => line.startsWith('###'))).toContain(words);
   expect(junit).toContain(words);
-  expect(junit).toMatch(/: other timings" file="[^"]*">\s*<skipped message="timing was not varied: PUT/);
+  expect(junit).toMatch(/: other timings">\s*<skipped message="timing was not varied: PUT/);
   expect(printedAfter(/✓ conforms .*timings not varied/)).toBeDefined();
   const passes = `${out}${markdown}`.split('\n').filter((line) => line.includes('✓'));
   expect(passes.length).toBeGreaterThan(4);

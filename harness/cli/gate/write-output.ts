@@ -17,17 +17,22 @@ export type Output =
   | { readonly kind: 'trace'; readonly content: Content };
 
 /** Writes a file. Earlier content is first copied to `FILE.bak`, unless asdrawn wrote it and it is unchanged. */
-export async function writeOutput({ err }: Pick<Io, 'err'>, file: string, output: Output): Promise<Problem | null> {
+export async function writeOutput(io: Pick<Io, 'err'>, file: string, output: Output): Promise<Problem | null> {
   const content = output.kind === 'report' ? sealed(output.content) : output.content;
-  if (await wouldLose(file, content)) {
-    const backup = await backUp(file);
-    if (typeof backup !== 'string') return backup;
-    err(`backup: ${printable(backup)}\n`);
-  }
+  const uncopied = (await wouldLose(file, content)) ? await keepCopy(io, file) : null;
+  if (uncopied !== null) return uncopied;
   const mode = output.kind === 'trace' ? await makePrivate(file) : undefined;
   const failed = await writeText(file, content, mode);
   if (failed === null && ['trace', 'data'].includes(output.kind)) await rememberOutput(file);
   return failed;
+}
+
+/** Copies a file that is about to be replaced, and prints the name of the copy. */
+export async function keepCopy({ err }: Pick<Io, 'err'>, file: string): Promise<Problem | null> {
+  const backup = await backUp(file);
+  if (typeof backup !== 'string') return backup;
+  err(`backup: ${printable(backup)}\n`);
+  return null;
 }
 
 /** Removes an output of an earlier run. One that may have been changed stays as `FILE.bak`. A link stays, and is emptied. */

@@ -1,6 +1,8 @@
 import { expect, test } from '@jest/globals';
+import { XMLParser } from 'fast-xml-parser';
 import { judgeRun, withFinding, withNotes, type SpecVerdict } from '../../core/verdict/index.ts';
 import { checked, rendered } from '../../testing/plain-report.ts';
+import { element, fuzzJunit, testCase } from './fuzz-junit.ts';
 
 const INPUT = checked(['A-)B: first', 'B-)C: second'], ['A>B first']);
 const WITH_INVARIANT = {
@@ -18,7 +20,7 @@ test('with fixed names, the test case of every diagram is called "as drawn"', ()
 
 test('by default, a test case is named after its diagram, and Jenkins does not split its class at the extension', () => {
   expect(casesIn(rendered('junit', WITH_INVARIANT))).toEqual([
-    'classname="asdrawn.flow_mmd" name="flow.mmd" file="flow.mmd"',
+    'classname="asdrawn.flow_mmd" name="flow.mmd"',
     'classname="asdrawn.invariants" name="bound-once"',
   ]);
 });
@@ -47,4 +49,55 @@ test('an unfinished diagram fails, unless a violation already does', () => {
     rendered('junit', { ...INPUT, run: judgeRun(specs) }).match(/(?<=<)(?:failure|skipped)/g);
   expect(resultsOf(unfinished)).toEqual(['failure']);
   expect(resultsOf(violated!, unfinished)).toEqual(['failure', 'skipped']);
+});
+
+/**
+ * The children and attributes that each element may have; `!` marks a required one. Jenkins' xUnit plugin refuses any
+ * other name (junit-10.xsd). GitLab has no schema file, and identifies a test case by `classname` and `name`.
+ */
+const ALLOWED: Readonly<Record<string, string>> = {
+  testsuites: 'testsuite @name @time @tests @failures @errors',
+  testsuite: 'properties testcase system-out @name! @tests! @failures! @errors! @skipped @timestamp @file',
+  properties: 'property',
+  property: '@name! @value!',
+  testcase: 'failure error skipped system-out @classname! @name!',
+  failure: '#text @type @message',
+  error: '#text @type @message',
+  skipped: '#text @message',
+  'system-out': '#text',
+};
+const PARSER = new XMLParser({ ignoreAttributes: false, attributeNamePrefix: '@', alwaysCreateTextNode: true });
+
+function problemsOf(tag: string, node: Record<string, unknown>): string[] {
+  const allowed = ALLOWED[tag]?.split(' ') ?? [];
+  const names = Object.keys(node).filter((name) => name !== '#text' || node[name] !== '');
+  const absent = allowed.filter((name) => name.endsWith('!') && !names.includes(name.slice(0, -1)));
+  const unknown = names.filter((name) => !allowed.includes(name) && !allowed.includes(`${name}!`));
+  const inner = names
+    .filter((name) => name in ALLOWED)
+    .flatMap((name) => [node[name]].flat().flatMap((child) => problemsOf(name, child as typeof node)));
+  return [...[...absent, ...unknown].map((name) => `${tag} ${name}`), ...inner];
+}
+
+const ORIGIN = { project: 'shop', commit: 'abc', date: '2026-03-01T09:30:05Z' };
+const EVERY_KIND = {
+  ...WITH_INVARIANT,
+  run: { ...WITH_INVARIANT.run, notChecked: [{ name: 'restarts', needs: ['faults'] }] },
+  errors: [{ severity: 'error' as const, code: 'MER104', file: 'b.mmd', line: 1, column: 1, message: 'a', hint: 'b' }],
+  origin: ORIGIN,
+};
+const FUZZ_CASES = ['failure', 'skipped'].map((tag) => testCase('search', tag, element(tag, ['text'], 'why')));
+
+test.each([
+  ['a pass', () => rendered('junit', checked(['A-)B: first'], ['A>B first']))],
+  ['every other result', () => rendered('junit', EVERY_KIND)],
+  ['fixed names', () => rendered('junit', { ...EVERY_KIND, junitNames: 'fixed' })],
+  ['a search', () => fuzzJunit('fuzz', [['seed', '1']], FUZZ_CASES, ORIGIN)],
+])('Jenkins and GitLab accept the file of %s', (_, render) => {
+  const { testsuites } = PARSER.parse(render(), true) as { testsuites: Record<string, unknown> };
+  expect(problemsOf('testsuites', testsuites)).toEqual([]);
+});
+
+test('a suite names the file of its diagram', () => {
+  expect(rendered('junit', INPUT)).toMatch(/<testsuite [^>]* file="flow\.mmd"/);
 });

@@ -128,7 +128,7 @@ const totals = (cases: readonly Case[]): string =>
   ` tests="${cases.length}" failures="${countOf(cases, 'failure')}" errors="${countOf(cases, 'error')}"`;
 
 const suiteLines = ({ name, cases, spec }: Suite, { origin, junitNames }: ReportInput): readonly string[] => [
-  `  <testsuite name="${xml(name)}"${totals(cases)} skipped="${countOf(cases, 'skipped')}"${timestampAttribute(origin)}>`,
+  `  <testsuite name="${xml(name)}"${totals(cases)} skipped="${countOf(cases, 'skipped')}"${fileAttribute(spec)}${timestampAttribute(origin)}>`,
   ...propertyLines([...(spec === undefined ? [] : countProperties(spec)), ...originProperties(origin)]),
   ...withUniqueNames(cases, xml).flatMap((testCase) =>
     caseLines(NAMINGS[junitNames ?? 'diagram']({ name, spec }, testCase), testCase),
@@ -136,6 +136,10 @@ const suiteLines = ({ name, cases, spec }: Suite, { origin, junitNames }: Report
   ...(spec === undefined ? [] : [`    <system-out>${xml(noteOf(spec))}</system-out>`]),
   '  </testsuite>',
 ];
+
+/** The schema of Jenkins' xUnit plugin allows it on a suite, but not on a test case. */
+const fileAttribute = (spec: SpecVerdict | undefined): string =>
+  spec === undefined ? '' : ` file="${xml(spec.spec.file)}"`;
 
 type Property = readonly [name: string, value: string];
 
@@ -238,7 +242,7 @@ const NAMINGS: Readonly<Record<NonNullable<ReportInput['junitNames']>, Naming>> 
     if (spec === undefined) return `classname="asdrawn.${xml(suite)}" name="${xml(name)}"`;
     const file = xml(spec.spec.file);
     const title = name === CASE_NAME ? suite : `${suite}: ${name}`;
-    return `classname="asdrawn.${file.replaceAll('.', '_')}" name="${xml(title)}" file="${file}"`;
+    return `classname="asdrawn.${file.replaceAll('.', '_')}" name="${xml(title)}"`;
   },
 };
 

@@ -91,14 +91,20 @@ export class Session {
     const view = await this.#apply(choices);
     if ('error' in view) return view;
     const changes = await changesOf(view.project);
-    const failed = await writeChanges(changes);
+    // An answer changes only its own entry of a binding, but a remedy may delete arrows and their comments.
+    const bindings = new Set(view.review.diagrams.map(({ binding }) => binding));
+    const copies: string[] = [];
+    const failed = await writeChanges(changes, {
+      of: changes.filter(({ file }) => !bindings.has(file)),
+      err: (line) => copies.push(line.trimEnd()),
+    });
     if (failed !== null) return { error: `${failed.problem.file}: ${failed.problem.message}` };
     this.#afterRounds.clear();
     this.#saved = {
       ...view,
       project: withDiagrams(view.project, { editedTexts: undefined }),
     };
-    return { lines: changes.map(({ file }) => `written: ${file}`) };
+    return { lines: [...copies, ...changes.map(({ file }) => `written: ${file}`)] };
   }
 
   /** Brings the lock up to date with the saved files. From then on, no change is accepted. */

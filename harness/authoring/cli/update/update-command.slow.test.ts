@@ -70,7 +70,7 @@ test.each<[string, (text: string) => Buffer]>([
   expect(readFileSync(path('flow.mmd'))).toEqual(encode(`${FRESH}\n\tShop-)Bank: POST /fees`));
 });
 
-test('--write keeps permissions and symbolic links, and leaves no other file', async () => {
+test('--write keeps permissions and symbolic links, and leaves only a copy', async () => {
   chmodSync(write('real.mmd', STALE), 0o640);
   symlinkSync(path('real.mmd'), path('link.mmd'));
   await run('update', path('link.mmd'), '--write');
@@ -79,7 +79,23 @@ test('--write keeps permissions and symbolic links, and leaves no other file', a
     true,
     0o640,
   ]);
-  expect(readdirSync(folder).sort()).toEqual(['link.mmd', 'real.mmd', 'trace.jsonl']);
+  expect(readdirSync(folder).sort()).toEqual(['link.mmd', 'link.mmd.bak', 'real.mmd', 'trace.jsonl']);
+});
+
+test('--write keeps each earlier version as a copy, and names it', async () => {
+  const first = `${STALE}\n\tShop-)Books: record - the regulator needs this`;
+  expect((await run('update', write('flow.mmd', first), '--write')).err).toContain(`backup: ${path('flow.mmd.bak')}`);
+  await run('update', write('flow.mmd', STALE), '--write');
+  await run('update', path('flow.mmd'), '--write');
+  expect(['flow.mmd.bak', 'flow.mmd.2.bak', 'flow.mmd'].map(read)).toEqual([first, STALE, FRESH]);
+  expect(readdirSync(folder)).toHaveLength(4);
+});
+
+test('--write changes nothing if it cannot keep the copy', async () => {
+  // With ".bak", the name is too long for the file system.
+  const name = `${'a'.repeat(250)}.mmd`;
+  const { code, err } = await run('update', write(name, STALE), '--write');
+  expect([code, err.includes('CLI502'), read(name), readdirSync(folder).length]).toEqual([2, true, STALE, 2]);
 });
 
 test('no file is written if one has changed since it was read', async () => {

@@ -129,7 +129,8 @@ function refuseIncomplete({ errors }: Recording, diagnostics: readonly Diagnosti
 async function conclude(output: Output, start: CheckedProject, planned: readonly PlannedUpdate[]): Promise<number> {
   const { io, unmaskedOut } = output;
   const changes = await changesBetween(start, planned.at(-1)?.project ?? start);
-  for (const change of withoutLock(changes, start)) unmaskedOut(await printableDiff(change));
+  const edits = withoutLock(changes, start);
+  for (const change of edits) unmaskedOut(await printableDiff(change));
   for (const one of planned) io.err(summaryOf(one));
   const errors = planned.flatMap(({ spec: { diagram }, refusal, lines }) => {
     const line = diagram.messages.find(({ at }) => at.file === undefined)?.at.line;
@@ -138,13 +139,14 @@ async function conclude(output: Output, start: CheckedProject, planned: readonly
   });
   printDiagnostics(io, errors, start.loaded.sources);
   if (planned.length === 0) io.err('Nothing to update: every diagram is unexercised or expected to fail.\n');
-  if (changes.length > 0) await apply(output, changes);
+  if (changes.length > 0) await apply(output, changes, edits);
   const codes = planned.flatMap(({ refusal }) => (refusal === undefined ? [] : REFUSALS[refusal.kind][1]));
   return codes.length === 0 ? 0 : Math.min(...codes);
 }
 
-async function apply({ io, write }: Output, changes: readonly FileChange[]): Promise<void> {
-  if (write) stopOnProblem(io, await writeChanges(changes));
+/** `edits` are the changes to files that the user writes. */
+async function apply({ io, write }: Output, changes: readonly FileChange[], edits: readonly FileChange[]): Promise<void> {
+  if (write) stopOnProblem(io, await writeChanges(changes, { of: edits, err: io.err }));
   const files = changes.map(({ file }) => printable(file)).join(', ');
   io.err(write ? `Wrote ${files}.\n` : `To change ${files}, run the command again with --write.\n`);
 }

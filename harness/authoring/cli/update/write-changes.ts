@@ -2,6 +2,8 @@
 import { windows1252fromString } from '@exodus/bytes/single-byte.js';
 import { access, constants, readFile } from 'node:fs/promises';
 import { problem, reasonOf, statOf, type Problem } from '../../../cli/files.ts';
+import { keepCopy } from '../../../cli/gate/write-output.ts';
+import type { Io } from '../../../cli/io.ts';
 import { stageFile, type StagedFile } from '../../../cli/replace-file.ts';
 import type { FileChange } from '../remedies/changes.ts';
 
@@ -25,24 +27,27 @@ export async function withByteOrderMark(change: FileChange): Promise<FileChange>
   return hasMark ? { ...change, before: BOM + (change.before ?? ''), after: BOM + change.after } : change;
 }
 
+/** The changes whose earlier text stays as `FILE.bak`. `err` gets a line for each copy. */
+interface Copies extends Pick<Io, 'err'> {
+  readonly of: readonly FileChange[];
+}
+
+const NO_COPIES: Copies = { of: [], err: () => undefined };
+
 /** Writes every file under a temporary name first, so that an error leaves a document and its binding as they were. */
-export async function writeChanges(changes: readonly FileChange[]): Promise<Problem | null> {
+export async function writeChanges(changes: readonly FileChange[], copies = NO_COPIES): Promise<Problem | null> {
   const staged: (StagedFile & { readonly file: string })[] = [];
   let current = '';
   try {
-    for (const { file, before, after } of changes) {
-      current = file;
-      const bytes = await bytesOf(file);
-      const encode = ENCODINGS.find((one) => (before === null ? bytes === null : bytes?.equals(one(before))));
-      if (encode === undefined)
-        return problem(
-          'CLI605',
-          file,
-          'nothing was written, because this file changed after it was read',
-          'run the command again',
-        );
-      if (bytes !== null) await access(file, constants.W_OK);
-      staged.push({ file, ...(await stageFile(file, encode(after))) });
+    for (const change of changes) {
+      current = change.file;
+      const draft = await stageChange(change);
+      if ('problem' in draft) return draft;
+      staged.push({ file: current, ...draft });
+    }
+    for (const { file } of copies.of.filter(({ before }) => before !== null)) {
+      const failed = await keepCopy(copies, file);
+      if (failed !== null) return failed;
     }
     for (const { file, commit } of staged) {
       current = file;
@@ -52,6 +57,15 @@ export async function writeChanges(changes: readonly FileChange[]): Promise<Prob
   } catch (error) {
     return problem('CLI102', current, `cannot be written: ${reasonOf(error)}`, 'make the file and its folder writable');
   } finally {
-    for (const { discard } of staged) await discard();
+    for (const { discard } of staged) discard();
   }
+}
+
+async function stageChange({ file, before, after }: FileChange): Promise<StagedFile | Problem> {
+  const bytes = await bytesOf(file);
+  const encode = ENCODINGS.find((one) => (before === null ? bytes === null : bytes?.equals(one(before))));
+  if (encode === undefined)
+    return problem('CLI605', file, 'nothing was written, because this file changed after it was read', 'run the command again');
+  if (bytes !== null) await access(file, constants.W_OK);
+  return stageFile(file, encode(after));
 }
