@@ -1,8 +1,8 @@
 /** How much of a diagram was checked. */
 import { groupsOf } from '../core/base/collections/index.ts';
 import { counted } from '../core/base/text/index.ts';
-import { callCountOf, type SpecVerdict } from '../core/verdict/index.ts';
-import { checkedArrowCount, conformsInPart } from './summary.ts';
+import { isUncheckedCall, callCountOf, type ArrowVerdict, type SpecVerdict } from '../core/verdict/index.ts';
+import { checkedArrows, conformsInPart } from './summary.ts';
 
 export interface CheckedShare {
   readonly checked: number;
@@ -14,7 +14,14 @@ export interface CheckedShare {
 export function checkedShare(spec: SpecVerdict): CheckedShare {
   if (spec.isOfCalls === true || conformsInPart(spec)) return { ...callCountOf(spec.arrows), unit: 'call' };
   const unit = spec.spec.dialect === 'steps' ? 'step' : 'arrow';
-  return { checked: checkedArrowCount(spec), drawn: spec.arrows.length, unit };
+  return { checked: checkedArrows(spec).length, drawn: spec.arrows.length, unit };
+}
+
+/** The calls or arrows that `checkedShare` counts as drawn, but not as checked. */
+export function uncheckedArrows(spec: SpecVerdict): readonly ArrowVerdict[] {
+  if (checkedShare(spec).unit === 'call') return spec.arrows.filter(isUncheckedCall);
+  const checked = new Set(checkedArrows(spec));
+  return spec.arrows.filter((arrow) => !checked.has(arrow));
 }
 
 /** `5 of 6 calls`. */

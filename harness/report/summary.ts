@@ -75,7 +75,8 @@ export function meaningOf(arrow: ArrowVerdict): string {
 export const statusMeaning = (arrow: ArrowVerdict): string =>
   arrow.status === 'unseen' ? callStatusWord({ ...arrow, callStatus: 'not-reached' }) : ARROW_MEANING[arrow.status];
 
-const MISMATCH_WORDS = 'not checked as drawn';
+/** An arrow whose binding contradicts its label. */
+export const MISMATCH_WORDS = 'mismatched';
 
 export const VIOLATION_WORDS: Readonly<Record<ViolationKind, string>> = {
   'out-of-order': 'out of order',
@@ -140,8 +141,17 @@ export function instanceName(instance: InstanceVerdict): string {
   const { key, run, isUnnamed = false } = instance;
   const stray = strayName(instance);
   if (stray !== undefined) return stray;
-  const named = isUnnamed ? ['unnamed'] : Object.entries(key).map(([name, value]) => `${name}=${value}`);
+  const named = isUnnamed ? ['unnamed'] : Object.entries(key).map(keyText);
   return (run === 1 && named.length > 0 ? named : [...named, `run ${run}`]).join(' ');
+}
+
+/** `pod=web-1`. A key that was found among drawn values has all its names in one entry, and becomes `job=2, document=plan`. */
+export function keyText([name, value]: readonly [string, string]): string {
+  const names = name.split(', ');
+  const values = value.match(/(?<=^|, )"(?:[^"\\]|\\.)*"(?=, |$)|(?<=^|, ).*?(?=, |$)/gsu) ?? [];
+  // If the first arrows of several branches have different names, a run has only some of them.
+  if (values.length !== names.length) return `${names.join(' or ')}=${value}`;
+  return names.map((one, at) => `${one}=${values[at]}`).join(', ');
 }
 
 const SHOWN_MAX = 200;
@@ -222,11 +232,11 @@ export const totalsLine = (spec: SpecVerdict, noun?: string): string =>
   spec.scenarios === undefined ? instancesLine(spec, noun) : scenariosText([spec]);
 
 /** The arrows that were compared with the trace, whether or not they hold. */
-export function checkedArrowCount(spec: SpecVerdict): number {
+export function checkedArrows(spec: SpecVerdict): readonly ArrowVerdict[] {
   const unseen = new Set(neverSeen(spec));
   const isCompared = ({ status, events }: ArrowVerdict): boolean =>
     status === 'standing' ? events > 0 : !['absent', 'unobservable'].includes(status);
-  return spec.arrows.filter((arrow) => isCompared(arrow) && !unseen.has(arrow) && arrow.mismatch === undefined).length;
+  return spec.arrows.filter((arrow) => isCompared(arrow) && !unseen.has(arrow) && arrow.mismatch === undefined);
 }
 
 /** Arrow counts by status. Zero counts are left out, except for the first two. */
@@ -236,7 +246,7 @@ export function arrowCounts(spec: SpecVerdict): readonly (readonly [string, numb
   const unsettled = spec.arrows.filter(({ callStatus }) => callStatus === 'needs-review').length;
   const rows: readonly (readonly [string, number])[] = [
     ['drawn', spec.arrows.length],
-    ['checked', checkedArrowCount(spec)],
+    ['checked', checkedArrows(spec).length],
     [MISMATCH_WORDS, spec.arrows.filter(({ mismatch }) => mismatch !== undefined).length],
     ['absent', having('absent')],
     ['errata', spec.arrows.filter(usesDifference).filter(({ erratum }) => erratum).length],

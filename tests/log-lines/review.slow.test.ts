@@ -214,6 +214,19 @@ describe('review', () => {
     });
   });
 
+  test('equal arrows share a line, but "not logged" is for one of them', () => {
+    const flow = 'sequenceDiagram\nA->>B: save\nA->>C: charge\nA->>B: save\n';
+    const log = logOf([1, 2, 3].flatMap(() => ['charge', 'save']));
+    return inProject({ 'flow.mmd': flow, 'app.log': log }, async ({ answer, binding, check }) => {
+      await answer('2=0');
+      expect([await check(log), binding()]).toEqual([3, expect.stringMatching(/^ {2}save: needs review/m)]);
+      await answer('all');
+      expect([await check(log), await check(log + logOf(['charge']))]).toEqual([0, 1]);
+      await answer('2=2', '4=0');
+      expect(binding()).toMatch(/^ {2}1st save: \{ line: /m);
+    });
+  });
+
   test('an arrow may have two wordings', () => {
     const log = IN_TURN.replace('parcel handed over for 102', 'courier collected 102');
     return inProject({ 'app.log': log }, async ({ answer, check }) => {

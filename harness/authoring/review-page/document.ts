@@ -39,11 +39,14 @@ button:disabled, .js button:disabled:hover { color: var(--muted); background: no
 #ways:not(:empty) { flex: none; display: grid; grid-template-columns: minmax(0, 1fr) minmax(0, 1fr); gap: 1px; padding-top: 1px; background: var(--rule); }
 #ways .pane { flex: auto; overflow-wrap: anywhere; } #ways figure { max-height: 32vh; } #ways figcaption { flex: none; height: 32px; }
 #ways .pane > p { padding: 8px 16px; } #ways .source { padding: 0 0 6px; background: none; --soft: none; } #ways .source .marked { --soft: var(--bad-soft); }
-#ways .file { padding: 6px 16px 2px; } #ways .source i { width: 3.5em; }
+#ways .file { padding: 6px 16px 2px; }
 #remedies { display: grid; grid-template-columns: minmax(0, 1fr); gap: 8px; padding: 10px 16px; list-style: none; }
 .remedy { display: grid; grid-template-columns: minmax(0, 1fr) auto; gap: 2px 12px; width: 100%; text-align: left; } .remedy > .tone { grid-column: 1 / -1; } .apply { color: var(--info); font-weight: 600; } .remedy .tone { white-space: normal; font-weight: 400; font-size: 12px; }
 #remedies summary { padding: 3px 12px; font-size: 12px; font-weight: 400; color: var(--muted); } #remedies pre { padding: 6px 0; background: var(--inset); white-space: pre-wrap; }
 #remedies pre span { display: block; padding: 0 12px; background: var(--soft); }
+#offers:not(:empty) { padding: 6px 16px; border-top: 1px solid var(--rule); font-size: 13px; overflow-wrap: anywhere; } #offers .muted { font-weight: 400; } #offers h3 .muted { margin-left: 6px; }
+#offers ul { max-height: 18vh; overflow: auto; list-style: none; } #offers button { width: 100%; margin-top: 4px; padding-block: 2px; text-align: left; } #offers :disabled .apply { color: inherit; }
+figure:has(#offers ul) #details ul { max-height: 15vh; } #work:has([data-equals]) #strength { display: none; }
 #paths > p { padding: 8px 16px; } #guesses .pairs { border: 0; padding-top: 0; }
 @media (min-width: 901px) { .compare { grid-template-rows: minmax(0, 1fr); } }
 @media (max-width: 900px) { body { height: auto; } .js #diagram { flex: none; max-height: 45vh; } main, #work, .compare, .pane { flex: none; } #ways:not(:empty) { grid-template-columns: minmax(0, 1fr); } #ways figure { max-height: none; } #work:has(.remedy) #paths { display: none; } }`;
@@ -76,6 +79,7 @@ export function reviewDocument(): string {
               <figcaption><b>Diagram</b> <span class="muted">Select an arrow</span></figcaption>
               <div id="diagram" class="pane"></div>
               <div id="details"></div>
+              <div id="offers"></div>
             </figure>
             <figure>
               <figcaption>

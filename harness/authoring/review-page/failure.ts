@@ -8,6 +8,7 @@ import type { Step } from '../../report/html/model.ts';
 import { excerptBlock } from '../../report/html/source-lines.ts';
 import { html, NOTHING, type Markup } from '../../report/markup.ts';
 import { placeOfSite, placeOfStep, placesAround } from '../../report/source-places.ts';
+import { keyText } from '../../report/summary.ts';
 import type { SourceExcerpt, SourcePlace } from '../../report/types.ts';
 import { isRed, isUnsettled, type Selectable } from './selection.ts';
 import type { Offered, PageSources, ReviewView, Selection } from './types.ts';
@@ -60,7 +61,7 @@ function failingRuns({ verdict }: Spec, arrow: number | undefined): InstanceVerd
 
 function violationText({ verdict }: Spec, { violations, key }: InstanceVerdict, arrow: number | undefined): Markup {
   const { text = '' } = violations.find((one) => one.arrow === arrow) ?? violations[0] ?? {};
-  const name = Object.entries(key).map(([part, value]) => `${part} ${value}`);
+  const name = Object.entries(key).map(keyText);
   return html`<p class="bad">
     <span>${maskText(text.replaceAll(`(${verdict.spec.file}:`, '(line '))}</span>
     <span class="muted">${maskText(name.join(', '))}</span>

@@ -7,6 +7,7 @@ import type {
   ReviewedArrow,
   TestedOperation,
 } from '../review/index.ts';
+import { groupsOf } from '../../core/base/collections/index.ts';
 import { counted } from '../../core/base/text/index.ts';
 import { html, NOTHING, type Markup } from '../../report/markup.ts';
 import { jsonAttribute, meaningOf, questionHeading } from './calls.ts';
@@ -21,13 +22,19 @@ const lineButton = (line: TestedOperation, arrows = ''): Markup =>
   </li>`;
 
 const entryButton = (key: string, value: string, text: string): Markup =>
-  html`<button type="button" data-key="${key}" aria-describedby="question" data-meaning="${jsonAttribute({ value })}">
+  html`<button
+    type="button"
+    data-key="${key}"
+    data-alone=""
+    aria-describedby="question"
+    data-meaning="${jsonAttribute({ value })}"
+  >
     <kbd>${key}</kbd> ${text}
   </button>`;
 
 /** The ways to answer for an arrow. */
 export function logAnswerPanel(arrow: ReviewedArrow, isAnswered: boolean, log: LogReview): Markup {
-  const { candidates, note, value } = arrow;
+  const { candidates, note, value, equals = [] } = arrow;
   const known = html`${isAnswered ? 'Your answer, not saved yet:' : 'The binding says:'} <code>${value ?? ''}</code>`;
   const items = candidates.map(
     (one, at) =>
@@ -46,10 +53,11 @@ export function logAnswerPanel(arrow: ReviewedArrow, isAnswered: boolean, log: L
       </li>`,
   );
   return html`${questionHeading(arrow)}
-    <p class="row">
+    <p class="row" data-equals="${jsonAttribute(equals)}">
       <span>${value === undefined ? 'Which line of the log is this arrow?' : known}</span>
       ${isAnswered ? html`<button id="remove">Remove this answer</button>` : NOTHING}
     </p>
+    ${equals.length === 0 ? NOTHING : html`<p class="muted">A line also answers ${counted(equals.length, 'equal arrow')}.</p>`}
     ${note === undefined ? NOTHING : html`<p class="muted">${note}</p>`}
     <ol>
       ${items}
@@ -68,14 +76,19 @@ export function logAnswerPanel(arrow: ReviewedArrow, isAnswered: boolean, log: L
 }
 
 /** The result of a search. */
-export const foundLines = (found: readonly TestedOperation[]): Markup =>
-  html`<h3 role="status">${counted(found.length, 'kind')} of line</h3>
+export function foundLines(found: readonly TestedOperation[]): Markup {
+  const total = groupsOf(found, ({ value }) => value).reduce((sum, [{ testCount }]) => sum + testCount, 0);
+  const isAll = total <= found.length;
+  return html`<h3 role="status">
+      ${counted(Math.max(total, found.length), 'line')}${isAll ? '' : '; the first of each kind is listed'}
+    </h3>
     <ul>
       ${found.map((line) => lineButton(line))}
     </ul>`;
+}
 
-/** One run and the other lines, each with its arrow, and then the result. */
-export function logRun({ arrows }: DiagramReview, { runs, run, others, outlook, offers }: LogReview): Markup {
+/** One run and the other lines, each with its arrow. */
+export function logRun({ arrows }: DiagramReview, { runs, run, others }: LogReview): Markup {
   const labelsOf = (line: LoggedLine): string =>
     arrows
       .filter(({ index }) => line.arrows.includes(index))
@@ -85,7 +98,6 @@ export function logRun({ arrows }: DiagramReview, { runs, run, others, outlook, 
     html`<ul>
       ${lines.map((line) => lineButton(line, labelsOf(line)))}
     </ul>`;
-  const isSettled = arrows.every(({ state }) => state === 'known');
   return html`<h3>${runs > 1 ? `One of ${runs} runs` : 'The log'}</h3>
     ${list(run)}
     ${
@@ -93,17 +105,25 @@ export function logRun({ arrows }: DiagramReview, { runs, run, others, outlook, 
         ? NOTHING
         : html`<h3>Other lines</h3>
             ${list(others)}`
-    }
-    <h3>The sample</h3>
-    ${outlook.map((text) => html`<p>${text}</p>`)}
-    <ul>
+    }`;
+}
+
+/** The changes that were tried on the sample. They stay in view below the diagram. */
+export function logOffers({ arrows }: DiagramReview, { offers, passes }: LogReview): Markup {
+  if (offers.length === 0) return NOTHING;
+  const isSettled = arrows.every(({ state }) => state === 'known');
+  return html`<h3>
+      ${passes ? 'Stricter rules' : 'Changes that help'}
+      <span class="muted">${isSettled ? '' : 'Answer every arrow first'}</span>
+    </h3>
+    <ul tabindex="0">
       ${offers.map((offer) => offerItem(offer, isSettled))}
     </ul>`;
 }
 
 const offerItem = ({ name, lines, effect, result }: LogOffer, isSettled: boolean): Markup =>
   html`<li>
-    <button data-rule="${name}" ${isSettled ? NOTHING : html`disabled title="Answer every arrow first"`}>
+    <button data-rule="${name}" ${isSettled ? NOTHING : html`disabled`}>
       <span class="apply">Add</span> <code>${lines.join('; ')}</code>
       <span class="muted">With it, ${effect}; ${result}.</span>
     </button>

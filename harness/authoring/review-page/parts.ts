@@ -1,5 +1,5 @@
 /** Renders the parts of the review page that change: the result, the diagram and what its selected arrow needs. */
-import type { DiagramReview, LogReview, Review, ReviewedArrow } from '../review/index.ts';
+import type { LogReview, Review, ReviewedArrow } from '../review/index.ts';
 import { isUncheckedCall, type ArrowVerdict } from '../../core/verdict/index.ts';
 import { NOT_A_CALL } from '../../core/contract/arrows/unsettled.ts';
 import { callStatusWord } from '../../report/call-statuses.ts';
@@ -10,7 +10,7 @@ import { specHead } from '../../report/summary.ts';
 import { actions } from './actions.ts';
 import { answerPanel, arrowTitle, foundList, guessList, pathList } from './calls.ts';
 import { failureParts } from './failure.ts';
-import { foundLines, LOG_CAPTION, logAnswerPanel, logRun } from './log.ts';
+import { foundLines, LOG_CAPTION, logAnswerPanel, logOffers, logRun } from './log.ts';
 import { isGoodGuess, isRed, isUnsettled, select, selectableArrows, type Selectable } from './selection.ts';
 import type { PageParts, PageSources, PageState, ReviewView, Selection } from './types.ts';
 
@@ -21,6 +21,7 @@ const BLANK: Parts = {
   violation: NOTHING,
   run: NOTHING,
   ways: NOTHING,
+  offers: NOTHING,
   answer: NOTHING,
   found: NOTHING,
   guesses: NOTHING,
@@ -57,12 +58,16 @@ export async function reviewParts(view: ReviewView, state: PageState, sources: P
       <span id="outcome" class="end tone ${OUTCOME_TONES[specHead(spec.verdict).tone]}">${shown.result}</span>
       ${review.diagrams.length > 1 ? SET_ASIDE : NOTHING} <span id="strength" class="muted">${shown.strength}</span>`,
     diagram: drawSequence({ diagram: spec.diagram, styles }),
-    details: detailList(shown),
+    details: detailList([...(shown.log?.outlook ?? []), ...shown.details]),
     guesses: guessList(arrows.filter(isGoodGuess)),
     paths: pathList(shown.paths),
     ...(shown.log === undefined
       ? { ...questionParts(selected, state, sources), ...(await failureParts(spec, own, selection, sources)) }
-      : { ...logParts(selected, shown.log, state, sources), paths: logRun(shown, shown.log) }),
+      : {
+          ...logParts(selected, shown.log, state, sources),
+          paths: logRun(shown, shown.log),
+          offers: logOffers(shown, shown.log),
+        }),
   };
   return { parts: markupOf(parts), selection };
 }
@@ -108,7 +113,7 @@ function diagramPicker({ diagrams }: Review, shown: number): Markup {
   </select>`;
 }
 
-const detailList = ({ details }: DiagramReview): Markup =>
+const detailList = (details: readonly string[]): Markup =>
   details.length === 0
     ? NOTHING
     : html`<ul tabindex="0" aria-label="About the result">

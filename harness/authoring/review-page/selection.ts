@@ -13,12 +13,15 @@ export const isUnsettled = ({ state }: ReviewedArrow): boolean => state !== 'kno
 export const isGoodGuess = (arrow: ReviewedArrow): boolean => isUnsettled(arrow) && arrow.isGoodGuess;
 export const isRed = ({ status }: Selectable): boolean => status === 'violates';
 
+const indexesOf = ({ index, equals = [] }: ReviewedArrow): readonly number[] => [index, ...equals];
+
 /** In the order of the diagrams and of their arrows. */
 export function selectableArrows({ review, specs }: ReviewView): Selectable[] {
   return specs.flatMap(({ verdict }, diagram) =>
     verdict.arrows.flatMap(({ index, line, from, to, text, status }): Selectable[] => {
-      const call = review.diagrams[diagram]?.arrows.find((one) => one.index === index);
-      const placed = { diagram, arrow: index, status, isReply: call === undefined };
+      const call = review.diagrams[diagram]?.arrows.find((one) => indexesOf(one).includes(index));
+      const equals = call && indexesOf(call).filter((one) => one !== index);
+      const placed = { diagram, arrow: index, index, line, equals, status, isReply: call === undefined };
       const reply = { index, line, from, to, text, key: '', depth: 0, candidates: [], isGoodGuess: false };
       return call === undefined && status !== 'violates' ? [] : [{ ...reply, state: 'known', ...call, ...placed }];
     }),

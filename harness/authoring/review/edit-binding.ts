@@ -107,7 +107,8 @@ function withMessage(
   );
   const merged = { ...given, ...Object.fromEntries(kept) };
   const whole = Object.keys(merged).join() === 'match' ? given['match'] : merged;
-  if (old === undefined || old.arrows.some((one) => !arrows.includes(one))) {
+  const usesOld = (one: number): boolean => entryOf(text, addresses, one)?.keys[0] === old?.keys[0];
+  if (old === undefined || old.arrows.filter(usesOld).some((one) => !arrows.includes(one))) {
     const selectsArrow = (one: string): boolean => addresses.find(one)?.arrows.join() === arrows.join();
     const wins = (one: string): boolean => selectsArrow(one) && (addresses.find(one)?.rank ?? 0) > (old?.rank ?? 0);
     const best = [key, addressOf(diagram, arrow), `line ${diagram.messages[arrow]?.at.line}`].find(wins) ?? key;

@@ -70,6 +70,8 @@ export interface ReviewedArrow {
   readonly callStatus?: CallStatus | undefined;
   /** A key under `messages` that selects only this arrow. */
   readonly key: string;
+  /** In a log: the indexes of further arrows with its label, its ends and its entry. They get the same line. */
+  readonly equals?: readonly number[] | undefined;
   /** The pattern that the binding gives it, if any. */
   readonly value?: string | undefined;
   /** Why it is not checked, or why it has no candidate. */

@@ -1,6 +1,7 @@
 /** Checks the sample with all proposals, and says what to change if it does not pass. */
 import { pick } from '../../../core/base/collections/index.ts';
 import { maskText } from '../../../core/base/secrets/index.ts';
+import type { InstanceVerdict } from '../../../core/verdict/index.ts';
 import { sampleCheckOf, type SampleCheck } from '../verify.ts';
 import { CHANGE_FINDERS, errorRuleFor, onceRuleFor, type Change, type Failure } from './offers.ts';
 import { entryOf, NOT_LOGGED, proposedEdit, type Plan, type LogProposal } from './proposal.ts';
@@ -20,8 +21,8 @@ export interface Diagnosis {
   /** The step whose entry is the likeliest cause of a failure. */
   readonly cause: Step | undefined;
   readonly offers: readonly Offer[];
-  /** The line at which the first run fails. */
-  readonly failsAt?: { readonly source: string; readonly line: number } | undefined;
+  /** The runs of the sample, with their timelines. */
+  readonly instances: readonly InstanceVerdict[];
 }
 
 /** There are at most so many tries, and together they check at most so many records. */
@@ -40,12 +41,19 @@ export function diagnose(proposal: LogProposal): Diagnosis {
   const { content, study } = proposal;
   const { trials } = study;
   const base = proposedEdit(proposal);
-  const whole = trials.run(content, base, trials.whole);
+  const whole = trials.run(content, base, trials.whole, { timelines: true });
+  const { instances } = whole.verdict;
   const sample = sampleOfTry(whole);
   if (whole.worth === PASS) {
     const stricter = [...errorRuleFor(proposal), ...onceRuleFor(proposal)];
     const holding = stricter.filter(({ edit }) => trials.run(content, combined(base, edit)).worth === PASS);
-    return { sample, passes: true, cause: undefined, offers: holding.map((one) => ({ ...one, sample, passes: true })) };
+    return {
+      sample,
+      instances,
+      passes: true,
+      cause: undefined,
+      offers: holding.map((one) => ({ ...one, sample, passes: true })),
+    };
   }
   const first = trials.run(content, base);
   const [tried, trace] = first.worth === PASS ? [whole, trials.whole] : [first, trials.start];
@@ -59,8 +67,7 @@ export function diagnose(proposal: LogProposal): Diagnosis {
     ...general,
   ];
   const complete = offers.filter(({ passes }) => passes);
-  const [failsAt] = tried.verdict.instances.flatMap(({ violations }) => violations[0]?.event ?? []);
-  return { sample, failsAt, passes: false, cause: cause?.step, offers: complete.length > 0 ? complete : offers };
+  return { sample, instances, passes: false, cause: cause?.step, offers: complete.length > 0 ? complete : offers };
 }
 
 /** A change helps if it settles at least half of the runs that fail, or all that still blocks a pass. */

@@ -9,7 +9,7 @@ import { signatureOf } from './keys.ts';
 import type { NamedKey } from './phrases.ts';
 import { doOverlap, meanOf, splitsByKey, type Split } from './runs.ts';
 import type { Statement } from './statements.ts';
-import { givenFor, type Given, type Step } from './steps.ts';
+import { givenParts, type Given, type Step } from './steps.ts';
 import type { Study } from './study.ts';
 import type { Line } from './templates.ts';
 import { combined, type Content, type Edit, type Entry } from './trials.ts';
@@ -69,7 +69,7 @@ export const isOpen = ({ given }: Pick<Plan, 'given'>): boolean => ['open', 'oth
 /** `content` is the binding so far, which may be empty. */
 export function propose(study: Study, content: Content): LogProposal {
   const contract = study.trials.compile(content);
-  const givens = study.steps.map((step) => ({ step, given: givenFor(step, contract) }));
+  const givens = study.steps.flatMap((step) => givenParts(step, contract));
   const statementsOf = (given: Given): readonly Statement[] =>
     study.statements.of(study.phrases.linesWith(phrasesIn(given)));
   // A later log may take an untested branch.
@@ -81,7 +81,8 @@ export function propose(study: Study, content: Content): LogProposal {
     givens.flatMap(({ given }) => phrasesIn(given)),
   );
   const splits = own.length > 0 ? own : [...study.keyedSplits, ...study.otherSplits];
-  const { steps, words, statements } = study;
+  const { words, statements } = study;
+  const steps = givens.map(({ step }) => step);
   const alignment = bestAlignment(splits, { steps, words, statements: statements.all, settled });
   const plans = givens.map((one) => planOf(one, settled.get(one.step), alignment, study));
   const rivals = study.keyedSplits.filter(({ quality }) => quality >= RIVAL_SHARE * alignment.split.quality);

@@ -92,11 +92,18 @@ export const areApart = (one: readonly Operand[], other: readonly Operand[], kin
       fragment.kind === kind && other.some((its) => its.fragment === fragment && its.operand !== operand),
   );
 
-/** `contract` has the binding. */
-export function givenFor({ arrows }: Step, { messages, notes, bound = [], written }: Contract): Given {
-  const phrases = messages.flatMap((message) => (arrows.includes(message.drawn) ? (message.phrases ?? []) : []));
+/** What the binding of `contract` says about a step. Arrows that it treats differently become steps of their own. */
+export function givenParts(step: Step, contract: Contract): readonly { readonly step: Step; readonly given: Given }[] {
+  const parts = groupsOf(step.arrows, (arrow) => JSON.stringify(givenFor(arrow, contract)));
+  return parts.map((arrows) => ({
+    step: parts.length === 1 ? step : stepOf(step.target, arrows, step.call),
+    given: givenFor(arrows[0], contract),
+  }));
+}
+
+function givenFor(arrow: number, { messages, notes, bound = [], written }: Contract): Given {
+  const phrases = messages.flatMap((message) => (message.drawn === arrow ? (message.phrases ?? []) : []));
   if (phrases.length > 0) return { kind: 'line', phrases: [...new Set(phrases)] };
-  const [arrow] = arrows;
   if (written?.untested.includes(arrow) === true) return { kind: 'untested' };
   const isOpen = notes.some(({ drawn, reason }) => drawn === arrow && isUnanswered(reason));
   if (isOpen || !bound.includes(arrow)) return { kind: 'open' };

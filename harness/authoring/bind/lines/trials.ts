@@ -66,9 +66,9 @@ export class Trials {
   }
 
   /** The result of a binding with these changes. */
-  run(content: Content, edit: Edit, trace = this.start): Tried {
+  run(content: Content, edit: Edit, trace = this.start, { timelines = false } = {}): Tried {
     const contract = this.compile(this.#edited(content, edit));
-    const verdict = check(contract, trace, { complete: trace.ended, alignment: NO_ALIGNMENT });
+    const verdict = check(contract, trace, { complete: trace.ended, alignment: NO_ALIGNMENT, timelines });
     return { verdict, worth: worthOf(verdict, trace) };
   }
 

@@ -20,7 +20,8 @@ const LISTED_MAX = 20;
 const NUMBERS = /^(?:[^\s,]+:)?\d+(?:,(?:[^\s,]+:)?\d+)*$/u;
 
 const refusal = (message: string, hint: string): Problem => problem('CLI512', '--answer', message, hint);
-const answerOf = ({ at, arrow }: PlacedArrow, value: string): Answer => ({ diagram: at, arrow: arrow.index, value });
+const answersOf = ({ at, arrow: { index, equals = [] } }: PlacedArrow, value: string): Answer[] =>
+  [index, ...equals].map((arrow) => ({ diagram: at, arrow, value }));
 
 /** An answer for one arrow wins over `all`, and that over `rest=0`. `proposals` has the order of the review's diagrams. */
 export function readLogAnswers(
@@ -29,14 +30,14 @@ export function readLogAnswers(
   proposals: readonly LogProposal[],
 ): LogAnswers | Problem {
   const own: Answer[] = [];
+  const shared: Answer[] = [];
   for (const text of texts.filter((one) => ![ACCEPT_ALL, REST_NOT_LOGGED, ...OFFERS].includes(one))) {
     const read = readOne(text, review, proposals);
     if ('problem' in read) return read;
-    own.push(read);
+    own.push(read.answer);
+    shared.push(...read.shared);
   }
-  const isAnswered = ({ at, arrow }: PlacedArrow): boolean =>
-    own.some((one) => one.diagram === at && one.arrow === arrow.index);
-  const open = placedArrows(review).filter((one) => one.arrow.state !== 'known' && !isAnswered(one));
+  const open = placedArrows(review).filter(({ arrow }) => arrow.state !== 'known');
   const general = open.flatMap((one) => {
     const proposed = texts.includes(ACCEPT_ALL)
       ? proposalOf(
@@ -45,9 +46,10 @@ export function readLogAnswers(
         )
       : undefined;
     const value = proposed ?? (texts.includes(REST_NOT_LOGGED) ? WORDS['0'] : undefined);
-    return value === undefined ? [] : answerOf(one, value);
+    return value === undefined ? [] : answersOf(one, value);
   });
-  return { answers: [...general, ...own], offers: texts.filter((text) => OFFERS.includes(text)) };
+  const byArrow = new Map([...general, ...shared, ...own].map((one) => [`${one.diagram} ${one.arrow}`, one]));
+  return { answers: [...byArrow.values()], offers: texts.filter((text) => OFFERS.includes(text)) };
 }
 
 /** A line that an answer gives to another arrow is no longer proposed, unless it has a status for both. */
@@ -56,7 +58,12 @@ function proposalOf({ isGoodGuess, candidates: [first] }: ReviewedArrow, own: re
   return isGoodGuess && !isGivenAway ? first?.value : undefined;
 }
 
-function readOne(text: string, review: Review, proposals: readonly LogProposal[]): Answer | Problem {
+/** Equal arrows share a line. That one of them is not logged says nothing about the others. */
+function readOne(
+  text: string,
+  review: Review,
+  proposals: readonly LogProposal[],
+): { readonly answer: Answer; readonly shared: readonly Answer[] } | Problem {
   const [, file, line, choice = ''] = /^(?:([^=]+):)?(\d+)=\s*(\S\P{Cc}*)$/u.exec(text) ?? [];
   if (line === undefined)
     return refusal(
@@ -66,25 +73,23 @@ function readOne(text: string, review: Review, proposals: readonly LogProposal[]
   const placed = arrowAt(review, proposals, file, Number(line));
   if ('problem' in placed) return placed;
   const value = valueOf(choice.trim(), proposals[placed.at]);
-  return typeof value === 'string' ? answerOf(placed, value) : value;
+  if (typeof value !== 'string') return value;
+  const answer = { diagram: placed.at, arrow: placed.drawn, value };
+  return { answer, shared: Object.values(WORDS).includes(value) ? [] : answersOf(placed, value) };
 }
 
-/** Equal arrows are one question, so any of their lines will do. */
+/** `drawn` is the index of the arrow on that line, which may be one of the question's equal arrows. */
 function arrowAt(
   review: Review,
   proposals: readonly LogProposal[],
   file: string | undefined,
   line: number,
-): PlacedArrow | Problem {
+): (PlacedArrow & { readonly drawn: number }) | Problem {
   const all = placedArrows(review);
-  const isOnLine = ({ at, arrow }: PlacedArrow): boolean => {
-    const { steps = [], diagram } = proposals[at]?.study ?? {};
-    const { arrows = [] } = steps.find((step) => step.arrows[0] === arrow.index) ?? {};
-    return arrows.some((index) => diagram?.messages[index]?.at.line === line);
-  };
-  const [first, second] = all.filter(
-    (one) => (file === undefined || resolve(one.diagram.file) === resolve(file)) && isOnLine(one),
-  );
+  const [first, second] = all
+    .filter((one) => file === undefined || resolve(one.diagram.file) === resolve(file))
+    .flatMap((one) => answersOf(one, '').map(({ arrow }) => ({ ...one, drawn: arrow })))
+    .filter(({ at, drawn }) => proposals[at]?.study.diagram.messages[drawn]?.at.line === line);
   if (first === undefined)
     return refusal(
       `no arrow is drawn on line ${line}`,

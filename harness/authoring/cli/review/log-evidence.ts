@@ -2,6 +2,7 @@
 import { parseDocument } from 'yaml';
 import { isOpen, studyOf, type Entry, type LogProposal } from '../../bind/index.ts';
 import { diagnosisOf, proposalIn, withEdit, type Answer, type LogBinding, type Reviewed } from '../../review/index.ts';
+import { groupsOf } from '../../../core/base/collections/index.ts';
 import type { Log, Trace } from '../../../core/trace/index.ts';
 import type { LoadedSpecs } from '../../../cli/specs.ts';
 
@@ -24,8 +25,14 @@ export class LogEvidence {
   /** The text of a binding with these answers. Null if it is not valid YAML. */
   withAnswers(file: Omit<LogBinding, 'study'>, { diagram }: Reviewed, answers: readonly Answer[]): string | null {
     const study = studyOf(diagram, this.#trace, this.#log);
-    const entries = answers.flatMap(({ arrow, value }) =>
-      study.steps.filter(({ arrows }) => arrows.includes(arrow)).map((step) => [step, entryIn(value)] as const),
+    const entries = study.steps.flatMap((step) =>
+      groupsOf(
+        answers.filter(({ arrow }) => step.arrows.includes(arrow)),
+        ({ value }) => value,
+      ).map(([{ arrow, value }, ...others]) => {
+        const arrows = [arrow, ...others.map((one) => one.arrow)] as const;
+        return [{ ...step, arrows }, entryIn(value)] as const;
+      }),
     );
     return withEdit({ ...file, study }, { entries: new Map(entries), settings: [] });
   }

@@ -1,4 +1,5 @@
 /** The review of a log in a terminal: it saves the answers on the command line, and prints what is left. */
+import { groupsOf } from '../../../core/base/collections/index.ts';
 import { printable, printableJson, withoutWorkflowCommands } from '../../../core/base/diagnostics/index.ts';
 import { problem, type Problem } from '../../../cli/files.ts';
 import { fail } from '../generate/sample-input.ts';
@@ -17,7 +18,7 @@ export async function reviewLogInTerminal(
   { find, answer = [], json, all }: TerminalOptions,
 ): Promise<number> {
   if (find !== undefined) {
-    const calls = session.search(find);
+    const calls = groupsOf(session.search(find), ({ value }) => value).map(([first]) => first);
     print(json === true ? `${printableJson({ v: 1, calls })}\n` : textOf(foundLogLines(calls, find)));
     return 0;
   }
@@ -36,7 +37,7 @@ export async function reviewLogInTerminal(
 
 /** Writes all the answers, or none. Each offer is made for the binding that the answers before it give. */
 async function saveAnswers(session: Session, texts: readonly string[]): Promise<readonly string[] | Problem> {
-  const { review } = session.saved;
+  const { review, specs } = session.saved;
   const read = readLogAnswers(texts, review, session.proposals);
   if ('problem' in read) return read;
   const rounds = read.offers.map((rule, at) => ({ answers: at === 0 ? read.answers : [], diagram: 0, rule }));
@@ -51,7 +52,7 @@ async function saveAnswers(session: Session, texts: readonly string[]): Promise<
   if ('error' in written)
     return problem('CLI512', '--answer', written.error, 'correct that, and give the answers again');
   const echoes = read.answers.map(({ diagram, arrow, value }) => {
-    const { line, text } = review.diagrams[diagram]?.arrows.find(({ index }) => index === arrow) ?? {};
+    const { line, text } = specs[diagram]?.verdict.arrows[arrow] ?? {};
     return `answered: line ${line}, ${text}: ${value}`;
   });
   return [...echoes, ...read.offers.map((name) => `added: ${name}`), ...written.lines, ''];

@@ -192,6 +192,7 @@ suite('from init to a gate, through the review page (needs Chromium on PATH or i
     expect(await page.getAttribute('#progress', 'class')).toBe('tone ok');
     expect(await page.innerText('#notice')).toContain('Saved.');
     expect(read('checkout.md')).toMatch(/debit\(amount\)\n.*deliver\(items\)/u);
+    expect(read('checkout.md.bak')).toBe(STALE['checkout.md']);
     expect(read('asdrawn.config.yaml')).toContain('checkout.md#Refunds');
     expect(run('check').status).toBe(0);
     writeFileSync(join(cwd, 'shop.js'), FILES['shop.js'].replace('this.stock.reserveItems(items)', '1'));

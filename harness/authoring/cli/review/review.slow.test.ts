@@ -153,7 +153,7 @@ test('a diagram can be set aside, unless it is the last', () => {
   write('asdrawn.config.yaml', read('asdrawn.config.yaml').replace('  - flow.mmd', '$&\n  - gone.mmd'));
   expect(run('review --set-aside')).toMatchObject({ status: 2, said: expect.stringContaining('it takes one diagram') });
   expect(run('review gone.mmd#gone.mmd --set-aside').stdout).toMatch(
-    /^no longer checked: gone.mmd#gone.mmd\nwritten: /u,
+    /^no longer checked: gone.mmd#gone.mmd\nbackup: .*\.bak\nwritten: /u,
   );
   expect(run('review').stdout).not.toContain('gone.mmd');
 });

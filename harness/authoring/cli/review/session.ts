@@ -1,5 +1,5 @@
 /** Checks the user's answers and remedies against a recording, and saves them. */
-import { searchOperations, type Answer, type TestedOperation } from '../../review/index.ts';
+import { searchLines, searchOperations, type Answer, type TestedOperation } from '../../review/index.ts';
 import type { LogProposal } from '../../bind/index.ts';
 import { getOrCompute } from '../../../core/base/collections/index.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
@@ -71,9 +71,12 @@ export class Session {
     return { ...view, sources: { search: this.search, remediesOf, excerptsAt: sourceReader(root) } };
   };
 
-  /** The recorded operations that have these words. */
-  readonly search = (text: string): readonly TestedOperation[] =>
-    searchOperations((this.#operations ??= this.#views.operationsFor(this.#saved)), text);
+  /** The recorded operations, or the lines of a log, that have these words. */
+  readonly search = (text: string): readonly TestedOperation[] => {
+    const [proposal] = this.proposals;
+    if (proposal !== undefined) return searchLines(proposal, text);
+    return searchOperations((this.#operations ??= this.#views.operationsFor(this.#saved)), text);
+  };
 
   /** Writes the choices, and updates the lock. */
   readonly save = async (choices: Choices): Promise<Saved> => {

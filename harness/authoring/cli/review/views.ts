@@ -1,6 +1,6 @@
 /** Reviews one version of a project: checks its recording, and finds the candidates of its arrows. */
 import { sampleOf, type Sample } from '../../bind/index.ts';
-import { logArrows, loggedLine, logReview, reviewArrows } from '../../review/index.ts';
+import { logArrows, logReview, reviewArrows } from '../../review/index.ts';
 import type { DiagramReview, Reviewed, Suggestions, TestedOperation } from '../../review/index.ts';
 import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { maskData } from '../../../core/base/secrets/index.ts';
@@ -23,9 +23,6 @@ export interface View extends ReviewView {
   readonly loaded: LoadedSpecs;
   readonly project: Project;
 }
-
-/** So many kinds of line can be searched. */
-const LINES_MAX = 1_000;
 
 /** The views of one recording. */
 export class Views {
@@ -57,10 +54,7 @@ export class Views {
   }
 
   /** Every recorded operation that an arrow of these diagrams may mean. */
-  operationsFor({ specs, loaded }: View): readonly TestedOperation[] {
-    const [proposal] = specs.flatMap((spec) => this.log?.proposalOf(spec, loaded) ?? []);
-    if (proposal !== undefined)
-      return proposal.study.statements.all.slice(0, LINES_MAX).map(({ example }) => loggedLine(example, proposal));
+  operationsFor({ specs }: View): readonly TestedOperation[] {
     const used = new Set(specs.map(this.evidence.of));
     return maskData(this.evidence.all.filter((one) => used.has(one)).flatMap((one) => one.operations()));
   }

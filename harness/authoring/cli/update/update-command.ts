@@ -145,7 +145,11 @@ async function conclude(output: Output, start: CheckedProject, planned: readonly
 }
 
 /** `edits` are the changes to files that the user writes. */
-async function apply({ io, write }: Output, changes: readonly FileChange[], edits: readonly FileChange[]): Promise<void> {
+async function apply(
+  { io, write }: Output,
+  changes: readonly FileChange[],
+  edits: readonly FileChange[],
+): Promise<void> {
   if (write) stopOnProblem(io, await writeChanges(changes, { of: edits, err: io.err }));
   const files = changes.map(({ file }) => printable(file)).join(', ');
   io.err(write ? `Wrote ${files}.\n` : `To change ${files}, run the command again with --write.\n`);

@@ -65,7 +65,12 @@ async function stageChange({ file, before, after }: FileChange): Promise<StagedF
   const bytes = await bytesOf(file);
   const encode = ENCODINGS.find((one) => (before === null ? bytes === null : bytes?.equals(one(before))));
   if (encode === undefined)
-    return problem('CLI605', file, 'nothing was written, because this file changed after it was read', 'run the command again');
+    return problem(
+      'CLI605',
+      file,
+      'nothing was written, because this file changed after it was read',
+      'run the command again',
+    );
   if (bytes !== null) await access(file, constants.W_OK);
   return stageFile(file, encode(after));
 }

@@ -30,6 +30,7 @@ async function go(step: Step, focus: readonly string[], path = '/view'): Promise
   if (saved !== undefined) shown = { answers: [], selection, shouldAdvance: false, previous: null };
   else if (error === undefined) shown = { ...step, selection, shouldAdvance: false };
   wanted = shown;
+  remember(shown.selection);
   const notice = required('#notice', HTMLElement);
   notice.className = error === undefined ? 'ok' : 'bad';
   notice.textContent = [...(saved === undefined ? [] : ['Saved.', ...saved]), error ?? ''].join('\n').trim();
@@ -37,6 +38,13 @@ async function go(step: Step, focus: readonly string[], path = '/view'): Promise
   notice.tabIndex = notice.scrollHeight > notice.clientHeight ? 0 : -1;
   if (parts !== undefined) show(parts, focus);
   main.ariaBusy = 'false';
+}
+
+/** Each selected arrow is an entry in the history, so Back does not leave the page and its unsaved answers. */
+function remember(selection: Selection): void {
+  const current = history.state as Selection | null;
+  if (current === null) history.replaceState(selection, '');
+  else if (!isSame(current, selection)) history.pushState(selection, '');
 }
 
 async function post(
@@ -103,8 +111,12 @@ function search(text: string | undefined, focus: readonly string[]): void {
   void go({ ...wanted, shouldAdvance: false, search: text }, focus);
 }
 
-function answer(meaning: Meaning): void {
-  if (find('#question') !== null) change([shown.selection], [{ ...shown.selection, ...meaning }]);
+/** Equal arrows of a log share a line, but an answer without a line is for the selected arrow alone. */
+function answer(button: HTMLElement, meaning: Meaning): void {
+  const equals = find('[data-equals]')?.dataset['equals'] ?? '[]';
+  const others = button.matches('[data-alone]') ? [] : (JSON.parse(equals) as number[]);
+  const answers = [shown.selection.arrow, ...others].map((arrow) => ({ ...shown.selection, arrow, ...meaning }));
+  if (find('#question') !== null) change(answers, answers);
 }
 
 function select(selection: Selection, focus: readonly string[]): void {
@@ -114,7 +126,7 @@ function select(selection: Selection, focus: readonly string[]): void {
 function activate(target: HTMLElement): void {
   const { arrow, meaning, answers, rule } = target.dataset;
   if (arrow !== undefined) select({ diagram: shown.selection.diagram, arrow: Number(arrow) }, CHOICES);
-  else if (meaning !== undefined) answer(JSON.parse(meaning) as Meaning);
+  else if (meaning !== undefined) answer(target, JSON.parse(meaning) as Meaning);
   else if (answers !== undefined) change(JSON.parse(answers) as Answer[], JSON.parse(answers) as Answer[]);
   else if (rule !== undefined) applyRemedy(rule);
   else if (target.id === 'remove') change([shown.selection], []);
@@ -124,8 +136,8 @@ function activate(target: HTMLElement): void {
 
 /** Moves to the previous or next arrow in the diagram, or choice beside or below it. */
 function move(from: HTMLElement, by: number): void {
-  const isInDiagram = from.closest('#calls, #ways') === null;
-  const choices = ':is(#calls, #ways) :is([data-meaning], [data-rule], summary, input)';
+  const isInDiagram = from.closest('#calls, #ways, #offers') === null;
+  const choices = ':is(#calls, #ways, #offers) :is([data-meaning], [data-rule], summary, input)';
   const all = [...document.querySelectorAll<HTMLElement>(isInDiagram ? '[data-arrow]' : choices)];
   const visible = all.filter((one) => one.checkVisibility());
   const next =
@@ -136,7 +148,7 @@ function move(from: HTMLElement, by: number): void {
 
 const SHORTCUTS: Readonly<Record<string, string>> = { u: '#undo', s: '#save' };
 /** These keys only move the focus, since a remedy should be read before it is applied. */
-const JUMPS: Readonly<Record<string, string>> = { '/': '#typed', r: '#ways .remedy' };
+const JUMPS: Readonly<Record<string, string>> = { '/': '#typed', r: ':is(#ways, #offers) [data-rule]' };
 
 document.addEventListener('click', ({ target, detail }) => {
   const control = (target as Element).closest<HTMLElement>('button, [data-arrow]');
@@ -176,6 +188,10 @@ document.addEventListener('submit', (event) => {
 
 document.addEventListener('change', ({ target }) => {
   if (target instanceof HTMLSelectElement) select({ diagram: Number(target.value), arrow: -1 }, ['#picker']);
+});
+
+window.addEventListener('popstate', ({ state }) => {
+  select(state as Selection, ARROW);
 });
 
 window.addEventListener('beforeunload', (event) => {

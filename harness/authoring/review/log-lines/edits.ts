@@ -11,6 +11,7 @@ import {
   OWN_COMMENT,
   type Edit,
   type EntryText,
+  type LogProposal,
   type Setting,
   type Study,
 } from '../../bind/index.ts';
@@ -27,9 +28,17 @@ export interface LogBinding {
 }
 
 /** The file with an entry for each arrow that has none or needs review. Null if it is not valid YAML. */
-export function withProposals(binding: LogBinding): string | null {
+export const withProposals = (binding: LogBinding): string | null =>
+  withProposal(binding, proposalIn(binding.text, binding.study));
+
+/** An answer settles only its own arrow, so the proposals for the others still need review. */
+function withQuestions(binding: LogBinding): string | null {
+  const proposal = proposalIn(binding.text, binding.study);
+  return withProposal(binding, { ...proposal, plans: proposal.plans.map((plan) => ({ ...plan, isConfirmed: false })) });
+}
+
+function withProposal(binding: LogBinding, proposal: LogProposal): string | null {
   const { text, study, isOneOfSeveral } = binding;
-  const proposal = proposalIn(text, study);
   if (bindingIn(text, study) === null) return mergeBindings(text, study.diagram, firstTextOf(proposal, isOneOfSeveral));
   const texts = proposal.plans.filter(({ given }) => given.kind === 'open').map((plan) => openText(plan, proposal));
   return withTexts(binding, texts, keyEdit(proposal).settings);
@@ -38,10 +47,12 @@ export function withProposals(binding: LogBinding): string | null {
 /** The file with these changes. The arrows that are still open then get new proposals. */
 export function withEdit(binding: LogBinding, { entries, settings }: Edit): string | null {
   const { study } = binding;
-  const started = withProposals(binding);
-  const texts = [...entries].map(([step, entry]) => answerText(step, entry, study));
+  const started = withQuestions(binding);
+  // Of equal arrows, the first to get an answer gets a key of its own. That should be the one that is not checked.
+  const ordered = [...entries].sort(([, one], [, other]) => Number('line' in one) - Number('line' in other));
+  const texts = ordered.map(([step, entry]) => answerText(step, entry, study));
   const edited = started === null ? null : withTexts({ ...binding, text: started }, texts, settings);
-  return edited === null ? null : withProposals({ ...binding, text: edited });
+  return edited === null ? null : withQuestions({ ...binding, text: edited });
 }
 
 function withTexts(binding: LogBinding, texts: readonly EntryText[], settings: readonly Setting[]): string | null {

@@ -1,3 +1,4 @@
 export { withEdit, withProposals, type LogBinding } from './edits.ts';
-export { logArrows, loggedLine, logReview, outlookOf } from './model.ts';
+export { logArrows, logReview, outlookOf } from './model.ts';
 export { diagnosisOf, proposalIn } from './proposals.ts';
+export { searchLines } from './search.ts';

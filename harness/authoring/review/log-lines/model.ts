@@ -1,6 +1,6 @@
 /** What a review shows for a log: one run with the arrow beside each line, and the changes that help. */
 import { stringify } from 'yaml';
-import { getOrCompute, groupsOf } from '../../../core/base/collections/index.ts';
+import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { maskText } from '../../../core/base/secrets/index.ts';
 import { counted, ellipsized } from '../../../core/base/text/index.ts';
 import {
@@ -21,13 +21,11 @@ import {
   type Statement,
 } from '../../bind/index.ts';
 import type { Candidate, LoggedLine, LogOffer, LogReview, ReviewedArrow } from '../types.ts';
+import { exampleRun } from './example-run.ts';
 import { diagnosisOf } from './proposals.ts';
 
 const TEXT_MAX = 400;
-const RUN_LINES_MAX = 60;
 const OTHERS_MAX = 20;
-/** A run shows so many lines of one statement. */
-const REPEATS_MAX = 3;
 
 const planLines = new WeakMap<Plan, ReadonlySet<Line>>();
 
@@ -67,6 +65,7 @@ export function logArrows(proposal: LogProposal): readonly ReviewedArrow[] {
     return {
       ...{ index, line, from, to, text, key, depth: 0, isGoodGuess: isProposed },
       state: isProposed ? 'guessed' : isOpen(plan) ? 'open' : 'known',
+      equals: arrows.slice(1),
       value: valueOf(plan),
       note: noteOn(plan, proposal),
       candidates: candidatesOf(plan, proposal).map((one) => ({ ...one, line: `${key}: ${one.value}` })),
@@ -103,8 +102,8 @@ function candidatesOf(plan: Plan, proposal: LogProposal): readonly Omit<Candidat
 
 /** The run, the other lines, and the result with all proposals. */
 export function logReview(proposal: LogProposal): LogReview {
-  const { study, alignment, plans } = proposal;
-  const run = exampleRun(proposal);
+  const { study, plans } = proposal;
+  const { count, lines: run } = exampleRun(proposal);
   const inRun = new Set(study.statements.of(run));
   const wanted = new Set(plans.flatMap(({ statements }) => statements));
   const rankOf = (statement: Statement): number =>
@@ -116,7 +115,7 @@ export function logReview(proposal: LogProposal): LogReview {
     .map(({ example }) => example)
     .sort((one, other) => one.index - other.index);
   return {
-    runs: alignment.split.runs.length,
+    runs: count,
     run: run.map((line) => loggedLine(line, proposal)),
     others: others.map((line) => loggedLine(line, proposal)),
     omitted: study.statements.all.length - inRun.size - others.length,
@@ -124,32 +123,6 @@ export function logReview(proposal: LogProposal): LogReview {
     untested: printEntry(UNTESTED),
     ...outlookOf(proposal),
   };
-}
-
-/** The first run that fails, or else the one with most arrows. If it is long, the lines of arrows stay. */
-function exampleRun(proposal: LogProposal): readonly Line[] {
-  const {
-    study: { statements },
-    alignment,
-    plans,
-  } = proposal;
-  const { source, line: number } = diagnosisOf(proposal).failsAt ?? {};
-  const failing = alignment.split.runs.find((run) =>
-    run.some(({ record }) => record.source === source && record.line === number),
-  );
-  const wanted = new Set(plans.flatMap((plan) => plan.statements));
-  const isWanted = (line: Line): number => Number(statements.of([line]).some((one) => wanted.has(one)));
-  const rated = alignment.split.runs.map((run) => ({
-    run,
-    count: statements.of(run).filter((one) => wanted.has(one)).length,
-  }));
-  const [best] = rated.sort((one, other) => other.count - one.count);
-  return groupsOf(failing ?? best?.run ?? [], (line) => statements.of([line])[0])
-    .flatMap((lines) => lines.slice(0, REPEATS_MAX).map((line, place) => ({ line, rank: place - 2 * isWanted(line) })))
-    .sort((one, other) => one.rank - other.rank)
-    .slice(0, RUN_LINES_MAX)
-    .map(({ line }) => line)
-    .sort((one, other) => one.index - other.index);
 }
 
 /** The result of the sample with all proposals, its likeliest cause, and the changes that were tried and help. */
