@@ -7,9 +7,8 @@ import { undrawnWritesOf } from './undrawn-writes.ts';
 
 const NOT_EVERYTHING = '; not everything was checked';
 
-/** Follows a figure of a diagram that could be read as a complete check. */
-export const uncheckedProviso = (spec: SpecVerdict): string =>
-  spec.outcome === 'conforms' && uncheckedCount(spec) > 0 ? NOT_EVERYTHING : '';
+/** Whether a diagram passes although a note says that something was not checked. */
+export const isPartialPass = (spec: SpecVerdict): boolean => spec.outcome === 'conforms' && uncheckedCount(spec) > 0;
 
 /** `counts` is such as `, with 2 notes`. The brief report of a scenario has no notes, and counts none. */
 export function resultProviso(input: ReportInput, isBrief: boolean): Record<'counts' | 'unchecked', string> {

@@ -14,6 +14,7 @@ import type {
   RunVerdict,
   SpecVerdict,
 } from '../core/verdict/index.ts';
+import type { PageData } from './html/model.ts';
 import { SCRIPT, SCRIPT_HASH } from './html/page-script.generated.ts';
 import { reporters } from './index.ts';
 import type { ReportInput } from './index.ts';
@@ -1118,7 +1119,9 @@ describe('html', () => {
     expect(Buffer.byteLength(page)).toBeLessThanOrEqual(10_000_000);
     expect(page.match(/"name":"pod=/g)).toHaveLength(10_000);
     expect(page.includes('" rare "')).toBe(true);
-    expect(page.match(/"detail":/g)).toHaveLength(1_001);
+    const { specs: listed, tables } = JSON.parse(/id="data">([^<]*)/.exec(page)![1]!) as PageData;
+    const labels = listed[0]!.instances.map(({ detail }) => tables.labels[detail![1][0]![1]]);
+    expect(labels.filter((label) => label !== RED.arrows[1]!.text)).toHaveLength(1_001);
   });
 
   test('JSON lists the worst of many instances in order, and counts the others', () => {

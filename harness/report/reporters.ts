@@ -5,6 +5,7 @@ import { renderMarkdown } from './ci/markdown.ts';
 import { renderSarif } from './ci/sarif.ts';
 import { renderHtml } from './html/document.ts';
 import { renderJson } from './json.ts';
+import { DETAILED_MAX, EXAMPLES_MAX, withOutlines, withStandIns } from './repeated-runs.ts';
 import { drawPicture, drawPictures } from './sequence/picture.ts';
 import { renderText } from './text/report.ts';
 import type { Reporter, ReportInput } from './types.ts';
@@ -12,9 +13,9 @@ import { disclosed } from './disclosure.ts';
 
 /** Secrets are masked here, before any reporter truncates or escapes them. */
 const masked =
-  (render: Reporter['render']): Reporter['render'] =>
+  (render: Reporter['render'], examplesMax = EXAMPLES_MAX): Reporter['render'] =>
   (input: ReportInput) =>
-    render(disclosed(withoutTimelines(input)));
+    render(withStandIns(input, examplesMax, (few) => disclosed(withoutTimelines(few))));
 
 /** Only the HTML report shows timelines, unmatched events and grids, and only the lock has the paths of the tests. */
 function withoutTimelines(input: ReportInput): ReportInput {
@@ -37,11 +38,12 @@ export const reporters: readonly Reporter[] = [
   {
     name: 'text',
     extension: 'txt',
-    render: (input) => renderText(disclosed(withoutTimelines(input), input.text?.verbose)),
+    render: (input) =>
+      renderText(withStandIns(input, EXAMPLES_MAX, (few) => disclosed(withoutTimelines(few), input.text?.verbose))),
   },
-  { name: 'html', extension: 'html', render: (input) => renderHtml(disclosed(input)) },
+  { name: 'html', extension: 'html', render: (input) => renderHtml(withOutlines(input, disclosed)) },
   { name: 'junit', extension: 'xml', render: masked(renderJunit) },
-  { name: 'json', extension: 'json', render: masked(renderJson) },
+  { name: 'json', extension: 'json', render: masked(renderJson, DETAILED_MAX) },
   { name: 'sarif', extension: 'sarif', render: masked(renderSarif) },
   { name: 'markdown', extension: 'md', render: masked(renderMarkdown) },
   { name: 'github', extension: 'txt', render: masked(renderGithub) },

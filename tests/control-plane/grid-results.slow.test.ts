@@ -102,9 +102,7 @@ together(
     writeFileSync(file, lines.join('\n'));
     const { code, junit } = await grid({ isFlat: true, delays: 'absent' }, scale);
     expect(code).toBe(0);
-    expect(junit).toMatch(
-      /: not played: scaling[^"(]*">\s*<skipped message="not played: scaling.*returned 404/,
-    );
+    expect(junit).toMatch(/: not played: scaling[^"(]*">\s*<skipped message="not played: scaling.*returned 404/);
   },
 );
 

@@ -59,10 +59,11 @@ inBrowser('the report of a check', (tab) => {
     expect(await page.locator('details:has-text("Not checked as drawn") td').allInnerTexts()).not.toContain('');
   });
 
-  test('a pass with a guessed line says that not everything was checked', async () => {
+  test('a pass with a guessed line says once that not everything was checked', async () => {
     const page = await tab.open(await tab.report('check', `${LOGS}/checkout.mmd`, `--trace=${LOGS}/good.log`));
     expect(await tab.shown('.top').innerText()).toContain('not everything was checked');
-    expect(await page.getByText('100%').innerText()).toContain('not everything was checked');
+    const text = await page.locator('body').innerText();
+    expect([text.match(/not everything/g)?.length, text.includes('100%')]).toEqual([1, false]);
   });
 
   test.each([[['Escape']], [['Enter', 'Escape']]])('%j after a search shows everything again', async (keys) => {
@@ -83,6 +84,102 @@ inBrowser('the report of a check', (tab) => {
     await openOrders();
     await search.fill('orderId=2');
     expect([await status(), await tab.shown('select').innerText()]).toEqual(['1 instance matches', '✓ orderId=2']);
+  });
+
+  test('Back leaves a search as one step, and returns to each earlier view', async () => {
+    const page = await tab.open(orders);
+    const search = page.getByRole('searchbox');
+    await search.pressSequentially('ship');
+    await page.locator('.index li.bad a').click();
+    await search.fill('orderId=2');
+    await page.goBack();
+    await page.getByText('25 instances match').waitFor();
+    await page.goBack();
+    await page.getByText('1 diagram matches').waitFor();
+    await page.goBack();
+    await page.locator('.index li.ok').waitFor();
+    expect(await search.inputValue()).toBe('');
+  });
+
+  test('a search in a large report finds each failing run, by its key or by the place of an event', async () => {
+    const events = Array.from({ length: 2_400 }, (_, orderId) => {
+      const later = [event('Shop', 'Bank', 'capture', { orderId }), event('Shop', 'Depot', 'ship', { orderId })];
+      return [event('Web', 'Shop', 'order', { orderId }), ...(orderId < 1_200 ? later : later.reverse())];
+    });
+    const trace = tab.write('many.jsonl', ...events.flat());
+    const page = await tab.open(await tab.report('check', join(tab.folder, 'a.mmd'), `--trace=${trace}`));
+    const found = async (query: string): Promise<string[]> => {
+      await page.getByRole('searchbox').fill(query);
+      return page.locator('select:visible option').allInnerTexts();
+    };
+    for (const query of ['many.jsonl:7199', `(${trace}:7198)`, 'orderId=2399', '2399'])
+      expect([query, await found(query)]).toEqual([query, ['✗ orderId=2399']]);
+    expect((await tab.arrows()).map(({ name }) => name)).toEqual(['order', 'ship', 'capture']);
+    expect(await tab.shown('[data-slot=details] .marked').innerText()).toContain('many.jsonl:7199');
+    expect(await found('many.jsonl:4')).toEqual(['✓ orderId=1']);
+    expect((await found('23'))[0]).toBe('✓ orderId=23');
+    expect((await found('a.mmd:5'))[0]).toBe('✗ orderId=1200');
+    expect(await found('orderId=1100')).toEqual([]);
+    expect(await status()).toMatch(/^0 instances match; this report leaves out the events of \d+ runs$/);
+  });
+
+  test('a long line of a log wraps, and the marked one is in view', async () => {
+    const rest = 'the request was sent to the server and the server has not answered it yet '.repeat(5);
+    const lines = ['order', 'reserve', 'pack', 'ship', 'capture'].map(
+      (step, at) => `09:30:0${at}.000 INFO ${step} ${rest}`,
+    );
+    const steps = ['order', 'reserve', 'pack', 'capture', 'ship'];
+    const diagram = tab.write('wide.mmd', 'sequenceDiagram', ...steps.map((step) => `Shop->>Depot: ${step}`));
+    tab.write('wide.bindings.yaml', 'messages:', ...steps.map((step) => `  ${step}: { line: INFO ${step} }`));
+    const page = await tab.open(await tab.report('check', diagram, `--trace=${tab.write('wide.log', ...lines)}`));
+    expect(await tab.shown('[aria-label="Lines of code"] .marked').innerText()).toContain('ship the request');
+    expect(await tab.isOnScreen('[aria-label="Lines of code"] .marked')).toBe(true);
+    const tooWide = `[...document.querySelectorAll('html, main *')].filter((one) => one instanceof HTMLElement &&
+      one.clientWidth > 0 && one.scrollWidth > one.clientWidth + 1 && !one.matches('figcaption *')).map((one) => one.className)`;
+    expect(await page.evaluate(tooWide)).toEqual([]);
+  });
+
+  test('a run with two keys has each value beside its name', async () => {
+    const arrows = ['Kiosk-)Office: submit(job, document)', 'Office-)Press: print(job, document)'];
+    const events = ['plan', 'plan, old'].flatMap((document) => [
+      event('Kiosk', 'Office', 'submit', { job: 2, document }),
+      event('Office', 'Press', 'print', { job: 2, document }),
+    ]);
+    const diagram = tab.write('keys.mmd', 'sequenceDiagram', ...arrows);
+    const page = await tab.open(await tab.report('check', diagram, `--trace=${tab.write('keys.jsonl', ...events)}`));
+    expect(await page.locator('option').allInnerTexts()).toEqual([
+      '✓ job=2, document=plan',
+      '✓ job=2, document="plan, old"',
+    ]);
+  });
+
+  test.each([
+    ['calls', ['put', 'hidden', 'renamed']],
+    ['arrows', ['put', 'stored', 'hidden', 'renamed']],
+  ])('"Not checked as drawn" lists the %s that the heading does not count', async (unit, labels) => {
+    const arrows = [
+      'A->>B: get',
+      'B-->>A: ok',
+      'A->>C: put',
+      'C-->>A: stored',
+      'A-)D: hidden',
+      'A-)B: log',
+      'A-)B: renamed',
+    ];
+    const diagram = tab.write('count.mmd', 'sequenceDiagram', ...arrows);
+    const hidden = ['put', 'stored', 'hidden', 'renamed'].map((label) => `  ${label}: { unobservable: not logged }`);
+    tab.write('count.bindings.yaml', 'messages:', ...hidden, '  log: { match: note, erratum: renamed }');
+    const events = [event('A', 'B', 'get'), event('B', 'A', 'ok'), event('A', 'B', 'note')];
+    const trace = tab.write('count.jsonl', ...events, ...(unit === 'arrows' ? [event('A', 'B', 'note')] : []));
+    const page = await tab.open(await tab.report('check', diagram, `--trace=${trace}`));
+    const [, checked, drawn] =
+      new RegExp(`(\\d+) of (\\d+) ${unit} checked`).exec(await tab.shown('section header').innerText()) ?? [];
+    const table = page.locator('details:has(summary:has-text("Not checked as drawn"))');
+    const listed = await table.locator('td:nth-child(3)').allInnerTexts();
+    expect(listed.map((name) => name.replace(/.*: /, ''))).toEqual(labels);
+    expect(Number(drawn) - Number(checked)).toBe(labels.length);
+    expect(await table.locator('summary').innerText()).toContain(`${labels.length} of ${drawn} ${unit}`);
+    expect(await page.locator('main').innerText()).toContain('C ⇢ A: stored');
   });
 
   test('"next" on the last run and "previous" on the first do nothing', async () => {

@@ -173,7 +173,7 @@ function header(input: ReportInput): Markup {
       class="scripted"
       type="search"
       aria-label="Search"
-      placeholder="Search names, labels and attributes"
+      placeholder="Search names, values or file:line"
     />
     <button id="theme" class="scripted" aria-label="Switch between light and dark">◐</button>
     ${(input.inputs ?? []).map((line) => html`<p class="input muted">${line}</p>`)}

@@ -73,7 +73,10 @@ function traceIdOf({ isOfCalls }: SpecVerdict, instance: InstanceVerdict): strin
 }
 
 /** The first violation is marked, and so is every missing message. Other violations often just follow from the first. */
-function diagramMarks(view: SpecView, { outcome, violations, expected }: InstanceVerdict): ReadonlyMap<number, Mark> {
+export function diagramMarks(
+  view: SpecView,
+  { outcome, violations, expected }: InstanceVerdict,
+): ReadonlyMap<number, Mark> {
   const marks = new Map<number, Mark>();
   const [first] = violations;
   if (outcome === 'incomplete') for (const arrow of expected) marks.set(arrow, { tone: 'warn', text: 'expected next' });

@@ -23,14 +23,23 @@ export interface PageSpec {
   readonly file: string;
   readonly outcome: Outcome;
   readonly participants: readonly { readonly id: string; readonly label: string; readonly kind: ParticipantKind }[];
-  /** The name of each arrow, and facts about it over all instances. */
-  readonly arrows: readonly { readonly name: string; readonly facts: readonly Fact[] }[];
+  readonly arrows: readonly PageArrow[];
   readonly causes: readonly string[];
   readonly instances: readonly PageInstance[];
+  /** The number of further instances, which a search cannot find. */
+  readonly unlisted: number;
   /** Without any instance: the events between its participants. */
   readonly unmatched: PackedDetail | undefined;
   /** One for each square of the grid. */
   readonly scenarios: readonly PageScenario[];
+}
+
+export interface PageArrow {
+  readonly name: string;
+  readonly file: string;
+  readonly line: number;
+  /** Over all instances. */
+  readonly facts: readonly Fact[];
 }
 
 /** What a square of the grid opens. */

@@ -1,28 +1,28 @@
 import { counted } from '../../core/base/text/index.ts';
-import type { InstanceVerdict } from '../../core/verdict/index.ts';
 import { shortened } from '../long-text.ts';
-import { arrowName, instanceName, latencyText, milliseconds, statusMeaning } from '../summary.ts';
+import type { OutlinedRun } from '../repeated-runs.ts';
+import { arrowName, instanceName, instanceTotal, latencyText, milliseconds, statusMeaning } from '../summary.ts';
 import { withUniqueNames } from '../unique-names.ts';
 import { inAllScenarios, type ArrowTotal } from './arrow-totals.ts';
 import { detailOf, detailWithoutRun } from './instance-detail.ts';
 import type { Fact, PageData, PageInstance, PageSpec } from './model.ts';
 import { clip, NAME_LENGTH_MAX, Packer } from './packer.ts';
+import { outlinePacker } from './run-outline.ts';
 import { packScenarios } from './scenario-data.ts';
 import type { SpecView } from './spec-view.ts';
 
 /**
- * The embedded data grows in three stages, each until it has the given size: the list of instances, then events with
- * their attributes, then events alone. The page says what was left out.
+ * The embedded data grows in four stages, each until it has the given size: the list of instances, then events with
+ * their attributes, then events alone, then outlines of the other instances. The page says what was left out.
  */
 const LIST_BYTES_MAX = 2_000_000;
 const ATTRIBUTES_BYTES_MAX = 3_000_000;
-const DATA_BYTES_MAX = 9_000_000;
-/** Further failures of one cause are listed without their events, which take longer to mask than to check. */
-const DETAILED_PER_CAUSE_MAX = 1_000;
+const DATA_BYTES_MAX = 7_000_000;
+const OUTLINES_BYTES_MAX = 9_000_000;
 
 interface Entry {
   readonly view: SpecView;
-  readonly verdict: InstanceVerdict;
+  readonly verdict: OutlinedRun;
   readonly instance: PageInstance;
   /** Entries with a lower rank get space first. */
   readonly rank: number;
@@ -38,20 +38,22 @@ export function pageDataOf(views: readonly SpecView[], traceUrl: string | undefi
     packer.count(entry.instance);
     listed.add(entry);
   }
-  for (const { view, verdict, instance } of [...listed].filter(deservesDetail)) {
+  for (const { view, verdict, instance } of [...listed].filter((entry) => entry.verdict.outline === undefined)) {
     if (packer.bytes > DATA_BYTES_MAX) break;
     instance.detail = packer.pack(detailOf(view, verdict, { isBrief: packer.bytes > ATTRIBUTES_BYTES_MAX }));
   }
+  const packOutline = outlinePacker(packer);
+  for (const { view, verdict, instance } of listed) {
+    if (packer.bytes > OUTLINES_BYTES_MAX) break;
+    instance.detail ??= packOutline(view, verdict);
+  }
   const specs = packScenarios(views, packer).map(({ view, scenarios }, index) => {
     const instances = (entries[index] ?? []).filter((entry) => listed.has(entry)).map(({ instance }) => instance);
-    const unmatched = packer.bytes > DATA_BYTES_MAX ? undefined : detailWithoutRun(view);
+    const unmatched = packer.bytes > OUTLINES_BYTES_MAX ? undefined : detailWithoutRun(view);
     return pageSpecOf(view, { instances, scenarios, unmatched: unmatched && packer.pack(unmatched) });
   });
   return { specs: withUniqueNames(specs), tables: packer.tables, traceUrl: traceUrl ?? null };
 }
-
-const deservesDetail = ({ verdict, rank }: Entry): boolean =>
-  verdict.outcome === 'conforms' || rank < DETAILED_PER_CAUSE_MAX;
 
 const CONFORMING_EXAMPLES = 20;
 
@@ -84,8 +86,15 @@ const pageSpecOf = (view: SpecView, runs: Pick<PageSpec, 'instances' | 'scenario
   file: view.spec.spec.file,
   outcome: view.spec.outcome,
   participants: (view.diagram?.participants ?? []).map(({ id, label, kind }) => ({ id, label: clip(label), kind })),
-  arrows: view.arrows.map((arrow) => ({ name: clip(arrowName(arrow)), facts: arrowFacts(view, arrow) })),
+  arrows: view.arrows.map((arrow) => ({
+    name: clip(arrowName(arrow)),
+    file: arrow.file,
+    line: arrow.line,
+    facts: arrowFacts(view, arrow),
+  })),
   causes: view.causes.map(({ title }) => clip(title)),
+  // The other runs of a grid are in its squares.
+  unlisted: view.grid === undefined ? instanceTotal(view.spec) - runs.instances.length : 0,
   ...runs,
 });
 

@@ -5,7 +5,7 @@ import { shortened } from '../long-text.ts';
 import { coverageProviso } from '../call-statuses.ts';
 import { shareText } from '../checked-share.ts';
 import { html, NOTHING, type Markup } from '../markup.ts';
-import { uncheckedProviso } from '../pass-proviso.ts';
+import { isPartialPass } from '../pass-proviso.ts';
 import { playsTexts } from '../scenario-totals.ts';
 import { drawSequence, type Mark, type RowStyle } from '../sequence/sequence-svg.ts';
 import {
@@ -217,11 +217,15 @@ function instanceSection({ spec, noun, grid }: SpecView, page: PageSpec): Markup
 const facts = ({ spec, noun, grid }: SpecView): Markup =>
   html`<ul class="facts">
     ${grid === undefined ? html`<li>${counted(spec.counts.events, 'event')} read</li>` : html`<li>In all scenarios:</li>`}
-    <li>${countTexts(spec).join(' · ')}</li>
-    <li>
-      coverage of arrows, branches and loops: ${spec.coverage.percent}%${coverageProviso(spec)}${uncheckedProviso(spec)}
-    </li>
+    <li>${spec.isOfCalls === true ? '' : 'arrows, including replies: '}${countTexts(spec).join(' · ')}</li>
+    ${coverageFact(spec)}
     <li>order: ${spec.order}</li>
     ${spec.key.length === 0 ? NOTHING : html`<li>${noun} key: ${spec.key.join(', ')}</li>`}
     <li>${spec.binding === null ? 'no binding' : html`binding: <code>${spec.binding}</code>`}</li>
   </ul>`;
+
+/** Full coverage would seem to contradict the heading of a partial pass, which says that not everything was checked. */
+const coverageFact = (spec: SpecView['spec']): Markup =>
+  isPartialPass(spec) && spec.coverage.percent === 100
+    ? NOTHING
+    : html`<li>coverage of arrows, branches and loops: ${spec.coverage.percent}%${coverageProviso(spec)}</li>`;

@@ -8,6 +8,7 @@ import {
   UNDECIDED,
   uncheckedCount,
 } from '../../core/verdict/index.ts';
+import { shareText, uncheckedArrows } from '../checked-share.ts';
 import { html, NOTHING, type Markup } from '../markup.ts';
 import type { Mark } from '../sequence/sequence-svg.ts';
 import {
@@ -15,9 +16,9 @@ import {
   ARROW_MEANING,
   arrowName,
   choiceName,
-  inDiagramOrder,
   meaningOf,
   milliseconds,
+  MISMATCH_WORDS,
   notedArrows,
   uncheckedRows,
   unmatchedTraffic,
@@ -51,7 +52,7 @@ export const specTables = (view: SpecView, marks: ReadonlyMap<number, Mark>): re
   ...view.updates.map(updateSection),
   notes(view),
   undrawnWritesTable(view),
-  differences(view.spec),
+  differences(view),
   uncheckedTextTable(view.spec),
   arrowTable(view),
   fragmentTable(view),
@@ -84,23 +85,33 @@ const PLAIN_REASONS: Readonly<Partial<Record<string, string>>> = {
   [IN_NO_RUN]: 'the trace has such an event, but in no run of this diagram',
   'never seen': 'no event of a run matched it',
   'needs review': 'the binding does not yet say which event it is',
+  [MISMATCH_WORDS]: 'its binding matches other events than its label describes, or was written for another label',
   mocked: 'a mock took the call',
   'other sender': 'another participant made the call',
   'not recorded': 'the recording cannot show it',
 };
 
-function differences(spec: SpecVerdict): Markup {
-  const rows = inDiagramOrder([...notedArrows(spec), ...uncheckedRows(spec)]).map(({ word, arrow, reason }) =>
-    row(
+/** The first table has exactly what the diagram's heading does not count as checked. */
+function differences({ spec, share }: SpecView): Markup {
+  const unchecked = new Set(uncheckedArrows(spec));
+  const noted = new Map([...notedArrows(spec), ...uncheckedRows(spec)].map((one) => [one.arrow, one]));
+  const rowOf = (arrow: ArrowVerdict): Markup => {
+    const { word, reason } = noted.get(arrow) ?? { word: wordWithoutNote(arrow), reason: '' };
+    return row(
       lineCell(spec, arrow),
       cell(word),
       cell(arrowName(arrow), 'long'),
       cell(reason || PLAIN_REASONS[word] || 'no reason was given', 'long'),
-    ),
-  );
-  const heading = { title: 'Not checked as drawn', note: counted(rows.length, 'arrow'), isOpen: true };
-  return tableSection(heading, ['#Line', 'Kind', 'Arrow', 'Reason'], rows);
+    );
+  };
+  const tableOf = (title: string, note: string, arrows: readonly ArrowVerdict[]): Markup =>
+    tableSection({ title, note, isOpen: true }, ['#Line', 'Kind', 'Arrow', 'Reason'], arrows.map(rowOf));
+  const others = spec.arrows.filter((arrow) => noted.has(arrow) && !unchecked.has(arrow));
+  return html`${tableOf('Not checked as drawn', shareText({ ...share, checked: unchecked.size }), [...unchecked])}${tableOf('Notes on other arrows', '', others)}`;
 }
+
+/** An arrow that only violates by its absence was never seen either. */
+const wordWithoutNote = (arrow: ArrowVerdict): string => meaningOf({ ...arrow, status: 'unseen' });
 
 function uncheckedTextTable(spec: SpecVerdict): Markup {
   const rows = (spec.uncheckedTexts ?? []).map((one) =>

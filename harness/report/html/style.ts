@@ -89,9 +89,9 @@ th { background: var(--inset); color: var(--muted); font-weight: 500; white-spac
 .marked { background: var(--soft); }
 .waterfall { width: 32%; min-width: 200px; }
 .waterfall i { display: block; min-width: 3px; height: 10px; border-radius: 3px; background: var(--tone, var(--info)); }
-.source { padding: 8px 0; background: var(--inset); overflow-x: auto; }
-.source span { display: block; width: max-content; min-width: 100%; background: var(--soft); }
-.source i { display: inline-block; width: 4em; margin-right: 14px; color: var(--muted); font-style: normal; text-align: right; user-select: none; }
+.source { padding: 8px 0; background: var(--inset); }
+.source span { display: block; min-height: 1.5em; padding: 0 12px 0 calc(4em + 14px); background: var(--soft); white-space: pre-wrap; overflow-wrap: anywhere; }
+.source i { float: left; min-width: 4em; margin-left: calc(-4em - 14px); white-space: pre; color: var(--muted); font-style: normal; text-align: right; user-select: none; }
 .steps { list-style: none; }
 .steps button { display: grid; grid-template-columns: 2em 4em minmax(0, 1fr); gap: 10px; width: 100%; border: 0; border-radius: 0; background: var(--soft); text-align: left; }
 .steps .mark { color: var(--tone); } .ordinal { color: var(--muted); text-align: right; }
@@ -111,11 +111,11 @@ const LINES = `
 .with-lines { row-gap: 0; } .with-lines .lines { padding-bottom: 1px; } .with-lines .pane { background: var(--card); }
 @media (min-width: 901px) { .with-lines figure { display: contents; } .with-lines figcaption { grid-row: 1; } [data-slot=source] { grid-area: 2 / 1 / 3 / 3; } }
 .lines > div { max-height: 176px; overflow: auto; scrollbar-width: thin; background: var(--card); }
-.lines .file, .lines p { position: sticky; left: 0; padding: 4px 16px 1px; font-size: 12px; overflow-wrap: anywhere; } .lines .file .tone { white-space: normal; }
-.lines .source { width: max-content; min-width: 100%; padding: 0 0 4px; overflow: visible; background: none; tab-size: 4; --soft: none; }
-.lines .source i { width: 3.5em; } .lines .marked { --soft: var(--bad-soft); box-shadow: inset 3px 0 0 var(--bad); font-weight: 600; }
-.lines.brief > div { display: flex; align-items: center; } .brief .file, .brief p { position: static; flex: none; max-width: 100%; padding-block: 4px; }
-.brief .source { flex: 1 0 auto; min-width: 0; padding: 0; } .brief .source i { display: none; } .brief .source span { padding: 4px 12px; }
+.lines .file, .lines p { padding: 4px 16px 1px; font-size: 12px; overflow-wrap: anywhere; } .lines .file { position: sticky; top: 0; background: var(--card); } .lines .file .tone { white-space: normal; }
+.lines .source { padding: 0 0 4px; background: none; tab-size: 4; --soft: none; }
+.lines .marked { --soft: var(--bad-soft); box-shadow: inset 3px 0 0 var(--bad); font-weight: 600; }
+.lines.brief > div { display: flex; align-items: center; } .brief .file, .brief p { position: static; flex: 0 1 auto; padding-block: 4px; }
+.brief .source { flex: 1 1 50%; min-width: 0; padding: 0; } .brief .source i { display: none; } .brief .source span { padding: 4px 12px; }
 .both-runs { table-layout: fixed; margin-bottom: 1px; background: var(--card); } .both-runs th::first-letter { text-transform: uppercase; }
 .both-runs :is(th, td) { padding-block: 0; border: 0; overflow-wrap: anywhere; } .both-runs tr > :first-child { border-right: 1px solid var(--rule); }
 .both-runs :is(.bad, .warn) { background: var(--soft); box-shadow: inset 3px 0 0 var(--tone); font-weight: 600; } .both-runs .muted { margin-right: 6px; }
@@ -245,7 +245,7 @@ const PHONE = `
   .card:not(:has(.enlarge :checked)) .sequence { min-width: 0 !important; }
   .causes { max-height: none; } .causes .tone { white-space: normal; }
   figcaption:has(.picker) { flex-wrap: wrap; gap: 4px 10px; height: auto; padding-block: 6px; } .picker { flex-basis: 100%; }
-  .lines .source, .lines .source span { width: auto; white-space: pre-wrap; overflow-wrap: anywhere; } .lines > div { max-height: none; }
+  .lines > div { max-height: none; }
   .pairs { grid-template-columns: minmax(0, 1fr); gap: 0; } dd + dt { margin-top: 6px; }
   .thumbnail { height: auto; max-height: 200px; } th, td { padding-inline: 8px; } }`;
 

@@ -13,8 +13,8 @@ import { violationLines } from '../html/source-lines.ts';
 import { html, NOTHING } from '../markup.ts';
 import { OUTCOME_GLYPH } from '../summary.ts';
 import { fill, required, scrollWithin } from './dom.ts';
-import { keepMarksVisible } from './marks.ts';
-import type { Filter } from './search.ts';
+import { keepMarksVisible, showMarkedLines } from './marks.ts';
+import { namedFirst, type Filter } from './search.ts';
 
 /** Keeps the section of one spec in step with the filter and the selected instance. */
 export class Card {
@@ -84,8 +84,12 @@ export class Card {
     required('[data-fold]', HTMLElement, this.element).focus({ preventScroll: true });
   }
 
-  filter(passes: Filter, found: ReadonlySet<PageScenario>): void {
-    this.matches = (this.scenario ?? this.spec).instances.filter((instance) => passes(this.spec, instance));
+  filter(passes: Filter, found: ReadonlySet<PageScenario>, q: string): void {
+    const { instances } = this.scenario ?? this.spec;
+    this.matches = namedFirst(
+      instances.filter((instance) => passes(this.spec, instance)),
+      q,
+    );
     this.found = this.spec.scenarios.filter((scenario) => found.has(scenario));
     const hasRuns = this.matches.length > 0 || passes(this.spec);
     this.isMatch = hasRuns || this.found.length > 0;
@@ -136,6 +140,7 @@ export class Card {
       scrollWithin(pane, pane.querySelector('[data-mark=bad]:not(.loop)') ?? pane.querySelector('[data-mark=warn]'));
       keepMarksVisible(pane);
     }
+    showMarkedLines(this.element);
   }
 
   #list(start: number): void {

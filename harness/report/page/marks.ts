@@ -4,6 +4,8 @@ const MARGIN = 8;
 /** From the row of the label down to the arrow's line, in the units of the diagram. */
 const TO_LINE = 13;
 const LOOP_HEIGHT_MIN = 40;
+/** The name of the file stays above its quoted lines. */
+const FILE_HEIGHT = 24;
 
 /** Moves each hidden mark to the nearest edge of the pane, and onto its arrow's line, where it covers no label. */
 export function keepMarksVisible(pane: Element): void {
@@ -30,4 +32,13 @@ function keepLoopMarkVisible(pane: Element): void {
     'transform',
     `translate(0 ${shift / (mark.getScreenCTM()?.d ?? 1)}) ${mark.getAttribute('transform') ?? ''}`,
   );
+}
+
+/** Scrolls each list of quoted lines to its marked one, which long lines before it may have pushed out of view. */
+export function showMarkedLines(scope: Element): void {
+  for (const list of scope.querySelectorAll('.lines > div')) {
+    const outer = list.getBoundingClientRect();
+    const { top, bottom } = (list.querySelector('.marked') ?? list).getBoundingClientRect();
+    list.scrollTop += Math.min(top - outer.top - FILE_HEIGHT, Math.max(0, Math.ceil(bottom - outer.bottom)));
+  }
 }

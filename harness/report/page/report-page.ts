@@ -4,13 +4,15 @@ import { Card } from './card.ts';
 import { fill, required } from './dom.ts';
 import { showInspector } from './inspector.ts';
 import { turnPage } from './pages.ts';
-import { createFilter } from './search.ts';
+import { createFilter, unsearchedText } from './search.ts';
 import { findScenarios, squareLinks } from './square-search.ts';
 import { hashOf, stateOf, type State } from './state.ts';
 
 const FILTER_KEYS = ['q', 'outcome', 'result'] as const;
 /** The parts of the state that decide which instances are listed. */
 const LIST_KEYS = [...FILTER_KEYS, 'spec', 'scenario'] as const;
+
+type HistoryEntry = 'pushState' | 'replaceState';
 
 function showStatus(text: string): void {
   required('#matches', HTMLElement).textContent = text;
@@ -22,6 +24,8 @@ export class ReportPage {
   readonly #data: PageData;
   #state: State | undefined;
   #active: Card | undefined;
+  /** What the next key in the search box does to the history. */
+  #searchEntry: HistoryEntry = 'pushState';
 
   constructor(data: PageData) {
     this.#data = data;
@@ -50,16 +54,18 @@ export class ReportPage {
     if (absent !== undefined) showStatus(`The linked ${absent.noun} is not in this report: ${absent.name}`);
   }
 
-  update(change: Partial<State>, entry: 'pushState' | 'replaceState' = 'pushState'): void {
+  update(change: Partial<State>, entry: HistoryEntry = 'pushState'): void {
     const state = { ...(this.#state ?? stateOf('')), ...change };
     // The history comes first, so that it keeps the old scroll position.
     if (hashOf(state) !== (location.hash || '#')) history[entry](null, '', hashOf(state));
     this.#render(state);
   }
 
-  /** Typing a query does not add an entry to the history for each key. */
+  /** A query is one entry in the history, however many keys it takes. */
   search(q: string): void {
-    if (q !== this.#state?.q) this.update({ instance: '', arrow: '', event: '', q }, 'replaceState');
+    if (q === this.#state?.q) return;
+    this.update({ instance: '', arrow: '', event: '', q }, q === '' ? 'pushState' : this.#searchEntry);
+    if (q !== '') this.#searchEntry = 'replaceState';
   }
 
   select(card: Card, instance: PageInstance | undefined, change: Partial<State> = {}): void {
@@ -106,6 +112,7 @@ export class ReportPage {
   #render(state: State): void {
     const hasOtherRuns = LIST_KEYS.some((key) => state[key] !== this.#state?.[key]);
     this.#state = state;
+    this.#searchEntry = 'pushState';
     const previous = this.#active;
     const active = this.cards.length === 1 ? this.cards[0] : this.#cardAt(state.spec);
     this.#active = active;
@@ -123,7 +130,8 @@ export class ReportPage {
     const cards = this.#active === undefined ? this.cards : [this.#active];
     const squares = cards.flatMap(({ spec, found }) => found.map((scenario) => ({ spec, scenario })));
     const scenarios = squares.length === 0 ? '' : `; ${counted(squares.length, 'scenario matches', 'scenarios match')}`;
-    showStatus(this.#matchesText(state) + scenarios);
+    const rest = state.q === '' ? '' : unsearchedText(cards.map(({ spec }) => spec));
+    showStatus(this.#matchesText(state) + scenarios + rest);
     fill(required('#squares', HTMLElement), squareLinks(squares));
   }
 
@@ -141,7 +149,7 @@ export class ReportPage {
     const found = findScenarios(state.q, this.#data);
     for (const card of this.cards) {
       card.openScenario(card === this.#active ? state.scenario : undefined);
-      card.filter(filter, found);
+      card.filter(filter, found, state.q);
       card.row?.toggleAttribute('hidden', !card.isMatch || !['', card.row.dataset['word']].includes(state.result));
     }
     required('#search', HTMLInputElement).value = state.q;

@@ -329,7 +329,7 @@ class RunFinder {
 
   #newNamesakes(key: readonly Pick<Clue, 'field'>[], texts: readonly string[]): Namesakes {
     const isSecret = key.some(({ field }) => isSecretField(this.#reader.fields.names[field] ?? ''));
-    return { key: isSecret ? `#${++this.#secretCount}` : texts.join(', '), count: 0, areMerged: false };
+    return { key: isSecret ? `#${++this.#secretCount}` : joinedKey(texts), count: 0, areMerged: false };
   }
 
   #merge(run: Run): Run {
@@ -469,3 +469,9 @@ function agrees(run: Run, values: FieldValues, { field, expression }: Clue): boo
   const [own, other] = [values[field], run.values[expression]];
   return own !== undefined && other !== undefined && COMPARISONS['=='](own, other);
 }
+
+/** One of several values is quoted if it could be read as two. */
+const joinedKey = (texts: readonly string[]): string =>
+  texts.length === 1
+    ? texts.join()
+    : texts.map((text) => (/^"|, /u.test(text) ? JSON.stringify(text) : text)).join(', ');
