@@ -94,7 +94,7 @@ test.each([
   ['fixed names', () => rendered('junit', { ...EVERY_KIND, junitNames: 'fixed' })],
   ['a search', () => fuzzJunit('fuzz', [['seed', '1']], FUZZ_CASES, ORIGIN)],
 ])('Jenkins and GitLab accept the file of %s', (_, render) => {
-  const { testsuites } = PARSER.parse(render(), true) as { testsuites: Record<string, unknown> };
+  const { testsuites } = PARSER.parse(render()) as { testsuites: Record<string, unknown> };
   expect(problemsOf('testsuites', testsuites)).toEqual([]);
 });
 
