@@ -1,7 +1,6 @@
 /** The record of a scenario with faults. It is one more file beside the logs. docs/guides/node-faults.md has its format. */
 import type { Diagnostic, Read } from '../base/diagnostics/index.ts';
 import { toDiagnostic } from './findings.ts';
-import type { Trace } from './types.ts';
 
 /** What can be done to a node. The likeliest to show a bug come first. */
 export const FAULT_KINDS = ['crash', 'disconnect', 'pause', 'partition'] as const;
@@ -68,11 +67,10 @@ export const placeInFaultRecord = (index: number): { source: string; line: numbe
   line: index + 2,
 });
 
-/** Adds a record to the trace of its logs. Those have all of the scenario. */
-export function withFaultRecord({ value, diagnostics }: Read<Trace>, source: string, text: string): Read<Trace> {
-  const faults = parsed(text.trim());
-  if (!isFacts(faults)) return { value, diagnostics: [...diagnostics, damaged(source)] };
-  return { value: { ...value, faults, begun: true, ended: true }, diagnostics };
+/** Without a value if the file is damaged. */
+export function readFaultRecord(source: string, text: string): Read<FaultFacts | undefined> {
+  const value = parsed(text.trim());
+  return isFacts(value) ? { value, diagnostics: [] } : { value: undefined, diagnostics: [damaged(source)] };
 }
 
 const damaged = (source: string): Diagnostic =>

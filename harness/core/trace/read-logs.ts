@@ -1,6 +1,6 @@
 /** Reads several files as one trace. */
 import { hasErrors, type Diagnostic, type Read } from '../base/diagnostics/index.ts';
-import { isFaultRecord, withFaultRecord } from './faults.ts';
+import { isFaultRecord, readFaultRecord } from './faults.ts';
 import { createFindings, toDiagnostic, type Findings } from './findings.ts';
 import { arranged, finishEvents } from './finish-events.ts';
 import { isLogOfLines, readLog, traceOfLog } from './log-lines/index.ts';
@@ -35,9 +35,12 @@ export const headCharsOf = (fileCount: number): number => Math.max(65_536, Math.
 export function readTraceTexts(texts: readonly TraceText[], options: TraceReadOptions = {}): Read<Trace> {
   const record = texts.find(({ text }) => isFaultRecord(text));
   const logs = texts.filter((one) => one !== record);
-  return record === undefined
-    ? readTogether(texts, options)
-    : withFaultRecord(readTogether(logs, options), record.source, record.text);
+  const read = readTogether(logs, options);
+  if (record === undefined) return read;
+  const { value: faults, diagnostics } = readFaultRecord(record.source, record.text);
+  // The logs of a scenario have all of it.
+  const value = { ...read.value, ...(faults && { faults }), begun: true, ended: true };
+  return { value, diagnostics: [...read.diagnostics, ...diagnostics] };
 }
 
 function readTogether(texts: readonly TraceText[], options: TraceReadOptions): Read<Trace> {
