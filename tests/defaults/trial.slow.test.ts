@@ -26,3 +26,28 @@ test.each(Object.entries(CODES))('%s exits with %j', async (system, expected) =>
     codes.push((await runIn(folder, ['check', fileOf('flow'), '--trace', fileOf(trace), '--no-config'])).code);
   expect(codes).toEqual(expected);
 });
+
+/** The diagram, and the exit codes of the correct and the faulty run. */
+const PAIRS = [
+  ['campsite-booking/flow.mmd', 0, 1],
+  ['parcel-label/flow.mmd', 3, 3],
+  ['pharmacy-refill/settled/flow.mmd', 0, 1],
+  ['podcast-publish/settled/flow.mmd', 0, 1],
+  ['door-access/settled/flow.mmd', 0, 1],
+  ['payroll-export/settled/flow.mmd', 0, 1],
+  ['ev-charging/settled/flow.mmd', 3, 3],
+] as const;
+
+test.each(PAIRS)('the pair of %s exits with %i and %i', async (diagram, ...expected) => {
+  const trial = 'tests/defaults/testdata/notes-trial';
+  const [system = ''] = diagram.split('/');
+  const codes = [];
+  for (const stem of ['good.', 'bad.']) {
+    const trace = join(
+      system,
+      readdirSync(join(trial, system)).find((name) => name.startsWith(stem))!,
+    );
+    codes.push((await runIn(trial, ['check', diagram, '--trace', trace, '--no-config'])).code);
+  }
+  expect(codes).toEqual(expected);
+});

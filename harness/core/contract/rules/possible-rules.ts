@@ -24,7 +24,7 @@ const ONCE = String.raw`einmal|(?:una|uma) (?:sola |única |só )?(?:vez|volta)|
 const AMOUNT = new RegExp(
   [
     word(
-      String.raw`at (?:most|least)|(?:no|not|never) (?:more|fewer|less) than|(?:up to|max(?:imum)?\.?(?: of|:)?|limit(?:ed)?(?: of| to|:)?) \d+`,
+      String.raw`at (?:most|least)|(?:no|not|never) (?:more|fewer|less) than|(?:up to|max(?:imum)?\.?(?: of|:)?|limit(?:ed)?(?: of| to|:)?) \d+|after (?:\d+|two|three|four|five|ten) (?:\w+ )?(?:attempts|tries|retries|failures|errors|times)`,
     ),
     word(
       String.raw`(?:only|exactly|just) (?:one|once|two|twice|three|\d+|a single)|(?:one|once|a single|\d+)(?: \S+){0,3} per|once (?:only|for each|every|an?)`,

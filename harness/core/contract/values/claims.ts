@@ -18,8 +18,11 @@ export function claimsOf(contract: Contract): Claim[] {
   const compared = allConstraints(valueRulesOf(contract, (_, field) => fields.has(field)))
     .filter(({ isImplied }) => isImplied !== true)
     .flatMap((one) => [one, ...one.sources.flat()]);
-  const isClaim = (message: number, { kind, field }: DrawnArgument): boolean =>
-    kind !== 'name' || compared.some((one) => one.message === message && one.field === field);
+  const isCompared = (message: number, { field }: DrawnArgument): boolean =>
+    compared.some((one) => one.message === message && one.field === field);
+  // `amount={cost}` refers to another drawn field, even if that has a constant and so defines no name.
+  const isClaim = (message: number, one: DrawnArgument): boolean =>
+    one.kind !== 'name' || isCompared(message, one) || (one.name !== one.field && fields.has(one.name));
   const ofArguments = [...calls].flatMap(([message, call]) =>
     call.arguments.flatMap((one) => {
       const arrow = contract.drawn[contract.messages[message]?.drawn ?? -1];
