@@ -70,6 +70,7 @@ function printText(io: Io, input: ReportInput, options: ReportFiles): void {
   const text = {
     ...input.text,
     verbose,
+    hasWholeTexts: verbose || io.ask !== undefined,
     otherLines: LATER_LINES + (sharesScreen ? io.warnings.errorLines : 0),
     footer: [...(input.text?.footer ?? []), ...files],
   };

@@ -1,7 +1,7 @@
 /** The one way from a verdict to a report. It chooses the values of the trace that a report has, and masks secrets. */
-import { maskData, maskSource, maskText, type Disclosure } from '../core/base/secrets/index.ts';
+import { maskData, maskSource, maskText, showCode, ShownFields, type Disclosure } from '../core/base/secrets/index.ts';
 import { withDrawnNotes, type SpecVerdict } from '../core/verdict/index.ts';
-import type { ReportInput, TextOptions } from './types.ts';
+import type { ReportInput, SourceReader, TextOptions } from './types.ts';
 
 /** What may be shown of the events in these verdicts. */
 export const disclosureOf = (specs: readonly Pick<SpecVerdict, 'used'>[]): Disclosure => ({
@@ -9,7 +9,7 @@ export const disclosureOf = (specs: readonly Pick<SpecVerdict, 'used'>[]): Discl
 });
 
 /** The input as a reporter may show it. The notes of each diagram are now among its unchecked texts. */
-export function disclosed(given: ReportInput, hasWholeLines = false): ReportInput {
+export function disclosed(given: ReportInput, hasWholeTexts = false): ReportInput {
   const specs = given.run.specs.map((spec, index) => {
     const diagram = given.diagrams[index];
     return diagram == null ? spec : withDrawnNotes(spec, diagram);
@@ -20,14 +20,21 @@ export function disclosed(given: ReportInput, hasWholeLines = false): ReportInpu
   // Reports quote only the specs. The other sources include the trace, which can be very large.
   const specFiles = new Set(specs.map(({ spec }) => spec.file));
   const quoted = [...input.sources].filter(([file]) => specFiles.has(file));
-  const disclosure = { ...disclosureOf(specs), hasWholeLines };
+  const disclosure = { ...disclosureOf(specs), hasWholeTexts };
   const data = { run, diagrams, errors, updates, inputs, ...(scenario && { scenario }), ...(grids && { grids }) };
   return {
     ...input,
     ...maskData(data, disclosure),
     sources: new Map(quoted.map(([file, source]) => [file, maskSource(source, disclosure)])),
     text: maskedOptions(text, disclosure),
+    ...(input.excerptsAt && { excerptsAt: withShownCode(input.excerptsAt, disclosure) }),
   };
+}
+
+function withShownCode(read: SourceReader, { used }: Disclosure): SourceReader {
+  const shown = new ShownFields(used);
+  return (places, context) =>
+    read(places, context).map((excerpt) => ({ ...excerpt, lines: excerpt.lines.map((line) => showCode(line, shown)) }));
 }
 
 function maskedOptions(options: TextOptions, disclosure: Disclosure): TextOptions {

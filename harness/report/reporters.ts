@@ -39,7 +39,11 @@ export const reporters: readonly Reporter[] = [
     name: 'text',
     extension: 'txt',
     render: (input) =>
-      renderText(withStandIns(input, EXAMPLES_MAX, (few) => disclosed(withoutTimelines(few), input.text?.verbose))),
+      renderText(
+        withStandIns(input, EXAMPLES_MAX, (few) =>
+          disclosed(withoutTimelines(few), input.text?.hasWholeTexts ?? input.text?.verbose),
+        ),
+      ),
   },
   { name: 'html', extension: 'html', render: (input) => renderHtml(withOutlines(input, disclosed)) },
   { name: 'junit', extension: 'xml', render: masked(renderJunit) },

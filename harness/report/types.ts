@@ -76,6 +76,8 @@ export interface SourceExcerpt {
 export interface TextOptions {
   /** Show every note and cause, and several examples in full. */
   readonly verbose?: boolean;
+  /** The user reads the report at their own terminal, so lines and labels lose only their secrets. Default: `verbose`. */
+  readonly hasWholeTexts?: boolean;
   /** The config chose the diagrams, so one that passes with its binding gets one line, and its warnings. */
   readonly isGate?: boolean;
   /** The trace comes from an endpoint that sent no end marker. */

@@ -11,6 +11,7 @@ const FOLDER = 'harness/extras/spans/conventions';
 const NO_FIELDS = [
   ...['aws.dynamodb', 'aws.sns', 'aws.sqs', 'microsoft.sql_server', 'oracle.db'],
   ...['graphql.document', 'graphql.source', 'http.request.body', 'http.response.body', 'stream.text'],
+  ...['k8s.object.label_values', 'k8s.object.labels'],
 ];
 
 test('a report has the value of each attribute that the checker or a convention reads', () => {

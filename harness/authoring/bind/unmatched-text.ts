@@ -2,7 +2,7 @@ import { counted } from '../../core/base/text/index.ts';
 import { arrowsSeen } from '../../checking/driver/index.ts';
 import { nearMisses, type NearMiss } from './near-misses.ts';
 import { withMembers } from '../../core/checker/index.ts';
-import { isFannedOut, type Contract, type DrawnArrow } from '../../core/contract/index.ts';
+import { isFannedOut, shownBy, shownLabel, type Contract, type DrawnArrow } from '../../core/contract/index.ts';
 import { printable } from '../../core/base/diagnostics/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
 import { EXTERNAL_CALLER } from '../../extras/spans/events/index.ts';
@@ -14,6 +14,8 @@ import { asChecked, SIMILARITY_MIN } from './near-matches.ts';
 import { proposedLines, proposeFor, sureNodes, type Proposals } from './proposals.ts';
 import type { Candidate } from './similar-events.ts';
 import { hidesFinding, suggestBinding } from './suggestion.ts';
+import { showText } from '../../core/base/secrets/index.ts';
+import { groupsOf } from '../../core/base/collections/index.ts';
 
 export interface UnmatchedOptions {
   /** The arrows that consumed no event, by index. */
@@ -54,6 +56,23 @@ export function describeUnmatched(
   trace: Trace,
   options: UnmatchedOptions,
 ): Unmatched {
+  const found = findUnmatched(diagram, contract, trace, options);
+  // Entries with a word that is not shown could not be pasted, so `bind` has to write them.
+  const isShown = found.entries.length === 0 || !quotesHiddenWord(found.entries.join('\n'), contract, trace);
+  return isShown ? found : { ...found, ...newBinding([], options) };
+}
+
+const wordsIn = (text: string): readonly string[] => text.match(/[\p{L}\p{N}]{4,}/gu) ?? [];
+
+function quotesHiddenWord(text: string, contract: Contract, { events }: Trace): boolean {
+  const words = new Set(wordsIn(text));
+  return groupsOf(events, ({ event }) => event.label).some(([{ event }]) => {
+    const quoted = wordsIn(event.label).filter((word) => words.has(word));
+    return quoted.some((word) => !shownLabel(contract, event).includes(word));
+  });
+}
+
+function findUnmatched(diagram: Diagram, contract: Contract, trace: Trace, options: UnmatchedOptions): Unmatched {
   const { unseen } = options;
   if (diagram.dialect === 'steps' || trace.events.length === 0) return NOTHING;
   if (!contract.messages.some(({ kind, drawn }) => kind !== 'reply' && unseen.has(drawn))) return NOTHING;
@@ -87,7 +106,9 @@ export function describeUnmatched(
   const rest = proposals.length > ARROWS_MAX ? [`  and ${proposals.length - ARROWS_MAX} more`] : [];
   const alreadyBound = new Set(contract.bound);
   const near = (arrow: DrawnArrow): readonly string[] =>
-    nearTo(arrow).map((miss) => (miss.differs === 'serves' ? servesLine(contract, miss, unseen) : nearLine(miss)));
+    nearTo(arrow).map((miss) =>
+      miss.differs === 'serves' ? servesLine(contract, miss, unseen) : nearLine(contract, miss),
+    );
   const findings = [
     `${options.name ?? contract.spec.name}: arrows that no event matched, and the most similar unmatched events:`,
     ...proposals.slice(0, ARROWS_MAX).flatMap((proposal) => {
@@ -96,7 +117,7 @@ export function describeUnmatched(
       const isWrong = alreadyBound.has(arrow.index) && !isMatchedBut;
       const head = `  line ${arrow.line}  ${nameOf(arrow)}${isWrong ? '  (its binding entry matches no event)' : ''}`;
       const likely = isMatchedBut ? [] : candidates.slice(0, CANDIDATES_MAX);
-      const lines = likely.map((candidate) => candidateLine(candidate, made.pools));
+      const lines = likely.map((candidate) => candidateLine(contract, candidate, made.pools));
       const none =
         candidates.length + near(arrow).length === 0 ? ['    no unmatched event between these participants'] : [];
       return [head, ...near(arrow), ...lines, ...none];
@@ -123,7 +144,9 @@ function spanSuggestion(diagram: Diagram, contract: Contract, trace: Trace, opti
     errata.length > 0 && lines.length === 0
       ? [
           `${name}: ${counted(errata.length, 'arrow')} that no event matched, with a similar request in the trace`,
-          ...errata.map(({ drawn, reason }) => `  line ${contract.drawn[drawn]?.line ?? 0}: ${reason}`),
+          ...errata.map(
+            ({ drawn, reason }) => `  line ${contract.drawn[drawn]?.line ?? 0}: ${showText(reason, shownBy(contract))}`,
+          ),
         ]
       : [`${name}: ${counted(count, 'arrow')} that no event matched can be matched with a binding`];
   return { findings, ...newBinding(lines, options) };
@@ -151,20 +174,20 @@ function solvedArrows({ messages, drawn }: Contract, made: Proposals, unseen: Re
 
 const nameOf = (arrow: DrawnArrow): string => `${endsOf(arrow)}${arrow.text.trim() === '' ? '' : `: ${arrow.text}`}`;
 
-function candidateLine({ node, likeness }: Candidate, pools: Pools): string {
+function candidateLine(contract: Contract, { node, likeness }: Candidate, pools: Pools): string {
   const [from, to] = [node.from, node.to].map((name) => pools.get(name)?.join(', ') ?? name);
-  return `    ${String(node.events.length).padStart(5)} × ${from} → ${to}  ${node.kind}  ${node.text}  similarity ${likeness.toFixed(2)}`;
+  return `    ${String(node.events.length).padStart(5)} × ${from} → ${to}  ${node.kind}  ${shownLabel(contract, { from: node.from, to: node.to, label: node.text })}  similarity ${likeness.toFixed(2)}`;
 }
 
-const nearLine = ({ sourced: { event, source, line }, differs }: NearMiss): string =>
-  `    ${source}:${line}  ${event.from} → ${event.to}  ${event.label}  is similar (its ${differs} differs${differs === 'kind' ? `: ${event.kind}` : ''})`;
+const nearLine = (contract: Contract, { sourced: { event, source, line }, differs }: NearMiss): string =>
+  `    ${source}:${line}  ${event.from} → ${event.to}  ${shownLabel(contract, event)}  is similar (its ${differs} differs${differs === 'kind' ? `: ${event.kind}` : ''})`;
 
-function servesLine({ drawn }: Contract, miss: NearMiss, unseen: ReadonlySet<number>): string {
+function servesLine(contract: Contract, miss: NearMiss, unseen: ReadonlySet<number>): string {
   const { event, source, line } = miss.sourced;
-  const served = drawn[miss.serves ?? -1];
+  const served = contract.drawn[miss.serves ?? -1];
   const text = served === undefined ? 'the enclosing call' : `line ${served.line} ${JSON.stringify(served.text)}`;
   const why = unseen.has(miss.serves ?? -1) ? ', which no event matched' : ', according to its `parent`';
-  return `    ${source}:${line}  ${event.from} → ${event.to}  ${event.label}  matches, but is not nested in ${text}${why}`;
+  return `    ${source}:${line}  ${event.from} → ${event.to}  ${shownLabel(contract, event)}  matches, but is not nested in ${text}${why}`;
 }
 
 /** The entries to add to a binding. None replaces the entry of an arrow, or would hide a violation. */

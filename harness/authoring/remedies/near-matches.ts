@@ -10,6 +10,7 @@ import { withoutCalls } from '../../extras/calls/checker/index.ts';
 import { isNearMatch, listedNearMatches, type NearMatch } from '../bind/index.ts';
 import { deviationOf, draftOf, keyOf, measure, nameArrows, type Refusal, type Texts } from '../update/index.ts';
 import type { Failure, RemedyRule } from './types.ts';
+import { shownLabel } from '../../core/contract/index.ts';
 
 /** The rule, without a proposal that excuses an arrow whose near matches stay unmatched. */
 export const heedingNearMatches = (rule: RemedyRule): RemedyRule => ({
@@ -43,11 +44,11 @@ const known = new WeakMap<Failure, readonly NearMatch[]>();
 /** Spans are adapted to each diagram, which keeps their IDs. */
 const idOf = ({ id, seq }: Pick<TraceEvent, 'id' | 'seq'>): unknown => id ?? seq;
 
-function refusalOf(failure: Failure, { arrow, event: { from, to, label } }: NearMatch): Refusal {
+function refusalOf(failure: Failure, { arrow, event }: NearMatch): Refusal {
   return {
     kind: 'no-edit',
     line: failure.draft.contract.drawn[arrow]?.line,
-    reason: `${nameArrows(failure, [arrow])} may be the unmatched message ${from} → ${to}: ${label}`,
+    reason: `${nameArrows(failure, [arrow])} may be the unmatched message ${event.from} → ${event.to}: ${shownLabel(failure.draft.contract, event)}`,
     hint: 'if so, correct the arrow, or match it in the binding, as "review" does; if not, edit the diagram by hand',
   };
 }

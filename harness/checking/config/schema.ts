@@ -1,5 +1,6 @@
 import { BINDING_SCHEMA, type CompileOptions } from '../../core/contract/index.ts';
 import { FAULT_KINDS, FIELD_KEYS, type FieldMap } from '../../core/trace/index.ts';
+import type { CustomSecrets } from '../../core/base/secrets/index.ts';
 
 /** The file that `asdrawn check` looks for in the current folder. */
 export const CONFIG_FILE = 'asdrawn.config.yaml';
@@ -49,7 +50,7 @@ export interface Config extends NonNullable<CompileOptions['rules']> {
     readonly github?: boolean;
     readonly traceUrl?: string;
   };
-  readonly mask?: Readonly<Partial<Record<'values' | 'attributes' | 'show', readonly string[]>>>;
+  readonly mask?: CustomSecrets;
   readonly minCoverage?: number;
   readonly sure?: boolean;
   readonly partial?: boolean;
@@ -195,7 +196,14 @@ export const CONFIG_SCHEMA = {
       mask: mapping('What reports and result files show of a trace. Expressions are JavaScript regular expressions.', {
         values: list('A list of expressions. Every match is masked.', TEXT),
         attributes: list('A list of expressions. An attribute whose name contains a match is masked entirely.', TEXT),
-        show: list('The names of undrawn fields whose values are shown. * stands for any text.', TEXT),
+        show: {
+          ...list(
+            'The names of undrawn fields whose values are shown, in which * stands for any text. For test data, write all.',
+            TEXT,
+          ),
+          type: ['array', 'string'],
+          pattern: '^all$',
+        },
       }),
       minCoverage: {
         description: 'Fail if diagram coverage is below this percentage (0 to 100).',

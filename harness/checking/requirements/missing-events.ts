@@ -1,7 +1,14 @@
 import { someOf } from '../../core/base/text/index.ts';
 import { compare, EventMatcher, wordsInCommon, type Part } from '../../core/checker/index.ts';
 import { matchEvents } from '../driver/index.ts';
-import { foldName, placeName, type Contract, type Matcher, type Selector } from '../../core/contract/index.ts';
+import {
+  foldName,
+  placeName,
+  shownLabel,
+  type Contract,
+  type Matcher,
+  type Selector,
+} from '../../core/contract/index.ts';
 import type { SourcedEvent, Trace, TraceEvent } from '../../core/trace/index.ts';
 import {
   attributesNeeded,
@@ -140,7 +147,7 @@ const explainLabel =
     const score = ({ event }: SourcedEvent): number => wordsInCommon(event.label, labelOf(match) ?? '');
     const similarFirst = events.toSorted((one, other) => score(other) - score(one));
     return {
-      problem: `no event has the label ${JSON.stringify(labelOf(match) ?? '')}; found ${examples(similarFirst, (event) => event.label)}`,
+      problem: `no event has the label ${JSON.stringify(labelOf(match) ?? '')}; found ${examples(similarFirst, (event) => shownLabel([], event))}`,
       closest: undefined,
     };
   };

@@ -20,9 +20,7 @@ export function savedTrace(
 ): { readonly kind: 'trace'; readonly content: string } {
   const placeholders = placeholdersFor(specs.map(({ contract }) => contract));
   for (const { event } of trace.events) edited(event, placeholders.inField);
-  const events = placeholders.isEmpty
-    ? trace.events
-    : trace.events.map((one) => ({ ...one, event: edited(one.event, placeholders.everywhere) }));
+  const events = trace.events.map((one) => ({ ...one, event: edited(one.event, placeholders.everywhere) }));
   return { kind: 'trace', content: toNdjson({ ...trace, events }) };
 }
 

@@ -155,6 +155,16 @@ describe('a failing line', () => {
     expect(all.slice(printed.length)).not.toContain('card=4111');
   });
 
+  test('is whole on an interactive terminal, and in every report for test data', async () => {
+    writeLog('for Ann card=4111');
+    expect((await check()).printed).toMatch(/for ••• card=•••[^]*mask: \{ show: all \}/);
+    const io = captureIo();
+    await runProgram({ ...io, ask: () => Promise.resolve('') }, ['check', 'flow.mmd', '--trace=trace.log'], '0');
+    expect(io.printed()).toContain('for Ann card=4111');
+    writeFileSync('asdrawn.config.yaml', 'version: 1\nmask: { show: all }\n');
+    expect((await check('--json')).printed).toContain('for Ann card=4111');
+  });
+
   test('has the fields that the config shows, unless they are secrets', async () => {
     writeLog('card=4111 user.city=Oslo user.token=abc iban=DE89');
     writeFileSync('asdrawn.config.yaml', "version: 1\nmask: { show: [card, 'user.*'] }\n");

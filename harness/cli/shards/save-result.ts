@@ -1,9 +1,9 @@
 import { createHash, randomUUID } from 'node:crypto';
-import { emptyResult, type PartitionResult } from '../../core/checker/index.ts';
+import { emptyResult, type PartitionResult, type SavedMark } from '../../core/checker/index.ts';
 import type { StreamedCheck } from '../../checking/driver/index.ts';
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { planOfResult, specResultOf } from '../../checking/shards/index.ts';
-import { maskData } from '../../core/base/secrets/index.ts';
+import { MASK, maskData } from '../../core/base/secrets/index.ts';
 import { exists, problem, statOf } from '../files.ts';
 import { writeOutput } from '../gate/write-output.ts';
 import { readStart } from '../input/file-start.ts';
@@ -103,9 +103,11 @@ export function saveCheckResult(
   });
 }
 
-/** The values of a group may be secret. Masking would make them all equal. */
+/** A secret mark keeps no values, so `merge` cannot compare it. */
 function withDigests(result: PartitionResult): PartitionResult {
   const digestOf = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 24);
-  const marks = result.marks?.map((own) => own.map((mark) => ({ ...mark, group: digestOf(mark.group) })));
+  const saved = (mark: SavedMark): SavedMark =>
+    mark.isSecret ? { ...mark, group: MASK, value: MASK } : { ...mark, group: digestOf(mark.group) };
+  const marks = result.marks?.map((own) => own.map(saved));
   return { ...result, ...(marks && { marks }) };
 }

@@ -1,5 +1,6 @@
 import { shellWord, shellCommand } from '../shell-word.ts';
 import type { TraceOptions } from './types.ts';
+import { showCommand } from './shown-command.ts';
 
 /** The arguments that record the same command again. */
 export function commandArguments({
@@ -11,7 +12,7 @@ export function commandArguments({
 }: TraceOptions): string {
   const proxies = proxy.flatMap(({ variable, url }) => ['--proxy', `${variable}=${url}`]);
   const recorders = [...(calls === true ? ['--calls'] : []), ...(capture === true ? ['--capture'] : [])];
-  return argumentsIn(commandFolder, [...recorders, ...proxies, '--', ...command].map(shellWord).join(' '));
+  return argumentsIn(commandFolder, [...recorders, ...proxies, '--', ...showCommand(command)].map(shellWord).join(' '));
 }
 
 /** Changes such arguments so that their command runs in `folder`. A command after `--` runs in the current folder. */

@@ -35,3 +35,4 @@ export { Automaton, DEAD } from './automaton/lazy-dfa.ts';
 export type { Machine } from './automaton/step.ts';
 export { rolesIn, withMembers } from './matching/members.ts';
 export { entryLines, familyOf, isBlank, roleEntries, type RoleEntry } from './matching/roles/index.ts';
+export type { SavedMark } from './summary/saved-mark.ts';

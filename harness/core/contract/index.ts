@@ -124,7 +124,7 @@ export { isForEach } from './patterns/loop-label.ts';
 export { statesLimit } from './rules/possible-rules.ts';
 export { comparesRuns, describeRule, measuresTime, namesOfRule, spellingsOf } from './rules/describe.ts';
 export type { Rule, RuleText, Stretch, UnreadRule } from './rules/types.ts';
-export { namesUsedBy, quotableLine } from './used-names.ts';
+export { namesUsedBy, shownBy, shownLabel } from './used-names.ts';
 /** @internal */
 export { lifelineNamed } from './arrows/addresses.ts';
 export { namesAmongArguments } from './values/grammar.ts';

@@ -1,10 +1,10 @@
 /** Lists what a diagram and its binding refer to. Reports show the values of only those fields. */
 import { getOrCompute } from '../base/collections/index.ts';
-import { hideFields, ShownFields, type UsedNames } from '../base/secrets/index.ts';
+import { ShownFields, showLabel, type LabelledEvent, type ShownText, type UsedNames } from '../base/secrets/index.ts';
 import { expressionsIn } from './expressions/contract-expressions.ts';
 import { namesRead } from './expressions/expression-names.ts';
 import { namesOfRule, spellingsOf } from './rules/describe.ts';
-import type { Contract } from './types.ts';
+import type { Contract, DrawnArrow } from './types.ts';
 import { drawnValuesOf } from './values/drawn-values.ts';
 
 /** `{id}` reads the field `id`, and in a phrase such as `oid={id}` also the field `oid`. */
@@ -16,7 +16,7 @@ const known = new WeakMap<Contract, UsedNames>();
 /** The fields and texts of a contract. */
 export const namesUsedBy = (contract: Contract): UsedNames =>
   getOrCompute(known, contract, () => {
-    const { spec, lifelines, drawn, fragments = [], messages, rules = [] } = contract;
+    const { spec, lifelines, drawn, fragments = [], messages, rules = [], forbidden = [] } = contract;
     const expressions = expressionsIn([contract]);
     const patterns = [
       ...drawn.map(({ text }) => text),
@@ -30,9 +30,11 @@ export const namesUsedBy = (contract: Contract): UsedNames =>
     ];
     const texts = [
       spec.name,
-      ...lifelines.flatMap(({ id, label }) => [id, label]),
+      ...lifelines.flatMap(({ id, label, traced }) => [id, label, ...traced.map(({ name }) => name)]),
+      ...forbidden.flatMap(({ name, match, phrases = [] }) => [name, match.label ?? '', ...phrases]),
       ...fragments.flatMap(({ operands }) => operands.map(({ text }) => text)),
       ...rules.map(({ text }) => text),
+      ...Object.values(contract.written?.accept ?? {}).flat(),
       ...patterns,
       ...expressions,
     ];
@@ -46,9 +48,20 @@ const withoutMarks = (texts: readonly string[]): string[] =>
     .map((text) => text.replace(/asdrawn_\w*/g, ''))
     .filter(Boolean);
 
-/** A line of a log as a note or a comment may quote it. */
-export const quotableLine = (line: string, contract: Contract): string =>
-  hideFields(line, new ShownFields([namesUsedBy(contract)]));
+const shownFields = new WeakMap<object, ShownFields>();
+
+/** What a sentence of a verdict may show of a trace. The arrows alone allow less than their contract does. */
+export const shownBy = (source: Contract | readonly DrawnArrow[]): ShownFields =>
+  getOrCompute(shownFields, source, () => new ShownFields(['drawn' in source ? namesUsedBy(source) : namesOn(source)]));
+
+/** The label of an event, as a sentence of a verdict may quote it. */
+export const shownLabel = (source: Contract | readonly DrawnArrow[], event: LabelledEvent, label?: string): ShownText =>
+  showLabel(event, shownBy(source), label);
+
+const namesOn = (arrows: readonly DrawnArrow[]): UsedNames => ({
+  fields: arrows.flatMap(({ text }) => fieldsOfPattern(text)),
+  texts: arrows.flatMap(({ from, to, text }) => [from, to, text]),
+});
 
 function fieldsOfValues(contract: Contract): string[] {
   const { values, key, messages, fanOuts = [], join = [] } = contract;
@@ -65,6 +78,6 @@ function fieldsOfValues(contract: Contract): string[] {
 }
 
 const fieldsOfPattern = (text: string): string[] => [
-  ...[...text.matchAll(PLACEHOLDER)].flatMap((match) => match.slice(1)),
+  ...[...text.matchAll(PLACEHOLDER)].flatMap((match) => match.slice(1).filter(Boolean)),
   ...(text.match(QUERY_NAME) ?? []),
 ];

@@ -3,6 +3,7 @@
  * JSON Schema of one line: specs/trace-event.schema.json.
  */
 import type { FaultFacts } from './faults.ts';
+import type { RawText } from '../base/secrets/index.ts';
 import type { LineFacts } from './log-lines/types.ts';
 
 /** `call` expects a `reply`; `async` is a message without one; `lost` was sent and not received; `self` has one participant. */
@@ -18,7 +19,7 @@ export interface TraceEvent {
   readonly from: string;
   readonly to: string;
   readonly kind: EventKind;
-  readonly label: string;
+  readonly label: RawText;
   /** Unique in the trace. */
   readonly id?: string;
   /** For a reply, the `id` of its call. */
@@ -181,7 +182,7 @@ export interface SpanFacts {
   /** The name of the span's convention, if it is more specific than `protocol`. */
   readonly convention?: string | undefined;
   /** Other labels that an arrow may use for this event, such as the route or the short method name. */
-  readonly labels: readonly string[];
+  readonly labels: readonly RawText[];
   readonly sender: SpanEnd;
   readonly receiver: SpanEnd;
   /** The message's first span has no parent, so it began a new trace. */
@@ -268,7 +269,7 @@ export interface CodeSite {
   readonly isFailed?: true;
   /** The type and message of the exception, and its top frame outside libraries. */
   readonly type?: string;
-  readonly message?: string;
+  readonly message?: RawText;
   readonly frame?: string;
 }
 

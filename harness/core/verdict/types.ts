@@ -3,7 +3,7 @@ import type { CodeSite, Attribute, SourcedEvent } from '../trace/index.ts';
 import type { EditedDiagram, Remedy } from './remedy.ts';
 import type { Finding, Note } from './findings.ts';
 import type { Outcome } from './kinds.ts';
-import type { UsedNames } from '../base/secrets/index.ts';
+import type { RawText, UsedNames } from '../base/secrets/index.ts';
 
 export type { Outcome };
 
@@ -46,7 +46,7 @@ export interface QuotedEvent {
   readonly from: string;
   readonly to: string;
   readonly kind: string;
-  readonly label: string;
+  readonly label: RawText;
   /** The label with the values of the drawn fields, as in `charge(orderId=2, amount=500)`. */
   readonly shown?: string;
   readonly status?: number;

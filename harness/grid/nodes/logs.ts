@@ -1,6 +1,6 @@
 /** Reads the logs of nodes as they grow. */
 import { FuzzError, type Diagnostic } from '../../core/base/diagnostics/index.ts';
-import { maskText } from '../../core/base/secrets/index.ts';
+import { ShownFields, showText } from '../../core/base/secrets/index.ts';
 import { followUrl, type FetchTraceOptions } from '../../sources/endpoint/index.ts';
 import { textOf } from '../../sources/files/index.ts';
 import { bytesOf, sizeOf } from './log-bytes.ts';
@@ -36,7 +36,9 @@ export function lastOutput(name: string, file: string): string {
   const lines = tailOf(file)
     .split('\n')
     .filter((line) => line.trim() !== '');
-  const shown = lines.slice(-SHOWN_LINES).map((line) => `\n  | ${maskText(line).slice(0, SHOWN_CHARS)}`);
+  const shown = lines
+    .slice(-SHOWN_LINES)
+    .map((line) => `\n  | ${showText(line, new ShownFields([])).slice(0, SHOWN_CHARS)}`);
   return shown.length === 0 ? `\n${name} has printed nothing` : `\nthe last output of ${name}:${shown.join('')}`;
 }
 

@@ -18,6 +18,7 @@ import { uncheckedTextLine } from '../unchecked-texts.ts';
 import { changedMermaid, markedMermaid } from '../sequence/marked-mermaid.ts';
 import { findingsOf, type Finding } from './findings.ts';
 import { fitSections, type Section } from './size-limit.ts';
+import { hiddenTextLines } from '../hidden-text.ts';
 
 /** A GitHub comment has at most 65,536 characters, and a job summary 1 MiB. The rest is for the lines around the sections. */
 const SECTION_CHARACTERS_MAX = 60_000;
@@ -39,7 +40,7 @@ export function renderMarkdown(input: ReportInput): string {
     ...fitSections(sectionsOf(input), SECTION_CHARACTERS_MAX),
     run.replay === undefined ? '' : `Replay: ${code(run.replay)}`,
   ];
-  return `${blocks.filter((block) => block !== '').join('\n\n')}\n`;
+  return `${[...blocks, ...hiddenTextLines(blocks.join())].filter((block) => block !== '').join('\n\n')}\n`;
 }
 
 function sectionsOf(input: ReportInput): readonly Section[] {

@@ -29,6 +29,7 @@ import { remedyLines } from './remedy-lines.ts';
 import { evidenceLines } from './full-example.ts';
 import { invariantLines, passLines } from './scenario-pass.ts';
 import { briefFailure, headLine, sectionBody, type Section } from './spec-section.ts';
+import { hiddenTextLines } from '../hidden-text.ts';
 
 const SCENARIO_CAUSES_MAX = 5;
 
@@ -114,7 +115,10 @@ function fitted(input: SpecsInput, compose: (specs: string, omitted: readonly st
       ...suggestionLines(context),
     ];
     const omitted = context.omissions.list();
-    return compose(joinLines(lines), omitted.length === 0 ? [] : [`not shown: ${omitted.join(', ')} (use --verbose)`]);
+    return compose(joinLines(lines), [
+      ...hiddenTextLines(lines.join(), options.hasWholeTexts ?? options.verbose),
+      ...(omitted.length === 0 ? [] : [`not shown: ${omitted.join(', ')} (use --verbose)`]),
+    ]);
   };
   if (options.verbose === true) return render(VERBOSE);
   const causes = causeCount(sections);

@@ -16,6 +16,8 @@ import { isFieldName, type Statement, type Statements } from './statements.ts';
 import { isStage, LEVEL, type Vocabulary } from './step-words.ts';
 import type { Step } from './steps.ts';
 import type { Line } from './templates.ts';
+import { shownBy, type Contract } from '../../../core/contract/index.ts';
+import { showKeepingLength } from '../../../core/base/secrets/index.ts';
 
 /** A key with its name in the binding. */
 export interface NamedKey extends RunKey {
@@ -28,6 +30,7 @@ export interface PhraseSetting {
   readonly statements: Statements;
   readonly steps: readonly Step[];
   readonly vocabulary: Vocabulary;
+  readonly contract: Contract;
 }
 
 const PHRASES_MAX = 4;
@@ -86,7 +89,23 @@ export class PhraseWriter {
     const id = key && idRangeIn(line, key);
     const needsId = key !== undefined && id !== undefined && !isFieldOfKey(line, key);
     const keyed = needsId ? narrowed(withCapture(line, kept, { ...id, name: key.name }), { ...trial, key }) : undefined;
-    return phraseFrom(text, keyed ?? narrowed(kept, trial) ?? kept);
+    return this.#withShownWords(line, keyed ?? narrowed(kept, trial) ?? kept);
+  }
+
+  /** A binding is committed, so a phrase has a word that reports hide only if no other selects the same lines. */
+  #withShownWords(line: Line, ranges: readonly KeptRange[]): string {
+    const { text } = line.record;
+    const phrase = phraseFrom(text, ranges);
+    const shown = showKeepingLength(text, shownBy(this.#setting.contract), ({ length }) => '*'.repeat(length));
+    const others = wordsIn(line).filter(
+      (word) => !overlapsValue(word, ranges) && !isFieldName(text, word) && !LEVEL.test(word.text),
+    );
+    const selection = (one: string): string =>
+      this.linesWith([one])
+        .map(({ record }) => record.number)
+        .join();
+    const phrases = [ranges, ...others.map((word) => [...ranges, word])].map((kept) => phraseFrom(shown, kept));
+    return phrases.find((one) => /\p{L}/u.test(one) && selection(one) === selection(phrase)) ?? phrase;
   }
 
   /** A label that the line has, or else its rarest drawn words, with the words for its stage and its error. */

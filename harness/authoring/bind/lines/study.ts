@@ -1,7 +1,7 @@
 /** All that follows from a diagram and a log alone. A review checks many bindings against one study. */
 import { getOrCompute, groupsOf } from '../../../core/base/collections/index.ts';
-import { maskText } from '../../../core/base/secrets/index.ts';
-import { quotableLine, type Contract } from '../../../core/contract/index.ts';
+import { showText } from '../../../core/base/secrets/index.ts';
+import { shownBy, type Contract } from '../../../core/contract/index.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
 import { stampRangeIn, type Log, type Trace } from '../../../core/trace/index.ts';
 import { compileContract } from '../../../sources/index.ts';
@@ -70,7 +70,7 @@ export class Study {
 
   /** A binding is committed, so its comments have only the values that a report has. */
   quote(line: Line): string {
-    return maskText(quotableLine(this.messageOf(line), this.contract));
+    return showText(this.messageOf(line), shownBy(this.contract));
   }
 
   /** The line of the diagram's file on which a step is first drawn. */

@@ -1,5 +1,4 @@
 /** The diagram after a remedy, for the reports that draw the change. */
-import { maskData } from '../../../core/base/secrets/index.ts';
 import { checkRuns } from '../../../checking/driver/index.ts';
 import type { EditedDiagram, SpecVerdict } from '../../../core/verdict/index.ts';
 import type { Contract } from '../../../core/contract/index.ts';
@@ -8,28 +7,30 @@ import type { TriedRemedy } from './find.ts';
 import { checkOptionsOf, positionIn, type Project } from './project.ts';
 
 /** Undefined if no remedy edits the diagram's file. */
-export function editedDiagramOf(verdict: SpecVerdict, tried: readonly TriedRemedy[]): EditedDiagram | undefined {
+export function editedDiagramOf(
+  verdict: SpecVerdict,
+  tried: readonly TriedRemedy[],
+  show: (text: string) => string,
+): EditedDiagram | undefined {
   const { project } = tried.find(({ remedy }) => remedy.files.includes(verdict.spec.file)) ?? {};
   const edited = project?.loaded.specs[positionIn(project, verdict.spec)];
   if (project === undefined || edited === undefined) return undefined;
   const locations = locationsByLine(project, edited.contract, verdict);
   return {
-    diagram: withMaskedTexts(edited.diagram, verdict),
+    diagram: withShownTexts(edited.diagram, show),
     locations: edited.diagram.messages.map(({ at }) => locations.get(at.line)),
   };
 }
 
 /** Reports mask only credentials in a diagram, but the new texts of this one come from the trace. */
-function withMaskedTexts(diagram: Diagram, { arrows }: SpecVerdict): Diagram {
-  const drawn = new Set(arrows.flatMap(({ from, to, text }) => [from, to, text]));
-  const masked = (text: string): string => (drawn.has(text) ? text : maskData(text));
+function withShownTexts(diagram: Diagram, show: (text: string) => string): Diagram {
   return {
     ...diagram,
-    participants: diagram.participants.map((one) => ({ ...one, label: masked(one.label) })),
-    messages: diagram.messages.map((one) => ({ ...one, text: masked(one.text) })),
+    participants: diagram.participants.map((one) => ({ ...one, label: show(one.label) })),
+    messages: diagram.messages.map((one) => ({ ...one, text: show(one.text) })),
     fragments: diagram.fragments.map((fragment) => ({
       ...fragment,
-      operands: fragment.operands.map((one) => ({ ...one, guard: masked(one.guard) })),
+      operands: fragment.operands.map((one) => ({ ...one, guard: show(one.guard) })),
     })),
   };
 }

@@ -10,6 +10,7 @@ import { editedDiagramOf } from './edited-diagram.ts';
 import { findRemedies, type FoundRemedies } from './find.ts';
 import { outlinesFor } from './outlines.ts';
 import { checkProject, fails, projectOf, withDiagrams, type CheckedProject } from './project.ts';
+import { newTextsShown, shownRemedy } from './new-texts.ts';
 
 const CANDIDATES_MAX = 200;
 /** The search may take this many steps, or as many as this many checks of the project, if that is more. */
@@ -39,16 +40,22 @@ export async function withRemedies(
     given.diagrams.updateLock === true ? await checkProject(withDiagrams(given, { updateLock: false })) : given;
   const outlines = await outlinesFor(project);
   const found = await findRemedies(project, { candidatesMax: CANDIDATES_MAX, limit: stepLimitOf(project), outlines });
-  return withFound(run, settings.output, (at) => found[at]);
+  const edited = found.flatMap((one) => one?.tried.map((tried) => tried.project) ?? []);
+  return withFound(run, settings.output, (at) => found[at], newTextsShown(project, edited));
 }
 
-function withFound(run: RunVerdict, options: ReportFiles, find: (at: number) => FoundRemedies | undefined): RunVerdict {
+function withFound(
+  run: RunVerdict,
+  options: ReportFiles,
+  find: (at: number) => FoundRemedies | undefined,
+  show = (text: string): string => text,
+): RunVerdict {
   const drawsChanges = [options.html, options.markdown, options.github].some(Boolean);
   const specs = run.specs.map((verdict, at): SpecVerdict => {
     const found = fails(verdict) ? find(at) : undefined;
     if (found === undefined) return verdict;
-    const remedies = found.tried.map(({ remedy }) => remedy);
-    const edited = drawsChanges ? editedDiagramOf(verdict, found.tried) : undefined;
+    const remedies = found.tried.map(({ remedy }) => shownRemedy(remedy, show));
+    const edited = drawsChanges ? editedDiagramOf(verdict, found.tried, show) : undefined;
     return { ...verdict, remedies, edited, ...(found.isCut && { isRemedySearchCut: true }) };
   });
   return { ...run, specs };

@@ -2,7 +2,8 @@
 import { counted, ellipsized } from '../../../core/base/text/index.ts';
 import type { LogRecord } from '../../../core/trace/index.ts';
 import type { NoteKind } from '../../../core/verdict/index.ts';
-import { quotableLine, type Contract } from '../../../core/contract/index.ts';
+import { shownBy, type Contract } from '../../../core/contract/index.ts';
+import { showText } from '../../../core/base/secrets/index.ts';
 
 /**
  * One open point. `prevents` says which outcome it rules out: `any` verdict, a `pass`, a `violation`, or `nothing`. With
@@ -28,7 +29,7 @@ export const named = (text: string): string => `"${ellipsized(text, LABEL_CHARS_
 
 /** `app.log:7: 10:01:02 INFO calling capture`. */
 export const exampleOf = ({ source, line, text }: LogRecord, contract: Contract): string =>
-  `${source}:${line}: ${ellipsized(quotableLine(text, contract).replace(/\s+/g, ' '), EXAMPLE_CHARS_MAX)}`;
+  `${source}:${line}: ${ellipsized(showText(text, shownBy(contract)).replace(/\s+/g, ' '), EXAMPLE_CHARS_MAX)}`;
 
 /** `3 lines such as app.log:7: …`. */
 export const linesLike = (count: number, example: LogRecord, contract: Contract): string =>

@@ -40,7 +40,7 @@ export function reviewLines(checked: SpecVerdict, contract: Contract, facts: Lin
     ...unsupportedGuesses(verdict, facts),
     ...overlapQuestions(verdict, contract, facts),
   ].find((question) => isOpen(question, verdict));
-  const guesses = open?.prevents === 'any' ? [] : guessQuestions(facts.messages);
+  const guesses = open?.prevents === 'any' ? [] : guessQuestions(facts.messages, contract);
   const notes = [...questions, ...guesses].flatMap((question) => notesOf(question, question === open));
   if (open === undefined) return withNotes(verdict, [...notes, ...adviceOnRuns(verdict, contract, guesses.length > 0)]);
   const base = open.prevents === 'pass' ? verdict : withoutRuns(verdict, contract, facts);

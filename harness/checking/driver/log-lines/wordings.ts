@@ -1,7 +1,7 @@
 /** The questions about lines that were read as an arrow. */
 import { partsOfName } from '../../../core/base/words/index.ts';
 import { counted, someAndMore } from '../../../core/base/text/index.ts';
-import type { Contract } from '../../../core/contract/index.ts';
+import { shownBy, type Contract } from '../../../core/contract/index.ts';
 import {
   compilePhrase,
   phraseFor,
@@ -12,6 +12,7 @@ import {
   type Wording,
 } from '../../../core/trace/index.ts';
 import { exampleOf, linesLike, named, quotedPhrase, type Question } from './questions.ts';
+import { MASK, showText } from '../../../core/base/secrets/index.ts';
 
 const WORDINGS_SHOWN = 6;
 const GUESSES_SHOWN = 20;
@@ -23,7 +24,7 @@ export function wordingQuestions(lines: MessageLines, contract: Contract): reado
   if (phrases.length > 0) return alarmed === undefined ? [] : [alarmedPhrase(text, alarmed, contract)];
   const details = wordings.slice(0, WORDINGS_SHOWN).map((wording) => entryFor(wording, lines, contract));
   if (new Set(wordings.map(({ end }) => end)).size < wordings.length) {
-    const all = wordings.map((wording) => nameOf(wording, lines));
+    const all = wordings.map((wording) => nameOf(wording, lines, contract));
     return [
       { prevents: 'any', text: `${named(text)} has several wordings: ${someAndMore(all, WORDINGS_SHOWN)}`, details },
     ];
@@ -39,15 +40,16 @@ const alarmedPhrase = (text: string, { phrase, alarm, count, example }: Wording,
   text: `the phrase ${quotedPhrase(String(phrase))} of ${named(text)} also takes ${linesLike(count, example, contract)}; if ${named(String(alarm))} means that it did not happen, make the phrase longer or forbid that line, and otherwise add a phrase with that word`,
 });
 
-const phraseOf = (wording: Wording, { wordings }: MessageLines): string =>
+const phraseOf = (wording: Wording, { wordings }: MessageLines, contract: Contract): string =>
   phraseFor(
     wording,
     wordings.filter((other) => other !== wording).map(({ example }) => example),
+    shownBy(contract),
   );
 
 /** No phrase can leave out a line that only adds words, such as `failed` at its end. */
 function entryFor(wording: Wording, lines: MessageLines, contract: Contract): string {
-  const phrase = phraseOf(wording, lines);
+  const phrase = phraseOf(wording, lines, contract);
   const find = compilePhrase(phrase);
   const others = lines.wordings.filter((other) => other !== wording && find(other.example.text) !== undefined);
   const more = others.reduce((sum, { count }) => sum + count, 0);
@@ -56,9 +58,9 @@ function entryFor(wording: Wording, lines: MessageLines, contract: Contract): st
 }
 
 /** The phrase, and the word that sets its lines apart if the phrase lacks it. */
-function nameOf(wording: Wording, lines: MessageLines): string {
+function nameOf(wording: Wording, lines: MessageLines, contract: Contract): string {
   const { alarm = '' } = wording;
-  const phrase = phraseOf(wording, lines);
+  const phrase = phraseOf(wording, lines, contract);
   return phrase.includes(alarm) ? named(phrase) : `${named(phrase)} with ${named(alarm)}`;
 }
 
@@ -73,18 +75,21 @@ export function unusualGuesses({ messages }: LineFacts, contract: Contract): rea
         const { example, at, count } = wording;
         const word = unusualWordIn(example.text, at, known);
         if (word === undefined) return [];
-        const text = `${named(lines.text)} stands only beside ${named(word)}, so its lines may mean something else: ${linesLike(count, example, contract)}`;
-        const value = phraseOf(wording, lines);
+        const beside = partsOfName(showText(example.text, shownBy(contract))).find((one) => one === word) ?? MASK;
+        const text = `${named(lines.text)} stands only beside ${named(beside)}, so its lines may mean something else: ${linesLike(count, example, contract)}`;
+        const value = phraseOf(wording, lines, contract);
         return [{ prevents: 'nothing', kind: 'guessed-line', subjects: [lines.text], value, text }];
       }),
     );
 }
 
 /** One note for all arrows without a `line`. */
-export function guessQuestions(messages: readonly MessageLines[]): readonly Question[] {
+export function guessQuestions(messages: readonly MessageLines[], contract: Contract): readonly Question[] {
   const guesses = messages
     .filter(({ phrases }) => phrases.length === 0)
-    .flatMap((lines) => lines.wordings.map((one) => `${named(phraseOf(one, lines))} (${counted(one.count, 'line')})`));
+    .flatMap((lines) =>
+      lines.wordings.map((one) => `${named(phraseOf(one, lines, contract))} (${counted(one.count, 'line')})`),
+    );
   const text = `guessed from the labels: ${someAndMore([...new Set(guesses)], GUESSES_SHOWN)}; bind writes a "line" for each`;
   return guesses.length === 0 ? [] : [{ prevents: 'nothing', text }];
 }

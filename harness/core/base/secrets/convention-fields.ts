@@ -6,9 +6,8 @@ const under = (prefix: string, names: string): string[] => names.split(' ').map(
 export const CONVENTION_FIELDS: readonly string[] = [
   ...['asdrawn.*', 'asdrawn_*', 'k8s.*', 'inferred.*', 'recorded.*', 'otel.*', 'etcd.key', 'etcd.revision'],
   ...['level', 'severity', 'logger', 'log.container', 'log.time', 'span.kind', 'test.case.name', 'client.name'],
-  ...['error', 'success', 'ok', 'result', 'outcome', 'status', 'status.text'],
-  ...under('error', 'code kind message msg type'),
-  ...under('exception', 'frame message type'),
+  ...under('error', 'code kind type'),
+  ...under('exception', 'frame type'),
   ...under('code', 'file.path filepath function function.name line.number lineno namespace'),
   ...under('container', 'id image.name name'),
   ...under('process', 'exit.code pid'),
@@ -17,8 +16,8 @@ export const CONVENTION_FIELDS: readonly string[] = [
   ...under('peer', 'hostname ipv4 port service'),
   ...under('net', 'peer.ip peer.name peer.port sock.peer.addr sock.peer.port'),
   ...under('network', 'peer.address peer.port'),
-  ...under('url', 'path scheme template'),
-  ...under('http', 'host method path request.method request.method_original response.status_code route status_code'),
+  ...under('url', 'scheme template'),
+  ...under('http', 'host method request.method request.method_original response.status_code route status_code'),
   ...under('rpc', 'method method_original service status_code system system.name'),
   ...under('rpc', 'grpc.status_code response.status_code connect_rpc.error_code jsonrpc.error_code'),
   ...under('grpc', 'method status status_code'),
@@ -35,19 +34,33 @@ export const CONVENTION_FIELDS: readonly string[] = [
   ...under('gen_ai', 'agent.name data_source.id operation.name prompt.name provider.name request.model system'),
   ...under('gen_ai', 'tool.name workflow.name'),
   ...under('llm', 'model_name provider request.type system'),
-  ...['agent.name', 'tool.name', 'ai.model.id', 'embedding.model_name', 'mcp.method.name', 'mcp.resource.uri'],
+  ...['agent.name', 'tool.name', 'ai.model.id', 'embedding.model_name', 'mcp.method.name'],
   ...['openinference.span.kind', 'traceloop.entity.name', 'traceloop.span.kind'],
 ];
+
+/** A star above matches these too, but they have an object's own data. */
+export const OBJECT_DATA = /^k8s\.object\.(?:labels|label_values|snapshot)$/;
 
 /** The attribute with the line of a log that an event was read from. */
 export const LINE_FIELD = 'log_line';
 
-/** Conventions read these texts, which have fields of their own. */
-export const FIELDS_WITH_FIELDS: ReadonlySet<string> = new Set([
-  LINE_FIELD,
-  ...['url.query', 'url.full', 'http.url', 'http.target'],
+/** The attributes with the source text of a function call. */
+export const CODE_FIELD = /^asdrawn\.call\.(?:written|registration)$/;
+
+/** Conventions read these too, but their values are free text: a line, an error message or a path. */
+export const TEXT_FIELDS: ReadonlySet<string> = new Set([
+  ...[LINE_FIELD, 'recorded.text', 'error', 'success', 'ok', 'result', 'outcome', 'status', 'status.text'],
+  ...['error.message', 'error.msg', 'exception.message', 'otel.status_description'],
+  ...['url.path', 'url.query', 'url.full', 'http.path', 'http.url', 'http.target', 'mcp.resource.uri'],
 ]);
 
-/** Inside a line, these fields are its text, its time, its writer or its trace. */
-export const LINE_PARTS =
-  /^[@_]?(?:m|mt|msg|message|short_message|text|textPayload|log|event|t|ts|time|timestamp|l|lvl|service|stream|trace_?id)$/i;
+/** Inside a line, these fields are free text too. */
+export const TEXT_PARTS =
+  /^[@_]?(?:m|mt|msg|message|short_message|text|textPayload|log|event|label|err|reason|cause)$/i;
+
+/** Inside a line, these fields are its time, its level, its writer or its trace. */
+export const LINE_PARTS = /^[@_]?(?:t|ts|time|timestamp|l|lvl|service|stream|trace_?id)$/i;
+
+/** These parts of a path only say where a format keeps the application's fields. */
+export const ENVELOPE =
+  /^(?:(?:app|args|attributes|body|context|data|detail|extra|fields|http|message|msg|params|payload|properties|req|request|res|response|result|value)\.)+/;

@@ -1,12 +1,18 @@
+/** Prepares a verdict or other plain data for an output. */
 import { getOrCompute } from '../collections/index.ts';
-import { customRanges, isCustomSecretName } from './custom.ts';
+import { customRanges } from './custom.ts';
 import { createMasker, MASK } from './mask-text.ts';
-import { isHashed, isSecretName, looksGenerated } from './patterns.ts';
-import { maskPayload, maskQuotedSql, maskSpanLabels } from './payloads.ts';
-import { ellipsized } from '../text/index.ts';
-import { FIELDS_WITH_FIELDS, LINE_FIELD } from './convention-fields.ts';
-import { hideFields, maskLine } from './line-fields.ts';
+import { looksGenerated } from './patterns.ts';
+import {
+  isSecretValue,
+  showAttributes,
+  showEvent,
+  showSite,
+  type ErrorSite,
+  type LabelledEvent,
+} from './shown-events.ts';
 import { ShownFields, type UsedNames } from './shown-fields.ts';
+import { maskQuotedSql } from './payloads.ts';
 
 /** Fields whose keys are names chosen by the traced system. */
 const NAMED_VALUES = new Set(['attributes', 'key', 'headers']);
@@ -19,80 +25,85 @@ const STRUCTURE = new Set([
 /** The events of a run. A report may count thousands of runs and show a few, so these are masked when they are read. */
 const ROWS = new Set(['excerpt', 'timeline']);
 
-/** The longest line of a log that a report quotes. */
-const LINE_CHARS_MAX = 400;
-
 /** Which values of a trace an output may have. */
 export interface Disclosure {
   /** Of each diagram that the data is about. */
   readonly used: readonly UsedNames[];
-  /** Lines of a log keep all their fields, and lose only their secrets. */
-  readonly hasWholeLines?: boolean | undefined;
+  /** Lines, labels and error messages lose only their secrets. */
+  readonly hasWholeTexts?: boolean;
 }
 
+/** For data that stays on this machine. */
+const EVERYTHING: Disclosure = { used: [{ fields: ['*'], texts: [] }], hasWholeTexts: true };
+
 /**
- * Returns a copy of plain data (an event, trace, diagram or verdict) with its secrets and application data masked. An attribute
- * or key parameter with a secret name is masked entirely, and its value is also masked wherever other strings quote it.
- * With a `disclosure`, every attribute that nothing uses is masked too.
+ * Returns a copy of plain data (an event, trace, diagram or verdict) in which each event has only what `disclosure` allows.
+ * Secrets are masked in all its strings, also where they quote the value of an attribute with a secret's name.
  */
-export function maskData<T>(data: T, disclosure?: Disclosure): T {
-  const isSecret = memoized((name) => isSecretName(name) || isCustomSecretName(name));
-  const shown = new ShownFields(disclosure?.used ?? [EVERYTHING]);
-  const masker = createMasker(secretValuesIn(data, isSecret), (text) => shown.isDrawn(text));
+export function maskData<T>(data: T, disclosure: Disclosure = EVERYTHING): T {
+  const isSecretKey = memoized((name) => isSecretValue(name, ''));
+  const shown = new ShownFields(disclosure.used, disclosure);
+  const masker = createMasker(secretValuesIn(data, isSecretKey), (text) => shown.isDrawn(text));
   const maskCredentials = memoized(masker);
   const maskAll = memoized((original) => {
     const text = maskQuotedSql(original);
     return masker(text, customRanges(text));
   });
-  const hideInside = memoized((text) => ellipsized(maskAll(hideFields(text, shown)), LINE_CHARS_MAX));
-  const quoteLine = (disclosure?.hasWholeLines ?? disclosure === undefined) ? maskLine : hideInside;
-  const choose = (name: string, value: unknown): unknown => {
-    if (name === LINE_FIELD) return quoteLine(String(value));
-    if (FIELDS_WITH_FIELDS.has(name) && !shown.has(name)) return hideInside(String(value));
-    return shown.has(name) ? value : MASK;
+  const maskNamed = (fields: Fields, scope: Scope): Fields =>
+    mapValues(fields, (value, name) => (isSecretValue(name, value) ? MASK : maskValue(value, scope)));
+  const maskField = (name: string, value: unknown, scope: Scope): unknown => {
+    const own = STRUCTURE.has(name) ? { ...scope, mask: maskCredentials } : scope;
+    return NAMED_VALUES.has(name) && isRecord(value) ? maskNamed(value, own) : maskValue(value, own);
   };
-  const maskNamed = (fields: Fields, isChosen: boolean, mask: Mask): Fields => {
-    const copy = { ...fields };
-    for (const name of Object.keys(copy)) {
-      const value = isSecret(name) && !isHashed(fields[name]) ? MASK : maskPayload(name, fields);
-      copy[name] = maskValue(isChosen ? choose(name, value) : value, mask);
-    }
-    return copy;
-  };
-  const maskField = (name: string, value: unknown, mask: Mask): unknown => {
-    const own = STRUCTURE.has(name) ? maskCredentials : mask;
-    return NAMED_VALUES.has(name) && isRecord(value)
-      ? maskNamed(value, name === 'attributes', own)
-      : maskValue(value, own);
-  };
-  const maskValue = (value: unknown, mask: Mask): unknown => {
-    if (typeof value === 'string') return mask(value);
-    if (Array.isArray(value)) return value.map((item) => maskValue(item, mask));
+  const maskValue = (value: unknown, outer: Scope): unknown => {
+    if (typeof value === 'string') return outer.mask(value);
+    if (Array.isArray(value)) return value.map((item) => maskValue(item, outer));
     if (!isRecord(value)) return value;
-    const copy = { ...value };
-    const { span, attributes } = value;
-    if (isRecord(span) && isRecord(attributes)) copy['span'] = maskSpanLabels(span, attributes);
+    const { key } = value;
+    const scope = isRecord(key) ? { ...outer, key: Object.values(maskNamed(key, outer)).map(String) } : outer;
+    const copy: Fields = { ...chosenFrom(value, shown, scope.key) };
     for (const name of Object.keys(copy)) {
       const field = copy[name];
-      if (ROWS.has(name)) defineLazily(copy, name, () => maskValue(field, mask));
-      else copy[name] = maskField(name, field, mask);
+      if (ROWS.has(name)) defineLazily(copy, name, () => maskValue(field, scope));
+      else copy[name] = maskField(name, field, scope);
     }
     return copy;
   };
   // The copy has the same shape as the original, which the compiler cannot infer.
-  return maskValue(data, maskAll) as T;
+  return maskValue(data, { mask: maskAll, key: [] }) as T;
 }
 
-/** Masks the secrets in the text of a diagram's file. Its SQL and the names that it draws stay. */
+/** Masks the secrets in the text of a diagram's file. The names that it draws stay. */
 export function maskSource(text: string, { used }: Disclosure): string {
   const shown = new ShownFields(used);
   return createMasker([], (one) => shown.isDrawn(one))(text, customRanges(text));
 }
 
 type Fields = Record<string, unknown>;
-type Mask = (text: string) => string;
 
-const EVERYTHING: UsedNames = { fields: ['*'], texts: [] };
+/** How the strings of one part of the data are masked, and the key of the run that it belongs to. */
+interface Scope {
+  readonly mask: (text: string) => string;
+  readonly key: readonly string[];
+}
+
+/** Text of the trace is in events, and in the name and error message of a span's place in the code. */
+function chosenFrom(record: Fields, shown: ShownFields, key: readonly string[]): object {
+  if (isEvent(record)) return showEvent(record, shown, key);
+  if (isRecord(record['attributes']))
+    return { ...record, attributes: showAttributes(record['attributes'], shown, key) };
+  return isSite(record) ? showSite(record, shown, key) : record;
+}
+
+const isSite = (record: Fields): record is Fields & ErrorSite => hasTexts(record, 'service', 'span');
+
+const isEvent = (record: Fields): record is Fields & LabelledEvent => hasTexts(record, 'label', 'from', 'to');
+
+const hasTexts = (record: Fields, ...names: string[]): boolean =>
+  names.every((name) => typeof record[name] === 'string');
+
+const mapValues = (fields: Fields, map: (value: unknown, name: string) => unknown): Fields =>
+  Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, map(value, name)]));
 
 function secretValuesIn(data: unknown, isSecret: (name: string) => boolean): ReadonlySet<string> {
   const secrets = new Set<string>();
@@ -103,7 +114,7 @@ function secretValuesIn(data: unknown, isSecret: (name: string) => boolean): Rea
       if (!hasNames || !isSecret(name)) visit(value[name], NAMED_VALUES.has(name));
       else
         for (const item of [value[name]].flat())
-          if (typeof item === 'string' && looksGenerated(item) && !isHashed(item)) secrets.add(item);
+          if (typeof item === 'string' && looksGenerated(item) && isSecretValue(name, item)) secrets.add(item);
     }
   };
   visit(data, false);

@@ -1,5 +1,7 @@
 /** Application data that instrumentation copies into spans: SQL literals, bound parameters, cache values and prompts. */
+import { showPath, showText } from './free-text.ts';
 import { MASK } from './mask-text.ts';
+import type { ShownFields } from './shown-fields.ts';
 
 /** Attributes that are masked entirely, under the names of the semantic conventions and of common libraries. */
 const PAYLOAD_NAME = new RegExp(
@@ -25,25 +27,22 @@ const STATEMENT_LENGTH_MAX = 100_000;
 type Fields = Readonly<Record<string, unknown>>;
 
 /** Masks the application data in one of these attributes. */
-export function maskPayload(name: string, attributes: Fields): unknown {
+export function maskPayload(name: string, attributes: Fields, shown: ShownFields): unknown {
   const value = attributes[name];
   if (PAYLOAD_NAME.test(name)) return PROMPT_METADATA.test(name) ? value : MASK;
-  return typeof value === 'string' && STATEMENT_NAME.test(name) ? maskStatement(value, attributes) : value;
+  return typeof value === 'string' && STATEMENT_NAME.test(name) ? maskStatement(value, attributes, shown) : value;
 }
 
-/** Masks the labels of an event's database span, which may include the whole statement. */
-export function maskSpanLabels(span: Fields, attributes: Fields): Fields {
-  const { protocol, labels } = span;
-  if (protocol !== 'database' || !Array.isArray(labels)) return span;
-  return { ...span, labels: labels.map((label) => maskStatement(String(label), attributes)) };
-}
+/** The labels of a database span may include the whole statement. */
+export const maskSpanLabel = (label: string, protocol: unknown, attributes: Fields, shown: ShownFields): string =>
+  protocol === 'database' ? maskStatement(label, attributes, shown) : label;
 
-function maskStatement(statement: string, attributes: Fields): string {
+function maskStatement(statement: string, attributes: Fields, shown: ShownFields): string {
   const text = statement.slice(0, STATEMENT_LENGTH_MAX);
   const system = String(attributes['db.system.name'] ?? attributes['db.system'] ?? attributes['db.type']);
-  if (/^(?:redis|valkey|memcached)$/i.test(system)) return maskCacheCommands(text);
+  if (/^(?:redis|valkey|memcached)$/i.test(system)) return showPath(maskCacheCommands(text), shown);
   if (/^[^'"]{0,200}\{\s*["']/.test(text)) return maskDocument(text);
-  return maskSql(text, /mysql|mariadb/i.test(system));
+  return maskSql(text, /mysql|mariadb/i.test(system)).replace(SQL_COMMENT, (comment) => showText(comment, shown));
 }
 
 /** Keeps the command and the key. A value may contain line breaks, so a line is a command only if it looks like one. */
@@ -68,6 +67,8 @@ const maskDocument = (text: string): string =>
 /** Comments and quoted names are tokens too, so that a quote inside them starts no literal. Any token may be truncated. */
 const SQL_TOKEN =
   /--.*|\/\*[^]*?(?:\*\/|$)|`[^`]*`|"[^"]*(?:"|$)|'[^']*(?:''[^']*)*(?:'|$)|(\$[a-z_]*\$)[^]*?(?:\1|$)|(?<![\w$:@?.])\d[\w.]*/gi;
+
+const SQL_COMMENT = /--.*|\/\*[^]*?(?:\*\/|$)/g;
 
 function maskSql(text: string, mayQuoteStrings: boolean): string {
   // Whether a backslash escapes a quote depends on the server's settings, so the end of such a literal is unknown.

@@ -5,6 +5,8 @@ import { replaceLineSecrets } from './line-fields.ts';
 import { knownRanges, replaceRanges } from './mask-text.ts';
 import { isPlaceholder, isSecretName, looksGenerated } from './patterns.ts';
 import type { ShownFields } from './shown-fields.ts';
+import { CODE_FIELD } from './convention-fields.ts';
+import { showCode } from './free-text.ts';
 
 /** The recorders copy these from the source code, and the lock names tests and calls by them. */
 const FROM_SOURCE = /^(?:asdrawn[._]|code\.|test\.case\.name$)/;
@@ -18,6 +20,7 @@ export class Placeholders {
   readonly #digestOf: (secret: string) => string;
   readonly #shown: ShownFields;
   readonly #placeholders = new Map<string, string>();
+  #hasHiddenCode = false;
   #findKnown: ReturnType<typeof knownRanges> | undefined;
 
   /** `digestOf` gives at least 20 hexadecimal digits. */
@@ -28,6 +31,7 @@ export class Placeholders {
 
   /** Replaces what is a secret by its form, or by the name of its attribute. Call it for every text of the trace first. */
   readonly inField = (text: string, attribute = ''): string => {
+    if (CODE_FIELD.test(attribute)) return this.#inCode(text);
     if (FROM_SOURCE.test(attribute)) return text;
     if (!isSecretName(attribute) && !isCustomSecretName(attribute))
       return replaceLineSecrets(text, this.#placeholderOf);
@@ -44,7 +48,14 @@ export class Placeholders {
   };
 
   get isEmpty(): boolean {
-    return this.#placeholders.size === 0;
+    return this.#placeholders.size === 0 && !this.#hasHiddenCode;
+  }
+
+  /** Any literal in the text of a call may be a password. */
+  #inCode(code: string): string {
+    const shown = showCode(code, this.#shown);
+    this.#hasHiddenCode ||= shown !== code;
+    return shown;
   }
 
   /** A value that the diagram or the binding spells out stays, since it must still match. */

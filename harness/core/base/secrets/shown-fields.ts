@@ -1,7 +1,9 @@
-/** Chooses the fields whose values may leave the machine. A list of secret names would never be complete. */
+/** What the diagrams, their bindings, the conventions and the config allow an output to show. */
 import { getOrCompute } from '../collections/index.ts';
-import { CONVENTION_FIELDS, LINE_PARTS } from './convention-fields.ts';
-import { customShownFields } from './custom.ts';
+import type { Range } from './colours.ts';
+import { CONVENTION_FIELDS, ENVELOPE, OBJECT_DATA, TEXT_FIELDS } from './convention-fields.ts';
+import { customShownFields, showsAll } from './custom.ts';
+import { partsOf, WORD, wordsOf } from './ordinary-words.ts';
 
 /** What a diagram and its binding refer to. */
 export interface UsedNames {
@@ -11,49 +13,72 @@ export interface UsedNames {
   readonly texts: readonly string[];
 }
 
-/** In `shop: calling capture`, the name of the logger looks like that of a field. */
-const STEP_WORD =
-  /^(?:(?:send|call|publish|start|receiv|handl|process|complet|finish|skipp?|fail|retry|reject)(?:e|s|es|ed|ing)?|sent|recv|got|done|about|to|no|not|never|can|cannot|could|couldn|t|did|didn|will|would|unable|error|timeout|timed)$/;
+/** Where a text has the value of a placeholder. */
+export interface PlacedValue {
+  readonly name: string;
+  readonly range: Range;
+}
 
-/** No wording is longer, and a very long text could exhaust the stack of a regular expression. */
-const WITHOUT_DIGITS = /^\P{N}{0,1000}$/u;
+/** A placeholder with the text before it, as in `/orders/{id}` and `/orders/:id`. */
+const PLACEHOLDER = /([^{}*\n]{0,30}\p{L}[^\p{L}{}*\n]{1,4}?)(?:\{([\w.-]+)\}|(?<=\/):(\w+))/gu;
+/** A shorter word is one letter away from too many others. */
+const MISTYPED = /^\p{L}{5,30}$/u;
 
-/** The fields that some diagrams, their bindings, the conventions and the config use. */
+/** The fields and words that some diagrams use. */
 export class ShownFields {
+  /** Free text is shown whole, apart from its secrets. */
+  readonly hasWholeTexts: boolean;
   readonly #names: ReadonlySet<string>;
-  readonly #patterns: readonly RegExp[];
+  readonly #pattern: RegExp;
   readonly #drawn: string;
   readonly #words: ReadonlySet<string>;
   readonly #values: ReadonlySet<string>;
   readonly #answers = new Map<string, boolean>();
+  #misspellings: ReadonlySet<string> | undefined;
+  #placeholders: readonly (readonly [name: string, pattern: RegExp])[] | undefined;
 
-  constructor(used: readonly UsedNames[]) {
+  constructor(used: readonly UsedNames[], { hasWholeTexts = false } = {}) {
     const own = [...used.flatMap(({ fields }) => fields), ...customShownFields()];
+    this.hasWholeTexts = hasWholeTexts || showsAll();
     this.#names = new Set(own.filter((name) => !name.includes('*')).map(fold));
-    this.#patterns = [CONVENTIONS, patternOf(own.filter((name) => name.includes('*')))];
+    this.#pattern = patternOf(showsAll() ? ['*'] : own.filter((name) => name.includes('*')));
     this.#drawn = used.flatMap(({ texts }) => texts).join('\n');
-    this.#words = new Set(wordsOf(this.#drawn));
+    this.#words = new Set([...wordsOf(this.#drawn), ...(this.#drawn.match(WORD) ?? []).flatMap(partsOf)]);
     this.#values = new Set(this.#drawn.match(/(?<=["'])[^"'\n]*(?=["'])|(?<==)[^\s"'=&,;)]+/g));
   }
 
-  /** As in a check, `orderId` is also `order_id` and `request.orderId`. */
+  /** Whether the value of a field is shown as it is. `orderId` is also `order_id` and `request.orderId`. */
   has(name: string): boolean {
-    const isNamed = (one: string): boolean => this.#names.has(fold(one));
     return getOrCompute(
       this.#answers,
       name,
-      () => [name, name.replace(/^.*\./s, '')].some(isNamed) || this.#patterns.some((pattern) => pattern.test(name)),
+      () =>
+        namesOfPath(name).some((one) => this.#names.has(one)) ||
+        this.#pattern.test(name) ||
+        (CONVENTIONS.test(name) && !TEXT_FIELDS.has(name) && !OBJECT_DATA.test(name)),
     );
   }
 
-  /** The same for a field inside a line. */
-  hasInLine(name: string): boolean {
-    return this.has(name) || LINE_PARTS.test(name);
+  /** Whether a diagram or a binding has this word, or all parts of this identifier. */
+  hasWord(word: string): boolean {
+    return this.#words.has(word.toLowerCase()) || partsOf(word).every((part) => this.#words.has(part));
   }
 
-  /** Whether a value has only words of the diagrams and bindings, and words for the steps of a message. */
-  isWording(value: string): boolean {
-    return WITHOUT_DIGITS.test(value) && wordsOf(value).every((word) => this.#words.has(word) || STEP_WORD.test(word));
+  /** Whether it differs from one of their words by a typo, which a verdict must be able to point out. */
+  hasSimilarWord(word: string): boolean {
+    const known = (this.#misspellings ??= new Set([...this.#words].flatMap(withOneLetterLess)));
+    return [word.toLowerCase(), ...withOneLetterLess(word.toLowerCase())].some((one) => known.has(one));
+  }
+
+  /** The parts of a text that stand where a diagram or a binding has a placeholder. */
+  placedValues(text: string): PlacedValue[] {
+    this.#placeholders ??= [...this.#drawn.matchAll(PLACEHOLDER)].map(([, before = '', braced, named = '']) => [
+      braced ?? named,
+      new RegExp(String.raw`(?<=${escaped(before)})[^\s/?&,;"')]+`, 'g'),
+    ]);
+    return this.#placeholders.flatMap(([name, pattern]) =>
+      rangesOf(pattern, text).map((range): PlacedValue => ({ name, range })),
+    );
   }
 
   /** Whether a diagram or a binding has exactly this text. */
@@ -67,12 +92,28 @@ export class ShownFields {
   }
 }
 
+/** The ranges of all matches of a global pattern. */
+export const rangesOf = (pattern: RegExp, text: string): Range[] =>
+  [...text.matchAll(pattern)].map(({ 0: match, index }) => [index, index + match.length]);
+
 const fold = (name: string): string => name.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
 
-const wordsOf = (text: string): readonly string[] => text.toLowerCase().match(/\p{L}+/gu) ?? [];
+/** The drawn names that mean a path. `shop.order.id` and `shop.orderId` are `orderId`, but `card.number` is not `number`. */
+const namesOfPath = (path: string): string[] =>
+  [path, path.replace(ENVELOPE, ''), path.split('.').slice(-2).join(''), path.replace(BEFORE_ID, '')].map(fold);
+
+const BEFORE_ID = /^.*\.(?=\w+(?:Id|ID|_id)$)/s;
+
+/** Whether a drawn name means the field with this path, and not only the last part of it. */
+export const isWholePath = (name: string, path: string): boolean => namesOfPath(path).includes(fold(name));
+
+const withOneLetterLess = (word: string): string[] =>
+  MISTYPED.test(word) ? [word, ...Array.from(word, (_, at) => word.slice(0, at) + word.slice(at + 1))] : [];
+
+const escaped = (text: string): string => text.replace(/[^\w*]/g, '\\$&');
 
 function patternOf(names: readonly string[]): RegExp {
-  const sources = names.map((name) => name.replace(/[^\w*]/g, '\\$&').replaceAll('*', '.*'));
+  const sources = names.map((name) => escaped(name).replaceAll('*', '.*'));
   return new RegExp(`^(?:${sources.join('|')})$`, 's');
 }
 

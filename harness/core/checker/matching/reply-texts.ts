@@ -128,8 +128,8 @@ export const textSubjectOf = (contract: Contract, index: number, { label }: Trac
 
 const GENERAL_SUCCESS =
   /^(?:ok|okay|success(?:ful)?|succeeded|done|complete[d]?|ack|acknowledged|noerrors?|error(?:null|none|false))$/u;
-/** A number with its unit, an ID, a path, a quoted text, JSON, or `key=value` pairs. */
-const DATA = /^(?:\S*[\d/@]\S*|[-+]?[\d.,]+ ?\p{L}{1,5}|[[{"].*|(?:\w+=\S+(?: |$))+|\P{L}*)$/su;
+/** A number with its unit, an ID, a path, a quoted text, JSON, or `key=value` pairs. A saved result has `•••` for a value. */
+const DATA = /^(?:\S*[\d/@•]\S*|[-+]?[\d.,•]+ ?\p{L}{1,5}|[[{"].*|(?:\w+=\S+(?: |$))+|\P{L}*)$/su;
 
 /**
  * Whether a reply that counts as an arrow in prose may say something else, as `busy` does for `granted`. Other

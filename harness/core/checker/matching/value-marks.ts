@@ -1,6 +1,6 @@
 /** The attributes that an event gets from its values. The matcher and the monitor read them, and no verdict shows them. */
 import type { QuotedEvent } from '../../verdict/index.ts';
-import { isCustomSecretName, isSecretName, MASK } from '../../base/secrets/index.ts';
+import { isCustomSecretName, isSecretName, isWholePath, MASK } from '../../base/secrets/index.ts';
 import { foldValueName, splitCall, withoutRemark, type Contract } from '../../contract/index.ts';
 import type { Attribute, TraceEvent } from '../../trace/index.ts';
 
@@ -44,6 +44,14 @@ export function showValue(field: string, value: Attribute): string {
   return text.length > VALUE_CHARS_SHOWN ? `${text.slice(0, VALUE_CHARS_SHOWN)}…` : text;
 }
 
+/** Whether an event has a drawn field only as the end of a longer path, as it has `number` in `card.number`. */
+export function isEndOfPath({ attributes = {} }: TraceEvent, field: string): boolean {
+  const paths = Object.keys(attributes).filter((name) => !isMark(name));
+  const endsWithField = (path: string): boolean =>
+    path.includes('.') && foldValueName(path.replace(/^.*\./su, '')) === foldValueName(field);
+  return paths.some(endsWithField) && !paths.some((path) => isWholePath(field, path));
+}
+
 /** Like `showValue`, for a field that `contract` compares. A drawn `number` does not allow showing `card.number`. */
 export const showDrawn = ({ values }: Contract, names: string, value: Attribute): string =>
   values?.hidden.some((field) => foldValueName(names).includes(field)) === true ? MASK : showValue(names, value);
@@ -54,7 +62,9 @@ export function withoutMarks(event: TraceEvent): Pick<QuotedEvent, 'traceId' | '
   if (!Object.keys(attributes).some(isMark))
     return { ...(traceId !== undefined && { traceId }), ...(event.attributes && { attributes }) };
   const entries = Object.entries(attributes);
-  const drawn = drawnFieldsOf(event).map(([field, value]) => `${field}=${showValue(field, value)}`);
+  const drawn = drawnFieldsOf(event).map(
+    ([field, value]) => `${field}=${isEndOfPath(event, field) ? MASK : showValue(field, value)}`,
+  );
   const recorded = traceId === attributes[RUN_MARK] ? attributes[TRACE_MARK] : traceId;
   return {
     ...(recorded !== undefined && { traceId: String(recorded) }),

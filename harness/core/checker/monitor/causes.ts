@@ -1,5 +1,5 @@
 /** Names the earlier event that explains a violation: the reply that chose a branch, the end of a loop, or a retry. */
-import type { Contract } from '../../contract/index.ts';
+import { shownLabel, type Contract } from '../../contract/index.ts';
 import { effectOf } from '../../operations/index.ts';
 import type { Violation } from '../../verdict/index.ts';
 import { statusOf, type MatchedEvent, type ScopedEvent } from '../matching/matcher.ts';
@@ -102,7 +102,7 @@ function repeatedWrites(
       );
     });
   const before = writesIn(first);
-  const why = `${nameArrow(drawn, first.arrow)} was retried after status ${statusText(statusOf(reply), reply.label)}`;
+  const why = `${nameArrow(drawn, first.arrow)} was retried after status ${statusText(statusOf(reply), shownLabel(drawn, reply))}`;
   return writesIn(retry)
     .filter((write) => before.some((one) => isSame(one, write)))
     .slice(0, 1)

@@ -1,4 +1,4 @@
-import { namesRead, type Contract } from '../../contract/index.ts';
+import { namesRead, shownLabel, type Contract } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import type { Violation } from '../../verdict/index.ts';
 import { TRACE_KEY, type Slice } from '../slicing/slices.ts';
@@ -26,7 +26,13 @@ export function explainByNearMatch(context: InstanceContext, violation: Violatio
   const { drawn } = machine.contract;
   const [name, event] = [nameArrow(drawn, arrow), quote(sourced)];
   if (match.lacksJoin)
-    return { ...violation, event, mustFollow: null, expected: [arrow], text: missingJoinText(name, sourced) };
+    return {
+      ...violation,
+      event,
+      mustFollow: null,
+      expected: [arrow],
+      text: missingJoinText(machine.contract, name, sourced),
+    };
   if (match.difference !== undefined) {
     const text = `${name} never happened as drawn: the message in line ${sourced.line} has ${match.difference}`;
     return { ...violation, event, mustFollow: null, expected: [arrow], text };
@@ -37,7 +43,7 @@ export function explainByNearMatch(context: InstanceContext, violation: Violatio
   }
   const call = calls === null ? undefined : findCall(slice, calls, sourced);
   if (call !== undefined) {
-    const text = wrongReplyText(nameArrow(drawn, arrowOf(machine, call)), name, sourced);
+    const text = wrongReplyText(machine.contract, nameArrow(drawn, arrowOf(machine, call)), name, sourced);
     return { ...violation, kind: 'wrong-status', event, mustFollow: null, text };
   }
   const kind = sourced.event.kind === 'lost' ? 'missing' : 'wrong-participant';
@@ -45,12 +51,12 @@ export function explainByNearMatch(context: InstanceContext, violation: Violatio
 }
 
 /** Adds the label that the binding asks for, and the most similar one that was sent between the same participants. */
-function withNearestLabel(violation: Violation, { drawn }: Contract, candidates: readonly Misdirected[]): Violation {
+function withNearestLabel(violation: Violation, contract: Contract, candidates: readonly Misdirected[]): Violation {
   const [nearest] = candidates.toSorted((a, b) => (b.wanted?.wordsShared ?? 0) - (a.wanted?.wordsShared ?? 0));
   if (nearest?.wanted === undefined) return violation;
   const { event, line } = nearest.sourced;
-  const labels = `the wanted label is "${nearest.wanted.label}", and the nearest one sent is "${event.label}" (trace line ${line})`;
-  return { ...violation, text: `${nameArrow(drawn, violation.arrow)} never happened: ${labels}` };
+  const labels = `the wanted label is "${nearest.wanted.label}", and the nearest one sent is "${shownLabel(contract, event)}" (trace line ${line})`;
+  return { ...violation, text: `${nameArrow(contract.drawn, violation.arrow)} never happened: ${labels}` };
 }
 
 /** Whether an event that nearly matches may be one of this instance. */

@@ -15,7 +15,7 @@ export function withOtherStatus(
   if (event?.status === undefined || mustFollow === null) return violation;
   const reply = consumed().find((one) => isQuoted(one.event.sourced, event));
   if (reply?.event.messages.length !== 0) return violation;
-  const had = `the reply had status ${statusText(event.status, event.label)} instead of ${nameArrow(drawn, reply.arrow)}`;
+  const had = `the reply had status ${statusText(event.status)} instead of ${nameArrow(drawn, reply.arrow)}`;
   const texts: Partial<Record<Violation['kind'], string>> = {
     missing: `${nameArrow(drawn, arrow)} never happened, and ${had}`,
     'out-of-order': `${had}, and came before ${nameArrow(drawn, mustFollow)}`,

@@ -1,4 +1,4 @@
-import type { Contract } from '../../contract/index.ts';
+import { shownLabel, type Contract } from '../../contract/index.ts';
 import { eventPlace, hasOneDomain, proveOrder, type ProvenOrder, type SourcedEvent } from '../../trace/index.ts';
 import { decide, limitExceeded, type Excerpt, type Finding, type InstanceVerdict } from '../../verdict/index.ts';
 import { PartialOrder, unorderedNeighbours } from '../automaton/letters.ts';
@@ -135,7 +135,10 @@ function matchAmbiguity({ machine, slice, order }: PartiallyOrderedInstance): Or
   );
   if (ambiguous === undefined) return null;
   const events = slice.events.filter(({ index }) => index === ambiguous.index);
-  return { reason: `${eventPlace(ambiguous.sourced)} "${ambiguous.sourced.event.label}": ${ambiguous.reason}`, events };
+  return {
+    reason: `${eventPlace(ambiguous.sourced)} "${shownLabel(machine.contract, ambiguous.sourced.event)}": ${ambiguous.reason}`,
+    events,
+  };
 }
 
 function preconditionAmbiguity({
@@ -221,7 +224,7 @@ function describeLetter(
   const { event } = matchedEvent.sourced;
   const name =
     message === undefined
-      ? `${event.from} -> ${event.to}: ${event.label}`
+      ? `${event.from} -> ${event.to}: ${shownLabel(contract, event)}`
       : nameArrow(contract.drawn, contract.messages[message]?.drawn ?? null);
   const prefix = end === 'receive' ? 'the receipt of ' : end === 'send' ? 'the sending of ' : '';
   return `${prefix}${name} in ${eventPlace(matchedEvent.sourced)}`;

@@ -35,7 +35,7 @@ export interface Items {
   readonly unobservable: { readonly participant: string; readonly reason: string };
   readonly matched: MatchedExample;
   readonly unmatched: SourcedEvent;
-  readonly undrawnWrites: UndrawnWrite;
+  readonly undrawnWrites: UndrawnWrite & { readonly recorded?: string };
   /** Uncorrelated events that no instance consumed. */
   readonly ignored: MatchedExample;
   readonly crossInstance: { readonly event: MatchedExample; readonly cause: MatchedExample };

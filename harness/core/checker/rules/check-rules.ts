@@ -15,6 +15,7 @@ import { orderOf, orderOfTimes, type Order } from './order.ts';
 import { pairsIn, type Pair } from './pairs.ts';
 import { RunReader, type RuleRun } from './runs.ts';
 import { savedMarksOf } from './shards.ts';
+import { MASK } from '../../base/secrets/index.ts';
 
 /** What a run that breaks a rule gets. */
 export type Breach = Pick<InstanceVerdict, 'violations' | 'excerpt'>;
@@ -117,6 +118,7 @@ class RuleChecker {
           ...this.#rowOf(mark.run, mark.step),
           shown: this.#groupText(rule, mark),
           isCertain: shared.has(group),
+          isHidden: rule.kind === 'never-decreases' && this.#orderedText(rule.field, mark) === MASK,
         })),
       );
     return { breaches: this.#breaches, doubts: this.#doubts.list, marks };
@@ -162,6 +164,7 @@ class RuleChecker {
       earlier,
       later,
       `"${this.#contract.drawn[Number(arrow)]?.text}" (${eventPlace(event)})`,
+      (field, mark) => this.#orderedText(field, mark),
     );
     const others = earlier.run === later.run ? [] : this.#rowsAround(earlier);
     this.#addBreach(rule, later, { text: fault, group: this.#groupText(rule, later) }, others);
@@ -199,9 +202,16 @@ class RuleChecker {
     return { event: quote(this.#trace.eventAt(Number(events[step]))), arrow: Number(arrows[step]), violating: false };
   }
 
+  /** A number that a rule orders, such as a fencing token, is no secret. */
+  #orderedText(field: string, { run, value = '' }: Mark): string {
+    return new RunReader(run, this.#contract, this.#trace.eventAt).isHidden(field) ? MASK : showValue('', value);
+  }
+
   #groupText({ per }: Rule, { run, step }: Mark): string {
     const reader = new RunReader(run, this.#contract, this.#trace.eventAt);
-    return per.map((name) => `${name}=${showValue(name, reader.valueOf(name, step) ?? '')}`).join(' ');
+    return per
+      .map((name) => `${name}=${reader.isHidden(name) ? MASK : showValue(name, reader.valueOf(name, step) ?? '')}`)
+      .join(' ');
   }
 }
 

@@ -2,7 +2,6 @@
 import { groupsOf } from '../../base/collections/index.ts';
 import type { Rule } from '../../contract/index.ts';
 import { order as compareValues } from '../matching/numbers.ts';
-import { showValue } from '../matching/value-marks.ts';
 import type { End } from './clocks.ts';
 import { pointOf, stepsOf, type Mark, type PairCheck, type Readings, type RunCheck, type Setting } from './marks.ts';
 import { PASSES, SECTIONS } from './sections.ts';
@@ -44,8 +43,8 @@ const CHECKS: Checks = {
       return sign < 0 ? 'holds' : 'broken';
     },
     replaces: (earlier, later, { isBefore }) => signOf(earlier, later) <= 0 && isBefore(earlier.start, later.start),
-    message: ({ field }, earlier, later, other) =>
-      `has ${field}=${showValue(field, later.value ?? '')}, after ${field}=${showValue(field, earlier.value ?? '')} in ${other}`,
+    message: ({ field }, earlier, later, other, show) =>
+      `has ${field}=${show(field, later)}, after ${field}=${show(field, earlier)} in ${other}`,
   },
   'none-after': {
     violation: 'unexpected',

@@ -66,8 +66,14 @@ export interface PairCheck<Own extends Rule = Rule> {
   readonly judge: (rule: Own, earlier: Mark, later: Mark, order: Order) => Judgment;
   /** Whether further marks need only be compared with the later one. */
   readonly replaces: (earlier: Mark, later: Mark, order: Order) => boolean;
-  /** What the later mark does wrong. `other` names the earlier one's event. */
-  readonly message: (rule: Own, earlier: Mark, later: Mark, other: string) => string;
+  /** What the later mark does wrong. `other` names the earlier one's event, and `show` gives the value of a mark. */
+  readonly message: (
+    rule: Own,
+    earlier: Mark,
+    later: Mark,
+    other: string,
+    show: (field: string, mark: Mark) => string,
+  ) => string;
 }
 
 /** A rule within one run. */

@@ -4,6 +4,7 @@ import type { Attribute, SourcedEvent } from '../../trace/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import { Fields, type FieldValues } from '../matching/field-values.ts';
 import { perContract } from '../matching/per-contract.ts';
+import { isEndOfPath } from '../matching/value-marks.ts';
 
 /** The events that a run has consumed, in order, by their numbers in the trace. */
 export interface RuleRun extends Pick<InstanceVerdict, 'key' | 'run' | 'outcome' | 'taken'> {
@@ -83,6 +84,13 @@ export class RunReader {
       this.#nearest(step, (one) => this.fieldOf(name, one)) ??
       Object.entries(this.run.key).find(([own]) => isSpelled(own, name))?.[1] ??
       this.#nearest(step, (one) => this.#nodeOf(name, one))
+    );
+  }
+
+  /** Whether some event of the run has the field only as the end of a longer path, whose value is not shown. */
+  isHidden(name: string): boolean {
+    return this.run.events.some((_, step) =>
+      spellingsOf(name).some((one) => isEndOfPath(this.eventOf(step).event, one)),
     );
   }
 

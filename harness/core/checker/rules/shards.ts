@@ -4,6 +4,7 @@ import { comparesRuns, type Rule } from '../../contract/index.ts';
 import type { Excerpt } from '../../verdict/index.ts';
 import type { SavedMark } from '../summary/saved-mark.ts';
 import type { Mark } from './marks.ts';
+import { MASK } from '../../base/secrets/index.ts';
 
 /** Two marks of one group, from different shards. */
 export interface ShardPair {
@@ -18,16 +19,27 @@ export function savedMarksOf(
   number: number,
   rule: Rule,
   groups: ReadonlyMap<string, readonly Mark[]>,
-  describe: (mark: Mark, group: readonly Mark[]) => Excerpt & { readonly shown: string; readonly isCertain: boolean },
+  describe: (
+    mark: Mark,
+    group: readonly Mark[],
+  ) => Excerpt & { readonly shown: string; readonly isCertain: boolean; readonly isHidden: boolean },
 ): readonly SavedMark[] {
   return [...(comparesRuns({ rules: [rule] }) ? groups : [])].flatMap(([group, marks]) =>
     groupsOf(marks, ({ value }) => String(value)).map(([mark]) => {
-      const { event: whole, arrow, shown, isCertain } = describe(mark, marks);
+      const { event: whole, arrow, shown, isCertain, isHidden } = describe(mark, marks);
       const { seq, source, line, from, to, kind, label } = whole;
       const own = isOfSections(rule) ? '' : String(mark.value);
       // If the rule may be about each run alone, an equal value in another shard proves nothing.
       const value = isCertain ? own : `${own} in ${source}:${line}`;
-      return { rule: number, group, shown, value, arrow, event: { seq, source, line, from, to, kind, label } };
+      return {
+        rule: number,
+        group,
+        shown,
+        value,
+        isSecret: isHidden || shown.includes(MASK),
+        arrow,
+        event: { seq, source, line, from, to, kind, label },
+      };
     }),
   );
 }
@@ -35,7 +47,12 @@ export function savedMarksOf(
 /** For each group with marks in several shards: a pair that breaks its rule in any order, or else one that may. */
 export function pairsAcross(shards: readonly (readonly SavedMark[])[], rules: readonly Rule[]): readonly ShardPair[] {
   const all = shards.flatMap((marks, shard) => marks.map((mark) => ({ ...mark, shard })));
-  return groupsOf(all, ({ rule, group }) => `${rule} ${group}`).flatMap((marks): ShardPair[] => {
+  // A mark whose group is not known may be in any group of its rule.
+  const unknown = new Set(all.filter(({ group }) => group === MASK).map(({ rule }) => rule));
+  const comparable = all.map((mark, at) =>
+    unknown.has(mark.rule) ? { ...mark, group: MASK, value: String(at) } : mark,
+  );
+  return groupsOf(comparable, ({ rule, group }) => `${rule} ${group}`).flatMap((marks): ShardPair[] => {
     const [first] = marks;
     const rule = rules[first.rule];
     const other = marks.find(({ shard }) => shard !== first.shard);

@@ -50,7 +50,9 @@ describe('a binding that declares no difference', () => {
     ['PATCH /holds/{id}', { match: 'PATCH /copies/*', or: 'as drawn' }, 'PATCH /copies/7'],
   ])('contradicts %s with %j', (drawn, entry, sent) => {
     const verdict = ofCall(drawn, entry, sent);
-    expect(verdict).toMatchObject({ outcome: 'inconclusive', arrows: [{ sent, mismatch: 'contradicted' }] });
+    // The value in a key is shown only if the diagram draws it.
+    const shown = drawn.includes('copy:') ? sent : sent.replace(':7', ':•••');
+    expect(verdict).toMatchObject({ outcome: 'inconclusive', arrows: [{ sent: shown, mismatch: 'contradicted' }] });
     expect(remarksOf(verdict)).toContainEqual(expect.stringMatching(/^line 2 .* was not checked as drawn/));
   });
 

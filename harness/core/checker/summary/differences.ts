@@ -1,5 +1,5 @@
 /** Finds the arrows that hold only because the binding says something other than the diagram. */
-import { placeName, type Contract } from '../../contract/index.ts';
+import { placeName, shownLabel, type Contract } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import { type ArrowVerdict, subjectOf, type Note } from '../../verdict/index.ts';
 import { fitsLabel, isRelayed } from '../matching/as-drawn.ts';
@@ -15,7 +15,9 @@ export function withDifferences(findings: Findings, arrows: readonly ArrowVerdic
   return arrows.map((arrow) => {
     if (outdated.has(arrow.index)) return { ...arrow, mismatch: 'outdated' };
     const comparison = compared.get(arrow.index);
-    return comparison === undefined || arrow.events === 0 ? arrow : { ...arrow, ...differenceOf(arrow, comparison) };
+    return comparison === undefined || arrow.events === 0
+      ? arrow
+      : { ...arrow, ...differenceOf(findings.contract, arrow, comparison) };
   });
 }
 
@@ -48,15 +50,19 @@ function addEvent(comparison: Comparison, contract: Contract, message: number, m
 }
 
 /** A label is contradicted only if none of its events agrees with it, since an arrow may stand for several calls. */
-function differenceOf({ erratum }: ArrowVerdict, events: Comparison): Pick<ArrowVerdict, 'sent' | 'mismatch'> {
+function differenceOf(
+  contract: Contract,
+  { erratum }: ArrowVerdict,
+  events: Comparison,
+): Pick<ArrowVerdict, 'sent' | 'mismatch'> {
   const instead = events.has('as-drawn') ? undefined : (events.get('other') ?? events.get('other-or-elsewhere'));
-  if (instead !== undefined && !erratum) return { sent: sentText(instead), mismatch: 'contradicted' };
+  if (instead !== undefined && !erratum) return { sent: sentText(contract, instead), mismatch: 'contradicted' };
   const allowed = (erratum ? (events.get('other') ?? instead) : undefined) ?? events.get('relayed');
-  return allowed === undefined ? {} : { sent: sentText(allowed) };
+  return allowed === undefined ? {} : { sent: sentText(contract, allowed) };
 }
 
-const sentText = (event: TraceEvent): string =>
-  event.kind === 'reply' ? String(statusOf(event) ?? event.label) : event.label;
+const sentText = (contract: Contract, event: TraceEvent): string =>
+  String((event.kind === 'reply' ? statusOf(event) : undefined) ?? shownLabel(contract, event));
 
 /** One note for each arrow that its binding contradicts. */
 export const contradictionNotes = (contract: Contract, arrows: readonly ArrowVerdict[]): Note[] =>

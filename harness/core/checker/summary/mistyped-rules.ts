@@ -1,6 +1,6 @@
 /** A `forbid` with a typo forbids nothing, and looks like a rule that holds. */
 import { getOrCompute } from '../../base/collections/index.ts';
-import { foldName, type Contract, type Forbidden } from '../../contract/index.ts';
+import { foldName, shownLabel, type Contract, type Forbidden } from '../../contract/index.ts';
 import { eventPlace, type TraceEvent } from '../../trace/index.ts';
 import type { Note } from '../../verdict/index.ts';
 import { isMistyped, patternOf } from '../matching/compare.ts';
@@ -18,9 +18,9 @@ export function mistypedRuleNotes({ contract, trace, unmatched, inside }: Findin
     const isNear = nearMissTest(rule);
     const similar = events.find(({ event }) => isNear(event));
     if (similar === undefined) return [];
-    const { from, to, label, kind } = similar.event;
+    const { from, to, kind } = similar.event;
     const arrow = kind === 'reply' ? '-->' : '->';
-    const text = `\`forbid: ${rule.name}\` matches no event, but ${from} ${arrow} ${to} "${label}" (${eventPlace(similar)}) is similar; if they are the same message, correct the rule`;
+    const text = `\`forbid: ${rule.name}\` matches no event, but ${from} ${arrow} ${to} "${shownLabel(contract, similar.event)}" (${eventPlace(similar)}) is similar; if they are the same message, correct the rule`;
     return [{ kind: 'mistyped-rule', text, subjects: [rule.name] }];
   });
 }

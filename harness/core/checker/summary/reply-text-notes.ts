@@ -5,6 +5,7 @@ import type { Note } from '../../verdict/index.ts';
 import { isInOtherWords, textFitOf, textSubjectOf, undrawnFailureField } from '../matching/reply-texts.ts';
 import { arrowSubjects, arrowText } from './arrow-names.ts';
 import { timesTaken, type Findings } from './findings.ts';
+import { shownLabel } from '../../contract/index.ts';
 
 /** An event, with one of the arrows that it matches. */
 interface Reply extends SourcedEvent {
@@ -14,7 +15,7 @@ interface Reply extends SourcedEvent {
 
 type Replies = readonly [Reply, ...Reply[]];
 
-/** With more texts than this, the settling line accepts any. */
+/** With more texts than this, or with one that is not shown whole, the settling line accepts any. */
 const TEXTS_MAX = 5;
 /** A text that a binding reads as a label, and not as a request or an expression. */
 const PLAIN_WORDS = /^(?!true$|false$|.* in )[A-Za-z][\w -]*$/u;
@@ -48,11 +49,12 @@ function wordingNote({ contract, tally }: Findings, own: Replies): Note {
   const doubtful = own.filter(({ message, event }) => isInOtherWords(contract, message, event));
   const texts = groupsOf(doubtful, ({ event }) => event.label).map(([first]) => first);
   const [{ arrow, event } = own[0], ...others] = texts;
-  const more = others.slice(0, TEXTS_MAX - 1).map((one) => JSON.stringify(one.event.label));
+  const more = others.slice(0, TEXTS_MAX - 1).map((one) => JSON.stringify(shownLabel(contract, one.event)));
+  const isShown = ({ event: one }: Reply): boolean => shownLabel(contract, one) === one.label;
   // A large trace keeps one example, so its other replies may have further texts.
-  const hasAllTexts = tally === undefined && texts.length <= TEXTS_MAX;
+  const hasAllTexts = tally === undefined && texts.length <= TEXTS_MAX && [own[0], ...texts].every(isShown);
   const isOnlyText = hasAllTexts && own.every((one) => one.event.label === event.label);
-  const taken = `${JSON.stringify(event.label)} was taken as the reply ${arrowText(contract, contract.drawn[arrow])}, although its text differs`;
+  const taken = `${JSON.stringify(shownLabel(contract, event))} was taken as the reply ${arrowText(contract, contract.drawn[arrow])}, although its text differs`;
   return {
     kind: texts.length === 0 ? 'assumed' : 'other-words',
     text: more.length === 0 ? taken : `${taken}; so was ${more.join(', and ')}`,

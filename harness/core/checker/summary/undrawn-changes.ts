@@ -18,10 +18,12 @@ export function undrawnChangeNotes(contract: Contract, writes: readonly WriteOcc
   const changes = writes
     .filter(({ first, isOfOtherTrace }) => first.traceId !== undefined && !isOfOtherTrace)
     .filter(({ from, to, isRefused }) => routes.has(`${from}\n${to}`) && !isRefused)
-    .filter((write) => isUpdate(write) || isUndo(write));
-  return groupsOf(changes, undrawnWriteKey).map(([{ from, to, label }]) => ({
+    .filter(({ recorded, ...write }) =>
+      [isUpdate, isUndo].some((test) => test({ ...write, label: recorded ?? write.label })),
+    );
+  return groupsOf(changes, undrawnWriteKey).map(([{ from, to, label, recorded = label }]) => ({
     kind: 'undrawn-write',
     text: `${from} also sends "${label}" to ${to}, which changes or removes something, and no arrow draws it`,
-    subjects: [label],
+    subjects: [recorded],
   }));
 }

@@ -1,5 +1,5 @@
 /** Lists the writes between participants of a diagram that no arrow matches. */
-import { foldName, type Contract } from '../../contract/index.ts';
+import { foldName, shownLabel, type Contract } from '../../contract/index.ts';
 import { conventionOf, effectOf, firstText } from '../../operations/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import type { UndrawnWrite } from '../../verdict/index.ts';
@@ -21,7 +21,12 @@ export const isUndrawnWrite = (event: TraceEvent): boolean =>
   effectOf(event) === 'write';
 
 /** A write that its receiver refused has changed nothing, and one in a trace without a run belongs to another flow. */
-export type WriteOccurrence = UndrawnWrite & { readonly isRefused?: true; readonly isOfOtherTrace?: true };
+export type WriteOccurrence = UndrawnWrite & {
+  readonly isRefused?: true;
+  readonly isOfOtherTrace?: true;
+  /** The whole label, for decisions. */
+  readonly recorded?: string;
+};
 
 /** The undrawn writes among the unmatched events of a trace in memory. */
 export function undrawnWritesIn({
@@ -48,7 +53,8 @@ export function undrawnWriteOf(contract: Contract, { event, source, line }: Sour
     from: nameOf(event.from),
     to: nameOf(event.to),
     kind: event.kind === 'call' ? 'call' : 'async',
-    label: labelOf(event),
+    label: shownLabel(contract, event, labelOf(event)),
+    recorded: labelOf(event),
     events: 1,
     ...(event.span !== undefined && outcomeOf({ ...event, kind: 'reply' }) === 'refusal' && { isRefused: true }),
     first: { source, line, ...(event.traceId !== undefined && { traceId: event.traceId }) },
@@ -66,8 +72,16 @@ function labelOf({ label, span, attributes = {} }: TraceEvent): string {
 }
 
 /** Equal for the occurrences of one write. */
-export const undrawnWriteKey = ({ from, to, kind, label, isRefused, isOfOtherTrace }: WriteOccurrence): string =>
-  JSON.stringify([from, to, kind, label]) + ((isRefused ?? isOfOtherTrace) ? ' harmless' : '');
+export const undrawnWriteKey = ({
+  from,
+  to,
+  kind,
+  label,
+  recorded = label,
+  isRefused,
+  isOfOtherTrace,
+}: WriteOccurrence): string =>
+  JSON.stringify([from, to, kind, recorded]) + ((isRefused ?? isOfOtherTrace) ? ' harmless' : '');
 
 /** Adds up the occurrences, and keeps the most frequent writes. */
 export function listUndrawnWrites(occurrences: readonly UndrawnWrite[]): {

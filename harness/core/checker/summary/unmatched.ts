@@ -77,7 +77,7 @@ function traceWideViolations(
     const violation = { kind, arrow: null, event, mustFollow: null, expected: [], text: '' } as const;
     return {
       ...violation,
-      text: isWrite ? notDrawnText(violation, 'writes') : describeViolation(violation, contract.drawn),
+      text: isWrite ? notDrawnText(violation, contract.drawn, 'writes') : describeViolation(violation, contract.drawn),
     };
   });
   const excerpt = excerptAround(

@@ -1,6 +1,6 @@
 /** The notes on arrows that never matched in a trace that passes. A typo or a deleted step would look the same. */
 import { isHeartbeat } from '../../base/words/index.ts';
-import { enclosingOperands, isForEach, type Contract, type ContractMessage } from '../../contract/index.ts';
+import { enclosingOperands, isForEach, shownLabel, type Contract, type ContractMessage } from '../../contract/index.ts';
 import { eventPlace, type SourcedEvent } from '../../trace/index.ts';
 import { subjectOf, type ArrowVerdict, type Note, type SpecVerdict } from '../../verdict/index.ts';
 import { compare, isSimilar, patternOf } from '../matching/compare.ts';
@@ -52,11 +52,11 @@ function routeNotes(contract: Contract, message: ContractMessage, examples: read
   const other =
     similar ?? onRoute.find(({ event }) => event.span?.isHousekeeping !== true && !isHeartbeat(event.label));
   if (other === undefined) return [];
-  const { from, to, label } = other.event;
+  const { from, to } = other.event;
   const [kind, words] = similar
     ? (['likely-typo', 'the similar event'] as const)
     : (['unmatched-route', 'on its route,'] as const);
-  const text = `${arrowText(contract, contract.drawn[message.drawn])} never matched, but ${words} ${from} -> ${to} "${label}" (${eventPlace(other)}) matches no arrow; if they are the same message, correct the label or bind it`;
+  const text = `${arrowText(contract, contract.drawn[message.drawn])} never matched, but ${words} ${from} -> ${to} "${shownLabel(contract, other.event)}" (${eventPlace(other)}) matches no arrow; if they are the same message, correct the label or bind it`;
   return [{ kind, text, subjects: messageSubjects(contract, message.index) }];
 }
 

@@ -19,8 +19,9 @@ import { withUsedTexts } from '../matching/used-texts.ts';
 import { nameCall } from '../monitor/values/run-values.ts';
 import { ValueReader, type EventList, type OperationValues } from './event-values.ts';
 import { withoutResends } from './resends.ts';
-import { fieldName, fieldTest } from './value-plan.ts';
+import { fieldName, fieldTest, hiddenName } from './value-plan.ts';
 import type { Counted } from '../summary/counted.ts';
+import { isEndOfPath } from '../matching/value-marks.ts';
 
 /** A trace. `examples` has at least one event for each combination of names, label and attribute names. */
 export interface ValueTrace extends EventList {
@@ -94,10 +95,13 @@ function fieldsFound(
   examples: readonly SourcedEvent[],
 ): Pick<Survey, 'found' | 'hasTraceIds'> & { readonly typed: readonly number[] } {
   const byMessage = new Map<number, Set<string>>();
+  const hidden = new Set<string>();
   let hasTraceIds = true;
   for (const { event } of examples) {
     const { typed, messages, values } = reader.read(event);
     const fields = reader.fields.names.filter((_, field) => values[field] !== undefined);
+    for (const field of fields.filter((one) => typed.length > 0 && isEndOfPath(event, one)))
+      hidden.add(hiddenName(field));
     if (event.span === undefined && BY_PLACE.test(event.label)) fields.push(IN_TEXT);
     for (const message of [...typed, ...messages])
       byMessage.set(message, new Set([...(byMessage.get(message) ?? []), ...fields]));
@@ -105,7 +109,7 @@ function fieldsFound(
     if (messages.length > 0) hasTraceIds &&= (event.traceId ?? event.parent ?? event.replyTo) !== undefined;
   }
   const found = [...byMessage].flatMap(([message, fields]) => [...fields].map((field) => fieldName(message, field)));
-  return { found, hasTraceIds, typed: [...byMessage.keys()] };
+  return { found: [...found, ...hidden], hasTraceIds, typed: [...byMessage.keys()] };
 }
 
 /** An argument that no event has is prose. One that only the events of other arrows have is missing here. */

@@ -1,10 +1,18 @@
-import { forbiddenRule, GRPC_ERRORS, overtakenPairs, type Contract, type DrawnArrow } from '../../contract/index.ts';
+import {
+  forbiddenRule,
+  GRPC_ERRORS,
+  overtakenPairs,
+  shownLabel,
+  type Contract,
+  type DrawnArrow,
+} from '../../contract/index.ts';
 import { eventPlace, type SourcedEvent, type TraceEvent } from '../../trace/index.ts';
 import type { Violation } from '../../verdict/index.ts';
 import { enclosingLoops } from '../algebra/paths.ts';
 import { statusOf } from '../matching/matcher.ts';
 import { outcomeOf } from '../matching/outcome.ts';
 import type { RepeatedWrite, RuleMatch } from '../matching/rule-match.ts';
+import type { ShownText } from '../../base/secrets/index.ts';
 
 /** Describes a violation in one sentence, naming arrows by label and source location. */
 export function describeViolation(violation: Violation, arrows: readonly DrawnArrow[], waiting = 0): string {
@@ -28,13 +36,13 @@ export function describeViolation(violation: Violation, arrows: readonly DrawnAr
     case 'unexpected':
       return `${arrow} is not possible here: another branch was chosen, or its fragment has ended${expectedText(violation, arrows)}`;
     case 'wrong-status':
-      return `${arrow} came with status ${statusText(violation.event?.status, violation.event?.label)}, which the diagram does not allow`;
+      return `${arrow} came with status ${statusText(violation.event?.status, labelOf(violation, arrows))}, which the diagram does not allow`;
     case 'wrong-value':
       return `${arrow} has another value for a placeholder than ${other}`;
     case 'not-drawn':
-      return notDrawnText(violation, 'true');
+      return notDrawnText(violation, arrows, 'true');
     case 'no-such-connection':
-      return `${nameEvent(violation)} has no connection in the architecture diagram`;
+      return `${nameEvent(violation, arrows)} has no connection in the architecture diagram`;
     case 'after-destruction':
       return `${arrow} happened after ${other}, which had destroyed its participant`;
     case 'too-late':
@@ -42,9 +50,9 @@ export function describeViolation(violation: Violation, arrows: readonly DrawnAr
     case 'wrong-branch':
       return `${arrow} happened, although the guard of its branch is not true`;
     case 'forbidden':
-      return `${nameEvent(violation)} must never occur`;
+      return `${nameEvent(violation, arrows)} must never occur`;
     case 'wrong-participant':
-      return `${arrow} never happened; ${nameEvent(violation)} is similar, but has other participants`;
+      return `${arrow} never happened; ${nameEvent(violation, arrows)} is similar, but has other participants`;
   }
 }
 
@@ -66,7 +74,11 @@ export function nameArrow(arrows: readonly DrawnArrow[], index: number | null): 
   return `${text} (${arrow.file}:${arrow.line})`;
 }
 
-const nameEvent = ({ event }: Violation): string => `${event?.from ?? ''} -> ${event?.to ?? ''}: ${event?.label ?? ''}`;
+const labelOf = ({ event }: Violation, arrows: readonly DrawnArrow[]): ShownText | undefined =>
+  event === null ? undefined : shownLabel(arrows, event);
+
+const nameEvent = (violation: Violation, arrows: readonly DrawnArrow[]): string =>
+  `${violation.event?.from ?? ''} -> ${violation.event?.to ?? ''}: ${labelOf(violation, arrows) ?? ''}`;
 
 const nameMessage = ({ drawn, messages }: Contract, message: number): string =>
   nameArrow(drawn, messages[message]?.drawn ?? null);
@@ -103,8 +115,8 @@ export const repeatedWriteText = (contract: Contract, { message, call }: Repeate
   `${nameMessage(contract, message)} succeeded again when ${nameMessage(contract, call)} was retried; if it cannot take effect twice, set idempotent: true for it in the binding`;
 
 /** Describes an undrawn event, under this value of `closed`. */
-export const notDrawnText = (violation: Violation, closed: 'true' | 'writes'): string =>
-  `${nameEvent(violation)} is not in the diagram, and the binding sets closed: ${closed}`;
+export const notDrawnText = (violation: Violation, arrows: readonly DrawnArrow[], closed: 'true' | 'writes'): string =>
+  `${nameEvent(violation, arrows)} is not in the diagram, and the binding sets closed: ${closed}`;
 
 /** Describes a duplicate reply. */
 export const duplicateReplyText = (contract: Contract, message: number): string =>
@@ -197,12 +209,20 @@ export function unmetText(name: string, unmet: string, { event, line }: SourcedE
 }
 
 /** Describes a missing query for which a statement ran that lacks only a drawn `JOIN`. */
-export const missingJoinText = (name: string, { event, line }: SourcedEvent): string =>
-  `${name} ran without a drawn JOIN: the event in line ${line} is "${[event.label, ...(event.span?.labels ?? []).filter((label) => label.startsWith('JOIN '))].join(' ')}"`;
+export const missingJoinText = (contract: Contract, name: string, { event, line }: SourcedEvent): string => {
+  const joins = (event.span?.labels ?? []).filter((label) => label.startsWith('JOIN '));
+  const statement = shownLabel(contract, event, [event.label, ...joins].join(' '));
+  return `${name} ran without a drawn JOIN: the event in line ${line} is "${statement}"`;
+};
 
 /** Describes a wrong status for a reply that is drawn as a solid arrow. */
-export const wrongReplyText = (call: string, reply: string, { event, line }: SourcedEvent): string =>
-  `${call} got a reply with status ${statusText(statusOf(event), event.label)} (event in line ${line}), where ${reply} is drawn`;
+export const wrongReplyText = (
+  contract: Contract,
+  call: string,
+  reply: string,
+  { event, line }: SourcedEvent,
+): string =>
+  `${call} got a reply with status ${statusText(statusOf(event), shownLabel(contract, event))} (event in line ${line}), where ${reply} is drawn`;
 
 /** Names at most three expected arrows, to keep the message readable. */
 export function expectedText({ expected }: Violation, arrows: readonly DrawnArrow[]): string {
@@ -213,7 +233,7 @@ export function expectedText({ expected }: Violation, arrows: readonly DrawnArro
 }
 
 /** A status code, with its gRPC name if it has one. A failed query or a timeout has only a label. */
-export function statusText(status: number | null | undefined, label?: string): string {
+export function statusText(status: number | null | undefined, label?: ShownText): string {
   if (status === undefined || status === null) return label === undefined ? 'unknown' : `"${label}"`;
   const name = GRPC_ERRORS.get(status)?.name;
   return name === undefined ? String(status) : `${status} (${name})`;

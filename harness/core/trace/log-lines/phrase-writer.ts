@@ -2,7 +2,7 @@
 import { compilePhrase } from './phrases.ts';
 import type { LogRecord, TextRange, Wording } from './types.ts';
 import { phaseIn, wordAfter, wordBefore } from './wordings.ts';
-import { replaceLineSecrets } from '../../base/secrets/index.ts';
+import { replaceLineSecrets, showKeepingLength, type ShownFields } from '../../base/secrets/index.ts';
 
 /** A part of a record that a phrase keeps. With a `name`, it is a value. */
 export interface KeptRange extends TextRange {
@@ -11,9 +11,11 @@ export interface KeptRange extends TextRange {
 
 const LEVEL = /\b(?:TRACE|DEBUG|INFO|NOTICE|info|debug|notice)\b/;
 
+const stars = ({ length }: string): string => '*'.repeat(length);
+
 /** The kept parts of a text, with a star for each gap that has a word, and for each secret. */
 export function phraseOf(line: string, ranges: readonly KeptRange[]): string {
-  const text = replaceLineSecrets(line, (secret) => '*'.repeat(secret.length));
+  const text = replaceLineSecrets(line, stars);
   let phrase = '';
   let reached: number | undefined;
   for (const { start, end, name } of ranges.toSorted((one, other) => one.start - other.start)) {
@@ -25,7 +27,7 @@ export function phraseOf(line: string, ranges: readonly KeptRange[]): string {
   return phrase
     .replace(/\s+/g, ' ')
     .replace(/\*(?: ?\*)+/g, '*')
-    .replace(/^\* | \*$/g, '');
+    .replace(/^\*["']? | ["']?\*$/g, '');
 }
 
 function gapOf(gap: string): string {
@@ -48,9 +50,9 @@ function rangesFor({ example: { text }, at, parts }: Wording, others: readonly L
   return [withPhase, withLevel].reduce((best, ranges) => (takenBy(ranges) < takenBy(best) ? ranges : best), near);
 }
 
-/** The phrase for the binding. */
-export const phraseFor = (wording: Wording, others: readonly LogRecord[]): string =>
-  wording.phrase ?? phraseOf(wording.example.text, rangesFor(wording, others));
+/** The phrase that a verdict proposes for the binding. It has a star for each word that may not be shown. */
+export const phraseFor = (wording: Wording, others: readonly LogRecord[], shown: ShownFields): string =>
+  wording.phrase ?? phraseOf(showKeepingLength(wording.example.text, shown, stars), rangesFor(wording, others));
 
 /** Splits a range so that each of its values is a part with its name. */
 export function withValues(text: string, range: TextRange, values: ReadonlyMap<string, string>): readonly KeptRange[] {

@@ -1,5 +1,6 @@
 /** What the reader of log lines found. docs/reference/log-lines.md has the rules. */
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
+import type { RawText } from '../../base/secrets/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import type { NumberList } from '../plain/merge/number-list.ts';
 import type { TakerLimits } from '../record-options.ts';
@@ -7,9 +8,9 @@ import type { TakerLimits } from '../record-options.ts';
 /** A line of a log, with the lines that continue it. */
 export interface LogRecord {
   /** Without colors, and with the escapes of JSON strings decoded. */
-  readonly text: string;
+  readonly text: RawText;
   /** As it was written, for the fields of its JSON. */
-  readonly raw: string;
+  readonly raw: RawText;
   readonly source: string;
   readonly line: number;
   /** Its time as it is written, or else empty. */

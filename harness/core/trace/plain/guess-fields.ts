@@ -8,7 +8,7 @@ import { guessEnds } from './guess-ends.ts';
 import { endIn } from './fields.ts';
 import { textFor, textNamed, type Row } from './layout.ts';
 import { PREFIX_FIELDS } from './log-lines.ts';
-import { optionText, quoted } from './messages.ts';
+import { optionText, quoted, quotedText } from './messages.ts';
 import { requestText } from './other-texts.ts';
 import { bestOf, hasLetters, namesEnds, profilesOf, shareOf, weigh, type Profile } from './profiles.ts';
 import { isTime } from './times.ts';
@@ -52,7 +52,7 @@ export function adviceFor(
   if (first === undefined || isRefused || Object.keys(added).length === 0) return undefined;
   if (contracts.length > 0 && !fitsDiagrams(added, trial, drawnFieldsOf(contracts))) return undefined;
   const { from, to, label } = trial.converter.convert(first, {}, 1);
-  const example = `${quoted(String(label))} from ${quoted(String(from))} to ${quoted(String(to))}`;
+  const example = `${quotedText(String(label))} from ${quoted(String(from))} to ${quoted(String(to))}`;
   const count = `${trial.messages.length} of ${trial.rows.size} records as messages`;
   return `add${optionText(added)} (it reads ${count}, such as ${example})`;
 }

@@ -1,5 +1,5 @@
 /** What the reader of plain events reports. */
-import { maskText } from '../../base/secrets/index.ts';
+import { maskText, ShownFields, showText } from '../../base/secrets/index.ts';
 import { counted, someAndMore } from '../../base/text/index.ts';
 import type { Finding } from '../findings.ts';
 
@@ -9,6 +9,8 @@ const NAME_CHARS_SHOWN = 60;
 
 /** A name or a value from the trace, as a message shows it. */
 export const quoted = (text: string): string => JSON.stringify(maskText(text).slice(0, NAME_CHARS_SHOWN));
+/** Free text from the trace, as a message shows it. */
+export const quotedText = (text: string): string => quoted(showText(text, new ShownFields([])));
 /** Some names, as a message shows them. */
 export const listed = (names: Iterable<string>): string => someAndMore([...names].map(quoted), NAMES_SHOWN);
 

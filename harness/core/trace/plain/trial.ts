@@ -9,7 +9,7 @@ import { celName, compileFields, readsField, valueField, type MappedField } from
 import { candidatesFor, foldField, lastPartOf, type Role } from './fields.ts';
 import { isFilteredOut, RowReader, textNamed, type Layout, type Row } from './layout.ts';
 import { PREFIX_FIELDS } from './log-lines.ts';
-import { missingRoles, quoted } from './messages.ts';
+import { missingRoles, quoted, quotedText } from './messages.ts';
 import { readingOf, type Reading } from './reading.ts';
 
 /** What a record is. `unread`: it may be a message. */
@@ -80,7 +80,7 @@ function sorterOf(routed: readonly Row[], reading: Reading): Trial['sort'] {
     const missing = converter.missingIn(row);
     if (missing.length > 0) return mayBeMessage(row) ? { kind: 'unread', why: lackOf(missing, row) } : OTHER;
     if (isBehindText(row, mapped))
-      return { kind: 'unread', why: `its record follows the text ${quoted(textNamed(PREFIX_FIELDS.text, row))}` };
+      return { kind: 'unread', why: `its record follows the text ${quotedText(textNamed(PREFIX_FIELDS.text, row))}` };
     return MESSAGE;
   };
 }

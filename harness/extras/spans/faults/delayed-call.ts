@@ -3,6 +3,7 @@ import { callsIn, type TimedCall, type TimedRun } from '../../calls/checker/inde
 import { nameArrow } from '../../../core/checker/index.ts';
 import type { Drawing } from './drawing.ts';
 import type { FaultCell } from './types.ts';
+import { shownLabel } from '../../../core/contract/index.ts';
 
 /** `culprit` is the position of the step that did not wait. */
 export type DelayResult = Pick<FaultCell, 'status' | 'reason'> & { readonly culprit?: number };
@@ -58,7 +59,11 @@ export function judgeDelay(drawing: Drawing, run: TimedRun, call: TimedCall, usu
     return { status: 'violated', reason: violation.text, culprit: violation.event.seq };
   // Calls that always overlap were started together on purpose, as in `Promise.all`.
   if (contract.unawaited !== 'allow' && isDuring(next?.start))
-    return late(next?.start, `its caller called ${next?.start.event.label}`, !isUsual((one) => one.next?.start));
+    return late(
+      next?.start,
+      `its caller called ${next && shownLabel(contract, next.start.event)}`,
+      !isUsual((one) => one.next?.start),
+    );
   if (run.instance?.outcome !== 'conforms')
     return unclear(run.instance?.reason ?? 'the run stopped early, as after a timeout');
   const tookMs = (end?.event.time ?? 0) - (start.event.time ?? 0);

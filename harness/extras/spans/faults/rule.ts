@@ -4,7 +4,7 @@
  * of the next caller, so the rule applies again there.
  */
 import { tookEffect, undoes } from '../../../core/checker/index.ts';
-import type { ContractMessage } from '../../../core/contract/index.ts';
+import { shownLabel, type ContractMessage } from '../../../core/contract/index.ts';
 import { effectOf, isCache } from '../../../core/operations/index.ts';
 import { EXTERNAL_CALLER } from '../events/index.ts';
 import {
@@ -290,10 +290,10 @@ function stopped(request: Call, drawing: Drawing, reason: string): Decision {
 }
 
 const endOf = ({ reply }: Call): string =>
-  reply === undefined ? 'failed' : reply.label === 'error' ? 'gave no reply' : `replied ${reply.label}`;
+  reply === undefined ? 'failed' : reply.label === 'error' ? 'gave no reply' : `replied ${shownLabel([], reply)}`;
 
 const nameOf = ({ messages: [message], event }: Call, drawing: Drawing): string =>
-  message === undefined ? `"${event.label}"` : drawing.quote(message);
+  message === undefined ? `"${shownLabel(drawing.contract, event)}"` : drawing.quote(message);
 
 export const senderOf = ({ messages: [message], event }: Call, drawing: Drawing): string =>
   (message && drawing.nameOf(message.from)) || event.from;

@@ -2,6 +2,7 @@
 import { someAndMore } from '../../../base/text/index.ts';
 import type { Finding } from '../../findings.ts';
 import type { Rows } from './rows.ts';
+import { quotedText } from '../messages.ts';
 
 const TEXT_CHARS_SHOWN = 60;
 const NAMES_SHOWN = 5;
@@ -34,7 +35,7 @@ export const unknownReceivers = (names: readonly string[]): Finding => ({
 function describe(rows: Rows, row: number): string {
   const { from, to, label } = rows.routeAt(row);
   const { file, line } = rows.placeAt(row);
-  return `${quoted(label)} from ${quoted(from)} to ${quoted(to)} (${file}:${line})`;
+  return `${quotedText(label)} from ${quoted(from)} to ${quoted(to)} (${file}:${line})`;
 }
 
 /** The reasons why a merged trace may not be what happened. */

@@ -9,7 +9,7 @@ import { isDoubtful } from '../../../contract/index.ts';
 import type { Finding } from '../../findings.ts';
 import type { RecordOptions } from '../../record-options.ts';
 import type { Attribute } from '../../types.ts';
-import { quoted } from '../messages.ts';
+import { quoted, quotedText } from '../messages.ts';
 import { FieldUses } from './field-uses.ts';
 import { NumberSpelling, type NumberSample } from './number-spelling.ts';
 
@@ -94,7 +94,7 @@ export class TextValues {
 
 const contradictionOf = (name: string, text: string): Finding => ({
   code: 'TRC121',
-  message: `${quoted(name)} is ${quoted(text)} here, but the numbers above it were read with another decimal sign`,
+  message: `${quoted(name)} is ${quotedText(text)} here, but the numbers above it were read with another decimal sign`,
   hint: 'write all its numbers with a decimal point and without separators, as in 1250.5',
 });
 

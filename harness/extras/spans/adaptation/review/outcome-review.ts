@@ -8,6 +8,8 @@ import { messageText, messageSubjects } from '../../../../core/checker/summary/a
 import type { Findings } from '../../../../core/checker/summary/findings.ts';
 import { mostTelling } from './code-sites.ts';
 import type { Prepared } from '../prepare.ts';
+import { showSite } from '../../../../core/base/secrets/index.ts';
+import { shownBy } from '../../../../core/contract/index.ts';
 
 /**
  * Finds the calls that seem to have got no response although the diagram requires one. Maps each to the reason why its
@@ -48,6 +50,6 @@ export function noteExceptions({ warnings }: Prepared, { contract, unhandled = [
     const [site] = mostTelling([call.sourced, sourced]);
     if (site === undefined) continue;
     const key = `${messageText(contract, messages[0])} failed`;
-    warnings.add({ key, fix: codeSiteText(site), kind: 'advice' }, call.sourced);
+    warnings.add({ key, fix: codeSiteText(showSite(site, shownBy(contract))), kind: 'advice' }, call.sourced);
   }
 }

@@ -34,6 +34,8 @@ import { replayOf, type FaultOptions } from './options.ts';
 import { play, type Played } from './play.ts';
 import { createFaultProgress, type FaultProgress } from './progress.ts';
 import { readFaultFile, readSavedFaults, storedFinding, storeOf } from './saved-faults.ts';
+import { showCommand } from '../../../../cli/trace-sources/shown-command.ts';
+import { namesUsedBy } from '../../../../core/contract/index.ts';
 
 interface Context {
   readonly io: Io;
@@ -208,7 +210,7 @@ function violatedWithoutFaults({ io, paths, options }: Context, violated: readon
   const run = judgeRun(violated.map(({ verdict }) => verdict));
   io.err(specsText({ run: maskData(run, disclosureOf(run.specs)), colour: io.isColour }));
   const names = violated.map(({ verdict }) => verdict.spec.name).join('", "');
-  const check = `${io.command} check ${[...paths, ...(options.calls === true ? ['--calls'] : []), '--', ...options.command].map(shellWord).join(' ')}`;
+  const check = `${io.command} check ${[...paths, ...(options.calls === true ? ['--calls'] : []), '--', ...showCommand(options.command)].map(shellWord).join(' ')}`;
   return {
     outcome: 'violates',
     runs: { saved: 0, single: 0, combined: 0, shrinking: 0 },
@@ -246,7 +248,7 @@ async function publish(context: Context, result: FaultResult): Promise<number> {
   const { io, paths, options, interruption } = context;
   const { html, junit, replay, seed } = options;
   const findings = await saveShrunk(context, result.findings);
-  const command = options.command.map(shellWord).join(' ');
+  const command = showCommand(options.command).map(shellWord).join(' ');
   const tables =
     replay === undefined ? result.tables : result.tables.map(onlyTried).filter(({ rows }) => rows.length > 0);
   const { tried, ...rest } = coverageOf(tables);
@@ -254,17 +256,10 @@ async function publish(context: Context, result: FaultResult): Promise<number> {
   const isUnsure = options.sure === true && result.outcome === 'conforms' && tried < coverage.possible;
   const outcome = isUnsure ? 'inconclusive' : result.outcome;
   const exitCode = interruption.code() ?? exitCodeOf(outcome);
-  const report: FaultReport = maskData({
-    v: 1,
-    exitCode,
-    seed,
-    command,
-    ...result,
-    outcome,
-    coverage,
-    tables,
-    findings,
-  });
+  const report: FaultReport = maskData(
+    { v: 1, exitCode, seed, command, ...result, outcome, coverage, tables, findings },
+    { used: context.loaded.specs.map(({ contract }) => namesUsedBy(contract)) },
+  );
   if (interruption.signal.aborted) io.err('asdrawn: interrupted; the command was stopped\n');
   await writeReports(io, report, paths, options);
   io.out(options.json === true ? formatJson(report) : faultsText(report, { colour: io.isColour }));
