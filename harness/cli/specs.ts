@@ -7,7 +7,7 @@ import {
   type CompileOptions,
   type Contract,
 } from '../core/contract/index.ts';
-import { compileContract } from '../sources/index.ts';
+import { compileContract, type SavedInventory } from '../sources/index.ts';
 import { hasErrors, type Diagnostic, type Read } from '../core/base/diagnostics/index.ts';
 import { withFormerName } from '../core/base/text/index.ts';
 import type { Diagram } from '../core/diagram/index.ts';
@@ -34,6 +34,11 @@ export interface LoadedSpec {
   readonly contract: Contract;
   /** Those that it was compiled with. */
   readonly bindings?: readonly Binding[];
+  /** What gives this contract again. Absent if a result file had only the contract. */
+  readonly compiledWith?: {
+    readonly bindings: readonly Binding[];
+    readonly options: CompileOptions & { readonly inventory?: SavedInventory };
+  };
   /** If it matches no event, it is listed without changing the exit code. */
   readonly isOptional?: boolean;
 }
@@ -300,7 +305,11 @@ function compileOne(entry: Entry, inlined: Read<Diagram>, options: SpecOptions):
   const isUntested = inlined.value.scenario !== undefined && compiled.value.checked?.length === 0;
   const isOptional = (isUntested || (entry.isOptional && !isBound)) && options.diagram !== inlined.value.name;
   const contract = withBindingOrigin(compiled.value);
-  return { value: { diagram: inlined.value, contract, bindings: bindings.value, isOptional }, diagnostics };
+  const compiledWith = { bindings: bindings.value, options };
+  return {
+    value: { diagram: inlined.value, contract, bindings: bindings.value, compiledWith, isOptional },
+    diagnostics,
+  };
 }
 
 const withBindingOrigin = (contract: Contract): Contract =>

@@ -9,7 +9,7 @@ import {
 import { isAboutOtherKinds, isInKubernetesWords, readKubernetes } from './kubernetes/vocabulary/index.ts';
 import type { Diagram } from '../core/diagram/index.ts';
 import { isAuditLog, type Trace } from '../core/trace/index.ts';
-import { vocabularyOfLog } from './kubernetes/any-kind/index.ts';
+import { savedInventoryOf, vocabularyOfLog, type SavedInventory } from './kubernetes/any-kind/index.ts';
 
 /** Matches every diagram that the vocabulary could read, and few others, which then need not load it. */
 const MAY_BE_KUBERNETES = /kube|k8s|etcd|pod|replica|deployment|(?<![a-z])rs(?![a-z])/;
@@ -24,6 +24,8 @@ export function needsVocabulary(diagram: Diagram): boolean {
 interface AuditOptions {
   /** The audit log that will be checked. With it, the vocabulary reads any kind of object and any controller. */
   readonly auditLog?: Trace;
+  /** @internal In place of the log: what a saved result has of it. */
+  readonly inventory?: SavedInventory;
 }
 
 /**
@@ -35,7 +37,8 @@ export function compileContract(
   bindings: readonly Binding[],
   options: CompileOptions & AuditOptions = {},
 ): Read<Contract> {
-  const ofLog = options.auditLog && vocabularyOfLog(diagram, options.auditLog);
+  const inventory = options.inventory ?? (options.auditLog && savedInventoryOf(options.auditLog));
+  const ofLog = inventory && vocabularyOfLog(diagram, inventory);
   if (ofLog !== undefined) return compileDiagram(diagram, bindings, { ...options, vocabulary: true, words: ofLog });
   // The CLI loads a source when one of its exports is first read, so `readKubernetes` is read only inside a call.
   const words: Vocabulary = {
@@ -56,3 +59,6 @@ export function contractForAuditLog(
   const { value } = compileContract(diagram, bindings, { ...options, auditLog });
   return value.flow?.isOfAnyKind === true ? value : undefined;
 }
+
+/** @internal The kinds and callers of an audit log. */
+export const inventoryOfLog = (auditLog: Trace): SavedInventory => savedInventoryOf(auditLog);

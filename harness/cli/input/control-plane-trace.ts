@@ -1,7 +1,7 @@
 /** Decides how diagrams of Kubernetes without a binding of their own are read, in the commands that accept any trace. */
 import { isOfControlPlane } from '../../sources/kubernetes/objects/index.ts';
 import { hasKubernetesAttributes, isInOwnWords, isReadAsDrawn } from '../../sources/kubernetes/own-words/index.ts';
-import { compileContract, contractForAuditLog, needsVocabulary } from '../../sources/index.ts';
+import { compileContract, contractForAuditLog, inventoryOfLog, needsVocabulary } from '../../sources/index.ts';
 import type { CompileOptions } from '../../core/contract/index.ts';
 import { isAuditLog, type Trace } from '../../core/trace/index.ts';
 import type { LoadedSpec, LoadedSpecs, SpecOptions } from '../specs.ts';
@@ -35,7 +35,11 @@ export function specsForAuditLog(loaded: LoadedSpecs, auditLog: Trace, options: 
   if (!isAuditLog(auditLog)) return loaded;
   const specs = loaded.specs.map((spec) => {
     const contract = contractForAuditLog(spec.diagram, auditLog, spec.bindings, options);
-    return contract === undefined ? spec : { ...spec, contract };
+    const compiledWith = {
+      bindings: spec.bindings ?? [],
+      options: { ...options, inventory: inventoryOfLog(auditLog) },
+    };
+    return contract === undefined ? spec : { ...spec, contract, compiledWith };
   });
   return { ...loaded, specs };
 }
@@ -54,4 +58,5 @@ function withVocabularyFor(trace: Trace, spec: LoadedSpec, options: CompileOptio
 const withoutBinding = (spec: LoadedSpec, options: CompileOptions): LoadedSpec => ({
   ...spec,
   contract: compileContract(spec.diagram, [], options).value,
+  compiledWith: { bindings: [], options },
 });

@@ -2,17 +2,21 @@
 import { createHash } from 'node:crypto';
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import type { Shard } from '../../checking/shards/index.ts';
-import { maskData, maskSource } from '../../core/base/secrets/index.ts';
+import { maskData, maskSource, ShownFields } from '../../core/base/secrets/index.ts';
 import { problem, readText, type Problem } from '../files.ts';
 import { skippedDiagrams } from '../gate/conclude-specs.ts';
 import type { LoadedSpec, LoadedSpecs } from '../specs.ts';
 import { migrateResult } from './stored-results.ts';
 import { namesUsedBy } from '../../core/contract/index.ts';
 import type { TraceEvent } from '../../core/trace/index.ts';
+import { savedResultOf } from './saved-events.ts';
+import { savedSpecOf, specOfSaved, type SavedSpec } from './saved-specs.ts';
 
-/** Raise it whenever `SavedResult` changes incompatibly, including the contracts and partition results in it. */
+/** Raise it whenever `ResultFile` changes incompatibly, including the diagrams and partition results in it. */
 const FORMAT_VERSION = 3;
-const READABLE_VERSIONS: readonly unknown[] = [1, 2, FORMAT_VERSION];
+/** Up to this version, a result has compiled contracts. */
+const WITH_CONTRACTS = 2;
+const READABLE_VERSIONS: readonly unknown[] = [1, WITH_CONTRACTS, FORMAT_VERSION];
 const FORMAT = 'asdrawn-result';
 
 const EVENT_FIELDS: Readonly<Record<keyof TraceEvent, true>> = {
@@ -38,6 +42,11 @@ export interface SavedResult extends RunResult {
   readonly sources: readonly (readonly [string, string])[];
 }
 
+/** A result as its file has it. */
+interface ResultFile extends Omit<SavedResult, 'specs'> {
+  readonly specs: readonly SavedSpec[];
+}
+
 /** The IDs of all runs that a result includes. */
 export const runIdsOf = ({ runId, earlierRunIds = [] }: RunResult): readonly string[] => [...earlierRunIds, runId];
 
@@ -48,22 +57,30 @@ export function resultText({ specs, sources, diagnostics }: LoadedSpecs, run: Ru
   const files = new Set(specs.flatMap(({ contract }) => contract.drawn.map(({ file }) => file)));
   const specErrors = diagnostics.filter(({ severity }) => severity === 'error');
   const disclosure = { used: specs.map(({ contract }) => namesUsedBy(contract)) };
+  const all = [...specErrors, ...skippedDiagrams({ specs, diagnostics }), ...run.diagnostics];
+  const shown = maskData({ ...run, diagnostics: all }, disclosure);
   return savedResultText({
     specs,
     sources: [...sources]
       .filter(([file]) => files.has(file))
       .map(([file, text]) => [file, maskSource(text, disclosure)]),
-    ...maskData(
-      { ...run, diagnostics: [...specErrors, ...skippedDiagrams({ specs, diagnostics }), ...run.diagnostics] },
-      disclosure,
-    ),
+    ...shown,
+    results: shown.results.map((masked, at) => {
+      const [spec, whole = masked] = [specs[at], run.results[at]];
+      return spec === undefined
+        ? masked
+        : savedResultOf(spec.contract, whole, masked, new ShownFields(disclosure.used));
+    }),
   });
 }
 
-/** The text of a result whose secrets are already masked. */
+/** The text of a result whose secrets are already masked. One that was read with its contracts keeps them. */
 export function savedResultText(result: SavedResult): string {
-  const json = JSON.stringify(result, withoutOwnFields);
-  return `{"v":${FORMAT_VERSION},"format":"${FORMAT}","sha256":"${checksumOf(json)}","result":${json}}\n`;
+  const [version, content] = result.specs.every(({ compiledWith }) => compiledWith !== undefined)
+    ? [FORMAT_VERSION, { ...result, specs: result.specs.map(savedSpecOf) } satisfies ResultFile]
+    : [WITH_CONTRACTS, result];
+  const json = JSON.stringify(content, withoutOwnFields);
+  return `{"v":${version},"format":"${FORMAT}","sha256":"${checksumOf(json)}","result":${json}}\n`;
 }
 
 /** A native event may have the application's fields beside those of the format. No check reads them. */
@@ -83,15 +100,10 @@ export async function readResult(file: string): Promise<SavedResult | Problem> {
       'write one with check --save-result FILE or listen --save-result FILE; the output of --json cannot be merged',
     );
   const { v = FORMAT_VERSION, sha256, result = null } = parseObject(text);
-  if (!READABLE_VERSIONS.includes(v))
-    return problem(
-      'CLI421',
-      file,
-      'this result was written by an incompatible version of asdrawn',
-      'use the same version to check and to merge',
-    );
+  if (!READABLE_VERSIONS.includes(v)) return incompatible(file);
   // The checksum shows that this is exactly what resultText wrote.
-  if (sha256 === checksumOf(JSON.stringify(result))) return migrateResult(result as SavedResult);
+  if (sha256 === checksumOf(JSON.stringify(result)))
+    return v === FORMAT_VERSION ? withContracts(result as ResultFile, file) : migrateResult(result as SavedResult);
   return problem(
     'CLI422',
     file,
@@ -99,6 +111,19 @@ export async function readResult(file: string): Promise<SavedResult | Problem> {
     'copy it again, or repeat the run that wrote it',
   );
 }
+
+function withContracts(result: ResultFile, file: string): SavedResult | Problem {
+  const specs = result.specs.map(specOfSaved);
+  return specs.every((spec) => spec !== undefined) ? { ...result, specs } : incompatible(file);
+}
+
+const incompatible = (file: string): Problem =>
+  problem(
+    'CLI421',
+    file,
+    'this result was written by an incompatible version of asdrawn',
+    'use the same version to check and to merge',
+  );
 
 function parseObject(text: string): Readonly<Record<string, unknown>> {
   try {

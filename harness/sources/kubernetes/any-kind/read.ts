@@ -6,7 +6,6 @@ import type { Flow } from '../../../core/contract/flow-types.ts';
 import type { Interpreted, Vocabulary } from '../../../core/contract/compile/sources.ts';
 import type { Contract, Lifeline } from '../../../core/contract/types.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
-import type { Trace } from '../../../core/trace/index.ts';
 import { stemOf } from '../audit/index.ts';
 import { isAboutOtherKinds } from '../vocabulary/index.ts';
 import { readArrows, writesOf, type ReadArrow } from './arrows.ts';
@@ -14,9 +13,10 @@ import { castsOf, sends, type Casts } from './callers.ts';
 import { arrowOf, entryOf, readingOf } from './entries.ts';
 import { withEvidence } from './evidence.ts';
 import { withFlow } from './flow.ts';
-import { inventoryOf, newKind, type Inventory } from './inventory.ts';
+import { newKind, type Inventory } from './inventory.ts';
 import { assumptionOf, operatorOf, sharingNotes } from './operator.ts';
 import { partyOf, type Party } from './parties.ts';
+import { inventoryOfSaved, type SavedInventory } from './saved-inventory.ts';
 
 /** The kinds that the vocabulary for pods follows. It also knows their rollouts, replicas and containers. */
 const POD_KINDS: readonly unknown[] = ['pods', 'replicasets', 'deployments', 'nodes'];
@@ -25,9 +25,9 @@ const POD_KINDS: readonly unknown[] = ['pods', 'replicasets', 'deployments', 'no
 const ARROWS_MAX = 500;
 
 /** Undefined unless the diagram starts with another kind than those, or draws a further controller that the log has. */
-export function vocabularyOfLog(diagram: Diagram, log: Trace): Vocabulary | undefined {
+export function vocabularyOfLog(diagram: Diagram, saved: SavedInventory): Vocabulary | undefined {
   if (diagram.messages.length > ARROWS_MAX) return undefined;
-  const inventory = withOpeningKind(inventoryOf(log), diagram);
+  const inventory = withOpeningKind(inventoryOfSaved(saved), diagram);
   const drawing = drawingOf(diagram);
   const { arrows, casts } = understand({ drawing, lifelines: drawing.lifelines, bound: new Map() }, inventory);
   const [first] = arrows.flatMap(writesOf);
