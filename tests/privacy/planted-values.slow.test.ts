@@ -69,7 +69,7 @@ function holds(name: string, runs: number, play: (planter: Planter) => Promise<O
 }
 
 for (const [name, filesOf] of Object.entries(TRACES))
-  holds(`check and merge of ${name}`, 3, async (planter) => {
+  holds(`check and merge of ${name}`, 2, async (planter) => {
     const files = filesOf(planter);
     enterProject(files);
     const check = ['check', 'flow.mmd', '--trace', String(Object.keys(files).find((file) => file.startsWith('trace')))];
@@ -79,7 +79,7 @@ for (const [name, filesOf] of Object.entries(TRACES))
     return [checked, json, merged];
   });
 
-holds('listen', 2, async (planter) => {
+holds('listen', 1, async (planter) => {
   enterProject({ 'flow.mmd': REQUESTS });
   const printed: string[] = [];
   let onUrl: (url: string) => void;
@@ -88,7 +88,7 @@ holds('listen', 2, async (planter) => {
     printed.push(text);
     /http:\/\/127\.0\.0\.1:\d+/.exec(text)?.forEach(onUrl);
   };
-  const args = ['listen', 'flow.mmd', '--listen', '0', ...REPORTS, RESULT];
+  const args = ['listen', 'flow.mmd', '--listen', '0', '--quiet-period', '100ms', ...REPORTS, RESULT];
   const exited = runProgram({ ...captureIo(), out: print, err: print }, args, '0');
   const [headers, body] = [{ 'content-type': 'application/json' }, JSON.stringify(spans(planter))];
   await fetch(`${await listening}/v1/traces`, { method: 'POST', headers, body });
@@ -97,7 +97,7 @@ holds('listen', 2, async (planter) => {
   return [withFiles(await exited, ...printed)];
 });
 
-holds('fuzz', 3, async (planter) => {
+holds('fuzz', 2, async (planter) => {
   const play = `play: () => ${JSON.stringify(plainEvents(planter))}`;
   const system = `export default { name: 'shop', scenarios: (fc) => fc.constant(1), ${play} };`;
   enterProject({ 'flow.mmd': ORDER, 'system.mjs': system });

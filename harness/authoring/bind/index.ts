@@ -37,7 +37,7 @@ export { joiningNamesOf } from './flows/sample-runs.ts';
 export { participantsOfNode, rankCandidates, type Ranked } from './align/ranking.ts';
 export { isHealthCheck } from './align/scoring.ts';
 export { hasPendingRules, RULES_PENDING, withPendingRules } from './rules/pending-rules.ts';
-export { bindAdvice, describeUnmatched, unmatchedLines, type Unmatched } from './unmatched-text.ts';
+export { bindAdvice, describeUnmatched, unmatchedLines, withShownEntries, type Unmatched } from './unmatched-text.ts';
 export { describeSample, sampleCheckOf, verify, type SampleCheck } from './verify.ts';
 export { isSolvedByBind } from './trial.ts';
 export { scalar } from './yaml-text.ts';

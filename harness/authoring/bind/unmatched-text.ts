@@ -49,15 +49,13 @@ export const unmatchedLines = ({ findings, advice, entries }: Unmatched): string
 const ARROWS_MAX = 20;
 const CANDIDATES_MAX = 3;
 
-/** Lists the unmatched arrows with candidate events and suggested binding entries. Empty if there is nothing to suggest. */
-export function describeUnmatched(
-  diagram: Diagram,
+/** Entries with a word that is not shown could not be pasted, so `bind` has to write them. */
+export function withShownEntries(
+  found: Unmatched,
   contract: Contract,
   trace: Trace,
   options: UnmatchedOptions,
 ): Unmatched {
-  const found = findUnmatched(diagram, contract, trace, options);
-  // Entries with a word that is not shown could not be pasted, so `bind` has to write them.
   const isShown = found.entries.length === 0 || !quotesHiddenWord(found.entries.join('\n'), contract, trace);
   return isShown ? found : { ...found, ...newBinding([], options) };
 }
@@ -72,7 +70,13 @@ function quotesHiddenWord(text: string, contract: Contract, { events }: Trace): 
   });
 }
 
-function findUnmatched(diagram: Diagram, contract: Contract, trace: Trace, options: UnmatchedOptions): Unmatched {
+/** Lists the unmatched arrows with candidate events and suggested binding entries. Empty if there is nothing to suggest. */
+export function describeUnmatched(
+  diagram: Diagram,
+  contract: Contract,
+  trace: Trace,
+  options: UnmatchedOptions,
+): Unmatched {
   const { unseen } = options;
   if (diagram.dialect === 'steps' || trace.events.length === 0) return NOTHING;
   if (!contract.messages.some(({ kind, drawn }) => kind !== 'reply' && unseen.has(drawn))) return NOTHING;

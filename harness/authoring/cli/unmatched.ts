@@ -9,6 +9,7 @@ import {
   isSolvedByBind,
   unmatchedLines,
   withFewRepeats,
+  withShownEntries,
   type Unmatched,
 } from '../bind/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
@@ -58,12 +59,14 @@ export function suggestBindings(
     if (contract.binding === null && matchesAllRequests(contract, unbound)) return [];
     const file = contract.spec.file;
     const command = commandFor(contract);
-    const found = describeUnmatched(diagram, contract, contract.binding === null ? unbound : trace, {
+    const sample = contract.binding === null ? unbound : trace;
+    const asked = {
       unseen,
       ...(names[index] === undefined ? {} : { name: names[index] }),
       bindingFile: options.binding ?? contract.binding ?? bindingFileOf(file),
       command,
-    });
+    };
+    const found = withShownEntries(describeUnmatched(diagram, contract, sample, asked), contract, sample, asked);
     const entries = conforms ? found.entries : [];
     if (entries.length > 0 && !stillPasses({ diagram, contract }, entries, { trace, sources, options })) return [];
     const header = found.entries.length === 0 ? [] : bindingHeaderOf(contract);

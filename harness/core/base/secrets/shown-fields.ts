@@ -4,6 +4,7 @@ import type { Range } from './colours.ts';
 import { CONVENTION_FIELDS, ENVELOPE, OBJECT_DATA, TEXT_FIELDS } from './convention-fields.ts';
 import { customShownFields, showsAll } from './custom.ts';
 import { partsOf, WORD, wordsOf } from './ordinary-words.ts';
+import { STEP_WORDS } from './log-words.ts';
 
 /** What a diagram and its binding refer to. */
 export interface UsedNames {
@@ -62,6 +63,11 @@ export class ShownFields {
   /** Whether a diagram or a binding has this word, or all parts of this identifier. */
   hasWord(word: string): boolean {
     return this.#words.has(word.toLowerCase()) || partsOf(word).every((part) => this.#words.has(part));
+  }
+
+  /** Whether a text has only their words, and words for the steps of a message. */
+  isWording(text: string): boolean {
+    return wordsOf(text).every((word) => this.#words.has(word) || STEP_WORDS.has(word));
   }
 
   /** Whether it differs from one of their words by a typo, which a verdict must be able to point out. */

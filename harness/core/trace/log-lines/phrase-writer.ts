@@ -51,8 +51,13 @@ function rangesFor({ example: { text }, at, parts }: Wording, others: readonly L
 }
 
 /** The phrase that a verdict proposes for the binding. It has a star for each word that may not be shown. */
-export const phraseFor = (wording: Wording, others: readonly LogRecord[], shown: ShownFields): string =>
-  wording.phrase ?? phraseOf(showKeepingLength(wording.example.text, shown, stars), rangesFor(wording, others));
+export function phraseFor(wording: Wording, others: readonly LogRecord[], shown: ShownFields): string {
+  if (wording.phrase !== undefined) return wording.phrase;
+  const [{ text }, ranges] = [wording.example, rangesFor(wording, others)];
+  const phrase = phraseOf(text, ranges);
+  // Most phrases need no choice, which keeps a passing check quick.
+  return shown.isWording(phrase) ? phrase : phraseOf(showKeepingLength(text, shown, stars), ranges);
+}
 
 /** Splits a range so that each of its values is a part with its name. */
 export function withValues(text: string, range: TextRange, values: ReadonlyMap<string, string>): readonly KeptRange[] {

@@ -9,7 +9,7 @@ import { celName, compileFields, readsField, valueField, type MappedField } from
 import { candidatesFor, foldField, lastPartOf, type Role } from './fields.ts';
 import { isFilteredOut, RowReader, textNamed, type Layout, type Row } from './layout.ts';
 import { PREFIX_FIELDS } from './log-lines.ts';
-import { missingRoles, quoted, quotedText } from './messages.ts';
+import { missingRoles, quotedText } from './messages.ts';
 import { readingOf, type Reading } from './reading.ts';
 
 /** What a record is. `unread`: it may be a message. */

@@ -3,7 +3,8 @@ import { callsIn, type TimedCall, type TimedRun } from '../../calls/checker/inde
 import { nameArrow } from '../../../core/checker/index.ts';
 import type { Drawing } from './drawing.ts';
 import type { FaultCell } from './types.ts';
-import { shownLabel } from '../../../core/contract/index.ts';
+import { shownLabel, type Contract } from '../../../core/contract/index.ts';
+import type { SourcedEvent } from '../../../core/trace/index.ts';
 
 /** `culprit` is the position of the step that did not wait. */
 export type DelayResult = Pick<FaultCell, 'status' | 'reason'> & { readonly culprit?: number };
@@ -61,7 +62,7 @@ export function judgeDelay(drawing: Drawing, run: TimedRun, call: TimedCall, usu
   if (contract.unawaited !== 'allow' && isDuring(next?.start))
     return late(
       next?.start,
-      `its caller called ${next && shownLabel(contract, next.start.event)}`,
+      `its caller called ${calledLabel(contract, next?.start)}`,
       !isUsual((one) => one.next?.start),
     );
   if (run.instance?.outcome !== 'conforms')
@@ -73,3 +74,6 @@ export function judgeDelay(drawing: Drawing, run: TimedRun, call: TimedCall, usu
   if (same.some((one) => slackMs(one) > tookMs)) return unclear("its caller's next step takes longer than the delay");
   return { status: 'held', reason: 'its caller waited for it' };
 }
+
+const calledLabel = (contract: Contract, call: Pick<SourcedEvent, 'event'> | undefined): string =>
+  call === undefined ? '' : shownLabel(contract, call.event);
