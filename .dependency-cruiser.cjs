@@ -539,7 +539,7 @@ module.exports = {
           '^harness/testing/',
           HOME_TESTING,
           '^tests/clients/main\\.ts$',
-          '^tests/(stacks|runners|own-gate|report/testing)/',
+          '^tests/(stacks|runners|own-gate|privacy|report/testing)/',
         ],
       },
       { path: [TEST, '^harness/testing/', HOME_TESTING] },

@@ -101,7 +101,7 @@ describe('real programs', () => {
 });
 
 describe('a failure', () => {
-  const LINE = 'gw dnsmasq-dhcp[812]: DHCPACK(br0) 192.0.2.2';
+  const LINE = '•••[•••]: DHCPACK(•••) •••';
 
   test('quotes the line in the terminal, the page and JUnit', () =>
     inCopyOf(join(CASES, 'dhcp-bad'), async (copy) => {

@@ -92,11 +92,11 @@ export class PhraseWriter {
     return this.#withShownWords(line, keyed ?? narrowed(kept, trial) ?? kept);
   }
 
-  /** A binding is committed, so a phrase has a word that reports hide only if no other selects the same lines. */
+  /** A binding is committed, so a phrase has a name or a number that reports hide only if no other selects the same lines. */
   #withShownWords(line: Line, ranges: readonly KeptRange[]): string {
     const { text } = line.record;
     const phrase = phraseFrom(text, ranges);
-    const shown = showKeepingLength(text, shownBy(this.#setting.contract), ({ length }) => '*'.repeat(length));
+    const shown = showKeepingLength(text, shownBy(this.#setting.contract), starsUnlessTerm);
     const others = wordsIn(line).filter(
       (word) => !overlapsValue(word, ranges) && !isFieldName(text, word) && !LEVEL.test(word.text),
     );
@@ -139,6 +139,10 @@ export class PhraseWriter {
     return [...ranges, ...ranges.flatMap(({ start }) => signBefore(text, start))];
   }
 }
+
+/** A word in one case, such as `PUBREC` or `sdown`, is more likely a term of the protocol than a name. */
+const starsUnlessTerm = (word: string): string =>
+  /^(?:\p{Lu}+|\p{Ll}+)$/u.test(word) ? word : '*'.repeat(word.length);
 
 /** With `payments: capture`, the line `payments: skipping capture` is not taken. */
 const wordBefore = (line: Line, [first]: readonly KeptRange[]): readonly KeptRange[] =>
