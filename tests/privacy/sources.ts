@@ -166,8 +166,8 @@ function rules(planter: Planter): Files {
   ]);
   const value = planter.pick([planter.word('the value of a rule')]);
   const events = [1, 2].flatMap((job) => [
-    { from: 'Web', to: 'Shop', message: 'redeem', job, [String(field)]: value },
-    { from: 'Shop', to: 'Bank', message: 'issue', job, [String(field)]: value },
+    { from: 'Web', to: 'Shop', message: 'redeem', job, [field]: value },
+    { from: 'Shop', to: 'Bank', message: 'issue', job, [field]: value },
   ]);
   const arrows = ['Web-)Shop: redeem(job)', `Note over Shop: ${rule}`, 'Shop-)Bank: issue(job)'];
   return { 'flow.mmd': diagram(...arrows), trace: asLines(events) };

@@ -92,7 +92,7 @@ export class PhraseWriter {
     return this.#withShownWords(line, keyed ?? narrowed(kept, trial) ?? kept);
   }
 
-  /** A binding is committed, so a phrase has a name or a number that reports hide only if no other selects the same lines. */
+  /** A binding is committed, so a phrase has a name or a number that reports hide only if no other gives the same lines and values. */
   #withShownWords(line: Line, ranges: readonly KeptRange[]): string {
     const { text } = line.record;
     const phrase = phraseFrom(text, ranges);
@@ -100,10 +100,12 @@ export class PhraseWriter {
     const others = wordsIn(line).filter(
       (word) => !overlapsValue(word, ranges) && !isFieldName(text, word) && !LEVEL.test(word.text),
     );
-    const selection = (one: string): string =>
-      this.linesWith([one])
-        .map(({ record }) => record.number)
+    const selection = (one: string): string => {
+      const find = compilePhrase(one);
+      return this.linesWith([one])
+        .map(({ record }) => [record.number, ...(find(record.text)?.values ?? [])])
         .join();
+    };
     const phrases = [ranges, ...others.map((word) => [...ranges, word])].map((kept) => phraseFrom(shown, kept));
     return phrases.find((one) => /\p{L}/u.test(one) && selection(one) === selection(phrase)) ?? phrase;
   }
