@@ -88,7 +88,7 @@ describe.each(Object.entries(FORMATS))('%s', (_, write) => {
   test('a decimal sign that shows only after the first values, and contradicts their reading, is an error', async () => {
     const rows = `sale|1.125; small; ${`other|${'x'.repeat(100_000)}; `.repeat(11)}sale|20,5; small`;
     await expect(resultFor(write, SALE, rows)).rejects.toMatchObject({
-      problem: { message: expect.stringContaining('"a" is "•••,•••" here') },
+      problem: { message: expect.stringContaining('"a" is "•••,5" here') },
     });
   });
 });
