@@ -15,17 +15,17 @@ jobs:
         part: [1, 2]
     # .ci/tools needs root on Debian, and the tests start a Docker Engine of their own.
     container:
-      image: node:20.19-bookworm
+      image: node:26-bookworm
       options: --privileged --init
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
       - run: git config --global --add safe.directory "$PWD"
-      - run: apt-get update -qq && apt-get install -qq -y python3-pip python3-venv python-is-python3
+      - uses: actions/setup-python@v6
       - uses: actions/setup-go@v6
         with:
-          go-version: '1.26'
+          go-version: '1.27'
           cache-dependency-path: docs/examples/go/go.sum
       - run: bash .ci/run ${{ matrix.part }}
         env:

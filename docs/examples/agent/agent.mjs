@@ -16,12 +16,6 @@ const tools = {
  * @returns {Promise<string>} The agent's answer.
  */
 export async function ask(model, prompt) {
-  const { text } = await generateText({
-    model,
-    tools,
-    prompt,
-    stopWhen: stepCountIs(5),
-    experimental_telemetry: { isEnabled: true },
-  });
+  const { text } = await generateText({ model, tools, prompt, stopWhen: stepCountIs(5) });
   return text;
 }

@@ -1,5 +1,7 @@
 // The tests check only the agent's answers, so they pass with the planted bug. A scripted model needs no API key.
-import { NodeSDK, resources } from '@opentelemetry/sdk-node';
+import { OpenTelemetry } from '@ai-sdk/otel';
+import { NodeSDK } from '@opentelemetry/sdk-node';
+import { registerTelemetry } from 'ai';
 import { MockLanguageModelV3 } from 'ai/test';
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
@@ -9,9 +11,10 @@ process.env['OTEL_METRICS_EXPORTER'] = 'none';
 process.env['OTEL_LOGS_EXPORTER'] = 'none';
 
 // No cloud detectors: they would query metadata servers.
-const sdk = new NodeSDK({ serviceName: 'support', resourceDetectors: [resources.envDetector] });
+const sdk = new NodeSDK({ serviceName: 'support', resourceDetectors: [] });
 if (process.env['OTEL_EXPORTER_OTLP_ENDPOINT'] !== undefined) sdk.start();
 after(() => sdk.shutdown());
+registerTelemetry(new OpenTelemetry());
 
 /** A model that calls these tools for an order, one in each step, and then answers. */
 function scriptedModel(order, toolNames, answer) {

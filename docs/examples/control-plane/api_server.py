@@ -2,7 +2,7 @@
 
 from collections import deque
 from dataclasses import dataclass, field
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from http import HTTPStatus
 
 from objects import ApiObject, Json
@@ -64,7 +64,7 @@ class ApiServer:
         if force or "nodeName" not in subject.spec:
             self._write(caller, f"DELETE {subject.path}", subject, "removed")
         elif subject.deletion_timestamp is None:
-            subject.deletion_timestamp = datetime.now(timezone.utc).strftime("%Y-%m-%dT%H:%M:%SZ")
+            subject.deletion_timestamp = datetime.now(UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
             self._write(caller, f"DELETE {subject.path}", subject, "terminating")
 
     def read(self, caller: Caller, pod: ApiObject) -> None:

@@ -26,7 +26,7 @@ class ApiObject:
     name: str
     labels: dict[str, str]
     spec: Json
-    owner: "ApiObject | None" = None
+    owner: ApiObject | None = None
     status: Json = field(default_factory=dict)
     uid: str = field(default_factory=lambda: str(uuid.uuid4()))
     revision: int = 0

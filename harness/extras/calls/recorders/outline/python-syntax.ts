@@ -28,9 +28,13 @@ export function parsePython(text: string): Node {
   return read();
 }
 
-/** Replaces what the parser lacks with text of the same length: a bare `yield`, and `1.`. */
+/** Replaces what the parser lacks with text of the same length: a bare `yield`, `1.`, `lazy import` and `t"…"`. */
 const repaired = (text: string): string =>
-  text.replace(/\byield(?= *[\n)#;])/g, 'None ').replace(/(?<=[^\w.]\d{1,20})\.(?![\w.])/g, '0');
+  text
+    .replace(/\byield(?= *[\n)#;])/g, 'None ')
+    .replace(/(?<=[^\w.]\d{1,20})\.(?![\w.])/g, '0')
+    .replace(/\blazy (import|from)\b/g, '$1     ')
+    .replace(/\bt(?=["'])/g, 'f');
 
 export const childOf = (node: Node | undefined, type: string): Node | undefined =>
   node?.children.find((child) => child.type === type);

@@ -1,5 +1,7 @@
 """Test runners, scripts and subprocesses."""
 
+import sys
+
 import pytest
 
 APP = "\n".join(f"def {name}(): pass" for name in "imported before during after waiting spawned forked own".split())
@@ -120,6 +122,28 @@ def test_the_main_script_is_recorded_and_sees_the_same_world(project, command):
     assert recording.process.stdout == project.run(*command.split(), "x").stdout
 
 
+@pytest.mark.skipif(sys.version_info < (3, 15), reason="the syntax of Python 3.15")
+def test_lazy_imports_and_unpacking_in_comprehensions_are_recorded(project):
+    project.write(
+        stock="""
+        print("loaded")
+        def rows(n): return [n, n]
+        def prices(n): return {n: n}
+        """,
+        app="""
+        lazy import stock
+        lazy from stock import prices
+        def main():
+            print("started")
+            print([*stock.rows(n) for n in [1]], {**prices(n) for n in [2]}, list(*stock.rows(n) for n in [3]))
+        main()
+        """,
+    )
+    recording = project.record("app.py", files="app stock")
+    assert recording.process.stdout == "started\nloaded\n[1, 1] {2: 2} [3, 3]\n"
+    assert (recording.tree, recording.gaps) == ("main(rows prices rows)", [])
+
+
 def test_a_hidden_sitecustomize_still_runs(project):
     project.write(app=APP, own__sitecustomize="NAME = 'own'")
     code = "import app, sitecustomize; app.own(); print(sitecustomize.NAME)"
@@ -136,7 +160,7 @@ def test_files_that_cannot_be_recorded_are_gaps(project):
         try: import broken
         except SyntaxError: pass
         class Loader(importlib.machinery.SourceFileLoader):
-            def source_to_code(self, data, path): return compile(data, path, "exec").replace(co_name="own")
+            def source_to_code(self, data, path, *name): return compile(data, path, "exec").replace(co_name="own")
         spec = importlib.util.spec_from_loader("app", Loader("app", "app.py"))
         sys.modules["app"] = importlib.util.module_from_spec(spec)
         spec.loader.exec_module(sys.modules["app"])

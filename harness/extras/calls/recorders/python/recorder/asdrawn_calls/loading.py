@@ -186,7 +186,13 @@ def _instrument_loaded(code: CodeType, loader: SourceFileLoader) -> CodeType:
     path = loader.path
     if type(loader) is SourceFileLoader:
         return instrument(code, path)
-    return instrument(code, path, lambda: _compiled_source(lambda: loader.source_to_code(loader.get_data(path), path)))
+    # From Python 3.15, a loader also gets the module's name.
+    where = (path, loader.name) if sys.version_info >= (3, 15) else (path,)
+
+    def build() -> CodeType:
+        return loader.source_to_code(loader.get_data(path), *where)
+
+    return instrument(code, path, partial(_compiled_source, build))
 
 
 def _load_and_patch(code: CodeType, patch: Patch, namespace: dict[str, Any]) -> None:
@@ -265,7 +271,9 @@ def _run_script(code: CodeType, run_module: object, *_args: object) -> None:
     sys.path_importer_cache[path] = None
     sys.path[:1] = [] if getattr(sys.flags, "safe_path", False) else [os.path.dirname(os.path.realpath(path))]
     namespace = vars(sys.modules["__main__"])
-    namespace.update(__file__=path, __cached__=None, __loader__=SourceFileLoader("__main__", path))
+    namespace.update(__file__=path, __loader__=SourceFileLoader("__main__", path))
+    if sys.version_info < (3, 15):
+        namespace["__cached__"] = None
     try:
         exec(code, namespace)
     except Exception as error:
