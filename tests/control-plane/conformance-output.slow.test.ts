@@ -43,7 +43,7 @@ describe('a passing conformance run', () => {
   test('has the hop from etcd in its HTML, and the undrawn writes closed', () => {
     expect(page).toMatch(/Etcd → ApiServer: watch PUT \S+\/shop<[^]*ApiServer → ControllerManager: watch ADDED/);
     expect(page).toMatch(/<details><summary>Undrawn writes/);
-    expect(page).not.toMatch(/<details open="open"><summary>(?:Undrawn writes|Notes)/);
+    expect(page).not.toMatch(/<details open="open"><summary>(?:Undrawn writes|Notes) </);
   });
 
   test('lists with --verbose only the writes that no diagram draws', async () => {

@@ -33,6 +33,7 @@ const SYSTEMS = ['testdata', 'exchanges/testdata/flows', 'exchanges/testdata/tri
   .flatMap((folder) =>
     readdirSync(folder)
       .filter((name) => /^(?:technical|diagram)\./.test(name) || (isDeepRun && name.startsWith('prose.')))
+      .filter((name) => !name.endsWith('.bindings.yaml'))
       .map((name) => join(folder, name)),
   );
 

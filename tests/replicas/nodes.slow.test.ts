@@ -90,7 +90,7 @@ describe('the grid of a system of nodes', () => {
     () =>
       played(
         [
-          ['{port} {Cache.urls}', `{port} {Cache.urls2} | sed -u 's/cache-1/{Cache.address2}/'`],
+          ['{port} {Cache.urls} {dir}', `{port} {Cache.urls2} | sed -u 's/cache-1/{Cache.address2}/'`],
           ['{port} {name}', '{port2} {name} & echo up; wait'],
           ['count:', 'ready: up, count:'],
         ],
