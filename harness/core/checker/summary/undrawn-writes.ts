@@ -53,7 +53,8 @@ export function undrawnWriteOf(contract: Contract, { event, source, line }: Sour
     from: nameOf(event.from),
     to: nameOf(event.to),
     kind: event.kind === 'call' ? 'call' : 'async',
-    label: shownLabel(contract, event, labelOf(event)),
+    // A row stands for many events, so the fields of its first one do not decide what it shows.
+    label: shownLabel(contract, { from: event.from, to: event.to, label: labelOf(event) }),
     recorded: labelOf(event),
     events: 1,
     ...(event.span !== undefined && outcomeOf({ ...event, kind: 'reply' }) === 'refusal' && { isRefused: true }),
