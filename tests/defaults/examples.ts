@@ -170,6 +170,27 @@ export const EXAMPLES: Readonly<Record<Exclude<BlockingKind, TestedElsewhere>, E
     faulty: ['order received', 'capture disabled'].map((msg) => ({ level: 'info', msg })),
     correct: ['order received', 'capture queued'].map((msg) => ({ level: 'info', msg })),
   },
+  'alarming-line': {
+    key: 'accept',
+    source: 'log',
+    diagram: diagram('Web-)Shop: order; Shop-)Bank: capture'),
+    binding: 'messages:\n  order: { line: order }\n  capture: { line: capture }\n',
+    faulty: ['order received', 'capture not sent'].map((msg) => ({ level: 'info', msg })),
+    correct: ['order received', 'capture sent, not yet settled'].map((msg) => ({ level: 'info', msg })),
+  },
+  'swapped-times': {
+    key: 'accept',
+    source: 'log',
+    diagram: diagram('Web-)Shop: order; Shop-)Bank: capture'),
+    faulty: [
+      { time: '10:00:09.000', msg: 'order received' },
+      { time: '10:00:01.000', msg: 'calling capture' },
+    ],
+    correct: [
+      { time: '10:00:01.003', msg: 'order received' },
+      { time: '10:00:01.000', msg: 'calling capture' },
+    ],
+  },
   'spare-reply': plain('accept', 'Shop->>Bank: charge; Bank-->>Shop: OK', [
     'Shop>Bank ping; Bank>Shop pong; Shop>Bank charge; Shop>Bank ping; Bank>Shop OK; Bank>Shop OK; Bank>Shop pong',
     'Shop>Bank ping; Bank>Shop pong; Shop>Bank charge; Bank>Shop OK; Shop>Bank ping; Bank>Shop OK; Bank>Shop pong',

@@ -98,6 +98,14 @@ export interface LogOffer {
   readonly result: string;
 }
 
+/** A value that may be the ID of a log's runs. */
+export interface RunIdChoice {
+  /** The answer that chooses it, such as `run=41654`. */
+  readonly name: string;
+  readonly text: string;
+  readonly isInUse: boolean;
+}
+
 /** What a log without senders and receivers shows for a diagram. */
 export interface LogReview {
   readonly runs: number;
@@ -110,6 +118,10 @@ export interface LogReview {
   readonly outlook: readonly string[];
   readonly passes: boolean;
   readonly offers: readonly LogOffer[];
+  /** The values that may separate the runs. The one in use comes first. */
+  readonly runIds: readonly RunIdChoice[];
+  /** What the gate catches, once every arrow has an answer and the sample passes. */
+  readonly gate: readonly string[];
   /** The values of the two answers that name no line. */
   readonly notLogged: string;
   readonly untested: string;
@@ -147,6 +159,8 @@ export interface Review {
 export interface Answer extends Meaning {
   readonly diagram: number;
   readonly arrow: number;
+  /** It accepts the proposed line of a log together with all others. */
+  readonly isGuess?: boolean;
 }
 
 /** What a recording offers for one arrow. */

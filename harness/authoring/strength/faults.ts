@@ -19,7 +19,7 @@ export interface Fault {
 }
 
 /** A fault in a checked call. */
-export interface PlantedFault extends Fault, CheckedCall {
+export interface PlantedFault extends Fault {
   /** The part of the sample that holds the call's run, without the fault and with it. */
   readonly correct: Trace;
   readonly faulty: () => Trace;
@@ -126,9 +126,7 @@ function faultsOf(drawn: Contract, run: SampleRun): PlantedFault[] {
     };
     return FAULT_KINDS.flatMap((kind) => {
       const edit = edits[kind];
-      return edit === false
-        ? []
-        : { kind, arrow, sourced, correct: trace, faulty: () => ({ ...trace, events: edit() }) };
+      return edit === false ? [] : { kind, arrow, correct: trace, faulty: () => ({ ...trace, events: edit() }) };
     });
   });
 }
@@ -137,7 +135,10 @@ function faultsOf(drawn: Contract, run: SampleRun): PlantedFault[] {
 export const FAULT_KINDS = ['dropped', 'doubled', 'swapped', 'failed', 'retargeted'] as const;
 
 /** Returns a test of whether the diagram has a path with these calls, given that it allows the run's own. */
-function pathTestOf(contract: Contract, operations: readonly Operation[]): (arrows: readonly number[]) => boolean {
+export function pathTestOf(
+  contract: Contract,
+  operations: readonly Pick<Fault, 'arrow'>[],
+): (arrows: readonly number[]) => boolean {
   const taken = operations.map(({ arrow }) => arrow).sort((one, other) => one - other);
   const others = contract.drawn.filter(({ index }) => !taken.includes(index));
   // A call that the run lacks may be unobservable or behind a mock. It is skipped only if no path does without that.
@@ -160,7 +161,8 @@ function isSibling({ drawn }: Contract, all: readonly Operation[], one: Operatio
   );
 }
 
-function areConcurrent({ term, messages }: Contract, ...arrows: readonly number[]): boolean {
+/** Whether two arrows are in different branches of a `par`. */
+export function areConcurrent({ term, messages }: Contract, ...arrows: readonly number[]): boolean {
   const parallel = nodesOf(term).flatMap((node) => (node.kind === 'par' ? [node.operands.map(messagesIn)] : []));
   return parallel.some((operands) => {
     const places = arrows.map((arrow) => operands.findIndex((own) => own.some((at) => messages[at]?.drawn === arrow)));

@@ -7,7 +7,6 @@ import { ordersOnlyLifelines } from '../../core/checker/monitor/search/clocks.ts
 import { foldName, plainLabel, type Contract } from '../../core/contract/index.ts';
 import {
   eventPlace,
-  rotatedFileOf,
   withLogDomains,
   type MergeDoubt,
   type MergeFacts,
@@ -26,7 +25,7 @@ import {
 import { verdictOfResult } from '../../sources/index.ts';
 import { emptyResult } from '../../core/checker/index.ts';
 import type { CheckOptions } from '../../core/checker/in-memory/options.ts';
-import { doubtOfOrder } from './unproven-order.ts';
+import { clockOf, doubtOfOrder } from './unproven-order.ts';
 
 const NAMES_SHOWN = 5;
 
@@ -58,16 +57,16 @@ export function reviewMerge(
 }
 
 /** Equal times order nothing, so two arrows of one run that have them in two logs may be in the wrong order. */
-function tieNotes(contract: Contract, { ties = [] }: MergeFacts, isDrawn: (event: SourcedEvent) => boolean): Note[] {
+function tieNotes(contract: Contract, merge: MergeFacts, isDrawn: (event: SourcedEvent) => boolean): Note[] {
   const mayShareRun = ({ traceId, attributes = {} }: TraceEvent, other: TraceEvent): boolean =>
     traceId === other.traceId &&
     Object.entries(attributes).every(
       ([name, value]) => (other.attributes?.[name] ?? value) === value || !drawsField(contract, name),
     );
   const [one, other] =
-    ties.find(
+    merge.ties?.find(
       ([first, second]) =>
-        rotatedFileOf(first.source).log !== rotatedFileOf(second.source).log &&
+        clockOf(first.source, first.event.seq, merge) !== clockOf(second.source, second.event.seq, merge) &&
         mayShareRun(first.event, second.event) &&
         [first, second].every(isDrawn),
     ) ?? [];

@@ -15,6 +15,7 @@ import {
 import { reviewLines } from './log-lines/review.ts';
 import { reviewMerge } from './merged-logs.ts';
 import type { PreparedTrace } from './prepare-trace.ts';
+import { reviewSingleBranches } from './single-branch.ts';
 
 type Review = (verdict: SpecVerdict, contract: Contract, prepared: PreparedTrace, options: CheckOptions) => SpecVerdict;
 
@@ -23,6 +24,7 @@ const REVIEWS: readonly Review[] = [
   (verdict, contract, { translated }, options) => reviewMerge(verdict, contract, translated, options),
   (verdict, contract, { recorded }) => reviewLines(verdict, contract, linesOf(recorded)),
   reviewTranslation,
+  reviewSingleBranches,
 ];
 
 /** Adds what the preparation assumed, and makes a verdict inconclusive that it cannot support. */

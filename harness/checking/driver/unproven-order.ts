@@ -52,13 +52,17 @@ function wouldMend(row: Excerpt, { kind, event, arrow, mustFollow, expected }: V
 function doubtOfPair(earlier: QuotedEvent, later: QuotedEvent, merge: MergeFacts, skewMs: number): string | undefined {
   const { rowAt } = merge;
   if (rowAt !== undefined) return rowAt(earlier.seq) > rowAt(later.seq) ? RESORTED : undefined;
-  const [one, other] = [stampOf(earlier), stampOf(later)];
+  const [one, other] = [stampOf(earlier, merge), stampOf(later, merge)];
   const isOfTwoClocks = areJoined(merge) && one.clock !== other.clock;
   return isOfTwoClocks && elapsedBetween(one, other, skewMs).minMs <= 0 ? SKEWED : undefined;
 }
 
-const stampOf = ({ source, time }: QuotedEvent): Stamp => ({
-  clock: rotatedFileOf(source).log,
+/** The name of the clock that timed an event of merged logs. */
+export const clockOf = (source: string, seq: number, { clockAt }: MergeFacts): string =>
+  clockAt?.(seq) ?? rotatedFileOf(source).log;
+
+const stampOf = ({ source, seq, time }: QuotedEvent, merge: MergeFacts): Stamp => ({
+  clock: clockOf(source, seq, merge),
   timeMs: Number(time),
   slackMs: 0,
 });

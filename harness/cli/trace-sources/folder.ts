@@ -18,6 +18,7 @@ import { holdsSpans, type SpanFormat } from '../../sources/span-files/index.ts';
 import { problem, warning } from '../files.ts';
 import { hasTraceExtension } from './file-names.ts';
 import { formatsOf } from './formats.ts';
+import { markersOfSkipped } from './skipped-logs.ts';
 import { CHUNK_BYTES } from './spool.ts';
 import { rawTraceOf, type OpenContext, type RawTrace } from './types.ts';
 
@@ -67,9 +68,20 @@ export async function openFolder(
       folder,
     ),
   ];
-  if (chosen.size > 0) return { inputs: [...chosen].map(({ input }) => input), files: [], isOver: true, diagnostics };
+  if (chosen.size > 0)
+    return { inputs: await inputsOf(chosen, entries, context), files: [], isOver: true, diagnostics };
   const hint = 'pass OTLP, Jaeger, Zipkin or native trace files to --trace, or logs whose names end in .log';
   return rawTraceOf(problem('CLI401', folder, 'this folder contains no trace files', hint), diagnostics);
+}
+
+async function inputsOf(
+  chosen: ReadonlySet<Entry>,
+  all: readonly Entry[],
+  { options }: OpenContext,
+): Promise<ByteInput[]> {
+  const readsLogs = [...chosen].some(({ kind }) => kind === 'log');
+  const others = all.filter(({ kind }) => readsLogs && kind === 'other').map(({ input }) => input);
+  return [...[...chosen].map(({ input }) => input), ...(await markersOfSkipped(others, options.readOptions ?? {}))];
 }
 
 /** Beside a trace, a log without senders and receivers is just the output of some program. The files of a rotation stay together. */

@@ -128,3 +128,4 @@ export { namesUsedBy, shownBy, shownLabel } from './used-names.ts';
 /** @internal */
 export { lifelineNamed } from './arrows/addresses.ts';
 export { namesAmongArguments } from './values/grammar.ts';
+export { sharedTextOf } from './compile/shared-lines.ts';

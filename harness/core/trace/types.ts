@@ -104,6 +104,8 @@ export interface MergeFacts {
   readonly doubts: readonly MergeDoubt[];
   /** The time of the send or receipt at a position, on the clock of its own log. */
   readonly timeAt?: (position: number) => number;
+  /** The clock of the event at a position, if one file may have several. */
+  readonly clockAt?: (position: number) => string | undefined;
 }
 
 /** Why a merged trace may not be what happened. It concerns only diagrams that draw its `event` and `field`, if it has them. */

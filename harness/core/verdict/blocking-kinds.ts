@@ -20,6 +20,8 @@ export interface Blocking {
   readonly line: Line;
   /** What would go unnoticed with that line. It completes "then …". */
   readonly givesUp: string;
+  /** It is one case of this kind. What settles that kind for the note's subjects settles it too. */
+  readonly narrows?: BlockingKind;
   /** The kind that it has in one test, one scenario or a `--partial` trace, which see only a part of the traffic. */
   readonly inPart?: keyof typeof INFORMING;
 }
@@ -36,6 +38,11 @@ export const BLOCKING = {
   'undrawn-error': {
     line: { form: 'setting', key: 'errors', value: 'note' },
     givesUp: 'a run may go on after any error that no arrow draws',
+  },
+  'alarming-line': {
+    line: ACCEPT,
+    givesUp: 'a line of that arrow may have that word',
+    narrows: 'undrawn-error',
   },
   'unawaited-call': {
     line: { form: 'setting', key: 'unawaited', value: 'warn' },
@@ -113,6 +120,7 @@ export const BLOCKING = {
     line: { form: 'setting', key: 'skew', value: '0' },
     givesUp: 'the clocks of all logs and hosts are trusted to agree exactly',
   },
+  'swapped-times': { line: ACCEPT, givesUp: 'the order of those lines counts, whatever their times say' },
   'mistyped-rule': { line: ACCEPT, givesUp: 'that rule does not forbid the similar message' },
   'unchecked-reply': { line: ACCEPT, givesUp: 'that reply may be missing or misplaced' },
   'unchecked-order': { line: ACCEPT, givesUp: 'those arrows may occur in either order' },

@@ -22,10 +22,16 @@ const subjectsOf = ({ subjects = [] }: Note): readonly string[] => (subjects.len
 /** Whether the binding or the config accepts a note. The lines of the form `entry` keep a note from arising instead. */
 export function isSettled(note: Note, contract: Contract): boolean {
   const { written } = contract;
-  const line = rowOf(note)?.line;
+  const { line, narrows } = rowOf(note) ?? {};
+  if (narrows !== undefined) return isSettled({ ...note, kind: narrows }, contract) || acceptsCases(note, contract);
   if (line?.form === 'setting' && written?.settings[line.key] === line.value) return true;
   const accepted = [...(written?.accept[note.kind] ?? []), ...declaredSubjects(note, contract)];
   return accepted.includes(ALL) || subjectsOf(note).every((subject) => accepted.includes(subject));
+}
+
+function acceptsCases({ kind, cases = [] }: Note, { written }: Contract): boolean {
+  const accepted = written?.accept[kind] ?? [];
+  return accepted.includes(ALL) || cases.every((one) => accepted.includes(one));
 }
 
 /** A crossed arrow, like `mayFail`, says that its message may fail. */

@@ -3,10 +3,10 @@ import { pick } from '../../../core/base/collections/index.ts';
 import { maskText } from '../../../core/base/secrets/index.ts';
 import type { InstanceVerdict } from '../../../core/verdict/index.ts';
 import { sampleCheckOf, type SampleCheck } from '../verify.ts';
-import { CHANGE_FINDERS, errorRuleFor, onceRuleFor, type Change, type Failure } from './offers.ts';
+import { CHANGE_FINDERS, errorRuleFor, onceRuleFor, type Failure } from './offers.ts';
 import { entryOf, NOT_LOGGED, proposedEdit, type Plan, type LogProposal } from './proposal.ts';
 import type { Step } from './steps.ts';
-import { combined, PASS, type Edit, type Entry, type Tried } from './trials.ts';
+import { combined, PASS, type Change, type Edit, type Entry, type Tried } from './trials.ts';
 
 /** A change that was tried, and that helps. */
 export interface Offer extends Change {
@@ -20,6 +20,8 @@ export interface Diagnosis {
   readonly passes: boolean;
   /** The step whose entry is the likeliest cause of a failure. */
   readonly cause: Step | undefined;
+  /** Without that step, the sample passes. */
+  readonly isOnlyCause?: boolean;
   readonly offers: readonly Offer[];
   /** The runs of the sample, with their timelines. */
   readonly instances: readonly InstanceVerdict[];
@@ -67,7 +69,16 @@ export function diagnose(proposal: LogProposal): Diagnosis {
     ...general,
   ];
   const complete = offers.filter(({ passes }) => passes);
-  return { sample, instances, passes: false, cause: cause?.step, offers: complete.length > 0 ? complete : offers };
+  const isOnlyCause =
+    cause !== undefined && trials.run(content, combined(base, entryEdit(cause.step, NOT_LOGGED)), trace).worth === PASS;
+  return {
+    sample,
+    instances,
+    passes: false,
+    cause: cause?.step,
+    isOnlyCause,
+    offers: complete.length > 0 ? complete : offers,
+  };
 }
 
 /** A change helps if it settles at least half of the runs that fail, or all that still blocks a pass. */

@@ -14,6 +14,8 @@ export interface EntryText {
   readonly step: Step;
   readonly value: string;
   readonly comments: readonly string[];
+  /** Undefined if that does not change. */
+  readonly isGuess?: boolean | undefined;
 }
 
 /** The comments below an entry that `bind` and `review` write, and so may replace. */

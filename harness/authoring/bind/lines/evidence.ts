@@ -28,6 +28,8 @@ export interface Placed {
 
 /** No words make up for it. */
 export const IMPOSSIBLE = 20;
+/** For lines that each run repeats, although their step is drawn once. */
+const REPEAT_POINTS = -1.2;
 
 /** Rates the statements of a log by their words. */
 export class WordEvidence {
@@ -104,7 +106,7 @@ function fitOfCounts({
   step: { branch, isInLoop, mayRepeat },
   occurrences: { share, repeats, status },
 }: Placed): number {
-  const ofRepeats = (mayRepeat ? 0.6 : -1.2) * repeats;
+  const ofRepeats = (mayRepeat ? 0.6 : REPEAT_POINTS) * repeats;
   if (branch === undefined) return ofRepeats + 0.6 - (isInLoop ? 0.6 : 3) * (1 - share);
   // The status of a branch that no run takes still has a place in its statement.
   if (share === 0) return status === undefined ? -4 : -1;
@@ -152,10 +154,22 @@ function relationOf(one: Occurrences, other: Occurrences): Relation {
 
 /** The points that two choices cost together. The step of `one` is drawn first. */
 export function clashOf(one: Placed, other: Placed): number {
-  if (one.occurrences.statement === other.occurrences.statement) return mayShare(one, other) ? 0.1 : IMPOSSIBLE;
+  if (one.occurrences.statement === other.occurrences.statement) return clashOfSharing(one, other);
   const haveStatuses = [one, other].every(({ occurrences }) => occurrences.statement.hasStatus);
   if (haveStatuses && other.step.call === one.step.target) return 2;
   return clashOfDirections(one, other) + clashOfPlaces(one, other);
+}
+
+/** `Booting worker` twice in each run may be `boot worker` and `boot replacement`. Neither is then a repeat. */
+function clashOfSharing(one: Placed, other: Placed): number {
+  if (mayShare(one, other)) return 0.1;
+  const [first, second] = [one.step.target, other.step.target];
+  const { places, statement } = one.occurrences;
+  const hasWord = ({ step }: Placed): boolean =>
+    step.words.some((word) => likenessIn(statement.words, word) >= SAME_WORD);
+  const isTwice = [...places.values()].every(({ length }) => length === 2);
+  const haveSameEnds = first.from.name === second.from.name && first.to.name === second.to.name;
+  return isTwice && haveSameEnds && [one, other].every(hasWord) ? REPEAT_POINTS : IMPOSSIBLE;
 }
 
 /** In `<- USER` and `-> 331`, the sign says who sends. */

@@ -10,9 +10,10 @@ export {
   printEntry,
   type EntryText,
 } from './entries.ts';
-export { entryOf, isOpen, keyEdit, NOT_LOGGED, propose, proposedEntry, UNTESTED } from './proposal.ts';
+export { entryOf, isOpen, keyEdit, NOT_LOGGED, propose, proposedEntry, shareOf, UNTESTED } from './proposal.ts';
 export type { Plan, LogProposal } from './proposal.ts';
 export type { Statement } from './statements.ts';
 export { studyOf, type Study } from './study.ts';
 export type { Line } from './templates.ts';
 export { sampleTraceOf, type Edit, type Entry, type Setting } from './trials.ts';
+export { exampleOf as exampleOfRunId, NO_RUN_ID, RUN_ID_ANSWER, runIdChangeFor, runIdsOf } from './run-ids.ts';

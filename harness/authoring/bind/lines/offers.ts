@@ -3,19 +3,9 @@ import { readBinding } from '../../../core/contract/index.ts';
 import { errorLevelIn } from '../../../core/base/words/index.ts';
 import type { SpecVerdict } from '../../../core/verdict/index.ts';
 import { addressAmong } from './addresses.ts';
-import { instanceFieldIn, keySettings } from './key-names.ts';
-import type { NamedKey } from './phrases.ts';
-import { entryOf, shareOf, type LogProposal } from './proposal.ts';
-import { combined, PASS, type Edit, type Setting, type Tried } from './trials.ts';
-
-/** A change to a binding. */
-export interface Change {
-  /** The answer that makes it, such as `unordered`. */
-  readonly name: string;
-  readonly edit: Edit;
-  /** What it means for the check, as a clause. */
-  readonly effect: string;
-}
+import type { LogProposal } from './proposal.ts';
+import { keyChanges } from './run-ids.ts';
+import { combined, PASS, type Change, type Edit, type Setting, type Tried } from './trials.ts';
 
 /** A binding that does not pass, and a way to try changes to it. */
 export interface Failure extends Tried {
@@ -29,33 +19,7 @@ const STARTS_MAX = 2;
 
 const settingsEdit = (settings: readonly Setting[]): Edit => ({ entries: new Map(), settings });
 
-/** Each other key that as many arrows have, and none. All phrases are written anew, since they capture the key. */
-function keyChanges({ proposal }: Failure): readonly Change[] {
-  const { plans, otherKeys, key: current, content, study } = proposal;
-  const withLines = plans.filter(({ statements }) => statements.length > 0);
-  const entriesFor = (key: NamedKey | undefined): Edit['entries'] =>
-    new Map(withLines.map(({ step, statements }) => [step, entryOf(statements, { study, key })]));
-  const shareMin = current === undefined ? 0.5 : shareOf(current, plans);
-  const keyed = otherKeys
-    .filter((key) => shareOf(key, plans) >= shareMin)
-    .map((key) => ({
-      name: 'instance',
-      edit: { entries: entriesFor(key), settings: instanceFieldIn(content) === undefined ? keySettings(key.name) : [] },
-      effect: `each value such as ${[...key.ids].slice(0, 1).join()} is one run, and every phrase is written anew`,
-    }));
-  const removed: readonly Setting[] = [
-    [['instance'], undefined],
-    [['parameters', String(current?.name)], undefined],
-  ];
-  const unkeyed = {
-    name: 'instance',
-    edit: { entries: entriesFor(undefined), settings: removed },
-    effect: 'runs have no ID, and every phrase is written anew',
-  };
-  return current === undefined ? keyed : [...keyed, unkeyed];
-}
-
-/** The arrows at which runs fail, or which are logged late, each with the arrows near it. */
+/** The arrows at which runs fail, or which are logged late, each with the arrows near it. A guess is likelier wrong than the diagram's order. */
 function suspectPairs(
   { instances }: SpecVerdict,
   { study, plans }: LogProposal,
@@ -72,7 +36,10 @@ function suspectPairs(
     [1, -1, 2, -2].flatMap((offset) => logged[logged.indexOf(arrow) + offset] ?? []).map((other) => [arrow, other]),
   );
   const pairs = [...named, ...near].map((pair) => [Math.min(...pair), Math.max(...pair)] as const);
-  return [...new Map(pairs.map((pair) => [pair.join(), pair])).values()].filter(([one, other]) => one !== other);
+  const guessed = plans.flatMap(({ step, isGuess }) => (isGuess ? step.arrows : []));
+  return [...new Map(pairs.map((pair) => [pair.join(), pair])).values()].filter(
+    ([one, other]) => one !== other && !guessed.includes(one) && !guessed.includes(other),
+  );
 }
 
 /** Frees the order of one pair of arrows after another, for as long as more runs conform. */
@@ -107,8 +74,9 @@ function startChanges({ proposal: { study, alignment } }: Failure): readonly Cha
   }));
 }
 
-/** The lines that settle what blocks a pass. */
-function settlingChanges({ verdict: { settlement } }: Failure): readonly Change[] {
+/** The lines that settle what blocks a pass, unless a guess may be the cause. */
+function settlingChanges({ verdict: { settlement }, proposal }: Failure): readonly Change[] {
+  if (proposal.plans.some(({ isGuess }) => isGuess)) return [];
   const { lines = [], givesUp = [] } = settlement ?? {};
   const content = readBinding(lines.join('\n'), 'the binding').value[0]?.content ?? {};
   const settings = Object.entries(content).flatMap(([key, value]: [string, unknown]): Setting[] =>
@@ -123,7 +91,7 @@ function settlingChanges({ verdict: { settlement } }: Failure): readonly Change[
 
 /** Each gives some changes of one name. Those that give up less come first. */
 export const CHANGE_FINDERS: readonly ((failure: Failure) => readonly Change[])[] = [
-  keyChanges,
+  ({ proposal }) => keyChanges(proposal),
   startChanges,
   orderChanges,
   settlingChanges,

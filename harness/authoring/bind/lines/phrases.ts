@@ -268,7 +268,16 @@ function additionsFor({ line, own }: Trial): readonly KeptRange[] {
   const pairs = steady.flatMap((token) =>
     steady.filter((next) => next === tokens[tokens.indexOf(token) + 1]).map(({ end }) => ({ start: token.start, end })),
   );
-  return [...signs.map(({ 0: sign, index }) => ({ start: index, end: index + sign.length })), ...words, ...pairs];
+  // Only its colon tells `: performing job` from `: finished performing job`.
+  const colons = wordsIn(line).flatMap(({ start }) =>
+    record.text.slice(start - 2, start) === ': ' ? { start: start - 2, end: start } : [],
+  );
+  return [
+    ...signs.map(({ 0: sign, index }) => ({ start: index, end: index + sign.length })),
+    ...words,
+    ...pairs,
+    ...colons,
+  ];
 }
 
 /** Behind a star, `connect` would also be found in `disconnect`. So a word keeps the sign before it. */

@@ -1,6 +1,6 @@
 /** Proposes a line for each arrow that a binding leaves open. The binding's own entries are evidence for the rest. */
 import { hasInnerLines } from '../../../checking/driver/index.ts';
-import { groupsOf } from '../../../core/base/collections/index.ts';
+import { getOrCompute, groupsOf } from '../../../core/base/collections/index.ts';
 import { bestAlignment, hasRival, linesWith, rankedOptions, type Alignment, type Option } from './alignment.ts';
 import { isConfirmed } from './confirmation.ts';
 import { isWrittenWithReply } from './evidence.ts';
@@ -35,6 +35,8 @@ export interface Plan {
   readonly suggestion: Suggestion;
   /** The suggestion needs no review. */
   readonly isConfirmed: boolean;
+  /** It has lines that neither its label nor a person has confirmed. */
+  readonly isGuess: boolean;
   /** The likeliest first. */
   readonly choices: readonly Choice[];
   /** Those that the binding's phrases take, or else the suggested one. */
@@ -66,8 +68,8 @@ const phrasesIn = (given: Given): readonly string[] => (given.kind === 'line' ? 
 /** Whether the binding does not say yet which lines a step is. */
 export const isOpen = ({ given }: Pick<Plan, 'given'>): boolean => ['open', 'other'].includes(given.kind);
 
-/** `content` is the binding so far, which may be empty. */
-export function propose(study: Study, content: Content): LogProposal {
+/** `content` is the binding so far, which may be empty. `guesses` has those of its entries that were accepted without a look. */
+export function propose(study: Study, content: Content, guesses: Content = {}): LogProposal {
   const contract = study.trials.compile(content);
   const givens = study.steps.flatMap((step) => givenParts(step, contract));
   const statementsOf = (given: Given): readonly Statement[] =>
@@ -80,16 +82,34 @@ export function propose(study: Study, content: Content): LogProposal {
     content,
     givens.flatMap(({ given }) => phrasesIn(given)),
   );
-  const splits = own.length > 0 ? own : [...study.keyedSplits, ...study.otherSplits];
+  const splits = isChosen(own, study) ? own : [...study.keyedSplits, ...study.otherSplits];
   const { words, statements } = study;
   const steps = givens.map(({ step }) => step);
   const alignment = bestAlignment(splits, { steps, words, statements: statements.all, settled });
-  const plans = givens.map((one) => planOf(one, settled.get(one.step), alignment, study));
+  const { bound: guessed = [] } = study.trials.compile({ messages: guesses });
+  const plans = givens
+    .map((one) => planOf(one, settled.get(one.step), alignment, study))
+    .map((plan) => ({
+      ...plan,
+      isGuess: plan.isGuess && (isOpen(plan) || plan.step.arrows.some((one) => guessed.includes(one))),
+    }));
   const rivals = study.keyedSplits.filter(({ quality }) => quality >= RIVAL_SHARE * alignment.split.quality);
-  const keys = namedKeys([alignment.split, ...rivals], study, instanceFieldIn(content));
+  const keys = namedKeys([...own, alignment.split, ...rivals], study, instanceFieldIn(content));
   const draft = { study, content, plans, alignment, key: undefined, otherKeys: keys };
   const key = own.length > 0 ? keys[0] : chooseKey(draft);
   return withoutDoubtfulLines({ ...draft, key, otherKeys: keys.filter((one) => one !== key) });
+}
+
+const firstKeys = new WeakMap<Study, string | undefined>();
+
+/** The key that `bind` wrote is no evidence, so it does not change what is proposed. Another one is the user's choice. */
+function isChosen([split]: readonly Split[], study: Study): boolean {
+  if (split?.key === undefined) return false;
+  const proposed = getOrCompute(firstKeys, study, () => {
+    const { key } = propose(study, {});
+    return key && [...key.ids].sort().join();
+  });
+  return proposed !== [...split.key.ids].sort().join();
 }
 
 /** If most runs violate with the confirmed lines, those prove little: runs may overlap without an ID, for example. */
@@ -105,7 +125,10 @@ function withoutDoubtfulLines(proposal: LogProposal): LogProposal {
 
 /** The runs by the ID that the binding's phrases capture. */
 function ownSplits(study: Study, content: Content, phrases: readonly string[]): readonly Split[] {
-  const key = study.keys.with(capturedBy(phrases, instanceFieldIn(content) ?? '', study));
+  const ids = capturedBy(phrases, instanceFieldIn(content) ?? '', study);
+  // The lines that are bound so far may be those of one branch, which not every run takes.
+  const known = study.keyedSplits.find(({ key }) => ids.size > 0 && [...ids].every((id) => key?.ids.has(id)));
+  const key = known?.key ?? study.keys.with(ids);
   return key === undefined ? [] : splitsByKey(study.lines, [key]);
 }
 
@@ -139,10 +162,12 @@ function planOf(
       statement,
       example: linesWith(statement, status)[0] ?? statement.example,
     }));
+  const hasOwnWords = option !== undefined && isConfirmed(option, chosen, study);
+  const statements = settled ?? choices.slice(0, Number(suggestion === 'line')).map(({ statement }) => statement);
   return {
-    ...{ step, given, suggestion, choices },
-    isConfirmed: option !== undefined && given.kind === 'open' && isConfirmed(option, chosen, study),
-    statements: settled ?? choices.slice(0, Number(suggestion === 'line')).map(({ statement }) => statement),
+    ...{ step, given, suggestion, choices, statements },
+    isConfirmed: hasOwnWords && given.kind === 'open',
+    isGuess: !hasOwnWords && statements.length > 0,
   };
 }
 
@@ -171,7 +196,10 @@ function chooseKey(draft: LogProposal): NamedKey | undefined {
     .map((key) => ({ key, share: shareOf(key, plans) }))
     .filter(({ share }) => share >= (isOverlapping ? 0.5 : 1))
     .map((one) => ({ ...one, worth: study.trials.run(content, proposedEdit({ ...draft, key: one.key })).worth }));
-  const rankOf = ({ share, worth }: (typeof tried)[number]): number => Math.sign(worth) + share + worth / 20;
+  // The ID of a job beats that of the worker, which has it in all its runs.
+  const idsMax = Math.max(...tried.map(({ key }) => key.ids.size));
+  const rankOf = ({ key, share, worth }: (typeof tried)[number]): number =>
+    Math.sign(worth) + share + worth / 20 + key.ids.size / idsMax / 10;
   const [best] = tried.sort((one, other) => rankOf(other) - rankOf(one));
   return isOverlapping || hasInstance || Number(best?.worth) > 0 ? best?.key : undefined;
 }

@@ -65,7 +65,7 @@ const isBranch = ({ fragment }: Operand): boolean => ['alt', 'opt', 'break'].inc
 const isLoop = ({ fragment }: Operand): boolean => fragment.kind === 'loop';
 
 function stepOf(target: Target, arrows: Step['arrows'], call: Target | undefined): Step {
-  const { contract, text, label, from, to, finders } = target;
+  const { contract, text, label, from, to, finders, otherForms } = target;
   const all = arrows.map(enclosingOperands(contract.fragments ?? []));
   const [operands = []] = all;
   const branch = all.every((path) => path.some(isBranch)) ? operands.find(isBranch)?.operand : undefined;
@@ -75,7 +75,7 @@ function stepOf(target: Target, arrows: Step['arrows'], call: Target | undefined
   const beside = operands.flatMap(({ operand }) => operand.arrows.map((arrow) => contract.drawn[arrow]?.text));
   return {
     ...{ arrows, target, text, words, call, status, operands, branch },
-    find: (line) => finders[0]?.find(line),
+    find: (line) => finders[0]?.find(line) ?? otherForms[0]?.find(line),
     remarks: termsOf(text).filter((word) => !words.includes(word)),
     context: termsOf([...from.names, ...to.names, branch?.text].join(' ')),
     isInLoop: all.every((path) => path.some(isLoop)),

@@ -20,6 +20,17 @@ export type Setting = readonly [path: readonly [string, ...(string | number)[]],
 export interface Edit {
   readonly entries: ReadonlyMap<Step, Entry>;
   readonly settings: readonly Setting[];
+  /** For entries that answers give: the steps whose answer was `all`. */
+  readonly guesses?: ReadonlySet<Step>;
+}
+
+/** A change that an answer can make. */
+export interface Change {
+  /** That answer, such as `unordered`. */
+  readonly name: string;
+  readonly edit: Edit;
+  /** What it means for the check, as a clause. */
+  readonly effect: string;
 }
 
 /** The data of a binding's YAML document. */

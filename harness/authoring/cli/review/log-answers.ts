@@ -1,6 +1,14 @@
 /** Reads the values of `--answer` for a log, such as `all`, `12=34` and `rest=0`. */
 import { resolve } from 'node:path';
-import { entryOf, NOT_LOGGED, printEntry, UNTESTED, type Line, type LogProposal } from '../../bind/index.ts';
+import {
+  entryOf,
+  NOT_LOGGED,
+  printEntry,
+  RUN_ID_ANSWER,
+  UNTESTED,
+  type Line,
+  type LogProposal,
+} from '../../bind/index.ts';
 import type { Answer, Review, ReviewedArrow } from '../../review/index.ts';
 import { someAndMore } from '../../../core/base/text/index.ts';
 import { problem, type Problem } from '../../../cli/files.ts';
@@ -15,6 +23,7 @@ export interface LogAnswers {
 export const ACCEPT_ALL = 'all';
 export const REST_NOT_LOGGED = 'rest=0';
 const OFFERS = ['instance', 'since', 'unordered', 'accept', 'forbid', 'once'];
+const isOffer = (text: string): boolean => OFFERS.includes(text) || text.startsWith(RUN_ID_ANSWER);
 const WORDS: Readonly<Record<string, string>> = { '0': printEntry(NOT_LOGGED), untested: printEntry(UNTESTED) };
 const LISTED_MAX = 20;
 const NUMBERS = /^(?:[^\s,]+:)?\d+(?:,(?:[^\s,]+:)?\d+)*$/u;
@@ -31,7 +40,7 @@ export function readLogAnswers(
 ): LogAnswers | Problem {
   const own: Answer[] = [];
   const shared: Answer[] = [];
-  for (const text of texts.filter((one) => ![ACCEPT_ALL, REST_NOT_LOGGED, ...OFFERS].includes(one))) {
+  for (const text of texts.filter((one) => ![ACCEPT_ALL, REST_NOT_LOGGED].includes(one) && !isOffer(one))) {
     const read = readOne(text, review, proposals);
     if ('problem' in read) return read;
     own.push(read.answer);
@@ -46,10 +55,12 @@ export function readLogAnswers(
         )
       : undefined;
     const value = proposed ?? (texts.includes(REST_NOT_LOGGED) ? WORDS['0'] : undefined);
-    return value === undefined ? [] : answersOf(one, value);
+    const isGuess =
+      proposals[one.at]?.plans.some((plan) => plan.isGuess && plan.step.arrows.includes(one.arrow.index)) === true;
+    return value === undefined ? [] : answersOf(one, value).map((answer) => ({ ...answer, isGuess }));
   });
   const byArrow = new Map([...general, ...shared, ...own].map((one) => [`${one.diagram} ${one.arrow}`, one]));
-  return { answers: [...byArrow.values()], offers: texts.filter((text) => OFFERS.includes(text)) };
+  return { answers: [...byArrow.values()], offers: texts.filter(isOffer) };
 }
 
 /** A line that an answer gives to another arrow is no longer proposed, unless it has a status for both. */

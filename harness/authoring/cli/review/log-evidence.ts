@@ -1,6 +1,6 @@
 /** Connects a review to the proposals for a log's lines. */
 import { parseDocument } from 'yaml';
-import { isOpen, studyOf, type Entry, type LogProposal } from '../../bind/index.ts';
+import { isOpen, runIdChangeFor, studyOf, type Entry, type LogProposal } from '../../bind/index.ts';
 import { diagnosisOf, proposalIn, withEdit, type Answer, type LogBinding, type Reviewed } from '../../review/index.ts';
 import { groupsOf } from '../../../core/base/collections/index.ts';
 import type { Log, Trace } from '../../../core/trace/index.ts';
@@ -29,18 +29,26 @@ export class LogEvidence {
       groupsOf(
         answers.filter(({ arrow }) => step.arrows.includes(arrow)),
         ({ value }) => value,
-      ).map(([{ arrow, value }, ...others]) => {
+      ).map(([{ arrow, value, isGuess }, ...others]) => {
         const arrows = [arrow, ...others.map((one) => one.arrow)] as const;
-        return [{ ...step, arrows }, entryIn(value)] as const;
+        return { step: { ...step, arrows }, entry: entryIn(value), isGuess };
       }),
     );
-    return withEdit({ ...file, study }, { entries: new Map(entries), settings: [] });
+    const guesses = new Set(
+      entries.filter(({ entry, isGuess }) => isGuess === true && 'line' in entry).map(({ step }) => step),
+    );
+    return withEdit(
+      { ...file, study },
+      { entries: new Map(entries.map(({ step, entry }) => [step, entry])), settings: [], guesses },
+    );
   }
 
   /** The text of a binding with the offer of this name. Undefined if there is none, or if arrows are still open. */
   withOffer(file: Omit<LogBinding, 'study'>, { diagram }: Reviewed, name: string): string | null | undefined {
     const study = studyOf(diagram, this.#trace, this.#log);
     const proposal = proposalIn(file.text, study);
+    const chosen = runIdChangeFor(name, proposal);
+    if (chosen !== undefined) return withEdit({ ...file, study }, chosen.edit);
     const offer = proposal.plans.some(isOpen)
       ? undefined
       : diagnosisOf(proposal).offers.find((one) => one.name === name);

@@ -27,6 +27,7 @@ export function logReviewLines(review: Review, commands: LogCommands, listsAll: 
         `${file.endsWith(name) ? file : `${file}#${name}`}: ${stateOf(arrows)}`,
         ...run,
         ...arrowLines(arrows, address),
+        ...(log !== undefined && showsRun(diagram) ? runIdLines(log) : []),
         '',
         ...outlookLines(log, commands.review, isSettled),
       ];
@@ -70,6 +71,14 @@ function runLines(
   ];
 }
 
+function runIdLines({ runIds }: LogReview): string[] {
+  const width = Math.max(0, ...runIds.map(({ name }) => name.length));
+  const rows = runIds.map(({ name, text, isInUse }) => `  ${name.padEnd(width)}  ${text}${isInUse ? ' (in use)' : ''}`);
+  return rows.length === 0
+    ? []
+    : ['', 'Which value is the same in all lines of one run, and differs between runs? Answer with it:', ...rows];
+}
+
 /** The arrows that the run does not explain. */
 function arrowLines(arrows: readonly ReviewedArrow[], address: Address): string[] {
   const lines = arrows.flatMap((arrow) => {
@@ -89,7 +98,7 @@ function remarkOn({ state, candidates, note, value = '' }: ReviewedArrow): strin
 
 /** The result with all proposals, and each offer with the answer that takes it. */
 export function outlookLines(
-  log: Pick<LogReview, 'outlook' | 'offers' | 'passes'> | undefined,
+  log: Pick<LogReview, 'outlook' | 'offers' | 'passes' | 'gate'> | undefined,
   review: string,
   isSettled: boolean,
 ): string[] {
@@ -100,7 +109,7 @@ export function outlookLines(
       ? `  to add it: ${review} --answer ${shellWord(name)}`
       : `  to add it, give the answer ${shellWord(name)} with the others`,
   ]);
-  return [...(log?.outlook ?? []), ...offers];
+  return [...(log?.outlook ?? []), ...offers, ...(log?.gate ?? [])];
 }
 
 const howToAnswer = (review: string): string[] => [
@@ -121,7 +130,7 @@ function nextCommand(review: Review, commands: LogCommands): string {
   const passes = review.diagrams.every(({ log }) => log?.passes);
   if (open.length === 0 && passes) return commands.check;
   if (open.length === 0)
-    return `correct an entry with --answer ARROW=LINE, or take an offer; to see the failing runs: ${commands.check}`;
+    return 'decide whether the entries or the program are wrong; correct an entry with --answer ARROW=LINE, or take an offer';
   const unproposed = open
     .filter(({ arrow }) => !arrow.isGoodGuess)
     .map((one) => shellWord(`${addressOf(review, one)}=N`));

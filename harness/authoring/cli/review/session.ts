@@ -142,7 +142,9 @@ export class Session {
     const spec = view.specs[diagram];
     if (spec === undefined) return { error: 'there is no such diagram; reload the page' };
     const { log } = this.#views;
-    const missing = { error: `"${rule}" is not offered here; an offer needs an answer for every arrow, and must help` };
+    const missing = {
+      error: `"${rule}" is not offered here; an offer needs an answer for every arrow, and must help; a run ID must be a value of the answered lines`,
+    };
     const project =
       log === undefined || rule === SET_ASIDE.name
         ? await remedied(view.project, spec.verdict, rule)

@@ -17,6 +17,7 @@ import {
 } from '../../bind/index.ts';
 import { deleteEntry, entryAt, setValue } from '../../update/index.ts';
 import { entryOf, lineBreakOf, ownDocument, withAnswers } from '../edit-binding.ts';
+import { withGuessMark } from './guess-marks.ts';
 import { bindingIn, proposalIn } from './proposals.ts';
 
 /** A binding file, and the diagram that it is edited for. */
@@ -45,12 +46,12 @@ function withProposal(binding: LogBinding, proposal: LogProposal): string | null
 }
 
 /** The file with these changes. The arrows that are still open then get new proposals. */
-export function withEdit(binding: LogBinding, { entries, settings }: Edit): string | null {
+export function withEdit(binding: LogBinding, { entries, settings, guesses }: Edit): string | null {
   const { study } = binding;
   const started = withQuestions(binding);
   // Of equal arrows, the first to get an answer gets a key of its own. That should be the one that is not checked.
   const ordered = [...entries].sort(([, one], [, other]) => Number('line' in one) - Number('line' in other));
-  const texts = ordered.map(([step, entry]) => answerText(step, entry, study));
+  const texts = ordered.map(([step, entry]) => ({ ...answerText(step, entry, study), isGuess: guesses?.has(step) }));
   const edited = started === null ? null : withTexts({ ...binding, text: started }, texts, settings);
   return edited === null ? null : withQuestions({ ...binding, text: edited });
 }
@@ -76,7 +77,7 @@ const withSetting = (document: string, [path, value]: Setting): string =>
   value === undefined ? deleteEntry(document, [0, ...path]) : setValue(document, [0, ...path], value);
 
 /** Replaces the comments that we wrote below an entry, and prints its value as a first binding has it. */
-function withComments(document: string, { step, value, comments }: EntryText, addresses: Addresses): string {
+function withComments(document: string, { step, value, comments, isGuess }: EntryText, addresses: Addresses): string {
   const { keys = [] } = entryOf(document, addresses, step.arrows[0]) ?? {};
   const entry = entryAt(document, [0, 'messages', ...keys]);
   const [start, end] = entry?.value.range ?? [];
@@ -86,6 +87,8 @@ function withComments(document: string, { step, value, comments }: EntryText, ad
   const block = below.findIndex((line) => !/^\s*#/.test(line));
   const kept = below.filter((line, at) => (block >= 0 && at >= block) || !OWN_COMMENT.test(line));
   const lineBreak = lineBreakOf(document);
-  const head = isWhole ? document.slice(0, start) + value + rest.slice(1) : document.slice(0, end - 1) + rest;
+  const head = isWhole
+    ? document.slice(0, start) + value + withGuessMark(rest.slice(1), isGuess)
+    : document.slice(0, end - 1) + rest;
   return [head.replace(/(?<!\n)$/, lineBreak), ...comments.map((line) => line + lineBreak), ...kept].join('');
 }

@@ -1,4 +1,5 @@
 export { withEdit, withProposals, type LogBinding } from './edits.ts';
-export { logArrows, logReview, outlookOf } from './model.ts';
+export { logArrows, logReview } from './model.ts';
 export { diagnosisOf, proposalIn } from './proposals.ts';
 export { searchLines } from './search.ts';
+export { outlookOf } from './outlook.ts';

@@ -1,12 +1,15 @@
 /** What a review shows for a log: one run with the arrow beside each line, and the changes that help. */
-import { stringify } from 'yaml';
 import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { maskText } from '../../../core/base/secrets/index.ts';
 import { counted, ellipsized } from '../../../core/base/text/index.ts';
 import {
   addressAmong,
   alarmedLines,
-  describeSample,
+  exampleOfRunId,
+  NO_RUN_ID,
+  RUN_ID_ANSWER,
+  runIdsOf,
+  shareOf,
   entryOf,
   isOpen,
   linesOfEntry,
@@ -15,14 +18,13 @@ import {
   UNTESTED,
   proposedEntry,
   type Line,
-  type Offer,
   type Plan,
   type LogProposal,
   type Statement,
 } from '../../bind/index.ts';
-import type { Candidate, LoggedLine, LogOffer, LogReview, ReviewedArrow } from '../types.ts';
+import type { Candidate, LoggedLine, LogReview, ReviewedArrow, RunIdChoice } from '../types.ts';
 import { exampleRun } from './example-run.ts';
-import { diagnosisOf } from './proposals.ts';
+import { outlookOf } from './outlook.ts';
 
 const TEXT_MAX = 400;
 const OTHERS_MAX = 20;
@@ -121,43 +123,19 @@ export function logReview(proposal: LogProposal): LogReview {
     omitted: study.statements.all.length - inRun.size - others.length,
     notLogged: printEntry(NOT_LOGGED),
     untested: printEntry(UNTESTED),
+    runIds: runIdChoices(proposal),
     ...outlookOf(proposal),
   };
 }
 
-/** The result of the sample with all proposals, its likeliest cause, and the changes that were tried and help. */
-export function outlookOf(proposal: LogProposal): Pick<LogReview, 'outlook' | 'offers' | 'passes'> {
-  const { study, plans } = proposal;
-  const { sample, cause, offers, passes } = diagnosisOf(proposal);
-  const rest = plans.some((plan) => isOpen(plan) && plan.suggestion === 'none')
-    ? ', and the other arrows as not logged'
-    : '';
-  const outlook = [
-    plans.some(isOpen) ? `with the proposals${rest}, ${describeSample(sample)}` : describeSample(sample),
-    ...(passes || sample.problem === undefined || sample.outcome === 'vacuous'
-      ? []
-      : [`first problem: ${sample.problem}`]),
-    ...(cause === undefined
-      ? []
-      : [
-          `likeliest cause: the entry for line ${study.drawnLineOf(cause)}, "${cause.text}"; if that is right, the log may show a bug`,
-        ]),
-  ];
-  return { outlook, passes, offers: offers.map(offerOf) };
-}
-
-function offerOf({ name, edit, effect, sample }: Offer): LogOffer {
-  const inline = (value: unknown): string =>
-    stringify(value, { collectionStyle: 'flow', flowCollectionPadding: !Array.isArray(value), lineWidth: 0 }).trim();
-  const settings = edit.settings.map(([[key, inner], value]) => {
-    const whole = typeof inner === 'number' ? [value] : inner === undefined ? value : { [inner]: value };
-    return value === undefined ? `no ${key}` : `${key}: ${inline(whole)}`;
-  });
-  const entries = [...edit.entries].slice(0, 1).map(([{ text }, entry]) => `${text}: ${printEntry(entry)}`);
-  return {
-    name,
-    lines: [...settings, ...entries].map((line) => maskText(line)),
-    effect: maskText(effect),
-    result: describeSample(sample),
-  };
+function runIdChoices(proposal: LogProposal): readonly RunIdChoice[] {
+  const { plans, key: inUse } = proposal;
+  const withLines = plans.flatMap(({ statements }) => statements).length;
+  const choices = runIdsOf(proposal).map((key) => ({
+    name: maskText(RUN_ID_ANSWER + exampleOfRunId(key)),
+    text: `${counted(key.ids.size, 'value')}, in the lines of ${Math.round(shareOf(key, plans) * withLines)} of ${counted(withLines, 'arrow')}`,
+    isInUse: key === inUse,
+  }));
+  const none = { name: RUN_ID_ANSWER + NO_RUN_ID, text: 'the runs take turns', isInUse: inUse === undefined };
+  return choices.length === 0 ? [] : [...choices, none];
 }

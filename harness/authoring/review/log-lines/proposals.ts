@@ -2,6 +2,8 @@
 import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { chooseBinding, readBinding, type Binding } from '../../../core/contract/index.ts';
 import { diagnose, propose, type Diagnosis, type LogProposal, type Study } from '../../bind/index.ts';
+import { ownDocument } from '../edit-binding.ts';
+import { guessesIn } from './guess-marks.ts';
 
 const proposals = new WeakMap<Study, Map<string, LogProposal>>();
 const diagnoses = new WeakMap<LogProposal, Diagnosis>();
@@ -14,7 +16,8 @@ export const bindingIn = (text: string, { diagram }: Study): Binding | null =>
 export function proposalIn(text: string, study: Study): LogProposal {
   const content = { ...bindingIn(text, study)?.content };
   const known = getOrCompute(proposals, study, () => new Map<string, LogProposal>());
-  return getOrCompute(known, JSON.stringify(content), () => propose(study, content));
+  const guesses = guessesIn(ownDocument(text, study.diagram, false).own);
+  return getOrCompute(known, JSON.stringify([content, guesses]), () => propose(study, content, guesses));
 }
 
 /** Like `diagnose`, but only once for each proposal. */

@@ -2,8 +2,9 @@
 import { counted, someAndMore } from '../../../core/base/text/index.ts';
 import { childrenOf, enclosingOperands, type Contract, type Node } from '../../../core/contract/index.ts';
 import { byShape, type LineFacts, type MessageLines } from '../../../core/trace/index.ts';
+import type { InstanceVerdict, SpecVerdict } from '../../../core/verdict/index.ts';
 import { nearestWording } from './nearest.ts';
-import { linesLike, named, quotedPhrase, type Question } from './questions.ts';
+import { alarmOf, linesLike, named, quotedPhrase, type Question } from './questions.ts';
 
 const ARROWS_SHOWN = 8;
 const UNTAKEN_SHOWN = 3;
@@ -53,9 +54,28 @@ export function absentPhraseQuestions(
         ? `another arrow takes each line of ${named(text)}: ${lines}; a call and its reply share a line only if they have the same phrase`
         : `${absence}; the nearest wording has ${lines}`;
       return nearest.isLikely
-        ? { prevents: 'violation', text: said, ...(wordings.length > 0 && { arrows }) }
+        ? {
+            prevents: 'violation',
+            text: said,
+            rivals: rivalsOf(arrows, contract),
+            ...(wordings.length > 0 && { arrows }),
+          }
         : { prevents: 'nothing', text: said, kind: 'advice' };
     });
+}
+
+/** The arrows that no run has together with one of these: those of the other branches of an `alt` outside any loop. */
+function rivalsOf(arrows: readonly number[], { fragments = [], drawn }: Contract): readonly number[] {
+  const operandsOf = enclosingOperands(fragments);
+  const excludes = (arrow: number, other: number): boolean => {
+    const [own, its] = [operandsOf(arrow), operandsOf(other)];
+    const branching = own.findIndex(
+      ({ fragment, operand }) =>
+        fragment.kind === 'alt' && its.some((one) => one.fragment === fragment && one.operand !== operand),
+    );
+    return branching >= 0 && own.slice(branching).every(({ fragment }) => fragment.kind !== 'loop');
+  };
+  return drawn.map(({ index }) => index).filter((other) => arrows.every((arrow) => excludes(arrow, other)));
 }
 
 /** A phrase may be too narrow. The rarest wordings come first, because a failure is rare. */
@@ -70,9 +90,7 @@ export function untakenLabelQuestions({ untaken }: LineFacts, contract: Contract
 /** The lines of a failed step often have its label, but not the phrase of a successful one. */
 export const failureQuestions = ({ failures }: LineFacts, contract: Contract): readonly Question[] =>
   failures.map(({ text, alarm, count, example }) => ({
-    prevents: 'nothing',
-    kind: 'undrawn-error',
-    subjects: [text],
+    ...alarmOf(text, alarm),
     text: `${named(text)} may have failed: its label stands with ${named(alarm)} in ${linesLike(count, example, contract)}; draw that case, or make it violate with forbid: { NAME: { line: PHRASE } }`,
   }));
 
@@ -84,4 +102,16 @@ export function startQuestions({ lacksStart, startUp, messages }: LineFacts, con
     prevents: messages.every(({ wordings }) => wordings.length > 0) ? 'pass' : 'any',
     text: `the log begins within a run: ${linesLike(startUp.length, first, contract)}; if that is the start-up, add since: { line: PHRASE } with the line that ends it; if the newest line comes first, reverse the file`,
   }));
+}
+
+/** Whether a run violates by lines that the log has, so that no lost line could mend it. */
+const isCertain = ({ violations: [first], excerpt }: InstanceVerdict): boolean =>
+  first?.kind === 'forbidden' || excerpt.some(({ arrow }) => arrow !== null && arrow === first?.mustFollow);
+
+/** A step may have happened although its line was lost. */
+export function lossQuestions({ outcome, instances }: SpecVerdict, { log }: LineFacts): readonly Question[] {
+  const isDoubtful = log.losses.length > 0 && outcome === 'violates' && !instances.some(isCertain);
+  return isDoubtful
+    ? [{ prevents: 'violation', text: 'some lines of the log are lost or skipped; see the warning' }]
+    : [];
 }

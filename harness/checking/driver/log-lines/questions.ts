@@ -12,12 +12,15 @@ import { showText } from '../../../core/base/secrets/index.ts';
 export interface Question {
   readonly prevents: 'any' | 'pass' | 'violation' | 'nothing';
   readonly arrows?: readonly number[];
+  /** It explains no violation of a run that has one of these arrows. */
+  readonly rivals?: readonly number[];
   readonly text: string;
   /** Further notes, such as one for each wording. */
   readonly details?: readonly string[];
   /** That of its note, if it is not the reason of the verdict. Default: `assumed`. */
   readonly kind?: NoteKind;
   readonly subjects?: readonly string[];
+  readonly cases?: readonly string[];
   readonly value?: string;
 }
 
@@ -37,3 +40,11 @@ export const linesLike = (count: number, example: LogRecord, contract: Contract)
 
 /** A phrase as YAML. */
 export const quotedPhrase = (phrase: string): string => `'${phrase.replaceAll("'", "''")}'`;
+
+/** The note about a word of failure in the lines of an arrow. Accepting it allows only that word, for that arrow. */
+export const alarmOf = (label: string, word: string): Omit<Question, 'text'> => ({
+  prevents: 'nothing',
+  kind: 'alarming-line',
+  subjects: [label],
+  cases: [`${label}: ${word.toLowerCase()}`],
+});

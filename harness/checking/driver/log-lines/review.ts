@@ -7,6 +7,7 @@ import {
   specWithMissingEvidence,
   UNDECIDED,
   withNotes,
+  type InstanceVerdict,
   type Note,
   type SpecVerdict,
   type Violation,
@@ -16,6 +17,7 @@ import { verdictOfResult } from '../../../sources/index.ts';
 import {
   absentLabelQuestions,
   absentPhraseQuestions,
+  lossQuestions,
   startQuestions,
   failureQuestions,
   untakenLabelQuestions,
@@ -23,6 +25,7 @@ import {
 import { allowForLateLines } from './late-lines.ts';
 import { overlapQuestions } from './overlaps.ts';
 import { named, type Question } from './questions.ts';
+import { timeQuestions } from './times.ts';
 import { doubtQuestions, guessQuestions, loggedArrowsOf, unusualGuesses, wordingQuestions } from './wordings.ts';
 
 const ARROWS_SHOWN = 8;
@@ -63,7 +66,8 @@ const questionsOf = (verdict: SpecVerdict, contract: Contract, facts: LineFacts)
   ...doubtQuestions(facts, contract),
   ...facts.messages.flatMap((lines) => absentPhraseQuestions(lines, facts, contract)),
   ...unsettledQuestions(contract),
-  ...(facts.hasMixedClocks && verdict.outcome === 'violates' ? [MIXED_CLOCKS] : []),
+  ...lossQuestions(verdict, facts),
+  ...timeQuestions(verdict, facts, contract),
   ...uncheckedRules(contract),
   ...(verdict.outcome === 'conforms' ? untakenLabelQuestions(facts, contract) : []),
 ];
@@ -93,23 +97,29 @@ const adviceFor = ({ binding }: Contract): string =>
     : `answer with review, or in ${binding} give each such arrow { line: PHRASE }, or { unobservable: REASON } if the log cannot show it`;
 
 const notesOf = (
-  { text, details = [], kind = 'assumed', subjects, value }: Question,
+  { text, details = [], kind = 'assumed', subjects, cases, value }: Question,
   isReason: boolean,
-): readonly Note[] => asNotes(kind, [...(isReason ? [] : [text]), ...details], { subjects, value });
+): readonly Note[] => asNotes(kind, [...(isReason ? [] : [text]), ...details], { subjects, cases, value });
 
 const violationsOf = ({ instances }: SpecVerdict): readonly Violation[] =>
   instances.flatMap(({ violations }) => violations.slice(0, 1));
 
-function isOpen({ prevents, arrows }: Question, verdict: SpecVerdict): boolean {
+function isOpen({ prevents, arrows, rivals = [] }: Question, verdict: SpecVerdict): boolean {
   const isExplained = ({ arrow, mustFollow, expected }: Violation): boolean =>
     arrows?.some((one) => [arrow, mustFollow, ...expected].includes(one)) ?? true;
+  const takesRival = ({ outcome, excerpt }: InstanceVerdict): boolean =>
+    outcome === 'violates' && excerpt.some(({ arrow }) => rivals.includes(arrow ?? -1));
   switch (prevents) {
     case 'any':
       return true;
     case 'pass':
       return verdict.outcome !== 'violates';
     case 'violation':
-      return verdict.outcome !== 'conforms' && violationsOf(verdict).every(isExplained);
+      return (
+        verdict.outcome !== 'conforms' &&
+        violationsOf(verdict).every(isExplained) &&
+        !verdict.instances.some(takesRival)
+      );
     case 'nothing':
       return false;
   }
@@ -126,11 +136,6 @@ function unsettledQuestions({ notes, drawn }: Contract): readonly Question[] {
 const SEPARATE_FILES: Question = {
   prevents: 'nothing',
   text: 'each file was taken to have runs of its own; if a run goes through several, draw its ID or name it as "instance"',
-};
-
-const MIXED_CLOCKS: Question = {
-  prevents: 'violation',
-  text: 'some files have times in whole seconds and others have fractions, so the order between them is unknown',
 };
 
 /** A label that also occurs in one line at start-up looks like an arrow that every run lacks. */

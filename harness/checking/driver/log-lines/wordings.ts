@@ -11,7 +11,7 @@ import {
   type MessageLines,
   type Wording,
 } from '../../../core/trace/index.ts';
-import { exampleOf, linesLike, named, quotedPhrase, type Question } from './questions.ts';
+import { alarmOf, exampleOf, linesLike, named, quotedPhrase, type Question } from './questions.ts';
 import { MASK, showText } from '../../../core/base/secrets/index.ts';
 
 const WORDINGS_SHOWN = 6;
@@ -20,8 +20,9 @@ const GUESSES_SHOWN = 20;
 /** A guess needs one wording, which reports no failure. A binding may take any line, but an error in one is worth a look. */
 export function wordingQuestions(lines: MessageLines, contract: Contract): readonly Question[] {
   const { text, phrases, wordings } = lines;
-  const alarmed = wordings.find(({ alarm }) => alarm !== undefined);
-  if (phrases.length > 0) return alarmed === undefined ? [] : [alarmedPhrase(text, alarmed, contract)];
+  const allAlarmed = wordings.filter(({ alarm }) => alarm !== undefined);
+  if (phrases.length > 0) return allAlarmed.map((one) => alarmedPhrase(text, one, contract));
+  const [alarmed] = allAlarmed;
   const details = wordings.slice(0, WORDINGS_SHOWN).map((wording) => entryFor(wording, lines, contract));
   if (new Set(wordings.map(({ end }) => end)).size < wordings.length) {
     const all = wordings.map((wording) => nameOf(wording, lines, contract));
@@ -34,10 +35,8 @@ export function wordingQuestions(lines: MessageLines, contract: Contract): reado
 }
 
 const alarmedPhrase = (text: string, { phrase, alarm, count, example }: Wording, contract: Contract): Question => ({
-  prevents: 'nothing',
-  kind: 'undrawn-error',
-  subjects: [text],
-  text: `the phrase ${quotedPhrase(String(phrase))} of ${named(text)} also takes ${linesLike(count, example, contract)}; if ${named(String(alarm))} means that it did not happen, make the phrase longer or forbid that line, and otherwise add a phrase with that word`,
+  ...alarmOf(text, String(alarm)),
+  text: `the phrase ${quotedPhrase(String(phrase))} of ${named(text)} also takes ${linesLike(count, example, contract)}; if ${named(String(alarm))} means that it did not happen, make the phrase longer or forbid that line`,
 });
 
 const phraseOf = (wording: Wording, { wordings }: MessageLines, contract: Contract): string =>

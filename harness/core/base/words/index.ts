@@ -9,3 +9,4 @@ export { hasNegation, NOT_WORDS } from './negations.ts';
 export { FOREIGN_FAILURE } from './other-languages.ts';
 export { failureWordIn, statesFailure } from './stated-failures.ts';
 export { LINKING_WORDS, MESSAGE_WORDS, RECEIVING_WORDS, SENDING_WORDS, SUCCESS_WORDS } from './steps.ts';
+export { formsOf } from './verb-forms.ts';

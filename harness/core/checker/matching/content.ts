@@ -76,6 +76,7 @@ export const messageContentOf = ({ orMessage, frame, when, or, inside, ...rest }
     ? () => null
     : contentOf({
         label: orMessage,
+        also: rest.also ?? [],
         stem: stemOf(rest),
         ...(frame && { frame }),
         ...(when && { when, ...(or && { or }) }),

@@ -91,7 +91,8 @@ export class Clocks {
   domainsOf({ event, source }: SourcedEvent): Pick<TraceEvent, 'domain' | 'receivedDomain'> {
     const { merge, hasDomains } = this.#trace;
     if (!hasDomains && hasSeveralLogs(merge)) return domainsOf(event, merge);
-    return this.areJoined ? { domain: getOrCompute(this.#logs, source, () => rotatedFileOf(source).log) } : event;
+    if (!this.areJoined) return event;
+    return { domain: merge?.clockAt?.(event.seq) ?? getOrCompute(this.#logs, source, () => rotatedFileOf(source).log) };
   }
 
   get #skewMs(): number {

@@ -1,6 +1,7 @@
 /** The kinds of finding that `accept` may name. `harness/core/verdict/blocking-kinds.ts` has a row for each. */
 export const BLOCKING_KINDS = [
   'undrawn-error',
+  'alarming-line',
   'unawaited-call',
   'cancelled-call',
   'repeated-write',
@@ -37,6 +38,7 @@ export const BLOCKING_KINDS = [
   'unread-count',
   'unread-rule',
   'clock-skew',
+  'swapped-times',
   'mistyped-rule',
   'unchecked-reply',
   'unchecked-order',

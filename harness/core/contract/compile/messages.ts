@@ -11,6 +11,7 @@ import type { ContractMessage, Matcher, Replaced } from '../types.ts';
 import { boundDrawn, type ArrowPlan } from './arrow-plans.ts';
 import { withBoundStatus } from './bound-statuses.ts';
 import { preferSpecific, withRivals } from './overlaps.ts';
+import { withSharedLines } from './shared-lines.ts';
 import type { Sources } from './sources.ts';
 
 type Draft = Omit<ContractMessage, 'keyed'>;
@@ -29,7 +30,7 @@ export function draftMessages(sources: Sources): readonly Draft[] {
     ({ bound: entry }) => (entry?.details.match ?? entry?.details.fold) !== undefined,
   );
   return withRivals(
-    preferSpecific(drafts, new Set(boundDrawn(sources.plans))),
+    withSharedLines(preferSpecific(drafts, new Set(boundDrawn(sources.plans)))),
     new Set(replaced.map(({ arrow }) => arrow.drawn)),
   );
 }

@@ -16,13 +16,16 @@ import { entriesIn } from './fields.ts';
 import { runsOf, type Runs } from './keyless.ts';
 import { candidatesIn } from './log.ts';
 import type { Log, LineFacts, LogRecord } from './types.ts';
-import { LineMatcher } from './matcher.ts';
+import { matcherFor, type LineMatcher } from './matcher.ts';
 import { partsOf } from './parts.ts';
 import { Clock } from './records/clock.ts';
 import { forbiddenLines, sequencesSince, type ForbiddenLines } from './rules.ts';
+import { RecentRuns } from './run-ids.ts';
 import { recordOf, sequencesOf, type Sequence } from './streams.ts';
+import { swappedArrowsIn } from './swapped-lines.ts';
 import { Tally } from './tally.ts';
 import type { Target } from './targets.ts';
+import { shiftedLinesIn } from './time-doubts.ts';
 import { traceEventOf, withMappedRoles } from './trace-events.ts';
 
 /** Collects events. They are numbered from 0 in the order in which it gets them. */
@@ -83,9 +86,10 @@ export function factsOfLog(lines: LineFacts): Pick<Trace, 'begun' | 'ended' | 'l
 
 function settingOf(log: Log, contracts: readonly Contract[]): Setting {
   const only = contracts.length === 1 ? contracts[0] : undefined;
-  const all = sequencesOf(log, candidatesIn(log, contracts));
+  const candidates = candidatesIn(log, contracts);
+  const all = sequencesOf(log, candidates);
   const started = only?.since === undefined ? all : sequencesSince(only.since, all, log);
-  const matcher = new LineMatcher(contracts);
+  const matcher = matcherFor(contracts, candidates, log.store);
   const mapped = compileFields(log.options.fields ?? {});
   const inPhrases = matcher.targets.flatMap(({ phrases }) => phrases.join().match(/(?<=\{)\w+(?=\})/g) ?? []);
   const roles = new Set([...inPhrases, ...mapped.flatMap(({ key, source }) => (source === '' ? [] : key))]);
@@ -107,6 +111,7 @@ class SequenceReader {
   readonly #setting: Setting;
   readonly #sequence: Sequence;
   readonly #converter: LineConverter;
+  readonly #runs: RecentRuns;
 
   constructor(sequence: Sequence, setting: Setting, shared: Shared & { readonly start: object }) {
     const { log, contracts } = setting;
@@ -116,6 +121,7 @@ class SequenceReader {
     this.#setting = setting;
     this.#sequence = sequence;
     this.#converter = new LineConverter(shared, this.values, sequence.stem);
+    this.#runs = new RecentRuns(contracts);
   }
 
   /** Passes on the events of a record, of which the first has this `position`. Returns whether it is an arrow. */
@@ -124,7 +130,9 @@ class SequenceReader {
     let [count, isArrow] = [0, false];
     for (const record of partsOf(recordOf(this.#sequence, number, log), matcher)) {
       const drawn = this.#converter.convert(record);
-      const all = [...drawn, ...forbidden(record, drawn.length > 0, this.values)];
+      for (const { fields } of drawn) this.#runs.add(fields);
+      const withKey = (one: LineEvent): LineEvent => ({ ...one, fields: this.#runs.withKey(one.fields, record.text) });
+      const all = [...drawn, ...forbidden(record, drawn.length > 0, this.values).map(withKey)];
       isArrow ||= drawn.length > 0;
       for (const [at, one] of all.flatMap((event) => withMappedRoles(event, mapped)).entries())
         take(this.#eventOf(one, record, position + count++, at), one);
@@ -149,9 +157,10 @@ class Conversion<List extends EventList> {
   readonly #shared: ReturnType<typeof sharedOf>;
   readonly #order: EventOrder;
   readonly #readers: SequenceReader[] = [];
-  /** By record: whether it is an arrow, and the number of its first event plus one. */
+  /** By record: whether it is an arrow, the number of its first event plus one, and its time. */
   readonly #taken: Uint8Array;
   readonly #positions: Uint32Array;
+  readonly #timesMs: Float64Array;
 
   constructor(setting: Setting, list: List) {
     this.#setting = setting;
@@ -160,6 +169,7 @@ class Conversion<List extends EventList> {
     this.#order = orderFor(setting);
     this.#taken = new Uint8Array(setting.log.store.size);
     this.#positions = new Uint32Array(setting.log.store.size);
+    this.#timesMs = new Float64Array(setting.log.store.size).fill(NaN);
     setting.sequences.reduce((position, sequence) => this.#convert(sequence, position), 1);
   }
 
@@ -180,6 +190,7 @@ class Conversion<List extends EventList> {
       untaken: tally.untaken,
       isTaken: ({ number }) => taken[number] === 1,
       hasMixedClocks: !areSeparate && new Set(this.#readers.flatMap(({ clock }) => clock.hasFractions ?? [])).size > 1,
+      ...this.#doubtsOfTimes(),
       hasWholeSeconds: this.#readers.some(({ clock }) => clock.hasFractions === false),
       areSeparate,
       startUp,
@@ -189,12 +200,23 @@ class Conversion<List extends EventList> {
     return { list: this.#list, arrangement, facts, diagnostics: all, again: this.#again.bind(this) };
   }
 
+  /** Fields that the user names give the order without the lines. */
+  #doubtsOfTimes(): Pick<LineFacts, 'swapped' | 'shifted'> {
+    const { log, sequences, matcher, areSeparate, roles } = this.#setting;
+    const timed = { sequences, timesMs: this.#timesMs, store: log.store };
+    return {
+      swapped: roles.has('time') || roles.has('seq') ? [] : swappedArrowsIn(timed, matcher),
+      shifted: areSeparate ? [] : shiftedLinesIn(timed),
+    };
+  }
+
   /** Returns the position of the next event. */
   #convert(sequence: Sequence, first: number): number {
     const reader = new SequenceReader(sequence, this.#setting, this.#shared);
-    let position = first;
+    let [position, timeMs] = [first, NaN];
     const take = (sourced: SourcedEvent, roles: LineEvent): void => {
       this.#order.add(sourced, roles, sequence);
+      timeMs = sourced.event.time ?? NaN;
       this.#list.addEvent(sourced);
       position++;
     };
@@ -202,6 +224,7 @@ class Conversion<List extends EventList> {
     for (const number of sequence.numbers) {
       this.#positions[number] = position;
       this.#taken[number] = Number(reader.read(number, position, take));
+      if (this.#taken[number] === 1) this.#timesMs[number] = timeMs;
     }
     return position;
   }

@@ -1,6 +1,6 @@
 /** Turns each record of one writer into the events that it is. */
 import { getOrCompute } from '../../base/collections/index.ts';
-import { callsOfReply } from '../../contract/index.ts';
+import { callsOfReply, sharedTextOf } from '../../contract/index.ts';
 import type { End } from '../plain/fields.ts';
 import type { TextValues } from '../plain/text-values/text-values.ts';
 import {
@@ -100,10 +100,9 @@ export class LineConverter {
   #take(hits: readonly Hit[], entry: Entry): readonly LineEvent[] {
     const { tally } = this.#shared;
     const fitting = hits.filter((hit) => allowsStatus(hit.target, statusOf(hit, entry.record)));
-    const [first, ...others] = (fitting.length > 0 ? fitting : hits).map((hit) => ({
-      ...hit,
-      event: eventOf(hit, entry, this.#values),
-    }));
+    const [first, ...others] = withSharedText(
+      (fitting.length > 0 ? fitting : hits).map((hit) => ({ ...hit, event: eventOf(hit, entry, this.#values) })),
+    );
     if (first === undefined) return [];
     const { target, event } = first;
     if (fitting.length === 0) tally.addDoubt('other-status', target, event.text, entry.record);
@@ -139,6 +138,17 @@ export class LineConverter {
 const answers = (reply: Target, call: Target): boolean =>
   reply.contract === call.contract &&
   reply.messages.flatMap(callsOfReply).some((index) => call.messages.some((one) => one.index === index));
+
+type ReadHit = Hit & { readonly event: LineEvent };
+
+/** One phrase for different labels gives an event that each of those arrows matches. */
+function withSharedText(hits: readonly ReadHit[]): readonly ReadHit[] {
+  const [first, ...others] = hits;
+  const phrase = first?.phrase;
+  const hasRival = others.some(({ event }) => event.text !== first?.event.text);
+  if (phrase === undefined || !hasRival || others.some((one) => one.phrase !== phrase)) return hits;
+  return hits.map((hit) => ({ ...hit, event: { ...hit.event, text: sharedTextOf(phrase), isOneWay: false } }));
+}
 
 const messageOf = ({ sender, receiver, text }: LineEvent): string => [sender, receiver, text].join('\n');
 

@@ -43,7 +43,7 @@ export function orderOfWriters(mayArrive: boolean): EventOrder {
       // Threads write some lines late. Their places count, and not their times.
       const time = Math.max(event.time ?? NaN, latestTimes.get(sequence) ?? -Infinity);
       if (!Number.isNaN(time)) latestTimes.set(sequence, time);
-      const part = { name: sequence.name, clock: sequence.file };
+      const part = { name: sequence.name, clock: sequence.clock };
       const origin = { file, line, part, end: endIn(kind), domain: undefined, isNumbered: seq !== undefined };
       rows.add(time > Number(event.time) ? { ...event, time } : event, origin);
     },

@@ -27,6 +27,8 @@ export interface LineEvent extends FieldMap {
   readonly text: string;
   /** The record's own fields have no role, so that a mail's `from` is no sender. */
   readonly fields: Fields;
+  /** No event is its reply. */
+  readonly isOneWay?: boolean;
 }
 
 /** OpenTelemetry writes zeros outside a span. */
@@ -46,6 +48,7 @@ export function eventOf(hit: Hit, entry: Entry, values: TextValues): LineEvent {
     receiver: nodeOf(target.to, target.from, entry.writer),
     text: isTold ? status : textOf(target, fields, entry.record),
     ...traceIdIn(entry.fields),
+    isOneWay: target.isNeverAnswered,
     ...(status !== undefined && target.isReply && { status }),
     ...withOwnView(rolesIn(found, target)),
     fields,

@@ -7,6 +7,7 @@ export type { Log } from './types.ts';
 export { phraseFor, phraseOf, withValues, type KeptRange } from './phrase-writer.ts';
 export { compilePhrase, literalsOf, type Finder } from './phrases.ts';
 export { isLogEntry } from './records/file.ts';
+export { isTimedText } from './records/join.ts';
 export { rotatedFileOf } from './records/rotation.ts';
 export { stampRangeIn } from './records/stamps.ts';
 export { byShape, tokensOf, type Token } from './shapes.ts';

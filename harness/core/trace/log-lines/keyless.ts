@@ -34,9 +34,13 @@ export function runsOf(sequences: readonly Sequence[], log: Log, matcher: LineMa
   return log.begun || early.size === 0 ? asGiven : withoutStartUp(only, early, log);
 }
 
-function withoutStartUp({ name, file, stem, numbers }: Sequence, early: ReadonlySet<number>, { store }: Log): Runs {
+function withoutStartUp(
+  { name, file, clock, stem, numbers }: Sequence,
+  early: ReadonlySet<number>,
+  { store }: Log,
+): Runs {
   return {
-    sequences: [{ name, file, stem, numbers: numbers.filter((number) => !early.has(number)) }],
+    sequences: [{ name, file, clock, stem, numbers: numbers.filter((number) => !early.has(number)) }],
     areSeparate: false,
     startUp: [...early].map((number) => store.at(number)),
   };

@@ -1,5 +1,6 @@
 /** Finds the label of an arrow in a record. */
-import { longestAnchorOf } from './anchors.ts';
+import { anchorOf, longestAnchorOf } from './anchors.ts';
+import { formsOf } from '../../base/words/index.ts';
 import { matchTemplate, type UrlTemplate } from '../../contract/index.ts';
 import type { Finder, Found } from './phrases.ts';
 import type { TextRange } from './types.ts';
@@ -19,8 +20,8 @@ const VALUES_MAX = 2;
 const NOT_ASCII = /[\u0080-\uffff]/;
 
 /** The source of a pattern that every record with these words matches. Undefined if they have no letter or digit. */
-function patternOfWords(words: string): string | undefined {
-  const sources = literalsIn(words).map(lettersOf);
+function patternOfWords(words: string, sourceOf: (literal: string) => string): string | undefined {
+  const sources = literalsIn(words).map(sourceOf);
   const between = (source: string, at: number): string => {
     const before = sources[at - 1] === '' ? '(?<![^\\s"\'([{=])' : SEPARATOR;
     return `${before}(${VALUE})${source === '' ? '' : `[^\\p{L}\\p{N}]{1,4}${source}`}`;
@@ -38,9 +39,39 @@ export const anchorOfWords = (words: string): string => longestAnchorOf(literals
 const lettersOf = (text: string): string => (text.match(/\p{N}+|\p{L}\p{M}*/gu) ?? []).join(SEPARATOR);
 
 /** Finds whole words, ignoring case and separators. `{name}` is a value. */
-export function finderOfWords(words: string): Finder {
+export const finderOfWords = (words: string): Finder => finderOf(words, lettersOf);
+
+const WORD = /\p{Lu}?\p{Ll}+|\p{Lu}+(?!\p{Ll})|\p{N}+|\p{L}\p{M}*/gu;
+
+const formsIn = (literal: string): readonly (readonly string[])[] => (literal.match(WORD) ?? []).map(formsOf);
+
+/** Finds the words also in their other forms, as `deleted pod` for `delete pod`. */
+export function finderOfForms(words: string): Finder {
+  const alternatives = (forms: readonly string[]): string => `(?:${forms.toSorted(byLength).map(lettersOf).join('|')})`;
+  const find = finderOf(words, (literal) => formsIn(literal).map(alternatives).join(SEPARATOR));
+  const inflected = formsIn(literalsIn(words).join(' ')).flatMap((forms) => forms.slice(1).toSorted(byLength));
+  return (text) => {
+    const found = find(text);
+    if (found === undefined) return undefined;
+    const said = text.slice(found.start, found.end).toLowerCase();
+    return { ...found, form: inflected.filter((form) => said.includes(form)).join() };
+  };
+}
+
+const byLength = (one: string, other: string): number => other.length - one.length;
+
+/** Every record with these words in any form has one of these anchors: those of the forms of their longest word. */
+export function anchorsOfForms(words: string): readonly string[] {
+  const all = formsIn(literalsIn(words).join(' ')).map((forms) => forms.map(anchorOf));
+  const lengthOf = (anchors: readonly string[]): number => Math.min(...anchors.map(({ length }) => length));
+  const [longest = []] = all.toSorted((one, other) => lengthOf(other) - lengthOf(one));
+  const hasForms = all.some(({ length }) => length > 1);
+  return hasForms ? longest.filter((one) => !longest.some((other) => other !== one && one.includes(other))) : [];
+}
+
+function finderOf(words: string, sourceOf: (literal: string) => string): Finder {
   const patterns: { ascii?: RegExp; unicode?: RegExp } = {};
-  const source = patternOfWords(words) ?? '(?!)';
+  const source = patternOfWords(words, sourceOf) ?? '(?!)';
   const names = (words.match(/\{[^{}]*\}|\*/g) ?? []).map((one) => one.slice(1, -1));
   return (text) => {
     // Unicode's classes are slow to compile, and an ASCII text needs none.

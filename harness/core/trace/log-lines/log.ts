@@ -51,7 +51,7 @@ export class LogReader {
     const streams = new Map<string | undefined, { number: number; direction: Direction }>();
     let room = 1 / this.#sources.length;
     const take = (record: Line): void => {
-      const { number, direction } = getOrCompute(streams, record.writer, () => this.#addStream(source, record.writer));
+      const { number, direction } = getOrCompute(streams, record.writer, () => this.#addStream(source, record));
       const text = visibleText((record.prefix ?? '') + record.body);
       const wanted = this.#wantedFor(text);
       this.recordCount++;
@@ -94,9 +94,9 @@ export class LogReader {
     return lists;
   }
 
-  #addStream(source: string, writer: string | undefined): { number: number; direction: Direction } {
+  #addStream(source: string, { writer, host }: Line): { number: number; direction: Direction } {
     const direction = new Direction(this.#calendar);
-    const number = this.#store.streams.push({ source, writer, isNewestFirst: () => direction.isNewestFirst }) - 1;
+    const number = this.#store.streams.push({ source, writer, host, isNewestFirst: () => direction.isNewestFirst }) - 1;
     return { number, direction };
   }
 

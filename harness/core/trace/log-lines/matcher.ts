@@ -6,7 +6,8 @@ import { foldName, isNamePattern, nameBeforeNumber, namePatternTest, type Contra
 import type { End } from '../plain/fields.ts';
 import { Anchors } from './anchors.ts';
 import type { Finder, Found } from './phrases.ts';
-import { targetsOf, type Party, type Target } from './targets.ts';
+import { targetsOf, type Anchored, type Party, type Target } from './targets.ts';
+import type { Records } from './types.ts';
 
 /** A target that a record has. */
 export interface Hit {
@@ -20,8 +21,8 @@ export interface Hit {
 interface Search extends Omit<Hit, 'found'> {
   readonly find: Finder;
   readonly rank: number;
-  /** It is the label of a target that has phrases. */
-  readonly isMention: boolean;
+  /** A `mention` is the label of a target that has phrases. */
+  readonly kind: 'phrase' | 'label' | 'other-form' | 'mention';
 }
 
 /** Looks for the messages of some diagrams. */
@@ -30,30 +31,25 @@ export class LineMatcher {
   readonly #searches: Anchors<Search>;
   readonly #parties: readonly Party[];
 
-  constructor(contracts: readonly Contract[]) {
+  /** The labels of `inflected` are also found with other forms of their verbs. */
+  constructor(contracts: readonly Contract[], inflected: ReadonlySet<Target> = new Set()) {
     this.targets = contracts.flatMap(targetsOf);
-    const all = this.targets.flatMap((target) =>
-      [...target.finders, target.mention ?? []]
-        .flat()
-        .map((one, at) => ({ ...one, target, phrase: target.phrases[at], isMention: one === target.mention })),
-    );
+    const all = this.targets
+      .flatMap(searchesOf)
+      .filter(({ kind, target }) => kind !== 'other-form' || inflected.has(target));
     this.#searches = new Anchors(all.map((one, rank) => [one.anchor, { ...one, rank }] as const));
     const parties = this.targets.flatMap(({ from, to }) => [from, to]);
     this.#parties = groupsOf(parties, ({ names }) => names.join()).map(([party]) => party);
   }
 
-  /** The phrases of the binding that a text has, or else the labels. */
+  /** The phrases of the binding that a text has, or else the labels, or else their other forms. */
   hitsIn(text: string): readonly Hit[] {
-    const searches = this.#searches.itemsIn(text).filter(({ isMention }) => !isMention);
-    const bound = hitsOf(
-      searches.filter(({ phrase }) => phrase !== undefined),
-      text,
-    );
+    const searches = this.#searches.itemsIn(text);
+    const bound = hitsOf(searches, 'phrase', text);
     if (bound.length > 0) return bound;
-    const guessed = hitsOf(
-      searches.filter(({ phrase }) => phrase === undefined),
-      withoutContainer(text),
-    );
+    const said = withoutContainer(text);
+    const exact = hitsOf(searches, 'label', said);
+    const guessed = exact.length > 0 ? exact : hitsOf(searches, 'other-form', said);
     return this.#isOtherRequest(guessed, text) ? [] : guessed;
   }
 
@@ -65,10 +61,7 @@ export class LineMatcher {
 
   /** The labels that a text has, of the targets with phrases. */
   mentionsIn(text: string): readonly Hit[] {
-    return hitsOf(
-      this.#searches.itemsIn(text).filter(({ isMention }) => isMention),
-      withoutContainer(text),
-    );
+    return hitsOf(this.#searches.itemsIn(text), 'mention', withoutContainer(text));
   }
 
   /** The first of these names that is a participant's. */
@@ -80,7 +73,18 @@ export class LineMatcher {
 /** The container `capture-1` writes no label. The other characters keep their places. */
 const withoutContainer = (text: string): string => text.replace(CONTAINER, (prefix) => ' '.repeat(prefix.length));
 
-function hitsOf(searches: Search[], text: string): readonly Hit[] {
+function searchesOf(target: Target): readonly (Anchored & Omit<Search, 'rank'>)[] {
+  const { finders, phrases, otherForms, mention } = target;
+  const own = phrases.length > 0 ? 'phrase' : 'label';
+  return [
+    ...finders.map((one, at) => ({ ...one, target, phrase: phrases[at], kind: own }) as const),
+    ...otherForms.map((one) => ({ ...one, target, phrase: undefined, kind: 'other-form' }) as const),
+    ...[mention ?? []].flat().map((one) => ({ ...one, target, phrase: undefined, kind: 'mention' }) as const),
+  ];
+}
+
+function hitsOf(all: readonly Search[], wanted: Search['kind'], text: string): readonly Hit[] {
+  const searches = all.filter(({ kind }) => kind === wanted);
   const hits: Hit[] = [];
   for (const { target, phrase, find } of searches.sort((one, other) => one.rank - other.rank)) {
     const found = find(text);
@@ -122,4 +126,15 @@ export function endOf({ from, to }: Target, writer: string | undefined): End | u
   if (writer === undefined) return undefined;
   if (isNamed(from, writer)) return 'send';
   return isNamed(to, writer) ? 'receive' : undefined;
+}
+
+/** A label is looked for in other forms only if no record has it as it is drawn. So `captured` may be another step. */
+export function matcherFor(contracts: readonly Contract[], numbers: Iterable<number>, store: Records): LineMatcher {
+  const exact = new LineMatcher(contracts);
+  const absent = new Set(exact.targets.filter(({ otherForms }) => otherForms.length > 0));
+  for (const number of numbers) {
+    if (absent.size === 0) return exact;
+    for (const { target } of bestOf(exact.hitsIn(store.at(number).text))) absent.delete(target);
+  }
+  return new LineMatcher(contracts, absent);
 }

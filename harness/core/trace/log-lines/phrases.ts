@@ -8,6 +8,8 @@ export interface Found extends TextRange {
   readonly values: ReadonlyMap<string, string>;
   /** For a request: its method and its path, between which a logger may write other fields. */
   readonly parts?: readonly TextRange[];
+  /** The words of a label that the record has in another form, such as `deleted`. */
+  readonly form?: string;
 }
 
 /** Undefined if the text does not have it. */

@@ -1,14 +1,17 @@
 /** Puts the records of a log into lists whose order is known: one for each writer, across the files of a rotation. */
 import { groupBy, groupsOf } from '../../base/collections/index.ts';
 import { cell } from '../plain/merge/number-list.ts';
+import { following } from './records/clock.ts';
 import { byAge, rotatedFileOf, type RotatedFile } from './records/rotation.ts';
 import type { Log, LogRecord } from './types.ts';
 
 /** The records of one writer, the oldest first. */
 export interface Sequence {
   readonly name: string;
-  /** The name of its file without a rotation's suffix. The containers of one file have the same clock. */
+  /** The name of its file without a rotation's suffix. */
   readonly file: string;
+  /** Equal for the writers of one file and one host. */
+  readonly clock: string;
   /** The name of its file, if the log has several. It may be that of a participant. */
   readonly stem: string | undefined;
   readonly numbers: readonly number[];
@@ -23,23 +26,22 @@ export const recordOf = ({ numbers, first }: Sequence, number: number, { store }
 interface Part extends RotatedFile {
   readonly source: string;
   readonly writer: string | undefined;
+  readonly host: string | undefined;
   readonly numbers: readonly number[];
 }
-
-/** Threads may write a record to the next file that is this much older than the last of the previous one. */
-const OVERLAP_MS_MAX = 1000;
 
 /** `numbers` are those of some records, in ascending order. */
 export function sequencesOf(log: Log, numbers: Iterable<number>): readonly Sequence[] {
   const { store } = log;
   const parts = [...groupBy([...numbers], (number) => store.streamNumberAt(number))].map(([stream, own]): Part => {
-    const { source, writer, isNewestFirst } = cell(store.streams, stream);
-    return { ...rotatedFileOf(source), source, writer, numbers: isNewestFirst() ? own.toReversed() : own };
+    const { source, writer, host, isNewestFirst } = cell(store.streams, stream);
+    return { ...rotatedFileOf(source), source, writer, host, numbers: isNewestFirst() ? own.toReversed() : own };
   });
   const isOfSeveral = new Set(log.sources.map((source) => rotatedFileOf(source).log)).size > 1;
   const sequenceOf = (file: string, own: readonly Part[]): Sequence => ({
     name: [file, own[0]?.writer ?? []].flat().join(': '),
     file,
+    clock: [file, own[0]?.host ?? []].flat().join(': '),
     stem: isOfSeveral ? stemOf(file) : undefined,
     numbers: own.flatMap((part) => part.numbers),
   });
@@ -50,12 +52,12 @@ export function sequencesOf(log: Log, numbers: Iterable<number>): readonly Seque
   });
 }
 
-/** Whether full dates contradict the names: some loggers number their files upwards, or write several at once. */
+/** Whether the times contradict the names: some loggers number their files upwards, and replicas write at once. */
 function overlaps({ store, calendar }: Log, older: Part, newer: Part): boolean {
-  const [last, first] = [cell(older.numbers, older.numbers.length - 1), cell(newer.numbers, 0)]
-    .map((number) => calendar.momentOf(store.at(number).stamp))
-    .map((moment) => (moment?.periodMs === 0 ? moment.ms : NaN));
-  return Number(last) - Number(first) > OVERLAP_MS_MAX;
+  const [last, first] = [cell(older.numbers, older.numbers.length - 1), cell(newer.numbers, 0)].map((number) =>
+    calendar.momentOf(store.at(number).stamp),
+  );
+  return last !== undefined && first?.periodMs === last.periodMs && following(last.ms, first) < last.ms;
 }
 
 /** `shop` for `logs/shop.log`. */

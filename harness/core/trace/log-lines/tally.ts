@@ -17,7 +17,7 @@ export class Tally {
   readonly untaken: LogRecord[] = [];
   readonly #wordings = new Map<Target, Map<string, Counted<Wording>>>();
   readonly #doubts = new Map<string, LineDoubt>();
-  readonly #failures = new Map<Target, Counted<FailedLines>>();
+  readonly #failures = new Map<string, Counted<FailedLines>>();
   /** By meaning and phrase. */
   readonly #alarmFinders = new Map<string, ReturnType<typeof alarmFinder>>();
 
@@ -33,7 +33,8 @@ export class Tally {
   addMention(target: Target, example: LogRecord, isOfRun: boolean): void {
     const { text, meaning, phrases } = target;
     const alarm = isOfRun ? this.#alarmIn(example, [meaning, ...phrases].join('\n')) : undefined;
-    if (alarm !== undefined) getOrCompute(this.#failures, target, () => ({ text, alarm, count: 0, example })).count++;
+    if (alarm !== undefined)
+      getOrCompute(this.#failures, `${text} ${alarm}`, () => ({ text, alarm, count: 0, example })).count++;
     else if (this.untaken.length < UNTAKEN_MAX) this.untaken.push(example);
   }
 
@@ -42,7 +43,12 @@ export class Tally {
     const { text } = example;
     const alarm = this.#alarmIn(example, `${target.meaning}\n${phrase}`);
     const own = getOrCompute(this.#wordings, target, () => new Map<string, Counted<Wording>>());
-    const said = [phrase ?? wordingKey(text, found, found.parts ?? [found]), alarm?.toLowerCase(), end].join('\n');
+    const said = [
+      phrase ?? wordingKey(text, found, found.parts ?? [found]),
+      found.form,
+      alarm?.toLowerCase(),
+      end,
+    ].join('\n');
     const key = own.has(said) || own.size < WORDINGS_MAX ? said : '';
     const at = { start: found.start, end: found.end };
     const partsOf = (): Wording['parts'] =>

@@ -14,7 +14,7 @@ import {
   type UrlTemplate,
 } from '../../contract/index.ts';
 import { anchorOf } from './anchors.ts';
-import { anchorOfWords, finderOfRequest, finderOfWords } from './labels.ts';
+import { anchorOfWords, anchorsOfForms, finderOfForms, finderOfRequest, finderOfWords } from './labels.ts';
 import { anchorOfPhrase, compilePhrase, type Finder } from './phrases.ts';
 
 /** A sender or a receiver. */
@@ -40,6 +40,8 @@ export interface Target {
   readonly meaning: string;
   readonly template: UrlTemplate | undefined;
   readonly isReply: boolean;
+  /** It has no reply arrow, and each line that could look like its reply is bound to another arrow. */
+  readonly isNeverAnswered: boolean;
   /** It is drawn as a reply, also if its call is unobservable. */
   readonly isDashed: boolean;
   readonly from: Party;
@@ -49,6 +51,8 @@ export interface Target {
   readonly phrases: readonly string[];
   /** One for each phrase, or else one for the label. */
   readonly finders: readonly Anchored[];
+  /** Without phrases: find the label with other forms of its verbs. */
+  readonly otherForms: readonly Anchored[];
   /** With phrases: finds the label, which a line that reports a failure may have instead. */
   readonly mention: Anchored | undefined;
 }
@@ -72,7 +76,10 @@ export const targetsOf = (contract: Contract): readonly Target[] =>
 export function findersOf(contract: Contract): readonly Anchored[] {
   const { forbidden = [], since = [] } = contract;
   const ofRules = [since, ...forbidden.map(({ phrases = [] }) => phrases)].flat().map(anchoredPhrase);
-  return [...targetsOf(contract).flatMap(({ finders, mention }) => [...finders, mention ?? []].flat()), ...ofRules];
+  return [
+    ...targetsOf(contract).flatMap(({ finders, otherForms, mention }) => [finders, otherForms, mention ?? []].flat()),
+    ...ofRules,
+  ];
 }
 
 const anchoredPhrase = (phrase: string): Anchored => ({ anchor: anchorOfPhrase(phrase), find: compilePhrase(phrase) });
@@ -85,6 +92,7 @@ function findTargets(contract: Contract): readonly Target[] {
     ...equal[0],
     messages: equal.flatMap(({ messages }) => messages),
     arrows: equal.flatMap(({ arrows }) => arrows),
+    isNeverAnswered: equal.every((one) => one.isNeverAnswered),
   }));
 }
 
@@ -105,15 +113,24 @@ function targetOf(message: ContractMessage, contract: Contract): Target {
     meaning: [text, ...branches, match.status?.kind].join('\n'),
     template: match.template,
     isDashed: contract.drawn[drawn]?.style === 'dashed',
+    isNeverAnswered: isNeverAnswered(message, contract),
     isReply: message.kind === 'reply' || match.orReply?.status !== undefined,
     from: partyOf(message.from, contract),
     to: partyOf(message.to, contract),
     constants: constantsOf(own?.arguments ?? []),
     phrases,
+    otherForms: phrases.length > 0 || match.template !== undefined ? [] : otherFormsOf(words),
     ...(phrases.length > 0
       ? { finders: phrases.map(anchoredPhrase), mention: guessOf(words, match.template) }
       : { finders: [guessOf(words, match.template)], mention: undefined }),
   };
+}
+
+/** A request may still get the error that its own line has. */
+function isNeverAnswered({ kind, from, to, match }: ContractMessage, { messages }: Contract): boolean {
+  const back = messages.filter((one) => one.from === to && one.to === from);
+  const areBound = back.some((one) => one.kind === 'reply') && back.every(({ phrases }) => phrases !== undefined);
+  return kind === 'send' && match.template === undefined && match.orReply === undefined && areBound;
 }
 
 const hasField = ({ field }: DrawnArgument): boolean => field !== undefined;
@@ -127,6 +144,11 @@ const guessOf = (words: string, template: UrlTemplate | undefined): Anchored =>
   template === undefined
     ? { anchor: anchorOfWords(words), find: finderOfWords(words) }
     : { anchor: anchorOf(template.method), find: finderOfRequest(template) };
+
+function otherFormsOf(words: string): readonly Anchored[] {
+  const find = finderOfForms(words);
+  return anchorsOfForms(words).map((anchor) => ({ anchor, find }));
+}
 
 /** The label without its bracket, or else the binding's pattern. */
 function wordsOf({ match, pattern }: ContractMessage, text: string): string {

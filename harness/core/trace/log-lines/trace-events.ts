@@ -23,7 +23,7 @@ export function withMappedRoles(event: LineEvent, mapped: readonly MappedField[]
 /** `hasLinks`: events refer to each other. Otherwise an `id` is only a value, which several lines may have. */
 export function traceEventOf(line: LineEvent, position: number, hasLinks: boolean): Draft {
   const { sender: from, receiver: to, text: label, status, traceId, seq = '' } = line;
-  const kind = KIND_WORDS.get(line.kind?.toLowerCase());
+  const kind = KIND_WORDS.get(line.kind?.toLowerCase() ?? (line.isOneWay === true ? 'async' : undefined));
   const event: Draft = {
     seq: /^\d{1,15}$/.test(seq) ? Number(seq) : position,
     from,

@@ -25,6 +25,8 @@ export interface LogRecord {
 export interface Stream {
   readonly source: string;
   readonly writer: string | undefined;
+  /** Writers with different hosts have different clocks. */
+  readonly host: string | undefined;
   readonly isNewestFirst: () => boolean;
 }
 
@@ -141,6 +143,13 @@ export interface FailedLines {
   readonly example: LogRecord;
 }
 
+/** Two lines of one run and one writer. The second is lower in the file, but has the earlier time. */
+export interface SwappedLines {
+  readonly arrows: readonly number[];
+  readonly texts: readonly string[];
+  readonly records: readonly LogRecord[];
+}
+
 /** How the lines of a log became events. */
 export interface LineFacts {
   readonly log: Log;
@@ -155,6 +164,9 @@ export interface LineFacts {
   readonly isTaken: (record: SampledRecord) => boolean;
   /** Some files have whole seconds and others have fractions, so their times do not order them. */
   readonly hasMixedClocks: boolean;
+  readonly swapped: readonly SwappedLines[];
+  /** The first lines of two files that may be in different time zones. Otherwise empty. */
+  readonly shifted: readonly LogRecord[];
   /** Some writer's times have no fractions. */
   readonly hasWholeSeconds: boolean;
   /** Without a key: each writer was taken to have runs of its own. */

@@ -8,6 +8,7 @@ import {
   SENDING_WORDS,
   SUCCESS_WORDS,
 } from '../../base/words/index.ts';
+import { ZONE } from '../plain/time-zones.ts';
 import type { TextRange } from './types.ts';
 
 const USUAL_WORD = new RegExp(
@@ -16,7 +17,7 @@ const USUAL_WORD = new RegExp(
 );
 /** All before a message: a time, a level, a logger's name, or the name of the message's field. */
 const PREFIX = new RegExp(
-  String.raw`^.*(?:[\]|\t"=\n]|: | - |\b(?:${LEVELS})\b(?: +[\w$]+(?:\.[\w$]+)+ )?|\d:\d\S*)`,
+  String.raw`^.*(?:[\]|\t"=\n]|: | - |\b(?:${LEVELS})\b(?: +[\w$]+(?:\.[\w$]+)+ )?|\d:\d\S*(?:${ZONE})?)`,
   'is',
 );
 /** The message ends with its string, its line, or where its fields begin. */

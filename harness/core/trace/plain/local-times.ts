@@ -1,5 +1,6 @@
 /** Times as spreadsheets and loggers write them, such as `14.03.2026 09:05:10` and `Mar 14, 2026 9:05 AM`. */
 import { DateTime } from 'luxon';
+import { zoneAtStartOf } from './time-zones.ts';
 
 /** A text with a time of day. */
 export interface LocalTime {
@@ -13,8 +14,8 @@ export interface LocalTime {
 
 const CLOCK =
   /^(?<before>.*?)(?<!\d)(?<hour>[01]?\d|2[0-3]):(?<minute>[0-5]\d)(?::(?<second>[0-5]\d)(?:[.,:](?<fraction>\d+))?)?(?![\d:.])(?:\s*(?<half>[ap])\.?m\b\.?)?(?<after>.*)$/iu;
-/** What follows an offset only repeats it, as in Go's `+0100 CET m=+0.001`. */
-const OFFSET = /^\s*(?:Z\b|(?:UTC|GMT)?([+-])(\d\d?):?(\d\d)?\b).*$/;
+/** What follows a zone may repeat it, as in Go's `+0100 CET m=+0.001` and in `+01:00[Europe/Paris]`. */
+const REPEATED_ZONE = /^\s*(?:[A-Z]{3,5}\b|[[(+-]|m=).*/;
 const ZONE_NAME = /^\s*[A-Z]{3,5}\b/;
 const WEEKDAY = /^(?:mon|tue|wed|thu|fri|sat|sun|t$|at$)/i;
 const TEXT_CHARS_MAX = 100;
@@ -24,11 +25,13 @@ export function localTimeOf(text: string): LocalTime | undefined {
   const parts = text.length > TEXT_CHARS_MAX ? undefined : CLOCK.exec(text)?.groups;
   if (parts === undefined) return undefined;
   const { before = '', after = '' } = parts;
-  const [offset = '', sign = '+', hours = '0', minutes = '0'] = OFFSET.exec(after) ?? [];
-  const zone = ZONE_NAME.exec(after.slice(offset.length))?.[0] ?? '';
-  const offsetMs = Number(`${sign}1`) * (60 * Number(hours) + Number(minutes)) * 60_000;
-  const date = dateWords(`${before} ${after.slice(offset.length + zone.length)}`);
-  return { date, ms: sinceMidnightMs(parts) - offsetMs, zone: zone.trim() };
+  const known = zoneAtStartOf(after);
+  if (known !== undefined) {
+    const rest = after.slice(known.length).replace(REPEATED_ZONE, '');
+    return { date: dateWords(`${before} ${rest}`), ms: sinceMidnightMs(parts) - known.offsetMs, zone: '' };
+  }
+  const zone = ZONE_NAME.exec(after)?.[0] ?? '';
+  return { date: dateWords(`${before} ${after.slice(zone.length)}`), ms: sinceMidnightMs(parts), zone: zone.trim() };
 }
 
 function sinceMidnightMs({

@@ -109,9 +109,9 @@ export const isLastPage = (envelope: JsonObject, count: number): boolean =>
   entriesOf(envelope, LEVELS_MAX).some(deniesMore) || totalsIn(envelope).some((total) => total.count === count);
 
 /** A marker that says that the source lost events. */
-export const problemMarker = (title: string): Piece & { readonly kind: 'record' } => ({
+export const problemMarker = (title: string, line = 1): Piece & { readonly kind: 'record' } => ({
   kind: 'record',
-  record: { text: JSON.stringify({ kind: 'problem', title }), line: 1, column: 1 },
+  record: { text: JSON.stringify({ kind: 'problem', title }), line, column: 1 },
 });
 
 const isSet = (value: unknown): boolean => /^(?:true|yes)$/i.test(textOf(value)) || numberOf(value) > 0;

@@ -64,6 +64,10 @@ export class Calendar implements Moments {
 export const nearestTo = (aroundMs: number, { ms, periodMs }: Moment): number =>
   periodMs === 0 ? ms : ms + Math.round((aroundMs - ms) / periodMs) * periodMs;
 
+/** The time of a moment that was written after `latestMs`: `00:10` is on the day after `23:50`, but `23:49` is not. */
+export const following = (latestMs: number, moment: Moment): number =>
+  nearestTo(latestMs + moment.periodMs * (1 / 2 - BACKWARD_SHARE_MAX), moment);
+
 /** Follows the times of one writer, from its oldest record. */
 export class Clock {
   /** Whether some time has a fraction of a second. Undefined before the first time. */
@@ -91,8 +95,7 @@ export class Clock {
     const start = (this.#start.moment ??= moment);
     if (moment.periodMs !== start.periodMs) return undefined;
     this.hasFractions ||= /[.,]\d+(?![\d.])|^\d{13}/.test(stamp.replace(/^[\d.]{8,10} /, ''));
-    const aheadMs = moment.periodMs * (1 / 2 - BACKWARD_SHARE_MAX);
-    this.#latestMs = nearestTo(this.#latestMs === undefined ? start.ms : this.#latestMs + aheadMs, moment);
+    this.#latestMs = this.#latestMs === undefined ? nearestTo(start.ms, moment) : following(this.#latestMs, moment);
     return this.#latestMs;
   }
 }

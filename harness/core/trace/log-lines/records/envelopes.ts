@@ -4,7 +4,10 @@ import { quoteLargeIntegers } from '../../normalize-record.ts';
 import { objectOf } from '../../plain/event-signs.ts';
 import { CONTAINER } from '../../plain/lines/prefixes.ts';
 import { isObject, type JsonObject } from '../../validate-record.ts';
+import { lokiRecordsOf } from './loki-streams.ts';
 import { otlpLogRecordsOf } from './otlp-logs.ts';
+import { stampOfRecord } from './stamps.ts';
+import { writerIn } from './writers.ts';
 
 /** The content of an envelope, and what the envelope says about it. */
 export interface Content {
@@ -13,6 +16,8 @@ export interface Content {
   readonly prefix?: string | undefined;
   /** The container or service. Only times order the lines of different writers. */
   readonly writer?: string | undefined;
+  /** The pod or machine whose clock the writer reads, if it may be another than that of the file's other writers. */
+  readonly host?: string | undefined;
   readonly stamp?: string | undefined;
   /** The envelope's other fields. */
   readonly around?: JsonObject | undefined;
@@ -42,7 +47,8 @@ const ENVELOPES: Readonly<Record<string, Envelope>> = {
     sign: CONTAINER,
     open(line, [prefix, compose, pod]) {
       const writer = String(compose ?? pod);
-      return LEVEL.test(writer) ? undefined : [{ body: line.slice(prefix.length), prefix, writer }];
+      const host = pod?.replace(/\/.*/, '');
+      return LEVEL.test(writer) ? undefined : [{ body: line.slice(prefix.length), prefix, writer, host }];
     },
   },
   'CRI, as containerd and CRI-O write it': {
@@ -55,7 +61,20 @@ const ENVELOPES: Readonly<Record<string, Envelope>> = {
     sign: /^\d{4}-[\d-]+T[\d:]+\.\d{9}(?:Z|[+-][\d:]+) /,
     open: (line, [prefix]) => [{ body: line.slice(prefix.length), prefix, stamp: prefix.trimEnd() }],
   },
-  "Docker's json-file": { sign: /^\{(?=.*"stream" ?:).*?"log" ?:/, open: ofJson(openDocker) },
+  "Loki's logcli": {
+    sign: /^(\d{4}-[\d-]+T[\d:]+(?:Z|[+-][\d:]+)) (\{(?:\w+="[^"]*"(?:, )?)*\}) +/,
+    open(line, [prefix, stamp, labels]) {
+      const body = line.slice(prefix.length);
+      // Its own time has only whole seconds.
+      return [{ body, prefix, writer: labels, host: labels, stamp: stampOfRecord(body) ?? stamp }];
+    },
+  },
+  "a stream of Loki's API": {
+    sign: /^\{(?=[^]*"values" ?: ?\[)\s*"(?:stream" ?: ?\{|values")/,
+    open: ofJson(lokiRecordsOf),
+  },
+  "CloudWatch's events": { sign: /^\{(?=[^]*"ingestionTime" ?:)/, open: ofJson(openCloudWatch) },
+  "Docker's json-file, and Fluent Bit": { sign: /^\{(?=.*"stream" ?:).*?"log" ?:/, open: ofJson(openDocker) },
   'journalctl -o json': { sign: /^\{.*"__REALTIME_TIMESTAMP" ?:/, open: ofJson(openJournal) },
   'OTLP logs': { sign: /^\{\s*"resource_?[lL]ogs"/, open: ofJson(otlpLogRecordsOf) },
   "Serilog's templates": { sign: /^\{.*"(?:@mt|MessageTemplate)" ?:/, open: ofJson(renderTemplate) },
@@ -80,7 +99,15 @@ const textOf = (value: unknown): string | undefined => (typeof value === 'string
 function openDocker({ log, time, ...around }: JsonObject): readonly Content[] | undefined {
   if (typeof log !== 'string') return undefined;
   const isLast = log.endsWith('\n') || new TextEncoder().encode(log).length < DOCKER_PART_BYTES_MIN;
-  return [{ body: log, stamp: textOf(time), around, part: { channel: String(around['stream']), isLast } }];
+  const part = { channel: String(around['stream']), isLast };
+  const stamp = textOf(time) ?? textOf(around['@timestamp']);
+  return [{ body: log, stamp, around, part, ...writerIn({ ...around, ...Object(around['kubernetes']) }) }];
+}
+
+function openCloudWatch({ message, timestamp, ...around }: JsonObject): readonly Content[] | undefined {
+  return typeof message === 'string'
+    ? [{ body: message, stamp: String(timestamp), around, ...writerIn(around) }]
+    : undefined;
 }
 
 /** A message with a control character is a list of bytes. */

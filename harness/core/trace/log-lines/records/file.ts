@@ -9,6 +9,8 @@ import { RecordTaker } from '../../take-records.ts';
 import type { TakerLimits } from '../../record-options.ts';
 import { hasMarkerKind, isObject, type JsonObject } from '../../validate-record.ts';
 import { RecordJoiner } from './join.ts';
+import { isLokiStream } from './loki-streams.ts';
+import { lossIn } from './losses.ts';
 import { LineUnwrapper, type Line } from './unwrap.ts';
 
 const MARKER_START = /^\{\s*"kind"/;
@@ -16,7 +18,7 @@ const MESSAGE_FIELD = /^(?:@?(?:msg|message|event|log|line|text)|@mt?|resourceLo
 
 /** Whether an item of a list was written by a logger. */
 export const isLogEntry = (value: unknown): boolean =>
-  isObject(value) && Object.keys(value).some((name) => MESSAGE_FIELD.test(name));
+  isObject(value) && (isLokiStream(value) || Object.keys(value).some((name) => MESSAGE_FIELD.test(name)));
 
 const isMarker = (text: string): boolean => MARKER_START.test(text) && hasMarkerKind(objectOf(text));
 
@@ -38,7 +40,7 @@ export class LogFile implements TextSink {
     this.taker = new RecordTaker(this.findings, limits, { take: () => undefined });
     this.#limits = limits;
     this.#joiner = new RecordJoiner(take);
-    this.#unwrapper = new LineUnwrapper(this.#joiner.add.bind(this.#joiner), limits.lineCharsMax);
+    this.#unwrapper = new LineUnwrapper(this.#takeUnwrapped.bind(this), limits.lineCharsMax);
     this.#splitter = createPlainSplitter(limits.lineCharsMax, {
       findings: this.findings,
       isEventLike: isLogEntry,
@@ -87,6 +89,12 @@ export class LogFile implements TextSink {
     if (this.isCut && this.#limits.partial === true) return;
     const body = text.endsWith('\r') ? text.slice(0, -1) : text;
     this.#unwrapper.add({ body: column > 1 && !body.startsWith('{') ? ` ${body}` : body, line });
+  }
+
+  #takeUnwrapped(line: Line): void {
+    const loss = lossIn(line.body);
+    if (loss !== undefined) this.taker.takePiece(problemMarker(loss, line.line));
+    this.#joiner.add(line);
   }
 
   #takeEnvelope(envelope: JsonObject, count: number): void {

@@ -1,7 +1,7 @@
 /** Joins the lines of a log into records. It needs no diagram. */
 import { getOrCompute } from '../../../base/collections/index.ts';
 import { LEVELS } from '../../../base/words/index.ts';
-import { hasStamp, stampOf } from './stamps.ts';
+import { hasStamp, stampOf, stampOfRecord } from './stamps.ts';
 import type { Line } from './unwrap.ts';
 
 /** A logger without times still begins each record with its level. */
@@ -24,7 +24,7 @@ const HEADERS = [
 const HEADER = new RegExp(HEADERS.map(({ source }) => source).join('|'));
 const HEADER_CHARS_MAX = 500;
 /** syslog's line for equal lines above it. rsyslog quotes the message again. */
-const REPEATS = /(?:last )?message repeated ([1-9]\d{0,4}) times?(?:: \[.*\]| ---)?$/;
+const REPEATS = /(?:last )?message repeated ([1-9]\d{0,4}) times?(?:: \[ ?(.*)\]| ---)?$/;
 
 /** Further lines of a record are records of their own. */
 const RECORD_CHARS_MAX = 100_000;
@@ -36,6 +36,13 @@ export function hasTimes(lines: readonly string[]): boolean {
   const first = lines.slice(0, FIRST_LINES).filter((line) => /^\S/.test(line));
   const count = first.filter(hasStamp).length;
   return count > 1 && 20 * count > first.length;
+}
+
+/** Whether a logger wrote a text: half of its lines that are not indented have a time, or its first one does. */
+export function isTimedText(text: string): boolean {
+  const lines = text.split('\n', FIRST_LINES).filter((line) => /^\S/.test(line));
+  const areTimed = lines.map((line) => stampOfRecord(line) !== undefined);
+  return !text.includes('\0') && (areTimed[0] === true || 2 * areTimed.filter(Boolean).length > lines.length);
 }
 
 /** A record that may still get lines. Its body has a line feed for each line of the file, and `\r` within one. */
@@ -83,8 +90,8 @@ export class RecordJoiner {
   /** The record that is open after this line. */
   #behind(above: Open, line: Line): Open {
     const { body } = line;
-    const repeats = body.includes(' repeated ') ? REPEATS.exec(body)?.[1] : undefined;
-    if (repeats !== undefined) return this.#repeated(above, line, Number(repeats));
+    const repeats = body.includes(' repeated ') ? REPEATS.exec(body) : null;
+    if (repeats !== null) return this.#repeated(above, line, repeats);
     const header = mayBeMessage(body) ? headerOf(above.body) : undefined;
     if (header !== undefined) return opened({ ...line, body: `${header} ${body.trimStart()}` });
     if (this.#continues(above, line)) return appended(above, line);
@@ -98,10 +105,15 @@ export class RecordJoiner {
   }
 
   /** The repeats have the place and the time of the line that counts them. */
-  #repeated(above: Open, { body, line, stamp = stampOf(body) }: Line, count: number): Open {
-    const repeat = opened({ ...above.first, body: above.body, line, stamp });
+  #repeated(above: Open, own: Line, { 1: count, 2: quoted, index }: RegExpExecArray): Open {
+    const { body, line, stamp = stampOf(body) } = own;
+    const repeat = opened(
+      quoted === undefined
+        ? { ...above.first, body: above.body, line, stamp }
+        : { ...own, body: body.slice(0, index) + quoted },
+    );
     this.#close(above);
-    for (let left = count - 1; left > 0; left--) this.#close(repeat);
+    for (let left = Number(count) - 1; left > 0; left--) this.#close(repeat);
     return repeat;
   }
 

@@ -1,10 +1,12 @@
 /** Reads a request of OTLP logs, as the Collector's file exporter writes it. */
 import { isObject, type JsonObject } from '../../validate-record.ts';
+import { writerIn } from './writers.ts';
 
 /** One record of a request. */
 export interface OtlpLogRecord {
   readonly body: string;
-  readonly writer: string | undefined;
+  readonly writer?: string;
+  readonly host?: string;
   readonly stamp: string | undefined;
   readonly around: JsonObject;
 }
@@ -27,10 +29,9 @@ export function otlpLogRecordsOf(request: JsonObject): readonly OtlpLogRecord[] 
 function recordOf(record: JsonObject, resource: JsonObject): OtlpLogRecord {
   const { body, attributes, timeUnixNano, observedTimeUnixNano, ...others } = record;
   const message = valueOf(body);
-  const { 'service.name': service } = resource;
   return {
     body: typeof message === 'string' ? message : JSON.stringify(message),
-    writer: typeof service === 'string' ? service : undefined,
+    ...writerIn(resource),
     stamp: [timeUnixNano, observedTimeUnixNano].map(String).find((time) => /^[1-9]/.test(time)),
     around: { ...resource, ...others, ...fieldsOf(listIn({ attributes }, 'attributes')) },
   };

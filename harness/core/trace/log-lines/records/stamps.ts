@@ -1,4 +1,6 @@
 /** Finds the time at which a line was written. */
+import { objectOf } from '../../plain/event-signs.ts';
+import { ZONE } from '../../plain/time-zones.ts';
 import type { TextRange } from '../types.ts';
 
 export const MONTHS = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
@@ -16,9 +18,15 @@ const DATE = [
 /** A Unix time, or `20270104 101558.250`. */
 const WITHOUT_COLONS = String.raw`1\d{9}(?:\d{3}|\.\d+)?|20\d\d[01]\d[0-3]\d[ T-][0-2]\d[0-5]\d[0-5]\d(?:\.\d+)?`;
 const STAMP = new RegExp(
-  String.raw`(?:${DATE}|(?<![\w:]))${CLOCK}(?:\s?[AP]M\b)?(?:Z| ?[+-]\d\d:?\d\d\b)?|(?<=^\[?)(?:${WITHOUT_COLONS})\b`,
+  String.raw`(?:${DATE}|(?<![\w:]))${CLOCK}(?:\s?[AP]M\b)?(?:${ZONE})?|(?<=^\[?)(?:${WITHOUT_COLONS})\b`,
 );
-const TIME_FIELD = /"@?(?:t|time|timestamp|ts|asctime|datetime)" ?: ?"?((?=[^",}]*\d:\d)[^"]{8,60}|1\d{9}[\d.]*)/i;
+const WITH_ZONE = new RegExp(String.raw`:\d\d(?:[.,]\d+)?(?:\s?[AP]M)?(?:${ZONE})|^\d{10}[\d.]*$`);
+/** MongoDB puts its time into `{"$date": …}`. */
+const TIME_FIELD =
+  /"@?(?:t|time|timestamp|ts|asctime|datetime)" ?: ?(?:\{"\$date" ?: ?)?"?((?=[^",}]*\d:\d)[^"]{8,60}|1\d{9}[\d.]*)/i;
+const JSON_START = /\{\s*"/;
+/** Behind syslog's `app[7]: `, the JSON is the program's whole line, and no payload. */
+const SYSLOG_HEADER = /\[\d+\]: $/;
 /** A logger writes its time at the start. A later one is a part of the message. */
 const PREFIX_CHARS_MAX = 120;
 
@@ -34,6 +42,27 @@ export function stampRangeIn(text: string): TextRange | undefined {
   return stamp === undefined ? undefined : { start: text.indexOf(stamp), end: text.indexOf(stamp) + stamp.length };
 }
 
-/** The time of a record: that in a field of its JSON, or else at its start. */
-export const stampOfRecord = (text: string): string | undefined =>
-  (text.includes('{') ? TIME_FIELD.exec(text)?.[1] : undefined) ?? stampOf(text);
+/** Whether a time names a moment without the zone of its writer. */
+export const hasZone = (stamp: string): boolean => WITH_ZONE.test(stamp);
+
+/** The time of a record: that before its JSON, or else one at the top level of the JSON. A deeper one is payload. */
+export function stampOfRecord(text: string): string | undefined {
+  const start = text.search(JSON_START);
+  if (start < 0) return stampOf(text);
+  const [head, json] = [text.slice(0, start), text.slice(start)];
+  return SYSLOG_HEADER.test(head) ? (stampOfJson(json) ?? stampOf(head)) : (stampOf(head) ?? stampOfJson(json));
+}
+
+function stampOfJson(json: string): string | undefined {
+  const nested = json.indexOf('{', 1);
+  if (nested < 0) return TIME_FIELD.exec(json)?.[1] ?? stampOf(json);
+  // Most loggers write their time before any object, which then needs no parsing.
+  const first = TIME_FIELD.exec(json);
+  if (first !== null && first.index < nested) return first[1];
+  return TIME_FIELD.exec(topLevelOf(json))?.[1] ?? stampOf(json.slice(0, nested));
+}
+
+function topLevelOf(json: string): string {
+  const fields = Object.entries(objectOf(json.slice(0, json.lastIndexOf('}') + 1)));
+  return JSON.stringify(Object.fromEntries(fields.filter(([, value]) => typeof value !== 'object')));
+}

@@ -41,6 +41,7 @@ export class LineUnwrapper {
       line: outer.line,
       prefix: (outer.prefix ?? '') + (inner.prefix ?? ''),
       writer: outer.writer ?? inner.writer,
+      host: outer.host ?? inner.host,
       stamp: outer.stamp ?? inner.stamp,
       around: outer.around ?? inner.around,
     };

@@ -3,8 +3,11 @@ import ansiRegex from 'ansi-regex';
 
 const CODES = ansiRegex();
 
-/** JSON writes the escape character as `\u001b`. */
+/** JSON writes the escape character as `\u001b`, and rsyslog as `#033`. */
+const ESCAPED = /(?<!\\)\\u001b|#033(?=\[)/gi;
+
+/** The text without those codes. */
 export function withoutColors(text: string): string {
-  const unescaped = text.includes('\\u001') ? text.replace(/(?<!\\)\\u001b/gi, '\u001b') : text;
+  const unescaped = text.includes('\\u001') || text.includes('#033[') ? text.replace(ESCAPED, '\u001b') : text;
   return unescaped.includes('\u001b') ? unescaped.replace(CODES, '') : unescaped;
 }

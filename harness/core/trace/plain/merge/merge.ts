@@ -103,6 +103,8 @@ export class Merge implements Arrangement {
       ties: tiedRows.map(([earlier, later]) => [eventAt(earlier), eventAt(later)]),
       timeAt: (position) =>
         position > this.#rows.size ? NaN : this.#rows.timeAt(cell(this.#byPosition, position - 1)),
+      clockAt: (position) =>
+        position > this.#rows.size ? undefined : this.#rows.clockAt(cell(this.#byPosition, position - 1)),
       doubts: [...general.map((reason) => ({ reason })), ...doubts],
     };
   };

@@ -37,6 +37,12 @@ export interface RowOrigin {
   readonly fineTime?: number;
 }
 
+interface Stretch {
+  readonly file: string;
+  readonly clock: string | undefined;
+  readonly first: number;
+}
+
 /** Stands for a row that does not exist. */
 export const NO_ROW = -1;
 
@@ -58,14 +64,15 @@ export class Rows {
   readonly #fineTimes = new NumberList(Float64Array);
   readonly #seqs = new NumberList(Float64Array);
   readonly #lines = new NumberList(Uint32Array);
-  /** Each file with its first row. */
-  readonly #files: { readonly file: string; readonly first: number }[] = [];
+  /** Each stretch of rows with one file and one clock, with its first row. */
+  readonly #stretches: Stretch[] = [];
   readonly #channels = new Map<string, Map<string, Map<string, number>>>();
 
   add(event: TraceEvent, origin: RowOrigin): void {
     const { file, line, end, isNumbered, fineTime = 0 } = origin;
-    if (this.#files.at(-1)?.file !== file) this.#files.push({ file, first: this.size });
-    this.#partOf(origin).rows.push(this.size++);
+    const { clock, rows } = this.#partOf(origin);
+    this.#extend({ file, clock, first: this.size });
+    rows.push(this.size++);
     this.#kinds.push(ENDS.length * this.#routeNumberOf(event) + ENDS.indexOf(end));
     this.#times.push(event.time ?? NaN);
     this.#fineTimes.push(fineTime);
@@ -105,11 +112,24 @@ export class Rows {
   }
 
   placeAt(row: number): { readonly file: string; readonly line: number } {
-    const { file } = cell(
-      this.#files,
-      this.#files.findLastIndex(({ first }) => first <= row),
+    return { file: this.#stretchAt(row).file, line: this.#lines.at(row) };
+  }
+
+  /** Undefined if only its file says which clock timed the row. */
+  clockAt(row: number): string | undefined {
+    return this.#stretchAt(row).clock;
+  }
+
+  #stretchAt(row: number): Stretch {
+    return cell(
+      this.#stretches,
+      this.#stretches.findLastIndex(({ first }) => first <= row),
     );
-    return { file, line: this.#lines.at(row) };
+  }
+
+  #extend(stretch: Stretch): void {
+    const last = this.#stretches.at(-1);
+    if (last?.file !== stretch.file || last.clock !== stretch.clock) this.#stretches.push(stretch);
   }
 
   /** Positions continue from one file to the next, so only their domain separates numbered rows. */

@@ -1,0 +1,45 @@
+/** Says which lines, whose times contradict their order, the diagram puts in an order. */
+import { groupsOf } from '../../base/collections/index.ts';
+import { enclosingOperands } from '../../contract/index.ts';
+import { bestOf, type LineMatcher } from './matcher.ts';
+import { runIdIn } from './run-ids.ts';
+import type { Target } from './targets.ts';
+import { swappedLinesIn, type TimedLog } from './time-doubts.ts';
+import type { LogRecord, SwappedLines } from './types.ts';
+
+interface Line {
+  readonly record: LogRecord;
+  readonly target: Target | undefined;
+  readonly run: string;
+}
+
+/** One example for each pair of arrows. */
+export function swappedArrowsIn(log: TimedLog, matcher: LineMatcher): readonly SwappedLines[] {
+  const read = (number: number): Line => {
+    const record = log.store.at(number);
+    const [hit] = bestOf(matcher.hitsIn(record.text));
+    return { record, target: hit?.target, run: hit === undefined ? '' : runIdIn(record, hit) };
+  };
+  const all = swappedLinesIn(log, read, (upper, lower) => areOrdered(upper.target, lower.target)).map((pair) => ({
+    arrows: pair.flatMap(({ target }) => target?.arrows ?? []),
+    texts: pair.map(({ target }) => String(target?.text)),
+    records: pair.map(({ record }) => record),
+  }));
+  return groupsOf(all, ({ arrows }) => arrows.join()).map(([first]) => first);
+}
+
+/** Threads write the lines of concurrent arrows in any order. */
+function areOrdered(one: Target | undefined, other: Target | undefined): boolean {
+  if (one === undefined || other?.contract !== one.contract || one === other) return false;
+  const { fragments = [], notes } = one.contract;
+  const isUnordered = ({ arrows }: Target): boolean =>
+    notes.some(({ kind, drawn }) => kind === 'unordered' && arrows.includes(drawn));
+  const [own = [], its = []] = [one, other].map(({ arrows }) => arrows.flatMap(enclosingOperands(fragments)));
+  const areParallel = own.some(
+    ({ fragment, operand }) =>
+      fragment.kind === 'par' && its.some((at) => at.fragment === fragment && at.operand !== operand),
+  );
+  return !areParallel && ![hasGroup, isUnordered].some((isFree) => isFree(one) && isFree(other));
+}
+
+const hasGroup = ({ from, to }: Target): boolean => from.isGroup || to.isGroup;
