@@ -1,5 +1,5 @@
 /** Advice on a log must not weaken its gate, and must lead somewhere. */
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 import { bindingIn, exitCodes, logIn } from '../../harness/testing/bound-logs.ts';
@@ -182,7 +182,31 @@ describe('real programs', () => {
     }));
 });
 
-const TRIALS = ['trial', 'own-logs', 'advice-logs'].flatMap((trial) =>
+describe('the trial', () => {
+  test.each(['aiosmtpd', 'supervisord', 'websockets'])('%s: the careful binding is a working gate', (name) =>
+    inCopyOf(folderOf(`advice-trial/${name}`), async (copy) => {
+      renameSync(join(copy, 'careful.bindings.yaml'), join(copy, 'flow.bindings.yaml'));
+      expect(await exitCodes(copy)).toBe('0011');
+    }),
+  );
+
+  test('a phrase keeps the sign of direction at the start of a string', () =>
+    inCopyOf(folderOf('advice-trial/websockets'), async (copy) => {
+      await reviewIn(copy, '--answer', 'all');
+      expect(bindingIn(copy)).toMatch(/'< TEXT'[^]*'> TEXT'/);
+    }));
+
+  test("another form of a label, beside another arrow's word, confirms no line", () =>
+    inCopyOf(folderOf('advice-trial/rsyncd'), async (copy) => {
+      await bindIn(copy);
+      expect(bindingIn(copy)).toContain('receive file: needs review');
+      expect((await reviewIn(copy, '--answer', 'all', '8=5', '10=6', '12=0')).output).toContain(
+        'still passes: line 12, "transfer totals", dropped or doubled',
+      );
+    }));
+});
+
+const TRIALS = ['trial', 'own-logs', 'advice-logs', 'advice-trial'].flatMap((trial) =>
   readdirSync(folderOf(trial), { withFileTypes: true }).flatMap((one) =>
     one.isDirectory() ? `${trial}/${one.name}` : [],
   ),

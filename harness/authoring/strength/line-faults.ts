@@ -3,10 +3,7 @@ import { groupsOf } from '../../core/base/collections/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import { traceOfLog, type Log, type Trace } from '../../core/trace/index.ts';
 import type { InstanceVerdict, SpecVerdict } from '../../core/verdict/index.ts';
-import { areConcurrent, pathTestOf, type FaultKind, type PlantedFault, type Planting } from './faults.ts';
-
-/** The kinds of fault that an edit of lines can stand for. */
-export const LINE_FAULT_KINDS: readonly FaultKind[] = ['dropped', 'doubled', 'swapped'];
+import { areConcurrent, pathTestOf, type Fault, type FaultKind, type PlantedFault, type Planting } from './faults.ts';
 
 /** So many records are checked for one contract, over all faults. */
 const RECORDS_MAX = 60_000;
@@ -41,6 +38,15 @@ export function plantLineFaults(drawn: Contract, trace: Trace, log: Log, { insta
   });
   return { faults, omitted: all.length - faults.length };
 }
+
+/** An arrow that the binding leaves out has no line to edit, and any number of it passes. */
+export const unloggedFaults = ({ drawn, messages }: Contract): readonly Fault[] =>
+  drawn
+    .filter(({ index }) => messages.every((message) => message.drawn !== index))
+    .flatMap(({ index: arrow }) => [
+      { kind: 'dropped', arrow },
+      { kind: 'doubled', arrow },
+    ]);
 
 /** The first line of each arrow. */
 function linesOf({ timeline = [] }: InstanceVerdict, { sample }: Log): readonly RunLine[] {

@@ -5,8 +5,8 @@ import type { Contract } from '../../core/contract/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import { callCountOf, isUncheckedCall, lostArrows, type SpecVerdict } from '../../core/verdict/index.ts';
-import { LINE_FAULT_KINDS, plantLineFaults } from './line-faults.ts';
-import { FAULT_KINDS, plantFaults, type Fault, type PlantedFault, type Planting } from './faults.ts';
+import { plantLineFaults, unloggedFaults } from './line-faults.ts';
+import { plantFaults, type Fault, type PlantedFault, type Planting } from './faults.ts';
 import { checkRuns } from './runs.ts';
 import { uncheckedFaults } from './unchecked-faults.ts';
 
@@ -38,13 +38,12 @@ export function strengthOf(diagram: Diagram, contract: Contract, trace: Trace, v
       ? plantFaults(diagram, [contract], trace, () => verdict)
       : plantLineFaults(drawn, trace, log, verdict),
   );
-  const kinds = log === undefined ? FAULT_KINDS : LINE_FAULT_KINDS;
   const isAt = (faults: readonly PlantedFault[], index: number): boolean => faults.some(({ arrow }) => arrow === index);
   const unchecked = arrows.filter(isUncheckedCall).map(({ index }) => index);
   const weak = [...arrows.keys()].filter((index) => isAt(judged.missed, index) && !isAt(judged.caught, index));
   return {
     ...judged,
-    missed: [...judged.missed, ...uncheckedFaults(drawn, verdict).filter(({ kind }) => kinds.includes(kind))],
+    missed: [...judged.missed, ...(log === undefined ? uncheckedFaults(drawn, verdict) : unloggedFaults(contract))],
     calls: callCountOf(arrows),
     unprotected: [...new Set([...unchecked, ...weak])].sort((one, other) => one - other),
   };

@@ -1,6 +1,6 @@
 /** Wrong lines look as likely as right ones, so only a label's own words confirm a line without a person. */
 import { partsOfName } from '../../../core/base/words/index.ts';
-import { alarmFinder, unusualWordIn } from '../../../core/trace/index.ts';
+import { alarmFinder, unusualWordIn, wordsBeside } from '../../../core/trace/index.ts';
 import type { Option } from './alignment.ts';
 import { hasLabel } from './evidence.ts';
 import type { Statement } from './statements.ts';
@@ -32,12 +32,13 @@ const isOfOtherLabel = (statement: Statement, { step, occurrences }: Option, own
 
 /** As for a guess of `check`. The values of a line are no words. */
 function isNeutral({ find, target }: Step, { templates, lines }: Statement, { contract }: Study): boolean {
-  const { drawn, lifelines } = contract;
-  const names = [...drawn.map(({ text }) => text), ...lifelines.map(({ label }) => label)];
   const isAlarmed = alarmFinder(target.meaning);
   const isPlain = templates.every(({ example: { record, tokens }, slots }) => {
     const found = find(record.text);
-    const known = new Set(partsOfName([...names, ...slots.map((at) => tokens[at]?.text)].join()));
+    const known = new Set([
+      ...wordsBeside(target.text, found?.form, contract),
+      ...partsOfName(slots.map((at) => tokens[at]?.text).join()),
+    ]);
     return found !== undefined && unusualWordIn(record.text, found, known) === undefined;
   });
   return isPlain && !lines.some(({ record }) => isAlarmed(record) !== undefined);

@@ -20,7 +20,7 @@ export interface Diagnosis {
   readonly passes: boolean;
   /** The step whose entry is the likeliest cause of a failure. */
   readonly cause: Step | undefined;
-  /** Without that step, the sample passes. */
+  /** Most runs fail, and without that step the sample passes. */
   readonly isOnlyCause?: boolean;
   readonly offers: readonly Offer[];
   /** The runs of the sample, with their timelines. */
@@ -70,7 +70,9 @@ export function diagnose(proposal: LogProposal): Diagnosis {
   ];
   const complete = offers.filter(({ passes }) => passes);
   const isOnlyCause =
-    cause !== undefined && trials.run(content, combined(base, entryEdit(cause.step, NOT_LOGGED)), trace).worth === PASS;
+    cause !== undefined &&
+    tried.worth < 0.5 &&
+    trials.run(content, combined(base, entryEdit(cause.step, NOT_LOGGED)), trace).worth === PASS;
   return {
     sample,
     instances,

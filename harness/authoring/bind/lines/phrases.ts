@@ -260,7 +260,9 @@ const overlapsValue = (range: KeptRange, ranges: readonly KeptRange[]): boolean 
 /** Signs, words, and then neighbors that never change. A level or a version may change with the next release. */
 function additionsFor({ line, own }: Trial): readonly KeptRange[] {
   const { tokens, record } = line;
-  const signs = [...record.text.slice(0, tokens.at(-1)?.end).matchAll(/(?<!\S)(?:[<>-]*[<>][<>-]*|[+-](?=\p{L}))/gu)];
+  const signs = [
+    ...record.text.slice(0, tokens.at(-1)?.end).matchAll(/(?<![^\s"])(?:[<>-]*[<>][<>-]*|[+-](?=\p{L}))/gu),
+  ];
   const words = wordsIn(line).toSorted((one, other) => Number(LEVEL.test(one.text)) - Number(LEVEL.test(other.text)));
   const isSteady = (token: Token, at: number): boolean =>
     own.length > 2 && /^\p{L}[^.]*$/u.test(token.text) && own.every((other) => other.tokens[at]?.text === token.text);

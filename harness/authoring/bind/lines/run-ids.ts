@@ -1,5 +1,4 @@
 /** The values that may be the ID of a log's runs, and the changes that choose one. */
-import { groupsOf } from '../../../core/base/collections/index.ts';
 import { instanceFieldIn, keySettings, nameOfKey } from './key-names.ts';
 import type { NamedKey } from './phrases.ts';
 import { entryOf, isOpen, shareOf, type LogProposal } from './proposal.ts';
@@ -20,9 +19,9 @@ export function runIdsOf(proposal: LogProposal): readonly NamedKey[] {
     .flatMap((split) => split.key ?? [])
     .map((one) => ({ ...one, name: nameOfKey(one, study) }));
   const all = [key ?? [], otherKeys, further].flat().filter((one) => shareOf(one, plans) > 0);
-  return groupsOf(all, exampleOf)
-    .map(([first]) => first)
-    .slice(0, CANDIDATES_MAX);
+  // An answer names a key by one value, so a later key with that value could not be chosen.
+  const isFirst = (one: NamedKey): boolean => all.find(({ ids }) => ids.has(exampleOf(one))) === one;
+  return all.filter(isFirst).slice(0, CANDIDATES_MAX);
 }
 
 /** Each other key that as many arrows have. Without any key, runs could borrow each other's lines, so that is no offer. */

@@ -152,6 +152,6 @@ export class Statements {
   }
 }
 
-/** The signs that give a line its direction, as in `-> PING` and `+sdown`. */
+/** The signs that give a line its direction, as in `-> PING` and `+sdown`, also at the start of a string. */
 const marksOf = ({ record }: Line): string =>
-  record.text.slice(0, 300).match(/(?<!\S)(?:<+-*(?!\w)|-*>+|[+-](?=\p{L}))/gu)?.[0] ?? '';
+  record.text.slice(0, 300).match(/(?<![^\s"])(?:<+-*(?!\w)|-*>+|[+-](?=\p{L}))/gu)?.[0] ?? '';

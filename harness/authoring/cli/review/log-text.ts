@@ -130,7 +130,7 @@ function nextCommand(review: Review, commands: LogCommands): string {
   const passes = review.diagrams.every(({ log }) => log?.passes);
   if (open.length === 0 && passes) return commands.check;
   if (open.length === 0)
-    return 'decide whether the entries or the program are wrong; correct an entry with --answer ARROW=LINE, or take an offer';
+    return 'decide whether the entries or the program are wrong; correct an entry with --answer ARROW=LINE, or with a narrower phrase';
   const unproposed = open
     .filter(({ arrow }) => !arrow.isGoodGuess)
     .map((one) => shellWord(`${addressOf(review, one)}=N`));

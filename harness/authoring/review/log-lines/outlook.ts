@@ -17,13 +17,20 @@ export function outlookOf(proposal: LogProposal): Pick<LogReview, 'outlook' | 'o
   const isSettled = !plans.some(isOpen);
   const outlook = [
     isSettled ? describeSample(sample) : `with the proposals${rest}, ${describeSample(sample)}`,
-    ...(passes ? [] : [problemLines(diagnosis), causeLines(diagnosis, proposal), guessLines(proposal)].flat()),
+    ...(passes
+      ? []
+      : [problemLines(diagnosis), placeLines(diagnosis), causeLines(diagnosis, proposal), guessLines(proposal)].flat()),
   ];
   return { outlook, passes, offers: offers.map(offerOf), gate: passes && isSettled ? gateLines(proposal) : [] };
 }
 
 const problemLines = ({ sample: { problem, outcome } }: Diagnosis): readonly string[] =>
   problem === undefined || outcome === 'vacuous' ? [] : [`first problem: ${problem}`];
+
+function placeLines({ instances }: Diagnosis): readonly string[] {
+  const [row] = instances.find(({ outcome }) => outcome !== 'conforms')?.excerpt ?? [];
+  return row === undefined ? [] : [`the first such run is at ${row.event.source}:${row.event.line}`];
+}
 
 /** Only a person can say that an arrow is not logged, so that is a question, and no offer. */
 function causeLines({ cause, isOnlyCause }: Diagnosis, { study, plans }: LogProposal): readonly string[] {
@@ -36,16 +43,11 @@ function causeLines({ cause, isOnlyCause }: Diagnosis, { study, plans }: LogProp
     : [`${entry}; if that is right, the log may show a bug`];
 }
 
-/** Each guess, as the answer that confirms it. */
+/** The answers are not printed, since pasting them would confirm nothing. */
 function guessLines({ study, plans }: LogProposal): readonly string[] {
-  const answers = plans
-    .filter((plan) => plan.isGuess && !isOpen(plan))
-    .map(
-      ({ step, statements }) =>
-        `${study.drawnLineOf(step)}=${statements.map(({ example }) => study.numberOf(example)).join()}`,
-    );
-  const text = `still guesses: ${answers.join(' ')}; read those lines, and give each answer that is right: no order or finding is relaxed for a guess`;
-  return answers.length === 0 ? [] : [text];
+  const lines = plans.filter((plan) => plan.isGuess && !isOpen(plan)).map(({ step }) => study.drawnLineOf(step));
+  const text = `still guesses: the arrows on lines ${lines.join(', ')}. No order or finding is relaxed for a guess: read its line of the log, and answer ARROW=LINE`;
+  return lines.length === 0 ? [] : [text];
 }
 
 function offerOf({ name, edit, effect, sample }: Offer): LogOffer {

@@ -6,6 +6,7 @@ import {
   compilePhrase,
   phraseFor,
   unusualWordIn,
+  wordsBeside,
   type LineDoubt,
   type LineFacts,
   type MessageLines,
@@ -65,14 +66,12 @@ function nameOf(wording: Wording, lines: MessageLines, contract: Contract): stri
 
 /** A line may only mention a label, as `capture disabled` does. */
 export function unusualGuesses({ messages }: LineFacts, contract: Contract): readonly Question[] {
-  const { drawn, lifelines } = contract;
-  const known = new Set(partsOfName([...drawn.map(({ text }) => text), ...lifelines.map(({ label }) => label)].join()));
   return messages
     .filter(({ phrases, wordings }) => phrases.length === 0 && wordings.every(({ alarm }) => alarm === undefined))
     .flatMap((lines) =>
       lines.wordings.slice(0, 1).flatMap((wording): Question[] => {
-        const { example, at, count } = wording;
-        const word = unusualWordIn(example.text, at, known);
+        const { example, at, count, form } = wording;
+        const word = unusualWordIn(example.text, at, new Set(wordsBeside(lines.text, form, contract)));
         if (word === undefined) return [];
         const beside = partsOfName(showText(example.text, shownBy(contract))).find((one) => one === word) ?? MASK;
         const text = `${named(lines.text)} stands only beside ${named(beside)}, so its lines may mean something else: ${linesLike(count, example, contract)}`;

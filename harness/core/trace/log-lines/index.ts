@@ -14,5 +14,5 @@ export { byShape, tokensOf, type Token } from './shapes.ts';
 export { targetsOf, type Target } from './targets.ts';
 export { traceOfLog } from './trace-of-log.ts';
 export type * from './types.ts';
-export { unusualWordIn } from './usual-words.ts';
+export { unusualWordIn, wordsBeside } from './usual-words.ts';
 export { alarmFinder } from './wordings.ts';

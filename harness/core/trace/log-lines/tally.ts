@@ -53,7 +53,8 @@ export class Tally {
     const at = { start: found.start, end: found.end };
     const partsOf = (): Wording['parts'] =>
       (found.parts ?? [at]).flatMap((part) => withValues(text, part, found.values));
-    getOrCompute(own, key, () => ({ count: 0, example, at, parts: partsOf(), phrase, alarm, end })).count++;
+    getOrCompute(own, key, () => ({ count: 0, example, at, parts: partsOf(), phrase, form: found.form, alarm, end }))
+      .count++;
   }
 
   addDoubt(kind: LineDoubt['kind'], { arrows, text }: Target, other: string, example: LogRecord): void {

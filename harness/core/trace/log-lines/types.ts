@@ -96,6 +96,8 @@ export interface Wording {
   readonly parts: readonly (TextRange & { readonly name?: string | undefined })[];
   /** The phrase of the binding that took them. Without it, they are a guess. */
   readonly phrase: string | undefined;
+  /** The words of the label that they have in another form. */
+  readonly form: string | undefined;
   /** A negation or an error in them, of which the arrow says nothing. */
   readonly alarm: string | undefined;
   /** `send` or `receive` if both ends log the message, and otherwise empty. */

@@ -8,6 +8,7 @@ import {
   SENDING_WORDS,
   SUCCESS_WORDS,
 } from '../../base/words/index.ts';
+import type { Contract } from '../../contract/index.ts';
 import { ZONE } from '../plain/time-zones.ts';
 import type { TextRange } from './types.ts';
 
@@ -37,4 +38,17 @@ export function unusualWordIn(text: string, { start, end }: TextRange, drawn: Re
   return partsOfName(`${before} ${after}`.replace(/\babout to\b/i, ' ').replace(VALUE, ' ')).find(
     (word) => !isKnown(word),
   );
+}
+
+/**
+ * The words of a diagram that may stand beside a label. Beside another form of it, only its own may: `receiving file
+ * list` is nearer to `send file list` than to `receive file`.
+ */
+export function wordsBeside(
+  label: string,
+  form: string | undefined,
+  { drawn, lifelines }: Contract,
+): readonly string[] {
+  const labels = form === undefined ? drawn.map(({ text }) => text) : [label];
+  return partsOfName([...labels, ...lifelines.map((one) => one.label)].join());
 }
