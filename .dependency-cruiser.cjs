@@ -412,7 +412,7 @@ module.exports = {
     mayOnlyUse('strength', CHECKING),
     // Proposes bindings from traces: contract may not know traces, and the checker does not infer bindings.
     mayOnlyUse('bind', CHECKING, 'kubernetes/objects', 'base/diagnostics', 'strength'),
-    mayOnlyUse('review', CHECKING, 'bind', 'update'),
+    mayOnlyUse('review', CHECKING, 'bind', 'update', 'strength'),
     mayOnlyUse('requirements', CHECKING),
     mayOnlyUse('record', CHECKING, 'bind', 'notations'),
     mayOnlyUse('remedies', CHECKING, 'bind', 'update'),

@@ -42,6 +42,12 @@ const timed = (shipMs: number): object[] => [
   { seq: 1, from: 'Shop', to: 'Depot', kind: 'send', label: 'ship', causes: ['1'], domain: 'shop', time: shipMs },
 ];
 
+const timedLines = (captureTime: string): object[] => [
+  { time: '10:00:01.000', msg: 'order received', id: 7 },
+  { time: captureTime, msg: 'calling capture', id: 7 },
+  { time: '10:00:02.000', msg: 'calling ship', id: 7 },
+];
+
 const plain = (key: string, arrows: string, [faulty, correct]: [string, string], binding?: string): Example => ({
   key,
   diagram: diagram(arrows),
@@ -181,15 +187,9 @@ export const EXAMPLES: Readonly<Record<Exclude<BlockingKind, TestedElsewhere>, E
   'swapped-times': {
     key: 'accept',
     source: 'log',
-    diagram: diagram('Web-)Shop: order; Shop-)Bank: capture'),
-    faulty: [
-      { time: '10:00:09.000', msg: 'order received' },
-      { time: '10:00:01.000', msg: 'calling capture' },
-    ],
-    correct: [
-      { time: '10:00:01.003', msg: 'order received' },
-      { time: '10:00:01.000', msg: 'calling capture' },
-    ],
+    diagram: diagram('Web-)Shop: order (id); Shop-)Bank: capture (id); Shop-)Depot: ship (id)'),
+    faulty: timedLines('10:00:09.000'),
+    correct: timedLines('10:00:02.003'),
   },
   'spare-reply': plain('accept', 'Shop->>Bank: charge; Bank-->>Shop: OK', [
     'Shop>Bank ping; Bank>Shop pong; Shop>Bank charge; Shop>Bank ping; Bank>Shop OK; Bank>Shop OK; Bank>Shop pong',

@@ -337,7 +337,18 @@ describe('an offer', () => {
 
   test('of "unordered" settles the retries of Celery, and both bugs still violate', () =>
     inCopyOf(join(OWN_LOGS, 'celery'), async (copy) => {
-      await runIn(copy, ['review', 'flow.mmd', '--trace', 'good.log', '--answer', 'all', '8=0', 'unordered']);
+      await runIn(copy, [
+        'review',
+        'flow.mmd',
+        '--trace',
+        'good.log',
+        '--answer',
+        'all',
+        '8=0',
+        '9=7',
+        '13=25',
+        'unordered',
+      ]);
       expect(await exitCodes(copy)).toBe('0011');
     }));
 });

@@ -21,5 +21,5 @@ test('bookings follow their diagram under any timing', async () => {
     const trace = await request(app).get('/trace');
     expect(trace.body).toConformTo('specs/booking.mmd');
   });
-  await fc.assert(property, { numRuns: 30, includeErrorInReport: true });
+  await fc.assert(property, { numRuns: 30 });
 }, 60_000);

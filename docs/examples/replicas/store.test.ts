@@ -15,6 +15,5 @@ test('a write follows its diagram, with any number of nodes and any order of del
       await scheduler.waitIdle();
       expect(events).toConformTo('write.mmd');
     }),
-    { includeErrorInReport: true },
   );
 }, 60_000);

@@ -20,6 +20,8 @@ export interface Fault {
 
 /** A fault in a checked call. */
 export interface PlantedFault extends Fault {
+  /** The event of the call. A fault in a log is an edit of its lines, and has none. */
+  readonly sourced?: SourcedEvent;
   /** The part of the sample that holds the call's run, without the fault and with it. */
   readonly correct: Trace;
   readonly faulty: () => Trace;
@@ -126,7 +128,9 @@ function faultsOf(drawn: Contract, run: SampleRun): PlantedFault[] {
     };
     return FAULT_KINDS.flatMap((kind) => {
       const edit = edits[kind];
-      return edit === false ? [] : { kind, arrow, correct: trace, faulty: () => ({ ...trace, events: edit() }) };
+      return edit === false
+        ? []
+        : { kind, arrow, sourced, correct: trace, faulty: () => ({ ...trace, events: edit() }) };
     });
   });
 }

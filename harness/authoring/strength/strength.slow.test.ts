@@ -28,7 +28,7 @@ function setUp(...lines: string[]) {
   return { diagram, contractOf, trace };
 }
 
-const names = (faults: readonly PlantedFault[]) => faults.map(({ kind, sourced }) => `${kind} ${sourced.event.label}`);
+const names = (faults: readonly PlantedFault[]) => faults.map(({ kind, sourced }) => `${kind} ${sourced?.event.label}`);
 
 describe('faults planted in recorded calls', () => {
   test('are all caught by named arrows and strict rules', () => {

@@ -71,7 +71,7 @@ describe.each(['feature-flags', 'room-booking', 'statement-import'])('%s, with n
         const planting = plantFaults(diagram, [plain], trace);
         const { caught } = judge(bound, planting);
         const lost = judge(plain, planting).caught.filter((fault) => !caught.includes(fault));
-        expect(lost.map(({ kind, sourced }) => `${kind} ${sourced.event.label}`)).toEqual([]);
+        expect(lost.map(({ kind, sourced }) => `${kind} ${sourced?.event.label}`)).toEqual([]);
       }),
       { numRuns: caseCount(3, 20), seed: 1, endOnFailure: true },
     );

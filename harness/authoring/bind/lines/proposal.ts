@@ -69,7 +69,7 @@ const phrasesIn = (given: Given): readonly string[] => (given.kind === 'line' ? 
 export const isOpen = ({ given }: Pick<Plan, 'given'>): boolean => ['open', 'other'].includes(given.kind);
 
 /** `content` is the binding so far, which may be empty. `guesses` has those of its entries that were accepted without a look. */
-export function propose(study: Study, content: Content, guesses: Content = {}): LogProposal {
+export function propose(study: Study, content: Content, guesses: object = {}): LogProposal {
   const contract = study.trials.compile(content);
   const givens = study.steps.flatMap((step) => givenParts(step, contract));
   const statementsOf = (given: Given): readonly Statement[] =>

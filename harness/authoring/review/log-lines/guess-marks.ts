@@ -11,6 +11,9 @@ export function withGuessMark(rest: string, isGuess: boolean | undefined): strin
 }
 
 /** The marked entries of one document of a binding, as they would stand under `messages`. */
-export const guessesIn = (document: string): Readonly<Record<string, unknown>> => ({
-  ...Object(parseDocument((document.match(MARKED_ENTRY) ?? []).join('\n'), { logLevel: 'silent' }).toJS()),
-});
+export function guessesIn(document: string): object {
+  const entries: unknown = parseDocument((document.match(MARKED_ENTRY) ?? []).join('\n'), {
+    logLevel: 'silent',
+  }).toJS();
+  return typeof entries === 'object' ? { ...entries } : {};
+}

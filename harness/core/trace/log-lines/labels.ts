@@ -52,11 +52,14 @@ export function finderOfForms(words: string): Finder {
   const inflected = formsIn(literalsIn(words).join(' ')).flatMap((forms) => forms.slice(1).toSorted(byLength));
   return (text) => {
     const found = find(text);
-    if (found === undefined) return undefined;
+    if (found === undefined || FIELD_NAME_END.test(text.slice(found.end))) return undefined;
     const said = text.slice(found.start, found.end).toLowerCase();
     return { ...found, form: inflected.filter((form) => said.includes(form)).join() };
   };
 }
+
+/** `order created order_id=7` does not have the words `created order`. */
+const FIELD_NAME_END = /^\w*(?:=|":)/;
 
 const byLength = (one: string, other: string): number => other.length - one.length;
 

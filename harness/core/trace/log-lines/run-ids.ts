@@ -19,10 +19,13 @@ export const keyFieldsOf = (contract: Contract): readonly string[] =>
     return key.length > 0 ? key.map((name) => parameters.find((one) => one.name === name)?.from ?? name) : drawn;
   });
 
-/** Equal for the lines of one run that have its key or its trace ID. */
+/** Equal for the lines of one run that have its key or its trace ID. Empty for a line with neither. */
 export function runIdIn(record: LogRecord, { target, found }: Hit): string {
   const values = new Map([...entriesIn([record]), ...found.values].map(([name, value]) => [fold(name), value]));
-  return ['traceId', ...keyFieldsOf(target.contract).slice(0, 1)].map((name) => values.get(fold(name))).join('\n');
+  return ['traceId', ...keyFieldsOf(target.contract).slice(0, 1)]
+    .map((name) => values.get(fold(name)))
+    .join('\n')
+    .trim();
 }
 
 const fold = (name: string): string => foldValueName(lastPartOf(name));

@@ -20,7 +20,9 @@ export function swappedArrowsIn(log: TimedLog, matcher: LineMatcher): readonly S
     const [hit] = bestOf(matcher.hitsIn(record.text));
     return { record, target: hit?.target, run: hit === undefined ? '' : runIdIn(record, hit) };
   };
-  const all = swappedLinesIn(log, read, (upper, lower) => areOrdered(upper.target, lower.target)).map((pair) => ({
+  // Runs without an ID take turns, so a writer's own lines are whole runs.
+  const matters = (upper: Line, lower: Line): boolean => upper.run !== '' && areOrdered(upper.target, lower.target);
+  const all = swappedLinesIn(log, read, matters).map((pair) => ({
     arrows: pair.flatMap(({ target }) => target?.arrows ?? []),
     texts: pair.map(({ target }) => String(target?.text)),
     records: pair.map(({ record }) => record),

@@ -503,6 +503,11 @@ describe('times', () => {
     expect(lists.map((one) => resultOf(linesOf(one)))).toEqual(['inconclusive', 'violates', 'conforms', 'conforms']);
   });
 
+  test('the names of zones order the hour in which summer time ends', () => {
+    const times = ['02:58 CEST', '02:59 CEST', '02:01 CET', '02:02 CET'].map((time) => `25.10.2026 ${time}`);
+    expect(resultOf(linesOf(timed(times).toReversed()))).toBe('conforms');
+  });
+
   test('a date may have its own column', () => {
     const records = timed(['17:00', '09:00', '10:00', '08:00']).map((one, at) => ({
       ...one,
@@ -517,8 +522,8 @@ describe('times', () => {
     ['"14. März 2026 09:05:13" cannot be read in line 1', bySecond('14. März 2026 09:05:1#').toReversed()],
     ['it is blank in line 2', ['4', '', '2', '1']],
     [
-      'CET" cannot be read',
-      ['25.10.2026 02:58 CEST', '25.10.2026 02:59 CEST', '25.10.2026 02:02 CET', '25.10.2026 02:01 CET'],
+      'IST" cannot be read',
+      ['25.10.2026 02:58 CST', '25.10.2026 02:59 CST', '25.10.2026 02:02 IST', '25.10.2026 02:01 IST'],
     ],
   ])('that give no order are refused: %s', (why, times) => {
     expect(resultOf(linesOf(timed(times)))).toContain(why);

@@ -101,7 +101,8 @@ function openDocker({ log, time, ...around }: JsonObject): readonly Content[] | 
   const isLast = log.endsWith('\n') || new TextEncoder().encode(log).length < DOCKER_PART_BYTES_MIN;
   const part = { channel: String(around['stream']), isLast };
   const stamp = textOf(time) ?? textOf(around['@timestamp']);
-  return [{ body: log, stamp, around, part, ...writerIn({ ...around, ...Object(around['kubernetes']) }) }];
+  const { kubernetes } = around;
+  return [{ body: log, stamp, around, part, ...writerIn(isObject(kubernetes) ? kubernetes : around) }];
 }
 
 function openCloudWatch({ message, timestamp, ...around }: JsonObject): readonly Content[] | undefined {
