@@ -114,3 +114,15 @@ test.each(['Suppressed 41 messages from shop.service', 'imjournal: 41 messages l
     expect(codes).toEqual([3, 1]);
   },
 );
+
+test("the labels of Loki's streams are not shown", () =>
+  inCopyOf(join(CASES, 'loki-response'), async (copy) => {
+    const entries: Entry[] = [
+      ['a', '10.000', step('reserve')],
+      ['b', '20.000', step('capture')],
+      ['a', '30.000', step('ship')],
+    ];
+    writeFileSync(join(copy, 'loki.json'), String(COLLECTORS['Loki']?.(entries)).replace('"b"', '"zofia-k"'));
+    const { code, output } = await runIn(copy, ['check', 'flow.mmd', '--trace', 'loki.json', '--json']);
+    expect([code, output]).toEqual([0, expect.stringMatching(/^(?![^]*zofia)[^]*loki\.json: stream \w+/)]);
+  }));

@@ -4,7 +4,7 @@ import { quoteLargeIntegers } from '../../normalize-record.ts';
 import { objectOf } from '../../plain/event-signs.ts';
 import { CONTAINER } from '../../plain/lines/prefixes.ts';
 import { isObject, type JsonObject } from '../../validate-record.ts';
-import { lokiRecordsOf } from './loki-streams.ts';
+import { lokiRecordsOf, streamName } from './loki-streams.ts';
 import { otlpLogRecordsOf } from './otlp-logs.ts';
 import { stampOfRecord } from './stamps.ts';
 import { writerIn } from './writers.ts';
@@ -64,9 +64,9 @@ const ENVELOPES: Readonly<Record<string, Envelope>> = {
   "Loki's logcli": {
     sign: /^(\d{4}-[\d-]+T[\d:]+(?:Z|[+-][\d:]+)) (\{(?:\w+="[^"]*"(?:, )?)*\}) +/,
     open(line, [prefix, stamp, labels]) {
-      const body = line.slice(prefix.length);
+      const [body, writer] = [line.slice(prefix.length), streamName(labels)];
       // Its own time has only whole seconds.
-      return [{ body, prefix, writer: labels, host: labels, stamp: stampOfRecord(body) ?? stamp }];
+      return [{ body, prefix, writer, host: writer, stamp: stampOfRecord(body) ?? stamp }];
     },
   },
   "a stream of Loki's API": {
