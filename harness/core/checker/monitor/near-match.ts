@@ -55,8 +55,8 @@ function withNearestLabel(violation: Violation, contract: Contract, candidates: 
   const [nearest] = candidates.toSorted((a, b) => (b.wanted?.wordsShared ?? 0) - (a.wanted?.wordsShared ?? 0));
   if (nearest?.wanted === undefined) return violation;
   const { event, line } = nearest.sourced;
-  // An index keeps few of its fields, so those do not decide what is shown.
-  const sent = shownLabel(contract, { from: event.from, to: event.to, label: event.label });
+  // An index keeps few fields of a native event, so those do not decide what is shown.
+  const sent = shownLabel(contract, event.span === undefined ? { ...event, attributes: {} } : event);
   const labels = `the wanted label is "${nearest.wanted.label}", and the nearest one sent is "${sent}" (trace line ${line})`;
   return { ...violation, text: `${nameArrow(contract.drawn, violation.arrow)} never happened: ${labels}` };
 }

@@ -53,8 +53,8 @@ export function undrawnWriteOf(contract: Contract, { event, source, line }: Sour
     from: nameOf(event.from),
     to: nameOf(event.to),
     kind: event.kind === 'call' ? 'call' : 'async',
-    // A row stands for many events, so the fields of its first one do not decide what it shows.
-    label: shownLabel(contract, { from: event.from, to: event.to, label: labelOf(event) }),
+    // An index keeps few fields of a native event, so those do not decide what is shown.
+    label: shownLabel(contract, event.span === undefined ? { ...event, attributes: {} } : event, labelOf(event)),
     recorded: labelOf(event),
     events: 1,
     ...(event.span !== undefined && outcomeOf({ ...event, kind: 'reply' }) === 'refusal' && { isRefused: true }),
