@@ -1,6 +1,6 @@
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { caseCount, captureIo } from '../../testing/index.ts';
@@ -106,7 +106,9 @@ async function run(...args: string[]) {
   const read = (name: string): string => readFileSync(join('out', name), 'utf8');
   // The page's script and the checksums are not made of the trace.
   const files = readdirSync('out').map((name) => read(name).replace(/<script>[^]*|sha256-[^']+|[\da-f-]{36,}/g, ''));
-  return { code, printed: io.printed(), all: [io.printed(), io.complained(), ...files].join('\n') };
+  // Nor is the random name of the folder.
+  const all = [io.printed(), io.complained(), ...files].join('\n').replaceAll(basename(process.cwd()), '');
+  return { code, printed: io.printed(), all };
 }
 const check = (...flags: string[]) => run('check', 'flow.mmd', '--trace', 'trace.log', ...flags);
 
