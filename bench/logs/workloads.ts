@@ -27,7 +27,7 @@ function linesOf(count: number, words: readonly string[] = STEPS.map((step) => `
     if (index % 2 === 1) return { time, text: 'sensor sweep done', fields: { level_no: index % 9, ms: index % 431 } };
     const step = Math.floor((index % perBatch) / 2 / OVERLAP);
     const visitId = Math.floor(index / perBatch) * OVERLAP + (((index / 2) * (2 * step + 1)) % OVERLAP);
-    const fields = { visitId, bay: visitId % OVERLAP, ticket: `T${visitId}`, serial: index, paying: true };
+    const fields = { visitId, bay: visitId % OVERLAP, ticket: `T${visitId}`, serial: visitId, paying: true };
     return { time, text: words[step] ?? '', fields };
   });
 }

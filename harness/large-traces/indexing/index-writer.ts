@@ -1,5 +1,6 @@
 import { getOrCompute } from '../../core/base/collections/index.ts';
 import { receivedDomainOf } from '../../core/trace/proven-order.ts';
+import type { Repeat, Variation } from '../../core/trace/log-lines/index.ts';
 import type { SourcedEvent } from '../../core/trace/types.ts';
 import { IntColumn } from './columns.ts';
 import {
@@ -15,7 +16,8 @@ import {
   TO,
   TRACE_ID,
 } from './event-fields.ts';
-import { AS_BOOLEAN, AS_NUMBER, AS_STRING, type LineScanner } from './line-scanner.ts';
+import type { LineScanner } from './line-scanner.ts';
+import { repeaterOf, typeOfValue } from './repeated-events.ts';
 import { UNWANTED } from './segments.ts';
 import { longer, type Text, type Texts } from './texts.ts';
 import { HAS, SHAPE, type TraceIndex } from './trace-index.ts';
@@ -94,8 +96,7 @@ export class IndexWriter {
       const attribute = number === UNWANTED ? undefined : index.attributes[number];
       if (attribute === undefined) continue;
       const value = attributes[name];
-      const type = typeof value === 'string' ? AS_STRING : typeof value === 'number' ? AS_NUMBER : AS_BOOLEAN;
-      this.#addAttribute(number, type, (attribute.column === null ? texts : values).numberOf(String(value)));
+      this.#addAttribute(number, typeOfValue(value), (attribute.column === null ? texts : values).numberOf(String(value)));
     }
     if (source !== index.name) index.source.set(size, texts.numberOf(source));
     index.domain.set(size, internString(texts, event.domain));
@@ -107,6 +108,11 @@ export class IndexWriter {
     this.#link(internString(ids, event.replyTo), internString(ids, event.parent), internString(values, event.traceId));
     const knownIds = ids.size;
     if (this.#end(internString(ids, event.id), knownIds, line)) index.samples.push(sourced);
+  }
+
+  /** Appends further events like the latest one. Undefined if they may have other shapes. */
+  repeaterOf(latest: SourcedEvent, variation: Variation): Repeat | undefined {
+    return repeaterOf(this.index, latest, variation);
   }
 
   #begin({ seq, receivedSeq, time, receivedTime, kind, point }: Positions, status: number | undefined): void {

@@ -29,6 +29,9 @@ const ERROR_LEVEL = new RegExp(Object.values(SPELLINGS).join('|'));
 const SYSLOG_PRIORITY = /^<(\d{1,3})>/;
 const SYSLOG_ERROR = 3;
 
+/** The numbers that are levels, as the source of a regular expression. */
+export const LEVEL_DIGITS = String.raw`(?<=^<|"(?:level|levelno|[Ss]everity_?[Nn]umber|PRIORITY)": ?"?)\d+`;
+
 /** The level of a record as it is written, if it is that of an error. */
 export function errorLevelIn(text: string): string | undefined {
   const [priority, number] = SYSLOG_PRIORITY.exec(text) ?? [];

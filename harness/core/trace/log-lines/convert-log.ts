@@ -3,35 +3,25 @@ import type { Diagnostic } from '../../base/diagnostics/index.ts';
 import { counted } from '../../base/text/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import { toDiagnostic } from '../findings.ts';
-import { compileFields, type MappedField } from '../plain/field-map.ts';
+import { compileFields } from '../plain/field-map.ts';
 import type { End } from '../plain/fields.ts';
-import { NumberSample } from '../plain/text-values/number-spelling.ts';
-import { TextValues } from '../plain/text-values/text-values.ts';
 import type { Arrangement } from '../plain/timeline.ts';
 import type { SourcedEvent, Trace } from '../types.ts';
-import { LineConverter, type Shared } from './converter.ts';
+import type { Shared } from './converter.ts';
 import { ORDER_OF_LINES, orderOfTimes, orderOfWriters, type EventOrder } from './event-order.ts';
-import type { LineEvent } from './events.ts';
-import { entriesIn } from './fields.ts';
-import { runsOf, type Runs } from './keyless.ts';
+import { OrderedSink, type EventList } from './event-sinks.ts';
+import { runsOf } from './keyless.ts';
 import { candidatesIn } from './log.ts';
-import type { Log, LineFacts, LogRecord } from './types.ts';
-import { matcherFor, type LineMatcher } from './matcher.ts';
-import { partsOf } from './parts.ts';
-import { Clock } from './records/clock.ts';
-import { forbiddenLines, sequencesSince, type ForbiddenLines } from './rules.ts';
-import { RecentRuns } from './run-ids.ts';
-import { recordOf, sequencesOf, type Sequence } from './streams.ts';
+import type { Log, LineFacts } from './types.ts';
+import { matcherFor } from './matcher.ts';
+import { LineShapes } from './plans/line-shapes.ts';
+import { forbiddenLines, sequencesSince } from './rules.ts';
+import { SequenceReader, type Setting } from './sequence-reader.ts';
+import { sequencesOf, type Sequence } from './streams.ts';
 import { swappedArrowsIn } from './swapped-lines.ts';
 import { Tally } from './tally.ts';
 import type { Target } from './targets.ts';
 import { shiftedLinesIn } from './time-doubts.ts';
-import { traceEventOf, withMappedRoles } from './trace-events.ts';
-
-/** Collects events. They are numbered from 0 in the order in which it gets them. */
-export interface EventList {
-  readonly addEvent: (sourced: SourcedEvent) => void;
-}
 
 /** The events of a log, and the changes that they still need. */
 export interface ConvertedLog<List> {
@@ -42,22 +32,6 @@ export interface ConvertedLog<List> {
   /** Makes the events of these lines again, each with its number. */
   readonly again: (lines: ReadonlySet<number>, take: (sourced: SourcedEvent, number: number) => void) => void;
 }
-
-/** What holds for all records of one reading. */
-interface Setting extends Runs {
-  readonly log: Log;
-  readonly contracts: readonly Contract[];
-  readonly matcher: LineMatcher;
-  readonly mapped: readonly MappedField[];
-  readonly forbidden: ForbiddenLines;
-  /** The roles that `--field` or a phrase names. */
-  readonly roles: ReadonlySet<string>;
-  /** The messages that both ends log. */
-  readonly paired: ReadonlySet<Target>;
-  readonly lacksStart: boolean;
-}
-
-const SPELLING_RECORDS = 2000;
 
 /** Only the whole log shows that both ends log a message, and it is then converted again. */
 export function convertLog<List extends EventList>(
@@ -94,8 +68,9 @@ function settingOf(log: Log, contracts: readonly Contract[]): Setting {
   const inPhrases = matcher.targets.flatMap(({ phrases }) => phrases.join().match(/(?<=\{)\w+(?=\})/g) ?? []);
   const roles = new Set([...inPhrases, ...mapped.flatMap(({ key, source }) => (source === '' ? [] : key))]);
   const runs = runsOf(started ?? all, log, matcher, roles.has('traceId'));
+  const shapeOf = shapesFor(log, contracts);
   const [forbidden, lacksStart] = [forbiddenLines(contracts), started === undefined];
-  return { ...runs, log, contracts, matcher, mapped, forbidden, roles, paired: new Set(), lacksStart };
+  return { ...runs, log, contracts, matcher, mapped, forbidden, roles, paired: new Set(), lacksStart, shapeOf };
 }
 
 function orderFor({ log: { sources, options, ended }, sequences, paired, roles, areSeparate }: Setting): EventOrder {
@@ -104,50 +79,11 @@ function orderFor({ log: { sources, options, ended }, sequences, paired, roles, 
   return roles.has('time') && !roles.has('seq') ? orderOfTimes(sources.join(', ')) : ORDER_OF_LINES;
 }
 
-/** Reads the records of one writer. */
-class SequenceReader {
-  readonly values: TextValues;
-  readonly clock: Clock;
-  readonly #setting: Setting;
-  readonly #sequence: Sequence;
-  readonly #converter: LineConverter;
-  readonly #runs: RecentRuns;
-
-  constructor(sequence: Sequence, setting: Setting, shared: Shared & { readonly start: object }) {
-    const { log, contracts } = setting;
-    const firstRecords = (): LogRecord[] => sequence.numbers.slice(0, SPELLING_RECORDS).map((one) => log.store.at(one));
-    this.values = new TextValues({ ...log.options, contracts }, new NumberSample(() => entriesIn(firstRecords())));
-    this.clock = new Clock(log.calendar, shared.start);
-    this.#setting = setting;
-    this.#sequence = sequence;
-    this.#converter = new LineConverter(shared, this.values, sequence.stem);
-    this.#runs = new RecentRuns(contracts);
-  }
-
-  /** Passes on the events of a record, of which the first has this `position`. Returns whether it is an arrow. */
-  read(number: number, position: number, take: (sourced: SourcedEvent, roles: LineEvent) => void): boolean {
-    const { log, matcher, forbidden, mapped } = this.#setting;
-    let [count, isArrow] = [0, false];
-    for (const record of partsOf(recordOf(this.#sequence, number, log), matcher)) {
-      const drawn = this.#converter.convert(record);
-      for (const { fields } of drawn) this.#runs.add(fields);
-      const withKey = (one: LineEvent): LineEvent => ({ ...one, fields: this.#runs.withKey(one.fields, record.text) });
-      const all = [...drawn, ...forbidden(record, drawn.length > 0, this.values).map(withKey)];
-      isArrow ||= drawn.length > 0;
-      for (const [at, one] of all.flatMap((event) => withMappedRoles(event, mapped)).entries())
-        take(this.#eventOf(one, record, position + count++, at), one);
-    }
-    return isArrow;
-  }
-
-  #eventOf(one: LineEvent, { source, line, stamp }: LogRecord, position: number, at: number): SourcedEvent {
-    const { roles, areSeparate } = this.#setting;
-    const event = traceEventOf(one, position, roles.has('parent') || roles.has('replyTo'));
-    const time = this.clock.read(one.time ?? stamp);
-    if (time !== undefined) event.time = time;
-    if (areSeparate) event.traceId ??= this.#sequence.name;
-    return at === 0 ? { event, source, line } : { event, source, line, column: at + 1 };
-  }
+/** The shapes of a log are those for the diagrams with which it was read. */
+function shapesFor({ candidates, store, options }: Log, contracts: readonly Contract[]): Setting['shapeOf'] {
+  if (contracts.every((contract) => candidates.has(contract))) return (number) => store.shapeAt(number);
+  const shapes = new LineShapes(contracts, options);
+  return (_, record) => shapes.numberOf(record);
 }
 
 /** One pass over the records. */
@@ -213,20 +149,15 @@ class Conversion<List extends EventList> {
   /** Returns the position of the next event. */
   #convert(sequence: Sequence, first: number): number {
     const reader = new SequenceReader(sequence, this.#setting, this.#shared);
-    let [position, timeMs] = [first, NaN];
-    const take = (sourced: SourcedEvent, roles: LineEvent): void => {
-      this.#order.add(sourced, roles, sequence);
-      timeMs = sourced.event.time ?? NaN;
-      this.#list.addEvent(sourced);
-      position++;
-    };
+    const sink = new OrderedSink(this.#list, this.#order, sequence, first);
     this.#readers.push(reader);
     for (const number of sequence.numbers) {
-      this.#positions[number] = position;
-      this.#taken[number] = Number(reader.read(number, position, take));
-      if (this.#taken[number] === 1) this.#timesMs[number] = timeMs;
+      this.#positions[number] = sink.position;
+      if (!reader.read(number, sink)) continue;
+      this.#taken[number] = 1;
+      this.#timesMs[number] = sink.timeMs;
     }
-    return position;
+    return sink.position;
   }
 
   #again(lines: ReadonlySet<number>, take: (sourced: SourcedEvent, number: number) => void): void {
@@ -234,10 +165,13 @@ class Conversion<List extends EventList> {
     for (const sequence of sequences) {
       const reader = new SequenceReader(sequence, this.#setting, sharedOf(this.#setting));
       for (const number of sequence.numbers.filter((one) => log.store.hasLineAmong(one, lines))) {
-        let position = Number(this.#positions[number]);
-        reader.read(number, position, (sourced) => {
-          take(sourced, position++ - 1);
-        });
+        const sink = {
+          position: Number(this.#positions[number]),
+          take(sourced: SourcedEvent): void {
+            take(sourced, this.position++ - 1);
+          },
+        };
+        reader.read(number, sink);
       }
     }
   }

@@ -30,7 +30,8 @@ export interface Shared {
   readonly paired: ReadonlySet<Target>;
 }
 
-const WRITER_FIELD = /^(?:service(?:[._]?name)?|app|component|container(?:_name)?)$/i;
+/** The name of a field that may name the writer. */
+export const WRITER_FIELD = /^(?:service(?:[._]?name)?|app|component|container(?:_name)?)$/i;
 
 /** Reads the records of one writer, from the oldest. */
 export class LineConverter {

@@ -29,8 +29,12 @@ export interface LineEvent extends FieldMap {
   readonly fields: Fields;
   /** No event is its reply. */
   readonly isOneWay?: boolean;
+  /** Undefined for a forbidden line. */
+  readonly hit?: Hit;
 }
 
+/** The name of a field with a trace ID. */
+export const TRACE_ID_FIELD = /^trace[_.-]?id$/i;
 /** OpenTelemetry writes zeros outside a span. */
 const NO_TRACE_ID = /^[0-]*$/;
 /** A drawn field is a value, unless it has one of these roles. */
@@ -52,17 +56,18 @@ export function eventOf(hit: Hit, entry: Entry, values: TextValues): LineEvent {
     ...(status !== undefined && target.isReply && { status }),
     ...withOwnView(rolesIn(found, target)),
     fields,
+    hit,
   };
 }
 
 /** The trace ID among the fields of a record. */
 export function traceIdIn(fields: Fields): Pick<LineEvent, 'traceId'> {
-  const traceId = fieldNamed(fields, /^trace[_.-]?id$/i) ?? '';
+  const traceId = fieldNamed(fields, TRACE_ID_FIELD) ?? '';
   return NO_TRACE_ID.test(traceId) ? {} : { traceId };
 }
 
 /** The values of a phrase that are named after a role. */
-function rolesIn({ values }: Hit['found'], { contract }: Target): Readonly<Record<string, string>> {
+export function rolesIn({ values }: Hit['found'], { contract }: Target): Readonly<Record<string, string>> {
   const isRole = (name: string): boolean =>
     name !== 'status' &&
     FIELD_KEYS.includes(name) &&
@@ -130,7 +135,8 @@ function withOwnView({ node, peer, ...roles }: Readonly<Record<string, string>>)
   return end === undefined ? roles : { ...(node && { [own]: node }), ...(peer && { [other]: peer }), ...roles };
 }
 
-function textOf({ label, template }: Target, fields: Fields, { text }: LogRecord): string {
+/** The label of an event. */
+export function textOf({ label, template }: Target, fields: Fields, { text }: LogRecord): string {
   const request = template && requestIn(text);
   if (template && request && matchTemplate(template, request.method, request.path, request.query) !== null)
     return `${request.method} ${[request.path, request.query ?? []].flat().join('?')}`;

@@ -2,8 +2,9 @@
 import { flatEntries, isTooDeep, quoteLargeIntegers } from '../normalize-record.ts';
 import { objectOf } from '../plain/event-signs.ts';
 import { NumberSample } from '../plain/text-values/number-spelling.ts';
-import { TextValues } from '../plain/text-values/text-values.ts';
+import { TextValues, type TextField } from '../plain/text-values/text-values.ts';
 import type { Attribute } from '../types.ts';
+import { JSON_START } from './records/stamps.ts';
 import type { LogRecord } from './types.ts';
 
 /** By name, with dots for a nested one. */
@@ -17,27 +18,50 @@ const WITH_COLON = new RegExp(String.raw`${KEY}(?::[ \t]{1,20}|(?<=["']):|:(?=\d
 /** Further fields of a record are not read. */
 const FIELDS_MAX = 200;
 
+/** The texts of a record that may have JSON. */
+export type JsonPart = 'raw' | 'around';
+
+/** Makes something of each field. The second group of `match` is the value as it is written. */
+interface FieldReader<Value> {
+  readonly ofJson: (name: string, value: Attribute, part: JsonPart) => Value;
+  readonly ofPair: (name: string, value: string, match: RegExpExecArray) => Value;
+}
+
+/** The fields of a record, with their values. */
+export const fieldsIn = (record: LogRecord, values: TextValues): Fields =>
+  collectFields(record, {
+    ofJson: (name, value) => valueOfJson(value, values.fieldOf(name)),
+    ofPair: (name, value) => valueOfText(value, values.fieldOf(name)),
+  });
+
 /**
  * The first field of a name counts. JSON comes before pairs, `order=7` before the logger's `order: created`, and the
  * envelope last.
  */
-export function fieldsIn({ raw, text, around }: LogRecord, values: TextValues): Fields {
-  const fields = new Map<string, Attribute | null>();
-  addJson(fields, raw, values);
+export function collectFields<Value>(record: LogRecord, { ofJson, ofPair }: FieldReader<Value>): Map<string, Value> {
+  const fields = new Map<string, Value>();
+  const addJson = (part: JsonPart): void => {
+    for (const [name, value] of jsonEntries(record[part]).slice(0, FIELDS_MAX))
+      if (!fields.has(name)) fields.set(name, ofJson(name, value, part));
+  };
+  addJson('raw');
   // The keys of the JSON would be found again as `"key": value`, without their paths.
   const nested = new Set([...fields.keys()].map((name) => name.slice(name.lastIndexOf('.') + 1)));
   for (const pattern of [ASSIGNED, WITH_COLON])
-    for (const [, name = '', value = ''] of text.matchAll(pattern))
+    for (const match of record.text.matchAll(pattern)) {
+      const { 1: name = '', 2: value = '' } = match;
       if (fields.size < FIELDS_MAX && !fields.has(name) && !nested.has(name))
-        addText(fields, name, bare(value), values);
-  addJson(fields, around, values);
+        fields.set(name, ofPair(name, bare(value), match));
+    }
+  addJson('around');
   return fields;
 }
 
-function addJson(fields: Map<string, Attribute | null>, json: string, values: TextValues): void {
-  for (const [name, value] of jsonEntries(json).slice(0, FIELDS_MAX))
-    if (!fields.has(name)) fields.set(name, values.fieldOf(name).respell?.(value) ?? value);
-}
+/** A value of a record's JSON, as the checker gets it. */
+export const valueOfJson = (value: Attribute, { respell }: TextField): Attribute => respell?.(value) ?? value;
+
+const valueOfText = (text: string, field: TextField): Attribute | null =>
+  field.isAbsent(text) ? null : field.valueOf(text);
 
 const AS_WRITTEN = new TextValues({}, new NumberSample(() => []));
 
@@ -52,15 +76,15 @@ export const entriesIn = (records: readonly LogRecord[]): readonly (readonly [st
 
 /** Gives a text the value that JSON would. */
 export function addText(fields: Map<string, Attribute | null>, name: string, text: string, values: TextValues): void {
-  const field = values.fieldOf(name);
-  fields.set(name, field.isAbsent(text) ? null : field.valueOf(text));
+  fields.set(name, valueOfText(text, values.fieldOf(name)));
 }
 
 /** Without its quotes, or without the punctuation that ends a sentence. */
 const bare = (value: string): string => (/^["'<]/.test(value) ? value.slice(1, -1) : value.replace(/[.:]$/, ''));
 
-function jsonEntries(raw: string): readonly (readonly [string, Attribute])[] {
-  const start = raw.search(/\{\s*"/);
+/** The fields of the JSON object in a text. */
+export function jsonEntries(raw: string): readonly (readonly [string, Attribute])[] {
+  const start = raw.search(JSON_START);
   if (start < 0) return [];
   const object = objectOf(quoteLargeIntegers(raw.slice(start, raw.lastIndexOf('}') + 1)));
   // Flattened JSON has only strings, numbers and booleans.

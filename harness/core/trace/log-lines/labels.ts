@@ -139,6 +139,7 @@ export const finderOfRequest =
       end: Math.max(...parts.map(({ end }) => end)),
       values,
       parts,
+      isRewritten: text.includes('%') || text.includes('+', parts[1]?.start),
     };
   };
 
@@ -150,6 +151,9 @@ const BEFORE_STATUS = {
   gin: String.raw`\[GIN\] [^|]{1,40}\| {0,3}`,
 };
 const STATUS = new RegExp(String.raw`(?:${Object.values(BEFORE_STATUS).join('|')})"?([1-5]\d\d)(?![\w.]| ?ms\b)`);
+
+/** The numbers that may be a status, as the source of a regular expression. */
+export const STATUS_DIGITS = String.raw`(?<!\d)(?=\d{3}(?!\d))(?<=(?:${Object.values(BEFORE_STATUS).join('|')})"?)\d{3}`;
 
 /** The HTTP status that a record has. */
 export const statusIn = (text: string): string | undefined => STATUS.exec(text)?.[1];

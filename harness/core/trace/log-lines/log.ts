@@ -5,10 +5,13 @@ import type { Contract } from '../../contract/index.ts';
 import type { TextSink } from '../plain/detect.ts';
 import { NumberList } from '../plain/merge/number-list.ts';
 import { Anchors } from './anchors.ts';
+import { ByShape, NO_SHAPE } from './plans/by-shape.ts';
+import { LineShapes } from './plans/line-shapes.ts';
 import { Calendar, Direction } from './records/clock.ts';
 import { LogFile } from './records/file.ts';
-import { stampOfRecord } from './records/stamps.ts';
-import { RecordStore, visibleText } from './records/store.ts';
+import type { ShapedLine } from './records/shaped-lines.ts';
+import { stampOfRecord, stampReaderOf } from './records/stamps.ts';
+import { RecordStore } from './records/store.ts';
 import type { Line } from './records/unwrap.ts';
 import { findersOf, type Anchored } from './targets.ts';
 import type { Log, LogOptions } from './types.ts';
@@ -31,6 +34,9 @@ export class LogReader {
   readonly #calendar: Calendar;
   readonly #candidates: ReadonlyMap<Contract, NumberList>;
   readonly #wanted: Anchors<Wanted>;
+  readonly #shapes: LineShapes;
+  readonly #lists = new ByShape(this.#wantedFor.bind(this));
+  readonly #stampReaders = new ByShape(stampReaderOf);
   readonly #sampled: number[] = [];
   readonly #files: LogFile[] = [];
 
@@ -38,6 +44,7 @@ export class LogReader {
     this.#sources = sources;
     this.#options = options;
     this.#calendar = new Calendar(options.timeUnit);
+    this.#shapes = new LineShapes(options.contracts ?? [], options);
     this.#candidates = new Map(options.contracts?.map((contract) => [contract, new NumberList(Uint32Array)]));
     this.#wanted = new Anchors(
       [...this.#candidates].flatMap(([contract, numbers]) =>
@@ -50,19 +57,19 @@ export class LogReader {
   open(source: string): TextSink {
     const streams = new Map<string | undefined, { number: number; direction: Direction }>();
     let room = 1 / this.#sources.length;
-    const take = (record: Line): void => {
-      const { number, direction } = getOrCompute(streams, record.writer, () => this.#addStream(source, record));
-      const text = visibleText((record.prefix ?? '') + record.body);
-      const wanted = this.#wantedFor(text);
+    const take = (record: ShapedLine): void => {
+      const { line, text, shape } = record;
+      const { number, direction } = getOrCompute(streams, line.writer, () => this.#addStream(source, line));
+      const wanted = this.#lists.of(shape, text);
       this.recordCount++;
       if (!direction.isDecided) direction.add(this.#stampOf(record));
-      if (wanted.length > 0 && !file.admits(record)) return;
+      if (wanted.length > 0 && !file.admits(line)) return;
       if (wanted.length > 0 || room > 0 || this.#options.keepsAll) this.#keep(record, number, wanted);
       if (room <= 0) return;
       this.#sampled.push(this.#store.size - 1);
       room -= Math.max(1 / SAMPLE_RECORDS, text.length / SAMPLE_CHARS);
     };
-    const file = new LogFile(source, this.#options, take);
+    const file = new LogFile(source, this.#options, this.#shapes, take);
     this.#files.push(file);
     return file;
   }
@@ -100,12 +107,13 @@ export class LogReader {
     return { number, direction };
   }
 
-  #keep(record: Line, stream: number, wanted: readonly NumberList[]): void {
+  #keep(record: ShapedLine, stream: number, wanted: readonly NumberList[]): void {
     const number = this.#store.add(record, this.#stampOf(record), stream);
     for (const numbers of wanted) numbers.push(number);
   }
 
-  #stampOf({ body, stamp = stampOfRecord(body) }: Line): string | undefined {
+  #stampOf({ line: { body, stamp: outer }, shape }: ShapedLine): string | undefined {
+    const stamp = outer ?? (shape === NO_SHAPE ? stampOfRecord : this.#stampReaders.of(shape, body))(body);
     if (stamp !== undefined) this.#calendar.add(stamp);
     return stamp;
   }

@@ -1,7 +1,7 @@
 /** A record is one arrow. So a line below it that is another arrow must not become a part of it. */
 import { newlinesIn } from '../records.ts';
 import type { LineMatcher } from './matcher.ts';
-import { visibleText } from './records/store.ts';
+import { visibleText } from './records/shaped-lines.ts';
 import type { LogRecord } from './types.ts';
 
 /** An indented line, a header of a message that is dumped, or the last line of a Python traceback. */

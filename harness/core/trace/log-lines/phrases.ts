@@ -1,6 +1,6 @@
 /** Finds a phrase of a binding's `line` in a record, in time that is linear in the record. */
 import { longestAnchorOf } from './anchors.ts';
-import { visibleText } from './records/store.ts';
+import { visibleText } from './records/shaped-lines.ts';
 import type { TextRange } from './types.ts';
 
 /** Where a record has a label or a phrase, and the values in it. */
@@ -10,6 +10,8 @@ export interface Found extends TextRange {
   readonly parts?: readonly TextRange[];
   /** The words of a label that the record has in another form, such as `deleted`. */
   readonly form?: string;
+  /** A value may differ from the text that it was read from, as `a b` does from `a%20b`. */
+  readonly isRewritten?: boolean;
 }
 
 /** Undefined if the text does not have it. */

@@ -1,5 +1,5 @@
 /** The rules of a binding that name lines: `since`, and `forbid` with a `line`. */
-import { visibleText } from './records/store.ts';
+import { visibleText } from './records/shaped-lines.ts';
 import type { Contract } from '../../contract/index.ts';
 import { LOG_TEXT } from '../added-attributes.ts';
 import type { TextValues } from '../plain/text-values/text-values.ts';

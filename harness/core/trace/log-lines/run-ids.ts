@@ -66,7 +66,11 @@ export class RecentRuns {
     return new Map([...fields, ...(this.#runs.get(String(id)) ?? [])]);
   }
 
+  isOfKey(name: string): boolean {
+    return this.#names.includes(fold(name));
+  }
+
   #keyIn(fields: Fields): Fields {
-    return new Map([...fields].filter(([name]) => this.#names.includes(fold(name))));
+    return new Map([...fields].filter(([name]) => this.isOfKey(name)));
   }
 }

@@ -8,6 +8,9 @@ import { alarmFinder, wordingKey } from './wordings.ts';
 
 type Counted<Lines> = Lines & { count: number };
 
+/** Counts the records that say the same. */
+export type Counter = Counted<Pick<Wording, 'alarm'>>;
+
 /** Further wordings of a message are counted with the last one. Two are enough to prevent a verdict. */
 const WORDINGS_MAX = 50;
 const UNTAKEN_MAX = 2000;
@@ -15,6 +18,8 @@ const UNTAKEN_MAX = 2000;
 /** What the files of one log have had so far. */
 export class Tally {
   readonly untaken: LogRecord[] = [];
+  /** The counters of the latest record. Undefined if the next record of its shape may be counted elsewhere. */
+  countersOfRecord: Counter[] | undefined;
   readonly #wordings = new Map<Target, Map<string, Counted<Wording>>>();
   readonly #doubts = new Map<string, LineDoubt>();
   readonly #failures = new Map<string, Counted<FailedLines>>();
@@ -29,13 +34,19 @@ export class Tally {
     return [...this.#doubts.values()];
   }
 
+  beginRecord(): void {
+    this.countersOfRecord = [];
+  }
+
   /** Takes a record that has the label of a target, but none of its phrases. Before the first run, nothing can fail. */
   addMention(target: Target, example: LogRecord, isOfRun: boolean): void {
     const { text, meaning, phrases } = target;
     const alarm = isOfRun ? this.#alarmIn(example, [meaning, ...phrases].join('\n')) : undefined;
     if (alarm !== undefined)
-      getOrCompute(this.#failures, `${text} ${alarm}`, () => ({ text, alarm, count: 0, example })).count++;
-    else if (this.untaken.length < UNTAKEN_MAX) this.untaken.push(example);
+      this.#count(getOrCompute(this.#failures, `${text} ${alarm}`, () => ({ text, alarm, count: 0, example })));
+    const isListed = alarm === undefined && this.untaken.length < UNTAKEN_MAX;
+    if (isListed) this.untaken.push(example);
+    if (isListed || !isOfRun) this.countersOfRecord = undefined;
   }
 
   /** `end` separates the send from the receipt, which have a wording each. */
@@ -53,8 +64,7 @@ export class Tally {
     const at = { start: found.start, end: found.end };
     const partsOf = (): Wording['parts'] =>
       (found.parts ?? [at]).flatMap((part) => withValues(text, part, found.values));
-    getOrCompute(own, key, () => ({ count: 0, example, at, parts: partsOf(), phrase, form: found.form, alarm, end }))
-      .count++;
+    this.#count(getOrCompute(own, key, () => ({ count: 0, example, at, parts: partsOf(), phrase, form: found.form, alarm, end })));
   }
 
   addDoubt(kind: LineDoubt['kind'], { arrows, text }: Target, other: string, example: LogRecord): void {
@@ -65,6 +75,11 @@ export class Tally {
     const { arrows, text, label: words, meaning, phrases } = target;
     const wordings = [...(this.#wordings.get(target)?.values() ?? [])];
     return { arrows, text, words, meaning, phrases, wordings: wordings.sort((one, other) => other.count - one.count) };
+  }
+
+  #count(counter: Counter): void {
+    counter.count++;
+    this.countersOfRecord?.push(counter);
   }
 
   #alarmIn(record: LogRecord, drawn: string): string | undefined {

@@ -4,6 +4,7 @@ import type { RawText } from '../../base/secrets/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import type { NumberList } from '../plain/merge/number-list.ts';
 import type { TakerLimits } from '../record-options.ts';
+import type { Attribute } from '../types.ts';
 
 /** A line of a log, with the lines that continue it. */
 export interface LogRecord {
@@ -39,6 +40,8 @@ export interface Records {
   hasLineAmong(number: number, lines: ReadonlySet<number>): boolean;
   /** An index into `streams`. */
   streamNumberAt(number: number): number;
+  /** The number of a record's shape, for the diagrams with which the log was read. */
+  shapeAt(number: number): number;
 }
 
 /** A time, in milliseconds. One without a date or a year is the same again after `periodMs`, which is otherwise 0. */
@@ -57,7 +60,20 @@ export interface Moments {
 export interface LogOptions extends TakerLimits {
   /** Whether it keeps all records, so that it can also be checked against other diagrams than `contracts`. */
   readonly keepsAll: boolean;
+  /** For the tests that compare the cache with the rules. */
+  readonly shapeCache?: 'off' | 'equal-hashes' | undefined;
 }
+
+/** How the events of one shape of record differ from each other, apart from their places and times. */
+export interface Variation {
+  readonly traceId: ((record: LogRecord) => string) | undefined;
+  readonly attributes: ReadonlyMap<string, (record: LogRecord) => Attribute>;
+  /** The attributes that have another name in each event, as `order-7` does in `order-7: paid`. */
+  readonly changingNames: readonly string[];
+}
+
+/** Adds the event of a record, which is like an earlier one. Returns false, and adds nothing, if it differs in more. */
+export type Repeat = (record: LogRecord, seq: number, time: number | undefined) => boolean;
 
 /** The records of a log, apart from any diagram's reading of them. */
 export interface Log {

@@ -4,6 +4,7 @@ import { numberOfTime } from '../../plain/layout.ts';
 import { dayOf, formatsOf, localTimeOf } from '../../plain/local-times.ts';
 import { suspectedUnit, toMilliseconds, type TimeUnit } from '../../time-units.ts';
 import type { Moment, Moments } from '../types.ts';
+import { Minute } from './minute.ts';
 import { MONTHS } from './stamps.ts';
 
 const DAY_MS = 86_400_000;
@@ -13,6 +14,7 @@ const [ANY_YEAR, YEAR_MS] = [2000, 366 * DAY_MS];
 const WITHOUT_YEAR = /^(?:([A-Z][a-z]{2}) (\d\d?)|(\d\d)(\d\d))$/;
 /** `20270104 101558`. */
 const COMPACT = /^(\d{4})(\d\d)(\d\d)[ T-](\d\d)(\d\d)(\d\d)/;
+const DATE_CHARS_MAX = '14-Mar-2026'.length;
 /** A clock that goes back by more than this share of its period has begun the next one. */
 const BACKWARD_SHARE_MAX = 1 / 24;
 
@@ -21,6 +23,7 @@ export class Calendar implements Moments {
   readonly #dates = new Set<string>();
   readonly #days = new Map<string, Moment | undefined>();
   readonly #unit: TimeUnit;
+  #latestStart = '\0';
 
   /** `unit` is that of a number whose size does not show it. */
   constructor(unit: TimeUnit = 'ms') {
@@ -29,6 +32,8 @@ export class Calendar implements Moments {
 
   /** Takes note of a time. Most begin with their year, and need none. */
   add(stamp: string): void {
+    if (stamp.startsWith(this.#latestStart)) return;
+    this.#latestStart = stamp.slice(0, DATE_CHARS_MAX);
     const date = /^\d\d?[-/.]/.test(stamp) ? localTimeOf(stamp)?.date : undefined;
     if (date === undefined || this.#dates.has(date)) return;
     this.#dates.add(date);
@@ -77,6 +82,7 @@ export class Clock {
   readonly #start: { moment?: Moment };
   #format: string | undefined;
   #latestMs: number | undefined;
+  #minute: Minute | undefined;
 
   constructor(calendar: Moments, start: { moment?: Moment }) {
     this.#calendar = calendar;
@@ -89,14 +95,20 @@ export class Clock {
    */
   read(stamp: string): number | undefined {
     if (stamp === '') return undefined;
-    const format = formatOf(stamp);
-    const moment = format === (this.#format ??= format) ? this.#calendar.momentOf(stamp) : undefined;
+    const moment = this.#minute?.momentOf(stamp) ?? this.#momentOf(stamp);
     if (moment === undefined) return undefined;
     const start = (this.#start.moment ??= moment);
     if (moment.periodMs !== start.periodMs) return undefined;
-    this.hasFractions ||= /[.,]\d+(?![\d.])|^\d{13}/.test(stamp.replace(/^[\d.]{8,10} /, ''));
+    this.hasFractions ||= this.#minute?.hasFraction ?? /[.,]\d+(?![\d.])|^\d{13}/.test(stamp);
     this.#latestMs = this.#latestMs === undefined ? nearestTo(start.ms, moment) : following(this.#latestMs, moment);
     return this.#latestMs;
+  }
+
+  #momentOf(stamp: string): Moment | undefined {
+    const format = formatOf(stamp);
+    if (format !== (this.#format ??= format)) return undefined;
+    this.#minute = Minute.of(stamp, this.#calendar);
+    return this.#minute?.momentOf(stamp) ?? this.#calendar.momentOf(stamp);
   }
 }
 

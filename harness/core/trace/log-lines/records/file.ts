@@ -8,9 +8,12 @@ import type { Piece } from '../../records.ts';
 import { RecordTaker } from '../../take-records.ts';
 import type { TakerLimits } from '../../record-options.ts';
 import { hasMarkerKind, isObject, type JsonObject } from '../../validate-record.ts';
+import { ByShape } from '../plans/by-shape.ts';
+import type { LineShapes } from '../plans/line-shapes.ts';
 import { RecordJoiner } from './join.ts';
 import { isLokiStream } from './loki-streams.ts';
 import { lossIn } from './losses.ts';
+import { withoutShape, type ShapedLine } from './shaped-lines.ts';
 import { LineUnwrapper, type Line } from './unwrap.ts';
 
 const MARKER_START = /^\{\s*"kind"/;
@@ -33,12 +36,15 @@ export class LogFile implements TextSink {
   readonly #splitter: TextSink;
   readonly #unwrapper: LineUnwrapper;
   readonly #joiner: RecordJoiner;
+  readonly #shapes: LineShapes;
+  readonly #losses = new ByShape((body) => ({ loss: lossIn(body) }));
   #fullPage: readonly string[] = [];
 
-  constructor(source: string, limits: TakerLimits, take: (record: Line) => void) {
+  constructor(source: string, limits: TakerLimits, shapes: LineShapes, take: (record: ShapedLine) => void) {
     this.findings = createFindings(source);
     this.taker = new RecordTaker(this.findings, limits, { take: () => undefined });
     this.#limits = limits;
+    this.#shapes = shapes;
     this.#joiner = new RecordJoiner(take);
     this.#unwrapper = new LineUnwrapper(this.#takeUnwrapped.bind(this), limits.lineCharsMax);
     this.#splitter = createPlainSplitter(limits.lineCharsMax, {
@@ -92,9 +98,11 @@ export class LogFile implements TextSink {
   }
 
   #takeUnwrapped(line: Line): void {
-    const loss = lossIn(line.body);
+    const shaped = withoutShape(line);
+    shaped.shape = this.#shapes.numberOf(shaped);
+    const { loss } = this.#losses.of(shaped.shape, line.body);
     if (loss !== undefined) this.taker.takePiece(problemMarker(loss, line.line));
-    this.#joiner.add(line);
+    this.#joiner.add(shaped);
   }
 
   #takeEnvelope(envelope: JsonObject, count: number): void {

@@ -1,6 +1,8 @@
 /** Joins the lines of a log into records. It needs no diagram. */
 import { getOrCompute } from '../../../base/collections/index.ts';
 import { LEVELS } from '../../../base/words/index.ts';
+import { ByShape } from '../plans/by-shape.ts';
+import { withoutShape, type ShapedLine } from './shaped-lines.ts';
 import { hasStamp, stampOf, stampOfRecord } from './stamps.ts';
 import type { Line } from './unwrap.ts';
 
@@ -47,23 +49,32 @@ export function isTimedText(text: string): boolean {
 
 /** A record that may still get lines. Its body has a line feed for each line of the file, and `\r` within one. */
 interface Open {
-  readonly first: Line;
+  readonly first: ShapedLine;
   body: string;
   lastLine: number;
 }
 
+/** What a line says about its place in a record. */
+interface Role {
+  readonly isDropped: boolean;
+  readonly mayRepeat: boolean;
+  readonly mayBeMessage: boolean;
+  readonly startsRecord: boolean;
+}
+
 /** Holds the latest record of each writer until its next one begins. */
 export class RecordJoiner {
-  readonly #take: (record: Line) => void;
-  readonly #writers = new Map<string | undefined, { open: Open | undefined }>();
-  #first: Line[] | undefined = [];
+  readonly #take: (record: ShapedLine) => void;
+  readonly #writers = new Map<string | undefined, Open>();
+  readonly #roles = new ByShape(roleOf);
+  #first: ShapedLine[] | undefined = [];
   #isTimed = false;
 
-  constructor(take: (record: Line) => void) {
+  constructor(take: (record: ShapedLine) => void) {
     this.#take = take;
   }
 
-  add(line: Line): void {
+  add(line: ShapedLine): void {
     if (this.#first === undefined) this.#join(line);
     else if (this.#first.push(line) === FIRST_LINES) this.#begin(this.#first);
   }
@@ -71,58 +82,69 @@ export class RecordJoiner {
   /** Passes on the records that are open. More lines may follow. */
   flush(): void {
     if (this.#first !== undefined) this.#begin(this.#first);
-    for (const { open } of this.#writers.values()) this.#close(open);
+    for (const open of this.#writers.values()) this.#close(open);
     this.#writers.clear();
   }
 
-  #begin(lines: readonly Line[]): void {
+  #begin(lines: readonly ShapedLine[]): void {
     this.#first = undefined;
-    this.#isTimed = hasTimes(lines.map(({ body }) => body));
+    this.#isTimed = hasTimes(lines.map(({ line }) => line.body));
     for (const line of lines) this.#join(line);
   }
 
-  #join(line: Line): void {
-    if (STACK_FRAME.test(line.body) || GIN_ROUTE.test(line.body)) return;
-    const writer = getOrCompute(this.#writers, line.writer, () => ({ open: undefined }));
-    writer.open = writer.open === undefined ? opened(line) : this.#behind(writer.open, line);
+  #join(shaped: ShapedLine): void {
+    const { body, writer } = shaped.line;
+    const role = this.#roles.of(shaped.shape, body);
+    if (role.isDropped) return;
+    const above = this.#writers.get(writer);
+    this.#writers.set(writer, above === undefined ? opened(shaped) : this.#behind(above, shaped, role));
   }
 
   /** The record that is open after this line. */
-  #behind(above: Open, line: Line): Open {
-    const { body } = line;
-    const repeats = body.includes(' repeated ') ? REPEATS.exec(body) : null;
+  #behind(above: Open, shaped: ShapedLine, role: Role): Open {
+    const { line } = shaped;
+    const repeats = role.mayRepeat ? REPEATS.exec(line.body) : null;
     if (repeats !== null) return this.#repeated(above, line, repeats);
-    const header = mayBeMessage(body) ? headerOf(above.body) : undefined;
-    if (header !== undefined) return opened({ ...line, body: `${header} ${body.trimStart()}` });
-    if (this.#continues(above, line)) return appended(above, line);
+    const header = role.mayBeMessage ? headerOf(above.body) : undefined;
+    if (header !== undefined) return opened(withoutShape({ ...line, body: `${header} ${line.body.trimStart()}` }));
+    if (!role.startsRecord && this.#mayContinue(above, line)) return appended(above, line);
     this.#close(above);
-    return opened(line);
+    return opened(shaped);
   }
 
-  #continues(above: Open, { body, stamp }: Line): boolean {
-    const needsTime = this.#isTimed || (above.first.stamp !== undefined && stamp === undefined);
-    return needsTime && !startsRecord(body) && above.body.length <= RECORD_CHARS_MAX;
+  #mayContinue({ first, body }: Open, { stamp }: Line): boolean {
+    const needsTime = this.#isTimed || (first.line.stamp !== undefined && stamp === undefined);
+    return needsTime && body.length <= RECORD_CHARS_MAX;
   }
 
   /** The repeats have the place and the time of the line that counts them. */
   #repeated(above: Open, own: Line, { 1: count, 2: quoted, index }: RegExpExecArray): Open {
     const { body, line, stamp = stampOf(body) } = own;
     const repeat = opened(
-      quoted === undefined
-        ? { ...above.first, body: above.body, line, stamp }
-        : { ...own, body: body.slice(0, index) + quoted },
+      withoutShape(
+        quoted === undefined
+          ? { ...above.first.line, body: above.body, line, stamp }
+          : { ...own, body: body.slice(0, index) + quoted },
+      ),
     );
     this.#close(above);
     for (let left = Number(count) - 1; left > 0; left--) this.#close(repeat);
     return repeat;
   }
 
-  #close(open: Open | undefined): void {
-    if (open !== undefined) this.#take(open.body === open.first.body ? open.first : { ...open.first, body: open.body });
+  #close({ first, body }: Open): void {
+    this.#take(body.length === first.line.body.length ? first : withoutShape({ ...first.line, body }));
   }
 }
 
-const opened = (first: Line): Open => ({ first, body: first.body, lastLine: first.line });
+const roleOf = (body: string): Role => ({
+  isDropped: STACK_FRAME.test(body) || GIN_ROUTE.test(body),
+  mayRepeat: body.includes(' repeated '),
+  mayBeMessage: mayBeMessage(body),
+  startsRecord: startsRecord(body),
+});
+
+const opened = (first: ShapedLine): Open => ({ first, body: first.line.body, lastLine: first.line.line });
 
 function appended(open: Open, { body, line }: Line): Open {
   open.body += ('\n'.repeat(line - open.lastLine) || '\r') + body;

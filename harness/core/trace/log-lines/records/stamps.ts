@@ -24,11 +24,18 @@ const WITH_ZONE = new RegExp(String.raw`:\d\d(?:[.,]\d+)?(?:\s?[AP]M)?(?:${ZONE}
 /** MongoDB puts its time into `{"$date": …}`. */
 const TIME_FIELD =
   /"@?(?:t|time|timestamp|ts|asctime|datetime)" ?: ?(?:\{"\$date" ?: ?)?"?((?=[^",}]*\d:\d)[^"]{8,60}|1\d{9}[\d.]*)/i;
-const JSON_START = /\{\s*"/;
+/** The start of a JSON object in a line. */
+export const JSON_START = /\{\s*"/;
 /** Behind syslog's `app[7]: `, the JSON is the program's whole line, and no payload. */
 const SYSLOG_HEADER = /\[\d+\]: $/;
 /** A logger writes its time at the start. A later one is a part of the message. */
 const PREFIX_CHARS_MAX = 120;
+
+/** The digits that decide whether a number is a time, and where a time ends, as the source of a regular expression. */
+export const STAMP_DIGITS = [
+  String.raw`(?<=(?:^|[|\]Z] )\[?|"@?(?:[tT](?:s|ime\w*)?|asctime|datetime|\$date)" ?: ?"?)\d\d(?=\d{6})`,
+  String.raw`(?<=:\d\d(?:[.,]\d+)?(?:\s?[AP]M)? ?(?:UTC|GMT)?[+-])\d[\d:]*`,
+].join('|');
 
 /** The time at the start of a line. */
 export const stampOf = (text: string): string | undefined => STAMP.exec(text.slice(0, PREFIX_CHARS_MAX))?.[0];
@@ -51,6 +58,15 @@ export function stampOfRecord(text: string): string | undefined {
   if (start < 0) return stampOf(text);
   const [head, json] = [text.slice(0, start), text.slice(start)];
   return SYSLOG_HEADER.test(head) ? (stampOfJson(json) ?? stampOf(head)) : (stampOf(head) ?? stampOfJson(json));
+}
+
+/** Gives `stampOfRecord` for the records that have the shape of this one. */
+export function stampReaderOf(example: string): typeof stampOfRecord {
+  const stamp = stampOfRecord(example);
+  if (stamp === undefined) return () => undefined;
+  const start = example.indexOf(stamp);
+  const isOnlyPlace = start >= 0 && start === example.lastIndexOf(stamp);
+  return isOnlyPlace ? (text) => text.slice(start, start + stamp.length) : stampOfRecord;
 }
 
 function stampOfJson(json: string): string | undefined {

@@ -2,61 +2,53 @@
 import { newlinesIn } from '../../records.ts';
 import { cell, NumberList } from '../../plain/merge/number-list.ts';
 import type { LogRecord, Records, Stream } from '../types.ts';
-import type { Line } from './unwrap.ts';
+import { visibleText, type ShapedLine } from './shaped-lines.ts';
 
-/** Outside quotes, a backslash is itself, as in `C:\new`. The last string of a line may be cut off. */
-const QUOTED = /"[^"\\]*(?:\\.[^"\\]*)*"?/g;
-const ESCAPE = /\\(?:u[\da-fA-F]{4}|["\\/nrt])/g;
-const [FIRST_BLOCK_BYTES, BLOCK_BYTES_MAX] = [65_536, 16 * 1024 * 1024];
-const BYTES_PER_CHAR_MAX = 3;
-/** Neither a time nor JSON has this character. */
-const SEPARATOR = '\0';
+/** A block is encoded and decoded whole, which is far cheaper than a call for each record. */
+const BLOCK_CHARS = 16_384;
 
 const ENCODER = new TextEncoder();
 const DECODER = new TextDecoder('utf-8', { ignoreBOM: true });
-
-/** The text that a person sees. */
-export function visibleText(raw: string): string {
-  return raw.includes('\\') ? raw.replace(QUOTED, unescaped).trimEnd() : raw;
-}
-
-const unescaped = (quoted: string): string => quoted.replace(ESCAPE, (escape) => String(JSON.parse(`"${escape}"`)));
 
 /** The records are numbered from 0, in the order in which they were added. */
 export class RecordStore implements Records {
   size = 0;
   readonly streams: Stream[] = [];
-  readonly #blocks = [new Uint8Array(FIRST_BLOCK_BYTES)];
-  #used = 0;
+  readonly #blocks: Uint8Array[] = [];
+  /** The texts of the block that is being filled. */
+  #open: string[] = [];
+  #openChars = 0;
+  /** The block that was read last. Most readers go through the records in order. */
+  #decoded = { number: -1, text: '' };
   readonly #blockNumbers = new NumberList(Uint32Array);
-  readonly #starts = new NumberList(Uint32Array);
-  readonly #ends = new NumberList(Uint32Array);
+  /** Four for each record: where its line, its envelope and its time start in its block, and where that ends. */
+  readonly #offsets = new NumberList(Uint32Array);
   readonly #lines = new NumberList(Uint32Array);
   readonly #lineCounts = new NumberList(Uint32Array);
   readonly #streamNumbers = new NumberList(Uint32Array);
+  readonly #shapes = new NumberList(Uint32Array);
 
   /** Returns the number of the record. `stream` is an index into `streams`. */
-  add({ prefix = '', body, line, around }: Line, stamp: string | undefined, stream: number): number {
-    const text = [stamp ?? '', around === undefined ? '' : JSON.stringify(around), prefix + body].join(SEPARATOR);
-    const block = this.#blockFor(text.length * BYTES_PER_CHAR_MAX);
-    this.#blockNumbers.push(this.#blocks.length - 1);
-    this.#starts.push(this.#used);
-    this.#used += ENCODER.encodeInto(text, block.subarray(this.#used)).written;
-    this.#ends.push(this.#used);
-    this.#lines.push(line);
-    this.#lineCounts.push(1 + newlinesIn(body));
+  add({ raw, around, line, shape }: ShapedLine, stamp: string | undefined, stream: number): number {
+    if (this.#openChars >= BLOCK_CHARS) this.#closeBlock();
+    this.#blockNumbers.push(this.#blocks.length);
+    this.#offsets.push(this.#openChars);
+    this.#append(raw);
+    this.#append(around);
+    this.#append(stamp ?? '');
+    this.#lines.push(line.line);
+    this.#lineCounts.push(1 + newlinesIn(raw));
     this.#streamNumbers.push(stream);
+    this.#shapes.push(shape);
     return this.size++;
   }
 
   at(number: number): LogRecord {
-    const block = cell(this.#blocks, this.#blockNumbers.at(number));
-    const all = DECODER.decode(block.subarray(this.#starts.at(number), this.#ends.at(number)));
-    const stampEnd = all.indexOf(SEPARATOR);
-    const aroundEnd = all.indexOf(SEPARATOR, stampEnd + 1);
-    const raw = all.slice(aroundEnd + 1);
+    const [block, offsets, first] = [this.#textOf(this.#blockNumbers.at(number)), this.#offsets, 4 * number];
+    const raw = block.slice(offsets.at(first), offsets.at(first + 1));
+    const around = block.slice(offsets.at(first + 1), offsets.at(first + 2));
+    const stamp = block.slice(offsets.at(first + 2), offsets.at(first + 3));
     const { source, writer } = cell(this.streams, this.streamNumberAt(number));
-    const [stamp, around] = [all.slice(0, stampEnd), all.slice(stampEnd + 1, aroundEnd)];
     return { text: visibleText(raw), raw, source, line: this.#lines.at(number), stamp, around, writer };
   }
 
@@ -70,12 +62,23 @@ export class RecordStore implements Records {
     return this.#streamNumbers.at(number);
   }
 
-  #blockFor(bytes: number): Uint8Array {
-    const last = cell(this.#blocks, this.#blocks.length - 1);
-    if (this.#used + bytes <= last.length) return last;
-    const block = new Uint8Array(Math.max(bytes, Math.min(BLOCK_BYTES_MAX, 4 * last.length)));
-    this.#blocks.push(block);
-    this.#used = 0;
-    return block;
+  shapeAt(number: number): number {
+    return this.#shapes.at(number);
+  }
+
+  #append(text: string): void {
+    if (text !== '') this.#open.push(text);
+    this.#offsets.push((this.#openChars += text.length));
+  }
+
+  #closeBlock(): void {
+    this.#blocks.push(ENCODER.encode(this.#open.join('')));
+    [this.#open, this.#openChars] = [[], 0];
+  }
+
+  #textOf(number: number): string {
+    if (number === this.#blocks.length) this.#closeBlock();
+    if (number !== this.#decoded.number) this.#decoded = { number, text: DECODER.decode(cell(this.#blocks, number)) };
+    return this.#decoded.text;
   }
 }
