@@ -45,6 +45,18 @@ export function withoutValueMarks(tables: PartitionResult['tables']): PartitionR
 export const traceOfIndex = (index: TraceIndex): ValueTrace => ({
   size: index.size,
   eventAt: (at) => index.eventAt(at),
+  shapes: {
+    count: index.shapes.size,
+    numberAt: (at) => index.shape.get(at),
+    varyingAt: (at) => index.varyingAt(at),
+    valueNumbersOf(attribute) {
+      const column = index.identifiers.get(attribute);
+      return (at) => column?.get(at) ?? 0;
+    },
+    valueCount: index.values.size,
+    textOf: (text) => index.values.decode(text),
+    charsMax: index.values.bytesMax,
+  },
   get examples() {
     return Array.from({ length: index.shapes.size }, (_, shape) => index.eventAt(index.firstOfShape.get(shape)));
   },

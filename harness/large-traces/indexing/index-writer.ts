@@ -101,10 +101,7 @@ export class IndexWriter {
     if (source !== index.name) index.source.set(size, texts.numberOf(source));
     index.domain.set(size, internString(texts, event.domain));
     index.receivedDomain.set(size, internString(texts, receivedDomainOf(event)));
-    if (causes.length > 0) {
-      const list = Int32Array.from(causes, (cause) => ids.numberOf(cause));
-      index.causes.set(size, index.causeLists.find(list, list.length) + 1);
-    }
+    if (causes.length > 0) this.#addCauses(causes);
     this.#link(internString(ids, event.replyTo), internString(ids, event.parent), internString(values, event.traceId));
     const knownIds = ids.size;
     if (this.#end(internString(ids, event.id), knownIds, line)) index.samples.push(sourced);
@@ -113,6 +110,32 @@ export class IndexWriter {
   /** Appends further events like the latest one. Undefined if they may have other shapes. */
   repeaterOf(latest: SourcedEvent, variation: Variation): Repeat | undefined {
     return repeaterOf(this.index, latest, variation);
+  }
+
+  /** Appends an event of an index with the same tables, in a known shape. The caller has set its identifiers. */
+  addCopy(other: TraceIndex, at: number, shape: number): void {
+    const { index } = this;
+    const { size } = index;
+    const flags = other.flagsOf(at);
+    index.seq.set(size, other.seq.get(at));
+    if (flags & HAS.receivedSeq) index.receivedSeq.set(size, other.receivedSeq.get(at));
+    if (flags & HAS.time) index.time.set(size, other.time.get(at));
+    if (flags & HAS.receivedTime) index.receivedTime.set(size, other.receivedTime.get(at));
+    index.source.set(size, other.source.get(at));
+    index.domain.set(size, other.domain.get(at));
+    index.receivedDomain.set(size, other.receivedDomain.get(at));
+    if (other.causes.get(at) !== 0) this.#addCauses(Array.from(other.causesOf(at), (id) => other.ids.decode(id)));
+    index.replyTo.set(size, flags & HAS.replyTo ? index.ids.numberFrom(other.ids, other.replyTo.get(at)) : 0);
+    index.parent.set(size, index.ids.numberFrom(other.ids, other.parent.get(at)));
+    const knownIds = index.ids.size;
+    this.#number(index.ids.numberFrom(other.ids, other.id.get(at)), knownIds, other.line.get(at));
+    index.shape.set(size, shape);
+  }
+
+  #addCauses(causes: readonly string[]): void {
+    const { index } = this;
+    const list = Int32Array.from(causes, (cause) => index.ids.numberOf(cause));
+    index.causes.set(index.size, index.causeLists.find(list, list.length) + 1);
   }
 
   #begin({ seq, receivedSeq, time, receivedTime, kind, point }: Positions, status: number | undefined): void {
@@ -165,12 +188,19 @@ export class IndexWriter {
     this.#flags |= (replyTo && HAS.replyTo) | (parent && HAS.parent) | (traceId && HAS.traceId);
   }
 
-  #end(id: Text, knownIds: number, line: number): boolean {
+  /** Returns the number of the new event. */
+  #number(id: Text, knownIds: number, line: number): number {
     const { index } = this;
     const event = index.size++;
     if (id !== 0 && id < knownIds) index.hasIrregularIds = true;
     index.setId(event, id);
     index.line.set(event, line);
+    return event;
+  }
+
+  #end(id: Text, knownIds: number, line: number): boolean {
+    const { index } = this;
+    const event = this.#number(id, knownIds, line);
     this.#shape[SHAPE.flags] = this.#flags | (id && HAS.id);
     const knownShapes = index.shapes.size;
     const shape = index.shapes.find(this.#shape, this.#length);

@@ -1,4 +1,5 @@
 export { IntColumn } from './columns.ts';
+export { indexMarked } from './copied-events.ts';
 export { DisjointSets } from './disjoint-sets.ts';
 export { hasSeveralDomains } from './event-order.ts';
 export { NumberLists } from './number-lists.ts';
@@ -6,7 +7,6 @@ export {
   indexBatches,
   indexBytes,
   indexEvents,
-  indexMarked,
   indexSource,
   readLines,
   type IndexOptions,

@@ -220,16 +220,6 @@ export function indexEvents(
   return writer.index;
 }
 
-/** Indexes the events that `forEach` derives from those of another index. */
-export function indexMarked(recorded: TraceIndex, projection: Projection, forEach: (take: Take) => void): TraceIndex {
-  const writer = new IndexWriter(new TraceIndex(recorded.name, projection));
-  forEach((sourced) => {
-    writer.addEvent(sourced);
-  });
-  writer.index.samples.push(...recorded.samples);
-  return writer.index;
-}
-
 interface Pass {
   readonly findings: Findings;
   readonly taker: RecordTaker;

@@ -28,6 +28,8 @@ const FIRST_ROW = 4;
  * 0.
  */
 export class Texts {
+  /** The length of the longest string, in bytes. */
+  bytesMax = 0;
   /** Open addressing with linear probing: pairs of a hash key and a row offset. */
   #table = new Int32Array(1 << 9);
   #mask = (1 << 8) - 1;
@@ -77,6 +79,15 @@ export class Texts {
     return this.numberAt(this.#scratch, 0, end, keyAt(this.#scratch, 0, end));
   }
 
+  /** Interns a string of another table. */
+  numberFrom(other: Texts, text: Text): Text {
+    if (text === 0) return 0;
+    const rows = other.#rows;
+    const row = 4 * (other.#offsets[text] ?? 0);
+    const [start, end] = [row + BYTES, row + BYTES + rows.getInt32(row + LENGTH, true)];
+    return this.numberAt(rows, start, end, keyAt(rows, start, end));
+  }
+
   /** Like `decode`, for strings that are needed repeatedly. */
   stringOf(text: Text): string {
     const slot = text & (CACHED - 1);
@@ -99,6 +110,7 @@ export class Texts {
 
   #add(view: DataView, start: number, end: number, key: number, slot: number): Text {
     const text = this.#size++;
+    this.bytesMax = Math.max(this.bytesMax, end - start);
     const row = this.#end;
     this.#end = row + BYTES + ((end - start + 3) & -4);
     if (this.#end > this.#rows.byteLength) this.#growRows();

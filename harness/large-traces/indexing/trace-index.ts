@@ -57,9 +57,9 @@ export const NO_EVENT = -1;
 export class TraceIndex {
   size = 0;
   /** Interns names, labels and matched attribute values. Text 0 is the empty string, and stands for an absent field. */
-  readonly texts = new Texts();
+  readonly texts: Texts;
   /** Interns trace IDs and the values of identifier attributes. */
-  readonly values = new Texts();
+  readonly values: Texts;
   /** Interns event IDs. */
   readonly ids = new Texts();
   readonly shapes = new NumberLists();
@@ -98,7 +98,10 @@ export class TraceIndex {
   readonly name: string;
   readonly projection: Projection;
 
-  constructor(name: string, projection: Projection) {
+  /** With the `tables` of another index, equal texts have equal numbers in both. */
+  constructor(name: string, projection: Projection, tables = { texts: new Texts(), values: new Texts() }) {
+    this.texts = tables.texts;
+    this.values = tables.values;
     this.name = name;
     this.projection = projection;
     this.identifiers = new Map(projection.identifiers.map((attribute) => [attribute, new IntColumn()]));
@@ -128,6 +131,17 @@ export class TraceIndex {
   columnOf(name: string): IntColumn | undefined {
     const isField = name === 'traceId' && this.attributes.every((attribute) => attribute.name !== name);
     return isField ? this.traceId : this.identifiers.get(name);
+  }
+
+  /** The attributes that an event has. */
+  attributesAt(event: number): readonly IndexedAttribute[] {
+    const items = [...this.shapes.itemsOf(this.shape.get(event))].slice(SHAPE.attributes);
+    return items.flatMap((code, at) => (at % 2 === 0 ? (this.attributes[code >> 2] ?? []) : []));
+  }
+
+  /** The names of those that may differ between the events of its shape. */
+  varyingAt(event: number): readonly string[] {
+    return this.attributesAt(event).flatMap(({ name, isMatched }) => (isMatched ? [] : name));
   }
 
   flagsOf(event: number): number {
@@ -180,7 +194,7 @@ export class TraceIndex {
       to: texts.stringOf(shapes.at(shape, SHAPE.to)),
       kind: EVENT_KINDS[flags & KIND_BITS] ?? 'self',
       label: texts.stringOf(shapes.at(shape, SHAPE.label)),
-      attributes: this.#attributesAt(at, shape),
+      attributes: this.#rebuildAttributes(at, shape),
     };
     const point = (flags >> 3) & 3;
     if (point > 0) event.point = EVENT_POINTS[point - 1] ?? 'both';
@@ -192,7 +206,7 @@ export class TraceIndex {
     return event;
   }
 
-  #attributesAt(at: number, shape: number): Record<string, Attribute> {
+  #rebuildAttributes(at: number, shape: number): Record<string, Attribute> {
     const { shapes } = this;
     const attributes: Record<string, Attribute> = {};
     for (let offset: number = SHAPE.attributes; offset < shapes.lengthOf(shape); offset += 2) {

@@ -27,6 +27,22 @@ import { addByPlace } from '../matching/positional-values.ts';
 export interface EventList {
   readonly size: number;
   readonly eventAt: (at: number) => SourcedEvent;
+  /** Only an index has them. */
+  readonly shapes?: EventShapes | undefined;
+}
+
+/** Events of one shape differ only in their places, their IDs and the values of some attributes. */
+export interface EventShapes {
+  readonly count: number;
+  readonly numberAt: (at: number) => number;
+  /** Those attributes, for the shape of an event. */
+  readonly varyingAt: (at: number) => readonly string[];
+  /** Gives the number of each event's value for such an attribute. Equal texts have equal numbers. */
+  readonly valueNumbersOf: (attribute: string) => (at: number) => number;
+  readonly valueCount: number;
+  readonly textOf: (valueNumber: number) => string;
+  /** No value has more characters. */
+  readonly charsMax: number;
 }
 
 /** An event as the labels of a diagram see it. */
@@ -102,6 +118,12 @@ export class ValueReader {
     if (!hasConstants) return { typed, messages: all, values };
     const fitting = typed.filter((message) => this.#hasConstants(message, values, call?.texts ?? []));
     return { typed, messages: [...fitting, ...others], values };
+  }
+
+  /** The fields whose values decide which of these messages an event is. */
+  testedFieldsOf(typed: readonly number[]): readonly number[] {
+    const drawn = typed.flatMap((message) => this.#calls.get(message)?.arguments ?? []);
+    return drawn.filter(isTestedAlone).map(({ field, text }) => this.fields.numberOf(field ?? text));
   }
 
   #readOperation(event: TraceEvent): EventValues {
@@ -204,5 +226,8 @@ export class ValueReader {
     });
   }
 }
+
+const isTestedAlone = (argument: DrawnArgument): boolean =>
+  argument.kind === 'constant' || (argument.kind === 'relation' && argument.to.names.length === 0);
 
 const mayBeConstant = ({ kind, text }: DrawnArgument): boolean => kind !== 'name' || isFieldOrConstant(text);

@@ -18,11 +18,18 @@ function namesRun(keys: readonly Definition[], { constraints }: ValueRules): boo
   return keys.some(({ name }) => carried.length === 0 || carried.some((one) => one.name === name));
 }
 
-/** Passes on each marked event, and warns if it starts a run with the IDs that one in another trace started with. */
-export function watchingIds({ drawn, rules, reader, hasTraceIds }: Survey, warnings: Warnings, take: Take): Take {
+/** The fields that start runs, if a second trace with the same values deserves a warning. */
+export function watchedKeysOf({ drawn, rules, hasTraceIds }: Survey): readonly Definition[] {
   const keys = keyDefinitions(drawn, rules);
   const isDeclared = keepsKey(drawn, rules) || drawn.written?.settings['runs'] !== undefined;
-  if (!hasTraceIds || isDeclared || !namesRun(keys, rules)) return take;
+  return hasTraceIds && !isDeclared && namesRun(keys, rules) ? keys : [];
+}
+
+/** Passes on each marked event, and warns if it starts a run with the IDs that one in another trace started with. */
+export function watchingIds(survey: Survey, warnings: Warnings, take: Take): Take {
+  const { drawn, reader } = survey;
+  const keys = watchedKeysOf(survey);
+  if (keys.length === 0) return take;
   const { fields } = reader;
   const marked = keys.map(({ message, field }) => ({
     message,

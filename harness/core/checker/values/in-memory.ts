@@ -55,6 +55,6 @@ export const listOf = (events: readonly SourcedEvent[]): ValueTrace => ({
 /** The events that a reading has marked. */
 export function eventsOf({ forEach }: ValueReading): readonly SourcedEvent[] {
   const events: SourcedEvent[] = [];
-  forEach((sourced) => events.push(sourced));
+  forEach({ take: (sourced) => events.push(sourced) });
   return events;
 }

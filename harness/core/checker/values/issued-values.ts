@@ -55,9 +55,13 @@ export class IssuedValues {
     }
   }
 
+  get isUsed(): boolean {
+    return this.#issuing.size > 0;
+  }
+
   /** Notes the values that an event of this run issues, and those that it repeats. */
   add(run: Run, read: Read): void {
-    if (this.#issuing.size === 0) return;
+    if (!this.isUsed) return;
     const { seq, receivedSeq = seq } = read.event;
     for (const issue of this.#issuesOf(read).filter((one) => one.run === run))
       issue.answer ??= { message: read.messages[0], receivedSeq };
@@ -94,7 +98,7 @@ export class IssuedValues {
 
   /** The one run that waits for the event's value, or else the last that had it. A value is free again once its run has ended. */
   runOf(read: Read): Run | undefined {
-    if (this.#issuing.size === 0) return undefined;
+    if (!this.isUsed) return undefined;
     const [issues = []] = this.#issuesByName(read).sort(
       (one, other) => waitingRuns(one).length - waitingRuns(other).length,
     );

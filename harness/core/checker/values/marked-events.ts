@@ -4,8 +4,10 @@ import type { Attribute, SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { withFields } from '../../base/collections/index.ts';
 import { rulesOf } from '../matching/rules.ts';
 import { NO_VALUES } from '../matching/value-sets.ts';
+import { checkedMarksOf } from '../monitor/values/run-values.ts';
+import { EventKinds, shapesOf, type Attributes } from './alike-events.ts';
 import type { EventList, EventValues, ValueReader } from './event-values.ts';
-import { isTooLong } from '../matching/field-values.ts';
+import { isTooLong, LIST_MAX } from '../matching/field-values.ts';
 import { isInDoubt } from '../matching/numbers.ts';
 import { deliveredEvent } from './first-delivery.ts';
 import { MESSAGES_MARK, RUN_MARK, showDrawn, TRACE_MARK, valueMark } from '../matching/value-marks.ts';
@@ -24,12 +26,42 @@ export interface Omissions {
 /** Gets each marked event. */
 export type Take = (sourced: SourcedEvent) => void;
 
+/** Where the marks of one kind of event come from. */
+export interface MarkSources {
+  /** By mark: the recorded attribute that it repeats. */
+  readonly attributes: ReadonlyMap<string, string>;
+  /** Whether a mark or an attribute has the same value in all events of the kind. */
+  readonly isFixed: (name: string) => boolean;
+  readonly runMark: string;
+  readonly traceIdMark: string;
+  readonly isKeyTraceId: boolean;
+}
+
+/** Adds the recorded event with this number, marked like an earlier one. `key` is that of its run. */
+export type Copy = (at: number, key: string | undefined) => void;
+
+/** Gets the marked events, in order. */
+export interface MarkedSink {
+  readonly take: Take;
+  /** For the events like the latest one, which was made from the recorded event `at`. */
+  readonly copierOf?: ((at: number, sources: MarkSources) => Copy | undefined) | undefined;
+}
+
+/** `copies` are for the events without a run and with one. Null if they must be marked one by one. */
+interface Kind {
+  readonly sources: MarkSources;
+  readonly hasDoubt: (at: number) => boolean;
+  readonly copies: (Copy | null | undefined)[];
+}
+
 interface Marking {
   readonly contract: Contract;
   /** The contract with its values, which says whether they may be shown. */
   readonly shown: Contract;
   readonly rules: ValueRules;
   readonly reader: ValueReader;
+  /** The messages whose events the caller must see one by one. */
+  readonly watched: readonly number[];
 }
 
 interface MarkedField {
@@ -45,18 +77,20 @@ export class EventMarker {
   readonly #reader: ValueReader;
   readonly #placement: Placement | undefined;
   readonly #omissions: Omissions;
+  readonly #watched: readonly number[];
   readonly #types: ReadonlyMap<number, string>;
   /** By message: the fields that must have a constant. */
   readonly #constants: ReadonlyMap<number, readonly string[]>;
   /** By message: the fields that it draws, and those that a condition reads from it. */
   readonly #fields: readonly (readonly MarkedField[])[];
 
-  constructor({ contract, shown, rules, reader }: Marking, placement: Placement | undefined, omissions: Omissions) {
+  constructor({ contract, shown, rules, reader, watched }: Marking, placement: Placement | undefined, omissions: Omissions) {
     this.#placement = placement;
     this.#contract = contract;
     this.#shown = shown;
     this.#reader = reader;
     this.#omissions = omissions;
+    this.#watched = watched;
     this.#types = new Map(rules.calls.map(([message, { type }]) => [message, type]));
     this.#constants = new Map(
       rules.calls.map(([message, call]) => [
@@ -82,10 +116,12 @@ export class EventMarker {
   }
 
   /** Without a placement, the events get no key. An event that serves several runs is copied for each. */
-  markAll(events: EventList, take: Take): void {
+  markAll(events: EventList, sink: MarkedSink): void {
+    const { take } = sink;
+    const kinds = this.#kindsOf(events);
     for (let at = 0; at < events.size; at++) {
       const shares = this.#placement?.shares.get(at);
-      if (shares === undefined) this.#markOne(events.eventAt(at), this.#placement?.places[at], take);
+      if (shares === undefined) this.#markAt(events, at, kinds?.planAt(at), sink);
       for (const share of shares ?? []) {
         const sourced = deliveredEvent(events, share);
         const { typed, values } = this.#reader.read(sourced.event);
@@ -100,6 +136,47 @@ export class EventMarker {
     const { event } = sourced;
     const attributes = { ...event.attributes, [MESSAGES_MARK]: `,${this.#reader.read(event).typed.join()},` };
     return withFields(sourced, { event: withFields(event, { attributes }) });
+  }
+
+  #markAt(events: EventList, at: number, kind: Kind | undefined, { take, copierOf }: MarkedSink): void {
+    const place = this.#placement?.places[at];
+    if (kind === undefined || typeof place === 'string' || kind.hasDoubt(at)) {
+      this.#markOne(events.eventAt(at), place, take);
+      return;
+    }
+    const copy = kind.copies[Number(place !== undefined)];
+    if (copy) copy(at, place && keyOfRun(place));
+    else this.#markOne(events.eventAt(at), place, take);
+    if (copy === undefined) kind.copies[Number(place !== undefined)] = copierOf?.(at, kind.sources) ?? null;
+  }
+
+  #kindsOf(events: EventList): EventKinds<Kind> | undefined {
+    const shapes = shapesOf(events, this.#reader);
+    if (shapes === undefined || shapes.charsMax > 2 * LIST_MAX) return undefined;
+    const { computed } = checkedMarksOf(this.#shown);
+    const deciding = this.#fields.flat().flatMap(({ field, mark }) => (computed.includes(mark) ? field : []));
+    const planOf = (at: number, attributes: Attributes): Kind => {
+      const { messages } = this.#reader.read(events.eventAt(at).event);
+      const marked = messages
+        .flatMap((message) => this.#fields[message] ?? [])
+        .flatMap((one) => (attributes[one.field] === undefined ? [] : { ...one, attribute: String(attributes[one.field]) }));
+      const measured = marked.flatMap(({ isMeasured, attribute }) => (isMeasured ? shapes.valueNumbersOf(attribute) : []));
+      const sources = {
+        attributes: new Map(marked.map(({ mark, attribute }) => [mark, attribute])),
+        isFixed: (name: string) => computed.includes(name),
+        runMark: RUN_MARK,
+        traceIdMark: TRACE_MARK,
+        isKeyTraceId: this.#isKeyTraceId,
+      };
+      const hasDoubt = (one: number): boolean => measured.some((numberAt) => isInDoubt(shapes.textOf(numberAt(one))));
+      return { sources, hasDoubt, copies: messages.some((one) => this.#watched.includes(one)) ? [null, null] : [] };
+    };
+    return new EventKinds(events, shapes, this.#reader, { deciding, planOf });
+  }
+
+  /** If every drawn event has its run, the key also serves as a trace ID, so that no reply is taken for another run's. */
+  get #isKeyTraceId(): boolean {
+    return this.#placement?.unplaced.size === 0 && !this.#placement.hasMergedRuns;
   }
 
   #markOne(sourced: SourcedEvent, place: Place, take: Take): void {
@@ -125,10 +202,9 @@ export class EventMarker {
     return withFields(sourced, { event });
   }
 
-  /** If every drawn event has its run, the key also serves as a trace ID, so that no reply is taken for another run's. */
   #addRun(event: { traceId?: string; readonly attributes: Record<string, Attribute> }, key: string): void {
     event.attributes[RUN_MARK] = key;
-    if (this.#placement?.unplaced.size !== 0 || this.#placement.hasMergedRuns) return;
+    if (!this.#isKeyTraceId) return;
     if (event.traceId !== undefined) event.attributes[TRACE_MARK] = event.traceId;
     event.traceId = key;
   }

@@ -15,14 +15,14 @@ import { scopeOf } from '../monitor/members/layout.ts';
 import { nameMessage } from '../monitor/members/texts.ts';
 import { Warnings, type Counted } from '../summary/counted.ts';
 import { LIST_MAX } from '../matching/field-values.ts';
-import { EventMarker, type Omissions, type Take } from './marked-events.ts';
+import { EventMarker, type MarkedSink, type Omissions } from './marked-events.ts';
 import { keyDefinitions } from './run-clues.ts';
 import { placeByValues, type Placement } from './run-finder.ts';
 import { surveyOf, type Survey, type ValueTrace } from './survey.ts';
 import { keepsRuns, overlapDoubt, rulesWith, withValues } from './value-plan.ts';
 import { carriedIds } from './carried-ids.ts';
 import { settlePlacement } from './unplaced-events.ts';
-import { watchingIds } from './ids-across-traces.ts';
+import { watchedKeysOf, watchingIds } from './ids-across-traces.ts';
 import { earlierRunsOf } from './earlier-runs.ts';
 import { showDrawn } from '../matching/value-marks.ts';
 import { messageSubjects } from '../summary/arrow-names.ts';
@@ -32,7 +32,7 @@ export interface ValueReading {
   readonly plan: ValuePlan;
   readonly contract: Contract;
   /** Passes on the events for `contract`, in order. */
-  readonly forEach: (take: Take) => void;
+  readonly forEach: (sink: MarkedSink) => void;
   /** What the caller must add to its result. It is complete once `forEach` has run. */
   readonly leftOut: () => LeftOut;
 }
@@ -126,15 +126,16 @@ function readingOf(survey: Survey): ValueReading {
       );
     },
   };
-  const marker = new EventMarker({ ...survey, shown: contract }, placement, omissions);
+  const watched = watchedKeysOf(survey).map(({ message }) => message);
+  const marker = new EventMarker({ ...survey, shown: contract, watched }, placement, omissions);
   return {
     plan,
     contract: withMembers(
       contract,
       examples.map((one) => marker.markType(one)),
     ),
-    forEach: (take) => {
-      marker.markAll(events, watchingIds(survey, warnings, take));
+    forEach: (sink) => {
+      marker.markAll(events, { ...sink, take: watchingIds(survey, warnings, sink.take) });
     },
     leftOut: () => ({ warnings: warnings.list, limit }),
   };

@@ -41,6 +41,17 @@ export interface MessageClues {
   readonly isLast: boolean;
 }
 
+/** The clues of the messages that an event may be. */
+export interface Candidates {
+  readonly all: readonly MessageClues[];
+  readonly starting: MessageClues | undefined;
+  /** Those that neither start a run nor serve several. */
+  readonly later: readonly MessageClues[];
+  readonly serving: readonly MessageClues[];
+  /** What may identify the run of a `later` message, or of an undrawn event. */
+  readonly clues: readonly Clue[];
+}
+
 const hasOneValue = ({ isOfRun, isOfBatch }: Definition): boolean => isOfRun && isOfBatch !== true;
 
 const isOfRun = ({ sources }: Constraint): boolean => sources.length > 0 && sources.flat().every(hasOneValue);

@@ -9,8 +9,9 @@ import type { EventList, ValueReader } from './event-values.ts';
 import { COMPARISONS, type FieldValues } from '../matching/field-values.ts';
 import { textOf } from '../matching/numbers.ts';
 import { isSecretField } from '../matching/value-marks.ts';
-import { cluesOf, undrawnCluesOf, type Clue, type MessageClues } from './run-clues.ts';
+import { cluesOf, undrawnCluesOf, type Candidates, type Clue, type MessageClues } from './run-clues.ts';
 import { addNodes, hasEndedBefore, hasNodesOf, RunTable, type Namesakes, type Run, type RunName } from './run-table.ts';
+import { placeByKey } from './plain-key.ts';
 import { ServedRuns, type Share } from './served-runs.ts';
 import { IssuedValues, type Read } from './issued-values.ts';
 import { fanOutsOf, lifelineAt, scopeOf } from '../monitor/members/layout.ts';
@@ -54,18 +55,8 @@ export const placeByValues = (
   rules: ValueRules,
   reader: ValueReader,
   events: EventList,
-): Placement => new RunFinder(contract, rules, reader, events).findAll();
-
-/** The clues of the messages that an event may be. */
-interface Candidates {
-  readonly all: readonly MessageClues[];
-  readonly starting: MessageClues | undefined;
-  /** Those that neither start a run nor serve several. */
-  readonly later: readonly MessageClues[];
-  readonly serving: readonly MessageClues[];
-  /** What may identify the run of a `later` message, or of an undrawn event. */
-  readonly clues: readonly Clue[];
-}
+): Placement =>
+  new RunFinder(contract, rules, reader, events).findByKey() ?? new RunFinder(contract, rules, reader, events).findAll();
 
 interface Subject extends Read {
   readonly candidates: Candidates;
@@ -115,6 +106,21 @@ class RunFinder {
     this.#loops = enclosingLoops(contract.term);
     this.#copyStarts = new Set(fanOutsOf(contract).flatMap(({ first }) => first));
     for (const { expression } of this.#clues.flatMap(({ relations }) => relations)) this.#table.keepHistory(expression);
+  }
+
+  /** Undefined unless one key places every event. */
+  findByKey(): Placement | undefined {
+    const rules = {
+      contract: this.#contract,
+      reader: this.#reader,
+      candidatesOf: this.#candidatesOf.bind(this),
+      newRun: (key: Clue, text: string) => ({ namesakes: this.#newNamesakes([key], [text]), number: 1 }),
+    };
+    const keyed = this.#issued.isUsed ? undefined : placeByKey(this.#events, rules);
+    if (keyed === undefined) return undefined;
+    for (const candidates of keyed.older) this.#noteOlder({ candidates });
+    const { places, starts } = keyed;
+    return { ...this.#withStrays(places, new Map()), starts, lastOfNoRun: undefined, reusesKeys: false };
   }
 
   /** An event may come before the one that gives its run a value, so those without a run get a second turn. */
@@ -202,7 +208,7 @@ class RunFinder {
     };
   }
 
-  #noteOlder({ candidates: { all, clues } }: Subject): void {
+  #noteOlder({ candidates: { all, clues } }: Pick<Subject, 'candidates'>): void {
     const isByName = ({ message, drawn }: MessageClues): boolean =>
       drawn.length > 0 && scopeOf(this.#contract, message).length === 0;
     if (this.#found.isInterleaved || all.length === 0) return;
