@@ -136,7 +136,8 @@ class LineJoiner {
     // A brace at the margin starts a new record, so that one truncated line does not swallow the rest of the file.
     const startsRecord = text.charCodeAt(0) === OPEN_BRACE;
     if (startsRecord) this.#close(false);
-    if (startsRecord && text.charCodeAt(text.length - 1) === CLOSE_BRACE)
+    const isPlain = this.#open === null && text.charCodeAt(0) > SPACE && text.charCodeAt(0) < OPEN_BRACE;
+    if (isPlain || (startsRecord && text.charCodeAt(text.length - 1) === CLOSE_BRACE))
       this.#emit({ kind: 'record', record: { text, line, column: 1 }, isLast });
     else this.#addOtherLine(text, line, isLast);
   }
@@ -294,6 +295,7 @@ export function createArraySplitter(charsMax: number, emit: (piece: Piece) => vo
   };
 }
 
+const SPACE = 0x20;
 const [NEWLINE, QUOTE, COMMA, OPEN_BRACKET, BACKSLASH, CLOSE_BRACKET, OPEN_BRACE, CLOSE_BRACE] = [
   0x0a, 0x22, 0x2c, 0x5b, 0x5c, 0x5d, 0x7b, 0x7d,
 ];

@@ -9,8 +9,14 @@ import { DrawnTexts } from './drawn-texts.ts';
 import { LINE_CHARS_MAX, ShapeMask } from './shape-mask.ts';
 
 /** A rule that looks into a slot must be listed here. The slot is then a part of the shape. */
-const READ_SLOTS = [STATUS_DIGITS, LEVEL_DIGITS, STAMP_DIGITS, String.raw`(?<=")[^"\s]*\d[^"\s]*(?="\s*:)`];
-const READ_SLOT = new RegExp(READ_SLOTS.join('|'), 'g');
+const READ_SLOTS = {
+  status: STATUS_DIGITS,
+  level: LEVEL_DIGITS,
+  time: STAMP_DIGITS,
+  escapedColor: String.raw`(?<=#)\d{3}(?=\[)|(?<=\\u)\d\w{3}`,
+  jsonKey: String.raw`(?<=")(?=[^"]*\d)[^"]*(?="\s*:)`,
+};
+const READ_SLOT = new RegExp(Object.values(READ_SLOTS).join('|'), 'g');
 
 /** The bounds of the cache: for all shapes, their characters, and those with one hash. */
 const [SHAPES_MAX, CHARS_MAX, CHAIN_MAX] = [50_000, 8_000_000, 64];
@@ -19,7 +25,7 @@ const BUCKET_MASK = 0xffff;
 interface Shape {
   readonly number: number;
   readonly hash: number;
-  readonly pairs: Int32Array;
+  readonly words: Int32Array;
   /** The places of the characters that rules read, each followed by that character's code. */
   readonly read: readonly number[];
 }
@@ -57,26 +63,26 @@ export class LineShapes {
     return wasSeen && chain.length < CHAIN_MAX && this.#count < SHAPES_MAX && this.#chars < CHARS_MAX;
   }
 
-  #add(hash: number, { pairs, length }: ShapeMask, whole: string, chain: readonly Shape[]): number {
+  #add(hash: number, { words, length }: ShapeMask, whole: string, chain: readonly Shape[]): number {
     const places = [...whole.matchAll(READ_SLOT)].flatMap(({ 0: slot, index }) =>
       Array.from({ length: slot.length }, (_, at) => index + at),
     );
     const read = places.flatMap((at) => [at, whole.charCodeAt(at)]);
-    const shape = { number: ++this.#count, hash, pairs: pairs.slice(0, length), read };
+    const shape = { number: ++this.#count, hash, words: words.slice(0, length), read };
     this.#chars += whole.length;
     this.#buckets.set(hash & BUCKET_MASK, [...chain, shape]);
     return shape.number;
   }
 }
 
-function hashOf({ pairs, length }: ShapeMask): number {
+function hashOf({ words, length }: ShapeMask): number {
   let hash = 0;
-  for (let at = 0; at < length; at++) hash = Math.imul(hash ^ (hash >>> 15) ^ (pairs[at] ?? 0), 0x01000193);
+  for (let at = 0; at < length; at++) hash = Math.imul(hash ^ (hash >>> 15) ^ (words[at] ?? 0), 0x01000193);
   return hash ^ (hash >>> 16);
 }
 
-function hasMask({ pairs: own }: Shape, { pairs, length }: ShapeMask): boolean {
-  for (let at = 0; at < length; at++) if (own[at] !== pairs[at]) return false;
+function hasMask({ words: own }: Shape, { words, length }: ShapeMask): boolean {
+  for (let at = 0; at < length; at++) if (own[at] !== words[at]) return false;
   return own.length === length;
 }
 

@@ -1,4 +1,4 @@
-/** Hides the numbers and IDs of a line, which are its slots. Every character keeps its place. */
+/** Hides the numbers and IDs of a line, which are its slots. Lines with equal masks have their slots in the same places. */
 import type { DrawnTexts } from './drawn-texts.ts';
 
 /** A longer line has no shape. */
@@ -6,7 +6,7 @@ export const LINE_CHARS_MAX = 4000;
 
 const [ZERO, OTHER_DIGIT, HEX_LETTER, OTHER_LETTER] = [1, 2, 4, 8];
 const [DIGITS, LETTERS] = [ZERO | OTHER_DIGIT, HEX_LETTER | OTHER_LETTER];
-const KIND_OF = new Uint8Array(0x10000);
+const KIND_OF = new Uint8Array(256);
 for (const [kind, characters] of [
   [ZERO, '0'],
   [OTHER_DIGIT, '123456789'],
@@ -15,8 +15,8 @@ for (const [kind, characters] of [
 ] as const)
   for (const character of characters) KIND_OF[character.charCodeAt(0)] = kind;
 
-/** Unicode reserves these codes for a program's own use. */
-const [DIGIT_MARK, LETTER_MARK, ID_MARK, END_MARK] = [0xfdd0, 0xfdd1, 0xfdd2, 0xfdd3];
+/** UTF-8 has none of these bytes. */
+const [DIGIT_MARK, LETTER_MARK, ID_MARK, END_MARK] = [0xf8, 0xf9, 0xfa, 0xfb];
 const DASH = 0x2d;
 const HEX_CHARS_MIN = 4;
 const UUID_FIRST_CHARS = 8;
@@ -26,47 +26,48 @@ const UUID_CHARS = 36;
 const MIXED_ID = /(?=(?:\d*[a-z]){3})[a-z]*\d+[a-z]+\d/iy;
 const MIXED_CHARS_MIN = 6;
 
-/** The mask of one line at a time. */
+const ENCODER = new TextEncoder();
+const BYTE_DECODER = new TextDecoder('latin1');
+const BYTES_PER_CHAR_MAX = 3;
+
+/** The mask of one line at a time. It is made in the line's UTF-8, which is much faster to go through than a string. */
 export class ShapeMask {
-  /** Pairs of characters. The first `length` are those of the latest line. */
-  readonly pairs = new Int32Array(LINE_CHARS_MAX / 2 + 1);
+  /** Groups of four bytes. The first `length` are those of the latest line. */
+  readonly words = new Int32Array((BYTES_PER_CHAR_MAX * LINE_CHARS_MAX) / 4 + 2);
   length = 0;
-  readonly #codes = new Uint16Array(this.pairs.buffer);
+  readonly #codes = new Uint8Array(this.words.buffer);
   readonly #drawn: DrawnTexts;
 
   constructor(drawn: DrawnTexts) {
     this.#drawn = drawn;
   }
 
-  read(text: string): void {
+  read(line: string): void {
     const codes = this.#codes;
-    let [start, kinds] = [0, 0];
-    for (let at = 0; at < text.length; at++) {
-      const code = text.charCodeAt(at);
-      const kind = KIND_OF[code] ?? 0;
-      codes[at] = kind & DIGITS ? DIGIT_MARK : code;
-      kinds |= kind;
-      if (kind !== 0) continue;
-      if (kinds & DIGITS || code === DASH) at = this.#endWord(text, start, at, kinds);
-      start = at + 1;
-      kinds = 0;
-    }
-    if (kinds & DIGITS) this.#endWord(text, start, text.length, kinds);
+    const { written } = ENCODER.encodeInto(line, codes);
+    // It has one character for each byte.
+    const text = written === line.length ? line : BYTE_DECODER.decode(codes.subarray(0, written));
+    for (let at = written; at < written + 4; at++) codes[at] = END_MARK;
+    this.#hideSlots(text);
     if (this.#drawn.hasNumbers) this.#showDrawnNumbers(text);
-    codes[text.length] = END_MARK;
-    this.length = (text.length + 1) >> 1;
+    this.length = (written + 3) >> 2;
   }
 
-  /** Returns the place of the last character that it has dealt with. */
-  #endWord(text: string, start: number, end: number, kinds: number): number {
-    if (end - start === UUID_FIRST_CHARS && isAt(UUID, text, start)) {
-      this.#hideId(text, start, start + UUID_CHARS);
-      return start + UUID_CHARS - 1;
+  #hideSlots(text: string): void {
+    const codes = this.#codes;
+    for (let at = 0; at < text.length; at++) {
+      const start = at;
+      let kinds = 0;
+      for (let kind = KIND_OF[codes[at] ?? 0] ?? 0; kind !== 0; kind = KIND_OF[codes[++at] ?? 0] ?? 0) {
+        if (kind & DIGITS) codes[at] = DIGIT_MARK;
+        kinds |= kind;
+      }
+      if (at - start === UUID_FIRST_CHARS && codes[at] === DASH && isAt(UUID, text, start))
+        this.#hideId(text, start, (at = start + UUID_CHARS));
+      // `errors=0` reports nothing, and a trace ID of zeros is none.
+      else if (kinds === ZERO) this.#show(text, start, at);
+      else if (isId(text, start, at, kinds)) this.#hideId(text, start, at);
     }
-    // `errors=0` reports nothing, and a trace ID of zeros is none.
-    if (kinds === ZERO) this.#show(text, start, end);
-    else if (isId(text, start, end, kinds)) this.#hideId(text, start, end);
-    return end;
   }
 
   /** Rules tell a word that begins or ends with a digit from one that does not. */

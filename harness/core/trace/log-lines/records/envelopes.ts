@@ -84,9 +84,12 @@ const ROWS = Object.values(ENVELOPES);
 /** Most lines have no envelope, and one search shows that. */
 const ANY_SIGN = new RegExp(`^(?:${ROWS.map(({ sign }) => sign.source.slice(1)).join('|')})`);
 
+/** False for most lines. */
+export const mayHaveEnvelope = (line: string): boolean => ANY_SIGN.test(line);
+
 /** The contents of the outermost envelope. Undefined if the line has none. */
 export function contentsOf(line: string): readonly Content[] | undefined {
-  if (!ANY_SIGN.test(line)) return undefined;
+  if (!mayHaveEnvelope(line)) return undefined;
   for (const { sign, open } of ROWS) {
     const match = sign.exec(line);
     if (match !== null) return open(line, match);

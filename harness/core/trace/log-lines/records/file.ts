@@ -14,7 +14,7 @@ import { RecordJoiner } from './join.ts';
 import { isLokiStream } from './loki-streams.ts';
 import { lossIn } from './losses.ts';
 import { withoutShape, type ShapedLine } from './shaped-lines.ts';
-import { LineUnwrapper, type Line } from './unwrap.ts';
+import { isBare, LineUnwrapper, type Line } from './unwrap.ts';
 
 const MARKER_START = /^\{\s*"kind"/;
 const MESSAGE_FIELD = /^(?:@?(?:msg|message|event|log|line|text)|@mt?|resourceLogs)$/i;
@@ -38,6 +38,8 @@ export class LogFile implements TextSink {
   readonly #joiner: RecordJoiner;
   readonly #shapes: LineShapes;
   readonly #losses = new ByShape((body) => ({ loss: lossIn(body) }));
+  readonly #bareness = new ByShape((body) => ({ isBare: isBare(body) }));
+  #wasWrapped = false;
   #fullPage: readonly string[] = [];
 
   constructor(source: string, limits: TakerLimits, shapes: LineShapes, take: (record: ShapedLine) => void) {
@@ -94,12 +96,29 @@ export class LogFile implements TextSink {
     // The last line of a log that is still being written may end inside a value.
     if (this.isCut && this.#limits.partial === true) return;
     const body = text.endsWith('\r') ? text.slice(0, -1) : text;
-    this.#unwrapper.add({ body: column > 1 && !body.startsWith('{') ? ` ${body}` : body, line });
+    this.#takeWhole({ body: column > 1 && !body.startsWith('{') ? ` ${body}` : body, line });
+  }
+
+  /** In a log with envelopes, only their contents get a shape. */
+  #takeWhole(line: Line): void {
+    const shaped = this.#wasWrapped ? undefined : this.#withShape(line);
+    if (shaped !== undefined && this.#bareness.of(shaped.shape, line.body).isBare) this.#takeShaped(shaped);
+    else this.#unwrapper.add(line);
   }
 
   #takeUnwrapped(line: Line): void {
+    this.#wasWrapped = line.prefix !== undefined;
+    this.#takeShaped(this.#withShape(line));
+  }
+
+  #withShape(line: Line): ShapedLine {
     const shaped = withoutShape(line);
     shaped.shape = this.#shapes.numberOf(shaped);
+    return shaped;
+  }
+
+  #takeShaped(shaped: ShapedLine): void {
+    const { line } = shaped;
     const { loss } = this.#losses.of(shaped.shape, line.body);
     if (loss !== undefined) this.taker.takePiece(problemMarker(loss, line.line));
     this.#joiner.add(shaped);

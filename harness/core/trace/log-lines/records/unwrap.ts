@@ -1,6 +1,6 @@
 /** Turns the lines of a file into those that the program wrote: without envelopes and colors, and whole. */
 import { withoutColors } from '../../plain/lines/colors.ts';
-import { contentsOf, type Content } from './envelopes.ts';
+import { contentsOf, mayHaveEnvelope, type Content } from './envelopes.ts';
 
 /** A line as the program wrote it. `line` is its number in the file. */
 export interface Line extends Omit<Content, 'part'> {
@@ -9,6 +9,10 @@ export interface Line extends Omit<Content, 'part'> {
 
 /** Compose's prefix, Docker's time and a template are three. */
 const LAYERS_MAX = 4;
+
+/** Whether a line is passed on as it is. */
+export const isBare = (body: string): boolean =>
+  withoutColors(body) === body && !mayHaveEnvelope(body) && body.trimEnd() === body && !/[\r\n]|^$/.test(body);
 
 /** Follows one file. */
 export class LineUnwrapper {
