@@ -1,12 +1,14 @@
 // Times the features for logs through the built CLI and the library, at two sizes.
-// Usage: npx tsx bench/logs/run.ts [WORKLOAD]...
-import { mkdtempSync, rmSync } from 'node:fs';
+// Usage: npx tsx bench/logs/run.ts [WORKLOAD | FOLDER]...
+// A FOLDER has a real program's log, which is repeated. BENCH_SIZES=200000,2000000 gives other numbers of lines.
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { measure, mediansOf, type Run } from '../checker/measure.ts';
+import { repeatedLog } from './repeated.ts';
 import { WORKLOADS, writeWorkload, type Workload } from './workloads.ts';
 
-const SIZES = [2_000, 200_000];
+const SIZES = (process.env['BENCH_SIZES'] ?? '2000,200000').split(',').map(Number);
 const RUNS = Number(process.env['BENCH_RUNS'] ?? 3);
 const CHECK = ['check', 'visit.mmd', '--trace', 'logs'];
 
@@ -39,7 +41,9 @@ function measured(workload: Workload): readonly string[] {
 
 const only = process.argv.slice(2);
 console.log(['Workload', ...SIZES.flatMap((size) => [`CLI, ${size}`, `Library, ${size}`])].join(' | '));
-for (const [name, workloadOf] of Object.entries(WORKLOADS)) {
+const folders = only.filter((name) => existsSync(join(name, 'good.log')));
+const repeated = folders.map((folder) => [folder, (count: number) => repeatedLog(folder, count)] as const);
+for (const [name, workloadOf] of [...Object.entries(WORKLOADS), ...repeated]) {
   if (only.length > 0 && !only.includes(name)) continue;
   console.log([name, ...SIZES.flatMap((size) => measured(workloadOf(size)))].join(' | '));
 }

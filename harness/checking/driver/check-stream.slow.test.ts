@@ -9,7 +9,7 @@ import { byteSourceOf, ndjsonOf, withSortedInstances } from '../../testing/strea
 import { readTraceText } from '../../core/trace/index.ts';
 import { remarksOf, type SpecVerdict } from '../../core/verdict/index.ts';
 import { check, checkStream } from './entry-points.ts';
-import { type StreamOptions } from './check-stream.ts';
+import { type StreamOptions } from './stream-options.ts';
 
 const CASES = Number(process.env['STREAM_CASES'] ?? caseCount(40, 400));
 const SEED = 20_261_215;

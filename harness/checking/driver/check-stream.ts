@@ -5,59 +5,27 @@ import {
   type EventSource,
   type SourcedEvent,
   type SourceSummary,
-  type TraceReadOptions,
 } from '../../core/trace/index.ts';
 import {
-  indexLog,
   readLargeLog,
   indexBatches,
   indexBytes,
   indexSource,
-  indexWithLogDomains,
   type ByteSource,
-  type IndexedTrace,
-  type IndexOptions,
-  type Projection,
 } from '../../large-traces/indexing/index.ts';
-import type { SpecVerdict } from '../../core/verdict/index.ts';
 import { checkSpans, findingsOfSpans } from '../../extras/spans/large-traces/index.ts';
 import { isOfSpans, TRACE_SOURCES, verdictOfResult } from '../../sources/index.ts';
 import { contractForTranslation, describeTranslation } from '../../sources/kubernetes/own-words/index.ts';
-import { projectionOf, restoreQuotes, resultOfFindings, ContractChecker, Dispatch } from '../../large-traces/index.ts';
+import { resultOfFindings } from '../../large-traces/index.ts';
 import type { PartitionResult } from '../../core/checker/results/partition-result.ts';
+import { checkIndexed, checkLog, verdictsOf } from './check-indexed.ts';
+import { hasErrors, indexOptions, resolve, type StreamedCheck, type StreamOptions } from './stream-options.ts';
 import { findingsOf, reviewedVerdict } from './check.ts';
 import { contractOfTrace, prepareTrace, type PreparedTrace } from './prepare-trace.ts';
 import { wholeTraceFor } from './whole-trace.ts';
 import { withWritesOfOthers } from './other-diagrams.ts';
-import { needsOneClock } from './merged-logs.ts';
-import { reviewVerdict } from './review-verdict.ts';
 import { reviewedResult } from './reviewed-result.ts';
-import { BATCH_EVENTS, PARTITION_EVENTS_MAX, type PartitionOptions } from '../../core/checker/in-memory/options.ts';
-
-/** Options of `checkStream`. */
-export interface StreamOptions extends Omit<PartitionOptions, 'complete'>, TraceReadOptions {
-  /** As for `check`. A function decides it from what reading the trace found. */
-  readonly complete?: boolean | ((summary: SourceSummary) => boolean);
-  /** Maximum number of native or plain events. Default: 1,000,000,000. */
-  readonly eventsMax?: number;
-}
-
-/** The result of `checkStream`. If `summary.diagnostics` includes an error, there are no verdicts or results. */
-export interface StreamedCheck {
-  /** One verdict per contract. */
-  readonly verdicts: readonly SpecVerdict[];
-  /** The same in a form that `mergeResults` can combine with the results of other traces. */
-  readonly results: readonly PartitionResult[];
-  readonly summary: SourceSummary;
-  /** The number of events, if the trace was large enough to be indexed. */
-  readonly eventCount?: number;
-  /** How the events were read, if they are a control plane's in its own words. */
-  readonly translation?: readonly string[];
-}
-
-const EVENTS_MAX = 1_000_000_000;
-/** Sorting needs about a quarter of the memory per event that the full checker does. */
-const SORT_FACTOR = 4;
+import { BATCH_EVENTS } from '../../core/checker/in-memory/options.ts';
 
 /** Like `checkStream`, but the notes of its verdicts have not taken effect. */
 export async function checkRunsOfStream(
@@ -72,9 +40,7 @@ export async function checkRunsOfStream(
   }
   const log = await readLargeLog(filesOf(source), indexOptions(contracts, options));
   if (log !== undefined)
-    return checkEach(contracts, (one) =>
-      checkIndexed([one], indexLog(log, one, indexOptions([one], options)), options),
-    );
+    return checkEach(contracts, (one) => Promise.resolve(checkLog(one, log, options)));
   if (!('read' in source) || contracts.every((one) => preparedSource(source, one, options) === source))
     return checkFiles(contracts, source, options);
   const each = await checkEach(contracts, (one) => checkSource([one], preparedSource(source, one, options), options));
@@ -168,25 +134,6 @@ async function checkRecordedCalls(
   return verdictsOf(contracts, checker.finish(results, verdictOfResult, summary.losses), source.summary());
 }
 
-const indexOptions = (contracts: readonly Contract[], options: StreamOptions): IndexOptions =>
-  indexOptionsFor(projectionOf(contracts), { contracts, partial: options.complete === false, ...options });
-
-/** The options for an index that has the limits and the progress reports of a check. */
-export const indexOptionsFor = (projection: Projection, options: StreamOptions): IndexOptions => ({
-  eventsMax: EVENTS_MAX,
-  ...options,
-  projection,
-  sortMax: SORT_FACTOR * Math.max(PARTITION_EVENTS_MAX, options.partitionEventsMax ?? 0),
-  onProgress: (events) => options.onProgress?.({ phase: 'reading', events }),
-});
-
-const hasErrors = ({ diagnostics }: SourceSummary): boolean => diagnostics.some(({ severity }) => severity === 'error');
-
-const resolve = ({ complete, ...options }: StreamOptions, summary: SourceSummary): PartitionOptions =>
-  complete === undefined
-    ? options
-    : { ...options, complete: typeof complete === 'boolean' ? complete : complete(summary) };
-
 /** A small trace is one partition, and so is one that had to be read whole. */
 function checkInMemory(
   contracts: readonly Contract[],
@@ -225,48 +172,6 @@ function checkInMemory(
 /** The events of an index no longer show that they were translated, so the contract is adapted first. */
 const indexedContract = (contract: Contract, { recorded, translated }: PreparedTrace): Contract =>
   translated === recorded ? contract : contractForTranslation(contract, translated);
-
-async function checkIndexed(
-  contracts: readonly Contract[],
-  indexed: IndexedTrace,
-  options: StreamOptions,
-): Promise<StreamedCheck> {
-  const { index, summary } = indexed;
-  let dispatch: Dispatch | undefined;
-  const dispatchOf = (): Dispatch => (dispatch ??= new Dispatch(contracts, index));
-  const results = (hasErrors(summary) ? [] : contracts).map((contract) => {
-    const proven = needsOneClock(contract) ? indexWithLogDomains(index, summary.merge) : index;
-    return new ContractChecker(contract, resolve(options, summary)).checkIndexed(proven, summary, dispatchOf);
-  });
-  await restoreQuotes(
-    results.flatMap(({ instances }) => instances),
-    indexed,
-  );
-  const checked = { ...verdictsOf(contracts, results, summary), eventCount: index.size };
-  if ((summary.merge ?? summary.lines) === undefined) return checked;
-  const events = Array.from({ length: index.shapes.size }, (_, shape) => index.eventAt(index.firstOfShape.get(shape)));
-  const trace = { ...summary, events };
-  const prepared = { recorded: trace, translated: trace, trace };
-  const all = contracts.flatMap((contract, at) => {
-    const [assembled, result] = [checked.verdicts[at], results[at]];
-    if (assembled === undefined || result === undefined) return [];
-    const verdict = reviewVerdict(assembled, contract, prepared, resolve(options, summary));
-    return { verdict, result: reviewedResult(result, { assembled, verdict }) };
-  });
-  return { ...checked, verdicts: all.map(({ verdict }) => verdict), results: all.map(({ result }) => result) };
-}
-
-function verdictsOf(
-  contracts: readonly Contract[],
-  results: readonly PartitionResult[],
-  summary: SourceSummary,
-): StreamedCheck {
-  if (hasErrors(summary)) return { verdicts: [], results: [], summary };
-  const verdicts = contracts.flatMap((contract, at) =>
-    results[at] === undefined ? [] : [verdictOfResult(contract, results[at])],
-  );
-  return { verdicts, results, summary };
-}
 
 type Batches = AsyncIterable<readonly SourcedEvent[]>;
 

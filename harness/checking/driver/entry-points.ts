@@ -1,13 +1,15 @@
 /** The checks that the library exports. Each ends with `conclude`, as the gate of the CLI does. */
 import type { CheckLogsOptions, CheckOptions, PartitionResult } from '../../core/checker/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
-import type { EventSource, Trace } from '../../core/trace/index.ts';
+import { isLargeLog, type EventSource, type Trace } from '../../core/trace/index.ts';
 import { conclude, type Scope, type SpecVerdict } from '../../core/verdict/index.ts';
 import type { ByteSource } from '../../large-traces/indexing/index.ts';
 import { verdictOfResult } from '../../sources/index.ts';
+import { checkLog } from './check-indexed.ts';
 import { checkRunsOfLogs } from './check-logs.ts';
-import { checkRunsOfStream, type StreamedCheck, type StreamOptions } from './check-stream.ts';
+import { checkRunsOfStream } from './check-stream.ts';
 import { checkRuns } from './check.ts';
+import type { StreamedCheck, StreamOptions } from './stream-options.ts';
 import { withoutWritesOf } from './writes-of-others.ts';
 
 /** `sure` also fails what was only assumed, like `--sure`. */
@@ -24,7 +26,15 @@ const scopeOf = ({ sure, complete }: Sure & { readonly complete?: unknown }): Sc
  * `compileContract` and any trace from a reader. For large traces, use `checkStream`.
  */
 export const check = (contract: Contract, trace: Trace, options: CheckOptions & Sure = {}): SpecVerdict =>
-  conclude(checkRuns(contract, trace, options), contract, scopeOf(options));
+  conclude(checkLargeLog(contract, trace, options) ?? checkRuns(contract, trace, options), contract, scopeOf(options));
+
+/** Undefined for any other trace. */
+function checkLargeLog(contract: Contract, trace: Trace, options: CheckOptions): SpecVerdict | undefined {
+  const { lines, faults, begun, ended, losses, unobservable } = trace;
+  if (lines === undefined || faults !== undefined || !isLargeLog(lines.log)) return undefined;
+  const facts = { begun, ended, ...(losses && { losses }), ...(unobservable && { unobservable }) };
+  return checkLog(contract, lines.log, { ...options, listAll: true }, facts).verdicts[0];
+}
 
 /** Checks separate logs that have no common clock. Name each log after its participants: `A`, or `A,B`. */
 export const checkLogs = (

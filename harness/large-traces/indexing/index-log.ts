@@ -29,7 +29,7 @@ export async function readLargeLog(files: readonly ByteSource[], options: IndexO
 }
 
 /** The events, their order and the diagnostics are those of `traceOfLog`. */
-export function indexLog(log: Log, contract: Contract, options: IndexOptions): IndexedTrace {
+export function indexLog(log: Log, contract: Contract, options: IndexOptions): IndexedTrace<void> {
   const name = log.sources.join(', ');
   const createList = (): IndexWriter => new IndexWriter(new TraceIndex(name, options.projection));
   const { list, arrangement, facts, diagnostics, again } = convertLog(log, [contract], createList);
@@ -37,11 +37,10 @@ export function indexLog(log: Log, contract: Contract, options: IndexOptions): I
   const findings = createFindings(name);
   checkOrder(writer.index, findings, options);
   const errors = findings.all().filter(({ severity }) => severity === 'error');
-  const reread: IndexedTrace['reread'] = (lines, take) => {
+  const reread: IndexedTrace<void>['reread'] = (lines, take) => {
     again(lines, ({ event, ...place }, number) => {
       take({ ...place, event: arrangement?.finish(event, number) ?? event });
     });
-    return Promise.resolve();
   };
   const summary = { ...factsOfLog(facts), ...merged, diagnostics: [...diagnostics, ...errors] };
   return { index: writer.index, summary, hasOneEventPerLine: false, reread };

@@ -37,13 +37,14 @@ export interface IndexOptions extends TraceReadOptions {
   readonly onProgress: (events: number) => void;
 }
 
-export interface IndexedTrace {
+/** `Done` is what reading it again returns. A log is kept in memory, and so needs no promise. */
+export interface IndexedTrace<Done = Promise<void>> {
   readonly index: TraceIndex;
   readonly summary: SourceSummary;
   /** If true, `reread` identifies events by line only, and their `seq` and times are as written. */
   readonly hasOneEventPerLine: boolean;
   /** Reads the source again and passes the complete events on these lines to `take`. */
-  readonly reread: (lines: ReadonlySet<number>, take: Take) => Promise<void>;
+  readonly reread: (lines: ReadonlySet<number>, take: Take) => Done;
 }
 
 type Take = (sourced: SourcedEvent) => void;

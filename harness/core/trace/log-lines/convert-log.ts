@@ -27,6 +27,8 @@ import { shiftedLinesIn } from './time-doubts.ts';
 export interface ConvertedLog<List> {
   readonly list: List;
   readonly arrangement: Arrangement | undefined;
+  /** The events are numbered by their lines, and stay in that order. */
+  readonly isInLineOrder: boolean;
   readonly facts: LineFacts;
   readonly diagnostics: readonly Diagnostic[];
   /** Makes the events of these lines again, each with its number. */
@@ -133,7 +135,8 @@ class Conversion<List extends EventList> {
       lacksStart,
     };
     const all = [...log.diagnostics, ...diagnostics, ...this.#diagnostics()];
-    return { list: this.#list, arrangement, facts, diagnostics: all, again: this.#again.bind(this) };
+    const isInLineOrder = this.#order === ORDER_OF_LINES && !this.#setting.roles.has('seq');
+    return { list: this.#list, arrangement, isInLineOrder, facts, diagnostics: all, again: this.#again.bind(this) };
   }
 
   /** Fields that the user names give the order without the lines. */

@@ -32,6 +32,7 @@ export const DECIDING_CHARS = 1_000_000;
 /** Most logs of messages show it in so much. */
 const QUICK_CHARS = 8_192;
 const OBJECTS_MAX = 2_000;
+const EQUAL_MAX = 200;
 /** Records with `from` and `to` that are as rare as this, and are not drawn, are not messages: they may log an upgrade. */
 const RARE_SHARE = 0.1;
 /** A user who names one of these fields says that the records are messages. */
@@ -74,12 +75,16 @@ function objectsIn(text: string, charsMax: number): readonly JsonObject[] {
     const object = piece.kind === 'record' && piece.record.text.startsWith('{') ? objectOf(piece.record.text) : {};
     const names = Object.keys(object).join();
     counts.set(names, (counts.get(names) ?? 0) + 1);
-    if (names !== '' && !hasMarkerKind(object) && Number(counts.get(names)) <= OBJECTS_MAX / 10) objects.push(object);
+    if (names !== '' && !hasMarkerKind(object) && Number(counts.get(names)) <= EQUAL_MAX) objects.push(object);
   };
   const forLines = (head: string): typeof take => {
     const lines = new Unwrapper(head);
+    const seen = new Map<string, number>();
     return (line) => {
-      take(lines.unwrap(line));
+      const withoutNumbers = line.kind === 'record' ? line.record.text.replace(/\d+/g, '0') : '';
+      const count = seen.get(withoutNumbers) ?? 0;
+      seen.set(withoutNumbers, count + 1);
+      if (count < EQUAL_MAX) take(lines.unwrap(line));
     };
   };
   const splitter = createPlainSplitter(charsMax, {

@@ -12,7 +12,7 @@ export { rotatedFileOf } from './records/rotation.ts';
 export { stampRangeIn } from './records/stamps.ts';
 export { byShape, tokensOf, type Token } from './shapes.ts';
 export { targetsOf, type Target } from './targets.ts';
-export { traceOfLog } from './trace-of-log.ts';
+export { isLargeLog, traceOfLog } from './trace-of-log.ts';
 export type * from './types.ts';
 export { unusualWordIn, wordsBeside } from './usual-words.ts';
 export { alarmFinder } from './wordings.ts';

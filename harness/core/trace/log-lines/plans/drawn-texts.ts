@@ -8,15 +8,13 @@ const NUMBERS = /\d+(?:[^\p{L}\p{N}]{1,4}\d+)*/gu;
 /** The phrase `code 4*` reads a part of a number. */
 const PART_OF_NUMBER = /\d[*{]|[*}]\d/;
 const RUNS_MAX = 8;
-const HASH_MASK = 0xffff;
 
 /** What some diagrams and their bindings say. */
 export class DrawnTexts {
-  readonly hasNumbers: boolean;
+  /** Finds their numbers. Undefined if they have none. */
+  readonly numbers: RegExp | undefined;
   /** No number is a slot, so lines have no shapes. */
   readonly readsAnyNumber: boolean;
-  /** By hash. Another number with the same hash only gives its line another shape. */
-  readonly #isNumber = new Uint8Array(HASH_MASK + 1);
   readonly #letters: string;
   readonly #words: RegExp;
 
@@ -24,22 +22,18 @@ export class DrawnTexts {
     const sought = contracts.flatMap(soughtTextsOf);
     const texts = [...sought, ...contracts.flatMap((contract) => namesUsedBy(contract).fields)];
     const numbers = texts.flatMap((text) => text.match(NUMBERS) ?? []).flatMap(joinedRunsOf);
-    for (const number of numbers) this.#isNumber[hashOf(number, 0, number.length)] = 1;
-    this.hasNumbers = numbers.length > 0;
+    const anyNumber = String.raw`(?<!\d)(?:${[...new Set(numbers)].join('|')})(?!\d)`;
+    this.numbers = numbers.length === 0 ? undefined : new RegExp(anyNumber, 'g');
     this.readsAnyNumber = sought.some((text) => PART_OF_NUMBER.test(text));
-    this.#letters = texts.map(lettersOf).join();
+    this.#letters = texts.flatMap((text) => (/\d/.test(text) ? [text.toLowerCase(), lettersOf(text)] : [])).join();
     const anchors = contracts.flatMap(findersOf).flatMap(({ anchor }) => anchor || []);
     const sending = `(?<![a-z])(?:${SENDING_WORDS})(?![a-z])`;
     this.#words = new RegExp([...anchors, MAY_BE_FAILURE.source, 'skip', sending].join('|'), 'i');
   }
 
-  hasNumber(text: string, start: number, end: number): boolean {
-    return this.#isNumber[hashOf(text, start, end)] === 1;
-  }
-
   /** Whether an ID has a word that a rule looks for, or is a part of a label. */
   mayBeRead(id: string): boolean {
-    return this.#words.test(id) || (this.hasNumbers && this.#letters.includes(lettersOf(id)));
+    return this.#words.test(id) || (this.#letters !== '' && this.#letters.includes(id.toLowerCase()));
   }
 }
 
@@ -57,10 +51,4 @@ function joinedRunsOf(numbers: string): readonly string[] {
   return runs.flatMap((_, first) =>
     runs.slice(first, first + RUNS_MAX).map((__, count) => runs.slice(first, first + count + 1).join('')),
   );
-}
-
-function hashOf(text: string, start: number, end: number): number {
-  let hash = 0;
-  for (let at = start; at < end; at++) hash = (31 * hash + text.charCodeAt(at)) & HASH_MASK;
-  return hash;
 }

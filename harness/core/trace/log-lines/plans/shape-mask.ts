@@ -49,7 +49,7 @@ export class ShapeMask {
     const text = written === line.length ? line : BYTE_DECODER.decode(codes.subarray(0, written));
     for (let at = written; at < written + 4; at++) codes[at] = END_MARK;
     this.#hideSlots(text);
-    if (this.#drawn.hasNumbers) this.#showDrawnNumbers(text);
+    if (this.#drawn.numbers !== undefined) this.#showDrawnNumbers(text, this.#drawn.numbers);
     this.length = (written + 3) >> 2;
   }
 
@@ -82,12 +82,11 @@ export class ShapeMask {
   }
 
   /** With the label `phase 2`, the line `phase 3` has another shape. */
-  #showDrawnNumbers(text: string): void {
-    for (let start = 0, end = 0; end <= text.length; end++) {
-      if (end < text.length && isDigitAt(text, end)) continue;
-      if (start < end && this.#codes[start] !== ID_MARK && this.#drawn.hasNumber(text, start, end))
-        this.#show(text, start, end);
-      start = end + 1;
+  #showDrawnNumbers(text: string, numbers: RegExp): void {
+    const codes = this.#codes;
+    for (let match = numbers.exec(text); match !== null; match = numbers.exec(text)) {
+      const isInId = codes[match.index - 1] === ID_MARK || codes[match.index] === ID_MARK || codes[match.index + 1] === ID_MARK;
+      if (!isInId) this.#show(text, match.index, numbers.lastIndex);
     }
   }
 
@@ -96,9 +95,8 @@ export class ShapeMask {
   }
 }
 
-const isDigitAt = (text: string, at: number): boolean => ((KIND_OF[text.charCodeAt(at)] ?? 0) & DIGITS) !== 0;
-
-const markAt = (text: string, at: number): number => (isDigitAt(text, at) ? DIGIT_MARK : LETTER_MARK);
+const markAt = (text: string, at: number): number =>
+  (KIND_OF[text.charCodeAt(at)] ?? 0) & DIGITS ? DIGIT_MARK : LETTER_MARK;
 
 function isId(text: string, start: number, end: number, kinds: number): boolean {
   if ((kinds & LETTERS) === 0 || (kinds & DIGITS) === 0) return false;
