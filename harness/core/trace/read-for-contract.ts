@@ -21,12 +21,11 @@ export function withOrigin(
   { interpreted, options }: { readonly interpreted: ReadonlySet<string>; readonly options: RecordOptions },
   again: (options: RecordOptions) => Read<Trace>,
 ): Read<Trace> {
-  const { events, lines } = read.value;
   const cache = new WeakMap<Contract, Read<Trace>>();
   const readFor = (contract: Contract): Read<Trace> =>
     getOrCompute(cache, contract, () => again({ ...options, contracts: [contract] }));
-  if (options.contracts === undefined && lines === undefined)
-    origins.set(events, { names: new Set([...interpreted].map(foldValueName)), readFor });
+  if (options.contracts === undefined && read.value.lines === undefined)
+    origins.set(read.value.events, { names: new Set([...interpreted].map(foldValueName)), readFor });
   return read;
 }
 
