@@ -24,7 +24,10 @@ const copyOf = (log: string, copy: number): string =>
     .replace(ORDER_NUMBER, (number) => String(Number(number) + 100 * copy))
     .replace(TIME, (whole, date: string | undefined, time: string) => {
       const ms = Date.parse(`${date?.trim() ?? '2027-01-01'}T${time}Z`) + 1000 * SECONDS_PER_COPY * copy;
-      return new Date(ms).toISOString().replace('T', ' ').slice(19 - whole.length, 19);
+      return new Date(ms)
+        .toISOString()
+        .replace('T', ' ')
+        .slice(19 - whole.length, 19);
     });
 
 function newId(id: string, copy: number): string {

@@ -12,13 +12,16 @@ export function restoreQuotes<Done>(
     hasOneEventPerLine ? line : `${source} ${line} ${seq}`,
   );
   if (byPlace.size === 0) return undefined;
-  return reread(new Set([...byPlace.values()].map(([quote]) => quote?.line ?? 0)), ({ source, line, column, event }) => {
-    const { seq, from, to, label, attributes } = event;
-    for (const quote of byPlace.get(hasOneEventPerLine ? line : `${source} ${line} ${seq}`) ?? []) {
-      if (quote.from !== from || quote.to !== to || quote.label !== label) continue;
-      if (column !== undefined) Object.assign(quote, { column });
-      if (attributes === undefined) Reflect.deleteProperty(quote, 'attributes');
-      else Object.assign(quote, { attributes });
-    }
-  });
+  return reread(
+    new Set([...byPlace.values()].map(([quote]) => quote?.line ?? 0)),
+    ({ source, line, column, event }) => {
+      const { seq, from, to, label, attributes } = event;
+      for (const quote of byPlace.get(hasOneEventPerLine ? line : `${source} ${line} ${seq}`) ?? []) {
+        if (quote.from !== from || quote.to !== to || quote.label !== label) continue;
+        if (column !== undefined) Object.assign(quote, { column });
+        if (attributes === undefined) Reflect.deleteProperty(quote, 'attributes');
+        else Object.assign(quote, { attributes });
+      }
+    },
+  );
 }

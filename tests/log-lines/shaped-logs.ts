@@ -67,7 +67,8 @@ const SYSTEMS: readonly System[] = [
     ],
   },
   {
-    diagram: 'Shop-)Bank: charge (order, amount)\nopt amount > 50\nShop-)Risk: review (order)\nend\nShop-)Mail: done (order)',
+    diagram:
+      'Shop-)Bank: charge (order, amount)\nopt amount > 50\nShop-)Risk: review (order)\nend\nShop-)Mail: done (order)',
     binding: [
       "messages: { charge: { line: 'charging {order} with {amount}' }, review: { line: '{order}: flagged' } }",
       "forbid: { lost: { line: 'lock lost' } }",
@@ -106,7 +107,8 @@ const FORMATS: readonly Format[] = [
   plain,
   (text, time, { level, amount }) =>
     JSON.stringify({ level, time: time.getTime(), msg: text, ctx: { ids: [amount, 1], [`k${level}`]: amount } }),
-  (text, time, { level }) => `<${level === 50 ? 11 : 14}>${time.toISOString().replace('Z', '+01:00')} host app: ${text}`,
+  (text, time, { level }) =>
+    `<${level === 50 ? 11 : 14}>${time.toISOString().replace('Z', '+01:00')} host app: ${text}`,
   (text, time, one) => JSON.stringify({ log: `${plain(text, time, one)}\n`, stream: 'stdout', time }),
   (text, time, one) => `shop-${one.node}  | ${plain(text, time, one)}`,
   (text, time) => `${time.toISOString().slice(11, 19)} ${text}`,
@@ -126,7 +128,7 @@ export const shapedLogs = fc
   .map(({ system: { diagram, binding, statements }, format, idOf, all, isCalm }) => {
     const perBatch = OVERLAP * statements.length;
     const lines = all.slice(0, all.length - (all.length % perBatch)).flatMap((wild, at) => {
-      const one = isCalm ? { ...wild, status: 200, level: 30, phase: 2, remark: '', fate: 'kept' } : wild;
+      const one: Details = isCalm ? { ...wild, status: 200, level: 30, phase: 2, remark: '', fate: 'kept' } : wild;
       const run = OVERLAP * Math.floor(at / perBatch) + (at % OVERLAP);
       const said = statements[Math.floor((at % perBatch) / OVERLAP)]?.(idOf(run), one);
       const text = one.fate === 'forbidden' ? 'lock lost' : `${said} ${one.remark}`.trim();

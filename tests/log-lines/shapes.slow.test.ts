@@ -1,5 +1,5 @@
 /** The plans for the shapes of lines, and those for the kinds of events, give what the rules give. */
-import { expect, test } from '@jest/globals';
+import { expect, jest, test } from '@jest/globals';
 import fc from 'fast-check';
 import { checkLog } from '../../harness/checking/driver/check-indexed.ts';
 import { indexOptions } from '../../harness/checking/driver/stream-options.ts';
@@ -90,8 +90,9 @@ test("the library checks a large log without making its events, lists every run,
   const contract = contractOf(PLAIN);
   const textOf = (at: number) => `calling ${at % 2 === 0 || at === 30_001 ? 'open' : 'close'} jobId=${at >> 1}`;
   const trace = readTraceText(linesOf(40_000, textOf), 'app.log', { contracts: [contract] }).value;
-  const unread = Object.create(trace, { events: { get: () => expect('events').toBe('not read') } });
-  const { outcome, instances } = check(contract, unread, { complete: true });
+  const events = jest.spyOn(trace, 'events', 'get');
+  const { outcome, instances } = check(contract, trace, { complete: true });
+  expect(events).not.toHaveBeenCalled();
   expect(outcome).toBe('violates');
   expect(instances.filter((one) => one.outcome === 'conforms')).toHaveLength(19_999);
   expect(trace.events).toHaveLength(40_000);

@@ -23,7 +23,12 @@ export async function checkIndexed(
 }
 
 /** Checks a log without senders and receivers. `facts` replace what it says about itself. */
-export function checkLog(contract: Contract, log: Log, options: StreamOptions, facts: Partial<SourceSummary> = {}): StreamedCheck {
+export function checkLog(
+  contract: Contract,
+  log: Log,
+  options: StreamOptions,
+  facts: Partial<SourceSummary> = {},
+): StreamedCheck {
   const read = indexLog(log, contract, indexOptions([contract], options));
   const indexed = { ...read, summary: { ...read.summary, ...facts } };
   const results = resultsOf([contract], indexed, options);
@@ -79,4 +84,3 @@ export function verdictsOf(
   );
   return { verdicts, results, summary };
 }
-

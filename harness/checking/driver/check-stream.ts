@@ -39,8 +39,7 @@ export async function checkRunsOfStream(
     return checkInMemory(contracts, events, { ...facts, diagnostics: whole.diagnostics }, options);
   }
   const log = await readLargeLog(filesOf(source), indexOptions(contracts, options));
-  if (log !== undefined)
-    return checkEach(contracts, (one) => Promise.resolve(checkLog(one, log, options)));
+  if (log !== undefined) return checkEach(contracts, (one) => Promise.resolve(checkLog(one, log, options)));
   if (!('read' in source) || contracts.every((one) => preparedSource(source, one, options) === source))
     return checkFiles(contracts, source, options);
   const each = await checkEach(contracts, (one) => checkSource([one], preparedSource(source, one, options), options));

@@ -46,11 +46,11 @@ export const indexOptionsFor = (projection: Projection, options: StreamOptions):
 });
 
 /** Whether the trace could not be read. */
-export const hasErrors = ({ diagnostics }: SourceSummary): boolean => diagnostics.some(({ severity }) => severity === 'error');
+export const hasErrors = ({ diagnostics }: SourceSummary): boolean =>
+  diagnostics.some(({ severity }) => severity === 'error');
 
 /** The options, once it is known whether the trace is complete. */
 export const resolve = ({ complete, ...options }: StreamOptions, summary: SourceSummary): PartitionOptions =>
   complete === undefined
     ? options
     : { ...options, complete: typeof complete === 'boolean' ? complete : complete(summary) };
-

@@ -30,19 +30,25 @@ function copierOf(writer: IndexWriter, recorded: TraceIndex, example: number, so
   const varying = recorded.varyingAt(example);
   const originOf = (name: string): IntColumn | undefined => {
     const own = sources.attributes.get(name) ?? name;
-    return name === sources.traceIdMark ? recorded.traceId : varying.includes(own) ? recorded.identifiers.get(own) : undefined;
+    return name === sources.traceIdMark
+      ? recorded.traceId
+      : varying.includes(own)
+        ? recorded.identifiers.get(own)
+        : undefined;
   };
   const attributes = index.attributesAt(latest);
   const changesShape = attributes.some(({ name, isMatched }) => isMatched && !sources.isFixed(name) && originOf(name));
   // That mark is a hash of the others.
-  if (changesShape || attributes.some(({ name }) => name === FIELDS_MARK) || index.projection.readsPosition) return undefined;
+  if (changesShape || attributes.some(({ name }) => name === FIELDS_MARK) || index.projection.readsPosition)
+    return undefined;
   const columns = attributes.flatMap(({ name, column }) => (column === null ? [] : { column, origin: originOf(name) }));
   const copied = [...columns, { column: index.traceId, origin: recorded.traceId }];
   const keyed = [index.identifiers.get(sources.runMark) ?? [], sources.isKeyTraceId ? index.traceId : []].flat();
   const shape = index.shape.get(latest);
   return (at, key) => {
     const { size } = index;
-    for (const { column, origin } of copied) column.set(size, origin === undefined ? column.get(latest) : origin.get(at));
+    for (const { column, origin } of copied)
+      column.set(size, origin === undefined ? column.get(latest) : origin.get(at));
     const text = key === undefined ? 0 : index.values.numberOf(key);
     if (text !== 0) for (const column of keyed) column.set(size, text);
     writer.addCopy(recorded, at, shape);

@@ -96,7 +96,11 @@ export class IndexWriter {
       const attribute = number === UNWANTED ? undefined : index.attributes[number];
       if (attribute === undefined) continue;
       const value = attributes[name];
-      this.#addAttribute(number, typeOfValue(value), (attribute.column === null ? texts : values).numberOf(String(value)));
+      this.#addAttribute(
+        number,
+        typeOfValue(value),
+        (attribute.column === null ? texts : values).numberOf(String(value)),
+      );
     }
     if (source !== index.name) index.source.set(size, texts.numberOf(source));
     index.domain.set(size, internString(texts, event.domain));

@@ -84,7 +84,11 @@ export class EventMarker {
   /** By message: the fields that it draws, and those that a condition reads from it. */
   readonly #fields: readonly (readonly MarkedField[])[];
 
-  constructor({ contract, shown, rules, reader, watched }: Marking, placement: Placement | undefined, omissions: Omissions) {
+  constructor(
+    { contract, shown, rules, reader, watched }: Marking,
+    placement: Placement | undefined,
+    omissions: Omissions,
+  ) {
     this.#placement = placement;
     this.#contract = contract;
     this.#shown = shown;
@@ -159,8 +163,12 @@ export class EventMarker {
       const { messages } = this.#reader.read(events.eventAt(at).event);
       const marked = messages
         .flatMap((message) => this.#fields[message] ?? [])
-        .flatMap((one) => (attributes[one.field] === undefined ? [] : { ...one, attribute: String(attributes[one.field]) }));
-      const measured = marked.flatMap(({ isMeasured, attribute }) => (isMeasured ? shapes.valueNumbersOf(attribute) : []));
+        .flatMap((one) =>
+          attributes[one.field] === undefined ? [] : { ...one, attribute: String(attributes[one.field]) },
+        );
+      const measured = marked.flatMap(({ isMeasured, attribute }) =>
+        isMeasured ? shapes.valueNumbersOf(attribute) : [],
+      );
       const sources = {
         attributes: new Map(marked.map(({ mark, attribute }) => [mark, attribute])),
         isFixed: (name: string) => computed.includes(name),

@@ -56,7 +56,8 @@ export const placeByValues = (
   reader: ValueReader,
   events: EventList,
 ): Placement =>
-  new RunFinder(contract, rules, reader, events).findByKey() ?? new RunFinder(contract, rules, reader, events).findAll();
+  new RunFinder(contract, rules, reader, events).findByKey() ??
+  new RunFinder(contract, rules, reader, events).findAll();
 
 interface Subject extends Read {
   readonly candidates: Candidates;

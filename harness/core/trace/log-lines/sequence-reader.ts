@@ -112,7 +112,8 @@ export class SequenceReader {
     const withKey = (one: LineEvent): LineEvent => ({ ...one, fields: this.#runs.withKey(one.fields, record.text) });
     let count = 0;
     for (const event of [...drawn, ...forbidden(record, drawn.length > 0, this.values).map(withKey)])
-      for (const one of withMappedRoles(event, mapped)) sink.take(this.#eventOf(one, record, sink.position, count++), one);
+      for (const one of withMappedRoles(event, mapped))
+        sink.take(this.#eventOf(one, record, sink.position, count++), one);
     return count;
   }
 
@@ -131,7 +132,9 @@ export class SequenceReader {
     if (label !== undefined || Object.keys(others).length > 0 || example.time !== undefined) return undefined;
     const repeat = sink.repeaterOf?.({
       traceId,
-      attributes: new Map(fields.flatMap(({ name, source }) => (source.value ? [[attributeName(name), source.value]] : []))),
+      attributes: new Map(
+        fields.flatMap(({ name, source }) => (source.value ? [[attributeName(name), source.value]] : [])),
+      ),
       changingNames: fields.flatMap(({ name, source }) => (source.name ? name : [])),
     });
     const key = fields.filter(({ name }) => this.#runs.isOfKey(name));

@@ -64,7 +64,9 @@ export class Tally {
     const at = { start: found.start, end: found.end };
     const partsOf = (): Wording['parts'] =>
       (found.parts ?? [at]).flatMap((part) => withValues(text, part, found.values));
-    this.#count(getOrCompute(own, key, () => ({ count: 0, example, at, parts: partsOf(), phrase, form: found.form, alarm, end })));
+    this.#count(
+      getOrCompute(own, key, () => ({ count: 0, example, at, parts: partsOf(), phrase, form: found.form, alarm, end })),
+    );
   }
 
   addDoubt(kind: LineDoubt['kind'], { arrows, text }: Target, other: string, example: LogRecord): void {

@@ -25,7 +25,10 @@ function withoutEvents(log: Log, contracts: readonly Contract[]): Read<Trace> | 
     seen.hasLinks ||= (event.id ?? event.parent ?? event.replyTo) !== undefined;
     seen.lacksStatus ||= event.status === undefined;
   };
-  const { isInLineOrder, facts, diagnostics } = convertLog(log, contracts, () => ({ addEvent, repeaterOf: () => () => true }));
+  const { isInLineOrder, facts, diagnostics } = convertLog(log, contracts, () => ({
+    addEvent,
+    repeaterOf: () => () => true,
+  }));
   if (!isInLineOrder || seen.hasLinks || !seen.lacksStatus) return undefined;
   let events: Trace['events'] | undefined;
   const value = {

@@ -53,7 +53,8 @@ export class LineShapes {
     mask.read(whole);
     const hash = hashOf(mask) & this.#keptBits;
     const chain = this.#buckets.get(hash & BUCKET_MASK) ?? [];
-    for (const shape of chain) if (shape.hash === hash && hasRead(shape, whole) && hasMask(shape, mask)) return shape.number;
+    for (const shape of chain)
+      if (shape.hash === hash && hasRead(shape, whole) && hasMask(shape, mask)) return shape.number;
     return this.#admits(hash, chain) ? this.#add(hash, mask, whole, chain) : NO_SHAPE;
   }
 

@@ -88,7 +88,8 @@ function startsOf(value: string, text: string, { start, end }: TextRange): reado
 /** These fields of a record. */
 export function fieldsOf(planned: readonly PlannedField[], record: LogRecord): Fields {
   const fields = new Map<string, Attribute | null>();
-  for (const { name, value, source } of planned) fields.set(source.name?.(record) ?? name, source.value?.(record) ?? value);
+  for (const { name, value, source } of planned)
+    fields.set(source.name?.(record) ?? name, source.value?.(record) ?? value);
   return fields;
 }
 

@@ -85,7 +85,8 @@ export class ShapeMask {
   #showDrawnNumbers(text: string, numbers: RegExp): void {
     const codes = this.#codes;
     for (let match = numbers.exec(text); match !== null; match = numbers.exec(text)) {
-      const isInId = codes[match.index - 1] === ID_MARK || codes[match.index] === ID_MARK || codes[match.index + 1] === ID_MARK;
+      const isInId =
+        codes[match.index - 1] === ID_MARK || codes[match.index] === ID_MARK || codes[match.index + 1] === ID_MARK;
       if (!isInId) this.#show(text, match.index, numbers.lastIndex);
     }
   }

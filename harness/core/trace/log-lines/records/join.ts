@@ -1,5 +1,4 @@
 /** Joins the lines of a log into records. It needs no diagram. */
-import { getOrCompute } from '../../../base/collections/index.ts';
 import { LEVELS } from '../../../base/words/index.ts';
 import { ByShape } from '../plans/by-shape.ts';
 import { withoutShape, type ShapedLine } from './shaped-lines.ts';

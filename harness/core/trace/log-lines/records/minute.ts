@@ -31,7 +31,8 @@ export class Minute {
   momentOf(stamp: string): Moment | undefined {
     const [start, end] = [this.#before.length, stamp.length - this.#after.length];
     const fits = stamp.startsWith(this.#before) && stamp.endsWith(this.#after);
-    if (!fits || !stamp.startsWith(this.#separator, start + 2) || this.hasFraction !== end > start + 2) return undefined;
+    if (!fits || !stamp.startsWith(this.#separator, start + 2) || this.hasFraction !== end > start + 2)
+      return undefined;
     const digits = end - start - 3;
     const fraction = this.hasFraction ? (1000 * numberAt(stamp, start + 3, end)) / 10 ** digits : 0;
     const ms = this.#start.ms + 1000 * numberAt(stamp, start, start + 2) + fraction;
