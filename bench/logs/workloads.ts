@@ -69,6 +69,13 @@ function withLineRules(count: number): Workload {
   return { files: { ...files, 'visit.bindings.yaml': binding }, code: 0 };
 }
 
+/** A word without a digit is no slot, so no two of these lines have one shape. */
+function withNewShapes(count: number): Workload {
+  const wordOf = (index: number): string => String(index).replace(/\d/g, (digit) => 'ghjkmpqwyz'.charAt(Number(digit)));
+  const lines = linesOf(count).map((line, index) => ({ ...line, fields: { ...line.fields, tag: wordOf(index) } }));
+  return checked(PLAIN, logOf(lines));
+}
+
 const ON_LOGS = ['visit.mmd', '--trace', 'logs'];
 const inOwnWords = (count: number): Workload => checked(PLAIN, logOf(linesOf(count, OWN_WORDS)));
 const swapped = (count: number): Workload =>
@@ -80,6 +87,7 @@ export const WORKLOADS: Readonly<Record<string, (count: number) => Workload>> = 
   json: (count) => checked(PLAIN, logOf(linesOf(count), asJson)),
   docker: (count) => checked(PLAIN, logOf(linesOf(count), asDocker)),
   rotated,
+  'new-shapes': withNewShapes,
   'line-rules': withLineRules,
   condition: (count) => checked(diagramOf(ADMIT, ASSIGN, 'opt paying', PAY, 'end', FREE, RAISE), logOf(linesOf(count))),
   once: (count) => withNote('once per ticket', count),

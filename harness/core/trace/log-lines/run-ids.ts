@@ -47,14 +47,16 @@ export class RecentRuns {
   }
 
   add(fields: Fields): void {
-    if (this.#names.length === 0) return;
-    const key = this.#keyIn(fields);
+    if (this.#names.length > 0) this.addKey(this.#keyIn(fields));
+  }
+
+  /** Takes only the fields that are `isOfKey`. */
+  addKey(key: Fields): void {
     const id = [...key.values()].at(-1);
     if (id === undefined) return;
     this.#runs.delete(String(id));
     this.#runs.set(String(id), key);
-    const [oldest] = this.#runs.keys();
-    if (this.#runs.size > RECENT_MAX) this.#runs.delete(String(oldest));
+    if (this.#runs.size > RECENT_MAX) this.#runs.delete(String(this.#runs.keys().next().value));
   }
 
   /** The fields with the key of the run whose ID is a word of the text, or else with that of the latest run. */

@@ -140,7 +140,7 @@ export class SequenceReader {
     const key = fields.filter(({ name }) => this.#runs.isOfKey(name));
     if (repeat === undefined) return undefined;
     return (record) => {
-      if (key.length > 0) this.#runs.add(fieldsOf(key, record));
+      if (key.length > 0) this.#runs.addKey(fieldsOf(key, record));
       return repeat(record, sink.position, this.clock.read(record.stamp));
     };
   }

@@ -43,7 +43,7 @@ export function sequencesOf(log: Log, numbers: Iterable<number>): readonly Seque
     file,
     clock: [file, own[0]?.host ?? []].flat().join(': '),
     stem: isOfSeveral ? stemOf(file) : undefined,
-    numbers: own.flatMap((part) => part.numbers),
+    numbers: new Array<number>().concat(...own.map((part) => part.numbers)),
   });
   return groupsOf(parts, (part) => `${part.log}\n${part.writer}`).flatMap((group) => {
     const sorted = group.toSorted(byAge);

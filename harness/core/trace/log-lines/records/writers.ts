@@ -11,12 +11,10 @@ const MACHINE_FIELDS = ['k8s.node.name', 'host.name', 'host'];
 
 /** The writer, such as `shop-5d9f/shop`, and the machine whose clock it reads. Its last part may be a participant. */
 export function writerIn(fields: JsonObject): { readonly writer?: string; readonly host?: string } {
-  const firstOf = (names: readonly string[]): readonly string[] =>
-    names
-      .map((name) => fields[name])
-      .filter((value) => typeof value === 'string' || typeof value === 'number')
-      .slice(0, 1)
-      .map(String);
-  const writer = [INSTANCE_FIELDS, SERVICE_FIELDS].flatMap(firstOf).join('/');
-  return writer === '' ? {} : { writer, host: firstOf(MACHINE_FIELDS)[0] ?? writer };
+  const firstOf = (names: readonly string[]): string | undefined => {
+    const name = names.find((one) => typeof fields[one] === 'string' || typeof fields[one] === 'number');
+    return name && String(fields[name]);
+  };
+  const writer = [firstOf(INSTANCE_FIELDS), firstOf(SERVICE_FIELDS)].filter((part) => part !== undefined).join('/');
+  return writer === '' ? {} : { writer, host: firstOf(MACHINE_FIELDS) ?? writer };
 }
