@@ -6,7 +6,8 @@ import { readByValues, type ValueReading } from '../core/checker/values/read-by-
 import type { ValueTrace } from '../core/checker/values/survey.ts';
 import { isMark, isValueMark } from '../core/checker/matching/value-marks.ts';
 import { checkedMarksOf } from '../core/checker/monitor/values/run-values.ts';
-import { indexMarked, type Projection, type TraceIndex } from './indexing/index.ts';
+import { indexMarked } from './copied-events.ts';
+import type { Projection, TraceIndex } from './indexing/index.ts';
 import { fieldsInWords, projectionOf } from './partition/projection.ts';
 
 /** The result of `check` for the trace as its values read it. Undefined if no value applies. */

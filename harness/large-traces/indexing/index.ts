@@ -1,7 +1,7 @@
 export { IntColumn } from './columns.ts';
-export { indexMarked } from './copied-events.ts';
 export { DisjointSets } from './disjoint-sets.ts';
 export { hasSeveralDomains } from './event-order.ts';
+export { IndexWriter } from './index-writer.ts';
 export { NumberLists } from './number-lists.ts';
 export {
   indexBatches,

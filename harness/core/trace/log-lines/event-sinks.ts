@@ -4,7 +4,7 @@ import { ORDER_OF_LINES, type EventOrder } from './event-order.ts';
 import type { LineEvent } from './events.ts';
 import type { EventSink } from './sequence-reader.ts';
 import type { Sequence } from './streams.ts';
-import type { Repeat, Variation } from './types.ts';
+import type { Repeat, Variation } from './variations.ts';
 
 /** Collects events. They are numbered from 0 in the order in which it gets them. */
 export interface EventList {

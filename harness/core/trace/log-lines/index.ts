@@ -14,5 +14,6 @@ export { byShape, tokensOf, type Token } from './shapes.ts';
 export { targetsOf, type Target } from './targets.ts';
 export { isLargeLog, traceOfLog } from './trace-of-log.ts';
 export type * from './types.ts';
+export type { Repeat, Variation } from './variations.ts';
 export { unusualWordIn, wordsBeside } from './usual-words.ts';
 export { alarmFinder } from './wordings.ts';

@@ -21,7 +21,8 @@ import { recordOf, type Sequence } from './streams.ts';
 import type { Tally } from './tally.ts';
 import type { Target } from './targets.ts';
 import { traceEventOf, withMappedRoles } from './trace-events.ts';
-import type { Log, LogRecord, Repeat, Variation } from './types.ts';
+import type { Log, LogRecord } from './types.ts';
+import type { Repeat, Variation } from './variations.ts';
 
 /** What holds for all records of one reading. */
 export interface Setting extends Runs {

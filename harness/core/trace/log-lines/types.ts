@@ -4,7 +4,6 @@ import type { RawText } from '../../base/secrets/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import type { NumberList } from '../plain/merge/number-list.ts';
 import type { TakerLimits } from '../record-options.ts';
-import type { Attribute } from '../types.ts';
 
 /** A line of a log, with the lines that continue it. */
 export interface LogRecord {
@@ -63,17 +62,6 @@ export interface LogOptions extends TakerLimits {
   /** For the tests that compare the cache with the rules. */
   readonly shapeCache?: 'off' | 'equal-hashes' | undefined;
 }
-
-/** How the events of one shape of record differ from each other, apart from their places and times. */
-export interface Variation {
-  readonly traceId: ((record: LogRecord) => string) | undefined;
-  readonly attributes: ReadonlyMap<string, (record: LogRecord) => Attribute>;
-  /** The attributes that have another name in each event, as `order-7` does in `order-7: paid`. */
-  readonly changingNames: readonly string[];
-}
-
-/** Adds the event of a record, which is like an earlier one. Returns false, and adds nothing, if it differs in more. */
-export type Repeat = (record: LogRecord, seq: number, time: number | undefined) => boolean;
 
 /** The records of a log, apart from any diagram's reading of them. */
 export interface Log {
