@@ -6,7 +6,7 @@ export { ErrorWithLogs } from './error-with-logs.ts';
 export { widestOf } from './merge-verdicts.ts';
 export { DELAY_MAX_MS, entriesIn, entryText, invalidId, withValue, type Entry } from './ids.ts';
 export type { NodeRecording } from './nodes/recording.ts';
-export type { GridNodes } from './nodes/system.ts';
+export type { GridNodes } from './nodes/config.ts';
 export { playWorkload, type LoopOptions, type LoopResult } from './play-workload.ts';
 export { noLongerPlayable, whyStopped, type Player } from './player.ts';
 export { delaysText, PLAIN, routeName, type Schedule } from './schedules.ts';

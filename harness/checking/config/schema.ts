@@ -23,15 +23,22 @@ export interface Config extends NonNullable<CompileOptions['rules']> {
         | {
             readonly command: string;
             readonly count?: number | string;
-            readonly ready?: string;
+            readonly ready?: string | { readonly command: string };
             readonly trace?: string | boolean;
             readonly endpoint?: string;
             readonly faults?: string | readonly string[];
+            readonly files?: Readonly<Record<string, string>>;
+            readonly before?: string;
+            readonly after?: string | readonly string[];
+            readonly roles?: readonly string[];
+            readonly alias?: string;
           }
       >
     >;
     readonly client?: string | { readonly command: string; readonly count?: number; readonly trace?: 'stdout' };
     readonly fresh?: boolean;
+    readonly addresses?: 'shared';
+    readonly lists?: Readonly<Record<string, { readonly of: string; readonly item: string; readonly join?: string }>>;
     readonly faults?: string | readonly string[];
     readonly endpoint?: string;
     readonly command?: string | readonly string[];
@@ -147,13 +154,25 @@ export const CONFIG_SCHEMA = {
                 minimum: 0,
                 pattern: '^\\d+(\\.\\.\\d+)?$',
               },
-              ready: text('A phrase that the node prints when it is ready. By default, its port is open.'),
+              ready: {
+                ...TEXT,
+                ...commandOr('A phrase that the node prints when it is ready, or a mapping with a "command" that then exits with 0. By default, its port is open.', {}),
+              },
               trace: {
                 ...text("The file with the node's log, or false if it has none. By default, it is its output."),
                 type: ['string', 'boolean'],
               },
               endpoint: text("The URL of the node's trace, such as '{url}/trace'."),
               faults: faults('What this node should survive, in place of the "faults" of the system'),
+              files: {
+                description: "Maps the name of a file in the node's {dir} to its text, which may have placeholders.",
+                type: 'object',
+                additionalProperties: { description: 'The text of the file, as a string.', type: 'string' },
+              },
+              before: text("A shell line that runs to its end once, before the node's first start."),
+              after: oneOrMore('The keys of the nodes that must be ready before this one starts.'),
+              roles: { ...list('A list of the participants that any of its members may be.', TEXT), minItems: 1 },
+              alias: text("A phrase of the node's log, such as 'member {alias}'. That value is read as its name."),
             }),
           },
           client: commandOr('The shell line that starts one run, or a mapping with its "command".', {
@@ -162,6 +181,20 @@ export const CONFIG_SCHEMA = {
           }),
           fresh: flag('Start new nodes for each scenario, and check their start too.'),
           faults: faults('What the nodes should survive'),
+          addresses: { description: 'Write shared if all nodes must know a node by the same address.', const: 'shared' },
+          lists: {
+            description: 'Maps the name of a placeholder to a list with one item for each member.',
+            type: 'object',
+            additionalProperties: mapping(
+              "A list, such as { of: Node, item: '{name}={url}', join: ',' }.",
+              {
+                of: text('A key of "nodes".'),
+                item: text("The text for one member, in quotes, such as '{name}={url}'."),
+                join: { description: 'The text between two items. Default: a comma.', type: 'string' },
+              },
+              ['of', 'item'],
+            ),
+          },
         },
       ),
       calls: flag('Record the function calls between the participants.'),

@@ -1,19 +1,20 @@
-/** The nodes of one system, with a proxy for each sender and receiver. */
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+/** The nodes of one system, with a proxy for each sender and receiver, or for each receiver. */
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { FuzzError } from '../../core/base/diagnostics/index.ts';
 import { freePort, portsWithSockets, type Port } from '../../processes/ports.ts';
 import type { LogText } from '../types.ts';
+import { Aliases } from './aliases.ts';
 import { Commands, type Started } from './commands.ts';
-import { withNames } from './log-bytes.ts';
+import { withNames, type Names } from './log-names.ts';
 import { endpointLog, fileLog, tailOf, type NodeLog } from './logs.ts';
 import type { Node } from './node.ts';
-import { expand, expandCommand, peerPortsIn, portNumbersOf, valuesOfNode, type Values } from './placeholders.ts';
-import type { End, Link, ProxyOrder, Traffic } from './proxy-types.ts';
+import { expand, expandCommand, hasSharedAddresses, peerPortsIn, portNumbersOf, publicPortsOf, templatesOf, valuesOfNode, type PeerPort, type Values } from './placeholders.ts';
+import { UNKNOWN_SENDER, type End, type Link, type ProxyOrder, type Traffic } from './proxy-types.ts';
 import type { Counts } from './scenarios.ts';
 import type { Setting } from './setting.ts';
-import { CLIENT, nameOf, type Role } from './system.ts';
+import { CLIENT, nameOf, type Role, type System } from './system.ts';
 
 /** The links are at rest after so long without a message. Heartbeats never let them rest, so there is a limit. */
 const [REST_MS, REST_WAIT_MAX_MS] = [60, 300];
@@ -25,6 +26,14 @@ const PRIVATE = 0o700;
 /** The name of a node's log, in a verdict and in the folder of kept logs. */
 export const sourceOf = (name: string): string => `${name}.log`;
 
+const endOf = ({ role, name }: End): End => ({ role, name });
+
+/** The ports of others that a role's nodes connect to, and their own that they announce. */
+const portsUsedBy = (role: Role, system: System): readonly PeerPort[] => [
+  ...peerPortsIn(templatesOf(role), system),
+  ...publicPortsOf(role, system).map((number) => ({ role, number })),
+];
+
 let clusterCount = 0;
 
 export class Cluster {
@@ -33,7 +42,8 @@ export class Cluster {
   readonly nodes: Node[] = [];
   readonly links: Link[] = [];
   readonly logs: NodeLog[] = [];
-  /** By participant with a count: the names of its nodes. */
+  readonly aliases = new Aliases();
+  /** By participant with a count or with roles: the names of its nodes. */
   readonly members: Record<string, readonly string[]> = {};
   /** In the order in which they have ended. */
   readonly #exited: Node[] = [];
@@ -41,11 +51,13 @@ export class Cluster {
   readonly #commands: Commands;
   readonly #ports: Port[] = [];
   readonly #usedPorts = portsWithSockets();
+  readonly #isShared: boolean;
   #isStopped = false;
 
   constructor(setting: Setting) {
     this.setting = setting;
     this.folder = mkdtempSync(join(setting.folder, 'cluster-'));
+    this.#isShared = hasSharedAddresses(setting.system);
     this.#commands = new Commands(setting.system.folder);
   }
 
@@ -56,14 +68,12 @@ export class Cluster {
 
   /** Chooses the names, ports and folders. Throws `FuzzError` for a wrong placeholder, before anything is started. */
   async layOut(counts: Counts): Promise<void> {
-    const { roles, client } = this.setting.system;
-    for (const role of roles) {
-      for (let index = 1; index <= Number(counts[role.id]); index++) await this.#addNode(role, index);
-      if (role.count !== undefined) this.members[role.participant] = this.#nodesOf(role).map(({ name }) => name);
-    }
-    for (const node of this.nodes) await this.#addLinks(node, node.settings.command);
-    await this.#addLinks(CLIENTS, client.command);
-    for (const node of this.nodes) this.#commandOf(node);
+    const { system } = this.setting;
+    const { roles, client } = system;
+    for (const role of roles) await this.#addNodes(role, Number(counts[role.id]));
+    for (const node of this.nodes) await this.#addLinks(node, portsUsedBy(node.settings, system));
+    await this.#addLinks(CLIENTS, peerPortsIn([client.command], system));
+    for (const node of this.nodes) this.#prepare(node);
     this.#clientCommand(1, 'r0');
     this.logs.push(...this.nodes.flatMap((node) => this.#logOf(node) ?? []));
     if (client.trace !== undefined) this.logs.push(fileLog(CLIENT, join(this.folder, `${CLIENT}.out`)));
@@ -72,34 +82,46 @@ export class Cluster {
   /** Starts a node's process. */
   launch(node: Node): void {
     node.exit = undefined;
-    node.process = this.#run(this.#commandOf(node), [node.output, node.output]);
+    node.process = this.launchBeside(node, node.settings.command, node.output);
     void node.process.ended.then((exit) => {
       node.exit = exit;
       this.#exited.push(node);
     });
   }
 
+  /** Starts a command with a node's placeholders. */
+  launchBeside(node: Node, command: string, output: string): Started {
+    return this.#run(node, expandCommand(command, this.#valuesOf(node)), [output, output]);
+  }
+
   /** The clients take the members of a participant in turn. `errors` is the file with its standard error. */
   launchClient(index: number, run: string): Started & { readonly errors: string } {
     const errors = join(this.folder, `${run}.out`);
     const output = this.setting.system.client.trace === undefined ? errors : join(this.folder, `${CLIENT}.out`);
-    return { ...this.#run(this.#clientCommand(index, run), [output, errors]), errors };
+    return { ...this.#run(CLIENTS, this.#clientCommand(index, run), [output, errors]), errors };
   }
 
   /** What each node has logged since the last call. */
   async readNew(): Promise<readonly LogText[]> {
-    const names = this.namesByPort();
-    return Promise.all(
-      this.logs.map(async (log) => ({ source: sourceOf(log.name), text: withNames(await log.readNew(), names) })),
-    );
+    const logs = await Promise.all(this.logs.map(async (log) => ({ name: log.name, text: await log.readNew() })));
+    for (const node of this.nodes) this.aliases.learn(node, logs.find(({ name }) => name === node.name)?.text ?? '');
+    const names = this.names();
+    return logs.map(({ name, text }) => ({ source: sourceOf(name), text: withNames(text, names) }));
   }
 
-  /** The ports of the nodes, and of the proxies to them. */
-  namesByPort(): ReadonlyMap<number, string> {
-    return new Map([
+  names(): Names {
+    const byPort = new Map([
       ...this.nodes.flatMap(({ name, ports }) => [...ports.values()].map((port) => [port, name] as const)),
       ...this.links.map(({ port, to }) => [port, to.name] as const),
     ]);
+    return { byPort, byAlias: this.aliases.names };
+  }
+
+  /** The file that `trace` names, or else the one with its output. */
+  fileOf(node: Node): string {
+    const { trace } = node.settings;
+    const { folder } = this.setting.system;
+    return typeof trace === 'string' ? resolve(folder, expand(trace, this.#valuesOf(node))) : node.output;
   }
 
   /** The end of each node's output, for an error that leaves no scenario. */
@@ -135,9 +157,12 @@ export class Cluster {
     rmSync(this.folder, { recursive: true, force: true, maxRetries: 3 });
   }
 
-  #run(command: string, files: readonly [output: string, errors: string]): Started {
+  #run(sender: End, command: string, files: readonly [output: string, errors: string]): Started {
     this.#throwIfStopped();
-    return this.#commands.start(command, files);
+    const started = this.#commands.start(command, files);
+    const { pid } = started;
+    if (this.#isShared && pid !== undefined) void this.tell({ kind: 'launched', sender: endOf(sender), pid });
+    return started;
   }
 
   #throwIfStopped(): void {
@@ -155,61 +180,66 @@ export class Cluster {
     return port.number;
   }
 
+  async #addNodes(role: Role, count: number): Promise<void> {
+    for (let index = 1; index <= count; index++) await this.#addNode(role, index);
+    if ((role.count ?? role.roles) === undefined) return;
+    for (const participant of role.participants) this.members[participant] = this.#nodesOf(role).map(({ name }) => name);
+  }
+
   async #addNode(settings: Role, index: number): Promise<void> {
     const [name, ports] = [nameOf(settings, index), new Map<string, number>()];
     for (const number of portNumbersOf(settings)) ports.set(number, await this.#freePort());
     const dir = join(this.folder, name);
     mkdirSync(dir, PRIVATE);
-    const values = valuesOfNode(name, index, ports, dir);
+    const values = { ...valuesOfNode(name, index, ports), dir };
     this.nodes.push({ role: settings.id, name, settings, index, ports, values, output: `${dir}.out` });
   }
 
-  async #addLinks(sender: End, command: string): Promise<void> {
-    const endOf = ({ role, name }: End): End => ({ role, name });
-    for (const { role, number } of peerPortsIn(command, this.setting.system))
-      for (const to of this.#nodesOf(role))
-        this.links.push({
-          from: endOf(sender),
-          to: endOf(to),
-          number,
-          port: await this.#freePort(),
-          target: Number(to.ports.get(number)),
-        });
+  async #addLinks(sender: End, ports: readonly PeerPort[]): Promise<void> {
+    const from = this.#isShared ? UNKNOWN_SENDER : endOf(sender);
+    for (const { role, number } of ports)
+      for (const to of this.#nodesOf(role)) {
+        const target = to.ports.get(number);
+        if (target !== undefined && !this.#portsOf(sender.name, to).has(number))
+          this.links.push({ from, to: endOf(to), number, port: await this.#freePort(), target });
+      }
   }
 
-  #commandOf(node: Node): string {
-    return expandCommand(node.settings.command, this.#valuesOf(node));
+  /** By number: the ports at which a sender reaches a node. */
+  #portsOf(sender: string, { name }: Node): ReadonlyMap<string, number> {
+    const own = this.links.filter(({ from, to }) => to.name === name && (this.#isShared || from.name === sender));
+    return new Map(own.map(({ number, port }) => [number, port]));
+  }
+
+  /** Writes its files, and tries the placeholders of its commands. */
+  #prepare(node: Node): void {
+    const values = this.#valuesOf(node);
+    for (const template of templatesOf(node.settings)) expand(template, values);
+    for (const [name, text] of Object.entries(node.settings.files ?? {})) {
+      const file = join(this.folder, node.name, name);
+      mkdirSync(dirname(file), { recursive: true });
+      writeFileSync(file, expand(text, values));
+    }
   }
 
   #clientCommand(index: number, run: string): string {
     const values = { run, index: String(index), dir: this.folder };
-    return expandCommand(this.setting.system.client.command, this.#valuesOf({ name: CLIENT, index, values }));
+    return expandCommand(this.setting.system.client.command, this.#valuesOf({ name: CLIENT, values }));
   }
 
-  #valuesOf({ name, index, values }: Pick<Node, 'name' | 'index' | 'values'>): Values {
+  #valuesOf({ name, values }: Pick<Node, 'name' | 'values'>): Values {
     return {
       own: values,
       system: this.setting.system,
-      countOf: (role) => this.#nodesOf(role).length,
-      portsOf: ({ role, number }, which) => {
-        const links = this.links.filter(
-          (link) => link.from.name === name && link.to.role === role.id && link.number === number,
-        );
-        const wanted = links.filter(({ to }, at) =>
-          which === 'all' ? to.name !== name : at === (index - 1) % links.length,
-        );
-        return wanted.map(({ port }) => port);
-      },
+      membersOf: (role) => this.#nodesOf(role).map((one) => valuesOfNode(one.name, one.index, this.#portsOf(name, one))),
     };
   }
 
   #logOf(node: Node): NodeLog | undefined {
     const { trace, endpoint } = node.settings;
-    const { system, signal, trace: options } = this.setting;
+    const { signal, trace: options } = this.setting;
     if (endpoint !== undefined)
       return endpointLog(node.name, expand(endpoint, this.#valuesOf(node)), { ...options, signal });
-    if (trace === false) return undefined;
-    const file = typeof trace === 'string' ? resolve(system.folder, expand(trace, this.#valuesOf(node))) : node.output;
-    return fileLog(node.name, file);
+    return trace === false ? undefined : fileLog(node.name, this.fileOf(node));
   }
 }

@@ -13,7 +13,3 @@ export function bytesOf(file: string, start: number, end: number): Buffer {
     closeSync(descriptor);
   }
 }
-
-/** Many programs know a peer only by the address that they were given. `names` are by port. */
-export const withNames = (text: string, names: ReadonlyMap<number, string>): string =>
-  text.replace(/\b127\.0\.0\.1:(\d+)/g, (address, port: string) => names.get(Number(port)) ?? address);

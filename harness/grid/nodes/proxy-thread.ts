@@ -5,7 +5,8 @@ import { connect, createServer, type Server, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parentPort } from 'node:worker_threads';
 import { Striker, type Links } from './faults/striker.ts';
-import type { End, Link, ProxyReply, ProxyRequest, Timing, Traffic } from './proxy-types.ts';
+import { UNKNOWN_SENDER, type End, type Link, type ProxyReply, type ProxyRequest, type Timing, type Traffic } from './proxy-types.ts';
+import { ownerOf } from './senders.ts';
 
 const HOST = '127.0.0.1';
 /** Every message takes this long, so that logs with milliseconds show its receipt after its send. */
@@ -16,6 +17,8 @@ const HELD_BYTES_MAX = 8 * 1024 * 1024;
 /** The links of one cluster. */
 class Network implements Links {
   readonly striker = new Striker(this);
+  /** By the ID of a process, if addresses are shared. */
+  readonly senders = new Map<number, End>();
   readonly #servers: Server[] = [];
   /** Each with the names of its two ends. */
   readonly #sockets = new Map<Socket, readonly string[]>();
@@ -29,15 +32,14 @@ class Network implements Links {
   #routes = new Set<string>();
   /** The node whose connections are being reset. */
   #cutOff: string | undefined;
+  #isClosed = false;
   #held = 0;
   #activeAt = 0;
 
   async open(link: Link): Promise<void> {
-    const server = createServer({ allowHalfOpen: true, noDelay: true }, (near) => {
-      const far = connect({ host: HOST, port: link.target, allowHalfOpen: true, noDelay: true });
-      this.#pipe(near, far, link.from, link.to);
-      this.#pipe(far, near, link.to, link.from);
-      if (this.#cutOff !== undefined) this.reset(this.#cutOff);
+    const server = createServer({ allowHalfOpen: true, noDelay: true, pauseOnConnect: true }, (near) => {
+      if (link.from.name === UNKNOWN_SENDER.name) void this.#joinShared(near, link);
+      else this.#join(near, link);
     });
     this.#servers.push(server);
     await once(server.listen(link.port, HOST), 'listening');
@@ -62,6 +64,7 @@ class Network implements Links {
 
   /** A node that is paused must go on, or it would not see that it is asked to end. */
   close(): void {
+    this.#isClosed = true;
     this.striker.heal();
     for (const server of this.#servers) server.close();
     for (const socket of this.#sockets.keys()) socket.destroy();
@@ -82,6 +85,23 @@ class Network implements Links {
   lastActive(nodes: readonly string[]): string | undefined {
     const timeOf = (node: string): number => this.#activity.get(node) ?? 0;
     return nodes.toSorted((one, other) => timeOf(other) - timeOf(one))[0];
+  }
+
+  #join(near: Socket, { from, to, target }: Link): void {
+    const far = connect({ host: HOST, port: target, allowHalfOpen: true, noDelay: true });
+    this.#pipe(near, far, from, to);
+    this.#pipe(far, near, to, from);
+    if (this.#cutOff !== undefined) this.reset(this.#cutOff);
+  }
+
+  /** Its bytes wait until its sender is known. */
+  async #joinShared(near: Socket, link: Link): Promise<void> {
+    near.on('error', () => undefined);
+    this.#held++;
+    const pid = await ownerOf(near, () => [...this.senders.keys()]);
+    this.#held--;
+    if (near.destroyed || this.#isClosed) near.destroy();
+    else this.#join(near, { ...link, from: this.senders.get(Number(pid)) ?? UNKNOWN_SENDER });
   }
 
   /** A replay gives the nth chunk of a link the same delay. */
@@ -126,6 +146,7 @@ class Network implements Links {
         }),
       );
     });
+    source.resume();
     source.on('end', () => {
       later(0, () => target.end());
     });
@@ -148,6 +169,7 @@ async function serve(request: ProxyRequest): Promise<Traffic> {
   const network = networks.get(request.cluster) ?? new Network();
   networks.set(request.cluster, network);
   if (request.kind === 'open') await network.open(request.link);
+  if (request.kind === 'launched') network.senders.set(request.pid, request.sender);
   if (request.kind === 'begin') network.begin(request.timing);
   if (request.kind === 'end-delays') network.endDelays();
   if (request.kind === 'arm') network.striker.arm(request.trigger);

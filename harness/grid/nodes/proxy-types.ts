@@ -1,6 +1,7 @@
 /** The messages between the grid and the thread of its proxies. */
 import type { FaultKind } from '../../core/trace/index.ts';
 import type { LineExample } from './faults/line-test.ts';
+import type { Names } from './log-names.ts';
 
 /** A node, or the clients. `role` is the ID of its participant. */
 export interface End {
@@ -8,7 +9,10 @@ export interface End {
   readonly name: string;
 }
 
-/** The proxy at `port` takes the connections of one sender to the receiver at `target`. */
+/** The sender of a shared link, and of a connection whose process is not found. */
+export const UNKNOWN_SENDER: End = { role: 'anyone', name: 'anyone' };
+
+/** The proxy at `port` takes the connections of one sender, or of all, to the receiver at `target`. */
 export interface Link {
   readonly from: End;
   readonly to: End;
@@ -37,8 +41,7 @@ export interface Trigger {
     readonly offset: number;
     readonly lines: number;
   }[];
-  /** By port: the name of its node. */
-  readonly names: ReadonlyMap<number, string>;
+  readonly names: Names;
   /** The nodes of which one meets the fault, with their process groups. */
   readonly targets: readonly { readonly name: string; readonly pid: number | undefined }[];
 }
@@ -63,6 +66,7 @@ export interface Traffic {
 
 export type ProxyOrder =
   | { readonly kind: 'open'; readonly link: Link }
+  | { readonly kind: 'launched'; readonly sender: End; readonly pid: number }
   | { readonly kind: 'begin'; readonly timing: Timing }
   | { readonly kind: 'arm'; readonly trigger: Trigger }
   | { readonly kind: 'end-delays' | 'disarm' | 'heal' | 'look' | 'close' };

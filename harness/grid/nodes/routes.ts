@@ -2,6 +2,7 @@
 import { getOrCompute } from '../../core/base/collections/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import { PLAIN, routeName } from '../schedules.ts';
+import { UNKNOWN_SENDER } from './proxy-types.ts';
 import type { Counts, NodeSquare } from './scenarios.ts';
 import { CLIENT, drawnRoutes, type System } from './system.ts';
 
@@ -28,7 +29,7 @@ export class TakenRoutes {
   /** Those between participants, at one size or at any. A slow client shows only in its own log. */
   all(counts?: Counts): readonly string[] {
     const { roles, client } = this.#system;
-    const ends = [...roles.map(({ id }) => id), ...(client.trace === undefined ? [] : [CLIENT])];
+    const ends = [...roles.map(({ id }) => id), UNKNOWN_SENDER.role, ...(client.trace === undefined ? [] : [CLIENT])];
     const taken = [...this.#fewestClients].filter(([size]) => size === (counts ?? size));
     return ends
       .flatMap((from) => ends.map((to) => `${from}:${to}`))
@@ -40,10 +41,13 @@ export class TakenRoutes {
     const drawn = drawnRoutes(contract, this.#system)
       .filter(({ from, to }) => from !== undefined && to !== undefined && from !== to)
       .map(({ from, to }) => `${from}:${to}`);
-    const reason = "no proxy saw a message; a node must get the other's address from its command";
     const seen = this.all();
+    const reasonFor = (route: string): string =>
+      route.split(':').some((end) => seen.includes(`${UNKNOWN_SENDER.role}:${end}`))
+        ? `the sender of a shared address is unknown, so messages were delayed by their receiver, as from "${UNKNOWN_SENDER.name}"`
+        : "no proxy saw a message; a node must get the other's address from its command, or announce its {public.address}";
     return [...new Set(drawn)]
       .filter((route) => !seen.includes(route))
-      .map((one) => `slow ${routeName(one)} (${reason})`);
+      .map((one) => `slow ${routeName(one)} (${reasonFor(one)})`);
   }
 }

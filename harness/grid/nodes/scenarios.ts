@@ -5,7 +5,7 @@ import { DELAY_MAX_MS, entriesIn, entryText, invalidId, withValue } from '../ids
 import type { Place } from '../types.ts';
 import { faultId, faultText, faultWithId, listsFaults, type Fault } from './faults/fault.ts';
 import type { Point } from './faults/points.ts';
-import type { End } from './proxy-types.ts';
+import { UNKNOWN_SENDER, type End } from './proxy-types.ts';
 import { CLIENT, nameOf, NODES_MAX, type System } from './system.ts';
 
 /** By the ID of a role: its number of nodes. */
@@ -215,7 +215,7 @@ function singleSquareOf(id: string, system: System): NodeSquare {
   ]);
   const unknown = [
     ...Object.keys(named).filter((name) => !countedRoles(system).some((role) => role.id === name)),
-    ...Object.keys(delays).flatMap((route) => route.split(':').filter((end) => end !== CLIENT && !ends.includes(end))),
+    ...Object.keys(delays).flatMap((route) => route.split(':').filter((end) => ![CLIENT, UNKNOWN_SENDER.name, ...ends].includes(end))),
   ];
   if (unknown.length > 0) throw invalidId(`the system has no "${unknown.join('", "')}"`);
   if (clients > CLIENTS_MAX || Object.values(counts).some((count) => count > NODES_MAX))

@@ -1,46 +1,15 @@
 /** A system as a config describes it: the commands of its nodes, and of its client. */
 import { FuzzError } from '../../core/base/diagnostics/index.ts';
-import { lifelineNamed, type Contract } from '../../core/contract/index.ts';
+import { foldName, lifelineNamed, type Contract, type Lifeline } from '../../core/contract/index.ts';
 import { FAULT_KINDS, type FaultKind } from '../../core/trace/index.ts';
-
-/** How to start the nodes of one participant. */
-export interface NodeSettings {
-  readonly command: string;
-  /** A number, or a range such as `1..5`. Without it, there is one node. */
-  readonly count?: number | string;
-  /** A phrase that a node prints when it is ready. Default: its port is open. */
-  readonly ready?: string;
-  /** The file or the URL of its trace. Default: its output. With `false`, only other nodes log its messages. */
-  readonly trace?: string | boolean;
-  readonly endpoint?: string;
-  /** Replaces the `faults` of the system. */
-  readonly faults?: string | readonly string[];
-}
-
-/** The command that starts one run. */
-export interface ClientSettings {
-  readonly command: string;
-  /** The most clients at a time. */
-  readonly count?: number;
-  readonly trace?: 'stdout';
-}
-
-/** Any system whose nodes talk over TCP. A plain string is a command. */
-export interface GridNodes {
-  /** By participant. */
-  readonly nodes: Readonly<Record<string, string | NodeSettings>>;
-  readonly client: string | ClientSettings;
-  /** Starts new nodes for each scenario, whose start is then a part of it. */
-  readonly fresh?: boolean;
-  /** What the nodes should survive: `all`, `none`, or some of `crash`, `disconnect`, `pause` and `partition`. */
-  readonly faults?: string | readonly string[] | undefined;
-  /** Where the commands run. Default: the current folder. */
-  readonly folder?: string;
-}
+import type { ClientSettings, GridNodes, ListSettings, NodeSettings } from './config.ts';
 
 /** A participant whose nodes are started. */
 export interface Role extends NodeSettings {
+  /** Its key under `nodes`. */
   readonly participant: string;
+  /** The drawn participants that its nodes are. */
+  readonly participants: readonly string[];
   /** Its name in a route and in a scenario's ID. */
   readonly id: string;
   /** The numbers of nodes to play. */
@@ -54,7 +23,10 @@ export interface Role extends NodeSettings {
 export interface System {
   readonly roles: readonly Role[];
   readonly client: ClientSettings;
+  readonly lists: ReadonlyMap<string, ListSettings>;
   readonly isFresh: boolean;
+  /** The config says `addresses: shared`. A placeholder may imply that too. */
+  readonly isShared: boolean;
   readonly folder: string;
   /** How long a node may need to get ready, and a client to end. */
   readonly waitMs: number;
@@ -70,31 +42,60 @@ const withCommand = <Settings>(given: string | Settings): Settings | { readonly 
 
 /** Throws `FuzzError` for a participant that no diagram has. */
 export function systemOf(
-  { nodes, client, faults = [], fresh = false, folder = '.' }: GridNodes,
+  { nodes, client, faults = [], fresh = false, addresses, lists = {}, folder = '.' }: GridNodes,
   contracts: readonly Contract[],
   waitMs = WAIT_MS,
 ): System {
   const roles = Object.entries(nodes).map(([participant, given]) =>
     roleOf(participant, { faults, ...withCommand(given) }, contracts),
   );
-  return { roles, client: withCommand(client), isFresh: fresh, folder, waitMs };
+  return {
+    roles,
+    client: withCommand(client),
+    lists: new Map(Object.entries(lists)),
+    isFresh: fresh,
+    isShared: addresses === 'shared',
+    folder,
+    waitMs,
+  };
 }
 
 function roleOf(participant: string, settings: NodeSettings, contracts: readonly Contract[]): Role {
-  const [lifeline] = contracts.flatMap(({ lifelines }) => lifelines[lifelineNamed(lifelines, participant)] ?? []);
-  if (lifeline === undefined) {
-    const labels = new Set(contracts.flatMap(({ lifelines }) => lifelines.map(({ label }) => label)));
-    throw new FuzzError(
-      `"${participant}" under nodes is no participant of a diagram`,
-      `use one of ${[...labels].join(', ')}`,
-    );
-  }
+  const participants = participantsOf(participant, settings, contracts);
   const id = participant.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, '-');
-  const bound = lifeline.traced.map(({ name }) => name).find((name) => /^[\w.-]*\*[\w.-]*$/.test(name));
-  const pattern = settings.count === undefined ? id : (bound ?? `${id}-*`);
+  const bound = participants
+    .flatMap((name) => lifelineIn(contracts, name)?.traced ?? [])
+    .find(({ name }) => /^[\w.-]*\*[\w.-]*$/.test(name));
+  const pattern = settings.count === undefined ? id : (bound?.name ?? `${id}-*`);
   const [counts, survives] = [countsOf(participant, settings.count ?? 1), faultKindsOf(settings.faults)];
-  return { ...settings, participant, id, pattern, counts, survives };
+  return { ...settings, participant, participants, id, pattern, counts, survives };
 }
+
+const lifelineIn = (contracts: readonly Contract[], name: string): Lifeline | undefined =>
+  contracts.flatMap(({ lifelines }) => lifelines[lifelineNamed(lifelines, name)] ?? [])[0];
+
+/** With `roles`, the key need not be drawn itself. */
+function participantsOf(key: string, { roles = [] }: NodeSettings, contracts: readonly Contract[]): readonly string[] {
+  const isDrawn = (name: string): boolean => lifelineIn(contracts, name) !== undefined;
+  const names = [...new Set(roles.length === 0 || isDrawn(key) ? [key, ...roles] : roles)];
+  const unknown = names.find((name) => !isDrawn(name));
+  if (unknown === undefined) return names;
+  const labels = new Set(contracts.flatMap(({ lifelines }) => lifelines.map(({ label }) => label)));
+  const [place, other] =
+    unknown === key ? ['nodes', ', or list those that its members may be as "roles"'] : [`"nodes.${key}.roles"`, ''];
+  throw new FuzzError(
+    `"${unknown}" under ${place} is no participant of a diagram`,
+    `use one of ${[...labels].join(', ')}${other}`,
+  );
+}
+
+/** The role with this key under `nodes`. */
+export const roleNamed = (name: string, { roles }: System): Role | undefined =>
+  roles.find(({ participant }) => foldName(participant) === foldName(name));
+
+/** The roles that its `after` names. */
+export const rolesBefore = ({ after = [] }: Role, system: System): readonly Role[] =>
+  [after].flat().flatMap((name) => roleNamed(name, system) ?? []);
 
 function countsOf(participant: string, count: number | string): readonly number[] {
   const [, least, most = least] = /^(\d+)(?:\.\.(\d+))?$/.exec(String(count)) ?? [];
@@ -127,6 +128,6 @@ export interface DrawnRoute {
 
 export function drawnRoutes({ lifelines, messages }: Contract, { roles }: System): readonly DrawnRoute[] {
   const idAt = (lifeline: number | null): string | undefined =>
-    roles.find(({ participant }) => lifelineNamed(lifelines, participant) === lifeline)?.id;
+    roles.find(({ participants }) => participants.some((name) => lifelineNamed(lifelines, name) === lifeline))?.id;
   return messages.map(({ drawn, from, to }) => ({ arrow: drawn, from: idAt(from), to: idAt(to) }));
 }

@@ -11,6 +11,8 @@ import { GENERATED } from '../search.ts';
 import type { Place, Play, RowOptions, SystemReport } from '../types.ts';
 import { hasFailed } from '../verdicts.ts';
 import type { Stage, Variations, Workload } from '../workload.ts';
+import { checkConfig } from './config-errors.ts';
+import type { GridNodes } from './config.ts';
 import { OUTAGE_MS } from './faults/fault.ts';
 import { FaultPlan } from './faults/plan.ts';
 import { simplerFormsOf } from './faults/random.ts';
@@ -22,7 +24,7 @@ import { idOf, placeOf, sizesOf, squareOf, withHistory, type Counts, type NodeSq
 import { Session, type SessionPlay } from './session.ts';
 import { temporaryFolder, type Setting } from './setting.ts';
 import { stagesOf, variationsOf, type Planning } from './stages.ts';
-import { systemOf, type GridNodes } from './system.ts';
+import { systemOf } from './system.ts';
 
 const SLOW_MS = [50, 200, 800];
 /** So many sizes are played at a time. Their nodes mostly wait. */
@@ -71,6 +73,7 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
   constructor(nodes: GridNodes, options: NodesOptions) {
     const { contracts, quietMs = QUIET_MS, waitTimeoutMs, seed = 1, slowMs, quick } = options;
     const system = systemOf(nodes, contracts, waitTimeoutMs);
+    checkConfig(system);
     const signal = AbortSignal.any([this.#ended.signal, options.signal ?? []].flat());
     setMaxListeners(0, signal);
     const sizes = sizesOf(system);

@@ -43,13 +43,13 @@ export async function withConfig(io: Io, named: readonly string[], flags: Flags)
 
 /** A system on the command line replaces the whole server, whose command would start something else. */
 function serverOf(
-  { command, nodes, client, faults, fresh = false, ...urls }: NonNullable<Config['conformance']>,
+  { command, nodes, client, faults, fresh, addresses, lists, ...urls }: NonNullable<Config['conformance']>,
   flags: Flags,
   folder: string,
 ): Flags {
   if ((flags.target ?? flags.system ?? flags.kubeconfig) !== undefined) return {};
   if (nodes !== undefined && client !== undefined)
-    return { grid: true, nodes: { nodes, client, faults, fresh, folder } };
+    return { grid: true, nodes: { nodes, client, faults, fresh, addresses, lists, folder } };
   const server = flags.trace === undefined ? urls : pick(urls, ['target']);
   if (command === undefined || flags.command !== undefined) return server;
   const words = typeof command === 'string' ? shellCommand(command) : command;

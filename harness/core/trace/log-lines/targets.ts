@@ -164,7 +164,7 @@ function partyOf(index: number | null, contract: Contract): Party {
   const traced = lifeline.traced.map(({ name }) => name);
   return {
     name: traced.find((name) => !name.includes('*')) ?? lifeline.label,
-    names: [...traced, lifeline.id, lifeline.label],
+    names: [...traced, lifeline.id, lifeline.label, ...(lifeline.group?.listed ?? [])],
     isGroup: isFannedOut(contract, index) || (lifeline.isCollection ?? lifeline.group) !== undefined,
   };
 }

@@ -2,6 +2,7 @@
 import { append } from '../../../core/base/collections/index.ts';
 import type { FaultKind } from '../../../core/trace/index.ts';
 import { contractFor, quickCheck } from '../../verdicts.ts';
+import { UNKNOWN_SENDER } from '../proxy-types.ts';
 import type { Observation } from '../recording.ts';
 import type { Counts } from '../scenarios.ts';
 import type { Role, System } from '../system.ts';
@@ -86,7 +87,9 @@ export class FaultPlan {
 
   #obstacleTo(kind: FaultKind, { id }: Role): string | undefined {
     if (kind === 'pause' && this.#options.platform === 'win32') return 'this platform has no SIGSTOP';
-    return ON_LINKS.includes(kind) && !this.#linked.has(id) ? 'no proxy saw a message of it' : undefined;
+    if (!ON_LINKS.includes(kind)) return undefined;
+    if (this.#linked.has(UNKNOWN_SENDER.role)) return 'the sender of a shared address is unknown';
+    return this.#linked.has(id) ? undefined : 'no proxy saw a message of it';
   }
 
   /** A cluster's first run shows what an arrow's line looks like, and a later one meets the fault. So both must have it. */

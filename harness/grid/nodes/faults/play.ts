@@ -210,7 +210,7 @@ class FaultPlay {
         ...{ log: sourceOf(name), line: this.#linesOf(name) },
       }));
     return {
-      nodes: Object.fromEntries(setting.system.roles.map(({ id, participant }) => [participant, namesOf(id)])),
+      nodes: Object.fromEntries(setting.system.roles.flatMap(({ id, participants }) => participants.map((one) => [one, namesOf(id)]))),
       groups: members,
       events: [...this.#events, ...exits],
       clients: this.#clients,

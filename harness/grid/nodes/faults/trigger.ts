@@ -45,7 +45,7 @@ export function triggerOf(
     },
     skips: found.above.filter(isEqual).length,
     logs: files,
-    names: cluster.namesByPort(),
+    names: cluster.names(),
     targets: cluster.nodes
       .filter((node) => node.role === role.id)
       .map(({ name, process }) => ({ name, pid: process?.pid })),

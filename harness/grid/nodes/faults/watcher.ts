@@ -1,5 +1,6 @@
 /** Follows some logs in the thread of the proxies, until an arrow's line is in one. */
-import { bytesOf, sizeOf, withNames } from '../log-bytes.ts';
+import { bytesOf, sizeOf } from '../log-bytes.ts';
+import { withNames } from '../log-names.ts';
 import type { Struck, Trigger } from '../proxy-types.ts';
 import { lineTest } from './line-test.ts';
 
