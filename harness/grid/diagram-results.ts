@@ -34,9 +34,13 @@ export class DiagramResults<Square, Of extends Recording> {
 
   /** Whether further scenarios are needless: a failure has repeated, or no scenario starts the diagram. */
   get isDecided(): boolean {
-    const cells = this.#trials.map(({ cell }) => cell);
-    const isUnused = cells.length > 0 && cells.every(({ verdict }) => verdict.outcome === 'vacuous');
-    return this.isSettled || isUnused || cells.some(failsEveryTime);
+    const isUnused = this.#trials.length > 0 && this.#trials.every(({ cell }) => cell.verdict.outcome === 'vacuous');
+    return this.isFinal || isUnused;
+  }
+
+  /** Whether no scenario of any kind could change the result. */
+  get isFinal(): boolean {
+    return this.isSettled || this.#trials.some(({ cell }) => failsEveryTime(cell));
   }
 
   /** One for each operation and replica count. Generated schedules share a heading, so each of those needs a row. */

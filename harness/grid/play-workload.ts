@@ -103,14 +103,15 @@ class Loop<Square, Of extends Recording> {
 
   /** `later` is the number of scenarios in the stages that follow, as far as they are known. */
   async #playStage(
-    { name, squaresFor }: Stage<Square>,
+    { name, squaresFor, startsDiagrams }: Stage<Square>,
     open: readonly DiagramResults<Square, Of>[],
     { title, later }: { readonly title: string; readonly later: number },
   ): Promise<void> {
-    for (const results of open.filter(({ isDecided }) => isDecided))
+    const decided = open.filter((results) => (startsDiagrams ? results.isFinal : results.isDecided));
+    for (const results of decided)
       results.skipped += squaresFor(results.contract).length;
     const wanted = open
-      .filter(({ isDecided }) => !isDecided)
+      .filter((results) => !decided.includes(results))
       .flatMap((results) => squaresFor(results.contract).map((square) => ({ results, square })));
     if (wanted.length === 0) return;
     let left = wanted.length + later;

@@ -8,6 +8,8 @@ import type { Recording, Runner, SystemReport } from './types.ts';
 /** One kind of scenario, such as "each route 200 ms slow". All diagrams play it before the next begins. */
 export interface Stage<Square> {
   readonly name: string;
+  /** It is played even for a diagram that no earlier scenario has started. */
+  readonly startsDiagrams?: true | undefined;
   /** It may depend on what the earlier stages have shown. */
   readonly squaresFor: (contract: Contract) => readonly Square[];
 }

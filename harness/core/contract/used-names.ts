@@ -8,7 +8,7 @@ import type { Contract, DrawnArrow } from './types.ts';
 import { drawnValuesOf } from './values/drawn-values.ts';
 
 /** `{id}` reads the field `id`, and in a phrase such as `oid={id}` also the field `oid`. */
-const PLACEHOLDER = /(?:(?<![\w.-])([\w.-]+)["']?[=:] ?["']?)?\{([\w.-]+)\}/g;
+const PLACEHOLDER = /(?:(?<![\w.-])([\w.-]+)["']?[=:] ?["']?)?\{([\w.-]+)(?::hex)?\}/g;
 const QUERY_NAME = /(?<=[?&])[\w.-]+/g;
 
 const known = new WeakMap<Contract, UsedNames>();

@@ -43,6 +43,10 @@ export interface FaultFacts {
   readonly clients: readonly FaultClient[];
 }
 
+/** Whether no client has met a fault. Each has then lasted until the runs that it started were over. */
+export const isBetweenClients = ({ clients }: FaultFacts): boolean =>
+  clients.every(({ turn }) => turn === 'before' || turn === 'after');
+
 /** A system may need so long after a fault has healed. */
 export const RECOVERY_MS = 4000;
 

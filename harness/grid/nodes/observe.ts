@@ -15,6 +15,8 @@ const LOOK_AGAIN_MS = 200;
 export interface Served {
   readonly cluster: Cluster;
   readonly startUp: Stretch | undefined;
+  /** With `fresh`, the start is a part of the scenario, and this is in place of `startUp`. */
+  readonly opening: Stretch | undefined;
   readonly earlier: readonly Observation[];
 }
 
@@ -43,11 +45,11 @@ export async function observe(served: Served, square: NodeSquare): Promise<Outco
   await cluster.tell({ kind: 'end-delays' });
   await cluster.rest();
   const deadline = performance.now() + quietMs;
-  const none = Stretch.of([], trace);
+  const opening = served.opening ?? Stretch.of([], trace);
   let history = {
     startUp: earlier.length === 0 ? served.startUp : undefined,
-    whole: earlier.at(-1)?.history.whole ?? none,
-    own: none,
+    whole: earlier.at(-1)?.history.whole ?? opening,
+    own: opening,
   };
   for (;;) {
     const [later, { routes }] = await Promise.all([readStretch(cluster), cluster.tell({ kind: 'look' })]);
@@ -80,7 +82,7 @@ export function observationOf(
   const runs = clients.map((client) => client.run);
   const when = `in the scenario "${scenarioOf(square, system).name}"`;
   return {
-    ...{ square, history, routes, runs, hasReached },
+    ...{ square, history, routes, runs, hasReached, opening: served.opening },
     ...countRuns(served, history, runs),
     groups: cluster.members,
     nodes: loggingNodes(cluster, history, routes),

@@ -172,14 +172,19 @@ async function serve(request: ProxyRequest): Promise<Traffic> {
   if (request.kind === 'launched') network.senders.set(request.pid, request.sender);
   if (request.kind === 'begin') network.begin(request.timing);
   if (request.kind === 'end-delays') network.endDelays();
-  if (request.kind === 'arm') network.striker.arm(request.trigger);
-  if (request.kind === 'disarm') network.striker.disarm();
-  if (request.kind === 'heal') network.striker.heal();
+  orderStriker(network.striker, request);
   if (request.kind === 'close') {
     network.close();
     networks.delete(request.cluster);
   }
   return network.traffic();
+}
+
+function orderStriker(striker: Striker, request: ProxyRequest): void {
+  if (request.kind === 'strike') striker.strike(request.fault, request.target);
+  if (request.kind === 'arm') striker.arm(request.trigger);
+  if (request.kind === 'disarm') striker.disarm();
+  if (request.kind === 'heal') striker.heal();
 }
 
 parentPort?.on('message', ({ id, request }: { id: number; request: ProxyRequest }) => {

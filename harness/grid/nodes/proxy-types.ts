@@ -42,8 +42,14 @@ export interface Trigger {
     readonly lines: number;
   }[];
   readonly names: Names;
-  /** The nodes of which one meets the fault, with their process groups. */
-  readonly targets: readonly { readonly name: string; readonly pid: number | undefined }[];
+  /** The nodes of which one meets the fault. */
+  readonly targets: readonly Target[];
+}
+
+/** A node, and its process group. */
+export interface Target {
+  readonly name: string;
+  readonly pid: number | undefined;
 }
 
 /** The node that has met a fault, and the line at which it did. */
@@ -68,6 +74,7 @@ export type ProxyOrder =
   | { readonly kind: 'open'; readonly link: Link }
   | { readonly kind: 'launched'; readonly sender: End; readonly pid: number }
   | { readonly kind: 'begin'; readonly timing: Timing }
+  | { readonly kind: 'strike'; readonly fault: FaultKind; readonly target: Target }
   | { readonly kind: 'arm'; readonly trigger: Trigger }
   | { readonly kind: 'end-delays' | 'disarm' | 'heal' | 'look' | 'close' };
 

@@ -7,10 +7,10 @@ import type { LogText, Objection, Played, Recording } from '../types.ts';
 import { contractFor, isFailure, quickCheck, quickVerdict } from '../verdicts.ts';
 import { clientsLine, faultLines } from './faults/account.ts';
 import { faultText, type Fault } from './faults/fault.ts';
-import { decidingLogs, type History } from './history.ts';
+import { decidingLogs, type History, type Stretch } from './history.ts';
 import { scenarioOf, type NodeScenario, type NodeSquare } from './scenarios.ts';
 import { missingLogs, type LoggingNode } from './silence.ts';
-import { drawnRoutes, type System } from './system.ts';
+import { drawnRoutes, mayFollowFault, type System } from './system.ts';
 
 export interface NodeRecording extends Recording {
   readonly scenario: NodeScenario;
@@ -22,6 +22,8 @@ export interface NodeRecording extends Recording {
 export interface Observation {
   readonly square: NodeSquare;
   readonly history: History;
+  /** With `fresh`: the part of its lines that came before its first client. */
+  readonly opening?: Stretch | undefined;
   readonly groups: StatedGroups;
   readonly nodes: readonly LoggingNode[];
   /** The routes that its messages took. */
@@ -46,10 +48,12 @@ export interface Observation {
 }
 
 export function recordingOf(observation: Observation, drawn: Contract, system: System): NodeRecording {
-  const { square, history, groups, nodes, stuck, crash, lateMs } = observation;
+  const { square, history, groups, nodes, started, stuck, crash, lateMs } = observation;
   const contract = contractFor(drawn, groups);
   const { logs, trace } = decidingLogs(history, contract);
-  const missing = missingLogs(nodes, history.own.read().trace, contract, system);
+  // The nodes have nothing to log of a failover before it has begun.
+  const isAwaited = !started.includes(drawn) && mayFollowFault(drawn, system);
+  const missing = isAwaited ? [] : missingLogs(nodes, history.own.read().trace, contract, system);
   // As a loss, a missing log withdraws each violation that it could explain.
   const isDoubted = missing.length > 0 && quickCheck(contract, { trace, stuck }).outcome === 'violates';
   const marked = isDoubted ? { ...trace, losses: [...(trace.losses ?? []), ...missing] } : trace;

@@ -112,8 +112,8 @@ export class Session {
       await this.stop();
       return this.#start(square, triesLeft - 1);
     }
-    const startUp = isFresh ? undefined : Stretch.of(await readStartUp(cluster), this.#setting.trace);
-    return { cluster, startUp, earlier: [] };
+    const logs = Stretch.of(await readStartUp(cluster), this.#setting.trace);
+    return { cluster, earlier: [], startUp: isFresh ? undefined : logs, opening: isFresh ? logs : undefined };
   }
 
   async #playOn(served: Served, square: NodeSquare): Promise<SessionPlay> {

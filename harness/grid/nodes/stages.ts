@@ -28,6 +28,8 @@ export interface Planning {
 interface Kind {
   readonly valuesOf: (planning: Planning) => readonly number[];
   readonly nameOf: (value: number) => string;
+  /** Its faults may start a diagram that no client does. */
+  readonly startsDiagrams?: true;
   readonly squaresOf: (value: number, counts: Counts, planning: Planning) => readonly NodeSquare[];
 }
 
@@ -57,6 +59,7 @@ const KINDS: readonly Kind[] = [
   {
     valuesOf: ({ faults }) => (faults.isWanted ? [...FAULT_STAGES.keys()] : []),
     nameOf: (at) => `${FAULT_STAGES[at]?.join(' and ')} at each arrow`,
+    startsDiagrams: true,
     squaresOf: (at, counts, { faults }) =>
       faults.faultsOf(FAULT_STAGES[at] ?? [], counts).map((one) => withFaults(counts, [one])),
   },
@@ -76,6 +79,7 @@ export const stagesOf = (planning: Planning): readonly Stage<NodeSquare>[] =>
   KINDS.flatMap((kind) =>
     kind.valuesOf(planning).map((value) => ({
       name: kind.nameOf(value),
+      startsDiagrams: kind.startsDiagrams,
       squaresFor: () => planning.sizes.flatMap((counts) => kind.squaresOf(value, counts, planning)),
     })),
   );

@@ -119,8 +119,9 @@ async function waitFor(
   }
 }
 
-/** What the nodes have logged from their readiness until the links come to rest. */
+/** What the nodes have logged from their readiness until the links come to rest. With `fresh`, all that they have logged. */
 export async function readStartUp(cluster: Cluster): Promise<readonly LogText[]> {
+  if (cluster.setting.system.isFresh) return cluster.readNew();
   await cluster.rest();
   return (await cluster.readNew()).map(({ source, text }) => {
     const ready = cluster.nodes.find(({ name }) => sourceOf(name) === source)?.settings.ready;

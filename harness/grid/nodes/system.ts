@@ -126,6 +126,10 @@ export interface DrawnRoute {
   readonly to: string | undefined;
 }
 
+/** Whether a fault may start the diagram: the config has faults, and a node sends the first arrow. */
+export const mayFollowFault = (contract: Contract, system: System): boolean =>
+  system.roles.some(({ survives }) => survives.length > 0) && drawnRoutes(contract, system)[0]?.from !== undefined;
+
 export function drawnRoutes({ lifelines, messages }: Contract, { roles }: System): readonly DrawnRoute[] {
   const idAt = (lifeline: number | null): string | undefined =>
     roles.find(({ participants }) => participants.some((name) => lifelineNamed(lifelines, name) === lifeline))?.id;

@@ -94,6 +94,13 @@ export function guessQuestions(messages: readonly MessageLines[], contract: Cont
 
 type Explain = (doubt: LineDoubt, facts: LineFacts, contract: Contract) => Question | undefined;
 
+const unnamedMember =
+  (placeholder: string): Explain =>
+  ({ text, other }) => ({
+    prevents: 'violation',
+    text: `${other} is several nodes, and the lines of ${named(text)} do not say which; put ${placeholder} into its "line"`,
+  });
+
 const DOUBTS: Readonly<Record<LineDoubt['kind'], Explain>> = {
   ambiguous: ({ text, other }) => ({
     prevents: 'any',
@@ -108,10 +115,8 @@ const DOUBTS: Readonly<Record<LineDoubt['kind'], Explain>> = {
     prevents: 'violation',
     text: `a line of ${named(text)} has no value for ${other}; put ${other} into its "line"`,
   }),
-  'no-member': ({ text, other }) => ({
-    prevents: 'violation',
-    text: `${other} is several nodes, and the lines of ${named(text)} do not say which; put {sender} or {receiver} into its "line"`,
-  }),
+  'no-sender': unnamedMember('{sender}'),
+  'no-receiver': unnamedMember('{receiver}'),
   // It concerns single runs; see `allowForLateLines`.
   handled: () => undefined,
   'other-status': ({ text, other }) => ({

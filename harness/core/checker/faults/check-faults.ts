@@ -1,7 +1,7 @@
 /** Checks what a diagram promises under a fault. README.md has the steps. */
 import type { Contract } from '../../contract/index.ts';
 import type { FoundRuns } from '../../source.ts';
-import { eventPlace, type FaultFacts, type SourcedEvent, type Trace } from '../../trace/index.ts';
+import { eventPlace, isBetweenClients, type FaultFacts, type SourcedEvent, type Trace } from '../../trace/index.ts';
 import { decide, withViolations, type InstanceVerdict } from '../../verdict/index.ts';
 import { monitorRuns } from '../in-memory/monitor-runs.ts';
 import type { CheckOptions } from '../in-memory/options.ts';
@@ -40,7 +40,8 @@ export function findingsUnderFaults({ trace, faults, attempts, found }: UnderFau
   const scenario = { contract, faults, sends: runs.flatMap(({ sends }) => sends) };
   const rules = rulesOf(contract, runs, whole, { trace, options });
   const broken = brokenPromises(runs, scenario);
-  const doubt = eventWithoutRun(first)?.sourced;
+  // A fault between clients has started the only run, so no event can be in another.
+  const doubt = runs.length === 1 && isBetweenClients(faults) ? undefined : eventWithoutRun(first)?.sourced;
   const instances = runs.map((run, at) =>
     verdictOf(run, { broken: broken[at], breach: rules.breaches[at], doubt }, faults),
   );

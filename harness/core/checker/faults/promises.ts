@@ -9,7 +9,7 @@ import {
   type Contract,
   type ContractMessage,
 } from '../../contract/index.ts';
-import type { FaultFacts } from '../../trace/index.ts';
+import { isBetweenClients, isStrike, type FaultFacts } from '../../trace/index.ts';
 import type { Violation } from '../../verdict/index.ts';
 import { isCounted, messageAt, scopeOf } from '../monitor/members/layout.ts';
 import { arrowSubjects, arrowText } from '../summary/arrow-names.ts';
@@ -34,6 +34,8 @@ export function promisesOf(run: FaultRun, scenario: Scenario): Broken {
   if (run.client?.turn === 'after')
     return { violations: [...run.absent, ...run.early, ...unexplained].slice(0, 1).map(ofLastRun), notes: repeats };
   const lacking = withoutUnloggedSteps(run, scenario).filter((one) => !isOfDownMember(one, scenario));
+  const unfinished = unfinishedRecovery(run, lacking, scenario);
+  if (unfinished !== undefined) return { violations: [unfinished], notes: repeats };
   const early = run.early.map((one) => earlyNote(one, contract));
   const { violations, notes } = isConfirmed(run, scenario)
     ? gapsOfConfirmed(lacking, unexplained, scenario)
@@ -45,6 +47,22 @@ const ofLastRun = (violation: Violation): Violation => ({
   ...violation,
   text: `${violation.text}, in a run that began after the recovery`,
 });
+
+/**
+ * A fault between clients is not healed while a run such as a failover goes on. So that run must finish, unless the first
+ * arrow that it lacks may be one of the node that is down.
+ */
+function unfinishedRecovery(run: FaultRun, lacking: readonly Violation[], scenario: Scenario): Violation | undefined {
+  const { contract, faults } = scenario;
+  const [first] = lacking.toSorted((one, other) => Number(one.arrow) - Number(other.arrow));
+  if (first === undefined || run.client !== undefined || !isBetweenClients(faults)) return undefined;
+  const struck = faults.events.filter(isStrike).map(({ node }) => node);
+  const down = Object.entries(faults.nodes)
+    .filter(([, names]) => names.some((name) => struck.includes(name)))
+    .map(([participant]) => lifelineNamed(contract.lifelines, participant));
+  const isOfDown = messagesOf(contract, first.arrow).some(({ from, to }) => down.some((one) => one === from || one === to));
+  return isOfDown ? undefined : { ...first, text: `${first.text}, although the fault lasted until then` };
+}
 
 /** The last arrow to the client on each path, unless it is an error. */
 function answersOf({ contract, faults }: Scenario): readonly number[] {

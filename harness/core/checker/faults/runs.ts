@@ -1,6 +1,6 @@
 /** The runs of a scenario with faults: their events, their resends and their clients. */
 import { groupsOf } from '../../base/collections/index.ts';
-import type { FaultClient, FaultFacts, SourcedEvent } from '../../trace/index.ts';
+import { isBetweenClients, type FaultClient, type FaultFacts, type SourcedEvent } from '../../trace/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import { messageAt } from '../monitor/members/layout.ts';
@@ -84,15 +84,16 @@ function asRecorded({ event: read }: SourcedEvent, recorded: SourcedEvent): Sour
 
 /**
  * The client of each run: the first run with its ID is its own. If the logs have no such ID, the first and the last client
- * are still known, because they ran alone.
+ * are still known, because they ran alone. But a fault between clients starts runs that have no client.
  */
 export function clientsOf(
   runs: readonly (readonly MatchedEvent[])[],
-  { clients }: FaultFacts,
+  faults: FaultFacts,
 ): readonly (FaultClient | undefined)[] {
+  const { clients } = faults;
   const words = runs.map((events) => JSON.stringify(events.map(({ sourced }) => sourced.event)).match(/r\d+/g));
   const places = clients.map(({ run }) => words.findIndex((own) => own?.includes(run)));
   const alone: Partial<Record<FaultClient['turn'], number>> = { before: 0, after: runs.length - 1 };
-  const known = places.some((at) => at >= 0) ? places : clients.map(({ turn }) => alone[turn]);
+  const known = places.some((at) => at >= 0) || isBetweenClients(faults) ? places : clients.map(({ turn }) => alone[turn]);
   return runs.map((_, at) => clients[known.indexOf(at)]);
 }

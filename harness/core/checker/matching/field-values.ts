@@ -4,7 +4,7 @@ import { getOrCompute } from '../../base/collections/index.ts';
 import { suppliedFields } from '../../operations/index.ts';
 import { quoteLargeIntegers, type Attribute, type TraceEvent } from '../../trace/index.ts';
 import { BoundedMap } from '../base/bounded-map.ts';
-import { areEqual, isInDoubt, order, sizeOf, textOf } from './numbers.ts';
+import { areEqual, hasNoOrder, order, sizeOf, textOf } from './numbers.ts';
 
 /** The values of an event, by the number of their field. */
 export type FieldValues = (Attribute | undefined)[];
@@ -151,11 +151,11 @@ export const scalarsOf = (element: Attribute): Attribute[] =>
         .filter(isScalar)
     : [element];
 
-/** A value in doubt may be on either side. `readByValues` keeps such a trace from passing. */
+/** A value without an order may be on either side. `readByValues` keeps such a trace from passing. */
 const hasOrder =
   (...signs: readonly number[]) =>
   (field: Attribute, other: Attribute): boolean =>
-    signs.includes(order(field, other)) || isInDoubt(field) || isInDoubt(other);
+    signs.includes(order(field, other)) || hasNoOrder(field) || hasNoOrder(other);
 
 /** Whether a field's value compares with another value. */
 export const COMPARISONS: Readonly<Record<Comparison, (field: Attribute, other: Attribute) => boolean>> = {

@@ -52,14 +52,15 @@ export function sizeOf(value: Attribute | undefined): Size | undefined {
 
 /** Whether a value looks like a number, but its size is not certain. */
 export const isInDoubt = (value: Attribute | undefined): value is string =>
-  typeof value === 'string' &&
-  LIKE_NUMBER.test(value) &&
-  !DATE_OR_CLOCK.test(value) &&
-  (sizeOf(value) ?? parseIsoTime(value)) === null;
+  typeof value === 'string' && LIKE_NUMBER.test(value) && hasNoOrder(value);
+
+/** Whether a value is neither a number nor a time. As text, `0/FFFFF8` would come after `0/1000A00`. */
+export const hasNoOrder = (value: Attribute | undefined): value is string =>
+  typeof value === 'string' && !DATE_OR_CLOCK.test(value) && (sizeOf(value) ?? parseIsoTime(value)) === null;
 
 const signOf = (one: Attribute, other: Attribute): number => Number(one > other) - Number(one < other);
 
-/** Numbers compare by size, times by their instant, and words as text. NaN if the values have no certain order. */
+/** Numbers compare by size, and times by their instant. NaN if the values have no certain order. */
 export function order(one: Attribute, other: Attribute): number {
   const [first, second] = [sizeOf(one), sizeOf(other)];
   if (typeof first === 'number' && typeof second === 'number') return signOf(first, second);
@@ -69,7 +70,7 @@ export function order(one: Attribute, other: Attribute): number {
 
 function orderOfTexts(one: string, other: string): number {
   const [first, second] = [parseIsoTime(one), parseIsoTime(other)];
-  if (first === null || second === null) return [one, other].some(isInDoubt) ? NaN : signOf(one, other);
+  if (first === null || second === null) return [one, other].some(hasNoOrder) ? NaN : signOf(one, other);
   const fractionOf = (time: string): number => Number(`0.${/(?<=[.,])\d+|$/u.exec(time)?.[0]}`);
   return signOf(first, second) || signOf(fractionOf(one), fractionOf(other));
 }

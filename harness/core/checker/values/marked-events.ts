@@ -6,12 +6,11 @@ import { rulesOf } from '../matching/rules.ts';
 import { NO_VALUES } from '../matching/value-sets.ts';
 import type { EventList, EventValues, ValueReader } from './event-values.ts';
 import { isTooLong } from '../matching/field-values.ts';
-import { isInDoubt } from '../matching/numbers.ts';
 import { deliveredEvent } from './first-delivery.ts';
 import { MESSAGES_MARK, RUN_MARK, showDrawn, TRACE_MARK, valueMark } from '../matching/value-marks.ts';
 import type { Place, Placement } from './run-finder.ts';
 import { keyOfRun, type RunName } from './run-table.ts';
-import { measuredFieldsOf } from './measured-fields.ts';
+import { sizeTestsOf, type SizeTest } from './measured-fields.ts';
 
 /** What was left out or could not be read. */
 export interface Omissions {
@@ -36,7 +35,8 @@ interface MarkedField {
   readonly field: number;
   readonly name: string;
   readonly mark: string;
-  readonly isMeasured: boolean;
+  /** Whether the diagram needs a size that this value lacks. */
+  readonly lacksSize: SizeTest;
 }
 
 export class EventMarker {
@@ -71,12 +71,12 @@ export class EventMarker {
       ({ sources }) => sources.flat(),
     );
     const { fields } = reader;
-    const measured = measuredFieldsOf(rules).map((field) => fields.numberOf(field));
+    const sizeTestOf = sizeTestsOf(rules, fields);
     this.#fields = contract.messages.map(({ index }) =>
       [...drawn, ...rules.definitions, ...tested]
         .filter(({ message, field }) => message === index && field !== '')
         .map(({ field }) => fields.numberOf(field))
-        .map((field) => ({ field, name: fields.names[field] ?? '', isMeasured: measured.includes(field) }))
+        .map((field) => ({ field, name: fields.names[field] ?? '', lacksSize: sizeTestOf(field) }))
         .map((one) => ({ ...one, mark: valueMark(one.name) })),
     );
   }
@@ -147,11 +147,11 @@ export class EventMarker {
   }
 
   #addValues(attributes: Record<string, Attribute>, message: number, { values }: EventValues, at: SourcedEvent): void {
-    for (const { field, name, mark, isMeasured } of this.#fields[message] ?? []) {
+    for (const { field, name, mark, lacksSize } of this.#fields[message] ?? []) {
       const value = values[field];
       if (isTooLong(value)) this.#omissions.tooLong(name, at);
       else if (value !== undefined) attributes[mark] = value;
-      if (isMeasured && isInDoubt(value)) this.#omissions.inDoubt(name, value, at);
+      if (lacksSize(value)) this.#omissions.inDoubt(name, value, at);
     }
   }
 }

@@ -117,7 +117,7 @@ function readingOf(survey: Survey): ValueReading {
     inDoubt(field, value, sourced) {
       limit ??= {
         kind: 'unused-evidence',
-        text: `"${field}" is ${showDrawn(contract, field, value)} in ${eventPlace(sourced)}, which has no certain size, so it was not compared; record a plain number such as 1250.5`,
+        text: `"${field}" is ${showDrawn(contract, field, value)} in ${eventPlace(sourced)}, which has no certain size, so it was not compared; record a plain number such as 1250.5, a 0x number or a time, or read it with {${field}:hex} in a "line"`,
       };
     },
     tooLong(field, sourced) {

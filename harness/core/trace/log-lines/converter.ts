@@ -15,6 +15,7 @@ import {
 import { fieldNamed, fieldsIn } from './fields.ts';
 import { statusIn } from './labels.ts';
 import { bestOf, endOf, type Hit, type LineMatcher } from './matcher.ts';
+import { loggedEndOf } from './members.ts';
 import { mayBeWrittenOnReceipt } from './receipts.ts';
 import type { Tally } from './tally.ts';
 import type { Target } from './targets.ts';
@@ -109,7 +110,7 @@ export class LineConverter {
     const rival = others.find((other) => messageOf(other.event) !== messageOf(event));
     if (rival !== undefined) tally.addDoubt('ambiguous', target, describe(rival.target), entry.record);
     this.#noteGaps(target, event, entry.record);
-    const kind = this.#kindOf(target, entry);
+    const kind = this.#kindOf(first, entry);
     if (kind === undefined && mayBeWrittenOnReceipt(first, entry))
       tally.addDoubt('handled', target, target.to.name, entry.record);
     for (const hit of hits) tally.addHit(hit, entry.record, kind ?? '');
@@ -120,15 +121,15 @@ export class LineConverter {
     const { tally } = this.#shared;
     const placeholder = missingValueIn(event, target);
     if (placeholder !== undefined) tally.addDoubt('no-value', target, placeholder, record);
-    const ends = [event.sender, event.receiver];
-    const group = [target.from, target.to].find(({ isGroup, name }, at) => isGroup && ends[at] === name);
-    if (group !== undefined) tally.addDoubt('no-member', target, group.name, record);
+    const { from, to } = target;
+    if (from.isGroup && event.sender === from.name) tally.addDoubt('no-sender', target, from.name, record);
+    else if (to.isGroup && event.receiver === to.name) tally.addDoubt('no-receiver', target, to.name, record);
   }
 
   /** Undefined unless both ends log this message. */
-  #kindOf(target: Target, { writer }: Entry): End | undefined {
+  #kindOf({ target, event }: ReadHit, { writer }: Entry): End | undefined {
     const { ends, paired } = this.#shared;
-    const end = endOf(target, writer);
+    const end = loggedEndOf(target, event, writer);
     if (end === undefined || paired.has(target)) return end;
     getOrCompute(ends, target, () => new Set()).add(end);
     return undefined;

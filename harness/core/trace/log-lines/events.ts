@@ -8,8 +8,9 @@ import type { TextValues } from '../plain/text-values/text-values.ts';
 import type { Attribute } from '../types.ts';
 import { addText, fieldNamed, type Fields } from './fields.ts';
 import { requestIn, statusIn } from './labels.ts';
-import { isNamed, type Hit } from './matcher.ts';
-import type { Party, Target } from './targets.ts';
+import type { Hit } from './matcher.ts';
+import { endsOf } from './members.ts';
+import type { Target } from './targets.ts';
 import type { LogRecord } from './types.ts';
 
 /** A record that has some arrow. */
@@ -42,15 +43,15 @@ export function eventOf(hit: Hit, entry: Entry, values: TextValues): LineEvent {
   const fields = fieldsOfEvent(hit, entry, values);
   const { target, found } = hit;
   const status = statusOf(hit, entry.record);
+  const roles = withOwnView(rolesIn(found, target));
   const isTold = status !== undefined && (target.isReply ? expectsStatus(target) : !allowsStatus(target, status));
   return {
-    sender: nodeOf(target.from, target.to, entry.writer),
-    receiver: nodeOf(target.to, target.from, entry.writer),
     text: isTold ? status : textOf(target, fields, entry.record),
     ...traceIdIn(entry.fields),
     isOneWay: target.isNeverAnswered,
     ...(status !== undefined && target.isReply && { status }),
-    ...withOwnView(rolesIn(found, target)),
+    ...roles,
+    ...endsOf(target, roles, entry.writer),
     fields,
   };
 }
@@ -116,12 +117,6 @@ const expectsStatus = ({ messages }: Target): boolean =>
   messages.every(
     ({ match, pattern }) => (match.status ?? match.orReply?.status) !== undefined && pattern === undefined,
   );
-
-/** The writer `follower-2` says which member of a group it is. It is both ends of an arrow to itself. */
-const nodeOf = (party: Party, other: Party, writer = ''): string =>
-  party.isGroup && isNamed(party, writer) && (other.name === party.name || !isNamed(other, writer))
-    ? writer
-    : party.name;
 
 /** `{node} {kind} {peer}` has the two ends in the order that its direction gives. */
 function withOwnView({ node, peer, ...roles }: Readonly<Record<string, string>>): Readonly<Record<string, string>> {

@@ -32,8 +32,8 @@ export class LineMatcher {
   readonly #parties: readonly Party[];
 
   /** The labels of `inflected` are also found with other forms of their verbs. */
-  constructor(contracts: readonly Contract[], inflected: ReadonlySet<Target> = new Set()) {
-    this.targets = contracts.flatMap(targetsOf);
+  constructor(targets: readonly Target[], inflected: ReadonlySet<Target> = new Set()) {
+    this.targets = targets;
     const all = this.targets
       .flatMap(searchesOf)
       .filter(({ kind, target }) => kind !== 'other-form' || inflected.has(target));
@@ -130,11 +130,49 @@ export function endOf({ from, to }: Target, writer: string | undefined): End | u
 
 /** A label is looked for in other forms only if no record has it as it is drawn. So `captured` may be another step. */
 export function matcherFor(contracts: readonly Contract[], numbers: Iterable<number>, store: Records): LineMatcher {
-  const exact = new LineMatcher(contracts);
+  const targets = withNamedGroups(contracts.flatMap(targetsOf), numbers, store);
+  const exact = new LineMatcher(targets);
   const absent = new Set(exact.targets.filter(({ otherForms }) => otherForms.length > 0));
   for (const number of numbers) {
     if (absent.size === 0) return exact;
     for (const { target } of bestOf(exact.hitsIn(store.at(number).text))) absent.delete(target);
   }
-  return new LineMatcher(contracts, absent);
+  return new LineMatcher(targets, absent);
 }
+
+/** So many records are searched for the name of a member. */
+const NAMING_RECORDS_MAX = 100_000;
+
+/** A participant in no fan-out is several nodes too, if a line calls it by a name such as `replica-1`. */
+function withNamedGroups(targets: readonly Target[], numbers: Iterable<number>, store: Records): readonly Target[] {
+  const naming = targets.filter((target) => ENDS.some((end) => mayNameMember(target, end)));
+  if (naming.length === 0) return targets;
+  const matcher = new LineMatcher(naming);
+  const named = new Map<string, boolean>();
+  let left = NAMING_RECORDS_MAX;
+  const open = new Set(naming.flatMap((one) => ENDS.filter((end) => mayNameMember(one, end)).map(([, at]) => one[at].name)));
+  for (const number of numbers) {
+    if (named.size === open.size || left-- === 0) break;
+    for (const [party, name] of matcher.hitsIn(store.at(number).text).flatMap(namesIn))
+      getOrCompute(named, party.name, () => isMemberName(party, name));
+  }
+  const asNamed = (party: Party): Party => (named.get(party.name) === true ? { ...party, isGroup: true } : party);
+  return targets.map((target) => ({ ...target, from: asNamed(target.from), to: asNamed(target.to) }));
+}
+
+const ENDS = [
+  ['sender', 'from'],
+  ['receiver', 'to'],
+] as const;
+
+const mayNameMember = (target: Target, [role, end]: (typeof ENDS)[number]): boolean =>
+  !target[end].isGroup && target.phrases.some((phrase) => phrase.includes(`{${role}}`));
+
+const namesIn = ({ target, found }: Hit): readonly (readonly [Party, string])[] =>
+  ENDS.flatMap(([role, end]) => {
+    const name = found.values.get(role);
+    return name === undefined || target[end].isGroup ? [] : [[target[end], name] as const];
+  });
+
+const isMemberName = (party: Party, name: string): boolean =>
+  isNamed(party, name) && !party.names.map(foldName).includes(foldName(name));

@@ -21,7 +21,11 @@ interface Chunk {
   readonly names: readonly string[];
 }
 
-const PLACEHOLDER = /\{([A-Za-z_][\w.-]*)\}/;
+const PLACEHOLDER = /\{([A-Za-z_][\w.-]*(?::hex)?)\}/;
+const NO_LITERAL = /\{[A-Za-z_][\w.-]*(?::hex)?\}|\*/;
+const HEX = ':hex';
+/** PostgreSQL writes a position as two halves of up to 8 digits, without their leading zeros. */
+const HEX_VALUE = /^(?:0x)?([\da-f]{1,56})(?:\/([\da-f]{1,8}))?$/i;
 const LETTER = String.raw`[\p{Lu}\p{Ll}\p{N}]`;
 const STARTS_WORD = new RegExp(`^${LETTER}`, 'u');
 const ENDS_WORD = new RegExp(`${LETTER}$`, 'u');
@@ -44,10 +48,10 @@ export function compilePhrase(written: string): Finder {
 
 /** What every record with a phrase has. */
 export const anchorOfPhrase = (phrase: string): string =>
-  longestAnchorOf(visibleText(phrase).split(/\{[A-Za-z_][\w.-]*\}|\*/));
+  longestAnchorOf(visibleText(phrase).split(NO_LITERAL));
 
 /** The words of a phrase that are neither a star nor a value. */
-export const literalsOf = (phrase: string): readonly string[] => phrase.split(/\{[A-Za-z_][\w.-]*\}|[*\s]+/);
+export const literalsOf = (phrase: string): readonly string[] => phrase.split(/\{[A-Za-z_][\w.-]*(?::hex)?\}|[*\s]+/);
 
 /** The earliest place of a chunk leaves the most room for the next, so no choice is ever taken back. */
 function findChunks(chunks: readonly Chunk[], text: string): Found | undefined {
@@ -58,11 +62,19 @@ function findChunks(chunks: readonly Chunk[], text: string): Found | undefined {
     pattern.lastIndex = end;
     const match = pattern.exec(text);
     if (match === null) return undefined;
-    names.forEach((name, at) => values.set(name, String(match[at + 1])));
+    names.forEach((name, at) => values.set(...valueNamed(name, String(match[at + 1]))));
     if (match[0] !== '') start ??= match.index;
     end = match.index + match[0].length;
   }
   return { start: start ?? end, end, values };
+}
+
+/** `{lsn:hex}` gives `lsn` a `0x` number. Any other text stays as it is, and so has no order. */
+function valueNamed(name: string, text: string): [name: string, value: string] {
+  if (!name.endsWith(HEX)) return [name, text];
+  const [, high, low] = HEX_VALUE.exec(text) ?? [];
+  const digits = high?.concat(low?.padStart(8, '0') ?? '').replace(/^0+(?=.)/, '');
+  return [name.slice(0, -HEX.length), digits === undefined ? text : `0x${digits.toUpperCase()}`];
 }
 
 function chunkOf(text: string, before: string, after: string): Chunk {

@@ -124,13 +124,13 @@ export interface MessageLines {
  * - `ambiguous`: it fits the `other` arrow as well.
  * - `other-writer`: it was left out, because its writer is the `other` participant.
  * - `no-value`: it lacks the value of the `other` placeholder.
- * - `no-member`: it does not say which node of the `other` participant it is about.
+ * - `no-sender`, `no-receiver`: it does not say which node of the `other` participant it is about.
  * - `other-status`: it has the `other` status, which no arrow with its phrase draws.
  * - `answered`: it has the status of the reply, so it was written long after the request was sent.
  * - `handled`: the `other` participant, which receives this one-way message, may have written it long after the send.
  */
 export interface LineDoubt {
-  readonly kind: 'handled' | 'ambiguous' | 'other-writer' | 'no-value' | 'no-member' | 'other-status' | 'answered';
+  readonly kind: 'handled' | 'ambiguous' | 'other-writer' | 'no-value' | 'no-sender' | 'no-receiver' | 'other-status' | 'answered';
   readonly arrows: readonly number[];
   readonly text: string;
   readonly other: string;

@@ -2,7 +2,7 @@
 import { FAULT_KINDS, type FaultKind } from '../../../core/trace/index.ts';
 import { invalidId } from '../../ids.ts';
 import type { Role } from '../system.ts';
-import type { Point } from './points.ts';
+import { BETWEEN_CLIENTS, type Point } from './points.ts';
 
 export interface Fault {
   readonly kind: FaultKind;
@@ -18,9 +18,9 @@ const RESTART_MS = 300;
 /** Many programs log a request before they connect. */
 const DISCONNECT_MS = 50;
 
-/** How long a kind of fault lasts. */
-export const durationOf = (kind: FaultKind, outageMs: number): number =>
-  ({ crash: RESTART_MS, disconnect: DISCONNECT_MS, pause: outageMs, partition: outageMs })[kind];
+/** How long a kind of fault lasts. A node that is back at once would cause no failover. */
+export const durationOf = (kind: FaultKind, point: Point, outageMs: number): number =>
+  ({ crash: point === BETWEEN_CLIENTS ? outageMs : RESTART_MS, disconnect: DISCONNECT_MS, pause: outageMs, partition: outageMs })[kind];
 
 /** `crash of Bank at "debit(paymentId)"`. */
 export const faultText = ({ kind, role, point }: Fault): string => `${kind} of ${role.participant} at "${point.label}"`;
@@ -34,7 +34,7 @@ export const listsFaults = (text: string): boolean => text.includes('@');
 export function faultWithId(id: string, roles: readonly Role[], points: readonly Point[]): Fault {
   const [, name, roleId, pointId, ms] = /^(\w+):(.+)@(.+)=(\d+)$/.exec(id) ?? [];
   const kind = FAULT_KINDS.find((one) => one === name);
-  const point = points.find((one) => one.id === pointId);
+  const point = [...points, BETWEEN_CLIENTS].find((one) => one.id === pointId);
   const role = roles.find((one) => one.id === roleId);
   if (kind === undefined || Number(ms) > OUTAGE_MAX_MS)
     throw invalidId(`"${id}" is no fault; write it like crash:bank@debit=300, with ${FAULT_KINDS.join(', ')}`);

@@ -1,13 +1,15 @@
 /** Chooses the faults: each kind, at each end of each arrow that the runs have. */
 import { append } from '../../../core/base/collections/index.ts';
+import type { Contract } from '../../../core/contract/index.ts';
 import type { FaultKind } from '../../../core/trace/index.ts';
 import { contractFor, quickCheck } from '../../verdicts.ts';
 import { UNKNOWN_SENDER } from '../proxy-types.ts';
+import type { Stretch } from '../history.ts';
 import type { Observation } from '../recording.ts';
 import type { Counts } from '../scenarios.ts';
-import type { Role, System } from '../system.ts';
+import { mayFollowFault, type Role, type System } from '../system.ts';
 import { durationOf, type Fault } from './fault.ts';
-import type { Point } from './points.ts';
+import { BETWEEN_CLIENTS, type Point } from './points.ts';
 
 const ON_LINKS: readonly FaultKind[] = ['disconnect', 'partition'];
 
@@ -27,6 +29,8 @@ export class FaultPlan {
   readonly #options: FaultOptions;
   /** By size: the arrows of each scenario so far. */
   readonly #arrows = new Map<Counts, (readonly Point[])[]>();
+  /** The arrows that only the start of the nodes has had, and those of the diagrams that nothing has started. */
+  readonly #clientless = new Set<Point>();
   /** The ends of the routes that a proxy has seen. */
   readonly #linked = new Set<string>();
 
@@ -45,26 +49,27 @@ export class FaultPlan {
   }
 
   /** Notes which arrows and links a scenario without faults has. */
-  learn(counts: Counts, { history, groups, routes }: Observation): void {
+  learn(counts: Counts, { history, opening, groups, routes }: Observation): void {
     if (!this.isWanted || !this.sizes.includes(counts)) return;
-    const played = { trace: history.own.read().trace, stuck: null };
-    const isSeen = ({ contract, arrow }: Point['places'][number]): boolean =>
-      Number(quickCheck(contractFor(contract, groups), played).arrows[arrow]?.events) > 0;
-    append(
-      this.#arrows,
-      counts,
-      this.#options.points.filter(({ places }) => places.some(isSeen)),
-    );
+    const countIn = (stretch: Stretch | undefined, { places }: Point): number =>
+      places.reduce((sum, { contract, arrow }) => sum + eventCount(contractFor(contract, groups), arrow, stretch), 0);
+    const { points } = this.#options;
+    const seen = points.filter((point) => countIn(history.own, point) > 0);
+    const ofClients = seen.filter((point) => countIn(history.own, point) > countIn(opening, point));
+    if (!this.#arrows.has(counts))
+      for (const point of points.filter((one) => (seen.includes(one) ? !ofClients.includes(one) : this.#waitsForFault(one, seen))))
+        this.#clientless.add(point);
+    append(this.#arrows, counts, ofClients);
     for (const end of routes.flatMap((route) => route.split(':'))) this.#linked.add(end);
   }
 
   /** None for a size that gets no faults. */
   faultsOf(kinds: readonly FaultKind[], counts: Counts): readonly Fault[] {
     return kinds.flatMap((kind) =>
-      this.#pointsOf(counts).flatMap((point) =>
+      [...this.#pointsOf(counts), ...this.#otherPoints(counts)].flatMap((point) =>
         this.#rolesAt(point)
           .filter((role) => role.survives.includes(kind) && this.#obstacleTo(kind, role) === undefined)
-          .map((role) => ({ kind, role, point, ms: durationOf(kind, this.#options.outageMs) })),
+          .map((role) => ({ kind, role, point, ms: durationOf(kind, point, this.#options.outageMs) })),
       ),
     );
   }
@@ -81,7 +86,7 @@ export class FaultPlan {
     const struck = this.sizes.flatMap((counts) => this.#pointsOf(counts));
     // Without any arrow, the verdict has the cause.
     if (struck.length === 0) return ofKinds;
-    const unseen = points.filter((point) => !struck.includes(point) && this.#rolesAt(point).length > 0);
+    const unseen = points.filter((point) => ![...struck, ...this.#clientless].includes(point) && this.#rolesAt(point).length > 0);
     return [...ofKinds, ...unseen.map(({ label }) => `faults at "${label}" (not every run has that arrow)`)];
   }
 
@@ -98,7 +103,23 @@ export class FaultPlan {
     return first.filter((point) => later.length === 0 || later.some((points) => points.includes(point)));
   }
 
-  #rolesAt({ roles }: Point): readonly Role[] {
-    return this.#options.system.roles.filter(({ id, survives }) => roles.includes(id) && survives.length > 0);
+  #otherPoints(counts: Counts): readonly Point[] {
+    return this.#clientless.size > 0 && this.sizes.includes(counts) ? [BETWEEN_CLIENTS] : [];
+  }
+
+  /** Whether a node begins the arrow's diagram, and has not done so yet. */
+  #waitsForFault({ places }: Point, seen: readonly Point[]): boolean {
+    const started = seen.flatMap((one) => one.places.map(({ contract }) => contract));
+    return places.some(
+      ({ contract }) => !started.includes(contract) && mayFollowFault(contract, this.#options.system),
+    );
+  }
+
+  #rolesAt(point: Point): readonly Role[] {
+    const roles = this.#options.system.roles.filter(({ survives }) => survives.length > 0);
+    return point === BETWEEN_CLIENTS ? roles : roles.filter(({ id }) => point.roles.includes(id));
   }
 }
+
+const eventCount = (contract: Contract, arrow: number, stretch: Stretch | undefined): number =>
+  (stretch && quickCheck(contract, { trace: stretch.read().trace, stuck: null }).arrows[arrow]?.events) ?? 0;

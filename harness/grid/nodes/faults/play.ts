@@ -1,6 +1,7 @@
 /** Plays a square's faults on a cluster that has served one client. */
 import {
   faultRecordOf,
+  isBetweenClients,
   RECOVERY_MS,
   type FaultClient,
   type FaultEvent,
@@ -9,7 +10,7 @@ import {
 import { runClient, type ClientEnd } from '../clients.ts';
 import { sourceOf, type Cluster } from '../cluster.ts';
 import { Stretch } from '../history.ts';
-import { NodeFailure, PortTaken } from '../node.ts';
+import { NodeFailure, PortTaken, type Node } from '../node.ts';
 import { observationOf, type Served } from '../observe.ts';
 import type { Struck } from '../proxy-types.ts';
 import type { Observation } from '../recording.ts';
@@ -17,6 +18,8 @@ import type { NodeSquare } from '../scenarios.ts';
 import { restartNode } from '../start-up.ts';
 import type { Fault } from './fault.ts';
 import { findingsOf, isAmong, NOTHING, type Findings } from './findings.ts';
+import { leadingNode } from './leading-node.ts';
+import { BETWEEN_CLIENTS } from './points.ts';
 import { triggerOf } from './trigger.ts';
 
 const POLL_MS = 10;
@@ -41,6 +44,8 @@ class FaultPlay {
   #last: readonly ClientEnd[] = [];
   #unstruck: Fault | undefined;
   #stuck: string | null = null;
+  /** The node whose fault has not healed yet. */
+  #down: string | undefined;
 
   constructor(served: Served, first: Observation, square: NodeSquare) {
     [this.#served, this.#cluster, this.#first, this.#square] = [served, served.cluster, first, square];
@@ -52,7 +57,7 @@ class FaultPlay {
   async run(): Promise<Observation> {
     await this.#cluster.tell({ kind: 'begin', timing: this.#square.schedule });
     for (const fault of this.#square.faults ?? [])
-      if (this.#goesOn && this.#unstruck === undefined) await this.#play(fault);
+      if (this.#goesOn && this.#unstruck === undefined) await (fault.point === BETWEEN_CLIENTS ? this.#playBetweenClients(fault) : this.#play(fault));
     if (this.#events.length === 0) return { ...this.#first, square: this.#square, unstruck: this.#unstruck };
     if (this.#goesOn) await this.#recover();
     await this.#read();
@@ -61,7 +66,11 @@ class FaultPlay {
 
   /** After a node has ended or failed to restart, its clients would only wait. */
   get #goesOn(): boolean {
-    return this.#stuck === null && this.#cluster.ended === undefined;
+    return this.#stuck === null && this.#exited.length === 0;
+  }
+
+  get #exited(): readonly Node[] {
+    return this.#cluster.nodes.filter(({ name, exit }) => exit !== undefined && name !== this.#down);
   }
 
   get #nowMs(): number {
@@ -84,6 +93,24 @@ class FaultPlay {
     await cluster.wait(fault.ms / 2);
     await this.#heal(fault, node);
     if (!mayOverlap) await Promise.all(this.#running);
+  }
+
+  /** The fault lasts until the runs that it has started are over, so none of them may stop because it has healed. */
+  async #playBetweenClients(fault: Fault): Promise<void> {
+    const cluster = this.#cluster;
+    await Promise.all(this.#running);
+    await this.#read();
+    const node = leadingNode(fault.role, cluster, this.#logs.read().trace);
+    if (node === undefined) return;
+    const { name } = node;
+    await cluster.tell({ kind: 'strike', fault: fault.kind, target: { name, pid: node.process?.pid } });
+    const place = { log: sourceOf(name), line: this.#linesOf(name) };
+    this.#events.push({ kind: fault.kind, node: name, detail: fault.point.label, ms: this.#nowMs, ...place });
+    this.#down = name;
+    await cluster.wait(fault.ms);
+    await this.#watch(NOTHING, this.#nowMs + cluster.setting.system.waitMs);
+    this.#down = undefined;
+    await this.#heal(fault, name);
   }
 
   /** Undefined if the arrow has not come by the time that a missing message is waited for. */
@@ -125,6 +152,8 @@ class FaultPlay {
     const recoveredMs = this.#nowMs + RECOVERY_MS;
     await Promise.all(this.#running);
     await cluster.tell({ kind: 'end-delays' });
+    // A last client that failed early would count as one during the fault.
+    if (isBetweenClients(this.#facts())) await cluster.wait(RECOVERY_MS);
     const known = await this.#settle(NOTHING, recoveredMs);
     const isEarly = this.#nowMs < recoveredMs;
     if ((await this.#serveLast(known)) || !isEarly) return;
@@ -145,7 +174,11 @@ class FaultPlay {
   async #settle(known: Findings, earliestEndMs: number): Promise<Findings> {
     const cluster = this.#cluster;
     await cluster.rest();
-    const deadline = Math.max(earliestEndMs, this.#nowMs + cluster.setting.quietMs);
+    return this.#watch(known, Math.max(earliestEndMs, this.#nowMs + cluster.setting.quietMs));
+  }
+
+  async #watch(known: Findings, deadline: number): Promise<Findings> {
+    const cluster = this.#cluster;
     await this.#read();
     let findings = await this.#findings();
     while (!isAmong(findings, known) && !findings.isFinal && this.#nowMs < deadline && this.#goesOn) {
@@ -203,8 +236,8 @@ class FaultPlay {
     const { nodes, members, setting } = this.#cluster;
     const namesOf = (role: string): readonly string[] =>
       nodes.filter((node) => node.role === role).map(({ name }) => name);
-    const exits = nodes
-      .filter(({ exit }) => exit !== undefined && this.#stuck === null)
+    const exits = this.#exited
+      .filter(() => this.#stuck === null)
       .map(({ name, exit }): FaultEvent => ({
         ...{ kind: 'exit', node: name, detail: String(exit), ms: this.#nowMs },
         ...{ log: sourceOf(name), line: this.#linesOf(name) },

@@ -13,6 +13,9 @@ export interface Point {
   readonly places: readonly { readonly contract: Contract; readonly arrow: number }[];
 }
 
+/** The place of a fault that no arrow triggers. It is played for the diagrams that no client starts. */
+export const BETWEEN_CLIENTS: Point = { id: 'no.arrow', label: 'no arrow', roles: [], places: [] };
+
 const slugOf = (label: string): string =>
   label
     .replace(/\(.*/s, '')

@@ -1,7 +1,7 @@
 /** Plays one fault, in the thread of the proxies. There it can strike before any later message is delivered. */
 import type { FaultKind } from '../../../core/trace/index.ts';
 import { signalGroup } from '../../../processes/signal-group.ts';
-import type { Struck, Trigger } from '../proxy-types.ts';
+import type { Struck, Target, Trigger } from '../proxy-types.ts';
 import { Watcher } from './watcher.ts';
 
 /** What a fault can do to the links of a node. */
@@ -69,12 +69,15 @@ export class Striker {
     const struck = this.#watcher.look(() => this.#links.lastActive(names) ?? names[0]);
     if (struck === undefined) return;
     this.disarm();
-    const pid = targets.find(({ name }) => name === struck.node)?.pid;
+    this.strike(kind, { name: struck.node, pid: targets.find(({ name }) => name === struck.node)?.pid });
+    this.struck = struck;
+  }
+
+  strike(kind: FaultKind, { name: node, pid }: Target): void {
     const signal = (name: NodeJS.Signals): void => {
       if (pid !== undefined) signalGroup(pid, name);
     };
-    this.#heal = STRIKES[kind]({ name: struck.node, links: this.#links, signal });
-    this.struck = struck;
+    this.#heal = STRIKES[kind]({ name: node, links: this.#links, signal });
   }
 
   heal(): void {
