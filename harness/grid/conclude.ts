@@ -1,14 +1,13 @@
 /** Makes one result of the scenarios of a diagram. */
-import { checkRuns } from '../checking/driver/index.ts';
 import type { Contract } from '../core/contract/index.ts';
-import { withFinding, withNotes, type SpecVerdict, type Note } from '../core/verdict/index.ts';
+import { withNotes, type SpecVerdict, type Note } from '../core/verdict/index.ts';
 import type { RunResult } from '../report/index.ts';
 import type { DiagramResults } from './diagram-results.ts';
 import { failingVerdict, mergeVerdicts } from './merge-verdicts.ts';
 import { withSmallestFirst } from './smallest.ts';
 import { resultOf, summaryOf } from './summary.ts';
 import type { Cell, Recording, Row } from './types.ts';
-import { failsEveryTime, ownVerdict } from './verdicts.ts';
+import { failsEveryTime, ownVerdict, undecidedVerdict } from './verdicts.ts';
 
 export const OTHERS_NOT_PLAYED = 'the other scenarios were not played';
 
@@ -86,6 +85,5 @@ async function passingVerdict(
     const notes = texts.map((text): Note => ({ kind, text, skipped: text.replace(/ \(.*/s, '') }));
     return withNotes(merged, notes);
   }
-  const empty = checkRuns(contract, { events: [], begun: true, ended: true });
-  return withFinding(empty, { kind: 'nothing-matched', text: texts.join('; ') });
+  return undecidedVerdict(contract, { kind: 'nothing-matched', text: texts.join('; ') });
 }

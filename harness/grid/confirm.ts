@@ -4,7 +4,7 @@ import type { DiagramResults } from './diagram-results.ts';
 import type { Player } from './player.ts';
 import { bySize, candidatesAmong } from './smallest.ts';
 import type { Cell, PlayCount, Recording, Trial } from './types.ts';
-import { failsEveryTime, isFailure } from './verdicts.ts';
+import { failsEveryTime, isFailure, undecidedVerdict } from './verdicts.ts';
 import type { Workload } from './workload.ts';
 
 /** One more play with the same result could be chance too. */
@@ -28,8 +28,20 @@ export class Confirmer<Square, Of extends Recording> {
     for (const candidate of candidatesAmong(failures)) {
       const { cell } = await this.#counted(candidate, candidate === smallest);
       if (!failsEveryTime(cell)) continue;
-      if (candidate === smallest) await this.#retestOtherCounts(cell);
+      if (candidate === smallest) await this.#explain(candidate.square, cell);
       return;
+    }
+  }
+
+  /** If the set-up may be the cause, no failure says anything about the system. */
+  async #explain(square: Square, cell: Cell<Of>): Promise<void> {
+    const { contract, failures } = this.#results;
+    const doubt = await this.#player.unlessStopped(async () => this.#workload.doubtOfSetUp?.(square, contract));
+    if (doubt === undefined) return this.#retestOtherCounts(cell);
+    const verdict = undecidedVerdict(contract, { kind: 'missing-evidence', text: doubt });
+    for (const trial of failures) {
+      const recording = async (): Promise<Of> => ({ ...(await trial.cell.recording()), objection: () => verdict });
+      this.#results.revise(trial, { cell: { ...trial.cell, verdict, recording } });
     }
   }
 

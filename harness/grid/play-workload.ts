@@ -108,8 +108,7 @@ class Loop<Square, Of extends Recording> {
     { title, later }: { readonly title: string; readonly later: number },
   ): Promise<void> {
     const decided = open.filter((results) => (startsDiagrams ? results.isFinal : results.isDecided));
-    for (const results of decided)
-      results.skipped += squaresFor(results.contract).length;
+    for (const results of decided) results.skipped += squaresFor(results.contract).length;
     const wanted = open
       .filter((results) => !decided.includes(results))
       .flatMap((results) => squaresFor(results.contract).map((square) => ({ results, square })));

@@ -3,7 +3,7 @@ import { checkRuns, checkWithoutHints, contractOfCluster } from '../checking/dri
 import { getOrCompute } from '../core/base/collections/index.ts';
 import type { Trace } from '../core/trace/index.ts';
 import type { Contract, StatedGroups } from '../core/contract/index.ts';
-import { conclude, withFinding, type SpecVerdict } from '../core/verdict/index.ts';
+import { conclude, withFinding, type Finding, type SpecVerdict } from '../core/verdict/index.ts';
 import { withDifferences } from '../sources/kubernetes/own-words/index.ts';
 import type { Cell, Played, Recording } from './types.ts';
 
@@ -66,6 +66,10 @@ export function squareVerdict(drawn: Contract, recording: Recording): SpecVerdic
     : withDifferences(quick, contract, trace);
   return withObjection(contract, verdict, recording);
 }
+
+/** A verdict that rests on no event. */
+export const undecidedVerdict = (contract: Contract, finding: Finding): SpecVerdict =>
+  withFinding(checkRuns(contract, { events: [], begun: true, ended: true }), finding);
 
 /** The verdict of a square once its notes have taken effect. */
 export const ownVerdict = ({ verdict }: Cell, contract: Contract): SpecVerdict =>

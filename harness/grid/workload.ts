@@ -37,6 +37,8 @@ export interface Workload<Square, Of extends Recording> extends Runner<Square, O
    * unless it fails alone, what its system had done before.
    */
   withHistory?(square: Square, failsAlone: boolean): readonly Square[];
+  /** Says so if the way in which the system is set up, and not the system, may be why this square fails every time. */
+  doubtOfSetUp?(square: Square, contract: Contract): Promise<string | undefined>;
   /** Adds the scenario with this ID. Throws `FuzzError` if there is none. */
   replay(id: string, results: DiagramResults<Square, Of>, player: Player<Square, Of>): Promise<void>;
   /** Adds what is known only at the end, such as messages that came after their scenario. */

@@ -156,7 +156,10 @@ export const CONFIG_SCHEMA = {
               },
               ready: {
                 ...TEXT,
-                ...commandOr('A phrase that the node prints when it is ready, or a mapping with a "command" that then exits with 0. By default, its port is open.', {}),
+                ...commandOr(
+                  'A phrase that the node prints when it is ready, or a mapping with a "command" that then exits with 0. By default, its port is open.',
+                  {},
+                ),
               },
               trace: {
                 ...text("The file with the node's log, or false if it has none. By default, it is its output."),
@@ -181,7 +184,10 @@ export const CONFIG_SCHEMA = {
           }),
           fresh: flag('Start new nodes for each scenario, and check their start too.'),
           faults: faults('What the nodes should survive'),
-          addresses: { description: 'Write shared if all nodes must know a node by the same address.', const: 'shared' },
+          addresses: {
+            description: 'Write shared if all nodes must know a node by the same address.',
+            const: 'shared',
+          },
           lists: {
             description: 'Maps the name of a placeholder to a list with one item for each member.',
             type: 'object',

@@ -59,5 +59,13 @@ export { withMessagesInFlight } from './plain/undelivered.ts';
 export { KIND_WORDS, quoteLargeIntegers } from './normalize-record.ts';
 export { isAuditLog } from './audit-log.ts';
 export { DEFAULT_SKEW_MS, elapsedBetween, type Elapsed, type Stamp } from './time-proof.ts';
-export { FAULT_KINDS, faultRecordOf, isBetweenClients, isFaultRecord, isStrike, placeInFaultRecord, RECOVERY_MS } from './faults.ts';
+export {
+  FAULT_KINDS,
+  faultRecordOf,
+  isBetweenClients,
+  isFaultRecord,
+  isStrike,
+  placeInFaultRecord,
+  RECOVERY_MS,
+} from './faults.ts';
 export type { FaultClient, FaultEvent, FaultFacts, FaultKind } from './faults.ts';

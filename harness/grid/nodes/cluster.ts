@@ -10,7 +10,18 @@ import { Commands, type Started } from './commands.ts';
 import { withNames, type Names } from './log-names.ts';
 import { endpointLog, fileLog, tailOf, type NodeLog } from './logs.ts';
 import type { Node } from './node.ts';
-import { expand, expandCommand, hasSharedAddresses, peerPortsIn, portNumbersOf, publicPortsOf, templatesOf, valuesOfNode, type PeerPort, type Values } from './placeholders.ts';
+import {
+  expand,
+  expandCommand,
+  hasSharedAddresses,
+  peerPortsIn,
+  portNumbersOf,
+  publicPortsOf,
+  templatesOf,
+  valuesOfNode,
+  type PeerPort,
+  type Values,
+} from './placeholders.ts';
 import { UNKNOWN_SENDER, type End, type Link, type ProxyOrder, type Traffic } from './proxy-types.ts';
 import type { Counts } from './scenarios.ts';
 import type { Setting } from './setting.ts';
@@ -183,7 +194,8 @@ export class Cluster {
   async #addNodes(role: Role, count: number): Promise<void> {
     for (let index = 1; index <= count; index++) await this.#addNode(role, index);
     if ((role.count ?? role.roles) === undefined) return;
-    for (const participant of role.participants) this.members[participant] = this.#nodesOf(role).map(({ name }) => name);
+    for (const participant of role.participants)
+      this.members[participant] = this.#nodesOf(role).map(({ name }) => name);
   }
 
   async #addNode(settings: Role, index: number): Promise<void> {
@@ -231,7 +243,8 @@ export class Cluster {
     return {
       own: values,
       system: this.setting.system,
-      membersOf: (role) => this.#nodesOf(role).map((one) => valuesOfNode(one.name, one.index, this.#portsOf(name, one))),
+      membersOf: (role) =>
+        this.#nodesOf(role).map((one) => valuesOfNode(one.name, one.index, this.#portsOf(name, one))),
     };
   }
 

@@ -15,7 +15,10 @@ const CHECKS: readonly ((role: Role, system: System) => readonly FuzzError[])[] 
 
 /** Throws `FuzzError` for the first. */
 export function checkConfig(system: System): void {
-  const [error] = [...listErrors(system), ...CHECKS.flatMap((check) => system.roles.flatMap((role) => check(role, system)))];
+  const [error] = [
+    ...listErrors(system),
+    ...CHECKS.flatMap((check) => system.roles.flatMap((role) => check(role, system))),
+  ];
   if (error !== undefined) throw error;
 }
 
@@ -44,7 +47,9 @@ function circularAfter(role: Role, system: System): readonly FuzzError[] {
   const earlier = new Set(rolesBefore(role, system));
   for (const one of earlier) for (const next of rolesBefore(one, system)) earlier.add(next);
   const message = `${keyOf(role, 'after')} makes ${role.participant} wait for itself`;
-  return earlier.has(role) ? [new FuzzError(message, 'remove an "after"; nodes that need each other start together')] : [];
+  return earlier.has(role)
+    ? [new FuzzError(message, 'remove an "after"; nodes that need each other start together')]
+    : [];
 }
 
 function filesOutside(role: Role): readonly FuzzError[] {

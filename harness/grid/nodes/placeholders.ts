@@ -93,7 +93,8 @@ export interface Values {
 }
 
 /** For a path, a URL or a file. Throws `FuzzError` for an unknown placeholder. */
-export const expand = (template: string, values: Values): string => replaced(template, values, (words) => words.join(' '));
+export const expand = (template: string, values: Values): string =>
+  replaced(template, values, (words) => words.join(' '));
 
 /** For a shell line. A value stays one word, even if it is empty or has a space. Only the spaces of a list separate words. */
 export const expandCommand = (template: string, values: Values): string =>

@@ -5,7 +5,15 @@ import { connect, createServer, type Server, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parentPort } from 'node:worker_threads';
 import { Striker, type Links } from './faults/striker.ts';
-import { UNKNOWN_SENDER, type End, type Link, type ProxyReply, type ProxyRequest, type Timing, type Traffic } from './proxy-types.ts';
+import {
+  UNKNOWN_SENDER,
+  type End,
+  type Link,
+  type ProxyReply,
+  type ProxyRequest,
+  type Timing,
+  type Traffic,
+} from './proxy-types.ts';
 import { ownerOf } from './senders.ts';
 
 const HOST = '127.0.0.1';

@@ -215,7 +215,9 @@ function singleSquareOf(id: string, system: System): NodeSquare {
   ]);
   const unknown = [
     ...Object.keys(named).filter((name) => !countedRoles(system).some((role) => role.id === name)),
-    ...Object.keys(delays).flatMap((route) => route.split(':').filter((end) => ![CLIENT, UNKNOWN_SENDER.name, ...ends].includes(end))),
+    ...Object.keys(delays).flatMap((route) =>
+      route.split(':').filter((end) => ![CLIENT, UNKNOWN_SENDER.name, ...ends].includes(end)),
+    ),
   ];
   if (unknown.length > 0) throw invalidId(`the system has no "${unknown.join('", "')}"`);
   if (clients > CLIENTS_MAX || Object.values(counts).some((count) => count > NODES_MAX))

@@ -16,7 +16,10 @@ export async function startNodes(cluster: Cluster): Promise<void> {
   const { system } = cluster.setting;
   for (let waiting = system.roles; waiting.length > 0;) {
     const next = nextToStart(waiting, system);
-    await startTogether(cluster, cluster.nodes.filter(({ settings }) => next.includes(settings)));
+    await startTogether(
+      cluster,
+      cluster.nodes.filter(({ settings }) => next.includes(settings)),
+    );
     waiting = waiting.filter((role) => !next.includes(role));
   }
 }

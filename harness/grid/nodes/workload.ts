@@ -9,7 +9,7 @@ import type { DiagramResults } from '../diagram-results.ts';
 import type { Player } from '../player.ts';
 import { GENERATED } from '../search.ts';
 import type { Place, Play, RowOptions, SystemReport } from '../types.ts';
-import { hasFailed } from '../verdicts.ts';
+import { hasFailed, quickVerdict } from '../verdicts.ts';
 import type { Stage, Variations, Workload } from '../workload.ts';
 import { checkConfig } from './config-errors.ts';
 import type { GridNodes } from './config.ts';
@@ -20,9 +20,19 @@ import { pointsOf, type Point } from './faults/points.ts';
 import { Proxies } from './proxies.ts';
 import { recordingOf, speaksAgainst, type NodeRecording, type Observation } from './recording.ts';
 import { TakenRoutes } from './routes.ts';
-import { idOf, placeOf, sizesOf, squareOf, withHistory, type Counts, type NodeSquare } from './scenarios.ts';
+import {
+  idOf,
+  placeOf,
+  plainSquare,
+  sizesOf,
+  squareOf,
+  withHistory,
+  type Counts,
+  type NodeSquare,
+} from './scenarios.ts';
 import { Session, type SessionPlay } from './session.ts';
 import { temporaryFolder, type Setting } from './setting.ts';
+import { hasSeveralAddresses, NEEDS_SHARED, sharingLines } from './shared-addresses.ts';
 import { stagesOf, variationsOf, type Planning } from './stages.ts';
 import { systemOf } from './system.ts';
 
@@ -63,6 +73,8 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
   readonly #playing = new Set<Promise<unknown>>();
   /** By the ID of a failure: the scenarios that its nodes had played before it. */
   readonly #earlier = new Map<string, readonly NodeSquare[]>();
+  /** By diagram: whether its first scenario passes with shared addresses. */
+  readonly #passesIfShared = new Map<Contract, Promise<boolean>>();
   /** By code: the first warning about the logs. */
   readonly #warnings = new Map<string, string>();
   /** One scenario does not show which routes the system has. */
@@ -131,6 +143,21 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
     return withHistory(square, earlier ?? []);
   }
 
+  /** Nodes that compare addresses fail from the very first scenario on. */
+  async doubtOfSetUp(square: NodeSquare, contract: Contract): Promise<string | undefined> {
+    const { system, sizes } = this.#planning;
+    const isFirst = idOf(square, system) === idOf(plainSquare(sizes[0] ?? {}), system);
+    if (!isFirst || !hasSeveralAddresses(system, square.counts)) return undefined;
+    const conforms = async (): Promise<boolean> => {
+      const setting = { ...this.#setting, system: { ...system, isShared: true } };
+      const play = await this.#tracked(this.#playOnNewNodes(square, setting));
+      return quickVerdict(contract, play.recordingFor(contract)).outcome === 'conforms';
+    };
+    // One pass could be the luck of a race.
+    const passes = getOrCompute(this.#passesIfShared, contract, async () => (await conforms()) && conforms());
+    return (await passes) ? NEEDS_SHARED : undefined;
+  }
+
   async replay(id: string, results: Results, player: NodePlayer): Promise<void> {
     const square = squareOf(id, this.#setting.system, this.#points);
     const cell = await player.cell(results.contract, square);
@@ -173,7 +200,9 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
     await Promise.all([...this.#sessions.values()].map((session) => session.stop()));
     await this.#setting.proxies.close();
     await this.#removeFolder();
-    const advice = this.#isReplay ? [] : this.#advice;
+    const advice = this.#isReplay
+      ? []
+      : [...this.#advice, ...sharingLines(this.#setting.system, this.#planning.taken.all())];
     return { notes: [...this.#warnings.values()], advice, fixedTiming: this.fixedTiming() };
   }
 
@@ -191,9 +220,9 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
     return playing;
   }
 
-  async #playOnNewNodes(asked: NodeSquare): Promise<NodePlay> {
-    this.#setting.signal.throwIfAborted();
-    const session = new Session(this.#setting);
+  async #playOnNewNodes(asked: NodeSquare, setting = this.#setting): Promise<NodePlay> {
+    setting.signal.throwIfAborted();
+    const session = new Session(setting);
     const { observation } = await session.play(asked).finally(() => session.stop());
     return { ...this.#playOf(observation), asked };
   }

@@ -39,7 +39,7 @@ export function explainByAlignment(
   if (verdict.violations.some(isNearMatch)) return aligned;
   const orderViolations = verdict.violations.filter(isAboutOrder);
   const gaps = gapsOf(alignment.edits);
-  if (gaps.length >= orderViolations.length && !reportOtherArrows(orderViolations, missing)) return aligned;
+  if (gaps.length >= orderViolations.length && !reportOtherArrows(orderViolations, missing, verdict)) return aligned;
   const rest = verdict.violations.filter((violation) => !isAboutOrder(violation));
   return { ...aligned, violations: [...gaps.map((gap) => violationOf(gap, verdict, arrows)), ...rest] };
 }
@@ -48,14 +48,15 @@ export function explainByAlignment(
 const hasOnlyMissing = ({ cost, edits }: FoundAlignment): boolean =>
   cost === edits.length && edits.every(({ kind }) => kind === 'missing');
 
-/** Whether every violation reports an arrow as missing before an event, although the alignment does not add it. */
-function reportOtherArrows(violations: readonly Violation[], missing: ReadonlySet<number>): boolean {
-  return (
-    violations.length > 0 &&
-    violations.every(
-      ({ kind, arrow, event }) => kind === 'missing' && event !== null && arrow !== null && !missing.has(arrow),
-    )
-  );
+/** Whether every violation calls an arrow missing that the alignment does not add: before an event, or although the run has it. */
+function reportOtherArrows(
+  violations: readonly Violation[],
+  missing: ReadonlySet<number>,
+  { taken }: InstanceVerdict,
+): boolean {
+  const isOther = ({ kind, arrow, event }: Violation): boolean =>
+    kind === 'missing' && arrow !== null && !missing.has(arrow) && (event !== null || arrow in taken);
+  return violations.length > 0 && violations.every(isOther);
 }
 
 /** A missing arrow, and the number of further arrows that are missing before the same event. */

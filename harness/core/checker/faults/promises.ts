@@ -60,7 +60,9 @@ function unfinishedRecovery(run: FaultRun, lacking: readonly Violation[], scenar
   const down = Object.entries(faults.nodes)
     .filter(([, names]) => names.some((name) => struck.includes(name)))
     .map(([participant]) => lifelineNamed(contract.lifelines, participant));
-  const isOfDown = messagesOf(contract, first.arrow).some(({ from, to }) => down.some((one) => one === from || one === to));
+  const isOfDown = messagesOf(contract, first.arrow).some(({ from, to }) =>
+    down.some((one) => one === from || one === to),
+  );
   return isOfDown ? undefined : { ...first, text: `${first.text}, although the fault lasted until then` };
 }
 

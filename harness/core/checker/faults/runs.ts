@@ -94,6 +94,7 @@ export function clientsOf(
   const words = runs.map((events) => JSON.stringify(events.map(({ sourced }) => sourced.event)).match(/r\d+/g));
   const places = clients.map(({ run }) => words.findIndex((own) => own?.includes(run)));
   const alone: Partial<Record<FaultClient['turn'], number>> = { before: 0, after: runs.length - 1 };
-  const known = places.some((at) => at >= 0) || isBetweenClients(faults) ? places : clients.map(({ turn }) => alone[turn]);
+  const known =
+    places.some((at) => at >= 0) || isBetweenClients(faults) ? places : clients.map(({ turn }) => alone[turn]);
   return runs.map((_, at) => clients[known.indexOf(at)]);
 }

@@ -26,6 +26,7 @@ import { checkFoundRuns } from './check-found-runs.ts';
 import { acceptLinkedRuns } from './linked-runs.ts';
 import { NOTHING_OUTSIDE, type Outside } from './outside.ts';
 import type { CheckOptions } from './options.ts';
+import { withRepeatedStarts } from './repeated-starts.ts';
 import { withSeparatingField, type RunCheck } from './separating-field.ts';
 import { OpenReplies } from '../matching/open-replies.ts';
 import type { SearchFacts } from '../monitor/trace-facts.ts';
@@ -88,6 +89,7 @@ const PASSES: readonly ((found: PartitionFindings, partition: Partition) => Part
   }),
   settleValues,
   (found, { prepared }) => reviewFindings(prepared, found),
+  ({ contract, instances }) => ({ instances: withRepeatedStarts(contract, instances) }),
 ];
 
 /**

@@ -10,7 +10,7 @@ import type { ValueFaults } from './values/run-values.ts';
 import { NO_CAST } from './members/nodes.ts';
 import { wrongValues } from './iterations/wrong-values.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
-import { hasFullKey } from '../slicing/slices.ts';
+import { hasFullKey, namesOneRun } from '../slicing/slices.ts';
 import { withParallelHint } from '../violations/loop-hints.ts';
 import { diagnoseRun, nextArrows } from './diagnosis.ts';
 import { explainByNearMatch } from './near-match.ts';
@@ -172,7 +172,7 @@ export class InstanceMonitor {
     if (run.residual.allows(probe) || !run.canStartWith(letter)) return false;
     if (run.residual.isExhausted) return true;
     // With a key, a loop may still repeat, and its next iteration must not be mistaken for a new run.
-    if (this.#context.slice.key.size > 0 && this.#machine.contract.values?.findsRuns !== true) return false;
+    if (namesOneRun(this.#context.slice, this.#machine.contract)) return false;
     // Concurrent loops repeat forever, so their messages never show that a run is over.
     const starts = candidatesOf(letter).filter(
       (message) => !this.#machine.inConcurrentLoop.has(baseOf(this.#machine, message)),

@@ -1,3 +1,4 @@
+import { isTraceOfWriter } from '../../trace/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import { append } from '../../base/collections/index.ts';
 import { candidatesOfEvent, type MatchedEvent, type Values } from '../matching/matcher.ts';
@@ -22,6 +23,12 @@ export const hasFullKey = ({ key }: Pick<Slice, 'key'>, { values }: Pick<Matched
   for (const name of key.keys()) if (!values.has(name)) return false;
   return true;
 };
+
+/** Whether the key names one run. A key that values have given may be used again, and so may the name of a log. */
+export function namesOneRun({ key, events: [first] }: Pick<Slice, 'key' | 'events'>, { values }: Contract): boolean {
+  const isOfWriter = key.has(TRACE_KEY) && first !== undefined && isTraceOfWriter(first.sourced);
+  return key.size > 0 && values?.findsRuns !== true && !isOfWriter;
+}
 
 /** Whether neither the binding nor these events say what a run is, so that overlapping runs look like one. */
 export function runsMayOverlap(contract: Contract, events: readonly MatchedEvent[]): boolean {

@@ -24,7 +24,9 @@ function orderedFieldsOf({ calls, constraints }: ValueRules): readonly string[] 
   const relations = calls.flatMap(([, call]) => call.arguments).filter((one) => one.kind === 'relation');
   return [
     ...relations.filter(({ is }) => isMeasuring(is)),
-    ...constraints.filter(({ is, to }) => isMeasuring(is) && /^\w+$/.test(to.cel)).flatMap(({ sources }) => sources.flat()),
+    ...constraints
+      .filter(({ is, to }) => isMeasuring(is) && /^\w+$/.test(to.cel))
+      .flatMap(({ sources }) => sources.flat()),
   ].map(({ field }) => field);
 }
 

@@ -14,8 +14,8 @@ import {
 } from './events.ts';
 import { fieldNamed, fieldsIn } from './fields.ts';
 import { statusIn } from './labels.ts';
-import { bestOf, endOf, type Hit, type LineMatcher } from './matcher.ts';
-import { loggedEndOf } from './members.ts';
+import { bestOf, type Hit, type LineMatcher } from './matcher.ts';
+import { endOf, isNamed, loggedEndOf } from './members.ts';
 import { mayBeWrittenOnReceipt } from './receipts.ts';
 import type { Tally } from './tally.ts';
 import type { Target } from './targets.ts';
@@ -67,7 +67,7 @@ export class LineConverter {
     const { tally } = this.#shared;
     const { record, writer } = entry;
     const best = bestOf(all);
-    const [first, ...tied] = best.filter(({ target }) => writer === undefined || endOf(target, writer) !== undefined);
+    const [first, ...tied] = writer === undefined ? best : hitsOfWriter(best, writer);
     if (first === undefined) {
       for (const { target } of best) tally.addDoubt('other-writer', target, String(writer), record);
       return [];
@@ -134,6 +134,16 @@ export class LineConverter {
     getOrCompute(ends, target, () => new Set()).add(end);
     return undefined;
   }
+}
+
+/**
+ * A line belongs to an arrow of its writer. A proxy is at two arrows with one phrase, and if the backend logs the one
+ * between them, the proxy's line is the other.
+ */
+function hitsOfWriter(hits: readonly Hit[], writer: string): readonly Hit[] {
+  const own = hits.filter(({ target }) => endOf(target, writer) !== undefined);
+  const left = own.filter(({ target: { loggedBy } }) => loggedBy === undefined || isNamed(loggedBy, writer));
+  return left.length > 0 ? left : own;
 }
 
 const answers = (reply: Target, call: Target): boolean =>

@@ -1,9 +1,11 @@
 /** What the first arrow says about the runs of a log in which no value separates them. */
 import { entriesIn } from './fields.ts';
 import { drawnValuesOf, outerMessages, type Contract } from '../../contract/index.ts';
+import type { SourcedEvent } from '../types.ts';
 import type { Log, LogRecord } from './types.ts';
 import type { LineMatcher } from './matcher.ts';
 import { partsOf } from './parts.ts';
+import { rotatedFileOf } from './records/rotation.ts';
 import { recordOf, type Sequence } from './streams.ts';
 import type { Target } from './targets.ts';
 
@@ -32,6 +34,11 @@ export function runsOf(sequences: readonly Sequence[], log: Log, matcher: LineMa
   if (sequences.length > 1)
     return { ...asGiven, areSeparate: early.size === 0 && areReplicas(sequences, log, matcher) };
   return log.begun || early.size === 0 ? asGiven : withoutStartUp(only, early, log);
+}
+
+/** Whether an event has the name of its writer as its trace ID, because each writer has runs of its own. */
+export function isTraceOfWriter({ event: { traceId = '' }, source }: SourcedEvent): boolean {
+  return [source, rotatedFileOf(source).log].some((file) => traceId === file || traceId.startsWith(`${file}: `));
 }
 
 function withoutStartUp(

@@ -1,12 +1,13 @@
 /** Decides which arrow a record is. */
 import { requestIn, statusIn } from './labels.ts';
 import { CONTAINER } from '../plain/lines/prefixes.ts';
-import { groupsOf, getOrCompute } from '../../base/collections/index.ts';
-import { foldName, isNamePattern, nameBeforeNumber, namePatternTest, type Contract } from '../../contract/index.ts';
-import type { End } from '../plain/fields.ts';
+import { groupsOf } from '../../base/collections/index.ts';
+import type { Contract } from '../../contract/index.ts';
 import { Anchors } from './anchors.ts';
+import { isNamed } from './members.ts';
 import type { Finder, Found } from './phrases.ts';
 import { targetsOf, type Anchored, type Party, type Target } from './targets.ts';
+import { withWriters, type Survey } from './survey.ts';
 import type { Records } from './types.ts';
 
 /** A target that a record has. */
@@ -106,31 +107,23 @@ export function bestOf(all: readonly Hit[]): readonly Hit[] {
 
 const isRequest = ({ target, phrase }: Hit): boolean => target.template !== undefined && phrase === undefined;
 
-/** `shop`, `shop-1` and `shop-2` are all `Shop`. */
-export function isNamed(party: Party, writer: string): boolean {
-  const known = getOrCompute(namesTried, party, () => new Map<string, boolean>());
-  if (known.size > NAMES_KEPT_MAX) known.clear();
-  return getOrCompute(known, writer, () => party.names.some((name) => isNameOf(name, writer)));
-}
+/** So many records are searched for what the targets need to know of the whole log. */
+const SURVEYED_RECORDS_MAX = 100_000;
 
-const namesTried = new WeakMap<Party, Map<string, boolean>>();
-const NAMES_KEPT_MAX = 1000;
-
-const isNameOf = (name: string, writer: string): boolean =>
-  isNamePattern(name)
-    ? namePatternTest(name)(writer)
-    : [writer, nameBeforeNumber(writer)].map(foldName).includes(foldName(name));
-
-/** The end of the message at which this participant is. */
-export function endOf({ from, to }: Target, writer: string | undefined): End | undefined {
-  if (writer === undefined) return undefined;
-  if (isNamed(from, writer)) return 'send';
-  return isNamed(to, writer) ? 'receive' : undefined;
-}
+const hitsAmong = (numbers: Iterable<number>, store: Records): Survey =>
+  function* (targets) {
+    const matcher = new LineMatcher(targets);
+    let left = targets.length === 0 ? 0 : SURVEYED_RECORDS_MAX;
+    for (const number of numbers) {
+      if (left-- === 0) return;
+      const record = store.at(number);
+      for (const hit of matcher.hitsIn(record.text)) yield { ...hit, record };
+    }
+  };
 
 /** A label is looked for in other forms only if no record has it as it is drawn. So `captured` may be another step. */
 export function matcherFor(contracts: readonly Contract[], numbers: Iterable<number>, store: Records): LineMatcher {
-  const targets = withNamedGroups(contracts.flatMap(targetsOf), numbers, store);
+  const targets = withWriters(contracts.flatMap(targetsOf), hitsAmong(numbers, store));
   const exact = new LineMatcher(targets);
   const absent = new Set(exact.targets.filter(({ otherForms }) => otherForms.length > 0));
   for (const number of numbers) {
@@ -139,40 +132,3 @@ export function matcherFor(contracts: readonly Contract[], numbers: Iterable<num
   }
   return new LineMatcher(targets, absent);
 }
-
-/** So many records are searched for the name of a member. */
-const NAMING_RECORDS_MAX = 100_000;
-
-/** A participant in no fan-out is several nodes too, if a line calls it by a name such as `replica-1`. */
-function withNamedGroups(targets: readonly Target[], numbers: Iterable<number>, store: Records): readonly Target[] {
-  const naming = targets.filter((target) => ENDS.some((end) => mayNameMember(target, end)));
-  if (naming.length === 0) return targets;
-  const matcher = new LineMatcher(naming);
-  const named = new Map<string, boolean>();
-  let left = NAMING_RECORDS_MAX;
-  const open = new Set(naming.flatMap((one) => ENDS.filter((end) => mayNameMember(one, end)).map(([, at]) => one[at].name)));
-  for (const number of numbers) {
-    if (named.size === open.size || left-- === 0) break;
-    for (const [party, name] of matcher.hitsIn(store.at(number).text).flatMap(namesIn))
-      getOrCompute(named, party.name, () => isMemberName(party, name));
-  }
-  const asNamed = (party: Party): Party => (named.get(party.name) === true ? { ...party, isGroup: true } : party);
-  return targets.map((target) => ({ ...target, from: asNamed(target.from), to: asNamed(target.to) }));
-}
-
-const ENDS = [
-  ['sender', 'from'],
-  ['receiver', 'to'],
-] as const;
-
-const mayNameMember = (target: Target, [role, end]: (typeof ENDS)[number]): boolean =>
-  !target[end].isGroup && target.phrases.some((phrase) => phrase.includes(`{${role}}`));
-
-const namesIn = ({ target, found }: Hit): readonly (readonly [Party, string])[] =>
-  ENDS.flatMap(([role, end]) => {
-    const name = found.values.get(role);
-    return name === undefined || target[end].isGroup ? [] : [[target[end], name] as const];
-  });
-
-const isMemberName = (party: Party, name: string): boolean =>
-  isNamed(party, name) && !party.names.map(foldName).includes(foldName(name));

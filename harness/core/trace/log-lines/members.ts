@@ -1,6 +1,7 @@
 /** Says which node is at each end of a line's message. */
+import { getOrCompute } from '../../base/collections/index.ts';
+import { foldName, isNamePattern, nameBeforeNumber, namePatternTest } from '../../contract/index.ts';
 import type { End } from '../plain/fields.ts';
-import { endOf, isNamed } from './matcher.ts';
 import type { Party, Target } from './targets.ts';
 
 /** The names of the two ends. */
@@ -28,6 +29,28 @@ function memberAt(party: Party, opposite: Party, other: string | undefined, writ
   if (opposite.name === party.name) return own ?? other;
   // Peers may be at either end. One that names another node is at the end that is left.
   return isNamed(opposite, writer) && (other ?? writer) === writer ? undefined : own;
+}
+
+/** `shop`, `shop-1` and `shop-2` are all `Shop`. */
+export function isNamed(party: Party, writer: string): boolean {
+  const known = getOrCompute(namesTried, party, () => new Map<string, boolean>());
+  if (known.size > NAMES_KEPT_MAX) known.clear();
+  return getOrCompute(known, writer, () => party.names.some((name) => isNameOf(name, writer)));
+}
+
+const namesTried = new WeakMap<Party, Map<string, boolean>>();
+const NAMES_KEPT_MAX = 1000;
+
+const isNameOf = (name: string, writer: string): boolean =>
+  isNamePattern(name)
+    ? namePatternTest(name)(writer)
+    : [writer, nameBeforeNumber(writer)].map(foldName).includes(foldName(name));
+
+/** The end of the message at which this participant is. */
+export function endOf({ from, to }: Target, writer: string | undefined): End | undefined {
+  if (writer === undefined) return undefined;
+  if (isNamed(from, writer)) return 'send';
+  return isNamed(to, writer) ? 'receive' : undefined;
 }
 
 /** The end at which a message was logged. A peer that logs its own vote has no other end that could log it too. */

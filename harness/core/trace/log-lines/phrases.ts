@@ -47,8 +47,7 @@ export function compilePhrase(written: string): Finder {
 }
 
 /** What every record with a phrase has. */
-export const anchorOfPhrase = (phrase: string): string =>
-  longestAnchorOf(visibleText(phrase).split(NO_LITERAL));
+export const anchorOfPhrase = (phrase: string): string => longestAnchorOf(visibleText(phrase).split(NO_LITERAL));
 
 /** The words of a phrase that are neither a star nor a value. */
 export const literalsOf = (phrase: string): readonly string[] => phrase.split(/\{[A-Za-z_][\w.-]*(?::hex)?\}|[*\s]+/);

@@ -1,7 +1,8 @@
 /** The sender of a one-way message does not wait. So a line that its receiver writes may come after any later step. */
 import { RECEIVING_WORDS, SENDING_WORDS } from '../../base/words/index.ts';
 import type { Entry } from './events.ts';
-import { endOf, isNamed, type Hit } from './matcher.ts';
+import type { Hit } from './matcher.ts';
+import { endOf, isNamed } from './members.ts';
 
 const HANDLING = new RegExp(String.raw`\b(?:${RECEIVING_WORDS})\b(?!=)`, 'i');
 const SENDING = new RegExp(String.raw`(?<![a-z])(?:${SENDING_WORDS})(?![a-z=])|->`, 'i');

@@ -61,4 +61,4 @@ function overlaps({ store, calendar }: Log, older: Part, newer: Part): boolean {
 }
 
 /** `shop` for `logs/shop.log`. */
-const stemOf = (file: string): string => file.replace(/^.*[\\/]/, '').replace(/\..*$/, '');
+export const stemOf = (file: string): string => file.replace(/^.*[\\/]/, '').replace(/\..*$/, '');

@@ -46,6 +46,8 @@ export interface Target {
   readonly isDashed: boolean;
   readonly from: Party;
   readonly to: Party;
+  /** The end whose log has a phrase that the arrow shares with one of other participants. */
+  readonly loggedBy?: Party | undefined;
   readonly constants: readonly (readonly [string, string])[];
   /** Empty unless the binding has `line`. */
   readonly phrases: readonly string[];

@@ -130,7 +130,15 @@ export interface MessageLines {
  * - `handled`: the `other` participant, which receives this one-way message, may have written it long after the send.
  */
 export interface LineDoubt {
-  readonly kind: 'handled' | 'ambiguous' | 'other-writer' | 'no-value' | 'no-sender' | 'no-receiver' | 'other-status' | 'answered';
+  readonly kind:
+    | 'handled'
+    | 'ambiguous'
+    | 'other-writer'
+    | 'no-value'
+    | 'no-sender'
+    | 'no-receiver'
+    | 'other-status'
+    | 'answered';
   readonly arrows: readonly number[];
   readonly text: string;
   readonly other: string;

@@ -20,7 +20,12 @@ const DISCONNECT_MS = 50;
 
 /** How long a kind of fault lasts. A node that is back at once would cause no failover. */
 export const durationOf = (kind: FaultKind, point: Point, outageMs: number): number =>
-  ({ crash: point === BETWEEN_CLIENTS ? outageMs : RESTART_MS, disconnect: DISCONNECT_MS, pause: outageMs, partition: outageMs })[kind];
+  ({
+    crash: point === BETWEEN_CLIENTS ? outageMs : RESTART_MS,
+    disconnect: DISCONNECT_MS,
+    pause: outageMs,
+    partition: outageMs,
+  })[kind];
 
 /** `crash of Bank at "debit(paymentId)"`. */
 export const faultText = ({ kind, role, point }: Fault): string => `${kind} of ${role.participant} at "${point.label}"`;

@@ -57,7 +57,9 @@ export class FaultPlan {
     const seen = points.filter((point) => countIn(history.own, point) > 0);
     const ofClients = seen.filter((point) => countIn(history.own, point) > countIn(opening, point));
     if (!this.#arrows.has(counts))
-      for (const point of points.filter((one) => (seen.includes(one) ? !ofClients.includes(one) : this.#waitsForFault(one, seen))))
+      for (const point of points.filter((one) =>
+        seen.includes(one) ? !ofClients.includes(one) : this.#waitsForFault(one, seen),
+      ))
         this.#clientless.add(point);
     append(this.#arrows, counts, ofClients);
     for (const end of routes.flatMap((route) => route.split(':'))) this.#linked.add(end);
@@ -86,7 +88,9 @@ export class FaultPlan {
     const struck = this.sizes.flatMap((counts) => this.#pointsOf(counts));
     // Without any arrow, the verdict has the cause.
     if (struck.length === 0) return ofKinds;
-    const unseen = points.filter((point) => ![...struck, ...this.#clientless].includes(point) && this.#rolesAt(point).length > 0);
+    const unseen = points.filter(
+      (point) => ![...struck, ...this.#clientless].includes(point) && this.#rolesAt(point).length > 0,
+    );
     return [...ofKinds, ...unseen.map(({ label }) => `faults at "${label}" (not every run has that arrow)`)];
   }
 
@@ -110,9 +114,7 @@ export class FaultPlan {
   /** Whether a node begins the arrow's diagram, and has not done so yet. */
   #waitsForFault({ places }: Point, seen: readonly Point[]): boolean {
     const started = seen.flatMap((one) => one.places.map(({ contract }) => contract));
-    return places.some(
-      ({ contract }) => !started.includes(contract) && mayFollowFault(contract, this.#options.system),
-    );
+    return places.some(({ contract }) => !started.includes(contract) && mayFollowFault(contract, this.#options.system));
   }
 
   #rolesAt(point: Point): readonly Role[] {

@@ -57,7 +57,8 @@ class FaultPlay {
   async run(): Promise<Observation> {
     await this.#cluster.tell({ kind: 'begin', timing: this.#square.schedule });
     for (const fault of this.#square.faults ?? [])
-      if (this.#goesOn && this.#unstruck === undefined) await (fault.point === BETWEEN_CLIENTS ? this.#playBetweenClients(fault) : this.#play(fault));
+      if (this.#goesOn && this.#unstruck === undefined)
+        await (fault.point === BETWEEN_CLIENTS ? this.#playBetweenClients(fault) : this.#play(fault));
     if (this.#events.length === 0) return { ...this.#first, square: this.#square, unstruck: this.#unstruck };
     if (this.#goesOn) await this.#recover();
     await this.#read();
@@ -243,7 +244,9 @@ class FaultPlay {
         ...{ log: sourceOf(name), line: this.#linesOf(name) },
       }));
     return {
-      nodes: Object.fromEntries(setting.system.roles.flatMap(({ id, participants }) => participants.map((one) => [one, namesOf(id)]))),
+      nodes: Object.fromEntries(
+        setting.system.roles.flatMap(({ id, participants }) => participants.map((one) => [one, namesOf(id)])),
+      ),
       groups: members,
       events: [...this.#events, ...exits],
       clients: this.#clients,

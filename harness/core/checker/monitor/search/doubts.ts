@@ -1,6 +1,6 @@
 /** What a trace may leave open. A reading that needs one of these doubts is no proof that the run conforms. */
 import { CONTESTED_REASON } from '../../matching/contested-stretches.ts';
-import { runsMayOverlap } from '../../slicing/slices.ts';
+import { namesOneRun, runsMayOverlap } from '../../slicing/slices.ts';
 import { hasFanOuts } from '../members/layout.ts';
 import { loopsOverMembers } from '../members/one-of-many.ts';
 import type { InstanceContext } from '../trace-facts.ts';
@@ -114,8 +114,7 @@ const isUnordered = ({ time, candidates }: Step): boolean =>
 
 /** The choices that need no doubt. A key that values have given may be used again as soon as its run can end. */
 export function certainFreedom({ machine: { contract }, slice }: InstanceContext): Freedom {
-  const isKeyed = slice.key.size > 0 && contract.values?.findsRuns !== true;
-  const runs = contract.runs ?? (isKeyed ? 'of-one-key' : 'in-sequence');
+  const runs = contract.runs ?? (namesOneRun(slice, contract) ? 'of-one-key' : 'in-sequence');
   return {
     runs,
     isLenient: false,
