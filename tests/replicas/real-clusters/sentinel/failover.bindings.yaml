@@ -1,0 +1,3 @@
+messages:
+  unanswered PING: { line: '+sdown master {master}' }
+  REPLICAOF NO ONE: { line: '+promoted-slave slave {receiver} * @ {master}' }
