@@ -8,7 +8,7 @@ import { roleNamed, rolesBefore, type Role, type System } from './system.ts';
 const CHECKS: readonly ((role: Role, system: System) => readonly FuzzError[])[] = [
   unknownAfter,
   circularAfter,
-  filesOutside,
+  wrongFileNames,
   aliasWithoutValue,
   participantOfTwo,
 ];
@@ -52,11 +52,13 @@ function circularAfter(role: Role, system: System): readonly FuzzError[] {
     : [];
 }
 
-function filesOutside(role: Role): readonly FuzzError[] {
+function wrongFileNames(role: Role): readonly FuzzError[] {
+  const names = Object.keys(role.files ?? {});
   const isOutside = (name: string): boolean =>
     isAbsolute(name) || name.split(/[\\/]/).some((part) => /^\.{0,2}$/.test(part));
-  return Object.keys(role.files ?? {})
-    .filter(isOutside)
+  const isFolder = (name: string): boolean => names.some((other) => other.startsWith(`${name}/`));
+  return names
+    .filter((name) => isOutside(name) || isFolder(name))
     .map(
       (name) =>
         new FuzzError(

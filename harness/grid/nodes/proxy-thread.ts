@@ -14,7 +14,7 @@ import {
   type Timing,
   type Traffic,
 } from './proxy-types.ts';
-import { ownerOf } from './senders.ts';
+import { Senders } from './senders.ts';
 
 const HOST = '127.0.0.1';
 /** Every message takes this long, so that logs with milliseconds show its receipt after its send. */
@@ -25,8 +25,7 @@ const HELD_BYTES_MAX = 8 * 1024 * 1024;
 /** The links of one cluster. */
 class Network implements Links {
   readonly striker = new Striker(this);
-  /** By the ID of a process, if addresses are shared. */
-  readonly senders = new Map<number, End>();
+  readonly senders = new Senders();
   readonly #servers: Server[] = [];
   /** Each with the names of its two ends. */
   readonly #sockets = new Map<Socket, readonly string[]>();
@@ -106,10 +105,10 @@ class Network implements Links {
   async #joinShared(near: Socket, link: Link): Promise<void> {
     near.on('error', () => undefined);
     this.#held++;
-    const pid = await ownerOf(near, () => [...this.senders.keys()]);
+    const from = await this.senders.of(near);
     this.#held--;
     if (near.destroyed || this.#isClosed) near.destroy();
-    else this.#join(near, { ...link, from: this.senders.get(Number(pid)) ?? UNKNOWN_SENDER });
+    else this.#join(near, { ...link, from });
   }
 
   /** A replay gives the nth chunk of a link the same delay. */
@@ -177,7 +176,7 @@ async function serve(request: ProxyRequest): Promise<Traffic> {
   const network = networks.get(request.cluster) ?? new Network();
   networks.set(request.cluster, network);
   if (request.kind === 'open') await network.open(request.link);
-  if (request.kind === 'launched') network.senders.set(request.pid, request.sender);
+  if (request.kind === 'launched') network.senders.byPid.set(request.pid, request.sender);
   if (request.kind === 'begin') network.begin(request.timing);
   if (request.kind === 'end-delays') network.endDelays();
   orderStriker(network.striker, request);

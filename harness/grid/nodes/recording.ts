@@ -116,7 +116,7 @@ function shortfallOf(
   contract: Contract,
   system: System,
 ): Pick<Recording, 'objection' | 'untried'> {
-  const note = idleNote(observation, contract) ?? unreachedNote(observation, contract, system);
+  const note = idleNote(observation, contract, system) ?? unreachedNote(observation, contract, system);
   if (note === undefined) return {};
   if (note.kind === 'untried' || isSettled(note, contract)) return { untried: note.text };
   // If the lines do not conform, the runs may not have been told apart.
@@ -127,8 +127,16 @@ function shortfallOf(
   return { objection };
 }
 
-function idleNote({ runs, idleCount, started }: Observation, contract: Contract): Note | undefined {
-  if (idleCount === 0 || !started.includes(contract)) return undefined;
+/** Whether the diagram draws no client, and the nodes have begun it before the first one came, as with an election. */
+function needsNoClient({ opening, groups, logsIds }: Observation, contract: Contract, system: System): boolean {
+  if (opening === undefined || logsIds || drawnRoutes(contract, system).some(({ from }) => from === undefined))
+    return false;
+  return quickCheck(contractFor(contract, groups), { trace: opening.read().trace, stuck: null }).instances.length > 0;
+}
+
+function idleNote(observation: Observation, contract: Contract, system: System): Note | undefined {
+  const { runs, idleCount, started } = observation;
+  if (idleCount === 0 || !started.includes(contract) || needsNoClient(observation, contract, system)) return undefined;
   const clients = runs.length === 1 ? 'the client' : `${idleCount} of ${runs.length} clients`;
   return {
     kind: 'unplayed-scenario',

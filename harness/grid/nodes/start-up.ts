@@ -70,8 +70,9 @@ async function startNode(cluster: Cluster, node: Node, together: readonly Node[]
   const links = cluster.links.filter(({ to }) => to.name === name);
   const isEarly = ({ from }: Link): boolean =>
     from.name !== name && [UNKNOWN_SENDER, ...together].some((one) => one.name === from.name);
-  const early = ready === undefined ? links : links.filter(isEarly);
-  const probed = new Set([...(ready === undefined ? [FIRST_PORT] : []), ...early.map(({ number }) => number)]);
+  const needed = ready === undefined ? links : links.filter(isEarly);
+  const probed = new Set([...(ready === undefined ? [FIRST_PORT] : []), ...needed.map(({ number }) => number)]);
+  const early = links.filter(({ number }) => probed.has(number));
   await Promise.all(
     [...probed].map(async (number) => {
       await waitFor(cluster, node, listening(node, number), log);

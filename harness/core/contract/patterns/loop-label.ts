@@ -20,7 +20,7 @@ const LABEL_MAX = 300;
 
 /** Reads a label such as `up to 3 attempts` or `for each item, in parallel`. Any other text means zero or more, in sequence. */
 export function readLoopLabel(label: string): LoopReading {
-  const text = normalizeLabel(label).replace(OWN_NOUN, '$1 iterations');
+  const text = normalizeLabel(label).replace(OWN_NOUN, '$1 iterations').replace(ONE_OR_MORE, 'at least 1 iteration');
   const clauses = text.split(/[,;:()[\]]|\s[-–—]\s|\.(?:\s|$)/u).map((clause) => clause.trim());
   return { ...(readUmlRange(text) ?? readBounds(text, clauses)), isParallel: clauses.some(saysParallel) };
 }
@@ -31,6 +31,9 @@ const OWN_NOUN = new RegExp(
   String.raw`(?<=^(?:(?:until|while) [^,;(]+[,;]? \(?)?)(up to \d+) (?!(?:${NO_PASS})s\b)\p{L}+s(?=$|[,;)]| until| while)`,
   'u',
 );
+
+/** `at least one page` is one pass or more. */
+const ONE_OR_MORE = new RegExp(String.raw`^at least 1 (?!(?:${NO_PASS})?s?$)\p{L}+$`, 'u');
 
 const NUMBERS = ['zero', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
 

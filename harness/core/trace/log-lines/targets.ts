@@ -4,6 +4,7 @@ import {
   drawnValuesOf,
   enclosingOperands,
   isFannedOut,
+  isNamePattern,
   onOneLine,
   plainLabel,
   printTemplate,
@@ -167,6 +168,9 @@ function partyOf(index: number | null, contract: Contract): Party {
   return {
     name: traced.find((name) => !name.includes('*')) ?? lifeline.label,
     names: [...traced, lifeline.id, lifeline.label, ...(lifeline.group?.listed ?? [])],
-    isGroup: isFannedOut(contract, index) || (lifeline.isCollection ?? lifeline.group) !== undefined,
+    isGroup:
+      isFannedOut(contract, index) ||
+      (traced.length > 0 && traced.every(isNamePattern)) ||
+      (lifeline.isCollection ?? lifeline.group) !== undefined,
   };
 }
