@@ -2,18 +2,19 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect } from '@jest/globals';
-import { compileContract, playGrid, readDocument } from '../../harness/index.ts';
+import { compileContract, playGrid, readBinding, readDocument } from '../../harness/index.ts';
 import { inCopyOf, runIn, testCases } from '../../harness/testing/cases.ts';
 import { testsTogether } from '../control-plane/testing/together.ts';
 
 const together = testsTogether();
 const CONFIG = 'asdrawn.config.yaml';
+const PEERS = join(import.meta.dirname, 'nodes-peers');
 const COMMAND = 'node peer.mjs {name} {port} {dir} {peers}';
 const PEER = {
   count: 3,
   roles: ['Leader', 'Follower'],
   alias: 'my ID is {alias}',
-  ready: { command: 'test -f {dir}/joined' },
+  ready: 'joined',
   command: COMMAND,
 };
 const SYSTEM = {
@@ -21,10 +22,9 @@ const SYSTEM = {
   addresses: 'shared',
   lists: { peers: { of: 'Peer', item: '{name}={url}', join: ' ' } },
   client: { command: 'true', count: 1 },
-};
+} as const;
 const QUIET = ['--quiet-period', '300ms'];
 const ONCE = ['--replay', 'peer=3', ...QUIET];
-const GRID = ['--slow', '10ms', '--fuzz', '1', '--outage', '400ms', '--bail', ...QUIET];
 
 interface Changes {
   readonly peer?: object;
@@ -33,7 +33,7 @@ interface Changes {
 
 /** The exit code and the output, and then the text of each file that the nodes have written. */
 const played = ({ peer, system }: Changes, args: readonly string[]): Promise<string> =>
-  inCopyOf(join(import.meta.dirname, 'nodes-peers'), async (folder) => {
+  inCopyOf(PEERS, async (folder) => {
     const conformance = { ...SYSTEM, nodes: { Peer: { ...PEER, ...peer } }, ...system };
     writeFileSync(join(folder, CONFIG), JSON.stringify({ version: 1, specs: 'flow.mmd', conformance }, null, 1));
     const { code, output } = await runIn(folder, ['conformance', '--config', CONFIG, ...args]);
@@ -44,6 +44,22 @@ const played = ({ peer, system }: Changes, args: readonly string[]): Promise<str
 function gives(claim: string, changes: Changes, args: readonly string[], result: RegExp): void {
   together(claim, async () => {
     expect(await played(changes, args)).toMatch(result);
+  });
+}
+
+/** Plays a grid without random scenarios. The result has its outcome, its reason, what it has not played, and its advice. */
+function gridGives(claim: string, { peer, system }: Changes, result: RegExp): void {
+  together(claim, async () => {
+    const read = (file: string): string => readFileSync(join(PEERS, file), 'utf8');
+    const [diagram] = readDocument(read('flow.mmd'), 'flow.mmd').value;
+    const binding = readBinding(read('flow.bindings.yaml'), 'flow.bindings.yaml').value;
+    const { diagrams, advice } = await playGrid({
+      contracts: [compileContract(diagram!, binding).value],
+      system: { ...SYSTEM, nodes: { Peer: { ...PEER, ...peer } }, folder: PEERS, ...system },
+      ...{ generated: 0, slowMs: 10, outageMs: 400, quietMs: 300 },
+    });
+    const [{ verdict, notPlayed }] = diagrams as [(typeof diagrams)[number]];
+    expect([verdict.outcome, verdict.reason, notPlayed, advice].join('\n')).toMatch(result);
   });
 }
 
@@ -61,6 +77,7 @@ describe('a fault between clients', () => {
     'passes a correct failover, and repeats neither "before" nor "files" at the restart',
     {
       peer: {
+        ready: { command: 'test -f {dir}/joined' },
         files: { 'conf/starts': 'of {name}:' },
         before: 'echo {name} >> before.txt; sleep 0.0$((4 - {index})); echo done >> before.txt',
         command: `printf ' start' >> {dir}/conf/starts; cp {dir}/conf/starts starts-{index}.txt; ${COMMAND}`,
@@ -69,40 +86,37 @@ describe('a fault between clients', () => {
     CRASH,
     /^exit 0[^]*\npeer-1\ndone\npeer-2\ndone\npeer-3\ndone\n\nof peer-1: start\nof peer-2: start\nof peer-3: start start$/,
   );
-  gives(
+  gridGives(
     'is played for a diagram that no client starts',
     { peer: { ...withEnvironment('LEADER=peer-1'), faults: 'crash' }, system: { fresh: false } },
-    GRID,
-    /^exit 0[^]*4 of 4 arrows checked/,
+    /^conforms/,
   );
 });
 
 describe('shared addresses', () => {
   const SEPARATE = { addresses: undefined };
-  gives(
+  gridGives(
     'are advised if only they let the first scenario pass',
     { system: SEPARATE },
-    GRID,
-    /^exit 3[^]*add "addresses: shared"/,
+    /^inconclusive[^]*add "addresses: shared"/,
   );
-  gives('excuse no bug', { system: SEPARATE, peer: withEnvironment('BUG=never-serves') }, GRID, /^exit 1/);
+  gridGives('excuse no bug', { system: SEPARATE, peer: withEnvironment('BUG=never-serves') }, /^violates/);
   gives(
     'are implied by {public.url}, and each sender is still delayed by itself',
     { system: SEPARATE, peer: { command: `: {public.url}; ${COMMAND}` } },
     ['--replay', 'peer=3/peer-3:peer-1=20', ...QUIET],
     /^exit 0(?![^]*not played)/,
   );
-  gives(
+  gridGives(
     'delay by receiver, and list partitions as not played, if the sender is no descendant of a node',
     { peer: { command: `(${COMMAND} &); sleep 60`, faults: 'partition' } },
-    [...GRID, '--verbose'],
-    /^exit 0(?=[^]*partition of Peer \(the sender of a shared address is unknown)[^]*delayed by receiver/,
+    /^conforms(?=[^]*partition of Peer \(the sender of a shared address is unknown)[^]*delayed by receiver/,
   );
 });
 
 together('a node starts after those that its "after" names are ready', async () => {
   const [diagram] = readDocument('sequenceDiagram\n  A-)B: go\n', 'flow.mmd').value;
-  await inCopyOf(join(import.meta.dirname, 'nodes-peers'), async (folder) => {
+  await inCopyOf(PEERS, async (folder) => {
     const nodes = {
       A: { after: 'B', ready: 'up', command: 'test -f b && echo up && sleep 60' },
       B: { ready: 'up', command: 'sleep 0.2; touch b; echo up; sleep 60' },

@@ -1,4 +1,5 @@
 // What the logs of real servers need. Each true log has a false neighbor.
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
 import { check, compileContract, readBinding, readDocument, readTraceTexts } from '../../harness/index.ts';
 import { faultRecordOf, type FaultClient } from '../../harness/core/trace/index.ts';
@@ -174,4 +175,13 @@ describe('a failover', () => {
   ])('between clients, %s gives %s', (lines, result) => {
     expect(after(lines, ['before', 'after'])).toMatch(result);
   });
+});
+
+test.each([
+  'docs/examples/etcd/asdrawn.config.yaml',
+  'docs/examples/etcd/elect.bindings.yaml',
+  'docs/examples/postgres/asdrawn.config.yaml',
+  'docs/examples/postgres/commit.bindings.yaml',
+])('the guide quotes %s, which .ci/clusters plays', (file) => {
+  expect(readFileSync('docs/guides/clusters.md', 'utf8')).toContain(readFileSync(file, 'utf8'));
 });

@@ -14,5 +14,5 @@ conformance:
       before: pg_basebackup -N -c fast -R -h 127.0.0.1 -p {Primary.port} -U app -D {dir}
       command: postgres -D {dir} -h 127.0.0.1 -p {port} -k '' -c fsync=off -c shared_buffers=8MB -c cluster_name={name}
       ready: started streaming WAL
-      trace: false
+      trace: false # the primary logs its messages
   client: PGAPPNAME={run} psql -h 127.0.0.1 -p {Primary.port} -U app postgres -f write.sql

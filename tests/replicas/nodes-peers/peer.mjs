@@ -37,6 +37,7 @@ async function start() {
   for (const peer of urls.keys()) while ((await call(peer, 'ping')) === 0) await sleep(20);
   if (name === LEADER) await lead(1);
   writeFileSync(joined, '');
+  log('joined');
   if (name !== 'peer-2') return;
   while ((await call(LEADER, 'ping')) !== 0) await sleep(100);
   await lead(BUG === 'same-term' ? 1 : 2);
@@ -46,4 +47,4 @@ log(`my ID is ${digest(name)}`);
 createServer(({ url }, response) => {
   if (url !== '/ping') log('greeted');
   response.writeHead(url === `/${digest(list.join())}` ? 200 : 409).end();
-}).listen(Number(port), '127.0.0.1', () => void (existsSync(joined) || start()));
+}).listen(Number(port), '127.0.0.1', () => void (existsSync(joined) ? log('joined again') : start()));
