@@ -36,7 +36,7 @@ interface MarkedField {
   readonly name: string;
   readonly mark: string;
   /** Whether the diagram needs a size that this value lacks. */
-  readonly lacksSize: SizeTest;
+  readonly lacksSize: SizeTest | undefined;
 }
 
 export class EventMarker {
@@ -71,12 +71,12 @@ export class EventMarker {
       ({ sources }) => sources.flat(),
     );
     const { fields } = reader;
-    const sizeTestOf = sizeTestsOf(rules, fields);
+    const sizeTests = sizeTestsOf(rules, fields);
     this.#fields = contract.messages.map(({ index }) =>
       [...drawn, ...rules.definitions, ...tested]
         .filter(({ message, field }) => message === index && field !== '')
         .map(({ field }) => fields.numberOf(field))
-        .map((field) => ({ field, name: fields.names[field] ?? '', lacksSize: sizeTestOf(field) }))
+        .map((field) => ({ field, name: fields.names[field] ?? '', lacksSize: sizeTests.get(field) }))
         .map((one) => ({ ...one, mark: valueMark(one.name) })),
     );
   }
@@ -151,7 +151,7 @@ export class EventMarker {
       const value = values[field];
       if (isTooLong(value)) this.#omissions.tooLong(name, at);
       else if (value !== undefined) attributes[mark] = value;
-      if (lacksSize(value)) this.#omissions.inDoubt(name, value, at);
+      if (lacksSize?.(value) === true) this.#omissions.inDoubt(name, value, at);
     }
   }
 }

@@ -8,15 +8,12 @@ import { isMeasuring, measuredIn } from '../matching/value-expressions.ts';
 /** Whether a value lacks the size that is needed of it. */
 export type SizeTest = (value: Attribute | undefined) => value is string;
 
-const NEEDS_NONE = (_: Attribute | undefined): _ is string => false;
-
 /** By the number of a field. One that is ordered must be a number or a time. In a formula, it may also be a word or a list. */
-export function sizeTestsOf(rules: ValueRules, fields: Fields): (field: number) => SizeTest {
-  const tests = new Map([
+export function sizeTestsOf(rules: ValueRules, fields: Fields): ReadonlyMap<number, SizeTest> {
+  return new Map([
     ...measuredFieldsOf(rules).map((name) => [fields.numberOf(name), isInDoubt] as const),
     ...orderedFieldsOf(rules).map((name) => [fields.numberOf(name), hasNoOrder] as const),
   ]);
-  return (field) => tests.get(field) ?? NEEDS_NONE;
 }
 
 /** Both sides of `flush >= lsn`. */
