@@ -160,7 +160,7 @@ const MISTAKES: readonly [Changes, string][] = [
   [{ system: { nodes: { Peer: PEER, Leader: 'true' } } }, '"nodes.Peer.roles" has "Leader", which other nodes are'],
   [{ peer: { alias: 'my ID is' } }, '"nodes.Peer.alias" has no {alias}'],
   [{ peer: { ...saying('x'), alias: 'I am {alias}' } }, 'did not log "I am {alias}" within 0.3 s'],
-  [{ peer: saying('{index}') }, 'which is too short to be told from other values'],
+  [{ peer: saying('{index}') }, 'which is so short that other values may equal it'],
   [{ peer: saying('c0ffee') }, '"nodes.Peer.alias" finds the same value in the logs of'],
 ];
 

@@ -31,7 +31,7 @@ export class Aliases {
       );
     if (AMBIGUOUS.test(alias))
       throw new FuzzError(
-        `${key} finds "${alias}" in the log of ${name}, which is too short to be told from other values`,
+        `${key} finds "${alias}" in the log of ${name}, which is so short that other values may equal it`,
         'give the node a longer ID, such as {name}',
       );
   }

@@ -31,7 +31,7 @@ test.each([
   ['size(a) > 2', 'a=[10,20]', FALSE],
   ['a > b', 'a="2026-05-19T12:00:00+02:00" b="2026-05-19T11:00:00Z"', FALSE],
   ['a > b', 'a="2026-05-19" b="2026-04-20"', TRUE],
-  ['a > b', 'a=pear b=apple', IN_DOUBT],
+  ['a > b', 'a=pear b=apple', ['blocked', 'blocked']],
   ['a > b', 'a="1,250" b="900"', IN_DOUBT],
   ['a > b', 'a="900ms" b="1s"', IN_DOUBT],
   ['a > b', 'a="1.9.0" b="1.10.0"', IN_DOUBT],
