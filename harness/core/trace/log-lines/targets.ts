@@ -4,6 +4,7 @@ import {
   drawnValuesOf,
   enclosingOperands,
   isFannedOut,
+  isNamePattern,
   onOneLine,
   plainLabel,
   printTemplate,
@@ -46,6 +47,8 @@ export interface Target {
   readonly isDashed: boolean;
   readonly from: Party;
   readonly to: Party;
+  /** The end whose log has a phrase that the arrow shares with one of other participants. */
+  readonly loggedBy?: Party | undefined;
   readonly constants: readonly (readonly [string, string])[];
   /** Empty unless the binding has `line`. */
   readonly phrases: readonly string[];
@@ -164,7 +167,10 @@ function partyOf(index: number | null, contract: Contract): Party {
   const traced = lifeline.traced.map(({ name }) => name);
   return {
     name: traced.find((name) => !name.includes('*')) ?? lifeline.label,
-    names: [...traced, lifeline.id, lifeline.label],
-    isGroup: isFannedOut(contract, index) || (lifeline.isCollection ?? lifeline.group) !== undefined,
+    names: [...traced, lifeline.id, lifeline.label, ...(lifeline.group?.listed ?? [])],
+    isGroup:
+      isFannedOut(contract, index) ||
+      (traced.length > 0 && traced.every(isNamePattern)) ||
+      (lifeline.isCollection ?? lifeline.group) !== undefined,
   };
 }
