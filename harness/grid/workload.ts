@@ -8,6 +8,8 @@ import type { Recording, Runner, SystemReport } from './types.ts';
 /** One kind of scenario, such as "each route 200 ms slow". All diagrams play it before the next begins. */
 export interface Stage<Square> {
   readonly name: string;
+  /** It is played even for a diagram that no earlier scenario has started. */
+  readonly startsDiagrams?: true | undefined;
   /** It may depend on what the earlier stages have shown. */
   readonly squaresFor: (contract: Contract) => readonly Square[];
 }
@@ -35,6 +37,8 @@ export interface Workload<Square, Of extends Recording> extends Runner<Square, O
    * unless it fails alone, what its system had done before.
    */
   withHistory?(square: Square, failsAlone: boolean): readonly Square[];
+  /** Says so if the way in which the system is set up, and not the system, may be why this square fails every time. */
+  doubtOfSetUp?(square: Square, contract: Contract): Promise<string | undefined>;
   /** Adds the scenario with this ID. Throws `FuzzError` if there is none. */
   replay(id: string, results: DiagramResults<Square, Of>, player: Player<Square, Of>): Promise<void>;
   /** Adds what is known only at the end, such as messages that came after their scenario. */

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'no
 import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 import { bindingIn, exitCodes, logIn } from '../../harness/testing/bound-logs.ts';
+import { isDeepRun } from '../../harness/testing/case-count.ts';
 import { inCopyOf, pasteSettlement, runIn, testCases } from '../../harness/testing/cases.ts';
 import { resultOf, verdictOfLog } from '../../harness/testing/log-tables.ts';
 
@@ -226,7 +227,8 @@ test.each(TRIALS)(
   async (trial) => {
     const logs = readdirSync(folderOf(trial)).filter((name) => /^(?:good|bug)\d?(?:\.log)?$/.test(name));
     expect(logs.length).toBeGreaterThan(1);
-    for (const log of logs)
+    // In their order, the first is a faulty log, and the last a correct one.
+    for (const log of isDeepRun ? logs : [String(logs[0]), String(logs.at(-1))])
       await inCopyOf(folderOf(trial), async (copy) => {
         rmSync(join(copy, 'flow.bindings.yaml'), { force: true });
         const states: string[] = [];

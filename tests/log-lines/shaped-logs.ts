@@ -97,6 +97,14 @@ const SYSTEMS: readonly System[] = [
       (id, { phase }) => `close jobId=${id} total=${phase}`,
     ],
   },
+  {
+    diagram: 'Shop-)Bank: write (jobId, lsn)\nShop-)Mail: flushed (jobId, upTo >= lsn)',
+    binding: "messages: { write: { line: 'write {jobId} at {lsn:hex}' } }",
+    statements: [
+      (id, { amount, node }) => `write ${id} at 0x${amount}${node === 1 ? '1' : 'a'}0`,
+      (id, { amount, status }) => `flushed jobId=${id} upTo=${status === 200 ? '' : 'v'}${amount}999999`,
+    ],
+  },
 ];
 
 type Format = (text: string, time: Date, details: Details) => string;

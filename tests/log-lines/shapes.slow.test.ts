@@ -8,6 +8,7 @@ import { readLog, traceOfLog, withLimits, type LogOptions } from '../../harness/
 import { check, compileContract, readBinding, readDocument, readTraceText } from '../../harness/index.ts';
 import { indexLog, type TraceIndex } from '../../harness/large-traces/indexing/index.ts';
 import { indexOfReading, traceOfIndex } from '../../harness/large-traces/values.ts';
+import { caseCount } from '../../harness/testing/case-count.ts';
 import { shapedLogs } from './shaped-logs.ts';
 
 function contractOf({ diagram, binding }: { diagram: string; binding: string }) {
@@ -46,7 +47,7 @@ test('a log has the same events and verdict with and without the cache, also if 
       expect(readingOf(input.log, contract, shapeCache)).toBe(expected);
       outcomes.add(String(/"outcome": "(\w+)"/.exec(expected)?.[1]));
     }),
-    { numRuns: Number(process.env['SHAPED_LOGS'] ?? 100), endOnFailure: true },
+    { numRuns: caseCount(60, 2000), endOnFailure: true },
   );
   expect([...outcomes]).toEqual(expect.arrayContaining(['conforms', 'violates', 'inconclusive']));
 });
@@ -62,7 +63,7 @@ test('values give an index the same runs and marks, whether or not its shapes ar
       });
       expect(quick).toEqual(searched);
     }),
-    { numRuns: Number(process.env['SHAPED_LOGS'] ?? 100), endOnFailure: true },
+    { numRuns: caseCount(60, 2000), endOnFailure: true },
   );
 });
 

@@ -8,12 +8,11 @@ import { checkedMarksOf } from '../monitor/values/run-values.ts';
 import { EventKinds, shapesOf, type Attributes } from './alike-events.ts';
 import type { EventList, EventValues, ValueReader } from './event-values.ts';
 import { isTooLong, LIST_MAX } from '../matching/field-values.ts';
-import { isInDoubt } from '../matching/numbers.ts';
 import { deliveredEvent } from './first-delivery.ts';
 import { MESSAGES_MARK, RUN_MARK, showDrawn, TRACE_MARK, valueMark } from '../matching/value-marks.ts';
 import type { Place, Placement } from './run-finder.ts';
 import { keyOfRun, type RunName } from './run-table.ts';
-import { measuredFieldsOf } from './measured-fields.ts';
+import { sizeTestsOf, type SizeTest } from './measured-fields.ts';
 
 /** What was left out or could not be read. */
 export interface Omissions {
@@ -68,7 +67,8 @@ interface MarkedField {
   readonly field: number;
   readonly name: string;
   readonly mark: string;
-  readonly isMeasured: boolean;
+  /** Whether the diagram needs a size that this value lacks. */
+  readonly lacksSize: SizeTest | undefined;
 }
 
 export class EventMarker {
@@ -109,12 +109,12 @@ export class EventMarker {
       ({ sources }) => sources.flat(),
     );
     const { fields } = reader;
-    const measured = measuredFieldsOf(rules).map((field) => fields.numberOf(field));
+    const sizeTests = sizeTestsOf(rules, fields);
     this.#fields = contract.messages.map(({ index }) =>
       [...drawn, ...rules.definitions, ...tested]
         .filter(({ message, field }) => message === index && field !== '')
         .map(({ field }) => fields.numberOf(field))
-        .map((field) => ({ field, name: fields.names[field] ?? '', isMeasured: measured.includes(field) }))
+        .map((field) => ({ field, name: fields.names[field] ?? '', lacksSize: sizeTests.get(field) }))
         .map((one) => ({ ...one, mark: valueMark(one.name) })),
     );
   }
@@ -166,9 +166,10 @@ export class EventMarker {
         .flatMap((one) =>
           attributes[one.field] === undefined ? [] : { ...one, attribute: String(attributes[one.field]) },
         );
-      const measured = marked.flatMap(({ isMeasured, attribute }) =>
-        isMeasured ? shapes.valueNumbersOf(attribute) : [],
-      );
+      const doubts = marked.flatMap(({ lacksSize, attribute }) => {
+        const numberAt = shapes.valueNumbersOf(attribute);
+        return lacksSize === undefined ? [] : (one: number) => lacksSize(shapes.textOf(numberAt(one)));
+      });
       const sources = {
         attributes: new Map(marked.map(({ mark, attribute }) => [mark, attribute])),
         isFixed: (name: string) => computed.includes(name),
@@ -176,7 +177,7 @@ export class EventMarker {
         traceIdMark: TRACE_MARK,
         isKeyTraceId: this.#isKeyTraceId,
       };
-      const hasDoubt = (one: number): boolean => measured.some((numberAt) => isInDoubt(shapes.textOf(numberAt(one))));
+      const hasDoubt = (one: number): boolean => doubts.some((hasOne) => hasOne(one));
       return { sources, hasDoubt, copies: messages.some((one) => this.#watched.includes(one)) ? [null, null] : [] };
     };
     return new EventKinds(events, shapes, this.#reader, { deciding, planOf });
@@ -231,11 +232,11 @@ export class EventMarker {
   }
 
   #addValues(attributes: Record<string, Attribute>, message: number, { values }: EventValues, at: SourcedEvent): void {
-    for (const { field, name, mark, isMeasured } of this.#fields[message] ?? []) {
+    for (const { field, name, mark, lacksSize } of this.#fields[message] ?? []) {
       const value = values[field];
       if (isTooLong(value)) this.#omissions.tooLong(name, at);
       else if (value !== undefined) attributes[mark] = value;
-      if (isMeasured && isInDoubt(value)) this.#omissions.inDoubt(name, value, at);
+      if (lacksSize?.(value) === true) this.#omissions.inDoubt(name, value, at);
     }
   }
 }

@@ -1,12 +1,13 @@
 /** Decides which arrow a record is. */
 import { requestIn, statusIn } from './labels.ts';
 import { CONTAINER } from '../plain/lines/prefixes.ts';
-import { groupsOf, getOrCompute } from '../../base/collections/index.ts';
-import { foldName, isNamePattern, nameBeforeNumber, namePatternTest, type Contract } from '../../contract/index.ts';
-import type { End } from '../plain/fields.ts';
+import { groupsOf } from '../../base/collections/index.ts';
+import type { Contract } from '../../contract/index.ts';
 import { Anchors } from './anchors.ts';
+import { isNamed } from './members.ts';
 import type { Finder, Found } from './phrases.ts';
 import { targetsOf, type Anchored, type Party, type Target } from './targets.ts';
+import { withWriters, type Survey } from './survey.ts';
 import type { Records } from './types.ts';
 
 /** A target that a record has. */
@@ -32,8 +33,8 @@ export class LineMatcher {
   readonly #parties: readonly Party[];
 
   /** The labels of `inflected` are also found with other forms of their verbs. */
-  constructor(contracts: readonly Contract[], inflected: ReadonlySet<Target> = new Set()) {
-    this.targets = contracts.flatMap(targetsOf);
+  constructor(targets: readonly Target[], inflected: ReadonlySet<Target> = new Set()) {
+    this.targets = targets;
     const all = this.targets
       .flatMap(searchesOf)
       .filter(({ kind, target }) => kind !== 'other-form' || inflected.has(target));
@@ -106,35 +107,28 @@ export function bestOf(all: readonly Hit[]): readonly Hit[] {
 
 const isRequest = ({ target, phrase }: Hit): boolean => target.template !== undefined && phrase === undefined;
 
-/** `shop`, `shop-1` and `shop-2` are all `Shop`. */
-export function isNamed(party: Party, writer: string): boolean {
-  const known = getOrCompute(namesTried, party, () => new Map<string, boolean>());
-  if (known.size > NAMES_KEPT_MAX) known.clear();
-  return getOrCompute(known, writer, () => party.names.some((name) => isNameOf(name, writer)));
-}
+/** So many records are searched for what the targets need to know of the whole log. */
+const SURVEYED_RECORDS_MAX = 100_000;
 
-const namesTried = new WeakMap<Party, Map<string, boolean>>();
-const NAMES_KEPT_MAX = 1000;
-
-const isNameOf = (name: string, writer: string): boolean =>
-  isNamePattern(name)
-    ? namePatternTest(name)(writer)
-    : [writer, nameBeforeNumber(writer)].map(foldName).includes(foldName(name));
-
-/** The end of the message at which this participant is. */
-export function endOf({ from, to }: Target, writer: string | undefined): End | undefined {
-  if (writer === undefined) return undefined;
-  if (isNamed(from, writer)) return 'send';
-  return isNamed(to, writer) ? 'receive' : undefined;
-}
+const hitsAmong = (numbers: Iterable<number>, store: Records): Survey =>
+  function* (targets) {
+    const matcher = new LineMatcher(targets);
+    let left = targets.length === 0 ? 0 : SURVEYED_RECORDS_MAX;
+    for (const number of numbers) {
+      if (left-- === 0) return;
+      const record = store.at(number);
+      for (const hit of matcher.hitsIn(record.text)) yield { ...hit, record };
+    }
+  };
 
 /** A label is looked for in other forms only if no record has it as it is drawn. So `captured` may be another step. */
 export function matcherFor(contracts: readonly Contract[], numbers: Iterable<number>, store: Records): LineMatcher {
-  const exact = new LineMatcher(contracts);
+  const targets = withWriters(contracts.flatMap(targetsOf), hitsAmong(numbers, store));
+  const exact = new LineMatcher(targets);
   const absent = new Set(exact.targets.filter(({ otherForms }) => otherForms.length > 0));
   for (const number of numbers) {
     if (absent.size === 0) return exact;
     for (const { target } of bestOf(exact.hitsIn(store.at(number).text))) absent.delete(target);
   }
-  return new LineMatcher(contracts, absent);
+  return new LineMatcher(targets, absent);
 }
