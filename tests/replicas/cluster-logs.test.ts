@@ -185,3 +185,45 @@ test.each([
 ])('the guide quotes %s, which .ci/clusters plays', (file) => {
   expect(readFileSync('docs/guides/clusters.md', 'utf8')).toContain(readFileSync(file, 'utf8'));
 });
+
+describe('a proxy that tries two backends', () => {
+  const access = 'GET /{id} {status}';
+  const contractOf = (first: string, second: string) => {
+    const arrows = [first, second].map(
+      (name) => `Proxy->>${name}: GET\n${name}-->>Proxy: ${name === 'Void' ? 404 : 200}`,
+    );
+    const [diagram] = readDocument(`sequenceDiagram\n${arrows.join('\n')}\n`, 'flow.mmd').value;
+    const routes = ['Proxy -> Void', 'Void --> Proxy', 'Proxy -> Full', 'Full --> Proxy'];
+    const messages = Object.fromEntries(routes.map((route) => [route, { line: access }]));
+    const binding = { parameters: { id: 'id' }, instance: 'id', skew: 0, messages };
+    return compileContract(diagram!, readBinding(JSON.stringify(binding), 'flow.bindings.yaml').value).value;
+  };
+  const outcomeOf = (contract: ReturnType<typeof contractOf>, empty: string, full: string) => {
+    const texts = [
+      { source: 'void.log', text: `${empty}\n` },
+      { source: 'full.log', text: `${full}\n` },
+    ];
+    return check(contract, readTraceTexts(texts, { contracts: [contract] }).value, { complete: true }).outcome;
+  };
+
+  test("the status in a line that is a request and its reply is the reply's", () => {
+    const outcomes = [404, 500].map((status) =>
+      outcomeOf(contractOf('Void', 'Full'), `10:00:01.100 GET /r1 ${status}`, '10:00:01.200 GET /r1 200'),
+    );
+    expect(outcomes).toEqual(['conforms', 'violates']);
+  });
+
+  test.each([
+    ['Void', 'Full'],
+    ['Full', 'Void'],
+  ])('equal whole seconds do not show that %s comes before %s, although the clocks agree', (first, second) => {
+    expect(outcomeOf(contractOf(first, second), '10:00:01 GET /r1 404', '10:00:01 GET /r1 200')).toBe('inconclusive');
+  });
+
+  test('beside fractions, whole seconds leave an order open, but hide no wrong status', () => {
+    const outcomes = ['10:00:01 GET /r1 200', '10:00:02 GET /r1 500'].map((line) =>
+      outcomeOf(contractOf('Void', 'Full'), '10:00:01.100 GET /r1 404', line),
+    );
+    expect(outcomes).toEqual(['inconclusive', 'violates']);
+  });
+});

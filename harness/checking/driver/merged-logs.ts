@@ -45,14 +45,16 @@ export const withProvenOrder = (contract: Contract, trace: Trace): Trace =>
 export function reviewMerge(
   verdict: SpecVerdict,
   contract: Contract,
-  { merge, events }: Pick<Trace, 'merge' | 'events'>,
+  { merge, events, hasWholeSeconds }: Pick<Trace, 'merge' | 'events' | 'hasWholeSeconds'>,
   { skew }: CheckOptions,
 ): SpecVerdict {
   if (merge === undefined) return verdict;
   const [concerns, skewMs] = [concerning(contract, events), contract.skewMs ?? skew];
   const reason = merge.doubts.find(concerns)?.reason ?? doubtOfOrder(verdict, merge, skewMs);
   const reviewed = reason === undefined ? verdict : withDoubt(verdict, contract, reason);
-  const ties = skewMs === 0 ? [] : tieNotes(contract, merge, (event) => concerns({ reason: '', event }));
+  // With clocks that agree, fine times are equal only by chance. Whole seconds are equal in nearly every run.
+  const areTiesRare = skewMs === 0 && hasWholeSeconds !== true;
+  const ties = areTiesRare ? [] : tieNotes(contract, merge, (event) => concerns({ reason: '', event }));
   return reviewed.outcome === 'vacuous' ? reviewed : withNotes(reviewed, [...notesOf(merge), ...ties]);
 }
 

@@ -1,24 +1,24 @@
 /** The questions about times that do not give the order of some lines. */
 import type { Contract } from '../../../core/contract/index.ts';
 import type { LineFacts, LogRecord, SwappedLines } from '../../../core/trace/index.ts';
-import type { SpecVerdict } from '../../../core/verdict/index.ts';
+import { hasSelfEvidentViolation, type SpecVerdict } from '../../../core/verdict/index.ts';
 import { named, type Question } from './questions.ts';
 
 const MIXED_CLOCKS: Question = {
   prevents: 'violation',
-  text: 'some files have times in whole seconds and others have fractions, so the order between them is unknown',
+  text: 'some files have times in whole seconds and others have fractions, so the order between them is unknown; log fractions in all of them',
 };
 
 /** With `skew: 0`, the user has said that all clocks agree. */
-export const timeQuestions = (
-  { outcome }: SpecVerdict,
-  facts: LineFacts,
-  { skewMs }: Contract,
-): readonly Question[] => [
-  ...(facts.hasMixedClocks && outcome === 'violates' ? [MIXED_CLOCKS] : []),
+export const timeQuestions = (verdict: SpecVerdict, facts: LineFacts, { skewMs }: Contract): readonly Question[] => [
+  ...(facts.hasMixedClocks && mayRestOnOrder(verdict) ? [MIXED_CLOCKS] : []),
   ...facts.swapped.map(swapQuestion),
   ...(facts.shifted.length > 0 && skewMs !== 0 ? [zoneQuestion(facts.shifted)] : []),
 ];
+
+/** A wrong status or a forbidden line is wrong in any order. */
+const mayRestOnOrder = ({ outcome, instances }: SpecVerdict): boolean =>
+  outcome === 'violates' && !instances.some(hasSelfEvidentViolation);
 
 const placesOf = (records: readonly LogRecord[]): string =>
   records.map(({ source, line }) => `${source}:${line}`).join(' and ');

@@ -75,11 +75,8 @@ export class LineConverter {
     }
     // A phrase that a call shares with its reply says that one line is both.
     const isReply = (hit: Hit): boolean => hit.phrase !== undefined && answers(hit.target, first.target);
-    const messages = [
-      [first, ...tied.filter((hit) => !isReply(hit))],
-      tied.filter(isReply),
-      this.#repliesIn(first, record),
-    ];
+    const [calls, replies] = [[first, ...tied.filter((hit) => !isReply(hit))], tied.filter(isReply)];
+    const messages = [replies.length > 0 ? calls.map(withoutStatus) : calls, replies, this.#repliesIn(first, record)];
     this.#noteAnswered(first.target, record);
     return messages.flatMap((hits) => this.#take(hits, entry));
   }
@@ -145,6 +142,12 @@ function hitsOfWriter(hits: readonly Hit[], writer: string): readonly Hit[] {
   const own = hits.filter(({ target }) => endOf(target, writer) !== undefined);
   const left = own.filter(({ target: { loggedBy } }) => loggedBy === undefined || isNamed(loggedBy, writer));
   return left.length > 0 ? left : own;
+}
+
+/** The status in a line that is both a call and its reply is the reply's. */
+function withoutStatus(hit: Hit): Hit {
+  const values = new Map([...hit.found.values].filter(([name]) => name !== 'status'));
+  return { ...hit, found: { ...hit.found, values } };
 }
 
 const answers = (reply: Target, call: Target): boolean =>
