@@ -10,5 +10,5 @@ const [diagram] = readDocument(textOf('visit.mmd'), 'visit.mmd').value;
 const binding = 'visit.bindings.yaml';
 const contract = compileContract(diagram, existsSync(binding) ? readBinding(textOf(binding), binding).value : []).value;
 const logs = readdirSync('logs').map((source) => ({ source, text: textOf(`logs/${source}`) }));
-const trace = readTraceTexts(logs, { contracts: [contract] }).value;
+const trace = readTraceTexts(logs, { contracts: [contract], eventsMax: 10_000_000 }).value;
 process.exitCode = judgeRun([check(contract, trace, { complete: true })]).exitCode;

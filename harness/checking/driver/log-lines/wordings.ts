@@ -24,15 +24,16 @@ export function wordingQuestions(lines: MessageLines, contract: Contract): reado
   const allAlarmed = wordings.filter(({ alarm }) => alarm !== undefined);
   if (phrases.length > 0) return allAlarmed.map((one) => alarmedPhrase(text, one, contract));
   const [alarmed] = allAlarmed;
+  const hasSeveral = new Set(wordings.map(({ end }) => end)).size < wordings.length;
+  if (!hasSeveral && alarmed === undefined) return [];
   const details = wordings.slice(0, WORDINGS_SHOWN).map((wording) => entryFor(wording, lines, contract));
-  if (new Set(wordings.map(({ end }) => end)).size < wordings.length) {
+  if (hasSeveral) {
     const all = wordings.map((wording) => nameOf(wording, lines, contract));
     return [
       { prevents: 'any', text: `${named(text)} has several wordings: ${someAndMore(all, WORDINGS_SHOWN)}`, details },
     ];
   }
-  if (alarmed === undefined) return [];
-  return [{ prevents: 'any', text: `the lines of ${named(text)} say ${named(String(alarmed.alarm))}`, details }];
+  return [{ prevents: 'any', text: `the lines of ${named(text)} say ${named(String(alarmed?.alarm))}`, details }];
 }
 
 const alarmedPhrase = (text: string, { phrase, alarm, count, example }: Wording, contract: Contract): Question => ({
