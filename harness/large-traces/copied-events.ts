@@ -1,7 +1,6 @@
 /** Makes an index of the events that values have marked. Events of one kind are copied column by column. */
 import type { Copy, MarkedSink, MarkSources } from '../core/checker/values/marked-events.ts';
-import { FIELDS_MARK } from '../core/trace/added-attributes.ts';
-import type { SourcedEvent } from '../core/trace/types.ts';
+import { FIELDS_MARK, type SourcedEvent } from '../core/trace/index.ts';
 import { IndexWriter, TraceIndex, type IntColumn, type Projection } from './indexing/index.ts';
 
 /** Indexes the events that `forEach` derives from those of another index. */
