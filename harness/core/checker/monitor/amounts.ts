@@ -49,11 +49,16 @@ function checkGuard({ guard }: FlowStep, { shortfall }: Amounts): Result {
   return actual === guard ? 'holds' : { kind: 'wrong-branch', text };
 }
 
-function checkCount({ count }: FlowStep, { objects, size, total }: Amounts, { isComplete }: SourceRun): Result {
+/** One change makes one ReplicaSet. So a diagram with one for each pod must not pass because the trace hides their number. */
+const withoutNumber = ({ count, resource }: FlowStep): Result =>
+  count?.per === 'affected pod' && resource === 'replicasets' ? 'unread' : 'unknown';
+
+function checkCount(step: FlowStep, { objects, size, total }: Amounts, { isComplete }: SourceRun): Result {
+  const { count } = step;
   if (count === undefined) return undefined;
   if (count.per === 'unread') return 'unread';
   const factor = { change: 1, 'affected pod': size, pod: total }[count.per];
-  if (objects === undefined || factor === undefined) return 'unknown';
+  if (objects === undefined || factor === undefined) return withoutNumber(step);
   const [min, max] = [count.min * factor, (count.max ?? Infinity) * factor];
   const textOf = (bound: string): string =>
     `happened to ${counted(objects.length, 'object')}, not to ${min === max ? min : bound}`;

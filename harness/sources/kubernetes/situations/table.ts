@@ -229,7 +229,7 @@ export const SITUATIONS: readonly Situation[] = [
     example: 'add a node',
     naming: {
       words: phrases(
-        '(add|join|uncordon|provision|regist|free|new)\\w* … (nodes?|capacity|resources?)',
+        '(add|join|uncordon|provision|regist|free|new)\\w* … ((?<!(without|no)( an?)?( assigned)? )nodes?(?! name)|capacity|resources?)',
         '(node|capacity|resources?|room) … (added|joins?|joined|freed|frees|registered|becomes \\w+)',
         'uncordon\\w*|autoscaler|later|eventually|until|now fits|fits now',
       ),

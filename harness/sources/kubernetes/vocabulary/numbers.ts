@@ -48,8 +48,12 @@ export function replicasIn(text: string): ReplicaCounts | undefined {
   return desired === undefined ? undefined : { desired, before: from ?? numbersIn(BEFORE, text)[0] };
 }
 
+/** Diagrams of Kubernetes call the number of replicas `N`. */
+const REPLICAS_TIMES = /^(?:repeat(?:ed)? )?(?:n|replicas)(?: replicas)? times$/;
+
 /** Whether a loop's body happens once for each pod. */
 export const isForEachPod = (label: string): boolean =>
+  REPLICAS_TIMES.test(normalized(label)) ||
   /\b(each|every|all|per|foreach)\b( [\w-]+){0,3} (pod|replica|container)s?\b/.test(normalized(label)) ||
   /^(\w+ )?(the )?(missing|excess|surplus|extra) (pod|replica)s$/.test(normalized(label).trim());
 
@@ -90,6 +94,7 @@ export const differenceIn = (text: string): number | undefined => numbersIn(DIFF
 const OTHER_AMOUNT = anyPattern(
   String.raw`\b(?:half|most|majority|dozen|eleven|twelve|\w+teen|twenty|thirty|fifty|hundred|\d{4,}|\d+ ?%) (?:of )?(?:the )?${PODS}`,
   String.raw`pods \(#\)`,
+  '^(?:repeat(?:ed)? )?[a-mo-z] times$',
 );
 
 /** Whether a label says how many pods in a way that gives no bounds. */
