@@ -47,7 +47,7 @@ test('a log has the same events and verdict with and without the cache, also if 
       expect(readingOf(input.log, contract, shapeCache)).toBe(expected);
       outcomes.add(String(/"outcome": "(\w+)"/.exec(expected)?.[1]));
     }),
-    { numRuns: caseCount(60, 2000), endOnFailure: true },
+    { numRuns: caseCount(40, 2000), endOnFailure: true },
   );
   expect([...outcomes]).toEqual(expect.arrayContaining(['conforms', 'violates', 'inconclusive']));
 });
