@@ -20,4 +20,5 @@ export const KUBELET_MUTANTS = [
   },
   { name: 'sidecar-never-stopped', does: 'stops only the first container of a deleted pod' },
   { name: 'final-phase-without-stop', does: 'reports a deleted pod as Failed, and leaves its containers running' },
+  { name: 'exit-during-container-list-lost', does: 'misses an exit while its first list of containers is on its way' },
 ] as const;

@@ -9,6 +9,7 @@ import { createRecorder, type Recorder } from '../tracing/index.ts';
 import { SimulatedApiServer } from './api-server.ts';
 import { createLane, EventLoop } from './event-loop.ts';
 import { FaultSchedule } from './fault-schedule.ts';
+import { inject } from './inject.ts';
 import { SimulatedProcess } from './process.ts';
 import { SimulatedRuntime } from './runtime.ts';
 import { createSimulatedStore } from './store.ts';
@@ -36,6 +37,7 @@ export async function startSimulation(options: StartOptions): Promise<RunningSys
   const nodes = startNodes(world, options.nodes, mutants);
   await runUntilIdle();
   const processes = [...nodes.map(({ kubelet }) => kubelet), ...startControlPlane(world, mutants)];
+  const runtimes = nodes.map(({ runtime }) => runtime);
   await runUntilIdle();
   return {
     apiUrl: API_URL,
@@ -47,15 +49,16 @@ export async function startSimulation(options: StartOptions): Promise<RunningSys
       },
       runUntilIdle,
       inject: (fault) => {
-        faults.add(fault);
+        inject(fault, faults, { processes, runtimes });
       },
       firedFaults: () => faults.fired,
+      eventHitBy: (fault) => faults.hits.get(fault),
       hasWriteInFlight: () => world.writesInFlight.size > 0,
       timeline: () => ({ stalls: loop.stalls, disconnects: apiServer.disconnects, idleTimes }),
     },
     fetch: (url, init) => fetchAsUser(world, url, init),
     readTrace: () => Promise.resolve({ value: traceOf(recorder), diagnostics: [] }),
-    containers: () => runningContainers(nodes.map(({ runtime }) => runtime)),
+    containers: () => runningContainers(runtimes),
     pause: (name) => setPaused(processes, name, true),
     resume: (name) => setPaused(processes, name, false),
     finish: async () => {

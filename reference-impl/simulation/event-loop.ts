@@ -3,7 +3,7 @@ import { setImmediate as yieldToNode } from 'node:timers/promises';
 import type { Channel, Period, StartOptions } from '../../harness/control-plane/scenario-runner/index.ts';
 import type { Clock, Timer } from '../client/index.ts';
 import { currentCause, withCause } from '../tracing/index.ts';
-import type { FaultSchedule } from './fault-schedule.ts';
+import type { EventId, FaultSchedule } from './fault-schedule.ts';
 
 /** Messages that stay in order, as on one TCP connection. Messages of different lanes may overtake each other. */
 export interface Lane {
@@ -11,6 +11,14 @@ export interface Lane {
   readonly channel: Channel | undefined;
   readonly messages: Task[];
 }
+
+/** What the faults need to know about a message, and the time for which one holds it. */
+export interface Shipment {
+  readonly eventId?: EventId;
+  readonly delayMs?: number | undefined;
+}
+
+const NO_EVENT: EventId = () => undefined;
 
 interface Task {
   readonly due: number;
@@ -81,15 +89,15 @@ export class EventLoop implements Clock {
   }
 
   /** Puts a message in flight. `deliver` runs when it arrives, after the lane's latency and `delayMs`. */
-  send(lane: Lane, deliver: () => void, delayMs = 0): void {
-    lane.messages.push({ due: this.#now + this.#latencyOf(lane) + delayMs, run: deliver });
+  send(lane: Lane, deliver: () => void, { eventId = NO_EVENT, delayMs = 0 }: Shipment = {}): void {
+    lane.messages.push({ due: this.#now + this.#latencyOf(lane, eventId) + delayMs, run: deliver });
     this.#lanes.add(lane);
   }
 
   /** Puts a message in flight, and resolves when it arrives. */
-  travel(lane: Lane): Promise<void> {
+  travel(lane: Lane, shipment?: Shipment): Promise<void> {
     return new Promise((resolve) => {
-      this.send(lane, resolve);
+      this.send(lane, resolve, shipment);
     });
   }
 
@@ -98,7 +106,7 @@ export class EventLoop implements Clock {
    * delivery step.
    */
   wait(channel: Channel, limitMs: number): Promise<boolean> {
-    const ms = this.#latencyOf(createLane(channel));
+    const ms = this.#latencyOf(createLane(channel), currentCause);
     if (ms === 0) return Promise.resolve(true);
     return new Promise((resolve) =>
       this.after(Math.min(ms, limitMs), () => {
@@ -174,14 +182,14 @@ export class EventLoop implements Clock {
     return chosen;
   }
 
-  #latencyOf({ channel }: Lane): number {
+  #latencyOf({ channel }: Lane, eventId: EventId): number {
     if (channel === undefined) return 0;
-    const fault = this.#faults.fire('delay', channel);
-    return (this.#latencyMs[channel] ?? 0) + (fault?.fault === 'delay' ? fault.ms : 0) + this.#slownessOf(channel);
+    const fault = this.#faults.fire('delay', eventId, channel);
+    return (this.#latencyMs[channel] ?? 0) + (fault?.ms ?? 0) + this.#slownessOf(channel, eventId);
   }
 
-  #slownessOf(channel: Channel): number {
-    const fault = this.#faults.fire('slow', channel);
+  #slownessOf(channel: Channel, eventId: EventId): number {
+    const fault = this.#faults.fire('slow', eventId, channel);
     if (fault !== undefined) this.#slowChannels.set(channel, { ms: fault.ms, until: this.#now + fault.forMs });
     const slow = this.#slowChannels.get(channel);
     return slow !== undefined && this.#now <= slow.until ? slow.ms : 0;

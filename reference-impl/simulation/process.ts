@@ -12,12 +12,17 @@ export interface ProcessOptions {
   readonly create: (environment: Environment, link: Link) => Component;
 }
 
+interface Running {
+  readonly component: Component;
+  readonly link: Link;
+}
+
 /** Runs a component, and replaces it with a new one after a crash. Its caches and queues are lost. */
 export class SimulatedProcess {
   readonly name: ComponentName;
   readonly #world: World;
   readonly #options: ProcessOptions;
-  #component: Component;
+  #running: Running;
   #isPaused = false;
   #isDown = false;
   #hasNodeFailed = false;
@@ -26,17 +31,22 @@ export class SimulatedProcess {
     this.name = options.name;
     this.#world = world;
     this.#options = options;
-    this.#component = this.#start();
+    this.#running = this.#start();
     world.loop.stallWhile(() => this.#isPaused || this.#isDown);
   }
 
   setPaused(isPaused: boolean): void {
     this.#isPaused = isPaused;
-    if (isPaused) this.#component.pause();
-    else this.#component.resume();
+    if (isPaused) this.#running.component.pause();
+    else this.#running.component.resume();
   }
 
-  #start(): Component {
+  /** The connections of the current process. */
+  link(): Link {
+    return this.#running.link;
+  }
+
+  #start(): Running {
     const { loop, recorder } = this.#world;
     const link = new Link(this.#world, this.name, ({ downtimeMs, isNodeFailure }) => {
       // This only cancels timers. It is not awaited, because the requests of a crashed process never settle.
@@ -61,7 +71,7 @@ export class SimulatedProcess {
     component.start().catch(() => {
       link.crash({ downtimeMs: DOWNTIME_MS, isNodeFailure: false });
     });
-    return component;
+    return { component, link };
   }
 
   #restartLater(crashed: Link, delayMs: number): void {
@@ -73,7 +83,7 @@ export class SimulatedProcess {
       // Nothing can observe the containers of a failed node until it is back, so they end here, after any start in flight.
       if (this.#hasNodeFailed) this.#options.onNodeFailure?.();
       this.#isDown = false;
-      this.#component = this.#start();
+      this.#running = this.#start();
     });
   }
 }

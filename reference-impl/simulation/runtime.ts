@@ -1,5 +1,6 @@
 import type { Fault } from '../../harness/control-plane/scenario-runner/index.ts';
 import { type ContainerEvent, type ContainerRuntime, type ContainerStatus, RuntimeError } from '../runtime/index.ts';
+import { currentCause } from '../tracing/index.ts';
 import { createLane } from './event-loop.ts';
 import type { Link } from './link.ts';
 import type { World } from './world.ts';
@@ -30,20 +31,14 @@ export class SimulatedRuntime {
     return Promise.resolve([...this.#containers.values()]);
   }
 
-  /** Ends all running containers, as a power failure does. */
-  killAll(): void {
-    for (const id of this.#containers.keys()) this.#exit(id, EXIT_ON_SIGKILL);
+  /** Ends all running containers, by default as a power failure does. */
+  killAll(exitCode = EXIT_ON_SIGKILL): void {
+    for (const id of this.#containers.keys()) this.#exit(id, exitCode);
   }
 
   /** The runtime as one kubelet process sees it. Each call is a message on the `runtime` channel. */
   connect(link: Link): ContainerRuntime {
-    const call = <T>(run: () => T | Promise<T>): Promise<T> =>
-      link.callRuntime(async () => {
-        await this.#world.loop.travel(createLane('runtime'));
-        if (this.#world.faults.fire('runtime-error') !== undefined)
-          throw new RuntimeError('start-failed', 'injected fault');
-        return run();
-      });
+    const call = <T>(run: () => T | Promise<T>): Promise<T> => link.callRuntime(() => this.#call(run));
     return {
       pullImage: (image) => call(() => image),
       createContainer: (config) =>
@@ -68,6 +63,19 @@ export class SimulatedRuntime {
     };
   }
 
+  /** The current cause is the call's trace event, which has its name. */
+  async #call<T>(run: () => T | Promise<T>): Promise<T> {
+    const { loop, faults, recorder } = this.#world;
+    const { request, reply } = faults.hold('kubelet', recorder.find(currentCause() ?? '')?.label ?? '', currentCause);
+    await loop.travel(createLane('runtime'), { eventId: currentCause, delayMs: request?.ms });
+    if (request?.fails === true || faults.fire('runtime-error', currentCause) !== undefined)
+      throw new RuntimeError('start-failed', 'injected fault');
+    if (reply === undefined) return run();
+    const result = await run();
+    await loop.travel(createLane(undefined), { delayMs: reply.ms });
+    return result;
+  }
+
   #start(id: string): void {
     const { loop, faults } = this.#world;
     const container = this.#find(id);
@@ -76,7 +84,7 @@ export class SimulatedRuntime {
     this.#containers.set(id, { ...container, state: { kind: 'running', pid: 0, startedAt: loop.now() } });
     const { podUid, attempt } = container.config;
     if (attempt >= EXITS_MAX) return;
-    const fault = this.#crashLoops.get(podUid) ?? faults.fire('container-exit');
+    const fault = this.#crashLoops.get(podUid) ?? faults.fire('container-exit', currentCause);
     if (fault === undefined) return;
     const { ms, code = 1, times = 1 } = fault;
     if (times > 1) this.#crashLoops.set(podUid, { ...fault, times: times - 1 });

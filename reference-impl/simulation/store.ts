@@ -1,4 +1,5 @@
 import { createMemStore, type Store } from '../store/index.ts';
+import { currentCause } from '../tracing/index.ts';
 import { createLane, type EventLoop } from './event-loop.ts';
 import type { FaultSchedule } from './fault-schedule.ts';
 
@@ -14,11 +15,12 @@ export function createSimulatedStore(loop: EventLoop, faults: FaultSchedule): { 
     },
   });
   const store: Store = {
-    range: (request) => loop.travel(calls).then(() => inner.range(request)),
+    range: (request) => loop.travel(calls, { eventId: currentCause }).then(() => inner.range(request)),
     txn: async (request) => {
-      await loop.travel(calls);
+      await loop.travel(calls, { eventId: currentCause });
       const update = request.compare?.find(({ operand }) => operand !== 0);
-      if (update !== undefined && faults.fire('write-conflict') !== undefined) await rewrite(inner, update.key);
+      if (update !== undefined && faults.fire('write-conflict', currentCause) !== undefined)
+        await rewrite(inner, update.key);
       return inner.txn(request);
     },
     watch: (request, handler) => inner.watch(request, handler),

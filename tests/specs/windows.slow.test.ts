@@ -1,79 +1,19 @@
-// The enumerated scenarios, and the rules that they put to the test. Each rule has a run that must pass beside it.
-import { beforeAll, describe, expect, test } from '@jest/globals';
+// The rules that the enumerated scenarios put to the test. Each rule has a run that must pass beside it.
+import { describe, expect, test } from '@jest/globals';
 import { scenarioLines } from '../../harness/control-plane/cli/scenario-view.ts';
-import {
-  checkHistory,
-  PLAIN_START,
-  readScenario,
-  type Scenario,
-  type Step,
-} from '../../harness/control-plane/scenario-runner/index.ts';
-import { createTarget } from '../../harness/control-plane/scenario-search/index.ts';
+import { checkHistory, PLAIN_START, type Step } from '../../harness/control-plane/scenario-runner/index.ts';
 import type { Trace, TraceEvent } from '../../harness/index.ts';
-import { system } from '../../reference-impl/simulation/index.ts';
-import { failedProperties, simulate } from './testing/simulation.ts';
+import { simulate } from './testing/simulation.ts';
 
 const SETTLE: Step = { do: 'settle' };
 const FRONT = { kind: 'deployment', name: 'front' } as const;
 const SHOP = { kind: 'replicaset', name: 'shop' } as const;
 const ONE_NODE = { ...PLAIN_START, nodes: 1 };
 const eventsOf = ({ events }: Trace): TraceEvent[] => events.map(({ event }) => event);
-const hasFault = (name: string) => (step: Step) => step.do === 'fault' && step.fault === name;
-const isTaint = (step: Step): boolean => step.do === 'cordon' && step.taint === true;
 
 const edited = (trace: Trace, edit: (event: TraceEvent) => readonly TraceEvent[]): Trace => ({
   ...trace,
   events: trace.events.flatMap((sourced) => edit(sourced.event).map((event) => ({ ...sourced, event }))),
-});
-
-describe('the enumerated scenarios', () => {
-  const lists: Scenario[][] = [];
-  let failing: Scenario[];
-  beforeAll(async () => {
-    for await (const list of createTarget({ contracts: [], system }).enumerate!()) lists.push(list as Scenario[]);
-    failing = lists[1]!.filter(({ steps }) => steps.some(hasFault('fail-request')) && steps.some(isTaint));
-  }, 60_000);
-
-  test('are valid, and the openings, windows and reversals fit in a third of the default runs', () => {
-    const all = lists.flat();
-    expect(all.map((one) => readScenario(JSON.stringify(one)))).toEqual(all);
-    expect(lists[0]!.length + lists[1]!.length).toBeLessThanOrEqual(400);
-  });
-
-  test('fail a write of each kind, with an operation between its request and its failure', async () => {
-    const failed = new Set<string>();
-    for (const { steps, start } of failing) {
-      const events = eventsOf(await simulate(steps, start));
-      const reply = events.find(({ status }) => status === 500)!;
-      const write = events.find(({ id }) => id === reply.replyTo)!;
-      const taint = events.find(({ from, label }) => from === 'User' && label.startsWith('PATCH /api/v1/nodes'))!;
-      expect([write.seq < taint.seq, taint.seq < reply.seq]).toEqual([true, true]);
-      failed.add(`${write.from} ${write.label.replace(/\/.*default\/(\w+)(?:\/[^/]+)?/, '$1')}`);
-    }
-    expect([...failed].sort()).toEqual([
-      'DeploymentController PATCH deployments/status',
-      'DeploymentController PATCH replicasets',
-      'DeploymentController POST replicasets',
-      'GarbageCollector DELETE pods',
-      'GarbageCollector DELETE replicasets',
-      'Kubelet DELETE pods',
-      'Kubelet PATCH pods/status',
-      'ReplicaSetController DELETE pods',
-      'ReplicaSetController PATCH pods',
-      'ReplicaSetController PATCH replicasets/status',
-      'ReplicaSetController POST pods',
-      'Scheduler PATCH pods/status',
-      'Scheduler POST pods/binding',
-    ]);
-  }, 60_000);
-
-  test.each([
-    ['released-room-wakes-nobody', 'replicas-running', () => failing[0]!],
-    ['scale-down-ignores-ready-time', 'scale-down-order', () => lists[1]![0]!],
-  ])('include one in which %s breaks %s', async (mutant, invariant, scenario) => {
-    expect(await failedProperties([], scenario(), [mutant])).toContain(invariant);
-    expect(await failedProperties([], scenario(), [])).toEqual([]);
-  });
 });
 
 describe('scale-down-order', () => {

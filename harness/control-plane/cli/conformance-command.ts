@@ -36,7 +36,7 @@ import { concludeSpecs } from '../../cli/gate/conclude-specs.ts';
 import { settleVerdicts } from '../../cli/input/conclude.ts';
 import { interruptibleWithDeadline, killable } from '../../cli/interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../../cli/io.ts';
-import { heldInvariants, scenarioView, withInvariants } from './scenario-view.ts';
+import { heldInvariants, quotedHits, scenarioView, withInvariants } from './scenario-view.ts';
 import { flagsText, shellWord } from '../../cli/shell-word.ts';
 import { stopOnErrors } from '../../cli/stop.ts';
 import { loadSpecs, type LoadedSpecs } from '../../cli/specs.ts';
@@ -225,7 +225,7 @@ async function publish(context: Context, result: Result): Promise<number> {
   if (printDiagnostics(io, played.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
   for (const line of omissions) io.err(`${printable(line)}\n`);
   const view: ScenarioView = {
-    ...scenarioView(scenario, scenario.name, omissions),
+    ...scenarioView(scenario, scenario.name, omissions, quotedHits(played.hits ?? [], played.trace)),
     ...heldInvariants(played, fuzzed?.reached),
     subject: subjectOf(context),
     fuzzed,

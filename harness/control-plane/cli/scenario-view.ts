@@ -4,11 +4,12 @@ import { isSecretName, MASK } from '../../core/base/secrets/index.ts';
 import {
   INVARIANT_TABLE,
   readScenario,
-  type Fault,
+  type FaultHit,
   type InvariantResults,
   type StartOptions,
   type Step,
 } from '../scenario-runner/index.ts';
+import { describeFault } from './fault-text.ts';
 import type { Trace, TraceEvent } from '../../core/trace/index.ts';
 import {
   withFailedInvariants,
@@ -43,19 +44,40 @@ export function withInvariants(
   };
 }
 
-/** A failed invariant as verdicts list it, with the location of each event in the trace. */
+/** A failed invariant as verdicts list it. Its excerpt also has the messages that the faults have hit. */
 export function failedInvariant(
   { name, message, events }: Pick<FailedInvariant, 'name' | 'message'> & { readonly events?: readonly TraceEvent[] },
   trace: Trace,
+  hits: readonly FaultHit[] = [],
 ): FailedInvariant {
   const requirement = requirementOf(name);
   return {
     name,
     message,
     ...(requirement !== undefined && { requirement }),
-    ...(events && { events: quote(events, trace) }),
+    ...(events && { events: quote(withHits(events, hits), trace) }),
   };
 }
+
+/** The last event of an excerpt is the one that breaks the invariant, so a later hit is left out. */
+function withHits(events: readonly TraceEvent[], hits: readonly FaultHit[]): readonly TraceEvent[] {
+  const lastSeq = events.at(-1)?.seq ?? 0;
+  const earlier = hits.map(({ event }) => event).filter(({ seq }) => seq < lastSeq);
+  if (earlier.length === 0) return events;
+  return [...new Map([...earlier, ...events].map((event) => [event.seq, event])).values()].sort(
+    (a, b) => a.seq - b.seq,
+  );
+}
+
+/** The message that the fault of a step has hit, with its location in the trace. */
+export interface QuotedHit {
+  readonly step: number;
+  readonly event: QuotedEvent;
+}
+
+/** Adds its location in the trace to each hit. */
+export const quotedHits = (hits: readonly FaultHit[], trace: Trace): readonly QuotedHit[] =>
+  hits.flatMap(({ step, event }) => quote([event], trace).map((quoted) => ({ step, event: quoted })));
 
 /** Events are found by position, because the trace may have been saved and read again. */
 function quote(events: readonly TraceEvent[], trace: Trace): readonly QuotedEvent[] {
@@ -83,12 +105,14 @@ export const maskedJson = (scenario: unknown): string =>
   JSON.stringify(scenario, (key, value: unknown) => (isSecretName(key) ? MASK : value));
 
 /** One line for each step of a control plane scenario. Any other scenario is one line of JSON. */
-export function scenarioLines(value: unknown): string[] {
+export function scenarioLines(value: unknown, hits: readonly QuotedHit[] = []): string[] {
   const scenario = readScenario(JSON.stringify(value));
   if (typeof scenario === 'string') return [maskedJson(value)];
   return [
     `start ${describeFields(scenario.start)}`,
-    ...scenario.steps.map((step) => describeFields(step) + (step.do === 'fault' ? `  # ${describeFault(step)}` : '')),
+    ...stepViews(scenario.steps, hits).map(({ text, effect }) =>
+      effect === undefined ? text : `${text}  # ${effect}`,
+    ),
   ];
 }
 
@@ -107,10 +131,15 @@ export function delayLines(value: unknown): string[] {
 }
 
 /** The steps and start options of a control plane scenario, or the fields of any other scenario. */
-export function scenarioView(value: unknown, note: string, warnings: readonly string[] = []): ScenarioView {
+export function scenarioView(
+  value: unknown,
+  note: string,
+  warnings: readonly string[] = [],
+  hits: readonly QuotedHit[] = [],
+): ScenarioView {
   const scenario = readScenario(JSON.stringify(value));
   if (typeof scenario !== 'string')
-    return { note, warnings, settings: startSettings(scenario.start), steps: scenario.steps.map(stepView) };
+    return { note, warnings, settings: startSettings(scenario.start), steps: stepViews(scenario.steps, hits) };
   const isRecord = typeof value === 'object' && value !== null && !Array.isArray(value);
   const fields = Object.entries(isRecord ? value : { scenario: value });
   return {
@@ -121,10 +150,11 @@ export function scenarioView(value: unknown, note: string, warnings: readonly st
   };
 }
 
-const stepView = (step: Step): ScenarioView['steps'][number] => ({
-  text: describeFields(step),
-  ...(step.do === 'fault' && { effect: describeFault(step) }),
-});
+const stepViews = (steps: readonly Step[], hits: readonly QuotedHit[]): ScenarioView['steps'] =>
+  steps.map((step, index) => ({
+    text: describeFields(step),
+    ...(step.do === 'fault' && { effect: describeFault(step, hits.find((hit) => hit.step === index)?.event) }),
+  }));
 
 /** These name the step and what it acts on. Other values mean nothing without their keys. */
 const BARE_KEYS = ['do', 'kind', 'name', 'verb', 'resource', 'object', 'fault', 'component', 'channel', 'dispatch'];
@@ -158,25 +188,4 @@ function startSettings(start: StartOptions): ScenarioView['settings'] {
     'Planted bugs': mutants,
   };
   return Object.entries(lists).flatMap(([name, list]) => (list.length === 0 ? [] : [[name, list.join(', ')] as const]));
-}
-
-function describeFault(fault: Fault): string {
-  const nth = (noun: string): string => (fault.skip === 0 ? `the next ${noun}` : `${noun} ${fault.skip + 1} from here`);
-  const effects: Readonly<Record<Fault['fault'], string>> = {
-    restart: `crashes on ${nth('message')}, and restarts with empty caches`,
-    'break-watch': `loses its watch connection at ${nth('watch event')}`,
-    'expire-watch': `loses its watch at ${nth('watch event')}, and must list again`,
-    'lose-reply': `gets no reply to ${nth('write')}, which still takes effect`,
-    'fail-request': `sees ${nth('request')} fail before it takes effect`,
-    'api-restart': `the API server restarts while it handles ${nth('request')}`,
-    'node-failure': `a node fails, with its containers, on ${nth('message')} to a kubelet`,
-    'runtime-error': `${nth('call')} to the container runtime fails`,
-    'write-conflict': `another writer gets ahead of ${nth('update or deletion')}`,
-    'container-exit': `${nth('container')} exits after it starts`,
-    delay: `${nth('message')} on this channel arrives late`,
-    'delay-write': `on this channel, ${nth('write')} or its reply arrives late`,
-    slow: `for a while, ${nth('message')} on this channel and those after it arrive late`,
-  };
-  const effect = effects[fault.fault];
-  return 'component' in fault ? `the ${fault.component} ${effect}` : effect;
 }

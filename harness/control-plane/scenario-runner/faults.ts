@@ -18,8 +18,8 @@ export const CHANNELS: readonly Channel[] = [
   'runtime.stop',
 ];
 
-/** The channels that carry a component's writes, and the replies to them. */
-export const WRITE_CHANNELS = CHANNELS.filter((channel) => /\.(?:request|reply)$/.test(channel));
+/** The channels that carry a component's requests, and the replies to them. */
+export const REQUEST_CHANNELS = CHANNELS.filter((channel) => /\.(?:request|reply)$/.test(channel));
 
 /** Faults that affect one component. */
 export const COMPONENT_FAULTS = ['break-watch', 'expire-watch', 'lose-reply', 'restart'] as const;
@@ -42,4 +42,20 @@ export type Fault = { readonly skip: number } & (
   | { readonly fault: 'container-exit'; readonly ms: number; readonly code?: number; readonly times?: number }
   | { readonly fault: 'delay' | 'delay-write'; readonly channel: Channel; readonly ms: number }
   | { readonly fault: 'slow'; readonly channel: Channel; readonly ms: number; readonly forMs: number }
+  | {
+      readonly fault: 'hold';
+      readonly channel: Channel;
+      /** A call to the runtime, or a method and a path in which `*` stands for one segment. A watch has the method WATCH. */
+      readonly request: string;
+      readonly ms: number;
+      /** The request then fails without effect, or its reply is lost. */
+      readonly fails?: true;
+    }
+  | ImmediateFault
 );
+
+/** A fault that needs no opportunity, and occurs at its step. */
+export type ImmediateFault =
+  | { readonly fault: 'restart-now' | 'expire-watch-now'; readonly component: ComponentName }
+  | { readonly fault: 'node-failure-now'; readonly ms: number }
+  | { readonly fault: 'container-exit-now'; readonly code?: number };

@@ -20,7 +20,7 @@ export { checkRecording, EVERY_ATTRIBUTE, hasScenarioEvents, type InvariantResul
 export { drive } from './drive.ts';
 export { importSystem, loadSystem } from './load.ts';
 export { asError, TimeoutError } from './timeouts.ts';
-export { play, skippedChecks, type Played, type PlayOptions, type Stall } from './play.ts';
+export { play, skippedChecks, type FaultHit, type Played, type PlayOptions, type Stall } from './play.ts';
 export {
   CHANNELS,
   COMPONENT_FAULTS,
@@ -29,6 +29,7 @@ export {
   type Channel,
   type ComponentName,
   type Fault,
+  type ImmediateFault,
 } from './faults.ts';
 export {
   INVARIANT_TABLE,

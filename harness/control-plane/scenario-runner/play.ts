@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { fetchTrace } from '../../sources/endpoint/index.ts';
 import { translateControlPlane } from '../../sources/kubernetes/own-words/index.ts';
-import type { Trace } from '../../core/trace/index.ts';
+import type { Trace, TraceEvent } from '../../core/trace/index.ts';
 import { probeApi } from './api-probe.ts';
 import { drive, type Driven } from './drive.ts';
 import type { Fault } from './faults.ts';
@@ -31,6 +31,12 @@ export interface Stall {
   readonly unchangedMs?: number | undefined;
 }
 
+/** The message that a fault has hit. `step` is the fault's index in the scenario. */
+export interface FaultHit {
+  readonly step: number;
+  readonly event: TraceEvent;
+}
+
 export type Played =
   | (InvariantResults & {
       readonly kind: 'played';
@@ -40,6 +46,7 @@ export type Played =
       readonly stuck: string | null;
       readonly stall?: Stall;
       readonly firedFaults: readonly Fault[];
+      readonly hits?: readonly FaultHit[];
       /** Only for a scenario of requests: the names of the `API_GOALS` that it reached. */
       readonly covered?: readonly string[];
     })
@@ -244,6 +251,7 @@ async function driveAndReadTrace(
       held,
       reached: conditionsIn(writes, held),
       firedFaults,
+      hits: faultHits(running, scenario.steps, trace),
     };
   } catch (error) {
     return {
@@ -253,6 +261,14 @@ async function driveAndReadTrace(
       isDuringSteps: true,
     };
   }
+}
+
+function faultHits({ simulation }: RunningSystem, steps: Scenario['steps'], { events }: Trace): readonly FaultHit[] {
+  return steps.flatMap((fault, step) => {
+    const id = fault.do === 'fault' ? simulation?.eventHitBy?.(fault) : undefined;
+    const hit = id === undefined ? undefined : events.find(({ event }) => event.id === id);
+    return hit === undefined ? [] : [{ step, event: hit.event }];
+  });
 }
 
 /** Checks `on-time`, if the system is a simulation. */
@@ -267,7 +283,7 @@ function checkTiming(
 }
 
 /** A scenario of requests has a model of its own, and reports what it covered instead of conditions of interest. */
-function resultOfRequests({ simulation }: RunningSystem, { steps }: Scenario, driven: Driven, trace: Trace) {
+function resultOfRequests(running: RunningSystem, { steps }: Scenario, driven: Driven, trace: Trace) {
   const { broken = [], covered = [] } = { broken: undefined, covered: undefined, ...driven };
   return {
     kind: 'played',
@@ -278,7 +294,8 @@ function resultOfRequests({ simulation }: RunningSystem, { steps }: Scenario, dr
     held: [],
     reached: [],
     covered,
-    firedFaults: simulation?.firedFaults() ?? [],
+    firedFaults: running.simulation?.firedFaults() ?? [],
+    hits: faultHits(running, steps, trace),
   } as const;
 }
 

@@ -1,5 +1,5 @@
 import { editDistance } from '../../core/base/diagnostics/index.ts';
-import { CHANNELS, COMPONENTS, REQUEST_FAILURES, WRITE_CHANNELS, type Fault } from './faults.ts';
+import { CHANNELS, COMPONENTS, REQUEST_CHANNELS, REQUEST_FAILURES, type Fault } from './faults.ts';
 import { fieldAt } from './field-at.ts';
 import { findInvalid, oneOfRule as oneOf, optional, type FieldRule, type FieldRules } from './field-rules.ts';
 import { hasRequests, requestRules, type RequestStep } from './requests/request-step.ts';
@@ -279,6 +279,11 @@ function createFields({ kind }: Record<string, unknown>): FieldRules {
 }
 
 const COMPONENT = { component: oneOf(COMPONENTS) };
+const REQUEST: FieldRule = [
+  'a call such as "StartContainer", or a method and a path such as "PATCH /api/v1/nodes/*/status"',
+  (value) => typeof value === 'string' && /^(?:[A-Za-z]+|[A-Z]+ \/[\w*./-]+)$/.test(value),
+];
+const AT_ONCE: FieldRules = { skip: ['0, because this fault occurs at its step', (value) => value === 0] };
 
 const FAULT_FIELDS: Readonly<Record<Fault['fault'], FieldRules>> = {
   'break-watch': COMPONENT,
@@ -292,13 +297,18 @@ const FAULT_FIELDS: Readonly<Record<Fault['fault'], FieldRules>> = {
   'runtime-error': {},
   'container-exit': { ms: MS, code: optional(count(0, 255)), times: optional(count(1, 5)) },
   delay: { channel: oneOf(CHANNELS), ms: MS },
-  'delay-write': { channel: oneOf(WRITE_CHANNELS), ms: MS },
+  'delay-write': { channel: oneOf(REQUEST_CHANNELS), ms: MS },
   slow: { channel: oneOf(CHANNELS), ms: MS, forMs: count(0, 600_000) },
+  hold: { channel: oneOf(REQUEST_CHANNELS), request: REQUEST, ms: MS, fails: optional(oneOf([true])) },
+  'restart-now': { ...COMPONENT, ...AT_ONCE },
+  'expire-watch-now': { ...COMPONENT, ...AT_ONCE },
+  'node-failure-now': { ms: MS, ...AT_ONCE },
+  'container-exit-now': { code: optional(count(0, 255)), ...AT_ONCE },
 };
 
 function faultFields({ fault }: Record<string, unknown>): FieldRules {
   const own = Object.entries(FAULT_FIELDS).find(([name]) => name === fault)?.[1];
-  return { fault: oneOf(Object.keys(FAULT_FIELDS)), ...own, skip: INDEX };
+  return { fault: oneOf(Object.keys(FAULT_FIELDS)), ...own, skip: own?.['skip'] ?? INDEX };
 }
 
 interface StepForm {

@@ -99,6 +99,8 @@ export interface Simulation {
   inject(fault: Fault): void;
   /** The scheduled faults that have occurred. */
   firedFaults(): readonly Fault[];
+  /** The ID of the first trace event that this injected fault has hit. A failure's report shows that event. */
+  eventHitBy?(fault: Fault): string | undefined;
   /** Whether a component waits for the reply to a write of a pod or a workload. Only the coverage report uses it. */
   hasWriteInFlight?(): boolean;
   /** What has held the system up so far. Without it, `on-time` is not checked. */

@@ -2,7 +2,6 @@ import {
   API_GOALS,
   CONDITIONS,
   desiredState,
-  fieldAt,
   INVARIANTS,
   isInvariantInLevel,
   isStepInLevel,
@@ -16,16 +15,18 @@ import {
   type Step,
   type SystemUnderTest,
 } from '../scenario-runner/index.ts';
+import { boundSamples } from './bounds.ts';
 import { clusterScenario, plainScenario } from './cluster-scenarios.ts';
+import { enumerate } from './enumeration.ts';
+import { eventPairs } from './event-kinds.ts';
 import { exercisesFor, lackOf, scenarioOfExercise, type Exercise } from './exercises.ts';
 import { requestScenario, SWEEPS } from './request-scenarios.ts';
-import { reversalScenarios } from './reversals.ts';
 import { simplerOrFaster, simplerScenarios, sizeOf } from './simplify.ts';
 import { FuzzError } from '../../core/base/diagnostics/index.ts';
+import type { Trace } from '../../core/trace/index.ts';
 import type { Target } from './target.ts';
 import { LARGE, themeOfLevel, THEMES, TIMING_THEMES, type Theme } from './themes.ts';
-import type { FuzzOptions, Sample } from './types.ts';
-import { OPENINGS, undisturbed, windowScenarios, writesIn, type Write } from './windows.ts';
+import type { FuzzOptions, FuzzRun, Sample } from './types.ts';
 
 /** A kubelet's default limit of 110, halved to leave room for surge and terminating pods. */
 const PODS_PER_NODE = 55;
@@ -88,7 +89,8 @@ export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Ta
     isDeterministic: isSimulated,
     themes: [...themes.keys()],
     ...(space.isSimulated && { sweeps: [...SWEEPS.keys()], apiGoals: API_GOALS }),
-    ...(space.isSimulated && faults && { enumerate: () => shortWindows(target, replicasMax) }),
+    ...(space.isSimulated &&
+      faults && { enumerate: () => enumerate(async (one) => (await target.play(one)).trace, options) }),
     fixedTheme: (index) => {
       if (index === 0) return 'plain';
       if (index % LARGE_PERIOD === FIRST_LARGE_RUN) return 'large';
@@ -128,6 +130,7 @@ export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Ta
         scenario,
         isComplete,
         samples,
+        ...(space.isSimulated && measure(scenario, played.trace, samples)),
         skipped,
         unrecorded,
         notChecked: [...unsimulated, ...played.notChecked, ...notChecked],
@@ -140,15 +143,10 @@ export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Ta
   return target;
 }
 
-/** The openings come first as runs of their own, so that a failure without any fault is reported as such. */
-async function* shortWindows(target: Target, replicasMax: number): AsyncGenerator<readonly Scenario[]> {
-  const allowed = (scenarios: readonly Scenario[]): readonly Scenario[] =>
-    scenarios.filter(({ steps }) => steps.every((step) => Number(fieldAt(step, 'replicas') ?? 0) <= replicasMax));
-  yield allowed(OPENINGS.map(undisturbed));
-  const writes: Write[] = [];
-  for (const opening of OPENINGS) writes.push(...writesIn(opening, (await target.play(undisturbed(opening))).trace));
-  yield allowed([...reversalScenarios(), ...windowScenarios(writes, 'main')]);
-  yield allowed(windowScenarios(writes, 'variants'));
+/** What only a simulation adds to a run: the values of the bounds, and the pairs of events that steer the search. */
+function measure({ steps }: Scenario, trace: Trace, samples: readonly Sample[]): Pick<FuzzRun, 'samples' | 'pairs'> {
+  const events = trace.events.map(({ event }) => event);
+  return { samples: [...samples, ...boundSamples({ steps, events })], pairs: eventPairs(trace) };
 }
 
 function playable(

@@ -313,8 +313,8 @@ describe('steering', () => {
 
   test('varies the scenario that reached a rare goal, and takes the themes in turn in between', () => {
     const steering = new Steering(['common', 'rare']);
-    for (let seed = 1; seed <= 10; seed++) steering.add({ theme: 'common' }, seed, ['a']);
-    steering.add({ theme: 'rare', ancestors: [11] }, 12, ['a', 'b']);
+    for (let seed = 1; seed <= 10; seed++) steering.add({ theme: 'common' }, seed, { goals: ['a'] });
+    steering.add({ theme: 'rare', ancestors: [11] }, 12, { goals: ['a', 'b'] });
     expect(picksOf(steering).filter(({ ancestors }) => ancestors)).toEqual([]);
     steering.update();
     const variation = { theme: 'rare', ancestors: [11, 12] };
@@ -322,10 +322,19 @@ describe('steering', () => {
     expect(picksOf(steering)).toEqual([...round, ...round]);
   });
 
+  test('varies a scenario that showed new pairs of events, for a few runs, and none that showed only known ones', () => {
+    const steering = new Steering(['one', 'two']);
+    steering.add({ theme: 'one' }, 1, { goals: [], pairs: ['a b', 'b c'] });
+    steering.add({ theme: 'two' }, 2, { goals: [], pairs: ['b c'] });
+    steering.update();
+    const variations = [...picksOf(steering), ...picksOf(steering)].filter(({ ancestors }) => ancestors);
+    expect(variations).toEqual(Array(2).fill({ theme: 'one', ancestors: [1] }));
+  });
+
   test('looks for a goal that was never reached near the one before it', () => {
     const steering = new Steering(['one', 'two'], ['a', 'unreached', 'b']);
-    for (let seed = 1; seed <= 10; seed++) steering.add({ theme: 'one' }, seed, ['a']);
-    for (let seed = 1; seed <= 5; seed++) steering.add({ theme: 'two' }, seed, ['b']);
+    for (let seed = 1; seed <= 10; seed++) steering.add({ theme: 'one' }, seed, { goals: ['a'] });
+    for (let seed = 1; seed <= 5; seed++) steering.add({ theme: 'two' }, seed, { goals: ['b'] });
     steering.update();
     expect(steering.pick(1, 0)).toEqual({ theme: 'one', ancestors: [7] });
   });

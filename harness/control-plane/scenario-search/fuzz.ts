@@ -10,6 +10,7 @@ import type { Candidate, Target } from './target.ts';
 import { withShrinkLimit } from './time-limit.ts';
 import type { Exploration, FuzzFailure, FuzzOptions, FuzzResult, FuzzRun } from './types.ts';
 import { validateOptions } from './validate.ts';
+import { WindowCounter } from './window-counter.ts';
 
 /** Runs scenarios, in this process or in others. */
 export interface Executor {
@@ -24,7 +25,9 @@ export interface Executor {
 
 export const DEFAULT_RUNS = 20;
 /** A simulated run is fast. This many reach every condition of interest, and play each sweep of the API and each window. */
-const SIMULATED_RUNS = 1_200;
+const SIMULATED_RUNS = 2_000;
+/** The enumerated scenarios are small, so this many follow each random one. */
+const ENUMERATED_PER_TURN = 3;
 
 /** Scenarios of requests are compared with the model, so they need no instance of a diagram to pass. */
 const ONLY_REQUESTS: NotChecked = { name: 'the order of messages', needs: ['a scenario without request steps'] };
@@ -59,6 +62,7 @@ export async function fuzzWith(options: FuzzOptions, pool?: Executor): Promise<F
   const stop = (): Promise<void> => target.stop().then(() => executor.stop?.());
   const notChecked = new Map<string, NotChecked>();
   const groups = new GroupSizeCounter();
+  const windows = new WindowCounter();
   const runAgain = async (scenario: unknown): Promise<FuzzRun> => {
     const run = await executor.run(scenario);
     groups.add(run);
@@ -69,13 +73,14 @@ export async function fuzzWith(options: FuzzOptions, pool?: Executor): Promise<F
   let failure: FuzzFailure | undefined;
   try {
     for await (const { candidate, run } of runInOrder(
-      candidates(target, steering, { ...options, last: exercises(target, counter, notChecked) }, isTimeUp),
+      candidates(target, steering, { ...options, windows, last: exercises(target, counter, notChecked) }, isTimeUp),
       executor,
       isTimeUp,
     )) {
       const reached = counter.add(run);
       groups.add(run);
-      if (isSteered(candidate, run)) steering.add(candidate, candidate.seed, reached);
+      windows.add(candidate.window, run);
+      if (isSteered(candidate, run)) steering.add(candidate, candidate.seed, { goals: reached, pairs: run.pairs });
       if (run.covered !== undefined) requestRuns++;
       for (const check of run.notChecked ?? []) notChecked.set(check.name, check);
       await options.onRun?.(run, 'search');
@@ -96,7 +101,7 @@ export async function fuzzWith(options: FuzzOptions, pool?: Executor): Promise<F
     stopError = asError(error).message;
   });
   const invariants = target.invariants.filter((name) => !notChecked.has(name));
-  const explored = counter.summarize(invariants);
+  const explored = { ...counter.summarize(invariants), ...windows.summarize() };
   if (requestRuns > 0 && requestRuns === explored.runs) notChecked.set(ONLY_REQUESTS.name, ONLY_REQUESTS);
   const outcome = failure
     ? worstOf(failure.findings.map((finding) => finding.outcome))
@@ -137,13 +142,15 @@ const DRAIN = Symbol('drain');
 async function* candidates(
   target: Target,
   steering: Steering,
-  options: FuzzOptions & { readonly last: Iterable<Candidate> },
+  options: FuzzOptions & { readonly windows: WindowCounter; readonly last: Iterable<Candidate> },
   isTimeUp: () => boolean,
 ): AsyncGenerator<Candidate | typeof DRAIN> {
   const { examples = [], seed = 1, signal } = options;
   const count = runCount(options);
   for (const scenario of examples) yield { scenario };
-  const all = inTurn(steered(target, steering, seed), swept(target, seed), enumerated(target, seed));
+  const listed = enumerated(target, seed, options.windows);
+  const others = [swept(target, seed), ...Array.from({ length: ENUMERATED_PER_TURN }, () => listed)];
+  const all = inTurn(steered(target, steering, seed), others);
   for (let generated = 0; generated < count && !isTimeUp() && signal?.aborted !== true;) {
     const { value } = await all.next();
     if (value !== DRAIN) generated++;
@@ -174,10 +181,7 @@ type Candidates = Generator<Candidate | typeof DRAIN, never>;
 type Others = Iterator<Candidate, undefined> | AsyncIterator<Candidate, undefined>;
 
 /** Follows each steered candidate with one from each of the other sources that has any. */
-async function* inTurn(
-  first: Candidates,
-  ...others: readonly Others[]
-): AsyncGenerator<Candidate | typeof DRAIN, never> {
+async function* inTurn(first: Candidates, others: readonly Others[]): AsyncGenerator<Candidate | typeof DRAIN, never> {
   for (;;) {
     const { value } = first.next();
     yield value;
@@ -200,11 +204,13 @@ function* swept(target: Target, seed: number): Generator<Candidate, undefined> {
       yield { theme, seed: own, scenario: target.generate(own, theme) };
 }
 
-/** Takes each list of enumerated scenarios once, in a random order. */
-async function* enumerated(target: Target, seed: number): AsyncGenerator<Candidate, undefined> {
-  for await (const scenarios of target.enumerate?.() ?? [])
-    for (const { item, seed: own } of shuffled(scenarios, scramble(seed)))
-      yield { scenario: item, seed: own, isEnumerated: true };
+/** Takes each list of enumerated scenarios once: by rank, and in a random order within a rank. */
+async function* enumerated(target: Target, seed: number, windows: WindowCounter): AsyncGenerator<Candidate, undefined> {
+  for await (const scenarios of target.enumerate?.() ?? []) {
+    windows.list(scenarios);
+    for (const { item, seed: own } of shuffled(scenarios, scramble(seed)).toSorted((a, b) => a.item.rank - b.item.rank))
+      yield { scenario: item.scenario, window: item.window, seed: own, isEnumerated: true };
+  }
 }
 
 function* steered(target: Target, steering: Steering, seed: number): Candidates {

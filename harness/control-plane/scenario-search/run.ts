@@ -33,6 +33,8 @@ export async function runScenario(target: Target, contracts: readonly Contract[]
     unrecorded,
     samples,
     groups,
+    hits,
+    pairs,
   } = await target.play(input);
   const error = diagnostics.find(({ severity }) => severity === 'error');
   if (error !== undefined)
@@ -67,6 +69,8 @@ export async function runScenario(target: Target, contracts: readonly Contract[]
     ...(reached && { reached }),
     ...(covered && { covered }),
     ...(groups && { groups }),
+    ...(hits && { hits }),
+    ...(pairs && { pairs }),
   };
 }
 

@@ -20,6 +20,15 @@ export interface Candidate extends Recipe {
   readonly seed?: number;
   /** It comes from `Target.enumerate`, and its seed only gave it its turn. */
   readonly isEnumerated?: true;
+  readonly window?: string | undefined;
+}
+
+/** A scenario that is listed, and not drawn. Those of a lower rank are played first. */
+export interface Enumerated<Scenario = unknown> {
+  readonly scenario: Scenario;
+  readonly rank: number;
+  /** The name of the window that it holds. */
+  readonly window?: string;
 }
 
 /** One kind of system, as the search sees it. */
@@ -38,7 +47,7 @@ export interface Target {
   /** With `ancestors`, the result is a variation of the scenario that they generated. */
   generate(seed: number, theme?: string, ancestors?: readonly number[]): unknown;
   /** Lists of scenarios that take a fixed share of the runs, until each has been played. The first list comes first. */
-  enumerate?(): AsyncIterable<readonly unknown[]>;
+  enumerate?(): AsyncIterable<readonly Enumerated[]>;
   /** The scenarios that start a diagram's flow, and the operations that would but that this run cannot perform. */
   exercise?(
     contract: Contract,

@@ -3,6 +3,7 @@ import type { Contract } from '../../core/contract/index.ts';
 import type {
   ApiGoal,
   Condition,
+  FaultHit,
   Level,
   NotChecked,
   PlayableSystem,
@@ -25,7 +26,7 @@ export interface FuzzOptions<Scenario = unknown> {
   readonly system: SystemUnderTest | CustomSystem<Scenario>;
   /** Default: 1. */
   readonly seed?: number | undefined;
-  /** The number of generated scenarios. Default: 20, or 1,200 for a simulation, or no limit with `timeMs`. */
+  /** The number of generated scenarios. Default: 20, or 2,000 for a simulation, or no limit with `timeMs`. */
   readonly runs?: number | undefined;
   /** No scenario is generated after this time. Shrinking may take as long again. */
   readonly timeMs?: number | undefined;
@@ -79,6 +80,10 @@ export interface FuzzRun<Scenario = unknown> {
   readonly reached?: readonly Condition[];
   /** Only for a scenario of requests, which no diagram describes: the names of the API goals that it reached. */
   readonly covered?: readonly string[];
+  /** Simulations only: the message that each fault has hit. */
+  readonly hits?: readonly FaultHit[];
+  /** @internal The pairs of consecutive events on each component's lifeline. */
+  readonly pairs?: readonly string[];
   /** The members or the size of each group that `play` stated, by participant. */
   readonly groups?: StatedGroups;
   /** Named values that describe the scenario, such as `['replicas', 3]`. */
@@ -133,6 +138,14 @@ export interface Exploration {
   readonly conditions?: readonly (Condition & { readonly runs: number })[];
   /** Simulated control planes only: each operation in each state and after each wait, and each value, with its runs. */
   readonly api?: readonly (ApiGoal & { readonly runs: number })[];
+  /** Simulated control planes only: the requests that were held, and the scenarios in which one met an outside event. */
+  readonly windows?: Share & { readonly scenarios: Share };
+}
+
+/** How many of the listed things were played. */
+export interface Share {
+  readonly played: number;
+  readonly total: number;
 }
 
 /** The sizes that a participant's group had, in the search and in shrinking. */

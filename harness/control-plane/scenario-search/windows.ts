@@ -1,70 +1,27 @@
 /**
- * Scenarios for the short windows that random timings rarely hit. An undisturbed run shows which kinds of write the
- * components make. Each kind is then failed or held up, and one operation is played before the component can go on.
+ * Scenarios for the short windows that random timings rarely hit. A window is a request of a component, as an
+ * undisturbed run shows it. A scenario holds that request or its reply, plays one outside event, and releases it.
  */
 import type { Trace, TraceEvent } from '../../core/trace/index.ts';
-import {
-  PLAIN_START,
-  type ComponentName,
-  type CreateStep,
-  type Scenario,
-  type Step,
-} from '../scenario-runner/index.ts';
+import type { ComponentName, Scenario, Step } from '../scenario-runner/index.ts';
+import { requestPattern } from './event-kinds.ts';
+import { onOneNode, outsideEvents, type Opening } from './openings.ts';
+import type { Enumerated } from './target.ts';
 
-/** A cluster, and the steps that make its components write. Each step of `trigger` is one write of the user. */
-export interface Opening {
-  readonly setup: readonly Step[];
-  readonly trigger: readonly Step[];
-}
-
-const SETTLE: Step = { do: 'settle' };
-const FRONT = { kind: 'deployment', name: 'front' } as const;
-const SHOP = { kind: 'replicaset', name: 'shop' } as const;
-/** Two of these do not fit on a node. */
-const LARGE = { cpu: 40 } as const;
-const TOLERANT = { ...LARGE, toleration: 'key', graceSeconds: 5, restartPolicy: 'OnFailure' } as const;
-const CREATE_FRONT: Step = { do: 'create', ...FRONT, replicas: 1, ...LARGE, maxUnavailable: 1 };
-const CREATE_SHOP: Step = { do: 'create', ...SHOP, replicas: 1, ...LARGE };
-const RIVAL: Step = { do: 'create', kind: 'pod', name: 'rival', ...TOLERANT };
-
-/**
- * The objects of each opening compete for one node, and differ in their settings, so that an operation can change
- * which of them wins. A kind of write is disturbed in the first opening that has it, so the smallest come first.
- */
-export const OPENINGS: readonly Opening[] = [
-  { setup: [], trigger: [{ do: 'create', kind: 'pod', name: 'bare', ...LARGE }, RIVAL] },
-  {
-    setup: [{ do: 'create', kind: 'pod', name: 'bare', ...LARGE }, RIVAL],
-    trigger: [{ do: 'delete', kind: 'pod', name: 'bare' }],
-  },
-  { setup: [RIVAL], trigger: [CREATE_SHOP] },
-  { setup: [CREATE_SHOP], trigger: [{ do: 'create', kind: 'pod', name: 'stray', app: SHOP.name, ...TOLERANT }] },
-  { setup: [RIVAL], trigger: [CREATE_FRONT] },
-  { setup: [CREATE_FRONT], trigger: [{ do: 'rollout', ...FRONT }] },
-  { setup: [RIVAL, CREATE_FRONT], trigger: [{ do: 'delete', ...FRONT }] },
-];
-
-const scenarioOf = (steps: readonly Step[]): Scenario => ({
-  name: 'fuzzed',
-  start: { ...PLAIN_START, nodes: 1 },
-  steps: [...steps, SETTLE],
-});
-const settled = (setup: readonly Step[]): readonly Step[] => (setup.length === 0 ? [] : [...setup, SETTLE]);
-
-/** The opening without any fault. */
-export const undisturbed = ({ setup, trigger }: Opening): Scenario => scenarioOf([...settled(setup), ...trigger]);
-
-/** A write that a component made after the trigger. */
-export interface Write {
+/** A request that a component sent after the trigger of an opening. */
+export interface Window {
   readonly opening: Opening;
-  /** The sender and the request, without the names of objects. */
-  readonly kind: string;
+  /** The sender, the request and the situation, without the names of objects. */
+  readonly name: string;
   readonly component: ComponentName;
-  /** The number of the component's writes between the trigger and this one, and of the replies to them before its own. */
-  readonly skips: { readonly request: number; readonly reply: number };
-  /** The time from the trigger's last step to the reply. */
+  readonly request: string;
+  /** The number of such requests by the component between the trigger and this one. */
+  readonly skip: number;
   readonly afterMs: number;
 }
+
+/** The opening without any fault. */
+export const undisturbed = ({ setup, trigger }: Opening): Scenario => onOneNode([...setup, ...trigger]);
 
 const COMPONENT_OF: Readonly<Record<string, ComponentName>> = {
   Scheduler: 'scheduler',
@@ -73,141 +30,112 @@ const COMPONENT_OF: Readonly<Record<string, ComponentName>> = {
 };
 
 const componentOf = ({ from }: TraceEvent): ComponentName => COMPONENT_OF[from] ?? 'controller-manager';
+const isOfComponent = ({ kind, from }: TraceEvent): boolean =>
+  kind === 'call' && from !== 'User' && from !== 'ApiServer';
 
-/** The writes that the fault `delay-write` counts. */
-const isWrite = ({ kind, label }: TraceEvent): boolean =>
-  kind === 'call' && /^(?!GET )\w+ \/api.*\/namespaces\//.test(label);
-
-/** The writes of the components in the trace of `undisturbed(opening)`. */
-export function writesIn(opening: Opening, trace: Trace): readonly Write[] {
-  const events = trace.events.map(({ event }) => event);
-  const replies = new Map(events.map((event) => [event.replyTo, event]));
-  const triggers = events.filter((event) => isWrite(event) && event.from === 'User').slice(-opening.trigger.length);
-  const writes = events
-    .slice(events.findIndex((event) => event === triggers[0]))
-    .filter((event) => isWrite(event) && event.from !== 'User');
-  const replyOf = (write: TraceEvent): TraceEvent => replies.get(write.id) ?? write;
-  return writes.map((write) => {
-    const own = writes.filter((other) => componentOf(other) === componentOf(write));
-    const path = write.label.replace(/\/api.*\/namespaces\/[^/]+\/(\w+)(?:\/[^/]+)?/, '$1');
+/** Plays the opening with and without its trigger. The runs are equal up to that, so all later requests are its windows. */
+export async function windowsOf(
+  opening: Opening,
+  play: (scenario: Scenario) => Promise<Trace>,
+): Promise<readonly Window[]> {
+  const callsOf = ({ events }: Trace): TraceEvent[] => events.map(({ event }) => event).filter(isOfComponent);
+  const before = await play({ ...onOneNode([]), steps: opening.setup });
+  const requests = callsOf(await play(undisturbed(opening))).slice(callsOf(before).length);
+  const triggerTime = before.events.at(-1)?.event.time ?? 0;
+  return requests.map((event, index) => {
+    const [component, request] = [componentOf(event), requestPattern(event)];
+    const isSame = (other: TraceEvent): boolean =>
+      componentOf(other) === component && requestPattern(other) === request;
     // A write of a pod's status means something else in each phase.
-    const phase = path.endsWith('/status') ? write.attributes?.['k8s.pod.phase'] : undefined;
+    const phase = request.endsWith('/status') ? event.attributes?.['k8s.pod.phase'] : undefined;
     return {
       opening,
-      kind: [write.from, path, phase].join(' ').trim(),
-      component: componentOf(write),
-      skips: {
-        request: own.indexOf(write),
-        reply: own.filter((other) => replyOf(other).seq < replyOf(write).seq).length,
-      },
-      afterMs: Math.max(0, (replyOf(write).time ?? 0) - (triggers.at(-1)?.time ?? 0)),
+      name: [event.from, request, phase, opening.situation].filter(Boolean).join(' '),
+      component,
+      request,
+      skip: requests.slice(0, index).filter(isSame).length,
+      afterMs: Math.max(0, (event.time ?? 0) - triggerTime),
     };
   });
 }
 
 /** Long enough for every component to have reacted to a change. */
 const REACTION_MS = 400;
-const REACTION: Step = { do: 'wait', ms: REACTION_MS };
-/** A write is held while the trigger takes effect, and then the operation. */
+/** A message is held while the trigger takes effect, and then the outside event. */
 const HOLD_MS = 3 * REACTION_MS;
 
+/** What a request does. A watch and a call to the runtime have no reply that could be lost. */
+type Access = 'write' | 'read' | 'watch' | 'runtime';
+
 interface Disturbance {
-  readonly held: keyof Write['skips'];
-  /** The steps while it is held. */
-  readonly around: (operation: readonly Step[], component: ComponentName) => readonly Step[];
+  readonly held: 'request' | 'reply';
+  readonly fails?: true;
+  /** Scenarios of a lower rank are played first. The default number of runs covers rank 0. */
+  readonly ranks: Readonly<Partial<Record<Access, number>>>;
+  /** The steps while the message is held. */
+  readonly around?: (event: readonly Step[], component: ComponentName) => readonly Step[];
 }
 
-const fail = (component: ComponentName): Step => ({
-  do: 'fault',
-  fault: 'fail-request',
-  component,
-  status: 500,
-  skip: 0,
-});
-
-/** These two meet every operation: the write fails just after it, or has succeeded without its sender knowing. */
 const DISTURBANCES: readonly Disturbance[] = [
-  { held: 'request', around: (operation, component) => [...operation, REACTION, fail(component)] },
-  { held: 'reply', around: (operation) => operation },
-];
-
-/** These take the runs that are left after those. */
-const VARIANTS: readonly Disturbance[] = [
+  // The request has taken effect, and its sender will act on an answer that is out of date.
+  { held: 'reply', ranks: { write: 0, read: 0, runtime: 0, watch: 1 } },
+  // The request fails just after the event, so its retry is the first to meet the new state.
+  { held: 'request', fails: true, ranks: { write: 0, read: 1, runtime: 1, watch: 2 } },
+  // The request was made for the old state, and arrives in the new one.
+  { held: 'request', ranks: { write: 1, read: 2, runtime: 1, watch: 0 } },
+  { held: 'reply', fails: true, ranks: { write: 2, read: 2 } },
   // The component has seen the failure, and a pause stretches its back-off.
   {
     held: 'request',
-    around: (operation, component) => [
-      fail(component),
+    fails: true,
+    ranks: { write: 2 },
+    around: (event, component) => [
       { do: 'pause', component },
       { do: 'wait', ms: HOLD_MS },
-      ...operation,
-      REACTION,
+      ...event,
+      { do: 'wait', ms: REACTION_MS },
       { do: 'resume', component },
-    ],
-  },
-  {
-    held: 'reply',
-    around: (operation, component) => [
-      ...operation,
-      REACTION,
-      { do: 'fault', fault: 'lose-reply', component, skip: 0 },
     ],
   },
 ];
 
-/** The scenarios that disturb the first write of each kind, once for each operation. */
-export function windowScenarios(writes: readonly Write[], disturbances: 'main' | 'variants'): readonly Scenario[] {
-  const firsts = writes.filter((write) => writes.find(({ kind }) => kind === write.kind) === write);
-  return firsts.flatMap(({ opening, component, skips, afterMs }) =>
-    (disturbances === 'main' ? DISTURBANCES : VARIANTS).flatMap(({ held, around }) =>
-      operationsAfter(opening).map((operation) =>
-        scenarioOf([
-          ...settled(opening.setup),
-          { do: 'fault', fault: 'delay-write', channel: `${component}.${held}`, ms: HOLD_MS, skip: skips[held] },
-          ...opening.trigger,
-          { do: 'wait', ms: Math.min(60_000, afterMs + REACTION_MS) },
-          ...around(operation, component),
-        ]),
-      ),
-    ),
+function accessOf({ request }: Window): Access {
+  if (!request.includes('/')) return 'runtime';
+  if (request.startsWith('WATCH')) return 'watch';
+  return request.startsWith('GET') ? 'read' : 'write';
+}
+
+/** The scenarios that disturb the first window of each name, once for each outside event. */
+export function windowScenarios(windows: readonly Window[]): readonly Enumerated<Scenario>[] {
+  const firsts = windows.filter((window) => windows.find(({ name }) => name === window.name) === window);
+  return firsts.flatMap((window) =>
+    DISTURBANCES.flatMap((disturbance) => {
+      const rank = disturbance.ranks[accessOf(window)];
+      if (rank === undefined) return [];
+      return outsideEvents(window.opening).map((event) => ({
+        scenario: disturbed(window, disturbance, event),
+        rank,
+        window: window.name,
+      }));
+    }),
   );
 }
 
-/** Everything that the user can do next to the node, or to an object of the opening. */
-function operationsAfter({ setup, trigger }: Opening): readonly (readonly Step[])[] {
-  const steps = [...setup, ...trigger];
-  const created = steps.filter((step) => step.do === 'create');
-  const isDeleted = ({ name }: CreateStep): boolean => steps.some((step) => step.do === 'delete' && step.name === name);
-  return [
-    [{ do: 'cordon', node: 0 }],
-    [{ do: 'cordon', node: 0, taint: true }],
-    // A pod with the labels of a ReplicaSet may have been deleted by it.
-    ...created
-      .filter(({ app }) => app === undefined)
-      .flatMap((object) =>
-        isDeleted(object) ? [replacing(object).slice(Number(object.kind !== 'pod'))] : operationsOn(object),
-      ),
-  ];
-}
-
-/** Deletes an object at once, and creates another of the same name. */
-function replacing(object: CreateStep): readonly Step[] {
-  const { kind, name } = object;
-  return [{ do: 'delete', kind, name, ...(kind === 'pod' && { force: true }) }, object];
-}
-
-function operationsOn(object: CreateStep): readonly (readonly Step[])[] {
-  const { kind, name, replicas = 1 } = object;
-  const steps: Step[] = [
-    { do: 'update', kind, name },
-    { do: 'delete', kind, name },
-  ];
-  if (kind !== 'pod')
-    steps.push(
-      { do: 'scale', kind, name, replicas: replicas + 1 },
-      { do: 'scale', kind, name, replicas: replicas - 1 },
-      { do: 'evict', kind, name },
-    );
-  if (kind === 'deployment') steps.push({ do: 'rollout', kind, name }, { do: 'pause-rollout', kind, name });
-  return [...steps.map((step) => [step]), replacing(object)];
+function disturbed(window: Window, { held, fails, around }: Disturbance, event: readonly Step[]): Scenario {
+  const { opening, component, request, skip, afterMs } = window;
+  return onOneNode([
+    ...opening.setup,
+    {
+      do: 'fault',
+      fault: 'hold',
+      channel: `${component}.${held}`,
+      request,
+      ms: HOLD_MS,
+      ...(fails && { fails }),
+      skip,
+    },
+    ...opening.trigger,
+    { do: 'wait', ms: Math.min(60_000, afterMs + REACTION_MS) },
+    ...(around?.(event, component) ?? event),
+  ]);
 }

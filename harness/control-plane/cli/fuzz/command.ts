@@ -25,7 +25,7 @@ import { EXIT_AUTHOR_ERROR, type Io } from '../../../cli/io.ts';
 import { removeStaleReports, reportFiles } from '../../../cli/gate/report-files.ts';
 import { savedTrace } from '../../../cli/gate/saved-trace.ts';
 import { findOrigin } from '../../../cli/origin/find-origin.ts';
-import { failedInvariant, maskedJson } from '../scenario-view.ts';
+import { failedInvariant, maskedJson, quotedHits } from '../scenario-view.ts';
 import { type LoadedSpecs } from '../../../cli/specs.ts';
 import { targetFiles } from '../target/options.ts';
 import { printDiagnostics } from '../../../cli/print-diagnostics.ts';
@@ -264,7 +264,10 @@ async function writeFailure(context: Context, failure: FuzzFailure): Promise<Fai
   const summary = {
     scenario,
     findings,
-    failedInvariants: findings.filter(({ kind }) => kind === 'invariant').map((one) => failedInvariant(one, trace)),
+    failedInvariants: findings
+      .filter(({ kind }) => kind === 'invariant')
+      .map((one) => failedInvariant(one, trace, failure.hits)),
+    hits: quotedHits(failure.hits ?? [], trace),
     shrinkRuns,
     isMinimal,
     isReproduced,

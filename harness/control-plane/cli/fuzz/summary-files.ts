@@ -74,7 +74,7 @@ export const failureHtml = (failure: FailureSummary, origin?: Origin): string =>
 /** The verdict and the scenario of a failure, as reports take them. */
 export const failureReport = (failure: FailureSummary): Pick<ReportInput, 'run' | 'scenario'> => ({
   run: failingRun(failure),
-  scenario: scenarioView(failure.scenario, shrinkNote(failure), shrinkWarnings(failure)),
+  scenario: scenarioView(failure.scenario, shrinkNote(failure), shrinkWarnings(failure), failure.hits),
 });
 
 const specTable = (spec: SpecExploration): SummaryTable => ({

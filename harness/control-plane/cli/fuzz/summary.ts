@@ -4,11 +4,12 @@ import type { Exploration, FuzzFailure, FuzzResult, ShrinkStop, SpecExploration 
 import { NOT_VARIED } from '../../scenario-runner/index.ts';
 import { causesText, notCheckedLines, notCheckedSummary, scenarioCauses, specsText } from '../../../report/index.ts';
 import { judgeRun, withFailedInvariants, type FailedInvariant, type RunVerdict } from '../../../core/verdict/index.ts';
-import { delayLines, maskedJson, scenarioLines } from '../scenario-view.ts';
+import { delayLines, maskedJson, scenarioLines, type QuotedHit } from '../scenario-view.ts';
 import type { FuzzCommandOptions } from './setup.ts';
 
 /** A failure without its trace, which is in a file. `verdicts` has only the specs that failed. */
-export interface FailureSummary extends Omit<FuzzFailure, 'trace' | 'samples' | 'isComplete'> {
+export interface FailureSummary extends Omit<FuzzFailure, 'trace' | 'samples' | 'isComplete' | 'hits' | 'pairs'> {
+  readonly hits: readonly QuotedHit[];
   readonly failedInvariants: readonly FailedInvariant[];
   readonly replay: string;
   readonly files: Readonly<Record<'scenario' | 'trace' | 'report', string>>;
@@ -117,7 +118,7 @@ export function warningLines({
 }
 
 /** The name of each varied quantity, with its range or the counts of its values. */
-export function rangeRows({ ranges, counts }: Exploration): (readonly [string, string])[] {
+export function rangeRows({ ranges, counts, windows }: Exploration): (readonly [string, string])[] {
   const listCounts = (values: Readonly<Record<string, number>>): string =>
     Object.entries(values)
       .map(([value, count]) => `${value} (${count})`)
@@ -128,8 +129,17 @@ export function rangeRows({ ranges, counts }: Exploration): (readonly [string, s
       ([name, { min, max }]) => [name, min === max ? String(min) : `${min} to ${max}`] as const,
     ),
     ...Object.entries(counts).map(([name, values]) => [name, listCounts(values)] as const),
+    ...(windows === undefined ? [] : windowRows(windows)),
   ];
 }
+
+const windowRows = ({
+  played,
+  total,
+  scenarios,
+}: NonNullable<Exploration['windows']>): (readonly [string, string])[] => [
+  ['windows played', `${played} of ${total} requests, in ${scenarios.played} of ${scenarios.total} scenarios`],
+];
 
 /** Each group, with the sizes that were tried. */
 export const groupRows = ({ groups = [] }: Summary): (readonly [string, string])[] =>
@@ -229,7 +239,7 @@ export function shrinkWarnings({ shrinkError, isReproduced }: FailureSummary): s
 
 const shrunkScenarioLines = (failure: FailureSummary): string[] => [
   `scenario (${shrinkNote(failure)}):`,
-  ...indent(scenarioLines(failure.scenario)),
+  ...indent(scenarioLines(failure.scenario, failure.hits)),
   ...(failure.isMinimal ? delayLines(failure.scenario) : []),
   ...shrinkWarnings(failure),
 ];

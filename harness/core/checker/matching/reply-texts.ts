@@ -1,4 +1,5 @@
 /** The text of a reply gives values to placeholders, and chooses between arrows such as `approved` and `declined`. */
+import { getOrCompute } from '../../base/collections/index.ts';
 import { describesError, partsOfName, isHeartbeatAnswer } from '../../base/words/index.ts';
 import {
   callsOfReply,
@@ -11,6 +12,7 @@ import {
   type Matcher,
 } from '../../contract/index.ts';
 import { KIND_WORDS, type TraceEvent } from '../../trace/index.ts';
+import { BoundedMap } from '../base/bounded-map.ts';
 import { argumentsTest, foldSpaces, hasDrawnConstant, nameOfLabel } from './arguments.ts';
 import { contentOf, messageContentOf, type ContentTest } from './content.ts';
 import { perContract } from './per-contract.ts';
@@ -21,7 +23,11 @@ import { refusesDrawn, undrawnAlarm, drawsSuccess, setbackWordOf } from './refus
 import { subjectOf } from '../../verdict/index.ts';
 
 /** A label without its status code, markup and case. */
-export const proseOf = (label: string): string => foldLabel(plainLabel(label).replace(LEADING_STATUS, '').trim());
+export const proseOf = (label: string): string =>
+  getOrCompute(proseByLabel, label, () => foldLabel(plainLabel(label).replace(LEADING_STATUS, '').trim()));
+
+/** Cached, because most replies of a trace have one of a few labels. */
+const proseByLabel = new BoundedMap<string>(10_000);
 
 /** Whether a reply arrow accepts any text, because the binding does not say what it matches. */
 export const acceptsAnyText = ({ kind, match }: ContractMessage): boolean =>

@@ -37,9 +37,10 @@ export function warnOfFailureFields(
 
 /** Whether the successful reply of a span has a field that may speak against the diagram. */
 export function isSuspectReply({ drawn }: Contract, event: TraceEvent): boolean {
+  if (event.span === undefined || event.kind !== 'reply') return false;
   const matters = ({ field, word }: Alarm): boolean =>
     word !== undefined || drawn.some(({ text }) => claimsField(text, field));
-  return event.span !== undefined && event.kind === 'reply' && alarmsOf(event).some(matters) && !isUnsuccessful(event);
+  return alarmsOf(event).some(matters) && !isUnsuccessful(event);
 }
 
 interface Run {

@@ -91,7 +91,7 @@ function unreadTextNotes(
 
 /** The lock of recorded calls has their writes. */
 const changeNotes = (findings: Findings, isOfCalls: boolean): readonly Note[] =>
-  isOfCalls ? [] : undrawnChangeNotes(findings.contract, undrawnWrites(findings));
+  isOfCalls ? [] : undrawnChangeNotes(findings.contract, () => undrawnWrites(findings));
 
 /** Builds a spec's verdict from the findings. */
 export function assemble(

@@ -45,8 +45,12 @@ function nearMissTest(rule: Forbidden): (event: TraceEvent) => boolean {
   });
   const labels = new Map<string, boolean>();
   const isNear = (text: string): boolean => getOrCompute(labels, text, () => isMistyped(pattern, text));
+  const [senders, receivers] = [new Map<string, Fit>(), new Map<string, Fit>()];
   return (event) => {
-    const ends = [fitOfName(rule.from, event.from), fitOfName(rule.to, event.to)];
+    const ends = [
+      getOrCompute(senders, event.from, () => fitOfName(rule.from, event.from)),
+      getOrCompute(receivers, event.to, () => fitOfName(rule.to, event.to)),
+    ];
     if (ends.includes('other')) return false;
     return content(event) === null ? isNear(event.label) : ends.includes('typo') || hasOtherArrowhead(rule, event);
   };

@@ -6,7 +6,7 @@ import type { Note } from '../../verdict/index.ts';
 import { undrawnWriteKey, type WriteOccurrence } from './undrawn-writes.ts';
 
 /** The notes on the updates and deletions that runs made on the route of an arrow. Kubernetes has its own rules. */
-export function undrawnChangeNotes(contract: Contract, writes: readonly WriteOccurrence[]): Note[] {
+export function undrawnChangeNotes(contract: Contract, findWrites: () => readonly WriteOccurrence[]): Note[] {
   const { flow, isOfControlPlane, messages, lifelines } = contract;
   if ((flow ?? isOfControlPlane) !== undefined) return [];
   const routes = new Set(
@@ -15,7 +15,7 @@ export function undrawnChangeNotes(contract: Contract, writes: readonly WriteOcc
       .map(({ from, to }) => [from, to].map((end) => lifelines[end ?? -1]?.label).join('\n')),
   );
   // Without a trace ID, it may belong to any other work of the same services.
-  const changes = writes
+  const changes = findWrites()
     .filter(({ first, isOfOtherTrace }) => first.traceId !== undefined && !isOfOtherTrace)
     .filter(({ from, to, isRefused }) => routes.has(`${from}\n${to}`) && !isRefused)
     .filter(({ recorded, ...write }) =>
