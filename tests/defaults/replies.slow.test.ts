@@ -63,3 +63,30 @@ test.each([
   const example = { ...drawing(''), binding: `forbid:\n  no part: 'Bank ${arrow} Shop: partly'\n` };
   expect(await codeOf(example, run(reply))).toBe(code);
 });
+
+test.each([
+  ['posting failed', 3],
+  ['posted', 0],
+])('in a large native trace, the reply detail "%s" exits with %i', async (detail, code) => {
+  const runs = Array.from({ length: 4_000 }, (_, at) => {
+    const [id, traceId] = [`c${at}`, `t${at}`];
+    const attributes = { detail: at === 3_999 ? detail : 'posted' };
+    return [
+      { from: 'Shop', to: 'Bank', kind: 'call', label: 'charge', id, traceId },
+      { from: 'Bank', to: 'Shop', kind: 'reply', label: 'charged', replyTo: id, traceId, attributes },
+      { from: 'Shop', to: 'Depot', kind: 'async', label: 'ship', traceId },
+    ];
+  });
+  const records = runs.flat().map((event, at) => ({ seq: at + 1, ...event }));
+  expect(await codeOf(drawing('charged'), records)).toBe(code);
+});
+
+test.each([
+  [2, 3],
+  [1, 1],
+])('two overlapping orders with trace IDs, and %i shipments without, exit with %i', async (count, code) => {
+  const example = { ...drawing(''), diagram: 'sequenceDiagram\nWeb-)Shop: order\nShop-)Depot: ship\n' };
+  const orders = ['a', 'b'].map((traceId) => ({ from: 'Web', to: 'Shop', message: 'order', traceId }));
+  const shipments = Array.from({ length: count }, () => ({ from: 'Shop', to: 'Depot', message: 'ship' }));
+  expect(await codeOf(example, [...orders, ...shipments])).toBe(code);
+});

@@ -30,7 +30,9 @@ export class LineReader {
     this.#writer = writer;
     this.#taker = taker;
     this.#lineCharsMax = lineCharsMax;
-    this.#scanner = new LineScanner(new Segments(writer.attributeNumber, (name) => taker.needsField(name)));
+    this.#scanner = new LineScanner(
+      new Segments(writer.attributeNumber, (name) => taker.needsField(name), writer.index.projection.isReadInReplies),
+    );
   }
 
   push(chunk: Uint8Array): void {

@@ -93,6 +93,7 @@ export class LineScanner {
   scan(bytes: Uint8Array, view: DataView, start: number): number {
     const segments = this.#segments;
     let present = 0;
+    let readInReplies = 0;
     let segment = segments.start;
     let at = start;
     this.attributes = 0;
@@ -110,6 +111,7 @@ export class LineScanner {
       // JSON allows a duplicate name, and the last value wins.
       if ((present & bits) !== 0) return -1;
       present |= bits;
+      readInReplies |= Number(segment.isReadInReplies);
       switch (action) {
         case TEXT: {
           const end = this.#readText(view, at);
@@ -142,13 +144,18 @@ export class LineScanner {
           break;
         case LINE_END:
           this.present = present;
-          if (!this.#isReceiptValid()) return -1;
-          return (present & MANDATORY) === MANDATORY ? at : -1;
+          return this.#isComplete(readInReplies !== 0) ? at : -1;
         default:
           at = this.#readAttribute(bytes, view, at, action, what);
           if (at < 0) return -1;
       }
     }
+  }
+
+  /** Whether the line that was scanned needs nothing from the JSON parser. */
+  #isComplete(isReadIfReply: boolean): boolean {
+    if (isReadIfReply && EVENT_KINDS[this.kind] === 'reply') return false;
+    return (this.present & MANDATORY) === MANDATORY && this.#isReceiptValid();
   }
 
   /** Leaves two errors to the parser: `receivedDomain` without `receivedSeq`, and a receipt before its send on one clock. */

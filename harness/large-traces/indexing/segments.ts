@@ -50,6 +50,8 @@ interface Parsed {
   readonly what: number;
   readonly bits: number;
   readonly place: number;
+  /** It names an attribute with which a reply needs the JSON parser. */
+  readonly isReadInReplies?: boolean;
 }
 
 /** A parsed segment with the bytes by which it is recognized. */
@@ -73,12 +75,18 @@ export class Segments {
   readonly #wants = new Map<string, number>();
   readonly #wantOf: (name: string) => number;
   readonly #needsField: (field: string) => boolean;
+  readonly #isReadInReplies: (attribute: string) => boolean;
 
   /**
    * `wantOf` gives the number of an attribute. A line with an unknown field for which `needsField` is true goes
-   * to the JSON parser.
+   * to the JSON parser, and so does a reply with an attribute for which `isReadInReplies` is true.
    */
-  constructor(wantOf: (name: string) => number, needsField: (field: string) => boolean) {
+  constructor(
+    wantOf: (name: string) => number,
+    needsField: (field: string) => boolean,
+    isReadInReplies: (attribute: string) => boolean = () => false,
+  ) {
+    this.#isReadInReplies = isReadInReplies;
     this.#wantOf = wantOf;
     this.#needsField = needsField;
   }
@@ -164,6 +172,7 @@ export class Segments {
       what,
       bits,
       place: AT_ATTRIBUTES,
+      isReadInReplies: this.#isReadInReplies(name.text),
     });
     // A null attribute is left to the JSON parser.
     if (want === UNWANTED) return unwanted(segment, bytes, at, false);
@@ -195,7 +204,7 @@ function segmentOf(parsed: Parsed, bytes: Uint8Array, at: number): Segment {
   };
   const whole = parsed.length >> 2;
   const rest = parsed.length & 3;
-  const { length, action, what, bits, place } = parsed;
+  const { length, action, what, bits, place, isReadInReplies = false } = parsed;
   // A literal instead of `...parsed`, so that all segments have one hidden class.
   return {
     length,
@@ -203,6 +212,7 @@ function segmentOf(parsed: Parsed, bytes: Uint8Array, at: number): Segment {
     what,
     bits,
     place,
+    isReadInReplies,
     words: Array.from({ length: whole }, (_, index) => wordAt(at + 4 * index, 4)),
     tail: wordAt(at + 4 * whole, rest),
     mask: rest === 0 ? 0 : (1 << (rest << 3)) - 1,

@@ -6,7 +6,7 @@ import { FIELDS_MARK, hashOfAttributes, type TraceEvent } from '../../core/trace
 import type { Projection } from '../indexing/index.ts';
 import { isPairedInOrder } from '../../core/checker/monitor/search/flights.ts';
 import { MATCHED_ATTRIBUTES } from '../../core/checker/matching/content.ts';
-import { ALARMS_MARK, alarmsOf } from '../../core/checker/matching/failure-fields.ts';
+import { ALARMS_MARK, alarmsOf, mayAlarm } from '../../core/checker/matching/failure-fields.ts';
 import { frameAttributes } from '../../core/checker/matching/frames.ts';
 import { mayUseValues } from '../../core/checker/values/read-by-values.ts';
 import type { Fields } from '../../core/checker/matching/field-values.ts';
@@ -39,6 +39,7 @@ export function projectionOf(contracts: readonly Contract[]): Projection {
     identifiers: [...identifiers],
     isKept: (attribute) => attribute === FIELDS_MARK || drawnFields.some((fields) => fields.isRead(attribute)),
     attributesOf: withDerivedFields,
+    isReadInReplies: mayAlarm,
     readsPosition: ['seq', 'time', 'traceId'].some((field) => matched.has(field)),
   };
 }

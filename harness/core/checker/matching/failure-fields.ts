@@ -51,6 +51,9 @@ function roleOf(field: string): Role {
   return SUCCESS_FIELD.test(field) ? 'success' : 'text';
 }
 
+/** Whether some value of this field is an alarm. */
+export const mayAlarm = (field: string): boolean => roleOf(field) !== 'other';
+
 /** The values with which a field for an error says that there is none. */
 export const NO_ERROR = /^(?:|false|null|nil|none|0|ok|-|\{\}|\[\])$/iu;
 

@@ -39,7 +39,7 @@ export function runsMayOverlap(contract: Contract, events: readonly MatchedEvent
   return (
     !(hasDeclaredKey && events.some(hasKeyValue)) &&
     contract.runs !== 'once' &&
-    events.every(({ sourced: { event } }) => (event.traceId ?? event.span) === undefined)
+    events.some(({ sourced: { event } }) => (event.traceId ?? event.span) === undefined)
   );
 }
 
