@@ -12,7 +12,7 @@ const EXECUTED_PAGES = [
   'outcomes',
   'exceptions',
   'binding-examples',
-  'nodes',
+  'node-names',
   'replicas',
   'values',
 ];
