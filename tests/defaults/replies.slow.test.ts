@@ -67,10 +67,10 @@ test.each([
 test.each([
   ['posting failed', 3],
   ['posted', 0],
-])('in a large native trace, the reply detail "%s" exits with %i', async (detail, code) => {
-  const runs = Array.from({ length: 4_000 }, (_, at) => {
+])('in a native trace of over 4 MiB, the reply detail "%s" exits with %i', async (detail, code) => {
+  const runs = Array.from({ length: 15_000 }, (_, at) => {
     const [id, traceId] = [`c${at}`, `t${at}`];
-    const attributes = { detail: at === 3_999 ? detail : 'posted' };
+    const attributes = { detail: at === 14_999 ? detail : 'posted' };
     return [
       { from: 'Shop', to: 'Bank', kind: 'call', label: 'charge', id, traceId },
       { from: 'Bank', to: 'Shop', kind: 'reply', label: 'charged', replyTo: id, traceId, attributes },

@@ -28,6 +28,8 @@ interface Shape {
 /** Of the words of a phrase, this share makes a wording its nearest, and more than the second makes it a likely one. */
 const [SHARE_MIN, SHARE_LIKELY] = [1 / 3, 2 / 3];
 const WORDS_MAX = 60;
+/** Every line of a JSON log has this name, so it says nothing about a label such as `MsgVote`. */
+const TEXT_KEY = /"(?:msg|message)"\s*:/;
 
 const shapesOfSample = new WeakMap<readonly SampledRecord[], readonly Shape[]>();
 
@@ -63,7 +65,7 @@ const shapesIn = (sample: readonly SampledRecord[]): readonly Shape[] =>
   byShape(sample).map((records) => ({
     example: records[0],
     count: records.length,
-    words: partsOfName(records[0].text.slice(0, 1000)).slice(0, WORDS_MAX),
+    words: partsOfName(records[0].text.slice(0, 1000).replace(TEXT_KEY, '')).slice(0, WORDS_MAX),
   }));
 
 const shareIn = (wanted: readonly string[], words: readonly string[]): number =>
