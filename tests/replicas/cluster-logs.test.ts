@@ -227,3 +227,15 @@ describe('a proxy that tries two backends', () => {
     expect(outcomes).toEqual(['inconclusive', 'violates']);
   });
 });
+
+test.each([
+  ['switched to configuration voters=()', /^violates/],
+  ['sending MsgVote to peers', /^inconclusive: no line has the phrase/],
+])('beside "%s" in a JSON log, a phrase that never occurs gives %s', (text, result) => {
+  const flow = {
+    arrows: 'A-)B: start; A-)B: MsgVote; A-)B: end',
+    phrases: { start: 'start', MsgVote: 'asked for a ballot', end: 'end' },
+  };
+  const lines = ['start', text, text, 'end'].map((msg) => `a ${JSON.stringify({ msg })}`);
+  expect(resultOf(flow, lines.join('; '))).toMatch(result);
+});
