@@ -7,6 +7,7 @@ import { compileContract, readDocument, type Trace, type TraceEvent } from '../.
 import { failedProperties, simulate } from './testing/simulation.ts';
 
 const WEB = { kind: 'deployment', name: 'web' } as const;
+const STATUS = 'PATCH /api/v1/namespaces/*/pods/*/status';
 const SETTLE: Step = { do: 'settle' };
 const DELETION: readonly Step[] = [{ do: 'create', ...WEB, replicas: 1 }, SETTLE, { do: 'delete', ...WEB }, SETTLE];
 const CRASHES: readonly Step[] = [{ do: 'fault', fault: 'container-exit', ms: 100, times: 2, skip: 0 }, ...DELETION];
@@ -80,4 +81,19 @@ test('a second deletion may remove the pod as soon as it has its final phase', a
     { do: 'delete', ...bare },
   ];
   expect(await failures([{ do: 'create', ...bare }, SETTLE, slowDeletion, ...deletions, SETTLE])).toEqual([]);
+});
+
+test('a container that exits before the kubelet learns of the deletion needs no stop, but a running one does', async () => {
+  const steps = (...exit: Step[]): Step[] => [
+    { do: 'create', ...WEB, replicas: 1 },
+    SETTLE,
+    { do: 'fault', fault: 'slow', channel: 'kubelet.watch', ms: 1000, forMs: 5000, skip: 0 },
+    { do: 'fault', fault: 'hold', channel: 'kubelet.reply', request: STATUS, ms: 2000, skip: 0 },
+    { do: 'scale', ...WEB, replicas: 0 },
+    { do: 'wait', ms: 500 },
+    ...exit,
+    SETTLE,
+  ];
+  expect(await failures(steps({ do: 'fault', fault: 'container-exit-now', skip: 0 }))).toEqual([]);
+  expect(await failures(steps(), ['final-phase-without-stop'])).toContain('specs/lifecycle/scale-down.mmd');
 });

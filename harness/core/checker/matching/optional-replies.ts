@@ -58,14 +58,26 @@ const countedAnswers = perContract(({ fanOuts = [], lifelines }): ReadonlySet<nu
   return new Set(own.flatMap(({ counts }) => counts.flatMap(({ messages }) => messages)));
 });
 
+/** A contract, and the original of each message that it has copied for a value of an `each` loop. */
+interface Expanded {
+  readonly contract: Contract;
+  readonly originals?: ReadonlyMap<number, number>;
+}
+
 /** The replies among these events that match a reply arrow, but may instead belong to a path without one. */
-export function optionalReplies(contract: Contract, events: readonly MatchedEvent[]): MatchedEvent[] {
+export function optionalReplies({ contract, originals }: Expanded, events: readonly MatchedEvent[]): MatchedEvent[] {
   const { messages } = contract;
   const partly = partlyAnswered(contract);
+  // A reply below an `each` loop is not copied with its call, so it answers the original.
+  const answered = (call: number): number => {
+    const original = originals?.get(call) ?? call;
+    return !partly.has(call) && partly.has(original) ? original : call;
+  };
   const mayLackReply = (message: number): boolean => messages[message]?.kind === 'send' || partly.has(message);
   const calls = new Map<number, number[]>();
   for (const { index, sourced, messages: matched } of events)
-    if (sourced.event.kind === 'call' && matched.some(mayLackReply)) calls.set(index, matched.filter(mayLackReply));
+    if (sourced.event.kind === 'call' && matched.map(answered).some(mayLackReply))
+      calls.set(index, matched.map(answered).filter(mayLackReply));
   if (calls.size === 0) return [];
   const counted = countedAnswers(contract);
   const repeated = repeatedReplies(events);

@@ -23,7 +23,7 @@ export function undrawnReplies(
   { events }: Slice,
   check: (without: ReadonlySet<MatchedEvent>) => readonly InstanceVerdict[],
 ): ReadonlySet<MatchedEvent> {
-  const optional = optionalReplies(machine.contract, events);
+  const optional = optionalReplies(machine, events);
   const none = new Set<MatchedEvent>();
   if (optional.length === 0) return none;
   const faultOf = (without: ReadonlySet<MatchedEvent>): number =>

@@ -146,6 +146,12 @@ const OF_FLOWS: Readonly<Record<string, Row>> = {
     after: ['Kubelet -> Kubelet: FoundExited'],
     omit: [/ StopContainer/],
   },
+  'the container exited by itself before it was stopped': {
+    needs: / StopContainer/,
+    // 143 is the result of SIGTERM, so somebody did stop that container.
+    after: [{ match: 'Docker -x Kubelet: ContainerDied', when: 'has(process.exit.code) && process.exit.code != 143' }],
+    omit: [/ StopContainer/],
+  },
   'the pod was removed at once, by force': {
     needs: /kubelet|\/registry\/pods/,
     after: [
