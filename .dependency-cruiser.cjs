@@ -141,7 +141,7 @@ const PUBLIC_FILES = [
   '^harness/sources/span-files/span[.]ts$',
   FILES['source-table'],
   // For the tests' setup, which must run before the CLI is loaded.
-  '^harness/cli/delay-optimization[.]ts$',
+  '^harness/cli/lifecycle/delay-optimization[.]ts$',
   // For the report's script, which would otherwise bundle the compiler.
   '^harness/core/contract/arrows/unsettled[.]ts$',
   // So that the CLI can quote a word without loading what starts processes.
@@ -190,7 +190,7 @@ const coreRules = [
 /** The only general files that use the control plane's code: the entry points of the library, the CLI and its tests. */
 const CONTROL_PLANE_USERS = {
   '^harness/index[.]ts$': '(scenario-runner|scenario-search|grid)/index',
-  '^harness/(main|testing/(capture-io|warm-cli-server))[.]ts$': 'cli/index',
+  '^harness/(main|testing/cli/(capture-io|warm-cli-server))[.]ts$': 'cli/index',
 };
 const STAY_GENERAL =
   'General code must work without the control plane. Move the shared code out of harness/control-plane, or use `io.controlPlane`.';
@@ -214,7 +214,7 @@ const controlPlaneRules = [
 const IN_A_HOME = Object.keys(HOMES).map(folder);
 const SEAM_TABLES = ['^harness/cli/commands/table[.]ts$', FILES['source-table']];
 /** The other files that import from a home, each with its reason. A test keeps this list from growing. */
-const SEAM_EXCEPTIONS = Object.entries(require('./tests/seam/exceptions.json'));
+const SEAM_EXCEPTIONS = Object.entries(require('./tests/architecture/seam/exceptions.json'));
 const exactly = (file) => `^${file.replaceAll('.', '[.]')}$`;
 const USE_THE_SEAM =
   'The main job reaches authoring/ and extras/ only through cli/commands/table.ts and sources/table.ts. Use one of those, or move the shared code into the main job.';
@@ -538,8 +538,8 @@ module.exports = {
           TEST,
           '^harness/testing/',
           HOME_TESTING,
-          '^tests/clients/main\\.ts$',
-          '^tests/(stacks|runners|own-gate|privacy|report/testing)/',
+          '^tests/extras/clients/main\\.ts$',
+          '^tests/(extras/(stacks|runners)|architecture/own-gate|report/(privacy|testing))/',
         ],
       },
       { path: [TEST, '^harness/testing/', HOME_TESTING] },

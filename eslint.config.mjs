@@ -1,8 +1,8 @@
 import { tsImport } from 'tsx/esm/api';
 import tseslint from 'typescript-eslint';
 
-const { branchLimit } = await tsImport('./tests/branch-limit/rule.ts', import.meta.url);
-const { readBaseline } = await tsImport('./tests/branch-limit/baseline.ts', import.meta.url);
+const { branchLimit } = await tsImport('./tests/architecture/branch-limit/rule.ts', import.meta.url);
+const { readBaseline } = await tsImport('./tests/architecture/branch-limit/baseline.ts', import.meta.url);
 
 /** Benchmarks that are older than linting in bench/. */
 const UNLINTED = [
@@ -100,7 +100,7 @@ export default tseslint.config(
   },
   {
     files: ['harness/**/cli/**/*.ts'],
-    ignores: ['**/*.test.ts', '**/testing/**', '**/testdata/**', 'harness/cli/replace-file.ts'],
+    ignores: ['**/*.test.ts', '**/testing/**', '**/testdata/**', 'harness/cli/files/replace-file.ts'],
     rules: {
       'no-restricted-imports': [
         'error',

@@ -5,17 +5,17 @@ import { buildArgv, type Config } from 'jest';
 const config: Config = {
   // Jest's default runner loads and compiles the whole product again for each test file, which doubles the time of a run.
   // Here the files of a worker share one process, so a test must restore what it changes, such as `process.env`.
-  runner: '<rootDir>/harness/testing/runner.mjs',
+  runner: '<rootDir>/harness/testing/jest/runner.mjs',
   // Use all cores. By default Jest leaves one idle, which is half of a small machine.
   maxWorkers: '100%',
   testMatch: ['<rootDir>/{harness,reference-impl,specs,tests}/**/*.test.ts'],
-  testSequencer: '<rootDir>/harness/testing/sequencer.mjs',
-  globalTeardown: '<rootDir>/harness/testing/global-teardown.mjs',
-  globalSetup: '<rootDir>/harness/testing/global-setup.mjs',
+  testSequencer: '<rootDir>/harness/testing/jest/sequencer.mjs',
+  globalTeardown: '<rootDir>/harness/testing/jest/global-teardown.mjs',
+  globalSetup: '<rootDir>/harness/testing/jest/global-setup.mjs',
   setupFiles: ['register-hooks.mjs', 'optimizer.ts', 'fixed-seed.ts', 'timeouts.ts'].map(
-    (file) => `<rootDir>/harness/testing/${file}`,
+    (file) => `<rootDir>/harness/testing/jest/${file}`,
   ),
-  testResultsProcessor: '<rootDir>/harness/testing/require-match.mjs',
+  testResultsProcessor: '<rootDir>/harness/testing/jest/require-match.mjs',
   transform: {},
 };
 
@@ -29,7 +29,7 @@ const WATCH_CONFIG: Config = {
   // Jest watches only the files that it takes for modules.
   moduleFileExtensions: ['js', 'mjs', 'cjs', 'ts', 'mts', 'cts', 'json', 'yaml', 'yml', ...DIAGRAM_EXTENSIONS],
   watchPathIgnorePatterns: ['<rootDir>/reports/', '<rootDir>/dist/'],
-  watchPlugins: ['<rootDir>/harness/testing/watch-plugin.mjs'],
+  watchPlugins: ['<rootDir>/harness/testing/jest/watch-plugin.mjs'],
 };
 
 /** External tests need third-party data that is not in the repository. `npm run test:external` runs them. */

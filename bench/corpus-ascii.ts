@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { hasErrors, type Diagnostic } from '../harness/core/base/diagnostics/index.ts';
 import { wholeFile, type Diagram } from '../harness/core/diagram/index.ts';
 import { readAscii } from '../harness/notations/ascii/index.ts';
-import { externalDataOrExit } from '../harness/testing/external-data.ts';
+import { externalDataOrExit } from '../harness/testing/jest/external-data.ts';
 
 /**
  * `npx tsx bench/corpus-ascii.ts [NAME]` reads the diagrams of an external corpus and compares them with their lists of

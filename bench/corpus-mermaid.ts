@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { differenceFrom, LATER_MERMAID } from '../harness/core/mermaid/testing/comparable.ts';
 import { askMermaid } from '../harness/core/mermaid/testing/mermaid.ts';
-import { externalDataOrExit } from '../harness/testing/external-data.ts';
+import { externalDataOrExit } from '../harness/testing/jest/external-data.ts';
 
 /**
  * `npx tsx bench/corpus-mermaid.ts` parses the diagrams of an external corpus with both our parser and Mermaid, and

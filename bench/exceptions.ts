@@ -2,7 +2,7 @@
 // It also swaps the neighboring steps of each pod in those runs, and counts how often the diagram then violates.
 // It plays the scenarios of `npm run fuzz -- --runs RUNS --seed SEED`, and fails if they do not conform.
 import { checkWithoutHints } from '../harness/checking/driver/index.ts';
-import { loadSpecs } from '../harness/cli/specs.ts';
+import { loadSpecs } from '../harness/cli/input/specs.ts';
 import { fuzz } from '../harness/control-plane/scenario-search/index.ts';
 import type { Contract, Trace } from '../harness/index.ts';
 import { system } from '../reference-impl/simulation/index.ts';

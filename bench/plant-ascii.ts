@@ -254,7 +254,7 @@ function main(): void {
     for (const part of [
       'harness/notations',
       'harness/core',
-      'harness/cli/delay-optimization.ts',
+      'harness/cli/lifecycle/delay-optimization.ts',
       'harness/testing',
       'specs/create-pod',
       'package.json',

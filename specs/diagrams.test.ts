@@ -10,14 +10,14 @@ rmSync(REPORT, { force: true });
 const { checkFolder, loadFolder, loadHttpRun } = await loadChecks();
 
 const { ASDRAWN_SPECS = 'specs', ASDRAWN_SCHEDULES = '3', ASDRAWN_GRID } = process.env;
-// harness/testing/global-setup.mjs sets these.
+// harness/testing/jest/global-setup.mjs sets these.
 const { ASDRAWN_SUMMARY_FILE, ASDRAWN_TEST_PATTERN = '', ASDRAWN_WATCH_CACHE } = process.env;
 if (!/^\d+$/.test(ASDRAWN_SCHEDULES)) throw new Error('ASDRAWN_SCHEDULES must be a whole number');
 const folder = await loadFolder(ASDRAWN_SPECS);
 const pattern = new RegExp(ASDRAWN_TEST_PATTERN, 'i');
 let failures: ReadonlyMap<string, string> = new Map();
 
-/** harness/testing/global-teardown.mjs prints the text below Jest's totals. */
+/** harness/testing/jest/global-teardown.mjs prints the text below Jest's totals. */
 function addToSummary(text: string): void {
   appendFileSync(ASDRAWN_SUMMARY_FILE!, text);
 }

@@ -1,7 +1,7 @@
 # The installed package checks an audit log, and drives a cluster with the specs and the scenario that it ships.
 set -euo pipefail
 
-recording=$root/tests/kubernetes/recordings/1.34/pod-create
+recording=$root/tests/control-plane/kubernetes/recordings/1.34/pod-create
 asdrawn check ../node_modules/asdrawn/specs/create-pod --bindings audit \
   --trace "$recording.audit.jsonl.gz" --trace "$recording.otlp.jsonl.gz" | grep 'checked 12'
 

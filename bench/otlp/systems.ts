@@ -21,7 +21,7 @@ export interface System {
 
 const SHOP = 'harness/extras/spans/testdata/shop';
 const TICKETS = 'harness/extras/spans/testdata/tickets';
-const STACKS = 'tests/stacks/recordings';
+const STACKS = 'tests/extras/stacks/recordings';
 
 export const SHOP_SPEC = `${SHOP}/technical.mmd`;
 

@@ -1,7 +1,7 @@
 import type { Command, Option } from 'commander';
 import type { Diagnostic } from '../core/base/diagnostics/index.ts';
-import type { PlaneTraces } from './plane-traces.ts';
-import type { WarningLog } from './warning-log.ts';
+import type { PlaneTraces } from './trace-sources/plane-traces.ts';
+import type { WarningLog } from './output/warning-log.ts';
 
 /** A command's input and output. Tests replace it to run commands in-process. */
 export interface Io {

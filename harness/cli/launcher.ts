@@ -5,7 +5,7 @@ import { createRequire } from 'node:module';
 import type * as Fs from 'node:fs';
 import type * as Url from 'node:url';
 import type * as Vm from 'node:vm';
-import { delayOptimization } from './delay-optimization.ts';
+import { delayOptimization } from './lifecycle/delay-optimization.ts';
 import { readVersion } from './version.ts';
 
 /** A hash of the bundle, defined by bundle.mjs. V8 itself compares only the length of the source with its cache. */

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { BUILT_CLI } from '../testing/built-cli.ts';
+import { BUILT_CLI } from '../testing/cli/built-cli.ts';
 
 /** Two events in the wrong order. The run violates, so any exit code other than 1 is a bug. */
 const VIOLATING = [

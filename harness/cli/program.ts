@@ -6,10 +6,10 @@ import { COMMANDS, type CommandRow } from './commands/table.ts';
 import { examples, type Run } from './commands/definition.ts';
 import type { Invocation } from './gate/load-config.ts';
 import { VERDICT_COMMANDS } from './gate/report-files.ts';
-import { Interrupted } from './interrupt.ts';
+import { Interrupted } from './lifecycle/interrupt.ts';
 import { CLEAR_LINE, EXIT_AUTHOR_ERROR, Stopped, type Io } from './io.ts';
-import { expandPathArguments } from './path-patterns.ts';
-import { WarningLog } from './warning-log.ts';
+import { expandPathArguments } from './files/path-patterns.ts';
+import { WarningLog } from './output/warning-log.ts';
 
 const USES = `Run the diagrams in specs/ as tests, in a checkout of asdrawn:
   npm test
@@ -59,7 +59,7 @@ export async function runProgram(
     const { code, invocation } = await parseAndRun(observed, world.out, args, version);
     // `lastText` may be the error that ended the run, which a late warning must not replace.
     const { lastText } = run;
-    if (warnings.isHolding) (await import('./print-diagnostics.ts')).printHeldWarnings(observed);
+    if (warnings.isHolding) (await import('./output/print-diagnostics.ts')).printHeldWarnings(observed);
     const isUsageError = code === 'usage-error';
     // An interrupted command is an error too, but has the exit code of its signal.
     const hasFailed = code === EXIT_AUTHOR_ERROR || (code !== 0 && !run.isReported && run.errors.length > 0);
@@ -111,7 +111,7 @@ async function exitCodeAfter(io: Io, error: unknown): Promise<ExitCode> {
 }
 
 async function reportInterruption(io: Io, { message, exitCode }: Interrupted): Promise<number> {
-  const { fileError } = await import('./files.ts');
+  const { fileError } = await import('./files/files.ts');
   io.onErrors?.([fileError('CLI415', '<command>', message, 'run it again; an interrupted run is not checked')]);
   io.err('asdrawn: interrupted; the command was stopped and its run was not checked\n');
   return exitCode;

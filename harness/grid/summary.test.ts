@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { withFinding } from '../core/verdict/index.ts';
-import { checked } from '../testing/plain-report.ts';
+import { checked } from '../testing/report/plain-report.ts';
 import { PLAIN } from './schedules.ts';
 import { withSmallestFirst } from './smallest.ts';
 import { summaryOf } from './summary.ts';

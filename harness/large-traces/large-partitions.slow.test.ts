@@ -1,8 +1,8 @@
 import { describe, expect, test } from '@jest/globals';
 import { readShorthand } from '../testing/index.ts';
-import { byteSourceOf, ndjsonOf, outcomesOf, tryCompile } from '../testing/stream-cases.ts';
+import { byteSourceOf, ndjsonOf, outcomesOf, tryCompile } from '../testing/generators/stream-cases.ts';
 import { check, checkStream } from '../checking/driver/index.ts';
-import { withRemarks, outcomeWithKinds } from '../testing/verdict-remarks.ts';
+import { withRemarks, outcomeWithKinds } from '../testing/transcripts/verdict-remarks.ts';
 
 const LIMIT = 40;
 const KEY = 'parameters: {job: job}';

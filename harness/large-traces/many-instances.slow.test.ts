@@ -1,13 +1,19 @@
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { caseCount } from '../testing/index.ts';
-import { byteSourceOf, ndjsonOf, outcomesOf, tryCompile, withSortedInstances } from '../testing/stream-cases.ts';
+import {
+  byteSourceOf,
+  ndjsonOf,
+  outcomesOf,
+  tryCompile,
+  withSortedInstances,
+} from '../testing/generators/stream-cases.ts';
 import { readTraceText, type Trace, type TraceEvent } from '../core/trace/index.ts';
 import { check, checkStream } from '../checking/driver/index.ts';
 import { createBatchChecker } from './batch-checker.ts';
 import { emptyResult, mergeResults, ResultBuilder, type PartitionResult } from '../core/checker/index.ts';
 import { verdictOfResult } from '../sources/index.ts';
-import { withRemarks } from '../testing/verdict-remarks.ts';
+import { withRemarks } from '../testing/transcripts/verdict-remarks.ts';
 
 const SEED = Number(process.env['STREAM_SEED'] ?? 20_261_226);
 const RUNS = Number(process.env['STREAM_CASES'] ?? caseCount(15, 600));

@@ -1,7 +1,7 @@
 import { afterEach, expect, jest, test } from '@jest/globals';
 import { check, checkStream, type StreamOptions } from '../checking/driver/index.ts';
 import { compileContract, readDocument, readTraceText, type SpecVerdict } from '../index.ts';
-import { byteSourceOf } from '../testing/stream-cases.ts';
+import { byteSourceOf } from '../testing/generators/stream-cases.ts';
 import { PartitionChecker } from './partition-checker.ts';
 
 const DIAGRAM = 'sequenceDiagram\nWeb-)Shop: order\nShop-)Bank: charge(sum={sum})\nShop-)Mail: bill(sum={sum})\n';

@@ -10,7 +10,7 @@ import {
   tryCompile,
   withSortedInstances,
   type TranscriptCase,
-} from '../testing/stream-cases.ts';
+} from '../testing/generators/stream-cases.ts';
 import { readTraceText, sourceOfTrace, type SourcedEvent, type Trace, type TraceEvent } from '../core/trace/index.ts';
 import type { SpecVerdict } from '../core/verdict/index.ts';
 import { check, checkStream } from '../checking/driver/index.ts';

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { BUILT_CLI } from '../testing/built-cli.ts';
+import { BUILT_CLI } from '../testing/cli/built-cli.ts';
 import { decodeOtlpJson } from '../sources/span-files/index.ts';
 import { createRecorder, readTraceText } from '../core/trace/index.ts';
 import { createMatcher } from './to-conform-to.ts';

@@ -4,12 +4,12 @@ import { renderJunit } from './ci/junit.ts';
 import { renderMarkdown } from './ci/markdown.ts';
 import { renderSarif } from './ci/sarif.ts';
 import { renderHtml } from './html/document.ts';
-import { renderJson } from './json.ts';
-import { DETAILED_MAX, EXAMPLES_MAX, withOutlines, withStandIns } from './repeated-runs.ts';
+import { renderJson } from './ci/json.ts';
+import { DETAILED_MAX, EXAMPLES_MAX, withOutlines, withStandIns } from './failures/repeated-runs.ts';
 import { drawPicture, drawPictures } from './sequence/picture.ts';
 import { renderText } from './text/report.ts';
 import type { Reporter, ReportInput } from './types.ts';
-import { disclosed } from './disclosure.ts';
+import { disclosed } from './disclosure/disclosure.ts';
 
 /** Secrets are masked here, before any reporter truncates or escapes them. */
 const masked =

@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../core/base/diagnostics/index.ts';
 import type { Diagram } from '../core/diagram/index.ts';
 import type { Outcome, QuotedEvent, RunVerdict, SpecVerdict } from '../core/verdict/index.ts';
-import type { Origin } from './origin.ts';
+import type { Origin } from './wording/origin.ts';
 
 /** A result as a heading shows it. `tone` selects the colour. */
 export interface Head {

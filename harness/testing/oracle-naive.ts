@@ -1,9 +1,9 @@
 import { parseArgs } from 'node:util';
-import { compareJudges } from './compare-judges.ts';
-import { describeCase } from './describe-case.ts';
-import { judgedCase, seedOf } from './judged-case.ts';
-import { shrinkCase } from './shrink-case.ts';
-import { Tally } from './tally.ts';
+import { compareJudges } from './oracle/compare-judges.ts';
+import { describeCase } from './oracle/describe-case.ts';
+import { judgedCase, seedOf } from './oracle/judged-case.ts';
+import { shrinkCase } from './oracle/shrink-case.ts';
+import { Tally } from './oracle/tally.ts';
 
 /**
  * `npx tsx harness/testing/oracle-naive.ts --cases N --seed S [--from N] [--shard i/n] [--only N]`

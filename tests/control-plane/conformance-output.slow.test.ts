@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from '@jest/globals';
-import { run, scratchFiles } from '../../harness/testing/har.ts';
+import { run, scratchFiles } from '../../harness/testing/cli/har.ts';
 
 const file = scratchFiles();
 const conformance = (...flags: string[]) =>

@@ -1,7 +1,7 @@
 // The grid assumes little of a server, and leaves it as it was.
 import { expect, test } from '@jest/globals';
 import { runProgram } from '../../harness/cli/index.ts';
-import { loadSpecs } from '../../harness/cli/specs.ts';
+import { loadSpecs } from '../../harness/cli/input/specs.ts';
 import { playGrid } from '../../harness/index.ts';
 import { captureIo } from '../../harness/testing/index.ts';
 import { SmallPlane, type Habits } from './testing/small-plane.ts';

@@ -21,7 +21,7 @@ async function run(command: 'fuzz' | 'conformance', ...steps: object[]) {
   const io = captureIo();
   const code = await runProgram(
     io,
-    [command, join(import.meta.dirname, '../spec-copies/create-pod'), ...SIMULATION, ...flags],
+    [command, join(import.meta.dirname, '../specs/copies/create-pod'), ...SIMULATION, ...flags],
     '0',
   );
   return { code, err: io.complained() };

@@ -3,12 +3,12 @@ import { existsSync, mkdirSync, readdirSync, symlinkSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 import { toNdjson } from '../../harness/index.ts';
-import { run, scratchFiles } from '../../harness/testing/har.ts';
+import { run, scratchFiles } from '../../harness/testing/cli/har.ts';
 import { isDeepRun } from '../../harness/testing/index.ts';
-import { recordingPath } from '../stacks/recordings.ts';
-import { diagramPath, STACKS } from '../stacks/stacks.ts';
-import { MUTANTS, PodTrace } from '../kubernetes/testing/kubernetes-mutants.ts';
-import { loadRecording } from '../kubernetes/testing/kubernetes-recordings.ts';
+import { recordingPath } from '../extras/stacks/recordings.ts';
+import { diagramPath, STACKS } from '../extras/stacks/stacks.ts';
+import { MUTANTS, PodTrace } from './kubernetes/testing/kubernetes-mutants.ts';
+import { loadRecording } from './kubernetes/testing/kubernetes-recordings.ts';
 import { SEED_FILES } from '../specs/testing/load-specs.ts';
 
 const file = scratchFiles();

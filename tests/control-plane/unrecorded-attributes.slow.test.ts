@@ -12,7 +12,7 @@ import { captureIo } from '../../harness/testing/index.ts';
 import { toNdjson } from '../../harness/core/trace/index.ts';
 import { system } from '../../reference-impl/simulation/index.ts';
 import { loadAllContracts, simulate } from '../specs/testing/simulation.ts';
-import { withRemarks } from '../../harness/testing/verdict-remarks.ts';
+import { withRemarks } from '../../harness/testing/transcripts/verdict-remarks.ts';
 
 const STEPS: readonly Step[] = [
   { do: 'create', kind: 'pod', name: 'bare' },

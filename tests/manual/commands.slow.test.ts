@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, describe, expect, test } from '@jest/globals';
-import { BUILT_CLI } from '../../harness/testing/built-cli.ts';
+import { BUILT_CLI } from '../../harness/testing/cli/built-cli.ts';
 import {
   commandBlocksOf,
   continuesTutorial,
@@ -15,8 +15,8 @@ import {
   readGuide,
   scriptOf,
   type CommandBlock,
-} from '../../harness/testing/command-blocks.ts';
-import { freePort } from '../stacks/servers.ts';
+} from '../../harness/testing/cli/command-blocks.ts';
+import { freePort } from '../extras/stacks/servers.ts';
 
 const { resolve: resolveModule } = createRequire(import.meta.url);
 

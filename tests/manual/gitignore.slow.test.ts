@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { readGuide } from '../../harness/testing/command-blocks.ts';
+import { readGuide } from '../../harness/testing/cli/command-blocks.ts';
 
 const SAVED = ['reports/fuzz/failures/shop/82e5bbdccd79.json', 'reports/fuzz/faults/82e5bbdccd79.json'];
 const REPORTS = ['reports/asdrawn.html', 'reports/fuzz/index.html', 'reports/fuzz/trace.ndjson'];

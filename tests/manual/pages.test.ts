@@ -122,7 +122,11 @@ test('pages in the package link only to files in the package', () => {
     return { isIncluded: pattern === rule, matches: picomatch([pattern, `${pattern}/**`]) };
   });
   const isShipped = (file: string) => rules.findLast(({ matches }) => matches(file))?.isIncluded === true;
-  expect(['docs/README.md', 'tests/stacks/README.md', 'harness/index.ts'].map(isShipped)).toEqual([true, false, false]);
+  expect(['docs/README.md', 'tests/extras/stacks/README.md', 'harness/index.ts'].map(isShipped)).toEqual([
+    true,
+    false,
+    false,
+  ]);
   const links = PAGES.filter(isShipped).flatMap(linksOf);
   expect(links.filter(({ target }) => !isShipped(target))).toEqual([]);
 });

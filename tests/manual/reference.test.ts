@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { runProgram } from '../../harness/cli/index.ts';
 import * as library from '../../harness/index.ts';
-import { captureIo } from '../../harness/testing/capture-io.ts';
+import { captureIo } from '../../harness/testing/cli/capture-io.ts';
 
 async function help(...command: string[]) {
   const io = captureIo();

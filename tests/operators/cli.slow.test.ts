@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
-import { inCopyOf, runIn, testCases } from '../../harness/testing/cases.ts';
+import { inCopyOf, runIn, testCases } from '../../harness/testing/cli/cases.ts';
 import { diagramOf, entriesOf } from './audit-logs.ts';
 
 const CASES = 'tests/operators/cases';

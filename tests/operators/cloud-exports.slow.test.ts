@@ -6,7 +6,7 @@ import { collectTrace } from '../../harness/core/trace/index.ts';
 import { startsWithEvent } from '../../harness/sources/event-files/index.ts';
 import { auditLogFormat } from '../../harness/sources/kubernetes/audit/index.ts';
 import { holdsSpans, openSpanSource, spanFormats } from '../../harness/sources/span-files/index.ts';
-import { inCopyOf, runIn, testCases } from '../../harness/testing/cases.ts';
+import { inCopyOf, runIn, testCases } from '../../harness/testing/cli/cases.ts';
 import { diagramOf, entriesOf, resultOf, traceOf } from './audit-logs.ts';
 
 const CASES = 'tests/operators/cloud';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from '@jest/globals';
 import { titleOfTest } from '../../harness/extras/calls/lock-entries/index.ts';
 import { readLock } from '../../harness/extras/calls/lock-file/index.ts';
-import { runCli } from '../../harness/testing/warm-cli.ts';
+import { runCli } from '../../harness/testing/cli/warm-cli.ts';
 import { releaseNames, restoreProject } from './stored-project.ts';
 
 const scratch = mkdtempSync(join(tmpdir(), 'asdrawn-locks-'));

@@ -7,7 +7,7 @@ import { runProgram } from '../../harness/cli/index.ts';
 import { captureIo } from '../../harness/testing/index.ts';
 import { inBrowser } from './testing/report-tab.ts';
 
-const OVERLAP = 'tests/rules/cases/one-at-a-time-in-lines-bad';
+const OVERLAP = 'tests/core/rules/cases/one-at-a-time-in-lines-bad';
 const folder = mkdtempSync(join(tmpdir(), 'asdrawn-'));
 afterAll(() => {
   rmSync(folder, { recursive: true });

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
-import { inCopyOf, runIn } from '../../harness/testing/cases.ts';
+import { inCopyOf, runIn } from '../../harness/testing/cli/cases.ts';
 
 const PRIVATE = /tok_[A-Z]|mail\.example|\b[456]\d{15}\b|Gooseberry|Quince|Tamarind|Marzipan|Pumpernickel/;
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from '@jest/globals';
-import { checked, rendered } from '../../harness/testing/plain-report.ts';
+import { checked, rendered } from '../../harness/testing/report/plain-report.ts';
 import { inBrowser, SIMULATION, type Written } from './testing/report-tab.ts';
 
 const RESTART = 'specs/lifecycle/restart.mmd';

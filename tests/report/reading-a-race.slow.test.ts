@@ -2,7 +2,7 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from '@jest/globals';
-import { runIn } from '../../harness/testing/cases.ts';
+import { runIn } from '../../harness/testing/cli/cases.ts';
 import { inBrowser } from './testing/report-tab.ts';
 
 const CONFIG = `version: 1

@@ -1,7 +1,7 @@
 // With one choice at start-up, the reference follows the ReplicaSet diagram to the letter.
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
-import { loadSpecs } from '../../harness/cli/specs.ts';
+import { loadSpecs } from '../../harness/cli/input/specs.ts';
 import { play, PLAIN_START, readScenario, type Scenario } from '../../harness/control-plane/scenario-runner/index.ts';
 import { check } from '../../harness/index.ts';
 import { system } from '../../reference-impl/as-drawn.ts';
@@ -10,7 +10,7 @@ import { createMemStore } from '../../reference-impl/store/index.ts';
 import { system as likeKubernetes } from '../../reference-impl/system.ts';
 
 const options = { diagram: 'k8s-event-seq-complicate.md', errata: false };
-const { contract } = (await loadSpecs(['tests/spec-copies/k8s-diagram-collection'], options)).specs[0]!;
+const { contract } = (await loadSpecs(['tests/specs/copies/k8s-diagram-collection'], options)).specs[0]!;
 const scenario = readScenario(readFileSync('specs/replicaset.scenario.json', 'utf8')) as Scenario;
 
 test('as drawn, the reference sends all 33 arrows with no declared difference', async () => {

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { SpecVerdict } from '../../harness/core/verdict/index.ts';
-import { differenceLines } from '../../harness/report/differences.ts';
+import { differenceLines } from '../../harness/report/wording/differences.ts';
 import { withBriefDifferences } from './testing/brief-differences.ts';
 
 function rowOf(name: string, lines: readonly number[]): string {

@@ -117,7 +117,7 @@ describe('the reference control plane conforms', () => {
     const folder = mkdtempSync(join(tmpdir(), 'asdrawn-'));
     const file = join(folder, 'trace.ndjson');
     writeFileSync(file, toNdjson(trace));
-    const server = spawn(process.execPath, [join(import.meta.dirname, '../other-systems/other-system.mjs'), file], {
+    const server = spawn(process.execPath, [join(import.meta.dirname, '../logs/other-names/other-system.mjs'), file], {
       stdio: ['ignore', 'pipe', 'inherit'],
     });
     try {

@@ -1,7 +1,7 @@
 /** What a kubelet does with a container that has ended, as Kubernetes has done since 1.27. */
 import { beforeAll, expect, test } from '@jest/globals';
 import { check } from '../../harness/checking/driver/index.ts';
-import { loadSpecs } from '../../harness/cli/specs.ts';
+import { loadSpecs } from '../../harness/cli/input/specs.ts';
 import { checkHistory, PLAIN_START, type Step } from '../../harness/control-plane/scenario-runner/index.ts';
 import { compileContract, readDocument, type Trace, type TraceEvent } from '../../harness/index.ts';
 import { failedProperties, simulate } from './testing/simulation.ts';

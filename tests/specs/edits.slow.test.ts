@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from '@jest/globals';
 import { hasErrors } from '../../harness/core/base/diagnostics/index.ts';
 import { check } from '../../harness/checking/driver/index.ts';
-import { loadSpecs } from '../../harness/cli/specs.ts';
+import { loadSpecs } from '../../harness/cli/input/specs.ts';
 import type { Scenario } from '../../harness/control-plane/scenario-runner/index.ts';
 import type { Diagram } from '../../harness/core/diagram/index.ts';
 import { judgeRun } from '../../harness/core/verdict/index.ts';
@@ -13,7 +13,7 @@ import { falseRequestsOf, mutantsOf } from './testing/diagram-mutants.ts';
 import { withSpecsGate } from './testing/gate.ts';
 import { simulateLifecycle } from './testing/lifecycle.ts';
 import { simulate } from './testing/simulation.ts';
-import { outcomeWithKinds } from '../../harness/testing/verdict-remarks.ts';
+import { outcomeWithKinds } from '../../harness/testing/transcripts/verdict-remarks.ts';
 
 const WATCHES_PODS = 'that component also gets the watch event';
 const IS_SECOND_HOP = 'the API server relays the event, and this is its second hop';

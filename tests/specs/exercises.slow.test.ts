@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import { runProgram } from '../../harness/cli/index.ts';
-import { loadSpecs } from '../../harness/cli/specs.ts';
+import { loadSpecs } from '../../harness/cli/input/specs.ts';
 import { withExercises } from '../../harness/control-plane/cli/conformance/exercise.ts';
 import { playScenario, type Run } from '../../harness/control-plane/cli/conformance/run.ts';
 import { PLAIN_START, type SystemUnderTest } from '../../harness/control-plane/scenario-runner/index.ts';

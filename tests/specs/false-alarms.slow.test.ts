@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
-import { loadSpecs } from '../../harness/cli/specs.ts';
+import { loadSpecs } from '../../harness/cli/input/specs.ts';
 import { PLAIN_START, type Step } from '../../harness/control-plane/scenario-runner/index.ts';
 import { createTarget, runScenario } from '../../harness/control-plane/scenario-search/index.ts';
 import { system } from '../../reference-impl/simulation/index.ts';

@@ -4,7 +4,7 @@ import { check } from '../../harness/checking/driver/index.ts';
 import { remarksOf, onlyIfSure, type SpecVerdict } from '../../harness/core/verdict/index.ts';
 import { compileContract, readBinding, readDocument, type Contract, type Trace } from '../../harness/index.ts';
 import { simulateLifecycle } from './testing/lifecycle.ts';
-import { withRemarks, outcomeWithKinds } from '../../harness/testing/verdict-remarks.ts';
+import { withRemarks, outcomeWithKinds } from '../../harness/testing/transcripts/verdict-remarks.ts';
 
 let trace: Trace;
 beforeAll(async () => {

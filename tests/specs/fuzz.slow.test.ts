@@ -9,7 +9,7 @@ import { SCRIPT } from '../../harness/report/html/summary-script.generated.ts';
 import { runProgram } from '../../harness/cli/index.ts';
 import { simplerScenarios, sizeOf } from '../../harness/control-plane/scenario-search/index.ts';
 import type { Scenario } from '../../harness/control-plane/scenario-runner/index.ts';
-import { BUILT_CLI } from '../../harness/testing/built-cli.ts';
+import { BUILT_CLI } from '../../harness/testing/cli/built-cli.ts';
 import { captureIo, caseCount, isDeepRun } from '../../harness/testing/index.ts';
 import { MUTANTS } from '../../reference-impl/mutants.ts';
 import { readCaughtMutants, withDefaultSchedule } from './testing/caught-mutants.ts';
@@ -41,7 +41,7 @@ describe('mutants', () => {
   });
 
   // If a change to the components shifts the schedule, update the scenarios with
-  // `npx tsx tests/mutation/run-mutants.ts --save NAME`.
+  // `npx tsx tests/specs/mutation/run-mutants.ts --save NAME`.
   test.each(names)(
     '%s fails its shrunk scenario, which passes without it',
     async (name) => {

@@ -1,6 +1,6 @@
 // Each diagram in specs/lifecycle catches a planted bug at its arrow, in the steps that the diagram itself adds.
 import { expect, test } from '@jest/globals';
-import { loadSpecs } from '../../harness/cli/specs.ts';
+import { loadSpecs } from '../../harness/cli/input/specs.ts';
 import { PLAIN_START } from '../../harness/control-plane/scenario-runner/index.ts';
 import { createTarget, exercisesFor, runScenario } from '../../harness/control-plane/scenario-search/index.ts';
 import { system } from '../../reference-impl/simulation/index.ts';

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from '@jest/globals';
 import { readDocument, type RunVerdict } from '../../harness/index.ts';
-import { run, runForVerdict, scratchFiles } from '../../harness/testing/har.ts';
+import { run, runForVerdict, scratchFiles } from '../../harness/testing/cli/har.ts';
 
 const SEEDS = [
   ['create-pod/diagram.txt', '756e7f29f8a59d511968266c89f72a3bf22abf43d12415aa45c509ab316566be'],
@@ -11,7 +11,7 @@ const SEEDS = [
   ['pod-scheduling/steps.md', 'f3f25fbf4dfef7ce2ede1e69fb77e5f7700ca3e9972679d69cade7c636bd5224'],
 ] as const;
 
-const COPIES = join(import.meta.dirname, '../spec-copies');
+const COPIES = join(import.meta.dirname, 'copies');
 const read = (file: string): string => readFileSync(join(COPIES, file), 'utf8');
 
 describe('the reference documents', () => {

@@ -6,11 +6,11 @@ import { firstBinding } from '../../harness/authoring/bind/index.ts';
 import { check, checkStream } from '../../harness/checking/driver/index.ts';
 import { remarksOf, type SpecVerdict } from '../../harness/core/verdict/index.ts';
 import { specsForTrace } from '../../harness/cli/input/control-plane-trace.ts';
-import { loadSpecs } from '../../harness/cli/specs.ts';
+import { loadSpecs } from '../../harness/cli/input/specs.ts';
 import { compileContract, readBinding, readDocument, type Contract, type Trace } from '../../harness/index.ts';
 import { simulateLifecycle } from './testing/lifecycle.ts';
 import { simulate } from './testing/simulation.ts';
-import { outcomeWithKinds } from '../../harness/testing/verdict-remarks.ts';
+import { outcomeWithKinds } from '../../harness/testing/transcripts/verdict-remarks.ts';
 
 let trace: Trace;
 beforeAll(async () => {
@@ -44,7 +44,7 @@ test('a copy of create-pod in other words conforms, with every arrow checked', (
     'docker run': 'launch app',
     'update pod status': 'report it running',
   };
-  const original = readFileSync('tests/spec-copies/create-pod/diagram.txt', 'utf8');
+  const original = readFileSync('tests/specs/copies/create-pod/diagram.txt', 'utf8');
   const text = Object.entries(wording).reduce((all, [before, after]) => all.replaceAll(before, after), original);
   const verdict = check(contractOf(text), trace);
   expect(verdict.arrows.map((arrow) => arrow.text)).toEqual(expect.arrayContaining(Object.values(wording)));

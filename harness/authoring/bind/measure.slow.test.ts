@@ -7,7 +7,7 @@ import { compileExpression, readBinding, type Binding, type Contract } from '../
 import type { Diagram } from '../../core/diagram/index.ts';
 import { readDocument } from '../../notations/index.ts';
 import { loadSystem, play, readScenario } from '../../control-plane/scenario-runner/index.ts';
-import { isDeepRun } from '../../testing/case-count.ts';
+import { isDeepRun } from '../../testing/jest/case-count.ts';
 import { readTraceText, type Trace } from '../../core/trace/index.ts';
 import { firstBinding, guessFor } from './first-binding.ts';
 import { sampleOf } from './sample.ts';

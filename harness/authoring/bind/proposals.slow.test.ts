@@ -8,7 +8,7 @@ import { readDocument } from '../../notations/index.ts';
 import { readTraceText, type Trace } from '../../core/trace/index.ts';
 import { remarksOf, neverSeen } from '../../core/verdict/index.ts';
 import { describeUnmatched, firstBinding, unmatchedLines } from './index.ts';
-import { caseCount } from '../../testing/case-count.ts';
+import { caseCount } from '../../testing/jest/case-count.ts';
 
 const unmatchedText = (...given: Parameters<typeof describeUnmatched>): string =>
   unmatchedLines(describeUnmatched(...given))

@@ -14,22 +14,22 @@ import {
   type Completed,
   type Judged,
 } from '../bind/index.ts';
-import { usualFileOf } from '../../cli/binding-file.ts';
-import { exists, outputProblem, problem, readText, type Problem } from '../../cli/files.ts';
+import { usualFileOf } from '../../cli/files/binding-file.ts';
+import { exists, outputProblem, problem, readText, type Problem } from '../../cli/files/files.ts';
 import { lockEntryOf } from '../../extras/calls/cli/lock-entry.ts';
 import { addToLock, type NewEntry } from '../../extras/calls/cli/write-lock.ts';
 import { writeOutput } from '../../cli/gate/write-output.ts';
-import { stopOnProblem } from '../../cli/stop.ts';
+import { stopOnProblem } from '../../cli/lifecycle/stop.ts';
 import { bindToLog, type Job } from './bind-log.ts';
 import { bindingSummary, strengthLine, type Measured } from './generate/binding-summary.ts';
 import { checkableSampleOf, emptySample, fail, type CheckableSample } from './generate/sample-input.ts';
 import { withSample, type SampleOptions } from '../../cli/steps/sample.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../../cli/io.ts';
-import { flagsText, shellWord } from '../../cli/shell-word.ts';
-import { readDiagrams } from '../../cli/specs.ts';
-import { printDiagnostics } from '../../cli/print-diagnostics.ts';
+import { flagsText, shellWord } from '../../cli/hints/shell-word.ts';
+import { readDiagrams } from '../../cli/input/specs.ts';
+import { printDiagnostics } from '../../cli/output/print-diagnostics.ts';
 import { withProgress } from '../../cli/streaming/progress-line.ts';
-import { traceArguments } from '../../cli/trace-input.ts';
+import { traceArguments } from '../../cli/trace-sources/trace-input.ts';
 
 export interface BindOptions extends SampleOptions {
   /** `-` prints the binding. Default: next to the spec, where the other commands find it. */

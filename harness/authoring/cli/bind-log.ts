@@ -1,14 +1,14 @@
 /** `asdrawn bind` for a log's lines. It continues from the binding that exists. */
 import { fail } from './generate/sample-input.ts';
 import { writeOutput } from '../../cli/gate/write-output.ts';
-import { stopOnProblem } from '../../cli/stop.ts';
-import { usualFileOf } from '../../cli/binding-file.ts';
+import { stopOnProblem } from '../../cli/lifecycle/stop.ts';
+import { usualFileOf } from '../../cli/files/binding-file.ts';
 import { withLimitedHeapGrowth } from '../../cli/streaming/heap-growth.ts';
 import { readBinding } from '../../core/contract/index.ts';
 import { printable } from '../../core/base/diagnostics/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
 import type { Log, Trace } from '../../core/trace/index.ts';
-import { exists, problem, readText, type Problem } from '../../cli/files.ts';
+import { exists, problem, readText, type Problem } from '../../cli/files/files.ts';
 import type { Io } from '../../cli/io.ts';
 import { firstTextOf, isOpen, mergeBindings, studyOf, summaryOf, type LogProposal } from '../bind/index.ts';
 import { outlookOf, proposalIn, withProposals } from '../review/index.ts';

@@ -13,7 +13,7 @@ import { shouldRecordCalls } from './generate/sample-input.ts';
 import { withSample, type SampleOptions } from '../../cli/steps/sample.ts';
 import type { Io } from '../../cli/io.ts';
 import { specsForAuditLog, specsForTrace } from '../../cli/input/control-plane-trace.ts';
-import type { LoadedSpecs, SpecOptions } from '../../cli/specs.ts';
+import type { LoadedSpecs, SpecOptions } from '../../cli/input/specs.ts';
 
 /** Prints the explanation of each spec. The exit code does not depend on whether the sample conforms. */
 export async function explainWithSample(

@@ -3,7 +3,7 @@ import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { BUILT_CLI } from '../../testing/built-cli.ts';
+import { BUILT_CLI } from '../../testing/cli/built-cli.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), 'asdrawn-first-start-'));
 afterAll(() => {

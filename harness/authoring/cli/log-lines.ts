@@ -1,5 +1,5 @@
 import type { Trace } from '../../core/trace/index.ts';
-import { problem, type Problem } from '../../cli/files.ts';
+import { problem, type Problem } from '../../cli/files/files.ts';
 
 /** An edit for an event would not say which line that event is. Null for any other trace. */
 export function refusalOfLines({ lines }: Trace): Problem | null {

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { entry, har, run, scratchFiles } from '../../testing/har.ts';
+import { entry, har, run, scratchFiles } from '../../testing/cli/har.ts';
 
 const file = scratchFiles();
 const diagramOf = (name: string, ...arrows: string[]): string =>

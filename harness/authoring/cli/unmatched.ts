@@ -21,9 +21,9 @@ import {
   bindingHeaderOf,
   type SpecVerdict,
 } from '../../core/verdict/index.ts';
-import type { Rerun } from '../../cli/next-commands.ts';
-import { flagsText, shellWord } from '../../cli/shell-word.ts';
-import type { LoadedSpec, LoadedSpecs, SpecOptions } from '../../cli/specs.ts';
+import type { Rerun } from '../../cli/hints/next-commands.ts';
+import { flagsText, shellWord } from '../../cli/hints/shell-word.ts';
+import type { LoadedSpec, LoadedSpecs, SpecOptions } from '../../cli/input/specs.ts';
 
 /**
  * Suggestions are made for at most this many specs. Each searches the trace, which would dominate the check of a large

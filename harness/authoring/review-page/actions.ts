@@ -2,7 +2,7 @@
 import type { Review } from '../review/index.ts';
 import { counted } from '../../core/base/text/index.ts';
 import type { Tone } from '../../report/html/elements.ts';
-import { html, NOTHING, type Markup } from '../../report/markup.ts';
+import { html, NOTHING, type Markup } from '../../report/html/markup.ts';
 import { jsonAttribute, meaningOf } from './calls.ts';
 import { isGoodGuess, isRed, isUnsettled, type Selectable } from './selection.ts';
 import type { Choices } from './types.ts';

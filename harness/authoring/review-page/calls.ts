@@ -11,9 +11,9 @@ import type {
 import { counted } from '../../core/base/text/index.ts';
 import { NOT_A_CALL } from '../../core/contract/arrows/unsettled.ts';
 import { factList, section } from '../../report/html/elements.ts';
-import { shortened } from '../../report/long-text.ts';
-import { escapeText, html, NOTHING, verbatim, type Markup } from '../../report/markup.ts';
-import { withoutBreaks } from '../../report/summary.ts';
+import { shortened } from '../../report/disclosure/long-text.ts';
+import { escapeText, html, NOTHING, verbatim, type Markup } from '../../report/html/markup.ts';
+import { withoutBreaks } from '../../report/wording/summary.ts';
 
 const TEXT_MAX = 300;
 const OPEN_PATHS_MAX = 3;

@@ -1,5 +1,5 @@
 import { STYLE } from '../../report/html/style.ts';
-import { html, verbatim } from '../../report/markup.ts';
+import { html, verbatim } from '../../report/html/markup.ts';
 import { SCRIPT } from './script.generated.ts';
 
 const REVIEW_STYLE = `

@@ -9,7 +9,7 @@ import type {
 } from '../review/index.ts';
 import { groupsOf } from '../../core/base/collections/index.ts';
 import { counted } from '../../core/base/text/index.ts';
-import { html, NOTHING, type Markup } from '../../report/markup.ts';
+import { html, NOTHING, type Markup } from '../../report/html/markup.ts';
 import { jsonAttribute, meaningOf, questionHeading } from './calls.ts';
 
 export const LOG_CAPTION = html`<b>The log</b> <span class="muted">Choose the line of this arrow</span>`;

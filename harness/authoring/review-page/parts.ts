@@ -2,11 +2,11 @@
 import type { LogReview, Review, ReviewedArrow } from '../review/index.ts';
 import { isUncheckedCall, type ArrowVerdict } from '../../core/verdict/index.ts';
 import { NOT_A_CALL } from '../../core/contract/arrows/unsettled.ts';
-import { callStatusWord } from '../../report/call-statuses.ts';
+import { callStatusWord } from '../../report/wording/call-statuses.ts';
 import { OUTCOME_TONES, warningCard } from '../../report/html/elements.ts';
-import { html, NOTHING, type Markup } from '../../report/markup.ts';
+import { html, NOTHING, type Markup } from '../../report/html/markup.ts';
 import { drawSequence, type RowStyle } from '../../report/sequence/sequence-svg.ts';
-import { specHead } from '../../report/summary.ts';
+import { specHead } from '../../report/wording/summary.ts';
 import { actions } from './actions.ts';
 import { answerPanel, arrowTitle, foundList, guessList, pathList } from './calls.ts';
 import { failureParts } from './failure.ts';

@@ -11,7 +11,7 @@ import { readDocument } from '../../notations/index.ts';
 import { readSpans, traceOfSpans } from '../../sources/span-files/index.ts';
 import { knownBindingFor, sampleOf } from '../bind/index.ts';
 import { suggestForSpans, withAnswers } from './index.ts';
-import { withRemarks, outcomeWithKinds } from '../../testing/verdict-remarks.ts';
+import { withRemarks, outcomeWithKinds } from '../../testing/transcripts/verdict-remarks.ts';
 
 const path = (file: string) => join(import.meta.dirname, '../../extras/spans/testdata/shop', file);
 async function traceOf(name: string) {

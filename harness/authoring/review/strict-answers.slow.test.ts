@@ -5,7 +5,7 @@ import { compileContract } from '../../sources/index.ts';
 import { readBinding } from '../../core/contract/index.ts';
 import { readDocument } from '../../notations/index.ts';
 import { simulatedSpans } from '../../testing/index.ts';
-import type { Action } from '../../testing/simulated-spans.ts';
+import type { Action } from '../../testing/generators/simulated-spans.ts';
 import { completeBinding, knownBindingFor, RULES_PENDING, sampleOf, withPendingRules } from '../bind/index.ts';
 import { participantsOfAnswer, recordedSpans, reviewArrows, suggestForSpans, withAnswers } from './index.ts';
 import type { RecordedPath } from './types.ts';

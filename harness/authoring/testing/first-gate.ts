@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import type { Review, ReviewedArrow } from '../review/index.ts';
 import { runProgram } from '../../cli/index.ts';
-import { verdictIo } from '../../testing/capture-io.ts';
+import { verdictIo } from '../../testing/cli/capture-io.ts';
 
 const ROUNDS_MAX = 4;
 const MEANINGS = join(import.meta.dirname, '../cli/review/testdata/meanings.json');

@@ -1,5 +1,5 @@
 import { projectOf, type Project } from '../cli/remedies/project.ts';
-import type { SpecOptions } from '../../cli/specs.ts';
+import type { SpecOptions } from '../../cli/input/specs.ts';
 import { kindOf } from '../../cli/steps/recording-kind.ts';
 import { settingsOf } from '../../cli/steps/settings.ts';
 import type { Trace } from '../../core/trace/index.ts';

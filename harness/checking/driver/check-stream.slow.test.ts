@@ -1,11 +1,11 @@
-import { contractOf } from '../../testing/log-tables.ts';
+import { contractOf } from '../../testing/transcripts/log-tables.ts';
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { compileContract } from '../../sources/index.ts';
 import { readBinding, type Contract } from '../../core/contract/index.ts';
 import { readDocument } from '../../notations/index.ts';
 import { caseCount, isDeepRun, arbitraryCase, readShorthand, SOME_PARENTS, withParents } from '../../testing/index.ts';
-import { byteSourceOf, ndjsonOf, withSortedInstances } from '../../testing/stream-cases.ts';
+import { byteSourceOf, ndjsonOf, withSortedInstances } from '../../testing/generators/stream-cases.ts';
 import { readTraceText } from '../../core/trace/index.ts';
 import { remarksOf, type SpecVerdict } from '../../core/verdict/index.ts';
 import { check, checkStream } from './entry-points.ts';

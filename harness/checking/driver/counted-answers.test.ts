@@ -1,8 +1,8 @@
 import { describe, expect, test } from '@jest/globals';
 import { Readable } from 'node:stream';
-import { resultOf, shortContract, shortLog, shortVerdict } from '../../testing/short-logs.ts';
+import { resultOf, shortContract, shortLog, shortVerdict } from '../../testing/transcripts/short-logs.ts';
 import { checkStream } from './index.ts';
-import { table } from '../../testing/log-tables.ts';
+import { table } from '../../testing/transcripts/log-tables.ts';
 
 /** Three peers are asked, and the first ones give these answers. */
 const round = (answers: string, rest: string): string =>

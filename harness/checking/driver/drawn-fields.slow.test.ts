@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import { Readable } from 'node:stream';
 import { readTraceText, readTraceTexts, sourceOfTrace } from '../../core/trace/index.ts';
-import { resultOf, shortContract, shortLog, shortVerdict } from '../../testing/short-logs.ts';
+import { resultOf, shortContract, shortLog, shortVerdict } from '../../testing/transcripts/short-logs.ts';
 import { check, checkLogs, checkStream } from './index.ts';
 
 const COMPLETE = { complete: true };

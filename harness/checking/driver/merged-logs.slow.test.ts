@@ -15,7 +15,7 @@ import {
   type TraceText,
 } from '../../index.ts';
 import { remarksOf } from '../../core/verdict/index.ts';
-import { withRemarks } from '../../testing/verdict-remarks.ts';
+import { withRemarks } from '../../testing/transcripts/verdict-remarks.ts';
 
 type Logs = Readonly<Record<string, readonly string[]>>;
 

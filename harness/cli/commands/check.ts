@@ -53,6 +53,6 @@ export function addCheckCommand(program: Command, run: Run): void {
       ),
     )
     .addHelpText('after', EXIT_CODES)
-    .action(run(async () => (await import('../check-command.ts')).checkCommand));
+    .action(run(async () => (await import('../actions/check-command.ts')).checkCommand));
   keepFlags(command);
 }

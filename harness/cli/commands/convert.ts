@@ -19,5 +19,5 @@ export function addConvertCommand(program: Command, run: Run): void {
       'after',
       examples('convert diagram.txt --to mermaid', 'convert docs/flows.md --diagram Checkout --to ascii'),
     )
-    .action(run(async () => (await import('../convert-command.ts')).convertCommand));
+    .action(run(async () => (await import('../actions/convert-command.ts')).convertCommand));
 }

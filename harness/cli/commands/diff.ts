@@ -17,5 +17,5 @@ export function addDiffCommand(program: Command, run: Run): void {
     .option('--bound', "apply the diagrams' bindings first")
     .addOption(orderOption('compare under this ordering mode'))
     .addHelpText('after', examples('diff old.mmd new.mmd', 'diff old.mmd new.mmd --rename Db=Postgres --ignore-text'))
-    .action(run(async () => (await import('../diff-command.ts')).diffCommand));
+    .action(run(async () => (await import('../actions/diff-command.ts')).diffCommand));
 }

@@ -20,5 +20,5 @@ export function addExplainCommand(program: Command, run: Run): void {
         'explain docs/checkout.md -- npm test',
       ),
     )
-    .action(run(async () => (await import('../explain-command.ts')).explainCommand));
+    .action(run(async () => (await import('../actions/explain-command.ts')).explainCommand));
 }

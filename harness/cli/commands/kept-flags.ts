@@ -1,6 +1,6 @@
 /** Remembers flags of `check` as they were typed, so that a printed remedy runs as the check did. */
 import type { Command } from 'commander';
-import { flagsText } from '../shell-word.ts';
+import { flagsText } from '../hints/shell-word.ts';
 
 /** The options that `keepFlags` adds. Each flag follows a space. */
 export interface KeptFlags {

@@ -10,5 +10,5 @@ export function addParseCommand(program: Command, run: Run): void {
     .argument('<diagram...>', SPECS_HELP)
     .option('--json', 'print JSON')
     .addHelpText('after', examples('parse docs/', 'parse docs/checkout.md --json'))
-    .action(run(async () => (await import('../parse-command.ts')).parseCommand));
+    .action(run(async () => (await import('../actions/parse-command.ts')).parseCommand));
 }

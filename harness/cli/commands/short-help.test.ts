@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { run } from '../../testing/har.ts';
+import { run } from '../../testing/cli/har.ts';
 
 const flagsIn = async (...args: string[]): Promise<string[]> => {
   const { code, output } = await run(...args);

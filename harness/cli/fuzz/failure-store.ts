@@ -3,7 +3,7 @@ import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { FuzzError, printable } from '../../core/base/diagnostics/index.ts';
 import { maskData } from '../../core/base/secrets/index.ts';
-import { exists, reasonOf } from '../files.ts';
+import { exists, reasonOf } from '../files/files.ts';
 import type { Io } from '../io.ts';
 import { writeOrThrow } from './output-files.ts';
 

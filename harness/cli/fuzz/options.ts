@@ -1,4 +1,4 @@
-import type { SpecOptions } from '../specs.ts';
+import type { SpecOptions } from '../input/specs.ts';
 
 /** The options of `fuzz` that apply both to scenarios and to the faults of a command. */
 export interface SearchOptions extends SpecOptions {

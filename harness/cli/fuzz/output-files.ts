@@ -1,6 +1,6 @@
 import { FuzzError, printableJson } from '../../core/base/diagnostics/index.ts';
 import { withJsonFields } from '../../core/verdict/index.ts';
-import type { Problem } from '../files.ts';
+import type { Problem } from '../files/files.ts';
 import { writeOutput, type Output } from '../gate/write-output.ts';
 import type { Io } from '../io.ts';
 

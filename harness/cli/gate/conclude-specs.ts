@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { type SpecVerdict, withNotes, type Note, type Scope } from '../../core/verdict/index.ts';
-import type { LoadedSpecs } from '../specs.ts';
+import type { LoadedSpecs } from '../input/specs.ts';
 import { concludeAll } from '../../checking/driver/index.ts';
 
 type Specs = Pick<LoadedSpecs, 'specs' | 'diagnostics'>;

@@ -3,10 +3,10 @@ import { stat } from 'node:fs/promises';
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { decide, judgeRun } from '../../core/verdict/index.ts';
 import { renderBadge, type ReportInput } from '../../report/index.ts';
-import { problem } from '../files.ts';
+import { problem } from '../files/files.ts';
 import type { Io } from '../io.ts';
 import { findOrigin } from '../origin/find-origin.ts';
-import { appendJobSummary, render, type ReportFiles } from '../write-reports.ts';
+import { appendJobSummary, render, type ReportFiles } from '../output/write-reports.ts';
 import { repositoryPath } from './repository-path.ts';
 import { findConfig, loadConfigFor, type Invocation } from './load-config.ts';
 import {

@@ -2,8 +2,8 @@
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { type LockedDiagram, addressIn, entriesFor, hasLostFile, type Lock } from './load-lock.ts';
-import { fileError } from '../files.ts';
-import type { LoadedSpecs, SpecOptions } from '../specs.ts';
+import { fileError } from '../files/files.ts';
+import type { LoadedSpecs, SpecOptions } from '../input/specs.ts';
 
 /** The options that say which diagrams a check answers for. */
 export interface ScopeOptions extends Pick<SpecOptions, 'diagram' | 'includesDiagram'> {

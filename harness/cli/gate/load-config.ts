@@ -2,10 +2,10 @@ import { existsSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
 import type { ConfigFile } from '../../checking/config/index.ts';
 import { setCustomSecrets } from '../../core/base/secrets/index.ts';
-import { readText } from '../files.ts';
+import { readText } from '../files/files.ts';
 import { foldersAbove } from '../input/folders-above.ts';
 import type { Io } from '../io.ts';
-import { printDiagnostics } from '../print-diagnostics.ts';
+import { printDiagnostics } from '../output/print-diagnostics.ts';
 import { FILE_REPORTS, type ReportPaths } from './report-files.ts';
 
 /** Repeats `CONFIG_FILE`, so that a run without a config does not load the config module. */

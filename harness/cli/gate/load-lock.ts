@@ -6,7 +6,7 @@ import { withFormerName } from '../../core/base/text/index.ts';
 import type { LockedDiagram } from '../../extras/calls/lock-file/index.ts';
 import { followEdits, lockedName, migrateEntry } from '../../extras/calls/lock-entries/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
-import { readText } from '../files.ts';
+import { readText } from '../files/files.ts';
 import { findConfig } from './load-config.ts';
 import { relativePath } from './repository-path.ts';
 

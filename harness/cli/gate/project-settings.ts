@@ -5,7 +5,7 @@ import type { CompileOptions } from '../../core/contract/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
 import type { NativeTraceFlags } from '../input/trace-flags.ts';
 import type { Io } from '../io.ts';
-import type { SpecOptions } from '../specs.ts';
+import type { SpecOptions } from '../input/specs.ts';
 import { findConfig, loadConfig, type LoadedConfig } from './load-config.ts';
 import { relativePath } from './repository-path.ts';
 

@@ -6,7 +6,7 @@ import { groupBy } from '../../core/base/collections/index.ts';
 import { maskText } from '../../core/base/secrets/index.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
 import { renderSvgs, type ReportInput } from '../../report/index.ts';
-import { problem, type Problem } from '../files.ts';
+import { problem, type Problem } from '../files/files.ts';
 import { isOwnSvg } from './report-files.ts';
 import { repositoryPath } from './repository-path.ts';
 import { writeOutput } from './write-output.ts';

@@ -5,7 +5,7 @@ import { readFile, realpath } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import { readText, statOf, writeText } from '../files.ts';
+import { readText, statOf, writeText } from '../files/files.ts';
 import { isOwnOutput, startOf } from './own-outputs.ts';
 
 /** Each finds a checksum and the text that it covers: in markup, in SARIF, and in a result. */

@@ -1,9 +1,9 @@
 /** The one way to write an output file. The path may be a mistake, so nothing of the user's is lost by it. */
 import { chmod, lstat, rm, truncate } from 'node:fs/promises';
 import { printable } from '../../core/base/diagnostics/index.ts';
-import { exists, problem, readText, reasonOf, statOf, writeText, type Problem } from '../files.ts';
+import { exists, problem, readText, reasonOf, statOf, writeText, type Problem } from '../files/files.ts';
 import type { Io } from '../io.ts';
-import { replaceWithCopy, type Content } from '../replace-file.ts';
+import { replaceWithCopy, type Content } from '../files/replace-file.ts';
 import { isUnchangedOutput, rememberOutput, sealed } from './unchanged-outputs.ts';
 
 const PRIVATE = 0o600;

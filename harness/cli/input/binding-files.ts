@@ -6,8 +6,8 @@ import type { Diagram } from '../../core/diagram/index.ts';
 import { readDocument } from '../../notations/index.ts';
 import { compileContract } from '../../sources/index.ts';
 import { fittedBinding } from '../../sources/kubernetes/vocabulary/index.ts';
-import { findBindingFile } from '../binding-file.ts';
-import { fileError, readText, warning } from '../files.ts';
+import { findBindingFile } from '../files/binding-file.ts';
+import { fileError, readText, warning } from '../files/files.ts';
 import type { Original } from './shipped-copies.ts';
 import { bindingFileOf } from '../../core/verdict/index.ts';
 

@@ -1,4 +1,4 @@
 import { join } from 'node:path';
-import { testCases } from '../../testing/cases.ts';
+import { testCases } from '../../testing/cli/cases.ts';
 
 testCases(join(import.meta.dirname, 'testdata/cases'));

@@ -10,7 +10,7 @@ import {
   withNotes,
 } from '../../core/verdict/index.ts';
 import type { Io } from '../io.ts';
-import type { LoadedSpecs } from '../specs.ts';
+import type { LoadedSpecs } from './specs.ts';
 
 /** A problem marker, a lost connection, a failed page, unread pages, and paging that may have skipped events. */
 const LOSS_CODES: ReadonlySet<string> = new Set(['TRC116', 'TRC201', 'TRC203', 'TRC209', 'TRC305']);

@@ -4,7 +4,7 @@ import { hasKubernetesAttributes, isInOwnWords, isReadAsDrawn } from '../../sour
 import { compileContract, contractForAuditLog, inventoryOfLog, needsVocabulary } from '../../sources/index.ts';
 import type { CompileOptions } from '../../core/contract/index.ts';
 import { isAuditLog, type Trace } from '../../core/trace/index.ts';
-import type { LoadedSpec, LoadedSpecs, SpecOptions } from '../specs.ts';
+import type { LoadedSpec, LoadedSpecs, SpecOptions } from './specs.ts';
 
 const isUnread = ({ diagram, contract }: LoadedSpec): boolean => contract.binding === null && needsVocabulary(diagram);
 

@@ -2,9 +2,9 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, 
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { verdictIo } from '../../testing/capture-io.ts';
+import { verdictIo } from '../../testing/cli/capture-io.ts';
 import { runProgram } from '../index.ts';
-import { loadSpecs } from '../specs.ts';
+import { loadSpecs } from './specs.ts';
 
 const page = (body: string, info = 'mermaid') => `\`\`\`${info}\nsequenceDiagram\n${body}\n\`\`\`\n`;
 const TRACE = '{"seq":1,"from":"A","to":"B","kind":"async","label":"ping","attributes":{"size":"12"}}\n';

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, test } from '@jest/globals';
-import { captureIo } from '../../testing/capture-io.ts';
+import { captureIo } from '../../testing/cli/capture-io.ts';
 import { runProgram, type Io } from '../index.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'asdrawn-endpoint-'));

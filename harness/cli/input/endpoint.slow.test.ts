@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { afterEach, expect, test } from '@jest/globals';
-import { captureIo } from '../../testing/capture-io.ts';
+import { captureIo } from '../../testing/cli/capture-io.ts';
 import { pollTrace } from '../../sources/endpoint/index.ts';
 import { runProgram } from '../index.ts';
 

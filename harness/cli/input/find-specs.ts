@@ -8,7 +8,7 @@ import {
   loadDocument,
   mentionsDiagram,
 } from '../../notations/lazy.ts';
-import { exists, fileError, filesBelow, problem, readText, warning } from '../files.ts';
+import { exists, fileError, filesBelow, problem, readText, warning } from '../files/files.ts';
 import { createIncludeResolver } from './includes.ts';
 import { isOwnReport } from './protected-files.ts';
 import { isUnrequestedSpec } from './shipped-specs.ts';

@@ -6,7 +6,7 @@ import { expect, test } from '@jest/globals';
 import { check } from '../../checking/driver/index.ts';
 import { readTraceText } from '../../core/trace/index.ts';
 import { skippedDiagrams } from '../gate/conclude-specs.ts';
-import { loadSpecs, type LoadedSpecs } from '../specs.ts';
+import { loadSpecs, type LoadedSpecs } from './specs.ts';
 import { shippedSpecs } from './shipped-specs.ts';
 
 async function load(file: string, text: string): Promise<LoadedSpecs> {
@@ -28,7 +28,10 @@ const WATCHES = ['scheduler', 'kubelet/node-1', 'kubelet/node-2'].map((src) => (
   dst: 'apiserver',
   msg: 'GET /api/v1/pods?watch=true',
 }));
-const LOG = readFileSync('tests/own-words/trial/python/correct.jsonl', 'utf8').replace(/"seq".*?"src"/g, '"src"');
+const LOG = readFileSync('tests/control-plane/wordings/trial/python/correct.jsonl', 'utf8').replace(
+  /"seq".*?"src"/g,
+  '"src"',
+);
 const TRACE = readTraceText(WATCHES.map((one) => `${JSON.stringify(one)}\n`).join('') + LOG, 't').value;
 
 test.each([

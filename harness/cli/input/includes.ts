@@ -2,7 +2,7 @@ import { textOf } from '../../sources/files/index.ts';
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import type { IncludeResolver } from '../../notations/lazy.ts';
-import { reasonOf } from '../files.ts';
+import { reasonOf } from '../files/files.ts';
 import { isInside, projectRootOf } from './project.ts';
 
 const INCLUDE_BYTES_MAX = 16 * 1024 * 1024;

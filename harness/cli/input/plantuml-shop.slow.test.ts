@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from '@jest/globals';
-import { verdictIo } from '../../testing/capture-io.ts';
+import { verdictIo } from '../../testing/cli/capture-io.ts';
 import type { RunVerdict } from '../../core/verdict/index.ts';
 import { runProgram } from '../index.ts';
 

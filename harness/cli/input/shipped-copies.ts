@@ -1,6 +1,6 @@
 /** Recognizes a copy of the Kubernetes documents in this package, so that it can be checked without bindings of its own. */
 import { join } from 'node:path';
-import { readText } from '../files.ts';
+import { readText } from '../files/files.ts';
 import { shippedSpecs } from './shipped-specs.ts';
 
 const DOCUMENTS = ['create-pod/diagram.txt', 'k8s-diagram-collection/diagrams.md', 'pod-scheduling/steps.md'];

@@ -1,8 +1,8 @@
 import { beforeAll, expect, test } from '@jest/globals';
 import { check, type Contract } from '../../index.ts';
-import { loadSpecs } from '../specs.ts';
+import { loadSpecs } from './specs.ts';
 import { isShippedBinding } from './shipped-specs.ts';
-import { withRemarks } from '../../testing/verdict-remarks.ts';
+import { withRemarks } from '../../testing/transcripts/verdict-remarks.ts';
 
 let shipped: Contract;
 beforeAll(async () => {

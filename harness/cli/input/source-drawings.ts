@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { counted, someOf } from '../../core/base/text/index.ts';
 import { loadDocument, mentionsDiagram, overlookedDiagrams, SOURCE_FILE } from '../../notations/lazy.ts';
-import { warning } from '../files.ts';
+import { warning } from '../files/files.ts';
 import { readStart } from './file-start.ts';
 
 /** Documents and diagram sources in formats that we do not read. */

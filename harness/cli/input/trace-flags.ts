@@ -4,7 +4,7 @@ import type { PollTraceOptions } from '../../sources/endpoint/index.ts';
 import { problemOfField, type FieldMap, type TimeUnit, type TraceReadOptions } from '../../core/trace/index.ts';
 import { chosenOnce, UNIT_MS } from '../commands/option-values.ts';
 import type { Io } from '../io.ts';
-import { flagsText } from '../shell-word.ts';
+import { flagsText } from '../hints/shell-word.ts';
 
 /** The parsed options for native traces and trace endpoints. */
 export interface NativeTraceFlags {

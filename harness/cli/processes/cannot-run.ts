@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
-import { problem, reasonOf, type Problem } from '../files.ts';
-import { shellWord } from '../shell-word.ts';
+import { problem, reasonOf, type Problem } from '../files/files.ts';
+import { shellWord } from '../hints/shell-word.ts';
 
 /** The error for a command that could not be started. */
 export const cannotRun = ([program = '']: readonly string[], error: unknown): Problem =>

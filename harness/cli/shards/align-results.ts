@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import type { SpecResult } from '../../checking/shards/index.ts';
 import type { ContractMessage } from '../../core/contract/index.ts';
-import type { LoadedSpec } from '../specs.ts';
+import type { LoadedSpec } from '../input/specs.ts';
 import type { SavedResult } from './result-file.ts';
 
 /** Puts saved results in the order of `specs`. If the specs are not the same, returns the name of one that differs. */

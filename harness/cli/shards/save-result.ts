@@ -4,12 +4,12 @@ import type { StreamedCheck } from '../../checking/driver/index.ts';
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { planOfResult, specResultOf } from '../../checking/shards/index.ts';
 import { MASK, maskData } from '../../core/base/secrets/index.ts';
-import { exists, problem, statOf } from '../files.ts';
+import { exists, problem, statOf } from '../files/files.ts';
 import { writeOutput } from '../gate/write-output.ts';
 import { readStart } from '../input/file-start.ts';
 import type { Io } from '../io.ts';
-import type { LoadedSpecs } from '../specs.ts';
-import { printDiagnostics } from '../print-diagnostics.ts';
+import type { LoadedSpecs } from '../input/specs.ts';
+import { printDiagnostics } from '../output/print-diagnostics.ts';
 import {
   isResultText,
   readResult,

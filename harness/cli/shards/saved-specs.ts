@@ -3,7 +3,7 @@ import { chooseBinding, type Binding, type CompileOptions } from '../../core/con
 import { pick } from '../../core/base/collections/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
 import { compileContract, type SavedInventory } from '../../sources/index.ts';
-import type { LoadedSpec } from '../specs.ts';
+import type { LoadedSpec } from '../input/specs.ts';
 
 export interface SavedSpec {
   readonly diagram: Diagram;

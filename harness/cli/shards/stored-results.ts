@@ -3,7 +3,7 @@ import { emptyCounts, type Shard, type SpecResult } from '../../checking/shards/
 import type { PartitionResult } from '../../core/checker/index.ts';
 import { type Finding, type InstanceVerdict, type LimitOption, type NoteKind } from '../../core/verdict/index.ts';
 import { withMigratedEntry } from '../gate/load-lock.ts';
-import type { LoadedSpec } from '../specs.ts';
+import type { LoadedSpec } from '../input/specs.ts';
 
 type Tables = PartitionResult['tables'];
 type Item<Table extends keyof Tables> = NonNullable<Tables[Table]>[number]['first'];

@@ -3,7 +3,7 @@ import type { Contract } from '../../core/contract/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import type { ScopeOptions } from '../gate/gone-diagrams.ts';
 import { specsForAuditLog, specsForTrace } from '../input/control-plane-trace.ts';
-import { loadSpecs, type LoadedSpecs, type SpecOptions } from '../specs.ts';
+import { loadSpecs, type LoadedSpecs, type SpecOptions } from '../input/specs.ts';
 
 /** Which diagrams to load, and how to compile them. */
 export interface DiagramSettings extends SpecOptions, ScopeOptions {

@@ -8,13 +8,13 @@ import { projectFolder } from '../gate/load-config.ts';
 import { reportFiles } from '../gate/report-files.ts';
 import { sourceReader } from '../../extras/calls/cli/source-lines.ts';
 import type { Io } from '../io.ts';
-import { nextCommands, type Rerun } from '../next-commands.ts';
-import type { RecordedPlane } from '../plane-traces.ts';
-import { printDiagnostics } from '../print-diagnostics.ts';
-import type { SpecOptions } from '../specs.ts';
-import { stopOnProblem } from '../stop.ts';
+import { nextCommands, type Rerun } from '../hints/next-commands.ts';
+import type { RecordedPlane } from '../trace-sources/plane-traces.ts';
+import { printDiagnostics } from '../output/print-diagnostics.ts';
+import type { SpecOptions } from '../input/specs.ts';
+import { stopOnProblem } from '../lifecycle/stop.ts';
 import type { TraceContent } from '../trace-sources/types.ts';
-import { report, type ReportFiles } from '../write-reports.ts';
+import { report, type ReportFiles } from '../output/write-reports.ts';
 import { errorsOf, type Result } from './verdict.ts';
 
 /** What to print and write. */
@@ -117,7 +117,7 @@ async function suggestionsFor(
 ): Promise<readonly Suggestion[]> {
   if (example === undefined || output.json === true || !run.specs.some(mayNeedBinding)) return [];
   const { value: trace } = await example();
-  const { suggestText } = await import('../other-text.ts');
+  const { suggestText } = await import('../hints/other-text.ts');
   const contracts = loaded.specs.map(({ contract }) => contract);
   // A binding for the wrong field would only get in the way.
   const text = exampleWith && run.exitCode !== 0 ? await suggestText(contracts, trace, exampleWith) : undefined;

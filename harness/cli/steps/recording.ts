@@ -2,12 +2,12 @@
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { collectTrace, type Trace, type TraceReadOptions } from '../../core/trace/index.ts';
 import { limitOptions, type LimitFlags } from '../commands/limit-options.ts';
-import { outputProblem } from '../files.ts';
+import { outputProblem } from '../files/files.ts';
 import { traceReadOptions } from '../input/trace-flags.ts';
 import type { Io } from '../io.ts';
-import type { LoadedSpecs } from '../specs.ts';
-import { stopOnProblem } from '../stop.ts';
-import { withTrace, type OpenedTrace } from '../trace-input.ts';
+import type { LoadedSpecs } from '../input/specs.ts';
+import { stopOnProblem } from '../lifecycle/stop.ts';
+import { withTrace, type OpenedTrace } from '../trace-sources/trace-input.ts';
 import type { TraceOptions } from '../trace-sources/types.ts';
 import { contractsOf } from './diagrams.ts';
 import { kindOf, type RecordingKind } from './recording-kind.ts';

@@ -1,7 +1,7 @@
 /** Step 3 for the commands that read only the start of a recording. */
 import { firstEvents, type Trace } from '../../core/trace/index.ts';
 import type { Io } from '../io.ts';
-import { stopOnErrors } from '../stop.ts';
+import { stopOnErrors } from '../lifecycle/stop.ts';
 import type { TraceOptions } from '../trace-sources/types.ts';
 import { openRecording, readRecording, type Recorded, type Recording } from './recording.ts';
 

@@ -4,7 +4,7 @@ import { findConfig, loadConfigFor } from '../gate/load-config.ts';
 import { compileOptionsOf, fieldOptionOf } from '../gate/project-settings.ts';
 import { reportFiles } from '../gate/report-files.ts';
 import { Stopped, type Io } from '../io.ts';
-import { sourceTextOf, type Rerun } from '../next-commands.ts';
+import { sourceTextOf, type Rerun } from '../hints/next-commands.ts';
 import type { DiagramSettings } from './diagrams.ts';
 import { FLAGS_OF_STEP, type Flags } from './flags.ts';
 import type { OutputSettings } from './output.ts';

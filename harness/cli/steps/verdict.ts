@@ -8,7 +8,7 @@ import type { Lifeline } from '../../core/contract/index.ts';
 import { LIMIT_NAMES, limitOptions, type LimitFlags } from '../commands/limit-options.ts';
 import { concludeSpecs } from '../gate/conclude-specs.ts';
 import { adjustedVerdicts } from '../input/conclude.ts';
-import type { LoadedSpecs } from '../specs.ts';
+import type { LoadedSpecs } from '../input/specs.ts';
 import { contractsOf } from './diagrams.ts';
 import type { Recorded } from './recording.ts';
 

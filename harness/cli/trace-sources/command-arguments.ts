@@ -1,4 +1,4 @@
-import { shellWord, shellCommand } from '../shell-word.ts';
+import { shellWord, shellCommand } from '../hints/shell-word.ts';
 import type { TraceOptions } from './types.ts';
 import { showCommand } from './shown-command.ts';
 

@@ -8,7 +8,7 @@ import {
   type Trace,
   type TraceReadOptions,
 } from '../../core/trace/index.ts';
-import { fileError, problem, type Problem } from '../files.ts';
+import { fileError, problem, type Problem } from '../files/files.ts';
 import { traceReadOptions } from '../input/trace-flags.ts';
 import type { Io } from '../io.ts';
 import { emptyLogProblems } from './empty-logs.ts';

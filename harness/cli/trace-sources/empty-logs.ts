@@ -2,7 +2,7 @@
 import { basename } from 'node:path';
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { lifelineNamed, type Contract } from '../../core/contract/index.ts';
-import { fileError, warning } from '../files.ts';
+import { fileError, warning } from '../files/files.ts';
 
 const HINT = 'its writer may buffer its output, or log to another file; if it had nothing to log, leave this file out';
 

@@ -15,7 +15,7 @@ import {
 import { findHeader } from '../../sources/event-files/index.ts';
 import { contentOf, headOf, textOf, type ByteInput } from '../../sources/files/index.ts';
 import { holdsSpans, type SpanFormat } from '../../sources/span-files/index.ts';
-import { problem, warning } from '../files.ts';
+import { problem, warning } from '../files/files.ts';
 import { hasTraceExtension } from './file-names.ts';
 import { formatsOf } from './formats.ts';
 import { markersOfSkipped } from './skipped-logs.ts';

@@ -15,7 +15,7 @@ import {
   type TraceReadOptions,
 } from '../../core/trace/index.ts';
 import type { ByteSource } from '../../large-traces/indexing/index.ts';
-import { FILE_BYTES_MAX, fileError } from '../files.ts';
+import { FILE_BYTES_MAX, fileError } from '../files/files.ts';
 import type { Io } from '../io.ts';
 import { formatsOf } from './formats.ts';
 import { STREAM_BYTES_MIN } from './spool.ts';

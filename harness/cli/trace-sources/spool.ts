@@ -1,6 +1,6 @@
 import { tmpdir } from 'node:os';
 import { TemporaryFile, type ByteInput } from '../../sources/files/index.ts';
-import { problem, reasonOf, type Problem } from '../files.ts';
+import { problem, reasonOf, type Problem } from '../files/files.ts';
 
 /** A trace of this size or more is streamed from a file instead of being held in memory. */
 export const STREAM_BYTES_MIN = 4 * 1024 * 1024;

@@ -2,7 +2,7 @@
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { someAndMore } from '../../core/base/text/index.ts';
 import { type SpecVerdict, asNotes, withNotes } from '../../core/verdict/index.ts';
-import { warning } from '../files.ts';
+import { warning } from '../files/files.ts';
 import { COMMAND_SOURCE } from './types.ts';
 
 const CODE = 'CLI417';

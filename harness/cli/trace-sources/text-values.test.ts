@@ -3,7 +3,7 @@ import { describe, expect, test } from '@jest/globals';
 import { check } from '../../checking/driver/index.ts';
 import { readTraceText } from '../../core/trace/index.ts';
 import { contentOf, headOf } from '../../sources/files/index.ts';
-import { contractOf, resultOf } from '../../testing/log-tables.ts';
+import { contractOf, resultOf } from '../../testing/transcripts/log-tables.ts';
 import { withTableAsEvents } from '../../sources/event-files/index.ts';
 
 /** Each row is `MESSAGE|VALUE`, and the value is that of the field `a`. */

@@ -2,7 +2,7 @@ import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { ByteInput } from '../../sources/files/index.ts';
-import { filesBelow, problem, reasonOf, type Problem } from '../files.ts';
+import { filesBelow, problem, reasonOf, type Problem } from '../files/files.ts';
 import { fileInput, openFolder } from './folder.ts';
 import { Spool } from './spool.ts';
 import { rawTraceOf, type OpenContext, type RawTrace } from './types.ts';

@@ -5,7 +5,7 @@ import type { Address, Environment } from '../../extras/spans/receiver/index.ts'
 import type { ByteInput } from '../../sources/files/index.ts';
 import type { Span, SpanFormat } from '../../sources/span-files/index.ts';
 import type { EventSource, FieldMap, Trace, TraceReadOptions } from '../../core/trace/index.ts';
-import type { Problem } from '../files.ts';
+import type { Problem } from '../files/files.ts';
 import type { NativeTraceFlags } from '../input/trace-flags.ts';
 import type { Io } from '../io.ts';
 import type { CommandOptions, CommandResult } from '../../extras/spans/cli/recording/run-command.ts';

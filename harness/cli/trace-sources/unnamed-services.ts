@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import type { Span, SpanFormat } from '../../sources/span-files/index.ts';
-import { warning } from '../files.ts';
+import { warning } from '../files/files.ts';
 
 /** SDKs call a service without a name `unknown_service`, or `unknown_service:PROGRAM`. */
 const isUnnamed = ({ resource }: Span): boolean => resource.service.startsWith('unknown_service');

@@ -11,9 +11,9 @@ import { exitCodeOf } from '../../core/verdict/index.ts';
 import { specsInLevel } from './conformance/levels.ts';
 import { withSample, type SampleOptions } from '../../cli/steps/sample.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../../cli/io.ts';
-import { loadSpecs, type SpecOptions } from '../../cli/specs.ts';
+import { loadSpecs, type SpecOptions } from '../../cli/input/specs.ts';
 import { shippedSpecs } from '../../cli/input/shipped-specs.ts';
-import { printDiagnostics } from '../../cli/print-diagnostics.ts';
+import { printDiagnostics } from '../../cli/output/print-diagnostics.ts';
 import { prepareTrace } from '../../checking/driver/index.ts';
 import { specsForAuditLog } from '../../cli/input/control-plane-trace.ts';
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import { check, checkStream } from '../../checking/driver/index.ts';
 import { readDocument } from '../../notations/index.ts';
 import { compileContract } from '../../sources/index.ts';
-import { byteSourceOf } from '../../testing/stream-cases.ts';
+import { byteSourceOf } from '../../testing/generators/stream-cases.ts';
 import type { Contract } from '../contract/index.ts';
 import { readTraceTexts } from '../trace/index.ts';
 import { remarksOf, type SpecVerdict } from '../verdict/index.ts';

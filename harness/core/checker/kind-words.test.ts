@@ -1,4 +1,4 @@
-import { table } from '../../testing/log-tables.ts';
+import { table } from '../../testing/transcripts/log-tables.ts';
 
 table('message types that are also kinds', 'C-)S: REQUEST; S-)R: PREPARE; R-)C: REPLY', [
   ['conforms', 'they are texts', 'C>S REQUEST; S>R PREPARE; R>C REPLY'],

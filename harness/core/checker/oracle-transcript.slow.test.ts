@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { beginTranscript } from '../../testing/checker-transcript.ts';
+import { beginTranscript } from '../../testing/transcripts/checker-transcript.ts';
 import { datadriven } from '../../testing/index.ts';
 
 datadriven(join(import.meta.dirname, 'testdata'), beginTranscript, (name) => name.startsWith('oracle-'));

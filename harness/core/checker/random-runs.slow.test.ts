@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { caseCount, arbitraryDrawnRuns, withOwnClocks, type Links, type TraceCase } from '../../testing/index.ts';
 import { remarksOf, type Outcome, type SpecVerdict } from '../verdict/index.ts';
 import { check } from '../../checking/driver/index.ts';
-import { withRemarks } from '../../testing/verdict-remarks.ts';
+import { withRemarks } from '../../testing/transcripts/verdict-remarks.ts';
 
 const CASES = Number(process.env['RUNS_CASES'] ?? caseCount(15, 400));
 const SEED = 20_261_223;

@@ -6,7 +6,7 @@ import type { Contract } from '../contract/index.ts';
 import { readTraceText, type Trace } from '../trace/index.ts';
 import type { SpecVerdict } from '../verdict/index.ts';
 import { checkLogs } from './separate-logs/check-logs.ts';
-import { withRemarks } from '../../testing/verdict-remarks.ts';
+import { withRemarks } from '../../testing/transcripts/verdict-remarks.ts';
 
 const contractOf = (arrows: string): Contract =>
   compileContract(readDocument(`sequenceDiagram\n${arrows.replaceAll('; ', '\n')}\n`, 'd.mmd').value[0]!, []).value;

@@ -6,7 +6,7 @@ import { compileContract } from '../../sources/index.ts';
 import { readBinding, type Contract } from '../contract/index.ts';
 import { readTraceText } from '../trace/index.ts';
 import { remarksOf, type SpecVerdict } from '../verdict/index.ts';
-import { withRemarks } from '../../testing/verdict-remarks.ts';
+import { withRemarks } from '../../testing/transcripts/verdict-remarks.ts';
 
 function contractOf(arrows: string, binding?: string): Contract {
   const diagram = readDocument(`sequenceDiagram\n${arrows.replaceAll('; ', '\n')}\n`, 'd.mmd').value[0]!;

@@ -6,14 +6,14 @@ import {
   type SpanAttributes,
   type SpanKind,
 } from '../../sources/span-files/index.ts';
-import { outcomesOf, tryCompile } from '../../testing/stream-cases.ts';
+import { outcomesOf, tryCompile } from '../../testing/generators/stream-cases.ts';
 import { sourceOfTrace, type Trace } from '../trace/index.ts';
 import { check, checkStream } from '../../checking/driver/index.ts';
 import { createBatchChecker } from '../../large-traces/index.ts';
 import { mergeResults } from './index.ts';
 import { verdictOfResult } from '../../sources/index.ts';
 import { remarksOf } from '../verdict/index.ts';
-import { withRemarks } from '../../testing/verdict-remarks.ts';
+import { withRemarks } from '../../testing/transcripts/verdict-remarks.ts';
 
 /** A span and its children. Without a service, the span runs in the service of its parent. */
 interface Node {

@@ -6,9 +6,9 @@ import { compileContract } from '../../sources/index.ts';
 import { explainContract } from '../../checking/explain/index.ts';
 import type { Contract } from './types.ts';
 
-/** Compiles the diagrams of a document in tests/spec-copies/ with its binding file. */
+/** Compiles the diagrams of a document in tests/specs/copies/ with its binding file. */
 function compileSpec(path: string): readonly Contract[] {
-  const read = (file: string) => readFileSync(new URL(`../../../tests/spec-copies/${file}`, import.meta.url), 'utf8');
+  const read = (file: string) => readFileSync(new URL(`../../../tests/specs/copies/${file}`, import.meta.url), 'utf8');
   const bindingFile = path.replace(/\.\w+$/u, '.bindings.yaml');
   const document = readDocument(read(path), path);
   const binding = readBinding(read(bindingFile), bindingFile);

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { caseCount } from '../../testing/case-count.ts';
+import { caseCount } from '../../testing/jest/case-count.ts';
 import { printMermaid, wholeFile } from '../diagram/index.ts';
 import { readMermaid } from './index.ts';
 import { arbitraryDiagram } from './testing/arbitrary-diagram.ts';

@@ -3,7 +3,7 @@ import { expect, test } from '@jest/globals';
 import { type Fragment, type Diagram, printMermaid, wholeFile } from '../diagram/index.ts';
 import { readMermaid } from './index.ts';
 import { arbitraryDiagram, TRAPS, trappyText } from './testing/arbitrary-diagram.ts';
-import { caseCount } from '../../testing/case-count.ts';
+import { caseCount } from '../../testing/jest/case-count.ts';
 
 /** Removes source positions, which printing does not preserve. */
 const unplaced = (diagram: Diagram): unknown =>

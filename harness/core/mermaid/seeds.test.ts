@@ -4,7 +4,7 @@ import { type Diagram, pathOf, type TextSource, walkDiagram } from '../diagram/i
 import { readMermaid } from './index.ts';
 
 /** The document has both diagrams without a fence. They are selected by line here, to test only the Mermaid reader. */
-const FILE = 'tests/spec-copies/k8s-diagram-collection/diagrams.md';
+const FILE = 'tests/specs/copies/k8s-diagram-collection/diagrams.md';
 const lines = readFileSync(new URL(`../../../${FILE}`, import.meta.url), 'utf8').split('\n');
 
 function readLines(name: string, first: number, last: number): Diagram {

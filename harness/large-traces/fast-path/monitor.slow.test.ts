@@ -10,13 +10,13 @@ import {
   SOME_PARENTS,
   withParents,
 } from '../../testing/index.ts';
-import { byteSourceOf, ndjsonOf, outcomesOf, tryCompile } from '../../testing/stream-cases.ts';
+import { byteSourceOf, ndjsonOf, outcomesOf, tryCompile } from '../../testing/generators/stream-cases.ts';
 import type { SourcedEvent } from '../../core/trace/index.ts';
 import { check, checkStream } from '../../checking/driver/index.ts';
 import { createBatchChecker } from '../batch-checker.ts';
 import { verdictOfResult } from '../../sources/index.ts';
 import type { PartitionOptions } from '../../core/checker/index.ts';
-import { withRemarks } from '../../testing/verdict-remarks.ts';
+import { withRemarks } from '../../testing/transcripts/verdict-remarks.ts';
 
 const CASES = Number(process.env['STREAM_CASES'] ?? caseCount(20, 600));
 const SEED = Number(process.env['STREAM_SEED'] ?? 20_261_130);

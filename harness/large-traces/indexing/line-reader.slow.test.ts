@@ -1,7 +1,7 @@
 import { textOf } from '../../sources/files/index.ts';
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { byteSourceOf } from '../../testing/stream-cases.ts';
+import { byteSourceOf } from '../../testing/generators/stream-cases.ts';
 import { receivedDomainOf } from '../../core/trace/proven-order.ts';
 import { holdsPlainEvents } from '../../core/trace/plain/index.ts';
 import { readTraceText } from '../../core/trace/read-trace.ts';
@@ -9,7 +9,7 @@ import type { SourcedEvent, TraceEvent } from '../../core/trace/types.ts';
 import { indexBytes } from './index.ts';
 import { LineScanner } from './line-scanner.ts';
 import { Segments } from './segments.ts';
-import { caseCount } from '../../testing/case-count.ts';
+import { caseCount } from '../../testing/jest/case-count.ts';
 
 const SEED = 20_261_201;
 const CASES = Number(process.env['NUMBERED_CASES'] ?? caseCount(200, 4_000));

@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { encodeText, keyAt, Texts } from './texts.ts';
-import { caseCount } from '../../testing/case-count.ts';
+import { caseCount } from '../../testing/jest/case-count.ts';
 
 const SEED = 20_261_217;
 const RUNS = Number(process.env['NUMBERED_CASES'] ?? caseCount(30, 200));

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import type { Contract } from '../../core/contract/index.ts';
 import type { TraceEvent } from '../../core/trace/index.ts';
 import { caseCount } from '../../testing/index.ts';
-import { tryCompile } from '../../testing/stream-cases.ts';
+import { tryCompile } from '../../testing/generators/stream-cases.ts';
 import { indexEvents, type TraceIndex } from '../indexing/index.ts';
 import { Dispatch } from './dispatch.ts';
 import { EventClasses } from './event-classes.ts';

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { caseCount } from '../../testing/case-count.ts';
+import { caseCount } from '../../testing/jest/case-count.ts';
 import { arrows, arrowsOf, isRefused, read, said, treeOf } from './testing/read-helpers.ts';
 
 const HEAD = ['App             Shop            Bank', ' │               │               │'];

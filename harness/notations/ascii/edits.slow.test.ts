@@ -4,7 +4,7 @@ import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import type { Diagram } from '../../core/diagram/index.ts';
 import { isRefused, read } from './testing/read-helpers.ts';
-import { caseCount } from '../../testing/case-count.ts';
+import { caseCount } from '../../testing/jest/case-count.ts';
 
 const FIXTURES = new URL('testdata/plantuml/', import.meta.url);
 const RUNS = Number(process.env['ASCII_RUNS'] ?? caseCount(30, 300));

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { wholeFile } from '../../core/diagram/index.ts';
-import { caseCount } from '../../testing/case-count.ts';
+import { caseCount } from '../../testing/jest/case-count.ts';
 import { ARROWS_MAX } from './arrows/arrows.ts';
 import { CHARACTERS_MAX, COLUMNS_MAX, LINES_MAX } from './cells/cells.ts';
 import { looksLikeAscii, readAscii, seemsDrawn } from './index.ts';
@@ -12,7 +12,7 @@ import { arrowsOf, isRefused, read, said } from './testing/read-helpers.ts';
 
 const drawing = (...rows: string[]): string => rows.join('\n');
 
-const SEED = readFileSync(new URL('../../../tests/spec-copies/create-pod/diagram.txt', import.meta.url), 'utf8');
+const SEED = readFileSync(new URL('../../../tests/specs/copies/create-pod/diagram.txt', import.meta.url), 'utf8');
 const SEED_ARROWS = [
   'Dev -> API Server: create Pod',
   'API Server -> etcd: write',

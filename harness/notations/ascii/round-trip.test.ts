@@ -22,7 +22,7 @@ import {
   type ParticipantKind,
 } from '../../core/diagram/index.ts';
 import { cellsOf, readAscii } from './index.ts';
-import { caseCount } from '../../testing/case-count.ts';
+import { caseCount } from '../../testing/jest/case-count.ts';
 
 const AT = { line: 1, column: 1 };
 const HEADS: readonly Head[] = [

@@ -6,7 +6,7 @@ import { linesOf } from './markup/blocks.ts';
 import { partsOfMarkdown } from './markup/markdown.ts';
 import { DOCUMENT_LENGTH_MAX } from './document.ts';
 import { readDocument } from '../index.ts';
-import { caseCount } from '../../testing/case-count.ts';
+import { caseCount } from '../../testing/jest/case-count.ts';
 import fc from 'fast-check';
 
 const spec = (file: string): string => readFileSync(new URL(`../../../${file}`, import.meta.url), 'utf8');
@@ -23,9 +23,9 @@ const told = (text: string, file: string): readonly string[] =>
 const SEQUENCE = 'sequenceDiagram\nA->>B: x';
 
 describe('the Kubernetes documents', () => {
-  const COLLECTION = 'tests/spec-copies/k8s-diagram-collection/diagrams.md';
-  const CREATE_POD = 'tests/spec-copies/create-pod/diagram.txt';
-  const SCHEDULING = 'tests/spec-copies/pod-scheduling/steps.md';
+  const COLLECTION = 'tests/specs/copies/k8s-diagram-collection/diagrams.md';
+  const CREATE_POD = 'tests/specs/copies/create-pod/diagram.txt';
+  const SCHEDULING = 'tests/specs/copies/pod-scheduling/steps.md';
 
   test('the collection holds two diagrams without fences, named by the lines above them', () => {
     expect(summary(spec(COLLECTION), COLLECTION)).toEqual([

@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { compileContract } from '../../sources/index.ts';
 import { type Diagram, type Item, wholeFile } from '../../core/diagram/index.ts';
-import { caseCount } from '../../testing/case-count.ts';
+import { caseCount } from '../../testing/jest/case-count.ts';
 import { readPlantUml } from './index.ts';
 
 const FILES: Record<string, string> = {

@@ -10,7 +10,7 @@ const codes = (text: string): string[] => read(text).diagnostics.map(({ code }) 
 const texts = (text: string): string[] => read(text).value.steps.map((step) => step.text);
 
 describe('the description of pod scheduling', () => {
-  const text = readFileSync(new URL('../../../tests/spec-copies/pod-scheduling/steps.md', import.meta.url), 'utf8');
+  const text = readFileSync(new URL('../../../tests/specs/copies/pod-scheduling/steps.md', import.meta.url), 'utf8');
   const { value, diagnostics } = read(text);
   const lines = text.split('\n');
 

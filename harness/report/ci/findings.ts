@@ -1,8 +1,8 @@
 import { counted } from '../../core/base/text/index.ts';
 import { gateOutcome, isUncheckedCall, type SpecVerdict } from '../../core/verdict/index.ts';
-import { causeLine, causesOf } from '../causes.ts';
-import { bothRuns, type RunLine } from '../example-rows.ts';
-import { isSkippedAfterViolation } from '../scenario-totals.ts';
+import { causeLine, causesOf } from '../failures/causes.ts';
+import { bothRuns, type RunLine } from '../failures/example-rows.ts';
+import { isSkippedAfterViolation } from '../scenarios/scenario-totals.ts';
 import {
   checkedCount,
   conformsInPart,
@@ -15,7 +15,7 @@ import {
   specNames,
   VIOLATION_WORDS,
   waiverText,
-} from '../summary.ts';
+} from '../wording/summary.ts';
 import type { ReportInput } from '../types.ts';
 
 /** One problem at one source location, as SARIF, GitHub annotations and the Markdown summary list it. */

@@ -1,6 +1,6 @@
 /** The JUnit XML of a search, whose test cases are not diagrams. */
-import { escapeText } from '../markup.ts';
-import type { Origin } from '../origin.ts';
+import { escapeText } from '../html/markup.ts';
+import type { Origin } from '../wording/origin.ts';
 import { originProperties, timestampAttribute } from './junit-origin.ts';
 
 /** The document of either kind of fuzzing. `cases` are the results of `testCase`. */

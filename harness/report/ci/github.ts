@@ -1,8 +1,8 @@
 import { groupsOf } from '../../core/base/collections/index.ts';
 import { printable, withoutWorkflowCommands } from '../../core/base/diagnostics/index.ts';
 import { counted } from '../../core/base/text/index.ts';
-import { shortened } from '../long-text.ts';
-import { OUTCOME_MEANING, resultLine, VIOLATION_WORDS } from '../summary.ts';
+import { shortened } from '../disclosure/long-text.ts';
+import { OUTCOME_MEANING, resultLine, VIOLATION_WORDS } from '../wording/summary.ts';
 import type { ReportInput } from '../types.ts';
 import { findingsOf, type Finding } from './findings.ts';
 

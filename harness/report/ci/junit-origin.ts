@@ -1,5 +1,5 @@
-import { escapeText } from '../markup.ts';
-import type { Origin } from '../origin.ts';
+import { escapeText } from '../html/markup.ts';
+import type { Origin } from '../wording/origin.ts';
 
 /** The `timestamp` attribute of a test suite. It is in UTC, because the JUnit schema of Ant allows no time zone. */
 export const timestampAttribute = (origin: Origin | undefined): string =>

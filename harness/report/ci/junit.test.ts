@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { XMLParser } from 'fast-xml-parser';
 import { judgeRun, withFinding, withNotes, type SpecVerdict } from '../../core/verdict/index.ts';
-import { checked, rendered } from '../../testing/plain-report.ts';
+import { checked, rendered } from '../../testing/report/plain-report.ts';
 import { element, fuzzJunit, testCase } from './fuzz-junit.ts';
 
 const INPUT = checked(['A-)B: first', 'B-)C: second'], ['A>B first']);

@@ -6,11 +6,11 @@ import {
   remarksOf,
   settlementSentences,
 } from '../../core/verdict/index.ts';
-import { alignmentWords, type AlignmentWords } from '../alignment-words.ts';
-import { causeLine, causesOf, type Cause } from '../causes.ts';
-import { shortened } from '../long-text.ts';
-import { escapeText } from '../markup.ts';
-import { uncheckedLines } from '../call-statuses.ts';
+import { alignmentWords, type AlignmentWords } from '../wording/alignment-words.ts';
+import { causeLine, causesOf, type Cause } from '../failures/causes.ts';
+import { shortened } from '../disclosure/long-text.ts';
+import { escapeText } from '../html/markup.ts';
+import { uncheckedLines } from '../wording/call-statuses.ts';
 import {
   countTexts,
   checkedCount,
@@ -26,11 +26,11 @@ import {
   waiverText,
   loggedLine,
   RECORDED_TEXT,
-} from '../summary.ts';
-import { isSkippedAfterViolation, OTHER_TIMINGS, variedTexts } from '../scenario-totals.ts';
+} from '../wording/summary.ts';
+import { isSkippedAfterViolation, OTHER_TIMINGS, variedTexts } from '../scenarios/scenario-totals.ts';
 import type { ReportInput } from '../types.ts';
-import { withUniqueNames } from '../unique-names.ts';
-import { uncheckedTextLine } from '../unchecked-texts.ts';
+import { withUniqueNames } from '../wording/unique-names.ts';
+import { uncheckedTextLine } from '../wording/unchecked-texts.ts';
 import { failsAsEmpty } from './findings.ts';
 import { originProperties, timestampAttribute } from './junit-origin.ts';
 

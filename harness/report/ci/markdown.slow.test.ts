@@ -1,6 +1,12 @@
 import { describe, expect, test } from '@jest/globals';
 import { type SpecVerdict, asNotes } from '../../core/verdict/index.ts';
-import { checked, mermaidBlocks, reportInput, violated, type CheckedDiagram } from '../../testing/report-inputs.ts';
+import {
+  checked,
+  mermaidBlocks,
+  reportInput,
+  violated,
+  type CheckedDiagram,
+} from '../../testing/report/report-inputs.ts';
 import { reporters, type ReportInput } from '../index.ts';
 
 const markdownOf = (input: ReportInput): string => reporters.find(({ name }) => name === 'markdown')!.render(input);

@@ -1,24 +1,24 @@
 import { printable } from '../../core/base/diagnostics/index.ts';
 import { counted } from '../../core/base/text/index.ts';
 import { type SpecVerdict, remarksOf, settlementSentences } from '../../core/verdict/index.ts';
-import type { RunLine } from '../example-rows.ts';
-import { shortened } from '../long-text.ts';
-import { notCheckedLines } from '../scenario-causes.ts';
-import { hasScenarios, isUnfinished, scenarioCounts, passProviso } from '../scenario-totals.ts';
-import { coverageProviso, uncheckedLines } from '../call-statuses.ts';
-import { checkedShare, shareText } from '../checked-share.ts';
-import { instanceCounts, instanceTotal, resultLine, specHead, specNames } from '../summary.ts';
+import type { RunLine } from '../failures/example-rows.ts';
+import { shortened } from '../disclosure/long-text.ts';
+import { notCheckedLines } from '../scenarios/scenario-causes.ts';
+import { hasScenarios, isUnfinished, scenarioCounts, passProviso } from '../scenarios/scenario-totals.ts';
+import { coverageProviso, uncheckedLines } from '../wording/call-statuses.ts';
+import { checkedShare, shareText } from '../wording/checked-share.ts';
+import { instanceCounts, instanceTotal, resultLine, specHead, specNames } from '../wording/summary.ts';
 import type { ProposedUpdate, ReportInput } from '../types.ts';
-import { diffLines, UPDATE_COMMAND, updatesOf, wordingOf } from '../proposed-update.ts';
-import { UNDRAWN_WRITES_HINT, undrawnWritesOf, writeText } from '../undrawn-writes.ts';
+import { diffLines, UPDATE_COMMAND, updatesOf, wordingOf } from '../wording/proposed-update.ts';
+import { UNDRAWN_WRITES_HINT, undrawnWritesOf, writeText } from '../wording/undrawn-writes.ts';
 import { withCountRuns } from '../html/count-runs.ts';
 import { failsGate, specViewsOf, type SpecView } from '../html/spec-view.ts';
-import { originText } from '../origin.ts';
-import { uncheckedTextLine } from '../unchecked-texts.ts';
+import { originText } from '../wording/origin.ts';
+import { uncheckedTextLine } from '../wording/unchecked-texts.ts';
 import { changedMermaid, markedMermaid } from '../sequence/marked-mermaid.ts';
 import { findingsOf, type Finding } from './findings.ts';
 import { fitSections, type Section } from './size-limit.ts';
-import { hiddenTextLines } from '../hidden-text.ts';
+import { hiddenTextLines } from '../disclosure/hidden-text.ts';
 
 /** A GitHub comment has at most 65,536 characters, and a job summary 1 MiB. The rest is for the lines around the sections. */
 const SECTION_CHARACTERS_MAX = 60_000;

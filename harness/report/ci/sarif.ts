@@ -1,6 +1,6 @@
 import { printable, printableJson } from '../../core/base/diagnostics/index.ts';
-import { shortened } from '../long-text.ts';
-import { instanceCounts, reportExitCode } from '../summary.ts';
+import { shortened } from '../disclosure/long-text.ts';
+import { instanceCounts, reportExitCode } from '../wording/summary.ts';
 import type { ReportInput } from '../types.ts';
 import { findingsOf, type Finding } from './findings.ts';
 import { helpOf } from './rules.ts';

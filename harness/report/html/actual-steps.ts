@@ -1,10 +1,10 @@
 import { groupBy } from '../../core/base/collections/index.ts';
 import type { Excerpt, InstanceVerdict, QuotedEvent } from '../../core/verdict/index.ts';
-import { movesOf, type Move } from '../alignment-words.ts';
-import { ownRows } from '../example-rows.ts';
-import { shortened } from '../long-text.ts';
+import { movesOf, type Move } from '../wording/alignment-words.ts';
+import { ownRows } from '../failures/example-rows.ts';
+import { shortened } from '../disclosure/long-text.ts';
 import type { Mark } from '../sequence/sequence-svg.ts';
-import { RECORDED_TEXT, recordedLabel, violationWords } from '../summary.ts';
+import { RECORDED_TEXT, recordedLabel, violationWords } from '../wording/summary.ts';
 import type { SlowLink } from '../types.ts';
 import { UNMATCHED } from './folded-steps.ts';
 import { orderedRows, type OrderedRow, type Route } from './message-order.ts';

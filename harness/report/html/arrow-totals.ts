@@ -1,6 +1,6 @@
 /** The numbers that the page shows for each arrow. */
 import type { ArrowVerdict, SpecVerdict } from '../../core/verdict/index.ts';
-import { instanceCounts } from '../summary.ts';
+import { instanceCounts } from '../wording/summary.ts';
 import type { RunGrid } from '../types.ts';
 
 /** An arrow with the number of instances that violate it. */

@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Browser, BrowserContextOptions, Locator, Page } from 'playwright-core';
 import { runProgram } from '../../cli/index.ts';
-import { axeViolations, CHROMIUM, launchBrowser } from '../../testing/browser.ts';
+import { axeViolations, CHROMIUM, launchBrowser } from '../../testing/report/browser.ts';
 import { captureIo, verdictIo } from '../../testing/index.ts';
 
 const SHOP = 'harness/extras/spans/testdata/shop';

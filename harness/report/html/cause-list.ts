@@ -1,9 +1,9 @@
 /** The list of errors and causes at the top of the report, and of each diagram's page. */
 import { counted } from '../../core/base/text/index.ts';
-import { causeShare } from '../causes.ts';
-import { html, NOTHING, type Markup } from '../markup.ts';
-import { scenarioCauses } from '../scenario-causes.ts';
-import { OUTCOME_MEANING, specHead, waiverText } from '../summary.ts';
+import { causeShare } from '../failures/causes.ts';
+import { html, NOTHING, type Markup } from './markup.ts';
+import { scenarioCauses } from '../scenarios/scenario-causes.ts';
+import { OUTCOME_MEANING, specHead, waiverText } from '../wording/summary.ts';
 import type { ReportInput } from '../types.ts';
 import { hrefOf } from './address.ts';
 import { OUTCOME_TONES, outcomeText } from './elements.ts';

@@ -1,5 +1,5 @@
-import { html, NOTHING, type Markup } from '../markup.ts';
-import { shortened } from '../long-text.ts';
+import { html, NOTHING, type Markup } from './markup.ts';
+import { shortened } from '../disclosure/long-text.ts';
 import { CHANGE_GLYPHS, changedFlowOf, type ArrowChange } from '../sequence/changed-flow.ts';
 import { drawSequence, type RowStyle } from '../sequence/sequence-svg.ts';
 import { section } from './elements.ts';

@@ -2,7 +2,7 @@
 import { walkDiagram, type Diagram, type Enclosing } from '../../core/diagram/index.ts';
 import type { SpecVerdict, Violation } from '../../core/verdict/index.ts';
 import { loopKey, type Mark } from '../sequence/sequence-svg.ts';
-import { violationWords } from '../summary.ts';
+import { violationWords } from '../wording/summary.ts';
 import type { ReportInput } from '../types.ts';
 import type { SpecView } from './spec-view.ts';
 

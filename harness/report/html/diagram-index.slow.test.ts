@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
 import { runProgram } from '../../cli/index.ts';
-import { axeViolations, CHROMIUM, launchBrowser } from '../../testing/browser.ts';
+import { axeViolations, CHROMIUM, launchBrowser } from '../../testing/report/browser.ts';
 import { verdictIo } from '../../testing/index.ts';
 
 const HOSTILE = `<img src=x onerror=console.log(1)> "é" #1 & 100%`;

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { judgeRun } from '../../core/verdict/index.ts';
-import { checked, rendered } from '../../testing/plain-report.ts';
+import { checked, rendered } from '../../testing/report/plain-report.ts';
 import type { ReportInput, RunGrid, ScenarioView } from '../types.ts';
 import { actualSteps } from './actual-steps.ts';
 import { specViewsOf } from './spec-view.ts';

@@ -1,8 +1,8 @@
-import { policyLines } from '../call-statuses.ts';
-import { html, NOTHING, verbatim, type Markup } from '../markup.ts';
-import { resultProviso } from '../pass-proviso.ts';
-import { notCheckedLines, replayOf } from '../scenario-causes.ts';
-import { reportExitCode, resultSentence, runHead } from '../summary.ts';
+import { policyLines } from '../wording/call-statuses.ts';
+import { html, NOTHING, verbatim, type Markup } from './markup.ts';
+import { resultProviso } from '../wording/pass-proviso.ts';
+import { notCheckedLines, replayOf } from '../scenarios/scenario-causes.ts';
+import { reportExitCode, resultSentence, runHead } from '../wording/summary.ts';
 import type { ReportInput } from '../types.ts';
 import { fragmentOf } from './address.ts';
 import { causeList, listedCauses, type ListedCause } from './cause-list.ts';
@@ -20,7 +20,7 @@ import { violationLines } from './source-lines.ts';
 import { specCard } from './spec-card.ts';
 import { failsGate, isScenarioPass, specViewsOf, type SpecView } from './spec-view.ts';
 import { STYLE } from './style.ts';
-import { hiddenTextLines } from '../hidden-text.ts';
+import { hiddenTextLines } from '../disclosure/hidden-text.ts';
 
 /** What the parts of the report are made from. */
 interface Content {

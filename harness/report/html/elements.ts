@@ -1,7 +1,7 @@
 import type { Outcome } from '../../core/verdict/index.ts';
-import { html, NOTHING, verbatim, type Markup } from '../markup.ts';
-import { originText, type Origin } from '../origin.ts';
-import { OUTCOME_GLYPH, type Head } from '../summary.ts';
+import { html, NOTHING, verbatim, type Markup } from './markup.ts';
+import { originText, type Origin } from '../wording/origin.ts';
+import { OUTCOME_GLYPH, type Head } from '../wording/summary.ts';
 import type { Fact } from './model.ts';
 
 /** A CSS class that sets the colours of an element. */

@@ -1,10 +1,10 @@
 /** The diagrams of a search, with how often it reached each arrow. */
 import { counted } from '../../core/base/text/index.ts';
 import type { ArrowVerdict } from '../../core/verdict/index.ts';
-import { html, NOTHING, type Markup } from '../markup.ts';
+import { html, NOTHING, type Markup } from './markup.ts';
 import { checkedDiagramOf } from '../sequence/checked-diagram.ts';
 import { drawSequence, type RowStyle } from '../sequence/sequence-svg.ts';
-import { ARROW_GLYPH, ARROW_MEANING, arrowName, meaningOf } from '../summary.ts';
+import { ARROW_GLYPH, ARROW_MEANING, arrowName, meaningOf } from '../wording/summary.ts';
 import type { ExploredDiagram } from '../types.ts';
 import { section } from './elements.ts';
 import { messagesOf } from './spec-view.ts';

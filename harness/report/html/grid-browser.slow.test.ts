@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
-import { axeViolations, CHROMIUM, launchBrowser } from '../../testing/browser.ts';
+import { axeViolations, CHROMIUM, launchBrowser } from '../../testing/report/browser.ts';
 import type { GridCell } from '../types.ts';
-import { checked, rendered } from '../../testing/plain-report.ts';
+import { checked, rendered } from '../../testing/report/plain-report.ts';
 
 const HOPS = Array.from({ length: 24 }, (_, at) => [`Service${at % 8}`, `Service${(at + 1) % 8}`, `hop${at}`] as const);
 const ARROWS = HOPS.map(([from, to, text]) => `${from}-)${to}: ${text}`);

@@ -1,7 +1,7 @@
 /** The summary of a diagram's grid in the index: the result of each operation at each replica count. */
 import { groupBy } from '../../core/base/collections/index.ts';
 import { counted, someAndMore } from '../../core/base/text/index.ts';
-import { html, NOTHING, type Markup } from '../markup.ts';
+import { html, NOTHING, type Markup } from './markup.ts';
 import type { RunGrid } from '../types.ts';
 import { operationsOf, worstOf } from './run-grid.ts';
 import { RESULT_LOOKS } from './scenario-banner.ts';

@@ -1,8 +1,8 @@
 import { firstOf } from '../../core/base/text/index.ts';
 import { type InstanceVerdict, type SpecVerdict } from '../../core/verdict/index.ts';
-import { alignmentWords } from '../alignment-words.ts';
+import { alignmentWords } from '../wording/alignment-words.ts';
 import type { Mark } from '../sequence/sequence-svg.ts';
-import { arrowName, placeName, siteText, unmatchedTraffic, violationWords } from '../summary.ts';
+import { arrowName, placeName, siteText, unmatchedTraffic, violationWords } from '../wording/summary.ts';
 import { actualSteps, unmatchedSteps } from './actual-steps.ts';
 import { countMarks } from './count-runs.ts';
 import type { Detail, Fact } from './model.ts';

@@ -1,9 +1,9 @@
 // The markup for one instance. The reporter renders the first instance with it, and the page's script all others.
 import { counted } from '../../core/base/text/index.ts';
 import type { Diagram, Message } from '../../core/diagram/index.ts';
-import { html, NOTHING, type Markup } from '../markup.ts';
+import { html, NOTHING, type Markup } from './markup.ts';
 import { drawSequence } from '../sequence/sequence-svg.ts';
-import { milliseconds, withoutBreaks } from '../summary.ts';
+import { milliseconds, withoutBreaks } from '../wording/summary.ts';
 import { capitalized, factList, outcomeText, section, table } from './elements.ts';
 import { foldedSteps } from './folded-steps.ts';
 import type { Detail, PageInstance, PageSpec, Step } from './model.ts';

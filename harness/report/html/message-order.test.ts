@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import type { Excerpt } from '../../core/verdict/index.ts';
-import { checkedTrace } from '../../testing/plain-report.ts';
+import { checkedTrace } from '../../testing/report/plain-report.ts';
 import { orderedRows } from './message-order.ts';
 
 /** `AB` is a message from A to B, in the log of A. Its first mention is its send, and the second its receipt. */

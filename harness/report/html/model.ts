@@ -1,6 +1,6 @@
 import type { Message, ParticipantKind } from '../../core/diagram/index.ts';
 import type { Outcome } from '../../core/verdict/index.ts';
-import type { RunLine } from '../example-rows.ts';
+import type { RunLine } from '../failures/example-rows.ts';
 import type { Mark } from '../sequence/sequence-svg.ts';
 import type { RunResult, SourceExcerpt } from '../types.ts';
 

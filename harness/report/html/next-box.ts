@@ -1,6 +1,6 @@
 /** The next steps of a diagram, as the terminal has them. They stand above its pictures. */
-import { html, NOTHING, type Markup } from '../markup.ts';
-import type { NextStep } from '../next-steps.ts';
+import { html, NOTHING, type Markup } from './markup.ts';
+import type { NextStep } from '../wording/next-steps.ts';
 import { remedyTexts } from '../text/remedy-lines.ts';
 import type { Suggestion } from '../types.ts';
 import { commandBlock, replayBlock, section } from './elements.ts';

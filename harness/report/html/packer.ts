@@ -1,6 +1,6 @@
 /** Keeps the page's data small. */
 import { getOrCompute } from '../../core/base/collections/index.ts';
-import { shortened } from '../long-text.ts';
+import { shortened } from '../disclosure/long-text.ts';
 import type { Detail, Fact, PackedDetail, PackedText, StepShape, ViolationSource } from './model.ts';
 
 const VALUE_LENGTH_MAX = 2_000;

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { ReportInput } from '../types.ts';
 import { unpackDetail, type PageData } from './model.ts';
-import { checked, rendered, traceText } from '../../testing/plain-report.ts';
+import { checked, rendered, traceText } from '../../testing/report/plain-report.ts';
 
 const ARROWS = ['A-)B: ship', 'B-)C: load', 'C-)A: done'];
 const GOOD = ['A>B ship', 'B>C load', 'C>A done'];

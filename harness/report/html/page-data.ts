@@ -1,8 +1,15 @@
 import { counted } from '../../core/base/text/index.ts';
-import { shortened } from '../long-text.ts';
-import type { OutlinedRun } from '../repeated-runs.ts';
-import { arrowName, instanceName, instanceTotal, latencyText, milliseconds, statusMeaning } from '../summary.ts';
-import { withUniqueNames } from '../unique-names.ts';
+import { shortened } from '../disclosure/long-text.ts';
+import type { OutlinedRun } from '../failures/repeated-runs.ts';
+import {
+  arrowName,
+  instanceName,
+  instanceTotal,
+  latencyText,
+  milliseconds,
+  statusMeaning,
+} from '../wording/summary.ts';
+import { withUniqueNames } from '../wording/unique-names.ts';
 import { inAllScenarios, type ArrowTotal } from './arrow-totals.ts';
 import { detailOf, detailWithoutRun } from './instance-detail.ts';
 import type { Fact, PageData, PageInstance, PageSpec } from './model.ts';

@@ -1,9 +1,9 @@
 /** A diagram's result at each replica count and schedule. */
 import { groupBy } from '../../core/base/collections/index.ts';
-import { html, NOTHING, type Markup } from '../markup.ts';
-import { isRace, playsTexts, scenariosText, withScenarioCounts } from '../scenario-totals.ts';
+import { html, NOTHING, type Markup } from './markup.ts';
+import { isRace, playsTexts, scenariosText, withScenarioCounts } from '../scenarios/scenario-totals.ts';
 import type { GridCell, RunGrid, RunResult } from '../types.ts';
-import { withUniqueNames } from '../unique-names.ts';
+import { withUniqueNames } from '../wording/unique-names.ts';
 import { section } from './elements.ts';
 import { RESULT_LOOKS } from './scenario-banner.ts';
 import type { SpecView } from './spec-view.ts';

@@ -1,7 +1,7 @@
 /** What the page has of a run whose events do not fit: the arrow and the place of each, so that a search finds it. */
 import { getOrCompute } from '../../core/base/collections/index.ts';
-import { outlineOf, type Outline, type OutlinedRun } from '../repeated-runs.ts';
-import { violationWords } from '../summary.ts';
+import { outlineOf, type Outline, type OutlinedRun } from '../failures/repeated-runs.ts';
+import { violationWords } from '../wording/summary.ts';
 import { diagramMarks } from './instance-detail.ts';
 import type { Detail, PackedDetail, PackedStep, Step } from './model.ts';
 import type { Packer } from './packer.ts';

@@ -1,6 +1,6 @@
 /** The heading of the open square of the grid. The page's script draws it. */
 import { counted } from '../../core/base/text/index.ts';
-import { html, NOTHING, type Markup } from '../markup.ts';
+import { html, NOTHING, type Markup } from './markup.ts';
 import type { RunResult } from '../types.ts';
 import { replayBlock, type Tone } from './elements.ts';
 import { unpackText, type PageScenario, type Tables } from './model.ts';

@@ -1,8 +1,8 @@
 /** The runs behind the squares of the grids, for the page's script. */
 import type { InstanceVerdict } from '../../core/verdict/index.ts';
-import { shortened } from '../long-text.ts';
-import { instanceName, instanceTotal, latencyText, OUTCOMES } from '../summary.ts';
-import { withUniqueNames } from '../unique-names.ts';
+import { shortened } from '../disclosure/long-text.ts';
+import { instanceName, instanceTotal, latencyText, OUTCOMES } from '../wording/summary.ts';
+import { withUniqueNames } from '../wording/unique-names.ts';
 import { detailOf, detailWithoutRun } from './instance-detail.ts';
 import type { PageScenario } from './model.ts';
 import { NAME_LENGTH_MAX, type Packer } from './packer.ts';

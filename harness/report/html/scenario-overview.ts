@@ -1,6 +1,6 @@
 /** The top of the report of a conformance run that passed: what was tested, and one row for each kind of check. */
-import { html, NOTHING, type Markup } from '../markup.ts';
-import { invariantsText, notCheckedSummary } from '../scenario-pass.ts';
+import { html, NOTHING, type Markup } from './markup.ts';
+import { invariantsText, notCheckedSummary } from '../scenarios/scenario-pass.ts';
 import type { FuzzedScenarios, ReportInput, ScenarioView } from '../types.ts';
 import { cell, outcomeText, row, section, table, tableSection } from './elements.ts';
 

@@ -1,8 +1,8 @@
 import { counted } from '../../core/base/text/index.ts';
 import type { QuotedEvent } from '../../core/verdict/index.ts';
-import { html, NOTHING, type Markup } from '../markup.ts';
-import { causeHeading, replayOf, scenarioCauses, type ScenarioCause } from '../scenario-causes.ts';
-import { labelWithStatus } from '../summary.ts';
+import { html, NOTHING, type Markup } from './markup.ts';
+import { causeHeading, replayOf, scenarioCauses, type ScenarioCause } from '../scenarios/scenario-causes.ts';
+import { labelWithStatus } from '../wording/summary.ts';
 import type { ReportInput, ScenarioView } from '../types.ts';
 import { factList, OUTCOME_TONES, outcomeText, replayBlock, section, table } from './elements.ts';
 import { drawSteps } from './instance-view.ts';

@@ -1,6 +1,6 @@
 /** The markup for lines of code and of diagrams. The page's script uses it too. */
-import { runName, type RunLine } from '../example-rows.ts';
-import { html, NOTHING, type Markup } from '../markup.ts';
+import { runName, type RunLine } from '../failures/example-rows.ts';
+import { html, NOTHING, type Markup } from './markup.ts';
 import type { SourceExcerpt } from '../types.ts';
 import type { ViolationSource } from './model.ts';
 

@@ -1,12 +1,12 @@
 import { groupsOf } from '../../core/base/collections/index.ts';
 import { counted } from '../../core/base/text/index.ts';
-import { usesDifference } from '../differences.ts';
-import { shortened } from '../long-text.ts';
-import { coverageProviso } from '../call-statuses.ts';
-import { shareText } from '../checked-share.ts';
-import { html, NOTHING, type Markup } from '../markup.ts';
-import { isPartialPass } from '../pass-proviso.ts';
-import { playsTexts } from '../scenario-totals.ts';
+import { usesDifference } from '../wording/differences.ts';
+import { shortened } from '../disclosure/long-text.ts';
+import { coverageProviso } from '../wording/call-statuses.ts';
+import { shareText } from '../wording/checked-share.ts';
+import { html, NOTHING, type Markup } from './markup.ts';
+import { isPartialPass } from '../wording/pass-proviso.ts';
+import { playsTexts } from '../scenarios/scenario-totals.ts';
 import { drawSequence, type Mark, type RowStyle } from '../sequence/sequence-svg.ts';
 import {
   ARROW_GLYPH,
@@ -22,8 +22,8 @@ import {
   specHead,
   statusMeaning,
   totalsLine,
-} from '../summary.ts';
-import { GREY_LEGEND, uncheckedAtOf } from '../unchecked-texts.ts';
+} from '../wording/summary.ts';
+import { GREY_LEGEND, uncheckedAtOf } from '../wording/unchecked-texts.ts';
 import { inAllScenarios, type ArrowTotal } from './arrow-totals.ts';
 import { changeSection } from './change-section.ts';
 import { capitalized, chips, outcomeText, section } from './elements.ts';

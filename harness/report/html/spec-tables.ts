@@ -8,8 +8,8 @@ import {
   UNDECIDED,
   uncheckedCount,
 } from '../../core/verdict/index.ts';
-import { shareText, uncheckedArrows } from '../checked-share.ts';
-import { html, NOTHING, type Markup } from '../markup.ts';
+import { shareText, uncheckedArrows } from '../wording/checked-share.ts';
+import { html, NOTHING, type Markup } from './markup.ts';
 import type { Mark } from '../sequence/sequence-svg.ts';
 import {
   ARROW_GLYPH,
@@ -22,8 +22,8 @@ import {
   notedArrows,
   uncheckedRows,
   unmatchedTraffic,
-} from '../summary.ts';
-import { firstPlaceText, UNDRAWN_WRITES_HINT, undrawnWritesOf, writeText } from '../undrawn-writes.ts';
+} from '../wording/summary.ts';
+import { firstPlaceText, UNDRAWN_WRITES_HINT, undrawnWritesOf, writeText } from '../wording/undrawn-writes.ts';
 import { inAllScenarios, type ArrowTotal } from './arrow-totals.ts';
 import { capitalized, cell, row, section, tableSection, type Tone } from './elements.ts';
 import type { SpecView } from './spec-view.ts';

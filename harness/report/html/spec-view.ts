@@ -1,15 +1,15 @@
 import { getOrCompute } from '../../core/base/collections/index.ts';
 import type { Diagram, Message, Place } from '../../core/diagram/index.ts';
 import { gateOutcome, type SpecVerdict } from '../../core/verdict/index.ts';
-import { causesOf, type Cause } from '../causes.ts';
-import { checkedShare, type CheckedShare } from '../checked-share.ts';
-import { shortened } from '../long-text.ts';
-import { adviceOptions, nextSteps, type NextStep } from '../next-steps.ts';
-import { replayOf, scenarioCauses } from '../scenario-causes.ts';
-import { instanceNoun, OUTCOMES, reportExitCode, shortSpecNames, specHead, specNames } from '../summary.ts';
-import { updatesOf } from '../proposed-update.ts';
+import { causesOf, type Cause } from '../failures/causes.ts';
+import { checkedShare, type CheckedShare } from '../wording/checked-share.ts';
+import { shortened } from '../disclosure/long-text.ts';
+import { adviceOptions, nextSteps, type NextStep } from '../wording/next-steps.ts';
+import { replayOf, scenarioCauses } from '../scenarios/scenario-causes.ts';
+import { instanceNoun, OUTCOMES, reportExitCode, shortSpecNames, specHead, specNames } from '../wording/summary.ts';
+import { updatesOf } from '../wording/proposed-update.ts';
 import type { GridCell, ProposedUpdate, ReportInput, RunGrid, SourceReader } from '../types.ts';
-import { withUniqueNames } from '../unique-names.ts';
+import { withUniqueNames } from '../wording/unique-names.ts';
 import { arrowTotals, type ArrowTotal } from './arrow-totals.ts';
 
 const ADDRESS_LENGTH_MAX = 500;

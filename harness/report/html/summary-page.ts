@@ -1,5 +1,5 @@
-import { html, NOTHING, type Markup } from '../markup.ts';
-import { headOf, type Head } from '../summary.ts';
+import { html, NOTHING, type Markup } from './markup.ts';
+import { headOf, type Head } from '../wording/summary.ts';
 import type { SummaryPage, SummaryTable } from '../types.ts';
 import {
   cell,

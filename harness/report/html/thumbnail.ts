@@ -2,11 +2,11 @@
 import { ellipsized } from '../../core/base/text/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
 import type { ArrowVerdict } from '../../core/verdict/index.ts';
-import { html, type Markup } from '../markup.ts';
+import { html, type Markup } from './markup.ts';
 import { checkedDiagramOf } from '../sequence/checked-diagram.ts';
 import { layoutSequence, LINE, type Layout, type Row } from '../sequence/sequence-layout.ts';
 import { drawHead, drawLifeline, drawLine, textLines } from '../sequence/sequence-svg.ts';
-import { withoutBreaks } from '../summary.ts';
+import { withoutBreaks } from '../wording/summary.ts';
 import { diagramOfMessages } from './instance-view.ts';
 import type { SpecView } from './spec-view.ts';
 

@@ -1,5 +1,5 @@
-import { html, NOTHING, type Markup } from '../markup.ts';
-import { diffLines, UPDATE_COMMAND, wordingOf } from '../proposed-update.ts';
+import { html, NOTHING, type Markup } from './markup.ts';
+import { diffLines, UPDATE_COMMAND, wordingOf } from '../wording/proposed-update.ts';
 import type { ProposedUpdate } from '../types.ts';
 import { cell, commandBlock, row, section, table } from './elements.ts';
 

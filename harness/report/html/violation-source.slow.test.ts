@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
 import { runProgram } from '../../cli/index.ts';
-import { axeViolations, CHROMIUM, launchBrowser } from '../../testing/browser.ts';
+import { axeViolations, CHROMIUM, launchBrowser } from '../../testing/report/browser.ts';
 import { verdictIo } from '../../testing/index.ts';
 
 const SERVICE = 'src/ticket-service.js';

@@ -1,11 +1,11 @@
 /** Chooses the lines that the page shows above the diagrams of a failing instance. */
 import { groupsOf } from '../../core/base/collections/index.ts';
 import type { InstanceVerdict } from '../../core/verdict/index.ts';
-import { bothRuns } from '../example-rows.ts';
-import { shortened } from '../long-text.ts';
-import { excerptOf } from '../source-excerpt.ts';
-import { placeOfSite, placesAround, withAttributes } from '../source-places.ts';
-import { arrowName, loggedLine } from '../summary.ts';
+import { bothRuns } from '../failures/example-rows.ts';
+import { shortened } from '../disclosure/long-text.ts';
+import { excerptOf } from '../failures/source-excerpt.ts';
+import { placeOfSite, placesAround, withAttributes } from '../failures/source-places.ts';
+import { arrowName, loggedLine } from '../wording/summary.ts';
 import type { SourceExcerpt, SourcePlace } from '../types.ts';
 import type { Step, ViolationSource } from './model.ts';
 import type { SpecView } from './spec-view.ts';

@@ -10,8 +10,8 @@ import {
 } from '../html/model.ts';
 import { scenarioBanner } from '../html/scenario-banner.ts';
 import { violationLines } from '../html/source-lines.ts';
-import { html, NOTHING } from '../markup.ts';
-import { OUTCOME_GLYPH } from '../summary.ts';
+import { html, NOTHING } from '../html/markup.ts';
+import { OUTCOME_GLYPH } from '../wording/summary.ts';
 import { fill, required, scrollWithin } from './dom.ts';
 import { keepMarksVisible, showMarkedLines } from './marks.ts';
 import { namedFirst, type Filter } from './search.ts';

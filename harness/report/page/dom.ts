@@ -1,4 +1,4 @@
-import type { Markup } from '../markup.ts';
+import type { Markup } from '../html/markup.ts';
 
 const HEADS_HEIGHT = 80;
 const ROW_HEIGHT = 40;

@@ -1,7 +1,7 @@
 import { factList } from '../html/elements.ts';
 import { stepName, stepPlace, timeText } from '../html/instance-view.ts';
 import type { Fact, Step } from '../html/model.ts';
-import { html, type Markup } from '../markup.ts';
+import { html, type Markup } from '../html/markup.ts';
 import type { Card } from './card.ts';
 import { fill, required, scrollWithin } from './dom.ts';
 import type { State } from './state.ts';

@@ -2,7 +2,7 @@
 import { hrefOf } from '../html/address.ts';
 import { unpackText, type PageData, type PageScenario, type PageSpec } from '../html/model.ts';
 import { RESULT_LOOKS } from '../html/scenario-banner.ts';
-import { html, NOTHING, type Markup } from '../markup.ts';
+import { html, NOTHING, type Markup } from '../html/markup.ts';
 import { asPattern } from './search.ts';
 
 const LINKS_MAX = 8;

@@ -1,9 +1,9 @@
 /** The status of each arrow in a picture. It has no counts of instances, which differ between runs with the same result. */
 import { groupBy } from '../../core/base/collections/index.ts';
 import { isUncheckedCall, type ArrowVerdict, type SpecVerdict } from '../../core/verdict/index.ts';
-import { reasonBeyondStatus } from '../call-statuses.ts';
-import { usesDifference } from '../differences.ts';
-import { ARROW_MEANING, meaningOf, violationWords } from '../summary.ts';
+import { reasonBeyondStatus } from '../wording/call-statuses.ts';
+import { usesDifference } from '../wording/differences.ts';
+import { ARROW_MEANING, meaningOf, violationWords } from '../wording/summary.ts';
 
 export interface ArrowStatus {
   readonly kind: 'checked' | 'violated' | 'unchecked' | 'precondition';

@@ -1,5 +1,5 @@
 /** Draws the activation bars. */
-import { html, type Markup } from '../markup.ts';
+import { html, type Markup } from '../html/markup.ts';
 import { overlap, type Span } from './clear-labels.ts';
 import { BAR_WIDTH, FONT, labelSpan, LINE, type Bar, type Frame, type Layout, type Row } from './sequence-layout.ts';
 import { textWidth } from './text-width.ts';

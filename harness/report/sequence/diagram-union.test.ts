@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { walkDiagram } from '../../core/diagram/index.ts';
 import { readDocument } from '../../notations/index.ts';
 import { arbitraryDiagram } from '../../core/mermaid/testing/arbitrary-diagram.ts';
-import { caseCount } from '../../testing/case-count.ts';
+import { caseCount } from '../../testing/jest/case-count.ts';
 import { unionOf } from './diagram-union.ts';
 
 const diagramOf = (words: string) =>

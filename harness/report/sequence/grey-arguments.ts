@@ -1,4 +1,4 @@
-import { html, type Markup } from '../markup.ts';
+import { html, type Markup } from '../html/markup.ts';
 
 /** The wrapped lines of a label, with these arguments and words in grey. Each may continue on the next line. */
 export function greyArguments(lines: readonly string[], texts: readonly string[]): readonly (string | Markup)[] {

@@ -7,13 +7,13 @@ import type { Diagram } from '../../core/diagram/index.ts';
 import { readDocument } from '../../notations/index.ts';
 import { arbitraryDiagram } from '../../core/mermaid/testing/arbitrary-diagram.ts';
 import { askMermaid, type MermaidAnswer } from '../../core/mermaid/testing/mermaid.ts';
-import { caseCount, isDeepRun } from '../../testing/case-count.ts';
-import { mermaidBlocks, reportInput, violated } from '../../testing/report-inputs.ts';
+import { caseCount, isDeepRun } from '../../testing/jest/case-count.ts';
+import { mermaidBlocks, reportInput, violated } from '../../testing/report/report-inputs.ts';
 import { reporters } from '../index.ts';
 
 const FOLDERS = [
   isDeepRun ? ['harness', 'tests', 'docs/examples'] : 'harness/notations/ascii/testdata/plantuml',
-  'tests/spec-copies',
+  'tests/specs/copies',
   process.env['ASDRAWN_CORPUS'] ?? [],
 ].flat();
 const isMarked = (index: number): boolean => index % 3 === 0;

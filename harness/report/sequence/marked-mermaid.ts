@@ -10,9 +10,9 @@ import {
   type Item,
   type Note,
 } from '../../core/diagram/index.ts';
-import { causeLine, type Cause } from '../causes.ts';
+import { causeLine, type Cause } from '../failures/causes.ts';
 import type { SpecView } from '../html/spec-view.ts';
-import { meaningOf, OUTCOME_GLYPH } from '../summary.ts';
+import { meaningOf, OUTCOME_GLYPH } from '../wording/summary.ts';
 import { violationsByArrow } from './arrow-status.ts';
 import { CHANGE_GLYPHS, changedFlowOf, type ArrowChange } from './changed-flow.ts';
 import { checkedDiagramOf } from './checked-diagram.ts';

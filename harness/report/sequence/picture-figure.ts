@@ -1,7 +1,7 @@
 import type { SpecView } from '../html/spec-view.ts';
-import { html, NOTHING, verbatim, type Markup } from '../markup.ts';
-import { isUnseen } from '../summary.ts';
-import { uncheckedAtOf } from '../unchecked-texts.ts';
+import { html, NOTHING, verbatim, type Markup } from '../html/markup.ts';
+import { isUnseen } from '../wording/summary.ts';
+import { uncheckedAtOf } from '../wording/unchecked-texts.ts';
 import { arrowStatuses, type ArrowStatus } from './arrow-status.ts';
 import { drawBars } from './bars.ts';
 import { checkedDiagramOf } from './checked-diagram.ts';

@@ -2,8 +2,8 @@ import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { judgeRun, type SpecVerdict } from '../../core/verdict/index.ts';
 import { arbitraryDiagram } from '../../core/mermaid/testing/arbitrary-diagram.ts';
-import { caseCount } from '../../testing/case-count.ts';
-import { checked, reportInput, violated, type CheckedDiagram } from '../../testing/report-inputs.ts';
+import { caseCount } from '../../testing/jest/case-count.ts';
+import { checked, reportInput, violated, type CheckedDiagram } from '../../testing/report/report-inputs.ts';
 import { renderBadge, renderSvg, renderSvgs, type ReportInput } from '../index.ts';
 
 const SHOP = 'sequenceDiagram\nUser->>Shop: buy\nShop->>Bank: pay';

@@ -3,12 +3,12 @@
  * or counts of instances: it changes only with the diagram or its result.
  */
 import { firstOf } from '../../core/base/text/index.ts';
-import { checkedShare, shareText } from '../checked-share.ts';
+import { checkedShare, shareText } from '../wording/checked-share.ts';
 import { failsGate, specViewsOf, type SpecView } from '../html/spec-view.ts';
-import { html, NOTHING, verbatim, type Markup } from '../markup.ts';
-import { OUTCOME_MEANING, reportExitCode, runHead, specHead, waiverText } from '../summary.ts';
+import { html, NOTHING, verbatim, type Markup } from '../html/markup.ts';
+import { OUTCOME_MEANING, reportExitCode, runHead, specHead, waiverText } from '../wording/summary.ts';
 import type { ReportInput } from '../types.ts';
-import { GREY_LEGEND } from '../unchecked-texts.ts';
+import { GREY_LEGEND } from '../wording/unchecked-texts.ts';
 import { drawFigure, GLYPHS, type Figure } from './picture-figure.ts';
 import { PICTURE_STYLE } from './picture-style.ts';
 import { textLines } from './sequence-svg.ts';

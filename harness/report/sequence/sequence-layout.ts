@@ -9,7 +9,7 @@ import type {
   ParticipantKind,
   Place,
 } from '../../core/diagram/index.ts';
-import { withoutBreaks } from '../summary.ts';
+import { withoutBreaks } from '../wording/summary.ts';
 import { openBars, overlap, widestGap, type Span } from './clear-labels.ts';
 import { LINE_BREAK, textWidth, wrapText } from './text-width.ts';
 

@@ -1,5 +1,5 @@
 import type { Diagram, Head } from '../../core/diagram/index.ts';
-import { html, NOTHING, type Markup } from '../markup.ts';
+import { html, NOTHING, type Markup } from '../html/markup.ts';
 import {
   FIGURE_HEIGHT,
   HEAD_LINE,
@@ -14,8 +14,8 @@ import {
   type NoteBox,
   type Row,
 } from './sequence-layout.ts';
-import { ARROW_GLYPH } from '../summary.ts';
-import type { UncheckedAt } from '../unchecked-texts.ts';
+import { ARROW_GLYPH } from '../wording/summary.ts';
+import type { UncheckedAt } from '../wording/unchecked-texts.ts';
 import { drawBars } from './bars.ts';
 import { greyArguments } from './grey-arguments.ts';
 import { textWidth } from './text-width.ts';

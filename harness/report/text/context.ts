@@ -1,4 +1,4 @@
-import type { Paint } from '../terminal.ts';
+import type { Paint } from './terminal.ts';
 import type { TextOptions } from '../types.ts';
 import type { Detail, Omissions } from './detail.ts';
 

@@ -1,9 +1,9 @@
 /** The lines of a diagram around a failure, with the arrows involved marked, like a compiler's code frame. */
 import { displayWidth, expandTabs, printable } from '../../core/base/diagnostics/index.ts';
 import type { ArrowVerdict, InstanceVerdict, SpecVerdict, ViolationKind } from '../../core/verdict/index.ts';
-import type { Cause } from '../causes.ts';
-import { arrowName, violationWords } from '../summary.ts';
-import { cut, padded } from '../terminal.ts';
+import type { Cause } from '../failures/causes.ts';
+import { arrowName, violationWords } from '../wording/summary.ts';
+import { cut, padded } from './terminal.ts';
 import type { TextContext } from './context.ts';
 
 const SOURCE_COLUMNS = 80;

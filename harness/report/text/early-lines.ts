@@ -1,10 +1,10 @@
 /** Single lines about a diagram, for a command that prints results before its report. */
 import { printable } from '../../core/base/diagnostics/index.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
-import { causesOf } from '../causes.ts';
-import { shortened } from '../long-text.ts';
-import { passProviso } from '../scenario-totals.ts';
-import { specHead, totalsLine } from '../summary.ts';
+import { causesOf } from '../failures/causes.ts';
+import { shortened } from '../disclosure/long-text.ts';
+import { passProviso } from '../scenarios/scenario-totals.ts';
+import { specHead, totalsLine } from '../wording/summary.ts';
 
 /** `✗ violates     pod.mmd   6 scenarios: 6 fail`. */
 export function verdictLine(spec: SpecVerdict, name: string): string {

@@ -9,8 +9,8 @@ import {
   type SpecVerdict,
   type Violation,
 } from '../../core/verdict/index.ts';
-import { alignmentWords } from '../alignment-words.ts';
-import { hasOtherRun, runName } from '../example-rows.ts';
+import { alignmentWords } from '../wording/alignment-words.ts';
+import { hasOtherRun, runName } from '../failures/example-rows.ts';
 import {
   arrowName,
   eventDetails,
@@ -23,8 +23,8 @@ import {
   placeName,
   siteText,
   violationWords,
-} from '../summary.ts';
-import { cut, indent, padded, wrap, type Paint } from '../terminal.ts';
+} from '../wording/summary.ts';
+import { cut, indent, padded, wrap, type Paint } from './terminal.ts';
 
 const EXPECTED_MAX = 6;
 const LATER_MAX = 20;

@@ -1,9 +1,9 @@
 /** The next steps and the remedies of a diagram, as lines for the terminal. */
 import { printable } from '../../core/base/diagnostics/index.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
-import type { Cause } from '../causes.ts';
-import { nextSteps, type NextStep } from '../next-steps.ts';
-import { indent } from '../terminal.ts';
+import type { Cause } from '../failures/causes.ts';
+import { nextSteps, type NextStep } from '../wording/next-steps.ts';
+import { indent } from './terminal.ts';
 import type { TextContext } from './context.ts';
 import { noRemedyLines, remedyLines } from './remedy-lines.ts';
 

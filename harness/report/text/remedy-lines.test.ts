@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { checked } from '../../testing/report-inputs.ts';
+import { checked } from '../../testing/report/report-inputs.ts';
 import { noRemedyLines, remedyLines } from './remedy-lines.ts';
 
 const spec = { ...checked('sequenceDiagram\nA->>B: x', '').spec, outcome: 'violates', isOfCalls: true } as const;

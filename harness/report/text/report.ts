@@ -2,13 +2,13 @@
 import { displayWidth, printable } from '../../core/base/diagnostics/index.ts';
 import { counted } from '../../core/base/text/index.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
-import { policyLines, uncheckedLines } from '../call-statuses.ts';
-import { causesOf, type Cause } from '../causes.ts';
-import { EXPLAINED_MAX, isLargeRun, isUnexercised, unexercisedLines } from '../large-run.ts';
-import { adviceOptions } from '../next-steps.ts';
-import { resultProviso } from '../pass-proviso.ts';
-import { causeHeading, INVARIANTS_ONLY, notCheckedLines, scenarioCauses } from '../scenario-causes.ts';
-import { notCheckedSummary } from '../scenario-pass.ts';
+import { policyLines, uncheckedLines } from '../wording/call-statuses.ts';
+import { causesOf, type Cause } from '../failures/causes.ts';
+import { EXPLAINED_MAX, isLargeRun, isUnexercised, unexercisedLines } from '../wording/large-run.ts';
+import { adviceOptions } from '../wording/next-steps.ts';
+import { resultProviso } from '../wording/pass-proviso.ts';
+import { causeHeading, INVARIANTS_ONLY, notCheckedLines, scenarioCauses } from '../scenarios/scenario-causes.ts';
+import { notCheckedSummary } from '../scenarios/scenario-pass.ts';
 import {
   notedArrows,
   OUTCOME_GLYPH,
@@ -18,18 +18,18 @@ import {
   shortSpecNames,
   specHead,
   specNames,
-} from '../summary.ts';
-import { ansi, indent, joinLines, padded, plain, type Paint } from '../terminal.ts';
+} from '../wording/summary.ts';
+import { ansi, indent, joinLines, padded, plain, type Paint } from './terminal.ts';
 import type { ReportInput, ScenarioView } from '../types.ts';
-import { uncheckedTextCounts } from '../unchecked-texts.ts';
-import { undrawnWritesOf } from '../undrawn-writes.ts';
+import { uncheckedTextCounts } from '../wording/unchecked-texts.ts';
+import { undrawnWritesOf } from '../wording/undrawn-writes.ts';
 import type { TextContext } from './context.ts';
 import { LEVELS, Omissions, rowLimit, screenRows, VERBOSE, type Detail } from './detail.ts';
 import { remedyLines } from './remedy-lines.ts';
 import { evidenceLines } from './full-example.ts';
 import { invariantLines, passLines } from './scenario-pass.ts';
 import { briefFailure, headLine, sectionBody, type Section } from './spec-section.ts';
-import { hiddenTextLines } from '../hidden-text.ts';
+import { hiddenTextLines } from '../disclosure/hidden-text.ts';
 
 const SCENARIO_CAUSES_MAX = 5;
 

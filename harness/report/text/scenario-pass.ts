@@ -1,11 +1,11 @@
 /** The terminal report of a scenario that passed. It fits on one screen; `--verbose` prints the full report instead. */
 import { displayWidth, printable } from '../../core/base/diagnostics/index.ts';
 import { type SpecVerdict, uncheckedCount } from '../../core/verdict/index.ts';
-import { differenceNotes, differenceLines } from '../differences.ts';
-import { checkedText, invariantsText } from '../scenario-pass.ts';
-import { passProviso, timingProviso } from '../scenario-totals.ts';
-import { OUTCOME_GLYPH, shortSpecNames, specHead } from '../summary.ts';
-import { indent, padded, type Paint } from '../terminal.ts';
+import { differenceNotes, differenceLines } from '../wording/differences.ts';
+import { checkedText, invariantsText } from '../scenarios/scenario-pass.ts';
+import { passProviso, timingProviso } from '../scenarios/scenario-totals.ts';
+import { OUTCOME_GLYPH, shortSpecNames, specHead } from '../wording/summary.ts';
+import { indent, padded, type Paint } from './terminal.ts';
 import type { ScenarioView } from '../types.ts';
 
 /** A row for each diagram, followed by its differences from the system. */

@@ -3,10 +3,10 @@ import { groupsOf } from '../../core/base/collections/index.ts';
 import { printable } from '../../core/base/diagnostics/index.ts';
 import { eventPlace } from '../../core/base/text/index.ts';
 import type { Excerpt, SpecVerdict } from '../../core/verdict/index.ts';
-import type { Cause } from '../causes.ts';
-import { exampleRows, hasOtherRun } from '../example-rows.ts';
-import { instanceName, loggedLine, recordedLabel, placeName, strayName } from '../summary.ts';
-import { cut } from '../terminal.ts';
+import type { Cause } from '../failures/causes.ts';
+import { exampleRows, hasOtherRun } from '../failures/example-rows.ts';
+import { instanceName, loggedLine, recordedLabel, placeName, strayName } from '../wording/summary.ts';
+import { cut } from './terminal.ts';
 import type { TextContext } from './context.ts';
 import { alignmentLines, codeLines, eventTable, withRunName } from './full-example.ts';
 

@@ -12,8 +12,8 @@ import {
   effectOf,
   withoutNotes,
 } from '../../core/verdict/index.ts';
-import { coverageProviso, reasonBeyondStatus, uncheckedLines } from '../call-statuses.ts';
-import { causeLine, type Cause } from '../causes.ts';
+import { coverageProviso, reasonBeyondStatus, uncheckedLines } from '../wording/call-statuses.ts';
+import { causeLine, type Cause } from '../failures/causes.ts';
 import {
   arrowCounts,
   arrowName,
@@ -30,11 +30,11 @@ import {
   unseenChoices,
   waiverText,
   withoutBreaks,
-} from '../summary.ts';
-import { passProviso } from '../scenario-totals.ts';
-import { cut, indent, padded, type Paint } from '../terminal.ts';
-import { uncheckedTextLine } from '../unchecked-texts.ts';
-import { firstPlaceText, UNDRAWN_WRITES_HINT, undrawnWritesOf, writeText } from '../undrawn-writes.ts';
+} from '../wording/summary.ts';
+import { passProviso } from '../scenarios/scenario-totals.ts';
+import { cut, indent, padded, type Paint } from './terminal.ts';
+import { uncheckedTextLine } from '../wording/unchecked-texts.ts';
+import { firstPlaceText, UNDRAWN_WRITES_HINT, undrawnWritesOf, writeText } from '../wording/undrawn-writes.ts';
 import type { TextContext } from './context.ts';
 import { diagramFrame } from './diagram-frame.ts';
 import { fullExample } from './full-example.ts';

@@ -1,9 +1,9 @@
 /** The traffic between a diagram's participants that matched no arrow. */
 import { printable } from '../../core/base/diagnostics/index.ts';
 import type { SpecVerdict, UnmatchedTraffic } from '../../core/verdict/index.ts';
-import type { Cause } from '../causes.ts';
-import { unmatchedTraffic } from '../summary.ts';
-import { cut } from '../terminal.ts';
+import type { Cause } from '../failures/causes.ts';
+import { unmatchedTraffic } from '../wording/summary.ts';
+import { cut } from './terminal.ts';
 import type { TextContext } from './context.ts';
 
 /** Lists the unmatched events that may explain a failure, such as a renamed request, and counts the others. */

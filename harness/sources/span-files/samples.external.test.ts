@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
-import { externalData } from '../../testing/external-data.ts';
+import { externalData } from '../../testing/jest/external-data.ts';
 import { collectTrace } from '../../core/trace/index.ts';
 import { holdsSpans, openSpanSource } from './index.ts';
 

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { ALIGNMENT_BOUNDS } from '../../core/checker/index.ts';
 import { check, checkStream, compileContract, readDocument, readTraceText } from '../../index.ts';
 import type { Contract, SpecVerdict } from '../../index.ts';
-import { caseCount } from '../case-count.ts';
+import { caseCount } from '../jest/case-count.ts';
 import { toMermaid } from './diagram.ts';
 import { correctExecution, faultyExecutions, LAYOUTS, type Execution } from './execute.ts';
 import { FORMATS, logOf } from './formats.ts';

@@ -1,5 +1,5 @@
 /** Executes a program for several requests, of which one may have a bug. */
-import { Random } from '../random.ts';
+import { Random } from '../generators/random.ts';
 import { cyclic } from './plan.ts';
 import type { Program } from './programs.ts';
 import { NEVER, Thread, type Bug, type Message, type Network, type Request } from './thread.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { caseCount } from '../case-count.ts';
-import { Tally } from '../tally.ts';
+import { caseCount } from '../jest/case-count.ts';
+import { Tally } from '../oracle/tally.ts';
 import { toMermaid } from './diagram.ts';
 import { LAYOUTS } from './execute.ts';
 import { AMOUNTS } from './fan-outs.ts';

@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { getOrCompute } from '../../core/base/collections/index.ts';
 import { check, readTraceText, type Contract } from '../../index.ts';
-import { caseCount } from '../case-count.ts';
+import { caseCount } from '../jest/case-count.ts';
 import { toMermaid } from './diagram.ts';
 import { correctExecution, LAYOUTS, type Execution } from './execute.ts';
 import { FORMATS, logOf } from './formats.ts';

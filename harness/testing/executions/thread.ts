@@ -1,5 +1,5 @@
 /** Executes the steps of a program in simulated time, on a network with random delays. */
-import { Random } from '../random.ts';
+import { Random } from '../generators/random.ts';
 import { nodeOf, type Arrow, type Copy, type Item } from './diagram.ts';
 
 /** The bugs that nearly every program has a place for. */

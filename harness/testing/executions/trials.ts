@@ -11,7 +11,7 @@ import { cyclic, seeds } from './plan.ts';
 import { sometimes, type Program } from './programs.ts';
 import { BUGS, COMMON_BUGS, NEVER, type Bug } from './thread.ts';
 import { remarksOf } from '../../core/verdict/index.ts';
-import { withRemarks } from '../verdict-remarks.ts';
+import { withRemarks } from '../transcripts/verdict-remarks.ts';
 
 const CORRECT_PER_TRIAL = 2;
 

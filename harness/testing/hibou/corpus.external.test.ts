@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from '@jest/globals';
-import { externalData } from '../external-data.ts';
+import { externalData } from '../jest/external-data.ts';
 import { compareWithHibou } from './corpus.ts';
 
 test("the checker agrees with every fiftieth label of HIBOU's corpus", () => {

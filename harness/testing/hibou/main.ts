@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { gunzipSync } from 'node:zlib';
-import { externalDataOrExit } from '../external-data.ts';
+import { externalDataOrExit } from '../jest/external-data.ts';
 import { compareWithHibou, describeComparison } from './corpus.ts';
 
 /*

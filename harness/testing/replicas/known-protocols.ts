@@ -1,5 +1,5 @@
 /** Small protocols on a network with random delays and losses. The simulation knows which run has a bug. */
-import { Random } from '../random.ts';
+import { Random } from '../generators/random.ts';
 
 type Send = (from: string, to: string, message: string, onReceipt?: () => void, mayBeLost?: boolean) => void;
 

@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, afterEach, beforeAll, describe, expect } from '@jest/globals';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { runProgram } from '../../../harness/cli/index.ts';
-import { CHROMIUM, launchBrowser } from '../../../harness/testing/browser.ts';
+import { CHROMIUM, launchBrowser } from '../../../harness/testing/report/browser.ts';
 import { captureIo } from '../../../harness/testing/index.ts';
 
 /** The screen of a small laptop. */

@@ -1,4 +1,4 @@
-import type { LoadedSpec } from '../../../harness/cli/specs.ts';
+import type { LoadedSpec } from '../../../harness/cli/input/specs.ts';
 import { play, type Played } from '../../../harness/control-plane/scenario-runner/index.ts';
 import { system } from '../../../reference-impl/system.ts';
 import { generalScenario } from './check-folder.ts';

@@ -9,7 +9,7 @@ import { readBinding } from '../../../core/contract/index.ts';
 import { readDocument } from '../../../notations/index.ts';
 import { readSpans, traceOfSpans } from '../../../sources/span-files/index.ts';
 import { judge, plantFaults } from '../../strength/index.ts';
-import { caseCount } from '../../../testing/case-count.ts';
+import { caseCount } from '../../../testing/jest/case-count.ts';
 import type { CallsFacts } from '../../../core/trace/index.ts';
 import { firstBinding } from '../index.ts';
 

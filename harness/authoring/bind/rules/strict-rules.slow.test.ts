@@ -6,7 +6,7 @@ import { readBinding } from '../../../core/contract/index.ts';
 import { readDocument } from '../../../notations/index.ts';
 import { simulatedSpans } from '../../../testing/index.ts';
 import { firstBinding } from '../index.ts';
-import { outcomeWithKinds } from '../../../testing/verdict-remarks.ts';
+import { outcomeWithKinds } from '../../../testing/transcripts/verdict-remarks.ts';
 
 const { http, redis, sql, traceOf } = simulatedSpans;
 type Action = ReturnType<typeof sql>;

@@ -4,9 +4,9 @@ import { recordCalls, type CallsDiagram, type CallsRecording, type RecordCallsOp
 import { FILE_FUNCTIONS, readCall } from '../../../extras/spans/conventions/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
 import type { Io } from '../../../cli/io.ts';
-import { shellWord } from '../../../cli/shell-word.ts';
+import { shellWord } from '../../../cli/hints/shell-word.ts';
 import { withProgress } from '../../../cli/streaming/progress-line.ts';
-import { traceArguments } from '../../../cli/trace-input.ts';
+import { traceArguments } from '../../../cli/trace-sources/trace-input.ts';
 import { projectFolder } from '../../../cli/gate/load-config.ts';
 import { paragraph } from './binding-summary.ts';
 import type { SampleOptions } from '../../../cli/steps/sample.ts';

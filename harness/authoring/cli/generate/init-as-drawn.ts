@@ -5,7 +5,7 @@ import { compileContract } from '../../../sources/index.ts';
 import { storiesOf } from '../../../core/contract/index.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
-import type { LoadedSpec } from '../../../cli/specs.ts';
+import type { LoadedSpec } from '../../../cli/input/specs.ts';
 import type { Rules } from './init-rules.ts';
 
 /** The strictest rules that `init` sets for function calls. */

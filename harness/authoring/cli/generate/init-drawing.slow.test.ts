@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { askMermaid } from '../../../core/mermaid/testing/mermaid.ts';
-import { BUILT_CLI } from '../../../testing/built-cli.ts';
+import { BUILT_CLI } from '../../../testing/cli/built-cli.ts';
 import { captureIo } from '../../../testing/index.ts';
 import { runProgram } from '../../../cli/index.ts';
 

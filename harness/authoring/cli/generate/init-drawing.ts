@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { printable } from '../../../core/base/diagnostics/index.ts';
 import type { CallsDiagram, CallsRecording } from '../../record/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
-import { exists, problem, readText, writeText, type Problem } from '../../../cli/files.ts';
+import { exists, problem, readText, writeText, type Problem } from '../../../cli/files/files.ts';
 import type { Io } from '../../../cli/io.ts';
 import { paragraph } from './binding-summary.ts';
 import { drawCalls, drawingRequest, drawnText, entryCommand, moreText } from './draw-calls.ts';

@@ -1,11 +1,11 @@
 /** Writes the bindings, config and lock of a new gate. It replaces no binding and no config. */
 import { printable } from '../../../core/base/diagnostics/index.ts';
 import { CONFIG_FILE } from '../../../checking/config/index.ts';
-import { hasContent, problem, reasonOf, type Problem } from '../../../cli/files.ts';
+import { hasContent, problem, reasonOf, type Problem } from '../../../cli/files/files.ts';
 import { addToLock } from '../../../extras/calls/cli/write-lock.ts';
 import { isInside } from '../../../cli/input/project.ts';
 import type { Io } from '../../../cli/io.ts';
-import { replaceFile } from '../../../cli/replace-file.ts';
+import { replaceFile } from '../../../cli/files/replace-file.ts';
 import { configPath, configText } from './init-config.ts';
 import type { Plan } from './init-plan.ts';
 import { withoutRules, type Rules } from './init-rules.ts';

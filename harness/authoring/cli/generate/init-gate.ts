@@ -4,7 +4,7 @@ import { hasErrors, printable } from '../../../core/base/diagnostics/index.ts';
 import { someAndMore } from '../../../core/base/text/index.ts';
 import { CONFIG_FILE } from '../../../checking/config/index.ts';
 import type { SpecVerdict } from '../../../core/verdict/index.ts';
-import { hasContent } from '../../../cli/files.ts';
+import { hasContent } from '../../../cli/files/files.ts';
 import { adjustedVerdicts } from '../../../cli/input/conclude.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../../../cli/io.ts';
 import { reviewedOf, type ReviewedResult } from '../review/judge.ts';

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import type { Diagnostic } from '../../../core/base/diagnostics/index.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
-import { fileError } from '../../../cli/files.ts';
+import { fileError } from '../../../cli/files/files.ts';
 import { findSpecs } from '../../../cli/input/find-specs.ts';
 import { isInside } from '../../../cli/input/project.ts';
 import { configPath } from './init-config.ts';

@@ -18,9 +18,9 @@ import {
   type Bound,
   type SampleCheck,
 } from '../../bind/index.ts';
-import { findBindingFile } from '../../../cli/binding-file.ts';
-import { hasContent } from '../../../cli/files.ts';
-import type { LoadedSpec, LoadedSpecs } from '../../../cli/specs.ts';
+import { findBindingFile } from '../../../cli/files/binding-file.ts';
+import { hasContent } from '../../../cli/files/files.ts';
+import type { LoadedSpec, LoadedSpecs } from '../../../cli/input/specs.ts';
 import type { AsDrawn } from './init-as-drawn.ts';
 import { configPath } from './init-config.ts';
 import { rulesText, type Planned } from './init-rules.ts';

@@ -2,7 +2,7 @@
 import { RULES_PENDING } from '../../bind/index.ts';
 import type { CompileOptions } from '../../../core/contract/index.ts';
 import type { NewEntry } from '../../../extras/calls/cli/write-lock.ts';
-import type { LoadedSpec } from '../../../cli/specs.ts';
+import type { LoadedSpec } from '../../../cli/input/specs.ts';
 
 /** What `init` has decided for a diagram. */
 export interface Planned extends LoadedSpec {

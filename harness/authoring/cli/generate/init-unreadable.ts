@@ -1,6 +1,6 @@
 /** Finds the diagrams that `init` could not read, so that one of them does not block the gate for the others. */
 import type { Diagnostic } from '../../../core/base/diagnostics/index.ts';
-import type { LoadedSpecs } from '../../../cli/specs.ts';
+import type { LoadedSpecs } from '../../../cli/input/specs.ts';
 import { configPath } from './init-config.ts';
 
 export interface Unreadable {

@@ -1,10 +1,10 @@
 import type { Contract } from '../../../core/contract/index.ts';
 import { sampleOf, type Sample } from '../../bind/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
-import { problem, type Problem } from '../../../cli/files.ts';
+import { problem, type Problem } from '../../../cli/files/files.ts';
 import { projectFolder } from '../../../cli/gate/load-config.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../../../cli/io.ts';
-import { printDiagnostics } from '../../../cli/print-diagnostics.ts';
+import { printDiagnostics } from '../../../cli/output/print-diagnostics.ts';
 import type { SampleOptions } from '../../../cli/steps/sample.ts';
 
 /** A sample, with the trace that new bindings are checked against. That has all function calls, if there are any. */

@@ -1,7 +1,7 @@
 /** The files that differ between two versions of a project. */
 import { isAbsolute, relative } from 'node:path';
 import { unifiedDiff } from '../../update/index.ts';
-import { exists, readText } from '../../../cli/files.ts';
+import { exists, readText } from '../../../cli/files/files.ts';
 import type { CheckedProject, Project } from './project.ts';
 
 /** The text of a file before and after a change. `before` is null for a new file. */

@@ -1,8 +1,8 @@
 /** The commands that apply remedies. They load the same diagrams and recording as the check that tried them. */
 import { EDIT } from '../../remedies/index.ts';
 import type { SpecVerdict } from '../../../core/verdict/index.ts';
-import { settingsText } from '../../../cli/next-commands.ts';
-import { flagsText, shellWord } from '../../../cli/shell-word.ts';
+import { settingsText } from '../../../cli/hints/next-commands.ts';
+import { flagsText, shellWord } from '../../../cli/hints/shell-word.ts';
 import type { CheckedProject } from './project.ts';
 
 /** Applies one rule to one diagram. An edit needs no name, unless `update` would apply another remedy first. */

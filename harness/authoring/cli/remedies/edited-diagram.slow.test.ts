@@ -2,8 +2,8 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { runCli } from '../../../testing/warm-cli.ts';
-import { mermaidBlocks } from '../../../testing/report-inputs.ts';
+import { runCli } from '../../../testing/cli/warm-cli.ts';
+import { mermaidBlocks } from '../../../testing/report/report-inputs.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), 'asdrawn-edited-'));
 afterAll(() => {

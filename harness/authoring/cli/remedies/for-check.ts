@@ -5,7 +5,7 @@ import { hasLostEvents } from '../../../cli/input/conclude.ts';
 import { readRecording, type Recording } from '../../../cli/steps/recording.ts';
 import type { Settings } from '../../../cli/steps/settings.ts';
 import type { StreamedResult } from '../../../cli/steps/streamed-verdict.ts';
-import type { ReportFiles } from '../../../cli/write-reports.ts';
+import type { ReportFiles } from '../../../cli/output/write-reports.ts';
 import { editedDiagramOf } from './edited-diagram.ts';
 import { findRemedies, type FoundRemedies } from './find.ts';
 import { outlinesFor } from './outlines.ts';

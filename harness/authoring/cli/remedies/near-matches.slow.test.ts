@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
 import type { RunVerdict } from '../../../core/verdict/index.ts';
-import { entry, har, run, scratchFiles } from '../../../testing/har.ts';
+import { entry, har, run, scratchFiles } from '../../../testing/cli/har.ts';
 
 const file = scratchFiles();
 const DIAGRAM =

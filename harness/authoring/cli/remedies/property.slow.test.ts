@@ -1,6 +1,6 @@
 // Generated programs are changed on purpose. Each remedy is then written as its command would, and the tests run again.
 import { afterAll, expect, test } from '@jest/globals';
-import { caseCount, isDeepRun } from '../../../testing/case-count.ts';
+import { caseCount, isDeepRun } from '../../../testing/jest/case-count.ts';
 import { applyRemedy, Gate, remediesFor } from '../../../extras/calls/testing/programs/gate.ts';
 import {
   CONSTRUCT_NAMES,

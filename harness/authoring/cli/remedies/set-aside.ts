@@ -4,7 +4,7 @@ import { setValue } from '../../update/index.ts';
 import { readConfig } from '../../../checking/config/index.ts';
 import type { SpecVerdict } from '../../../core/verdict/index.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
-import { readText } from '../../../cli/files.ts';
+import { readText } from '../../../cli/files/files.ts';
 import { findConfig } from '../../../cli/gate/load-config.ts';
 import { relativePath } from '../../../cli/gate/repository-path.ts';
 import { checkProject, positionIn, withDiagrams, withTexts, type CheckedProject } from './project.ts';

@@ -7,7 +7,7 @@ import { lockedName } from '../../../extras/calls/lock-entries/index.ts';
 import type { LockEntry } from '../../../core/contract/index.ts';
 import { lockLosses } from '../../../extras/calls/cli/lock-changes.ts';
 import { updatedLock } from '../../../extras/calls/cli/write-lock.ts';
-import type { LoadedSpecs } from '../../../cli/specs.ts';
+import type { LoadedSpecs } from '../../../cli/input/specs.ts';
 import { errorsOf } from '../../../cli/steps/verdict.ts';
 import { alsoAccepted } from './also-accepted.ts';
 import { dropsCallOfOtherTest, partialRunWarnings } from './other-tests.ts';

@@ -4,7 +4,7 @@ import { bindingKeyOf, withAnswers, type Reviewed } from '../../review/index.ts'
 import type { Answer, ReviewedArrow } from '../../review/index.ts';
 import { groupBy } from '../../../core/base/collections/index.ts';
 import { unsettledArrows } from '../../../core/verdict/index.ts';
-import { exists, readText } from '../../../cli/files.ts';
+import { exists, readText } from '../../../cli/files/files.ts';
 import { withTexts, type Project } from '../remedies/project.ts';
 import { hasImpliedVocabulary } from '../../../cli/steps/diagrams.ts';
 import type { View, Views } from './views.ts';

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import type { Answer, Meaning, Review } from '../../review/index.ts';
 import { counted, someAndMore } from '../../../core/base/text/index.ts';
 import { NOT_A_CALL } from '../../../core/contract/index.ts';
-import { problem, type Problem } from '../../../cli/files.ts';
+import { problem, type Problem } from '../../../cli/files/files.ts';
 import { addressOf, placedArrows, questionsOf, type Question } from './questions.ts';
 
 const LISTED_MAX = 20;

@@ -3,9 +3,9 @@ import { bindingLine, type Review } from '../../review/index.ts';
 import { NOT_A_CALL } from '../../../core/contract/index.ts';
 import type { SampleOptions } from '../../../cli/steps/sample.ts';
 import type { Io } from '../../../cli/io.ts';
-import { flagsText, shellWord } from '../../../cli/shell-word.ts';
-import type { SpecOptions } from '../../../cli/specs.ts';
-import { traceArguments } from '../../../cli/trace-input.ts';
+import { flagsText, shellWord } from '../../../cli/hints/shell-word.ts';
+import type { SpecOptions } from '../../../cli/input/specs.ts';
+import { traceArguments } from '../../../cli/trace-sources/trace-input.ts';
 import { PLACEHOLDER } from './given-answers.ts';
 import { addressOf, questionsOf, type Question } from './questions.ts';
 

@@ -11,7 +11,7 @@ import {
 } from '../../bind/index.ts';
 import type { Answer, Review, ReviewedArrow } from '../../review/index.ts';
 import { someAndMore } from '../../../core/base/text/index.ts';
-import { problem, type Problem } from '../../../cli/files.ts';
+import { problem, type Problem } from '../../../cli/files/files.ts';
 import { addressOf, placedArrows, type PlacedArrow } from './questions.ts';
 
 /** The answers for arrows, and the names of the offers to apply after them. */

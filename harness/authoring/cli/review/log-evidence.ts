@@ -4,7 +4,7 @@ import { isOpen, runIdChangeFor, studyOf, type Entry, type LogProposal } from '.
 import { diagnosisOf, proposalIn, withEdit, type Answer, type LogBinding, type Reviewed } from '../../review/index.ts';
 import { groupsOf } from '../../../core/base/collections/index.ts';
 import type { Log, Trace } from '../../../core/trace/index.ts';
-import type { LoadedSpecs } from '../../../cli/specs.ts';
+import type { LoadedSpecs } from '../../../cli/input/specs.ts';
 
 /** The lines of one log. */
 export class LogEvidence {

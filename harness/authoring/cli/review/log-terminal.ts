@@ -1,7 +1,7 @@
 /** The review of a log in a terminal: it saves the answers on the command line, and prints what is left. */
 import { groupsOf } from '../../../core/base/collections/index.ts';
 import { printable, printableJson, withoutWorkflowCommands } from '../../../core/base/diagnostics/index.ts';
-import { problem, type Problem } from '../../../cli/files.ts';
+import { problem, type Problem } from '../../../cli/files/files.ts';
 import { fail } from '../generate/sample-input.ts';
 import { readLogAnswers } from './log-answers.ts';
 import { foundLogLines, logReviewLines } from './log-text.ts';

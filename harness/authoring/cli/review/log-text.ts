@@ -1,7 +1,7 @@
 /** The review of a log for a terminal. */
 import type { DiagramReview, LoggedLine, LogReview, Review, ReviewedArrow } from '../../review/index.ts';
 import { counted, ellipsized } from '../../../core/base/text/index.ts';
-import { shellWord } from '../../../cli/shell-word.ts';
+import { shellWord } from '../../../cli/hints/shell-word.ts';
 import { ACCEPT_ALL, REST_NOT_LOGGED } from './log-answers.ts';
 import { addressOf, placedArrows } from './questions.ts';
 

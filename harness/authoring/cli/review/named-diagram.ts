@@ -2,12 +2,12 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Diagram } from '../../../core/diagram/index.ts';
-import { problem } from '../../../cli/files.ts';
+import { problem } from '../../../cli/files/files.ts';
 import type { Io } from '../../../cli/io.ts';
 import { loadDiagrams, type Diagrams } from '../../../cli/steps/diagrams.ts';
 import type { Flags } from '../../../cli/steps/flags.ts';
 import { readSettings, withDefaultPaths, type Settings } from '../../../cli/steps/settings.ts';
-import { stopOnProblem } from '../../../cli/stop.ts';
+import { stopOnProblem } from '../../../cli/lifecycle/stop.ts';
 
 /** A loaded project, and which of its diagrams the user asked for. */
 export interface Selected {

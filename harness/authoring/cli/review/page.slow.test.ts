@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
-import { axeViolations, CHROMIUM, launchBrowser } from '../../../testing/browser.ts';
-import { BUILT_CLI } from '../../../testing/built-cli.ts';
-import { runCli } from '../../../testing/warm-cli.ts';
+import { axeViolations, CHROMIUM, launchBrowser } from '../../../testing/report/browser.ts';
+import { BUILT_CLI } from '../../../testing/cli/built-cli.ts';
+import { runCli } from '../../../testing/cli/warm-cli.ts';
 
 const FILES = {
   'package.json': '{ "type": "module" }\n',

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Review } from '../../review/index.ts';
-import { runCli } from '../../../testing/warm-cli.ts';
+import { runCli } from '../../../testing/cli/warm-cli.ts';
 
 const FILES = {
   'flow.mmd': `sequenceDiagram

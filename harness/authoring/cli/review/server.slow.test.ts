@@ -5,7 +5,7 @@ import type { Answer, CallTree, Candidate, ReviewedArrow } from '../../review/in
 import { checkRuns } from '../../strength/index.ts';
 import { compileContract } from '../../../sources/index.ts';
 import { readDocument } from '../../../notations/index.ts';
-import { axeViolations, CHROMIUM, launchBrowser } from '../../../testing/browser.ts';
+import { axeViolations, CHROMIUM, launchBrowser } from '../../../testing/report/browser.ts';
 import { readShorthand } from '../../../testing/index.ts';
 import { serveReview, type ReviewServer, type ReviewSession } from './server.ts';
 

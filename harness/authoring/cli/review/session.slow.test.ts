@@ -6,7 +6,7 @@ import { readCalls, unitsIn } from '../../../extras/calls/testing/call-shorthand
 import { projectOfTrace } from '../../testing/project-of-trace.ts';
 import { readSpans, traceOfSpans } from '../../../sources/span-files/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
-import { loadSpecs } from '../../../cli/specs.ts';
+import { loadSpecs } from '../../../cli/input/specs.ts';
 import { Session } from './session.ts';
 
 const scratch = mkdtempSync(join(tmpdir(), 'asdrawn-session-'));

@@ -1,11 +1,11 @@
 /** A review in a terminal: it saves the answers on the command line, and prints what is left. */
 import { printable, printableJson, withoutWorkflowCommands } from '../../../core/base/diagnostics/index.ts';
 import type { SpecVerdict } from '../../../core/verdict/index.ts';
-import { problem, type Problem } from '../../../cli/files.ts';
+import { problem, type Problem } from '../../../cli/files/files.ts';
 import { fail } from '../generate/sample-input.ts';
 import type { Io } from '../../../cli/io.ts';
 import { SET_ASIDE } from '../remedies/set-aside.ts';
-import { shellWord } from '../../../cli/shell-word.ts';
+import { shellWord } from '../../../cli/hints/shell-word.ts';
 import { isCurrent, type KeptRecording } from '../../../extras/calls/cli/kept-recording.ts';
 import { dueForRules } from './answered.ts';
 import { readAnswer, type GivenAnswer } from './given-answers.ts';

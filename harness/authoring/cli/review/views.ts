@@ -10,7 +10,7 @@ import { specHead } from '../../../report/index.ts';
 import type { ReviewView } from '../../review-page/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
 import type { Project } from '../remedies/project.ts';
-import type { LoadedSpecs } from '../../../cli/specs.ts';
+import type { LoadedSpecs } from '../../../cli/input/specs.ts';
 import { checkRecorded } from '../../../cli/steps/verdict.ts';
 import { evidenceIn, type EvidenceTable } from './evidence.ts';
 import { LogEvidence } from './log-evidence.ts';

@@ -15,7 +15,7 @@ import { partialRunWarnings } from '../remedies/other-tests.ts';
 import { fails, positionIn, type CheckedProject } from '../remedies/project.ts';
 import { SET_ASIDE } from '../remedies/set-aside.ts';
 import { tryOut } from '../remedies/try-out.ts';
-import type { LoadedSpec } from '../../../cli/specs.ts';
+import type { LoadedSpec } from '../../../cli/input/specs.ts';
 import { hasImpliedVocabulary } from '../../../cli/steps/diagrams.ts';
 
 /** What `update` does about one diagram. With both `lines` and a `refusal`, it was edited and still does not pass. */

@@ -6,20 +6,20 @@ import {
   type Diagnostic,
 } from '../../../core/base/diagnostics/index.ts';
 import type { Refusal } from '../../update/index.ts';
-import { problem } from '../../../cli/files.ts';
+import { problem } from '../../../cli/files/files.ts';
 import { hasLostEvents } from '../../../cli/input/conclude.ts';
 import { refuse, type Io } from '../../../cli/io.ts';
 import { changesBetween, diffOf, withoutLock, type FileChange } from '../remedies/changes.ts';
 import { REMEDY_NAMES } from '../remedies/find.ts';
 import { outlinesFor } from '../remedies/outlines.ts';
 import { checkProject, projectOf, type CheckedProject } from '../remedies/project.ts';
-import type { LoadedSpec } from '../../../cli/specs.ts';
-import { printDiagnostics } from '../../../cli/print-diagnostics.ts';
+import type { LoadedSpec } from '../../../cli/input/specs.ts';
+import { printDiagnostics } from '../../../cli/output/print-diagnostics.ts';
 import { loadDiagrams, type Diagrams, type DiagramSettings } from '../../../cli/steps/diagrams.ts';
 import type { Flags } from '../../../cli/steps/flags.ts';
 import { readRecording, withRecording, type Recorded, type Recording } from '../../../cli/steps/recording.ts';
 import { readSettings } from '../../../cli/steps/settings.ts';
-import { stopOnErrors, stopOnProblem } from '../../../cli/stop.ts';
+import { stopOnErrors, stopOnProblem } from '../../../cli/lifecycle/stop.ts';
 import { refusalOfLines } from '../log-lines.ts';
 import { planUpdates, type PlannedUpdate } from './plan.ts';
 import { withByteOrderMark, writeChanges } from './write-changes.ts';

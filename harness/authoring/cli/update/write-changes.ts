@@ -1,10 +1,10 @@
 /** Writes updated files. Each keeps its encoding, byte order mark, permissions and symbolic links. */
 import { windows1252fromString } from '@exodus/bytes/single-byte.js';
 import { access, constants, readFile } from 'node:fs/promises';
-import { problem, reasonOf, statOf, type Problem } from '../../../cli/files.ts';
+import { problem, reasonOf, statOf, type Problem } from '../../../cli/files/files.ts';
 import { keepCopy } from '../../../cli/gate/write-output.ts';
 import type { Io } from '../../../cli/io.ts';
-import { stageFile, type StagedFile } from '../../../cli/replace-file.ts';
+import { stageFile, type StagedFile } from '../../../cli/files/replace-file.ts';
 import type { FileChange } from '../remedies/changes.ts';
 
 const BOM = '\ufeff';

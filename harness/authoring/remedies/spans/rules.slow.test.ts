@@ -1,10 +1,10 @@
 import { describe, expect, test } from '@jest/globals';
 import { checkRuns } from '../../../checking/driver/index.ts';
 import { simulatedSpans } from '../../../testing/index.ts';
-import type { Action } from '../../../testing/simulated-spans.ts';
+import type { Action } from '../../../testing/generators/simulated-spans.ts';
 import { draftOf, type Subject } from '../../update/index.ts';
 import { BINDING_RULES, RUN_RULES } from './rules.ts';
-import { readShorthand } from '../../../testing/shorthand.ts';
+import { readShorthand } from '../../../testing/transcripts/shorthand.ts';
 
 const { http, par, publish, sql, traceOf } = simulatedSpans;
 const SUBJECT: Subject = { file: 'order.mmd', name: 'order.mmd', bindingFile: 'order.bindings.yaml' };

@@ -1,6 +1,6 @@
 /** The script of the review page. It keeps the unsaved answers and remedies, and the server renders everything. */
 import type { Answer, Meaning } from '../../review/index.ts';
-import { verbatim } from '../../../report/markup.ts';
+import { verbatim } from '../../../report/html/markup.ts';
 import type { PageState, PageUpdate, Selection } from '../types.ts';
 import { fill, required, scrollWithin } from '../../../report/page/dom.ts';
 

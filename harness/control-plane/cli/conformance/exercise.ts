@@ -1,7 +1,7 @@
 /** Extends the scenario of a level for the diagrams that it does not exercise. */
 import { hasErrors } from '../../../core/base/diagnostics/index.ts';
 import { type SpecVerdict, withNotes } from '../../../core/verdict/index.ts';
-import type { LoadedSpecs } from '../../../cli/specs.ts';
+import type { LoadedSpecs } from '../../../cli/input/specs.ts';
 import type { Contract } from '../../../core/contract/index.ts';
 import type { SystemUnderTest } from '../../scenario-runner/index.ts';
 import { exercisesFor, lackOf, reachedArrows, type Exercise } from '../../scenario-search/index.ts';

@@ -1,7 +1,7 @@
 /** Selects the diagrams and the scenario of a conformance level, and finds the levels that a failing system passes. */
 import { join } from 'node:path';
 import { isDiagramInLevel, LEVEL_TABLE, LEVELS, levelsUpTo, type Level } from '../../scenario-runner/index.ts';
-import type { LoadedSpecs } from '../../../cli/specs.ts';
+import type { LoadedSpecs } from '../../../cli/input/specs.ts';
 import { defaultScenario, isShippedSpec, shippedSpecs } from '../../../cli/input/shipped-specs.ts';
 
 /** The specs without the diagrams above the level. */

@@ -17,11 +17,11 @@ import {
   type SystemUnderTest,
 } from '../../scenario-runner/index.ts';
 import type { Exercise } from '../../scenario-search/index.ts';
-import { readText, type Problem } from '../../../cli/files.ts';
+import { readText, type Problem } from '../../../cli/files/files.ts';
 import { warnOfIgnoredKeys } from '../ignored-keys.ts';
 import { hasLostEvents } from '../../../cli/input/conclude.ts';
 import type { Io } from '../../../cli/io.ts';
-import type { LoadedSpecs } from '../../../cli/specs.ts';
+import type { LoadedSpecs } from '../../../cli/input/specs.ts';
 import { requestHint } from '../target/hints.ts';
 import type { TargetOptions } from '../target/options.ts';
 import { targetSystem } from '../target/target-system.ts';

@@ -21,7 +21,7 @@ import type { ScenarioView } from '../../../report/index.ts';
 import { createFuzzProgress } from '../fuzz/progress.ts';
 import type { Io } from '../../../cli/io.ts';
 import { scenarioLines } from '../scenario-view.ts';
-import type { LoadedSpecs } from '../../../cli/specs.ts';
+import type { LoadedSpecs } from '../../../cli/input/specs.ts';
 import type { Failure, Run, RunOptions } from './run.ts';
 
 /** Both limits keep the search short. `fuzz` goes further. */

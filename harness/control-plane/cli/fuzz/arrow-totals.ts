@@ -1,5 +1,5 @@
 /** Adds up how often a search reached each arrow, for the pictures in its report. */
-import type { LoadedSpec } from '../../../cli/specs.ts';
+import type { LoadedSpec } from '../../../cli/input/specs.ts';
 import type { ArrowVerdict, SpecVerdict } from '../../../core/verdict/index.ts';
 import type { ExploredDiagram } from '../../../report/index.ts';
 

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import { runProgram } from '../../../cli/index.ts';
-import { BUILT_CLI } from '../../../testing/built-cli.ts';
+import { BUILT_CLI } from '../../../testing/cli/built-cli.ts';
 import { captureIo } from '../../../testing/index.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'asdrawn-'));

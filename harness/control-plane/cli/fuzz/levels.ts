@@ -11,7 +11,7 @@ import {
 } from '../../scenario-search/index.ts';
 import { decidesLevels, firstFailingLevel, levelLine, undecidedLevelLine } from '../conformance/levels.ts';
 import type { Io } from '../../../cli/io.ts';
-import type { LoadedSpecs } from '../../../cli/specs.ts';
+import type { LoadedSpecs } from '../../../cli/input/specs.ts';
 import { limitText } from './progress.ts';
 import { toFuzzOptions, type FuzzCommandOptions } from './setup.ts';
 

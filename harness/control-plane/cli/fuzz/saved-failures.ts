@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { FuzzError, isCustomSystem, type FuzzOptions } from '../../scenario-search/index.ts';
 import { asError, readScenario } from '../../scenario-runner/index.ts';
-import { readText } from '../../../cli/files.ts';
+import { readText } from '../../../cli/files/files.ts';
 import { warnOfIgnoredKeys } from '../ignored-keys.ts';
 import type { Io } from '../../../cli/io.ts';
 import { FailureStore, type StoredFailure } from '../../../cli/fuzz/failure-store.ts';

@@ -1,12 +1,12 @@
 import { assertSystem, FuzzError, isCustomSystem, type FuzzOptions } from '../../scenario-search/index.ts';
 import { importSystem } from '../../scenario-runner/index.ts';
-import { judgementFlags } from '../../../cli/judgement-flags.ts';
+import { judgementFlags } from '../../../cli/hints/judgement-flags.ts';
 import { specsInLevel } from '../conformance/levels.ts';
 import { toFuzzError } from '../../../cli/fuzz/output-files.ts';
 import type { SearchOptions } from '../../../cli/fuzz/options.ts';
 import type { Io } from '../../../cli/io.ts';
-import { shellWord } from '../../../cli/shell-word.ts';
-import { loadSpecs, type LoadedSpecs } from '../../../cli/specs.ts';
+import { shellWord } from '../../../cli/hints/shell-word.ts';
+import { loadSpecs, type LoadedSpecs } from '../../../cli/input/specs.ts';
 import { targetFlags, type TargetOptions } from '../target/options.ts';
 
 export interface FuzzCommandOptions extends SearchOptions, TargetOptions {

@@ -1,7 +1,7 @@
 import { on } from 'node:events';
 import { createTarget, FuzzError, runScenario } from '../../scenario-search/index.ts';
 import type { FuzzOptions, FuzzRun, Target } from '../../scenario-search/index.ts';
-import { interruptible } from '../../../cli/interrupt.ts';
+import { interruptible } from '../../../cli/lifecycle/interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../../../cli/io.ts';
 import { loadFuzzSpecs, toFuzzOptions, type Invocation } from './setup.ts';
 

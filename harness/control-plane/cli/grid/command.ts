@@ -4,17 +4,17 @@ import { counted } from '../../../core/base/text/index.ts';
 import { asNotes, withNotes, type RunVerdict } from '../../../core/verdict/index.ts';
 import { ErrorWithLogs } from '../../../grid/index.ts';
 import type { RunGrid } from '../../../report/index.ts';
-import { fileError, type Problem } from '../../../cli/files.ts';
+import { fileError, type Problem } from '../../../cli/files/files.ts';
 import { concludeSpecs } from '../../../cli/gate/conclude-specs.ts';
 import { settleVerdicts } from '../../../cli/input/conclude.ts';
 import { endpointOptions, traceReadOptions } from '../../../cli/input/trace-flags.ts';
-import { interruptibleWithDeadline, type Interruption } from '../../../cli/interrupt.ts';
-import { printDiagnostics } from '../../../cli/print-diagnostics.ts';
+import { interruptibleWithDeadline, type Interruption } from '../../../cli/lifecycle/interrupt.ts';
+import { printDiagnostics } from '../../../cli/output/print-diagnostics.ts';
 import { EXIT_AUTHOR_ERROR, refuse, type Io } from '../../../cli/io.ts';
-import { flagsText } from '../../../cli/shell-word.ts';
-import type { LoadedSpecs, SpecOptions } from '../../../cli/specs.ts';
+import { flagsText } from '../../../cli/hints/shell-word.ts';
+import type { LoadedSpecs, SpecOptions } from '../../../cli/input/specs.ts';
 import type { Gate } from '../../../cli/steps/verdict.ts';
-import { report, type ReportFiles } from '../../../cli/write-reports.ts';
+import { report, type ReportFiles } from '../../../cli/output/write-reports.ts';
 import {
   CLEAN_UP_MS,
   playUntilStopped,

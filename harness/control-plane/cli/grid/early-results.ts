@@ -5,7 +5,7 @@ import { withNotes, type SpecVerdict } from '../../../core/verdict/index.ts';
 import { concludeSpecs } from '../../../cli/gate/conclude-specs.ts';
 import { adjustedVerdicts } from '../../../cli/input/conclude.ts';
 import { CLEAR_LINE, type Io } from '../../../cli/io.ts';
-import type { LoadedSpecs } from '../../../cli/specs.ts';
+import type { LoadedSpecs } from '../../../cli/input/specs.ts';
 import { OTHER_TIMINGS, specNames, verdictLine, withScenarioCounts } from '../../../report/index.ts';
 import type { GridNodes, GridResult, FullGridOptions } from '../../grid/index.ts';
 import { keepLogsOf } from './node-logs.ts';

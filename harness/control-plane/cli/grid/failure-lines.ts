@@ -1,5 +1,5 @@
 /** Says which scenario fails a diagram, how often it did, and where its logs are. */
-import type { LoadedSpec } from '../../../cli/specs.ts';
+import type { LoadedSpec } from '../../../cli/input/specs.ts';
 import { delaysText, failsEveryTime, type AnyCell, type DiagramGrid } from '../../grid/index.ts';
 import { logLines } from './node-logs.ts';
 import { suggestPar } from './suggest-par.ts';

@@ -1,8 +1,8 @@
 /** Keeps the logs of the nodes when a grid does not pass. */
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { replaceFile } from '../../../cli/replace-file.ts';
-import { shellWord } from '../../../cli/shell-word.ts';
+import { replaceFile } from '../../../cli/files/replace-file.ts';
+import { shellWord } from '../../../cli/hints/shell-word.ts';
 import { blockingNotes, hasNote, type SpecVerdict } from '../../../core/verdict/index.ts';
 import { widestOf, type LogText } from '../../../grid/index.ts';
 import type { AnyCell, DiagramGrid } from '../../grid/index.ts';

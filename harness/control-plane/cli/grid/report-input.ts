@@ -2,9 +2,9 @@
 import { counted } from '../../../core/base/text/index.ts';
 import { judgeRun, type RunVerdict, type SpecVerdict } from '../../../core/verdict/index.ts';
 import { withScenarioCounts, type ReportInput, type RunGrid, type ScenarioView } from '../../../report/index.ts';
-import { judgementFlags } from '../../../cli/judgement-flags.ts';
-import { flagsText, shellWord } from '../../../cli/shell-word.ts';
-import type { LoadedSpec, LoadedSpecs, SpecOptions } from '../../../cli/specs.ts';
+import { judgementFlags } from '../../../cli/hints/judgement-flags.ts';
+import { flagsText, shellWord } from '../../../cli/hints/shell-word.ts';
+import type { LoadedSpec, LoadedSpecs, SpecOptions } from '../../../cli/input/specs.ts';
 import { countsOf, delaysText, GENERAL_ID, type AnyCell, type DiagramGrid, type GridResult } from '../../grid/index.ts';
 import { heldInvariants, scenarioView, withInvariants } from '../scenario-view.ts';
 import { gridTotals, variedIn } from './totals.ts';

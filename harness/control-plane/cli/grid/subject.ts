@@ -1,5 +1,5 @@
 /** The grid creates pods and workloads, so it must not be aimed at any other kind of system. */
-import type { LoadedSpec } from '../../../cli/specs.ts';
+import type { LoadedSpec } from '../../../cli/input/specs.ts';
 import { foldName } from '../../../core/contract/index.ts';
 import { needsVocabulary } from '../../../sources/index.ts';
 

@@ -1,6 +1,6 @@
 /** Finds a `par` around two racing arrows with which the diagram holds in all of its scenarios. */
 import { contractFor } from '../../../grid/index.ts';
-import { loadSpecs, type LoadedSpec } from '../../../cli/specs.ts';
+import { loadSpecs, type LoadedSpec } from '../../../cli/input/specs.ts';
 import type { Violation } from '../../../core/verdict/index.ts';
 import { isFailure, quickCheck, type AnyCell } from '../../grid/index.ts';
 

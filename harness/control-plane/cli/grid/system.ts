@@ -1,8 +1,8 @@
 /** Chooses where the grid is played. */
 import { FuzzError } from '../../../core/base/diagnostics/index.ts';
-import type { Problem } from '../../../cli/files.ts';
+import type { Problem } from '../../../cli/files/files.ts';
 import type { Io } from '../../../cli/io.ts';
-import type { LoadedSpecs } from '../../../cli/specs.ts';
+import type { LoadedSpecs } from '../../../cli/input/specs.ts';
 import type { GridNodes, FullGridOptions } from '../../grid/index.ts';
 import { chooseSystem, type RunOptions } from '../conformance/run.ts';
 import type { ServerFlags } from '../server/options.ts';

@@ -6,7 +6,7 @@ import type { Config } from '../../../checking/config/index.ts';
 import { findConfig, loadConfigFor, projectFolder } from '../../../cli/gate/load-config.ts';
 import { compileOptionsOf, diagramFilter, fieldOptionOf } from '../../../cli/gate/project-settings.ts';
 import { Stopped, type Io } from '../../../cli/io.ts';
-import { shellCommand } from '../../../cli/shell-word.ts';
+import { shellCommand } from '../../../cli/hints/shell-word.ts';
 import type { GridFlags } from '../grid/command.ts';
 
 type Flags = Partial<GridFlags>;

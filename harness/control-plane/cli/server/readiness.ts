@@ -1,5 +1,5 @@
 /** Finds out whether a server is up. */
-import { reasonOf } from '../../../cli/files.ts';
+import { reasonOf } from '../../../cli/files/files.ts';
 import { isOpen } from '../../../processes/ports.ts';
 import { sendRequest } from '../../../sources/endpoint/index.ts';
 

@@ -1,6 +1,6 @@
 /** The processes of a server that `conformance` has started. */
 import { once } from 'node:events';
-import type { Problem } from '../../../cli/files.ts';
+import type { Problem } from '../../../cli/files/files.ts';
 import { cannotRun } from '../../../cli/processes/cannot-run.ts';
 import { includingDetached } from '../../../processes/detached-processes.ts';
 import { startGroup, type ProcessGroup } from '../../../processes/process-group.ts';

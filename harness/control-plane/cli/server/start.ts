@@ -1,10 +1,10 @@
 /** Starts the server of `conformance -- COMMAND`, waits until it answers, and stops it afterwards. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { printable } from '../../../core/base/diagnostics/index.ts';
-import { problem, warning, type Problem } from '../../../cli/files.ts';
-import { Interrupted, interruptible, overdueText, type Interruption } from '../../../cli/interrupt.ts';
+import { problem, warning, type Problem } from '../../../cli/files/files.ts';
+import { Interrupted, interruptible, overdueText, type Interruption } from '../../../cli/lifecycle/interrupt.ts';
 import { EXIT_AUTHOR_ERROR, refuse, type Io } from '../../../cli/io.ts';
-import { printDiagnostics } from '../../../cli/print-diagnostics.ts';
+import { printDiagnostics } from '../../../cli/output/print-diagnostics.ts';
 import { endOfOutput } from '../../../cli/processes/hidden-output.ts';
 import type { ProcessGroup } from '../../../processes/process-group.ts';
 import { COMMAND_SOURCE } from '../../../cli/trace-sources/types.ts';

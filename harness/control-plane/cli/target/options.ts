@@ -2,7 +2,7 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { Level } from '../../scenario-runner/index.ts';
 import { append, chosenOnce, duration, once, positiveCount } from '../../../cli/commands/option-values.ts';
 import { type NativeTraceFlags, withNativeTraceFlags } from '../../../cli/input/trace-flags.ts';
-import { shellWord } from '../../../cli/shell-word.ts';
+import { shellWord } from '../../../cli/hints/shell-word.ts';
 
 /** The options that select a running control plane and its trace. Durations are in milliseconds. */
 export interface TargetOptions extends NativeTraceFlags {

@@ -8,7 +8,7 @@ import { PROBE_NAMESPACE } from '../../../sources/kubernetes/audit/index.ts';
 import { indexSource, withKinds, type IndexedTrace } from '../../../large-traces/indexing/index.ts';
 import type { EventSource, SourcedEvent, Trace } from '../../../core/trace/index.ts';
 import { hasLostEvents } from '../../../cli/input/conclude.ts';
-import type { PlaneTrace, RecordedPlane } from '../../../cli/plane-traces.ts';
+import type { PlaneTrace, RecordedPlane } from '../../../cli/trace-sources/plane-traces.ts';
 import { heldInvariants, withInvariants } from '../scenario-view.ts';
 import { withAttributeCauses } from './unrecorded-attributes.ts';
 

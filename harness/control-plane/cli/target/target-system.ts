@@ -7,7 +7,7 @@ import { spanFormats } from '../../../sources/span-files/index.ts';
 import type { SystemUnderTest } from '../../scenario-runner/index.ts';
 import { pollTrace, portIsClosed, waitWhile } from '../../../sources/endpoint/index.ts';
 import type { Trace, TraceReadOptions } from '../../../core/trace/index.ts';
-import { problem, type Problem } from '../../../cli/files.ts';
+import { problem, type Problem } from '../../../cli/files/files.ts';
 import { hasLostEvents } from '../../../cli/input/conclude.ts';
 import { endpointOptions, traceReadOptions } from '../../../cli/input/trace-flags.ts';
 import type { Io } from '../../../cli/io.ts';

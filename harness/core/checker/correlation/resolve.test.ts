@@ -1,7 +1,7 @@
 import { expect, jest, test } from '@jest/globals';
 import { compileContract } from '../../../sources/index.ts';
 import { readDocument } from '../../../notations/index.ts';
-import { readShorthand } from '../../../testing/shorthand.ts';
+import { readShorthand } from '../../../testing/transcripts/shorthand.ts';
 import { LimitExceeded } from '../algebra/terms.ts';
 import { check } from '../../../checking/driver/index.ts';
 import { CorrelationResolver } from './resolve.ts';

@@ -5,7 +5,7 @@ import { readDocument } from '../../../notations/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import type { SpecVerdict } from '../../verdict/index.ts';
 import { check } from '../../../checking/driver/index.ts';
-import { withRemarks } from '../../../testing/verdict-remarks.ts';
+import { withRemarks } from '../../../testing/transcripts/verdict-remarks.ts';
 
 function verdictOf(arrows: string, events: readonly Partial<TraceEvent>[], binding?: string): SpecVerdict {
   const [diagram] = readDocument(`sequenceDiagram\n${arrows}\n`, 'flow.mmd').value;

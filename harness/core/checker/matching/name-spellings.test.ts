@@ -1,5 +1,5 @@
 /** A name may be spelled in camel case, or with spaces, underscores or hyphens between its words. */
-import { table } from '../../../testing/log-tables.ts';
+import { table } from '../../../testing/transcripts/log-tables.ts';
 
 table('camel case', 'A-)B: RunStarted; A-)B: TextMessageStart; A-)B: TextMessageEnd', [
   ['conforms', 'upper snake case', 'A>B RUN_STARTED; A>B TEXT_MESSAGE_START; A>B TEXT_MESSAGE_END'],

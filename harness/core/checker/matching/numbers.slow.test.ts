@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { resultOf, table, verdictOf } from '../../../testing/log-tables.ts';
+import { resultOf, table, verdictOf } from '../../../testing/transcripts/log-tables.ts';
 
 const TRUE = ['conforms', 'violates'];
 const FALSE = ['violates', 'conforms'];

@@ -1,4 +1,4 @@
-import { table } from '../../../testing/log-tables.ts';
+import { table } from '../../../testing/transcripts/log-tables.ts';
 
 const nested = (call: string): string => `A->>B: ${call}; B->>D: get_${call}; D-->>B: row_${call}; B-->>A: OK`;
 const START = 'begin; A>B ping; A>B pack; B>A OK; B>D get_pack; A>B sign; B>D get_sign';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import { caseCount } from '../../../testing/case-count.ts';
+import { caseCount } from '../../../testing/jest/case-count.ts';
 import { readInteraction, type NamedInteraction } from '../../../testing/hibou/parser.ts';
 import type { Log, LogMode } from './logs.ts';
 import { MultiTraceChecker, type LogBounds } from './search.ts';

@@ -2,8 +2,8 @@ import { expect, test } from '@jest/globals';
 import { check, checkStream } from '../../../checking/driver/index.ts';
 import { readDocument } from '../../../notations/index.ts';
 import { compileContract } from '../../../sources/index.ts';
-import { table } from '../../../testing/log-tables.ts';
-import { byteSourceOf } from '../../../testing/stream-cases.ts';
+import { table } from '../../../testing/transcripts/log-tables.ts';
+import { byteSourceOf } from '../../../testing/generators/stream-cases.ts';
 import { readTraceText } from '../../trace/index.ts';
 
 const paid = (reply: string): string => `W>S bestellen; S>B buchen; B>S ${reply}; S>D liefern`;

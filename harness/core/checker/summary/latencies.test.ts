@@ -3,7 +3,7 @@ import { compileContract } from '../../../sources/index.ts';
 import { readDocument } from '../../../notations/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import { check } from '../../../checking/driver/index.ts';
-import { withRemarks } from '../../../testing/verdict-remarks.ts';
+import { withRemarks } from '../../../testing/transcripts/verdict-remarks.ts';
 
 test('an event with a receive time before its send time gets a warning and no latency', () => {
   const [diagram] = readDocument('sequenceDiagram\nloop\nA->>B: ask\nB->>A: tell\nend\n', 'drawing.mmd').value;

@@ -1,4 +1,4 @@
-import { table } from '../../../testing/log-tables.ts';
+import { table } from '../../../testing/transcripts/log-tables.ts';
 
 const booked = (id: string): string => `A>B book traceId=${id}; B>C charge traceId=${id}`;
 const refund = (id: string): string => `B>C refund traceId=${id}`;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
-import { faultsOf, resultOf, table, verdictOf } from '../../../testing/log-tables.ts';
-import { withRemarks } from '../../../testing/verdict-remarks.ts';
+import { faultsOf, resultOf, table, verdictOf } from '../../../testing/transcripts/log-tables.ts';
+import { withRemarks } from '../../../testing/transcripts/verdict-remarks.ts';
 
 const published = (topic: string, one: number, two: number): string =>
   `P>B publish topic=${topic}; B>sub-1 deliver topic=${topic} packetId=${one}; B>sub-2 deliver topic=${topic} packetId=${two}`;

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { table, verdictOf } from '../../../testing/log-tables.ts';
+import { table, verdictOf } from '../../../testing/transcripts/log-tables.ts';
 
 const READ = 'C->>S: get; S->>D: read; D-->>S: row; S-->>C: ok';
 const WHOLE = 'C>S get; S>D read; D>S row; S>C ok';

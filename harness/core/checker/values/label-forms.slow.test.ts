@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
-import { contractOf, resultOf, table, verdictOf, verdictOfLog } from '../../../testing/log-tables.ts';
+import { contractOf, resultOf, table, verdictOf, verdictOfLog } from '../../../testing/transcripts/log-tables.ts';
 import { readTraceText } from '../../trace/index.ts';
 import { check } from '../../../checking/driver/index.ts';
-import { withRemarks, outcomeWithKinds } from '../../../testing/verdict-remarks.ts';
+import { withRemarks, outcomeWithKinds } from '../../../testing/transcripts/verdict-remarks.ts';
 
 const OPENED = 'A>B OpenRequest user=1; A>B OpenRequest user=2';
 

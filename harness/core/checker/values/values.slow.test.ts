@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import { faultsOf, resultOf, table, verdictOf } from '../../../testing/log-tables.ts';
+import { faultsOf, resultOf, table, verdictOf } from '../../../testing/transcripts/log-tables.ts';
 
 const ORDER = 'A->>B: order(orderId, amount); B->>C: charge(orderId, amount); C-->>B: charged; B-->>A: confirmed';
 const paid = (id: number): string => `B>C charge orderId=${id} amount=5; C>B charged; B>A confirmed`;

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { Environment } from '@marcbachmann/cel-js';
 import fc from 'fast-check';
-import { caseCount } from '../../../testing/case-count.ts';
+import { caseCount } from '../../../testing/jest/case-count.ts';
 import { ExpressionErrors } from './expression-errors.ts';
 import { compileExpression } from './expression.ts';
 

@@ -131,7 +131,7 @@ function main(): number {
   for (const folder of [
     'harness/core/diagram',
     'harness/core/base',
-    'harness/cli/delay-optimization.ts',
+    'harness/cli/lifecycle/delay-optimization.ts',
     'harness/testing',
     'harness/core/mermaid',
   ]) {

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { resultOf, verdictOfLog } from '../../../testing/log-tables.ts';
+import { resultOf, verdictOfLog } from '../../../testing/transcripts/log-tables.ts';
 import { readTraceText } from '../index.ts';
 
 const ARROWS = 'A-)B: open; A-)B: order; A-)B: charge; A-)B: confirm';

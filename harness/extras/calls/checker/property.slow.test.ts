@@ -4,7 +4,7 @@ import { compileContract } from '../../../sources/index.ts';
 import { readDocument } from '../../../notations/index.ts';
 import { allCalls, arrowsOf, CLASSES, drawCalls, picks, type Call, type Pick } from '../testing/call-programs.ts';
 import { readCalls, unitsIn } from '../testing/call-shorthand.ts';
-import { caseCount } from '../../../testing/case-count.ts';
+import { caseCount } from '../../../testing/jest/case-count.ts';
 import { check } from '../../../checking/driver/index.ts';
 
 const RUNS = caseCount(100, 3_000);

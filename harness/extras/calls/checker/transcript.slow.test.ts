@@ -11,7 +11,7 @@ import { conclude, type SpecVerdict } from '../../../core/verdict/index.ts';
 import { withCheckedArrows, checkCalls } from '../../../checking/driver/index.ts';
 import { migrateEntry } from '../lock-entries/index.ts';
 import { wantedCalls } from './resolve/wanted.ts';
-import { outcomeWithKinds, withRemarks } from '../../../testing/verdict-remarks.ts';
+import { outcomeWithKinds, withRemarks } from '../../../testing/transcripts/verdict-remarks.ts';
 
 /**
  * Runs the transcripts in testdata/, which specify by example how recorded calls are checked.

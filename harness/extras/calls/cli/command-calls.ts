@@ -4,7 +4,7 @@ import { someOf } from '../../../core/base/text/index.ts';
 import type { CallsSession, CallsSummary } from '../recorders/index.ts';
 import type { Diagnostic } from '../../../core/base/diagnostics/index.ts';
 import type { TestStatus } from '../../../core/trace/index.ts';
-import { fileError, problem, reasonOf, warning, type Problem } from '../../../cli/files.ts';
+import { fileError, problem, reasonOf, warning, type Problem } from '../../../cli/files/files.ts';
 import { projectFolder } from '../../../cli/gate/load-config.ts';
 import { statementsOf } from '../../../cli/trace-sources/package-scripts.ts';
 import { removedOnKill } from '../../../processes/guard.ts';

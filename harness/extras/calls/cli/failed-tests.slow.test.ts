@@ -2,7 +2,7 @@ import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { runCli } from '../../../testing/warm-cli.ts';
+import { runCli } from '../../../testing/cli/warm-cli.ts';
 
 const GATE = join(import.meta.dirname, '../recorders/testdata/cases/newest-node-test');
 const scratch = mkdtempSync(join(tmpdir(), 'asdrawn-red-'));

@@ -2,7 +2,7 @@
 import type { Diagnostic } from '../../../core/base/diagnostics/index.ts';
 import { counted, someAndMore } from '../../../core/base/text/index.ts';
 import type { RunResults } from '../recorders/index.ts';
-import { fileError, warning } from '../../../cli/files.ts';
+import { fileError, warning } from '../../../cli/files/files.ts';
 import { EXIT_AUTHOR_ERROR } from '../../../cli/io.ts';
 import { COMMAND_SOURCE, type RawTrace, type TraceOptions } from '../../../cli/trace-sources/types.ts';
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import { parse } from 'yaml';
-import { runCli } from '../../../testing/warm-cli.ts';
+import { runCli } from '../../../testing/cli/warm-cli.ts';
 import { ignoredPathsIn } from '../../../cli/input/git-ignored.ts';
 
 const scratch = mkdtempSync(join(tmpdir(), 'asdrawn-folders-'));

@@ -9,7 +9,7 @@ import { hasSecret } from '../../../core/base/secrets/index.ts';
 import { sourceFiles } from '../recorders/index.ts';
 import type { ByteInput } from '../../../sources/files/index.ts';
 import { projectFolder } from '../../../cli/gate/load-config.ts';
-import { replaceFile } from '../../../cli/replace-file.ts';
+import { replaceFile } from '../../../cli/files/replace-file.ts';
 import { argumentsIn, commandArguments } from '../../../cli/trace-sources/command-arguments.ts';
 import type { TraceOptions } from '../../../cli/trace-sources/types.ts';
 

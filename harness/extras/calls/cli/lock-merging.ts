@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { readText, writeText } from '../../../cli/files.ts';
+import { readText, writeText } from '../../../cli/files/files.ts';
 
 /** Returns the files that it wrote: none outside a repository, or if the project has a rule of its own. */
 export async function allowMerging(lockFile: string): Promise<string[]> {

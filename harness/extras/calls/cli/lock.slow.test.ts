@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { RunVerdict } from '../../../core/verdict/index.ts';
-import { runCli } from '../../../testing/warm-cli.ts';
-import { isDeepRun } from '../../../testing/case-count.ts';
+import { runCli } from '../../../testing/cli/warm-cli.ts';
+import { isDeepRun } from '../../../testing/jest/case-count.ts';
 
 const HISTORY = join(import.meta.dirname, 'testdata/parcel-history');
 const CASES = join(import.meta.dirname, 'testdata/paths');

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { caseCount } from '../../../testing/case-count.ts';
+import { caseCount } from '../../../testing/jest/case-count.ts';
 import { captureIo } from '../../../testing/index.ts';
 import { constructsOf, generate } from '../testing/programs/generate.ts';
 import { DIAGRAM_FILE, filesOf, NODE_TEST_FILE } from '../testing/programs/project.ts';

@@ -9,7 +9,7 @@ import type { LockState } from '../../../core/contract/index.ts';
 import { statusesOfTests } from '../recorders/index.ts';
 import { allCalls, picks, type Pick } from '../testing/call-programs.ts';
 import { project, type Project, type Test } from '../testing/call-suites.ts';
-import { caseCount } from '../../../testing/case-count.ts';
+import { caseCount } from '../../../testing/jest/case-count.ts';
 import { readTestId } from '../lock-entries/index.ts';
 import { sourceOfTrace } from '../../../core/trace/index.ts';
 import { lockEntryOf } from './lock-entry.ts';

@@ -2,7 +2,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, write
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { runCli } from '../../../testing/warm-cli.ts';
+import { runCli } from '../../../testing/cli/warm-cli.ts';
 
 const scratch = mkdtempSync(join(tmpdir(), 'asdrawn-some-tests-'));
 afterAll(() => {

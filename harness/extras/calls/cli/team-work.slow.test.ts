@@ -3,7 +3,7 @@ import { appendFileSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, test } from '@jest/globals';
-import { runCli } from '../../../testing/warm-cli.ts';
+import { runCli } from '../../../testing/cli/warm-cli.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), 'asdrawn-team-test-'));
 const read = (file: string) => readFileSync(join(cwd, file), 'utf8');

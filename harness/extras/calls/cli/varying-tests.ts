@@ -7,7 +7,7 @@ import { someAndMore } from '../../../core/base/text/index.ts';
 import { withNotes, type SpecVerdict } from '../../../core/verdict/index.ts';
 import { stepsOfPath, titleOfTest } from '../lock-entries/index.ts';
 import type { LockedPath } from '../../../core/contract/index.ts';
-import { replaceFile } from '../../../cli/replace-file.ts';
+import { replaceFile } from '../../../cli/files/replace-file.ts';
 import { hashSource } from './kept-recording.ts';
 import { pathsByTest } from './lock-changes.ts';
 

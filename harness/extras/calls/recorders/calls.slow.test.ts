@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writ
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, test } from '@jest/globals';
-import { runCli } from '../../../testing/warm-cli.ts';
+import { runCli } from '../../../testing/cli/warm-cli.ts';
 import type { RunVerdict } from '../../../core/verdict/index.ts';
 
 const DATA = join(import.meta.dirname, 'testdata');

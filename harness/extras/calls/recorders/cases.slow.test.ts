@@ -2,7 +2,7 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { runCli } from '../../../testing/warm-cli.ts';
+import { runCli } from '../../../testing/cli/warm-cli.ts';
 
 const CASES = join(import.meta.dirname, 'testdata/cases');
 const scratch = mkdtempSync(join(tmpdir(), 'asdrawn-cases-'));
@@ -14,7 +14,7 @@ afterAll(() => {
 const isPython = (name: string) => readdirSync(join(CASES, name)).some((file) => file.endsWith('.py'));
 const names = readdirSync(CASES).filter((name) => process.env['ASDRAWN_DEEP'] === '1' || !isPython(name));
 
-// Each folder is a project with a case.json, as in testing/cases.ts. The results are model-labelled.
+// Each folder is a project with a case.json, as in testing/cli/cases.ts. The results are model-labelled.
 test.each(names.map((name) => [isPython(name) ? 'Python' : 'Node', name]))(
   '%s: %s gets its correct result',
   (_, name) => {

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import type { FaultReport } from '../../spans/faults/index.ts';
-import { runCli } from '../../../testing/warm-cli.ts';
+import { runCli } from '../../../testing/cli/warm-cli.ts';
 
 const TIMEOUT_MS = 120_000;
 const scratch = mkdtempSync(join(tmpdir(), 'asdrawn-delays-test-'));

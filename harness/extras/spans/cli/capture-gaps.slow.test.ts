@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { writeProject } from '../testing/captured-run.ts';
-import { run } from '../../../testing/har.ts';
+import { run } from '../../../testing/cli/har.ts';
 
 const ORDER = `sequenceDiagram
   Client->>Shop: POST /orders

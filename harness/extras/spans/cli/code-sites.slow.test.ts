@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { captureIo } from '../../../testing/capture-io.ts';
+import { captureIo } from '../../../testing/cli/capture-io.ts';
 import { runProgram } from '../../../cli/index.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'asdrawn-code-sites-'));

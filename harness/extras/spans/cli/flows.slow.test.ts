@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { testCases } from '../../../testing/cases.ts';
+import { testCases } from '../../../testing/cli/cases.ts';
 import { captureIo, verdictIo } from '../../../testing/index.ts';
 import type { RunVerdict } from '../../../core/verdict/index.ts';
 import { runProgram } from '../../../cli/index.ts';

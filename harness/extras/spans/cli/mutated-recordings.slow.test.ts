@@ -5,8 +5,8 @@ import { traceOfSpans } from '../../../sources/span-files/index.ts';
 import { isDeepRun } from '../../../testing/index.ts';
 import { isAllowed, MUTATIONS, mutantsOf, runsOf } from '../testing/mutants/mutants.ts';
 import { correctRecordings, loadRecording } from '../testing/mutants/recordings.ts';
-import { Random } from '../../../testing/random.ts';
-import { withRemarks } from '../../../testing/verdict-remarks.ts';
+import { Random } from '../../../testing/generators/random.ts';
+import { withRemarks } from '../../../testing/transcripts/verdict-remarks.ts';
 
 const SEED = Number(process.env['ASDRAWN_SEED'] ?? 1);
 const random = new Random(SEED);

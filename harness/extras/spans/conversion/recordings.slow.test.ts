@@ -11,7 +11,7 @@ import { remarksOf, type SpecVerdict } from '../../../core/verdict/index.ts';
 import { decodeOtlpJson } from '../../../sources/span-files/formats/otlp-json.ts';
 import type { Span } from '../../../sources/span-files/span.ts';
 import { spansToEvents } from '../../../sources/span-files/index.ts';
-import { withRemarks } from '../../../testing/verdict-remarks.ts';
+import { withRemarks } from '../../../testing/transcripts/verdict-remarks.ts';
 
 const read = (file: string): Buffer => readFileSync(join(import.meta.dirname, '../testdata', file));
 

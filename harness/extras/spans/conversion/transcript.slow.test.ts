@@ -10,7 +10,7 @@ import { sourceOfTrace, type Trace } from '../../../core/trace/index.ts';
 import type { SpecVerdict } from '../../../core/verdict/index.ts';
 import { createResource, type Span, type SpanKind } from '../../../sources/span-files/span.ts';
 import { spansToEvents } from '../../../sources/span-files/index.ts';
-import { withRemarks } from '../../../testing/verdict-remarks.ts';
+import { withRemarks } from '../../../testing/transcripts/verdict-remarks.ts';
 
 const checked: [Contract, Trace, SpecVerdict][] = [];
 

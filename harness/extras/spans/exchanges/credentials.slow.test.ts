@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
 import { readSpans } from '../../../sources/span-files/index.ts';
-import { entry, har, run, scratchFiles } from '../../../testing/har.ts';
+import { entry, har, run, scratchFiles } from '../../../testing/cli/har.ts';
 
 const file = scratchFiles();
 const [TOKEN, CODE, SESSION, LATE] = ['tokPLANTED+a/1=', 'codePLANTED77', 's:PLANTED.9f', 'latePLANTED123'];

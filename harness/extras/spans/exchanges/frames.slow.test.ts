@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import { entry, har, run, scratchFiles } from '../../../testing/har.ts';
+import { entry, har, run, scratchFiles } from '../../../testing/cli/har.ts';
 
 const file = scratchFiles();
 const [PASS, FAIL, UNSURE] = [/^exit 0/u, /^exit 1/u, /^exit 3/u];

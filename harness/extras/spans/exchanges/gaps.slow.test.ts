@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import { encodeOtlpJson } from '../../../sources/span-files/index.ts';
-import { entry, har, run, scratchFiles } from '../../../testing/har.ts';
+import { entry, har, run, scratchFiles } from '../../../testing/cli/har.ts';
 import { exchangesToSpans, type Exchange } from './index.ts';
 
 const file = scratchFiles();

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, test } from '@jest/globals';
 import { readSpans } from '../../../sources/span-files/index.ts';
-import { testCases } from '../../../testing/cases.ts';
-import { entry, har, runForVerdict as run, scratchFiles } from '../../../testing/har.ts';
+import { testCases } from '../../../testing/cli/cases.ts';
+import { entry, har, runForVerdict as run, scratchFiles } from '../../../testing/cli/har.ts';
 
 const file = scratchFiles();
 const BROWSERS = join(import.meta.dirname, 'testdata/browsers');

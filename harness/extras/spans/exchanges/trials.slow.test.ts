@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
-import { runForVerdict as run, scratchFiles } from '../../../testing/har.ts';
+import { runForVerdict as run, scratchFiles } from '../../../testing/cli/har.ts';
 
 const file = scratchFiles();
 const TRIALS = join(import.meta.dirname, 'testdata/trials');

@@ -12,8 +12,8 @@ import {
 } from '../../../report/html/elements.ts';
 import { diagramOfMessages, messageOf } from '../../../report/html/instance-view.ts';
 import { staticPage } from '../../../report/html/summary-page.ts';
-import { html, type Markup } from '../../../report/markup.ts';
-import type { Origin } from '../../../report/origin.ts';
+import { html, type Markup } from '../../../report/html/markup.ts';
+import type { Origin } from '../../../report/wording/origin.ts';
 import { drawSequence, type Mark } from '../../../report/sequence/sequence-svg.ts';
 import { stepText } from './text.ts';
 import {

@@ -1,6 +1,6 @@
 import type { FaultCell, FaultReport, FaultRow, FaultTable } from '../faults/index.ts';
 import { element, fuzzJunit, testCase } from '../../../report/ci/fuzz-junit.ts';
-import type { Origin } from '../../../report/origin.ts';
+import type { Origin } from '../../../report/wording/origin.ts';
 import { stepText } from './text.ts';
 import {
   arrowName,

@@ -1,8 +1,8 @@
 import { groupsOf } from '../../../core/base/collections/index.ts';
 import { displayWidth, printable } from '../../../core/base/diagnostics/index.ts';
 import type { FaultReport, FaultStep, FaultTable } from '../faults/index.ts';
-import { ansi, joinLines, padded, plain, type Paint } from '../../../report/terminal.ts';
-import { shortened } from '../../../report/long-text.ts';
+import { ansi, joinLines, padded, plain, type Paint } from '../../../report/text/terminal.ts';
+import { shortened } from '../../../report/disclosure/long-text.ts';
 import {
   arrowName,
   CELL_STYLES,

@@ -3,7 +3,7 @@ import { groupBy } from '../../../core/base/collections/index.ts';
 import { counted } from '../../../core/base/text/index.ts';
 import type { CallArrow, CellStatus, FaultCell, FaultReport, FaultTable } from '../faults/index.ts';
 import type { Outcome } from '../../../core/verdict/index.ts';
-import { headOf as outcomeHead, IN_PART, type Head } from '../../../report/summary.ts';
+import { headOf as outcomeHead, IN_PART, type Head } from '../../../report/wording/summary.ts';
 
 export type Finding = FaultReport['findings'][number];
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import { compileContract } from '../../../sources/index.ts';
 import { readBinding, type Contract } from '../../../core/contract/index.ts';
 import { readDocument } from '../../../notations/index.ts';
-import { isDeepRun } from '../../../testing/case-count.ts';
+import { isDeepRun } from '../../../testing/jest/case-count.ts';
 import { NO_REPLY, simulateRun, type Handler, type Service, type Suite } from '../testing/faulty-system.ts';
 import { coverageOf, readBaseline, readSavedPlans, savedFormOf, searchFaults } from './index.ts';
 import type { FaultResult, SearchOptions } from './index.ts';

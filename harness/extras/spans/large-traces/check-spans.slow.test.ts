@@ -3,12 +3,12 @@ import { expect, test } from '@jest/globals';
 import { traceOfSpans } from '../../../sources/span-files/index.ts';
 import { caseCount } from '../../../testing/index.ts';
 import { recordedSpans, recordingPath } from '../testing/otlp.ts';
-import { outcomesOf, tryCompile } from '../../../testing/stream-cases.ts';
+import { outcomesOf, tryCompile } from '../../../testing/generators/stream-cases.ts';
 import { sourceOfTrace, type EventSource, type Trace } from '../../../core/trace/index.ts';
 import type { SpecVerdict } from '../../../core/verdict/index.ts';
 import { groupBy } from '../../../core/base/collections/index.ts';
 import { check, checkStream } from '../../../checking/driver/index.ts';
-import { withRemarks } from '../../../testing/verdict-remarks.ts';
+import { withRemarks } from '../../../testing/transcripts/verdict-remarks.ts';
 
 const oneTraceAtATime = (trace: Trace): EventSource => ({
   ...sourceOfTrace(trace, 'spans'),

@@ -1,9 +1,9 @@
-// The meaning of each fragment is in tests/meanings. These are the rules by which objects, causes and retries form runs.
+// The meaning of each fragment is in tests/core/meanings. These are the rules by which objects, causes and retries form runs.
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
 import { check, compileContract, readBinding, readDocument, readTraceText, type SpecVerdict } from '../../../index.ts';
 import { onlyIfSure } from '../../../core/verdict/index.ts';
-import { withRemarks, outcomeWithKinds } from '../../../testing/verdict-remarks.ts';
+import { withRemarks, outcomeWithKinds } from '../../../testing/transcripts/verdict-remarks.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 const phase = (name: string) => ({ 'k8s.pod.phase': name });
@@ -154,7 +154,7 @@ test.each([
   ['failed stop', 'inconclusive: unmatched-route'],
   ['delete mark failed', 'violates'],
 ])('with the binding of the shipped deletion, a pod with the events "%s" %s', (events, outcome) => {
-  const read = (name: string) => readFileSync(`tests/spec-copies/pod-deletion/${name}`, 'utf8');
+  const read = (name: string) => readFileSync(`tests/specs/copies/pod-deletion/${name}`, 'utf8');
   const bindings = readBinding(read('diagram.bindings.yaml'), 'diagram.bindings.yaml').value;
   const { value } = compileContract(readDocument(read('diagram.mmd'), 'diagram.mmd').value[0]!, bindings);
   expect(outcomeWithKinds(check(value, traceOf(`${LIFE} ${events}`)))).toBe(outcome);

@@ -1,4 +1,4 @@
-import { Random } from '../../random.ts';
+import { Random } from '../../generators/random.ts';
 
 const STEPS = 2 ** 32;
 

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { caseCount, isDeepRun } from '../../case-count.ts';
+import { caseCount, isDeepRun } from '../../jest/case-count.ts';
 import { flatten } from './block.ts';
 import { ENLARGE, IN_PARTITIONS } from './changes.ts';
 import { checkTrial, describeResult, nameOf, type TrialResult } from './check-trial.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
-import { resultOf, table, verdictOf } from '../../../../testing/log-tables.ts';
+import { resultOf, table, verdictOf } from '../../../../testing/transcripts/log-tables.ts';
 import { familyOf } from './node-names.ts';
 import { remarksOf } from '../../../verdict/index.ts';
-import { withRemarks } from '../../../../testing/verdict-remarks.ts';
+import { withRemarks } from '../../../../testing/transcripts/verdict-remarks.ts';
 
 const QUORUM =
   'Clerk->>Desk: file(doc); loop for each vault, until a majority including the desk; Desk->>Vault: copy(doc); Vault-->>Desk: copied(doc); end; Desk-->>Clerk: filed(doc)';

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { check, checkStream, compileContract, readDocument, type CheckOptions } from '../../../../index.ts';
 import { readShorthand } from '../../../../testing/index.ts';
-import { byteSourceOf, ndjsonOf } from '../../../../testing/stream-cases.ts';
+import { byteSourceOf, ndjsonOf } from '../../../../testing/generators/stream-cases.ts';
 
 const DIAGRAM = `sequenceDiagram
 Client-)Boss: write

@@ -4,7 +4,7 @@ import { check, type SpecVerdict } from '../../../../index.ts';
 import { checkTrial, describeResult } from '../../../../testing/executions/values/check-trial.ts';
 import { valueTrials } from '../../../../testing/executions/values/trials.ts';
 import { arbitraryCase, caseCount, describeCase } from '../../../../testing/index.ts';
-import { transcriptCases, transcriptFiles } from '../../../../testing/stream-cases.ts';
+import { transcriptCases, transcriptFiles } from '../../../../testing/generators/stream-cases.ts';
 
 const SEED = fc.readConfigureGlobal().seed ?? Date.now();
 const OPTIONS = { alignment: { instancesMax: 0, lettersMax: 0, statesMax: 0, stepsMax: 0 } };

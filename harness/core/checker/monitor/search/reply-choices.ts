@@ -37,7 +37,11 @@ export function replyChoicesOf({ machine: { contract }, slice, facts }: Instance
       const ofAll = { name: reply.route, min: -Infinity, max: roomFor(contract, reply, takers) };
       choices.set(reply.event.index, { kind: isSpare(reply) ? 'spare' : 'matched', ofEqual, ofAll });
     }
-  for (const { index } of [...optionalReplies({ contract }, slice.events), ...keylessReplies(contract, slice), ...foreign])
+  for (const { index } of [
+    ...optionalReplies({ contract }, slice.events),
+    ...keylessReplies(contract, slice),
+    ...foreign,
+  ])
     choices.set(index, OPTIONAL);
   const spares = replies
     .filter(isSpare)

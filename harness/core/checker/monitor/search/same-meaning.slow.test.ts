@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { transcriptCases, transcriptFiles } from '../../../../testing/stream-cases.ts';
+import { transcriptCases, transcriptFiles } from '../../../../testing/generators/stream-cases.ts';
 import type { Contract, Node } from '../../../contract/index.ts';
 import { withMembers } from '../../matching/members.ts';
 import { caseCount } from '../../../../testing/index.ts';

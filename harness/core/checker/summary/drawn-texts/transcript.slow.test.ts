@@ -8,7 +8,7 @@ import { compileContract, verdictOfResult } from '../../../../sources/index.ts';
 import { createResource, traceOfSpans, type Span } from '../../../../sources/span-files/index.ts';
 import { readCalls, unitsIn } from '../../../../extras/calls/testing/call-shorthand.ts';
 import { datadriven, readShorthand } from '../../../../testing/index.ts';
-import { byteSourceOf, ndjsonOf } from '../../../../testing/stream-cases.ts';
+import { byteSourceOf, ndjsonOf } from '../../../../testing/generators/stream-cases.ts';
 import { readBinding, scenariosOf, type Contract } from '../../../contract/index.ts';
 import { readTraceText, type Trace } from '../../../trace/index.ts';
 import { withDrawnNotes, type SpecVerdict } from '../../../verdict/index.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { resultOf, verdictOfLog } from '../../../../testing/log-tables.ts';
+import { resultOf, verdictOfLog } from '../../../../testing/transcripts/log-tables.ts';
 import { readTraceText, readTraceTexts } from '../../index.ts';
 
 const ARROWS = 'A-)B: submit(job); B-)C: ask(job); C-)B: noted(job); B-)A: accept(job)';

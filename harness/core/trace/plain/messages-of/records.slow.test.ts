@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { resultOf, table, verdictOfLog } from '../../../../testing/log-tables.ts';
+import { resultOf, table, verdictOfLog } from '../../../../testing/transcripts/log-tables.ts';
 import { readTraceText } from '../../index.ts';
 
 /** `> x` goes from A to B, and `< x` goes back. */

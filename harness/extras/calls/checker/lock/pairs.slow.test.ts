@@ -9,7 +9,7 @@ import { statusesOfTests } from '../../recorders/index.ts';
 import { picks, type Pick } from '../../testing/call-programs.ts';
 import { readCalls, unitsIn } from '../../testing/call-shorthand.ts';
 import { shuffled } from '../../testing/call-suites.ts';
-import { caseCount } from '../../../../testing/case-count.ts';
+import { caseCount } from '../../../../testing/jest/case-count.ts';
 import { lockText, readLock } from '../../lock-file/index.ts';
 import { check, withCheckedArrows } from '../../../../checking/driver/index.ts';
 

@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { allCalls, picks, type Pick } from '../../testing/call-programs.ts';
 import { earlyExit, project, runOf, shuffled } from '../../testing/call-suites.ts';
-import { caseCount } from '../../../../testing/case-count.ts';
+import { caseCount } from '../../../../testing/jest/case-count.ts';
 
 const RUNS = caseCount(60, 1_000);
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { caseCount } from '../../../../testing/case-count.ts';
+import { caseCount } from '../../../../testing/jest/case-count.ts';
 import { outline, runProject, type Project, type ProjectRun } from '../../testing/recorded-calls.ts';
 import { testId } from '../../lock-entries/index.ts';
 import { preloadPath } from '../../../spans/capture/index.ts';

@@ -6,7 +6,7 @@ import { updateLock } from '../../cli/write-lock.ts';
 import { changesBetween } from '../../../../authoring/cli/remedies/changes.ts';
 import { findRemedies } from '../../../../authoring/cli/remedies/find.ts';
 import { checkProject, type CheckedProject } from '../../../../authoring/cli/remedies/project.ts';
-import { loadSpecs } from '../../../../cli/specs.ts';
+import { loadSpecs } from '../../../../cli/input/specs.ts';
 import { planUpdates } from '../../../../authoring/cli/update/plan.ts';
 import { writeChanges } from '../../../../authoring/cli/update/write-changes.ts';
 import type { Outlines } from '../../../../core/trace/index.ts';

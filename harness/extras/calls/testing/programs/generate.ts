@@ -1,5 +1,5 @@
 /** Generates a small program and its true diagram from a seed. */
-import { Random } from '../../../../testing/random.ts';
+import { Random } from '../../../../testing/generators/random.ts';
 import * as flow from './control-flow.ts';
 import * as exits from './exits.ts';
 import * as frameworks from './frameworks.ts';

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { afterAll, describe, expect, test } from '@jest/globals';
-import { caseCount, isDeepRun } from '../../../../testing/case-count.ts';
+import { caseCount, isDeepRun } from '../../../../testing/jest/case-count.ts';
 import { APPLICATION_CONSTRUCTS, CONSTRUCT_NAMES, constructsOf, generate, type Recipe } from './generate.ts';
 import { DIAGRAM_FILE, filesOf } from './project.ts';
 import { allFaults, faultOf, problemsOf } from './property.ts';

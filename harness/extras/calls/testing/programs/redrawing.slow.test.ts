@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { afterAll, expect, test } from '@jest/globals';
-import { caseCount } from '../../../../testing/case-count.ts';
+import { caseCount } from '../../../../testing/jest/case-count.ts';
 import { constructsOf, generate, recipeWithWrites } from './generate.ts';
 import { filesOf } from './project.ts';
 import { faultOf } from './property.ts';

@@ -1,5 +1,5 @@
 /** The parts from which a generated program is built: calls, methods, and the inputs of its tests. */
-import type { Random } from '../../../../testing/random.ts';
+import type { Random } from '../../../../testing/generators/random.ts';
 
 /** Lines of text. A nested list is indented by one more level. */
 export type Lines = readonly (string | Lines)[];

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { afterAll, describe, expect, test } from '@jest/globals';
-import { isDeepRun } from '../../../../testing/case-count.ts';
+import { isDeepRun } from '../../../../testing/jest/case-count.ts';
 import { falsehoodsOf } from './falsehoods.ts';
 import { generate, recipeWithWrites } from './generate.ts';
 import { DIAGRAM_FILE, filesOf } from './project.ts';

@@ -1,6 +1,6 @@
 // Spans that match their arrows, and still speak against the diagram.
 import { describe, expect, test } from '@jest/globals';
-import { runForVerdict, scratchFiles } from '../../../../testing/har.ts';
+import { runForVerdict, scratchFiles } from '../../../../testing/cli/har.ts';
 
 const file = scratchFiles();
 let count = 0;

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, expect, test } from '@jest/globals';
-import { BUILT_CLI } from '../../../../testing/built-cli.ts';
+import { BUILT_CLI } from '../../../../testing/cli/built-cli.ts';
 import { linuxProcesses } from '../../../../processes/process-group.ts';
 
 const SPEC = join(process.cwd(), 'docs/examples/shop/checkout.md');

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import { XMLParser } from 'fast-xml-parser';
 import type { FaultReport } from '../../faults/index.ts';
-import { BUILT_CLI } from '../../../../testing/built-cli.ts';
+import { BUILT_CLI } from '../../../../testing/cli/built-cli.ts';
 import { captureIo } from '../../../../testing/index.ts';
 import { runProgram } from '../../../../cli/program.ts';
 import type { FaultOptions } from './options.ts';

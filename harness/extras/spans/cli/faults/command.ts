@@ -20,14 +20,20 @@ import { faultsHtml, faultsJunit, faultsText } from '../../fault-reports/index.t
 import { maskData } from '../../../../core/base/secrets/index.ts';
 import { savedTrace } from '../../../../cli/gate/saved-trace.ts';
 import { exitCodeOf, judgeRun } from '../../../../core/verdict/index.ts';
-import { outputProblem } from '../../../../cli/files.ts';
+import { outputProblem } from '../../../../cli/files/files.ts';
 import { removeStaleReports, reportFiles } from '../../../../cli/gate/report-files.ts';
-import { Interrupted, interruptible, killable, untilOverdue, type Interruption } from '../../../../cli/interrupt.ts';
+import {
+  Interrupted,
+  interruptible,
+  killable,
+  untilOverdue,
+  type Interruption,
+} from '../../../../cli/lifecycle/interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../../../../cli/io.ts';
 import { findOrigin } from '../../../../cli/origin/find-origin.ts';
-import { shellWord } from '../../../../cli/shell-word.ts';
-import { loadSpecs, type LoadedSpecs } from '../../../../cli/specs.ts';
-import { printDiagnostics } from '../../../../cli/print-diagnostics.ts';
+import { shellWord } from '../../../../cli/hints/shell-word.ts';
+import { loadSpecs, type LoadedSpecs } from '../../../../cli/input/specs.ts';
+import { printDiagnostics } from '../../../../cli/output/print-diagnostics.ts';
 import type { FailureStore } from '../../../../cli/fuzz/failure-store.ts';
 import { formatJson, toFuzzError, writeOrThrow } from '../../../../cli/fuzz/output-files.ts';
 import { replayOf, type FaultOptions } from './options.ts';

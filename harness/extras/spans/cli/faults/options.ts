@@ -1,7 +1,7 @@
 /** The options of `fuzz -- COMMAND`. */
 import type { Replay } from '../../faults/index.ts';
-import { judgementFlags } from '../../../../cli/judgement-flags.ts';
-import type { TraceOptions } from '../../../../cli/trace-input.ts';
+import { judgementFlags } from '../../../../cli/hints/judgement-flags.ts';
+import type { TraceOptions } from '../../../../cli/trace-sources/trace-input.ts';
 import type { SearchOptions } from '../../../../cli/fuzz/options.ts';
 import { commandLineOf } from './secret-words.ts';
 

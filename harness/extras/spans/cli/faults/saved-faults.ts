@@ -4,7 +4,7 @@ import { readSavedPlans, savedFormOf, type FaultFinding } from '../../faults/ind
 import { FuzzError } from '../../../../core/base/diagnostics/index.ts';
 import type { RequestPlan } from '../../inject/index.ts';
 import { maskData } from '../../../../core/base/secrets/index.ts';
-import { readText, reasonOf } from '../../../../cli/files.ts';
+import { readText, reasonOf } from '../../../../cli/files/files.ts';
 import { FailureStore, type StoredFailure } from '../../../../cli/fuzz/failure-store.ts';
 import { formatJson, toFuzzError } from '../../../../cli/fuzz/output-files.ts';
 import type { Io } from '../../../../cli/io.ts';

@@ -1,7 +1,7 @@
 /** Writes a command line whose secrets are variables. Output is masked, so a secret itself could not be pasted. */
 import type { Environment } from '../../receiver/index.ts';
 import { maskText, replaceSecrets } from '../../../../core/base/secrets/index.ts';
-import { shellWord } from '../../../../cli/shell-word.ts';
+import { shellWord } from '../../../../cli/hints/shell-word.ts';
 import { showCommand } from '../../../../cli/trace-sources/shown-command.ts';
 
 export interface CommandLine {

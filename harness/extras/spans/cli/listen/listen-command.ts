@@ -1,14 +1,14 @@
 import { countsText } from '../../../../checking/shards/index.ts';
-import { outputProblem } from '../../../../cli/files.ts';
+import { outputProblem } from '../../../../cli/files/files.ts';
 import { removeStaleReports } from '../../../../cli/gate/report-files.ts';
-import { interruptible } from '../../../../cli/interrupt.ts';
+import { interruptible } from '../../../../cli/lifecycle/interrupt.ts';
 import { refuse, type Io } from '../../../../cli/io.ts';
 import { loadDiagrams } from '../../../../cli/steps/diagrams.ts';
 import type { Flags } from '../../../../cli/steps/flags.ts';
 import { outputFiles, writeReports } from '../../../../cli/steps/output.ts';
 import { readSettings } from '../../../../cli/steps/settings.ts';
 import { applyGate } from '../../../../cli/steps/verdict.ts';
-import { stopOnErrors, stopOnProblem } from '../../../../cli/stop.ts';
+import { stopOnErrors, stopOnProblem } from '../../../../cli/lifecycle/stop.ts';
 import { Listener, type ListenOptions } from './listener.ts';
 
 /** `asdrawn listen`: checks OTLP traffic until a signal arrives, then writes the reports and returns the exit code. */

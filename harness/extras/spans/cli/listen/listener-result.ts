@@ -1,11 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import { printable, type Diagnostic } from '../../../../core/base/diagnostics/index.ts';
 import { sumOfShards, withFewerDetails, type Shard } from '../../../../checking/shards/index.ts';
-import { problem, reasonOf, statOf, type Problem } from '../../../../cli/files.ts';
+import { problem, reasonOf, statOf, type Problem } from '../../../../cli/files/files.ts';
 import { writeOutput } from '../../../../cli/gate/write-output.ts';
 import type { Io } from '../../../../cli/io.ts';
-import { replaceWithCopy } from '../../../../cli/replace-file.ts';
-import type { LoadedSpecs } from '../../../../cli/specs.ts';
+import { replaceWithCopy } from '../../../../cli/files/replace-file.ts';
+import type { LoadedSpecs } from '../../../../cli/input/specs.ts';
 import { alignResults } from '../../../../cli/shards/align-results.ts';
 import {
   readResult,

@@ -7,7 +7,7 @@ import type { Diagnostic } from '../../../../core/base/diagnostics/index.ts';
 import { proxyExemption, type Environment } from '../../receiver/index.ts';
 import { encodeOtlpJson, lossDocument, otlpJsonEditor } from '../../../../sources/span-files/index.ts';
 import type { ByteInput } from '../../../../sources/files/index.ts';
-import { fileError, problem, reasonOf, warning, type Problem } from '../../../../cli/files.ts';
+import { fileError, problem, reasonOf, warning, type Problem } from '../../../../cli/files/files.ts';
 import { wordsOf } from './sdk-hints.ts';
 import { taskRunnerAmong } from '../../../calls/cli/task-runners.ts';
 import { COMMAND_SOURCE, MEBIBYTE, type OpenContext, type TraceOptions } from '../../../../cli/trace-sources/types.ts';

@@ -4,7 +4,7 @@ import { delimiter, dirname, join } from 'node:path';
 import { isMap, isScalar, parseDocument, visit } from 'yaml';
 import type { Diagnostic } from '../../../../core/base/diagnostics/index.ts';
 import { SDK_CONFIG_VARIABLES, type Environment } from '../../receiver/index.ts';
-import { exists, readText, warning } from '../../../../cli/files.ts';
+import { exists, readText, warning } from '../../../../cli/files/files.ts';
 import { wordsOf } from './sdk-hints.ts';
 
 /** The whole environment of the command, and warnings about settings that were left out. */

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { BUILT_CLI } from '../../../../testing/built-cli.ts';
+import { BUILT_CLI } from '../../../../testing/cli/built-cli.ts';
 import { noSpansHint, unsupportedLanguage } from './sdk-hints.ts';
 
 const scratch = mkdtempSync(join(tmpdir(), 'asdrawn-failed-'));

@@ -6,7 +6,7 @@ import {
   type Receiver,
   type ReceiverOptions,
 } from '../../receiver/index.ts';
-import { problem, readText, reasonOf, type Problem } from '../../../../cli/files.ts';
+import { problem, readText, reasonOf, type Problem } from '../../../../cli/files/files.ts';
 import { MEBIBYTE, type ReceiverFlags } from '../../../../cli/trace-sources/types.ts';
 
 type Credentials = Pick<ReceiverOptions, 'token' | 'tls'>;

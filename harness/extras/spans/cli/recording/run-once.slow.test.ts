@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { testCommand } from '../../../../cli/test-command.ts';
+import { testCommand } from '../../../../cli/hints/test-command.ts';
 import { environmentToRunOnce, watchProblem } from './run-once.ts';
 
 const scratch = mkdtempSync(join(tmpdir(), 'asdrawn-'));

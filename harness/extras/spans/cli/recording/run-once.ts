@@ -1,7 +1,7 @@
 /** Makes a command run its tests exactly once: not from a cache, and not again on every change. */
 import type { Environment } from '../../receiver/index.ts';
 import { withRunnersPreload } from '../../../calls/runners/index.ts';
-import { problem, type Problem } from '../../../../cli/files.ts';
+import { problem, type Problem } from '../../../../cli/files/files.ts';
 import { statementsOf } from '../../../../cli/trace-sources/package-scripts.ts';
 import { CONTAINER_WORD } from './sdk-hints.ts';
 import { withTaskRunnerSettings } from '../../../calls/cli/task-runners.ts';

@@ -2,7 +2,7 @@
 import { createInterface } from 'node:readline';
 import { pipeline, Readable } from 'node:stream';
 import { createGzip } from 'node:zlib';
-import type { Problem } from '../../../../cli/files.ts';
+import type { Problem } from '../../../../cli/files/files.ts';
 import { placeholdersFor } from '../../../../cli/gate/saved-trace.ts';
 import { writeOutput } from '../../../../cli/gate/write-output.ts';
 import type { OpenContext } from '../../../../cli/trace-sources/types.ts';

@@ -5,7 +5,7 @@ import type { Contract } from '../../../../core/contract/index.ts';
 import { createResource, traceOfSpans, type Span } from '../../../../sources/span-files/index.ts';
 import { caseCount } from '../../../../testing/index.ts';
 import { recordedSpans, recordingPath } from '../../testing/otlp.ts';
-import { tryCompile } from '../../../../testing/stream-cases.ts';
+import { tryCompile } from '../../../../testing/generators/stream-cases.ts';
 import { sourceOfTrace, type EventSource, type Trace } from '../../../../core/trace/index.ts';
 import type { SpecVerdict } from '../../../../core/verdict/index.ts';
 import { ALIGNMENT_BOUNDS } from '../../../../core/checker/alignment/align.ts';

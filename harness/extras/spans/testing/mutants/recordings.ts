@@ -30,7 +30,7 @@ export function correctRecordings(): readonly Recording[] {
     const docs = join(ROOT, 'docs/examples', stack, 'docs');
     return readdirSync(docs).map((spec) => [
       join(docs, spec),
-      join(ROOT, `tests/stacks/recordings/${stack}-good.jsonl.gz`),
+      join(ROOT, `tests/extras/stacks/recordings/${stack}-good.jsonl.gz`),
     ]);
   });
   const cases = ['stacks', 'outcomes']

@@ -1,4 +1,0 @@
-import { join } from 'node:path';
-import { testCases } from '../testing/cases.ts';
-
-testCases(join(import.meta.dirname, 'testdata/own-traces'));

@@ -1,0 +1,4 @@
+// Test processes are tuned like the CLI (jest.config.ts).
+import { delayOptimization } from '../../cli/lifecycle/delay-optimization.ts';
+
+delayOptimization();

@@ -1,4 +1,0 @@
-import { join } from 'node:path';
-import { testCases } from '../../harness/testing/cases.ts';
-
-testCases(join(import.meta.dirname, 'cases'));

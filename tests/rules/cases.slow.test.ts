@@ -1,8 +1,0 @@
-import { join } from 'node:path';
-import { describe } from '@jest/globals';
-import { testCases } from '../../harness/testing/cases.ts';
-
-describe('cases', () => {
-  testCases(join(import.meta.dirname, 'cases'));
-  testCases(join(import.meta.dirname, 'one-engine'));
-});
