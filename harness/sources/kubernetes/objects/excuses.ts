@@ -88,10 +88,17 @@ const CAUSES: readonly ((absence: Absence) => string | undefined)[] = [
   ({ episode }) => episode.excuse,
   (absence) => (absence.episode.isPaused === true && isDecision(absence) ? 'the Deployment was paused' : undefined),
   (absence) => (absence.episode.isMixed === true && isDecision(absence) ? OVERLAP : undefined),
+  (absence) => (absence.episode.isMixed === true && followsSecondDeletion(absence) ? OVERLAP : undefined),
   ofPod,
   (absence) =>
     absence.run.exceptions.find(({ stop, reason }) => stop && (reason !== NO_ROOM || waitsForNode(absence)))?.reason,
 ];
+
+/** A request to delete a pod that is already terminating changes nothing, so no watch event delivers it. */
+function followsSecondDeletion({ run, step, pod }: Absence): boolean {
+  const requests = (run.events.get(step.cause) ?? []).filter(({ fact }) => fact.names.pod === pod);
+  return requests.length > 0 && requests.every(({ fact }) => fact.isSecondDeletion);
+}
 
 const isCreationOfReplicaSet = ({ action, resource }: FlowStep): boolean =>
   action === 'create' && resource === 'replicasets';
