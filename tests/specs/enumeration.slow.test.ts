@@ -33,7 +33,7 @@ describe('windows', () => {
   test('are valid scenarios, and the first rank fits in three fifths of the default runs', () => {
     const scenarios = all.map(({ scenario }) => scenario);
     expect(scenarios.map((one) => readScenario(JSON.stringify(one)))).toEqual(scenarios);
-    expect(firstRank.length).toBeLessThanOrEqual(1_200);
+    expect(firstRank.length).toBeLessThanOrEqual(1_350);
   });
 
   test('include reads, writes, watches and calls to the runtime, also at a start and at a relist', () => {
@@ -70,6 +70,13 @@ describe('windows', () => {
         expect(events.find(({ replyTo, seq }) => replyTo === request.id && seq > taint.seq)?.status).toBe(500);
     }
   }, 120_000);
+
+  test('each fail once with no outside event, in the first rank', () => {
+    const failing = firstRank.filter(
+      ({ scenario }) => has(scenario, { fails: true }) && scenario.steps.at(-2)!.do === 'wait',
+    );
+    expect(new Set(failing.map(({ window }) => window))).toEqual(new Set(all.flatMap(({ window }) => window ?? [])));
+  });
 
   test.each([
     ['released-room-wakes-nobody', 'replicas-running', () => find('/binding', { fails: true }, { taint: true })],

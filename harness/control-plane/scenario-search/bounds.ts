@@ -115,8 +115,25 @@ const BOUNDS: readonly Bound[] = [
     valueIn: ({ steps }) => highest(steps.map((step, at) => changeOfReplicas(step, steps.slice(0, at)))),
   },
   {
+    name: 'pods that waited for a node',
+    // One change gives the scheduler this much work, and so does a restart of each component.
+    scenarios: () =>
+      [...around(10), 101].map((replicas) =>
+        oneByOne([
+          { do: 'cordon', node: 0 },
+          { do: 'create', ...SHOP, replicas },
+          { do: 'uncordon', node: 0 },
+          ...COMPONENTS.map((component) => now({ fault: 'restart-now', component })),
+          { do: 'delete', ...SHOP },
+        ]),
+      ),
+    valueIn: ({ events }) =>
+      new Set(events.filter(({ label }) => label === 'FailedScheduling').map((one) => one.attributes?.['k8s.pod.name']))
+        .size,
+  },
+  {
     name: 'failed requests in a row',
-    // The failures begin at the component's first request, and at each of the next two.
+    // The failures begin at the component's first, second or third request.
     scenarios: () =>
       COMPONENTS.flatMap((component) =>
         [4, 5, 6, ...around(10), ...around(DEPLOYMENT_RETRIES)].map((times) =>

@@ -112,11 +112,14 @@ export function windowScenarios(windows: readonly Window[]): readonly Enumerated
     DISTURBANCES.flatMap((disturbance) => {
       const rank = disturbance.ranks[accessOf(window)];
       if (rank === undefined) return [];
-      return outsideEvents(window.opening).map((event) => ({
+      const listed = (event: readonly Step[], own: number): Enumerated<Scenario> => ({
         scenario: disturbed(window, disturbance, event),
-        rank,
+        rank: own,
         window: window.name,
-      }));
+      });
+      const meetings = outsideEvents(window.opening).map((event) => listed(event, rank));
+      // A failure needs no outside event to show a bug, and an event may repair what the failure has broken.
+      return disturbance.fails === true && disturbance.around === undefined ? [listed([], 0), ...meetings] : meetings;
     }),
   );
 }
