@@ -33,7 +33,7 @@ describe('windows', () => {
   test('are valid scenarios, and the first rank fits in three fifths of the default runs', () => {
     const scenarios = all.map(({ scenario }) => scenario);
     expect(scenarios.map((one) => readScenario(JSON.stringify(one)))).toEqual(scenarios);
-    expect(firstRank.length).toBeLessThanOrEqual(1_350);
+    expect(firstRank.length).toBeLessThanOrEqual(1_440);
   });
 
   test('include reads, writes, watches and calls to the runtime, also at a start and at a relist', () => {

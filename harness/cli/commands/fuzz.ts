@@ -21,7 +21,7 @@ export function addFuzzCommand(program: Command, run: Run, { addTargetOptions, l
   addConfigOptions(addSpecOptions(command))
     .option(
       '--runs <n>',
-      'scenarios, or runs with faults (default: 20; simulated: 2250; with -- command, all single faults and 3 more runs; no limit with --time)',
+      'scenarios, or runs with faults (default: 20; simulated: 2400; with -- command, all single faults and 3 more runs; no limit with --time)',
       count,
     )
     .option('--time <duration>', 'time limit for searching, and again for shrinking', duration)

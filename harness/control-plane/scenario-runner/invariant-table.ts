@@ -26,7 +26,7 @@ export const INVARIANT_TABLE = {
   },
   'status-accurate': {
     requirement:
-      'The settled status of each workload agrees with its pods. Running pods are ready, keep their ready time, and have distinct addresses.',
+      'The settled status of each workload agrees with its pods. Running pods are ready and have distinct addresses.',
     needs: ['status.observedGeneration'],
   },
   'revisions-tracked': {

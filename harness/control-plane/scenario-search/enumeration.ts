@@ -1,9 +1,10 @@
-/** The scenarios of a simulation that are listed, and not drawn: windows, bounds and reversals. */
+/** The scenarios of a simulation that are listed, and not drawn: windows, stale caches, bounds and reversals. */
 import type { Trace } from '../../core/trace/index.ts';
 import { fieldAt, type Scenario } from '../scenario-runner/index.ts';
 import { boundScenarios } from './bounds.ts';
 import { OPENINGS } from './openings.ts';
 import { reversalScenarios } from './reversals.ts';
+import { staleCacheScenarios } from './stale-caches.ts';
 import type { Enumerated } from './target.ts';
 import type { FuzzOptions } from './types.ts';
 import { undisturbed, windowScenarios, windowsOf, type Window } from './windows.ts';
@@ -20,7 +21,11 @@ export async function* enumerate(
   yield allowed(listed(OPENINGS.map(undisturbed)));
   const windows: Window[] = [];
   for (const opening of OPENINGS) windows.push(...(await windowsOf(opening, play)));
-  yield allowed([...listed([...boundScenarios(), ...reversalScenarios()]), ...windowScenarios(windows)]);
+  yield allowed([
+    ...listed([...boundScenarios(), ...reversalScenarios()]),
+    ...windowScenarios(windows),
+    ...staleCacheScenarios(windows),
+  ]);
 }
 
 /** Only a limit that the user has set applies. The defaults keep random scenarios small, and a bound lies beyond them. */

@@ -25,7 +25,7 @@ export interface Executor {
 
 export const DEFAULT_RUNS = 20;
 /** A simulated run is fast. This many reach every condition of interest, and play each sweep of the API and each window. */
-const SIMULATED_RUNS = 2_250;
+const SIMULATED_RUNS = 2_400;
 /** The enumerated scenarios are small, so this many follow each random one. */
 const ENUMERATED_PER_TURN = 3;
 

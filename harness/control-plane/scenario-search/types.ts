@@ -26,7 +26,7 @@ export interface FuzzOptions<Scenario = unknown> {
   readonly system: SystemUnderTest | CustomSystem<Scenario>;
   /** Default: 1. */
   readonly seed?: number | undefined;
-  /** The number of generated scenarios. Default: 20, or 2,250 for a simulation, or no limit with `timeMs`. */
+  /** The number of generated scenarios. Default: 20, or 2,400 for a simulation, or no limit with `timeMs`. */
   readonly runs?: number | undefined;
   /** No scenario is generated after this time. Shrinking may take as long again. */
   readonly timeMs?: number | undefined;

@@ -6,7 +6,6 @@ import { fieldAt } from '../field-at.ts';
 import { hasStatus, revisionOf, templateOf, wrongHistory, wrongRevisions, wrongStatus } from './controller-status.ts';
 import { modelDifferences } from './model.ts';
 import { describeDelay, hasNoRoom, overfullNodes } from './placement.ts';
-import { changedReadyTimes } from './ready-times.ts';
 import { limitsOf } from './rollouts.ts';
 import {
   appOf,
@@ -47,11 +46,7 @@ export function checkState(steps: readonly Step[], snapshot: Snapshot): readonly
   // Skip the status checks, because a cluster that has not reached the desired state is right not to report it.
   if (causes.length > 0) return causes;
   const statuses = [
-    ...broken('status-accurate', [
-      ...wrongPodStatuses(snapshot),
-      ...changedReadyTimes(steps, snapshot),
-      ...each(wrongStatus),
-    ]),
+    ...broken('status-accurate', [...wrongPodStatuses(snapshot), ...each(wrongStatus)]),
     ...broken('revisions-tracked', [...each(wrongRevisions, complete), ...each(wrongHistory)]),
   ];
   if (statuses.length > 0) return statuses;

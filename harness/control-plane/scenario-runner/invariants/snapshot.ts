@@ -42,12 +42,11 @@ export const isLive = (pod: unknown): boolean =>
   !hasEnded(pod) && fieldAt(pod, 'metadata', 'deletionTimestamp') === undefined;
 export const isRunning = (pod: unknown): boolean => isLive(pod) && fieldAt(pod, 'status', 'phase') === 'Running';
 
-/** The object's condition of this type, if it has one. */
-export function conditionOf(object: unknown, type: string): unknown {
-  const conditions = fieldAt(object, 'status', 'conditions');
-  return Array.isArray(conditions) ? conditions.find((one) => fieldAt(one, 'type') === type) : undefined;
-}
-
 /** Whether the object has this condition with the status True. */
-export const hasCondition = (object: unknown, type: string): boolean =>
-  fieldAt(conditionOf(object, type), 'status') === 'True';
+export function hasCondition(object: unknown, type: string): boolean {
+  const conditions = fieldAt(object, 'status', 'conditions');
+  return (
+    Array.isArray(conditions) &&
+    conditions.some((one) => fieldAt(one, 'type') === type && fieldAt(one, 'status') === 'True')
+  );
+}
