@@ -51,7 +51,7 @@ function startServer(): Descriptors {
   const otherEnds = [open('requests', 'r'), open('exit-codes', 'r+')];
   const own = { requests, exitCodes: open('exit-codes', 'r'), stdout: open('out', 'a+'), stderr: open('err', 'a+') };
   rmSync(folder, { recursive: true });
-  const args = ['--single-threaded-gc', '--import=./register-hooks.mjs', 'warm-cli-server.ts'];
+  const args = ['--single-threaded-gc', '--import=../jest/register-hooks.mjs', 'warm-cli-server.ts'];
   spawn(process.execPath, args, {
     cwd: import.meta.dirname,
     stdio: ['ignore', own.stdout, own.stderr, ...otherEnds],
