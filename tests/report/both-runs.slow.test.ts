@@ -1,5 +1,5 @@
 // A violation of a rule between runs shows both runs.
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
@@ -29,7 +29,9 @@ const rowsIn = (text: string): string[] =>
   [...text.matchAll(/(this|other) run,? +\S+:(\d+)/g)].map(([, run, line]) => `${run} ${line}`);
 
 test('the terminal and Markdown show an overlap until the other run leaves the section', async () => {
-  const args = [`${OVERLAP}/flow.mmd`, `--trace=${OVERLAP}/app.log`];
+  // The terminal shows as many rows as fit on a screen, and a long path would wrap them.
+  cpSync(OVERLAP, folder, { recursive: true });
+  const args = [join(folder, 'flow.mmd'), `--trace=${join(folder, 'app.log')}`];
   const printed = await check(...args, `--markdown=${join(folder, 'summary.md')}`);
   const rows = ['other 1', 'this 3', 'other 4', 'other 6', 'this 9', 'other 10', 'this 11'];
   expect(printed).toContain('← breaks the rule');
