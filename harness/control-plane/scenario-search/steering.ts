@@ -32,6 +32,7 @@ interface Discovery {
 
 /** One in this many runs varies a discovery. */
 const DISCOVERY_PERIOD = 4;
+/** Without a limit, the first runs would lead, only because every pair is new to them. */
 const PROMISE_MAX = 8;
 
 interface Goal {
@@ -104,7 +105,6 @@ export class Steering {
 
   #addPairs(recipes: readonly Recipe[], pairs: readonly string[]): void {
     const fresh = pairs.filter((pair) => !this.#pairs.has(pair));
-    // The first runs find the pairs that every run has, and that says nothing about them.
     const promise = Math.min(fresh.length, PROMISE_MAX);
     for (const pair of fresh) this.#pairs.add(pair);
     if (promise > 0) this.#discoveries.unshift(...recipes.map((recipe) => ({ recipe, promise })));
