@@ -47,7 +47,6 @@ test.each<[string, Record<string, string>, RegExp]>([
     { 'two.md': page('A->>: x') + page('A-)B: ping') },
     /^exit 2.*MER104.*ok\.md.*two\.md \(2\)/s,
   ],
-  ['an unused MDX diagram is listed', { 'new.mdx': page('X-)Y: z') }, /^exit 0.*new\.mdx/s],
   [
     'an unused MDX diagram with a binding fails',
     { 'new.mdx': page('X-)Y: z'), 'new.bindings.yaml': 'closed: true' },
@@ -79,12 +78,11 @@ test.each<[string, Record<string, string>, RegExp]>([
     { 'a.org': page('X->>Y: z'), 'b.ts': '// sequenceDiagram\n// X->>Y: z', 'c.md': page('X->>Y: z', 'js') },
     /^exit 3.*fix or exclude docs\/a\.org:2 \(DOC301\), docs\/b\.ts:1 \(DOC301\), docs\/c\.md:2/s,
   ],
-  ['an unused PlantUML fence is listed', { 'p.md': '```puml\nX -> Y: z\n```' }, /^exit 0.*p\.md/s],
   ['other PlantUML types are not an error', { 'c.pu': '@startuml\nclass A\n@enduml' }, /^exit 0(?!.*c\.pu)/s],
   [
     'a reply that cannot be checked is named',
     { 'p.puml': 'opt\nX -> Y: a\nend\nopt\nX -> Y: b\nend\nY --> X' },
-    /^exit 0.*CON105 warning: this reply/s,
+    /^exit 4.*CON105 warning: this reply/s,
   ],
   ['broken PlantUML is an error', { 'p.wsd': 'A -> B ping' }, /^exit 2.*p\.wsd:1:8 PUM101/s],
   [
@@ -149,6 +147,19 @@ test('!include is also looked for in the folders above, but not outside the proj
   expect(await run('check ./docs --sure')).toMatch(/^exit 0.*2 diagrams: 2 conform/s);
   write({ 'docs/a/b/parts/ping.iuml': 'A ->> B: ping\nB ->> A: nearest' });
   expect(await run('check ./docs')).toMatch(/^exit 1.*nearest/s);
+});
+
+test.each([
+  ['refund.puml', '@startuml\nX ->> Y: refund\n@enduml\n'],
+  ['refund.md', '```plantuml\nX ->> Y: refund\n```\n'],
+  ['refund.mdx', page('X-)Y: refund')],
+  ['refund.rst', '.. mermaid::\n\n   sequenceDiagram\n   X-)Y: refund\n'],
+  ['refund.html', '<pre class="mermaid">\nsequenceDiagram\nX-)Y: refund\n</pre>\n'],
+])('a diagram in %s fails a folder if it matches no event, until the config allows that', async (name, text) => {
+  write({ [`docs/${name}`]: text });
+  expect(await run('check ./docs')).toMatch(/^exit 4/);
+  write({ 'asdrawn.config.yaml': `version: 1\nallowUnexercised: [docs/${name}]\n` });
+  expect(await run('check ./docs --config ./asdrawn.config.yaml')).toMatch(/^exit 0.*1 not exercised/s);
 });
 
 test('an aasvg figure fails a folder only if it is unreadable, violated or has a binding', async () => {

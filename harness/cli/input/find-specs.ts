@@ -30,7 +30,7 @@ export interface SearchOptions {
 export interface FoundDiagram extends DocumentDiagram {
   /** Its file was named by the user, not found in a folder. */
   readonly isNamed: boolean;
-  /** Unless it has a binding, it may match no event. */
+  /** Only its looks say that it is a sequence diagram. So unless it has a binding, it may match no event. */
   readonly isOptional: boolean;
   /** It is in an `aasvg` block, which may hold any kind of picture. */
   readonly isPicture: boolean;
@@ -45,11 +45,6 @@ export interface FoundSpecs {
   readonly sources: Map<string, string>;
 }
 
-/**
- * Mermaid and ASCII diagrams in these files must be exercised by the trace. Do not extend the list: a check that passes
- * on a folder today would start to fail because of a newly supported file in it.
- */
-const REQUIRED_FILE = /\.(?:mmd|mermaid|md|markdown|txt|utxt|atxt)$/i;
 const NO_DIAGRAM: ReadonlySet<string> = new Set(['DOC101', 'DOC106', 'DOC109']);
 const TOO_LARGE: ReadonlySet<string> = new Set(['DOC102', 'DOC104', 'DOC105']);
 
@@ -145,12 +140,11 @@ async function readSpecFile(
   const isAboutProse = ({ code }: Diagnostic): boolean =>
     NO_DIAGRAM.has(code) || (TOO_LARGE.has(code) && !mentionsDiagram(text));
   found.diagnostics.push(...diagnostics.filter((diagnostic) => isNamed || !isAboutProse(diagnostic)));
-  for (const diagram of diagrams) found.diagrams.push(classify(diagram, file, isNamed));
+  for (const diagram of diagrams) found.diagrams.push(classify(diagram, isNamed));
   return diagrams.length;
 }
 
-function classify(diagram: DocumentDiagram, file: string, isNamed: boolean): FoundDiagram {
+function classify(diagram: DocumentDiagram, isNamed: boolean): FoundDiagram {
   const isPicture = diagram.info?.includes('aasvg') === true;
-  const isOptional = REQUIRED_FILE.test(file) ? isPicture || diagram.value.dialect === 'plantuml' : !isNamed;
-  return { ...diagram, isNamed, isOptional: isOptional || diagram.isFurther === true, isPicture };
+  return { ...diagram, isNamed, isOptional: isPicture || diagram.isFurther === true, isPicture };
 }

@@ -221,9 +221,9 @@ const namesScenario = ({ name }: Diagram, { diagram = '' }: SpecOptions): boolea
 /** PlantUML that needs a URL or the full preprocessor, and a reply that belongs to different calls on different paths. */
 const UNSUPPORTED: ReadonlySet<string> = new Set(['PUM103', 'PUM104']);
 
-/** A valid diagram that we cannot check does not fail the run if it is optional. It is named as not checked. */
+/** A valid diagram that we cannot check is no error if the user has not named or bound it. It is named as not checked. */
 function excuseUnsupported(entry: Entry, diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
-  const { isOptional, isNamed, isFurther = false } = entry;
+  const { isNamed, isFurther = false } = entry;
   const isPicture = entry.isPicture || isFurther;
   const isMeant = isFurther
     ? chooseBinding(entry.value, entry.bindings.value).binding !== null
@@ -231,7 +231,7 @@ function excuseUnsupported(entry: Entry, diagnostics: readonly Diagnostic[]): re
   const unsupported = diagnostics.find(({ code, severity }) =>
     isPicture ? severity === 'error' : UNSUPPORTED.has(code),
   );
-  if (unsupported === undefined || !isOptional || isMeant) return diagnostics;
+  if (unsupported === undefined || isMeant) return diagnostics;
   const code = isPicture ? 'DOC301' : unsupported.code;
   return [
     { ...unsupported, code, severity: 'warning', message: `this diagram was not checked: ${unsupported.message}` },
