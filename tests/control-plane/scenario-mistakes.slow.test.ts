@@ -67,3 +67,18 @@ for (const command of ['fuzz', 'conformance'] as const) {
     TIMEOUT_MS,
   );
 }
+
+test.each([
+  ['conformance', 'StartContainers', true],
+  ['conformance', 'StartContainer', false],
+  ['fuzz', 'StartContainers', true],
+  ['fuzz', 'StartContainer', false],
+] as const)(
+  '%s says whether a hold of %s never occurs',
+  async (command, request, isNamed) => {
+    const hold = { do: 'fault', fault: 'hold', channel: 'kubelet.request', request, ms: 100, skip: 0 };
+    const { err } = await run(command, hold, POD);
+    expect(err.includes('step 1 (hold) was not performed')).toBe(isNamed);
+  },
+  TIMEOUT_MS,
+);

@@ -142,6 +142,8 @@ describe('a fault', () => {
   test.each([
     [{ fault: 'hold', channel: 'store', request: 'StartContainer', ms: 1 }, /channel: expected one of/],
     [{ fault: 'hold', channel: 'kubelet.reply', request: 'get pods', ms: 1 }, /request: expected a call such as/],
+    [{ fault: 'hold', channel: 'kubelet.reply', request: 'StartContainer', ms: 1, fails: true }, /cannot be lost/],
+    [{ fault: 'hold', channel: 'kubelet.reply', request: 'WATCH /api/v1/pods', ms: 1, fails: true }, /cannot be lost/],
     [{ fault: 'restart-now', component: 'kubelet', skip: 2 }, /skip: expected 0, because/],
   ])('%j is refused', (fault, message) => {
     expect(readScenario(JSON.stringify({ name: 'n', steps: [{ do: 'fault', ...fault }] }))).toMatch(message);

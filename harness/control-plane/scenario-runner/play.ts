@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { fetchTrace } from '../../sources/endpoint/index.ts';
 import { translateControlPlane } from '../../sources/kubernetes/own-words/index.ts';
@@ -47,6 +48,8 @@ export type Played =
       readonly stall?: Stall;
       readonly firedFaults: readonly Fault[];
       readonly hits?: readonly FaultHit[];
+      /** A sentence for each fault that never occurred in a simulation. */
+      readonly unmetFaults?: readonly string[];
       /** Only for a scenario of requests: the names of the `API_GOALS` that it reached. */
       readonly covered?: readonly string[];
     })
@@ -252,6 +255,7 @@ async function driveAndReadTrace(
       reached: conditionsIn(writes, held),
       firedFaults,
       hits: faultHits(running, scenario.steps, trace),
+      unmetFaults: unmetFaults(running, scenario.steps, stuck?.step),
     };
   } catch (error) {
     return {
@@ -269,6 +273,19 @@ function faultHits({ simulation }: RunningSystem, steps: Scenario['steps'], { ev
     const hit = id === undefined ? undefined : events.find(({ event }) => event.id === id);
     return hit === undefined ? [] : [{ step, event: hit.event }];
   });
+}
+
+/** A fault waits for a fitting message. If its `request` is misspelt, or its `skip` too high, none comes. */
+function unmetFaults({ simulation }: RunningSystem, steps: Scenario['steps'], stuckAt?: number): readonly string[] {
+  if (simulation === undefined) return [];
+  const fired = simulation.firedFaults();
+  return steps
+    .slice(0, stuckAt)
+    .flatMap((step, index) =>
+      step.do === 'fault' && !fired.some((fault) => isDeepStrictEqual(fault, step))
+        ? `step ${index + 1} (${step.fault}) was not performed: no later message fits this fault`
+        : [],
+    );
 }
 
 /** Checks `on-time`, if the system is a simulation. */

@@ -306,10 +306,18 @@ const FAULT_FIELDS: Readonly<Record<Fault['fault'], FieldRules>> = {
   'container-exit-now': { code: optional(count(0, 255)), ...AT_ONCE },
 };
 
-function faultFields({ fault }: Record<string, unknown>): FieldRules {
-  const own = Object.entries(FAULT_FIELDS).find(([name]) => name === fault)?.[1];
-  return { fault: oneOf(Object.keys(FAULT_FIELDS)), ...own, skip: own?.['skip'] ?? INDEX };
+const NEVER_LOST: FieldRules = {
+  fails: optional(['no value, because the reply of a watch or of the runtime cannot be lost', () => false]),
+};
+
+function faultFields(step: Record<string, unknown>): FieldRules {
+  const own = Object.entries(FAULT_FIELDS).find(([name]) => name === step['fault'])?.[1];
+  const rules = { fault: oneOf(Object.keys(FAULT_FIELDS)), ...own, skip: own?.['skip'] ?? INDEX };
+  return holdsReplyOfWatchOrRuntime(step) ? { ...rules, ...NEVER_LOST } : rules;
 }
+
+const holdsReplyOfWatchOrRuntime = ({ fault, channel, request }: Record<string, unknown>): boolean =>
+  fault === 'hold' && String(channel).endsWith('.reply') && /^(?:WATCH |[A-Za-z]+$)/.test(String(request));
 
 interface StepForm {
   /** The step names an object of one of these kinds. */

@@ -35,6 +35,7 @@ export async function runScenario(target: Target, contracts: readonly Contract[]
     groups,
     hits,
     pairs,
+    unmetFaults,
   } = await target.play(input);
   const error = diagnostics.find(({ severity }) => severity === 'error');
   if (error !== undefined)
@@ -66,6 +67,7 @@ export async function runScenario(target: Target, contracts: readonly Contract[]
     findings,
     notChecked,
     samples,
+    unmetFaults,
     ...(reached && { reached }),
     ...(covered && { covered }),
     ...(groups && { groups }),

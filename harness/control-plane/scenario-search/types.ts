@@ -82,6 +82,8 @@ export interface FuzzRun<Scenario = unknown> {
   readonly covered?: readonly string[];
   /** Simulations only: the message that each fault has hit. */
   readonly hits?: readonly FaultHit[];
+  /** Simulations only: a sentence for each fault that never occurred. */
+  readonly unmetFaults?: readonly string[] | undefined;
   /** @internal The pairs of consecutive events on each component's lifeline. */
   readonly pairs?: readonly string[];
   /** The members or the size of each group that `play` stated, by participant. */

@@ -102,7 +102,7 @@ export async function playScenario(
   const isExternal = system.external === true;
   const { scenario, omissions } = isExternal ? adaptScenario(written) : { scenario: written, omissions: [] };
   const played = await play(system, scenario, { signal, level, awaitTimeoutMs: waitTimeout });
-  if (played.kind === 'played') return { scenario, played, omissions };
+  if (played.kind === 'played') return { scenario, played, omissions: [...omissions, ...(played.unmetFaults ?? [])] };
   return isExternal ? { ...played, hint: requestHint(played.message) } : played;
 }
 

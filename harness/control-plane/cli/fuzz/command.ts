@@ -14,6 +14,7 @@ import {
   type FuzzFailure,
   type FuzzOptions,
   type FuzzResult,
+  type FuzzRun,
 } from '../../scenario-search/index.ts';
 import { disclosureOf, reporters, type Origin, type ReportInput } from '../../../report/index.ts';
 import { maskData } from '../../../core/base/secrets/index.ts';
@@ -137,7 +138,9 @@ async function runSearch(context: Context, signal: AbortSignal): Promise<FuzzRes
   const progress = createFuzzProgress(io, { runs: runs + examples.length, shrinking }, () => performance.now());
   const tested = new Set<string>();
   let kept = 0;
-  const onRun: FuzzOptions['onRun'] = async ({ scenario, trace, verdicts, findings, reached = [] }, phase) => {
+  const onRun: FuzzOptions['onRun'] = async (run, phase) => {
+    const { scenario, trace, verdicts, findings, reached = [] } = run;
+    if (phase === 'search') warnOfUnmetFaults(context, run);
     const isFound = phase === 'search' && findings.length > 0;
     progress.endRun(findings[0], isFound ? await context.store.saveFound(storedScenario(scenario)) : undefined);
     context.totals.add(verdicts);
@@ -157,6 +160,11 @@ async function runSearch(context: Context, signal: AbortSignal): Promise<FuzzRes
     // The search stops the pool and reports its errors, unless it failed before the first scenario.
     await pool?.stop().catch(() => undefined);
   }
+}
+
+/** Many faults of a random scenario never occur. One that the user replays is meant to. */
+function warnOfUnmetFaults({ io, invocation }: Context, { unmetFaults = [] }: FuzzRun): void {
+  if (invocation.options.replay !== undefined) for (const line of unmetFaults) io.err(`${line}\n`);
 }
 
 /** Adds the scenario and a replay command to an error, because a crash or a hang is often a bug that the scenario exposed. */
