@@ -1,5 +1,6 @@
 import { conditionFieldsOf } from '../../core/checker/summary/unread-rules.ts';
 import { answerFieldsOf } from '../../core/checker/summary/unchosen-answers.ts';
+import { similarFieldsOf } from '../../core/checker/summary/misspelt-fields.ts';
 import { ruleFieldsOf } from '../../core/checker/rules/runs.ts';
 import { compileExpression, conditionExpressionsIn, namesRead, type Contract } from '../../core/contract/index.ts';
 import { FIELDS_MARK, hashOfAttributes, type TraceEvent } from '../../core/trace/index.ts';
@@ -76,9 +77,10 @@ export function attributesRead(contracts: readonly Contract[]): {
   return { matched, identifiers, prefixes };
 }
 
-/** The fields that the rules, counts and unread conditions of a diagram name. */
-export const fieldsInWords = (contract: Contract): readonly Fields[] => [
+/** The fields that the rules, counts and unread conditions of a diagram name, and misspellings of its arguments. */
+export const fieldsInWords = (contract: Contract): readonly Pick<Fields, 'isRead'>[] => [
   ruleFieldsOf(contract),
   conditionFieldsOf(contract),
   answerFieldsOf(contract),
+  similarFieldsOf(contract),
 ];

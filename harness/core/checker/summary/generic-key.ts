@@ -20,7 +20,7 @@ export function allowForGenericKey(contract: Contract, runs: readonly InstanceVe
   });
   if (other === undefined) return runs;
   const arrows = [first, other].map(({ message }) => arrowText(contract, contract.drawn[message.drawn]));
-  const reason = `{${name}} was taken as the key of a run, but has other values in ${arrows.join(' and ')}; give these placeholders different names, or record trace IDs`;
+  const reason = `{${name}} was taken as the key of a run, but has other values in ${arrows.join(' and ')}; give these placeholders different names`;
   return runs.map((run) => (has(run, first) && has(run, other) ? run : downgradeToInconclusive(run, reason)));
 }
 

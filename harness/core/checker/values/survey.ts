@@ -84,7 +84,11 @@ export function surveyOf(drawn: Contract, trace: ValueTrace): Survey | undefined
     events,
     examples,
     hasTraceIds,
-    notes: [...unknownWords, ...(operationOf ? [] : absentArgumentNotes(drawn, contract, fields, typed))],
+    notes: [
+      ...unknownWords,
+      ...unseenExampleNotes(drawn, fields, unfiltered, trace),
+      ...(operationOf ? [] : absentArgumentNotes(drawn, contract, fields, typed)),
+    ],
   };
 }
 
@@ -155,6 +159,28 @@ function wordsOf(drawn: Contract, found: ValuePlan['found']): Word[] {
     ),
   );
   return all.filter(({ message, field }) => found.includes(fieldName(message, field)));
+}
+
+/** If every request has `days: 14`, only the author can tell whether the drawn `{days: 21}` is an example. */
+function unseenExampleNotes(
+  drawn: Contract,
+  found: ValuePlan['found'],
+  reader: ValueReader,
+  events: EventList,
+): Omit<Counted, 'count'>[] {
+  const examples = [...drawnValuesOf(drawn).calls].flatMap(([message, call]) =>
+    call.arguments.flatMap((one) =>
+      one.kind === 'name' && one.example !== undefined ? { ...one, message, value: one.example } : [],
+    ),
+  );
+  return examples
+    .filter(({ message, field }) => fieldTest(found)(message, field))
+    .filter((example) => constantsAmong([example], reader, events).length === 0)
+    .map(({ message, text, field, value }) => ({
+      kind: 'unread-value',
+      key: `no event of ${nameCall(drawn, message)} has ${text}; if that is no example, write (${field}=${value})`,
+      subjects: [text],
+    }));
 }
 
 /** The words of a field are constants if some event has one of them. */

@@ -11,6 +11,14 @@ table('names', ORDER, [
     'A>B Order order_id=1 amount=5; B>C charge body={"OrderID":"1","amount":5}; C>B charged; B>A confirmed',
   ],
   ['conforms', 'no event has the fields', 'A>B order; B>C charge; C>B charged; B>A confirmed'],
+  ['conforms', 'the events have other fields', 'A>B order total=5; B>C charge count=1; C>B charged; B>A confirmed'],
+  ['blocked', 'a field is misspelt', 'A>B order amout=500; B>C charge amout=5; C>B charged; B>A confirmed'],
+  [
+    'blocked',
+    'a nested field is misspelt, beside one that is read',
+    'A>B order orderId=1 body={"ammount":500}; B>C charge orderId=1 body={"ammount":5}; C>B charged; B>A confirmed',
+  ],
+  ['conforms', 'only another arrow has a similar field', 'A>B order; B>C charge; C>B charged amounts=5; B>A confirmed'],
   [
     'conforms',
     'one ID in two runs',
@@ -433,6 +441,13 @@ describe('a verdict', () => {
       reason: expect.stringMatching(reason),
     });
   });
+});
+
+test('a misspelt field is named, and its line lets the trace pass', async () => {
+  const events = 'A>B order amout=500; B>C charge amout=5; C>B charged; B>A confirmed';
+  const { notes, settlement } = await verdictOf(ORDER, events);
+  expect(notes?.map(({ text }) => text).join()).toMatch(/"amount" \(line 2, line 3\) .* "amout"/);
+  expect(resultOf(await verdictOf(ORDER, events, { binding: settlement!.lines.join('\n') }))).toBe('noted');
 });
 
 test('in a large trace, a run shares no result with one whose values differ', async () => {

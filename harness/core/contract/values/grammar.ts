@@ -96,10 +96,12 @@ export function readOperation(text: string, isVariable: (name: string) => boolea
 const BODY = /(?<=\S )\{([^{}]*)\}$/u;
 const MEMBER = /^("?)([\p{L}_][\p{L}\p{N}_]*)\1(?:\s*[:=]\s*(.+))?$/u;
 const WORD_LITERAL = /^(?:(["'])\p{L}[\p{L}_ -]*\1|true|false)$/u;
+const NUMBER_LITERAL = /^-?\d+(?:\.\d+)?$/u;
 
 /**
  * The fields of a drawn body, as in `POST /charges {amount, currency: "EUR"}`. A value there may be a mere example. So a
- * word is a constant only if some event has it, and a number or a value in strict JSON is none.
+ * word is a constant only if some event has it, and a number or a value in strict JSON is none. Some event must have the
+ * number, though.
  */
 export function bodyArguments(label: string): DrawnArgument[] {
   const [, members] = BODY.exec(onOneLine(label).trim()) ?? [];
@@ -108,7 +110,8 @@ export function bodyArguments(label: string): DrawnArgument[] {
     if (field === undefined) return [];
     if (quote === '' && WORD_LITERAL.test(value))
       return [{ kind: 'constant', text, field, value: unquoted(value), isWord: true }];
-    return [{ kind: 'name', text, field, name: field, isBraced: false }];
+    const isNumber = quote === '' && NUMBER_LITERAL.test(value);
+    return [{ kind: 'name', text, field, name: field, isBraced: false, ...(isNumber && { example: value }) }];
   });
 }
 

@@ -20,7 +20,14 @@ export type DrawnArgument = { readonly text: string } &
         readonly value: string;
         readonly isWord?: boolean;
       }
-    | { readonly kind: 'name'; readonly field: string; readonly name: string; readonly isBraced: boolean }
+    | {
+        readonly kind: 'name';
+        readonly field: string;
+        readonly name: string;
+        readonly isBraced: boolean;
+        /** The 21 of the body `{days: 21}`, which may be required, or just one of many values. */
+        readonly example?: string;
+      }
     | { readonly kind: 'relation'; readonly field: string; readonly is: Comparison; readonly to: ValueExpression }
     | { readonly kind: 'prose' | 'too-long'; readonly field?: undefined }
   );

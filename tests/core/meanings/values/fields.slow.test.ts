@@ -78,12 +78,24 @@ test.each([
   ['inconclusive', { amount: 5, currency: 'USD' }],
   ['inconclusive', { currency: 'EUR' }],
 ])('a drawn body %s with %j', async (outcome, body) => {
-  const contract = contractOf({ diagram: '> POST /quote {amount: 100} \n > POST /ship {amount, currency: "EUR"}' });
+  const contract = contractOf({ diagram: '> POST /quote {amount: 5} \n > POST /ship {amount, currency: "EUR"}' });
   const { verdicts } = await checkHar(contract, [
     ['quote', { amount: 5 }],
     ['ship', body],
   ]);
   expect(verdicts[0]?.outcome).toBe(outcome);
+});
+
+test.each([
+  ['conforms', '{days: 21}', [21, 21]],
+  ['conforms', '{days: 21}', [14, 21]],
+  ['inconclusive', '{days: 21}', [14, 14]],
+  ['inconclusive', '{days: -1.5}', [1.5]],
+  ['conforms', '{"days": 21}', [14, 14]],
+])('%s: a number in the drawn body %s with %j', async (outcome, body, numbers) => {
+  const diagram = `> POST /quote \n loop \n > POST /loans ${body} \n end`;
+  const calls: Call[] = [['quote'], ...numbers.map((days, copy): Call => ['loans', { days, copy }])];
+  expect((await checkHar(contractOf({ diagram }), calls)).verdicts[0]?.outcome).toBe(outcome);
 });
 
 test.each([

@@ -1,0 +1,45 @@
+/** A log need not have every drawn field. But if its events have `amout` where `amount` is drawn, one name is wrong. */
+import { editDistance } from '../../base/diagnostics/index.ts';
+import { drawnValuesOf, foldValueName, type Claim, type Contract } from '../../contract/index.ts';
+import type { Fields } from '../matching/field-values.ts';
+import { perContract } from '../matching/per-contract.ts';
+import type { Findings } from './findings.ts';
+
+/** Shorter names often differ in one letter without being related, as `node` and `mode` do. */
+const NAME_CHARS_MIN = 5;
+
+/** A nested field is named by its last part. */
+const nameOf = (attribute: string): string => attribute.slice(attribute.lastIndexOf('.') + 1);
+
+/** Both names are folded. */
+const isOneEditApart = (field: string, name: string): boolean =>
+  field.length >= NAME_CHARS_MIN && Math.abs(field.length - name.length) <= 1 && editDistance(field, name) === 1;
+
+/** The attributes that are not drawn, and may be a misspelling of a drawn field. */
+export const similarFieldsOf = perContract((contract: Contract): Pick<Fields, 'isRead'> => {
+  const drawn = (contract.values ?? drawnValuesOf(contract)).fields.map(foldValueName);
+  const isSimilar = (name: string): boolean => !drawn.includes(name) && drawn.some((one) => isOneEditApart(one, name));
+  return { isRead: (attribute) => isSimilar(foldValueName(nameOf(attribute))) };
+});
+
+/** The field that the events of these claims' arrows have in place of the drawn one. */
+export function misspeltField(findings: Findings, claims: readonly Claim[]): string | undefined {
+  const recorded = [...attributesAt(findings, claims)].map(nameOf);
+  const absent = claims
+    .flatMap(({ fields }) => fields.map(foldValueName))
+    .filter((field) => !recorded.some((name) => foldValueName(name) === field));
+  return recorded
+    .filter(similarFieldsOf(findings.contract).isRead)
+    .find((name) => absent.some((field) => isOneEditApart(field, foldValueName(name))));
+}
+
+function attributesAt({ contract, inside }: Findings, claims: readonly Claim[]): ReadonlySet<string> {
+  const lines = claims.map(({ place }) => place.line);
+  const isClaimed = contract.messages.map(({ drawn }) => lines.includes(contract.drawn[drawn]?.line ?? -1));
+  const names = new Set<string>();
+  for (const { messages, sourced } of inside) {
+    if (!messages.some((message) => isClaimed[message])) continue;
+    for (const name in sourced.event.attributes) names.add(name);
+  }
+  return names;
+}
