@@ -56,7 +56,8 @@ function notesOfAll(shown: SpecVerdict, verdicts: readonly SpecVerdict[]): reado
   const others = verdicts
     .map((verdict) => withoutNotes(verdict, ...OF_ONE_SCENARIO, 'only-first-arrow', 'likely-typo'))
     .flatMap((verdict) => [...blockingNotes(verdict), ...verdict.notes.filter(({ kind }) => kind === 'difference')]);
-  const own = withoutNotes(shown, ...OF_ONE_SCENARIO).notes;
+  // The size of a group in one scenario would read as the only one that was played.
+  const own = withoutNotes(shown, ...OF_ONE_SCENARIO, 'group-size').notes;
   const topicOf = ({ kind, subjects, text }: Note): string => `${kind} ${subjects?.join() ?? text}`;
   const known = new Set(own.map(topicOf));
   return [...own, ...groupsOf(others, topicOf).flatMap(([first]) => (known.has(topicOf(first)) ? [] : first))];

@@ -589,7 +589,9 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
     const lastLine = (change: Partial<SpecVerdict>, warnings = 0) =>
       render('text', { ...inputOf([{ ...GREEN, ...change }]), text: { warnings } }).split('(exit code 0)')[1];
     expect(lastLine({ notes: asNotes('advice', ['a', 'b']) }, 1)).toBe(', with 1 warning and 2 notes\n');
-    expect(lastLine({ notes: asNotes('assumed', ['a']) })).toBe(', with 1 note; not everything was checked\n');
+    expect(lastLine({ notes: asNotes('assumed', ['a']) })).toBe(
+      ', with 1 note; not everything was checked or certain\n',
+    );
   });
 
   test.each(['text', 'html'])('%s does not list successful replies as unmatched events', (name) => {

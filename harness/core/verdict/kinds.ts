@@ -64,6 +64,8 @@ export const INFORMING = {
   accepted: 'assumes',
   /** Background, or advice. */
   advice: 'informs',
+  /** The members of a group in this trace. */
+  'group-size': 'informs',
   /** Arrows or situations that this trace does not have. */
   'never-seen': 'informs',
   /** A way in which the trace may differ from the diagram, and does. */

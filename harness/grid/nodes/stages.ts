@@ -27,7 +27,7 @@ export interface Planning {
 /** One kind of scenario. It has a stage for each of its values, such as each delay. */
 interface Kind {
   readonly valuesOf: (planning: Planning) => readonly number[];
-  readonly nameOf: (value: number) => string;
+  readonly nameOf: (value: number, planning: Planning) => string;
   /** Its faults may start a diagram that no client does. */
   readonly startsDiagrams?: true;
   readonly squaresOf: (value: number, counts: Counts, planning: Planning) => readonly NodeSquare[];
@@ -39,6 +39,9 @@ const SHORT_DELAYS = 2;
 const SHRINK_PLAYS_MAX = 12;
 /** The short faults, and then those that last for the outage. */
 const FAULT_STAGES = [FAULT_KINDS.slice(0, 2), FAULT_KINDS.slice(2)];
+
+const wantedFaults = (stage: number, { system }: Planning): readonly string[] =>
+  (FAULT_STAGES[stage] ?? []).filter((kind) => system.roles.some(({ survives }) => survives.includes(kind)));
 
 const KINDS: readonly Kind[] = [
   {
@@ -57,8 +60,8 @@ const KINDS: readonly Kind[] = [
     squaresOf: streamSquares,
   },
   {
-    valuesOf: ({ faults }) => (faults.isWanted ? [...FAULT_STAGES.keys()] : []),
-    nameOf: (at) => `${FAULT_STAGES[at]?.join(' and ')} at each arrow`,
+    valuesOf: (planning) => [...FAULT_STAGES.keys()].filter((at) => wantedFaults(at, planning).length > 0),
+    nameOf: (at, planning) => `faults: ${wantedFaults(at, planning).join(' and ')}`,
     startsDiagrams: true,
     squaresOf: (at, counts, { faults }) =>
       faults.faultsOf(FAULT_STAGES[at] ?? [], counts).map((one) => withFaults(counts, [one])),
@@ -78,7 +81,7 @@ const KINDS: readonly Kind[] = [
 export const stagesOf = (planning: Planning): readonly Stage<NodeSquare>[] =>
   KINDS.flatMap((kind) =>
     kind.valuesOf(planning).map((value) => ({
-      name: kind.nameOf(value),
+      name: kind.nameOf(value, planning),
       startsDiagrams: kind.startsDiagrams,
       squaresFor: () => planning.sizes.flatMap((counts) => kind.squaresOf(value, counts, planning)),
     })),

@@ -183,7 +183,7 @@ function noteLines(spec: SpecVerdict, context: TextContext): readonly string[] {
   if (detail.isVerbose || (spec.outcome === 'conforms' && detail.notes === Infinity))
     return [
       ...arrowNotes(spec),
-      ...remarksOf(spec).map(noteLine),
+      ...spec.notes.map(({ kind, text }) => noteLine(kind === 'accepted' ? `accepted: ${text}` : text)),
       ...textLine(spec, context),
       ...coverage(spec, unseen, detail.isVerbose ? Infinity : UNSEEN_MAX),
     ];

@@ -5,7 +5,7 @@ import { reportExitCode } from './summary.ts';
 import type { ReportInput } from '../types.ts';
 import { undrawnWritesOf } from './undrawn-writes.ts';
 
-const NOT_EVERYTHING = '; not everything was checked';
+const NOT_EVERYTHING = '; not everything was checked or certain';
 
 /** Whether a diagram passes although a note says that something was not checked. */
 export const isPartialPass = (spec: SpecVerdict): boolean => spec.outcome === 'conforms' && uncheckedCount(spec) > 0;

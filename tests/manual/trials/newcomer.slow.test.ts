@@ -21,13 +21,44 @@ test.each([
 });
 
 test.each([
-  ['text-log/pharmacy.mmd', 'text-log/good.log', 'text-log/bad.log'],
-  ['rule/lock-v2.mmd', 'rule/good.jsonl', 'rule/bad.jsonl'],
-])('from-readme/%s passes %s, and violates with %s', async (diagram, ...logs) => {
+  ['from-readme', 'text-log/pharmacy.mmd', 'text-log/good.log', 'text-log/bad.log'],
+  ['from-readme', 'rule/lock-v2.mmd', 'rule/good.jsonl', 'rule/bad.jsonl'],
+  ['with-faults', 'text-log/reset.mmd', 'text-log/good.log', 'text-log/bad.log'],
+])('%s/%s passes %s, and violates with %s', async (set, diagram, ...logs) => {
   const codes = [];
   for (const log of logs)
-    codes.push((await run('check', file(`from-readme/${diagram}`), '--trace', file(`from-readme/${log}`))).code);
+    codes.push((await run('check', file(`${set}/${diagram}`), '--trace', file(`${set}/${log}`))).code);
   expect(codes).toEqual([0, 1]);
+});
+
+test('review counts the ID of a run that skips a branch', async () => {
+  const [diagram, log] = [file('with-faults/text-log/reset.mmd'), file('with-faults/text-log/good.log')];
+  const folder = mkdtempSync(join(tmpdir(), 'asdrawn-newcomer-'));
+  const binding = join(folder, 'reset.bindings.yaml');
+  await run('bind', diagram, '--trace', log, '--force', '--out', binding);
+  const { output } = await run('review', diagram, '--trace', log, '--binding', binding);
+  rmSync(folder, { recursive: true });
+  expect(output).toMatch(/run=7f3a +3 values/);
+});
+
+test('the lines that are printed for overlapping runs separate them, and an accepted finding says so', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'asdrawn-newcomer-'));
+  const check = (lines: string[], binding: string[]) => {
+    writeFileSync(join(folder, 'job.mmd'), 'sequenceDiagram\nA-)B: submit\nB-)C: start\nC-)B: finish\n');
+    writeFileSync(join(folder, 'job.bindings.yaml'), ['messages: { finish: { line: finish } }', ...binding].join('\n'));
+    writeFileSync(join(folder, 'job.log'), lines.map((line, at) => `10:00:0${at} INFO ${line}\n`).join(''));
+    return run('check', join(folder, 'job.mmd'), '--trace', join(folder, 'job.log'));
+  };
+  const jobs = ['submit', 'start', 'finish'].flatMap((step) => [`${step} job=a1`, `${step} job=b2`]);
+  const printed = /add "(.*)" and "(.*)" to the binding/.exec((await check(jobs, [])).output)!.slice(1);
+  expect((await check(jobs, printed)).code).toBe(0);
+  expect((await check([...jobs.slice(0, 3), 'finish job=b2', 'start job=b2', 'finish job=a1'], printed)).code).toBe(1);
+  const alarmed = await check(
+    [...jobs.slice(0, 5), 'finish job=b2 failed'],
+    [...printed, 'accept: { alarming-line: all }'],
+  );
+  rmSync(folder, { recursive: true });
+  expect(alarmed).toMatchObject({ code: 0, output: expect.stringContaining('note: accepted: ') });
 });
 
 test("JUnit quotes a control plane's event in its own words", async () => {

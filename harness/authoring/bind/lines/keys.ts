@@ -105,6 +105,10 @@ function withoutPrefix(column: Column): Column {
 const idsOf = ({ template, at, prefix }: Column): ReadonlySet<string> =>
   new Set(template.lines.map(({ tokens }) => String(tokens[at]?.text.slice(prefix.length))));
 
+/** The number of IDs in all lines. `ids` has those of one template, which some runs may lack. */
+export const idCount = ({ columns }: RunKey): number =>
+  new Set([...columns.values()].flatMap((column) => [...idsOf(column)])).size;
+
 /** Of each template, the slot that mostly has these IDs. */
 function keyOf(ids: ReadonlySet<string>, context: string | undefined, columns: readonly Column[]): RunKey {
   const isDistinctive = [...ids].some((id) => !(Number(id) <= SMALL_MAX));

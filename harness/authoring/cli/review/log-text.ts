@@ -117,6 +117,7 @@ const howToAnswer = (review: string): string[] => [
   'A proposal is a guess, so read its line. Give any of these answers together:',
   `  ${ACCEPT_ALL}          accepts every proposal`,
   '  12=34        the arrow on line 12 of the diagram is line 34 of the log; 12=34,56 if it has two wordings',
+  '               with several files, name the file too, as in 12=app.log:34',
   "  12='PHRASE'  it is the lines with that phrase, as in a binding",
   '  12=0         that arrow is not logged, and so is not checked',
   '  12=untested  no run of this log takes its branch',

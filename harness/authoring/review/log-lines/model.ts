@@ -6,6 +6,7 @@ import {
   addressAmong,
   alarmedLines,
   exampleOfRunId,
+  idCount,
   NO_RUN_ID,
   RUN_ID_ANSWER,
   runIdsOf,
@@ -133,7 +134,7 @@ function runIdChoices(proposal: LogProposal): readonly RunIdChoice[] {
   const withLines = plans.flatMap(({ statements }) => statements).length;
   const choices = runIdsOf(proposal).map((key) => ({
     name: maskText(RUN_ID_ANSWER + exampleOfRunId(key)),
-    text: `${counted(key.ids.size, 'value')}, in the lines of ${Math.round(shareOf(key, plans) * withLines)} of ${counted(withLines, 'arrow')}`,
+    text: `${counted(idCount(key), 'value')}, in the lines of ${Math.round(shareOf(key, plans) * withLines)} of ${counted(withLines, 'arrow')}`,
     isInUse: key === inUse,
   }));
   const none = { name: RUN_ID_ANSWER + NO_RUN_ID, text: 'the runs take turns', isInUse: inUse === undefined };

@@ -16,13 +16,18 @@ interface FieldTrial {
 
 const MESSAGE_FIELDS = ['from', 'to', 'kind', 'label', 'seq', 'receivedSeq', 'point', 'time', 'attributes'];
 const FIELDS_TRIED_MAX = 8;
+/** What an expression in a binding can spell without quotes. */
+const IS_NAME = /^[a-z_][\w.]*$/iu;
 
 /** The instances, with that field in the reason of those that overlap. */
 export function withSeparatingField(found: Findings, check: RunCheck): readonly InstanceVerdict[] {
   const { instances } = found;
   const trial = instances.some(overlaps) ? bestField(found, check, instances.length) : undefined;
   if (trial === undefined) return instances;
-  const finding: Finding = { kind: 'ambiguous', text: `${OVERLAP_REASON}; ${adviceOf(trial)}` };
+  const finding: Finding = {
+    kind: 'ambiguous',
+    text: `${OVERLAP_REASON}; ${adviceOf(trial)}: ${remedyFor(trial, found)}`,
+  };
   return instances.map((one) => (overlaps(one) ? { ...one, finding, reason: finding.text } : one));
 }
 
@@ -74,5 +79,13 @@ function separatingFields({ inside }: Findings, runCount: number): readonly stri
 function adviceOf({ name, verdicts }: FieldTrial): string {
   const [violation] = verdicts.flatMap(({ violations }) => violations);
   const result = violation === undefined ? 'without a violation' : `and then ${violation.text}`;
-  return `${JSON.stringify(name)} separates them into ${verdicts.length} runs ${result}: record it as "traceId"`;
+  return `${JSON.stringify(name)} separates them into ${verdicts.length} runs ${result}`;
+}
+
+/** A binding can name only an attribute, and a native event may have the field beside its attributes. */
+function remedyFor({ name }: FieldTrial, { inside }: Findings): string {
+  const isAttribute = inside[0]?.sourced.event.attributes?.[name] !== undefined;
+  return isAttribute && IS_NAME.test(name)
+    ? `add "parameters: { run: ${name} }" and "instance: run" to the binding`
+    : 'record it as "traceId"';
 }

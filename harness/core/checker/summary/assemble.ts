@@ -33,7 +33,7 @@ import { failedConditionsDoubt } from './expression-errors.ts';
 import type { Findings } from './findings.ts';
 import { identicalBranchesOf } from './identical-branches.ts';
 import { clockWarnings, latenciesOf, percentilesOf, type Latencies } from './latencies.ts';
-import { doubtOfGroups, listGroups, uncheckedMemberNotes, uncountedCallNotes } from './members.ts';
+import { groupNotes, doubtOfGroups, listGroups, uncheckedMemberNotes, uncountedCallNotes } from './members.ts';
 import { mistypedRuleNotes } from './mistyped-rules.ts';
 import { repeatedIdNotes } from './repeated-ids.ts';
 import { unseenArrowNotes } from './unseen-arrows.ts';
@@ -180,6 +180,7 @@ function notesOnRuns(
     ...uncheckedIn(findings),
     ...(isOfCalls ? uncountedCallNotes(findings) : uncheckedMemberNotes(findings)),
     ...asNotes('advice', hints ? adviceOn(findings) : []),
+    ...asNotes('group-size', hints ? groupNotes(findings.contract) : []),
   ];
 }
 

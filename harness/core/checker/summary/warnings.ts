@@ -14,7 +14,7 @@ import { exceptionNotes } from '../monitor/exceptions.ts';
 import { danglingIdWarnings } from './dangling-ids.ts';
 import type { Findings } from './findings.ts';
 import { isolatedClockWarnings } from './isolated-clocks.ts';
-import { groupNotes, majorityHints } from './members.ts';
+import { majorityHints } from './members.ts';
 import { correlationWarnings, inheritedKeyNotes } from './correlation-warnings.ts';
 import { uncheckedStatusWarnings, errorReplyNotes, proseReplyWarnings } from './reply-warnings.ts';
 import { staleEntryWarnings } from './stale-entries.ts';
@@ -57,7 +57,6 @@ export function adviceOn(findings: Findings): string[] {
     ...staleEntryWarnings(findings),
     ...exceptionNotes(contract, [...instances, ...(tally?.unlisted ?? []).map(({ instance }) => instance)]),
     ...majorityHints(contract),
-    ...groupNotes(contract),
   ];
 }
 
