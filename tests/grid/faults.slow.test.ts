@@ -197,3 +197,15 @@ test("an arrow's line is known with other values, and no other line of its run i
   ];
   expect(lines.map(isArrow)).toEqual([true, false, false]);
 });
+
+together(
+  'a saved trace is never that of a fault, which check would not know about',
+  withSystem({ Cache: { ...CACHE, faults: ['disconnect'] } }, async (run, folder) => {
+    const file = join(folder, 'saved.ndjson');
+    const replay = ['--replay', 'cache=2/disconnect:cache@invalidate=50', '--save-trace', file];
+    expect(await run(...replay)).toEqual(result(0, /saved\.ndjson was not written.*\nhint: /));
+    expect(existsSync(file)).toBe(false);
+    expect((await run(...SHORT, '--quick', '--save-trace', file))[0]).toBe(0);
+    expect((await runIn(folder, ['check', 'put.mmd', '--trace', file, '--no-config'])).code).toBe(0);
+  }),
+);

@@ -132,6 +132,33 @@ function storeNodes(): void {
   drop('nodes/.asdrawn');
 }
 
+/** A config with faults and the keys for real servers, replay IDs with a fault or earlier requests, and a fault's logs. */
+function storeNodeFaults(): void {
+  const replay = 'conformance --config faults/asdrawn.config.yaml --replay';
+  const pause = `${replay} peer=2,clients=1/pause:peer@poll=2500`;
+  keep('faults-replay', 3, `${pause} --json`);
+  fs.renameSync('faults/.asdrawn/grid/peer=2,clients=1_pause_peer_poll=2500', 'faults/logs');
+  keep('faults-logs', 3, 'check nodes/ping.mmd --trace faults/logs --no-config --json');
+  keep('nodes-after', 1, `${replay} peer=2,clients=1,after=1/hub:peer-2=800 --json`);
+  keep('nodes-history', 1, `${replay} peer=2,clients=1+peer=2,clients=1/hub:peer-2=800 --json`);
+  drop('faults/.asdrawn');
+}
+
+/** A scenario with a held reply, and with the faults that occur at their step. */
+function storeWindows(): void {
+  const system = '--system $ROOT/reference-impl/simulation/index.ts';
+  keep('windows', 0, `conformance pod ${system} --scenario plane/windows.json --json`);
+}
+
+/** A binding with `skew` and hexadecimal values, and results with a minimum wait and an order between runs. */
+function storeClocks(): void {
+  for (const name of ['first', 'second'])
+    write(`check clocks/flush.mmd --trace clocks/${name}.log --save-result clocks/${name}.json`);
+  keep('clocks-merge', 3, 'merge clocks/first.json clocks/second.json --json');
+  keep('clocks-good', 0, 'merge clocks/first.json --json');
+  keep('clocks-bug', 1, 'check clocks/flush.mmd --trace clocks/first.log --trace clocks/second.log --json');
+}
+
 function storeOperator(): void {
   const check = 'check operator/flow.mmd --trace operator';
   keep('operator-good', 0, `${check}/good.jsonl --json`);
@@ -279,6 +306,9 @@ storeTextLog();
 storeServerConfig();
 storeRules();
 storeNodes();
+storeNodeFaults();
+storeWindows();
+storeClocks();
 drop('node_modules', 'reports', '.asdrawn', 'spans.mjs');
 
 for (const file of fs.readdirSync('.', { recursive: true, encoding: 'utf8' })) {

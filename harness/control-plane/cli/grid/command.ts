@@ -1,5 +1,5 @@
 /** `asdrawn conformance --grid`: plays the diagrams for many replica counts and timings. */
-import { FuzzError, printable, type Diagnostic } from '../../../core/base/diagnostics/index.ts';
+import { FuzzError, printable, printableLines, type Diagnostic } from '../../../core/base/diagnostics/index.ts';
 import { counted } from '../../../core/base/text/index.ts';
 import { asNotes, withNotes, type RunVerdict } from '../../../core/verdict/index.ts';
 import { ErrorWithLogs } from '../../../grid/index.ts';
@@ -212,14 +212,24 @@ function errorsOfEnd(
   return [fileError('CLI418', systemName, stoppedBy.message, stoppedBy.hint.replace(/\n.*/s, ''))];
 }
 
+const KEPT_LOGS = 'hint: a scenario that does not pass keeps its logs; pass their folder to check --trace';
+
 async function saveTrace(
   io: Io,
   result: GridResult,
   { specs }: LoadedSpecs,
   { saveTrace: file }: GridFlags,
 ): Promise<Problem | null> {
-  const cell = shownCell(result) ?? result.diagrams.flatMap(cellsOf).at(-1);
+  const cells = result.diagrams.flatMap(cellsOf);
+  const cell = shownCell(result) ?? cells.findLast(({ faultCount }) => faultCount === undefined) ?? cells.at(-1);
   if (file === undefined || cell === undefined) return null;
+  // Without the record of its faults, `check` would take a resend for a violation.
+  if (cell.faultCount !== undefined) {
+    io.err(
+      printableLines(`${file} was not written, because one trace cannot hold the faults of nodes\n${KEPT_LOGS}\n`),
+    );
+    return null;
+  }
   const { played } = await cell.recording();
   return writeOutput(io, file, savedTrace(played.trace, specs));
 }
