@@ -5,6 +5,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { measure, mediansOf, type Run } from '../checker/measure.ts';
+import { LOCKER_WORKLOADS } from './lockers.ts';
 import { repeatedLog } from './repeated.ts';
 import { WORKLOADS, writeWorkload, type Workload } from './workloads.ts';
 
@@ -43,7 +44,7 @@ const only = process.argv.slice(2);
 console.log(['Workload', ...SIZES.flatMap((size) => [`CLI, ${size}`, `Library, ${size}`])].join(' | '));
 const folders = only.filter((name) => existsSync(join(name, 'good.log')));
 const repeated = folders.map((folder) => [folder, (count: number) => repeatedLog(folder, count)] as const);
-for (const [name, workloadOf] of [...Object.entries(WORKLOADS), ...repeated]) {
+for (const [name, workloadOf] of [...Object.entries({ ...WORKLOADS, ...LOCKER_WORKLOADS }), ...repeated]) {
   if (only.length > 0 && !only.includes(name)) continue;
   console.log([name, ...SIZES.flatMap((size) => measured(workloadOf(size)))].join(' | '));
 }
