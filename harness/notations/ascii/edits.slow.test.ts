@@ -146,7 +146,7 @@ describe('an edit of a real diagram is always noticed', () => {
 describe('one missing cell', () => {
   const DRAWN = new Set(Array.from("|-+<>.,'`!_~=/\\│─┐┘└┌├┤┬┴┼║═╔╗╚╝╟╠╣╪╤╧►◄"));
   /** Erase every nth cell, counting across all diagrams. */
-  const STRIDE = caseCount(307, 61);
+  const STRIDE = caseCount(181, 37);
   /** The number of errors that one cause should not exceed. */
   const FEW = 2;
   const SHARE_MAX = 0.06;

@@ -1,7 +1,7 @@
 /**
  * Compares PlantUML's text output with its source. Each fixture is a `NAME.puml` with its renderings: `.txt` and
- * `.utxt` (1.2023.1), `.v2020.*` (1.2020.02) and `.v2026_1.*` (1.2026.1). The source parser below supports only what
- * the fixtures use.
+ * `.utxt` (1.2023.1), `.v2020.*` (1.2020.02), `.v2026_1.*` (1.2026.1) and `.v2026_8.*` (1.2026.8). Identical renderings
+ * of a source are stored once. The source parser below supports only what the fixtures use.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
@@ -22,8 +22,8 @@ const LOSSY: readonly { readonly files: RegExp; readonly answer: 'second' | Code
     answer: 'second',
     why: 'a cross is drawn over three letters of a label',
   },
-  { files: /^lost_found\.(?:v2026_1\.)?u?txt$/, answer: 'second', why: '`[x->` is drawn as `[<->`' },
-  { files: /^lost_short\.(?:v2020\.|v2026_1\.)?u?txt$/, answer: 'second', why: '`A ->?` is drawn as `A -> B`' },
+  { files: /^lost_found\.u?txt$/, answer: 'second', why: '`[x->` is drawn as `[<->`' },
+  { files: /^lost_short\.u?txt$/, answer: 'second', why: '`A ->?` is drawn as `A -> B`' },
   { files: /^self_elsewhere\.v2026_1\.u?txt$/, answer: 'second', why: '`B <- B` is drawn as `A -> A`' },
   { files: /^self_apart\.v2026_1\.u?txt$/, answer: 'second', why: '`C <- C` is drawn as `B -> B`' },
   {
@@ -33,11 +33,11 @@ const LOSSY: readonly { readonly files: RegExp; readonly answer: 'second' | Code
   },
   { files: /^notes\.v2026_8\.u?txt$/, answer: 'ASC102', why: 'a stack trace instead of a diagram' },
   {
-    files: /^partition_over\.(?:v2020\.)?u?txt$/,
+    files: /^partition_over\.utxt$/,
     answer: 'ASC102',
     why: 'a syntax error: the message shows the source up to it',
   },
-  { files: /^teoz_box\.v2020\.u?txt$/, answer: 'ASC102', why: 'the same' },
+  { files: /^teoz_box\.v2020\.utxt$/, answer: 'ASC102', why: 'the same' },
 ];
 
 /**
@@ -289,11 +289,17 @@ const excluded = [...LOSSY, ...UNPROVEN];
 const exact = drawings.filter(({ file }) => !excluded.some(({ files }) => files.test(file)));
 
 /** The number of renderings that must be read exactly, so that excluding one is noticed. */
-const EXACT = 518;
+const EXACT = 299;
 
 describe('PlantUML text output is read as the diagram in its source', () => {
   test(`${exact.length} of ${drawings.length} renderings are compared, and the others are listed as exceptions`, () => {
     expect(exact).toHaveLength(EXACT);
+  });
+
+  test('no source has the same rendering twice', () => {
+    const contents = drawings.map(({ name, file }) => `${name}\n${textOf(file)}`);
+    const copies = drawings.filter((_, index) => contents.indexOf(contents[index]!) < index);
+    expect(copies).toEqual([]);
   });
 
   test.each(exact)('$file', ({ name, file }) => {
@@ -369,7 +375,7 @@ describe('ambiguous renderings get a diagnostic', () => {
     expect(diagnostics.map(({ code, line }) => [code, line])).toContainEqual(['ASC124', 28]);
   });
 
-  test.each(['lost_found.utxt', 'lost_found.v2026_1.txt'])('%s has arrows that end at no lifeline', (file) => {
+  test.each(['lost_found.utxt', 'lost_found.txt'])('%s has arrows that end at no lifeline', (file) => {
     expect(codesOf(file).filter((code) => code === 'ASC116')).toHaveLength(3);
     expect(codesOf(file)).toContain('ASC118');
   });
