@@ -1,21 +1,15 @@
-import { appendFileSync, cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { runProgram } from '../../cli/index.ts';
 import { captureIo } from './capture-io.ts';
-
-interface Case {
-  /** A command that runs first, and may write files. */
-  readonly before?: readonly string[];
-  readonly args: readonly string[];
-  readonly exit: number | readonly number[];
-  readonly says?: string;
-}
+import { caseIn, copyCase, hasSharedFiles } from './case-folders.ts';
 
 /**
  * Declares a test for each subfolder. It holds its inputs and a case.json: `args`, the correct `exit` code (or a list of
- * acceptable ones), a pattern `says` that the output must match, and `why`. The results are model-labelled.
+ * acceptable ones), a pattern `says` that the output must match, and `why`. `shared` names the inputs that another
+ * case stores. The results are model-labelled.
  */
 export function testCases(cases: string): void {
   test.each(readdirSync(cases))('%s gets its correct result', async (name) => {
@@ -31,11 +25,12 @@ export function testCases(cases: string): void {
   });
 }
 
-/** Reads a folder's case.json. */
-export const caseIn = (folder: string): Case => JSON.parse(readFileSync(join(folder, 'case.json'), 'utf8')) as Case;
-
-/** Runs the CLI in this process, with the arguments that name files of this folder as paths. */
+/**
+ * Runs the CLI in this process, with the arguments that name files of this folder as paths. A case with shared files
+ * runs in a temporary copy.
+ */
 export async function runIn(folder: string, args: readonly string[]): Promise<{ code: number; output: string }> {
+  if (hasSharedFiles(folder)) return inCopyOf(folder, (copy) => runIn(copy, args));
   const io = captureIo();
   const paths = args.map((arg) =>
     arg.replace(/[^=]+$/, (file) => (existsSync(join(folder, file)) ? join(folder, file) : file)),
@@ -45,11 +40,11 @@ export async function runIn(folder: string, args: readonly string[]): Promise<{ 
   return { code, output: (io.printed() + io.complained()).replaceAll(folder, '.') };
 }
 
-/** Gives a test a temporary copy of a folder. */
+/** Gives a test a temporary copy of a folder, with its shared files. */
 export async function inCopyOf<Result>(folder: string, use: (copy: string) => Promise<Result>): Promise<Result> {
   const copy = mkdtempSync(join(tmpdir(), 'asdrawn-case-'));
   try {
-    cpSync(folder, copy, { recursive: true });
+    copyCase(folder, copy);
     return await use(copy);
   } finally {
     rmSync(copy, { recursive: true });

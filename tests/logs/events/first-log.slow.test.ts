@@ -1,7 +1,8 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
-import { caseIn, inCopyOf, runIn, testCases, settledCodeIn } from '../../../harness/testing/cli/cases.ts';
+import { caseIn } from '../../../harness/testing/cli/case-folders.ts';
+import { inCopyOf, runIn, testCases, settledCodeIn } from '../../../harness/testing/cli/cases.ts';
 import { writeFile } from 'node:fs/promises';
 
 const CASES = join(import.meta.dirname, 'cases');

@@ -11,7 +11,7 @@ import { readTraceText, type Trace, type TraceEvent } from '../../../harness/cor
 import { remarksOf, onlyIfSure } from '../../../harness/core/verdict/index.ts';
 import { readDocument } from '../../../harness/notations/index.ts';
 import { compileContract } from '../../../harness/sources/index.ts';
-import { caseIn } from '../../../harness/testing/cli/cases.ts';
+import { caseIn, namesIn, storedPath } from '../../../harness/testing/cli/case-folders.ts';
 
 const FOLDERS = [
   'tests/core/values/cases',
@@ -42,10 +42,10 @@ function storedIn(name: string): Stored[] {
   const [command, spec = '', , log = '', ...rest] = caseIn(name).args;
   const isPlain =
     command === 'check' && rest.every((flag) => flag === '--sure') && /\.(?:json|ndjson|jsonl|log)$/.test(log);
-  if (!isPlain || readdirSync(name).some((file) => /\.ya?ml$/.test(file))) return [];
-  const [diagram] = readDocument(readFileSync(join(name, spec), 'utf8'), spec).value;
+  if (!isPlain || namesIn(name).some((file) => /\.ya?ml$/.test(file))) return [];
+  const [diagram] = readDocument(readFileSync(storedPath(name, spec), 'utf8'), spec).value;
   const contract = compileContract(diagram!, []).value;
-  const { value: trace, diagnostics } = readTraceText(readFileSync(join(name, log), 'utf8'), log, {
+  const { value: trace, diagnostics } = readTraceText(readFileSync(storedPath(name, log), 'utf8'), log, {
     contracts: [contract],
   });
   const isUsable = !hasErrors(diagnostics) && trace.losses === undefined && trace.events.length < 500;

@@ -1,9 +1,10 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { RunVerdict } from '../../../core/verdict/index.ts';
+import { caseIn, copyCase } from '../../../testing/cli/case-folders.ts';
 import { runCli } from '../../../testing/cli/warm-cli.ts';
 import { isDeepRun } from '../../../testing/jest/case-count.ts';
 
@@ -16,7 +17,7 @@ afterAll(() => {
 
 function copyOf(folder: string) {
   const cwd = mkdtempSync(join(scratch, 'project-'));
-  cpSync(folder, cwd, { recursive: true });
+  copyCase(folder, cwd);
   const run = (...args: string[]) => {
     const { status, stdout, stderr } = runCli(args, { cwd });
     return { status, stdout, said: stdout + stderr };
@@ -32,17 +33,7 @@ const hasPython = spawnSync('python3', ['--version']).status === 0;
 
 // The expected results of the cases and of the history are model-labelled.
 for (const name of readdirSync(CASES)) {
-  const {
-    before,
-    args,
-    exit,
-    says = '',
-  } = JSON.parse(readFileSync(join(CASES, name, 'case.json'), 'utf8')) as {
-    before?: string[];
-    args: string[];
-    exit: number;
-    says?: string;
-  };
+  const { before, args, exit, says = '' } = caseIn(join(CASES, name));
   const needsPython = args.includes('python3');
   (needsPython && !hasPython ? test.skip : test)(
     `${name} gets its correct result${needsPython ? ' (needs python3)' : ''}`,

@@ -6,6 +6,7 @@ import { readBinding, type Contract } from '../../../../core/contract/index.ts';
 import { readDocument } from '../../../../notations/index.ts';
 import { firstBinding } from '../../../../authoring/bind/index.ts';
 import { holdsSpans, readSpans, traceOfSpans, type Span } from '../../../../sources/span-files/index.ts';
+import { caseIn, hasSharedFiles } from '../../../../testing/cli/case-folders.ts';
 
 const ROOT = join(import.meta.dirname, '../../../../..');
 
@@ -48,12 +49,12 @@ const subfolders = (folder: string): readonly string[] =>
   readdirSync(join(ROOT, folder)).map((name) => join(ROOT, folder, name));
 
 function passingCase(folder: string): readonly (readonly string[])[] {
-  const { args, exit } = JSON.parse(readFileSync(join(folder, 'case.json'), 'utf8')) as {
-    args: string[];
-    exit: unknown;
-  };
+  const { args, exit } = caseIn(folder);
   const [command, spec = '', flag, trace = ''] = args;
-  return command === 'check' && flag === '--trace' && exit === 0 ? [[join(folder, spec), join(folder, trace)]] : [];
+  if (command !== 'check' || flag !== '--trace' || exit !== 0) return [];
+  // A binding is found next to its diagram, so the diagram must be in this folder.
+  if (hasSharedFiles(folder)) throw new Error(`${folder} is used as a recording, so it must store its own inputs`);
+  return [[join(folder, spec), join(folder, trace)]];
 }
 
 /** Reads a recording. A prose diagram gets the unedited binding from its system's first recording. Null for a native trace. */

@@ -1,2 +1,0 @@
-version: 1
-fields: { sender: who, receiver: whom, text: who }

@@ -1,2 +1,0 @@
-def note(db, price):
-    db.execute('INSERT INTO sales VALUES (?)', (price,))
