@@ -1,4 +1,0 @@
-parameters: {item: item}
-instance: traceId
-loops:
-  items: {each: item}

@@ -1,5 +1,0 @@
-messages:
-  put: { line: '"event":"put"' }
-  replicate: { line: '"event":"replicate",*"replica":"{receiver}"' }
-  ack: { line: '"event":"ack",*"replica":"{sender}"' }
-  committed: { line: '"event":"committed"' }
