@@ -71,17 +71,21 @@ const exported = (document: object): Workload => ({
   code: 0,
 });
 
+/** A stream may have 1,000,000 characters. */
+const STREAM_LINES = 2000;
+
 function fromLoki(count: number): Workload {
   const values = stepsOf(count).map((step) => [`${step.ms}000000`, textOf(step)]);
-  return exported({
-    status: 'success',
-    data: { resultType: 'streams', result: [{ stream: { app: 'locker' }, values }] },
-  });
+  const result = Array.from({ length: Math.ceil(values.length / STREAM_LINES) }, (_, at) => ({
+    stream: { app: 'parcels' },
+    values: values.slice(at * STREAM_LINES, (at + 1) * STREAM_LINES),
+  }));
+  return exported({ status: 'success', data: { resultType: 'streams', result } });
 }
 
 function fromCloudWatch(count: number): Workload {
   const eventOf = (step: Step): object => ({
-    logStreamName: 'locker',
+    logStreamName: 'parcels',
     timestamp: step.ms,
     ingestionTime: step.ms,
     message: textOf(step),
