@@ -1,4 +1,5 @@
 /** The fields that a span or an HTTP exchange supplies, named as a line of a log would name them. */
+import { memoize } from '../base/collections/index.ts';
 import { MASK } from '../base/secrets/index.ts';
 import type { Attribute, TraceEvent } from '../trace/index.ts';
 import type { Attributes } from './convention.ts';
@@ -18,11 +19,10 @@ export function suppliedFields({ kind, span, attributes = {} }: TraceEvent): Att
 }
 
 const fieldsOfSide = memoizeShared((attributes: Attributes, side: Side): Attributes => {
-  const query = side === 'request' ? [...new URLSearchParams(queryOf(attributes))] : [];
-  const own = Object.entries(attributes).flatMap(([name, value]) =>
-    namesOf(name, side).map((field) => [field, value] as const),
-  );
-  return withLists([...query, ...own].filter(([, value]) => !NO_VALUE.has(value)));
+  const entries: [string, Attribute][] = side === 'request' ? [...new URLSearchParams(queryOf(attributes))] : [];
+  for (const [name, value] of Object.entries(attributes))
+    for (const field of NAMES_BY_SIDE[side](name)) entries.push([field, value]);
+  return withLists(entries.filter(([, value]) => !NO_VALUE.has(value)));
 });
 
 /** A replaced password, and what SDKs write in a query, would equal each other. `{…}` only marks an object. */
@@ -48,6 +48,11 @@ function namesOf(attribute: string, side: Side): string[] {
     : [...new Set([name, name.replace(/^x-/u, '')])].map((one) => `${part}.${one}`);
 }
 
+const NAMES_BY_SIDE = {
+  request: memoize((attribute) => namesOf(attribute, 'request')),
+  response: memoize((attribute) => namesOf(attribute, 'response')),
+};
+
 const LIST_MARK = '[…]';
 /** `items.0`, or `items.0.sku`. */
 const ELEMENT = /^(.+?)\.(\d+)(?:\.(.+))?$/su;
@@ -57,6 +62,7 @@ type Element = Attribute | Record<string, Attribute>;
 /** A body has an attribute for each element of a list. A field has the whole list, as JSON. */
 function withLists(entries: readonly (readonly [string, Attribute])[]): Attributes {
   const lists = new Map(entries.filter(([, value]) => value === LIST_MARK).map(([name]) => [name, [] as Element[]]));
+  if (lists.size === 0) return Object.fromEntries(entries);
   const fields = new Map<string, Attribute>();
   for (const [name, value] of entries) {
     const [, list = '', at, member] = ELEMENT.exec(name) ?? [];

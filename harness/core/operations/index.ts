@@ -4,7 +4,7 @@ export { effectOf } from './effect.ts';
 export { suppliedFields } from './fields.ts';
 export { GRPC_STATUS_KEYS, grpcStatusOf, GRPC_STATUS_NAMES } from './grpc-status.ts';
 export { conventionOf, registerConventions } from './lookup.ts';
-export { memoize, memoizeShared, sharedLike, memoizeSharedPair } from './memoize.ts';
+export { memoizeShared, sharedLike, memoizeSharedPair } from './memoize.ts';
 export { other } from './other.ts';
 export {
   isUndo,

@@ -1,21 +1,3 @@
-/** Enough for the statements of one batch of events, which several steps read in turn. */
-const ENTRIES_MAX = 2_500;
-
-/** Caches a function of text that repeats across spans. The cache is emptied when it is full. */
-export function memoize<Result extends object | boolean | null>(
-  compute: (text: string) => Result,
-): (text: string) => Result {
-  const cache = new Map<string, Result>();
-  return (text) => {
-    const known = cache.get(text);
-    if (known !== undefined) return known;
-    if (cache.size >= ENTRIES_MAX) cache.clear();
-    const result = compute(text);
-    cache.set(text, result);
-    return result;
-  };
-}
-
 const SHARED_ENTRIES_MAX = 8192;
 /** The most results for one shared value, which are searched one by one. */
 const VARIANTS_MAX = 16;

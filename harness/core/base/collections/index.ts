@@ -56,3 +56,21 @@ export const pick = <Source extends object, Key extends keyof Source>(
 ): Pick<Source, Key> =>
   // A key that is left out is optional in `Source` too.
   Object.fromEntries(keys.filter((key) => key in source).map((key) => [key, source[key]])) as Pick<Source, Key>;
+
+/** Enough for the statements of one batch of events, which several steps read in turn. */
+const MEMOIZED_MAX = 2_500;
+
+/** Caches a function of text that repeats across events. The cache is emptied when it is full. */
+export function memoize<Result extends object | string | boolean | null>(
+  compute: (text: string) => Result,
+): (text: string) => Result {
+  const cache = new Map<string, Result>();
+  return (text) => {
+    const known = cache.get(text);
+    if (known !== undefined) return known;
+    if (cache.size >= MEMOIZED_MAX) cache.clear();
+    const result = compute(text);
+    cache.set(text, result);
+    return result;
+  };
+}

@@ -1,5 +1,5 @@
 /** What the diagrams, their bindings, the conventions and the config allow an output to show. */
-import { getOrCompute } from '../collections/index.ts';
+import { getOrCompute, memoize } from '../collections/index.ts';
 import type { Range } from './colours.ts';
 import { CONVENTION_FIELDS, ENVELOPE, OBJECT_DATA, TEXT_FIELDS } from './convention-fields.ts';
 import { customShownFields, showsAll } from './custom.ts';
@@ -102,11 +102,12 @@ export class ShownFields {
 export const rangesOf = (pattern: RegExp, text: string): Range[] =>
   [...text.matchAll(pattern)].map(({ 0: match, index }) => [index, index + match.length]);
 
-const fold = (name: string): string => name.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
+const fold = memoize((name) => name.toLowerCase().replace(/[^\p{L}\p{N}]/gu, ''));
 
 /** The drawn names that mean a path. `shop.order.id` and `shop.orderId` are `orderId`, but `card.number` is not `number`. */
-const namesOfPath = (path: string): string[] =>
-  [path, path.replace(ENVELOPE, ''), path.split('.').slice(-2).join(''), path.replace(BEFORE_ID, '')].map(fold);
+const namesOfPath = memoize((path): readonly string[] =>
+  [path, path.replace(ENVELOPE, ''), path.split('.').slice(-2).join(''), path.replace(BEFORE_ID, '')].map(fold),
+);
 
 const BEFORE_ID = /^.*\.(?=\w+(?:Id|ID|_id)$)/s;
 

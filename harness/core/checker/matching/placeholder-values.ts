@@ -11,7 +11,7 @@ import {
   type SharedPlaceholder,
 } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
-import { groupBy } from '../../base/collections/index.ts';
+import { groupBy, memoize } from '../../base/collections/index.ts';
 import { capturingContentOf } from './compiled-message.ts';
 import { requestOf } from './content.ts';
 import { frameValue, isFramed } from './frames.ts';
@@ -122,12 +122,12 @@ function formsOf(text: string): readonly string[] {
 }
 
 /** Ignores percent-encoding, `+` for a space, case, quotes, the dashes of a UUID and leading zeros. */
-export function normalizeValue(text: string): string {
-  return decoded(decoded(text))
+export const normalizeValue = memoize((text) =>
+  decoded(decoded(text))
     .normalize()
     .toLowerCase()
     .replaceAll('+', ' ')
     .replace(/^(["'])(.*)\1$/u, '$2')
     .replace(/^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/u, (uuid) => uuid.replaceAll('-', ''))
-    .replace(/^0+(?=\d+$)/u, '');
-}
+    .replace(/^0+(?=\d+$)/u, ''),
+);

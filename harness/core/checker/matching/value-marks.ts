@@ -1,4 +1,5 @@
 /** The attributes that an event gets from its values. The matcher and the monitor read them, and no verdict shows them. */
+import { memoize } from '../../base/collections/index.ts';
 import type { QuotedEvent } from '../../verdict/index.ts';
 import { isCustomSecretName, isSecretName, isWholePath, MASK } from '../../base/secrets/index.ts';
 import { foldValueName, splitCall, withoutRemark, type Contract } from '../../contract/index.ts';
@@ -47,10 +48,12 @@ export function showValue(field: string, value: Attribute): string {
 /** Whether an event has a drawn field only as the end of a longer path, as it has `number` in `card.number`. */
 export function isEndOfPath({ attributes = {} }: TraceEvent, field: string): boolean {
   const paths = Object.keys(attributes).filter((name) => !isMark(name));
-  const endsWithField = (path: string): boolean =>
-    path.includes('.') && foldValueName(path.replace(/^.*\./su, '')) === foldValueName(field);
-  return paths.some(endsWithField) && !paths.some((path) => isWholePath(field, path));
+  const folded = foldValueName(field);
+  return paths.some((path) => foldedEndOf(path) === folded) && !paths.some((path) => isWholePath(field, path));
 }
+
+/** Null for a path of one part. */
+const foldedEndOf = memoize((path) => (path.includes('.') ? foldValueName(path.replace(/^.*\./su, '')) : null));
 
 /** Like `showValue`, for a field that `contract` compares. A drawn `number` does not allow showing `card.number`. */
 export const showDrawn = ({ values }: Contract, names: string, value: Attribute): string =>

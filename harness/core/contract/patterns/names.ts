@@ -1,3 +1,4 @@
+import { memoize } from '../../base/collections/index.ts';
 import { editDistance } from '../../base/diagnostics/index.ts';
 
 /** Replaces line breaks and `<br/>` with spaces. */
@@ -21,8 +22,9 @@ const foldedNames = new Map<string, string>();
 const NAMES_CACHED_MAX = 100_000;
 
 /** Normalizes a label for comparison, ignoring case and differences in whitespace. */
-export const foldLabel = (label: string): string =>
-  withoutSpacing(onOneLine(label.normalize('NFKC')).replace(/[\u200b\u2060\u00ad]/gu, '')).toLowerCase();
+export const foldLabel = memoize((label) =>
+  withoutSpacing(onOneLine(label.normalize('NFKC')).replace(/[\u200b\u2060\u00ad]/gu, '')).toLowerCase(),
+);
 
 /** Leaves one space between words, and none around brackets and separators: `load (a, b)` gives `load(a,b)`. */
 export const withoutSpacing = (text: string): string =>

@@ -1,3 +1,4 @@
+import { memoize } from '../../base/collections/index.ts';
 import type { ExpressionError } from '../expressions/syntax-error.ts';
 import type { QueryParameter, TemplateSegment, UrlTemplate } from '../types.ts';
 import { readRequestLine } from './request-line.ts';
@@ -65,13 +66,8 @@ export function matchTemplate(
     : captures;
 }
 
-/** One path is matched against several templates in a row, so the latest split is kept. */
-let latest: { readonly path: string; readonly values: readonly string[] } = { path: '', values: [] };
-
-function valuesOf(path: string): readonly string[] {
-  if (path !== latest.path) latest = { path, values: segmentsOf(path).map((value) => decoded(value).normalize()) };
-  return latest.values;
-}
+/** One path is matched against several templates, in several passes. */
+const valuesOf = memoize((path): readonly string[] => segmentsOf(path).map((value) => decoded(value).normalize()));
 
 /** Wildcard matching: after a mismatch, the latest ellipsis consumes one more segment. */
 function matchPath(segments: readonly TemplateSegment[], values: readonly string[]): Map<string, string> | null {

@@ -6,6 +6,7 @@
  *     condition = CEL, with a comparison
  *     loop      = "for each" name [ "in" name ]
  */
+import { memoize } from '../../base/collections/index.ts';
 import { compileExpression } from '../expressions/expression.ts';
 import { argumentsIn } from '../patterns/label-parts.ts';
 import { onOneLine } from '../patterns/names.ts';
@@ -41,7 +42,7 @@ export const CONSTANT =
 export const isFieldOrConstant = (text: string): boolean => text === 'ok';
 
 /** A field's name without case and punctuation. */
-export const foldValueName = (name: string): string => name.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
+export const foldValueName = memoize((name) => name.toLowerCase().replace(/[^\p{L}\p{N}]/gu, ''));
 
 /** The text before a label's bracket, folded like a field's name. */
 export const foldedTypeOf = (text: string): string => foldValueName(text.replace(/\(.*/su, ''));

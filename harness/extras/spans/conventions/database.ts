@@ -1,10 +1,10 @@
 /** Database clients. */
+import { memoize } from '../../../core/base/collections/index.ts';
 import {
   allTexts,
   firstText,
   secondWord,
   unqualified,
-  memoize,
   effectOfName,
   type Attributes,
   type Convention,

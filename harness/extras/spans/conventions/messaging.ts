@@ -1,13 +1,7 @@
 /** Message brokers and task queues. */
+import { memoize } from '../../../core/base/collections/index.ts';
 import { withSpacedWords } from '../../../core/base/words/index.ts';
-import {
-  allTexts,
-  firstText,
-  unqualified,
-  memoize,
-  type Attributes,
-  type Convention,
-} from '../../../core/operations/index.ts';
+import { allTexts, firstText, unqualified, type Attributes, type Convention } from '../../../core/operations/index.ts';
 
 /** `receive` fetches messages, `process` handles one, and `settle` acknowledges one. */
 export type MessagingOperation = 'publish' | 'receive' | 'process' | 'settle';

@@ -1,6 +1,5 @@
 /** The clauses that change what a statement does, although its verb and table stay the same. */
-
-import { memoize } from '../../../core/operations/index.ts';
+import { memoize } from '../../../core/base/collections/index.ts';
 
 /** Each has the ways to write it in the usual dialects. */
 const CLAUSES: Readonly<Record<string, RegExp>> = {

@@ -1,7 +1,7 @@
 /** Derives the labels, attributes and peer of a message from its spans. Spans that share attributes share the results. */
+import { memoize } from '../../../core/base/collections/index.ts';
 import { http, labelsOf, messaging, peerOf, recognize, rpc } from '../conventions/index.ts';
 import {
-  memoize,
   memoizeShared,
   memoizeSharedPair,
   mergeAttributes,

@@ -1,8 +1,8 @@
 /** Warns about an operation that matches an arrow, although its statement or its peer speaks against that arrow. */
+import { memoize } from '../../../../core/base/collections/index.ts';
 import { partsOfName } from '../../../../core/base/words/index.ts';
 import { messageSubjects, messageText } from '../../../../core/checker/summary/arrow-names.ts';
 import type { Contract, ContractMessage } from '../../../../core/contract/index.ts';
-import { memoize } from '../../../../core/operations/index.ts';
 import { clausesOf, drawnClauses } from '../../conventions/index.ts';
 import type { Batch, Draft } from '../batch.ts';
 
