@@ -2,6 +2,7 @@
 import { displayWidth, printable } from '../../core/base/diagnostics/index.ts';
 import { type SpecVerdict, uncheckedCount } from '../../core/verdict/index.ts';
 import { differenceNotes, differenceLines } from '../wording/differences.ts';
+import { noteText } from '../wording/note-text.ts';
 import { checkedText, invariantsText } from '../scenarios/scenario-pass.ts';
 import { passProviso, timingProviso } from '../scenarios/scenario-totals.ts';
 import { OUTCOME_GLYPH, shortSpecNames, specHead } from '../wording/summary.ts';
@@ -16,7 +17,9 @@ export function passLines(specs: readonly SpecVerdict[], paint: Paint): readonly
   const partlyChecked = specs.filter((spec) => uncheckedCount(spec) > 0);
   const notes = new Set(
     partlyChecked.flatMap(({ spec, notes: own }) =>
-      own.map(({ text }) => text.replace(/^line \d+/u, (line) => `${line} of ${spec.name}`)),
+      own.map(({ kind, text }) =>
+        noteText({ kind, text: text.replace(/^line \d+/u, (line) => `${line} of ${spec.name}`) }),
+      ),
     ),
   );
   for (const text of specs.flatMap(differenceNotes)) notes.delete(text);

@@ -13,6 +13,7 @@ import {
   withoutNotes,
 } from '../../core/verdict/index.ts';
 import { coverageProviso, reasonBeyondStatus, uncheckedLines } from '../wording/call-statuses.ts';
+import { noteText } from '../wording/note-text.ts';
 import { causeLine, type Cause } from '../failures/causes.ts';
 import {
   arrowCounts,
@@ -183,7 +184,7 @@ function noteLines(spec: SpecVerdict, context: TextContext): readonly string[] {
   if (detail.isVerbose || (spec.outcome === 'conforms' && detail.notes === Infinity))
     return [
       ...arrowNotes(spec),
-      ...spec.notes.map(({ kind, text }) => noteLine(kind === 'accepted' ? `accepted: ${text}` : text)),
+      ...spec.notes.map(noteText).map(noteLine),
       ...textLine(spec, context),
       ...coverage(spec, unseen, detail.isVerbose ? Infinity : UNSEEN_MAX),
     ];
