@@ -38,7 +38,7 @@ export {
 } from './walk-term.ts';
 export { printWords, readWords, wordsMatcher } from './patterns/label-words.ts';
 export { argumentsIn, splitLabel, type LabelPart } from './patterns/label-parts.ts';
-export { foldLabel, foldName, isSlipOf, mistypedFrom, onOneLine } from './patterns/names.ts';
+export { foldLabel, foldName, isSlipOf, isOneEditApart, mistypedFrom, onOneLine } from './patterns/names.ts';
 export {
   decoded,
   hasRedactedValue,

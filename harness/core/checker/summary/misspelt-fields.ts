@@ -1,6 +1,5 @@
 /** A log need not have every drawn field. But if its events have `amout` where `amount` is drawn, one name is wrong. */
-import { editDistance } from '../../base/diagnostics/index.ts';
-import { drawnValuesOf, foldValueName, type Claim, type Contract } from '../../contract/index.ts';
+import { drawnValuesOf, foldValueName, isOneEditApart, type Claim, type Contract } from '../../contract/index.ts';
 import type { Fields } from '../matching/field-values.ts';
 import { perContract } from '../matching/per-contract.ts';
 import type { Findings } from './findings.ts';
@@ -12,13 +11,13 @@ const NAME_CHARS_MIN = 5;
 const nameOf = (attribute: string): string => attribute.slice(attribute.lastIndexOf('.') + 1);
 
 /** Both names are folded. */
-const isOneEditApart = (field: string, name: string): boolean =>
-  field.length >= NAME_CHARS_MIN && Math.abs(field.length - name.length) <= 1 && editDistance(field, name) === 1;
+const isMisspelt = (field: string, name: string): boolean =>
+  field.length >= NAME_CHARS_MIN && isOneEditApart(field, name);
 
 /** The attributes that are not drawn, and may be a misspelling of a drawn field. */
 export const similarFieldsOf = perContract((contract: Contract): Pick<Fields, 'isRead'> => {
   const drawn = (contract.values ?? drawnValuesOf(contract)).fields.map(foldValueName);
-  const isSimilar = (name: string): boolean => !drawn.includes(name) && drawn.some((one) => isOneEditApart(one, name));
+  const isSimilar = (name: string): boolean => !drawn.includes(name) && drawn.some((one) => isMisspelt(one, name));
   return { isRead: (attribute) => isSimilar(foldValueName(nameOf(attribute))) };
 });
 
@@ -30,7 +29,7 @@ export function misspeltField(findings: Findings, claims: readonly Claim[]): str
     .filter((field) => !recorded.some((name) => foldValueName(name) === field));
   return recorded
     .filter(similarFieldsOf(findings.contract).isRead)
-    .find((name) => absent.some((field) => isOneEditApart(field, foldValueName(name))));
+    .find((name) => absent.some((field) => isMisspelt(field, foldValueName(name))));
 }
 
 function attributesAt({ contract, inside }: Findings, claims: readonly Claim[]): ReadonlySet<string> {

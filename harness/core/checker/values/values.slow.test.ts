@@ -446,7 +446,7 @@ describe('a verdict', () => {
 test('a misspelt field is named, and its line lets the trace pass', async () => {
   const events = 'A>B order amout=500; B>C charge amout=5; C>B charged; B>A confirmed';
   const { notes, settlement } = await verdictOf(ORDER, events);
-  expect(notes?.map(({ text }) => text).join()).toMatch(/"amount" \(line 2, line 3\) .* "amout"/);
+  expect(notes.map(({ text }) => text).join()).toMatch(/"amount" \(line 2, line 3\) .* "amout"/);
   expect(resultOf(await verdictOf(ORDER, events, { binding: settlement!.lines.join('\n') }))).toBe('noted');
 });
 

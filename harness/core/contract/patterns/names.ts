@@ -68,6 +68,10 @@ export function mistypedFrom(name: string, candidates: readonly string[]): strin
   return editDistance(foldLabel(name).slice(0, COMPARED_MAX), foldLabel(near)) * 3 <= name.length ? near : undefined;
 }
 
+/** Whether one letter is added, left out, replaced or swapped with the next. */
+export const isOneEditApart = (one: string, other: string): boolean =>
+  Math.abs(one.length - other.length) <= 1 && editDistance(one, other) === 1;
+
 /** A hint that names the nearest candidate, or else lists a few. */
 export function suggest(name: string, candidates: readonly string[], what: string): string {
   const near = closest(name, candidates);
