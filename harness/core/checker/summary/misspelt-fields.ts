@@ -32,12 +32,14 @@ export function misspeltField(findings: Findings, claims: readonly Claim[]): str
     .find((name) => absent.some((field) => isMisspelt(field, foldValueName(name))));
 }
 
+/** A condition is on no arrow, and may read the field of any event. */
 function attributesAt({ contract, inside }: Findings, claims: readonly Claim[]): ReadonlySet<string> {
   const lines = claims.map(({ place }) => place.line);
   const isClaimed = contract.messages.map(({ drawn }) => lines.includes(contract.drawn[drawn]?.line ?? -1));
+  const isCondition = !isClaimed.includes(true);
   const names = new Set<string>();
   for (const { messages, sourced } of inside) {
-    if (!messages.some((message) => isClaimed[message])) continue;
+    if (!isCondition && !messages.some((message) => isClaimed[message])) continue;
     for (const name in sourced.event.attributes) names.add(name);
   }
   return names;

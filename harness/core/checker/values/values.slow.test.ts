@@ -443,6 +443,12 @@ describe('a verdict', () => {
   });
 });
 
+table('a field of a condition', 'A-)B: ask; B-)C: pay(amount); opt amount > 100; B-)D: audit; end', [
+  ['blocked', 'is misspelt', 'A>B ask; B>C pay amout=500'],
+  ['violates', 'is spelt as drawn', 'A>B ask; B>C pay amount=500'],
+  ['conforms', 'is not logged', 'A>B ask; B>C pay total=5'],
+]);
+
 test('a misspelt field is named, and its line lets the trace pass', async () => {
   const events = 'A>B order amout=500; B>C charge amout=5; C>B charged; B>A confirmed';
   const { notes, settlement } = await verdictOf(ORDER, events);
