@@ -4,7 +4,7 @@ const rule = (name, comment, from, to) => ({ name, comment, severity: 'error', f
 /** The stages of the main job and their modules, lowest first. A stage may import only from the stages before it. */
 const STAGES = {
   core: [
-    ...['base/collections', 'base/text', 'base/diagnostics', 'base/secrets', 'base/words'],
+    ...['base/collections', 'base/text', 'base/sampling', 'base/diagnostics', 'base/secrets', 'base/words'],
     ...['diagram', 'mermaid', 'contract', 'trace', 'operations', 'verdict', 'checker'],
   ],
   notations: [],
@@ -74,7 +74,7 @@ const mayOnlyUse = (module, ...allowed) =>
     { path: folder(module), pathNot: [TEST, ORACLE] },
     {
       path: '^harness/',
-      pathNot: [module, ...allowed, 'base/collections', 'base/text', 'base/secrets', 'base/words']
+      pathNot: [module, ...allowed, 'base/collections', 'base/text', 'base/sampling', 'base/secrets', 'base/words']
         .flat()
         .map((name) => FILES[name] ?? folder(name)),
     },
@@ -424,6 +424,7 @@ module.exports = {
     mayOnlyUse('matcher'),
     mayOnlyUse(
       'scenario-runner',
+      'files',
       'kubernetes/own-words',
       'contract',
       'indexing',
@@ -491,7 +492,7 @@ module.exports = {
       {
         path: '^(harness|reference-impl)/',
         pathNot: [
-          ...['scenario-search', 'grid', 'control-plane/grid', 'spans/faults', 'testing'].map(folder),
+          ...['sampling', 'scenario-search', 'grid', 'control-plane/grid', 'spans/faults', 'testing'].map(folder),
           HOME_TESTING,
           ORACLE,
           TEST,

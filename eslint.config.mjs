@@ -1,8 +1,6 @@
-import { tsImport } from 'tsx/esm/api';
 import tseslint from 'typescript-eslint';
-
-const { branchLimit } = await tsImport('./tests/architecture/branch-limit/rule.ts', import.meta.url);
-const { readBaseline } = await tsImport('./tests/architecture/branch-limit/baseline.ts', import.meta.url);
+import { readBaseline } from './tests/architecture/branch-limit/baseline.ts';
+import { branchLimit } from './tests/architecture/branch-limit/rule.ts';
 
 /** Benchmarks that are older than linting in bench/. */
 const UNLINTED = [
@@ -40,6 +38,19 @@ export default tseslint.config(
     rules: {
       // A failed assertion is a test's normal way to say that a value was absent.
       '@typescript-eslint/no-non-null-assertion': 'off',
+    },
+  },
+  {
+    files: ['**/*.{test,spec}.ts', '**/testing/**', 'tests/**'],
+    rules: {
+      'no-restricted-syntax': [
+        'error',
+        {
+          selector:
+            ':not(AwaitExpression, ReturnStatement, ArrowFunctionExpression) > CallExpression[callee.object.name="fc"][callee.property.name="assert"]',
+          message: 'Await fc.assert. Otherwise a false property may not fail its test.',
+        },
+      ],
     },
   },
   {

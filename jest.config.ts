@@ -1,8 +1,13 @@
-/** @jest-config-loader-options {"transpileOnly": true, "compilerOptions": {"module": "CommonJS", "moduleResolution": "Bundler"}} */
+/**
+ * @jest-config-loader ts-node
+ * @jest-config-loader-options {"transpileOnly": true, "compilerOptions": {"module": "CommonJS", "moduleResolution": "Bundler"}}
+ */
 // `npm run types` checks this file. Checking it at each start of Jest would take seconds.
 import { buildArgv, type Config } from 'jest';
 
 const config: Config = {
+  // Jest first tries this file as an ES module, which has no `__dirname`, and then gives it to ts-node.
+  rootDir: __dirname,
   // Jest's default runner loads and compiles the whole product again for each test file, which doubles the time of a run.
   // Here the files of a worker share one process, so a test must restore what it changes, such as `process.env`.
   runner: '<rootDir>/harness/testing/jest/runner.mjs',

@@ -1,5 +1,5 @@
 /**
- * Measures how far `bind` depends on words: tsx bench/bind-trials.ts FOLDER... [--list]
+ * Measures how far `bind` depends on words: node bench/bind-trials.ts FOLDER... [--list]
  *
  * Each subfolder is a recorded system with `good.jsonl.gz` and `expected.tsv`, as in harness/extras/spans/testdata. Every prose
  * label of a diagram is replaced with nonsense, and the result is bound. The diagram stays right if every correct run
@@ -23,7 +23,7 @@ import { readSpans, traceOfSpans } from '../harness/sources/span-files/index.ts'
 import { withNonsense } from '../harness/authoring/testing/nonsense.ts';
 
 const folders = process.argv.slice(2).filter((argument) => argument !== '--list');
-if (folders.length === 0) throw new Error('Usage: tsx bench/bind-trials.ts FOLDER... [--list]');
+if (folders.length === 0) throw new Error('Usage: node bench/bind-trials.ts FOLDER... [--list]');
 
 const traceOf = async (name: string): Promise<Trace> =>
   traceOfSpans((await readSpans({ name, read: () => createReadStream(name) })).value);

@@ -1,6 +1,6 @@
 /**
  * The CPU time and memory of `init` and `check` with `--calls`, beside the bare tests, a coverage tool and AppMap.
- * Usage, on Linux: npm run build && npx tsx bench/calls.ts SUITES.json [ROUNDS [NAME...]]
+ * Usage, on Linux: npm run build && node bench/calls.ts SUITES.json [ROUNDS [NAME...]]
  *
  * SUITES.json is a list of `Suite`s, whose projects and tools must be installed. A suite without a folder is the hot
  * loop of `calls/`, in a temporary folder.
@@ -30,7 +30,7 @@ const HOT_LOOP = join(import.meta.dirname, 'calls/hot-loop');
 const SLOWDOWN_MAX = 4;
 
 const [file, rounds = '1', ...names] = process.argv.slice(2);
-if (file === undefined) throw new Error('usage: npx tsx bench/calls.ts SUITES.json [ROUNDS [NAME...]]');
+if (file === undefined) throw new Error('usage: node bench/calls.ts SUITES.json [ROUNDS [NAME...]]');
 const base = dirname(resolve(file));
 const suites = JSON.parse(readFileSync(file, 'utf8')) as readonly Suite[];
 

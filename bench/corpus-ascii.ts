@@ -6,7 +6,7 @@ import { readAscii } from '../harness/notations/ascii/index.ts';
 import { externalDataOrExit } from '../harness/testing/jest/external-data.ts';
 
 /**
- * `npx tsx bench/corpus-ascii.ts [NAME]` reads the diagrams of an external corpus and compares them with their lists of
+ * `node bench/corpus-ascii.ts [NAME]` reads the diagrams of an external corpus and compares them with their lists of
  * expected messages, by family. The corpus contains third-party texts, so it is not in this repository. `ASCII_CORPUS`
  * sets its folder.
  */

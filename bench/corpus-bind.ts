@@ -1,5 +1,5 @@
 /**
- * Measures `bind` on a folder of Mermaid diagrams: tsx bench/corpus-bind.ts FOLDER [--list | FILE...]
+ * Measures `bind` on a folder of Mermaid diagrams: node bench/corpus-bind.ts FOLDER [--list | FILE...]
  *
  * Each diagram is simulated with renamed services, meaningless request paths, no events for self-messages, and traffic to
  * other endpoints. The binding is inferred from 12 runs. It is then checked against the known paths, against the same runs with
@@ -22,7 +22,7 @@ import {
 
 const RUNS = 12;
 const [folder, ...rest] = process.argv.slice(2);
-if (folder === undefined) throw new Error('Usage: npx tsx bench/corpus-bind.ts FOLDER [--list | FILE...]');
+if (folder === undefined) throw new Error('Usage: node bench/corpus-bind.ts FOLDER [--list | FILE...]');
 const selected = rest.filter((argument) => argument !== '--list');
 
 /** The arrows of one random run. */

@@ -5,7 +5,7 @@ import { askMermaid } from '../harness/core/mermaid/testing/mermaid.ts';
 import { externalDataOrExit } from '../harness/testing/jest/external-data.ts';
 
 /**
- * `npx tsx bench/corpus-mermaid.ts` parses the diagrams of an external corpus with both our parser and Mermaid, and
+ * `node bench/corpus-mermaid.ts` parses the diagrams of an external corpus with both our parser and Mermaid, and
  * compares acceptance, participants, messages, blocks, notes and activations. The corpus contains third-party texts, so
  * it is not in this repository. `ASDRAWN_MERMAID_CORPUS` sets its folder, which needs an `index.tsv` whose first column
  * is a file.

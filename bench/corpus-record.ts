@@ -1,4 +1,4 @@
-// `npx tsx bench/corpus-record.ts FOLDER [OUT]`: records diagrams from every span file below FOLDER, and measures what
+// `node bench/corpus-record.ts FOLDER [OUT]`: records diagrams from every span file below FOLDER, and measures what
 // they catch and what they wrongly reject. OUT receives the diagrams.
 import { createReadStream, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -17,7 +17,7 @@ type Request = readonly Span[];
 type Counts = Record<'diagrams' | 'accepting' | 'deleted' | 'doubled' | 'calls' | 'unseen' | 'rejected', number>;
 
 const [folder, out] = process.argv.slice(2);
-if (folder === undefined) throw new Error('Usage: npx tsx bench/corpus-record.ts FOLDER [OUT]');
+if (folder === undefined) throw new Error('Usage: node bench/corpus-record.ts FOLDER [OUT]');
 const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.gz'));
 if (files.length === 0) throw new Error(`${folder} has no .gz files of spans.`);
 

@@ -1,4 +1,4 @@
-// `npx tsx bench/exceptions.ts [RUNS] [SEED]`: counts the fuzzed runs of the lifecycle diagrams that need a named exception.
+// `node bench/exceptions.ts [RUNS] [SEED]`: counts the fuzzed runs of the lifecycle diagrams that need a named exception.
 // It also swaps the neighboring steps of each pod in those runs, and counts how often the diagram then violates.
 // It plays the scenarios of `npm run fuzz -- --runs RUNS --seed SEED`, and fails if they do not conform.
 import { checkWithoutHints } from '../harness/checking/driver/index.ts';

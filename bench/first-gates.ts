@@ -1,6 +1,6 @@
 /**
  * Takes each diagram to a gate with only the answers and remedies that asdrawn offers, and prints what the gate catches:
- * tsx bench/first-gates.ts FOLDER... [--only TEXT] [--verbose]
+ * node bench/first-gates.ts FOLDER... [--only TEXT] [--verbose]
  *
  * Each subfolder has diagrams and recordings, as in harness/authoring/cli/review/testdata.
  */
@@ -12,7 +12,7 @@ const { positionals: folders, values } = parseArgs({
   allowPositionals: true,
   options: { only: { type: 'string', default: '' }, verbose: { type: 'boolean', default: false } },
 });
-if (folders.length === 0) throw new Error('Usage: tsx bench/first-gates.ts FOLDER... [--only TEXT] [--verbose]');
+if (folders.length === 0) throw new Error('Usage: node bench/first-gates.ts FOLDER... [--only TEXT] [--verbose]');
 
 const gates: FirstGate[] = [];
 for (const diagram of folders.flatMap((folder) => diagramsIn(resolve(folder)))) {

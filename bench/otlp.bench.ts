@@ -1,5 +1,5 @@
 // The built CLI on scaled-up OpenTelemetry recordings, as CPU time over a baseline process in the same run.
-// Usage: npx tsx bench/run.ts otlp [--rows one,folder] [--systems shop] [--sizes 2000,20000] [--runs 3] [--cli FILE] [--keep FOLDER]
+// Usage: node bench/run.ts otlp [--rows one,folder] [--systems shop] [--sizes 2000,20000] [--runs 3] [--cli FILE] [--keep FOLDER]
 import { existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 /**
- * `npx tsx bench/plant-ascii.ts` plants one bug at a time in a copy of the ASCII reader, and counts how many fail the
+ * `node bench/plant-ascii.ts` plants one bug at a time in a copy of the ASCII reader, and counts how many fail the
  * tests. A bug that passes shows a gap in the tests. One that no longer matches the source must be rewritten.
  */
 interface Plant {

@@ -1,5 +1,5 @@
 // CPU time of checking the 33-arrow diagram for one ReplicaSet, by its number of replicas.
-// Usage: npx tsx bench/replicas.ts [REPLICAS...]
+// Usage: node bench/replicas.ts [REPLICAS...]
 import { check } from '../harness/index.ts';
 import type { Step } from '../harness/control-plane/scenario-runner/index.ts';
 import { loadAllContracts, simulate } from '../tests/specs/testing/simulation.ts';

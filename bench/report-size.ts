@@ -1,4 +1,4 @@
-// Measures the HTML report of many failing requests. Usage: npm run build && npx tsx bench/report-size.ts [REQUESTS]
+// Measures the HTML report of many failing requests. Usage: npm run build && node bench/report-size.ts [REQUESTS]
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { appendFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';

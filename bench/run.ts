@@ -11,7 +11,7 @@ export interface Figure {
 }
 
 /**
- * `npx tsx bench/run.ts [NAME [OPTIONS]]`: runs every `*.bench.ts` of this folder (or those whose name holds NAME) one
+ * `node bench/run.ts [NAME [OPTIONS]]`: runs every `*.bench.ts` of this folder (or those whose name holds NAME) one
  * after the other, prints their figures, and writes them to reports/bench.json. Times vary from machine to machine:
  * compare ratios.
  */

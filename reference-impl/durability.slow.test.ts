@@ -20,11 +20,7 @@ afterAll(async () => {
 });
 
 async function start() {
-  cluster = new Daemon(
-    process.execPath,
-    ['--import', 'tsx', 'reference-impl/main.ts', '--port=0', `--data-dir=${dir}`],
-    process.cwd(),
-  );
+  cluster = new Daemon(process.execPath, ['reference-impl/main.ts', '--port=0', `--data-dir=${dir}`], process.cwd());
   await cluster.ready(() => cluster.output.includes('Try:'));
   api = request(/http:\S+/.exec(cluster.output)![0]);
 }

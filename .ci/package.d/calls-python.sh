@@ -14,7 +14,7 @@ ASDRAWN_PYTHON_RECORDER=$package/dist/python pytest -q -n 2 -p no:asyncio record
 
 mkdir node_modules
 ln -s "$package" node_modules/asdrawn
-(cd "$root" && node_modules/.bin/tsx -e "
+(cd "$root" && node --input-type=module -e "
   import('./harness/testing/cli/command-blocks.ts').then((it) => console.log(it.scriptOf(it.guideBlocksOf('calls'))))") >guide.sh
 grep -q BUG= guide.sh
 bash guide.sh

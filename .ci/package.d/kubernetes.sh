@@ -5,7 +5,7 @@ recording=$root/tests/control-plane/kubernetes/recordings/1.34/pod-create
 asdrawn check ../node_modules/asdrawn/specs/create-pod --bindings audit \
   --trace "$recording.audit.jsonl.gz" --trace "$recording.otlp.jsonl.gz" | grep 'checked 12'
 
-(cd "$root" && exec node --import tsx reference-impl/main.ts --port 0) >cluster.log &
+(cd "$root" && exec node reference-impl/main.ts --port 0) >cluster.log &
 cluster=$!
 trap 'kill $cluster' EXIT
 until grep -qs '^trace ' cluster.log; do

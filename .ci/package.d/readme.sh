@@ -3,7 +3,7 @@
 set -eu
 
 # Prints the README's nth `shell` block as a script that checks its output.
-block() { (cd "$root" && node --import tsx tests/extras/stacks/readme-block.ts "$1"); }
+block() { (cd "$root" && node tests/extras/stacks/readme-block.ts "$1"); }
 
 for number in 1 2; do
   script=$(block "$number")
@@ -22,7 +22,7 @@ done
 
 # The action runs the same command. A bug lets it end sooner.
 (cd "$root" && node -p "require('yaml').parse(fs.readFileSync('action.yml', 'utf8')).runs.steps[0].run") >step.sh
-command=$(cd "$root" && node --import tsx tests/extras/stacks/readme-action.ts command)
+command=$(cd "$root" && node tests/extras/stacks/readme-action.ts command)
 export RUNNER_TEMP=$PWD GITHUB_OUTPUT=$PWD/outputs GITHUB_STEP_SUMMARY=$PWD/summary.md
 (cd ../caches && BUG=count ASDRAWN_COMMAND=$command ASDRAWN_ARGS= bash -eo pipefail "$RUNNER_TEMP/step.sh") || true
 grep -qx 'exit-code=1' outputs

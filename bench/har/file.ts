@@ -1,4 +1,4 @@
-// tsx bench/har/file.ts [MB]: the built CLI on two HAR files, against a process that only parses them.
+// node bench/har/file.ts [MB]: the built CLI on two HAR files, against a process that only parses them.
 import { createHash } from 'node:crypto';
 import { mkdtemp, open, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

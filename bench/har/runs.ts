@@ -1,4 +1,4 @@
-// tsx bench/har/runs.ts [RUNS...]: CPU time of the built CLI on an upload flow, by the number of runs.
+// node bench/har/runs.ts [RUNS...]: CPU time of the built CLI on an upload flow, by the number of runs.
 import { createHash } from 'node:crypto';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

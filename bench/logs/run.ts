@@ -1,5 +1,5 @@
 // Times the features for logs through the built CLI and the library, at two sizes.
-// Usage: npx tsx bench/logs/run.ts [WORKLOAD | FOLDER]...
+// Usage: node bench/logs/run.ts [WORKLOAD | FOLDER]...
 // A FOLDER has a real program's log, which is repeated. BENCH_SIZES=200000,2000000 gives other numbers of lines.
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { connect, createServer as createHttp2Server } from 'node:http2';
+import { connect, createServer as createHttp2Server, type ServerHttp2Stream } from 'node:http2';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { parseDocument } from 'yaml';
@@ -64,7 +64,7 @@ function lossyProxy({ url }: Listener): ReturnType<typeof serve> {
   const server = createHttp2Server().on('close', () => {
     upstream.close();
   });
-  server.on('stream', (stream, headers) => {
+  server.on('stream', (stream: ServerHttp2Stream, headers) => {
     const call = stream.pipe(upstream.request(headers));
     call.once('response', (response) => {
       const isLost = ++calls % 10 === 0;

@@ -126,7 +126,7 @@ function toAscii(code) {
 }
 
 /** @type {import('esbuild').BuildOptions} */
-const common = { bundle: true, platform: 'node', target: 'node20', logLevel: 'warning' };
+const common = { bundle: true, platform: 'node', target: 'node26', logLevel: 'warning' };
 
 await build({
   ...common,

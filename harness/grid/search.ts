@@ -1,5 +1,6 @@
 /** Goes beyond the stages: fast-check generates further replica counts and delays, and shrinks a failure. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
+import { searchAndShrink } from '../core/base/sampling/index.ts';
 import type { DiagramResults } from './diagram-results.ts';
 import type { Player } from './player.ts';
 import { bySize, disturbanceCount } from './smallest.ts';
@@ -60,7 +61,7 @@ async function explore<Square>(
       return true;
     }
   };
-  await fc.check(fc.asyncProperty(variations.choices, guarded), {
+  await searchAndShrink(fc.property(variations.choices, guarded), {
     seed,
     numRuns: count,
     examples: [[variations.first]],

@@ -1,5 +1,5 @@
 /** What the grid's loop asks of a kind of system. */
-import type fc from 'fast-check';
+import type * as fc from 'fast-check';
 import type { Contract } from '../core/contract/index.ts';
 import type { DiagramResults } from './diagram-results.ts';
 import type { Player } from './player.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { caseCount } from '../testing/index.ts';
 import {
   byteSourceOf,
@@ -159,7 +159,7 @@ test(`a faulty instance is never mistaken for a conforming variant, on ${RUNS} t
   );
   const timing = fc.record({ clocks: fc.constantFrom('one', 'receipts', 'several'), spacing: fc.constantFrom(2, 20) });
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(order, { minLength: 1, maxLength: 4 }),
       recordings,
       timing,

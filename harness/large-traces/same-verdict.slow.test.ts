@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { caseCount, readShorthand } from '../testing/index.ts';
 import {
   byteSourceOf,
@@ -85,7 +85,7 @@ describe.each(transcriptFiles())('the traces of %s', (file) => {
       maxLength: 40,
     });
     await fc.assert(
-      fc.asyncProperty(fc.nat(valid.length - 1), noise, fc.nat(30), async (pick, kinds, batchEvents) => {
+      fc.property(fc.nat(valid.length - 1), noise, fc.nat(30), async (pick, kinds, batchEvents) => {
         const { contract, trace, complete } = valid[pick]!;
         const { events } = readTraceText(ndjsonOf(trace), '').value;
         const padded = events.flatMap(({ event }, at): TraceEvent[] => {
@@ -117,7 +117,7 @@ describe.each(transcriptFiles())('the traces of %s', (file) => {
 
   test('have the same outcomes streamed when several of them are mixed, so that variants repeat', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.nat(valid.length - 1),
         fc.array(fc.nat(50), { minLength: 2, maxLength: 4 }),
         fc.boolean(),

@@ -15,7 +15,7 @@ const EXTERNAL = ['fast-check', 'protobufjs', 'tsx', 'undici'];
  * modules, which Jest cannot require.
  * @type {import('esbuild').BuildOptions}
  */
-const common = { bundle: true, platform: 'node', target: 'node20', logLevel: 'warning', external: EXTERNAL };
+const common = { bundle: true, platform: 'node', target: 'node26', logLevel: 'warning', external: EXTERNAL };
 
 /**
  * CommonJS is for default Jest and for TypeScript with `module: commonjs`.

@@ -1,6 +1,6 @@
 /** Cleans up after SIGKILL, on which no handler can run. A shell script outlives this process, and reads from a pipe. */
 import type { ChildProcess } from 'node:child_process';
-import spawn from 'cross-spawn';
+import { spawn } from 'cross-spawn';
 
 /**
  * Each line of its input lists all targets. When the input closes, it kills those of the last line: a process group by
@@ -20,7 +20,7 @@ const targets = new Set<string>();
 
 function startScript(...args: readonly string[]): ChildProcess {
   const script = spawn('/bin/sh', ['-c', ...args], { detached: true, stdio: ['pipe', 'ignore', 'ignore'] });
-  script.on('error', () => undefined).stdin?.on('error', () => undefined);
+  script.on('error', () => undefined).stdin.on('error', () => undefined);
   return script;
 }
 

@@ -1,7 +1,7 @@
 /** Starts a command so that it can be stopped together with every process that it starts. */
 import type { ChildProcess, SpawnOptions } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
-import spawn from 'cross-spawn';
+import { spawn, spawnSync } from 'cross-spawn';
 import { cancelGuard, guard, prepareGuard } from './guard.ts';
 import { WINDOWS_SHELL } from './shell.ts';
 import { signalGroup } from './signal-group.ts';
@@ -36,7 +36,7 @@ interface Surroundings {
 export function startGroup(
   command: readonly string[],
   env: Environment,
-  { platform, start } = { platform: process.platform, start: spawn },
+  { platform, start, run } = { platform: process.platform, start: spawn, run: spawnSync },
   { output, errors = output, folder }: Surroundings = {},
 ): ProcessGroup {
   const [program = '', ...args] = command;
@@ -51,10 +51,10 @@ export function startGroup(
   const leader = isShellLine
     ? start(program, args.with(-1, `"${args.at(-1) ?? ''}"`), { ...options, windowsVerbatimArguments: true })
     : start(program, args, options);
-  return windowsGroup(leader, start.sync);
+  return windowsGroup(leader, run);
 }
 
-function windowsGroup(leader: ChildProcess, run: typeof spawn.sync): ProcessGroup {
+function windowsGroup(leader: ChildProcess, run: typeof spawnSync): ProcessGroup {
   const isRunning = (): boolean => leader.pid !== undefined && leader.exitCode === null && leader.signalCode === null;
   const kill = (): void => {
     if (!isRunning()) return;

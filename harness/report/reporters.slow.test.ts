@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
 import { Ajv } from 'ajv';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { XMLParser } from 'fast-xml-parser';
 import type { Diagram, Message, Place } from '../core/diagram/index.ts';
 import { exitCodeOf, judgeRun, asNotes, withJsonFields } from '../core/verdict/index.ts';
@@ -515,8 +515,8 @@ describe('every report', () => {
     expect(render(name, { ...inputOf([secretive]), showSecrets: true })).toContain('hunter2');
   });
 
-  test.each(reporters.map(({ name }) => name))('%s can render any verdict', (name) => {
-    fc.assert(
+  test.each(reporters.map(({ name }) => name))('%s can render any verdict', async (name) => {
+    await fc.assert(
       fc.property(anyInput, (input) => {
         expect(render(name, input)).not.toBe('');
       }),
@@ -796,8 +796,8 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
     expect(painted.replaceAll(new RegExp(`${String.fromCharCode(27)}\\[\\d+m`, 'g'), '')).toBe(render('text', input));
   });
 
-  test('no control character of a trace reaches the terminal', () => {
-    fc.assert(
+  test('no control character of a trace reaches the terminal', async () => {
+    await fc.assert(
       fc.property(anyInput, (input) => {
         expect(render('text', input).replaceAll('\n', '')).not.toMatch(/\p{Cc}/u);
       }),
@@ -862,8 +862,8 @@ describe('junit', () => {
     testsuites: { tests: string; failures: string; testsuite: { testcase: object[]; 'system-out'?: string }[] };
   }
 
-  test('CI is red exactly when the exit code is not 0, and the counts are those of the cases', () => {
-    fc.assert(
+  test('CI is red exactly when the exit code is not 0, and the counts are those of the cases', async () => {
+    await fc.assert(
       fc.property(anyInput, (input) => {
         const xml = render('junit', input);
         elementsOf(xml.replace(/^<\?xml [^>]*\?>/, ''));
@@ -933,8 +933,8 @@ describe('junit', () => {
 });
 
 describe('json', () => {
-  test('is the verdict itself without the notes of diagrams, whatever the order of its keys', () => {
-    fc.assert(
+  test('is the verdict itself without the notes of diagrams, whatever the order of its keys', async () => {
+    await fc.assert(
       fc.property(anyInput, (input) => {
         expect(JSON.parse(render('json', { ...input, diagrams: [], showSecrets: true }))).toEqual(
           JSON.parse(JSON.stringify(input.run, withJsonFields)),
@@ -963,8 +963,8 @@ describe('the published schema of verdicts', () => {
   );
   const accepts = (run: object): boolean => validate(JSON.parse(JSON.stringify(run)));
 
-  test('accepts every verdict', () => {
-    fc.assert(
+  test('accepts every verdict', async () => {
+    await fc.assert(
       fc.property(anyInput, (input) => {
         expect([accepts(JSON.parse(render('json', input)) as object), validate.errors]).toEqual([true, null]);
       }),
@@ -1005,11 +1005,11 @@ describe('html', () => {
       .replace(`<script>${SCRIPT}</script>`, '')
       .replace(/<script type="application\/json" id="data">[^<]*<\/script>/, '');
 
-  test('no text from a trace, a diagram or a source becomes markup, wherever it appears', () => {
+  test('no text from a trace, a diagram or a source becomes markup, wherever it appears', async () => {
     const good = elementsOf(withoutStyle(render('html', inputOf([GREEN, RED]))));
     const names = new Set(['details', ...good.map(({ name }) => name)]);
     const attributes = new Set(['open', ...good.flatMap((element) => element.attributes)]);
-    fc.assert(
+    await fc.assert(
       fc.property(anyInput, (input) => {
         const page = render('html', input);
         expect(page.match(/<style>/g)).toHaveLength(1);

@@ -6,7 +6,7 @@ import { shrinkCase } from './oracle/shrink-case.ts';
 import { Tally } from './oracle/tally.ts';
 
 /**
- * `npx tsx harness/testing/oracle-naive.ts --cases N --seed S [--from N] [--shard i/n] [--only N]`
+ * `node harness/testing/oracle-naive.ts --cases N --seed S [--from N] [--shard i/n] [--only N]`
  *
  * Compares the checker with the naive oracle on random cases, and prints the disagreements and trait statistics.
  * `--only` runs one case and shrinks it, which can take minutes. Exits with 1 if there is a disagreement.
@@ -27,7 +27,7 @@ function run(): number {
   const [cases, seed, from] = [values.cases, values.seed, values.from].map(Number) as [number, number, number];
   const [shard = 1, shards = 1] = values.shard.split('/').map(Number);
   if (![cases, seed, from, shard, shards].every(Number.isInteger) || shard < 1 || shard > shards)
-    throw new Error('usage: npx tsx harness/testing/oracle-naive.ts --cases N --seed S [--from N] [--shard i/n]');
+    throw new Error('usage: node harness/testing/oracle-naive.ts --cases N --seed S [--from N] [--shard i/n]');
   const tally = new Tally();
   const startMs = performance.now();
   let [done, differing] = [0, 0];

@@ -1,7 +1,7 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { check, type Contract, type Trace, type TraceEvent } from '../../harness/index.ts';
 import { isDeepRun } from '../../harness/testing/index.ts';
 import { pollTrace } from '../../harness/sources/endpoint/index.ts';
@@ -47,7 +47,7 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])(
       { do: 'settle' },
     ]);
     const events = recorded.events.map(({ event }) => event);
-    const property = fc.asyncProperty(fc.noBias(fc.constantFrom(...siblings(events))), async ([late, early]) => {
+    const property = fc.property(fc.noBias(fc.constantFrom(...siblings(events))), async ([late, early]) => {
       served = moved(events, late, early);
       const { value: open, diagnostics } = readTraceText(served, 'trace');
       fc.pre(diagnostics.length === 0);
@@ -62,7 +62,6 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])(
       seed: replicas,
       numRuns: isDeepRun ? 15 : 1,
       endOnFailure: true,
-      includeErrorInReport: true,
     });
   },
   600_000,

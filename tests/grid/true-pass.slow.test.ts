@@ -2,7 +2,7 @@
 import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { caseCount } from '../../harness/testing/index.ts';
 import { inCopyOf, pasteSettlement, runIn } from '../../harness/testing/cli/cases.ts';
 import { testsTogether } from '../control-plane/testing/together.ts';
@@ -57,7 +57,10 @@ function gives(claim: string, system: System, args: readonly string[], code: num
 const REQUESTS = 14;
 const WAYS = ['hangs', 'does nothing', 'repeats', 'stops logging', 'exits'];
 const anyFault = fc.tuple(fc.constantFrom<'Front' | 'Back'>('Front', 'Back'), fc.nat(REQUESTS - 1));
-const faults = fc.sample(anyFault, { numRuns: WAYS.length * caseCount(1, 12), examples: [['Front', REQUESTS - 1]] });
+const faults = await fc.sample(anyFault, {
+  numRuns: WAYS.length * caseCount(1, 12),
+  examples: [['Front', REQUESTS - 1]],
+});
 
 for (const [at, [node, after]] of faults.entries()) {
   const way = WAYS[(at + 1) % WAYS.length];

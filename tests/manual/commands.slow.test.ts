@@ -26,7 +26,7 @@ const { resolve: resolveModule } = createRequire(import.meta.url);
  */
 const PRELUDE = `
 npx() { test "$1" = asdrawn && node "$CLI" "\${@:2}"; }
-tsx() { [[ $1 = harness/*main.ts ]] && node "$CLI" "\${@:2}"; }
+node() { if [[ $1 = harness/main.ts ]]; then command node "$CLI" "\${@:2}"; else command node "$@"; fi; }
 npm() {
   test "$1" = install && return
   test "$1" = run && eval "$(node -p "require('./package.json').scripts['$2']") \${*:4}"

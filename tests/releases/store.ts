@@ -1,5 +1,5 @@
 // Lets a built release write a project, and saves it with that release's results. See README.md.
-// Usage: npx tsx tests/releases/store.ts CHECKOUT FOLDER_NAME
+// Usage: node tests/releases/store.ts CHECKOUT FOLDER_NAME
 import assert from 'node:assert/strict';
 import { execFileSync, spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
@@ -16,7 +16,6 @@ const [checkout, folderName] = process.argv.slice(2);
 assert.ok(checkout !== undefined && folderName !== undefined, 'usage: store.ts CHECKOUT FOLDER_NAME');
 const root = resolve(checkout);
 const CLI = join(root, 'dist/asdrawn.js');
-const TSX = import.meta.resolve('tsx');
 const target = join(import.meta.dirname, folderName);
 assert.ok(!fs.existsSync(target), `${target} exists, and a release's files are never written again`);
 const project = fs.mkdtempSync(join(tmpdir(), 'asdrawn-release-'));
@@ -240,13 +239,7 @@ function storeSuiteGate(): void {
 }
 
 async function storeCluster(): Promise<void> {
-  const [cluster, url] = await serve(
-    '--import',
-    TSX,
-    `${root}/reference-impl/main.ts`,
-    '--port=0',
-    '--data-dir=cluster',
-  );
+  const [cluster, url] = await serve(`${root}/reference-impl/main.ts`, '--port=0', '--data-dir=cluster');
   const labels = { app: 'web' };
   const template = { metadata: { labels }, spec: { containers: [{ name: 'web', image: 'nginx' }] } };
   const deployments = `${url}/apis/apps/v1/namespaces/default/deployments`;

@@ -41,7 +41,7 @@ describe('mutants', () => {
   });
 
   // If a change to the components shifts the schedule, update the scenarios with
-  // `npx tsx tests/specs/mutation/run-mutants.ts --save NAME`.
+  // `node tests/specs/mutation/run-mutants.ts --save NAME`.
   test.each(names)(
     '%s fails its shrunk scenario, which passes without it',
     async (name) => {

@@ -431,8 +431,8 @@ const arbitraryTrace: fc.Arbitrary<Trace> = fc
   }));
 
 describe('for any diagram and trace', () => {
-  test('the generated binding parses and compiles without errors', () => {
-    fc.assert(
+  test('the generated binding parses and compiles without errors', async () => {
+    await fc.assert(
       fc.property(arbitraryDiagram, arbitraryTrace, fc.boolean(), (diagram, trace, isOneOfSeveral) => {
         const { text } = firstBinding(diagram, trace, { isOneOfSeveral });
         const read = readBinding(text, 'first.bindings.yaml');

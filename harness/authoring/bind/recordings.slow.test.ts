@@ -1,7 +1,7 @@
 import { createReadStream, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { check } from '../../checking/driver/index.ts';
 import { compileContract } from '../../sources/index.ts';
 import { readBinding } from '../../core/contract/index.ts';
@@ -79,13 +79,13 @@ test('if a sample conforms without a binding, it does so with the inferred one, 
   const all = correctRecordings().filter(({ trace }) => !trace.includes('300'));
   const chosen = isDeepRun
     ? all
-    : fc.sample(fc.shuffledSubarray(all, { minLength: 20, maxLength: 20 }), { seed: 49, numRuns: 1 })[0]!;
+    : (await fc.sample(fc.shuffledSubarray(all, { minLength: 20, maxLength: 20 }), { seed: 49, numRuns: 1 }))[0]!;
   let [samples, faults] = [0, 0];
   for (const [seed, { name, spec, trace }] of chosen.entries()) {
     if (!(await holdsSpans(inputOf(trace)))) continue;
     const [diagram, spans] = [diagramOf(spec), await spansOf(trace)];
     const ids = [...new Set(spans.map(({ traceId }) => traceId))];
-    const subsets = fc.sample(fc.subarray(ids, { minLength: 1 }), { seed, numRuns: caseCount(1, 2) });
+    const subsets = await fc.sample(fc.subarray(ids, { minLength: 1 }), { seed, numRuns: caseCount(1, 2) });
     for (const kept of isDeepRun ? [ids, ...subsets] : subsets) {
       const sample = traceOfSpans(spans.filter(({ traceId }) => kept.includes(traceId)));
       const plain = compileContract(diagram, []).value;

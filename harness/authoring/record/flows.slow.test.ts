@@ -112,7 +112,7 @@ test('spans form a flow by an ID in their paths, and a request with calls keeps 
   expect(outcomes).toEqual(['conforms', 'violates', 'violates']);
 });
 
-test('any set of runs conforms to the diagrams recorded from it', () => {
+test('any set of runs conforms to the diagrams recorded from it', async () => {
   const step = fc.constantFrom('GET /jobs/$', 'GET /jobs/$ 202', 'PUT /jobs/$', 'POST /jobs/$/run 500', 'GET /news');
   const run = fc.oneof(
     { weight: 6, arbitrary: fc.array(step, { minLength: 1, maxLength: 4 }).map((rest) => ['POST /jobs 201', ...rest]) },
@@ -124,7 +124,7 @@ test('any set of runs conforms to the diagrams recorded from it', () => {
     .map(([one, count]) => Array<readonly string[]>(count).fill(one));
   let flows = 0;
   const numRuns = caseCount(12, 400);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(copies, { minLength: 1, maxLength: 4 }), fc.constantFrom(7, 60, 1000), (runs, gapMs) => {
       const { diagrams } = recordDiagrams(traceOf(runs.flat(), gapMs));
       expect(diagrams.filter(({ sample }) => sample.outcome !== 'conforms')).toEqual([]);

@@ -115,7 +115,7 @@ test('a native trace is recorded without its secrets', () => {
   expect(diagrams).toMatchObject([{ sample: { outcome: 'conforms' } }]);
 });
 
-test('any set of requests conforms to the diagram recorded from it, also if spans are lost', () => {
+test('any set of requests conforms to the diagram recorded from it, also if spans are lost', async () => {
   const calls = [
     a,
     b,
@@ -133,7 +133,7 @@ test('any set of requests conforms to the diagram recorded from it, also if span
   const request = fc
     .tuple(fc.constantFrom(200, 200, 422), fc.array(step, { maxLength: 3 }), fc.constantFrom(1, 1, 1, 3))
     .map(([status, steps, copies]) => times(copies, http(`api POST /go ${status}`, ...steps)));
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(request, { minLength: 1, maxLength: 4 }),
       fc.array(fc.nat(), { maxLength: 2 }),

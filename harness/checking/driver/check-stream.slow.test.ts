@@ -1,6 +1,6 @@
 import { contractOf } from '../../testing/transcripts/log-tables.ts';
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { compileContract } from '../../sources/index.ts';
 import { readBinding, type Contract } from '../../core/contract/index.ts';
 import { readDocument } from '../../notations/index.ts';
@@ -33,7 +33,7 @@ describe('a streamed verdict', () => {
     async (_what, parents) => {
       let [same, failing] = [0, 0];
       await fc.assert(
-        fc.asyncProperty(arbitraryCase(), fc.boolean(), parents, async ({ contract, events }, begun, picks) => {
+        fc.property(arbitraryCase(), fc.boolean(), parents, async ({ contract, events }, begun, picks) => {
           const text = ndjsonOf({ events: withParents(events, picks), begun, ended: true });
           if (events.length === 0) return;
           const { diagnostics } = readTraceText(text, SOURCE);

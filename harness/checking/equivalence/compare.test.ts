@@ -250,8 +250,8 @@ describe('long diagrams that differ in one label', () => {
   });
 });
 
-test('the moves of a state are the steps that have a derivative', () => {
-  fc.assert(
+test('the moves of a state are the steps that have a derivative', async () => {
+  await fc.assert(
     fc.property(arbitraryCase(), fc.array(fc.nat(), { minLength: 6, maxLength: 6 }), ({ contract }, choices) => {
       const letters = contract.messages.map((_, index) => index);
       const identity = contract.lifelines.map((_, index) => index);
@@ -287,8 +287,8 @@ test('the moves of a state are the steps that have a derivative', () => {
   );
 });
 
-test('every contract is equivalent to itself, with or without a search', () => {
-  fc.assert(
+test('every contract is equivalent to itself, with or without a search', async () => {
+  await fc.assert(
     fc.property(arbitraryCase(), ({ contract }) => {
       const identity = contract.lifelines.map((_, index) => index);
       // A wrapping sequence has the same meaning but forces a search.

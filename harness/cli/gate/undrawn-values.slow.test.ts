@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { caseCount, captureIo } from '../../testing/index.ts';
 import { runProgram } from '../program.ts';
 
@@ -119,7 +119,7 @@ describe.each([
 ])('%s', (name, write, binding) => {
   test('no output has the value of an undrawn field, and a result merges to the same verdict', async () => {
     if (binding !== '') writeFileSync('flow.bindings.yaml', binding);
-    const property = fc.asyncProperty(stories, undrawnFields, async (runs, undrawn) => {
+    const property = fc.property(stories, undrawnFields, async (runs, undrawn) => {
       writeFileSync(
         'trace.log',
         `${stepsOf([STORIES[0]!, ...runs], undrawn)

@@ -1,5 +1,6 @@
 /** The timings under which an operation is played. The same arguments always give the same schedules. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
+import { sampleMany, sampleOne } from '../../core/base/sampling/index.ts';
 import { PLAIN, routeName, type Schedule } from '../../grid/index.ts';
 import type { StartOptions } from '../scenario-runner/index.ts';
 
@@ -30,12 +31,10 @@ export function randomSchedules(
   { count, seed, isSimulated }: { readonly count: number; readonly seed: number; readonly isSimulated: boolean },
 ): readonly Schedule[] {
   const name = routes.length === 0 ? 'repeat' : 'random delays';
-  return fc
-    .sample(fc.noBias(fc.tuple(anyDelays(routes), fc.nat(9999))), { seed, numRuns: count })
-    .map(([delays, order], at) => ({
-      ...scheduleOf(delays, isSimulated ? order : undefined),
-      name: `${name} ${at + 1}`,
-    }));
+  return sampleMany(fc.tuple(anyDelays(routes), fc.nat(9999)), seed, count).map(([delays, order], at) => ({
+    ...scheduleOf(delays, isSimulated ? order : undefined),
+    name: `${name} ${at + 1}`,
+  }));
 }
 
 /** What the schedule changes in the start of a simulation. */
@@ -49,6 +48,5 @@ export function startOf({ delaysMs, order }: Schedule): Partial<StartOptions> {
     watchDelaysMs: anyDelaysMs,
     choices: fc.array(fc.nat(4), { minLength: 5, maxLength: 11 }),
   });
-  const [sampled] = fc.sample(fc.noBias(anyOrder), { seed: order, numRuns: 1 });
-  return { ...start, ...sampled };
+  return { ...start, ...sampleOne(anyOrder, order) };
 }

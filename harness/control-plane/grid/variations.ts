@@ -1,5 +1,5 @@
 /** The further replica counts and delays of a control plane, among which fast-check chooses. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Schedule, Variations } from '../../grid/index.ts';
 import type { Size } from '../../sources/kubernetes/situations/index.ts';
 import { namedSizes } from './operations.ts';

@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { resolve } from 'node:path';
+import { dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { packagePath } from '../../sources/files/index.ts';
 import { CONTROL_PLANE, findInvalid } from './field-rules.ts';
 import { asError, TIMEOUTS, within } from './timeouts.ts';
 import type { SystemUnderTest } from './types.ts';
@@ -34,9 +35,12 @@ export async function importSystem(module: string): Promise<{ readonly system: u
   }
 }
 
+const isOfReference = (file: string): boolean =>
+  file.startsWith(join(dirname(packagePath('package.json')), 'reference-impl', sep));
+
 async function importModule(url: string): Promise<unknown> {
-  // When asdrawn itself runs from its sources, a TypeScript loader is already active.
-  if (/\.[cm]?tsx?$/.test(url) && !import.meta.url.endsWith('.ts')) {
+  // Node only strips types. That serves the reference, but not a user's enums, decorators or imports without an extension.
+  if (/\.[cm]?tsx?$/.test(url) && !isOfReference(fileURLToPath(url))) {
     (await import('tsx/esm/api')).register();
     (await import('tsx/cjs/api')).register();
     // With import(), the modules that a .cts file requires would not be compiled.

@@ -1,5 +1,5 @@
 /** The numbers and choices that the generators of control plane scenarios draw. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 export const weighted = <T>(...options: readonly (readonly [number, fc.Arbitrary<T>])[]): fc.Arbitrary<T> =>
   fc.oneof(...options.map(([weight, arbitrary]) => ({ weight, arbitrary })));

@@ -1,4 +1,5 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
+import { sampleOne } from '../../core/base/sampling/index.ts';
 import {
   desiredState,
   DISRUPTIONS,
@@ -54,10 +55,6 @@ interface Operation {
 /** One in this many parts of a scenario is drawn again in a variation. */
 const VARIED = 5;
 
-const sample = <T>(arbitrary: fc.Arbitrary<T>, seed: number): T =>
-  // One run gives one value.
-  fc.sample(fc.noBias(arbitrary), { seed, numRuns: 1 })[0] as T;
-
 /**
  * A scenario for a control plane. It ends with a `settle` step, which checks the final state. The first seed draws it,
  * and each further seed draws some of its parts again.
@@ -73,7 +70,7 @@ export function clusterScenario(space: ScenarioSpace, theme: Theme, seeds: reado
     dice: listOf(fc.nat(VARIED - 1), 15 * operationsMax),
   });
   const { start, length, operations } = seeds
-    .map((seed) => sample(drafts, seed))
+    .map((seed) => sampleOne(drafts, seed))
     .reduce((base, { dice, ...fresh }) => {
       const vary = <T extends object>(old: T, other = old): T => ({
         ...old,
@@ -102,7 +99,7 @@ export function plainScenario(space: ScenarioSpace, seed: number): Scenario {
     ]);
   const pod = { kind: 'pod', name: 'bare-1' } as const;
   const parts = fc.tuple(anyStart(space), workload('replicaset', 'shop-2'), workload('deployment', 'front-3'));
-  const [start, ...workloads] = sample(parts, seed);
+  const [start, ...workloads] = sampleOne(parts, seed);
   return {
     name: 'fuzzed',
     start,

@@ -1,4 +1,5 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
+import { sampleBiased, searchAndShrink } from '../../core/base/sampling/index.ts';
 import { hasErrors } from '../../core/base/diagnostics/index.ts';
 import { isSecretName, MASK } from '../../core/base/secrets/index.ts';
 import { rejectUnknownGroups, asError, CustomPlayer, fieldAt, TimeoutError } from '../scenario-runner/index.ts';
@@ -23,6 +24,8 @@ export function customTarget(system: CustomSystem, { contracts, waitTimeoutMs, s
     if (typeof fieldAt(arbitrary, 'generate') !== 'function') throw new Error('`scenarios` is not an arbitrary');
     return arbitrary;
   });
+  // Half of the seeds keep fast-check's bias toward small and boundary values.
+  const biasedFor = (seed: number): fc.Arbitrary<unknown> => (seed % 2 === 0 ? fc.noBias(scenarios) : scenarios);
   const player = new CustomPlayer(system, waitTimeoutMs, signal, contracts);
   const rethrow = (error: unknown, scenario?: unknown): never => {
     throw new FuzzError(`${system.name}: ${asError(error).message}`, hintFor(error), scenario);
@@ -34,7 +37,7 @@ export function customTarget(system: CustomSystem, { contracts, waitTimeoutMs, s
   return {
     invariants: ['assertions'],
     isDeterministic: false,
-    generate: (seed) => generating(() => copyAsJson(fc.sample(scenarios, singleRun(seed))[0])),
+    generate: (seed) => generating(() => copyAsJson(sampleBiased(biasedFor(seed), seed))),
     play: async (scenario) => {
       await player.start().catch(rethrow);
       const { value: trace, diagnostics, assertion, groups } = await play(scenario);
@@ -56,19 +59,13 @@ export function customTarget(system: CustomSystem, { contracts, waitTimeoutMs, s
     shrink: async ({ scenario, seed }, fails) => {
       // Do not replay the first value, which is already known to fail.
       let calls = 0;
-      const property = fc.asyncProperty(scenarios, async (value) => calls++ > 0 && !(await fails(value ?? null)));
-      await fc.check(property, seed === undefined ? { ...singleRun(0), examples: [[scenario]] } : singleRun(seed));
+      const property = fc.property(biasedFor(seed ?? 0), async (value) => calls++ > 0 && !(await fails(value ?? null)));
+      const first = seed === undefined ? { seed: 0, examples: [[scenario] as [unknown]] } : { seed };
+      await searchAndShrink(property, { ...first, numRuns: 1 });
     },
     stop: () => player.stop().catch(rethrow),
   };
 }
-
-/** The parameters that generate one value. Half of the seeds keep fast-check's bias toward small and boundary values. */
-const singleRun = (seed: number): { seed: number; numRuns: 1; unbiased: boolean } => ({
-  seed,
-  numRuns: 1,
-  unbiased: seed % 2 === 0,
-});
 
 function hintFor(error: unknown): string {
   if (fieldAt(error, 'cause') instanceof TimeoutError)

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { compileContract } from '../../sources/index.ts';
 import { readDocument } from '../../notations/index.ts';
 import { readScenario, type Scenario } from '../scenario-runner/index.ts';

@@ -1,5 +1,6 @@
 /** Draws requests from the API's schema. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
+import { endless, sampleOne } from '../../core/base/sampling/index.ts';
 import {
   choicesOf,
   FIELDS,
@@ -28,14 +29,14 @@ const NODE_HEALTH: readonly FieldName[] = fieldsOf('report', 'node');
  */
 export class Draws {
   readonly topic: (typeof TOPICS)[number];
-  readonly #numbers: Iterator<number, undefined> | undefined;
+  readonly #numbers: Iterator<number, undefined>;
   readonly #fields: readonly FieldName[];
   readonly #focus: FieldName | undefined;
   readonly #replicasMax: number;
 
   /** `focus` is set in every creation, and is the most likely field to be changed. */
   constructor(seed: number, replicasMax: number, focus?: FieldName) {
-    [this.#numbers] = fc.sample(fc.noBias(fc.infiniteStream(fc.nat())), { seed, numRuns: 1 });
+    this.#numbers = sampleOne(endless(fc.nat()), seed);
     this.#replicasMax = replicasMax;
     this.#focus = focus;
     this.topic = focus === undefined ? this.pick(TOPICS) : FIELDS[focus].topic;
@@ -43,7 +44,7 @@ export class Draws {
   }
 
   below(limit: number): number {
-    return (this.#numbers?.next().value ?? 0) % limit;
+    return (this.#numbers.next().value ?? 0) % limit;
   }
 
   chance(percent: number): boolean {
@@ -57,7 +58,8 @@ export class Draws {
   }
 
   sample<T>(arbitrary: fc.Arbitrary<T>): T {
-    return this.pick(fc.sample(fc.noBias(arbitrary), { seed: this.below(2 ** 30), numRuns: 1 }));
+    // `pick` uses up a number, which stored seeds count on.
+    return this.pick([sampleOne(arbitrary, this.below(2 ** 30))]);
   }
 
   /** Valid values for some of the scenario's fields. */

@@ -1,5 +1,5 @@
 /** Faults that make an operation last, so that timers expire and the next operation meets it. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { COMPONENTS, type Channel, type ComponentName, type Fault, type Step } from '../scenario-runner/index.ts';
 import { anyDuration, between, durationFrom, weighted } from './arbitraries.ts';
 

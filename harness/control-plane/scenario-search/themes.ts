@@ -2,7 +2,7 @@
  * The themes: kinds of scenario. Each uses only a few operations and faults, so that these hit the same object far more
  * often than in a uniform mix (swarm testing: Groce et al., ISSTA 2012).
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   CHANNELS,
   COMPONENT_FAULTS,

@@ -1,4 +1,4 @@
-import type fc from 'fast-check';
+import type * as fc from 'fast-check';
 import type { Contract } from '../../core/contract/index.ts';
 import type {
   ApiGoal,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { compileContract } from '../../sources/index.ts';
 import { readBinding, type Contract } from '../contract/index.ts';
 import { readDocument } from '../../notations/index.ts';
@@ -56,8 +56,8 @@ const arbitrarySchedule = (orders: number): fc.Arbitrary<readonly number[]> =>
   fc.array(fc.nat(orders - 1), { minLength: 5 * orders, maxLength: 5 * orders });
 
 describe(`concurrent orders with uncorrelated charges (seed ${SEED})`, () => {
-  test('conform in any interleaving of fourteen orders', () => {
-    fc.assert(
+  test('conform in any interleaving of fourteen orders', async () => {
+    await fc.assert(
       fc.property(arbitrarySchedule(14), (schedule) => {
         expect(failing(checkInterleaved(runsOf(14), schedule))).toEqual([]);
       }),
@@ -65,18 +65,18 @@ describe(`concurrent orders with uncorrelated charges (seed ${SEED})`, () => {
     );
   });
 
-  test('never violate and are rarely inconclusive with thirty orders', () => {
-    const outcomes = fc
-      .sample(arbitrarySchedule(30), OPTIONS)
-      .map((schedule) => checkInterleaved(runsOf(30), schedule).outcome);
+  test('never violate and are rarely inconclusive with thirty orders', async () => {
+    const outcomes = (await fc.sample(arbitrarySchedule(30), OPTIONS)).map(
+      (schedule) => checkInterleaved(runsOf(30), schedule).outcome,
+    );
     expect(outcomes).not.toContain('violates');
     expect(outcomes.filter((outcome) => outcome !== 'conforms').length).toBeLessThanOrEqual(outcomes.length / 10);
   });
 
-  test('violate if a charge is missing, or warn that another charge was shared', () => {
+  test('violate if a charge is missing, or warn that another charge was shared', async () => {
     const [[order, , , ...rest] = [], ...others] = runsOf(20);
     const runs = [[order, ...rest].flatMap((event) => event ?? []), ...others];
-    fc.assert(
+    await fc.assert(
       fc.property(arbitrarySchedule(20), (schedule) => {
         const verdict = checkInterleaved(runs, schedule);
         if (verdict.outcome === 'conforms') expect(remarksOf(verdict).join()).toContain('an event was shared');

@@ -41,9 +41,9 @@ function hasFragment(contract: Contract): boolean {
 }
 
 describe('a guard', () => {
-  test(`that is always true changes no verdict (seed ${SEED})`, () => {
+  test(`that is always true changes no verdict (seed ${SEED})`, async () => {
     let guarded = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryCase(), (testCase) => {
         const { contract, events } = testCase;
         if (hasFragment(contract)) guarded += 1;
@@ -60,9 +60,9 @@ describe('a guard', () => {
     expect(guarded).toBeGreaterThan(CASES / 2);
   });
 
-  test(`that is always false allows no message of its branch (seed ${SEED})`, () => {
+  test(`that is always false allows no message of its branch (seed ${SEED})`, async () => {
     let wrongBranchCount = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryCase(), ({ contract, events }) => {
         const verdict = check(guardAll(contract, 'seq < 0'), { events, begun: true, ended: true });
         const guardedArrows = new Set(

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Contract } from '../contract/index.ts';
 import { caseCount, arbitraryCase } from '../../testing/index.ts';
 import type { SourcedEvent, TraceEvent } from '../trace/index.ts';
@@ -66,9 +66,9 @@ const runsOnce = (contract: Contract, events: readonly SourcedEvent[]): boolean 
     ({ run, reason = '' }) => run === 1 && !reason.startsWith('runs overlap'),
   );
 
-test(`a reordering that keeps each participant's order does not change the outcome (${CASES} cases, seed ${SEED})`, () => {
+test(`a reordering that keeps each participant's order does not change the outcome (${CASES} cases, seed ${SEED})`, async () => {
   let [moved, violating] = [0, 0];
-  fc.assert(
+  await fc.assert(
     fc.property(
       arbitraryCase(),
       fc.array(fc.nat(20), { minLength: 4, maxLength: 20 }),

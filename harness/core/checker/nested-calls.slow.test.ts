@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { caseCount, arbitraryServedCase, type TraceCase } from '../../testing/index.ts';
 import { remarksOf, type SpecVerdict } from '../verdict/index.ts';
 import { check } from '../../checking/driver/index.ts';
@@ -19,8 +19,8 @@ const failing = ({ instances }: SpecVerdict): readonly string[] =>
   namesOf({ instances: instances.filter(({ outcome }) => outcome !== 'conforms') });
 
 describe(`instances with nested calls (${CASES} cases, seed ${SEED})`, () => {
-  test('conform however the key is split across their events', () => {
-    fc.assert(
+  test('conform however the key is split across their events', async () => {
+    await fc.assert(
       fc.property(arbitraryServedCase('none'), (testCase) => {
         if (testCase === null) return;
         const verdict = checkComplete(testCase);
@@ -31,9 +31,9 @@ describe(`instances with nested calls (${CASES} cases, seed ${SEED})`, () => {
     );
   });
 
-  test('do not all conform if an event is dropped, unless a warning reports unassigned events', () => {
+  test('do not all conform if an event is dropped, unless a warning reports unassigned events', async () => {
     let undetected = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryServedCase('lost'), (testCase) => {
         if (testCase === null) return;
         const verdict = checkComplete(testCase);
@@ -46,9 +46,9 @@ describe(`instances with nested calls (${CASES} cases, seed ${SEED})`, () => {
     expect(undetected).toBeLessThan(CASES / 20);
   });
 
-  test('do not all conform if an event links to a call of another instance or an earlier iteration', () => {
+  test('do not all conform if an event links to a call of another instance or an earlier iteration', async () => {
     let mislinked = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryServedCase('misled'), (testCase) => {
         if (testCase === null) return;
         mislinked++;

@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
+import { endless } from '../base/sampling/index.ts';
 import { compileContract } from '../../sources/index.ts';
 import { readDocument } from '../../notations/index.ts';
 import { caseCount, readShorthand } from '../../testing/index.ts';
@@ -45,7 +46,7 @@ const runs = fc
       fc.array(fc.nat(2), { minLength: 26, maxLength: 28 }),
     ),
     width: fc.integer({ min: 1, max: 6 }),
-    choices: fc.infiniteStream(fc.noBias(fc.nat())),
+    choices: endless(fc.noBias(fc.nat())),
   })
   .map(({ paths, width, choices }) => {
     const pending = paths.map(iteration);
@@ -67,8 +68,8 @@ const verdictOf = (contract: typeof named, lines: readonly string[]) =>
     },
   );
 
-test('every interleaving of correct iterations conforms, and none with a dropped event or a wrong value', () => {
-  fc.assert(
+test('every interleaving of correct iterations conforms, and none with a dropped event or a wrong value', async () => {
+  await fc.assert(
     fc.property(runs, fc.noBias(fc.nat()), (lines, choice) => {
       const required = lines.filter((line) => /read|put|reply/u.test(line));
       const dropped = lines.filter((line) => line !== required[choice % required.length]);

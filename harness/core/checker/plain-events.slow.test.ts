@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { compileContract } from '../../sources/index.ts';
 import type { Contract } from '../contract/index.ts';
 import { readDocument } from '../../notations/index.ts';
@@ -123,7 +123,7 @@ describe('overlapping runs', () => {
       'A->>B: post; loop; B->>C: save; C-->>B: saved; end; B-->>A: 201; opt; B-)D: mail; end',
       'AB post, BC save, CB saved, BC save, CB saved, BA 201, BD mail',
     ],
-  ])('of %s never violate as %s, unless a reply is lost', (arrows, run) => {
+  ])('of %s never violate as %s, unless a reply is lost', async (arrows, run) => {
     const property = fc.property(interleavings(run), (events) => {
       for (const complete of [true, false])
         expect(verdictOf(arrows, events.join(', '), complete).outcome).not.toBe('violates');
@@ -133,7 +133,7 @@ describe('overlapping runs', () => {
       );
       if (!run.includes('$')) expect(verdictOf(arrows, lost.join(', ')).outcome).toBe('violates');
     });
-    fc.assert(property, { seed: 1, numRuns: 15 });
+    await fc.assert(property, { seed: 1, numRuns: 15 });
   });
 
   test.each([

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { caseCount, arbitraryDrawnRuns, withOwnClocks, type Links, type TraceCase } from '../../testing/index.ts';
 import { remarksOf, type Outcome, type SpecVerdict } from '../verdict/index.ts';
 import { check } from '../../checking/driver/index.ts';
@@ -22,9 +22,9 @@ const isGuessed = (verdict: SpecVerdict): boolean => {
 const LINKS: readonly Links[] = ['parents', 'replies', 'none'];
 
 describe.each(LINKS)(`runs of random diagrams (${CASES} cases, seed ${SEED}, links: %s)`, (links) => {
-  test('conform, except in rare cases that warn about a guessed assignment', () => {
+  test('conform, except in rare cases that warn about a guessed assignment', async () => {
     let guessed = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryDrawnRuns({ links }), (runs) => {
         const verdict = checkComplete(runs);
         if (isGuessed(verdict)) guessed++;
@@ -35,9 +35,9 @@ describe.each(LINKS)(`runs of random diagrams (${CASES} cases, seed ${SEED}, lin
     expect(guessed).toBeLessThanOrEqual(CASES / 200);
   });
 
-  test('never violate and are rarely inconclusive with up to twelve concurrent instances', () => {
+  test('never violate and are rarely inconclusive with up to twelve concurrent instances', async () => {
     let inconclusive = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryDrawnRuns({ links, runsMax: 12 }), (runs) => {
         const verdict = checkComplete(runs);
         expect(outcomesOf(verdict)).not.toContain('violates');
@@ -48,9 +48,9 @@ describe.each(LINKS)(`runs of random diagrams (${CASES} cases, seed ${SEED}, lin
     expect(inconclusive).toBeLessThanOrEqual(Math.ceil(CASES / 50));
   });
 
-  test('do not all conform if an event is dropped, except in rare cases with a warning', () => {
+  test('do not all conform if an event is dropped, except in rare cases with a warning', async () => {
     let undetected = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryDrawnRuns({ links, isLost: true }), (runs) => {
         const verdict = checkComplete(runs);
         if (outcomesOf(verdict).some((outcome) => outcome !== 'conforms')) return;
@@ -64,8 +64,8 @@ describe.each(LINKS)(`runs of random diagrams (${CASES} cases, seed ${SEED}, lin
 
   test.each([false, true])(
     'never violate if each participant has its own clock (receipts recorded: %s)',
-    (hasReceipts) => {
-      fc.assert(
+    async (hasReceipts) => {
+      await fc.assert(
         fc.property(arbitraryDrawnRuns({ links }), ({ contract, events }) => {
           expect(outcomesOf(checkComplete({ contract, events: withOwnClocks(events, hasReceipts) }))).not.toContain(
             'violates',

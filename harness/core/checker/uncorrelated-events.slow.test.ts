@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { caseCount, arbitraryPolling, arbitraryUnkeyedCase, type TraceCase } from '../../testing/index.ts';
 import { remarksOf, type SpecVerdict } from '../verdict/index.ts';
 import { check } from '../../checking/driver/index.ts';
@@ -16,8 +16,8 @@ const failing = ({ instances }: SpecVerdict): readonly unknown[] =>
   instances.filter(({ outcome }) => outcome !== 'conforms').map(({ key }) => key['pod'] ?? '');
 
 describe(`instances with uncorrelated events (${CASES} cases, seed ${SEED})`, () => {
-  test('conform in any interleaving', () => {
-    fc.assert(
+  test('conform in any interleaving', async () => {
+    await fc.assert(
       fc.property(arbitraryUnkeyedCase(), (testCase) => {
         expect(failing(checkComplete(testCase))).toEqual([]);
       }),
@@ -27,8 +27,8 @@ describe(`instances with uncorrelated events (${CASES} cases, seed ${SEED})`, ()
 
   test.each([false, true])(
     'have the same outcome if each considers only nearby events (one event dropped: %s)',
-    (isLost) => {
-      fc.assert(
+    async (isLost) => {
+      await fc.assert(
         fc.property(arbitraryUnkeyedCase({ isLost }), (testCase) => {
           expect(checkComplete(testCase, 0).outcome).toBe(checkComplete(testCase).outcome);
         }),
@@ -37,8 +37,8 @@ describe(`instances with uncorrelated events (${CASES} cases, seed ${SEED})`, ()
     },
   );
 
-  test('do not all conform if a keyed event is dropped, unless a warning reports unassigned events', () => {
-    fc.assert(
+  test('do not all conform if a keyed event is dropped, unless a warning reports unassigned events', async () => {
+    await fc.assert(
       fc.property(arbitraryUnkeyedCase({ isLost: true }), (testCase) => {
         const verdict = checkComplete(testCase);
         const hasWarning = remarksOf(verdict).some((remark) => remark.includes('not assigned to any instance'));
@@ -49,8 +49,8 @@ describe(`instances with uncorrelated events (${CASES} cases, seed ${SEED})`, ()
   });
 
   describe.each(['by-id', 'not-at-all'] as const)('that poll concurrently (replies linked: %s)', (naming) => {
-    test('conform if every call has a reply', () => {
-      fc.assert(
+    test('conform if every call has a reply', async () => {
+      await fc.assert(
         fc.property(arbitraryPolling(naming), (testCase) => {
           expect(failing(checkComplete(testCase))).toEqual([]);
         }),
@@ -58,8 +58,8 @@ describe(`instances with uncorrelated events (${CASES} cases, seed ${SEED})`, ()
       );
     });
 
-    test('have exactly one failing instance if a reply is dropped', () => {
-      fc.assert(
+    test('have exactly one failing instance if a reply is dropped', async () => {
+      await fc.assert(
         fc.property(arbitraryPolling(naming, { isLost: true }), (testCase) => {
           expect(failing(checkComplete(testCase))).toHaveLength(1);
         }),

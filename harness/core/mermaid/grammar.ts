@@ -132,10 +132,10 @@ export class StatementParser extends EmbeddedActionsParser {
   /** Mermaid also reads `create destroy X`, and creates X. */
   readonly #create = this.RULE('create', (): Statement => {
     const offset = this.CONSUME(t.Create).startOffset;
-    return this.OR<Participant>([
+    return this.OR([
       { ALT: () => ({ ...this.SUBRULE(this.#participant), offset, created: true }) },
       {
-        ALT: () => {
+        ALT: (): Participant => {
           const { name } = this.SUBRULE(this.#destroy);
           return { kind: 'participant', offset, name, actor: false, label: null, metadata: null, created: true };
         },
@@ -181,27 +181,25 @@ export class StatementParser extends EmbeddedActionsParser {
   ];
 
   readonly #receiverSign = (): '+' | '-' | null =>
-    this.OR1<'+' | '-' | null>([
-      { ALT: () => (this.CONSUME(t.Plus), '+') },
-      { ALT: () => (this.CONSUME(t.Minus), '-') },
+    this.OR1([
+      { ALT: () => (this.CONSUME(t.Plus), '+' as const) },
+      { ALT: () => (this.CONSUME(t.Minus), '-' as const) },
       { ALT: () => (this.CONSUME2(t.Central), null) },
     ]);
 
   readonly #note = this.RULE('note', (): Statement => {
     const offset = this.CONSUME(t.NoteWord).startOffset;
-    const { placement, participants } = this.OR<
-      Pick<Extract<Statement, { kind: 'note' }>, 'placement' | 'participants'>
-    >([
+    const { placement, participants } = this.OR([
       {
         ALT: () => {
           this.CONSUME(t.LeftOf);
-          return { placement: 'left', participants: [spelled(this.CONSUME(t.Name))] };
+          return { placement: 'left' as const, participants: [spelled(this.CONSUME(t.Name))] };
         },
       },
       {
         ALT: () => {
           this.CONSUME(t.RightOf);
-          return { placement: 'right', participants: [spelled(this.CONSUME1(t.Name))] };
+          return { placement: 'right' as const, participants: [spelled(this.CONSUME1(t.Name))] };
         },
       },
       {
@@ -212,7 +210,7 @@ export class StatementParser extends EmbeddedActionsParser {
             this.CONSUME(t.Comma);
             return spelled(this.CONSUME3(t.Name));
           });
-          return { placement: 'over', participants: second === undefined ? [first] : [first, second] };
+          return { placement: 'over' as const, participants: second === undefined ? [first] : [first, second] };
         },
       },
     ]);

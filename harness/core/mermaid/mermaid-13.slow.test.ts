@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { caseCount } from '../../testing/jest/case-count.ts';
 import { printMermaid, wholeFile } from '../diagram/index.ts';
 import { readMermaid } from './index.ts';
@@ -34,10 +34,10 @@ function differencesOf(text: string) {
 
 test.each([
   ['probes', () => probes],
-  ['generated texts', () => fc.sample(mermaidText, sampled).map(({ text }) => text)],
+  ['generated texts', async () => (await fc.sample(mermaidText, sampled)).map(({ text }) => text)],
   ['randomly edited texts', () => fc.sample(editedText, sampled)],
-])('the %s that Mermaid 13 accepts are read as it reads them', (_, texts) => {
-  const accepted = texts().filter((text) => askMermaid13(text).ok && !MISTYPED_DIRECTIVE.test(text));
+])('the %s that Mermaid 13 accepts are read as it reads them', async (_, texts) => {
+  const accepted = (await texts()).filter((text) => askMermaid13(text).ok && !MISTYPED_DIRECTIVE.test(text));
   expect(accepted.length).toBeGreaterThan(15);
   expect(accepted.flatMap(differencesOf).slice(0, 3)).toEqual([]);
 });
@@ -47,8 +47,8 @@ test('the probes that Mermaid 13 rejects are errors, except one that Mermaid 11 
   expect(rejected.flatMap(differencesOf).map(({ text }) => text)).toEqual(['sequenceDiagram\nlink \nA: L @ u\n']);
 });
 
-test('Mermaid 13 reads the diagrams that we print', () => {
-  const printed = fc.sample(arbitraryDiagram, sampled).map((diagram) => printMermaid(diagram));
+test('Mermaid 13 reads the diagrams that we print', async () => {
+  const printed = (await fc.sample(arbitraryDiagram, sampled)).map((diagram) => printMermaid(diagram));
   expect(printed.flatMap(differencesOf).slice(0, 3)).toEqual([]);
 });
 

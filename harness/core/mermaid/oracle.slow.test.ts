@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { performance } from 'node:perf_hooks';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from '@jest/globals';
 import { hasErrors } from '../base/diagnostics/index.ts';
 import { type Diagram, printMermaid, wholeFile } from '../diagram/index.ts';
@@ -26,9 +26,9 @@ const probes = readFileSync(new URL('testdata/probes.jsonl', import.meta.url), '
   .split('\n')
   .filter((line) => line !== '')
   .map((line) => (JSON.parse(line) as { readonly input: string }).input);
-const written = fc.sample(mermaidText, sampled);
-const edited = fc.sample(editedText, sampled);
-const drawn: readonly Diagram[] = fc.sample(arbitraryDiagram, sampled);
+const written = await fc.sample(mermaidText, sampled);
+const edited = await fc.sample(editedText, sampled);
+const drawn: readonly Diagram[] = await fc.sample(arbitraryDiagram, sampled);
 const printed = drawn.map((diagram) => printMermaid(diagram));
 
 /** The texts by kind, each with Mermaid's result. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from '@jest/globals';
 import { type Fragment, type Diagram, printMermaid, wholeFile } from '../diagram/index.ts';
 import { readMermaid } from './index.ts';
@@ -9,8 +9,8 @@ import { caseCount } from '../../testing/jest/case-count.ts';
 const unplaced = (diagram: Diagram): unknown =>
   JSON.parse(JSON.stringify(diagram, (key, value: unknown) => (key === 'at' ? undefined : value)));
 
-test('a diagram printed as Mermaid reads back the same, whatever characters its names and texts contain', () => {
-  fc.assert(
+test('a diagram printed as Mermaid reads back the same, whatever characters its names and texts contain', async () => {
+  await fc.assert(
     fc.property(arbitraryDiagram, (drawn) => {
       const printed = printMermaid(drawn);
       const { value, diagnostics } = readMermaid(printed, wholeFile('d.mmd', 'd'));
@@ -37,7 +37,7 @@ test.each([
   expect(printed.map((line) => line.trim())).toEqual(lines);
 });
 
-test('the reader never throws, and every diagnostic has a position in the text', () => {
+test('the reader never throws, and every diagnostic has a position in the text', async () => {
   const soup = fc
     .array(
       fc.oneof(
@@ -47,7 +47,7 @@ test('the reader never throws, and every diagnostic has a position in the text',
       { maxLength: 30 },
     )
     .map((parts) => `sequenceDiagram\n${parts.join('')}`);
-  fc.assert(
+  await fc.assert(
     fc.property(soup, (given) => {
       const lines = given.split(/\r\n?|\n/);
       for (const { line, column } of readMermaid(given, wholeFile('d.mmd', 'd')).diagnostics) {

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { Ajv } from 'ajv';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { createTraceReader, readTraceText, traceEventSchema, type TraceReadOptions } from './index.ts';
 import { isEvent } from './validate-record.ts';
 
@@ -89,7 +89,7 @@ test('a cut line in the middle is an error even in a partial trace, and hides no
   });
 });
 
-test('the validator agrees with the published schema', () => {
+test('the validator agrees with the published schema', async () => {
   const schema = traceEventSchema.definitions.event;
   const validate = new Ajv({ allowUnionTypes: true, strictRequired: false }).compile(schema);
   const value = fc.constantFrom<unknown[]>(
@@ -109,7 +109,7 @@ test('the validator agrees with the published schema', () => {
     { a: 1 },
     { a: null },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.dictionary(fc.constantFrom(...Object.keys(schema.properties)), value, { maxKeys: 2 }), (change) => {
       const record = JSON.parse(JSON.stringify({ ...BASE, ...change })) as Record<string, unknown>;
       return isEvent(record) === validate(record);

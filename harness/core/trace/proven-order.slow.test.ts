@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { caseCount, readShorthand } from '../../testing/index.ts';
 import { proveOrder, type ProvenOrder } from './proven-order.ts';
 import type { SourcedEvent, TraceEvent } from './types.ts';
@@ -205,9 +205,9 @@ function closure(events: readonly SourcedEvent[]): (earlier: number, later: numb
   };
 }
 
-test('vector clocks agree with the transitive closure of the rules on any two recorded ends', () => {
+test('vector clocks agree with the transitive closure of the rules on any two recorded ends', async () => {
   let [ordered, open] = [0, 0];
-  fc.assert(
+  await fc.assert(
     fc.property(arbitraryTrace, (events) => {
       const order = orderOf(events);
       const reaches = closure(events);

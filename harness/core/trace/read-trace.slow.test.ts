@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
 import { Ajv } from 'ajv';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Diagnostic } from '../base/diagnostics/index.ts';
 import { createRecorder, createTraceReader, readTraceText, toNdjson, traceEventSchema } from './index.ts';
 
@@ -467,12 +467,12 @@ describe('events are returned in an order that is consistent with happens-before
     expect(findingsOf(text)).toEqual([]);
   });
 
-  test('any trace keeps every event, ordered by seq in each domain and along every edge that is not in a cycle', () => {
+  test('any trace keeps every event, ordered by seq in each domain and along every edge that is not in a cycle', async () => {
     const arbitrary = fc.array(
       fc.record({ domain: fc.constantFrom('a', 'b', 'c'), cause: fc.option(fc.nat(30), { nil: undefined }) }),
       { minLength: 1, maxLength: 30 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(arbitrary, fc.array(fc.nat()), (drafts, shuffle) => {
         // Edges point to earlier drafts, so the relation is a partial order however the lines are then shuffled.
         const counters = new Map<string, number>();
@@ -508,10 +508,10 @@ describe('events are returned in an order that is consistent with happens-before
   });
 });
 
-test('chunks may be cut anywhere', () => {
+test('chunks may be cut anywhere', async () => {
   const text = lines('{"kind":"begin"}', event({ label: 'ü 🚀' }), '', 'bad', event({ seq: 2 }), '{"kind":"end"}');
   const array = `[${event({ label: ',]"\\' })},\n ${event({ seq: 2 })} , 7]`;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(text, array), fc.array(fc.nat(300)), (whole, cuts) => {
       const reader = createTraceReader('t');
       const sorted = [0, ...cuts.map((cut) => cut % whole.length).sort((a, b) => a - b), whole.length];
@@ -523,9 +523,9 @@ test('chunks may be cut anywhere', () => {
   );
 });
 
-test('no input makes the reader throw', () => {
+test('no input makes the reader throw', async () => {
   const piece = fc.oneof(fc.constantFrom('[', ']', '{', '}', ',', '\n', '"', CALL, '\\', 'null', '1'), fc.string());
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece), (pieces) => {
       const { value, diagnostics } = readTraceText(pieces.join(''), 't');
       expect(value.events.length + diagnostics.length).toBeGreaterThan(0);

@@ -1,5 +1,5 @@
 /** The squares of a system of nodes, smallest first. Each stage is played for every count before the next begins. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { FAULT_KINDS } from '../../core/trace/index.ts';
 import { PLAIN, type Schedule } from '../schedules.ts';
 import type { Stage, Variations } from '../workload.ts';

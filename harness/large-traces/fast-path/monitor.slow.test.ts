@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Contract } from '../../core/contract/index.ts';
 import {
   arbitraryCase,
@@ -54,9 +54,9 @@ describe(`partitions and the DFA agree with the full checker, on ${CASES} cases 
     ['nested calls with a wrong parent', arbitraryServedCase('misled'), 0],
     ['uncorrelated events', arbitraryUnkeyedCase({ isLost: false }), 0.1],
     ['uncorrelated events with a lost one', arbitraryUnkeyedCase({ isLost: true }), 0],
-  ])('%s', (_name, cases, acceptedShare) => {
+  ])('%s', async (_name, cases, acceptedShare) => {
     let accepted = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(cases, (found) => {
         if (found === null) return;
         const { contract, events } = found;

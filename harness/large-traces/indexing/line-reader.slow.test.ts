@@ -1,6 +1,6 @@
 import { textOf } from '../../sources/files/index.ts';
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { byteSourceOf } from '../../testing/generators/stream-cases.ts';
 import { receivedDomainOf } from '../../core/trace/proven-order.ts';
 import { holdsPlainEvents } from '../../core/trace/plain/index.ts';
@@ -201,7 +201,7 @@ describe('a scanned line', () => {
   test(`gives the same event as parsing it, on ${CASES} lines of seed ${SEED}`, async () => {
     let same = 0;
     await fc.assert(
-      fc.asyncProperty(line, fc.integer({ min: 1, max: 300 }), async (text, piece) => {
+      fc.property(line, fc.integer({ min: 1, max: 300 }), async (text, piece) => {
         if ((await expectSame(encoded(text), piece)) === 'same' && isScanned(text)) same++;
       }),
       { seed: SEED, numRuns: CASES },
@@ -212,7 +212,7 @@ describe('a scanned line', () => {
   test(`is refused or read with the same findings when its bytes are damaged, ${CASES} times`, async () => {
     let same = 0;
     await fc.assert(
-      fc.asyncProperty(line, edits, fc.integer({ min: 1, max: 300 }), async (text, changes, piece) => {
+      fc.property(line, edits, fc.integer({ min: 1, max: 300 }), async (text, changes, piece) => {
         if ((await expectSame(edited(encoded(text), changes), piece)) === 'same') same++;
       }),
       { seed: SEED + 1, numRuns: CASES },
@@ -222,7 +222,7 @@ describe('a scanned line', () => {
 
   test('is not affected by the lines before it', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(line, { minLength: 2, maxLength: 30 }), async (lines) => {
+      fc.property(fc.array(line, { minLength: 2, maxLength: 30 }), async (lines) => {
         const numbered = lines.map((text, index) =>
           text
             .replace(/"seq": ?\d+/, `"seq":${index + 1}`)
@@ -341,7 +341,7 @@ describe('a usual line', () => {
   });
 
   test('keeps every digit of a time', async () => {
-    const times = fc.sample(fc.tuple(fc.nat(1e9), fc.stringMatching(/^\d{1,6}$/)), { seed: SEED, numRuns: 500 });
+    const times = await fc.sample(fc.tuple(fc.nat(1e9), fc.stringMatching(/^\d{1,6}$/)), { seed: SEED, numRuns: 500 });
     const lines = times.map(
       ([ms, fraction], seq) =>
         `{"seq":${seq},"from":"A","to":"B","kind":"call","label":"","time":${17e11 + ms}.${fraction}}`,

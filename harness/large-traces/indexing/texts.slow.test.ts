@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { encodeText, keyAt, Texts } from './texts.ts';
 import { caseCount } from '../../testing/jest/case-count.ts';
 
@@ -18,8 +18,8 @@ function bytesOf(string: string): { readonly view: DataView; readonly end: numbe
 }
 
 describe('texts', () => {
-  test(`get consecutive numbers, one per distinct string, on ${RUNS} lists of seed ${SEED}`, () => {
-    fc.assert(
+  test(`get consecutive numbers, one per distinct string, on ${RUNS} lists of seed ${SEED}`, async () => {
+    await fc.assert(
       fc.property(fc.array(text, { maxLength: 200, size: 'max' }), (strings) => {
         const texts = new Texts();
         const all = [''];

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Contract } from '../../core/contract/index.ts';
 import type { TraceEvent } from '../../core/trace/index.ts';
 import { caseCount } from '../../testing/index.ts';
@@ -129,9 +129,9 @@ function describeEvents(classes: EventClasses): readonly (readonly string[])[] {
   });
 }
 
-test('an event gets the same class and values from its template as by itself', () => {
+test('an event gets the same class and values from its template as by itself', async () => {
   const someContracts = fc.subarray(CONTRACTS, { minLength: 1, maxLength: 3 });
-  fc.assert(
+  await fc.assert(
     fc.property(someContracts, fc.array(arbitraryEvents, { minLength: 5 }), (contracts, events) => {
       const index = indexOf(contracts, events.flat());
       const dispatch = new Dispatch(contracts, index);

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { caseCount } from '../../testing/jest/case-count.ts';
 import { arrows, arrowsOf, isRefused, read, said, treeOf } from './testing/read-helpers.ts';
 
@@ -362,7 +362,7 @@ describe('shifting rows by up to three columns gives the same diagram or a refus
   test.each([
     ['drawn by hand', byHand, 0.7],
     ['drawn by PlantUML', fc.constantFrom(...generatedByTools), 0.1],
-  ])('%s', (_, drawings, readShareMin) => {
+  ])('%s', async (_, drawings, readShareMin) => {
     let accepted = 0;
     const property = fc.property(drawings, shifts, (text, moves) => {
       fc.pre(!isRefused(text));
@@ -371,7 +371,7 @@ describe('shifting rows by up to three columns gives the same diagram or a refus
       accepted++;
       expect([crooked, meaningOf(crooked)]).toEqual([crooked, meaningOf(shifted(text, []))]);
     });
-    fc.assert(property, { seed: 1, numRuns: RUNS });
+    await fc.assert(property, { seed: 1, numRuns: RUNS });
     // Refusing everything would satisfy the property.
     expect(accepted / RUNS).toBeGreaterThan(readShareMin);
   });

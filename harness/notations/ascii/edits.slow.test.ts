@@ -1,7 +1,7 @@
 /** Applies edits to real diagrams. Each edit must change the result or cause a diagnostic on its row. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Diagram } from '../../core/diagram/index.ts';
 import { isRefused, read } from './testing/read-helpers.ts';
 import { caseCount } from '../../testing/jest/case-count.ts';
@@ -186,8 +186,8 @@ describe('one missing cell', () => {
 describe('noise in a diagram', () => {
   const NOISE = fc.constantFrom(...Array.from(" │|─-><┌┐└┘├┤+.'`╔╗║╚!~_X#*/\\[](){}=×►◄客\u0301\t🚀"));
 
-  test('never makes the reader throw, and every diagnostic has a position in the text', () => {
-    fc.assert(
+  test('never makes the reader throw, and every diagnostic has a position in the text', async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom(...DRAWINGS),
         fc.array(fc.tuple(fc.nat(), fc.nat(), NOISE), { minLength: 1, maxLength: 30 }),

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { wholeFile } from '../../core/diagram/index.ts';
 import { caseCount } from '../../testing/jest/case-count.ts';
 import { ARROWS_MAX } from './arrows/arrows.ts';
@@ -606,8 +606,8 @@ describe('ambiguous input is read, with a diagnostic', () => {
 describe('any text', () => {
   const piece = fc.constantFrom(...Array.from('─│┌┐└┘├┤┬┴┼═║╔╗╚╝╪╤╧╟╠╣<>-|+.,`\'!_~/\\X"[] ABé中🚀\t\n\n\n     '));
 
-  test('of random cells never throws, and never gives an empty result without a diagnostic', () => {
-    fc.assert(
+  test('of random cells never throws, and never gives an empty result without a diagnostic', async () => {
+    await fc.assert(
       fc.property(fc.array(piece, { maxLength: 400 }), (pieces) => {
         const text = pieces.join('');
         const { value, diagnostics } = read(text);
@@ -618,9 +618,9 @@ describe('any text', () => {
     );
   });
 
-  test('made by adding noise to the pod diagram never throws, and every position is inside the text', () => {
+  test('made by adding noise to the pod diagram never throws, and every position is inside the text', async () => {
     const lines = SEED.split('\n');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat(SEED.length), piece), { minLength: 1, maxLength: 30 }), (noise) => {
         const cells = Array.from(SEED);
         for (const [index, glyph] of noise)

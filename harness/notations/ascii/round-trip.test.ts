@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   checkOvertaking,
   overtakings,
@@ -364,9 +364,9 @@ function treeOf(fragments: readonly Fragment[], items: readonly Item[]): unknown
 const RUNS = Number(process.env['ASCII_RUNS'] ?? caseCount(30, 150));
 
 describe('a diagram drawn as Unicode art reads back as the same diagram', () => {
-  test(`${RUNS} random diagrams, wide characters included, some with messages that overtake each other`, () => {
+  test(`${RUNS} random diagrams, wide characters included, some with messages that overtake each other`, async () => {
     let overtaking = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(plan, (given) => {
         const diagram = diagramOf(given);
         expect(checkOvertaking(diagram)).toEqual([]);

@@ -7,7 +7,7 @@ import { partsOfMarkdown } from './markup/markdown.ts';
 import { DOCUMENT_LENGTH_MAX } from './document.ts';
 import { readDocument } from '../index.ts';
 import { caseCount } from '../../testing/jest/case-count.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const spec = (file: string): string => readFileSync(new URL(`../../../${file}`, import.meta.url), 'utf8');
 
@@ -364,7 +364,7 @@ test.each([
 });
 
 describe('hostile documents', () => {
-  test('readDocument does not throw on any text', () => {
+  test('readDocument does not throw on any text', async () => {
     const pieces = fc.constantFrom(
       '```',
       '```mermaid\n',
@@ -391,7 +391,7 @@ describe('hostile documents', () => {
     const text = fc
       .array(fc.oneof(pieces, fc.string({ maxLength: 5 })), { maxLength: 40 })
       .map((parts) => parts.join(''));
-    fc.assert(
+    await fc.assert(
       fc.property(text, fc.constantFrom('d.md', 'd.txt', 'd.mmd', 'd'), (given, file) => {
         const { value, diagnostics } = readDocument(given, file);
         expect(value.length + diagnostics.length).toBeGreaterThan(0);
@@ -444,9 +444,9 @@ const BLOCKS = [
   'long\n\n',
 ];
 
-test('parsing a document in pieces finds the same fences and headings as parsing it whole', () => {
+test('parsing a document in pieces finds the same fences and headings as parsing it whole', async () => {
   const document = fc.array(fc.constantFrom(...BLOCKS), { minLength: 1, maxLength: 60 }).map((parts) => parts.join(''));
-  fc.assert(
+  await fc.assert(
     fc.property(document, (text) => {
       const lines = linesOf(text);
       // A fence ended by its list keeps trailing blank lines that depend on the split. They have no meaning, so ignore

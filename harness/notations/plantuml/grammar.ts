@@ -24,7 +24,7 @@ class LineParser extends EmbeddedActionsParser {
 
   readonly statement = this.RULE('statement', (): Statement => {
     const isParallel = this.OPTION(() => this.CONSUME(t.Ampersand)) !== undefined;
-    const statement = this.OR<Statement>([
+    const statement = this.OR([
       ...TEXT_STATEMENTS.map(([type, kind]) => ({ ALT: () => ({ kind, text: textAfterKeyword(this.CONSUME(type)) }) })),
       { ALT: () => this.SUBRULE(this.open) },
       { ALT: () => this.SUBRULE(this.reference) },
@@ -54,7 +54,7 @@ class LineParser extends EmbeddedActionsParser {
   });
 
   readonly declaration = this.RULE('declaration', (): Statement => {
-    const first = this.OR<IToken>([{ ALT: () => this.CONSUME(t.Create) }, { ALT: () => this.CONSUME(t.Kind) }]);
+    const first = this.OR([{ ALT: () => this.CONSUME(t.Create) }, { ALT: () => this.CONSUME(t.Kind) }]);
     const second = this.OPTION(() => this.CONSUME2(t.Kind));
     const party = this.SUBRULE(this.party);
     return this.ACTION(() => {
@@ -94,7 +94,7 @@ class LineParser extends EmbeddedActionsParser {
   });
 
   readonly end = this.RULE('end', (): Party | null =>
-    this.OR<Party | null>([{ ALT: () => this.SUBRULE(this.party) }, { ALT: () => (this.CONSUME(t.Edge), null) }]),
+    this.OR([{ ALT: () => this.SUBRULE(this.party) }, { ALT: () => (this.CONSUME(t.Edge), null) }]),
   );
 
   readonly party = this.RULE('party', (): Party => {

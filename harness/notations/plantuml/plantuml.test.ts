@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { compileContract } from '../../sources/index.ts';
 import { type Diagram, type Item, wholeFile } from '../../core/diagram/index.ts';
 import { caseCount } from '../../testing/jest/case-count.ts';
@@ -154,12 +154,12 @@ test('each section of a file is a diagram', () => {
   expect(read(FILES['two.puml']!).map(({ value }) => value.name)).toEqual(['d', 'SECOND']);
 });
 
-test('any mixture of lines is read and compiled without an exception, and no message is dropped', () => {
+test('any mixture of lines is read and compiled without an exception, and no message is dropped', async () => {
   const line = fc.oneof(
     { weight: 9, arbitrary: fc.constantFrom(...VALID.flatMap(([source]) => source.split(' ; '))) },
     fc.string(),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(line), (lines) => {
       for (const { value } of read(lines.join('\n'))) {
         const items = [

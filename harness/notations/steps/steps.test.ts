@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { wholeFile } from '../../core/diagram/index.ts';
 import { looksLikeSteps, readSteps } from './index.ts';
 import { CATALOGUE, CHARACTERS_MAX, STEPS_MAX } from './read-steps.ts';
@@ -123,7 +123,7 @@ describe('any text', () => {
     ]);
   });
 
-  test('is read without an exception, and gives either valid steps or a diagnostic', () => {
+  test('is read without an exception, and gives either valid steps or a diagnostic', async () => {
     const piece = fc.constantFrom(
       '1',
       '2',
@@ -142,7 +142,7 @@ describe('any text', () => {
       '-',
       '\r',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece, { maxLength: 80 }), (pieces) => {
         const { value, diagnostics } = read(pieces.join(''));
         if (value.steps.length === 0) expect(diagnostics.map(({ code }) => code)).toEqual(['STP101']);

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Excerpt } from '../../core/verdict/index.ts';
 import { checkedTrace } from '../../testing/report/plain-report.ts';
 import { orderedRows } from './message-order.ts';
@@ -51,19 +51,19 @@ test.each([
 const MESSAGES = ['AB', 'BA', 'AC', 'CA', 'BC', 'CB', 'AB2', 'BA2'];
 const anyEnds = fc.shuffledSubarray([...MESSAGES, ...MESSAGES], { minLength: 2 * MESSAGES.length });
 
-test('with times, the picture has the recorded order', () => {
-  fc.assert(
+test('with times, the picture has the recorded order', async () => {
+  await fc.assert(
     fc.property(anyEnds, fc.constantFrom(...MESSAGES), (ends, slow) => {
       expect(drawn(rowsOf(ends, 0), slow)).toEqual(ends);
     }),
   );
 });
 
-test('without times or with wrong ones, each node keeps the order of its log', () => {
+test('without times or with wrong ones, each node keeps the order of its log', async () => {
   const anyTimes = fc.array(fc.nat(200), { minLength: MESSAGES.length });
   const logOf = (node: string, ends: readonly string[]): readonly string[] =>
     ends.filter((label, at) => label[ends.indexOf(label) === at ? 0 : 1] === node);
-  fc.assert(
+  await fc.assert(
     fc.property(
       anyEnds,
       fc.constantFrom(...MESSAGES),

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { walkDiagram } from '../../core/diagram/index.ts';
 import { readDocument } from '../../notations/index.ts';
 import { arbitraryDiagram } from '../../core/mermaid/testing/arbitrary-diagram.ts';
@@ -30,7 +30,7 @@ test.each([
   expect(words.join(' ')).toBe(expected);
 });
 
-test('a union has each arrow of both versions once, and those of the later one in their order', () => {
+test('a union has each arrow of both versions once, and those of the later one in their order', async () => {
   const property = fc.property(arbitraryDiagram, arbitraryDiagram, (earlier, later) => {
     const { diagram, arrows } = unionOf(earlier, later);
     const drawn = [...walkDiagram(diagram)].filter(({ kind }) => kind === 'message').map(({ index }) => index);
@@ -38,5 +38,5 @@ test('a union has each arrow of both versions once, and those of the later one i
     expect(arrows.flatMap(({ after }) => after ?? [])).toEqual([...later.messages.keys()]);
     expect(arrows.flatMap(({ before }) => before ?? []).sort((a, b) => a - b)).toEqual([...earlier.messages.keys()]);
   });
-  fc.assert(property, { numRuns: caseCount(30, 1000) });
+  await fc.assert(property, { numRuns: caseCount(30, 1000) });
 });

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Diagram } from '../../core/diagram/index.ts';
 import { readDocument } from '../../notations/index.ts';
 import { arbitraryDiagram } from '../../core/mermaid/testing/arbitrary-diagram.ts';
@@ -57,9 +57,12 @@ function actualOf({ error, actors = [], messages = [] }: MermaidAnswer) {
   return { error, arrows, fragments: count(/(?<!ACTIVE)_START$/) };
 }
 
-test('Mermaid finds the same arrows, notes and fragments in every marked diagram, and the marks at their arrows', () => {
+test('Mermaid finds the same arrows, notes and fragments in every marked diagram, and the marks at their arrows', async () => {
   const markdown = reporters.find(({ name }) => name === 'markdown')!;
-  const diagrams = [...FOLDERS.flatMap(diagramsIn), ...fc.sample(arbitraryDiagram, caseCount(30, 200))];
+  const diagrams = [
+    ...FOLDERS.flatMap(diagramsIn),
+    ...(await fc.sample(arbitraryDiagram, { numRuns: caseCount(30, 200) })),
+  ];
   const cases = diagrams.flatMap((diagram) => {
     const input = { ...reportInput(violated(diagram, isMarked)), showSecrets: true };
     return mermaidBlocks(markdown.render(input)).map((text) => ({ diagram, text }));

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { judgeRun, type SpecVerdict } from '../../core/verdict/index.ts';
 import { arbitraryDiagram } from '../../core/mermaid/testing/arbitrary-diagram.ts';
 import { caseCount } from '../../testing/jest/case-count.ts';
@@ -58,8 +58,8 @@ describe('the SVG', () => {
     expect(svg).not.toContain('hunter2');
   });
 
-  test('has only our own elements, and only characters that XML allows, for any diagram', () => {
-    fc.assert(
+  test('has only our own elements, and only characters that XML allows, for any diagram', async () => {
+    await fc.assert(
       fc.property(arbitraryDiagram, fc.string({ unit: 'binary' }), (diagram, name) => {
         const svg = renderSvg(reportInput(violated({ ...diagram, name }, (index) => index % 2 === 0)));
         const text = svg.replace(

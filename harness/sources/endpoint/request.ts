@@ -46,7 +46,7 @@ export async function sendRequest(url: URL, settings: RequestSettings): Promise<
     method,
     headers: Object.fromEntries(Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value])),
     body,
-    signal,
+    signal: signal ?? null,
     reset: true,
   });
   // Destroying an unread body emits an error. A reader still gets every error.

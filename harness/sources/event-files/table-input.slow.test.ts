@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { readTraceText } from '../../core/trace/index.ts';
 import { contentOf, headOf } from '../files/index.ts';
 import { withTableAsEvents } from './table-input.ts';
@@ -108,21 +108,16 @@ const valuesIn = (lines: string): unknown[] =>
 test('quoted CSV gives back its cells, wherever its chunks end', async () => {
   const rows = cellsFrom('x', 'é', '\\', '\t', ' ', ',', '"', '\n', '\r\n');
   const styles = fc.record({ gap: fc.constantFrom(',', ' , '), end: fc.constantFrom('\n', '\r\n', '\r') });
-  const property = fc.asyncProperty(
-    rows,
-    styles,
-    fc.integer({ min: 1, max: 40 }),
-    async (cells, { gap, end }, size) => {
-      const lines = cells.map((row) => row.map((cell) => `"${cell.replaceAll('"', '""')}"`).join(gap));
-      const expected = cells.map((row) => row.map((cell) => cell.trim() || null)).filter((row) => row.some(Boolean));
-      expect(valuesIn(await converted(inChunks(['from,to,message', ...lines].join(end), size)))).toEqual(expected);
-    },
-  );
+  const property = fc.property(rows, styles, fc.integer({ min: 1, max: 40 }), async (cells, { gap, end }, size) => {
+    const lines = cells.map((row) => row.map((cell) => `"${cell.replaceAll('"', '""')}"`).join(gap));
+    const expected = cells.map((row) => row.map((cell) => cell.trim() || null)).filter((row) => row.some(Boolean));
+    expect(valuesIn(await converted(inChunks(['from,to,message', ...lines].join(end), size)))).toEqual(expected);
+  });
   await fc.assert(property, { seed: 112, numRuns: 50 });
 });
 
 test('TSV without quoting keeps every row, wherever its texts have quotes', async () => {
-  const property = fc.asyncProperty(cellsFrom('x', ' ', '"'), async (cells) => {
+  const property = fc.property(cellsFrom('x', ' ', '"'), async (cells) => {
     const lines = cells.map(([before, text, after], at) => [before, `A${at}`, 'B', `${text}`, after].join('\t'));
     const text = await converted(inChunks(['note\tfrom\tto\tmessage\tdetail', ...lines].join('\n'), 20));
     expect(valuesIn(text)).toMatchObject(cells.map((_, at) => ({ 1: `A${at}`, 2: 'B' })));

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { gzipSync } from 'node:zlib';
 import { caseCount } from '../../testing/index.ts';
 import {
@@ -151,11 +151,11 @@ test.each([
   expect(value.losses).toEqual([expect.stringMatching(loss)]);
 });
 
-test('a JSON list is cut into its elements at any chunk size', () => {
+test('a JSON list is cut into its elements at any chunk size', async () => {
   const elements = fc.array(fc.oneof(fc.jsonValue(), fc.constantFrom('\\', '"],[', { data: [1, 2] })), {
     minLength: 1,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(elements, fc.integer({ min: 1, max: 9 }), (data, size) => {
       const splitter = new DocumentSplitter(Infinity);
       const chunks = [...(input(JSON.stringify({ data }, null, 1), size).read() as Iterable<Buffer>)];
@@ -172,7 +172,7 @@ test('sorting on disk gives the events of the in-memory conversion, whatever the
   const some = all.slice(0, 200);
   const events = (trace: Trace) => JSON.stringify(trace.events.map(({ event }) => event));
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.shuffledSubarray(some, { minLength: some.length }),
       fc.integer({ min: 2000, max: 9000 }),
       fc.integer({ min: 1, max: 90 }),

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ALIGNMENT_BOUNDS } from '../../core/checker/index.ts';
 import { check, checkStream, compileContract, readDocument, readTraceText } from '../../index.ts';
 import type { Contract, SpecVerdict } from '../../index.ts';
@@ -60,7 +60,7 @@ describe('overlapping runs whose first arrow draws an ID', () => {
   test('have the same outcome without their trace IDs, also in an index', async () => {
     const seen = new Set<string>();
     let excused = 0;
-    const property = fc.asyncProperty(overlapping, fc.boolean(), async (trial, drawsAll) => {
+    const property = fc.property(overlapping, fc.boolean(), async (trial, drawsAll) => {
       const diagram = diagramOf(trial, drawsAll);
       const contract = contractOf(diagram);
       for (const execution of [correctExecution(trial), ...faultyExecutions(trial, trial.bugs).slice(0, 3)]) {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { caseCount } from '../jest/case-count.ts';
 import { Tally } from '../oracle/tally.ts';
 import { toMermaid } from './diagram.ts';
@@ -57,8 +57,8 @@ describe('generated diagrams, executed as programs', () => {
         FORMATS.filter(({ flag }) => flag === '--trace'),
       ),
     ],
-  ])('%s, no correct execution violates, and no faulty one passes --sure', (_, arbitrary) => {
-    fc.assert(fc.property(arbitrary, checkTrial), { numRuns: TRIALS });
+  ])('%s, no correct execution violates, and no faulty one passes --sure', async (_, arbitrary) => {
+    await fc.assert(fc.property(arbitrary, checkTrial), { numRuns: TRIALS });
   });
 
   test('nearly all executions get a definite verdict', () => {

@@ -1,5 +1,5 @@
 /** The constructs that contact every member of a group. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { answersNeeded, type Amount, type Arrow, type Count, type FanOut, type Group } from './diagram.ts';
 import { branch } from './fragments.ts';
 import { TIMEOUT, ask, callStep, either, oneWays, postStep } from './messages.ts';

@@ -1,5 +1,5 @@
 /** The constructs that choose, repeat or interleave other steps. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Item } from './diagram.ts';
 import { ask, callees, either, exchangeOf, oneWays } from './messages.ts';
 import { construct, sequence, type Bodies, type Plans } from './plan.ts';

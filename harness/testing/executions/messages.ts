@@ -1,5 +1,5 @@
 /** The constructs that send messages: calls with their replies, and one-way messages. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Arrow, Branches, Item } from './diagram.ts';
 import { construct, cyclic, sequence, type Bodies, type Exchange, type Plans, type Scope } from './plan.ts';
 import type { Step, Thread } from './thread.ts';

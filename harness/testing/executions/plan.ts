@@ -1,5 +1,5 @@
 /** What fast-check generates: plans, which become steps once they know their sender and their texts. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Arrow, Item, Members } from './diagram.ts';
 import type { Step } from './thread.ts';
 

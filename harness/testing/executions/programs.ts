@@ -1,5 +1,5 @@
 /** Random programs in which `Api` serves one request of `Client`. This file says how the constructs nest, and how often. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Arrow, Members } from './diagram.ts';
 import { fanOuts } from './fan-outs.ts';
 import { alts, altsOfReplies, breaks, loops, opts, pars, retries } from './fragments.ts';

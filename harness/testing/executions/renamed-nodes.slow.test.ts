@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { getOrCompute } from '../../core/base/collections/index.ts';
 import { check, readTraceText, type Contract } from '../../index.ts';
 import { caseCount } from '../jest/case-count.ts';
@@ -40,7 +40,7 @@ function resultOf(trial: Trial, contract: Contract, text: string) {
   };
 }
 
-test("renaming a group's nodes reverses no verdict", () => {
+test("renaming a group's nodes reverses no verdict", async () => {
   const kept: boolean[] = [];
   const property = fc.property(trials(programsWithFanOuts, formats), styles, (trial, style) => {
     const contract = contractOf(trial);
@@ -53,11 +53,11 @@ test("renaming a group's nodes reverses no verdict", () => {
       kept.push(before === outcome);
     }
   });
-  fc.assert(property, { numRuns });
+  await fc.assert(property, { numRuns });
   expect(kept.filter(Boolean).length / kept.length).toBeGreaterThan(0.9);
 });
 
-test('a drawn message that goes to another drawn participant never passes, whatever the nodes are called', () => {
+test('a drawn message that goes to another drawn participant never passes, whatever the nodes are called', async () => {
   let faults = 0;
   const programs = fc.oneof(programsWithoutFanOuts, programsWithFanOuts);
   const property = fc.property(trials(programs, formats), styles, fc.nat(99), fc.nat(9), (given, style, at, other) => {
@@ -85,6 +85,6 @@ test('a drawn message that goes to another drawn participant never passes, whate
     const { outcome, details } = resultOf(trial, contract, renamed(text, nodes, style));
     if (outcome === 'conforms') throw new Error(`"${wrong.text}" went to ${to}: ${details}`);
   });
-  fc.assert(property, { numRuns: 3 * numRuns });
+  await fc.assert(property, { numRuns: 3 * numRuns });
   expect(faults).toBeGreaterThan(numRuns);
 });

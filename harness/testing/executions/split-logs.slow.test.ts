@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { groupBy } from '../../core/base/collections/index.ts';
 import { check, readTraceTexts, type Contract, type TraceText } from '../../index.ts';
 import { caseCount } from '../jest/case-count.ts';
@@ -42,7 +42,7 @@ const outcomeOf = (contract: Contract, texts: readonly TraceText[]): string =>
 test.each([
   ['without fan-outs', programsWithoutFanOuts],
   ['with fan-outs', programsWithFanOuts],
-])('%s, a trace with both ends keeps its verdict when it is split by node and skewed', (_, programs) => {
+])('%s, a trace with both ends keeps its verdict when it is split by node and skewed', async (_, programs) => {
   const outcomes = new Tally();
   const checkTrial = (trial: Trial, skew: readonly number[]): void => {
     const contract = contractOf(trial);
@@ -58,7 +58,7 @@ test.each([
       throw new Error([found.join(', '), toMermaid(trial.program.items), ...files].join('\n'));
     }
   };
-  fc.assert(fc.property(trials(programs, FORMATS), skews, checkTrial), { numRuns: TRIALS });
+  await fc.assert(fc.property(trials(programs, FORMATS), skews, checkTrial), { numRuns: TRIALS });
   expect(outcomes.count('conforms,conforms,conforms')).toBeGreaterThan(TRIALS);
   expect(outcomes.count('violates,violates,violates')).toBeGreaterThan(TRIALS / 2);
 });

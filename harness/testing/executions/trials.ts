@@ -1,5 +1,5 @@
 /** Executes a program with and without bugs, and gives each recording to the oracle and to the checker. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ALIGNMENT_BOUNDS } from '../../core/checker/index.ts';
 import { check, checkLogs, compileContract, readDocument, readTraceText } from '../../index.ts';
 import type { Contract, Read, SpecVerdict } from '../../index.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { compileContract } from '../../sources/index.ts';
 import { readBinding, type Contract } from '../../core/contract/index.ts';
 import { readDocument } from '../../notations/index.ts';

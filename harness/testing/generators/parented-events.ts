@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { SourcedEvent } from '../../core/trace/index.ts';
 
 /** Generates the `picks` of `withParents`, one per event. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Contract } from '../../core/contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../core/trace/index.ts';
 

@@ -6,7 +6,7 @@ import { externalDataOrExit } from '../jest/external-data.ts';
 import { compareWithHibou, describeComparison } from './corpus.ts';
 
 /*
- * `npx tsx harness/testing/hibou/main.ts [FOLDER] [--cut]` compares the multi-trace checker with HIBOU's labels for
+ * `node harness/testing/hibou/main.ts [FOLDER] [--cut]` compares the multi-trace checker with HIBOU's labels for
  * 115,561 multi-traces. The corpus belongs to another project and is not included. Without it, the script fails.
  */
 const { argv } = process;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /**
  * Runs in each test process (jest.config.ts) and gives properties a fixed default seed, so that tests are
@@ -8,4 +8,4 @@ const wanted = process.env['FC_SEED'] ?? '20261130';
 if (wanted !== 'random') fc.configureGlobal({ ...fc.readConfigureGlobal(), seed: Number(wanted) });
 
 // The runner does not print an error's cause, which is the assertion that failed.
-fc.configureGlobal({ ...fc.readConfigureGlobal(), includeErrorInReport: true });
+fc.installGlobalPlugin(fc.defaultReporter({ includeErrorInReport: true }));

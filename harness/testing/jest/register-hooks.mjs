@@ -1,8 +1,13 @@
 // The first setup file of each test process (jest.config.ts).
-import { register } from 'node:module';
+import { enableCompileCache, registerHooks } from 'node:module';
+import { join } from 'node:path';
 
-// Node 26 warns about `register`, whose successor Node 20 lacks. The warning would reach tests that compare standard error.
-const { noDeprecation } = process;
-if (!noDeprecation) process.noDeprecation = true;
-register('./module-hooks.mjs', import.meta.url);
-if (!noDeprecation) process.noDeprecation = false;
+const GLOBALS = new URL('jest-globals.mjs', import.meta.url).href;
+
+// Node then strips the types of each version of a file once, for all processes and runs.
+enableCompileCache(join(import.meta.dirname, '../../../node_modules/.cache/asdrawn-tests'));
+
+// Only Jest's default runner provides `@jest/globals`.
+registerHooks({
+  resolve: (specifier, context, next) => next(specifier === '@jest/globals' ? GLOBALS : specifier, context),
+});

@@ -3,7 +3,7 @@ import { compareJudges } from './compare-judges.ts';
 import { judgedCase, seedOf } from './judged-case.ts';
 import { Tally } from './tally.ts';
 
-// The seed is fixed to keep the test deterministic. Use `npx tsx harness/testing/oracle-naive.ts` to try other seeds.
+// The seed is fixed to keep the test deterministic. Use `node harness/testing/oracle-naive.ts` to try other seeds.
 const SEED = 20_260_101;
 
 /** The oracle test is split into two files, so that they run in parallel. This is the number of cases in each. */

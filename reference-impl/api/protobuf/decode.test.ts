@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import protobuf from 'protobufjs/minimal.js';
 import { decodeProtobuf } from './decode.ts';
 
@@ -37,9 +37,9 @@ test.each([
   expect(decodeProtobuf(bytes)).toEqual({ ok: false, message: expect.stringContaining(message) });
 });
 
-test('a body that is cut inside the object is rejected', () => {
+test('a body that is cut inside the object is rejected', async () => {
   const bytes = Buffer.from(samples[1]!.protobuf, 'base64');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 40, max: bytes.length - 10 }), (end) => !decodeProtobuf(bytes.subarray(0, end)).ok),
   );
 });

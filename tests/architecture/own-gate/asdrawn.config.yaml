@@ -1,6 +1,6 @@
 version: 1
 specs: ../../../docs/contributing/architecture.md
-command: node --import tsx tests/architecture/own-gate/flows.ts
+command: node tests/architecture/own-gate/flows.ts
 calls: true
 unawaited: violate
 participants:

@@ -2,7 +2,7 @@
 import { createReadStream, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { runProgram } from '../../../harness/cli/index.ts';
 import * as library from '../../../harness/index.ts';
 import { createMatcher } from '../../../harness/matcher/to-conform-to.ts';

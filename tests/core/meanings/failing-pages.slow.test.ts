@@ -2,7 +2,7 @@
 import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { hasErrors } from '../../../harness/core/base/diagnostics/index.ts';
 import { check, compileContract, readDocument } from '../../../harness/index.ts';
 import { pollTrace } from '../../../harness/sources/endpoint/index.ts';
@@ -148,7 +148,7 @@ test('an endpoint with a violation on some page never passes', async () => {
     (list) => list.filter((fault) => fault === 400 || fault === 404).length < 2,
   );
   const outcomes = new Set<string>();
-  const property = fc.asyncProperty(
+  const property = fc.property(
     endpoints(STYLES, faults, [...TEMPORARY, ...DENIED]),
     fc.nat(1),
     async (endpoint, back) => {
@@ -163,7 +163,7 @@ test('an endpoint with a violation on some page never passes', async () => {
 
 test('up to three temporary failures change no verdict', async () => {
   const faults = faultsOf(TEMPORARY, 6).filter((list) => list.filter((fault) => fault !== 'none').length <= 3);
-  const property = fc.asyncProperty(endpoints(FOLLOWED, faults, ['none']), async (endpoint) => {
+  const property = fc.property(endpoints(FOLLOWED, faults, ['none']), async (endpoint) => {
     expect(await outcomeOf(endpoint)).toBe('conforms');
     expect(await outcomeOf(endpoint, endpoint.runs - 1)).toBe('violates');
   });

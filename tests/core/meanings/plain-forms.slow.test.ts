@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { Readable } from 'node:stream';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { check, checkStream, compileContract, readDocument, readTraceText } from '../../../harness/index.ts';
 import type { Contract, SpecVerdict, TraceEvent } from '../../../harness/index.ts';
 import { traceText } from '../../../harness/matcher/trace-text.ts';
@@ -133,7 +133,7 @@ test.each([false, true])(
     const seen = new Set<string>();
     const faults = fc.array(fc.tuple(fc.constantFrom(...FAULTS), fc.nat(11)), { minLength: 1, maxLength: 4 });
     const contracts = PROTOCOLS.map(([arrows, run]) => [contractOf(arrows), run] as const);
-    const property = fc.asyncProperty(fc.nat(PROTOCOLS.length - 1), faults, async (protocol, chosen) => {
+    const property = fc.property(fc.nat(PROTOCOLS.length - 1), faults, async (protocol, chosen) => {
       const [contract, run] = contracts[protocol]!;
       const timed = timedOf(run, chosen, hasReceipts);
       const native = check(

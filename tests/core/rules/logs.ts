@@ -1,5 +1,5 @@
 /** Runs of a small lock service that overlap, and what each sentence says about them. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** One request. A `last` one ends with `close` in place of `use`. */
 interface Request {

@@ -1,6 +1,6 @@
 /** Each sentence gives the verdict of a brute-force oracle, however the log is checked. */
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { check, checkStream } from '../../../harness/checking/driver/index.ts';
 import { mergeResults } from '../../../harness/core/checker/index.ts';
 import { readTraceText, readTraceTexts } from '../../../harness/core/trace/index.ts';
@@ -27,12 +27,12 @@ describe.each(Object.entries(SENTENCES))('%s', (sentence, [, breaks]) => {
   const expected = (steps: readonly Step[]): string => (breaks(steps) ? 'violates' : 'conforms');
   const streamed = (steps: readonly Step[]) => checkStream(contracts, sourceOf('log', oneLog(steps)), OPTIONS);
 
-  test('some generated logs break it, and some do not', () => {
-    expect(new Set(fc.sample(logs, 100).map(expected)).size).toBe(2);
+  test('some generated logs break it, and some do not', async () => {
+    expect(new Set((await fc.sample(logs, { numRuns: 100 })).map(expected)).size).toBe(2);
   });
 
-  test('in memory', () => {
-    fc.assert(
+  test('in memory', async () => {
+    await fc.assert(
       fc.property(logs, (steps) => {
         const verdict = check(contract, readTraceText(oneLog(steps), 'log', { contracts }).value, OPTIONS);
         expect([verdict.outcome, runsIn(verdict)]).toEqual([expected(steps), steps.length / 4]);
@@ -43,7 +43,7 @@ describe.each(Object.entries(SENTENCES))('%s', (sentence, [, breaks]) => {
 
   test('above 5,000 events', () =>
     fc.assert(
-      fc.asyncProperty(logs, async (steps) => {
+      fc.property(logs, async (steps) => {
         const verdict = (await streamed([...EARLIER, ...steps])).verdicts[0]!;
         expect([verdict.outcome, runsIn(verdict)]).toEqual([expected(steps), (EARLIER.length + steps.length) / 4]);
       }),
@@ -52,32 +52,25 @@ describe.each(Object.entries(SENTENCES))('%s', (sentence, [, breaks]) => {
 
   test('with one log for each node, and skewed clocks', () =>
     fc.assert(
-      fc.asyncProperty(
-        logs,
-        fc.array(fc.integer({ min: -5000, max: 5000 }), { minLength: 1 }),
-        async (steps, skews) => {
-          const texts = [...logsByNode(steps, skews)].map(([source, text]) => ({ source, text }));
-          const { value: trace } = readTraceTexts(texts, { contracts });
-          const files = texts.map(({ source, text }) => sourceOf(source, text));
-          const source = {
-            name: 'logs',
-            files,
-            read: files[0]!.bytes.bind(files[0]) as never,
-            summary: () => ({ begun: false, ended: false, diagnostics: [] }),
-          };
-          const [indexed] = (await checkStream(contracts, source, OPTIONS)).verdicts;
-          expect([check(contract, trace, OPTIONS).outcome, indexed?.outcome]).toEqual([
-            expected(steps),
-            expected(steps),
-          ]);
-        },
-      ),
+      fc.property(logs, fc.array(fc.integer({ min: -5000, max: 5000 }), { minLength: 1 }), async (steps, skews) => {
+        const texts = [...logsByNode(steps, skews)].map(([source, text]) => ({ source, text }));
+        const { value: trace } = readTraceTexts(texts, { contracts });
+        const files = texts.map(({ source, text }) => sourceOf(source, text));
+        const source = {
+          name: 'logs',
+          files,
+          read: files[0]!.bytes.bind(files[0]) as never,
+          summary: () => ({ begun: false, ended: false, diagnostics: [] }),
+        };
+        const [indexed] = (await checkStream(contracts, source, OPTIONS)).verdicts;
+        expect([check(contract, trace, OPTIONS).outcome, indexed?.outcome]).toEqual([expected(steps), expected(steps)]);
+      }),
       { numRuns: 40 },
     ));
 
   test('across two shards, which nothing orders', () =>
     fc.assert(
-      fc.asyncProperty(logs, logs, async (first, own) => {
+      fc.property(logs, logs, async (first, own) => {
         const second = own.map((step) => ({ ...step, id: step.id + 10 }));
         const [one, other] = [(await streamed(first)).results[0]!, (await streamed(second)).results[0]!];
         const { outcome } = conclude(verdictOfResult(contract, mergeResults(one, other)), contract, {});

@@ -1,5 +1,5 @@
 // Writes each GitHub recipe of the CI guide as a whole workflow, for .ci/lint-workflows.
-// Usage: node --import tsx tests/extras/stacks/write-recipes.ts FOLDER
+// Usage: node tests/extras/stacks/write-recipes.ts FOLDER
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

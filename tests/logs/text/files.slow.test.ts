@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { inCopyOf, runIn, testCases } from '../../../harness/testing/cli/cases.ts';
 import { filesOf, storages } from './tools.ts';
 
@@ -33,7 +33,7 @@ test.each(STORED.flatMap(([folder, diagram, logs]) => logs.map((log) => [folder,
       let count = 0;
       expect(expected).toMatch(/^exit [013]: .*instance/);
       await fc.assert(
-        fc.asyncProperty(storages, async (storage) => {
+        fc.property(storages, async (storage) => {
           const name = `logs-${count++}`;
           mkdirSync(join(copy, name));
           for (const [file, bytes] of filesOf(text, storage)) writeFileSync(join(copy, name, file), bytes);

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { check } from '../../../harness/checking/driver/index.ts';
 import { hasErrors } from '../../../harness/core/base/diagnostics/index.ts';
 import { foldValueName, readBinding, type Contract } from '../../../harness/core/contract/index.ts';
@@ -117,9 +117,9 @@ test('the stored logs have correct and faulty ones', () => {
   expect(outcomes.filter((outcome) => outcome === 'violates').length).toBeGreaterThan(15);
 });
 
-test.each(STORED)('$name keeps its verdict with a binding, and is never sure without one', (stored) => {
+test.each(STORED)('$name keeps its verdict with a binding, and is never sure without one', async (stored) => {
   const [expected, contract] = [plainOutcome(stored), bound(stored)];
-  fc.assert(
+  await fc.assert(
     fc.property(writings, ([format, noise]) => {
       const verdict = verdictOf(contract, logOf(stored, format, noise, true));
       expect([verdict.outcome, verdict.outcome === expected || [verdict.reason, remarksOf(verdict)]]).toEqual([

@@ -1,5 +1,5 @@
 /** Generates logs whose lines differ in slots that some rule reads, and diagrams for them. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const pick = fc.constantFrom;
 const hex = (length: number) => fc.stringMatching(new RegExp(`^[\\da-f]{${length}}$`));

@@ -1,6 +1,6 @@
 /** The plans for the shapes of lines, and those for the kinds of events, give what the rules give. */
 import { expect, jest, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { checkLog } from '../../../harness/checking/driver/check-indexed.ts';
 import { indexOptions } from '../../../harness/checking/driver/stream-options.ts';
 import { readByValues } from '../../../harness/core/checker/values/read-by-values.ts';
@@ -38,9 +38,9 @@ function readingOf(text: string, contract: Contract, shapeCache: LogOptions['sha
   return JSON.stringify([checkLog(contract, log, WITHOUT_FIXES).verdicts, ...read], undefined, 1);
 }
 
-test('a log has the same events and verdict with and without the cache, also if the hashes of its shapes are equal', () => {
+test('a log has the same events and verdict with and without the cache, also if the hashes of its shapes are equal', async () => {
   const outcomes = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(shapedLogs, fc.constantFrom(undefined, 'equal-hashes' as const), (input, shapeCache) => {
       const contract = contractOf(input);
       const expected = readingOf(input.log, contract, 'off');
@@ -52,8 +52,8 @@ test('a log has the same events and verdict with and without the cache, also if 
   expect([...outcomes]).toEqual(expect.arrayContaining(['conforms', 'violates', 'inconclusive']));
 });
 
-test('values give an index the same runs and marks, whether or not its shapes are used', () => {
-  fc.assert(
+test('values give an index the same runs and marks, whether or not its shapes are used', async () => {
+  await fc.assert(
     fc.property(shapedLogs, (input) => {
       const contract = contractOf(input);
       const index = indexOf(logOf(input.log, contract), contract);

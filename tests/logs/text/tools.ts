@@ -1,6 +1,6 @@
 /** What container runtimes, log rotation and editors do to the lines of a log. */
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** A line of a log, and the time at which a collector saw it. */
 interface Line {

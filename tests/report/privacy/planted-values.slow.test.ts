@@ -4,7 +4,8 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
+import { endless } from '../../../harness/core/base/sampling/index.ts';
 import { runProgram } from '../../../harness/cli/index.ts';
 import { BUILT_CLI } from '../../../harness/testing/cli/built-cli.ts';
 import { captureIo, caseCount } from '../../../harness/testing/index.ts';
@@ -55,7 +56,7 @@ function runBuilt(...args: string[]): Outcome {
 function holds(name: string, runs: number, play: (planter: Planter) => Promise<Outcome[]> | Outcome[]): void {
   test(`nothing private is published for ${name}`, async () => {
     const codes = new Set<number | null>();
-    const property = fc.asyncProperty(fc.noShrink(fc.infiniteStream(fc.noBias(fc.nat()))), async (numbers) => {
+    const property = fc.property(fc.noShrink(endless(fc.noBias(fc.nat()))), async (numbers) => {
       const planter = new Planter(numbers);
       for (const { code, text } of await play(planter)) {
         codes.add(code);

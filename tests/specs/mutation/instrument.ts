@@ -4,7 +4,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
+import { sampleOne } from '../../../harness/core/base/sampling/index.ts';
 
 const STRYKER = '@stryker-mutator/instrumenter';
 const STRYKER_VERSION = '9.6.1';
@@ -61,10 +62,7 @@ export async function bundleSample(seed: number, size: number): Promise<{ sample
   const lines = new Map(sources.map(({ name, content }) => [name, content.split('\n')]));
   const all = mutants.flatMap((mutant) => describe(mutant, lines.get(mutant.fileName) ?? []));
   const count = Math.min(size, all.length);
-  const [sample = []] = fc.sample(fc.noBias(fc.shuffledSubarray(all, { minLength: count, maxLength: count })), {
-    seed,
-    numRuns: 1,
-  });
+  const sample = sampleOne(fc.shuffledSubarray(all, { minLength: count, maxLength: count }), seed);
   await bundle(files, new Set(sample.map(({ id }) => id)));
   return { sample, total: all.length };
 }

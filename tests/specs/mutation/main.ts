@@ -1,5 +1,5 @@
 /**
- * `npx tsx tests/specs/mutation/main.ts`: measures how many generated bugs in the reference the checks catch. See
+ * `node tests/specs/mutation/main.ts`: measures how many generated bugs in the reference the checks catch. See
  * docs/kubernetes/fuzzing.md.
  */
 import { fork, type ChildProcess } from 'node:child_process';
@@ -9,7 +9,7 @@ import { parseArgs } from 'node:util';
 import { BUNDLE, bundleSample, type Mutant } from './instrument.ts';
 import type { Result } from './worker.ts';
 
-const USAGE = 'usage: npx tsx tests/specs/mutation/main.ts [--seed N] [--size N] [--runs N] [--resume] [--minutes N]';
+const USAGE = 'usage: node tests/specs/mutation/main.ts [--seed N] [--size N] [--runs N] [--resume] [--minutes N]';
 const FOLDER = 'reports/mutation';
 /** Several times as long as all scenarios take together. A mutant that needs longer hangs, and counts as caught. */
 const TIMEOUT_MS_PER_RUN = 1250;

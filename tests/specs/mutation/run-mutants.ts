@@ -1,4 +1,4 @@
-// `npx tsx tests/specs/mutation/run-mutants.ts [--seed N] [--save] [NAME...]`: runs the default search on each mutant.
+// `node tests/specs/mutation/run-mutants.ts [--seed N] [--save] [NAME...]`: runs the default search on each mutant.
 // --save also shrinks the failures, and updates the scenarios that `npm test` replays.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -13,7 +13,7 @@ export interface CaughtMutant {
   readonly scenario: Scenario;
 }
 
-/** Written by `npx tsx tests/specs/mutation/run-mutants.ts --save`. */
+/** Written by `node tests/specs/mutation/run-mutants.ts --save`. */
 export const CAUGHT_FILE = join(import.meta.dirname, 'caught-mutants.json');
 
 /** The saved results, by mutant name. */

@@ -2,7 +2,7 @@ import { createReadStream, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { check } from '../../../checking/driver/index.ts';
 import { compileContract } from '../../../sources/index.ts';
 import { readBinding } from '../../../core/contract/index.ts';
@@ -57,7 +57,7 @@ describe.each(['feature-flags', 'room-booking', 'statement-import'])('%s, with n
 
   test('the binding accepts what the labels alone accept, and catches what they catch', async () => {
     const trace = await recording(project, 'broad');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.noBias(fc.array(fc.boolean(), { minLength: 20, maxLength: 20 })), (replaced) => {
         const diagram = diagramOf(project, (index) => replaced[index] === true);
         const contractOf = (text: string) =>

@@ -59,7 +59,6 @@ export class WorkerPool implements Executor {
     const isSource = import.meta.url.endsWith('.ts');
     const entry = isSource ? fileURLToPath(new URL('../../../main.ts', import.meta.url)) : (process.argv[1] ?? '');
     const worker = fork(entry, ['fuzz-worker'], {
-      ...(isSource && { execArgv: ['--import', 'tsx'] }),
       env: { ...process.env, ASDRAWN_JOB: String(number) },
       // What a system prints must not mix with --json.
       stdio: ['ignore', 2, 2, 'ipc'],

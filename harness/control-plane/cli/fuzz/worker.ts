@@ -35,7 +35,9 @@ export async function workerCommand(io: Io): Promise<number> {
 
 async function serve(io: Io, signal: AbortSignal): Promise<number> {
   // Only the pool writes to this channel.
-  const requests = on(process, 'message', { close: ['disconnect'] }) as AsyncIterable<[WorkerRequest]>;
+  const requests = on(process as NodeJS.EventEmitter, 'message', { close: ['disconnect'] }) as AsyncIterable<
+    [WorkerRequest]
+  >;
   let options: FuzzOptions | undefined;
   let target: Target | undefined;
   try {

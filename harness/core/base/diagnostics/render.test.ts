@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { displayWidth, expandTabs, printable, renderDiagnostic } from './index.ts';
 import type { Diagnostic } from './index.ts';
 
@@ -53,8 +53,8 @@ describe('a code frame points at the position', () => {
     );
   });
 
-  test('the caret is under the marked character, whatever precedes it', () => {
-    fc.assert(
+  test('the caret is under the marked character, whatever precedes it', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'grapheme', maxLength: 60 }), (before) => {
         fc.pre(!/[\n\r]/.test(before));
         const [text = '', caret = ''] = caretUnder(`${before}§`, before.length + 1);

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { hasSecret, maskData, maskKeepingLength, maskOutput, maskText, ShownFields, showText } from './index.ts';
 
 const SECRETS = [
@@ -63,10 +63,10 @@ test.each([
   expect(hasSecret(text)).toBe(false);
 });
 
-test('masked JSON keeps its structure', () => {
+test('masked JSON keeps its structure', async () => {
   const pieces = ['password', '=', ':', '"', "'", '\\', ' ', '://', '@', '?', ';', 'a1b2c3', '\n', 'Bearer ', 'cookie'];
   const text = fc.array(fc.constantFrom(...pieces)).map((parts) => parts.join(''));
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, fc.constantFrom(0, 2), (a, b, indent) => {
       expect(JSON.parse(maskText(JSON.stringify({ a, list: [b, a], token: b, n: 1 }, null, indent)))).toEqual({
         a: expect.any(String),

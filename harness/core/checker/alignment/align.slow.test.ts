@@ -35,9 +35,9 @@ const SMALL = { messagesMax: 4, eventsMax: 4 };
 describe('the cheapest alignment', () => {
   test(
     `has the same cost as brute-force search, in ${CASES} cases of seed ${SEED}`,
-    () => {
+    async () => {
       const costs = new Map<string, number>();
-      fc.assert(
+      await fc.assert(
         fc.property(arbitraryCase(SMALL), (testCase) => {
           if (!hasKnownEdits(testCase.contract)) return;
           const contract = withLossyMessages(testCase);
@@ -69,9 +69,9 @@ describe('the cheapest alignment', () => {
 
   test(
     `completes a prefix with as many messages as brute-force search, in ${CASES} cases of seed ${SEED}`,
-    () => {
+    async () => {
       const costs = new Map<string, number>();
-      fc.assert(
+      await fc.assert(
         fc.property(arbitraryCase(SMALL), fc.nat(), (testCase, cut) => {
           if (!hasKnownEdits(testCase.contract)) return;
           const contract = withLossyMessages(testCase);
@@ -104,9 +104,9 @@ describe('the cheapest alignment', () => {
 
   test(
     `has the same cost with a lower bound from projections, in ${PROJECTION_CASES} cases of seed ${SEED}`,
-    () => {
+    async () => {
       const shares = new Map<string, number>();
-      fc.assert(
+      await fc.assert(
         fc.property(arbitraryCase(SMALL), fc.nat(255), fc.nat(255), (testCase, some, more) => {
           if (!hasKnownEdits(testCase.contract)) return;
           const contract = withLossyMessages(testCase);
@@ -136,9 +136,9 @@ describe('the cheapest alignment', () => {
     60_000 + CASES * 20,
   );
 
-  test('gives a trace that the oracle accepts when it is applied', () => {
+  test('gives a trace that the oracle accepts when it is applied', async () => {
     const casesByCost = new Map<number, number>();
-    for (const testCase of fc.sample(arbitraryCase(SMALL), { seed: SEED, numRuns: caseCount(150, 1500) })) {
+    for (const testCase of await fc.sample(arbitraryCase(SMALL), { seed: SEED, numRuns: caseCount(150, 1500) })) {
       const { contract } = testCase;
       // Skipping or adding a call would change how replies are paired.
       if (!hasKnownEdits(contract) || contract.messages.some(({ kind }) => kind === 'reply')) continue;
@@ -154,8 +154,9 @@ describe('the cheapest alignment', () => {
   });
 });
 
+const cases = await fc.sample(arbitraryCase(), { seed: SEED, numRuns: caseCount(40, 400) });
+
 describe('the alignment of a verdict', () => {
-  const cases = fc.sample(arbitraryCase(), { seed: SEED, numRuns: caseCount(40, 400) });
   const kinds = new Set(['out-of-order', 'missing', 'repeated', 'unexpected']);
 
   test('exists exactly for order violations, and lists one edit per unit of cost', () => {

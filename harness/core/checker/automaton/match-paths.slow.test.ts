@@ -65,9 +65,9 @@ function checkAttribution(testCase: Pick<JudgedCase, 'contract' | 'events'>): Ca
 }
 
 describe('the events of a conforming run are attributed to one path through the diagram', () => {
-  test(`in small contracts (seed ${SEED})`, () => {
+  test(`in small contracts (seed ${SEED})`, async () => {
     const totals = { failed: 0, conforming: 0, corrected: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryCase(), (testCase) => {
         totals[checkAttribution(testCase)]++;
       }),

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { compileContract } from '../../../sources/index.ts';
 import { readBinding, type CompileOptions, type Contract } from '../../contract/index.ts';
 import { readDocument } from '../../../notations/index.ts';
@@ -201,9 +201,9 @@ function compare(contract: Contract, events: readonly SourcedEvent[], clocks: Cl
 describe('the verdict on a partial order', () => {
   test(
     `is the common outcome of all linearizations, in ${CASES} cases of seed ${SEED}`,
-    () => {
+    async () => {
       const counters = new Counters();
-      fc.assert(
+      await fc.assert(
         fc.property(
           arbitraryCase({ messagesMax: 5, eventsMax: 5 }),
           arbitraryClocks,
@@ -227,9 +227,9 @@ describe('the verdict on a partial order', () => {
     60_000 + CASES * 40,
   );
 
-  test(`does not depend on how the file interleaves unrelated events, in ${CASES / 3} cases of seed ${SEED}`, () => {
+  test(`does not depend on how the file interleaves unrelated events, in ${CASES / 3} cases of seed ${SEED}`, async () => {
     const counters = new Counters();
-    fc.assert(
+    await fc.assert(
       fc.property(
         arbitraryCase(),
         arbitraryClocks,
@@ -301,10 +301,10 @@ const WITH_RULES: readonly { readonly name: string; readonly source: string; rea
 ];
 
 describe('with order-dependent rules, the verdict on a partial order', () => {
-  test.each(WITH_RULES)('is inconclusive or agrees with every linearization: $name', ({ source, binding }) => {
+  test.each(WITH_RULES)('is inconclusive or agrees with every linearization: $name', async ({ source, binding }) => {
     const contract = contractOf(source, binding, { order: 'lifeline' });
     const counters = new Counters();
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryEvents(contract), arbitraryClocks, (drafts, clocks) => {
         const events = read(withSeparateClocks(drafts, clocks));
         const orders = allOrders(events);

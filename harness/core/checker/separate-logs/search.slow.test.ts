@@ -275,13 +275,13 @@ function logsOf({ terms, actions, lifelines, lifelineOf }: NamedInteraction, log
 const SEED = 20_260_102;
 // Enumerating all executions is slow, especially on a busy machine.
 
-function compareWithBruteForce(
+async function compareWithBruteForce(
   cases: fc.Arbitrary<Case>,
   mode: LogMode,
   { runs, isExact = true }: { readonly runs: number; readonly isExact?: boolean },
-): { readonly yes: number; readonly no: number } {
+): Promise<{ readonly yes: number; readonly no: number }> {
   const counts = { yes: 0, no: 0, undecided: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(cases, ({ tree, executions, logs }) => {
       const expected = conformsByBruteForce(executions, logs, mode);
       const found = outcomeOf(textOf(tree), logs, mode);
@@ -309,35 +309,36 @@ describe('logs without a common clock, compared with brute-force enumeration', (
     ['complete logs with loops, all logged', 'whole', arbitraryCase(all, { ...exact, withUnlogged: false })],
     ['truncated logs, no loops', 'cut', arbitraryCase(PLAIN, { ...exact, withUnlogged: true })],
     ['elimination, no loops', 'elimination', arbitraryCase(PLAIN, { ...exact, withUnlogged: false })],
-  ])('agree: %s', (_, mode, cases) => {
-    const { yes, no } = compareWithBruteForce(cases, mode, { runs: caseCount(60, 400) });
+  ])('agree: %s', async (_, mode, cases) => {
+    const { yes, no } = await compareWithBruteForce(cases, mode, { runs: caseCount(60, 400) });
     expect(yes).toBeGreaterThan(caseCount(15, 120));
     expect(no).toBeGreaterThan(caseCount(3, 40));
   });
 
-  test('agree: truncated logs of two entries, with loops small enough to enumerate', () => {
+  test('agree: truncated logs of two entries, with loops small enough to enumerate', async () => {
     const operators = [...PLAIN, 'loopS', 'loopW', 'loopP'];
     const cases = arbitraryCase(operators, { treeMax: 3, logsMax: 2, withUnlogged: true });
-    expect(compareWithBruteForce(cases, 'cut', { runs: caseCount(90, 600) }).no).toBeGreaterThan(caseCount(3, 40));
+    const { no } = await compareWithBruteForce(cases, 'cut', { runs: caseCount(90, 600) });
+    expect(no).toBeGreaterThan(caseCount(3, 40));
   });
 
   test.each<[LogMode, readonly string[], boolean]>([
     ['cut', ['loopS', 'loopW', 'loopP'], true],
     ['elimination', LOOPS, false],
     ['whole', ['loopS', 'loopW', 'loopP'], true],
-  ])('mode %s accepts all logs of a short execution with loops', (mode, loops, withUnlogged) => {
+  ])('mode %s accepts all logs of a short execution with loops', async (mode, loops, withUnlogged) => {
     const cases = arbitraryCase([...PLAIN, ...loops], { treeMax: 8, logsMax: EVENTS_MAX, withUnlogged });
-    const { yes } = compareWithBruteForce(cases, mode, { runs: caseCount(40, 250), isExact: false });
+    const { yes } = await compareWithBruteForce(cases, mode, { runs: caseCount(40, 250), isExact: false });
     expect(yes).toBeGreaterThan(caseCount(10, 90));
   });
 });
 
 /** The prefix must be the longest that conforms in `cut` mode, and `next` must be exactly its valid extensions. */
-test('the progress of a single log agrees with the search on its prefixes', () => {
+test('the progress of a single log agrees with the search on its prefixes', async () => {
   let [stopped, incomplete] = [0, 0];
   const operators = [...PLAIN, 'loopS', 'loopW', 'loopP'];
   const cases = arbitraryCase(operators, { treeMax: 8, logsMax: EVENTS_MAX, withUnlogged: true });
-  fc.assert(
+  await fc.assert(
     fc.property(cases, ({ tree, logs }) => {
       const interaction = readInteraction(textOf(tree));
       if (interaction === null) throw new Error(`not an interaction: ${textOf(tree)}`);

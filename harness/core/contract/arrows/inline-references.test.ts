@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { check } from '../../../checking/driver/index.ts';
 import type { Diagram } from '../../diagram/index.ts';
 import { readDocument } from '../../../notations/index.ts';
@@ -205,8 +205,8 @@ describe('a diagram with references', () => {
     order: fc.constantFrom('strict' as const, 'lifeline' as const, 'causal' as const),
   });
 
-  test('gives the same verdict as the expanded diagram, for any trace', () => {
-    fc.assert(
+  test('gives the same verdict as the expanded diagram, for any trace', async () => {
+    await fc.assert(
       fc.property(anyCase, ({ before, inside, after, around, events, order }) => {
         const wrapped = (lines: readonly string[]): string[] =>
           around === '' ? [...lines] : [around, ...lines, 'end'];

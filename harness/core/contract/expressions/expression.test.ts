@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import { Environment } from '@marcbachmann/cel-js';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { caseCount } from '../../../testing/jest/case-count.ts';
 import { ExpressionErrors } from './expression-errors.ts';
 import { collectionOf, type ExpressionScope } from './expression-scope.ts';
@@ -238,9 +238,9 @@ function byLibrary(cel: string, event: ExpressionScope): unknown {
 
 const RUNS = caseCount(300, 3_000);
 
-test('wherever the library gives a value, the closure gives the same', () => {
+test('wherever the library gives a value, the closure gives the same', async () => {
   let compared = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(condition, scope, (cel, event) => {
       const expected = byLibrary(cel, event);
       const result = compileExpression(cel);

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { Environment } from '@marcbachmann/cel-js';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { caseCount } from '../../../testing/jest/case-count.ts';
 import { ExpressionErrors } from './expression-errors.ts';
 import { compileExpression } from './expression.ts';
@@ -115,9 +115,9 @@ const FORMS = ['bool', 'int', 'uint', 'double', 'string'].flatMap((type) => GRAM
 
 test.each(FORMS.map((form, seed) => ({ form, seed })))(
   '$form gives the value or error that the library gives',
-  ({ form, seed }) => {
+  async ({ form, seed }) => {
     const results = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(fromForm(form, 2), values, (cel, a) => {
         const flat = Object.entries({ ...a, list: JSON.stringify(a.list) }).map(
           ([name, value]) => [`a.${name}`, value] as const,

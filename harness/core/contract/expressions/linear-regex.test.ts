@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { caseCount } from '../../../testing/jest/case-count.ts';
 import { compileRegex } from './linear-regex.ts';
 
@@ -66,9 +66,9 @@ const isJavaScript = (text: string): boolean => {
   }
 };
 
-test('a pattern matches the same strings as in JavaScript', () => {
+test('a pattern matches the same strings as in JavaScript', async () => {
   const text = fc.string({ unit: fc.constantFrom('a', 'b', '-', ' ', '\n', '{', ']', '1'), maxLength: 5 });
-  fc.assert(
+  await fc.assert(
     fc.property(pattern.filter(isJavaScript), fc.array(text, { minLength: 1, maxLength: 8 }), (source, texts) => {
       const compiled = compileRegex(source);
       if ('error' in compiled) throw new Error(`${source}: ${compiled.error}`);

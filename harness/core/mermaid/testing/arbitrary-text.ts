@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** A valid Mermaid text, and the rules of the grammar that it uses. */
 export interface Written {

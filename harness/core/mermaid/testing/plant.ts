@@ -1,5 +1,5 @@
 /**
- * `npx tsx harness/core/mermaid/testing/plant.ts` plants one bug at a time in a copy of the dialect, and
+ * `node harness/core/mermaid/testing/plant.ts` plants one bug at a time in a copy of the dialect, and
  * runs the table test on it. Every bug must fail the test; otherwise the table needs another probe.
  */
 import { spawnSync } from 'node:child_process';

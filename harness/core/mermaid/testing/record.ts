@@ -1,5 +1,5 @@
 /**
- * `npx tsx harness/core/mermaid/testing/record.ts` parses every probe in `testdata/probes.jsonl` with
+ * `node harness/core/mermaid/testing/record.ts` parses every probe in `testdata/probes.jsonl` with
  * Mermaid, and stores the results there. To add a probe, append `{"name": "…", "input": "…"}` and run it.
  */
 import { readFileSync, writeFileSync } from 'node:fs';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { check, checkStream, compileContract, readDocument, type Contract } from '../../../index.ts';
 import { createTraceReader, readTraceText, readTraceTexts, type FieldMap, type TraceReadOptions } from '../index.ts';
 
@@ -346,7 +346,7 @@ describe('other lines', () => {
     ...diagnostics.filter(({ severity }) => severity !== 'info').map(({ code }) => code),
   ];
 
-  test('and prefixes change no verdict, in chunks of any size', () => {
+  test('and prefixes change no verdict, in chunks of any size', async () => {
     const others = fc.array(fc.array(fc.constantFrom(...OTHERS), { maxLength: 3 }), { minLength: 9, maxLength: 9 });
     const layout = fc.record({
       others,
@@ -363,10 +363,10 @@ describe('other lines', () => {
 
       expect(summaryOf(reader.end())).toEqual(summaryOf(readTraceText(clean, 't')));
     });
-    fc.assert(property, { numRuns: 200 });
+    await fc.assert(property, { numRuns: 200 });
   });
 
-  test('a correct trace with a damaged message neither passes nor violates', () => {
+  test('a correct trace with a damaged message neither passes nor violates', async () => {
     const damage = fc.record({ line: fc.nat(7), cut: fc.integer({ min: 4, max: 35 }), keepsStart: fc.boolean() });
     const property = fc.property(arbitraryWriter, fc.constantFrom(...PREFIXES), damage, (write, prefix, how) => {
       const lines = logOf(CORRECT, write).trimEnd().split('\n');
@@ -374,7 +374,7 @@ describe('other lines', () => {
       const text = lines.map((line, at) => `${prefix}${at === how.line % lines.length ? damaged(line) : line}\n`);
       expect(resultOf(text.join(''))).toBe('inconclusive');
     });
-    fc.assert(property, { numRuns: 200 });
+    await fc.assert(property, { numRuns: 200 });
   });
 
   const withLine = (line: string, messages = CORRECT): string => `${logOf(messages, (one) => one)}${line}\n`;

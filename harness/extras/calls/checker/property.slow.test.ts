@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { compileContract } from '../../../sources/index.ts';
 import { readDocument } from '../../../notations/index.ts';
 import { allCalls, arrowsOf, CLASSES, drawCalls, picks, type Call, type Pick } from '../testing/call-programs.ts';
@@ -44,8 +44,8 @@ function verdictOf(root: Call, tests: string) {
   return check(compileContract(diagram, []).value, readCalls(tests, facts));
 }
 
-test('tests that follow a diagram check all of it, wherever they put their mocks', () => {
-  fc.assert(
+test('tests that follow a diagram check all of it, wherever they put their mocks', async () => {
+  await fc.assert(
     fc.property(fc.noBias(picks), (pick) => {
       const root = drawCalls(pick);
       const { outcome, arrows } = verdictOf(root, testsOf(root, pick));
@@ -55,8 +55,8 @@ test('tests that follow a diagram check all of it, wherever they put their mocks
   );
 });
 
-test('a required call that is dropped or doubled is a violation at its arrow, wherever the mocks are', () => {
-  fc.assert(
+test('a required call that is dropped or doubled is a violation at its arrow, wherever the mocks are', async () => {
+  await fc.assert(
     fc.property(fc.noBias(picks), (pick) => {
       const root = drawCalls(pick);
       const required = allCalls(root).filter((one) => one !== root && one.fragment === undefined);

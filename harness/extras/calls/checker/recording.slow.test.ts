@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { groupsOf } from '../../../core/base/collections/index.ts';
 import { compileContract } from '../../../sources/index.ts';
 import { readBinding } from '../../../core/contract/index.ts';
@@ -110,9 +110,9 @@ function distinctTraceOf(all: readonly Made[]): Trace {
   return { ...trace, events };
 }
 
-test('checking each distinct tree once gives every test the results of its own trees', () => {
+test('checking each distinct tree once gives every test the results of its own trees', async () => {
   const made = fc.array(fc.tuple(fc.constantFrom('a', 'b', 'c'), fc.constantFrom(...TREES)), { minLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(made, fc.constantFrom(...BINDINGS), fc.boolean(), (all, binding, lock) => {
       const resultOf = (trace: Trace) => {
         const { outcome, counts, instances, paths } = verdictOf(trace, { binding, lock });

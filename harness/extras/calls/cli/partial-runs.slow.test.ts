@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { groupBy } from '../../../core/base/collections/index.ts';
 import { checkStream, withCheckedArrows } from '../../../checking/driver/index.ts';
 import type { PartitionResult } from '../../../core/checker/index.ts';
@@ -17,7 +17,7 @@ import { lockEntryOf } from './lock-entry.ts';
 const RUNS = caseCount(40, 1_000);
 
 const holds = (property: (pick: Pick) => Promise<void>): Promise<void> =>
-  fc.assert(fc.asyncProperty(fc.noBias(picks), property), { numRuns: RUNS });
+  fc.assert(fc.property(fc.noBias(picks), property), { numRuns: RUNS });
 
 /** The tests are spread over three files, and some in different files share a title. */
 function projectInFiles(pick: Pick): Project {

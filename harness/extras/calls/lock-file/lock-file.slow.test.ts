@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { lockText, readLock, type LockedDiagram } from './index.ts';
 
 const PIECES = [
@@ -33,7 +33,7 @@ const diagramOf = (calls: string[], tests: string[]): LockedDiagram => ({
   shared: tests.slice(1, 2),
 });
 
-test('any labels and titles are read back as they were written', () => {
+test('any labels and titles are read back as they were written', async () => {
   const property = fc.property(fc.array(texts), fc.uniqueArray(ids, { minLength: 1 }), (labels, tests) => {
     const diagram = diagramOf(
       labels.map((label, at) => `A -> B${at % 2}: ${label}`),
@@ -44,7 +44,7 @@ test('any labels and titles are read back as they were written', () => {
     expect(read).toMatchObject({ value: [diagram], diagnostics: [] });
     expect(lockText(read.value)).toBe(text);
   });
-  fc.assert(property, { numRuns: 150 });
+  await fc.assert(property, { numRuns: 150 });
 });
 
 const TEXT = lockText([diagramOf(['A -> B: buy()'], ['a.test.js#buys'])]);

@@ -1,5 +1,6 @@
 /** Generates programs whose functions call each other, and their diagrams. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
+import { endless } from '../../../core/base/sampling/index.ts';
 
 export const CLASSES = ['Shop', 'Orders', 'Stock', 'Ledger', 'Audit'];
 
@@ -37,7 +38,7 @@ export function arrowsOf({ name, to, hasReply, fragment, inside }: Call, from: s
 
 export const allCalls = (call: Call): Call[] => [call, ...call.inside.flatMap(allCalls)];
 
-export const picks = fc.infiniteStream(fc.nat()).map(
+export const picks = endless(fc.nat()).map(
   (stream): Pick =>
     (below) =>
       Number(stream.next().value) % below,

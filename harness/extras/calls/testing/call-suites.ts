@@ -1,5 +1,5 @@
 /** Generates a program with a suite of tests and its lock, in memory. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { check, withCheckedArrows } from '../../../checking/driver/index.ts';
 import type { SpecVerdict } from '../../../core/verdict/index.ts';
 import { compileContract } from '../../../sources/index.ts';

@@ -21,7 +21,7 @@ export async function openPipe(temporaryFolder: string, sink: Sink, onDamage: ()
   const read = (socket: Socket): void => {
     const take = packetReader(sink);
     readers.push(socket);
-    socket.on('error', onDamage).on('data', (chunk) => {
+    socket.on('error', onDamage).on('data', (chunk: Buffer) => {
       try {
         take(chunk);
       } catch {

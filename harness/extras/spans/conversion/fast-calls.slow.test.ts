@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { checkRuns } from '../../../checking/driver/index.ts';
 import { compileContract } from '../../../sources/index.ts';
 import { readDocument } from '../../../notations/index.ts';
@@ -58,13 +58,13 @@ function record(calls: readonly string[], durations: readonly number[]): Span[] 
   return [span('api', 'order', [0.5, now], {}), ...spans];
 }
 
-test('a correct run conforms even if its calls are faster than the resolution of the clock', () => {
+test('a correct run conforms even if its calls are faster than the resolution of the clock', async () => {
   const [diagram] = readDocument(DIAGRAM, 'flow.mmd').value;
   if (diagram === undefined) throw new Error('the diagram is valid');
   const contract = compileContract(diagram, []).value;
   const item = fc.tuple(fc.constantFrom(['count', 'write'], ['touch']), fc.constantFrom([], ['log']));
   const durations = fc.array(fc.constantFrom(0.11, 0.17, 0.23, 0.41, 0.73, 1.31, 3.3), { minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(item, { maxLength: 5 }), durations, (items, times) => {
       const calls = ['lock', ...items.flatMap((steps) => ['read', ...steps.flat()]), 'unlock'];
       expect(

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { check } from '../../../checking/driver/index.ts';
 import { compileContract } from '../../../sources/index.ts';
 import { readDocument } from '../../../notations/index.ts';
@@ -87,14 +87,14 @@ const resultOf = (verdict: SpecVerdict): unknown => {
   };
 };
 
-test("shuffling or duplicating spans, or shifting one service's clock, changes no verdict", () => {
+test("shuffling or duplicating spans, or shifting one service's clock, changes no verdict", async () => {
   const recording = fc.constantFrom(...cases.filter(({ trace }) => !trace.includes('300')));
   const shiftMicros = fc.oneof(fc.integer({ min: -300_000, max: 300_000 }), fc.integer());
-  fc.assert(
-    fc.property(recording, fc.nat(), shiftMicros, ({ spec, trace }, seed, micros) => {
+  await fc.assert(
+    fc.property(recording, fc.nat(), shiftMicros, async ({ spec, trace }, seed, micros) => {
       const spans = spansOf(trace);
       const service = spans[seed % spans.length]?.resource.service;
-      const ranks = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 2 * spans.length });
+      const ranks = await fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 2 * spans.length });
       const changed = spans
         .map((span) =>
           span.resource.service === service

@@ -1,5 +1,6 @@
 /** Chooses the faults of the next run. Starting the command is the main cost, so each request gets its own fault. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
+import { sampleBiased, sampleOne } from '../../../core/base/sampling/index.ts';
 import type { RequestPlan } from '../inject/index.ts';
 import type { Cell } from './board.ts';
 import { callKey, requestKey, shotsAt, type Shot, type Site } from './sites.ts';
@@ -88,7 +89,7 @@ export function combination(sites: readonly Site[], seed: number): readonly Shot
       );
   const request = (slot: number): fc.Arbitrary<Shot[][]> =>
     fc.array(fc.oneof(...usable.filter((site) => site.slot === slot).map(shots)), { minLength: 1, maxLength: 3 });
-  const [requests = []] = fc.sample(fc.noBias(fc.tuple(...slots.map(request))), { seed, numRuns: 1 });
+  const requests = sampleOne(fc.tuple(...slots.map(request)), seed);
   // Start the failures at a varying request, or tests that stop at a failure would never get past the first.
   const firstFailing = Math.abs(seed) % Math.max(1, slots.length);
   let delayMs = 0;
@@ -115,5 +116,5 @@ export const shotsOf = (plans: readonly RequestPlan[]): Shot[] =>
   plans.flatMap(({ request, faults }) => faults.map((fault) => ({ request, fault })));
 
 function shuffled<T>(items: readonly T[], seed: number): T[] {
-  return fc.sample(fc.shuffledSubarray([...items], { minLength: items.length }), { seed, numRuns: 1 })[0] ?? [];
+  return sampleBiased(fc.shuffledSubarray([...items], { minLength: items.length }), seed);
 }

@@ -1,5 +1,5 @@
 import { expect, jest, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { compileContract } from '../../../sources/index.ts';
 import type { Contract } from '../../../core/contract/index.ts';
 import { readDocument } from '../../../notations/index.ts';
@@ -247,7 +247,7 @@ test('a large resource counts towards the limit once, until its spans are freed'
   expect([live.accept(request('c')), live.accept(withResource('b'))]).toEqual(['accepted', 'accepted']);
 });
 
-test('while there is room, order, delays, repeats and snapshots do not change the result', () => {
+test('while there is room, order, delays, repeats and snapshots do not change the result', async () => {
   const spans = [...['a', 'b', 'c', 'd'].flatMap(request), child('b', 40), root('e')];
   const summary = ({ arrows, counts, instances }: SpecVerdict) => ({
     arrows,
@@ -261,7 +261,7 @@ test('while there is room, order, delays, repeats and snapshots do not change th
   const steps = fc.array(fc.tuple(fc.constantFrom(0, 0, QUIET_MS, 2 * LATE_MS), fc.boolean()), {
     minLength: all.length,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.shuffledSubarray(all, { minLength: all.length }), steps, (shuffled, plan) => {
       const { live, wait, stop } = listener({ spansMax: 1000, ageMaxMs: Infinity });
       for (const [at, span] of shuffled.entries()) {
@@ -349,10 +349,10 @@ test('an arrow that seemed unobservable in early traces does not pass once anoth
   expect(stop()).toMatchObject({ outcome: 'inconclusive', reason: expect.stringContaining('line 3') });
 });
 
-test('with any order, delay and overload, every span is accounted for and correct traffic never violates', () => {
+test('with any order, delay and overload, every span is accounted for and correct traffic never violates', async () => {
   const spans = ['a', 'b', 'c', 'd', 'e', 'f'].flatMap(request);
   const delays = fc.array(fc.integer({ min: 0, max: 9 }), { minLength: spans.length });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.shuffledSubarray(spans, { minLength: spans.length }),
       delays,

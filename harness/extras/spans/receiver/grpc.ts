@@ -35,7 +35,7 @@ export async function createGrpcService(intake: Intake): Promise<GrpcService> {
   server.on('session', (session) => {
     sessions.add(session.once('close', () => sessions.delete(session)));
   });
-  server.on('stream', (stream, headers) => {
+  server.on('stream', (stream: ServerHttp2Stream, headers) => {
     serveCall(intake, stream, headers, (response) => encodeProtobuf('response', response));
   });
   return {

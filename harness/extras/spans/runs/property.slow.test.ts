@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { compileContract } from '../../../sources/index.ts';
 import { readDocument } from '../../../notations/index.ts';
 import { exchangesToSpans, type Exchange } from '../exchanges/index.ts';
@@ -126,8 +126,8 @@ function outcomeOf(text: string, exchanges: readonly Exchange[]): string {
   return check(contract, { events, begun: true, ended: true }).outcome;
 }
 
-test('correct runs never violate in any interleaving, and a recording without a required request never passes', () => {
-  fc.assert(
+test('correct runs never violate in any interleaving, and a recording without a required request never passes', async () => {
+  await fc.assert(
     fc.property(recordings, ({ text, exchanges, width, victim }) => {
       // Overlapping runs with little evidence may be inconclusive. Correct consecutive runs never are.
       const undecided = width === 1 ? [] : ['inconclusive'];

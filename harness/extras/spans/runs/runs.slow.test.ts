@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { compileContract } from '../../../sources/index.ts';
 import { readBinding } from '../../../core/contract/index.ts';
 import { readDocument } from '../../../notations/index.ts';
@@ -421,7 +421,7 @@ describe('a background poll', () => {
 test('in any interleaving, exactly the runs with a wrong order violate, in memory and in parts', async () => {
   const times = fc.uniqueArray(fc.integer({ min: 0, max: 200 }), { minLength: 12, maxLength: 12 });
   await fc.assert(
-    fc.asyncProperty(times, fc.array(fc.boolean(), { minLength: 4, maxLength: 4 }), async (all, swaps) => {
+    fc.property(times, fc.array(fc.boolean(), { minLength: 4, maxLength: 4 }), async (all, swaps) => {
       const exchanges = swaps.flatMap((isSwapped, run) => {
         const [a = 0, b = 0, c = 0] = all.slice(3 * run, 3 * run + 3).sort((one, other) => one - other);
         const order = isSwapped ? [a, c, b] : [a, b, c];

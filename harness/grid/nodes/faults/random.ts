@@ -1,5 +1,6 @@
 /** fast-check chooses scenarios with two faults and with delays, and shrinks one that fails. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
+import { sampleMany } from '../../../core/base/sampling/index.ts';
 import type { Variations } from '../../workload.ts';
 import { scheduleWith, withFaults, type Counts, type NodeSquare } from '../scenarios.ts';
 import type { Fault } from './fault.ts';
@@ -26,7 +27,7 @@ export function randomSquares(counts: Counts, all: readonly Fault[], sampling: S
   if (all.length === 0) return [];
   const faults = fc.array(fc.constantFrom(...all), { minLength: 2, maxLength: 2 });
   const delays = fc.subarray(routes.map((route): Delay => [route, delayMs]));
-  return fc.sample(fc.noBias(fc.tuple(faults, delays)), { numRuns: count, seed }).map((one) => squareOf(counts, one));
+  return sampleMany(fc.tuple(faults, delays), seed, count).map((one) => squareOf(counts, one));
 }
 
 /** The scenarios with some of its faults and delays. */

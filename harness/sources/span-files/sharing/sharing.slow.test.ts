@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { caseCount } from '../../../testing/index.ts';
 import { recordedRequests, toOtlpProtobuf } from '../../../extras/spans/testing/otlp.ts';
 import { collectTrace } from '../../../core/trace/index.ts';
@@ -74,7 +74,7 @@ describe('the JSON parser', () => {
       );
   });
 
-  test('never accepts damaged text that JSON.parse rejects or reads differently', () => {
+  test('never accepts damaged text that JSON.parse rejects or reads differently', async () => {
     const parser = new OtlpJsonParser();
     const bytes = Buffer.from(JSON.stringify(request));
     const tokens = fc.constantFrom(
@@ -89,7 +89,7 @@ describe('the JSON parser', () => {
       '"status":{},',
       '"flags":1,',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         damaged(
           bytes,
@@ -112,7 +112,7 @@ describe('the JSON parser', () => {
 test('the protobuf parser agrees with the plain decoder, also on damaged messages', async () => {
   const parse = createSharingParser();
   const bytes = await toOtlpProtobuf(JSON.stringify(request));
-  fc.assert(
+  await fc.assert(
     fc.property(damaged(bytes, fc.uint8Array({ maxLength: 2 })), (message) => {
       parse(bytes);
       return attempt(() => parse(message)) === attempt(() => otlpJsonOfProtobuf(message));

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { caseCount, isDeepRun } from '../../jest/case-count.ts';
 import { flatten } from './block.ts';
 import { ENLARGE, IN_PARTITIONS } from './changes.ts';

@@ -69,7 +69,7 @@ async function runAndCheckCleanUp(kubeconfig: string, args: readonly string[], s
 /** A separate process, so that checking does not hold up the kubelets in this one. */
 function runAsdrawn(args: readonly string[], signal: AbortSignal): Promise<number> {
   // In its own process group it gets Ctrl-C only once. A second signal would end it before its clean-up.
-  const child = spawn(process.execPath, ['--import', 'tsx', 'harness/main.ts', ...args], {
+  const child = spawn(process.execPath, ['harness/main.ts', ...args], {
     stdio: 'inherit',
     detached: true,
   });

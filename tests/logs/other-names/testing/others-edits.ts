@@ -1,4 +1,5 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
+import { sampleOne } from '../../../../harness/core/base/sampling/index.ts';
 
 /** One fault planted in a log. */
 export interface Edit {
@@ -24,11 +25,7 @@ export function randomEdits(log: EditableLog, count: number, seed: number): read
   const edit = fc
     .tuple(fc.constantFrom<Edit['kind'][]>('drop', 'swap', 'wrong key'), fc.nat(records.length - 2), fc.nat(999))
     .map(([kind, at, choice]) => editOf(log, kind, [records[at] ?? 0, records[at + 1] ?? 0], choice));
-  const edits = fc.sample(fc.noBias(fc.uniqueArray(edit, { minLength: count, maxLength: count, selector: nameOf })), {
-    numRuns: 1,
-    seed,
-  });
-  return edits[0] ?? [];
+  return sampleOne(fc.uniqueArray(edit, { minLength: count, maxLength: count, selector: nameOf }), seed);
 }
 
 const nameOf = ({ kind, line, touched }: Edit): string => [kind, line, ...touched].join('\n');

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { check, type SpecVerdict } from '../../../../index.ts';
 import { checkTrial, describeResult } from '../../../../testing/executions/values/check-trial.ts';
 import { valueTrials } from '../../../../testing/executions/values/trials.ts';
@@ -28,8 +28,8 @@ test(`without the quick monitor, generated logs with values keep their outcomes 
   expect(differences).toEqual([]);
 });
 
-test(`without the quick monitor, generated native traces keep their outcomes (seed ${SEED})`, () => {
-  const cases = fc.sample(arbitraryCase(), { seed: SEED, numRuns: caseCount(300, 3000) });
+test(`without the quick monitor, generated native traces keep their outcomes (seed ${SEED})`, async () => {
+  const cases = await fc.sample(arbitraryCase(), { seed: SEED, numRuns: caseCount(300, 3000) });
   const differences = cases.flatMap((one) =>
     [true, false]
       .flatMap((ended) => differenceOf(one.contract, { events: one.events, begun: true, ended }))

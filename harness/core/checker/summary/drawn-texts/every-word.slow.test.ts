@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { check } from '../../../../checking/driver/index.ts';
 import { readDocument } from '../../../../notations/index.ts';
 import { compileContract } from '../../../../sources/index.ts';
@@ -9,10 +9,10 @@ import type { SpecVerdict } from '../../../verdict/index.ts';
 
 const SEEDED = { seed: 20_270_104, numRuns: 400 };
 
-test('the parts of any label are its whole text, and no separator has a word', () => {
+test('the parts of any label are its whole text, and no separator has a word', async () => {
   const piece = fc.constantFrom(...'( ) , [ ] { } " \' = pod(s) x 7 é'.split(' '), ' ', 'GET /a/{b}', '201 Created');
   const label = fc.array(piece, { maxLength: 20 }).map((pieces) => `go ${pieces.join('')}`);
-  fc.assert(
+  await fc.assert(
     fc.property(label, (text) => {
       const parts = splitLabel(text);
       expect(parts.map((part) => part.text).join('')).toBe(text);
@@ -73,9 +73,9 @@ function verdictOf({ diagram, event }: Pair): SpecVerdict {
   return check(contract, readTraceTexts([{ source: 't', text }], { contracts: [contract] }).value, { complete: true });
 }
 
-test('each word of a label is listed as not checked, or an event without it does not pass in silence', () => {
+test('each word of a label is listed as not checked, or an event without it does not pass in silence', async () => {
   const seen = { listed: 0, compared: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(pair, (own) => {
       const verdict = verdictOf(own);
       fc.pre(verdict.outcome === 'conforms');

@@ -1,6 +1,6 @@
 /** Pairs each harmless change of a generated project with each bug. A bug shows in only one test, the one that is renamed. */
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { updateDiagram } from '../../../../authoring/update/index.ts';
 import { compileContract } from '../../../../sources/index.ts';
 import type { LockEntry } from '../../../../core/contract/index.ts';
@@ -161,7 +161,7 @@ function updated(document: string, project: Project, entry: LockEntry): string {
   return update.kind === 'edited' ? update.texts.document : document;
 }
 
-test.each(Object.keys(HARMLESS))('%s passes, and hides no bug', (name) => {
+test.each(Object.keys(HARMLESS))('%s passes, and hides no bug', async (name) => {
   const property = (pick: Pick) => {
     const project = projectOf(pick);
     const original = diagramOf(project);
@@ -181,9 +181,8 @@ test.each(Object.keys(HARMLESS))('%s passes, and hides no bug', (name) => {
     });
     expect(missed).toEqual([]);
   };
-  fc.assert(fc.property(fc.noBias(picks), property), {
+  await fc.assert(fc.property(fc.noBias(picks), property), {
     numRuns: caseCount(4, 100),
     endOnFailure: true,
-    includeErrorInReport: true,
   });
 });

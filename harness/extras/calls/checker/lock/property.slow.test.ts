@@ -1,17 +1,17 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { allCalls, picks, type Pick } from '../../testing/call-programs.ts';
 import { earlyExit, project, runOf, shuffled } from '../../testing/call-suites.ts';
 import { caseCount } from '../../../../testing/jest/case-count.ts';
 
 const RUNS = caseCount(60, 1_000);
 
-const holds = (property: (pick: Pick) => void): void => {
-  fc.assert(fc.property(fc.noBias(picks), property), { numRuns: RUNS });
+const holds = async (property: (pick: Pick) => void): Promise<void> => {
+  await fc.assert(fc.property(fc.noBias(picks), property), { numRuns: RUNS });
 };
 
-test('renaming, reordering or duplicating tests, or adding one that leaves early, never fails a gate that passed', () => {
-  holds((pick) => {
+test('renaming, reordering or duplicating tests, or adding one that leaves early, never fails a gate that passed', async () => {
+  await holds((pick) => {
     const { root, tests, gate } = project(pick);
     const renamed = tests.map((one) => (pick(2) === 0 ? one : { ...one, name: `renamed ${one.name}` }));
     const copies = renamed.flatMap((one) => [[], one, { ...one, name: `copy of ${one.name}` }][pick(3)]!);
@@ -20,15 +20,15 @@ test('renaming, reordering or duplicating tests, or adding one that leaves early
   });
 });
 
-test('the lock does not depend on the order of the tests', () => {
-  holds((pick) => {
+test('the lock does not depend on the order of the tests', async () => {
+  await holds((pick) => {
     const { tests, entry, gate } = project(pick);
     expect(gate(shuffled(tests, pick), true).paths?.entry).toEqual(entry);
   });
 });
 
-test('a drawn call that an existing test no longer makes is reported at its arrow, whatever the other tests do', () => {
-  holds((pick) => {
+test('a drawn call that an existing test no longer makes is reported at its arrow, whatever the other tests do', async () => {
+  await holds((pick) => {
     const { root, tests, gate } = project(pick);
     const victim = tests[pick(tests.length)]!;
     fc.pre(victim.calls.length > 1);

@@ -1,6 +1,6 @@
 /** Gets the OpenTelemetry agent with the user's build tool, and compiles our extension with the user's JDK. */
 import { packagePath } from '../../../../sources/files/index.ts';
-import spawn from 'cross-spawn';
+import { spawn } from 'cross-spawn';
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { copyFile, mkdir, readdir, readFile, rename, stat, writeFile } from 'node:fs/promises';
@@ -163,7 +163,7 @@ function run(
     signal: AbortSignal.timeout(TOOL_TIMEOUT_MS),
   });
   let output = '';
-  for (const stream of [child.stdout, child.stderr]) stream?.on('data', (chunk: Buffer) => (output += String(chunk)));
+  for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk: Buffer) => (output += String(chunk)));
   return new Promise((done) => {
     child.on('error', () => {
       done(`cannot run ${program}`);

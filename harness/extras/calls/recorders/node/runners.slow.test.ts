@@ -2,7 +2,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { caseCount } from '../../../../testing/jest/case-count.ts';
 import { outline, runProject, type Project, type ProjectRun } from '../../testing/recorded-calls.ts';
 import { testId } from '../../lock-entries/index.ts';
@@ -79,7 +79,7 @@ describe.each([...RUNNER_SUITES])('$name', ({ command, files, failed, passedCoun
     expect(plain.counts?.length).toBeGreaterThan(1);
     expect(sites.length).toBeGreaterThan(25);
     await fc.assert(
-      fc.asyncProperty(fc.noBias(fc.constantFrom(...sites)), fc.nat(2), async (site, spared) => {
+      fc.property(fc.noBias(fc.constantFrom(...sites)), fc.nat(2), async (site, spared) => {
         const run = await runProject(project(`${preload} FAULT=${site} SPARED=${spared}`));
         fc.pre(run.stderr.includes('thrown'));
         expect(resultsOf(run)).toEqual(plain);

@@ -27,7 +27,7 @@ export const isConstructor = (node: Node): boolean => node.type === 'ClassMethod
 export const describeFunction = (node: FunctionNode, name: string): FunctionOutline => ({
   name,
   ...linesOf(node),
-  isAsync: node.async === true,
+  isAsync: node.async,
   isAccessor: isAccessor(node),
 });
 

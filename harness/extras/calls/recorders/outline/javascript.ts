@@ -26,7 +26,7 @@ export function outlineJavaScript(text: string, file: string): FileOutline {
 
 function parseProgram(text: string, file: string): t.Node {
   const isTyped = /\.[cm]?tsx?$/.test(file);
-  const plugins: ParserPlugin[] = ['decorators', 'decoratorAutoAccessors', 'deprecatedImportAssert'];
+  const plugins: ParserPlugin[] = ['decorators', 'decoratorAutoAccessors'];
   if (!/\.[cm]?ts$/.test(file)) plugins.push('jsx');
   return parse(text, {
     sourceType: 'unambiguous',
@@ -223,7 +223,7 @@ class Reader {
     if (!isCall(node) && !isMember(node)) return this.visit(node, use);
     const head = isCall(node) ? node.callee : node.object;
     this.#chain(head, headUse(node, use));
-    if ('optional' in node && node.optional === true)
+    if ('optional' in node && node.optional)
       this.builder.enter(this.builder.optionalBlock(labels.conditionLabel(this.#source(head), JAVASCRIPT)));
     if (!isCall(node)) return this.visit(node.property);
     if (isBatch(node)) return this.#batch(node, use);

@@ -18,7 +18,7 @@ const mixed = Array.from({ length: caseCount(6, 100) }, (_, at): Recipe => ({
   seed: at + 1,
   constructs: constructsOf(at + 1),
 }));
-// Each name is the command line that shows the program: `npx tsx harness/extras/calls/testing/programs/main.ts --show NAME`.
+// Each name is the command line that shows the program: `node harness/extras/calls/testing/programs/main.ts --show NAME`.
 const cases = [...alone, ...mixed].map(
   (recipe) => [`--seeds ${recipe.seed} --constructs ${recipe.constructs.join()}`, recipe] as const,
 );

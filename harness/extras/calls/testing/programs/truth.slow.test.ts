@@ -18,7 +18,7 @@ const canRunPython =
 /** The short list has every construct of an application. */
 const SEEDS = isDeepRun ? Array.from({ length: 6 }, (_, at) => at + 1) : [1, 2, 4, 6];
 
-// Each name is the command line that shows the program: `npx tsx harness/extras/calls/testing/programs/main.ts --show NAME`.
+// Each name is the command line that shows the program: `node harness/extras/calls/testing/programs/main.ts --show NAME`.
 describe('a recorded diagram is true of its program, also after a remedy', () => {
   for (const seed of SEEDS) {
     const language = canRunPython && seed > 3 && seed % 4 !== 3 ? 'python' : 'node';

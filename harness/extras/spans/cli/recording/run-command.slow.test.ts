@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeEach, describe, expect, jest, test } from '@jest/globals';
-import type crossSpawn from 'cross-spawn';
+import type * as crossSpawn from 'cross-spawn';
 import { BUILT_CLI } from '../../../../testing/cli/built-cli.ts';
 import { captureIo } from '../../../../testing/index.ts';
 import { recordedSpans, recordingPath, toOtlpJson } from '../../testing/otlp.ts';
@@ -150,13 +150,19 @@ describe('as a process', () => {
 describe('on Windows, with a mock of spawn', () => {
   function startOnWindows(command: readonly string[]) {
     const leader = { pid: 7, exitCode: null, signalCode: null, kill: jest.fn() } as unknown as ChildProcess;
-    const start = Object.assign(
-      jest.fn(() => leader),
-      { sync: jest.fn() },
+    const start = jest.fn(() => leader);
+    const run = jest.fn();
+    const group = startGroup(
+      command,
+      {},
+      {
+        platform: 'win32',
+        start: start as unknown as typeof crossSpawn.spawn,
+        run: run as unknown as typeof crossSpawn.spawnSync,
+      },
     );
-    const group = startGroup(command, {}, { platform: 'win32', start: start as unknown as typeof crossSpawn });
     group.release();
-    return { group, start };
+    return { group, start, run };
   }
 
   test('a shell line reaches cmd.exe with its quotes unchanged', () => {
@@ -170,11 +176,11 @@ describe('on Windows, with a mock of spawn', () => {
   });
 
   test('the whole tree is ended, but not by the first Ctrl-C', () => {
-    const { group, start } = startOnWindows(['npm', 'test']);
+    const { group, run } = startOnWindows(['npm', 'test']);
     group.signal('SIGINT');
-    expect(start.sync).not.toHaveBeenCalled();
+    expect(run).not.toHaveBeenCalled();
     group.signal('SIGTERM');
-    expect(start.sync).toHaveBeenCalledWith('taskkill', ['/pid', '7', '/t', '/f'], expect.anything());
+    expect(run).toHaveBeenCalledWith('taskkill', ['/pid', '7', '/t', '/f'], expect.anything());
   });
 
   test.each([

@@ -39,10 +39,16 @@ export function interceptHttp2(state: ProcessState): void {
   };
 }
 
-function headOf(given: OutgoingHttpHeaders = {}): HttpHead {
-  const headers = Object.fromEntries(Object.entries(given).map(([name, value]) => [name.toLowerCase(), value]));
+/** Node takes the headers as an object, or as a flat list of names and values. */
+function headOf(given: OutgoingHttpHeaders | readonly string[] = {}): HttpHead {
+  const entries = isList(given)
+    ? given.flatMap((name, at) => (at % 2 === 0 ? [[name, given[at + 1]] as const] : []))
+    : Object.entries(given);
+  const headers = Object.fromEntries(entries.map(([name, value]) => [name.toLowerCase(), value]));
   return { method: String(headers[':method'] ?? 'GET'), target: String(headers[':path'] ?? '/'), headers };
 }
+
+const isList = (headers: object): headers is readonly string[] => Array.isArray(headers);
 
 function faultedStream(fault: FaultAction, head: HttpHead, args: Parameters<Request>, request: Request) {
   const [near, far] = duplexPair();

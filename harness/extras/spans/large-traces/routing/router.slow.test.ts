@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Contract } from '../../../../core/contract/index.ts';
 import { createResource, traceOfSpans, type Span } from '../../../../sources/span-files/index.ts';
 import { caseCount } from '../../../../testing/index.ts';
@@ -233,7 +233,7 @@ describe('a request that differs from earlier ones in one span', () => {
       const contracts = [compile(arrows), compile(arrows, STRICT), compile(REFUND)];
       const traces = [...groupBy(recordedSpans(`${system}/good`), ({ traceId }) => traceId).values()];
       const spans = traces.reduce((largest, trace) => (trace.length > largest.length ? trace : largest));
-      const property = fc.asyncProperty(edits, async (picked) => {
+      const property = fc.property(edits, async (picked) => {
         const edited = picked.map(([at, edit, pick]) =>
           spans.flatMap((span, index) => (index === at % spans.length ? edit(span, pick) : [span])),
         );

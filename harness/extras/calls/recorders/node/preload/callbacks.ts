@@ -2,7 +2,6 @@
  * Ends a call when its callback is called. A callback is never replaced, since tests compare it. So that is seen only at
  * a recorded call site, or at the start of a recorded body.
  */
-import { types } from 'node:util';
 import { enclosingCalls, endCall, isOpen, linger, type Call } from './calls.ts';
 import { describeCallee, errorName } from './values.ts';
 
@@ -31,7 +30,7 @@ export function endsByCallback(call: Call, result: unknown): boolean {
 /** Ends the calls around `current` that were given this function. Returns the call that the function is part of. */
 export function callBack(current: Call | undefined, callback: object, args: readonly unknown[]): Call | undefined {
   const call = enclosingCalls(current).findLast(({ details }) => details.callback === callback);
-  const isErrorFirst = args.length > 0 && ((args[0] ?? null) === null || types.isNativeError(args[0]));
+  const isErrorFirst = args.length > 0 && ((args[0] ?? null) === null || Error.isError(args[0]));
   return call !== undefined && acceptReply(call, isErrorFirst, args[0]) ? call.parent : current;
 }
 
@@ -50,7 +49,7 @@ export function enterCallback(id: string, creator: Call, outer: readonly Call[],
 /** A function that is called before the return may be the work of `transaction(callback)` or `each(callback)`. */
 function acceptReply(call: Call, isErrorFirst: boolean, error: unknown): boolean {
   const isReply = isErrorFirst || call.lastSeen !== undefined;
-  if (isReply) reply(call, types.isNativeError(error) ? errorName(error) : undefined);
+  if (isReply) reply(call, Error.isError(error) ? errorName(error) : undefined);
   else call.details.callback = undefined;
   return isReply;
 }

@@ -58,7 +58,7 @@ function parseProgram(code: string, path: string): Node {
       allowNewTargetOutsideFunction: true,
       createParenthesizedExpressions: true,
       attachComment: false,
-      plugins: ['deprecatedImportAssert', ...plugins],
+      plugins,
     }).program;
   try {
     return parseWith([]);
