@@ -142,6 +142,8 @@ const PUBLIC_FILES = [
   FILES['source-table'],
   // For the tests' setup, which must run before the CLI is loaded.
   '^harness/cli/lifecycle/delay-optimization[.]ts$',
+  // The package's declarations must not reach the rest of this module, which needs fast-check.
+  '^harness/core/base/sampling/types[.]ts$',
   // For the report's script, which would otherwise bundle the compiler.
   '^harness/core/contract/arrows/unsettled[.]ts$',
   // So that the CLI can quote a word without loading what starts processes.

@@ -23,7 +23,7 @@ interface Row {
 }
 
 export async function bench(): Promise<readonly Figure[]> {
-  execFileSync(process.execPath, ['harness/cli/bundle.mjs']);
+  execFileSync(process.execPath, ['harness/packaging/bundle.mjs']);
   const scratch = mkdtempSync(join(tmpdir(), 'asdrawn-bench-'));
   const inputs = join(scratch, 'inputs');
   const headings = ['Workload', 'Ratio', 'CPU s', 'Peak MB'];

@@ -1,5 +1,5 @@
 /** What the grid's loop asks of a kind of system. */
-import type * as fc from 'fast-check';
+import type { Arbitrary } from '../core/base/sampling/types.ts';
 import type { Contract } from '../core/contract/index.ts';
 import type { DiagramResults } from './diagram-results.ts';
 import type { Player } from './player.ts';
@@ -16,7 +16,7 @@ export interface Stage<Square> {
 
 /** The scenarios among which fast-check chooses. */
 export interface Variations<Square, Choice = unknown> {
-  readonly choices: fc.Arbitrary<Choice>;
+  readonly choices: Arbitrary<Choice>;
   /** It is played first. */
   readonly first: Choice;
   /** The most plays for shrinking a failure. */

@@ -28,7 +28,7 @@ function install(): void {
     platform: 'node',
     packages: 'external',
     alias: { 'asdrawn/jest': setup },
-    define: { 'import.meta.url': JSON.stringify(pathToFileURL(join(root, 'dist/cjs/matcher/index.js'))) },
+    define: { 'import.meta.url': JSON.stringify(pathToFileURL(join(root, 'dist/matchers.cjs'))) },
   });
 }
 

@@ -60,7 +60,7 @@ async function serve(...args: string[]): Promise<[ChildProcess, string]> {
 }
 
 async function storeNativeTraces(): Promise<void> {
-  const { createRecorder, toNdjson } = (await import(join(root, 'dist/harness/index.js'))) as typeof Library;
+  const { createRecorder, toNdjson } = (await import(join(root, 'dist/index.js'))) as typeof Library;
   for (const [name, charges] of Object.entries({ good: 1, bug: 2 })) {
     const recorder = createRecorder();
     const order = recorder.message({ from: 'User', to: 'Shop', label: 'POST /orders' });

@@ -1,7 +1,7 @@
 import { Ajv, type Options, type ValidateFunction } from 'ajv';
 import { CONFIG_SCHEMA, type Config } from './schema.ts';
 
-/** The Ajv options that the config diagnostics rely on. */
+/** @public The Ajv options that the config diagnostics rely on. The build reads them too. */
 export const VALIDATOR_OPTIONS: Options = { allErrors: true, verbose: true, allowUnionTypes: true };
 
 let validator: ValidateFunction<Config> | undefined;

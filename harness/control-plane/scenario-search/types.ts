@@ -1,4 +1,4 @@
-import type * as fc from 'fast-check';
+import type { Arbitrary, FastCheck } from '../../core/base/sampling/types.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import type {
   ApiGoal,
@@ -17,7 +17,7 @@ import type { Outcome, SpecVerdict } from '../../core/verdict/index.ts';
 /** Any system, with its own scenarios. They must be JSON data, so that they can be saved and replayed. */
 export interface CustomSystem<Scenario = unknown> extends PlayableSystem<Scenario> {
   /** A fast-check arbitrary, or a function that builds one from the fast-check module. */
-  readonly scenarios: fc.Arbitrary<Scenario> | ((fastCheck: typeof fc) => fc.Arbitrary<Scenario>);
+  readonly scenarios: Arbitrary<Scenario> | ((fastCheck: FastCheck) => Arbitrary<Scenario>);
 }
 
 /** Options for `fuzz`. */

@@ -18,10 +18,10 @@ const MAY_USE_BUILD = /\.(?:slow|external)\.test\.ts$/;
 export function buildCliFor(files, { isWatching }) {
   if (!files.some((file) => MAY_USE_BUILD.test(file)) || isBuildCurrent(ROOT)) return;
   try {
-    execFileSync(process.execPath, ['harness/cli/bundle.mjs'], { cwd: ROOT });
+    execFileSync(process.execPath, ['harness/packaging/bundle.mjs'], { cwd: ROOT });
   } catch (error) {
     if (!isWatching) throw error;
     // The bundler has printed its error. Jest would never run again if we threw it, and no test may pass on the old bundle.
-    rmSync(join(ROOT, 'dist/cli.cjs'), { force: true });
+    rmSync(join(ROOT, 'dist/bundle.cjs'), { force: true });
   }
 }

@@ -2,8 +2,8 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** harness/cli/bundle.mjs writes these first and last. */
-const OUTPUTS = ['dist/cli.cjs', 'dist/preload/runners-bin/node'];
+/** harness/packaging/bundle.mjs writes these first and last. */
+const OUTPUTS = ['dist/bundle.cjs', 'dist/THIRD-PARTY-LICENSES.txt'];
 const INPUTS = ['harness', 'package.json', 'package-lock.json'];
 const NOT_BUNDLED = /^(?:testdata|testing)$|\.test\.ts$|\.md$/;
 

@@ -8,7 +8,7 @@ const { isBuildCurrent } = (await import(new URL('build-state.mjs', import.meta.
 };
 
 const SOURCES = ['harness/cli/io.ts', 'harness/cli/io.test.ts', 'package.json', 'package-lock.json'];
-const OUTPUTS = ['dist/cli.cjs', 'dist/preload/runners-bin/node'];
+const OUTPUTS = ['dist/bundle.cjs', 'dist/THIRD-PARTY-LICENSES.txt'];
 let root = '';
 
 function write(file: string): void {
@@ -37,7 +37,7 @@ test.each(['harness/cli/io.ts', ...OUTPUTS])('the removal of %s needs a build', 
 });
 
 test('a build that was interrupted is repeated', () => {
-  write('dist/cli.cjs');
+  write('dist/bundle.cjs');
   expect(isBuildCurrent(root)).toBe(false);
 });
 

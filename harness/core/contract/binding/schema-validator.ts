@@ -2,7 +2,7 @@ import { Ajv, type Options, type ValidateFunction } from 'ajv';
 import { BINDING_SCHEMA } from './binding-schema.ts';
 import type { BindingContent } from './binding.ts';
 
-/** The Ajv options that the binding diagnostics rely on. */
+/** @public The Ajv options that the binding diagnostics rely on. The build reads them too. */
 export const VALIDATOR_OPTIONS: Options = { allErrors: true, verbose: true, allowUnionTypes: true };
 
 let validator: ValidateFunction<BindingContent> | undefined;

@@ -61,7 +61,7 @@ const SCHEMA: protobuf.INamespace = {
 const root = protobuf.Root.fromJSON(SCHEMA);
 root.resolveAll();
 
-/** `ExportTraceServiceRequest`, `ExportTraceServiceResponse` and `google.rpc.Status`. */
+/** @internal `ExportTraceServiceRequest`, `ExportTraceServiceResponse` and `google.rpc.Status`. */
 export const otlpMessages = {
   request: root.lookupType('Request'),
   response: root.lookupType('Response'),
@@ -69,7 +69,7 @@ export const otlpMessages = {
 };
 
 /** Encodes a message from a plain object. */
-export function encodeProtobuf(message: keyof typeof otlpMessages, value: object): Buffer {
+export function encodeProtobuf(message: 'request' | 'response' | 'status', value: object): Buffer {
   const type = otlpMessages[message];
   return Buffer.from(type.encode(type.fromObject(value)).finish());
 }

@@ -1,4 +1,4 @@
-import type { ConformanceMatchers } from '../cjs/matcher/index.js';
+import type { ConformanceMatchers } from './matchers.cjs';
 
 declare global {
   namespace jest {

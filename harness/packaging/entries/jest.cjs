@@ -1,4 +1,4 @@
-const { toConformTo } = require('../cjs/matcher/index.js');
+const { toConformTo } = require('./matchers.cjs');
 
 // Jest provides this module itself, also with `injectGlobals: false`.
 require('@jest/globals').expect.extend({ toConformTo });

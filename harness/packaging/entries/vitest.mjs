@@ -1,4 +1,4 @@
 import { expect } from 'vitest';
-import { toConformTo } from '../harness/matcher/index.js';
+import { toConformTo } from './matchers.js';
 
 expect.extend({ toConformTo });

@@ -1,5 +1,5 @@
 import 'vitest';
-import type { ConformanceMatchers } from '../harness/matcher/index.js';
+import type { ConformanceMatchers } from './matchers.js';
 
 declare module 'vitest' {
   interface Assertion {

@@ -1,0 +1,3 @@
+const { loadLibrary } = require('./bundle.cjs');
+
+module.exports = loadLibrary();
