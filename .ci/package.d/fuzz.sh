@@ -9,7 +9,11 @@ ln -s "${sdk%/sdk-node/*}" node_modules/@opentelemetry
 cat >system.ts <<'END'
 import type { CustomSystem } from 'asdrawn';
 import { system as shop } from './fuzz.mjs';
-export const system: CustomSystem = shop;
+// Node itself cannot run an enum.
+enum Name {
+  Shop = 'shop',
+}
+export const system: CustomSystem = { ...shop, name: Name.Shop };
 END
 
 code=0

@@ -2,7 +2,7 @@
 # The library and the matcher work, with their types, under default Jest, Vitest and TypeScript with `module: commonjs`.
 set -eu
 echo '{"name":"tests","private":true}' >package.json
-npm install --loglevel=error --prefer-offline --no-audit --no-fund vitest@3.2.4 @types/jest@30.0.0
+npm install --loglevel=error --prefer-offline --no-audit --no-fund vitest@5.1.2 @types/jest@30.0.1
 # The package must be next to Vitest to import it. Its own dependencies stay in the folder above.
 cp -r ../node_modules/asdrawn node_modules
 sdk=$(cd "$root" && node -p "require.resolve('@opentelemetry/sdk-node')")

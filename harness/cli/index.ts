@@ -1,2 +1,2 @@
 export { runProgram } from './program.ts';
-export { EXIT_AUTHOR_ERROR, type ControlPlane, type Io } from './io.ts';
+export { type ControlPlane, type Io } from './io.ts';

@@ -19,7 +19,7 @@ export interface LoopOptions<Of extends Recording> extends RowOptions, PlayerOpt
 }
 
 /** What is known when a diagram is finished. */
-export interface KnownSoFar extends Pick<SystemReport, 'fixedTiming'> {
+interface KnownSoFar extends Pick<SystemReport, 'fixedTiming'> {
   readonly contract: Contract;
 }
 

@@ -1,5 +1,4 @@
 // The entry point for the CLI. Unlike index.ts, it imports no parser until a document needs it.
-export type { DocumentContents } from './document/document.ts';
 export { fileTypeOf } from './document/file-types.ts';
 export { loadDocument } from './document/load-document.ts';
 export { mentionsDiagram, overlookedDiagrams } from './document/unread-diagrams.ts';

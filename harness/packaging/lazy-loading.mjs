@@ -86,4 +86,3 @@ function lazyExports(names, path) {
   const getter = `{ enumerable: true, get: () => (loaded ??= require('${path}'))[name] }`;
   return `let loaded; for (const name of ${JSON.stringify(names)}) Object.defineProperty(exports, name, ${getter});`;
 }
-

@@ -1,7 +1,5 @@
 export type {
   ExploredDiagram,
-  GridCell,
-  ProposedUpdate,
   Reporter,
   ReportInput,
   RunGrid,
@@ -15,7 +13,7 @@ export type {
   SummaryTable,
   TextOptions,
 } from './types.ts';
-export { originText, type Origin } from './wording/origin.ts';
+export { type Origin } from './wording/origin.ts';
 export { excerptOf } from './failures/source-excerpt.ts';
 export { renderBadge } from './ci/badge.ts';
 export { renderSvg, renderSvgs, reporters } from './reporters.ts';
@@ -28,7 +26,7 @@ export { notCheckedLines, scenarioCauses } from './scenarios/scenario-causes.ts'
 export { notCheckedSummary } from './scenarios/scenario-pass.ts';
 export { remedyLines } from './text/remedy-lines.ts';
 export { causesText, specsText } from './text/report.ts';
-export { causeSummary, verdictLine } from './text/early-lines.ts';
+export { verdictLine } from './text/early-lines.ts';
 export { isLargeRun } from './wording/large-run.ts';
 export { OTHER_TIMINGS, withScenarioCounts } from './scenarios/scenario-totals.ts';
 export { element, fuzzJunit, testCase } from './ci/fuzz-junit.ts';

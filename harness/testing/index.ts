@@ -1,4 +1,4 @@
-export { arbitraryCase, describeCase, type CaseLimits, type JudgedCase } from './generators/arbitrary-contract.ts';
+export { arbitraryCase, describeCase, type JudgedCase } from './generators/arbitrary-contract.ts';
 export { GATE_CASES, gateFaults } from './oracle/oracle-gate.ts';
 export { captureIo, verdictIo } from './cli/capture-io.ts';
 export { datadriven, type Stanza } from './transcripts/datadriven.ts';
@@ -7,9 +7,9 @@ export { judgedCase, seedOf } from './oracle/judged-case.ts';
 export { judgeNaively, type NaiveVerdict } from './oracle/oracle.ts';
 export { SOME_PARENTS, withParents } from './generators/parented-events.ts';
 export { readShorthand } from './transcripts/shorthand.ts';
-export { arbitraryPolling, arbitraryUnkeyedCase, type Naming } from './generators/unkeyed-messages.ts';
+export { arbitraryPolling, arbitraryUnkeyedCase } from './generators/unkeyed-messages.ts';
 export { type TraceCase } from './generators/printed-case.ts';
-export { arbitraryServedCase, type Fault } from './generators/served-calls.ts';
+export { arbitraryServedCase } from './generators/served-calls.ts';
 export { Tally } from './oracle/tally.ts';
 export { arbitraryDrawnRuns, type Links } from './generators/drawn-runs.ts';
 export { withOwnClocks } from './generators/own-clocks.ts';

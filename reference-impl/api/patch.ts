@@ -21,10 +21,10 @@ export function applyMergePatch(target: Json | undefined, patch: Json): Json {
 }
 
 /** The maximum number of operations in one JSON patch. */
-export const OPERATIONS_MAX = 10_000;
+const OPERATIONS_MAX = 10_000;
 
 /** The most characters that the `copy` operations of one patch may add. Each one could double the document. */
-export const COPIED_CHARS_MAX = 3 * 1024 * 1024;
+const COPIED_CHARS_MAX = 3 * 1024 * 1024;
 
 /** A private copy of the document, which is modified in place. */
 interface Draft {

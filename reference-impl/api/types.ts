@@ -21,7 +21,7 @@ export interface OwnerReference {
   readonly blockOwnerDeletion?: boolean;
 }
 
-export interface ObjectMeta {
+interface ObjectMeta {
   readonly name: string;
   /** Prefix from which the API server makes a name when the object is created without one. */
   readonly generateName?: string;
@@ -44,7 +44,7 @@ export interface ObjectMeta {
 }
 
 /** The metadata that a client may set when it creates an object. */
-export type NewObjectMeta = Partial<ObjectMeta>;
+type NewObjectMeta = Partial<ObjectMeta>;
 
 /** The fields of every stored object. */
 export interface KubernetesObject {
@@ -70,19 +70,19 @@ export interface LabelSelector {
   readonly matchExpressions?: readonly LabelSelectorRequirement[];
 }
 
-export interface EnvironmentVariable {
+interface EnvironmentVariable {
   readonly name: string;
   readonly value?: string;
 }
 
-export interface ContainerPort {
+interface ContainerPort {
   readonly name?: string;
   readonly containerPort: number;
   readonly hostPort?: number;
   readonly protocol?: 'TCP' | 'UDP' | 'SCTP';
 }
 
-export interface ResourceRequirements {
+interface ResourceRequirements {
   /** Resource quantities, such as `cpu: 250m` or `memory: 64Mi`. */
   readonly requests?: Readonly<Record<string, string>>;
   readonly limits?: Readonly<Record<string, string>>;
@@ -133,16 +133,16 @@ export interface Condition {
   readonly lastHeartbeatTime?: string;
 }
 
-export interface ContainerStateWaiting {
+interface ContainerStateWaiting {
   readonly reason?: string;
   readonly message?: string;
 }
 
-export interface ContainerStateRunning {
+interface ContainerStateRunning {
   readonly startedAt?: string;
 }
 
-export interface ContainerStateTerminated {
+interface ContainerStateTerminated {
   readonly exitCode: number;
   readonly signal?: number;
   readonly reason?: string;
@@ -196,7 +196,7 @@ export interface PodTemplateSpec {
   readonly spec: PodSpec;
 }
 
-export interface ReplicaSetSpec {
+interface ReplicaSetSpec {
   /** The desired number of pods. The API server fills in the default of 1. */
   readonly replicas?: number;
   readonly minReadySeconds?: number;
@@ -230,7 +230,7 @@ export interface DeploymentStrategy {
   };
 }
 
-export interface DeploymentSpec {
+interface DeploymentSpec {
   readonly replicas?: number;
   readonly selector: LabelSelector;
   readonly template: PodTemplateSpec;
@@ -259,7 +259,7 @@ export interface Deployment extends KubernetesObject {
   readonly status?: DeploymentStatus;
 }
 
-export type TaintEffect = 'NoSchedule' | 'PreferNoSchedule' | 'NoExecute';
+type TaintEffect = 'NoSchedule' | 'PreferNoSchedule' | 'NoExecute';
 
 export interface Taint {
   readonly key: string;
@@ -289,13 +289,7 @@ export interface Node extends KubernetesObject {
   readonly status?: NodeStatus;
 }
 
-export interface Namespace extends KubernetesObject {
-  readonly apiVersion: 'v1';
-  readonly kind: 'Namespace';
-  readonly status?: { readonly phase?: 'Active' | 'Terminating' };
-}
-
-export interface ObjectReference {
+interface ObjectReference {
   readonly apiVersion?: string;
   readonly kind?: string;
   readonly namespace?: string;

@@ -32,7 +32,7 @@ function parse(text: string): Json {
 }
 
 /** The media type of a body, without parameters. Default: JSON. */
-export function mediaTypeOf(request: Request): string {
+function mediaTypeOf(request: Request): string {
   return (request.get('content-type') ?? JSON_TYPE).split(';', 1)[0]?.trim().toLowerCase() ?? '';
 }
 

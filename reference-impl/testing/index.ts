@@ -1,3 +1,3 @@
 export { Daemon, findProgram, freePorts, waitUntil } from './daemon.ts';
 export { startDockerEngine, type DockerEngine } from './docker-engine.ts';
-export { startEtcd, type Etcd } from './etcd.ts';
+export { startEtcd } from './etcd.ts';

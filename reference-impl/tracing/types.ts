@@ -1,7 +1,7 @@
 import type { Attribute, EventKind, TraceEvent } from '../../harness/core/trace/index.ts';
 import type { RouteDelays } from './route-delays.ts';
 
-export type { Attribute, EventKind, TraceEvent };
+export type { TraceEvent };
 
 /** Attributes of an event; names follow OpenTelemetry where it has one. */
 export type Attributes = Readonly<Record<string, Attribute>>;

@@ -26,7 +26,7 @@ export { alikeNodes, withPools } from './pools.ts';
 export { isNearMatch, listedNearMatches, type NearMatch } from './near-matches.ts';
 export { distinctEnds, matchedEnds, type End } from './matched-ends.ts';
 export { mergeBindings } from './merge-bindings.ts';
-export { SAMPLE_EVENTS, sampleOf, withFewRepeats, type Sample } from './sample.ts';
+export { sampleOf, withFewRepeats, type Sample } from './sample.ts';
 export type { CallNode, CallTree } from './align/call-tree.ts';
 export { patternOf } from './align/entries.ts';
 export { isLasting } from './align/binding-lines.ts';

@@ -7,7 +7,7 @@ import type { TraceEvent } from '../../core/trace/index.ts';
 import { isNamingKey, isTransport } from './attributes.ts';
 
 /** A word, path segment or separator of a label. */
-export interface Token {
+interface Token {
   readonly text: string;
   /** Set if the token is an ID or another value that changes between requests: a name for its placeholder. */
   readonly variable?: string;

@@ -5,7 +5,7 @@ import { testOf } from '../../core/checker/matching/matcher.ts';
 import { arrowsOfEvents } from '../../checking/driver/index.ts';
 
 /** The single way in which an event differs from a message. */
-export type Difference = 'label' | 'kind' | 'sender' | 'receiver' | 'serves';
+type Difference = 'label' | 'kind' | 'sender' | 'receiver' | 'serves';
 
 /** The first unmatched event that differs from an arrow in just one way. */
 export interface NearMiss {

@@ -26,7 +26,7 @@ export interface Sample {
 const isRoot = ({ parent }: TraceEvent): boolean => parent === undefined;
 
 /** By default, inference reads this many events. */
-export const SAMPLE_EVENTS = 50_000;
+const SAMPLE_EVENTS = 50_000;
 
 /** At most this many traces with the same calls are kept. Several are needed to distinguish IDs from fixed words. */
 const REPEATS_MAX = 3;

@@ -25,12 +25,12 @@ export interface Noted {
 export type DrawnArrow = Pick<ArrowBlock, 'kind' | 'from' | 'to' | 'text'> & Noted;
 
 /** A labelled part of a fragment. */
-export interface Operand<Arrow = DrawnArrow> {
+interface Operand<Arrow = DrawnArrow> {
   readonly guard: string;
   readonly blocks: Drawing<Arrow>;
 }
 
-export type DrawnBlock<Arrow = DrawnArrow> =
+type DrawnBlock<Arrow = DrawnArrow> =
   | Arrow
   | (Noted & { readonly kind: 'alt' | 'opt' | 'par' | 'loop' | 'break'; readonly operands: readonly Operand<Arrow>[] });
 

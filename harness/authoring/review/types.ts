@@ -2,7 +2,7 @@
 import type { CallStatus, Remedy } from '../../core/verdict/index.ts';
 
 /** `known`: the label or the binding names the operation. `guessed`: only words or position suggest one. `open`: nothing does. */
-export type ArrowState = 'known' | 'guessed' | 'open';
+type ArrowState = 'known' | 'guessed' | 'open';
 
 /** What an arrow means. */
 export interface Meaning {

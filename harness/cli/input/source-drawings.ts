@@ -8,8 +8,8 @@ import { readStart } from './file-start.ts';
 const OTHER_DOCUMENT = /\.(?:ipynb|org|textile|wiki|mediawiki|typ|dox|mdoc|svx|astro|d2|diag|seqdiag|msc|uml)$/i;
 
 /** Limits on the number of source files that are scanned, and on the bytes read from each. */
-export const SOURCES_MAX = 500;
-export const SOURCE_BYTES_MAX = 64 * 1024;
+const SOURCES_MAX = 500;
+const SOURCE_BYTES_MAX = 64 * 1024;
 const DOCUMENT_BYTES_MAX = 16 * 1024 * 1024;
 
 /** Longer lines are not rows of a diagram. The limit also keeps the regular expressions below cheap. */

@@ -66,7 +66,7 @@ function sourceArguments(options: TraceOptions): string {
 }
 
 /** The error message if the options do not name exactly one source. */
-export function problemOfSource(options: TraceOptions): string | null {
+function problemOfSource(options: TraceOptions): string | null {
   const [first, second] = sourceFlags(options);
   const recorder = (['calls', 'capture', 'proxy'] as const).find((name) => Boolean(options[name]));
   if (recorder !== undefined && options.command === undefined)

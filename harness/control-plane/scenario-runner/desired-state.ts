@@ -32,7 +32,7 @@ export interface Workload {
   readonly isDeleted: boolean;
 }
 
-export type Template = Pick<Workload, 'created' | 'image' | 'restarts' | 'isUnschedulable' | 'isRolledOut'>;
+type Template = Pick<Workload, 'created' | 'image' | 'restarts' | 'isUnschedulable' | 'isRolledOut'>;
 
 const NEW = {
   earlier: [],

@@ -6,7 +6,6 @@ export {
   ignoredKeys,
   readScenario,
   SETTING_NAMES,
-  STEPS_MAX,
   TOLERATION_NAMES,
   type CreateStep,
   type Kind,

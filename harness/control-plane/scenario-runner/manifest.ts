@@ -18,7 +18,7 @@ export const TOLERATIONS = {
 } as const;
 
 /** The status of a pod after each disruption. */
-export const DISRUPTED = {
+const DISRUPTED = {
   'node-pressure': { phase: 'Failed', reason: 'Evicted' },
   shutdown: { phase: 'Succeeded', reason: 'Terminated' },
   rejection: { phase: 'Failed', reason: 'OutOfcpu' },

@@ -113,7 +113,7 @@ export const PLAIN_START: StartOptions = {
   mutants: [],
 };
 
-export const STEPS_MAX = 1_000;
+const STEPS_MAX = 1_000;
 
 /** Reads a scenario from untrusted JSON. Returns an error message with the path of the field if it is invalid. */
 export function readScenario(text: string): Scenario | string {

@@ -44,7 +44,7 @@ const LISTED_MAX = 5;
 const TEXT_MAX = 200;
 
 /** Describes a value or a shape by what identifies it, so that a message never shows a piece of JSON. */
-export function inWords(value: unknown): string {
+function inWords(value: unknown): string {
   if (value === undefined || value === null) return 'missing';
   if (typeof value === 'string' && value.length > TEXT_MAX)
     return `a text of ${value.length} characters that starts with ${JSON.stringify(value.slice(0, TEXT_MAX / 2))}`;

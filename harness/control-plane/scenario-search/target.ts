@@ -5,7 +5,7 @@ import type { Recipe } from './steering.ts';
 import type { FuzzRun } from './types.ts';
 
 /** What playing a scenario produced. */
-export interface Observation extends Omit<FuzzRun, 'verdicts' | 'findings'> {
+interface Observation extends Omit<FuzzRun, 'verdicts' | 'findings'> {
   readonly diagnostics: readonly Diagnostic[];
   readonly broken: readonly (Omit<BrokenInvariant, 'invariant'> & { readonly invariant: string })[];
   /** The specs that cannot be checked, because the system does not record the attributes that they need. */

@@ -145,7 +145,7 @@ export interface Exploration {
 }
 
 /** How many of the listed things were played. */
-export interface Share {
+interface Share {
   readonly played: number;
   readonly total: number;
 }

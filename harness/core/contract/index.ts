@@ -119,7 +119,7 @@ export {
 } from './values/readings.ts';
 export { valueRulesOf } from './values/rules.ts';
 export { recordedField, unrecordedFieldNotes } from './replicas/counted-fields.ts';
-export { BLOCKING_KINDS, type BlockingKind } from './binding/blocking-kinds.ts';
+export { type BlockingKind } from './binding/blocking-kinds.ts';
 export { isForEach } from './patterns/loop-label.ts';
 export { statesLimit } from './rules/possible-rules.ts';
 export { comparesRuns, describeRule, measuresTime, namesOfRule, spellingsOf } from './rules/describe.ts';

@@ -11,7 +11,7 @@ interface Reading {
 }
 
 /** The reading of one argument. `drawn` indexes `Contract.drawn`. */
-export interface ArgumentReading extends Reading {
+interface ArgumentReading extends Reading {
   readonly kind: 'argument';
   readonly drawn: number;
   /** The argument as it is drawn, such as `orderId` or `granted=true`. */

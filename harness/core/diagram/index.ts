@@ -4,7 +4,6 @@ export { type DiagramEvent, type Enclosing, pathOf, walkDiagram } from './walk.t
 export { describeDifference } from './difference.ts';
 export {
   type DrawnEnd,
-  type Overtaking,
   type OvertakingFinding,
   arrivals,
   checkOvertaking,

@@ -14,7 +14,7 @@ export function rowsOf(text: string): readonly string[] {
 export const oneLine = (text: string): string => rowsOf(text).join(' ').replace(/\s+/g, ' ').trim();
 
 /** The name to print for each participant: its label, followed by its id if two participants share the label. */
-export function drawnNames(diagram: Diagram): readonly string[] {
+function drawnNames(diagram: Diagram): readonly string[] {
   const labels = diagram.participants.map(({ id, label }) => oneLine(label) || oneLine(id) || '?');
   const used = new Set<string>();
   return labels.map((label, index) => {

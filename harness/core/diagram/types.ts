@@ -126,7 +126,7 @@ export interface Step {
 }
 
 /** One service of a topology: `id` is its name in the diagram, `label` what the reader sees. */
-export interface Service {
+interface Service {
   readonly id: string;
   readonly label: string;
   readonly at: Place;

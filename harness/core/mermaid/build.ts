@@ -50,7 +50,7 @@ const DIVIDED: ReadonlyMap<string, Divider> = new Map<string, Divider>([
 const DIVIDES: Readonly<Record<Divider, string>> = { else: 'alt', and: 'par', option: 'critical' };
 
 /** Deeper nesting is rejected. No real diagram needs it, and each level slows down later stages. */
-export const NESTING_MAX = 20_000;
+const NESTING_MAX = 20_000;
 
 const withArticle = (word: string): string => `${/^[aeio]/.test(word) ? 'an' : 'a'} ${word}`;
 

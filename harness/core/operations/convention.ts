@@ -5,10 +5,10 @@ import type { Attribute, SpanFacts } from '../trace/index.ts';
 export type Attributes = Readonly<Record<string, Attribute>>;
 
 /** The labels that an arrow's text asks for. An event matches if it has all the labels of one of the lists. */
-export type Phrasing = readonly (readonly string[])[];
+type Phrasing = readonly (readonly string[])[];
 
 /** The names that a diagram may use for the other end of a span, if that end recorded no span. */
-export interface PeerNames {
+interface PeerNames {
   /** Names that are better than the host's, such as the database system. */
   readonly own?: readonly (string | undefined)[];
   /** Names that are worse than the host's, such as `database`. */
@@ -16,7 +16,7 @@ export interface PeerNames {
 }
 
 /** The status code of a reply, and its label. */
-export interface ReplyStatus {
+interface ReplyStatus {
   readonly code: number;
   readonly label: string;
 }

@@ -4,7 +4,7 @@ export { createTraceReader, LINE_CHARS_MAX, readTraceText, withLimits } from './
 export { readForContract } from './read-for-contract.ts';
 export { mergeTraces } from './merge-traces.ts';
 export { readTraceTexts, type TraceText } from './read-logs.ts';
-export type { TraceLimits, TraceReader, TraceReadOptions } from './read-trace.ts';
+export type { TraceReadOptions } from './read-trace.ts';
 export {
   FIELD_KEYS,
   FIELDS_MAX,
@@ -12,7 +12,6 @@ export {
   hashOfAttributes,
   hasSeveralLogs,
   HEAD_CHARS,
-  holdsPlainEvents,
   inferKinds,
   inferredId,
   isInferredId,
@@ -37,7 +36,6 @@ export { FIELDS_MARK, LOG_TEXT, RECORDED_TEXT, RPC_ERROR } from './added-attribu
 export { TOLERANCES } from './tolerances.ts';
 export { parseIsoTime, type TimeUnit } from './time-units.ts';
 export { createRecorder, toNdjson } from './recorder.ts';
-export type { MessageDraft, Recorder, ReplyDraft } from './recorder.ts';
 export { traceEventSchema } from './schema.ts';
 export {
   firstShownEnd,
@@ -47,12 +45,9 @@ export {
   receiptEnd,
   receivedDomainOf,
 } from './proven-order.ts';
-export type { Proof, ProvenOrder, Receipt } from './proven-order.ts';
+export type { ProvenOrder, Receipt } from './proven-order.ts';
 export { collectTrace, firstEvents, isComplete, sourceOfTrace, traceInMemory } from './event-source.ts';
 export type { EventSource, SourceSummary } from './event-source.ts';
-export { createFindings } from './findings.ts';
-export type { Findings } from './findings.ts';
-export { linearise } from './linearise.ts';
 export type { Block, ExitOutline, FileOutline, FunctionOutline, Outlines, SiteOutline } from './outline.ts';
 export { eventPlace } from '../base/text/index.ts';
 export { withMessagesInFlight } from './plain/undelivered.ts';

@@ -29,7 +29,7 @@ export type Proof =
   | { readonly kind: 'bound'; readonly bound: string };
 
 /** The limit on the entries of all vector clocks together: 128 MB. */
-export const CLOCK_NUMBERS_MAX = 32_000_000;
+const CLOCK_NUMBERS_MAX = 32_000_000;
 
 /**
  * Computes Lamport's happens-before relation with vector clocks. It follows from positions within a domain, a

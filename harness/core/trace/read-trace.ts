@@ -23,7 +23,7 @@ import type { SourcedEvent, Trace } from './types.ts';
 import type { JsonObject } from './validate-record.ts';
 
 /** Limits of a reader. Exceeding one is an error. */
-export interface TraceLimits {
+interface TraceLimits {
   /** Maximum number of events. Default: 1,000,000. */
   readonly eventsMax?: number;
   /** Maximum number of characters in one event. Default: 1,000,000. */

@@ -2,7 +2,7 @@ import { withLogDomains } from './plain/merge/domains.ts';
 import type { Attribute, SourcedEvent, Trace, TraceEvent } from './types.ts';
 
 /** A message to record. The recorder adds its `seq` and `id`. */
-export interface MessageDraft {
+interface MessageDraft {
   readonly from: string;
   readonly to: string;
   readonly label: string;
@@ -19,7 +19,7 @@ export interface MessageDraft {
   readonly attributes?: Readonly<Record<string, Attribute>>;
 }
 
-export type ReplyDraft = Partial<Omit<MessageDraft, 'from' | 'to' | 'kind' | 'replyTo'>>;
+type ReplyDraft = Partial<Omit<MessageDraft, 'from' | 'to' | 'kind' | 'replyTo'>>;
 
 /** Records messages in the order of the calls. `seq` counts up from 1 in each clock domain. */
 export interface Recorder {

@@ -456,7 +456,7 @@ export interface RunVerdict {
 }
 
 /** Whether scenarios were played with more than one replica count, and with more than one set of delays. */
-export interface Varied {
+interface Varied {
   readonly replicas: boolean;
   readonly timings: boolean;
 }

@@ -21,7 +21,7 @@ export const KIND = 14;
 export const POINT = 15;
 export const ATTRIBUTES = 16;
 /** A field that sends its line to the JSON parser. */
-export const NEEDS_PARSER = 17;
+const NEEDS_PARSER = 17;
 /** A user-defined field, which is skipped. */
 export const OTHER = 18;
 

@@ -16,7 +16,7 @@ import { EVENT_KINDS } from './event-fields.ts';
 import { HAS, KIND_BITS, SHAPE, type TraceIndex } from './trace-index.ts';
 
 /** What a diagram says about events. `columns` has, for each of `DrawnAs.values`, the index's column of it, if any. */
-export interface Drawing {
+interface Drawing {
   readonly drawnAs: (event: TraceEvent, at: number) => DrawnAs;
   readonly columns: readonly (IntColumn | undefined)[];
 }

@@ -6,8 +6,8 @@ export const QUOTE = 0x22;
 export const COMMA = 0x2c;
 export const MINUS = 0x2d;
 export const DOT = 0x2e;
-export const COLON = 0x3a;
-export const BACKSLASH = 0x5c;
+const COLON = 0x3a;
+const BACKSLASH = 0x5c;
 export const OPEN = 0x7b;
 export const CLOSE = 0x7d;
 export const ZERO = 0x30;
@@ -56,7 +56,7 @@ export function decimalEnd(bytes: Uint8Array, start: number): number {
 
 export const isDigit = (byte: number | undefined): boolean => byte !== undefined && byte >= ZERO && byte <= NINE;
 /** Whether the byte is a dot, `e` or `E`. */
-export const isFraction = (byte: number | undefined): boolean => byte === DOT || byte === 0x65 || byte === 0x45;
+const isFraction = (byte: number | undefined): boolean => byte === DOT || byte === 0x65 || byte === 0x45;
 
 /** The end of `true`, `false` or `null`, or -1. */
 export function wordEnd(bytes: Uint8Array, start: number): number {

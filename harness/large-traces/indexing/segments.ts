@@ -29,7 +29,7 @@ export const SKIPPED_TEXT = 3;
 export const NUMBER = 4;
 export const ATTRIBUTE_TEXT = 5;
 export const ATTRIBUTE_NUMBER = 6;
-export const ATTRIBUTE_WORD = 7;
+const ATTRIBUTE_WORD = 7;
 
 /** How many known successors of a segment are tried before parsing. */
 const GUESSES = 6;

@@ -20,7 +20,7 @@ export const CATALOGUE = {
   STP107: ['error', 'begin with step 1'],
 } as const satisfies Record<string, readonly [Severity, string]>;
 
-export type Code = keyof typeof CATALOGUE;
+type Code = keyof typeof CATALOGUE;
 
 /**
  * Reads the longest numbered list in a text: `1. text`, `1) text` or `Step 1: text`, with continuation lines. The prose

@@ -1,5 +1,5 @@
 /** The longest text that a report quotes: a label of ten megabytes is of no use to a reader, and would be there several times. */
-export const TEXT_MAX = 10_000;
+const TEXT_MAX = 10_000;
 
 /** Truncates a text that is too long, and appends its full length. */
 export function shortened(text: string, max: number = TEXT_MAX): string {

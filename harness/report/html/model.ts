@@ -34,7 +34,7 @@ export interface PageSpec {
   readonly scenarios: readonly PageScenario[];
 }
 
-export interface PageArrow {
+interface PageArrow {
   readonly name: string;
   readonly file: string;
   readonly line: number;

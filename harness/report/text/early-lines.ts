@@ -1,8 +1,6 @@
 /** Single lines about a diagram, for a command that prints results before its report. */
 import { printable } from '../../core/base/diagnostics/index.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
-import { causesOf } from '../failures/causes.ts';
-import { shortened } from '../disclosure/long-text.ts';
 import { passProviso } from '../scenarios/scenario-totals.ts';
 import { specHead, totalsLine } from '../wording/summary.ts';
 
@@ -10,10 +8,4 @@ import { specHead, totalsLine } from '../wording/summary.ts';
 export function verdictLine(spec: SpecVerdict, name: string): string {
   const { glyph, word } = specHead(spec);
   return `${glyph} ${word.padEnd(12)} ${printable(name)}   ${totalsLine(spec)}${passProviso(spec)}`;
-}
-
-/** The first cause of a failure. */
-export function causeSummary(spec: SpecVerdict): string {
-  const [cause] = causesOf(spec, { isOfScenario: true });
-  return printable(shortened(cause?.title ?? spec.reason ?? spec.outcome));
 }

@@ -166,7 +166,7 @@ export function labelWithStatus({ label: recorded, shown, status }: QuotedEvent)
 export const RECORDED_TEXT = 'recorded.text';
 
 /** The attribute with the line of a log that an event was read from. */
-export const LOG_TEXT = 'log_line';
+const LOG_TEXT = 'log_line';
 
 /** That line, without its line breaks. */
 export const loggedLine = ({ attributes }: QuotedEvent): string | undefined =>
@@ -208,7 +208,7 @@ export const instanceNoun = ({ instances, isOfCalls }: SpecVerdict): string =>
 export const siteText = ({ isOfCalls }: SpecVerdict, site: CodeSite): string =>
   codeSiteText(site, isOfCalls === true ? 'call' : 'span');
 
-export const OUTCOME_VERB: Readonly<Record<Outcome, string>> = {
+const OUTCOME_VERB: Readonly<Record<Outcome, string>> = {
   conforms: 'conform',
   violates: 'violate',
   incomplete: 'incomplete',
@@ -445,7 +445,7 @@ function fullCount({ specs }: RunVerdict): string {
 }
 
 /** One sentence about the whole run. */
-export function runSentence(run: RunVerdict): string {
+function runSentence(run: RunVerdict): string {
   if (run.specs.length === 0) return 'no diagram was checked';
   const words = run.specs.map((spec) => specHead(spec).word);
   const parts = [...OUTCOMES, ...[IN_PART, ...Object.values(WAIVER_HEADS)].map(({ word }) => word)].flatMap((word) => {

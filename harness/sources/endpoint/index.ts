@@ -4,4 +4,4 @@ export { pollRecords } from './poll-records.ts';
 export { type HttpResponse, proxyNote, type RequestSettings, sendRequest } from './request.ts';
 export { retryOn } from './retry.ts';
 export { portIsClosed, waitWhile } from './wait.ts';
-export type { Clock, FetchTraceOptions, PolledRecords, PollTraceOptions, RecordKeeper } from './types.ts';
+export type { Clock, FetchTraceOptions, PollTraceOptions } from './types.ts';

@@ -17,6 +17,6 @@ export { parseJson } from './framing/documents.ts';
 export { holdsSpans, readSpans } from './span-reader.ts';
 export type { SpanReadOptions } from './span-reader.ts';
 export { openSpanSource, spansToEvents, traceOfGroups, traceOfSpans } from './span-source.ts';
-export type { SpanSource, SpanSourceOptions } from './span-source.ts';
+export type { SpanSourceOptions } from './span-source.ts';
 export { SharingParsers } from './sharing/sharing-parsers.ts';
 export { isLibraryCode } from './formats/stack-frames.ts';

@@ -5,7 +5,7 @@ import type { Code, Nodes } from 'mdast';
 import { fromMarkdown } from 'mdast-util-from-markdown';
 
 /** The folder of the guides. */
-export const GUIDES_FOLDER: string = join(import.meta.dirname, '../../../docs/guides');
+const GUIDES_FOLDER: string = join(import.meta.dirname, '../../../docs/guides');
 
 /** The names of all guides. */
 export const GUIDES: readonly string[] = readdirSync(GUIDES_FOLDER).map((file) => file.replace(/\.md$/, ''));

@@ -17,7 +17,7 @@ import {
 import { traitsOf } from './case-traits.ts';
 import { withRemarks } from '../transcripts/verdict-remarks.ts';
 
-export type Class = 'conforms' | 'viable' | 'violates';
+type Class = 'conforms' | 'viable' | 'violates';
 
 /** The result of comparing the checker with the oracle on one case. */
 export interface Compared {
@@ -191,7 +191,7 @@ const EXPECTED: Readonly<Record<Class, Outcomes>> = {
 };
 
 /** Classifies a verdict of the oracle. */
-export function classOf({ conforms, viable }: NaiveVerdict): Class {
+function classOf({ conforms, viable }: NaiveVerdict): Class {
   if (conforms) return 'conforms';
   return viable ? 'viable' : 'violates';
 }

@@ -70,7 +70,7 @@ export interface ScopedMessage {
 /** Which ends of an earlier message precede which ends of a later one: one bit for each pair, see `pairBit`. */
 export type Constraints = number;
 export const NO_CONSTRAINTS: Constraints = 0;
-export const ALL_CONSTRAINTS: Constraints = 0b1111;
+const ALL_CONSTRAINTS: Constraints = 0b1111;
 
 /** The bit for "this end of the earlier message precedes that end of the later one". */
 export function pairBit(earlier: End, later: End): Constraints {

@@ -908,7 +908,7 @@ function iterationOf(executed: ExecutedMessage): Scope | ExecutedMessage | null 
 }
 
 /** Evaluates a guard. The oracle supports only the form `attribute == "text"`. */
-export function isTrue(when: string | undefined, event: TraceEvent): boolean {
+function isTrue(when: string | undefined, event: TraceEvent): boolean {
   const [, name = '', value] = /^(\w+) == "(\w+)"$/u.exec(when ?? '') ?? [];
   if (value === undefined) throw new Error(`The naive oracle does not support the guard ${when ?? '(missing)'}.`);
   return event.attributes?.[name] === value;

@@ -5,7 +5,7 @@ import { foldName } from '../../../harness/core/contract/index.ts';
 import { readArchitecture } from '../../../harness/core/mermaid/index.ts';
 
 /** A route is the sorted names of its ends, such as `apiserver - etcd`. */
-export interface Routes {
+interface Routes {
   readonly drawn: readonly string[];
   readonly used: readonly string[];
   readonly diagnostics: readonly Diagnostic[];

@@ -5,7 +5,7 @@ import type { CallNode, CallTree } from './call-tree.ts';
 import type { Mapping } from './problem.ts';
 
 /** A parameter that identifies the instance. */
-export interface KeyParameter {
+interface KeyParameter {
   readonly kind: 'parameter';
   readonly name: string;
   /** A CEL expression for the attribute that holds it, if any. */

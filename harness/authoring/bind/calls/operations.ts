@@ -27,7 +27,7 @@ export interface Operation {
   readonly uses: Use[];
 }
 
-export interface Use {
+interface Use {
   readonly node: CallNode;
   readonly outer: CallNode | undefined;
   readonly tests: readonly string[];

@@ -9,7 +9,7 @@ import type { CallNode, CallTree, Item } from '../align/call-tree.ts';
 import { isHealthCheck } from '../align/scoring.ts';
 
 /** Runs that have the same sequence of requests. */
-export type Variant = readonly (readonly Item[])[];
+type Variant = readonly (readonly Item[])[];
 
 /** One way to divide the sample. The most frequent variant comes first. */
 export interface Division {

@@ -128,7 +128,7 @@ function fitOfStage({ target }: Step, { isStart, isCompletion, isSend, isReceipt
 }
 
 /** How the lines of two steps stand to each other, as shares of the runs. */
-export interface Relation {
+interface Relation {
   /** Of the runs with both: the first one's lines all come after the other's. */
   readonly late: number;
   /** The runs with both, of those with the rarer one, and of those with the more frequent one. */

@@ -15,7 +15,7 @@ import type { Line } from './templates.ts';
 import { combined, type Content, type Edit, type Entry } from './trials.ts';
 
 /** Some lines that a step may be. */
-export interface Choice {
+interface Choice {
   readonly statement: Statement;
   readonly example: Line;
 }
@@ -26,7 +26,7 @@ export interface Choice {
  * - `untested`: no arrow of its branch has a line, so the sample may not take that branch.
  * - `none`: no line fits.
  */
-export type Suggestion = 'line' | 'answered' | 'untested' | 'none';
+type Suggestion = 'line' | 'answered' | 'untested' | 'none';
 
 /** What a binding and a log say about one step. */
 export interface Plan {

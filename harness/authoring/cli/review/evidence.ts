@@ -5,7 +5,7 @@ import { suggestForCalls, suggestForSpans } from '../../review/index.ts';
 import type { Answer, Reviewed, ReviewedArrow, Suggestions, TestedOperation } from '../../review/index.ts';
 
 /** The part of a recording that a diagram describes. */
-export interface Evidence {
+interface Evidence {
   /** Every operation that an arrow may mean. */
   readonly operations: () => readonly TestedOperation[];
   readonly suggest: (spec: Reviewed) => Suggestions;

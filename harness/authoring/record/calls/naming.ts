@@ -25,7 +25,7 @@ export interface Callee {
 type Receiver = Pick<Callee, 'kind' | 'participant'>;
 
 /** The participants for stores. */
-export const STORE_NAMES: Readonly<Record<Store, string>> = {
+const STORE_NAMES: Readonly<Record<Store, string>> = {
   database: 'Database',
   cache: 'Cache',
   filesystem: 'File system',

@@ -25,7 +25,7 @@ export function sourceOrder(passes: readonly Pass<unknown>[]): Part[] {
 const positionOf = ({ isArrow, call }: Part): number => (isArrow ? -1 : Math.min(call.site.position, 1e9));
 
 /** The keys of the parts that a pass goes through. A call that is made again is listed again. */
-export function visitsOf({ items }: Pass<unknown>): string[] {
+function visitsOf({ items }: Pass<unknown>): string[] {
   const visits = groupsOf(items.map(partOf), (part) => (part.block === undefined ? part.call.node : part.key));
   return visits.map(([{ key }]) => key);
 }

@@ -90,7 +90,7 @@ function successorsOf({ trace }: CallState, { names }: CallArrow, locked: Readon
 const stemOf = ({ file = '' }: Pick<RecordedCall, 'file'>): string => file.replace(/^.*\/|\.\w+$/gu, '');
 
 /** The class or module that a call entered, as a participant's ID. */
-export const classOf = (call: RecordedCall): string => (call.owners?.[0] ?? stemOf(call)).replace(/\W+/gu, '_');
+const classOf = (call: RecordedCall): string => (call.owners?.[0] ?? stemOf(call)).replace(/\W+/gu, '_');
 
 /** A name such as Create is a keyword of the diagram, and then needs its module in front. */
 const labelsFor = (call: RecordedCall): string[] => [

@@ -20,7 +20,7 @@ import { callsBeforeReplies } from './timing.ts';
 import { moveWarnings, removalWarnings } from './warnings.ts';
 
 /** A place for new lines: before the 1-based line `at`, next to `arrow`. */
-export interface Slot {
+interface Slot {
   readonly at: number;
   readonly prefix: string;
   readonly arrow: number;
@@ -36,7 +36,7 @@ const before = ({ extent, parent: branch }: Node, arrow: number): Slot[] =>
  * The places where a block of new steps could be inserted: between the last drawn step of its sender before it, and the
  * first after it.
  */
-export function slotsOf(context: Context, block: readonly Step[]): Slot[] {
+function slotsOf(context: Context, block: readonly Step[]): Slot[] {
   const { steps, outline } = context;
   const [first] = block;
   if (first === undefined) return [];
@@ -172,7 +172,7 @@ export const addOptionalArrows = insertions(true);
 export const removeArrows: Proposer = (context) => removalOf(context, neverTaken(context));
 
 /** Empty if one of the arrows cannot be edited. */
-export function removalOf(context: Context, arrows: readonly number[]): Edit[] {
+function removalOf(context: Context, arrows: readonly number[]): Edit[] {
   const ranges = context.outline.rangesOf(arrows);
   const nodes = ranges.flat().flatMap(function all(node): Node[] {
     return [node, ...node.branches.flatMap((branch) => branch.nodes.flatMap(all))];
@@ -250,13 +250,6 @@ export const moveArrows: Proposer = (context) => {
   ];
   return [...observed, ...swaps];
 };
-
-/** Moves these arrows to the line above another. */
-export function moveAbove(context: Context, arrows: readonly number[], other: number): Edit[] {
-  const { outline } = context;
-  const slots = outline.pathOf(other).flatMap((node) => before(node, other));
-  return slots.flatMap((slot) => move(context, outline.rangesOf(arrows).flat(), slot));
-}
 
 /** The slot, or the one below the reply if a call by the sender of `arrow` is still waiting there. */
 function outsideCalls(context: Context, slot: Slot, arrow: number): Slot {

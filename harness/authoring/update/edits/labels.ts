@@ -200,7 +200,7 @@ export const changeParticipant: Proposer = (context) =>
   });
 
 /** Gives an arrow another sender or receiver. Empty if its line cannot be edited. */
-export function withEnds(
+function withEnds(
   { draft, outline, lines, syntax }: Context,
   arrow: number,
   ends: Partial<Pick<NewArrow, 'from' | 'to'>>,

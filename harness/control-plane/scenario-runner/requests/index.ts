@@ -1,6 +1,6 @@
 export { API_GOALS, PAIRS, type ApiGoal, type Pair } from './coverage.ts';
 export { brokenInTrace } from './history.ts';
-export { hasRequests, type Options, type RequestStep, type Values } from './request-step.ts';
+export { hasRequests, type RequestStep, type Values } from './request-step.ts';
 export {
   choicesOf,
   FIELDS,

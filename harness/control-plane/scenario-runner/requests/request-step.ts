@@ -16,7 +16,7 @@ import {
 } from './schema.ts';
 
 export type Values = { readonly [Name in FieldName]?: Choice };
-export type Options = { readonly [Name in OptionName]?: (typeof OPTIONS)[Name][number] };
+type Options = { readonly [Name in OptionName]?: (typeof OPTIONS)[Name][number] };
 
 /** A request may be invalid, or be for an object that does not exist. The model says how the API must reply. */
 export interface RequestStep extends Values, Options {

@@ -43,9 +43,6 @@ const CREDENTIAL = /(?:passw(?:or)?d|passphrase|pwd|pass|secret|key|token|otp|cr
 const matchAt = (pattern: RegExp, line: string, start: number): RegExpExecArray | null =>
   Object.assign(pattern, { lastIndex: start }).exec(line);
 
-/** Masks only the secrets of a line. */
-export const maskLine = (line: string): string => replaceLineSecrets(line, () => MASK);
-
 /** Replaces each secret of a line by a value computed from it. */
 export const replaceLineSecrets = (line: string, replace: (secret: string) => string): string =>
   replaceRanges(line, secretRanges(line), replace);

@@ -11,7 +11,7 @@ import { baseMessage, betweenIterations, betweenLoops, relationsOf, type Relatio
 import { EMPTY, LimitExceeded, type Term, type TermTable } from './terms.ts';
 
 /** The limit on fragment nesting. Terms are built recursively, so a deeper diagram is rejected. */
-export const NESTING_MAX = 400;
+const NESTING_MAX = 400;
 /** The limit on loop bounds. A bounded loop is unrolled. */
 const LOOP_BOUND_MAX = 1_000;
 

@@ -18,7 +18,7 @@ import { compileSelector, matchesAny, testOf } from './selectors.ts';
 import { statusFits } from './status.ts';
 
 /** The parts of a message, from the most to the least basic. `condition` is the binding's `when`. */
-export const PARTS = ['sender', 'receiver', 'kind', 'label', 'condition', 'status'] as const;
+const PARTS = ['sender', 'receiver', 'kind', 'label', 'condition', 'status'] as const;
 export type Part = (typeof PARTS)[number];
 
 const testsOf = perContract(({ lifelines, messages }) => {

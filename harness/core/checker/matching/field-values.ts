@@ -112,7 +112,7 @@ export function elementsOf(value: Attribute): readonly Attribute[] | undefined {
 const isScalar = (value: unknown): value is Attribute => ['string', 'number', 'boolean'].includes(typeof value);
 
 /** `entries` for `entries.index`, and for `entries` itself. */
-export const listOfField = (name: string): string => name.replace(/\.[^.]*$/u, '');
+const listOfField = (name: string): string => name.replace(/\.[^.]*$/u, '');
 
 /** A member of an element that is an object. Any other element is itself. */
 export function memberOf(element: Attribute, name: string): Attribute | undefined {

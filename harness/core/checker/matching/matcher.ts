@@ -38,7 +38,7 @@ import { RUN_MARK } from './value-marks.ts';
 export { contentOf } from './content.ts';
 export * from './match-result.ts';
 export { compileSelector, matchesAny, testOf, valueOf, type CompiledSelector, type Test } from './selectors.ts';
-export { statusFits, statusOf } from './status.ts';
+export { statusOf } from './status.ts';
 export type { Values } from './value-sets.ts';
 
 export interface MatcherOptions {

@@ -75,7 +75,7 @@ export function replyLimitOf(messages: readonly number[], bound: ReadonlyMap<num
 /** The ends of a message, as bits. */
 export const SEND = 1;
 export const RECEIPT = 2;
-export const BOTH_ENDS = SEND | RECEIPT;
+const BOTH_ENDS = SEND | RECEIPT;
 
 /** The ends that an event records, as bits. */
 export function recordedEnds({ point }: { readonly point?: TraceEvent['point'] | undefined }): number {

@@ -23,7 +23,7 @@ import { refusesDrawn, undrawnAlarm, drawsSuccess, setbackWordOf } from './refus
 import { subjectOf } from '../../verdict/index.ts';
 
 /** A label without its status code, markup and case. */
-export const proseOf = (label: string): string =>
+const proseOf = (label: string): string =>
   getOrCompute(proseByLabel, label, () => foldLabel(plainLabel(label).replace(LEADING_STATUS, '').trim()));
 
 /** Cached, because most replies of a trace have one of a few labels. */

@@ -157,7 +157,7 @@ type Comparison = 'fits' | 'differs' | 'unknown';
 const fitsIf = (condition: boolean): Comparison => (condition ? 'fits' : 'differs');
 
 /** Compares a status with a rule. Of several alternatives, any one may fit. */
-export function compareStatus(rule: StatusRule, status: Status | undefined): Comparison {
+function compareStatus(rule: StatusRule, status: Status | undefined): Comparison {
   if (status === undefined) return 'unknown';
   switch (rule.kind) {
     case 'anyOf': {

@@ -4,7 +4,7 @@ export type Values = ReadonlyMap<string, string>;
 export const NO_VALUES: Values = new Map();
 
 /** The cache is emptied at this size. Equal sets may then be separate objects, which only costs time. */
-export const VALUE_SETS_MAX = 200_000;
+const VALUE_SETS_MAX = 200_000;
 
 interface Node {
   readonly values: Values;

@@ -6,7 +6,7 @@ import { FAIL, type Term } from '../algebra/terms.ts';
 import type { Machine } from '../automaton/step.ts';
 
 /** By event or call: the message that it counts as, or null if it is left out. */
-export type Decisions<Unit> = ReadonlyMap<Unit, number | null>;
+type Decisions<Unit> = ReadonlyMap<Unit, number | null>;
 
 /** What a step may be. A unit is an event or a call, and has a step for each of its ends. */
 export interface ReadingRules<Step, Unit> {

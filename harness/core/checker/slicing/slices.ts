@@ -72,7 +72,7 @@ export interface Slicing {
   readonly bound: string | null;
 }
 
-export const INSTANCES_MAX = 100_000;
+const INSTANCES_MAX = 100_000;
 
 /** Above this many pairs of an instance and a broadcast event, broadcast events are stored once. */
 export const BROADCAST_PAIRS_MAX = 100_000;

@@ -48,7 +48,7 @@ export function countedNote(warning: Counted): Note {
 }
 
 /** The text of a warning in a verdict. */
-export function countedText({ key, count, first, fix }: Counted): string {
+function countedText({ key, count, first, fix }: Counted): string {
   const where = first === undefined ? '' : ` (${count === 1 ? 'once,' : `${count} times, first`} in ${first})`;
   return `${key}${where}${fix === undefined ? '' : `; ${fix}`}`;
 }

@@ -62,7 +62,7 @@ export const isServed = (constraint: Constraint): boolean =>
   !['==', '!=', 'in'].includes(constraint.is);
 
 /** Whether the search for runs compares this constraint in full. */
-export const isOfRunFinder = (constraint: Constraint): boolean =>
+const isOfRunFinder = (constraint: Constraint): boolean =>
   isServed(constraint) || (isOfRun(constraint) && constraint.is === '==');
 
 /** The definitions that start runs. An arrow below the first does so only if a relation needs that. */

@@ -167,7 +167,7 @@ function drawnSteps(diagram: Diagram, arrows: readonly Arrow[], lifelines: Lifel
 }
 
 /** The fragment index of a `par` of concurrent steps, which has no fragment in the diagram. */
-export const NOT_DRAWN = -1;
+const NOT_DRAWN = -1;
 
 /** The term of a list of steps: a sequence in which concurrent steps form a `par`. Preconditions are left out. */
 export function stepsTerm(steps: readonly ShownStep[], termOf: (arrow: number) => Built): Node {

@@ -186,7 +186,7 @@ const STEP_CONFLICTS = {
 /** The `From -> To` key of a message in a step. The arrow style gives the kind of message. */
 const STEP_ARROW = String.raw`^\s*\S.*?\s(->|->>|-->|-->>|-x|-\))\s+\S`;
 
-export const PARAMETER_NAME = String.raw`^[A-Za-z_][A-Za-z0-9_.-]*$`;
+const PARAMETER_NAME = String.raw`^[A-Za-z_][A-Za-z0-9_.-]*$`;
 
 const times = {
   type: ['integer', 'string'],

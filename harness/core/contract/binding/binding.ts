@@ -41,7 +41,7 @@ export interface BindingContent {
   readonly accept?: Readonly<Record<string, string | readonly string[]>>;
 }
 
-export interface ExceptionBinding {
+interface ExceptionBinding {
   readonly after: readonly EventBinding[];
   readonly before?: readonly EventBinding[];
   readonly stop?: boolean;
@@ -76,7 +76,7 @@ export interface ForbidBinding extends Exclude<EventBinding, string> {
   readonly unlessDrawn?: boolean;
 }
 
-export interface ParameterBinding {
+interface ParameterBinding {
   readonly example?: string;
   readonly from?: string;
   readonly same?: boolean;

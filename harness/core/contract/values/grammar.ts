@@ -178,7 +178,7 @@ function expressionOver(text: string, isVariable: (name: string) => boolean): Va
 const withAsciiSigns = (text: string): string => text.replaceAll('≥', '>=').replaceAll('≤', '<=').replaceAll('≠', '!=');
 
 /** The names get numbers, because CEL over an event gives `seq`, `from` and `status` a meaning of their own. */
-export function readExpression(text: string): ValueExpression | undefined {
+function readExpression(text: string): ValueExpression | undefined {
   const names: string[] = [];
   const cel = text.replace(STRING_OR_NAME, (token) => {
     if (/^["']/u.test(token) || KEYWORDS.has(token)) return token;

@@ -1,4 +1,4 @@
-// Parses texts with Mermaid itself, a development dependency. It runs as a separate process because Mermaid needs
+// Parses texts with Mermaid 11, the oldest release that we read. It runs as a separate process because Mermaid needs
 // browser globals. It reads a JSON array of texts from standard input, and writes one line of JSON for each.
 import DOMPurify from 'dompurify';
 import { text } from 'node:stream/consumers';
@@ -7,7 +7,7 @@ import { text } from 'node:stream/consumers';
 for (const name of ['addHook', 'removeHook', 'removeAllHooks']) DOMPurify[name] ??= () => undefined;
 DOMPurify.sanitize ??= String;
 
-const { default: mermaid } = await import('mermaid');
+const { default: mermaid } = await import('mermaid-11');
 // A `box` asks the browser whether its first word is a color, and `details` looks up a page element. These stubs are
 // installed after the import, or Mermaid would assume that it runs in a page.
 const COLOURS =

@@ -7,10 +7,10 @@ import type { MermaidAnswer, MermaidRecord } from './mermaid.ts';
  * One element as a tuple for comparison: a message's type, ends and text; a block's type and label; or a participant's
  * id, label and type.
  */
-export type Comparable = readonly (string | number | null)[];
+type Comparable = readonly (string | number | null)[];
 
 /** The content of a diagram, in a form that both our model and Mermaid's result convert to. */
-export interface Content {
+interface Content {
   readonly title: string;
   readonly participants: readonly Comparable[];
   /** For each participant, the indices of the messages that create and destroy it. */
@@ -134,7 +134,7 @@ const ends = (from: string | undefined, to: string | undefined): Pick<MermaidRec
 const isMessage = ({ n, from }: MermaidRecord): boolean => from !== undefined && !/^(?:ACTIVE|NOTE|CENTRAL)/.test(n);
 
 /** Converts Mermaid's result, applying the given deviations. */
-export function contentOfAnswer(
+function contentOfAnswer(
   { title = '', actors = [], messages = [], created = [], destroyed = [] }: MermaidAnswer,
   deviations: readonly Deviation[],
 ): Content {
@@ -202,7 +202,7 @@ function besides(
 }
 
 /** Converts our diagram for comparison. */
-export function contentOf(diagram: Diagram): Content {
+function contentOf(diagram: Diagram): Content {
   return {
     title: (diagram.title ?? '').trim(),
     participants: diagram.participants.map(({ id, label, kind }) => [id, label, kind]),

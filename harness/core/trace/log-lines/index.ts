@@ -2,7 +2,7 @@ export { convertLog, factsOfLog } from './convert-log.ts';
 export { DECIDING_CHARS, isLogOfLines } from './detect.ts';
 export { hasField } from './fields.ts';
 export { isTraceOfWriter } from './keyless.ts';
-export { finderOfWords, statusRangeIn } from './labels.ts';
+export { statusRangeIn } from './labels.ts';
 export { LogReader, readLog, startOfLog } from './log.ts';
 export type { Log } from './types.ts';
 export { phraseFor, phraseOf, withValues, type KeptRange } from './phrase-writer.ts';

@@ -11,7 +11,7 @@ import type { LogRecord } from './types.ts';
 const keyFields = new WeakMap<Contract, readonly string[]>();
 
 /** The fields of the binding's `instance`, or else those of the first arrow. */
-export const keyFieldsOf = (contract: Contract): readonly string[] =>
+const keyFieldsOf = (contract: Contract): readonly string[] =>
   getOrCompute(keyFields, contract, () => {
     const { key, parameters } = contract;
     const [first] = drawnValuesOf(contract).calls.values();

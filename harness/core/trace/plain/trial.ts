@@ -13,7 +13,7 @@ import { missingRoles, quotedText } from './messages.ts';
 import { readingOf, type Reading } from './reading.ts';
 
 /** What a record is. `unread`: it may be a message. */
-export type Sort =
+type Sort =
   | { readonly kind: 'message' }
   | { readonly kind: 'other' }
   | { readonly kind: 'unread'; readonly why: string };
@@ -86,7 +86,7 @@ function sorterOf(routed: readonly Row[], reading: Reading): Trial['sort'] {
 }
 
 /** Says which roles a record lacks, and which fields it has. */
-export const lackOf = (missing: readonly Role[], { layout }: Row): string =>
+const lackOf = (missing: readonly Role[], { layout }: Row): string =>
   missingRoles(
     missing,
     layout.fields.map(({ name }) => name),

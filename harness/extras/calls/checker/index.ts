@@ -1,4 +1,3 @@
-export { CallChecker, type CallCheckOptions } from './call-checker.ts';
 export {
   callsIn,
   callTreesOf,
@@ -13,16 +12,13 @@ export {
 export { turnsOf } from './diagram/fragments.ts';
 export { drawnInside, drawnParents } from './diagram/layers.ts';
 export type { FittingCall } from './fits.ts';
-export type { Engine } from './monitor/order.ts';
 export type { CallArrow } from './resolve/arrows.ts';
 export { foldIdentifier, wordsOfName } from './resolve/names.ts';
 export { withoutNamesakes } from './resolve/callees.ts';
 export { Resolution } from './resolve/resolution.ts';
 export { namesFunction, wantedCalls } from './resolve/wanted.ts';
-export { timedRunOf, type TimedCall, type TimedRun } from './timings.ts';
-export { addFact } from './verdict/facts.ts';
+export { type TimedCall, type TimedRun } from './timings.ts';
 export { verdictOfCalls } from './verdict/verdict.ts';
-export { forEachTestGroup, type TestGroup } from './test-group.ts';
 export { renamedTests } from './lock/locked-tests.ts';
 export { RecordingChecker, fittingCallsIn, timedRunsOf } from './recording-checker.ts';
 export { isStaleRouteOf } from './resolve/stale-routes.ts';

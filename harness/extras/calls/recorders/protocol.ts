@@ -169,7 +169,7 @@ export interface AwaitRecord {
 }
 
 /** Some undrawn calls inside this call were left out. This record may come before or after that of its call. */
-export interface CutRecord {
+interface CutRecord {
   readonly kind: 'cut';
   readonly call: number;
 }

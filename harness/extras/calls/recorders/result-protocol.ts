@@ -22,7 +22,7 @@ export interface ResultRecord {
 }
 
 /** Any call may be missing, or attributed to the wrong test. */
-export interface LossRecord {
+interface LossRecord {
   readonly kind: 'loss';
   readonly reason: string;
 }

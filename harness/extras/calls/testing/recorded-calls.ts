@@ -36,7 +36,7 @@ export interface Project {
   readonly modules?: string | undefined;
 }
 
-export type RecordedCall = Omit<CallRecord, 'code' | 'test'> & {
+type RecordedCall = Omit<CallRecord, 'code' | 'test'> & {
   readonly code: CodeRecord | undefined;
   readonly test: TestRecord | undefined;
   readonly isCut: boolean;

@@ -1,7 +1,7 @@
 import type { Effect } from '../../../core/operations/index.ts';
 
 /** The verb of an SQL statement in upper case, and its main table without quotes. */
-export interface SqlSummary {
+interface SqlSummary {
   readonly verb: string;
   readonly table: string | undefined;
 }

@@ -18,7 +18,7 @@ export interface Body {
 }
 
 /** The request of an exchange. */
-export interface ExchangeRequest {
+interface ExchangeRequest {
   readonly method: string;
   /** An absolute URL. */
   readonly url: string;
@@ -27,7 +27,7 @@ export interface ExchangeRequest {
 }
 
 /** The response of an exchange. */
-export interface ExchangeResponse {
+interface ExchangeResponse {
   readonly status: number;
   readonly headers: Headers;
   /** For an event stream without `Exchange.messages`, the events are read from this text. */

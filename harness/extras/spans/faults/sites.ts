@@ -64,7 +64,7 @@ export interface Shot {
 const DELAY_FACTOR = 1.25;
 const DELAY_MARGIN_MS = 150;
 /** The longest delay to inject. A longer delay would mostly just make the user's tests time out. */
-export const DELAY_MAX_MS = 10_000;
+const DELAY_MAX_MS = 10_000;
 
 /** The sites of one diagram, in trace order. `place` leaves a call out by returning undefined. */
 export function sitesIn(

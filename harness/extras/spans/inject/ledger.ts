@@ -41,7 +41,7 @@ export interface CallRecord
 }
 
 /** The fault of a call may have affected another request. */
-export interface TouchRecord {
+interface TouchRecord {
   readonly type: 'touch';
   readonly callId: string;
   readonly requestId: string;

@@ -20,7 +20,7 @@ export interface ReceiverOptions extends IntakeOptions, CorsOptions {
 }
 
 /** How long to wait for late spans. */
-export interface SettleOptions {
+interface SettleOptions {
   /** Stop waiting after this long without a trace request. */
   readonly quietMs: number;
   /** Give up after this long. Default: `quietMs` plus 30 seconds. */

@@ -13,7 +13,7 @@ export interface Fault {
 }
 
 export const OUTAGE_MS = 2500;
-export const OUTAGE_MAX_MS = 600_000;
+const OUTAGE_MAX_MS = 600_000;
 const RESTART_MS = 300;
 /** Many programs log a request before they connect. */
 const DISCONNECT_MS = 50;

@@ -16,7 +16,7 @@ export type Meaning =
   | { readonly is: 'outside' | 'unread' | 'unrecorded' | 'not running'; readonly reason: string };
 
 /** An arrow between two participants. `text` is its label as prose. */
-export interface Route {
+interface Route {
   readonly arrow: Arrow;
   readonly from: Party;
   readonly to: Party;

@@ -8,7 +8,7 @@ import { headOf, kindIn, mentionsIn, targetsIn, tokensOf, type Target } from './
 import { statesIn, type States } from './states.ts';
 
 /** What a label asks for. Most are effects of a request in the log. A `bound` arrow has an entry in the binding. */
-export type Verb =
+type Verb =
   | 'create'
   | 'apply'
   | 'update'

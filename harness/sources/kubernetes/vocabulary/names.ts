@@ -10,7 +10,7 @@ import { inEnglish } from './languages.ts';
  * A `workload`, `pod` or `node` is an object that is drawn as a participant. Requests to it go to the API server. An
  * `other` is a real component that is not traced.
  */
-export type Role =
+type Role =
   | 'user'
   | 'api'
   | 'etcd'

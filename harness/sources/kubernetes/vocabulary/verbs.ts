@@ -5,7 +5,7 @@ import { LABEL_LENGTH_MAX, wordsOf } from './names.ts';
 import { anyOf, DELETION_WORDS, STATE } from './phrases.ts';
 
 /** Each verb with its synonyms. A word belongs to one verb. */
-export const VERBS = {
+const VERBS = {
   create: anyOf('create|recreate|post|submit|add|make|provision|generate|instantiate'),
   apply: anyOf('apply|applie|deploy|ensure'),
   update: anyOf('update|patch|put|edit|modify|modifie|annotate|change|set|adjust'),

@@ -97,7 +97,7 @@ export function demandOnly(contract: Contract, earlier: string, later: string): 
 }
 
 /** Index of the contract message drawn with this text. */
-export function messageCalled({ messages, drawn }: Contract, text: string): number {
+function messageCalled({ messages, drawn }: Contract, text: string): number {
   const found = messages.find((message) => drawn[message.drawn]?.text === text);
   if (found === undefined) throw new Error(`no message is called ${text}`);
   return found.index;

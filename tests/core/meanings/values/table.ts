@@ -7,9 +7,9 @@ export type Fields = Readonly<Record<string, string | number | boolean | readonl
 export type Call = readonly [path: string, request?: Fields, reply?: Fields];
 
 /** `blocks` names the kind of a blocking note. */
-export type Verdict = Extract<Outcome, 'conforms' | 'violates'> | `blocks as ${string}`;
+type Verdict = Extract<Outcome, 'conforms' | 'violates'> | `blocks as ${string}`;
 
-export interface ValueRun {
+interface ValueRun {
   readonly calls: readonly Call[];
   readonly verdict: Verdict;
   /** With spans and HTTP, a claim blocks if no event has its field. In a log, it is then prose. */

@@ -1,7 +1,7 @@
 import type { SourcedEvent, Trace } from '../../../../harness/index.ts';
 
 /** A Raft message as it appears in the trace. Its send and receipt records contain identical copies. */
-export interface RaftMessage {
+interface RaftMessage {
   readonly type: string;
   readonly term: number;
   readonly from: string;

@@ -5,7 +5,7 @@ import { familyOf, isBlank, namedAfter } from './node-names.ts';
 
 /** Why a node may be a participant, the best reason first. `other` is only ever proposed to the user. */
 export const REASONS = ['word', 'blank', 'other'] as const;
-export type Reason = (typeof REASONS)[number];
+type Reason = (typeof REASONS)[number];
 
 /** A node of the trace. */
 export interface Candidate {

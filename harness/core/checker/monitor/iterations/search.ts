@@ -9,7 +9,7 @@ import { areSameValue, type PlaceholderValue } from '../../matching/placeholder-
 import type { Scope, Step } from './scope.ts';
 
 /** A value, with the event that has it. */
-export interface Occurrence {
+interface Occurrence {
   readonly step: Step;
   readonly message: number;
   readonly value: PlaceholderValue;

@@ -23,7 +23,7 @@ import { wrongField } from '../values/check-values.ts';
 import { conditionViolation, listViolation } from './value-texts.ts';
 
 /** The step that does not fit, with the message and the members that it is closest to. */
-export interface Culprit extends Pick<Step, 'event' | 'isReceipt' | 'time'> {
+interface Culprit extends Pick<Step, 'event' | 'isReceipt' | 'time'> {
   readonly message: number;
   readonly members: readonly string[];
 }

@@ -4,7 +4,7 @@ import { join, posix } from 'node:path';
 import type { RecordingPlan } from '../protocol.ts';
 
 /** A top-level class. `Code.Role` in the extension has the same roles. */
-export interface JavaClass {
+interface JavaClass {
   readonly file: string;
   readonly role: 'PARTICIPANT' | 'SOURCE' | 'TEST';
 }

@@ -38,7 +38,7 @@ export interface Fault {
 }
 
 /** A condition that two tests turn on. `setup` is code that they run first. */
-export interface Flag {
+interface Flag {
   readonly name: string;
   readonly setup: Code;
 }

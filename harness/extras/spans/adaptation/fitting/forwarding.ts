@@ -7,7 +7,7 @@ const PROXY_ROLE =
   /^(?:(?:api|edge|http|reverse|front(?:end)?)[\W_]?)?(?:gateway|gw|proxy|router|edge|lb|load[\W_]?balancer)$/iu;
 
 /** Whether the name is a well-known proxy, such as `envoy`, or a word for a proxy, such as `api-gateway`. */
-export const isProxyName = (name: string): boolean => PROXY_PRODUCT.test(name) || PROXY_ROLE.test(name);
+const isProxyName = (name: string): boolean => PROXY_PRODUCT.test(name) || PROXY_ROLE.test(name);
 
 /** Those of a request's nested calls that forward it. There are several if the proxy retried. */
 export function forwardedCalls<Call extends TraceEvent>(request: TraceEvent, calls: readonly Call[]): readonly Call[] {

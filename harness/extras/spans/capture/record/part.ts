@@ -68,7 +68,7 @@ export interface ResponsePart {
 }
 
 /** Comes with bytes of a body or a WebSocket, as they were on the wire but without chunked encoding. */
-export interface DataPart {
+interface DataPart {
   readonly kind: 'data';
   readonly id: string;
   readonly timeMs: number;
@@ -85,7 +85,7 @@ export interface EndPart {
 }
 
 /** Something happened that cannot be recorded. With an `id`, it was a call that was made for that request. */
-export interface GapPart {
+interface GapPart {
   readonly kind: 'gap';
   readonly id?: string | undefined;
   readonly reason: string;

@@ -44,7 +44,7 @@ export interface SpanTree {
 }
 
 /** Finds the node of a span ID. */
-export type SpanIndex = (link: SpanLink) => SpanNode | undefined;
+type SpanIndex = (link: SpanLink) => SpanNode | undefined;
 
 /** Returns the distinct spans, parents first, in an order that does not depend on the input order. */
 export function buildTree(spans: readonly Span[]): SpanTree {
