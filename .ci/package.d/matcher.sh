@@ -12,12 +12,12 @@ printf 'sequenceDiagram\n  User->>Api: POST /orders\n  Api->>Postgres: INSERT or
 cat >order.cjs <<'END'
 const { ROOT_CONTEXT, SpanKind, trace } = require('@opentelemetry/api');
 const { resourceFromAttributes } = require('@opentelemetry/resources');
-const { BasicTracerProvider, InMemorySpanExporter, SimpleSpanProcessor } = require('@opentelemetry/sdk-trace-base');
+const { InMemorySpanExporter, SimpleSpanProcessor, TracerProvider } = require('@opentelemetry/sdk-trace');
 
 module.exports = async (inserts) => {
   const exporter = new InMemorySpanExporter();
   const resource = resourceFromAttributes({ 'service.name': 'api' });
-  const provider = new BasicTracerProvider({ resource, spanProcessors: [new SimpleSpanProcessor(exporter)] });
+  const provider = new TracerProvider({ resource, spanProcessors: [new SimpleSpanProcessor({ exporter })] });
   const tracer = provider.getTracer('test');
   const http = { 'http.request.method': 'POST', 'url.path': '/orders', 'http.response.status_code': 201 };
   const sql = { 'db.system.name': 'postgresql', 'db.query.text': 'INSERT INTO orders' };
@@ -46,15 +46,23 @@ test('the library loads, including its lazy parts', async () => {
   const { value } = await readDocumentWithTopology(blocks.map((text) => '```mermaid\n' + text + '\n```\n').join('\n'), 'a.md');
   expect(value[0].topology.services).toHaveLength(2);
 }, 60000);
+
+test('the fuzzer passes fast-check in, and shrinks a failure', async () => {
+  const [diagram] = readDocument('sequenceDiagram\nA-)B: x\nB-)C: y', 'a.mmd').value;
+  const events = [{ from: 'A', to: 'B', message: 'x' }, { from: 'B', to: 'C', message: 'y' }];
+  const system = { name: 'a', scenarios: (fc) => fc.nat(100), play: (n) => events.slice(0, n > 7 ? 1 : 2) };
+  const { failure } = await fuzz({ contracts: [compileContract(diagram, []).value], system });
+  expect(failure.scenario).toBe(8);
+}, 60000);
 END
 cat - assertions.txt >jest.test.js <<'END'
 require('asdrawn/jest');
-const { readDocumentWithTopology } = require('asdrawn');
+const { compileContract, fuzz, readDocument, readDocumentWithTopology } = require('asdrawn');
 const order = require('./order.cjs');
 END
 cat - assertions.txt >vite.test.mjs <<'END'
 import 'asdrawn/vitest';
-import { readDocumentWithTopology } from 'asdrawn';
+import { compileContract, fuzz, readDocument, readDocumentWithTopology } from 'asdrawn';
 import { expect, test } from 'vitest';
 import order from './order.cjs';
 END

@@ -1,4 +1,4 @@
-/** Encodes spans of the OpenTelemetry JavaScript SDK, versions 1 and 2, as OTLP/JSON. */
+/** Encodes spans of the OpenTelemetry JavaScript SDK, versions 1 to 3, as OTLP/JSON. */
 
 type HrTime = readonly [seconds: number, nanoseconds: number];
 type Attributes = Readonly<Record<string, unknown>>;

@@ -44,7 +44,14 @@ for (const folder of ['cache', 'libraries', 'preload']) await rm(`dist/${folder}
 await buildLauncher(await buildProduct());
 await bundle({ ...commonJs, ...withOwnUrl, entryPoints: { matchers: 'harness/matcher/index.ts' }, outdir: 'dist' });
 await buildPreloads();
-await bundle({ ...commonJs, entryPoints: libraries, outdir: 'dist/libraries', minifyWhitespace: true, lineLimit: 200 });
+await bundle({
+  ...commonJs,
+  entryPoints: libraries,
+  outdir: 'dist/libraries',
+  loader: { '.json': 'copy' },
+  minifyWhitespace: true,
+  lineLimit: 200,
+});
 await writeFile('dist/THIRD-PARTY-LICENSES.txt', licencesOf(bundledFiles));
 
 /**

@@ -24,7 +24,7 @@ export function separateLibraries(folder, entryPoints) {
       bundler.onResolve({ filter: SEPARATE_LIBRARY }, ({ path }) => {
         const name = path.replaceAll(/^@|\.js(?:on)?$/g, '').replaceAll('/', '-');
         entryPoints[name] = path;
-        return { path: `${folder}/${name}.cjs`, external: true };
+        return { path: `${folder}/${name}${path.endsWith('.json') ? '.json' : '.cjs'}`, external: true };
       });
     },
   };

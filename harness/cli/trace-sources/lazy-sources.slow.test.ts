@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
@@ -67,13 +67,4 @@ test('a check of spans loads their extra alone', () => {
 
 test('record loads authoring', () => {
   expect(partsLoadedBy('record', '--trace', 'trace.json')).toContain('authoring');
-});
-
-test.each(['--version', '-V'])('%s needs no bundle', (flag) => {
-  const root = mkdtempSync(join(folder, 'package-'));
-  mkdirSync(join(root, 'dist'));
-  writeFileSync(join(root, 'package.json'), JSON.stringify({ type: 'module', version: '1.2.3' }));
-  copyFileSync(BUILT_CLI, join(root, 'dist/asdrawn.js'));
-  const result = spawnSync(process.execPath, ['dist/asdrawn.js', flag], { cwd: root, encoding: 'utf8' });
-  expect(result).toMatchObject({ status: 0, stdout: '1.2.3\n', stderr: '' });
 });

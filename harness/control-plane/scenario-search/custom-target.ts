@@ -22,7 +22,7 @@ export function customTarget(system: CustomSystem, { contracts, waitTimeoutMs, s
   const scenarios = generating(() => {
     const arbitrary = typeof system.scenarios === 'function' ? system.scenarios(fc) : system.scenarios;
     if (typeof fieldAt(arbitrary, 'generate') !== 'function') throw new Error('`scenarios` is not an arbitrary');
-    return arbitrary;
+    return arbitrary as fc.Arbitrary<unknown>;
   });
   // Half of the seeds keep fast-check's bias toward small and boundary values.
   const biasedFor = (seed: number): fc.Arbitrary<unknown> => (seed % 2 === 0 ? fc.noBias(scenarios) : scenarios);

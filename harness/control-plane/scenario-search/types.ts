@@ -1,4 +1,4 @@
-import type { Arbitrary, FastCheck } from '../../core/base/sampling/types.ts';
+import type { FastCheck } from '../../core/base/sampling/types.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import type {
   ApiGoal,
@@ -14,10 +14,15 @@ import type {
 import type { Trace, TraceEvent } from '../../core/trace/index.ts';
 import type { Outcome, SpecVerdict } from '../../core/verdict/index.ts';
 
+/** An arbitrary of any version of fast-check. */
+interface ScenarioArbitrary<Scenario> {
+  readonly generate: (...args: never[]) => { readonly value: Scenario };
+}
+
 /** Any system, with its own scenarios. They must be JSON data, so that they can be saved and replayed. */
 export interface CustomSystem<Scenario = unknown> extends PlayableSystem<Scenario> {
   /** A fast-check arbitrary, or a function that builds one from the fast-check module. */
-  readonly scenarios: Arbitrary<Scenario> | ((fastCheck: FastCheck) => Arbitrary<Scenario>);
+  readonly scenarios: ScenarioArbitrary<Scenario> | ((fastCheck: FastCheck) => ScenarioArbitrary<Scenario>);
 }
 
 /** Options for `fuzz`. */

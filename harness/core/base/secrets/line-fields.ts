@@ -1,7 +1,7 @@
 /** Finds the fields inside a line of text: its JSON, and its `name=value` and `name: value` pairs. */
 import { ignoringColours, type Range } from './colours.ts';
 import { customRanges, isCustomSecretName } from './custom.ts';
-import { MASK, patternRanges, replaceRanges } from './mask-text.ts';
+import { patternRanges, replaceRanges } from './mask-text.ts';
 import { isHashed, isSecretName } from './patterns.ts';
 
 /** A name and its value. */

@@ -67,7 +67,7 @@ export const hidesTarget = memoizeShared(
 
 export const conventionOfCall = memoizeShared(recognize);
 
-export const statusOf = memoizeShared(
+export const statusOf: NonNullable<Convention['status']> = memoizeShared(
   (attributes: SpanAttributes) => rpc.status?.(attributes) ?? http.status?.(attributes),
 );
 
