@@ -480,6 +480,8 @@ module.exports = {
           ].map(folder),
           ORACLE,
           '/oracle-[a-z]+[.]ts$',
+          // It uses one pure function of node:util.
+          '/plain/lines/colors[.]ts$',
           '/testdata/',
           TEST,
         ],

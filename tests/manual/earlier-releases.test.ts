@@ -1,7 +1,6 @@
 // Sources and pages describe today's product. Only the changelog and the readers of stored files know earlier releases.
-import { readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
-import { globSync } from 'tinyglobby';
 
 /** The readers of stored files, each with what it reads. */
 const READERS: Readonly<Record<string, string>> = {
@@ -25,7 +24,7 @@ const PROMISES = ['docs/guides/upgrading.md', 'docs/CONTRIBUTING.md'];
 /** The tests of the readers are left out with all other tests. */
 const FILES = globSync(
   ['README.md', 'action.yml', '{harness,reference-impl,bench,docs,specs}/**/*.{md,ts,mts,cts,mjs,py,java}'],
-  { ignore: ['**/*.test.ts', '**/{testdata,node_modules}/**', 'docs/examples/**'] },
+  { exclude: ['**/*.test.ts', '**/{testdata,node_modules}/**', 'docs/examples/**'] },
 );
 
 /** A comment may wrap in the middle of a phrase. */

@@ -153,7 +153,7 @@ export function fail(events: Events, calls: Events): Events {
 /** Replaces a word in the function, table, key, path or topic of some calls. */
 export function replaceWord(events: Events, calls: Events, word: string, replacement: string): Events {
   const changing = new Set(calls.flatMap((call) => [call, replyOf(events, call)]));
-  const pattern = new RegExp(`(?<![\\p{L}_])${word.replace(/[$()*+.?[\\\]^{|}]/gu, '\\$&')}(?![\\p{L}_])`, 'gu');
+  const pattern = new RegExp(`(?<![\\p{L}_])${RegExp.escape(word)}(?![\\p{L}_])`, 'gu');
   const changed = (text: string): string => text.replace(pattern, () => replacement);
   return events.map((sourced) => {
     if (!changing.has(sourced)) return sourced;

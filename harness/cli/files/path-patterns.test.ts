@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
@@ -24,6 +24,7 @@ for (const [path, text] of Object.entries(FILES)) {
   mkdirSync(dirname(at(path)), { recursive: true });
   writeFileSync(at(path), text);
 }
+symlinkSync(at('app (old)'), at('logs/linked'), 'junction');
 afterAll(() => {
   rmSync(root, { recursive: true });
 });
@@ -33,6 +34,9 @@ test.each([
   ['docs/**/*.mmd', ['docs/a.mmd', 'docs/b.mmd', 'docs/deep/c.mmd']],
   ['docs/node_modules/*.mmd', ['docs/node_modules/d.mmd']],
   ['docs/{b,a}.mmd', ['docs/a.mmd', 'docs/b.mmd']],
+  ['docs/*', ['docs/a.mmd', 'docs/b.mmd', 'docs/deep']],
+  ['logs/**/*.mmd', ['logs/linked/e.mmd']],
+  ['*(old)/*.mmd', ['app (old)/e.mmd']],
   ['*/deep', ['docs/deep']],
   ['app (old)/*.mmd', ['app (old)/e.mmd']],
   ['app/[id].mmd', ['app/[id].mmd']],

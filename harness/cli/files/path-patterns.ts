@@ -1,6 +1,7 @@
 /** Expands patterns such as `docs/*.mmd`, which arrive unchanged from Windows, from the action, and in quotes. */
 import { existsSync } from 'node:fs';
-import { isAbsolute, normalize, sep } from 'node:path';
+import { glob } from 'node:fs/promises';
+import { normalize, sep } from 'node:path';
 import type { Command } from 'commander';
 
 /** Expands the patterns in `--trace`, and in a command's list of paths. All its variadic arguments are such lists. */
@@ -20,14 +21,11 @@ export async function expandPatterns(paths: readonly string[]): Promise<readonly
 
 async function expand(path: string): Promise<readonly string[]> {
   if (!/[*?[{]/.test(path) || existsSync(path)) return [path];
-  const tinyglobby = await import('tinyglobby');
+  const isUnwanted = (found: string): boolean =>
+    found.split(sep).includes('node_modules') && !path.includes('node_modules');
   // Parentheses are part of a name, as in `Program Files (x86)`.
-  const pattern = path.replaceAll(sep, '/').replace(/[()]/g, '\\$&');
-  const found = await tinyglobby.glob(pattern, {
-    absolute: isAbsolute(path),
-    onlyFiles: false,
-    expandDirectories: false,
-    ignore: path.includes('node_modules') ? [] : [`${pattern.replace(/[^/]*[*?[{].*/s, '')}**/node_modules/**`],
-  });
-  return found.length === 0 ? [path] : found.map((one) => normalize(one.replace(/\/$/, ''))).sort();
+  const matches = glob(path.replace(/[()]/g, '[$&]'), { followSymlinks: true, exclude: isUnwanted });
+  // `exclude` only keeps `**` out of a folder.
+  const found = (await Array.fromAsync(matches)).map(normalize).filter((one) => !isUnwanted(one));
+  return found.length === 0 ? [path] : found.sort();
 }

@@ -60,7 +60,7 @@ export function forwardSpelling({ line, head }: Arrow): string {
 export const ARROW_PATTERN = new RegExp(
   [...ARROWS.keys()]
     .sort((one, other) => other.length - one.length)
-    .map((spelled) => spelled.replace(/[\\|/)]/g, '\\$&'))
+    .map((spelled) => RegExp.escape(spelled))
     .join('|'),
   'iy',
 );

@@ -25,7 +25,7 @@ export function withNames(text: string, { byPort, byAlias }: Names): string {
   if (byAlias.size === 0) return named;
   const aliases = [...byAlias.keys()]
     .sort((one, other) => other.length - one.length)
-    .map((alias) => alias.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&'));
+    .map((alias) => RegExp.escape(alias));
   const words = new RegExp(`(?<![A-Za-z\\d])(?:${aliases.join('|')})(?![A-Za-z\\d])`, 'g');
   return named.replace(words, (alias) => String(byAlias.get(alias)));
 }

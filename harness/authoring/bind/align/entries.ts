@@ -161,4 +161,5 @@ export function patternOf(node: CallNode, key: InstanceKey = { kind: 'none' }, s
 const exactPattern = (label: string): string =>
   label.trim() !== '' && readPattern(label).kind === 'label' ? label : `label == ${JSON.stringify(label)}`;
 
-export const escapeRegExp = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/gu, '\\$&');
+/** Users read the result in their binding, and `RegExp.escape` would write `a` as `\x61`. */
+const escapeRegExp = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/gu, '\\$&');

@@ -4,7 +4,6 @@ import { parseDocument } from 'yaml';
 import type { ContractMessage } from '../../../core/contract/index.ts';
 import type { TraceEvent } from '../../../core/trace/index.ts';
 import { expressionFor } from '../attributes.ts';
-import { escapeRegExp } from '../align/entries.ts';
 import { editEntry, printDocument, runsOf } from './bound-patterns.ts';
 import type { Observed } from './rule.ts';
 
@@ -45,7 +44,9 @@ interface Condition {
 
 /** Finds a name in a label as whole words, whatever separates them, and the value that is drawn after it. */
 function mention(label: string, name: string): { readonly value: string | undefined } | undefined {
-  const words = withSpacedWords(name).split(/[-_ ]/u).map(escapeRegExp);
+  const words = withSpacedWords(name)
+    .split(/[-_ ]/u)
+    .map((word) => RegExp.escape(word));
   const pattern = `(?<![\\p{L}\\d_/-])${words.join('[-_ ]?')}(?![\\p{L}\\d_/-])(?:"?\\s*[=:]\\s*"?([\\w./-]+))?`;
   const found = /\p{L}{2}/u.test(name) ? new RegExp(pattern, 'iu').exec(label) : null;
   return found === null ? undefined : { value: found[1] };

@@ -10,7 +10,7 @@ import { Lines } from '../text/lines.ts';
 import { hasSameTests, keepsSomeTest } from './renamed-classes.ts';
 import { contextOf, type CallEdit, type CallProposer, type CallState } from './state.ts';
 
-const wordOf = (name: string): RegExp => new RegExp(`(?<![\\w$])${name.replace(/\W/gu, '\\$&')}(?=\\(|$)`, 'u');
+const wordOf = (name: string): RegExp => new RegExp(`(?<![\\w$])${RegExp.escape(name)}(?=\\(|$)`, 'u');
 
 /** A label that names a function gets the new name. Otherwise the binding does, and the label stays. */
 export const renames: CallProposer = (state) => {

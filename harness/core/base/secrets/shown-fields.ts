@@ -80,7 +80,7 @@ export class ShownFields {
   placedValues(text: string): PlacedValue[] {
     this.#placeholders ??= [...this.#drawn.matchAll(PLACEHOLDER)].map(([, before = '', braced, named = '']) => [
       braced ?? named,
-      new RegExp(String.raw`(?<=${escaped(before)})[^\s/?&,;"')]+`, 'g'),
+      new RegExp(String.raw`(?<=${RegExp.escape(before)})[^\s/?&,;"')]+`, 'g'),
     ]);
     return this.#placeholders.flatMap(([name, pattern]) =>
       rangesOf(pattern, text).map((range): PlacedValue => ({ name, range })),
@@ -117,10 +117,13 @@ export const isWholePath = (name: string, path: string): boolean => namesOfPath(
 const withOneLetterLess = (word: string): string[] =>
   MISTYPED.test(word) ? [word, ...Array.from(word, (_, at) => word.slice(0, at) + word.slice(at + 1))] : [];
 
-const escaped = (text: string): string => text.replace(/[^\w*]/g, '\\$&');
-
 function patternOf(names: readonly string[]): RegExp {
-  const sources = names.map((name) => escaped(name).replaceAll('*', '.*'));
+  const sources = names.map((name) =>
+    name
+      .split('*')
+      .map((part) => RegExp.escape(part))
+      .join('.*'),
+  );
   return new RegExp(`^(?:${sources.join('|')})$`, 's');
 }
 

@@ -1,5 +1,4 @@
 /** Times as spreadsheets and loggers write them, such as `14.03.2026 09:05:10` and `Mar 14, 2026 9:05 AM`. */
-import { DateTime } from 'luxon';
 import { zoneAtStartOf } from './time-zones.ts';
 
 /** A text with a time of day. */
@@ -55,9 +54,32 @@ const dateWords = (text: string): string =>
 const WITH_CENTURY = ['yyyy M d', 'd M yyyy', 'M d yyyy', 'd MMM yyyy', 'MMM d yyyy', 'yyyy MMM d', 'yyyyMMdd'];
 const WITHOUT_CENTURY = ['d M yy', 'M d yy', 'yy M d', 'd MMM yy', 'MMM d yy'];
 
+const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];
+const FIELDS: Readonly<Record<string, string>> = {
+  yyyy: String.raw`(?<year>\d{4})`,
+  yy: String.raw`(?<year>\d\d)`,
+  MMM: `(?<month>${MONTHS.join('|')})`,
+  MM: String.raw`(?<month>\d\d)`,
+  M: String.raw`(?<month>\d\d?)`,
+  dd: String.raw`(?<day>\d\d)`,
+  d: String.raw`(?<day>\d\d?)`,
+};
+
 /** The start of a date in Unix milliseconds. NaN if it does not have this format. */
-export const dayOf = (date: string, format: string): number =>
-  DateTime.fromFormat(date, format, { zone: 'utc', locale: 'en-US' }).toMillis();
+export function dayOf(date: string, format: string): number {
+  const pattern = new RegExp(`^${format.replace(/y+|M+|d+/g, (field) => String(FIELDS[field]))}$`);
+  const { year, month = '', day } = pattern.exec(date.toLowerCase())?.groups ?? {};
+  if (year === undefined) return NaN;
+  const fields = { year: fullYearOf(year), month: MONTHS.indexOf(month) + 1 || Number(month), day: Number(day) };
+  try {
+    return Temporal.PlainDate.from(fields, { overflow: 'reject' }).toZonedDateTime('UTC').epochMilliseconds;
+  } catch {
+    return NaN;
+  }
+}
+
+/** Two digits mean a year from 1961 to 2060. */
+const fullYearOf = (year: string): number => (year.length > 2 ? Number(year) : 1961 + ((Number(year) + 39) % 100));
 
 /** The formats that read all these dates. The one under which they are closest together comes first. */
 export function formatsOf(dates: readonly string[]): readonly string[] {
