@@ -155,7 +155,7 @@ const CONNECTION_HINTS: ReadonlyMap<string, string> = new Map([
 /** Classifies an error from the network, TLS or decompression. */
 export function transportFailure(source: string, error: unknown): Failure {
   const reason = reasonOf(error);
-  if (/^Z_|^ERR_+(?:BROTLI|ERROR)_/.test(reason))
+  if (/^Z_|^ZSTD_|^ERR_+(?:BROTLI|ERROR|TRAILING)_/.test(reason))
     return {
       code: 'TRC304',
       cause: 'temporary',
@@ -180,15 +180,11 @@ export function transportFailure(source: string, error: unknown): Failure {
   };
 }
 
-/** How undici describes a connection that ends before the response is complete. The last has no code. */
-const CLOSED_EARLY = /^(?:UND_ERR_SOCKET|UND_ERR_RES_CONTENT_LENGTH_MISMATCH) |\(Invalid EOF state\)$/;
-
 /** Tests the shape, because Node's errors may come from another realm (a worker, a test runner). */
 function reasonOf(error: unknown): string {
   if (typeof error !== 'object' || error === null) return String(error);
   const code = 'code' in error && typeof error.code === 'string' ? error.code : '';
   const message = 'message' in error ? String(error.message) : 'unknown error';
-  if (CLOSED_EARLY.test(`${code} ${message}`)) return 'ECONNRESET';
-  // undici's other codes, such as UND_ERR_ABORTED for a proxy's refusal, say less than their messages.
-  return code === '' || code.startsWith('UND_') ? message : code;
+  // The codes of a proxy's refusal and of the HTTP parser say less than their messages.
+  return /^(?:$|ERR_PROXY_|HPE_)/.test(code) ? message : code;
 }
