@@ -18,8 +18,6 @@ const FILES: Readonly<Record<string, string>> = {
   'd.mmd': 'sequenceDiagram\n  A->>B: first\n  B->>A: second\n',
   't.ndjson': VIOLATING,
   's.json': '{"name":"s","steps":[{"do":"pause","component":"scheduler"}]}',
-  'zstd.cjs':
-    'Object.defineProperty(require("zlib"), "createZstdDecompress", { value() { throw new Error("the decoder was used"); } });',
   'exits.mjs': 'export const system = { name: "x", start() { process.exit(0); } };',
   'late.mjs':
     'export const system = { name: "x", start(_, { signal }) { setTimeout(() => { throw new Error("late"); }); return new Promise((end) => { signal.onabort = end; }); } };',
@@ -66,12 +64,6 @@ describe('the process itself', () => {
     const child = start(['check', 'nowhere.mmd', '--trace', 't.ndjson']);
     child.stderr?.destroy();
     expect(await codeOf(child)).toBe(2);
-  });
-
-  test('the bundle uses the zstd decoder of the Node.js that runs it, whichever built it', async () => {
-    writeFileSync(join(folder, 't.zst'), Buffer.from('28b52ffd2000010000', 'hex'));
-    const args = ['--require=./zstd.cjs', BUILT_CLI, 'check', 'd.mmd', '--trace', 't.zst'];
-    expect(await text(spawn(process.execPath, args, { cwd: folder }).stderr)).toContain('the decoder was used');
   });
 
   const full = existsSync('/dev/full') ? test : test.skip;

@@ -273,11 +273,9 @@ describe('a second write in a trace without parents', () => {
   });
 });
 
-test('names in Windows-1252 stay apart', async () => {
-  const contract = contractOf('A->>B: café');
-  const outcomeOf = async (label: string) => {
-    const text = ndjsonOf(readShorthand(`begin\nA -> B ${label}`));
-    return (await checkStream([contract], byteSourceOf(Buffer.from(text, 'latin1')))).verdicts[0]?.outcome;
-  };
-  expect([await outcomeOf('café'), await outcomeOf('cafü')]).toEqual(['conforms', 'vacuous']);
+test('names in Windows-1252 do not pass', async () => {
+  const text = ndjsonOf(readShorthand('begin\nA -> B go name=Müller\nend'));
+  const outcomeOf = async (encoding: BufferEncoding) =>
+    (await checkStream([contractOf('A->>B: go')], byteSourceOf(Buffer.from(text, encoding)))).verdicts[0]?.outcome;
+  expect([await outcomeOf('utf8'), await outcomeOf('latin1')]).toEqual(['conforms', 'inconclusive']);
 });

@@ -76,7 +76,8 @@ async function readLogs(
   const logs = new Map<string, Trace>();
   const diagnostics: Diagnostic[] = [];
   for (const [name, file] of named) {
-    const text = await readText(file);
+    const found = await readText(file);
+    const text = typeof found === 'string' ? found : (found.lossyText ?? found);
     if (typeof text !== 'string') {
       diagnostics.push(text.problem);
       continue;

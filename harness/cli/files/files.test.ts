@@ -40,8 +40,10 @@ describe('a file is read as text', () => {
     expect(await textOfStream(chunksOf(...chunks), 'f')).toBe('ä→b');
   });
 
-  test('in Windows-1252, also beside a line in UTF-8', async () => {
-    expect(await textOfStream(chunksOf([0x80, 0xe4, 0x0a], [...Buffer.from('ä→b')]), 'f')).toBe('€ä\nä→b');
+  test('but not in Windows-1252, and the error has the place of the first invalid byte', async () => {
+    expect(await textOfStream(chunksOf([...Buffer.from('ä\r\nb')], [0xe4, 0x0a]), 'f')).toMatchObject({
+      problem: { code: 'CLI112', line: 2, column: 2 },
+    });
   });
 
   test('but not a compressed file, and the hint says so', async () => {

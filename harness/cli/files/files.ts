@@ -1,4 +1,4 @@
-import { headOf, textOf } from '../../sources/files/index.ts';
+import { headOf, InvalidText, validTextOf } from '../../sources/files/index.ts';
 import { createReadStream, type Stats } from 'node:fs';
 import { access, constants, mkdir, readdir, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
@@ -15,8 +15,13 @@ export interface Problem {
   readonly problem: Diagnostic;
 }
 
-/** Reads a text file. A failure is returned as a diagnostic. */
-export async function readText(file: string): Promise<string | Problem> {
+/** A file that was not read. If its only fault is its encoding, `lossyText` has U+FFFD for each invalid byte. */
+export interface TextProblem extends Problem {
+  readonly lossyText?: string;
+}
+
+/** Reads a file that must be valid text. A failure is returned as a diagnostic. */
+export async function readText(file: string): Promise<string | TextProblem> {
   try {
     return await textOfStream(createReadStream(file), file);
   } catch (error) {
@@ -29,13 +34,33 @@ export async function textOfStream(
   stream: AsyncIterable<Buffer>,
   file: string,
   bytesMax = FILE_BYTES_MAX,
-): Promise<string | Problem> {
+): Promise<string | TextProblem> {
   const bytes = await headOf(stream, bytesMax + 1);
   if (bytes.length > bytesMax)
     return problem('CLI103', file, `it is larger than ${bytesMax} bytes`, 'split it into smaller files');
-  const text = textOf(bytes);
-  const hint = 'check the path; unpack a compressed file, and save any other as UTF-8';
-  return text.includes('\0') ? problem('CLI108', file, 'this is not a text file', hint) : text;
+  try {
+    const text = validTextOf(bytes);
+    return text.includes('\0') ? notText(file) : text;
+  } catch (error) {
+    if (!(error instanceof InvalidText)) throw error;
+    return error.lossyText.includes('\0') ? notText(file) : invalidText(file, error);
+  }
+}
+
+const notText = (file: string): Problem =>
+  problem(
+    'CLI108',
+    file,
+    'this is not a text file, or it is UTF-16 without a byte order mark',
+    'check the path; unpack a compressed file, and save any other as UTF-8',
+  );
+
+function invalidText(file: string, { encoding, line, column, lossyText }: InvalidText): TextProblem {
+  const hint = `save the file as UTF-8; if it is in Windows-1252, iconv -f WINDOWS-1252 -t UTF-8 converts it`;
+  return {
+    problem: { ...fileError('CLI112', file, `this file is not valid ${encoding}`, hint), line, column },
+    lossyText,
+  };
 }
 
 /** Writes a file in one step, and creates its folder. A failure is returned as a diagnostic. For an output, use `writeOutput`. */

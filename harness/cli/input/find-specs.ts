@@ -127,20 +127,41 @@ async function readSpecFile(
   found: FoundSpecs,
   { include, editedTexts }: SearchOptions & { readonly include: IncludeResolver },
 ): Promise<number> {
-  const text = editedTexts?.get(file) ?? (await readText(file));
-  if (typeof text !== 'string') {
-    // A file in another encoding is probably prose, but it may contain a diagram.
-    const isSkipped = !isNamed && text.problem.code === 'CLI108';
-    found.diagnostics.push(isSkipped ? { ...text.problem, severity: 'warning' } : text.problem);
+  const read = editedTexts?.get(file) ?? (await readText(file));
+  const options = { isDiscovered: !isNamed, include };
+  if (typeof read === 'string') return addDocument(read, file, found, options);
+  if (isNamed || read.lossyText === undefined) {
+    // A binary file in a folder is probably no document, but it may be one in UTF-16.
+    const isSkipped = !isNamed && read.problem.code === 'CLI108';
+    found.diagnostics.push(isSkipped ? { ...read.problem, severity: 'warning' } : read.problem);
     return 0;
   }
+  // Prose in a folder may have any encoding. So the error belongs to its diagrams, and counts only if one is checked.
+  return addDocument(read.lossyText, file, found, { ...options, errors: [read.problem] });
+}
+
+interface DocumentOptions {
+  readonly isDiscovered: boolean;
+  readonly include: IncludeResolver;
+  /** They replace the diagnostics of each diagram. */
+  readonly errors?: readonly Diagnostic[];
+}
+
+async function addDocument(
+  text: string,
+  file: string,
+  found: FoundSpecs,
+  { errors, ...options }: DocumentOptions,
+): Promise<number> {
+  const isNamed = !options.isDiscovered;
   if (!isNamed && isOwnReport(text)) return 0;
   found.sources.set(file, text);
-  const { diagrams, diagnostics } = await loadDocument(text, file, { isDiscovered: !isNamed, include });
+  const { diagrams, diagnostics } = await loadDocument(text, file, options);
   const isAboutProse = ({ code }: Diagnostic): boolean =>
     NO_DIAGRAM.has(code) || (TOO_LARGE.has(code) && !mentionsDiagram(text));
   found.diagnostics.push(...diagnostics.filter((diagnostic) => isNamed || !isAboutProse(diagnostic)));
-  for (const diagram of diagrams) found.diagrams.push(classify(diagram, isNamed));
+  for (const diagram of diagrams)
+    found.diagrams.push(classify({ ...diagram, diagnostics: errors ?? diagram.diagnostics }, isNamed));
   return diagrams.length;
 }
 

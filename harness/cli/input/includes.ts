@@ -1,4 +1,4 @@
-import { textOf } from '../../sources/files/index.ts';
+import { validTextOf } from '../../sources/files/index.ts';
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import type { IncludeResolver } from '../../notations/lazy.ts';
@@ -23,7 +23,7 @@ export function createIncludeResolver(path: string, texts: Map<string, string>):
       const stats = statSync(file);
       if (!stats.isFile() || stats.size > INCLUDE_BYTES_MAX)
         return { error: 'it is not a regular file of at most 16 MiB' };
-      const text = texts.get(file) ?? textOf(readFileSync(file));
+      const text = texts.get(file) ?? validTextOf(readFileSync(file));
       texts.set(file, text);
       return { file, text };
     } catch (error) {

@@ -1,5 +1,7 @@
+import { createInterface } from 'node:readline';
+import { Readable } from 'node:stream';
 import type { Diagnostic, Read } from '../../core/base/diagnostics/index.ts';
-import { canReadZstd, contentOf, headOf, isZstd, textOf, textsOf, type ByteInput } from '../../sources/files/index.ts';
+import { contentOf, headOf, textOf, type ByteInput } from '../../sources/files/index.ts';
 import { holdsSpans, openSpanSource, type SpanFormat } from '../../sources/span-files/index.ts';
 import {
   collectTrace,
@@ -76,7 +78,8 @@ function emptyLogs(
 async function areOtlpLogs(inputs: readonly ByteInput[]): Promise<boolean> {
   for (const input of inputs) {
     if (!/^\s*\{\s*"resourceLogs"/.test(textOf(await headOf(contentOf(input), 100)))) return false;
-    for await (const text of textsOf(contentOf(input))) if (/"resource_?[sS]pans"\s*:/.test(text)) return false;
+    for await (const line of createInterface(Readable.from(contentOf(input))))
+      if (/"resource_?[sS]pans"\s*:/.test(line)) return false;
   }
   return true;
 }
@@ -98,17 +101,9 @@ const THOUSAND_LEVELS = /^(?:\s*(?:\[|\{\s*"[^"]*"\s*:)){1000}/;
 
 async function kindOf(input: ByteInput, io: Io): Promise<InputKind | Problem> {
   try {
-    const head = (await headOf(input.read(), 8)).subarray(0, 8);
-    if (head.length === 0) return 'empty';
-    if (isZstd(head) && !canReadZstd())
-      return problem(
-        'CLI404',
-        input.name,
-        'zstd compression needs Node.js 22.15 or later',
-        'use a newer Node.js, or export the file without compression',
-      );
+    if ((await headOf(input.read(), 1)).length === 0) return 'empty';
     const start = (await headOf(contentOf(input), START_BYTES)).toString('latin1', 0, START_BYTES);
-    if (isFaultRecord(textOf(Buffer.from(start, 'latin1')))) return 'faults';
+    if (isFaultRecord(start)) return 'faults';
     if (startsWithEvent(start)) return 'native';
     if (THOUSAND_LEVELS.test(start))
       return problem('TRC109', input.name, 'the trace has more than 32 levels of nesting', 'leave out message bodies');

@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { startReceiver } from '../../extras/spans/receiver/index.ts';
-import { canReadZstd } from '../../sources/files/index.ts';
 import { verdictIo } from '../../testing/index.ts';
 import {
   recordedSpans,
@@ -148,7 +147,7 @@ test('a trace in an unknown format gets one error', async () => {
 test.each([
   ['CLI401', '--trace', dirname(write('none/notes.txt', 'text'))],
   ['CLI403', '--trace', good, write('native.ndjson', ASK)],
-  [canReadZstd() ? 'truncated' : 'CLI404', '--trace', write('spans.zst', Buffer.from('28b52ffd00', 'hex'))],
+  ['unexpected end', '--trace', write('spans.zst', Buffer.from('28b52ffd00', 'hex'))],
   ['OTLP, Jaeger, Zipkin', '--trace', write('spans.csv', '1,2,GET\n')],
   ['CLI406', '--trace', good, write('other.json', '{\n  "context": {"trace_id": "0x1"}\n}\n')],
   ['CLI101', '--trace', write('cut.gz', gzipSync(ASK).subarray(0, 30))],

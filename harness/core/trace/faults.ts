@@ -51,7 +51,7 @@ export const isBetweenClients = ({ clients }: FaultFacts): boolean =>
 export const RECOVERY_MS = 4000;
 
 const VERSION = 1;
-const START = /^\uFEFF?\s*\{\s*"asdrawn"\s*:\s*"faults"/;
+const START = /^\s*\{\s*"asdrawn"\s*:\s*"faults"/;
 
 /** Whether a file with this start is a record of faults. */
 export const isFaultRecord = (head: string): boolean => START.test(head);

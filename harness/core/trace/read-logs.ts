@@ -1,4 +1,5 @@
 /** Reads several files as one trace. */
+import { withoutByteOrderMark } from '../base/text/index.ts';
 import { hasErrors, type Diagnostic, type Read } from '../base/diagnostics/index.ts';
 import { isFaultRecord, readFaultRecord } from './faults.ts';
 import { createFindings, toDiagnostic, type Findings } from './findings.ts';
@@ -32,7 +33,8 @@ export const headCharsOf = (fileCount: number): number => Math.max(65_536, Math.
  * Like `readTraceText`, for several files, such as one log for each node. Each file keeps its own order, a receipt waits
  * for its send, and times only break ties.
  */
-export function readTraceTexts(texts: readonly TraceText[], options: TraceReadOptions = {}): Read<Trace> {
+export function readTraceTexts(given: readonly TraceText[], options: TraceReadOptions = {}): Read<Trace> {
+  const texts = given.map((one) => ({ ...one, text: withoutByteOrderMark(one.text) }));
   const record = texts.find(({ text }) => isFaultRecord(text));
   const logs = texts.filter((one) => one !== record);
   const read = readTogether(logs, options);

@@ -1,4 +1,5 @@
 import type { Read } from '../base/diagnostics/index.ts';
+import { withoutByteOrderMark } from '../base/text/index.ts';
 import { createFindings, type Findings } from './findings.ts';
 import { finishEvents } from './finish-events.ts';
 import { DECIDING_CHARS, isLogOfLines, LogReader, traceOfLog } from './log-lines/index.ts';
@@ -51,7 +52,7 @@ export const LINE_CHARS_MAX = 1_000_000;
 export function readTraceText(text: string, source: string, options: TraceReadOptions = {}): Read<Trace> {
   const interpreted = new Set<string>();
   const reader = openReader(source, options, interpreted);
-  reader.push(text);
+  reader.push(withoutByteOrderMark(text));
   return withOrigin(reader.end(), { interpreted, options }, (other) => readTraceText(text, source, other));
 }
 

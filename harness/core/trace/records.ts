@@ -37,7 +37,7 @@ export function createRecordSplitter(
         splitter.push(chunk);
         return;
       }
-      const first = chunk.search(/[^\s\u001e\ufeff]/);
+      const first = chunk.search(/[^\s\u001e]/);
       if (first < 0) {
         line += newlinesIn(chunk);
         return;
@@ -300,7 +300,7 @@ const [NEWLINE, QUOTE, COMMA, OPEN_BRACKET, BACKSLASH, CLOSE_BRACKET, OPEN_BRACE
   0x0a, 0x22, 0x2c, 0x5b, 0x5c, 0x5d, 0x7b, 0x7d,
 ];
 
-const isBlank = (code: number): boolean => code <= 0x20 || code === 0xfeff;
+const isBlank = (code: number): boolean => code <= 0x20;
 
 /** The number of line feeds in a text. */
 export function newlinesIn(text: string): number {

@@ -18,6 +18,9 @@ const UNKNOWN_MAX = 10_000;
 /** The most characters of a name that a message quotes. */
 const NAME_SHOWN = 60;
 
+/** What a decoder puts in place of bytes that are not valid in its encoding. */
+export const REPLACEMENT_CHARACTER = '\ufffd';
+
 export interface EventSink {
   readonly take: (event: TraceEvent, place: Pick<SourcedEvent, 'line' | 'column'>) => void;
 }
@@ -34,7 +37,7 @@ export class RecordTaker {
   events = 0;
   /** Whether the first event had a `seq`. All others must do the same. */
   hasSeq = true;
-  /** Set by a `problem` marker; see `Trace.losses`. */
+  /** Set by a `problem` marker or by invalid text; see `Trace.losses`. */
   losses: readonly string[] = [];
   /** See `Trace.hasWholeSeconds`. */
   hasWholeSeconds = false;
@@ -43,6 +46,7 @@ export class RecordTaker {
   readonly #mistyped = new MistypedFields();
   readonly #drawn: DrawnFields;
   #toldAfterEnd = false;
+  #toldInvalidText = false;
   #latestLine = 0;
   #checksTimeUnit: boolean;
   /** Attributes that were already reported for inexact numbers. */
@@ -136,6 +140,25 @@ export class RecordTaker {
     });
   }
 
+  /** Reports a line with U+FFFD. In an event, that prevents a pass: `Müller` and `Möller` in Windows-1252 become equal. */
+  tellInvalidText(line: number, { mayBeEvent }: { readonly mayBeEvent: boolean }): void {
+    if (mayBeEvent) this.#addLoss('the trace has text that is not valid UTF-8');
+    if (this.#toldInvalidText) return;
+    this.#toldInvalidText = true;
+    this.#findings.add({
+      code: 'TRC127',
+      severity: 'warning',
+      message:
+        'this is the first line with text that is not valid UTF-8, which is read as U+FFFD, so labels may not match and different IDs may be equal',
+      hint: 'make the system write UTF-8, or convert the file, as in iconv -f WINDOWS-1252 -t UTF-8',
+      line,
+    });
+  }
+
+  #addLoss(reason: string): void {
+    if (!this.losses.includes(reason)) this.losses = [...this.losses, reason];
+  }
+
   #takeEvent(event: TraceEvent, record: TraceRecord, hasSeq: boolean): void {
     if (this.events === 0) this.hasSeq = hasSeq;
     if (hasSeq !== this.hasSeq) {
@@ -148,6 +171,7 @@ export class RecordTaker {
       return;
     }
     if (!this.count(record.line)) return;
+    if (record.text.includes(REPLACEMENT_CHARACTER)) this.tellInvalidText(record.line, { mayBeEvent: true });
     if (hasInexactAttribute(event)) this.#tellInexact(event, record);
     this.#checkTimeUnit('time', event.time, record);
     this.#checkTimeUnit('receivedTime', event.receivedTime, record);
@@ -239,7 +263,7 @@ export class RecordTaker {
 
   #takeMarker(marker: Marker, line: number): void {
     if (marker.kind === 'problem') {
-      this.losses = ['the trace has a problem marker'];
+      this.#addLoss('the trace has a problem marker');
       this.#findings.add({
         code: 'TRC116',
         severity: 'warning',

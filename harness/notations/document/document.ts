@@ -1,3 +1,4 @@
+import { withoutByteOrderMark } from '../../core/base/text/index.ts';
 import type { Diagnostic, Read } from '../../core/base/diagnostics/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
 import type * as ascii from '../ascii/index.ts';
@@ -46,7 +47,8 @@ export interface DocumentDiagram extends Read<Diagram> {
 type PageReader = (lines: readonly string[]) => Page | Refusal;
 
 /** Parses the markup of a document. The Markdown reader is passed in, because it is slow to load. */
-export function openDocument(text: string, file: string, markdown: PageReader | undefined): Document {
+export function openDocument(given: string, file: string, markdown: PageReader | undefined): Document {
+  const text = withoutByteOrderMark(given);
   const type = fileTypeOf(file) ?? 'text';
   const readers: Partial<Record<FileType, PageReader | undefined>> = {
     markdown,
@@ -54,7 +56,7 @@ export function openDocument(text: string, file: string, markdown: PageReader | 
     asciidoc: readAsciiDocPage,
     html: readHtmlPage,
   };
-  const page = text.length > DOCUMENT_LENGTH_MAX ? undefined : readers[type]?.(linesOf(text.replace(/^\ufeff/, '')));
+  const page = text.length > DOCUMENT_LENGTH_MAX ? undefined : readers[type]?.(linesOf(text));
   return { file, text, type, page: page ?? null };
 }
 

@@ -93,7 +93,7 @@ function readFile(read: Reader, { text, file }: Document): DocumentContents {
 
 /** The Mermaid and PlantUML diagrams amid the prose of a text file, with any ASCII diagram beside them. Null if it has none. */
 function readAmidProse({ text, file }: Document, dialects: Dialects, readPlantUml: Reader): DocumentContents | null {
-  const { lines, blocks, captions } = readTextPage(linesOf(text.replace(/^\ufeff/, '')));
+  const { lines, blocks, captions } = readTextPage(linesOf(text));
   // A file that is one diagram may start with front matter, and PlantUML's error page quotes its source.
   const isOneDiagram = blocks.length === 1 && dialects.mermaid?.looksLikeMermaid(text) === true;
   if (isOneDiagram || dialects.ascii?.isErrorPage(text) === true) return null;
@@ -171,7 +171,7 @@ function readPage(
 
 /** Only comments may precede `@startuml`. In other text, it is an example or part of an error page. */
 function looksLikePlantUml(text: string): boolean {
-  const start = text.search(/^[ \t\ufeff]*@startuml/m);
+  const start = text.search(/^[ \t]*@startuml/m);
   return start >= 0 && (text.slice(0, start).trim() === '' || /^\s*\/?'/.test(text));
 }
 

@@ -35,8 +35,7 @@ export function findLists(text: string): NumberedList[] {
     items = [];
   };
   const lines = text.split(/\r\n|\n|\r/);
-  lines.forEach((raw, index) => {
-    const row = index === 0 ? raw.replace(/^\ufeff/, ' ') : raw;
+  lines.forEach((row, index) => {
     const open = items.at(-1);
     const fenced = FENCE.exec(row)?.[1];
     if (fence !== null) {

@@ -43,7 +43,6 @@ describe('numbered lists are recognized', () => {
     ['headings', '## Step 1: one\n\n## Step 2: two'],
     ['blank lines between', '1. one\n\n2. two'],
     ['windows line ends', '1. one\r\n2. two\r\n'],
-    ['a byte order mark', '\ufeff1. one\n2. two'],
     ['an indent', '  1. one\n  2. two'],
     ['prose around', 'Intro of 3. kinds\n\n1. one\n2. two\n\nThe end.'],
     ['blanks inside', '1.   one  \n2.\ttwo'],

@@ -1,6 +1,5 @@
 /** Requests pages of a trace. */
-import { pipeline } from 'node:stream';
-import { createBrotliDecompress, createUnzip } from 'node:zlib';
+import { decompress } from '../files/index.ts';
 import { type BodyReading, type Document, readBody } from './body.ts';
 import { badStatus, type Failure, interrupted, timedOut, transportFailure } from './failures.ts';
 import { type NextLink, nextLinkIn } from './next-link.ts';
@@ -113,7 +112,7 @@ async function readAnswer({ response, url }: Answer, reading: BodyReading): Prom
   return { ...body, retryAfterMs, headers, url, next };
 }
 
-/** Only the target's origin gets its headers, which may hold credentials. undici's redirects would forward most of them. */
+/** Only the target's origin gets its headers, which may hold credentials. */
 async function get(first: URL, target: Target, signal: AbortSignal): Promise<Answer> {
   const { origin } = new URL(target.source);
   let url = first;
@@ -128,11 +127,8 @@ async function get(first: URL, target: Target, signal: AbortSignal): Promise<Ans
   throw new Error(`more than ${REDIRECTS_MAX} redirects`);
 }
 
-/** undici's own decompression is experimental, and prints a warning that says so. */
-function decompressed(response: HttpResponse): AsyncIterable<Buffer> {
-  const encoding = headerOf(response, 'content-encoding').toLowerCase();
-  if (!/^(?:(?:x-)?gzip|deflate|br)$/.test(encoding) || response.headers['content-length'] === '0')
-    return response.body;
-  // Errors of either stream surface when the result is iterated.
-  return pipeline(response.body, encoding === 'br' ? createBrotliDecompress() : createUnzip(), () => undefined);
-}
+/** An empty body is not compressed, whatever its header says. */
+const decompressed = (response: HttpResponse): AsyncIterable<Buffer> =>
+  response.headers['content-length'] === '0'
+    ? response.body
+    : decompress(response.body, headerOf(response, 'content-encoding').toLowerCase());

@@ -1,9 +1,10 @@
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type RequestListener } from 'node:http';
 import { createServer as createTcpServer, type AddressInfo, type Server, type Socket } from 'node:net';
-import { brotliCompressSync, deflateSync, gzipSync } from 'node:zlib';
+import { text } from 'node:stream/consumers';
+import { brotliCompressSync, deflateSync, gzipSync, zstdCompressSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
-import { fetchTrace, type FetchTraceOptions } from './index.ts';
+import { fetchTrace, type FetchTraceOptions, sendRequest } from './index.ts';
 
 const EVENT = '{"seq":1,"from":"A","to":"B","kind":"call","label":"x"}\n';
 const clock = { now: () => 0, wait: () => Promise.resolve() };
@@ -93,6 +94,27 @@ describe('a proxy', () => {
     expect(proxy.lines()).toEqual(['GET http://depot.invalid/trace']);
   });
 
+  test.each([
+    ['shop.invalid', false],
+    ['a.invalid *.SHOP.invalid', false],
+    ['shop.invalid:80', false],
+    ['*', false],
+    ['shop.invalid:81', true],
+    ['op.invalid', true],
+  ])('with NO_PROXY=%s is used for a host below shop.invalid: %s', async (list, isUsed) => {
+    const proxy = await serve();
+    process.env = { HTTP_PROXY: proxy.url, NO_PROXY: list };
+    await read(`http://${'a'.repeat(70)}.shop.invalid`, { timeoutMs: 500 });
+    expect(proxy.requests.length > 0).toBe(isUsed);
+  });
+
+  test('in HTTP_PROXY also serves HTTPS', async () => {
+    const proxy = await serve();
+    process.env['HTTP_PROXY'] = proxy.url;
+    await read('https://shop.invalid');
+    expect(proxy.lines()).toEqual(['CONNECT shop.invalid:443']);
+  });
+
   test('is chosen again after a redirect', async () => {
     const proxy = await serve();
     const system = await serve((_, response) => response.writeHead(302, { location: 'http://shop.invalid/t' }).end());
@@ -130,6 +152,7 @@ test.each([
   ['gzip', gzipSync],
   ['deflate', deflateSync],
   ['br', brotliCompressSync],
+  ['zstd', zstdCompressSync],
 ])('a body in %s is read, unless it is truncated', async (encoding, compress) => {
   const served = async (body: Buffer) =>
     read((await serve((_, response) => response.setHeader('content-encoding', encoding).end(body))).url);
@@ -152,6 +175,20 @@ test.each([
 ])('a response that ends %s is repeated, and then fails', async (_, response) => {
   expect((await read(await serveBytes(response))).says).toMatch(/^TRC201.*\(ECONNRESET\)/);
   expect(sockets).toHaveLength(4);
+});
+
+test('a body without a length fails if its connection is reset', async () => {
+  const url = await listen(createTcpServer((socket) => socket.write(`HTTP/1.0 200 OK\r\n\r\n${EVENT}`)));
+  const { body } = await sendRequest(new URL(url), { signal: undefined });
+  await once(body, 'readable');
+  sockets[0]?.resetAndDestroy();
+  await expect(text(body)).rejects.toMatchObject({ code: 'ECONNRESET' });
+});
+
+test.each(['POST', 'DELETE'])('%s sends its body', async (method) => {
+  const { url } = await serve((request, response) => request.pipe(response));
+  const { body } = await sendRequest(new URL(url), { method, body: 'café', signal: undefined });
+  expect(await text(body)).toBe('café');
 });
 
 test('a long body without a length is read to the end of its connection', async () => {

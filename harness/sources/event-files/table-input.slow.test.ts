@@ -24,11 +24,7 @@ test.each([
   ],
   ['spaces around quotes', Buffer.from('"from" , "to" , "message"\n"Café" , "B" , "pay 5 €, ""now""" \n'), 2],
   ['UTF-16', Buffer.from('\ufefffrom\tto\tmessage\r\nCafé\tB\t"pay 5 €, ""now"""\r\n', 'utf16le'), 2],
-  [
-    'a title, semicolons and a code page',
-    Buffer.from('Trace;;\n\nfrom;to;message;\nCafé;B;"pay 5 \u0080, ""now""";\n', 'latin1'),
-    4,
-  ],
+  ['a title and semicolons', Buffer.from('Trace;;\n\nfrom;to;message;\nCafé;B;"pay 5 €, ""now""";\n'), 4],
 ])('a table with %s is read', async (_, bytes, line) => {
   expect(await eventsIn(bytes)).toEqual([`${line} Café>B pay 5 €, "now"`]);
 });

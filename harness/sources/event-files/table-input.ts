@@ -1,5 +1,5 @@
 /** A table in CSV or TSV is a list of events. Its header has the names of their fields. */
-import { textOf, contentOf, headOf, type ByteInput } from '../files/index.ts';
+import { contentOf, headOf, type ByteInput } from '../files/index.ts';
 import {
   FIELDS_MAX,
   HEAD_CHARS,
@@ -80,7 +80,7 @@ async function* eventsOf({ input, header, misplaced, split }: Table, values: Tex
   yield Buffer.from('\n');
 }
 
-/** The rows in batches. Each byte is one character, because the encoding is decided for each cell. */
+/** The rows in batches. Each byte is one character, which is fast, and only cells outside ASCII are decoded. */
 async function* rowsOf(input: ByteInput, header: Header): AsyncGenerator<readonly Row[]> {
   const splitter = new RowSplitter(input.name, header);
   for await (const chunk of contentOf(input))
@@ -117,8 +117,7 @@ function simpleCells(text: string, delimiter: string): string[] | undefined {
   return cells;
 }
 
-/** By default, Excel saves CSV in the Windows code page. */
-const decoded = (cell: string): string => textOf(Buffer.from(cell, 'latin1'));
+const decoded = (cell: string): string => Buffer.from(cell, 'latin1').toString();
 
 /** The names of a table's columns. A column without a name, such as a row number, is left out. */
 class Columns {

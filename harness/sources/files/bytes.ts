@@ -1,21 +1,18 @@
 import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
-import { pipeline, Readable } from 'node:stream';
-import { createGunzip } from 'node:zlib';
-import { isZstd, zstdContent } from './zstd.ts';
+import { type Chunks, decompress } from './decompressor.ts';
+import { hasLengthPrefix, isZstd, prefixedContent } from './zstd.ts';
 
 /** A named stream of bytes, such as a file. */
 export interface ByteInput {
   /** The name to use in messages. */
   readonly name: string;
   /** Starts from the beginning on every call. Chunks must not be overwritten later. */
-  readonly read: () => AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
+  readonly read: () => Chunks;
 }
-
-const GUNZIP_CHUNK_BYTES = 256 * 1024;
 
 /** The first `bytesMin` bytes or more; fewer if the stream is shorter, or a chunk satisfies `isEnough`. */
 export async function headOf(
-  chunks: ReturnType<ByteInput['read']>,
+  chunks: Chunks,
   bytesMin: number,
   isEnough: (chunk: Uint8Array) => boolean = () => false,
 ): Promise<Buffer> {
@@ -32,21 +29,12 @@ export async function headOf(
 /** The bytes of an input, decompressed if they are gzip or zstd. */
 export async function* decompressed(input: ByteInput): AsyncGenerator<Buffer> {
   const head = await headOf(input.read(), 8);
-  if (isZstd(head)) {
-    yield* zstdContent(input.read(), head);
-    return;
-  }
-  const [first, second] = head;
-  const chunks: ReturnType<ByteInput['read']> =
-    first === 0x1f && second === 0x8b
-      ? // Errors reach the caller through the returned stream.
-        pipeline(
-          Readable.from(input.read(), { highWaterMark: 1 }),
-          createGunzip({ chunkSize: GUNZIP_CHUNK_BYTES }),
-          () => undefined,
-        )
-      : input.read();
-  for await (const chunk of chunks) yield Buffer.from(chunk.buffer, chunk.byteOffset, chunk.length);
+  yield* hasLengthPrefix(head) ? prefixedContent(input.read()) : decompress(input.read(), codingOf(head));
+}
+
+function codingOf(head: Buffer): string {
+  if (isZstd(head)) return 'zstd';
+  return head.toString('hex', 0, 2) === '1f8b' ? 'gzip' : 'identity';
 }
 
 /** Like `decompressed`, and converts text with a byte order mark, as PowerShell writes it, to plain UTF-8. */

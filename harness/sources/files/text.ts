@@ -1,35 +1,41 @@
-/** Turns bytes into text, for every input. */
-import { isUtf8 } from 'node:buffer';
+/** Turns bytes into text, for every input. It is UTF-8, unless a byte order mark says UTF-16. */
 import { getBOMEncoding, legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
 
-const NEWLINE = 0x0a;
-/** A longer line is decoded in parts. */
-const HELD_BYTES_MAX = 4 * 1024 * 1024;
+/** The text of a log or a trace, without its byte order mark. An invalid byte becomes U+FFFD. */
+export const textOf = (bytes: Uint8Array): string => legacyHookDecode(bytes, 'utf-8');
 
-/**
- * The decoding of the WHATWG Encoding Standard, in which a byte order mark decides. Without one, a line that is not
- * UTF-8 is Windows-1252. Each line counts alone, since a log has whatever bytes its clients send.
- */
-export function textOf(bytes: Uint8Array): string {
-  if (isUtf8(bytes) || getBOMEncoding(bytes) !== null) return legacyHookDecode(bytes, 'utf-8');
-  return Buffer.from(bytes)
-    .toString('latin1')
-    .replace(/^.*[\x80-\xff].*$/gm, (line) => textOfLine(Buffer.from(line, 'latin1')));
-}
-
-const textOfLine = (bytes: Buffer): string => legacyHookDecode(bytes, isUtf8(bytes) ? 'utf-8' : 'windows-1252');
-
-/** The text of a stream, in whole lines. `contentOf` has converted UTF-16. */
+/** Like `textOf`, for a stream. A part may end in the middle of a line. `contentOf` has converted UTF-16. */
 export async function* textsOf(chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): AsyncGenerator<string> {
-  let held = Buffer.alloc(0);
-  for await (const chunk of chunks) {
-    const bytes = Buffer.concat([held, chunk]);
-    const end = bytes.length > HELD_BYTES_MAX ? endOfAscii(bytes) : bytes.lastIndexOf(NEWLINE) + 1;
-    held = bytes.subarray(end);
-    yield textOf(bytes.subarray(0, end));
-  }
-  yield textOf(held);
+  const decoder = new TextDecoder();
+  for await (const chunk of chunks) yield decoder.decode(chunk, { stream: true });
+  yield decoder.decode();
 }
 
-/** No character continues behind an ASCII byte. */
-const endOfAscii = (bytes: Buffer): number => bytes.findLastIndex((byte) => byte < 0x80) + 1 || bytes.length;
+/** Bytes that are not valid in the encoding of their file. */
+export class InvalidText extends Error {
+  readonly encoding: string;
+  /** The result of `textOf`. */
+  readonly lossyText: string;
+  /** The place of its first U+FFFD. */
+  readonly line: number;
+  readonly column: number;
+
+  constructor(encoding: string, lossyText: string) {
+    const lines = lossyText.slice(0, lossyText.indexOf('\ufffd')).split(/\r\n?|\n/);
+    super(`line ${lines.length} is not valid ${encoding}; save the file as UTF-8`);
+    this.encoding = encoding;
+    this.lossyText = lossyText;
+    this.line = lines.length;
+    this.column = String(lines.at(-1)).length + 1;
+  }
+}
+
+/** The text of a file that people write, such as a diagram, without its byte order mark. Throws `InvalidText`. */
+export function validTextOf(bytes: Uint8Array): string {
+  const encoding = getBOMEncoding(bytes) ?? 'utf-8';
+  try {
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+  } catch {
+    throw new InvalidText(encoding.toUpperCase(), textOf(bytes));
+  }
+}

@@ -15,7 +15,6 @@ const STORED = [
   ...['dnsmasq', 'flask-shop', 'mosquitto', 'postgresql'].map(
     (name) => [`tests/logs/text/trial/${name}`, 'flow.mmd', ['good.log', 'bug1.log']] as const,
   ),
-  ...['good', 'bad'].map((kind) => [`tests/logs/text/files/windows-1252-${kind}`, 'flow.mmd', ['app.log']] as const),
 ] as const;
 
 /** The outcome with its counts of runs and arrows. */
@@ -29,7 +28,7 @@ test.each(STORED.flatMap(([folder, diagram, logs]) => logs.map((log) => [folder,
   (folder, log, diagram) =>
     inCopyOf(folder, async (copy) => {
       const expected = await summaryOf(copy, diagram, log);
-      const text = readFileSync(join(copy, log), folder.includes('1252') ? 'latin1' : 'utf8');
+      const text = readFileSync(join(copy, log), 'utf8');
       let count = 0;
       expect(expected).toMatch(/^exit [013]: .*instance/);
       await fc.assert(
@@ -57,10 +56,22 @@ describe('other systems', () => {
   const codeOf = async (name: string, trace: string): Promise<number> =>
     (await runIn(join(NEWCOMER, name), ['check', 'flow.mmd', '--trace', trace, '--no-config'])).code;
 
+  test('a French log in Windows-1252 has no verdict until it is converted', () =>
+    inCopyOf(join(NEWCOMER, 'biblio-jul'), async (copy) => {
+      const check = (log: string) => runIn(copy, ['check', 'flow.mmd', '--trace', log, '--no-config']);
+      for (const [log, code] of [
+        ['good.log', 0],
+        ['bug.log', 1],
+      ] as const) {
+        expect(await check(log)).toMatchObject({ code: 4, output: expect.stringContaining('TRC127') });
+        writeFileSync(join(copy, log), readFileSync(join(copy, log), 'latin1'));
+        expect((await check(log)).code).toBe(code);
+      }
+    }));
+
   test.each([
     ['backup-journal', '-r.log'],
     ['backup-journal', '.json'],
-    ['biblio-jul', '.log'],
     ['claims-kubectl', '.log'],
     ['dns-jsonfile', ''],
     ['door-syslog', ''],

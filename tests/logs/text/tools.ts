@@ -57,7 +57,6 @@ const ENCODINGS = {
   'UTF-8 with a mark': (text: string) => Buffer.from(`\ufeff${text}`),
   'UTF-16LE': (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le'),
   'UTF-16BE': (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16(),
-  'Windows-1252': (text: string) => Buffer.from(text, 'latin1'),
 };
 
 const keysOf = <Table extends object>(table: Table): fc.Arbitrary<keyof Table> =>

@@ -1,5 +1,4 @@
 /** Writes updated files. Each keeps its encoding, byte order mark, permissions and symbolic links. */
-import { windows1252fromString } from '@exodus/bytes/single-byte.js';
 import { access, constants, readFile } from 'node:fs/promises';
 import { problem, reasonOf, statOf, type Problem } from '../../../cli/files/files.ts';
 import { keepCopy } from '../../../cli/gate/write-output.ts';
@@ -15,7 +14,6 @@ const ENCODINGS: readonly ((text: string) => Buffer)[] = [
   (text) => Buffer.from(BOM + text),
   (text) => Buffer.from(BOM + text, 'utf16le'),
   (text) => Buffer.from(BOM + text, 'utf16le').swap16(),
-  (text) => Buffer.from(windows1252fromString(text)),
 ];
 
 const bytesOf = async (file: string): Promise<Buffer | null> =>

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { parseDocument } from 'yaml';
 import { listAt, textAt, valueAt } from '../../../sources/kubernetes/audit/index.ts';
-import { textOf } from '../../../sources/files/index.ts';
+import { validTextOf } from '../../../sources/files/index.ts';
 import { type Connection, type Credentials, parseServerUrl } from './connection.ts';
 import { credentialPlugin, type PluginContext } from './credential-plugin.ts';
 import { messageOf, TargetError } from './target-error.ts';
@@ -114,7 +114,7 @@ function readPem(entry: unknown, key: string, dir: string): string | undefined {
 
 function readFile(path: string): string {
   try {
-    return textOf(readFileSync(path));
+    return validTextOf(readFileSync(path));
   } catch (error) {
     throw new TargetError(
       'KUB202',

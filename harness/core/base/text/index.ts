@@ -27,3 +27,4 @@ export const withFormerName = (name: string): string[] => [
   name.replace(/^.*?(?= > |$)/u, (heading) => heading.replaceAll('_', '')),
 ];
 export { eventPlace } from './event-place.ts';
+export { withoutByteOrderMark } from './byte-order-mark.ts';

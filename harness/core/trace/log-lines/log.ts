@@ -4,6 +4,7 @@ import type { Diagnostic } from '../../base/diagnostics/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import type { TextSink } from '../plain/detect.ts';
 import { NumberList } from '../plain/merge/number-list.ts';
+import { REPLACEMENT_CHARACTER } from '../take-records.ts';
 import { Anchors } from './anchors.ts';
 import { ByShape, NO_SHAPE } from './plans/by-shape.ts';
 import { LineShapes } from './plans/line-shapes.ts';
@@ -13,7 +14,7 @@ import type { ShapedLine } from './records/shaped-lines.ts';
 import { stampOfRecord, stampReaderOf } from './records/stamps.ts';
 import { RecordStore } from './records/store.ts';
 import type { Line } from './records/unwrap.ts';
-import { findersOf, type Anchored } from './targets.ts';
+import { findersOf, seeksOnlyAscii, type Anchored } from './targets.ts';
 import type { Log, LogOptions } from './types.ts';
 
 /** The sample has so many records or characters of all files together. */
@@ -37,12 +38,14 @@ export class LogReader {
   readonly #shapes: LineShapes;
   readonly #lists = new ByShape(this.#wantedFor.bind(this));
   readonly #stampReaders = new ByShape(stampReaderOf);
+  readonly #seeksOnlyAscii: boolean;
   readonly #sampled: number[] = [];
   readonly #files: LogFile[] = [];
 
   constructor(sources: readonly string[], options: LogOptions) {
     this.#sources = sources;
     this.#options = options;
+    this.#seeksOnlyAscii = options.contracts?.every(seeksOnlyAscii) === true;
     this.#calendar = new Calendar(options.timeUnit);
     this.#shapes = new LineShapes(options.contracts ?? [], options);
     this.#candidates = new Map(options.contracts?.map((contract) => [contract, new NumberList(Uint32Array)]));
@@ -62,6 +65,7 @@ export class LogReader {
       const { number, direction } = getOrCompute(streams, line.writer, () => this.#addStream(source, line));
       const wanted = this.#lists.of(shape, text);
       this.recordCount++;
+      this.#checkEncoding(record, file, wanted);
       if (!direction.isDecided) direction.add(this.#stampOf(record));
       if (wanted.length > 0 && !file.admits(line)) return;
       if (wanted.length > 0 || room > 0 || this.#options.keepsAll) this.#keep(record, number, wanted);
@@ -91,6 +95,12 @@ export class LogReader {
       isCut: files.some(({ isCut }) => isCut),
       diagnostics,
     };
+  }
+
+  /** A log has whatever bytes its clients send. They do no harm in a line that no arrow can be. */
+  #checkEncoding({ line, text }: ShapedLine, { taker }: LogFile, wanted: readonly NumberList[]): void {
+    if (text.includes(REPLACEMENT_CHARACTER))
+      taker.tellInvalidText(line.line, { mayBeEvent: wanted.length > 0 || !this.#seeksOnlyAscii });
   }
 
   /** The lists of the diagrams that have a label or a phrase in this text. */

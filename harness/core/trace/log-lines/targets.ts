@@ -85,6 +85,13 @@ export function findersOf(contract: Contract): readonly Anchored[] {
   ];
 }
 
+/** Whether all labels and phrases of a diagram are ASCII, which is the same in UTF-8 and in the usual code pages. */
+export function seeksOnlyAscii(contract: Contract): boolean {
+  const { forbidden = [], since } = contract;
+  const ofArrows = targetsOf(contract).map(({ label, constants, phrases }) => [label, constants, phrases]);
+  return /^\p{ASCII}*$/u.test(JSON.stringify([ofArrows, since, forbidden.map(({ phrases }) => phrases)]));
+}
+
 const anchoredPhrase = (phrase: string): Anchored => ({ anchor: anchorOfPhrase(phrase), find: compilePhrase(phrase) });
 
 function findTargets(contract: Contract): readonly Target[] {

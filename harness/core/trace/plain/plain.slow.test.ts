@@ -66,7 +66,7 @@ test.each<[string, unknown]>([
 
 test('JSON lines can be read a character at a time', () => {
   const reader = createTraceReader('t');
-  for (const character of `\ufeff${EVENTS.map((one) => JSON.stringify(one)).join('\r\n')}`) reader.push(character);
+  for (const character of EVENTS.map((one) => JSON.stringify(one)).join('\r\n')) reader.push(character);
   expect(eventsOf(reader.end())).toEqual(EXPECTED);
 });
 

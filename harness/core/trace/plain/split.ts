@@ -96,7 +96,7 @@ class EnvelopeSplitter implements TextSink {
 
   #parse(text: string): JsonObject {
     try {
-      return JSON.parse(text.replace(/^\ufeff/, '')) as JsonObject;
+      return JSON.parse(text) as JsonObject;
     } catch (error) {
       const finding = syntaxFinding({ text, line: 1, column: 1 }, error);
       // The text lacks the lines of its lists, so a place after the first of them is unknown.

@@ -7,7 +7,7 @@ describe('bodies', () => {
     const { exchanges } = await capturedRun(
       {
         'a.test.mjs': `import zlib from 'node:zlib';
-        const packers = { gzip: zlib.gzipSync, br: zlib.brotliCompressSync, deflate: zlib.deflateRawSync };
+        const packers = { gzip: zlib.gzipSync, br: zlib.brotliCompressSync, deflate: zlib.deflateSync };
         const url = await listen(http.createServer(async (request, response) => {
           const [, name] = request.url.split('/');
           const body = await text(request);

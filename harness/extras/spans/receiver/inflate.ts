@@ -1,8 +1,6 @@
-import { createUnzip } from 'node:zlib';
+import { decompress } from '../../../sources/files/index.ts';
 import { tooLarge, type Refusal } from './refusal.ts';
 import { TraceIdSearch } from './trace-id-search.ts';
-
-const CHUNK_BYTES = 128 * 1024;
 
 /** Decompresses gzip or deflate. A refusal names the traces in the part that could be read. */
 export async function inflate(compressed: Buffer, bytesMax: number): Promise<Buffer | Refusal> {
@@ -11,7 +9,7 @@ export async function inflate(compressed: Buffer, bytesMax: number): Promise<Buf
   let bytes = 0;
   let search: TraceIdSearch | undefined;
   try {
-    for await (const chunk of createUnzip({ chunkSize: CHUNK_BYTES }).end(compressed) as AsyncIterable<Buffer>) {
+    for await (const chunk of decompress([compressed], 'gzip')) {
       bytes += chunk.length;
       if (bytes <= bytesMax) chunks.push(chunk);
       else if ((search ??= searchChunks()).add(chunk).isOver || search.found.size === 0) break;

@@ -191,7 +191,7 @@ function layOutRow(line: string, model: WidthModel, prefix: string | null): Row 
 
 /** Whether a glyph is whitespace or a control character. The comparisons skip the pattern for printable ASCII. */
 const isUnseen = (glyph: string): boolean =>
-  glyph.length === 1 && (glyph < '!' || glyph > '~') && /^[\s\p{Cc}\ufeff]$/u.test(glyph);
+  glyph.length === 1 && (glyph < '!' || glyph > '~') && /^[\s\p{Cc}]$/u.test(glyph);
 
 const skippedLength = (line: string, prefix: string | null): number => {
   if (COMMENT_END.test(line)) return line.length;

@@ -1,4 +1,4 @@
-import { isAscii } from 'node:buffer';
+import { isAscii, isUtf8 } from 'node:buffer';
 import { MalformedSpans } from '../formats/fields.ts';
 import { loadProtobuf } from '../formats/load-protobuf.ts';
 import type { SharingParsers } from '../sharing/sharing-parsers.ts';
@@ -20,6 +20,7 @@ const FIRST_LINE_BYTES_MAX = 16 * 1024 * 1024;
 export const HEAD_BYTES = 64 * 1024;
 
 interface Framing {
+  readonly isBinary?: boolean | undefined;
   readonly splitter: Splitter;
   /** Returns undefined for a blank frame. */
   readonly parse: (bytes: Buffer) => unknown;
@@ -39,14 +40,13 @@ async function* framedDocuments(
   input: ByteInput,
   chooseFraming: () => Framing | Promise<Framing>,
 ): AsyncGenerator<Document> {
-  const { splitter, parse } = await chooseFraming();
+  const { splitter, parse, isBinary } = await chooseFraming();
   let line = 0;
   try {
     for await (const frames of framesOf(input, splitter))
       for (const frame of frames) {
         line = frame.line;
-        const document = parseFrame(frame, parse);
-        if (document !== null) yield document;
+        for (const document of documentsIn(frame, { parse, isBinary })) yield document;
       }
   } catch (error) {
     if (!(error instanceof MalformedSpans)) throw error;
@@ -66,7 +66,7 @@ async function framingOf(input: ByteInput, bytesMax: number, sharing?: SharingPa
   if (isProtobuf(head)) {
     const codec = await loadProtobuf();
     const parse = sharing?.protobufParser(codec) ?? codec.otlpJsonOfProtobuf;
-    return { splitter: createProtobufSplitter(head, bytesMax), parse };
+    return { splitter: createProtobufSplitter(head, bytesMax), parse, isBinary: true };
   }
   if (isHarHead(head.toString('latin1', 0, 1024))) return { splitter: new HarSplitter(bytesMax), parse: parseJson };
   const start = head.includes(0x0a)
@@ -79,6 +79,20 @@ async function framingOf(input: ByteInput, bytesMax: number, sharing?: SharingPa
     parse: (bytes) => sharing?.parseJson(bytes) ?? parseJson(bytes),
   };
 }
+
+/** Invalid bytes are read as U+FFFD, so different IDs may become equal. */
+function documentsIn(frame: Frame, { parse, isBinary = false }: Omit<Framing, 'splitter'>): readonly Document[] {
+  const document = parseFrame(frame, parse);
+  if (document === null) return [];
+  if (isBinary || document.kind !== 'parsed' || isUtf8(frame.bytes)) return [document];
+  return [document, { ...INVALID_TEXT, line: frame.line }];
+}
+
+const INVALID_TEXT = {
+  kind: 'lost',
+  reason: 'the recording has text that is not valid UTF-8',
+  hint: 'the check cannot pass; export it as UTF-8, or convert it, as in iconv -f WINDOWS-1252 -t UTF-8',
+} as const;
 
 function parseFrame({ bytes, line, isOpenEnded, isElement }: Frame, parse: Framing['parse']): Document | null {
   try {

@@ -1,6 +1,5 @@
 /** Decompresses and decodes recorded bodies. */
-import type { Transform } from 'node:stream';
-import zlib from 'node:zlib';
+import { createDecompressor } from '../../../../sources/files/index.ts';
 import type { Body } from '../../exchanges/index.ts';
 import { headerOf, type RawHeaders } from '../record/part.ts';
 import type { Chunk, Flow } from './collector.ts';
@@ -43,7 +42,7 @@ export async function decompress(flow: Flow, headers: RawHeaders, bytesMax: numb
 }
 
 async function inflate(flow: Flow, coding: string, bytesMax: number): Promise<Flow> {
-  const decoder = decoderOf(coding, flow.chunks[0]?.bytes[0] ?? 0);
+  const decoder = createDecompressor(coding);
   const chunks: Chunk[] = [];
   if (decoder === undefined) return { chunks, isCut: true };
   let room = bytesMax;
@@ -66,14 +65,4 @@ async function inflate(flow: Flow, coding: string, bytesMax: number): Promise<Fl
   const isCut = flow.isCut || room < 0 || decoder.errored !== null;
   decoder.destroy();
   return { chunks, isCut };
-}
-
-function decoderOf(coding: string, firstByte: number): Transform | undefined {
-  if (coding === 'gzip' || coding === 'x-gzip') return zlib.createGunzip();
-  // Some servers leave out the zlib header, whose first byte ends in 8.
-  if (coding === 'deflate') return (firstByte & 0x0f) === 8 ? zlib.createInflate() : zlib.createInflateRaw();
-  if (coding === 'br') return zlib.createBrotliDecompress();
-  // Node.js has zstd from version 22.15.
-  const { createZstdDecompress } = zlib as { createZstdDecompress?: () => Transform };
-  return coding === 'zstd' ? createZstdDecompress?.() : undefined;
 }
