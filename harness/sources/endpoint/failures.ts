@@ -185,6 +185,6 @@ function reasonOf(error: unknown): string {
   if (typeof error !== 'object' || error === null) return String(error);
   const code = 'code' in error && typeof error.code === 'string' ? error.code : '';
   const message = 'message' in error ? String(error.message) : 'unknown error';
-  // The codes of a proxy's refusal and of the HTTP parser say less than their messages.
-  return /^(?:$|ERR_PROXY_|HPE_)/.test(code) ? message : code;
+  // The codes of a proxy's refusal, an invalid header and the HTTP parser say less than their messages.
+  return /^(?:$|ERR_PROXY_|ERR_INVALID_ARG_|HPE_)/.test(code) ? message : code;
 }
