@@ -178,7 +178,6 @@ await build({
   ...common,
   entryPoints: {
     calls: 'harness/extras/calls/recorders/node/preload/main.ts',
-    'calls-hooks': 'harness/extras/calls/recorders/node/preload/hooks.ts',
     'calls-rewrite': 'harness/extras/calls/recorders/node/rewrite/main.ts',
   },
   // Without a file URL they stay out of the project's coverage, also when the package is linked.

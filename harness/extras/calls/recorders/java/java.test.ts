@@ -163,7 +163,8 @@ describe('the agent', () => {
 
   test('has its extension compiled once, and again for another agent', async () => {
     const { root } = project({
-      'bin/javac': '#!/bin/sh\n/bin/mkdir -p recorder/asdrawn/extension; echo once >>"$HOME/compiled"',
+      'bin/javac':
+        '#!/bin/sh\n/bin/mkdir -p recorder/asdrawn/extension; case "$*" in *Launcher.java) echo once >>"$HOME/compiled" ;; esac',
       'bin/jar': '#!/bin/sh\nif [ "$2" = xf ]; then /bin/mkdir inst; else echo jar >"$3"; fi',
     });
     for (const agent of ['one', 'one', 'another']) {

@@ -122,11 +122,20 @@ async function compileExtension({ folder, env }: Setting, files: readonly string
   const provider = 'io.opentelemetry.sdk.autoconfigure.spi.AutoConfigurationCustomizerProvider';
   await writeFile(join(services, provider), 'asdrawn.extension.Extension\n');
   await writeFile(join(folder, 'manifest'), 'Premain-Class: asdrawn.Launcher\nCan-Retransform-Classes: true\n');
-  const options = ['-nowarn', '-proc:none', '-source', '8', '-target', '8', '-d', 'recorder'];
+  const javac = (release: string, sources: readonly string[]): Promise<string | undefined> => {
+    const classPath = ['agent.jar', 'inst'].join(delimiter);
+    return jdk('javac', '-nowarn', '-proc:none', '--release', release, '-d', 'recorder', '-cp', classPath, ...sources);
+  };
+  const isLauncher = (file: string): boolean => file.endsWith('Launcher.java');
   const reason =
     (await jdk('jar', 'xf', 'agent.jar', 'inst/org/objectweb/asm/', 'inst/io/opentelemetry/sdk/')) ??
     (await revealClasses(join(folder, 'inst'))) ??
-    (await jdk('javac', ...options, '-cp', ['agent.jar', 'inst'].join(delimiter), ...files));
+    (await javac(
+      '25',
+      files.filter((file) => !isLauncher(file)),
+    )) ??
+    // Every JVM of the command loads the launcher, and would abort if the class were too new for it.
+    (await javac('8', files.filter(isLauncher)));
   if (reason === undefined)
     await rename(join(folder, 'recorder/asdrawn/extension'), join(folder, 'extension/asdrawn/extension'));
   const failure =
@@ -136,7 +145,7 @@ async function compileExtension({ folder, env }: Setting, files: readonly string
   if (failure === undefined) return undefined;
   return {
     message: `cannot compile the Java recorder: ${failure}`,
-    hint: `set JAVA_HOME to a JDK; if ASDRAWN_JAVA_AGENT is set, it must be the jar of ${COORDINATES}`,
+    hint: `set JAVA_HOME to JDK 25 or later; if ASDRAWN_JAVA_AGENT is set, it must be the jar of ${COORDINATES}`,
   };
 }
 

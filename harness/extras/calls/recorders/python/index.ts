@@ -21,8 +21,7 @@ export const pythonRecorder: Recorder = {
   },
 };
 
-const PYTHONS = ['python', 'python3', ...[10, 11, 12, 13, 14].map((minor) => `python3.${minor}`)];
-const PROGRAMS = [...PYTHONS, 'pytest', 'coverage', 'uv', 'poetry', 'pipenv', 'pdm', 'hatch'];
+const PROGRAMS = ['python', 'python3', 'python3.15', 'pytest', 'coverage', 'uv', 'poetry', 'pipenv', 'pdm', 'hatch'];
 
 /**
  * A script or Makefile may replace PYTHONPATH, as in `PYTHONPATH=src pytest`. So the usual programs get a launcher that

@@ -11,7 +11,7 @@ const recorder = new ProjectRecorder();
 afterAll(() => recorder.dispose());
 
 const canRunPython =
-  spawnSync('python3', ['-c', 'import os, sys; assert os.fork and sys.version_info >= (3, 10)']).status === 0;
+  spawnSync('python3', ['-c', 'import os, sys; assert os.fork and sys.version_info >= (3, 15)']).status === 0;
 
 const alone = CONSTRUCT_NAMES.map((name, seed): Recipe => ({ seed, constructs: [name] }));
 const mixed = Array.from({ length: caseCount(6, 100) }, (_, at): Recipe => ({

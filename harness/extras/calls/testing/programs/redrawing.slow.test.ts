@@ -11,7 +11,7 @@ const recorder = new ProjectRecorder();
 afterAll(() => recorder.dispose());
 
 const canRunPython =
-  spawnSync('python3', ['-c', 'import os, sys; assert os.fork and sys.version_info >= (3, 10)']).status === 0;
+  spawnSync('python3', ['-c', 'import os, sys; assert os.fork and sys.version_info >= (3, 15)']).status === 0;
 
 test.each(Array.from({ length: caseCount(6, 30) }, (_, at) => at + 4))(
   'update gives what record gives, with the same words: seed %i',

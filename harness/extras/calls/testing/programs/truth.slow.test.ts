@@ -13,7 +13,7 @@ const recorder = new ProjectRecorder();
 afterAll(() => recorder.dispose());
 
 const canRunPython =
-  spawnSync('python3', ['-c', 'import os, sys; assert os.fork and sys.version_info >= (3, 10)']).status === 0;
+  spawnSync('python3', ['-c', 'import os, sys; assert os.fork and sys.version_info >= (3, 15)']).status === 0;
 
 /** The short list has every construct of an application. */
 const SEEDS = isDeepRun ? Array.from({ length: 6 }, (_, at) => at + 1) : [1, 2, 4, 6];

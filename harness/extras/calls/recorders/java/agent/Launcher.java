@@ -11,6 +11,7 @@ import java.util.jar.JarFile;
 
 /** Runs in every JVM of the command, and starts the OpenTelemetry agent in those that are not build tools. */
 public final class Launcher {
+  private static final int JAVA_25_CLASS_VERSION = 69;
   private static final String AGENT = "io.opentelemetry.javaagent.OpenTelemetryAgent";
   private static final String BUILD_TOOL =
       "org\\.codehaus\\.plexus\\.classworlds\\.|org\\.apache\\.maven\\.wrapper\\.|org\\.gradle\\.|org\\.jetbrains\\.kotlin\\."
@@ -31,6 +32,11 @@ public final class Launcher {
   private static void start(String argument, String folder, Instrumentation instrumentation) throws IOException {
     String pid = ManagementFactory.getRuntimeMXBean().getName().split("@")[0];
     Path status = Files.createTempFile(Paths.get(folder), pid + "-", ".jvm");
+    if (Double.parseDouble(System.getProperty("java.class.version")) < JAVA_25_CLASS_VERSION) {
+      String version = System.getProperty("java.version");
+      Files.write(status, Collections.singleton("error\trecording needs Java 25 or later, but it runs on " + version));
+      return;
+    }
     try {
       boolean isShared = hasOwnAgent();
       System.setProperty("asdrawn.endpoint", argument.split(",")[0]);

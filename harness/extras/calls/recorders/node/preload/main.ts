@@ -5,6 +5,7 @@ import { PLAN_VARIABLE } from '../../protocol.ts';
 import { RUNTIME } from '../rewritten.ts';
 import type * as children from './children.ts';
 import type * as recorder from './start.ts';
+import type * as writer from './writer.ts';
 
 declare const require: (path: string) => unknown;
 
@@ -19,5 +20,14 @@ const isHooksThread = !isMainThread && parentPort === null;
 if (existsSync(process.env[PLAN_VARIABLE] ?? '') && !isHooksThread && !(LOADED in process)) {
   Object.defineProperty(process, LOADED, { value: true });
   if (PACKAGE_MANAGER.test(process.argv[1] ?? '')) (require('./children.ts') as typeof children).followScripts(process);
+  else startIfSupported();
+}
+
+function startIfSupported(): void {
+  const { leaveUnrecorded } = require('./writer.ts') as typeof writer;
+  // Deno loads the preloads of Node.js, but lacks some of the hooks.
+  if ('deno' in process.versions) leaveUnrecorded('code that runs under Deno');
+  else if (parseInt(process.versions.node) < 26)
+    leaveUnrecorded(`Node ${process.version} cannot be recorded: recording needs Node 26 or later`);
   else (require('./start.ts') as typeof recorder).start();
 }

@@ -1,4 +1,4 @@
-/** Decides what to do with a module that is about to run. It keeps no state of the recording, so any thread can call it. */
+/** Decides what to do with a module that is about to run. */
 import type * as crypto from 'node:crypto';
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import Module, { createRequire } from 'node:module';
@@ -10,8 +10,8 @@ import { RUNTIME, type LoadedModule } from '../rewritten.ts';
 import { hasPatch, patched } from './patches.ts';
 import { plan } from './plan.ts';
 
-/** The code to run, and what the thread that runs it must know. */
-export interface Prepared {
+/** The code to run, and what the runtime must know about it. */
+interface Prepared {
   readonly code: string;
   readonly module?: LoadedModule;
 }

@@ -1,6 +1,5 @@
 /** The object that rewritten code calls, and the modules that it knows. */
 import vm from 'node:vm';
-import { receiveMessageOnPort, type MessagePort } from 'node:worker_threads';
 import { RUNTIME, type FunctionInfo, type LoadedModule, type SiteInfo } from '../rewritten.ts';
 import { enter, Frame } from './frame.ts';
 import { attemptInCall } from './guard.ts';
@@ -13,7 +12,7 @@ import { trackPromises } from './promises.ts';
 import { runners } from './runners/table.ts';
 import { calleeFor, MISSING } from './site.ts';
 import type { Callable } from './tests.ts';
-import { addTestText, describeAs, ownValue } from './values.ts';
+import { addTestText, describeAs } from './values.ts';
 import { flush, write } from './writer.ts';
 
 /** The classes of a context. Jest runs each test file in a context of its own. */
@@ -25,11 +24,10 @@ interface Realm {
 }
 
 const { runInContext, runInThisContext } = vm;
-/** Has the probes of each module under its key. A module may run before its message has been delivered. */
-const modules = Object.create(new Proxy({}, { get: (_, key): unknown => awaitedModule(String(key)) })) as object;
+/** Has the probes of each module under its key. */
+const modules = Object.create(null) as object;
 const realms = new WeakMap<object, Realm>();
 const known = new WeakSet<LoadedModule>();
-const ports: MessagePort[] = [];
 
 /** Declares the runtime in a context, or in the main one. A `const` is no property of `globalThis`, so tests do not see it. */
 export function exposeRuntime(context: object = globalThis): void {
@@ -64,26 +62,6 @@ export function addModule(module: LoadedModule | undefined): void {
     if (!Object.hasOwn(modules, module.key))
       Object.defineProperty(modules, module.key, { value: Object.freeze(probes) });
   }
-}
-
-/** Receives the modules that Node's thread for module hooks has prepared. */
-export function receiveModules(port: MessagePort): void {
-  trackPromises();
-  ports.push(port);
-  port.on('message', addModule).unref();
-}
-
-export function drainModules(): void {
-  for (const port of ports)
-    for (let next = receiveMessageOnPort(port); next; next = receiveMessageOnPort(port))
-      addModule(next.message as LoadedModule);
-}
-
-function awaitedModule(key: string): unknown {
-  drainModules();
-  if (key.startsWith('$') && !Object.hasOwn(modules, key))
-    throw new Error(`asdrawn: the module ${key} was never prepared`);
-  return ownValue(modules, key);
 }
 
 const guardedEnter: typeof enter = (probe, self, outer, argument) =>

@@ -9,17 +9,11 @@ import { attempt } from './guard.ts';
 import { observeServers } from './http.ts';
 import { flushAtExit } from './line-file.ts';
 import { observeSourceMaps } from './positions.ts';
-import { drainModules, exposeRuntime } from './runtime.ts';
+import { exposeRuntime } from './runtime.ts';
 import { wrap } from './wrap.ts';
-import { flush, write } from './writer.ts';
+import { leaveUnrecorded } from './writer.ts';
 
 export function start(): void {
-  // Deno loads the preloads of Node.js, but lacks some of the hooks.
-  if ('deno' in process.versions) leaveUnrecorded('code that runs under Deno');
-  else install();
-}
-
-function install(): void {
   try {
     exposeRuntime();
     observeCompilers();
@@ -47,16 +41,8 @@ function install(): void {
   }
 }
 
-function leaveUnrecorded(reason: string): void {
-  write({ kind: 'gap', reason });
-  flush();
-}
-
 function writeRest(): void {
-  attempt('the last calls of a process', () => {
-    drainModules();
-    writeOpenCalls();
-  });
+  attempt('the last calls of a process', writeOpenCalls);
   flushAtExit();
 }
 

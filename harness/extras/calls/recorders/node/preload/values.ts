@@ -4,7 +4,6 @@ import { RUNTIME } from '../rewritten.ts';
 
 const { toString } = Function.prototype as { toString: (this: unknown) => string };
 const BODY_ID = new RegExp(`${RUNTIME}\\.enter\\(${RUNTIME}\\.([^,]+)`);
-const STRIPS_TYPES = Boolean(Reflect.get(process.features, 'typescript'));
 const NO_CLASSES: readonly string[] = [];
 
 /** What is known about a function that a call site calls. */
@@ -118,8 +117,7 @@ function isFake(text: string): boolean {
   let isFound = fakeTexts.get(text);
   if (isFound === undefined) {
     isFound = [...testTexts].some(
-      ([path, testText]) =>
-        testText.includes(text) || (STRIPS_TYPES && path.endsWith('ts') && withTypes(text).test(testText)),
+      ([path, testText]) => testText.includes(text) || (path.endsWith('ts') && withTypes(text).test(testText)),
     );
     fakeTexts.set(text, isFound);
   }

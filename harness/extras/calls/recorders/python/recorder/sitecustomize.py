@@ -14,8 +14,8 @@ FRAME_NAME = "<asdrawn, hidden like importlib._bootstrap>"
 
 def start():
     # type: () -> None
-    if sys.version_info < (3, 10):
-        raise RuntimeError("recording needs Python 3.10 or later")
+    if sys.version_info < (3, 15):
+        raise RuntimeError("recording needs Python 3.15 or later")
     import _imp
     from importlib.machinery import FileFinder, SourceFileLoader
 

@@ -1,7 +1,6 @@
 """A program behaves the same with and without recording."""
 
 import json
-import sys
 
 import pytest
 
@@ -135,7 +134,7 @@ def only_documented(db, x):
 """
 
 
-@pytest.mark.parametrize("core", ["ctrace", "sysmon"] if sys.version_info >= (3, 14) else ["ctrace"])
+@pytest.mark.parametrize("core", ["ctrace", "sysmon"])
 @pytest.mark.parametrize("values", ["[]", "[1]", "[], [0, 1]"])
 def test_line_and_branch_coverage_are_the_same(project, values, core):
     project.env["COVERAGE_CORE"] = core

@@ -1,6 +1,5 @@
 """Test runners, scripts and subprocesses."""
 
-import sys
 
 import pytest
 
@@ -122,7 +121,6 @@ def test_the_main_script_is_recorded_and_sees_the_same_world(project, command):
     assert recording.process.stdout == project.run(*command.split(), "x").stdout
 
 
-@pytest.mark.skipif(sys.version_info < (3, 15), reason="the syntax of Python 3.15")
 def test_lazy_imports_and_unpacking_in_comprehensions_are_recorded(project):
     project.write(
         stock="""
@@ -170,7 +168,7 @@ def test_files_that_cannot_be_recorded_are_gaps(project):
 
 
 def test_an_old_python_is_a_gap_and_still_runs(project):
-    code = "import sys; sys.version_info = (3, 9); import sitecustomize; print('ran')"
+    code = "import sys; sys.version_info = (3, 14); import sitecustomize; print('ran')"
     recording = project.record("-S", "-c", code)
     assert recording.process.stdout == "ran\n"
-    assert ["3.10 or later" in gap["reason"] for gap in recording.gaps] == [True]
+    assert ["3.15 or later" in gap["reason"] for gap in recording.gaps] == [True]

@@ -1,6 +1,6 @@
 /**
- * Follows node:test, whose tests and hooks are async resources. Its public interfaces are not enough: a reporter
- * replaces the default output and learns of a test too late, and the tracing channel exists only in recent releases.
+ * Follows node:test, whose tests and hooks are async resources. A reporter is not enough: it replaces the default
+ * output, and learns of a test too late.
  */
 import { AsyncResource, createHook } from 'node:async_hooks';
 import { toPath } from '../../paths.ts';

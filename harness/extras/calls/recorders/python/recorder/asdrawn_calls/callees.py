@@ -123,8 +123,7 @@ def _class_named(name: str) -> type:
 
 def receiver_class(names: list[str], frame: FrameType) -> type | None:
     """Returns the class of the real object whose method `names`, such as `self.gateway.charge`, is mocked."""
-    # Before Python 3.13, reading `f_locals` would change the result of an earlier `locals()`.
-    if len(names) < 2 or "locals" in frame.f_code.co_names:
+    if len(names) < 2:
         return None
     value = frame.f_locals.get(names[0], frame.f_globals.get(names[0]))
     for name in names[1:-1]:

@@ -32,7 +32,7 @@ def _adopt_parent(job: Any, *_args: object, **_kwargs: object) -> Advice:
     current.set(work and work.call)
     if work:
         handoff.set(work)
-        context = vars(job).get("_context")  # From Python 3.14, a thread runs in a context of its own.
+        context = vars(job).get("_context")  # A thread runs in a context of its own.
         if type(context) is Context:
             context.run(current.set, work.call)
             context.run(handoff.set, work)

@@ -19,7 +19,6 @@ from typing import Any
 from . import coroutines, sites, web
 from .bodies import Body, GeneratorBody
 from .callees import attributes
-from .line_table import erase_hidden_lines
 from .links import Link
 from .nodes import PLACEHOLDER
 from .output import open_file, output, process_id
@@ -126,7 +125,7 @@ def _rewrite(source: Any, path: str, file: str | None) -> tuple[CodeType, list[l
     """Returns the new code, and a description of the link for each of its placeholders."""
     tree = source if isinstance(source, ast.Module) else ast.parse(source, path)
     tree, links = Rewriter(file, tree).rewrite() if file else rewrite_applications(tree)
-    return erase_hidden_lines(compile(tree, path, "exec", dont_inherit=True)), links
+    return compile(tree, path, "exec", dont_inherit=True), links
 
 
 def _cached(source: bytes, path: str, file: str | None) -> Any:
@@ -186,11 +185,9 @@ def _instrument_loaded(code: CodeType, loader: SourceFileLoader) -> CodeType:
     path = loader.path
     if type(loader) is SourceFileLoader:
         return instrument(code, path)
-    # From Python 3.15, a loader also gets the module's name.
-    where = (path, loader.name) if sys.version_info >= (3, 15) else (path,)
 
     def build() -> CodeType:
-        return loader.source_to_code(loader.get_data(path), *where)
+        return loader.source_to_code(loader.get_data(path), path, loader.name)
 
     return instrument(code, path, partial(_compiled_source, build))
 
@@ -269,11 +266,9 @@ def _run_script(code: CodeType, run_module: object, *_args: object) -> None:
     path = code.co_filename
     vars(runpy)["_run_module_as_main"] = run_module
     sys.path_importer_cache[path] = None
-    sys.path[:1] = [] if getattr(sys.flags, "safe_path", False) else [os.path.dirname(os.path.realpath(path))]
+    sys.path[:1] = [] if sys.flags.safe_path else [os.path.dirname(os.path.realpath(path))]
     namespace = vars(sys.modules["__main__"])
     namespace.update(__file__=path, __loader__=SourceFileLoader("__main__", path))
-    if sys.version_info < (3, 15):
-        namespace["__cached__"] = None
     try:
         exec(code, namespace)
     except Exception as error:

@@ -8,7 +8,6 @@ import ast
 from collections.abc import Sequence
 from typing import Any, TypeVar
 
-from .line_table import HIDDEN_LINE
 from .syntax import Function
 
 PLACEHOLDER = "\0asdrawn"
@@ -17,7 +16,7 @@ Node = TypeVar("Node", bound=ast.AST)
 # The position attributes of a node.
 Location = dict[str, Any]
 
-HIDDEN: Location = {"lineno": HIDDEN_LINE, "end_lineno": HIDDEN_LINE, "col_offset": -1, "end_col_offset": -1}
+HIDDEN: Location = {"lineno": -1, "end_lineno": -1, "col_offset": -1, "end_col_offset": -1}
 _LOAD = ast.Load()
 
 

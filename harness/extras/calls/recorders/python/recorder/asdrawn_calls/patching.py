@@ -14,7 +14,7 @@ COROUTINE_FLAG = 0x80
 
 
 def hide_frame(error: BaseException) -> None:
-    """Removes the catching frame from the traceback. Python 3.10 restores it."""
+    """Removes the catching frame from the traceback."""
     if error.__traceback__:
         error.__traceback__ = error.__traceback__.tb_next
 

@@ -1,7 +1,6 @@
 """Questions about a syntax tree."""
 
 import ast
-import sys
 from collections.abc import Iterator
 
 Function = ast.FunctionDef | ast.AsyncFunctionDef
@@ -61,7 +60,7 @@ def own_nodes(function: Function) -> Iterator[ast.AST]:
 def call_location(node: ast.Call) -> ast.AST:
     """In a chain of method calls over several lines, Python reports each call at the line of its method's name."""
     method = node.func
-    has_plain_keywords = all(keyword.arg and sys.version_info >= (3, 11) for keyword in node.keywords)
+    has_plain_keywords = all(keyword.arg for keyword in node.keywords)
     is_plain = has_plain_keywords and not any(isinstance(argument, ast.Starred) for argument in node.args)
     if not is_plain or not isinstance(method, ast.Attribute) or method.end_lineno == node.lineno:
         return node
