@@ -2,7 +2,7 @@ import { attributesOf, attributesOfWrite } from '../api/index.ts';
 import type { JsonObject } from '../api/index.ts';
 import { prefixRange, StoreError } from '../store/index.ts';
 import type { KeyValue, Operation, RangeResponse, Store, StoreEvent, TxnResponse, Watcher } from '../store/index.ts';
-import { API_SERVER, currentCause, mergeAttributes, STORE, withCause } from '../tracing/index.ts';
+import { API_SERVER, currentCause, STORE, withCause } from '../tracing/index.ts';
 import type { Attributes, Recorder } from '../tracing/index.ts';
 import { resourceOfKey, ROOT, type KeyOf } from './keys.ts';
 import { decode } from './stored-object.ts';
@@ -168,7 +168,7 @@ export class TracedStore {
       replyTo: call,
       status,
       parent: call,
-      attributes: mergeAttributes(asked, attributes),
+      attributes: { ...asked, ...attributes },
     });
   }
 

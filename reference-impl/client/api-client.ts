@@ -17,7 +17,6 @@ import {
 import {
   API_SERVER,
   type Attributes,
-  mergeAttributes,
   participantOf,
   REPLY_ID_HEADER,
   REQUEST_ID_HEADER,
@@ -196,7 +195,7 @@ export class ApiClient {
   /** Adds attributes to the calls that are sent while `run` is active. Only for a client with one worker. */
   async withAttributes(attributes: Attributes, run: () => Promise<void>): Promise<void> {
     const before = this.#attributes;
-    this.#attributes = mergeAttributes(before, attributes);
+    this.#attributes = { ...before, ...attributes };
     try {
       await run();
     } finally {
@@ -262,7 +261,7 @@ export class ApiClient {
       to: API_SERVER,
       kind: 'call',
       label,
-      attributes: { ...mergeAttributes(this.#attributes, attributes), ...more },
+      attributes: { ...this.#attributes, ...attributes, ...more },
     });
   }
 

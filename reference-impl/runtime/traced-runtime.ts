@@ -1,5 +1,5 @@
 import type { Attributes, Message, Recorder } from '../tracing/index.ts';
-import { mergeAttributes, withCause } from '../tracing/index.ts';
+import { withCause } from '../tracing/index.ts';
 import type { ContainerConfig, ContainerEvent, ContainerRuntime, ContainerStatus } from './types.ts';
 
 /** The caller's identity in the trace. */
@@ -100,7 +100,7 @@ export class TracedRuntime {
     };
     try {
       const result = await withCause(callId, () => recorder.delays.around(participant, RUNTIME, run));
-      reply(200, 'OK', mergeAttributes(about, attributesOfResult(result)));
+      reply(200, 'OK', { ...about, ...attributesOfResult(result) });
       return result;
     } catch (error) {
       reply(500, error instanceof Error ? error.message : 'failed', about);
@@ -110,10 +110,10 @@ export class TracedRuntime {
 
   #pass(message: Message): string {
     const { recorder, attributes } = this.#caller;
-    return recorder.pass({ ...message, attributes: mergeAttributes(attributes, message.attributes) });
+    return recorder.pass({ ...message, attributes: { ...attributes, ...message.attributes } });
   }
 }
 
 function withId(subject: Attributes, id: string): Attributes {
-  return mergeAttributes(subject, { 'container.id': id });
+  return { ...subject, 'container.id': id };
 }

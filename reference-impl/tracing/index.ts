@@ -5,4 +5,3 @@ export { createRecorder } from './recorder.ts';
 export type { RecorderOptions } from './recorder.ts';
 export { createTraceEndpoint, traceRouter } from './trace-router.ts';
 export type * from './types.ts';
-export { mergeAttributes } from './merge-attributes.ts';

@@ -1,5 +1,4 @@
 import { currentCause } from './context.ts';
-import { mergeAttributes } from './merge-attributes.ts';
 import { RouteDelays } from './route-delays.ts';
 import type {
   Attributes,
@@ -121,8 +120,7 @@ class MemoryRecorder implements Recorder {
     received.receivedSeq = ++this.#position;
     received.receivedTime = this.#now();
     // The sender's attributes take precedence.
-    received.attributes =
-      attributes === undefined ? (event.attributes ?? {}) : mergeAttributes(attributes, event.attributes);
+    received.attributes = attributes === undefined ? (event.attributes ?? {}) : { ...attributes, ...event.attributes };
     this.#events[index] = received;
     this.#changed();
     return true;

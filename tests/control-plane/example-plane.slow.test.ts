@@ -5,7 +5,7 @@ import { describe, expect, test } from '@jest/globals';
 import { runProgram } from '../../harness/cli/index.ts';
 import { captureIo } from '../../harness/testing/index.ts';
 
-const hasPython = spawnSync('python3', ['-c', 'import sys; assert sys.version_info >= (3, 10)']).status === 0;
+const hasPython = spawnSync('python3', ['-c', 'import sys; assert sys.version_info >= (3, 15)']).status === 0;
 
 async function cli(...args: string[]) {
   const io = captureIo();
@@ -25,7 +25,7 @@ async function checkPlane(...flags: string[]) {
   }
 }
 
-(hasPython ? describe : describe.skip)('the example control plane (needs python3 3.10 or later on PATH)', () => {
+(hasPython ? describe : describe.skip)('the example control plane (needs python3 3.15 or later on PATH)', () => {
   test.concurrent('conforms, and its trace has every event', async () => {
     expect(await checkPlane()).toEqual({
       conformance: { code: 0, out: expect.stringContaining('5 diagrams: 5 conform') },

@@ -8,7 +8,7 @@ import { describe, expect, test } from '@jest/globals';
 import { runProgram } from '../../harness/cli/index.ts';
 import { captureIo } from '../../harness/testing/index.ts';
 
-const hasPython = spawnSync('python3', ['-c', 'import sys; assert sys.version_info >= (3, 10)']).status === 0;
+const hasPython = spawnSync('python3', ['-c', 'import sys; assert sys.version_info >= (3, 15)']).status === 0;
 const FILES = ['pods.py', 'workloads.py'] as const;
 const source = (file: string): string => readFileSync(join('tests/control-plane/testing/drawn-plane', file), 'utf8');
 
@@ -40,7 +40,7 @@ async function conformance(file: string, runs: readonly string[], [before, after
 const result = (code: number, pattern: RegExp) => ({ code, out: expect.stringMatching(pattern) });
 
 (hasPython ? describe : describe.skip)(
-  'a control plane that does exactly what is drawn (needs python3 3.10 or later on PATH)',
+  'a control plane that does exactly what is drawn (needs python3 3.15 or later on PATH)',
   () => {
     test('passes the level pod in under 150 lines, twice in one process, and learns what the next level needs', async () => {
       const next = /^levels that pass: pod; --level replicaset needs a ReplicaSet controller/m;

@@ -22,7 +22,7 @@ export function allTexts(attributes: Attributes, names: readonly string[]): stri
 }
 
 /** The second attributes take priority. */
-export const mergeAttributes = memoizeSharedPair<Attributes>((one, more) => Object.assign({}, one, more));
+export const mergeAttributes = memoizeSharedPair<Attributes>((one, more) => ({ ...one, ...more }));
 
 /** The last part of a dotted name. */
 export const unqualified = (name: string): string => name.slice(name.lastIndexOf('.') + 1);

@@ -40,15 +40,6 @@ export function countWhile<Value>(sorted: readonly Value[], holds: (value: Value
   return low;
 }
 
-/**
- * The same as `{ ...base, ...fields }`, for code that runs for each event. In Node 20, a spread that is followed by a
- * property which `base` lacks gives every result a hidden class of its own, and all code that reads them becomes slow.
- */
-export const withFields = <Base extends object, Fields extends object>(
-  base: Base,
-  fields: Fields,
-): Omit<Base, keyof Fields> & Fields => Object.assign({}, base, fields);
-
 /** An object with those of these keys that `source` has. */
 export const pick = <Source extends object, Key extends keyof Source>(
   source: Source,

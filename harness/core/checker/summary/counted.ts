@@ -1,4 +1,3 @@
-import { withFields } from '../../base/collections/index.ts';
 import { eventPlace, type SourcedEvent } from '../../trace/index.ts';
 import type { Note } from '../../verdict/index.ts';
 
@@ -21,9 +20,11 @@ export class Warnings {
   }
 
   add(warning: Omit<Counted, 'count' | 'first'>, at?: SourcedEvent): void {
-    const known =
-      this.#byKey.get(warning.key) ??
-      withFields(warning, { count: 0, ...(at === undefined ? {} : { first: locationOf(at) }) });
+    const known = this.#byKey.get(warning.key) ?? {
+      ...warning,
+      count: 0,
+      ...(at === undefined ? {} : { first: locationOf(at) }),
+    };
     this.#byKey.set(warning.key, { ...known, count: known.count + 1 });
   }
 

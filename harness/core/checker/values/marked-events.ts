@@ -1,7 +1,6 @@
 /** Writes what the values of an event say into its attributes, where the matcher and the monitor read it. */
 import type { Contract, ValueRules } from '../../contract/index.ts';
 import type { Attribute, SourcedEvent, TraceEvent } from '../../trace/index.ts';
-import { withFields } from '../../base/collections/index.ts';
 import { rulesOf } from '../matching/rules.ts';
 import { NO_VALUES } from '../matching/value-sets.ts';
 import { checkedMarksOf } from '../monitor/values/run-values.ts';
@@ -130,7 +129,7 @@ export class EventMarker {
         const sourced = deliveredEvent(events, share);
         const { typed, values } = this.#reader.read(sourced.event);
         const read = { typed, messages: [share.message], values: share.values ?? values };
-        take(this.#marked(withFields(sourced, { event: withoutLinks(sourced.event) }), read, share.run));
+        take(this.#marked({ ...sourced, event: withoutLinks(sourced.event) }, read, share.run));
       }
     }
   }
@@ -139,7 +138,7 @@ export class EventMarker {
   markType(sourced: SourcedEvent): SourcedEvent {
     const { event } = sourced;
     const attributes = { ...event.attributes, [MESSAGES_MARK]: `,${this.#reader.read(event).typed.join()},` };
-    return withFields(sourced, { event: withFields(event, { attributes }) });
+    return { ...sourced, event: { ...event, attributes } };
   }
 
   #markAt(events: EventList, at: number, kind: Kind | undefined, { take, copierOf }: MarkedSink): void {
@@ -202,13 +201,13 @@ export class EventMarker {
 
   #marked(sourced: SourcedEvent, read: EventValues, run: RunName | undefined): SourcedEvent {
     const { typed, messages } = read;
-    const attributes: Record<string, Attribute> = Object.assign({}, sourced.event.attributes);
+    const attributes: Record<string, Attribute> = { ...sourced.event.attributes };
     for (const message of messages) this.#addValues(attributes, message, read, sourced);
     const type = this.#types.get(typed.find((message) => this.#types.has(message)) ?? -1);
     if (type !== undefined) attributes[MESSAGES_MARK] = `,${messages.join()},`;
-    const event = withFields(sourced.event, { label: this.#labelOf(sourced.event, type, read), attributes });
+    const event = { ...sourced.event, label: this.#labelOf(sourced.event, type, read), attributes };
     if (run !== undefined) this.#addRun(event, keyOfRun(run));
-    return withFields(sourced, { event });
+    return { ...sourced, event };
   }
 
   #addRun(event: { traceId?: string; readonly attributes: Record<string, Attribute> }, key: string): void {

@@ -218,8 +218,7 @@ test("the global WebSocket's messages are recorded, including one that arrives w
     socket.send('b');
     await once(socket, 'message');
     process.exit(0);`;
-  const env = 'WebSocket' in globalThis ? {} : { NODE_OPTIONS: '--experimental-websocket' };
-  const { exchanges } = await capturedRun({ 'a.test.mjs': program }, { env });
+  const { exchanges } = await capturedRun({ 'a.test.mjs': program });
   expect(exchanges[0]!.messages!.map(({ data }) => data.text)).toEqual(['a', 'b', 'c']);
 });
 

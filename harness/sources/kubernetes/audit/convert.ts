@@ -1,5 +1,4 @@
 import { STATUS_CODES } from 'node:http';
-import { withFields } from '../../../core/base/collections/index.ts';
 import type { Read } from '../../../core/base/diagnostics/index.ts';
 import type { Span } from '../../span-files/index.ts';
 import type { Trace, TraceEvent } from '../../../core/trace/index.ts';
@@ -71,7 +70,7 @@ function requestEvents(request: AuditedRequest, etcdCalls: readonly EtcdCall[]):
           label: `${status} ${STATUS_CODES[status] ?? ''}`.trim(),
           attributes: compact(attributes, { 'http.response.status_code': status }),
         };
-  return [...events, { origin: responded, event: withFields(replyTo(call, responded.endMs), outcome) }];
+  return [...events, { origin: responded, event: { ...replyTo(call, responded.endMs), ...outcome } }];
 }
 
 type Call = TimedEvent['event'] & Required<Pick<TraceEvent, 'id' | 'attributes'>>;

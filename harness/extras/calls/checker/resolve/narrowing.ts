@@ -2,7 +2,7 @@
 import { readFunction, type Contract } from '../../../../core/contract/index.ts';
 import { storesOf, type RecordedCall } from '../../../spans/conventions/index.ts';
 import type { CallsFacts, TraceEvent } from '../../../../core/trace/index.ts';
-import { getOrCompute, withFields } from '../../../../core/base/collections/index.ts';
+import { getOrCompute } from '../../../../core/base/collections/index.ts';
 import { labelTestOf } from '../../../../core/checker/planning/label-test.ts';
 import { hasFailed, isFunctionCall, type CallNode } from '../call-tree.ts';
 import { foldIdentifier, namesOf, SQL, textOfMessage } from './names.ts';
@@ -96,7 +96,7 @@ function narrowed(root: CallNode, isKept: Condition): CallNode[] {
     for (const child of node.children.toReversed()) pending.push({ node: child, outer: kept ?? outer, handedOffMs });
   }
   return roots.map((one) =>
-    one.start === root.start ? one : { ...one, call: withFields(one.call, { test, testFile, mocked, gap }) },
+    one.start === root.start ? one : { ...one, call: { ...one.call, test, testFile, mocked, gap } },
   );
 }
 

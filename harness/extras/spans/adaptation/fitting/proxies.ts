@@ -1,7 +1,7 @@
 /** Leaves out the proxies, gateways and sidecars that the diagram does not show. */
 import { conventionOf, mergeAttributes } from '../../../../core/operations/index.ts';
 import type { SpanEnd, SpanFacts, TraceEvent } from '../../../../core/trace/index.ts';
-import { groupBy, withFields } from '../../../../core/base/collections/index.ts';
+import { groupBy } from '../../../../core/base/collections/index.ts';
 import { rewritten, withParent, type FittedEvent, type FittingPass } from './drawing.ts';
 import type { Drawing } from '../../../../core/checker/planning/drawing.ts';
 import { forwardedCalls } from './forwarding.ts';
@@ -79,7 +79,8 @@ function joinCalls(outer: SpanEvent, inner: SpanEvent): TraceEvent {
     from: outer.from,
     time: outer.time ?? sender.tickMs,
     attributes: mergeAttributes(outer.attributes ?? {}, inner.attributes ?? {}),
-    span: withFields(inner.span, {
+    span: {
+      ...inner.span,
       ...joinEnds(sender, inner.span.receiver),
       labels: [...labels],
       startsTrace,
@@ -87,7 +88,7 @@ function joinCalls(outer: SpanEvent, inner: SpanEvent): TraceEvent {
       within,
       hasBorrowedTimes: outer.span.hasBorrowedTimes,
       proxies: [...proxies, outer.to],
-    }),
+    },
   };
 }
 
@@ -109,6 +110,6 @@ function joinReplies(call: SpanEvent, outer: TraceEvent | undefined, inner: Trac
  * instead.
  */
 const joinEnds = (sender: SpanEnd, receiver: SpanEnd): Pick<SpanFacts, 'sender' | 'receiver'> => ({
-  sender: sender.aliases === undefined ? sender : withFields(receiver, { aliases: sender.aliases }),
-  receiver: receiver.aliases === undefined ? receiver : withFields(sender, { aliases: receiver.aliases }),
+  sender: sender.aliases === undefined ? sender : { ...receiver, aliases: sender.aliases },
+  receiver: receiver.aliases === undefined ? receiver : { ...sender, aliases: receiver.aliases },
 });

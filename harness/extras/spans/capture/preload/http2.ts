@@ -1,4 +1,4 @@
-/** Observes the streams of `node:http2`. Its diagnostics channels need Node.js 22.17, and do not carry bodies. */
+/** Observes the streams of `node:http2`. Its diagnostics channels do not carry the bodies of responses. */
 import http2, { type ClientHttp2Session, type Http2Stream, type ServerHttp2Session } from 'node:http2';
 import { promisify } from 'node:util';
 import { headerOf, type RawHeaders, type RequestPart, type Sender } from '../record/part.ts';

@@ -8,7 +8,7 @@ import http2, {
   type OutgoingHttpHeaders,
   type ServerHttp2Stream,
 } from 'node:http2';
-import stream, { type Duplex } from 'node:stream';
+import { duplexPair } from 'node:stream';
 import { isGrpc, UNAVAILABLE_BODY, type HttpHead } from '../http-call.ts';
 import { INJECTED, type FaultAction } from '../types.ts';
 import type { ProcessState } from './process-state.ts';
@@ -16,8 +16,6 @@ import { networkError } from './socket-hook.ts';
 import { setTimeout } from './real-time.ts';
 
 const { connect, constants } = http2;
-/** `duplexPair` is in Node 20.17, but not in that version's type declarations. */
-const { duplexPair } = stream as unknown as { duplexPair: () => [Duplex, Duplex] };
 const GRPC_UNAVAILABLE = { 'grpc-status': '14', 'grpc-message': INJECTED };
 const ignore = (): void => undefined;
 

@@ -1,6 +1,7 @@
 // Makes traced requests with each client that the module in the first argument exports, and prints their outcomes.
 const { SpanKind, trace } = require('@opentelemetry/api');
-const { NodeSDK, resources } = require('@opentelemetry/sdk-node');
+const resources = require('@opentelemetry/resources');
+const { NodeSDK } = require('@opentelemetry/sdk-node');
 const { randomUUID } = require('node:crypto');
 const { setTimeout: sleep } = require('node:timers/promises');
 
