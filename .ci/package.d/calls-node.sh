@@ -3,8 +3,8 @@
 set -eu
 echo '{"name":"tickets","private":true}' >package.json
 npm install --loglevel=error --prefer-offline --no-audit --no-fund --save-exact \
-  jest@30.5.2 ts-jest@29.4.15 typescript@5.9.3 @swc/jest@0.2.39 @swc/core@1.16.22 vitest@3.2.4 @vitest/coverage-v8@3.2.4 \
-  mocha@12.0.3 sinon@22.1.0 c8@12.0.0 fastify@5.12.10 hono@4.13.28 ava@6.4.1 @playwright/test@1.66.1
+  jest@30.5.2 ts-jest@29.4.16 typescript@6.0.3 @swc/jest@0.2.39 @swc/core@1.16.32 vitest@5.1.2 @vitest/coverage-v8@5.1.2 \
+  mocha@12.0.3 sinon@22.1.0 c8@12.0.0 fastify@5.12.10 hono@5.0.10 ava@8.6.1 @playwright/test@1.66.1
 PATH=$PWD/node_modules/.bin:$PATH
 
 # Writes the same project into a folder. $2 is the extension, $3 the first line of the test and $4 makes a mock.

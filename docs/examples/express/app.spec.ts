@@ -1,8 +1,8 @@
 import 'asdrawn/jest';
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import request from 'supertest';
-import { createApp } from './app';
+import { createApp } from './app.ts';
 
 test('a booking and a refund follow their diagrams', async () => {
   const app = createApp();

@@ -1,3 +1,3 @@
-import { createApp } from './app';
+import { createApp } from './app.ts';
 
 createApp().listen(3000, '127.0.0.1');

@@ -6,7 +6,6 @@ import Provider from 'oidc-provider';
 
 const { APP_URL, PROVIDER_URL, BUG } = process.env;
 const PASSWORD = 'correct-horse-battery-staple';
-// Ask for a JWK here: exporting a new key as a JWK afterwards can deadlock Node 20.
 const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048, privateKeyEncoding: { format: 'jwk' } });
 
 const provider = new Provider(PROVIDER_URL, {

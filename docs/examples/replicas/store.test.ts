@@ -1,5 +1,5 @@
 import 'asdrawn/jest';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Store } from './store';
 
 test('a write follows its diagram, with any number of nodes and any order of deliveries', async () => {

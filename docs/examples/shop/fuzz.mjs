@@ -8,7 +8,7 @@ let shop;
 export const system = {
   name: 'shop',
 
-  /** @param {typeof import('fast-check').default} fc */
+  /** @param {typeof import('fast-check')} fc */
   scenarios: (fc) =>
     fc.record({
       items: fc.integer({ min: 1, max: 8 }),

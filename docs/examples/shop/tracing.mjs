@@ -1,6 +1,7 @@
 // Ordinary OpenTelemetry set-up. The SDK reads its endpoint and protocol from the OTEL_* variables.
 import { HttpInstrumentation } from '@opentelemetry/instrumentation-http';
-import { NodeSDK, resources } from '@opentelemetry/sdk-node';
+import { envDetector, serviceInstanceIdDetector } from '@opentelemetry/resources';
+import { NodeSDK } from '@opentelemetry/sdk-node';
 import { createRequire, syncBuiltinESMExports } from 'node:module';
 
 process.env['OTEL_METRICS_EXPORTER'] = 'none';
@@ -15,7 +16,7 @@ const database =
 export const sdk = new NodeSDK({
   instrumentations: [new HttpInstrumentation(), ...database],
   // No cloud detectors: they would query metadata servers.
-  resourceDetectors: [resources.envDetector, resources.serviceInstanceIdDetector],
+  resourceDetectors: [envDetector, serviceInstanceIdDetector],
 });
 
 if ((process.env['OTEL_EXPORTER_OTLP_ENDPOINT'] ?? process.env['OTEL_EXPORTER_OTLP_TRACES_ENDPOINT']) !== undefined)

@@ -5,17 +5,16 @@ import { runOrThrow } from '../stacks/processes.ts';
 import { installPrograms } from '../stacks/servers.ts';
 
 const NODE_PACKAGES = [
-  'turbo@2.11.14',
-  'nx@24.1.1',
+  'turbo@2.11.20',
+  'nx@24.2.1',
   'jest@30.5.2',
-  'vitest@4.1.12',
-  'mocha@11.7.5',
+  'vitest@5.1.2',
+  'mocha@12.0.3',
   'bun@1.5.0',
-  'deno@2.9.6',
+  'deno@2.9.10',
 ];
 const PYTHON_PACKAGES = ['pytest==9.2.0', 'pytest-xdist==3.9.0'];
-/** The build cache needs Maven 3.9. */
-const MAVEN = '3.9.11';
+const MAVEN = '3.10.3';
 
 /** No tool may report, look for updates or use a cloud. The projects' own files turn off daemons and remote caches. */
 const OFFLINE = {
@@ -60,7 +59,7 @@ export const TOOLS = {
         'mvn',
         '-B',
         '-q',
-        'org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy',
+        'org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy',
         '-DoutputDirectory=.',
       ];
       await runOrThrow([...copy, `-Dartifact=org.apache.maven:apache-maven:${MAVEN}:tar.gz:bin`], { cwd: folder });

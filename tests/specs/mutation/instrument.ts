@@ -8,7 +8,7 @@ import * as fc from 'fast-check';
 import { sampleOne } from '../../../harness/core/base/sampling/index.ts';
 
 const STRYKER = '@stryker-mutator/instrumenter';
-const STRYKER_VERSION = '9.6.1';
+const STRYKER_VERSION = '10.3.0';
 const FOLDERS = ['controllers', 'scheduler', 'kubelet', 'apiserver'].map((name) => `reference-impl/${name}`);
 const ENTRY = `export { system as simulated } from './reference-impl/simulation/index.ts';
 export { system as real } from './reference-impl/system.ts';`;
