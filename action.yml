@@ -29,6 +29,17 @@ outputs:
 runs:
   using: composite
   steps:
+    - id: node
+      shell: bash
+      run: |
+        version="$(node --version 2>/dev/null || echo v0)"
+        major="${version%%.*}"
+        if [ "${major#v}" -lt 26 ]; then echo 'is-needed=true' >>"$GITHUB_OUTPUT"; fi
+    - if: ${{ steps.node.outputs.is-needed == 'true' }}
+      uses: actions/setup-node@v6
+      with:
+        node-version: 26
+        package-manager-cache: false
     - id: check
       shell: bash
       working-directory: ${{ inputs.working-directory }}
@@ -37,8 +48,11 @@ runs:
         ASDRAWN_COMMAND: ${{ inputs.command }}
         ASDRAWN_ARGS: ${{ inputs.args }}
       run: |
-        if ! npx --no --offline -- asdrawn --version >/dev/null 2>&1; then
-          echo '::error::asdrawn is not installed. Add it to devDependencies and run "npm ci" before this step.'
+        if ! problem="$(npx --no --offline -- asdrawn --version 2>&1)"; then
+          # An installed asdrawn refuses an older Node, which a version manager of the project may have chosen.
+          grep -q 'Node.* 26' <<<"$problem" ||
+            problem='asdrawn is not installed. Add it to devDependencies and run "npm ci" before this step.'
+          echo "::error::${problem//$'\n'/ }"
           echo 'exit-code=2' >>"$GITHUB_OUTPUT"
           exit 2
         fi

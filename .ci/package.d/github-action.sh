@@ -1,10 +1,29 @@
 # Runs the script of the GitHub Action as a runner would, on a passing and a failing trace.
 set -euo pipefail
-(cd "$root" && node -p "require('yaml').parse(fs.readFileSync('action.yml', 'utf8')).runs.steps[0].run") >step.sh
+script_of() { (cd "$root" && node -p "require('yaml').parse(fs.readFileSync('action.yml', 'utf8')).runs.steps.find(({ id }) => id === '$1').run"); }
+script_of node >node.sh
+script_of check >step.sh
 printf 'sequenceDiagram\n  A->>B: first\n  A->>B: second\n' >'my $flow.mmd'
 export RUNNER_TEMP=$PWD GITHUB_OUTPUT=$PWD/outputs GITHUB_STEP_SUMMARY=$PWD/summary.md
 export ASDRAWN_ARGS=$'my $flow.mmd\n--trace\ntrace.ndjson\n'
 event() { echo "{\"seq\":$1,\"from\":\"A\",\"to\":\"B\",\"kind\":\"async\",\"label\":\"$2\"}"; }
+
+# Node 26 is set up only if the runner has an older Node, or none.
+mkdir fake
+for row in 'echo v24.11.1:is-needed=true' 'exit 127:is-needed=true' 'echo v26.0.0:' 'echo v100.0.0:'; do
+  printf '#!/bin/sh\n%s\n' "${row%:*}" >fake/node && chmod +x fake/node && : >outputs
+  PATH=$PWD/fake:$PATH bash -eo pipefail node.sh
+  test "$(cat outputs)" = "${row#*:}"
+done
+
+# The launcher's refusal of an older Node is passed on. Any other failure to start means that asdrawn is missing.
+rm fake/node
+for row in 'asdrawn needs Node.js 26 or later:needs Node.js 26' 'npm error canceled:is not installed'; do
+  printf '#!/bin/sh\necho "%s" >&2; exit 2\n' "${row%:*}" >fake/npx && chmod +x fake/npx && : >outputs
+  if PATH=$PWD/fake:$PATH bash -eo pipefail step.sh >log; then exit 1; fi
+  grep -q "^::error::asdrawn ${row#*:}" log
+  grep -qx 'exit-code=2' outputs
+done
 
 { event 1 first; event 2 second; } >trace.ndjson
 bash -eo pipefail step.sh >log
@@ -18,12 +37,12 @@ for args in $'*.mmd\n--trace my run.jsonl' $'my $flow.mmd --sure --trace *.jsonl
 done
 
 # A failed upload does not fail the job.
-(cd "$root" && node -e "assert(require('yaml').parse(fs.readFileSync('action.yml', 'utf8')).runs.steps[1]['continue-on-error'])")
+(cd "$root" && node -e "assert(require('yaml').parse(fs.readFileSync('action.yml', 'utf8')).runs.steps.at(-1)['continue-on-error'])")
 
 # The artifact has the reports and what replays a failure, but no trace or log.
 (cd "$root" && node --input-type=commonjs) <<'END'
 const assert = require('node:assert');
-const { path } = require('yaml').parse(require('node:fs').readFileSync('action.yml', 'utf8')).runs.steps[1].with;
+const { path } = require('yaml').parse(require('node:fs').readFileSync('action.yml', 'utf8')).runs.steps.at(-1).with;
 const patterns = path.trim().replace(/\$\{\{.*\}\}/g, 'out').split('\n');
 const isUploaded = require('picomatch')(patterns.flatMap((one) => [one, `${one}/**`]));
 const uploaded = ['out/asdrawn.html', 'out/failures/shop/1.json', 'out/faults/1.json'];
