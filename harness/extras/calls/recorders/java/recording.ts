@@ -61,7 +61,7 @@ export function createRecording(plan: RecordingPlan, classes: JavaClasses, folde
           testsOf(status, classes),
           gaps,
         );
-        const results = [...resultsOf(status, classes), ...lossesOf(gaps, spans)];
+        const results = [...resultsOf(status, classes), ...lossesOf(status, gaps, spans)];
         const lines = results.map((record) => `${JSON.stringify(record)}\n`);
         await writeFile(join(plan.folder, `java-${jvm}${RESULTS_SUFFIX}`), lines.join(''));
       }
@@ -97,9 +97,12 @@ const resultsOf = (status: string, classes: JavaClasses): ResultRecord[] =>
     return test === undefined ? [] : { kind: result === 'passed' || result === 'skipped' ? result : 'failed', ...test };
   });
 
-/** A JVM that ran tests and lost spans has cut the recording short. Another one, such as a server, may be killed. */
-function lossesOf(gaps: readonly GapRecord[], spans: readonly SpanCall[]): RunRecord[] {
-  if (spans.every(({ test }) => test === undefined)) return [];
+/**
+ * A JVM that could not start its agent, or that ran tests and lost spans, has cut the recording short. Another one, such
+ * as a server, may be killed.
+ */
+function lossesOf(status: string, gaps: readonly GapRecord[], spans: readonly SpanCall[]): RunRecord[] {
+  if (!status.startsWith('error') && spans.every(({ test }) => test === undefined)) return [];
   return gaps.filter(({ file }) => file === undefined).map(({ reason }) => ({ kind: 'loss', reason }));
 }
 

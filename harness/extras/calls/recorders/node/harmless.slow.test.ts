@@ -232,3 +232,16 @@ test('a stack overflow reaches the program, and is no loss', async () => {
   });
   expect([stdout, results.losses]).toEqual(['RangeError\n', []]);
 });
+
+test('an older Node runs the program, and leaves a gap that names the version needed', async () => {
+  const { status, stdout, gaps, calls } = await runProject({
+    files: {
+      'old.cjs': `Object.defineProperty(process.versions, 'node', { value: '24.0.0' });`,
+      'src/a.mjs': `export const show = () => console.log('ran');`,
+      'main.mjs': `import { show } from './src/a.mjs';\nshow();`,
+    },
+    command: 'NODE_OPTIONS="--require ./old.cjs $NODE_OPTIONS" node main.mjs',
+  });
+  expect([status, stdout, calls]).toEqual([0, 'ran\n', []]);
+  expect(JSON.stringify(gaps)).toContain('recording needs Node 26 or later');
+});

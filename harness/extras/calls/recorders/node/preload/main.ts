@@ -5,7 +5,7 @@ import { PLAN_VARIABLE } from '../../protocol.ts';
 import { RUNTIME } from '../rewritten.ts';
 import type * as children from './children.ts';
 import type * as recorder from './start.ts';
-import type * as writer from './writer.ts';
+import type * as unrecorded from './unrecorded.ts';
 
 declare const require: (path: string) => unknown;
 
@@ -24,10 +24,9 @@ if (existsSync(process.env[PLAN_VARIABLE] ?? '') && !isHooksThread && !(LOADED i
 }
 
 function startIfSupported(): void {
-  const { leaveUnrecorded } = require('./writer.ts') as typeof writer;
+  const { leaveUnrecorded, refuseOldNode } = require('./unrecorded.ts') as typeof unrecorded;
   // Deno loads the preloads of Node.js, but lacks some of the hooks.
   if ('deno' in process.versions) leaveUnrecorded('code that runs under Deno');
-  else if (parseInt(process.versions.node) < 26)
-    leaveUnrecorded(`Node ${process.version} cannot be recorded: recording needs Node 26 or later`);
+  else if (parseInt(process.versions.node) < 26) refuseOldNode();
   else (require('./start.ts') as typeof recorder).start();
 }

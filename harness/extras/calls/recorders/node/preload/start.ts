@@ -10,8 +10,8 @@ import { observeServers } from './http.ts';
 import { flushAtExit } from './line-file.ts';
 import { observeSourceMaps } from './positions.ts';
 import { exposeRuntime } from './runtime.ts';
+import { leaveUnrecorded } from './unrecorded.ts';
 import { wrap } from './wrap.ts';
-import { leaveUnrecorded } from './writer.ts';
 
 export function start(): void {
   try {

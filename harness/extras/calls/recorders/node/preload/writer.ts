@@ -45,9 +45,3 @@ function flushLater(): void {
 export function flush(): void {
   file.flush();
 }
-
-/** Tells the CLI that this thread runs without the recorder. */
-export function leaveUnrecorded(reason: string): void {
-  write({ kind: 'gap', reason });
-  flush();
-}

@@ -39,8 +39,15 @@ def report(error):
 
     reason = "Python %d.%d cannot be recorded: %s" % (sys.version_info[0], sys.version_info[1], error)
     records = [{"kind": "process", "language": "python", "pid": os.getpid()}, {"kind": "gap", "reason": reason}]
-    with open(os.path.join(os.path.dirname(FOLDER), "python-%d.ndjson" % os.getpid()), "a") as file:
+    stem = os.path.join(os.path.dirname(FOLDER), "python-%d" % os.getpid())
+    with open(stem + ".ndjson", "a") as file:
         file.writelines(json.dumps(record) + "\n" for record in records)
+    with open(os.environ["ASDRAWN_CALLS"], "rb") as plan:
+        participants = json.loads(plan.read().decode("utf-8"))["files"]
+    # This process may run a participant unseen, so the other processes cannot show a pass.
+    if any(path.endswith(".py") for path in participants):
+        with open(stem + ".results", "a") as file:
+            file.write(json.dumps({"kind": "loss", "reason": reason}) + "\n")
 
 
 def run_hidden_module():

@@ -104,6 +104,7 @@ def test_a_subprocess_belongs_to_the_running_test(project):
     recording = project.record("-m", "unittest")
     assert recording.tests == dict.fromkeys(["waiting", "own", "forked", "spawned"], ("A.test_a", False))
     assert ["python -I" in gap["reason"] for gap in recording.gaps] == [True]
+    assert ['"loss"' in path.read_text() for path in project.folder.glob("python-*.results")] == [True]
 
 
 @pytest.mark.parametrize("command", ["app.py", "./app.py", "-m app", "-m coverage run app.py"])
@@ -172,3 +173,4 @@ def test_an_old_python_is_a_gap_and_still_runs(project):
     recording = project.record("-S", "-c", code)
     assert recording.process.stdout == "ran\n"
     assert ["3.15 or later" in gap["reason"] for gap in recording.gaps] == [True]
+    assert ['"loss"' in path.read_text() for path in project.folder.glob("python-*.results")] == [True]
