@@ -22,7 +22,7 @@ export const rewritten = (sourced: FittedEvent, event: TraceEvent): FittedEvent 
 /** A copy of the event with another parent, or with none. */
 export const withParent = (event: TraceEvent, parent: string | undefined): TraceEvent =>
   // An undefined field counts as absent. Deleting it would make the object slow to read.
-  ({ ...event, parent });
+  Object.assign({}, event, { parent });
 
 /** Every name of one end of an event. */
 export const namesOf = (name: string, end: SpanEnd | undefined): readonly string[] => [name, ...(end?.aliases ?? [])];
