@@ -77,7 +77,7 @@ project swc tsx "$globals" jest.fn 'render = () => <p>{this.seats.count()}</p>;'
 project vitest ts "import { describe, it, vi } from 'vitest';" vi.fn
 project node-test js "const { describe, it, mock } = require('node:test');" mock.fn
 project mocha js '' "require('sinon').fake"
-project ava js "const it = require('ava'), describe = (_, run) => run();" ''
+project ava js "const it = require('ava').default, describe = (_, run) => run();" ''
 sed -i.bak "s/seat', () => {/seat', (t) => { t.pass();/" ava/tickets.test.js
 project playwright js "const { test: it } = require('@playwright/test'), { describe } = it;" ''
 project none js 'const describe = (_, run) => run(), it = describe;' ''

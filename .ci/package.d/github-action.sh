@@ -18,10 +18,10 @@ done
 
 # The launcher's refusal of an older Node is passed on. Any other failure to start means that asdrawn is missing.
 rm fake/node
-for row in 'asdrawn needs Node.js 26 or later:needs Node.js 26' 'npm error canceled:is not installed'; do
+for row in 'Node.js 26 or later is required:Node.js 26' 'npm error canceled:asdrawn is not installed'; do
   printf '#!/bin/sh\necho "%s" >&2; exit 2\n' "${row%:*}" >fake/npx && chmod +x fake/npx && : >outputs
   if PATH=$PWD/fake:$PATH bash -eo pipefail step.sh >log; then exit 1; fi
-  grep -q "^::error::asdrawn ${row#*:}" log
+  grep -q "^::error::${row#*:}" log
   grep -qx 'exit-code=2' outputs
 done
 

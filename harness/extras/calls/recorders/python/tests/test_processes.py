@@ -1,6 +1,5 @@
 """Test runners, scripts and subprocesses."""
 
-
 import pytest
 
 APP = "\n".join(f"def {name}(): pass" for name in "imported before during after waiting spawned forked own".split())

@@ -34,7 +34,7 @@ class CurrentTest:
         try:
             with open_file(self.path) as file:
                 return Test(*from_json(file.readall().partition(b"\n")[0].decode()))
-        except (OSError, ValueError):
+        except OSError, ValueError:
             return None
 
     def set(self, test: Test) -> None:

@@ -251,7 +251,7 @@ def watch_main_script() -> None:
         try:
             with open_file(path) as stream, warnings.catch_warnings(record=True):
                 original = compile(stream.readall(), path, "exec", dont_inherit=True)
-        except (OSError, SyntaxError, ValueError):
+        except OSError, SyntaxError, ValueError:
             raise ImportError from None
         code = instrument(original, path)
         if code is original:

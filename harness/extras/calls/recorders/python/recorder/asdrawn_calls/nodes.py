@@ -6,13 +6,12 @@ It refers to the recorder through placeholder strings, which loading.py replaces
 
 import ast
 from collections.abc import Sequence
-from typing import Any, TypeVar
+from typing import Any
 
 from .syntax import Function
 
 PLACEHOLDER = "\0asdrawn"
 
-Node = TypeVar("Node", bound=ast.AST)
 # The position attributes of a node.
 Location = dict[str, Any]
 
@@ -24,7 +23,7 @@ def location_of(node: Any) -> Location:
     return {name: getattr(node, name) for name in HIDDEN}
 
 
-def changed(node: Node, **fields: object) -> Node:
+def changed[Node: ast.AST](node: Node, **fields: object) -> Node:
     """Returns a copy with other fields. The original tree stays as it is, since it is compiled too."""
     copy = type(node).__new__(type(node))
     vars(copy).update(vars(node), **fields)

@@ -8,7 +8,7 @@ from typing import Any
 # unittest and pytest leave the frames of such modules out of their tracebacks.
 __unittest = __tracebackhide__ = True
 
-Advice = Generator[Any, Any, None]
+Advice = Generator[Any, Any]
 
 COROUTINE_FLAG = 0x80
 
