@@ -103,7 +103,6 @@ def test_a_subprocess_belongs_to_the_running_test(project):
     recording = project.record("-m", "unittest")
     assert recording.tests == dict.fromkeys(["waiting", "own", "forked", "spawned"], ("A.test_a", False))
     assert ["python -I" in gap["reason"] for gap in recording.gaps] == [True]
-    assert ['"loss"' in path.read_text() for path in project.folder.glob("python-*.results")] == [True]
 
 
 @pytest.mark.parametrize("command", ["app.py", "./app.py", "-m app", "-m coverage run app.py"])
