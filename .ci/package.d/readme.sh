@@ -21,7 +21,7 @@ for pair in rules/edit.mmd:log log/write.mmd:jsonl; do
 done
 
 # The action runs the same command. A bug lets it end sooner.
-(cd "$root" && node -p "require('yaml').parse(fs.readFileSync('action.yml', 'utf8')).runs.steps[0].run") >step.sh
+(cd "$root" && node -p "require('yaml').parse(fs.readFileSync('action.yml', 'utf8')).runs.steps.find(({ id }) => id === 'check').run") >step.sh
 command=$(cd "$root" && node tests/extras/stacks/readme-action.ts command)
 export RUNNER_TEMP=$PWD GITHUB_OUTPUT=$PWD/outputs GITHUB_STEP_SUMMARY=$PWD/summary.md
 (cd ../caches && BUG=count ASDRAWN_COMMAND=$command ASDRAWN_ARGS= bash -eo pipefail "$RUNNER_TEMP/step.sh") || true

@@ -4,4 +4,3 @@ export { API_SERVER, STORE, USER, participantOf } from './participants.ts';
 export { createRecorder } from './recorder.ts';
 export { createTraceEndpoint, traceRouter } from './trace-router.ts';
 export type * from './types.ts';
-export { mergeAttributes } from './merge-attributes.ts';

@@ -8,13 +8,13 @@ from typing import Any
 # unittest and pytest leave the frames of such modules out of their tracebacks.
 __unittest = __tracebackhide__ = True
 
-Advice = Generator[Any, Any, None]
+Advice = Generator[Any, Any]
 
 COROUTINE_FLAG = 0x80
 
 
 def hide_frame(error: BaseException) -> None:
-    """Removes the catching frame from the traceback. Python 3.10 restores it."""
+    """Removes the catching frame from the traceback."""
     if error.__traceback__:
         error.__traceback__ = error.__traceback__.tb_next
 
