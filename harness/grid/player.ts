@@ -1,5 +1,4 @@
 /** Plays squares and checks them, until the grid is stopped. A scenario is played once, however many diagrams ask for it. */
-import { getOrCompute, groupBy } from '../core/base/collections/index.ts';
 import { FuzzError } from '../core/base/diagnostics/index.ts';
 import type { Contract } from '../core/contract/index.ts';
 import type { Cell, Play, Recording, Refusal, Runner, Trial } from './types.ts';
@@ -55,7 +54,7 @@ export class Player<Square, Of extends Recording> {
     const play = this.#plays.get(id);
     if (play === undefined) return undefined;
     if (!('lack' in play)) return this.check(contract, play);
-    getOrCompute(this.#lacks, contract, () => new Map<string, string>()).set(operation, play.lack);
+    this.#lacks.getOrInsertComputed(contract, () => new Map<string, string>()).set(operation, play.lack);
     return undefined;
   }
 
@@ -71,7 +70,7 @@ export class Player<Square, Of extends Recording> {
 
   /** Plays squares of operations that the system has performed before, and keeps their cells. */
   async playAll(requests: readonly Request<Square, Of>[]): Promise<void> {
-    const byId = groupBy(requests, ({ square }) => this.#idOf(square));
+    const byId = Map.groupBy(requests, ({ square }) => this.#idOf(square));
     const squares = [...byId.values()].flatMap((group) => group.slice(0, 1)).map(({ square }) => square);
     await this.#playEach(squares, (play) => {
       if ('lack' in play) throw noLongerPlayable(play);

@@ -1,5 +1,4 @@
 /** Says under which replica counts, operations and schedules a failing diagram holds. */
-import { groupBy } from '../core/base/collections/index.ts';
 import { counted } from '../core/base/text/index.ts';
 import { type Violation, hasNote } from '../core/verdict/index.ts';
 import type { RunResult } from '../report/index.ts';
@@ -63,7 +62,7 @@ function whereItHolds(rows: readonly Row[], violation: Violation | undefined): s
 }
 
 function byReplicas(holding: readonly Row[], failing: readonly Row[]): string | undefined {
-  const holdingByOperation = groupBy(holding, ({ operation }) => operation);
+  const holdingByOperation = Map.groupBy(holding, ({ operation }) => operation);
   const operation = failing.find((row) => holdingByOperation.has(row.operation))?.operation;
   if (operation === undefined) return undefined;
   const counts = (rows: readonly Row[]): string =>

@@ -1,6 +1,5 @@
 /** Checks one recording against one diagram. */
 import { checkRuns, checkWithoutHints, contractOfCluster } from '../checking/driver/index.ts';
-import { getOrCompute } from '../core/base/collections/index.ts';
 import type { Trace } from '../core/trace/index.ts';
 import type { Contract, StatedGroups } from '../core/contract/index.ts';
 import { conclude, withFinding, type Finding, type SpecVerdict } from '../core/verdict/index.ts';
@@ -30,8 +29,8 @@ const contractsByGroups = new WeakMap<StatedGroups, Map<Contract, Contract>>();
 /** The diagram for a cluster of nodes. The checker caches its work for each contract, so this is always the same object. */
 export function contractFor(drawn: Contract, groups: StatedGroups | undefined): Contract {
   if (groups === undefined) return drawn;
-  const contracts = getOrCompute(contractsByGroups, groups, () => new Map<Contract, Contract>());
-  return getOrCompute(contracts, drawn, () => contractOfCluster(drawn, groups));
+  const contracts = contractsByGroups.getOrInsertComputed(groups, () => new Map<Contract, Contract>());
+  return contracts.getOrInsertComputed(drawn, () => contractOfCluster(drawn, groups));
 }
 
 /** By trace. A server's trace is checked while the grid waits, and again when it is over. */
@@ -40,8 +39,8 @@ const completeVerdicts = new WeakMap<Trace, Map<Contract, SpecVerdict>>();
 /** A verdict without explanations, which only the reported scenario needs. */
 export function quickCheck(contract: Contract, { trace, stuck }: Pick<Played, 'trace' | 'stuck'>): SpecVerdict {
   if (stuck !== null) return checkWithoutHints(contract, trace, { ...QUICK, complete: false });
-  const verdicts = getOrCompute(completeVerdicts, trace, () => new Map<Contract, SpecVerdict>());
-  return getOrCompute(verdicts, contract, () => checkWithoutHints(contract, trace, { ...QUICK, complete: true }));
+  const verdicts = completeVerdicts.getOrInsertComputed(trace, () => new Map<Contract, SpecVerdict>());
+  return verdicts.getOrInsertComputed(contract, () => checkWithoutHints(contract, trace, { ...QUICK, complete: true }));
 }
 
 /** Whether no later event can make the diagram pass: it violates, or would if a message had not been in unknown words. */

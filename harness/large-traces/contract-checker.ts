@@ -10,7 +10,6 @@ import { type CheckPlan, type Prepared, isOfSpans, planCheck, planFitted } from 
 import { drawingOf } from '../core/checker/planning/drawing.ts';
 import { ALIGNMENT_BOUNDS } from '../core/checker/alignment/align.ts';
 import { withinLimits } from '../core/checker/automaton/compile.ts';
-import { getOrCompute } from '../core/base/collections/index.ts';
 import { withDrawnKinds } from '../core/checker/matching/drawn-kinds.ts';
 import { hasParents } from '../core/checker/matching/matcher.ts';
 import { withMembers } from '../core/checker/matching/members.ts';
@@ -288,7 +287,7 @@ export class ContractChecker {
   #cachesFor(facts: TraceFacts, isAligned: boolean): Caches {
     if (this.#caches.size > CACHES_MAX) this.#caches.clear();
     const key = JSON.stringify([facts.begun, facts.ended, facts.losses ?? [], isAligned]);
-    return getOrCompute(this.#caches, key, () => this.#createCaches(facts, isAligned));
+    return this.#caches.getOrInsertComputed(key, () => this.#createCaches(facts, isAligned));
   }
 
   #createCaches({ begun, ended, losses = [] }: TraceFacts, isAligned = false): Caches {

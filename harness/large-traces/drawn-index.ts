@@ -1,7 +1,6 @@
 /** Reads an index as one diagram sees it: which members it has, which drawn texts it uses, and which of its plain events are replies. */
 import type { Contract } from '../core/contract/index.ts';
 import { drawnAsIn, sharedNamesOf } from '../core/checker/matching/drawn-kinds.ts';
-import { getOrCompute } from '../core/base/collections/index.ts';
 import { memberValuesOf, needsRoutes, withMembers } from '../core/checker/matching/members.ts';
 import { dependsOnTexts, textsUsedBy, withUsedTexts } from '../core/checker/matching/used-texts.ts';
 import type { DrawnAs, SourcedEvent, TraceEvent } from '../core/trace/index.ts';
@@ -54,7 +53,7 @@ function byTemplate(
   return (event, at) => {
     const template = dispatch.templateAt(at);
     if (template === undefined) return drawnAs(event);
-    const drawn = getOrCompute(known, template, () => drawnAs(asTemplate(event, template)));
+    const drawn = known.getOrInsertComputed(template, () => drawnAs(asTemplate(event, template)));
     return { ...drawn, values: drawn.values.map((value) => value && dispatch.withValues(value, at)) };
   };
 }
@@ -71,7 +70,7 @@ function eventsShowingNodes(contract: Contract, index: TraceIndex, dispatch: Dis
     return namers;
   const byRoute = new Map<string, number>();
   for (const event of dispatch.examples)
-    getOrCompute(byRoute, routeKeyOf(contract, index.contentAt(event)), () => event);
+    byRoute.getOrInsertComputed(routeKeyOf(contract, index.contentAt(event)), () => event);
   return [...new Set([...byRoute.values(), ...namers])];
 }
 
@@ -81,8 +80,8 @@ function eventsNamingNodes(contract: Contract, index: TraceIndex, { examples }: 
   const hasExpression = contract.lifelines.some(({ group }) => group?.expression !== undefined);
   for (const event of examples) {
     const shape = index.shape.get(event);
-    for (const end of [SHAPE.from, SHAPE.to]) getOrCompute(byName, index.shapes.at(shape, end), () => event);
-    if (hasExpression) getOrCompute(byName, memberValuesOf(contract, index.contentAt(event)), () => event);
+    for (const end of [SHAPE.from, SHAPE.to]) byName.getOrInsertComputed(index.shapes.at(shape, end), () => event);
+    if (hasExpression) byName.getOrInsertComputed(memberValuesOf(contract, index.contentAt(event)), () => event);
   }
   return [...new Set(byName.values())];
 }

@@ -1,6 +1,5 @@
 import type { IndexedTrace } from './indexing/index.ts';
 import type { InstanceVerdict } from '../core/verdict/index.ts';
-import { groupBy } from '../core/base/collections/index.ts';
 import { quotesOf } from '../core/checker/results/quotes.ts';
 
 /** An index keeps only the attributes that contracts read. This reads the others, and the column, back into the events that verdicts quote. */
@@ -8,7 +7,7 @@ export function restoreQuotes<Done>(
   instances: readonly InstanceVerdict[],
   { reread, hasOneEventPerLine }: IndexedTrace<Done>,
 ): Done | undefined {
-  const byPlace = groupBy(instances.flatMap(quotesOf), ({ source, line, seq }) =>
+  const byPlace = Map.groupBy(instances.flatMap(quotesOf), ({ source, line, seq }) =>
     hasOneEventPerLine ? line : `${source} ${line} ${seq}`,
   );
   if (byPlace.size === 0) return undefined;

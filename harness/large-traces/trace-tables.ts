@@ -1,6 +1,5 @@
 /** The parts of a result that describe an entire index rather than one partition. */
 import type { Contract } from '../core/contract/index.ts';
-import { getOrCompute } from '../core/base/collections/index.ts';
 import { NO_EVENT, SHAPE, type TraceIndex } from './indexing/index.ts';
 import { type SourcedEvent, type TraceEvent } from '../core/trace/index.ts';
 import type { Partitions } from './partition/partitions.ts';
@@ -121,7 +120,8 @@ function writesAmong(
   for (let event = 0; event < index.size; event++) {
     if (!shapes.has(index.shape.get(event)) || isMatched(event)) continue;
     const isOfRun = hasRun[index.traceId.get(event)] === 1;
-    getOrCompute(rows, 2 * index.shape.get(event) + Number(isOfRun), () => ({ event, isOfRun, count: 0 })).count++;
+    rows.getOrInsertComputed(2 * index.shape.get(event) + Number(isOfRun), () => ({ event, isOfRun, count: 0 }))
+      .count++;
   }
   return rows.values();
 }
@@ -187,7 +187,7 @@ function eventsWithMissingLinks(index: TraceIndex): readonly number[] {
 
 function danglingEvents({ index, classes }: Partitions): readonly SourcedEvent[] {
   const found: SourcedEvent[] = [];
-  for (const at of getOrCompute(danglingByIndex, index, () => eventsWithMissingLinks(index))) {
+  for (const at of danglingByIndex.getOrInsertComputed(index, () => eventsWithMissingLinks(index))) {
     if (found.length === DANGLING_MAX) break;
     if (!classes.of(at).isBetweenParticipants && !classes.of(at).isMatchable) continue;
     const sourced = index.eventAt(at);

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { afterAll, expect, test } from '@jest/globals';
 import { buildSync } from 'esbuild';
 
@@ -27,7 +27,8 @@ function install(): void {
     bundle: true,
     platform: 'node',
     packages: 'external',
-    alias: { 'asdrawn/jest': setup },
+    // Without its flag for ES modules, Jest cannot load fast-check.
+    alias: { 'asdrawn/jest': setup, 'fast-check': fileURLToPath(import.meta.resolve('fast-check')) },
     define: { 'import.meta.url': JSON.stringify(pathToFileURL(join(root, 'dist/matchers.cjs'))) },
   });
 }

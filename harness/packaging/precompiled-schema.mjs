@@ -18,6 +18,7 @@ export const precompiledSchema = {
       const { outputFiles } = await build({
         stdin: { contents, resolveDir },
         bundle: true,
+        platform: 'node',
         format: 'esm',
         write: false,
       });

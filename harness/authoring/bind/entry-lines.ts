@@ -1,6 +1,5 @@
 /** Writes the participants and messages of an inferred binding as lines of YAML. */
 import { counted } from '../../core/base/text/index.ts';
-import { getOrCompute } from '../../core/base/collections/index.ts';
 import { foldLabel, type Contract, type DrawnArrow, type Lifeline } from '../../core/contract/index.ts';
 import { hasName } from './align/name-similarity.ts';
 import { poolPattern } from './pools.ts';
@@ -62,7 +61,7 @@ export function messageLines<One extends Entry>(
   const groups = new Map<string, readonly One[]>();
   for (const { arrow } of entries.filter(({ details }) => Object.keys(details).length > 0)) {
     const { arrows } = addressOf(contract, arrow.drawn);
-    getOrCompute(groups, keyOf(contract, arrow.drawn), () =>
+    groups.getOrInsertComputed(keyOf(contract, arrow.drawn), () =>
       entries.filter((one) => arrows.includes(one.arrow.drawn.index)),
     );
   }

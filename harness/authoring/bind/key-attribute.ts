@@ -1,5 +1,4 @@
 /** Guesses the attribute that identifies an instance in a native trace. */
-import { getOrCompute } from '../../core/base/collections/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import { groupEvents } from './align/call-tree.ts';
 import { isNamingKey, isOfOneMessage, isTransport } from './attributes.ts';
@@ -46,9 +45,9 @@ function factsOf(trace: Trace): KeyFacts[] {
     const valuesByKey = new Map<string, Set<string>>();
     for (const [key, value] of group.events.flatMap((event) => Object.entries(events[event]?.attributes ?? {})))
       if (couldName(key, value) && valuesByKey.size <= KEYS_MAX)
-        getOrCompute(valuesByKey, key, () => new Set()).add(String(value));
+        valuesByKey.getOrInsertComputed(key, () => new Set()).add(String(value));
     for (const [key, values] of valuesByKey)
-      getOrCompute(groupsByKey, key, () => []).push({ values: [...values], size: group.events.length });
+      groupsByKey.getOrInsertComputed(key, () => []).push({ values: [...values], size: group.events.length });
   }
   return [...groupsByKey].flatMap(([key, groups]) => {
     const all = groups.flatMap((group) => group.values);

@@ -1,4 +1,3 @@
-import { getOrCompute } from '../../core/base/collections/index.ts';
 import { readRequestLine } from '../../core/contract/index.ts';
 import { CONVENTIONS } from '../../extras/spans/conventions/index.ts';
 import { conventionOf } from '../../core/operations/index.ts';
@@ -140,7 +139,7 @@ function withOpenPositions(events: readonly TraceEvent[], shapes: readonly Label
       if (event.span?.labels.includes(text) === true) return undefined;
       const rest = printShape({ ...shape, tokens: shape.tokens.with(at, { text: '\0' }) });
       const key = `${event.from}\0${event.to}\0${rest}`;
-      const position = getOrCompute(positions, key, () => ({ count: 0, values: new Set<string>() }));
+      const position = positions.getOrInsertComputed(key, () => ({ count: 0, values: new Set<string>() }));
       position.count += 1;
       position.values.add(text);
       return position;

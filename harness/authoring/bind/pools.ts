@@ -1,4 +1,4 @@
-import { getOrCompute, groupsOf } from '../../core/base/collections/index.ts';
+import { groupsOf } from '../../core/base/collections/index.ts';
 import { arrowsOfEvents } from '../../checking/driver/index.ts';
 import { foldName, type Contract } from '../../core/contract/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
@@ -67,7 +67,7 @@ export function matchedPeers(contract: Contract, trace: Trace): readonly (readon
   for (const [at, [arrow]] of arrowsOfEvents(contract, trace).entries()) {
     const event = trace.events[at]?.event;
     if (arrow === undefined || event?.kind !== 'call' || event.span?.receiver.aliases === undefined) continue;
-    getOrCompute(peers, contract.drawn[arrow]?.to, () => new Set()).add(event.to);
+    peers.getOrInsertComputed(contract.drawn[arrow]?.to, () => new Set()).add(event.to);
   }
   const all = [...peers.values()];
   // A name that two participants share, such as `postgresql`, belongs to neither.

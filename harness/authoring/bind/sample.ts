@@ -1,4 +1,3 @@
-import { getOrCompute } from '../../core/base/collections/index.ts';
 import { withoutCalls } from '../../extras/calls/checker/index.ts';
 import { maskData } from '../../core/base/secrets/index.ts';
 import { firstEvents, type Trace, type TraceEvent } from '../../core/trace/index.ts';
@@ -40,10 +39,10 @@ export function withFewRepeats(trace: Trace): Trace {
   const calls = new Map<string | undefined, Set<string>>();
   for (const { event } of trace.events) {
     const label = event.kind === 'reply' ? event.label : event.label.replace(/[\da-f-]{16,}|\d+/giu, '0');
-    getOrCompute(calls, event.traceId, () => new Set()).add(`${event.from} ${event.to} ${label}`);
+    calls.getOrInsertComputed(event.traceId, () => new Set()).add(`${event.from} ${event.to} ${label}`);
   }
   const alike = new Map<string, (string | undefined)[]>();
-  for (const [traceId, own] of calls) getOrCompute(alike, [...own].sort().join('\n'), () => []).push(traceId);
+  for (const [traceId, own] of calls) alike.getOrInsertComputed([...own].sort().join('\n'), () => []).push(traceId);
   const kept = new Set([...alike.values()].flatMap((traceIds) => traceIds.slice(0, REPEATS_MAX)));
   return { ...trace, events: trace.events.filter(({ event }) => kept.has(event.traceId)) };
 }

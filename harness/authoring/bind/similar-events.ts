@@ -1,5 +1,4 @@
 /** Ranks the unmatched events by their similarity to each unmatched arrow. */
-import { getOrCompute } from '../../core/base/collections/index.ts';
 import { arrowsOfEvents } from '../../checking/driver/index.ts';
 import { compare, labelTestOf } from '../../core/checker/index.ts';
 import type { Contract, ContractMessage, DrawnArrow } from '../../core/contract/index.ts';
@@ -58,7 +57,7 @@ export class SimilarEvents {
     this.#key = parameters.find(({ name }) => name === key.at(-1))?.from;
     const arrows = arrowsOfEvents(contract, trace);
     for (const [at, own] of arrows.entries())
-      for (const arrow of own) getOrCompute(this.#matched, arrow, () => []).push(at);
+      for (const arrow of own) this.#matched.getOrInsertComputed(arrow, () => []).push(at);
     this.#groups = this.#groupsOf(
       [...arrows.keys()].filter((at) => arrows[at]?.length === 0 && this.#events[at]?.kind !== 'reply'),
     );

@@ -1,5 +1,3 @@
-import { groupBy } from '../../core/base/collections/index.ts';
-
 /** One pass through a part of a diagram: a request, or one iteration of a loop. */
 export interface Run {
   readonly request: number;
@@ -94,7 +92,7 @@ export const AGREEING_RUNS_MIN = 3;
 const BOUND_MAX = 100;
 
 function boundsOf(iterations: readonly Run[], sampleSize: number): string {
-  const counts = [...groupBy(iterations, ({ outer }) => outer).values()].map(({ length }) => length);
+  const counts = [...Map.groupBy(iterations, ({ outer }) => outer).values()].map(({ length }) => length);
   const fewest = counts.reduce((a, b) => Math.min(a, b), Infinity);
   const agreeing = counts.filter((count) => count === fewest).length;
   const isSupported = agreeing >= AGREEING_RUNS_MIN || (sampleSize < AGREEING_RUNS_MIN && agreeing === counts.length);

@@ -1,4 +1,3 @@
-import { getOrCompute } from '../../core/base/collections/index.ts';
 import { isUnsuccessful } from '../../core/checker/index.ts';
 import { conventionOf, GRPC_STATUS_NAMES } from '../../core/operations/index.ts';
 import { printShape, type CallTree } from '../bind/index.ts';
@@ -101,7 +100,7 @@ class Discovery {
         if (label === '' && parent !== undefined) drawnParents.set(index, parent);
         if (this.#shared.has(index)) this.#runOf.set(index, run);
         if (drawnParents.has(index) || this.#shared.has(index)) continue;
-        getOrCompute(this.#children, parent, () => []).push(index);
+        this.#children.getOrInsertComputed(parent, () => []).push(index);
       }
     }
   }

@@ -12,7 +12,6 @@ import { oddRequestsOf } from './odd-requests.ts';
 import { fanOutVersions } from './groups.ts';
 import { labelled, toDiagram, type Drawing } from './to-diagram.ts';
 import type { Contract } from '../../core/contract/index.ts';
-import { getOrCompute } from '../../core/base/collections/index.ts';
 
 export interface Drawn {
   readonly text: string;
@@ -82,7 +81,7 @@ function withOwnPlaceholders(diagram: Diagram): Diagram {
   const labelsByName = new Map<string, string[]>();
   const renamed = (label: string): string =>
     label.replace(/\{(\w+)\}/gu, (whole, name: string) => {
-      const labels = getOrCompute(labelsByName, name, (): string[] => []);
+      const labels = labelsByName.getOrInsertComputed(name, (): string[] => []);
       if (!labels.includes(label)) labels.push(label);
       return labels[0] === label ? whole : `{${name}${labels.indexOf(label) + 1}}`;
     });

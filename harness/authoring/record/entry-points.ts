@@ -1,5 +1,4 @@
 import { withSpacedWords } from '../../core/base/words/index.ts';
-import { getOrCompute, groupBy } from '../../core/base/collections/index.ts';
 import { conventionOf } from '../../core/operations/index.ts';
 import { printShape, type CallTree } from '../bind/index.ts';
 import type { TraceEvent } from '../../core/trace/index.ts';
@@ -20,7 +19,7 @@ export function requestsOf({ events, roots, parents }: CallTree): readonly Reque
   for (const [index, root] of roots.entries()) {
     if (isHeartbeat(events[root])) continue;
     const key = events[root]?.traceId ?? root;
-    const request = getOrCompute(requests, key, () => ({ roots: [], events: [] }));
+    const request = requests.getOrInsertComputed(key, () => ({ roots: [], events: [] }));
     request.events.push(index);
     const kind = events[index]?.kind;
     if (root === index && kind !== 'reply' && (kind !== 'self' || causes.has(index))) request.roots.push(index);
@@ -58,7 +57,7 @@ export function entryPointsOf({ events, shapes }: CallTree, requests: readonly R
     if (event === undefined || shape === undefined) continue;
     const key = [event.from, event.to, printShape(shape)].join('\0');
     const label = printShape(shape, (name) => `{${name}}`);
-    getOrCompute(entries, key, () => ({ receiver: event.to, label, requests: [] })).requests.push(request);
+    entries.getOrInsertComputed(key, () => ({ receiver: event.to, label, requests: [] })).requests.push(request);
   }
   return [...entries.values()].sort((a, b) => b.requests.length - a.requests.length);
 }
@@ -98,7 +97,7 @@ const slug = (text: string): string =>
 export function fileNamesOf<Entry extends Pick<EntryPoint, 'receiver' | 'label'>>(
   entries: readonly Entry[],
 ): ReadonlyMap<Entry, string> {
-  const namesakes = groupBy(entries, ({ label }) => slug(label));
+  const namesakes = Map.groupBy(entries, ({ label }) => slug(label));
   const taken = new Set<string>();
   return new Map(
     entries.map((entry) => {

@@ -1,5 +1,4 @@
 /** Finds flows: requests with traces of their own that belong together, because they share values. */
-import { groupBy } from '../../core/base/collections/index.ts';
 import { isFromBrowser } from '../../extras/spans/adaptation/index.ts';
 import { isUnsuccessful, valuesOf } from '../../core/checker/index.ts';
 import { runsInSample } from '../../extras/spans/runs/index.ts';
@@ -47,7 +46,7 @@ export function flowsOf(tree: CallTree, entries: readonly EntryPoint[], drawn: R
 function areAlike(runs: readonly Group[]): boolean {
   const joined = runs.filter(({ length }) => length > 1);
   const isOneEntry = joined.filter((run) => entriesIn(run).length === 1).length * 2 > joined.length;
-  const kinds = groupBy(runs, (run) => (isOneEntry ? run.length : run[0]?.entry));
+  const kinds = Map.groupBy(runs, (run) => (isOneEntry ? run.length : run[0]?.entry));
   if (joined.length < runs.length * JOINED_SHARE_MIN || runs.some(({ length }) => length > RUN_REQUESTS_MAX))
     return false;
   const isRepeated = !isOneEntry || (runs.length >= RUNS_MIN && runs.flat().length > runs.length * 1.5);

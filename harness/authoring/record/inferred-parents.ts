@@ -1,5 +1,4 @@
 /** A trace with trace IDs but no parents still shows which request a node was handling when it sent a message. */
-import { getOrCompute } from '../../core/base/collections/index.ts';
 import { inferredId, type Trace, type TraceEvent } from '../../core/trace/index.ts';
 
 /**
@@ -10,7 +9,7 @@ export function withInferredParents(trace: Trace): Trace {
   if (!trace.events.every(({ event }) => lacksOnlyParent(event))) return trace;
   const calls = new Map<string, { readonly open: TraceEvent[]; latest?: TraceEvent }>();
   const callsTo = (node: string, { traceId }: TraceEvent): { readonly open: TraceEvent[]; latest?: TraceEvent } =>
-    getOrCompute(calls, `${traceId}\n${node}`, () => ({ open: [] }));
+    calls.getOrInsertComputed(`${traceId}\n${node}`, () => ({ open: [] }));
   const events = trace.events.map((sourced) => {
     const event = { id: inferredId(sourced.event.seq), ...sourced.event };
     const { open, latest } = callsTo(event.from, event);

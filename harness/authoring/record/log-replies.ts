@@ -1,5 +1,4 @@
 /** Without a diagram, only their direction says which messages of a plain log are replies. */
-import { getOrCompute } from '../../core/base/collections/index.ts';
 import type { Trace, TraceEvent } from '../../core/trace/index.ts';
 import type { Grouped } from './groups.ts';
 import { mapEvents } from './log-runs.ts';
@@ -19,7 +18,7 @@ export function withCertainReplies({ trace, names: groups }: Grouped): Trace {
   )) {
     const conversation = `${event.traceId}\n${pairOf(event)}`;
     if (event.kind === 'reply' && latest.get(conversation)?.kind === 'reply') unpaired.add(pairOf(event));
-    if (getOrCompute(kinds, `${event.from}\n${event.to}\n${event.label}`, () => event.kind) !== event.kind)
+    if (kinds.getOrInsertComputed(`${event.from}\n${event.to}\n${event.label}`, () => event.kind) !== event.kind)
       unpaired.add(pairOf(event));
     latest.set(conversation, event);
   }

@@ -1,5 +1,5 @@
 /** Names the nodes of a plain log by what they do in each run, so that one diagram holds for any of them. */
-import { getOrCompute, groupsOf } from '../../core/base/collections/index.ts';
+import { groupsOf } from '../../core/base/collections/index.ts';
 import { familyOf, isBlank } from '../../core/checker/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import type { Grouped } from './groups.ts';
@@ -18,14 +18,14 @@ export function withRoleNames(trace: Trace): Grouped {
   const entrances = new Map<string, Map<string, number>>();
   const groups = new Set<string>();
   const renamed = mapEvents(trace, (event) => {
-    const { entry, names } = getOrCompute(runs, event.traceId, () => ({
+    const { entry, names } = runs.getOrInsertComputed(event.traceId, () => ({
       entry: event.label,
       names: new Map<string, string>(),
     }));
-    const places = getOrCompute(entrances, entry, () => new Map<string, number>());
+    const places = entrances.getOrInsertComputed(entry, () => new Map<string, number>());
     const nameOf = (node: string, entrance: string): string =>
-      getOrCompute(names, node, () => {
-        const place = getOrCompute(places, entrance, () => places.size);
+      names.getOrInsertComputed(node, () => {
+        const place = places.getOrInsertComputed(entrance, () => places.size);
         const name = lasting.get(node) ?? ROLES[place] ?? `Role ${place + 1}`;
         if ([...names.values()].includes(name)) groups.add(name);
         return name;

@@ -1,4 +1,3 @@
-import { groupBy } from '../../core/base/collections/index.ts';
 import { printShape, type CallTree } from '../bind/index.ts';
 import type { Request } from './discover.ts';
 
@@ -25,7 +24,7 @@ export function oddRequestsOf({ events, shapes }: CallTree, requests: readonly R
   const steps = requests.map((request) => request.events.flatMap(stepOf));
   const views = [steps, steps.map((own) => own.toSorted()), steps.map((own) => [...new Set(own)].sort())];
   for (const view of views) {
-    const variants = groupBy([...requests.keys()], (at) => view[at]?.join('\n'));
+    const variants = Map.groupBy([...requests.keys()], (at) => view[at]?.join('\n'));
     const odd = [...variants.values()].flatMap(([only = -1, another]) =>
       another === undefined ? (requests[only] ?? []) : [],
     );

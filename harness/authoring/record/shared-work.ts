@@ -1,4 +1,3 @@
-import { getOrCompute } from '../../core/base/collections/index.ts';
 import type { CallTree } from '../bind/index.ts';
 
 /**
@@ -16,7 +15,7 @@ export function sharedWorkOf(
     for (const index of events) {
       const { from, to, kind, text, parent = null } = nodeOf.get(index) ?? {};
       if (kind !== 'call' || parent === null) continue;
-      getOrCompute(calls, [from, to, text].join('\0'), () => []).push({ index, nodes });
+      calls.getOrInsertComputed([from, to, text].join('\0'), () => []).push({ index, nodes });
     }
   }
   const shared = [...calls.values()].filter((own) => {

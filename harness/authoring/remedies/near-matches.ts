@@ -3,7 +3,7 @@
  * another name, and the diagram would pass without checking it.
  */
 import { arrowsOfEvents } from '../../checking/driver/index.ts';
-import { getOrCompute, groupsOf } from '../../core/base/collections/index.ts';
+import { groupsOf } from '../../core/base/collections/index.ts';
 import type { TraceEvent } from '../../core/trace/index.ts';
 import { lostArrows } from '../../core/verdict/index.ts';
 import { withoutCalls } from '../../extras/calls/checker/index.ts';
@@ -28,7 +28,7 @@ export const heedingNearMatches = (rule: RemedyRule): RemedyRule => ({
 export function refuseNearMatch(failure: Failure, texts: Texts = failure.draft.texts): Refusal | undefined {
   const { subject, draft, verdict } = failure;
   // For function calls, the source says whether a call is gone.
-  const near = verdict.isOfCalls === true ? [] : getOrCompute(known, failure, () => nearMatchesOf(failure));
+  const near = verdict.isOfCalls === true ? [] : known.getOrInsertComputed(failure, () => nearMatchesOf(failure));
   if (near.length === 0) return undefined;
   const trace = withoutCalls(failure.trace);
   const arrows = arrowsOfEvents((draftOf(subject, texts) ?? draft).contract, trace);

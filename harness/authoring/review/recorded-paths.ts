@@ -1,5 +1,5 @@
 /** The distinct requests and flows of a recording of spans, HTTP exchanges or native events, as trees. */
-import { groupBy, groupsOf } from '../../core/base/collections/index.ts';
+import { groupsOf } from '../../core/base/collections/index.ts';
 import { isUnsuccessful } from '../../core/checker/index.ts';
 import { patternOf, type CallNode, type CallTree as Requests } from '../bind/index.ts';
 import type { CallTree, RecordedOperation, RecordedPath } from './types.ts';
@@ -23,7 +23,7 @@ export const pathsOf = (requests: Requests, likely: readonly CallNode[]): readon
 
 /** Each entry point gets its most frequent tree before any gets a second. */
 function requestPaths(requests: Requests, likely: readonly CallNode[]): RecordedPath[] {
-  const children = groupBy([...requests.nodeOf.keys()], (event) => requests.parents[event]);
+  const children = Map.groupBy([...requests.nodeOf.keys()], (event) => requests.parents[event]);
   const entries = new Set(likely.map(({ events: [first = -1] }) => requests.nodeOf.get(requests.roots[first] ?? -1)));
   return [...entries]
     .flatMap((entry) => {
@@ -37,11 +37,11 @@ function requestPaths(requests: Requests, likely: readonly CallNode[]): Recorded
 /** Each distinct run, with all its requests in order. */
 function flowPaths(requests: Requests): RecordedPath[] {
   const { events, flow = [], nodeOf } = requests;
-  const runs = [...groupBy([...nodeOf.keys()], (event) => flow[event]?.run).values()];
+  const runs = [...Map.groupBy([...nodeOf.keys()], (event) => flow[event]?.run).values()];
   return distinct(
     runs.flatMap((run) => {
       const byId = new Map(run.map((event) => [events[event]?.id, event]));
-      const children = groupBy(run, (event) => byId.get(events[event]?.parent ?? ''));
+      const children = Map.groupBy(run, (event) => byId.get(events[event]?.parent ?? ''));
       const [tree, ...later] = treesOf(requests, children, children.get(undefined) ?? [], 0);
       return tree === undefined ? [] : { tree, later };
     }),

@@ -1,5 +1,4 @@
 /** Plants one fault in a list of events. An operation is given by its first event, and includes everything that it caused. */
-import { groupBy } from '../../core/base/collections/index.ts';
 import { isCallEvent } from '../../extras/calls/checker/index.ts';
 import { sequenceEvents, type SpanEvent } from '../../extras/spans/events/index.ts';
 import type { SourcedEvent, SpanEnd, TraceEvent } from '../../core/trace/index.ts';
@@ -119,7 +118,7 @@ function renumbered(events: Events): Events {
     else ofSpans.push({ ...one, event: { ...one.event, span } });
   }
   let next = 2 * ranks.size + 1;
-  for (const trace of groupBy(ofSpans, ({ event }) => event.traceId).values()) {
+  for (const trace of Map.groupBy(ofSpans, ({ event }) => event.traceId).values()) {
     for (const one of sequenceEvents(trace, next)) others.push(one);
     next += 2 * trace.length;
   }

@@ -1,5 +1,4 @@
 /** Describes what each arrow matched in a sample, which faults it catches, and what else it might mean. */
-import { groupBy } from '../../core/base/collections/index.ts';
 import { arrowsOfEvents } from '../../checking/driver/index.ts';
 import { withoutCalls, wordsOfName } from '../../extras/calls/checker/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
@@ -90,7 +89,7 @@ const shapeOf = ({ from, to, label }: Described): string =>
   JSON.stringify([from, to, label.replace(/(?<=[/:=])[^/:&]*\d[^/:&]*/gu, '')]);
 
 function operationsOf(events: readonly Described[]): SampleOperation[] {
-  return [...groupBy(events, shapeOf).values()].flatMap((alike) =>
+  return [...Map.groupBy(events, shapeOf).values()].flatMap((alike) =>
     alike.slice(0, 1).map(({ from, to, label, span, attributes = {} }) => {
       return { from, to, labels: [label, ...(span?.labels ?? [])], attributes, count: alike.length };
     }),

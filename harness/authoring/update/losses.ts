@@ -1,5 +1,4 @@
 /** Says what a diagram no longer requires after an edit. */
-import { groupBy } from '../../core/base/collections/index.ts';
 import type { Diagram, FragmentKind, Item } from '../../core/diagram/index.ts';
 import type { Draft } from './draft.ts';
 import { nameLabels, type Edit } from './edits/edit.ts';
@@ -35,7 +34,7 @@ export function lossesOf(before: Draft, { splices, stopsChecking }: Edit, after:
     const copies = now.filter(({ line }) => origins[line - 1] === old.line);
     return freedomsGained(old, copies).map((freedom) => ({ freedom, text: old.text }));
   });
-  const losses = [...groupBy(gained, ({ freedom }) => freedom)].map(([freedom, arrows]) =>
+  const losses = [...Map.groupBy(gained, ({ freedom }) => freedom)].map(([freedom, arrows]) =>
     LOSSES[freedom](nameLabels(arrows.map(({ text }) => text))),
   );
   return [...own, ...losses, ...lostWaits(before, after, origins)];

@@ -1,5 +1,4 @@
 /** Finds the calls that an edit takes out from under a reply, by a move or by a `par`. */
-import { groupBy } from '../../core/base/collections/index.ts';
 import type { Draft } from './draft.ts';
 import { callOf, nameArrows } from './edits/edit.ts';
 import { Lines, type Spliced } from './text/lines.ts';
@@ -20,7 +19,7 @@ export function lostWaits(before: Draft, after: Draft, origins: Spliced['origins
     return kept.length > 0 && !kept.includes(true);
   });
   const name = (arrows: readonly number[]): string => nameArrows({ draft: before }, arrows);
-  return [...groupBy(lost, ([reply]) => reply)].map(
+  return [...Map.groupBy(lost, ([reply]) => reply)].map(
     ([reply, waits]) => `that the reply ${name([reply])} waits for ${name(waits.map(([, call]) => call))}`,
   );
 }

@@ -1,5 +1,5 @@
 /** Checks a trace, and measures how far each request is from the diagram. */
-import { getOrCompute, groupsOf } from '../../core/base/collections/index.ts';
+import { groupsOf } from '../../core/base/collections/index.ts';
 import { checkWithUnmatched } from '../../checking/driver/index.ts';
 import { isUndrawnWrite, undrawnWriteOf, type CheckOptions } from '../../core/checker/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
@@ -77,7 +77,7 @@ export function measure(contract: Contract, trace: Trace, options: MeasureOption
     // `closed` reports all unmatched events as one instance. They count for their own requests instead.
     if (run.violations[0]?.kind === 'not-drawn') continue;
     const key = JSON.stringify(run.key);
-    const group = getOrCompute(groups, key, (): Group => ({ runs: [], undrawn: [], weight: weightOf(run.key) }));
+    const group = groups.getOrInsertComputed(key, (): Group => ({ runs: [], undrawn: [], weight: weightOf(run.key) }));
     group.runs.push(run);
     owners.set(run.key['trace'], key);
     for (const { event } of run.timeline ?? []) owners.set(event.traceId, key).set(event.id, key);

@@ -1,4 +1,3 @@
-import { getOrCompute } from '../../core/base/collections/index.ts';
 import { counted } from '../../core/base/text/index.ts';
 import {
   BY_DIAGRAM_FIT,
@@ -68,7 +67,7 @@ const keyOf = ({ key }: InstanceVerdict): string => JSON.stringify(key);
 function runsByKey({ instances }: SpecVerdict): ReadonlyMap<string, readonly InstanceVerdict[]> {
   const byKey = new Map<string, InstanceVerdict[]>();
   for (const instance of instances.filter(isRequest))
-    getOrCompute(byKey, keyOf(instance), () => [])[instance.run - 1] = instance;
+    byKey.getOrInsertComputed(keyOf(instance), () => [])[instance.run - 1] = instance;
   return byKey;
 }
 

@@ -1,4 +1,3 @@
-import { groupBy } from '../../core/base/collections/index.ts';
 import { holdsConcurrent, lateMessages, type Contract } from '../../core/contract/index.ts';
 import { buildTerm } from '../../core/checker/algebra/build-term.ts';
 import { Deriver } from '../../core/checker/algebra/derivative.ts';
@@ -107,7 +106,7 @@ class ContractAutomaton {
       next: () => deriver.terms.alt(firsts.map(after)),
       arrows: [...new Set(firsts.map((first) => this.contract.messages[messageOf(first)]?.drawn ?? 0))],
     });
-    const byKey = groupBy(enabled, (first) => this.#keyOf(first, granularity));
+    const byKey = Map.groupBy(enabled, (first) => this.#keyOf(first, granularity));
     return new Map([...byKey].map(([key, firsts]) => [key, moveOf(firsts)]));
   }
 

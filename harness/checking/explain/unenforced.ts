@@ -1,4 +1,3 @@
-import { groupBy } from '../../core/base/collections/index.ts';
 import { mustPrecede, pairsOf } from '../../core/contract/ordering/order.ts';
 import { capturesOf } from '../../core/contract/patterns/placeholders.ts';
 import type { Contract, ContractMessage, Node, Parameter } from '../../core/contract/types.ts';
@@ -74,7 +73,7 @@ export function indistinctBranches(contract: Contract): readonly string[] {
     const branches = node.operands.map((operand) => beginningsOf(contract, operand));
     return contract.lifelines.flatMap(({ label }, lifeline) => {
       const alike = branches.filter((branch) => branch.firsts.has(lifeline) && branch.chooser !== lifeline);
-      return [...groupBy(alike, ({ firsts }) => firsts.get(lifeline)?.looks).values()].flatMap((group) => {
+      return [...Map.groupBy(alike, ({ firsts }) => firsts.get(lifeline)?.looks).values()].flatMap((group) => {
         if (group.length < 2) return [];
         const lines = group.map((branch) => lineName(contract, branch.firsts.get(lifeline)?.message ?? -1));
         const verb = group[0]?.firsts.get(lifeline)?.isSent === true ? 'sends' : 'receives';

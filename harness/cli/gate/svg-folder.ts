@@ -2,7 +2,6 @@
 import { createHash } from 'node:crypto';
 import { lstat } from 'node:fs/promises';
 import { join, posix } from 'node:path';
-import { groupBy } from '../../core/base/collections/index.ts';
 import { maskText } from '../../core/base/secrets/index.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
 import { renderSvgs, type ReportInput } from '../../report/index.ts';
@@ -42,7 +41,7 @@ export function svgNames(specs: readonly Pick<SpecVerdict, 'spec' | 'binding'>[]
     const [path, name] = [projectPath(spec.file), maskText(spec.name)];
     return { stem: stemOf(path, name), identity: JSON.stringify([path, name, binding && projectPath(binding)]) };
   });
-  const byStem = groupBy(named, ({ stem }) => stem);
+  const byStem = Map.groupBy(named, ({ stem }) => stem);
   return named.map((one) => {
     const alike = byStem.get(one.stem) ?? [];
     if (alike.length === 1 && Buffer.byteLength(one.stem) <= NAME_BYTES_MAX) return `${one.stem}.svg`;

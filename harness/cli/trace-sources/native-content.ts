@@ -1,4 +1,3 @@
-import { groupBy } from '../../core/base/collections/index.ts';
 import { someAndMore } from '../../core/base/text/index.ts';
 import { hasErrors, type Diagnostic, type Read } from '../../core/base/diagnostics/index.ts';
 import { contentOf, headOf, textOf, textsOf, type ByteInput } from '../../sources/files/index.ts';
@@ -93,7 +92,7 @@ async function areStreamed(inputs: readonly ByteInput[]): Promise<boolean> {
 /** Says which fields of plain events were used for what. */
 export function printReading(io: Io, diagnostics: readonly Diagnostic[]): void {
   const readings = diagnostics.filter(({ code }) => code === 'TRC120');
-  for (const [message, own] of groupBy(readings, (one) => one.message))
+  for (const [message, own] of Map.groupBy(readings, (one) => one.message))
     io.err(
       `${someAndMore(
         own.map(({ file }) => file),

@@ -1,5 +1,4 @@
 /** Names the events of a control plane without the names of their objects, so that two runs can be compared. */
-import { getOrCompute } from '../../core/base/collections/index.ts';
 import type { Trace, TraceEvent } from '../../core/trace/index.ts';
 
 /** A request as the fault `hold` takes it, such as `StartContainer` or `WATCH /api/v1/pods`. */
@@ -22,7 +21,7 @@ export function eventPairs({ events }: Trace): readonly string[] {
   for (const { event } of events) {
     const component = event.from === 'ApiServer' || event.from === 'Docker' ? event.to : event.from;
     if (OUTSIDE_COMPONENTS.has(component)) continue;
-    const kind = `${event.kind} ${getOrCompute(patterns, event.label, () => withoutNames(event.label))}`;
+    const kind = `${event.kind} ${patterns.getOrInsertComputed(event.label, () => withoutNames(event.label))}`;
     pairs.add(`${component}: ${latest.get(component) ?? 'start'}, ${kind}`);
     latest.set(component, kind);
   }

@@ -2,7 +2,6 @@
 import { compare } from '../../core/checker/index.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
 import type { Contract, ContractMessage } from '../../core/contract/index.ts';
-import { getOrCompute } from '../../core/base/collections/index.ts';
 import {
   KINDS,
   operationName,
@@ -35,7 +34,7 @@ const exercises = new Map<string, readonly Exercise[]>();
 /** Equal operations give the same object, which several diagrams then share. None if it cannot be performed. */
 function exerciseOf({ kind, actions }: Operation): readonly Exercise[] {
   const name = [...actions.map(({ id }) => id), kind].join('-');
-  return getOrCompute(exercises, name, () => {
+  return exercises.getOrInsertComputed(name, () => {
     const steps = stepsOf({ kind, actions }, USUAL_SIZE, name);
     return steps === undefined ? [] : [{ kind, actions, steps, operation: operationName({ kind, actions }) }];
   });

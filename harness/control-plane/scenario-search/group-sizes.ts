@@ -1,4 +1,3 @@
-import { getOrCompute } from '../../core/base/collections/index.ts';
 import type { FuzzRun, GroupSizes } from './types.ts';
 
 /** Collects the sizes of the groups in the runs of a search, those of shrinking included. */
@@ -8,7 +7,7 @@ export class GroupSizeCounter {
 
   add({ verdicts, findings }: FuzzRun): void {
     for (const { participant, size } of verdicts.flatMap(({ groups = [] }) => groups)) {
-      const sizes = getOrCompute(this.#sizes, participant, () => new Map<number, boolean>());
+      const sizes = this.#sizes.getOrInsertComputed(participant, () => new Map<number, boolean>());
       sizes.set(size, sizes.get(size) === true || findings.length > 0);
     }
   }

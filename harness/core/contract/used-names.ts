@@ -1,5 +1,4 @@
 /** Lists what a diagram and its binding refer to. Reports show the values of only those fields. */
-import { getOrCompute } from '../base/collections/index.ts';
 import { ShownFields, showLabel, type LabelledEvent, type ShownText, type UsedNames } from '../base/secrets/index.ts';
 import { expressionsIn } from './expressions/contract-expressions.ts';
 import { namesRead } from './expressions/expression-names.ts';
@@ -15,7 +14,7 @@ const known = new WeakMap<Contract, UsedNames>();
 
 /** The fields and texts of a contract. */
 export const namesUsedBy = (contract: Contract): UsedNames =>
-  getOrCompute(known, contract, () => {
+  known.getOrInsertComputed(contract, () => {
     const { spec, lifelines, drawn, fragments = [], messages, rules = [], forbidden = [] } = contract;
     const expressions = expressionsIn([contract]);
     const patterns = [
@@ -52,7 +51,10 @@ const shownFields = new WeakMap<object, ShownFields>();
 
 /** What a sentence of a verdict may show of a trace. The arrows alone allow less than their contract does. */
 export const shownBy = (source: Contract | readonly DrawnArrow[]): ShownFields =>
-  getOrCompute(shownFields, source, () => new ShownFields(['drawn' in source ? namesUsedBy(source) : namesOn(source)]));
+  shownFields.getOrInsertComputed(
+    source,
+    () => new ShownFields(['drawn' in source ? namesUsedBy(source) : namesOn(source)]),
+  );
 
 /** The label of an event, as a sentence of a verdict may quote it. */
 export const shownLabel = (source: Contract | readonly DrawnArrow[], event: LabelledEvent, label?: string): ShownText =>

@@ -1,5 +1,5 @@
 /** What a reader needs to know about the diagrams: the fields that they draw, and the names that they use. */
-import { append, getOrCompute } from '../base/collections/index.ts';
+import { append } from '../base/collections/index.ts';
 import { drawnValuesOf, foldedTypeOf, foldValueName, plainLabel, type Contract } from '../contract/index.ts';
 
 /** Names and texts are compared without case and punctuation. */
@@ -63,4 +63,4 @@ const known = new WeakMap<readonly Contract[], DrawnFields>();
 
 /** The fields of these contracts. */
 export const drawnFieldsOf = (contracts = NO_CONTRACTS): DrawnFields =>
-  getOrCompute(known, contracts, () => new DrawnFields(contracts));
+  known.getOrInsertComputed(contracts, () => new DrawnFields(contracts));

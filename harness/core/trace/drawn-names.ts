@@ -1,5 +1,5 @@
 /** The names of messages in diagrams and bindings, for records whose text has more or less than the name. */
-import { append, getOrCompute, groupBy } from '../base/collections/index.ts';
+import { append } from '../base/collections/index.ts';
 import {
   compileExpression,
   drawnValuesOf,
@@ -107,13 +107,15 @@ export class DrawnNames {
   #addValue(label: string): void {
     const [, text, value = ''] = /^([^:=]*[^:= ]) ?[:=] ?([\p{L}\p{N}_-]+)$/u.exec(label) ?? [];
     if (text !== undefined)
-      getOrCompute(this.#values, text.toLowerCase(), () => new Map<string, string>()).set(value.toLowerCase(), label);
+      this.#values
+        .getOrInsertComputed(text.toLowerCase(), () => new Map<string, string>())
+        .set(value.toLowerCase(), label);
   }
 
   /** `Offer` stands for `Offer (with an address)`. With several remarks, the matcher chooses. */
   #addRemarked(labels: readonly string[]): void {
     const remarked = [...new Set(labels)].filter((label) => withoutRemark(label) !== label);
-    for (const [name, all] of groupBy(remarked, withoutRemark))
+    for (const [name, all] of Map.groupBy(remarked, withoutRemark))
       this.#remarked.set(foldValueName(name), all.length === 1 ? all.join() : name);
   }
 
@@ -155,4 +157,4 @@ const known = new WeakMap<readonly Contract[], DrawnNames>();
 
 /** The names of these contracts. */
 export const drawnNamesOf = (contracts = NO_CONTRACTS): DrawnNames =>
-  getOrCompute(known, contracts, () => new DrawnNames(contracts));
+  known.getOrInsertComputed(contracts, () => new DrawnNames(contracts));

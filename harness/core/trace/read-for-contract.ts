@@ -1,6 +1,5 @@
 /** Gives a diagram its own events: those of a log's records, or plain events in which its drawn fields are values. */
 import { traceOfLog, type LineFacts, type Log } from './log-lines/index.ts';
-import { getOrCompute } from '../base/collections/index.ts';
 import type { Read } from '../base/diagnostics/index.ts';
 import { drawnValuesOf, foldValueName, type Contract } from '../contract/index.ts';
 import type { RecordOptions } from './record-options.ts';
@@ -23,7 +22,7 @@ export function withOrigin(
 ): Read<Trace> {
   const cache = new WeakMap<Contract, Read<Trace>>();
   const readFor = (contract: Contract): Read<Trace> =>
-    getOrCompute(cache, contract, () => again({ ...options, contracts: [contract] }));
+    cache.getOrInsertComputed(contract, () => again({ ...options, contracts: [contract] }));
   if (options.contracts === undefined && read.value.lines === undefined)
     origins.set(read.value.events, { names: new Set([...interpreted].map(foldValueName)), readFor });
   return read;
@@ -44,8 +43,8 @@ const readings = new WeakMap<Log, WeakMap<Contract, Read<Trace>>>();
 
 function withOwnLines({ contracts, log }: LineFacts, contract: Contract): Read<Trace> | undefined {
   if (contracts.length === 1 && contracts[0] === contract) return undefined;
-  const known = getOrCompute(readings, log, () => new WeakMap<Contract, Read<Trace>>());
-  return getOrCompute(known, contract, () => traceOfLog(log, [contract]));
+  const known = readings.getOrInsertComputed(log, () => new WeakMap<Contract, Read<Trace>>());
+  return known.getOrInsertComputed(contract, () => traceOfLog(log, [contract]));
 }
 
 function withDrawnFields(trace: Trace, contract: Contract): Read<Trace> | undefined {

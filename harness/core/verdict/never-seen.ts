@@ -1,4 +1,3 @@
-import { groupBy } from '../base/collections/index.ts';
 import { NEVER_SEEN } from './checked-calls.ts';
 import type { ArrowVerdict, SpecVerdict, Violation } from './types.ts';
 
@@ -27,7 +26,10 @@ export function neverSeen({ arrows, instances }: Pick<SpecVerdict, 'arrows' | 'i
 export function unconsumedArrows(
   spec: Pick<SpecVerdict, 'arrows' | 'instances'>,
 ): ReadonlyMap<string, readonly ArrowVerdict[]> {
-  return groupBy(neverSeen(spec), ({ reason }) => [IN_NO_RUN, UNDECIDED].find((one) => one === reason) ?? NEVER_SEEN);
+  return Map.groupBy(
+    neverSeen(spec),
+    ({ reason }) => [IN_NO_RUN, UNDECIDED].find((one) => one === reason) ?? NEVER_SEEN,
+  );
 }
 
 /** Whether a verdict is neither a pass nor a violation, for another reason than a search limit. */

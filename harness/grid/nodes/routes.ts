@@ -1,5 +1,4 @@
 /** The routes that messages have taken, such as `store:cache` and `store:cache-2`. Only those can be made slow. */
-import { getOrCompute } from '../../core/base/collections/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import { PLAIN, routeName } from '../schedules.ts';
 import { UNKNOWN_SENDER } from './proxy-types.ts';
@@ -16,7 +15,7 @@ export class TakenRoutes {
   }
 
   add({ counts, clients, schedule }: NodeSquare, routes: readonly string[]): void {
-    const known = getOrCompute(this.#fewestClients, counts, () => new Map<string, number>());
+    const known = this.#fewestClients.getOrInsertComputed(counts, () => new Map<string, number>());
     const needed = schedule === PLAIN ? clients : Infinity;
     for (const route of routes) known.set(route, Math.min(needed, known.get(route) ?? Infinity));
   }

@@ -1,7 +1,7 @@
 /** The rows of any system: its counts of nodes and clients, with each link slow in turn. */
 import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { getOrCompute, groupsOf } from '../../core/base/collections/index.ts';
+import { groupsOf } from '../../core/base/collections/index.ts';
 import { FuzzError } from '../../core/base/diagnostics/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import type { TraceReadOptions } from '../../core/trace/index.ts';
@@ -154,7 +154,7 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
       return quickVerdict(contract, play.recordingFor(contract)).outcome === 'conforms';
     };
     // One pass could be the luck of a race.
-    const passes = getOrCompute(this.#passesIfShared, contract, async () => (await conforms()) && conforms());
+    const passes = this.#passesIfShared.getOrInsertComputed(contract, async () => (await conforms()) && conforms());
     return (await passes) ? NEEDS_SHARED : undefined;
   }
 
@@ -244,7 +244,7 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
   }
 
   async #playOnUsedNodes(asked: NodeSquare): Promise<NodePlay> {
-    const play = await getOrCompute(this.#sessions, asked.counts, () => new Session(this.#setting)).play(asked);
+    const play = await this.#sessions.getOrInsertComputed(asked.counts, () => new Session(this.#setting)).play(asked);
     this.#learn(asked, play);
     return { ...this.#playOf(play.observation), asked };
   }
@@ -253,9 +253,9 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
     this.#playedAt = performance.now();
     this.#planning.taken.add(asked, observation.routes);
     this.#planning.faults.learn(asked.counts, observation);
-    if (isFailure) getOrCompute(this.#earlier, idOf(asked, this.#setting.system), () => earlier);
+    if (isFailure) this.#earlier.getOrInsertComputed(idOf(asked, this.#setting.system), () => earlier);
     for (const { file, code, message, hint } of observation.history.own.read().warnings)
-      getOrCompute(this.#warnings, code, () => `${file} warning ${code} ${message}; ${hint}`);
+      this.#warnings.getOrInsertComputed(code, () => `${file} warning ${code} ${message}; ${hint}`);
   }
 
   #playOf(observation: Observation): NodePlay {

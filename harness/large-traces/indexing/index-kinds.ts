@@ -1,5 +1,4 @@
 /** Gives plain events in an index their kinds, by the same rules as events in memory. */
-import { getOrCompute } from '../../core/base/collections/index.ts';
 import {
   cluesOf,
   decideKinds,
@@ -72,7 +71,7 @@ function kindsIn(index: TraceIndex, { drawnAs, columns }: Drawing): InferredKind
     const event = index.flagsOf(first) & HAS.replyTo ? index.eventAt(first).event : index.contentAt(first);
     const own = cluesOf(event, drawnAs(event, first), channels);
     own.drawn.values.forEach((value = '', slot) => slots[slot]?.ofShape.set(shape, index.values.numberOf(value)));
-    return getOrCompute(distinct, keyOf(own), () => own);
+    return distinct.getOrInsertComputed(keyOf(own), () => own);
   });
   const valueAt = (event: number, { ofEvent, ofShape }: (typeof slots)[number]): number =>
     (ofEvent?.get(event) ?? 0) || ofShape.get(index.shape.get(event));

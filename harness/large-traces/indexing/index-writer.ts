@@ -1,4 +1,3 @@
-import { getOrCompute } from '../../core/base/collections/index.ts';
 import { receivedDomainOf } from '../../core/trace/proven-order.ts';
 import type { Repeat, Variation } from '../../core/trace/log-lines/index.ts';
 import type { SourcedEvent } from '../../core/trace/types.ts';
@@ -48,7 +47,7 @@ export class IndexWriter {
     let number = this.#attributeNumbers.get(name);
     if (number !== undefined) return number;
     const { projection, identifiers, attributes } = this.index;
-    if (projection.isKept?.(name) === true) getOrCompute(identifiers, name, () => new IntColumn());
+    if (projection.isKept?.(name) === true) identifiers.getOrInsertComputed(name, () => new IntColumn());
     const attribute = { name, isMatched: projection.isMatched(name), column: identifiers.get(name) ?? null };
     number = attribute.isMatched || attribute.column !== null ? attributes.push(attribute) - 1 : UNWANTED;
     if (number !== UNWANTED || this.#attributeNumbers.size < NAMES_CACHED_MAX) this.#attributeNumbers.set(name, number);
@@ -90,7 +89,7 @@ export class IndexWriter {
     this.#shape[SHAPE.to] = texts.numberOfName(event.to);
     this.#shape[SHAPE.label] = texts.numberOfName(event.label);
     if (extra !== '' && !index.projection.readsPosition)
-      this.#shape[SHAPE.extra] = getOrCompute(this.#extras, extra, () => this.#extras.size + 1);
+      this.#shape[SHAPE.extra] = this.#extras.getOrInsertComputed(extra, () => this.#extras.size + 1);
     for (const name of Object.keys(attributes)) {
       const number = this.attributeNumber(name);
       const attribute = number === UNWANTED ? undefined : index.attributes[number];

@@ -6,7 +6,6 @@
 import { readStatusRule, type Contract } from '../../core/contract/index.ts';
 import { setbackOf, setbackWordOf } from '../../core/checker/matching/refusals.ts';
 import { readStatus } from '../../core/checker/matching/status.ts';
-import { getOrCompute } from '../../core/base/collections/index.ts';
 import { effectOf, isUndo } from '../../core/operations/index.ts';
 import type { Attribute, TraceEvent } from '../../core/trace/index.ts';
 import { IntColumn, NumberLists, SHAPE, type TraceIndex } from '../indexing/index.ts';
@@ -89,7 +88,7 @@ export class Dispatch {
     for (const offset of offsets) outline[offset] = 0;
     const event = this.#index.contentAt(firstOfShape.get(shape));
     const key = `${this.#outlines.find(outline, outline.length)}\0${texts.join('\0')}`;
-    const candidate = getOrCompute(this.#candidates, key, () => this.#candidateOf(event, values));
+    const candidate = this.#candidates.getOrInsertComputed(key, () => this.#candidateOf(event, values));
     if (candidate.meaning !== meaningOf(event)) return undefined;
     this.#valueStarts.set(shape, this.#valueCount);
     for (const value of values) this.#values.set(this.#valueCount++, this.#index.values.numberOf(value));

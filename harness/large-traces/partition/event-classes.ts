@@ -1,5 +1,4 @@
 import type { Contract, ExpressionProblem } from '../../core/contract/index.ts';
-import { getOrCompute } from '../../core/base/collections/index.ts';
 import { normalizeValue } from '../../core/checker/matching/placeholder-values.ts';
 import type { TraceEvent } from '../../core/trace/index.ts';
 import { HAS, IntColumn, NumberLists, SHAPE, type TraceIndex } from '../indexing/index.ts';
@@ -108,8 +107,8 @@ export class EventClasses {
 
   #classifyOnce(shape: number, template: Template): Classified {
     const { index } = this;
-    const byFlags = getOrCompute(this.#byTemplate, template, () => new Map<number, Classified>());
-    return getOrCompute(byFlags, index.shapes.at(shape, SHAPE.flags), () =>
+    const byFlags = this.#byTemplate.getOrInsertComputed(template, () => new Map<number, Classified>());
+    return byFlags.getOrInsertComputed(index.shapes.at(shape, SHAPE.flags), () =>
       this.#classify(shape, asTemplate(index.contentAt(index.firstOfShape.get(shape)), template)),
     );
   }
@@ -147,9 +146,9 @@ export class EventClasses {
 
   /** All names that the contract does not use count as 0, and the members of a group as one, so that many clients have few classes. */
   #participant(text: number): number {
-    return getOrCompute(this.#participants, text, () => {
+    return this.#participants.getOrInsertComputed(text, () => {
       const name = this.#reader.participantOf(this.index.texts.stringOf(text));
-      return name === '' ? 0 : getOrCompute(this.#firstNames, name, () => text);
+      return name === '' ? 0 : this.#firstNames.getOrInsertComputed(name, () => text);
     });
   }
 }

@@ -1,7 +1,6 @@
 import { itemLoopsOf } from '../../core/checker/review/repeated-items.ts';
 import { isValueMark } from '../../core/checker/matching/value-marks.ts';
 import { type ContractMessage, ExpressionErrors, foldName, type Contract } from '../../core/contract/index.ts';
-import { getOrCompute } from '../../core/base/collections/index.ts';
 import { effectOf, isUndo } from '../../core/operations/index.ts';
 import type { TraceEvent } from '../../core/trace/index.ts';
 import { arrowIndexOf } from '../../core/checker/planning/arrow-index.ts';
@@ -181,7 +180,7 @@ export class TraitReader {
       : compared.filter((mark) => mark in attributes);
     for (const attribute of present) slots.push({ role: 'placeholder', name: '', attribute, value: '' });
     const values = JSON.stringify([present, computed.map((mark) => attributes[mark])]);
-    return ` =${getOrCompute(this.#valueNumbers, values, () => this.#valueNumbers.size)}`;
+    return ` =${this.#valueNumbers.getOrInsertComputed(values, () => this.#valueNumbers.size)}`;
   }
 
   #slotsOf(

@@ -1,5 +1,5 @@
 /** An undrawn plain message that nothing seems to answer is in no partition. But a reply in any of them may be its answer. */
-import { append, countWhile, getOrCompute } from '../../core/base/collections/index.ts';
+import { append, countWhile } from '../../core/base/collections/index.ts';
 import { OVERLAPPING_CALLS_MAX } from '../../core/checker/matching/open-calls.ts';
 import { foldName } from '../../core/contract/index.ts';
 import { HAS, SHAPE } from '../indexing/index.ts';
@@ -44,7 +44,7 @@ export class OneWayMessages {
 
   #pairOf(event: number): string {
     const { shapes, shape, texts } = this.#partitions.index;
-    return getOrCompute(this.#pairs, shape.get(event), () =>
+    return this.#pairs.getOrInsertComputed(shape.get(event), () =>
       [SHAPE.from, SHAPE.to]
         .map((end) => foldName(texts.stringOf(shapes.at(shape.get(event), end))))
         .sort()

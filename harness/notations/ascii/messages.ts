@@ -1,4 +1,3 @@
-import { groupBy } from '../../core/base/collections/index.ts';
 import {
   receivedFrom,
   type DrawnEnd,
@@ -53,7 +52,7 @@ export function orderMessages(
   reports: Reports,
 ): DrawnMessage[] {
   const valid = drawn.filter(({ refused }) => !refused);
-  const messages = [...groupBy(valid, ({ row }) => row)]
+  const messages = [...Map.groupBy(valid, ({ row }) => row)]
     .sort(([a], [b]) => a - b)
     .flatMap(([, row]) => inRow(row, reports))
     .flatMap((one) => toMessages(one, labels.get(one), reports));

@@ -1,4 +1,3 @@
-import { getOrCompute, groupBy } from '../../core/base/collections/index.ts';
 import { type Line } from '../../core/diagram/index.ts';
 import { headOfName } from './boxes/heads.ts';
 import { cellAt, type Canvas, type Chunk, type Row } from './cells/canvas.ts';
@@ -192,7 +191,7 @@ function messageOf(
 ): DrawnMessage {
   canvas.claimChunks(label, 'label');
   const [first] = label;
-  const rows = [...groupBy(label, ({ row }) => row).values()];
+  const rows = [...Map.groupBy(label, ({ row }) => row).values()];
   return {
     from: lifelines[side],
     to: lifelines[side === 0 ? 1 : 0],
@@ -299,7 +298,7 @@ function joinParts(parts: readonly Part[], reports: Reports): readonly DrawnMess
   const inFlight = new Map<string, Part[]>();
   for (const part of parts) {
     const { kind, message, cells } = part;
-    const sends = getOrCompute(inFlight, `${message.from?.column} ${message.text}`, (): Part[] => []);
+    const sends = inFlight.getOrInsertComputed(`${message.from?.column} ${message.text}`, (): Part[] => []);
     if (kind === 'send') {
       sends.push(part);
       continue;

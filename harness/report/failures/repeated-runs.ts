@@ -2,7 +2,6 @@
  * A report counts all failures of a cause, and shows only the first ones. The others are taken out while the input is
  * masked, and an earlier run that failed in the same way then stands in for each.
  */
-import { getOrCompute } from '../../core/base/collections/index.ts';
 import type { Excerpt, InstanceVerdict, SpecVerdict } from '../../core/verdict/index.ts';
 import { causesOf } from './causes.ts';
 import { ownRows } from './example-rows.ts';
@@ -125,12 +124,12 @@ type Repeats = ReadonlyMap<InstanceVerdict, { readonly first: InstanceVerdict; r
 const repeatsBySpec = new WeakMap<SpecVerdict, Repeats>();
 
 const repeatsOf = (spec: SpecVerdict): Repeats =>
-  getOrCompute(repeatsBySpec, spec, () => {
+  repeatsBySpec.getOrInsertComputed(spec, () => {
     const repeats = new Map<InstanceVerdict, { first: InstanceVerdict; rank: number }>();
     for (const { instances } of causesOf(spec)) {
       const firsts = new Map<string, InstanceVerdict>();
       instances.forEach((run, rank) => {
-        const first = getOrCompute(firsts, shapeOf(run), () => run);
+        const first = firsts.getOrInsertComputed(shapeOf(run), () => run);
         if (first !== run) repeats.set(run, { first, rank });
       });
     }

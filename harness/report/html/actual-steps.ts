@@ -1,4 +1,3 @@
-import { groupBy } from '../../core/base/collections/index.ts';
 import type { Excerpt, InstanceVerdict, QuotedEvent } from '../../core/verdict/index.ts';
 import { movesOf, type Move } from '../wording/alignment-words.ts';
 import { ownRows } from '../failures/example-rows.ts';
@@ -44,7 +43,7 @@ export function actualSteps(
   const own = rows.filter(({ arrow }) => view.spec.arrows[arrow ?? -1]?.status !== 'standing');
   const timesOf = timeFinder([...eventsOf(rows), ...unmatched], eventsOf(own));
   const plainStep = stepMaker({ endsOf, linkOf, timesOf, hasAttributes });
-  const unmatchedByNextRow = groupBy(unmatched, ({ seq }) => rows.find(({ event }) => event.seq > seq));
+  const unmatchedByNextRow = Map.groupBy(unmatched, ({ seq }) => rows.find(({ event }) => event.seq > seq));
   const unmatchedBefore = (row: Excerpt | undefined): Step[] =>
     (unmatchedByNextRow.get(row) ?? []).map((event) => ({
       ...plainStep(rowOf(event, rows)),

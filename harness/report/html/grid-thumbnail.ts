@@ -1,5 +1,4 @@
 /** The summary of a diagram's grid in the index: the result of each operation at each replica count. */
-import { groupBy } from '../../core/base/collections/index.ts';
 import { counted, someAndMore } from '../../core/base/text/index.ts';
 import { html, NOTHING, type Markup } from './markup.ts';
 import type { RunGrid } from '../types.ts';
@@ -28,7 +27,7 @@ export function gridThumbnail(grid: RunGrid | undefined): Markup {
 function timingsText(rows: readonly GridRow[], varied: RunGrid['varied']): string {
   if (varied?.timings !== true) return 'timings not varied';
   const schedules = [
-    ...groupBy(
+    ...Map.groupBy(
       rows.flatMap(({ cells }) => cells),
       ({ schedule }) => schedule,
     ),

@@ -1,4 +1,3 @@
-import { getOrCompute } from '../../core/base/collections/index.ts';
 import { shortened } from '../disclosure/long-text.ts';
 
 /**
@@ -34,8 +33,12 @@ export function html(texts: TemplateStringsArray, ...parts: readonly Part[]): Ma
 }
 
 /** Collapses the line breaks in a template's literal parts. Interpolated values are never changed. */
-const folded = (texts: TemplateStringsArray): readonly string[] =>
-  getOrCompute(FOLDED, texts, () => texts.map((text) => text.replace(/\s*\n\s*/g, ' ')));
+function folded(texts: TemplateStringsArray): readonly string[] {
+  // This runs in browsers too, and many lack `getOrInsertComputed`.
+  const known = FOLDED.get(texts) ?? texts.map((text) => text.replace(/\s*\n\s*/g, ' '));
+  FOLDED.set(texts, known);
+  return known;
+}
 
 const FOLDED = new WeakMap<TemplateStringsArray, readonly string[]>();
 

@@ -1,5 +1,4 @@
 /** Keeps the page's data small. */
-import { getOrCompute } from '../../core/base/collections/index.ts';
 import { shortened } from '../disclosure/long-text.ts';
 import type { Detail, Fact, PackedDetail, PackedText, StepShape, ViolationSource } from './model.ts';
 
@@ -69,12 +68,12 @@ export class Packer {
 
   /** Labels and facts are most of the data, and are found faster without their JSON. */
   #label(text: string): number {
-    return getOrCompute(this.#labels, text, () => this.#add(this.tables.labels, text));
+    return this.#labels.getOrInsertComputed(text, () => this.#add(this.tables.labels, text));
   }
 
   #fact([name, value]: Fact): number {
-    const values = getOrCompute(this.#facts, name, () => new Map<string, number>());
-    return getOrCompute(values, value, () => this.#add<Fact>(this.tables.facts, [clip(name), clip(value)]));
+    const values = this.#facts.getOrInsertComputed(name, () => new Map<string, number>());
+    return values.getOrInsertComputed(value, () => this.#add<Fact>(this.tables.facts, [clip(name), clip(value)]));
   }
 
   #packSource(source: Detail['source']): [] | [number] {
@@ -86,7 +85,7 @@ export class Packer {
   }
 
   #intern<T>(table: T[], value: T): number {
-    return getOrCompute(this.#indexes, JSON.stringify(value), () => this.#add(table, value));
+    return this.#indexes.getOrInsertComputed(JSON.stringify(value), () => this.#add(table, value));
   }
 
   #add<T>(table: T[], value: T): number {

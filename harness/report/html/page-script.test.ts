@@ -40,6 +40,10 @@ describe.each([
     expect(readFileSync(generated, 'utf8').replaceAll('\r\n', '\n') === source).toBe(true);
   });
 
+  test('uses no method that only the newest browsers have', () => {
+    expect(script).not.toContain('getOrInsert');
+  });
+
   test('cannot end its element early', () => {
     expect(script).not.toMatch(/<\/script|<!--/i);
   });

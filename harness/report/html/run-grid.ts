@@ -1,5 +1,4 @@
 /** A diagram's result at each replica count and schedule. */
-import { groupBy } from '../../core/base/collections/index.ts';
 import { html, NOTHING, type Markup } from './markup.ts';
 import { isRace, playsTexts, scenariosText, withScenarioCounts } from '../scenarios/scenario-totals.ts';
 import type { GridCell, RunGrid, RunResult } from '../types.ts';
@@ -39,7 +38,9 @@ export function operationsOf(rows: readonly GridRow[]): readonly (readonly [stri
   const rankOf = (own: readonly GridRow[]): number =>
     own.some(({ cells }) => cells.some(({ isSmallest }) => isSmallest)) ? -1 : WORST_FIRST.indexOf(worstOf(own));
   const played = rows.filter(({ cells }) => cells.length > 0);
-  return [...groupBy(played, ({ operation }) => operation)].sort(([, one], [, other]) => rankOf(one) - rankOf(other));
+  return [...Map.groupBy(played, ({ operation }) => operation)].sort(
+    ([, one], [, other]) => rankOf(one) - rankOf(other),
+  );
 }
 
 /** The squares of a grid, row by row. */
@@ -56,7 +57,7 @@ export function runGrid({ grid, spec }: Pick<SpecView, 'grid' | 'spec'>): Markup
   if (grid === undefined) return NOTHING;
   const { summary, notes } = grid;
   const squares = squaresOf(grid);
-  const tables = [...groupBy(squares, ({ row }) => row.operation)].map(([operation, own]) =>
+  const tables = [...Map.groupBy(squares, ({ row }) => row.operation)].map(([operation, own]) =>
     operationTable(operation, own, scenariosText([withScenarioCounts(spec, { rows: [{ cells: own }] })])),
   );
   return section(
@@ -67,7 +68,7 @@ export function runGrid({ grid, spec }: Pick<SpecView, 'grid' | 'spec'>): Markup
 }
 
 function operationTable(operation: string, squares: readonly Square[], totals: string): Markup {
-  const rows = [...groupBy(squares, ({ row }) => row)];
+  const rows = [...Map.groupBy(squares, ({ row }) => row)];
   const schedules = columnsOf(rows.map(([, own]) => own));
   return html`<div class="scroll">
     <table>
@@ -98,7 +99,7 @@ function columnsOf(rows: readonly (readonly Square[])[]): readonly string[] {
       if (columns.includes(schedule)) next = columns.indexOf(schedule);
       else columns.splice(next, 0, schedule);
   }
-  const bySchedule = groupBy(ordered.flat(), ({ schedule }) => schedule);
+  const bySchedule = Map.groupBy(ordered.flat(), ({ schedule }) => schedule);
   const delaysOf = (schedule: string): number => bySchedule.get(schedule)?.[0]?.slowLinks?.length ?? 0;
   return columns.sort((one, other) => delaysOf(one) - delaysOf(other));
 }

@@ -1,5 +1,4 @@
 /** What the page has of a run whose events do not fit: the arrow and the place of each, so that a search finds it. */
-import { getOrCompute } from '../../core/base/collections/index.ts';
 import { outlineOf, type Outline, type OutlinedRun } from '../failures/repeated-runs.ts';
 import { violationWords } from '../wording/summary.ts';
 import { diagramMarks } from './instance-detail.ts';
@@ -13,9 +12,8 @@ export function outlinePacker(packer: Packer): (view: SpecView, run: OutlinedRun
   return (view, run) => {
     const { outline = outlineOf(run), key, violations } = run;
     // A run has the very same `violations` as its stand-in.
-    const packed = getOrCompute(byStandIn, violations, () => new Map<string, PackedDetail>());
-    const [, first, ...rest] = getOrCompute(
-      packed,
+    const packed = byStandIn.getOrInsertComputed(violations, () => new Map<string, PackedDetail>());
+    const [, first, ...rest] = packed.getOrInsertComputed(
       `${view.id} ${run.outcome} ${run.expected.join()} ${shapeOf(outline)}`,
       () => packer.pack(detailOf(view, run, outline)),
     );

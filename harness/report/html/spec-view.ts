@@ -1,4 +1,3 @@
-import { getOrCompute } from '../../core/base/collections/index.ts';
 import type { Diagram, Message, Place } from '../../core/diagram/index.ts';
 import { gateOutcome, type SpecVerdict } from '../../core/verdict/index.ts';
 import { causesOf, type Cause } from '../failures/causes.ts';
@@ -53,7 +52,7 @@ export function specViewsOf(input: ReportInput): readonly SpecView[] {
   const addresses = addressesOf(input);
   const files = new Map<string, readonly string[]>();
   const linesOf = (file: string): readonly string[] =>
-    getOrCompute(files, file, () => sources.get(file)?.split(/\r?\n/) ?? []);
+    files.getOrInsertComputed(file, () => sources.get(file)?.split(/\r?\n/) ?? []);
   return run.specs
     .map((spec) => ({ spec, causes: causesOf(spec, { isOfScenario }) }))
     .map(({ spec, causes }, index): SpecView => ({

@@ -1,5 +1,4 @@
 /** Chooses the unmatched events to draw with a run. The checker assigns them to none. */
-import { getOrCompute } from '../../core/base/collections/index.ts';
 import type { InstanceVerdict, QuotedEvent, SpecVerdict } from '../../core/verdict/index.ts';
 
 /** The most unmatched events in one picture. */
@@ -22,7 +21,7 @@ export function unmatchedOf(spec: SpecVerdict, run: InstanceVerdict): readonly Q
   const own = (run.timeline ?? run.excerpt).flatMap(({ event, hops = [] }) => [event, ...hops]);
   const quoted = new Set(own.map(idOf));
   const ownerOf = ownerTest(run, own);
-  const all = getOrCompute(periodsOfVerdicts, spec, () => spec.instances.flatMap(periodOf));
+  const all = periodsOfVerdicts.getOrInsertComputed(spec, () => spec.instances.flatMap(periodOf));
   const withSameKey = all.filter(({ key }) => key === period.key);
   const periods = { own: widened(period, withSameKey), unknown: widened(period, all) };
   return spec.unmatchedEvents.filter((event) => {

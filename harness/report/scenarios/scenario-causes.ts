@@ -1,4 +1,3 @@
-import { groupBy } from '../../core/base/collections/index.ts';
 import type { FailedInvariant, Outcome, QuotedEvent, RunVerdict, SpecVerdict } from '../../core/verdict/index.ts';
 import { causeLine, causesOf, type Cause } from '../failures/causes.ts';
 import { instanceName } from '../wording/summary.ts';
@@ -59,7 +58,7 @@ export const causeHeading = ({ kind, outcome, subject }: ScenarioCause): string 
 
 /** `not checked: settles, which needs a simulation`. Checks that need the same share a line. */
 export function notCheckedLines({ notChecked = [] }: Pick<RunVerdict, 'notChecked'>): readonly string[] {
-  return [...groupBy(notChecked, ({ needs }) => needs.join(' and '))].map(([needed, checks]) => {
+  return [...Map.groupBy(notChecked, ({ needs }) => needs.join(' and '))].map(([needed, checks]) => {
     const names = checks.map(({ name }) => name);
     return `not checked: ${names.join(', ')}, which ${names.length === 1 ? 'needs' : 'need'} ${needed}`;
   });

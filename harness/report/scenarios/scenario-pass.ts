@@ -1,5 +1,4 @@
 /** The wording of a scenario that passed, for a reader who knows Kubernetes but not the terms of bindings and verdicts. */
-import { groupBy } from '../../core/base/collections/index.ts';
 import { counted, someAndMore } from '../../core/base/text/index.ts';
 import { hasUnreadLabel, type RunVerdict, type SpecVerdict } from '../../core/verdict/index.ts';
 import { checkedShare, shareText } from '../wording/checked-share.ts';
@@ -65,4 +64,4 @@ function exampleNeeds(needs: readonly string[]): string {
 }
 
 const byFrequency = (texts: readonly string[]): string[] =>
-  [...groupBy(texts, (text) => text)].sort(([, a], [, b]) => b.length - a.length).map(([text]) => text);
+  [...Map.groupBy(texts, (text) => text)].sort(([, a], [, b]) => b.length - a.length).map(([text]) => text);

@@ -1,5 +1,4 @@
 /** The status of each arrow in a picture. It has no counts of instances, which differ between runs with the same result. */
-import { groupBy } from '../../core/base/collections/index.ts';
 import { isUncheckedCall, type ArrowVerdict, type SpecVerdict } from '../../core/verdict/index.ts';
 import { reasonBeyondStatus } from '../wording/call-statuses.ts';
 import { usesDifference } from '../wording/differences.ts';
@@ -34,7 +33,7 @@ function statusOf(arrow: ArrowVerdict): ArrowStatus {
 
 /** By arrow index: the ways in which it is violated, such as `missing, out of order`, or else `violated`. */
 export function violationsByArrow({ arrows, instances }: SpecVerdict): readonly string[] {
-  const byArrow = groupBy(
+  const byArrow = Map.groupBy(
     instances.flatMap(({ violations }) => violations),
     ({ arrow }) => arrow,
   );

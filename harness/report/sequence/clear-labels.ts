@@ -1,5 +1,4 @@
 /** Finds the space for a label between the activation bars of its row. */
-import { groupBy } from '../../core/base/collections/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
 
 /** A horizontal extent, in pixels. */
@@ -14,7 +13,7 @@ export const overlap = (one: Span, other: Span): number =>
 
 /** For each message, the participants with bars beside its label, and how many bars each has. */
 export function openBars({ messages, activations }: Diagram): readonly ReadonlyMap<string, number>[] {
-  const changes = groupBy(activations, ({ before }) => before);
+  const changes = Map.groupBy(activations, ({ before }) => before);
   const depths = new Map<string, number>();
   return messages.map((_, index) => {
     for (const { participant, on } of changes.get(index) ?? []) {

@@ -1,6 +1,5 @@
 /** Joins two versions of a diagram into one that has the arrows of both. */
 import { diffArrays } from 'jsdiff';
-import { groupBy } from '../../core/base/collections/index.ts';
 import { pathOf, walkDiagram, type Diagram, type DiagramEvent, type Item } from '../../core/diagram/index.ts';
 
 /** An arrow of the union. Its message index in a version is undefined if that version lacks it. */
@@ -89,7 +88,7 @@ function diffRows(before: Row[], after: Row[]): Pair[] {
 
 /** An arrow that is removed in one place and added in another has moved. */
 function withMoves(pairs: readonly Pair[]): Pair[] {
-  const removed = groupBy(pairs.filter(isArrow).filter(isRemoved), ({ row }) => row.key);
+  const removed = Map.groupBy(pairs.filter(isArrow).filter(isRemoved), ({ row }) => row.key);
   const origins = new Set<Pair>();
   const moved = pairs.map((pair, at) => {
     const origin = removed.get(pair.row.key)?.find((one) => !origins.has(one));

@@ -1,4 +1,3 @@
-import { groupBy } from '../../core/base/collections/index.ts';
 import { firstOf } from '../../core/base/text/index.ts';
 import { isUncheckedCall, type ArrowVerdict } from '../../core/verdict/index.ts';
 import {
@@ -36,7 +35,7 @@ const NOTE_WIDTH = 200;
 /** A failing diagram as Mermaid, with its causes at their arrows. Null if there is nothing to mark. */
 export function markedMermaid(view: SpecView): string | null {
   const { diagram, arrows } = checkedDiagramOf(view);
-  const causes = groupBy(view.causes, ({ arrow }) => arrow?.index);
+  const causes = Map.groupBy(view.causes, ({ arrow }) => arrow?.index);
   const violations = violationsByArrow(view.spec);
   const marks = arrows.map(
     (arrow) =>

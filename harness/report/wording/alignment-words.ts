@@ -1,4 +1,3 @@
-import { groupBy } from '../../core/base/collections/index.ts';
 import { eventPlace, counted, ellipsized } from '../../core/base/text/index.ts';
 import type { Alignment, AlignmentEdit, ArrowVerdict, QuotedEvent, SpecVerdict } from '../../core/verdict/index.ts';
 import { arrowName } from './summary.ts';
@@ -18,7 +17,7 @@ export function alignmentWords(spec: SpecVerdict, alignment: Alignment): Alignme
   const moves = movesOf(edits);
   const more = cost > edits.length ? [`and ${counted(cost - edits.length, 'more edit')}`] : [];
   // An arrow or a step may stand for several messages, whose edits read alike.
-  const alike = groupBy(moves, (move) => sentenceOf(spec.arrows, move));
+  const alike = Map.groupBy(moves, (move) => sentenceOf(spec.arrows, move));
   const isAlone = alike.size + more.length === 1;
   return {
     head: counted(cost, 'edit'),

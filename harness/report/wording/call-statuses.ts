@@ -1,5 +1,5 @@
 /** The words in which every command and report says which drawn calls were checked, and under which policy. */
-import { groupBy, groupsOf } from '../../core/base/collections/index.ts';
+import { groupsOf } from '../../core/base/collections/index.ts';
 import { counted, someAndMore } from '../../core/base/text/index.ts';
 import {
   IN_NO_RUN,
@@ -74,7 +74,7 @@ const POLICY_MEANING = {
 
 /** One line for each policy other than the lock. It names its diagrams unless all have the same. */
 export function policyLines(specs: readonly SpecVerdict[]): string[] {
-  const byPolicy = groupBy(specs, ({ policy }) => policy);
+  const byPolicy = Map.groupBy(specs, ({ policy }) => policy);
   return [...byPolicy].flatMap(([policy, own]) => {
     if (policy === undefined || policy === 'lock') return [];
     const names = own.map(({ spec }) => spec.name);

@@ -1,4 +1,3 @@
-import { groupBy } from '../../core/base/collections/index.ts';
 import { printable } from '../../core/base/diagnostics/index.ts';
 import { counted, firstOf } from '../../core/base/text/index.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
@@ -29,7 +28,7 @@ export function unexercisedLines(specs: readonly SpecVerdict[], paint: Paint): r
     if (group[0] === undefined) return [];
     const { glyph, word, tone } = specHead(group[0]);
     const isNamed = result === 'vacuous' && group.length <= FILES_MAX;
-    const byPlace = groupBy(group, ({ spec: { file, name } }) =>
+    const byPlace = Map.groupBy(group, ({ spec: { file, name } }) =>
       isNamed && !file.endsWith(name) ? `${file}#${name}` : file,
     );
     const files = [...byPlace].map(([file, { length }]) => `  ${printable(file)}${length > 1 ? ` (${length})` : ''}`);

@@ -1,5 +1,4 @@
 /** What to do about a diagram that does not conform. The terminal and the page show the same steps. */
-import { groupBy } from '../../core/base/collections/index.ts';
 import { someOf } from '../../core/base/text/index.ts';
 import {
   unsettledArrows,
@@ -116,7 +115,7 @@ function adviceFor(spec: SpecVerdict, causes: readonly Cause[], options: TextOpt
   switch (spec.outcome) {
     case 'violates': {
       const violated = causes.filter(({ outcome }) => outcome === 'violates');
-      const byCause = groupBy(violated, (cause) => adviceOn(spec, cause, commands.review !== undefined));
+      const byCause = Map.groupBy(violated, (cause) => adviceOn(spec, cause, commands.review !== undefined));
       const hint = hintsFor(spec).flatMap(([topic, text]) =>
         violated.some(({ instances }) => instances[0].violations[0]?.topic === topic) ? text : [],
       );

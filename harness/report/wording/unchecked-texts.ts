@@ -1,5 +1,5 @@
 /** The wording for the arguments, conditions, loop labels and notes that were not checked. */
-import { groupBy, groupsOf } from '../../core/base/collections/index.ts';
+import { groupsOf } from '../../core/base/collections/index.ts';
 import { counted, ellipsized, firstOf } from '../../core/base/text/index.ts';
 import type { Place } from '../../core/diagram/index.ts';
 import { nameOfKind, type SpecVerdict, type UncheckedText } from '../../core/verdict/index.ts';
@@ -28,7 +28,7 @@ export function uncheckedTextLine({ spec, uncheckedTexts = [] }: SpecVerdict, ma
 
 /** `text not checked: 2 notes, 1 condition`, for all diagrams together, or no line. */
 export function uncheckedTextCounts(specs: readonly SpecVerdict[]): string[] {
-  const byKind = groupBy(
+  const byKind = Map.groupBy(
     specs.flatMap(({ uncheckedTexts = [] }) => uncheckedTexts),
     ({ kind }) => kind,
   );
@@ -43,7 +43,7 @@ export function uncheckedTextCounts(specs: readonly SpecVerdict[]): string[] {
 export type UncheckedAt = (kind: 'argument' | 'label' | 'note', at: Place) => readonly string[];
 
 export function uncheckedAtOf({ spec, uncheckedTexts = [] }: SpecVerdict): UncheckedAt {
-  const byPlace = groupBy(uncheckedTexts, (one) => `${PARTS[one.kind]} ${keyOf(one)}`);
+  const byPlace = Map.groupBy(uncheckedTexts, (one) => `${PARTS[one.kind]} ${keyOf(one)}`);
   return (part, at) => byPlace.get(`${part} ${keyOf({ file: spec.file, ...at })}`)?.map(({ text }) => text) ?? [];
 }
 

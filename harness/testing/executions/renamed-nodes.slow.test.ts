@@ -1,6 +1,5 @@
 import { expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import { getOrCompute } from '../../core/base/collections/index.ts';
 import { check, readTraceText, type Contract } from '../../index.ts';
 import { caseCount } from '../jest/case-count.ts';
 import { toMermaid } from './diagram.ts';
@@ -28,7 +27,7 @@ const textOf = ({ format }: Trial, { messages }: Pick<Execution, 'messages'>): s
 function renamed(text: string, nodes: readonly string[], style: Style): string {
   const names = new Map<string, string>();
   return text.replace(/"([^"]*)"/g, (whole, name: string) =>
-    nodes.includes(name) ? `"${getOrCompute(names, name, () => style(names.size + 1))}"` : whole,
+    nodes.includes(name) ? `"${names.getOrInsertComputed(name, () => style(names.size + 1))}"` : whole,
   );
 }
 

@@ -1,6 +1,5 @@
 import { expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import { groupBy } from '../../core/base/collections/index.ts';
 import { check, readTraceTexts, type Contract, type TraceText } from '../../index.ts';
 import { caseCount } from '../jest/case-count.ts';
 import { Tally } from '../oracle/tally.ts';
@@ -23,7 +22,7 @@ const linesOf = (events: readonly object[]): string => events.map((event) => `${
 function recordingsOf(log: Log, skew: readonly number[]): readonly (readonly TraceText[])[] {
   const events = bothEnds(log);
   const entries = log.map((entry, at) => ({ node: nodeOf(entry), time: entry.time, event: events[at] }));
-  const byNode = [...groupBy(entries, ({ node }) => node)].map(([node, own], at) => ({
+  const byNode = [...Map.groupBy(entries, ({ node }) => node)].map(([node, own], at) => ({
     node,
     events: own.map(({ event, time }) => ({ ...event, time: EPOCH_MS + Math.round(time) + Number(skew.at(at % 20)) })),
   }));

@@ -2,7 +2,6 @@
  * Adapts a sample's events to a diagram whose participants are not mapped yet. This is the "fitting" that `check` does
  * with `fitEvents`: skipping undrawn proxies, and turning internal spans into calls to drawn components such as tools.
  */
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { fitEvents } from '../../../extras/spans/adaptation/index.ts';
 import type { Drawing } from '../../../core/checker/index.ts';
 import type { Contract } from '../../../core/contract/index.ts';
@@ -101,7 +100,7 @@ function guessedDrawing({ lifelines }: Contract, hidesProxies: boolean, componen
     // Only services are looked up here. A service comes with one name, and an in-process component with several.
     nameOf([name = '', ...aliases]) {
       if (aliases.length > 0) return undefined;
-      return getOrCompute(drawnServices, name, () => !hidesProxies || isDrawn(name)) ? name : undefined;
+      return drawnServices.getOrInsertComputed(name, () => !hidesProxies || isDrawn(name)) ? name : undefined;
     },
     isSameParticipant: () => false,
     receiverOf({ span }) {
@@ -127,7 +126,7 @@ function sequenced(events: readonly SourcedEvent[]): readonly SourcedEvent[] {
   const traces = new Map<string | undefined, SpanEvent[]>();
   for (const { event, source, line } of events) {
     if (event.span === undefined) continue;
-    getOrCompute(traces, event.traceId, () => []).push({ event: { ...event, span: event.span }, source, line });
+    traces.getOrInsertComputed(event.traceId, () => []).push({ event: { ...event, span: event.span }, source, line });
   }
   let count = 0;
   return [...traces.values()].flatMap((trace) =>

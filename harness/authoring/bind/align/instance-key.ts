@@ -1,4 +1,3 @@
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { MASK } from '../../../core/base/secrets/index.ts';
 import { expressionFor, isNamingKey, isOfOneMessage, isTransport, nameFor } from '../attributes.ts';
 import type { CallNode, CallTree } from './call-tree.ts';
@@ -56,10 +55,10 @@ function slotsOf({ events, shapes, roots }: CallTree, node: CallNode, entry: Cal
   const places = new Map<number | string, Set<string>>();
   for (const event of node.events) {
     for (const [at, { text, variable }] of shapes[event]?.tokens.entries() ?? [])
-      if (variable !== undefined && !text.includes(MASK)) getOrCompute(places, at, () => new Set()).add(text);
+      if (variable !== undefined && !text.includes(MASK)) places.getOrInsertComputed(at, () => new Set()).add(text);
     for (const [name, value] of Object.entries(events[event]?.attributes ?? {}))
       if (!isTransport(name) && (typeof value === 'string' || isNamingKey(name)))
-        getOrCompute(places, name, () => new Set()).add(String(value));
+        places.getOrInsertComputed(name, () => new Set()).add(String(value));
   }
   const requests = new Set(node.events.map((event) => roots[event])).size;
   return [...places]

@@ -1,5 +1,4 @@
 import { partsOfName } from '../../../core/base/words/index.ts';
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { foldName, type Lifeline } from '../../../core/contract/index.ts';
 import { EXTERNAL_CALLER } from '../../../extras/spans/events/index.ts';
 import { stem, wordsOf } from '../words.ts';
@@ -63,9 +62,9 @@ export const isRarelyTraced = (name: string): boolean =>
 
 /** Whether the lifeline matches this traced name without a binding. */
 export const hasName = ({ traced }: Lifeline, name: string): boolean =>
-  getOrCompute(foldedNames, traced, () => new Set(traced.map((selector) => foldName(selector.name)))).has(
-    foldName(name),
-  );
+  foldedNames
+    .getOrInsertComputed(traced, () => new Set(traced.map((selector) => foldName(selector.name))))
+    .has(foldName(name));
 
 /** A group may have thousands of names. */
 const foldedNames = new WeakMap<Lifeline['traced'], ReadonlySet<string>>();

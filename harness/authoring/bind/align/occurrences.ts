@@ -1,4 +1,3 @@
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import type { CallNode, CallTree } from './call-tree.ts';
 
 /** The events that an arrow would stand for, summarized by where they first occur. */
@@ -37,7 +36,7 @@ export class Statistics {
   repetitionsOf(node: CallNode): readonly Occurrences[] {
     if (node.reading !== undefined) return this.repetitionsOf(node.reading.request);
     const isEntry = node.parent === null && this.#tree.flow === undefined;
-    return getOrCompute(this.#repetitions, node, () => {
+    return this.#repetitions.getOrInsertComputed(node, () => {
       const counts = new Map<string | number | undefined, number>();
       const lists: number[][] = [];
       for (const event of node.events) {
@@ -72,8 +71,8 @@ export class Statistics {
   }
 
   compare(first: Occurrences, second: Occurrences): Comparison {
-    const known = getOrCompute(this.#comparisons, first, () => new Map<Occurrences, Comparison>());
-    return getOrCompute(known, second, () => {
+    const known = this.#comparisons.getOrInsertComputed(first, () => new Map<Occurrences, Comparison>());
+    return known.getOrInsertComputed(second, () => {
       const inRequest = compareRuns(first.firstInRequest, second.firstInRequest);
       if (this.#tree.flow !== undefined) return inRequest;
       const inFlow = compareRuns(first.firstInFlow, second.firstInFlow);

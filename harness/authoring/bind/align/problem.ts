@@ -1,4 +1,3 @@
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import type { Contract, Lifeline, StatusRule } from '../../../core/contract/index.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
 import { EXTERNAL_CALLER } from '../../../extras/spans/events/index.ts';
@@ -149,7 +148,7 @@ export class MappingProblem {
 
   /** The name similarity, reduced if the lifeline or the name has a better match elsewhere. */
   nameScore(lifeline: number, name: string): number {
-    return getOrCompute(this.#nameScores, `${lifeline} ${name}`, () => {
+    return this.#nameScores.getOrInsertComputed(`${lifeline} ${name}`, () => {
       const ofName = this.#nameSimilarities.map((row) => row.get(name) ?? 0);
       const best = Math.max(...ofName, ...(this.#nameSimilarities[lifeline]?.values() ?? []));
       return 2 * this.nameSimilarity(lifeline, name) - best;
@@ -160,7 +159,7 @@ export class MappingProblem {
    * The other nodes with the same participants and the same parent. Only their labels distinguish them from this node.
    */
   rivalsOf(node: CallNode): readonly CallNode[] {
-    return getOrCompute(this.#rivals, node, () =>
+    return this.#rivals.getOrInsertComputed(node, () =>
       this.nodes.filter(
         ({ from, to, parent, text }) =>
           from === node.from && to === node.to && parent === node.parent && text !== node.text,
@@ -169,8 +168,8 @@ export class MappingProblem {
   }
 
   labelSimilarity(arrow: Arrow, node: CallNode): LabelSimilarity {
-    const known = getOrCompute(this.#labels, arrow, () => new Map<CallNode, LabelSimilarity>());
-    return getOrCompute(known, node, () => {
+    const known = this.#labels.getOrInsertComputed(arrow, () => new Map<CallNode, LabelSimilarity>());
+    return known.getOrInsertComputed(node, () => {
       const found = labelSimilarity(arrow, node, this.rivalsOf(node), this.exampleOf(node));
       if (this.#isTaken(arrow, node)) return { ...found, isExact: false, contradicts: true };
       if (arrow.from !== arrow.to && this.bearsName(arrow.to, node))
@@ -196,7 +195,7 @@ export class MappingProblem {
    */
   #isTaken(arrow: Arrow, node: CallNode): boolean {
     const matchedBy = (one: Arrow): readonly CallNode[] =>
-      getOrCompute(this.#matched, one, () =>
+      this.#matched.getOrInsertComputed(one, () =>
         this.nodes.filter((other) => [this.exampleOf(other) ?? []].flat().some(one.matchesAsDrawn)),
       );
     if (matchedBy(arrow).includes(node)) return false;
@@ -213,8 +212,8 @@ export class MappingProblem {
 
   /** The replies to these calls that have the status named by the arrow, or null if there are none. */
   repliesTo(calls: Occurrences, arrow: Arrow): Occurrences | null {
-    const known = getOrCompute(this.#replies, arrow, () => new Map<Occurrences, Occurrences>());
-    const found = getOrCompute(known, calls, () => {
+    const known = this.#replies.getOrInsertComputed(arrow, () => new Map<Occurrences, Occurrences>());
+    const found = known.getOrInsertComputed(calls, () => {
       const replies = calls.events.flatMap((call) => this.tree.replies.get(call) ?? []);
       const fitting = replies.filter((reply) => allowsStatus(arrow.status, this.tree.events[reply]?.status));
       return this.statistics.summarize(fitting, calls.entry);

@@ -1,4 +1,3 @@
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { clientScore, requestScore } from '../flows/run-scoring.ts';
 import { bestPaths, decisionsOf, type Alignment } from '../search/beam.ts';
 import { isDrawnAsCall, isInLoop, type Arrow } from './arrows.ts';
@@ -108,10 +107,9 @@ function optionsFor(step: Step, ownScores: OwnScores): readonly Option[] {
     const isStreamed = step.problem.exampleOf(node)?.span?.stream === 'message';
     if (replyScore < 0 && !isStreamed && !step.problem.labelSimilarity(step.arrow, node).sharesWord) return [];
     const context = names + positionScore(node) + (isStreamed ? 0 : replyScore) + forwardScore(step, incoming, node);
-    const known = getOrCompute(ownScores, node, () => new Map<Occurrences, number>());
+    const known = ownScores.getOrInsertComputed(node, () => new Map<Occurrences, number>());
     return freeOccurrences(step, node).flatMap((seen) => {
-      const own = getOrCompute(
-        known,
+      const own = known.getOrInsertComputed(
         seen,
         () => ownScore(step.problem, step.arrow, node) + requestScore(step, node, seen),
       );

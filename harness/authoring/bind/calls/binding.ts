@@ -1,5 +1,4 @@
 /** Writes a first binding from recorded calls: the strict rules that hold and, for `bind`, the best guess for each arrow. */
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { checkRuns } from '../../../checking/driver/index.ts';
 import { withoutCalls } from '../../../extras/calls/checker/index.ts';
 import { compileContract } from '../../../sources/index.ts';
@@ -44,7 +43,7 @@ export function bindCalls(diagram: Diagram, trace: Recording): CallsBindings | u
   const verdictOf = (draft: Draft, lines: readonly string[] = []): SpecVerdict => {
     const text = ['order: lifeline', ...draftLines(calls, draft), ...lines].join('\n');
     const key = text.replace(/\n *#.*/gu, '');
-    return getOrCompute(verdicts, key, () => checkRuns(compileLines(diagram, [text]) ?? unbound, trace, JUDGING));
+    return verdicts.getOrInsertComputed(key, () => checkRuns(compileLines(diagram, [text]) ?? unbound, trace, JUDGING));
   };
   const isBroad = trace.calls.isBroad === true;
   const { draft, verdict } = withoutContradictions(proposed, verdictOf);

@@ -1,5 +1,4 @@
 /** Lays out the runs of a flow as a call tree, so that the search maps a flow as it maps a single request. */
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { isFromBrowser, isPageRequest } from '../../../extras/spans/adaptation/index.ts';
 import { EXTERNAL_CALLER } from '../../../extras/spans/events/index.ts';
 import type { TraceEvent } from '../../../core/trace/index.ts';
@@ -27,7 +26,7 @@ export function runTreeOf(variants: readonly (readonly (readonly Item[])[])[]): 
       continue;
     }
     const parent = copies.get(item.node.parent) ?? null;
-    const node = getOrCompute(copies, item.node, (): CallNode => ({ ...item.node, parent, events: [] }));
+    const node = copies.getOrInsertComputed(item.node, (): CallNode => ({ ...item.node, parent, events: [] }));
     node.events.push(index);
     nodeOf.set(index, node);
     calls.set(item, index);

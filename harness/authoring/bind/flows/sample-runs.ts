@@ -1,5 +1,4 @@
 /** Divides a sample into runs without a diagram, and lists what happened in each. */
-import { getOrCompute, groupBy } from '../../../core/base/collections/index.ts';
 import { groupsInSample, runsInSample, type SampleRequest } from '../../../extras/spans/runs/index.ts';
 import { isFromBrowser, isRedirect } from '../../../extras/spans/adaptation/index.ts';
 import { isUnsuccessful, valuesOf } from '../../../core/checker/index.ts';
@@ -38,10 +37,10 @@ export const joiningNamesOf = (tree: CallTree): string[] => [
 ];
 
 const countBy = <Key>(keys: readonly Key[]): Map<Key, number> =>
-  new Map([...groupBy(keys, (key) => key)].map(([key, { length }]) => [key, length]));
+  new Map([...Map.groupBy(keys, (key) => key)].map(([key, { length }]) => [key, length]));
 
 function tracesOf({ events, nodeOf, replies }: CallTree): Trace[] {
-  const byTrace = groupBy([...nodeOf.keys()], (event) => events[event]?.traceId);
+  const byTrace = Map.groupBy([...nodeOf.keys()], (event) => events[event]?.traceId);
   return [...byTrace.values()]
     .flatMap((own): Trace[] => {
       const [root = -1] = own;
@@ -68,7 +67,7 @@ function divide(tree: CallTree, traces: readonly Trace[], runCount: number): Div
   const variants = new Map<string, Item[][]>();
   for (const { requests } of [certain, joined].find(({ length }) => length > 0) ?? runs) {
     const items = itemsOf(tree, requests);
-    getOrCompute(variants, items.map(({ node }) => `${node.to} ${node.text}`).join('\n'), () => []).push(items);
+    variants.getOrInsertComputed(items.map(({ node }) => `${node.to} ${node.text}`).join('\n'), () => []).push(items);
   }
   const sizeOf = (variant: Variant): number => variant.length * (variant[0]?.length ?? 0);
   return {

@@ -1,5 +1,5 @@
 /** Chooses the runs of a log and the lines of all steps together. What repeats best in a log may be a start-up. */
-import { append, getOrCompute, groupBy, groupsOf } from '../../../core/base/collections/index.ts';
+import { append, groupsOf } from '../../../core/base/collections/index.ts';
 import { clashOf, fitOf, IMPOSSIBLE, type Occurrences, type Placed, type WordEvidence } from './evidence.ts';
 import type { Split } from './runs.ts';
 import { statusOf, type Statement } from './statements.ts';
@@ -88,7 +88,7 @@ const linesByStatus = new WeakMap<Statement, ReadonlyMap<number | undefined, rea
 /** The lines of a statement, or those with this status. */
 export function linesWith(statement: Statement, status: number | undefined): readonly Line[] {
   if (status === undefined) return statement.lines;
-  return getOrCompute(linesByStatus, statement, () => groupBy(statement.lines, statusOf)).get(status) ?? [];
+  return linesByStatus.getOrInsertComputed(statement, () => Map.groupBy(statement.lines, statusOf)).get(status) ?? [];
 }
 
 function occurrencesOf(

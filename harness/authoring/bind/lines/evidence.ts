@@ -1,5 +1,4 @@
 /** How well the words, the counts and the order of some lines fit a step. The numbers are points. */
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { meanOf } from './runs.ts';
 import type { Statement } from './statements.ts';
 import { likenessIn, SAME_WORD, termsOf } from './step-words.ts';
@@ -42,8 +41,11 @@ export class WordEvidence {
   }
 
   scoreOf(step: Step, statement: Statement): number {
-    const known = getOrCompute(this.#scores, step, () => new Map<Statement, number>());
-    return getOrCompute(known, statement, () => this.#ofLabel(step, statement) + this.#ofContext(step, statement));
+    const known = this.#scores.getOrInsertComputed(step, () => new Map<Statement, number>());
+    return known.getOrInsertComputed(
+      statement,
+      () => this.#ofLabel(step, statement) + this.#ofContext(step, statement),
+    );
   }
 
   /** Whether the lines have anything of the step's label. */
@@ -71,7 +73,7 @@ export class WordEvidence {
   }
 
   #rarityOf(word: string): number {
-    return getOrCompute(this.#rarities, word, () => {
+    return this.#rarities.getOrInsertComputed(word, () => {
       const count = this.#statements.filter(({ words }) => likenessIn(words, word) >= SAME_WORD).length;
       return Math.max(1, count) ** -0.25;
     });
@@ -140,8 +142,8 @@ const COMPARED_RUNS = 40;
 const relations = new WeakMap<Occurrences, Map<Occurrences, Relation>>();
 
 function relationOf(one: Occurrences, other: Occurrences): Relation {
-  const known = getOrCompute(relations, one, () => new Map<Occurrences, Relation>());
-  return getOrCompute(known, other, () => {
+  const known = relations.getOrInsertComputed(one, () => new Map<Occurrences, Relation>());
+  return known.getOrInsertComputed(other, () => {
     const [rare, frequent] = one.places.size < other.places.size ? [one, other] : [other, one];
     const runs: number[] = [];
     for (const run of rare.places.keys()) if (runs.push(run) >= COMPARED_RUNS) break;

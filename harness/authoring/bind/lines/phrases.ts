@@ -1,5 +1,5 @@
 /** Writes the phrases that take the lines of a statement, and no others. */
-import { getOrCompute, groupsOf } from '../../../core/base/collections/index.ts';
+import { groupsOf } from '../../../core/base/collections/index.ts';
 import { LINKING_WORDS } from '../../../core/base/words/index.ts';
 import {
   alarmFinder,
@@ -54,7 +54,7 @@ export class PhraseWriter {
   /** The lines of the sample that have one of these phrases. */
   linesWith(phrases: readonly string[]): readonly Line[] {
     const lines = phrases.flatMap((phrase) =>
-      getOrCompute(this.#taken, phrase, () => {
+      this.#taken.getOrInsertComputed(phrase, () => {
         const find = compilePhrase(phrase);
         return this.#setting.lines.filter(({ record }) => find(record.text) !== undefined);
       }),
@@ -64,8 +64,8 @@ export class PhraseWriter {
 
   /** One phrase, or several if the statement's templates differ too much. */
   phrasesOf(statement: Statement, key: NamedKey | undefined): readonly string[] {
-    const known = getOrCompute(this.#written, key, () => new Map<Statement, readonly string[]>());
-    return getOrCompute(known, statement, () => {
+    const known = this.#written.getOrInsertComputed(key, () => new Map<Statement, readonly string[]>());
+    return known.getOrInsertComputed(statement, () => {
       const phrases: string[] = [];
       // Beside lines with an ID, those without one are about something else, such as another client.
       const keyed = statement.templates.filter((template) => key?.columns.has(template));

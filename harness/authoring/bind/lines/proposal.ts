@@ -1,6 +1,6 @@
 /** Proposes a line for each arrow that a binding leaves open. The binding's own entries are evidence for the rest. */
 import { hasInnerLines } from '../../../checking/driver/index.ts';
-import { getOrCompute, groupsOf } from '../../../core/base/collections/index.ts';
+import { groupsOf } from '../../../core/base/collections/index.ts';
 import { bestAlignment, hasRival, linesWith, rankedOptions, type Alignment, type Option } from './alignment.ts';
 import { isConfirmed } from './confirmation.ts';
 import { isWrittenWithReply } from './evidence.ts';
@@ -105,7 +105,7 @@ const firstKeys = new WeakMap<Study, string | undefined>();
 /** The key that `bind` wrote is no evidence, so it does not change what is proposed. Another one is the user's choice. */
 function isChosen([split]: readonly Split[], study: Study): boolean {
   if (split?.key === undefined) return false;
-  const proposed = getOrCompute(firstKeys, study, () => {
+  const proposed = firstKeys.getOrInsertComputed(study, () => {
     const { key } = propose(study, {});
     return key && [...key.ids].sort().join();
   });

@@ -1,5 +1,5 @@
 /** The ways to split a log into runs: by an ID, or at a line that begins each run. */
-import { getOrCompute, groupsOf } from '../../../core/base/collections/index.ts';
+import { groupsOf } from '../../../core/base/collections/index.ts';
 import { idOf, type RunKey } from './keys.ts';
 import { templatesOf, type Line, type Template } from './templates.ts';
 
@@ -120,7 +120,7 @@ function withLinesWithoutId(split: Split, lines: readonly Line[]): Split {
   const runOf = new Map(runs.flatMap((run) => run.map((line) => [line, run] as const)));
   const owners = new Map<string, Set<Line[]>>();
   const remember = (line: Line, run: Line[]): void => {
-    for (const value of valuesOf(line)) getOrCompute(owners, value, () => new Set()).add(run);
+    for (const value of valuesOf(line)) owners.getOrInsertComputed(value, () => new Set()).add(run);
   };
   for (const [line, run] of runOf) remember(line, run);
   const offsets = Array.from({ length: DISTANCE_MAX }, (_, at) => [-at - 1, at + 1]).flat();

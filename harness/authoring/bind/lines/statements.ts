@@ -1,5 +1,5 @@
 /** What each logging statement says. One statement may have several templates, as when a path has more segments. */
-import { getOrCompute, groupsOf } from '../../../core/base/collections/index.ts';
+import { groupsOf } from '../../../core/base/collections/index.ts';
 import { alarmFinder, statusRangeIn, type Token } from '../../../core/trace/index.ts';
 import { COMPLETION, LEVEL, RECEIPT, SEND, START, termsOfTokens, type Vocabulary } from './step-words.ts';
 import type { Step } from './steps.ts';
@@ -103,7 +103,7 @@ export class Statements {
 
   /** The words around a label, up to the next value or sign, or else the first rare words. */
   #startOf(template: Template): Start {
-    return getOrCompute(this.#starts, template, () => {
+    return this.#starts.getOrInsertComputed(template, () => {
       const { tokens, record } = template.example;
       const rare = template.fixed.flatMap((at) => tokens[at] ?? []).filter(({ text }) => this.#isTelling(text));
       const end = Math.min(...this.#steps.flatMap(({ find }) => find(record.text)?.end ?? []));

@@ -1,5 +1,4 @@
 /** Compares the words of a log with those of a diagram. */
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { alarmTest, LEVELS, RECEIVING_WORDS, SENDING_WORDS, SUCCESS_WORDS } from '../../../core/base/words/index.ts';
 import { isSameWord, stem, wordsOf } from '../words.ts';
 
@@ -32,8 +31,8 @@ const likenesses = new WeakMap<readonly string[], Map<string, number>>();
 
 /** The likeness of the nearest of these words. */
 export function likenessIn(words: readonly string[], word: string): number {
-  const known = getOrCompute(likenesses, words, () => new Map<string, number>());
-  return getOrCompute(known, word, () => Math.max(0, ...words.map((other) => likenessOf(word, other))));
+  const known = likenesses.getOrInsertComputed(words, () => new Map<string, number>());
+  return known.getOrInsertComputed(word, () => Math.max(0, ...words.map((other) => likenessOf(word, other))));
 }
 
 /** The words and codes of a text. `timed out` is also `timeout`, and `rolled back` is `rollback`. */
@@ -76,7 +75,7 @@ export class Vocabulary {
 
   /** Whether a token is a drawn word, or names a stage, a level or a failure. Such a token is never a name of something. */
   isMeaningful(token: string): boolean {
-    return getOrCompute(this.#meaningful, token, () => {
+    return this.#meaningful.getOrInsertComputed(token, () => {
       const isGeneral = LEVEL.test(token) || isStage(token) || alarmIn?.(token) !== undefined;
       return isGeneral || this.likenessOf(token) >= SAME_WORD;
     });

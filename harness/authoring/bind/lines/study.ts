@@ -1,5 +1,5 @@
 /** All that follows from a diagram and a log alone. A review checks many bindings against one study. */
-import { getOrCompute, groupsOf } from '../../../core/base/collections/index.ts';
+import { groupsOf } from '../../../core/base/collections/index.ts';
 import { showText } from '../../../core/base/secrets/index.ts';
 import { shownBy, type Contract } from '../../../core/contract/index.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
@@ -85,6 +85,6 @@ const studies = new WeakMap<Log, Map<string, Study>>();
 
 /** The study of a diagram and a log. It is made only once, although a review loads the diagram many times. */
 export function studyOf(diagram: Diagram, trace: Trace, log: Log): Study {
-  const known = getOrCompute(studies, log, () => new Map<string, Study>());
-  return getOrCompute(known, JSON.stringify(diagram), () => new Study(diagram, trace, log));
+  const known = studies.getOrInsertComputed(log, () => new Map<string, Study>());
+  return known.getOrInsertComputed(JSON.stringify(diagram), () => new Study(diagram, trace, log));
 }

@@ -1,5 +1,4 @@
 /** Finds the patterns of a binding with their events in the sample, and rewrites them. */
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import {
   isMap,
   isNode,
@@ -129,7 +128,7 @@ function patternNodes(document: Document, { contract }: Observed): readonly Patt
     if (!isMap(entry) && !isScalar(entry)) continue;
     const pattern: unknown = isMap(entry) ? (entry.get('match', true) ?? entry.get('fold', true)) : entry;
     for (const node of isSeq(pattern) ? pattern.items : [pattern])
-      if (isScalar(node)) getOrCompute(found, node, () => ({ node, entry, arrows: [] })).arrows.push(drawn.index);
+      if (isScalar(node)) found.getOrInsertComputed(node, () => ({ node, entry, arrows: [] })).arrows.push(drawn.index);
   }
   return [...found.values()];
 }

@@ -1,6 +1,5 @@
 /** Finds the path at which a JavaScript application mounts each router, as `app.use('/users', users)` does. */
 import { posix } from 'node:path';
-import { groupBy } from '../../../core/base/collections/index.ts';
 
 /** The path is optional. The router is the last argument: a variable, or a `require`. */
 const MOUNT =
@@ -16,7 +15,7 @@ interface Mount {
 /** By the file of a router: its whole prefix. A router that is mounted in several places has none. */
 export function mountPathsIn(texts: ReadonlyMap<string, string>): Map<string, string> {
   const files = new Map([...texts.keys()].map((file) => [moduleOf(file), file]));
-  const mounts = groupBy(
+  const mounts = Map.groupBy(
     [...texts].flatMap(([file, text]) => mountsIn(file, text, files)),
     ({ router }) => router,
   );

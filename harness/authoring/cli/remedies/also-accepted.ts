@@ -1,5 +1,4 @@
 /** An edit rewrites its diagram's entry in the lock. This finds the changes that the lock then accepts besides. */
-import { groupBy } from '../../../core/base/collections/index.ts';
 import { counted } from '../../../core/base/text/index.ts';
 import { followEdits, isWriteStep, stepsOfPath } from '../../../extras/calls/lock-entries/index.ts';
 import type { Contract, LockEntry } from '../../../core/contract/index.ts';
@@ -18,7 +17,7 @@ export function alsoAccepted(locked: LockEntry | undefined, after: Contract | un
     const newWrites = paths.flat().filter((step) => isWriteStep(step) && !writes.has(step));
     return [...new Set(known === undefined ? newWrites.map(gainOf) : changesOf(known, paths, before.drawn))];
   });
-  return [...groupBy(changes, (change) => change)].map(
+  return [...Map.groupBy(changes, (change) => change)].map(
     ([change, { length }]) => `accept ${change} in ${counted(length, 'test')}`,
   );
 }
@@ -26,7 +25,9 @@ export function alsoAccepted(locked: LockEntry | undefined, after: Contract | un
 function pathsByTest({ paths, varying = [] }: LockEntry): Map<string, Paths> {
   const taken = paths.flatMap((path) => path.tests.map((test) => ({ test, steps: stepsOfPath(path) })));
   const steady = taken.filter(({ test }) => !varying.includes(test));
-  return new Map([...groupBy(steady, ({ test }) => test)].map(([test, own]) => [test, own.map(({ steps }) => steps)]));
+  return new Map(
+    [...Map.groupBy(steady, ({ test }) => test)].map(([test, own]) => [test, own.map(({ steps }) => steps)]),
+  );
 }
 
 const gainOf = (step: string): string => (isWriteStep(step) ? `the new ${step}` : `a new path through ${step}`);

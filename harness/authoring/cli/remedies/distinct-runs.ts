@@ -1,7 +1,7 @@
 /** Reduces a log to a few runs of each kind, so that the search for a remedy does not check equal runs again and again. */
 import type { Failure } from '../../remedies/index.ts';
 import { checkWithoutHints } from '../../../checking/driver/index.ts';
-import { groupBy, groupsOf } from '../../../core/base/collections/index.ts';
+import { groupsOf } from '../../../core/base/collections/index.ts';
 import { ALIGNMENT_BOUNDS, parameterValues, TRACE_KEY } from '../../../core/checker/index.ts';
 import type { Contract } from '../../../core/contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../../core/trace/index.ts';
@@ -72,7 +72,7 @@ function faultsByRun({ instances }: SpecVerdict, name: string): Map<string | und
     outcome,
     violations.map(({ kind, arrow }) => [kind, arrow]),
   ];
-  return new Map([...groupBy(failed, ({ key }) => key[name])].map(([id, runs]) => [id, runs.map(faultOf)]));
+  return new Map([...Map.groupBy(failed, ({ key }) => key[name])].map(([id, runs]) => [id, runs.map(faultOf)]));
 }
 
 /** The first run of a kind also stands for those that are left out. */

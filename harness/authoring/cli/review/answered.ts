@@ -2,7 +2,6 @@
 import { hasPendingRules, withPendingRules } from '../../bind/index.ts';
 import { bindingKeyOf, withAnswers, type Reviewed } from '../../review/index.ts';
 import type { Answer, ReviewedArrow } from '../../review/index.ts';
-import { groupBy } from '../../../core/base/collections/index.ts';
 import { unsettledArrows } from '../../../core/verdict/index.ts';
 import { exists, readText } from '../../../cli/files/files.ts';
 import { withTexts, type Project } from '../remedies/project.ts';
@@ -17,7 +16,7 @@ export interface Refusal {
 /** Any arrow can be answered, also one that `view` does not list because only another answer makes it a call. */
 export async function answered(view: View, answers: readonly Answer[], views: Views): Promise<Project | Refusal> {
   let { project } = view;
-  const byDiagram = groupBy(answers, ({ diagram }) => diagram);
+  const byDiagram = Map.groupBy(answers, ({ diagram }) => diagram);
   for (const at of new Set([...byDiagram.keys(), ...dueForRules(view)])) {
     const own = byDiagram.get(at) ?? [];
     const spec = view.specs[at];

@@ -1,7 +1,6 @@
 /** Checks the user's answers and remedies against a recording, and saves them. */
 import { searchLines, searchOperations, type Answer, type TestedOperation } from '../../review/index.ts';
 import type { LogProposal } from '../../bind/index.ts';
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
 import type { Choices, Offered, PageSources, ReviewView, Round } from '../../review-page/index.ts';
 import { exists, readText } from '../../../cli/files/files.ts';
@@ -66,7 +65,7 @@ export class Session {
     const view = await this.#apply(choices);
     if ('error' in view) return view;
     const offers = new Map<number, Promise<Offered>>();
-    const remediesOf = (at: number): Promise<Offered> => getOrCompute(offers, at, () => this.#offered(view, at));
+    const remediesOf = (at: number): Promise<Offered> => offers.getOrInsertComputed(at, () => this.#offered(view, at));
     const root = projectFolder(view.project.diagrams);
     return { ...view, sources: { search: this.search, remediesOf, excerptsAt: sourceReader(root) } };
   };
@@ -127,7 +126,7 @@ export class Session {
   async #after(rounds: readonly Round[]): Promise<View | Refusal> {
     const last = rounds.at(-1);
     if (last === undefined) return this.#saved;
-    return getOrCompute(this.#afterRounds, JSON.stringify(rounds), async () => {
+    return this.#afterRounds.getOrInsertComputed(JSON.stringify(rounds), async () => {
       const before = await this.#apply({ rounds: rounds.slice(0, -1), answers: last.answers });
       return 'error' in before ? before : this.#withRemedy(before, last);
     });

@@ -2,7 +2,6 @@
 import { sampleOf, type Sample } from '../../bind/index.ts';
 import { logArrows, logReview, reviewArrows } from '../../review/index.ts';
 import type { DiagramReview, Reviewed, Suggestions, TestedOperation } from '../../review/index.ts';
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { maskData } from '../../../core/base/secrets/index.ts';
 import { callCountOf, bindingFileOf } from '../../../core/verdict/index.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
@@ -76,8 +75,7 @@ export class Views {
   }
 
   #arrowsOf(spec: Reviewed): Pick<DiagramReview, 'strength' | 'arrows' | 'paths'> {
-    const { suggestions, strength } = getOrCompute(
-      this.#costly,
+    const { suggestions, strength } = this.#costly.getOrInsertComputed(
       JSON.stringify({ ...spec.contract, lock: undefined }),
       () => ({
         suggestions: masked(this.#suggest(spec)),

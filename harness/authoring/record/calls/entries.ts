@@ -1,5 +1,5 @@
 /** Lists the entry points of a recording: its routes, and the functions that the tests call. */
-import { getOrCompute, groupBy, groupsOf } from '../../../core/base/collections/index.ts';
+import { groupsOf } from '../../../core/base/collections/index.ts';
 import { callsIn, hasBody, hasFailed } from '../../../extras/calls/checker/index.ts';
 import { testsOf } from '../../../extras/spans/conventions/index.ts';
 import { exitsOf, type Exit } from './exits.ts';
@@ -53,7 +53,7 @@ export class Entries {
     const isNamed = ({ node, callee }: Call): boolean =>
       hasBody(node) && callee.kind === 'code' && callee.name !== undefined;
     const calls = allCalls(roots);
-    this.#calls = groupBy(calls.filter(isNamed), ({ callee }) => callee.key);
+    this.#calls = Map.groupBy(calls.filter(isNamed), ({ callee }) => callee.key);
     for (const root of roots) {
       const titles = testsOf(root.node.call).map(({ title }) => title);
       for (const call of callsIn(root)) this.#tests.set(call, titles);
@@ -69,7 +69,7 @@ export class Entries {
     const served = routes
       .filter((route) => !own.includes(route))
       .flatMap((route) => allCalls(route.calls).filter(isCalledBack));
-    this.#roots = groupBy([...roots, ...served].filter(isNamed), ({ callee }) => callee.key);
+    this.#roots = Map.groupBy([...roots, ...served].filter(isNamed), ({ callee }) => callee.key);
     const functions = [...this.#roots.keys()].flatMap((key) => this.ofFunction(key) ?? []);
     this.routes = routes;
     this.#all = [...routes, ...functions];
@@ -120,7 +120,7 @@ export class Entries {
    * are none if its caller chooses the statement, since a fixture's `sql.run('INSERT …')` says nothing about a flow.
    */
   examplesOf(key: string, isMocked: boolean): readonly Call[] {
-    if (getOrCompute(this.#generic, key, () => sendsWhatItIsGiven(this.callsOf(key)))) return [];
+    if (this.#generic.getOrInsertComputed(key, () => sendsWhatItIsGiven(this.callsOf(key)))) return [];
     return isMocked ? this.callsOf(key) : this.#testCallsOf(key);
   }
 

@@ -1,5 +1,5 @@
 /** The calls of one entry point, and their diagram for any choice of messages. */
-import { getOrCompute, groupsOf } from '../../../core/base/collections/index.ts';
+import { groupsOf } from '../../../core/base/collections/index.ts';
 import { EXTERNAL_CALLER } from '../../../extras/spans/events/index.ts';
 import { CALLER, drawnArrows } from '../to-diagram.ts';
 import { activationOf, type Activation, type Sending } from './activations.ts';
@@ -64,7 +64,7 @@ export class Flow {
     this.#entries = entries;
     this.#rejected = rejected;
     this.#runs = new Set(entry.calls);
-    this.#view = getOrCompute(wholeViews, entries, newView);
+    this.#view = wholeViews.getOrInsertComputed(entries, newView);
     this.top = { activations: this.#activationsOf(entry.calls, entry.receiver), participants: [entry.receiver] };
   }
 
@@ -104,16 +104,16 @@ export class Flow {
     ended !== undefined && !this.#rejected.has(replyKeyOf(message));
 
   #activationsOf(calls: readonly Call[], participant: string): Activation[] {
-    const activations = getOrCompute(this.#view.activations, participant, () => new Map<Call, Activation>());
+    const activations = this.#view.activations.getOrInsertComputed(participant, () => new Map<Call, Activation>());
     const all = sampleOf(calls).map((call) =>
-      getOrCompute(activations, call, () => activationOf(call, participant, this.#entries.exitsOf(call))),
+      activations.getOrInsertComputed(call, () => activationOf(call, participant, this.#entries.exitsOf(call))),
     );
     return groupsOf(all, this.#courseOf).map(([first]) => first);
   }
 
   /** Equal for the activations that make the same calls with a role, at any depth. */
   readonly #courseOf = (activation: Activation): number =>
-    getOrCompute(this.#view.courses, activation, () => {
+    this.#view.courses.getOrInsertComputed(activation, () => {
       const calls = activation.sent
         .filter(({ call, ended }) => call.role > 0 || ended !== undefined)
         .map((sending) => [this.#placeOf(sending), sending.inner && this.#courseOf(sending.inner)]);
@@ -130,7 +130,7 @@ export class Flow {
 
   /** Equal for the calls of one message through the same call sites. */
   #placeOf(sending: Sending): number {
-    return getOrCompute(this.#view.courses, sending, () =>
+    return this.#view.courses.getOrInsertComputed(sending, () =>
       this.#numberOf(
         [
           sending.message,
@@ -143,7 +143,7 @@ export class Flow {
 
   #numberOf(text: string): number {
     const { courseIds } = this.#view;
-    return getOrCompute(courseIds, text, () => courseIds.size);
+    return courseIds.getOrInsertComputed(text, () => courseIds.size);
   }
 
   #sequence(nesting: Nesting, choice: Choice): Drawing {

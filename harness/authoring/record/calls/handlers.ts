@@ -1,5 +1,5 @@
 /** Finds the function that handles a route, among all those that a framework calls for its requests. */
-import { groupBy, groupsOf } from '../../../core/base/collections/index.ts';
+import { groupsOf } from '../../../core/base/collections/index.ts';
 import { callsIn } from '../../../extras/calls/checker/index.ts';
 import { isCalledBack, type Call } from './recorded.ts';
 
@@ -15,7 +15,7 @@ interface Called {
  */
 export function handlersOf(groups: readonly (readonly Call[])[]): (Call | undefined)[] {
   const called = groups.map(calledFor);
-  const uses = groupBy(called.flat(), ({ call }) => call.callee.key);
+  const uses = Map.groupBy(called.flat(), ({ call }) => call.callee.key);
   const usesOf = ({ call }: Called): number => uses.get(call.callee.key)?.length ?? 0;
   return called.map((own) => {
     const fewest = Math.min(...own.map(usesOf));

@@ -1,5 +1,4 @@
 /** Names the participant and the arrow of a recorded call, as the team would and as `check` finds them again. */
-import { getOrCompute, groupBy } from '../../../core/base/collections/index.ts';
 import { MASK } from '../../../core/base/secrets/index.ts';
 import { withoutNamesakes, wordsOfName, type CallNode } from '../../../extras/calls/checker/index.ts';
 import { isQuerySet, storesOf, type RecordedCall, type Store } from '../../../extras/spans/conventions/index.ts';
@@ -69,7 +68,7 @@ export class Namer {
     );
     this.#requests = requests;
     this.#called = new Set(nodes.map(({ call }) => `${call.callerFile} ${call.name}`));
-    const methods = groupBy(
+    const methods = Map.groupBy(
       nodes.filter(({ call }) => call.file === undefined),
       ({ call }) => call.name,
     );
@@ -77,7 +76,7 @@ export class Namer {
     this.#shared = new Set([...methods].filter(([, same]) => objectsOf(same) > 1).map(([name]) => name));
     const files = new Set(real.map(({ call }) => call.file));
     const used = facts.units.filter(({ file }) => files.has(file));
-    this.#byStem = groupBy(used, ({ file }) => wordsOfName(moduleOf(file)).join());
+    this.#byStem = Map.groupBy(used, ({ file }) => wordsOfName(moduleOf(file)).join());
   }
 
   calleeOf(node: CallNode): Callee {
@@ -85,7 +84,7 @@ export class Namer {
     const label = this.#requests.get(node) ?? start.event.label;
     const { file, line, owners, module, library, isMock, written } = call;
     const key = [label, start.event.to, file, line, owners, module, library, isMock, written, siteOf(call)].join('\n');
-    return getOrCompute(this.#callees, key, () => {
+    return this.#callees.getOrInsertComputed(key, () => {
       const receiver = this.#receiverOf(node);
       const name =
         start.event.span?.protocol === 'other'

@@ -1,5 +1,4 @@
 /** Describes the place of each drawn call as a path through blocks and undrawn calls. Equal paths are one arrow. */
-import { groupBy } from '../../../core/base/collections/index.ts';
 import { hasBody } from '../../../extras/calls/checker/index.ts';
 import type { Block } from '../../../core/trace/index.ts';
 import type { Activation, Sending } from './activations.ts';
@@ -50,7 +49,7 @@ type Targets = ReadonlyMap<string, readonly string[]>;
 /** By call site: the functions that it reaches. */
 function targetsOf(sendings: readonly Sending[]): Targets {
   const calls = sendings.flatMap(({ path }) => path).filter(({ site }) => site.key !== '');
-  const bySite = groupBy(calls, ({ site }) => site.key);
+  const bySite = Map.groupBy(calls, ({ site }) => site.key);
   return new Map([...bySite].map(([key, own]) => [key, [...new Set(own.map(({ callee }) => callee.key))].sort()]));
 }
 

@@ -1,5 +1,5 @@
 /** Adds to each recorded call what a diagram needs: its participant, its place in the source and its role. */
-import { getOrCompute, groupsOf } from '../../../core/base/collections/index.ts';
+import { groupsOf } from '../../../core/base/collections/index.ts';
 import { callsIn, hasBody, hasFailed, type CallNode } from '../../../extras/calls/checker/index.ts';
 import type { Block } from '../../../core/trace/index.ts';
 import { addConcurrency, isDetached } from './concurrency.ts';
@@ -87,7 +87,7 @@ function unorderHooks(siblings: readonly Call[]): void {
 function addRoles(calls: readonly Call[]): void {
   const usages = new Map<string, Usage>();
   const usageOf = ({ callee }: Call): Usage =>
-    getOrCompute(usages, callee.key, () => ({ effect: ROLE.none, throws: false, hasSteps: false }));
+    usages.getOrInsertComputed(callee.key, () => ({ effect: ROLE.none, throws: false, hasSteps: false }));
   for (const call of calls.filter((one) => !isLogging(one))) {
     const usage = usageOf(call);
     const inside = ownCallsIn(call);
@@ -142,7 +142,7 @@ function addShapes(calls: readonly Call[]): void {
     const { node, callee, site, children } = call;
     const traits = [call.hasFailed, node.end?.event.status, node.call.isMock, call.isDetached];
     const text = [callee.key, site.key, traits, children.map(({ shape }) => shape)].join('\n');
-    call.shape = getOrCompute(shapes, text, () => shapes.size);
+    call.shape = shapes.getOrInsertComputed(text, () => shapes.size);
   }
 }
 

@@ -1,5 +1,4 @@
 /** Chooses the calls of a function that a diagram is made from. All calls are checked against it afterwards. */
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { callsIn } from '../../../extras/calls/checker/index.ts';
 import { distinct, type Call } from './recorded.ts';
 
@@ -10,7 +9,7 @@ const samples = new WeakMap<readonly Call[], readonly Call[]>();
 
 /** The distinct calls or, of many, those in which one call site follows another for the first time. */
 export const sampleOf = (calls: readonly Call[]): readonly Call[] =>
-  getOrCompute(samples, calls, () => {
+  samples.getOrInsertComputed(calls, () => {
     const trees = distinct(calls).map((call) => ({ call, all: callsIn(call) }));
     const isSmall = trees.reduce((sum, { all }) => sum + all.length, 0) <= WHOLE_CALLS_MAX;
     return (isSmall ? trees : withNewSteps(trees)).map(({ call }) => call);

@@ -1,5 +1,4 @@
 /** Finds a recorded call in the outline of its caller's source. */
-import { getOrCompute, groupBy } from '../../../core/base/collections/index.ts';
 import type { RecordedCall } from '../../../extras/spans/conventions/index.ts';
 import type { Block, FileOutline, FunctionOutline, Outlines, SiteOutline } from '../../../core/trace/index.ts';
 
@@ -59,12 +58,12 @@ export class SiteFinder {
   /** The expressions that may have made the call. A line has several if it calls one function twice. */
   #sitesOf(call: RecordedCall, caller: RecordedCall): readonly Site[] {
     const key = [call.callerFile, call.callerLine, call.name, call.written, caller.file, caller.line].join('\n');
-    return getOrCompute(this.#found, key, () => this.#find(call, caller));
+    return this.#found.getOrInsertComputed(key, () => this.#find(call, caller));
   }
 
   /** The function that the call entered. */
   functionOf({ file = '', line = 0, name }: RecordedCall): FunctionOutline | undefined {
-    return getOrCompute(this.#functions, `${file}:${line} ${name}`, () => {
+    return this.#functions.getOrInsertComputed(`${file}:${line} ${name}`, () => {
       const around = this.#outlines.get(file)?.functions.filter((one) => one.line <= line && line <= one.endLine) ?? [];
       return (
         around.findLast((one) => one.name === name) ?? around.findLast((one) => one.line === line) ?? around.at(-1)
@@ -80,7 +79,7 @@ export class SiteFinder {
   /** Whether the function that the call entered has a `catch`. */
   catchesIn(call: RecordedCall): boolean {
     const own = this.functionOf(call);
-    return getOrCompute(this.#catching, own, () => {
+    return this.#catching.getOrInsertComputed(own, () => {
       const { functions = [], sites = [], exits = [] } = this.sourceOf(call) ?? {};
       const isOwn = ({ kind, id }: Block): boolean => kind === 'function' && functions[id] === own;
       return [...sites, ...exits].some(
@@ -127,8 +126,8 @@ export class SiteFinder {
 
   #named(source: FileOutline | undefined, { name = '', written = '' }: RecordedCall): Indexed[] {
     if (source === undefined) return [];
-    const byName = getOrCompute(this.#byName, source, () =>
-      groupBy(
+    const byName = this.#byName.getOrInsertComputed(source, () =>
+      Map.groupBy(
         source.sites.map((outline, position) => ({ outline, position })),
         ({ outline }) => outline.name,
       ),

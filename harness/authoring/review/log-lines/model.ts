@@ -1,5 +1,4 @@
 /** What a review shows for a log: one run with the arrow beside each line, and the changes that help. */
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { maskText } from '../../../core/base/secrets/index.ts';
 import { counted, ellipsized } from '../../../core/base/text/index.ts';
 import {
@@ -34,7 +33,7 @@ const planLines = new WeakMap<Plan, ReadonlySet<Line>>();
 
 /** The lines that the entry or the proposal of a step takes. A phrase may take more than it was written for. */
 const linesOf = (plan: Plan, proposal: LogProposal): ReadonlySet<Line> =>
-  getOrCompute(planLines, plan, () => {
+  planLines.getOrInsertComputed(plan, () => {
     const { given } = plan;
     const proposed = isOpen(plan) ? proposedEntry(plan, proposal) : undefined;
     return new Set(linesOfEntry(given.kind === 'line' ? { line: given.phrases } : proposed, proposal.study));

@@ -1,5 +1,4 @@
 /** The proposal for a diagram, a log and the text of a binding. */
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { chooseBinding, readBinding, type Binding } from '../../../core/contract/index.ts';
 import { diagnose, propose, type Diagnosis, type LogProposal, type Study } from '../../bind/index.ts';
 import { ownDocument } from '../edit-binding.ts';
@@ -15,11 +14,11 @@ export const bindingIn = (text: string, { diagram }: Study): Binding | null =>
 /** `text` is that of the whole file, and may be empty. */
 export function proposalIn(text: string, study: Study): LogProposal {
   const content = { ...bindingIn(text, study)?.content };
-  const known = getOrCompute(proposals, study, () => new Map<string, LogProposal>());
+  const known = proposals.getOrInsertComputed(study, () => new Map<string, LogProposal>());
   const guesses = guessesIn(ownDocument(text, study.diagram, false).own);
-  return getOrCompute(known, JSON.stringify([content, guesses]), () => propose(study, content, guesses));
+  return known.getOrInsertComputed(JSON.stringify([content, guesses]), () => propose(study, content, guesses));
 }
 
 /** Like `diagnose`, but only once for each proposal. */
 export const diagnosisOf = (proposal: LogProposal): Diagnosis =>
-  getOrCompute(diagnoses, proposal, () => diagnose(proposal));
+  diagnoses.getOrInsertComputed(proposal, () => diagnose(proposal));

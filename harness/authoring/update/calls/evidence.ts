@@ -1,5 +1,4 @@
 /** What a check of the old diagram shows: the calls of each arrow, the arrows that fail, and the calls that are new. */
-import { groupBy } from '../../../core/base/collections/index.ts';
 import { lockedName, partsOfCall } from '../../../extras/calls/lock-entries/index.ts';
 import {
   callsIn,
@@ -66,10 +65,10 @@ export class Evidence {
 
   /** The places at which a flow may begin, from the top of the diagram. */
   get starts(): Start[] {
-    const opened = [...groupBy(this.fits, ({ opens }) => opens)].flatMap(([lifeline, fits]) =>
+    const opened = [...Map.groupBy(this.fits, ({ opens }) => opens)].flatMap(([lifeline, fits]) =>
       lifeline === null ? [] : { arrow: undefined, lifeline, runs: fits.map(({ node }) => node) },
     );
-    const byArrow = groupBy(this.fits, ({ arrows, taken }) => arrows.find((one) => one === taken) ?? arrows[0]);
+    const byArrow = Map.groupBy(this.fits, ({ arrows, taken }) => arrows.find((one) => one === taken) ?? arrows[0]);
     const called = [...this.resolution.arrows.values()].flatMap(({ drawn: { index }, message: { to } }) => {
       const runs = byArrow.get(index)?.map(({ node }) => node);
       return runs === undefined || to === null ? [] : { arrow: index, lifeline: to, runs };

@@ -1,5 +1,5 @@
 /** Draws the flows of a diagram afresh, with its participants. */
-import { getOrCompute, groupsOf } from '../../../core/base/collections/index.ts';
+import { groupsOf } from '../../../core/base/collections/index.ts';
 import type { CallNode } from '../../../extras/calls/checker/index.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
@@ -26,7 +26,7 @@ export function freshOf(evidence: Evidence): Fresh {
   const { trace, options, draft, verdict } = evidence.state;
   const source = { outlines: options.outlines };
   const plain = hasRecordedHead(draft.diagram)
-    ? getOrCompute(plainRedrawers, trace.events, () => new Redrawer(trace, source))
+    ? plainRedrawers.getOrInsertComputed(trace.events, () => new Redrawer(trace, source))
     : undefined;
   // A partial run lacks branches that the diagram must keep.
   const isRecorded = plain !== undefined && verdict.partialRun === undefined && hasRecordedNames(evidence, plain);

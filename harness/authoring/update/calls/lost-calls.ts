@@ -1,5 +1,4 @@
 /** Sorts the drawn calls that no test makes into those that the source has lost, and those that it still has. */
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { foldIdentifier, type CallArrow, type CallNode } from '../../../extras/calls/checker/index.ts';
 import { effectOfName } from '../../../core/operations/index.ts';
 import type { RecordedCall } from '../../../extras/spans/conventions/index.ts';
@@ -72,7 +71,7 @@ export class UnmadeCalls {
   #untestedSites(arrow: CallArrow): Site[] {
     const { calls, resolution } = this.#evidence;
     const handled = resolution.arrows.get(arrow.parent)?.names;
-    return getOrCompute(this.#sites, [arrow.message.from, handled].join(), () => {
+    return this.#sites.getOrInsertComputed([arrow.message.from, handled].join(), () => {
       return this.#outlinesOfSender(arrow).flatMap(([file, outline]) => untestedIn(file, outline, calls, handled));
     });
   }

@@ -1,5 +1,4 @@
 /** Pairs the arrows of a fresh diagram with those of the old diagram. Text never moves to another call. */
-import { groupBy } from '../../../core/base/collections/index.ts';
 import type { FittingCall } from '../../../extras/calls/checker/index.ts';
 import { drawnArrows, type Arrow, type Drawing } from '../../record/index.ts';
 import { arrowsIn } from '../text/outline.ts';
@@ -29,7 +28,7 @@ export function originsOf(
   { drawing, start, free }: { drawing: Drawing; start: Start; free: readonly number[] },
 ): Origins {
   const arrows = drawnArrows<Arrow>(drawing);
-  const fitsAt = groupBy(evidence.sent, ({ node }) => placeOf(node));
+  const fitsAt = Map.groupBy(evidence.sent, ({ node }) => placeOf(node));
   const fits = arrows.map(({ kind, place = '' }) => (kind === 'reply' ? [] : (fitsAt.get(place) ?? [])));
   const candidates = fits.map((own) => free.filter((old) => own.some((one) => one.arrows.includes(old))));
   const weights = arrows.map((arrow, at) => {

@@ -1,5 +1,4 @@
 /** Decides which words a redrawn arrow or branch gets: the author's, or those of the fresh diagram. */
-import { groupBy } from '../../../core/base/collections/index.ts';
 import { OTHERWISE, REPEATED, SOMETIMES, type Arrow } from '../../record/index.ts';
 
 /** The words with which `record` phrases a condition or a loop, and those of the languages' operators. */
@@ -61,6 +60,6 @@ export const outcomesIn = (label: string): string[] => label.match(/\b[1-5]\d\d\
 /** Whether a reply names statuses or errors, and others than the runs have. */
 export function hasOtherOutcomes(old: string, { text }: Arrow): boolean {
   const [drawn = [], seen = []] = [old, text].map(outcomesIn);
-  const byOutcome = groupBy([...new Set(drawn), ...new Set(seen)], (one) => one);
+  const byOutcome = Map.groupBy([...new Set(drawn), ...new Set(seen)], (one) => one);
   return drawn.length > 0 && seen.length > 0 && [...byOutcome.values()].some(({ length }) => length === 1);
 }

@@ -1,6 +1,5 @@
 /** Finds the lines that a phrase was probably written for. They never count as its arrow. */
 import { partsOfName } from '../../../core/base/words/index.ts';
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { editDistance } from '../../../core/base/diagnostics/index.ts';
 import {
   alarmFinder,
@@ -44,7 +43,8 @@ export function nearestWording(
   const isClean = (record: SampledRecord): boolean => alarmFinder(`${label}\n${phrase}`)(record) === undefined;
   if (taken[0] !== undefined) return { example: taken[0], count: taken.length, isLikely: isClean(taken[0]) };
   const [ofPhrase, ofLabel] = [partsOfName(literalsOf(phrase).join(' ')), partsOfName(label.replace(/\(.*/s, ''))];
-  const [best] = getOrCompute(shapesOfSample, sample, () => shapesIn(sample))
+  const [best] = shapesOfSample
+    .getOrInsertComputed(sample, () => shapesIn(sample))
     .filter(({ example }) => !isTaken(example))
     .map((shape) => ({
       ...shape,

@@ -1,5 +1,4 @@
 /** Asks a server to delay the messages on some routes, through `PUT` to its trace's URL plus `/delays`. */
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { FuzzError } from '../../../core/base/diagnostics/index.ts';
 import { compare } from '../../../core/checker/index.ts';
 import type { Contract } from '../../../core/contract/index.ts';
@@ -44,7 +43,7 @@ export class Delays {
     for (const { event } of events) {
       const { 'recorded.from': from = event.from, 'recorded.to': to = event.to } = event.attributes ?? {};
       const ends = [String(from), String(to)] as const;
-      getOrCompute(this.#ends, routeOf(event), () => new Map<string, typeof ends>()).set(ends.join('\n'), ends);
+      this.#ends.getOrInsertComputed(routeOf(event), () => new Map<string, typeof ends>()).set(ends.join('\n'), ends);
     }
   }
 

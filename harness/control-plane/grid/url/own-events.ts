@@ -1,5 +1,4 @@
 /** Finds the events of one scenario among those of a server that has other objects too. */
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import type { SourcedEvent, Trace, TraceEvent } from '../../../core/trace/index.ts';
 import { isOfTimerSync, translateControlPlane } from '../../../sources/kubernetes/own-words/index.ts';
 import { RETRIED } from './http.ts';
@@ -24,7 +23,7 @@ export const eventsByObject = (trace: Trace, names: readonly string[]): Readonly
 export function splitByObject(trace: Trace, names: readonly string[]): ReadonlyMap<string, Trace> {
   const namedByText = new Map<string, readonly string[]>();
   const namedIn = (text: string): readonly string[] =>
-    getOrCompute(namedByText, text, () => names.filter((name) => text.includes(name)));
+    namedByText.getOrInsertComputed(text, () => names.filter((name) => text.includes(name)));
   const childLabels = new Map(trace.events.toReversed().map(({ event }) => [event.parent, event.label]));
   const ownersById = new Map<string | undefined, readonly string[]>();
   const ownersOf = (event: TraceEvent): readonly string[] => {

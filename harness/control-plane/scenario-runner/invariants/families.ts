@@ -2,7 +2,7 @@
  * Divides a recorded trace into parts that the invariants can check one at a time. A family is a bare pod, a node, or a
  * workload with everything that it has owned, together with the events about them.
  */
-import { countWhile, getOrCompute } from '../../../core/base/collections/index.ts';
+import { countWhile } from '../../../core/base/collections/index.ts';
 import { DisjointSets, IntColumn, NO_EVENT, SHAPE, type TraceIndex } from '../../../large-traces/indexing/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../../core/trace/index.ts';
 import { excusesKubelet } from './containers.ts';
@@ -110,7 +110,7 @@ class Linker {
     const namespace = namespaceOf({ event }) ?? texts.stringOf(this.#namespaceAt.get(cause));
     this.#namespaceAt.set(
       at,
-      getOrCompute(this.namespaces, namespace, () => texts.numberOf(namespace)),
+      this.namespaces.getOrInsertComputed(namespace, () => texts.numberOf(namespace)),
     );
     return namespace;
   }
@@ -147,11 +147,11 @@ class Linker {
 
   /** A name is unique only in its namespace. An event without a namespace means the object that was mentioned last. */
   #joinName(at: number, name: string, subject: number): void {
-    const object = getOrCompute(this.#objects, name, () => ({ events: new Map<number, number>(), namespace: 0 }));
+    const object = this.#objects.getOrInsertComputed(name, () => ({ events: new Map<number, number>(), namespace: 0 }));
     object.namespace = subject === SUBJECT.node ? 0 : this.#namespaceAt.get(at) || object.namespace;
     this.sets.join(
       at,
-      getOrCompute(object.events, object.namespace, () => at),
+      object.events.getOrInsertComputed(object.namespace, () => at),
     );
     this.subjects.set(at, Math.max(subject, this.subjects.get(at)));
   }

@@ -1,5 +1,4 @@
 /** Explains why a simulation does not become idle. */
-import { groupBy } from '../../../core/base/collections/index.ts';
 import type { Trace, TraceEvent } from '../../../core/trace/index.ts';
 import type { BrokenInvariant } from '../invariant-table.ts';
 
@@ -17,7 +16,7 @@ function describeRepetition(trace: Trace): string {
   const events = trace.events.map(({ event }) => event);
   const lastStep = events.findLastIndex((event) => event.from === 'User' && isWrite(event));
   const requests = events.slice(lastStep + 1).filter(isOwnWork);
-  const repeated = [...groupBy(requests, ({ from, label }) => `${from} sent ${label}`)]
+  const repeated = [...Map.groupBy(requests, ({ from, label }) => `${from} sent ${label}`)]
     .filter(([, all]) => all.length >= REPEATS_MIN)
     .sort(([, a], [, b]) => b.length - a.length);
   const [what, all] = repeated.find(([, same]) => same.some(isWrite)) ?? repeated[0] ?? [];

@@ -1,5 +1,4 @@
 /** Invariants of the ReplicaSet controller. */
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import type { Breach, ClusterObject, History, Version } from './history.ts';
 import {
   childrenAt,
@@ -67,7 +66,7 @@ export function specsInEffect(replicaSet: ClusterObject, at: number): readonly V
 /** Computes a fact about an object once. Its history is complete before any invariant reads it. */
 function perObject<Fact>(compute: (object: ClusterObject) => Fact): (object: ClusterObject) => Fact {
   const facts = new WeakMap<ClusterObject, Fact>();
-  return (object) => getOrCompute(facts, object, () => compute(object));
+  return (object) => facts.getOrInsertComputed(object, () => compute(object));
 }
 
 /** The writes that changed an object's spec. */

@@ -1,5 +1,4 @@
 /** Compares each value that a diagram's label mentions, such as an ID or a selector, with where it came from. */
-import { groupBy } from '../../../core/base/collections/index.ts';
 import type { Attribute, TraceEvent } from '../../../core/trace/index.ts';
 import type { Evidence } from '../evidence.ts';
 import type { InvariantName } from '../invariant-table.ts';
@@ -59,7 +58,7 @@ function describe({ use, value, origin, allowed }: Comparison): string {
 
 /** The object of this kind that each event is about, at the event's index in the trace. */
 function finderOf(history: History, kind: ClusterObject['kind']) {
-  const byName = groupBy(objectsOf(history, kind), ({ name }): unknown => name);
+  const byName = Map.groupBy(objectsOf(history, kind), ({ name }): unknown => name);
   const [nameAttribute, uidAttribute] = [`k8s.${kind}.name`, `k8s.${kind}.uid`];
   return ({ attributes = {} }: TraceEvent, at: number): ClusterObject | undefined => {
     const uid = attributes[uidAttribute];
@@ -143,7 +142,7 @@ function* selectors(history: History): Generator<Comparison> {
 /** The controller may act on an earlier replica count, but not on one that the ReplicaSet never had. */
 function* desiredCounts(history: History): Generator<Comparison> {
   const changes = versionsOf(history, 'replicaset').filter((one) => desiredOf(one) !== desiredOf(one.before));
-  const byName = groupBy(changes, ({ object }) => object.name);
+  const byName = Map.groupBy(changes, ({ object }) => object.name);
   for (const [{ event, at }, replicaSet] of callsAbout(history, 'replicaset', /^(?:POST|DELETE) \/api\S*\/pods\b/)) {
     if (event.from !== 'ReplicaSetController') continue;
     // Its request names the ReplicaSet without a UID, so it may mean an earlier one of that name.

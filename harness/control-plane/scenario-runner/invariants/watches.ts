@@ -1,5 +1,4 @@
 /** The invariants on resource versions that let a client resume a watch. */
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import type { TraceEvent } from '../../../core/trace/index.ts';
 import type { Breach, History } from './history.ts';
 
@@ -28,7 +27,7 @@ export function* repeatedWatchEvents({ events }: History): Generator<Breach> {
     starts.set(listed, (starts.get(listed) ?? 0) + 1);
     const version = attributes['k8s.object.resource_version'];
     if (kind !== 'async' || from !== 'ApiServer' || version === undefined) continue;
-    const copies = getOrCompute(received, `${to} ${label} ${version}`, () => []);
+    const copies = received.getOrInsertComputed(`${to} ${label} ${version}`, () => []);
     copies.push(event);
     if (copies.length > (starts.get(`${to} ${attributes['k8s.resource'] ?? '?'}`) ?? Infinity))
       yield {

@@ -1,10 +1,3 @@
-/** Groups values by key, keeping their order. */
-export function groupBy<Value, Name>(values: readonly Value[], nameOf: (value: Value) => Name): Map<Name, Value[]> {
-  const groups = new Map<Name, Value[]>();
-  for (const value of values) append(groups, nameOf(value), value);
-  return groups;
-}
-
 /** Adds a value to the group with this name. */
 export function append<Name, Value>(groups: Map<Name, Value[]>, name: Name, value: Value): void {
   const group = groups.get(name);
@@ -12,21 +5,10 @@ export function append<Name, Value>(groups: Map<Name, Value[]>, name: Name, valu
   else group.push(value);
 }
 
-/** The groups of `groupBy` without their keys. */
+/** The groups of `Map.groupBy` without their keys. */
 export const groupsOf = <Value>(values: readonly Value[], keyOf: (value: Value) => unknown): [Value, ...Value[]][] =>
   // A group is only made for a value, so none is empty.
-  [...groupBy(values, keyOf).values()] as [Value, ...Value[]][];
-
-/** Returns the value for `key`, computing and storing it first if the map has none. */
-export function getOrCompute<Key, Value>(
-  map: { get(key: Key): Value | undefined; set(key: Key, value: Value): unknown },
-  key: Key,
-  compute: () => Value,
-): Value {
-  let value = map.get(key);
-  if (value === undefined) map.set(key, (value = compute()));
-  return value;
-}
+  [...Map.groupBy(values, keyOf).values()] as [Value, ...Value[]][];
 
 /** Counts the leading values that satisfy a predicate, by binary search. Those values must all come first. */
 export function countWhile<Value>(sorted: readonly Value[], holds: (value: Value) => boolean): number {

@@ -1,5 +1,4 @@
 /** Prepares a verdict or other plain data for an output. */
-import { getOrCompute } from '../collections/index.ts';
 import { customRanges } from './custom.ts';
 import { createMasker, MASK } from './mask-text.ts';
 import { looksGenerated } from './patterns.ts';
@@ -132,5 +131,5 @@ const isRecord = (value: unknown): value is Record<string, unknown> =>
 /** Verdicts repeat the same few names and labels many thousands of times. */
 function memoized<T>(compute: (text: string) => T): (text: string) => T {
   const cache = new Map<string, T>();
-  return (text) => getOrCompute(cache, text, () => compute(text));
+  return (text) => cache.getOrInsertComputed(text, () => compute(text));
 }

@@ -1,5 +1,4 @@
 /** Replaces the secrets of a trace that is saved, so that it can still be checked. */
-import { getOrCompute } from '../collections/index.ts';
 import { isCustomSecretName } from './custom.ts';
 import { replaceLineSecrets } from './line-fields.ts';
 import { knownRanges, replaceRanges } from './mask-text.ts';
@@ -61,6 +60,6 @@ export class Placeholders {
   /** A value that the diagram or the binding spells out stays, since it must still match. */
   readonly #placeholderOf = (secret: string): string => {
     if (isPlaceholder(secret) || REPLACED.test(secret) || this.#shown.spellsOut(secret)) return secret;
-    return getOrCompute(this.#placeholders, secret, () => `hashed-${this.#digestOf(secret).slice(0, 20)}`);
+    return this.#placeholders.getOrInsertComputed(secret, () => `hashed-${this.#digestOf(secret).slice(0, 20)}`);
   };
 }

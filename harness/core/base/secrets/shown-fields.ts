@@ -1,5 +1,5 @@
 /** What the diagrams, their bindings, the conventions and the config allow an output to show. */
-import { getOrCompute, memoize } from '../collections/index.ts';
+import { memoize } from '../collections/index.ts';
 import type { Range } from './colours.ts';
 import { CONVENTION_FIELDS, ENVELOPE, OBJECT_DATA, TEXT_FIELDS } from './convention-fields.ts';
 import { customShownFields, showsAll } from './custom.ts';
@@ -50,8 +50,7 @@ export class ShownFields {
 
   /** Whether the value of a field is shown as it is. `orderId` is also `order_id` and `request.orderId`. */
   has(name: string): boolean {
-    return getOrCompute(
-      this.#answers,
+    return this.#answers.getOrInsertComputed(
       name,
       () =>
         namesOfPath(name).some((one) => this.#names.has(one)) ||

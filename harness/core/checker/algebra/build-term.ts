@@ -1,5 +1,4 @@
 import { childrenOf, type Contract, type ContractMessage, type Node } from '../../contract/index.ts';
-import { getOrCompute } from '../../base/collections/index.ts';
 import { ConcurrentLoops, type NodeBuilder } from './concurrent-loops.ts';
 import { parallelCriticals } from './criticals.ts';
 import { withDecidedFragments } from './decided-fragments.ts';
@@ -62,7 +61,7 @@ class TermBuilder implements NodeBuilder {
 
   /** Memoized, because desugaring puts one node in many places. */
   build(node: Node): Term {
-    return getOrCompute(this.#built, node, () =>
+    return this.#built.getOrInsertComputed(node, () =>
       node.kind === 'concurrent'
         ? this.#concurrent.build(node.loops)
         : this.compose(node, (child) => this.build(child)),

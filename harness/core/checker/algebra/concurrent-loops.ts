@@ -1,5 +1,4 @@
 import type { Contract, Node } from '../../contract/index.ts';
-import { getOrCompute } from '../../base/collections/index.ts';
 import { KeyedCalls, type Segment } from './keyed-calls.ts';
 import type { Relation } from './ordering.ts';
 import { EMPTY, FAIL, type Term, type TermTable } from './terms.ts';
@@ -82,7 +81,7 @@ export class ConcurrentLoops {
    * a group.
    */
   #unkeyedRuns(node: Node): Term {
-    return getOrCompute(this.#unkeyedCache, node, () => {
+    return this.#unkeyedCache.getOrInsertComputed(node, () => {
       if (this.#keyedCalls.callOf(node) !== null) return this.#terms.opt(this.#unkeyedWithinCall(node));
       if (node.kind === 'seq') return this.#unkeyedSequence(node);
       return this.#buildUnkeyed(node, (inner) => this.#unkeyedRuns(inner));
@@ -93,7 +92,7 @@ export class ConcurrentLoops {
    * Like `#unkeyedRuns`, but for an iteration that made the keyed call, so the messages that depend on it are required.
    */
   #unkeyedWithinCall(node: Node): Term {
-    return getOrCompute(this.#withinCallCache, node, () =>
+    return this.#withinCallCache.getOrInsertComputed(node, () =>
       this.#buildUnkeyed(node, (inner) => this.#unkeyedWithinCall(inner)),
     );
   }
@@ -122,7 +121,7 @@ export class ConcurrentLoops {
 
   /** The runs of `node` that contain a keyed message, or FAIL if there are none. */
   #keyedRuns(node: Node): Term {
-    return getOrCompute(this.#keyedCache, node, () => this.#buildKeyed(node));
+    return this.#keyedCache.getOrInsertComputed(node, () => this.#buildKeyed(node));
   }
 
   #buildKeyed(node: Node): Term {
@@ -171,7 +170,7 @@ export class ConcurrentLoops {
   }
 
   #isAlwaysKeyed(node: Node): boolean {
-    return getOrCompute(this.#alwaysKeyedCache, node, () => this.#computeAlwaysKeyed(node));
+    return this.#alwaysKeyedCache.getOrInsertComputed(node, () => this.#computeAlwaysKeyed(node));
   }
 
   #computeAlwaysKeyed(node: Node): boolean {

@@ -1,5 +1,4 @@
 import { nodesOf, type Contract, type Node } from '../../contract/index.ts';
-import { getOrCompute } from '../../base/collections/index.ts';
 import { messageOf, receiptOf, sendOf, type Occurrence } from './occurrence.ts';
 
 type Precedes<R> = (relation: R, earlier: Occurrence, later: Occurrence) => boolean;
@@ -38,7 +37,7 @@ class CriticalOrder {
     this.#opened = messages.map(({ entry }) => entry?.criticals[0]);
     for (const { index, entry } of messages)
       for (const critical of entry === undefined ? (enclosing[index] ?? []) : [])
-        getOrCompute(this.#members, critical, (): Occurrence[] => []).push(sendOf(index), receiptOf(index));
+        this.#members.getOrInsertComputed(critical, (): Occurrence[] => []).push(sendOf(index), receiptOf(index));
   }
 
   related<R extends string>(relation: R, earlier: Occurrence, later: Occurrence, precedes: Precedes<R>): boolean {
@@ -50,7 +49,7 @@ class CriticalOrder {
     const exited = this.#enclosing[messageOf(earlier)]?.find((critical) => !shared.includes(critical));
     if (opened === undefined && exited === undefined) return precedes(relation, earlier, later);
     const key = `${relation} ${exited ?? `o${earlier}`} ${opened ?? `o${later}`}`;
-    return getOrCompute(this.#cache, key, () => {
+    return this.#cache.getOrInsertComputed(key, () => {
       const [sources, targets] = [this.#expand(exited, earlier), this.#expand(opened, later)];
       return sources.some((source) => targets.some((target) => precedes(relation, source, target)));
     });

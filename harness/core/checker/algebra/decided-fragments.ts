@@ -6,7 +6,6 @@ import {
   type ContractMessage,
   type Node,
 } from '../../contract/index.ts';
-import { groupBy } from '../../base/collections/index.ts';
 
 const NOTHING: Node = { kind: 'seq', items: [] };
 const IMPOSSIBLE: Node = { kind: 'alt', operands: [], optional: false, fragment: -1, keyed: false };
@@ -20,7 +19,7 @@ const IMPOSSIBLE: Node = { kind: 'alt', operands: [], optional: false, fragment:
 export function withDecidedFragments({ term, messages, guards = [] }: Contract): Node {
   const copies = messages.filter(({ entry }) => guards[entry?.guards[0] ?? -1]?.reply !== undefined);
   if (copies.length === 0) return term;
-  const copiesOf = groupBy(copies, ({ entry }) => entry?.of);
+  const copiesOf = Map.groupBy(copies, ({ entry }) => entry?.of);
   const operandOf = ({ entry }: ContractMessage, item: Node): number | undefined =>
     entry?.guards.map((guard) => guards[guard]).find((guard) => 'fragment' in item && guard?.fragment === item.fragment)
       ?.operand;

@@ -1,5 +1,4 @@
 import type { Node } from '../../contract/index.ts';
-import { getOrCompute } from '../../base/collections/index.ts';
 
 const EMPTY_SEQUENCE: Node = { kind: 'seq', items: [] };
 
@@ -102,7 +101,7 @@ const prefixCache = new WeakMap<Node, Node | null>();
 
 /** The non-empty prefixes of the runs of a break-free node, or null if it has no messages. */
 function prefixesOf(node: Node): Node | null {
-  const prefix = getOrCompute(prefixCache, node, () => computePrefixes(node));
+  const prefix = prefixCache.getOrInsertComputed(node, () => computePrefixes(node));
   if (prefix !== null) prefixCache.set(prefix, prefix);
   return prefix;
 }

@@ -1,4 +1,3 @@
-import { getOrCompute } from '../../base/collections/index.ts';
 import { PairMemo } from '../base/pair-memo.ts';
 import { mapChildren, PENDING } from './fold.ts';
 import { NONE } from './occurrence-sets.ts';
@@ -65,7 +64,7 @@ export class ForcedSteps {
 
   #force(term: Term, occurrence: Occurrence, cache: SearchCache): ForcedStep | null {
     if (!this.#algebra.contains(term, occurrence)) return null;
-    return getOrCompute(cache.forced, term, () => this.#computeForce(term, occurrence, cache));
+    return cache.forced.getOrInsertComputed(term, () => this.#computeForce(term, occurrence, cache));
   }
 
   #computeForce(term: Term, occurrence: Occurrence, cache: SearchCache): ForcedStep | null {
@@ -214,8 +213,8 @@ export class ForcedSteps {
 
   /** The fewest occurrences of `term` that must precede `later` and cannot be avoided. */
   #conflicts(term: Term, relation: Relation, later: Occurrence, cache: SearchCache): readonly Occurrence[] {
-    const byTerm = getOrCompute(cache.conflicts, relation, () => new Map<Term, readonly Occurrence[]>());
-    return getOrCompute(byTerm, term, () => {
+    const byTerm = cache.conflicts.getOrInsertComputed(relation, () => new Map<Term, readonly Occurrence[]>());
+    return byTerm.getOrInsertComputed(term, () => {
       const shape = this.#terms.shape(term);
       if (shape.kind !== 'occurrence')
         return this.#fewest(term, (part) => this.#conflicts(part, relation, later, cache));

@@ -1,5 +1,4 @@
 import { childrenOf, type Contract, type ContractMessage, type Node } from '../../contract/index.ts';
-import { getOrCompute } from '../../base/collections/index.ts';
 
 /** An inclusive range of items in a sequence. `call` is the keyed call that they all depend on, if any. */
 export interface Segment {
@@ -40,7 +39,7 @@ export class KeyedCalls {
    * The keyed calls that the node's messages without the key depend on. Null represents messages that depend on none.
    */
   #callsIn(node: Node): ReadonlySet<number | null> {
-    return getOrCompute(this.#calls, node, () => this.#findCalls(node));
+    return this.#calls.getOrInsertComputed(node, () => this.#findCalls(node));
   }
 
   #findCalls(node: Node): ReadonlySet<number | null> {

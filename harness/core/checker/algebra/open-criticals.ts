@@ -1,4 +1,3 @@
-import { getOrCompute } from '../../base/collections/index.ts';
 import { PairMemo } from '../base/pair-memo.ts';
 import { foldTerm, mapChildren, PENDING, type Need } from './fold.ts';
 import { NONE, type OccurrenceSet } from './occurrence-sets.ts';
@@ -86,7 +85,7 @@ export class OpenCriticals {
     const successors = new Map<number, Set<Occurrence>>();
     for (const occurrence of earlier) {
       const message = messageOf(this.#algebra.untagged(occurrence));
-      const members = getOrCompute(successors, message, () => new Set<Occurrence>());
+      const members = successors.getOrInsertComputed(message, () => new Set<Occurrence>());
       for (const other of later)
         if (this.#terms.sets.has(this.#algebra.before(relation, other), occurrence)) members.add(other);
     }

@@ -1,5 +1,4 @@
 import { lateMessages, overtakenPairs, type Contract, type Order } from '../../contract/index.ts';
-import { groupBy } from '../../base/collections/index.ts';
 import { criticalsOf } from './criticals.ts';
 import type { LifetimePair } from './lifetimes.ts';
 import { isReceipt, messageOf, receiptOf, sendOf, type Occurrence } from './occurrence.ts';
@@ -179,7 +178,7 @@ function lifetimeOrder(contract: Contract, constraints: PairConstraints): Relati
   if (constraints.lifetime.length === 0) return () => false;
   const keyOf = (earlier: Occurrence, later: Occurrence): number => earlier * 2 * contract.messages.length + later;
   const baseOf = (end: Occurrence): Occurrence => 2 * baseMessage(contract, messageOf(end)) + (end & 1);
-  const pairsByKey = groupBy(constraints.lifetime, ({ earlier, later }) => keyOf(earlier, later));
+  const pairsByKey = Map.groupBy(constraints.lifetime, ({ earlier, later }) => keyOf(earlier, later));
   const between = betweenIterations(contract, constraints);
   return (relation, earlier, later, isHidden = false) => {
     const pairs = pairsByKey.get(keyOf(baseOf(earlier), baseOf(later)));

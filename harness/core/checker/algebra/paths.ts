@@ -1,6 +1,5 @@
 /** Says which nodes of a contract's term are around each message. A message occurs once in a term. */
 import { childrenOf, type Node } from '../../contract/index.ts';
-import { getOrCompute } from '../../base/collections/index.ts';
 
 export type Loop = Extract<Node, { kind: 'loop' }>;
 
@@ -14,7 +13,7 @@ type Paths = ReadonlyMap<number, readonly PathStep[]>;
 const pathsByRoot = new WeakMap<Node, Paths>();
 
 /** For each message, from the last to the first: the steps from the root. */
-export const pathsOf = (root: Node): Paths => getOrCompute(pathsByRoot, root, () => findPaths(root));
+export const pathsOf = (root: Node): Paths => pathsByRoot.getOrInsertComputed(root, () => findPaths(root));
 
 function findPaths(root: Node): Paths {
   const paths = new Map<number, readonly PathStep[]>();

@@ -1,4 +1,3 @@
-import { getOrCompute } from '../../base/collections/index.ts';
 import { limitExceeded, type Limit, type LimitOption } from '../../verdict/index.ts';
 import { PairMemo } from '../base/pair-memo.ts';
 import { includes } from './inclusion.ts';
@@ -115,7 +114,7 @@ export class TermTable {
   }
 
   occurrence(occurrence: Occurrence): Term {
-    return getOrCompute(this.#occurrences, occurrence, () =>
+    return this.#occurrences.getOrInsertComputed(occurrence, () =>
       this.#add({ kind: 'occurrence', occurrence }, this.sets.singleton(occurrence), false),
     );
   }
@@ -177,7 +176,7 @@ export class TermTable {
   open(body: Term): Term {
     if (body === FAIL || body === EMPTY || this.shape(body).kind === 'open') return body;
     const alphabet = this.alphabet(body);
-    return getOrCompute(this.#opened, body, () =>
+    return this.#opened.getOrInsertComputed(body, () =>
       this.#add({ kind: 'open', body }, alphabet, this.isNullable(body), alphabet),
     );
   }

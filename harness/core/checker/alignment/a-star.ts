@@ -3,7 +3,6 @@ import { isReceipt, messageOf, receiptOf, sendOf, type Occurrence } from '../alg
 import { LimitExceeded, FAIL, type Term } from '../algebra/terms.ts';
 import { baseOf, candidatesOf, stepTerm, type Letter, type Machine } from '../automaton/step.ts';
 import { BucketQueue } from '../base/bucket-queue.ts';
-import { getOrCompute } from '../../base/collections/index.ts';
 import { alignmentCandidates } from '../matching/matcher.ts';
 import { Dependencies } from './dependencies.ts';
 import { AlignmentHeuristic } from './heuristic.ts';
@@ -313,7 +312,7 @@ export class AlignmentSearch {
   #sendsIn(term: Term): readonly Occurrence[] {
     const { terms } = this.#run.machine;
     const alphabet = terms.alphabet(term);
-    return getOrCompute(this.#sends, alphabet, () =>
+    return this.#sends.getOrInsertComputed(alphabet, () =>
       terms.sets
         .members(alphabet)
         .filter((end) => !isReceipt(end))
@@ -410,7 +409,11 @@ export class AlignmentSearch {
   #internHistory(consumed: readonly number[], isIdentified: boolean): History {
     const sorted = [...consumed].sort((a, b) => a - b);
     const key = `${isIdentified ? 1 : 0}:${sorted.join()}`;
-    return getOrCompute(this.#histories, key, () => ({ id: this.#histories.size, consumed: sorted, isIdentified }));
+    return this.#histories.getOrInsertComputed(key, () => ({
+      id: this.#histories.size,
+      consumed: sorted,
+      isIdentified,
+    }));
   }
 
   // --- States ------------------------------------------------------------------------------------------------------

@@ -3,7 +3,6 @@ import { NONE, type OccurrenceSet } from '../algebra/occurrence-sets.ts';
 import { messageOf, receiptOf, sendOf, type Occurrence } from '../algebra/occurrence.ts';
 import type { Relation } from '../algebra/ordering.ts';
 import type { Machine } from '../automaton/step.ts';
-import { getOrCompute } from '../../base/collections/index.ts';
 
 /** Over-approximates which occurrences the diagram orders, so that the search tries independent edits in one order only. */
 export class Dependencies {
@@ -17,7 +16,7 @@ export class Dependencies {
   }
 
   predecessors(occurrence: Occurrence): OccurrenceSet {
-    return getOrCompute(this.#cache, occurrence, () => this.#findPredecessors(occurrence));
+    return this.#cache.getOrInsertComputed(occurrence, () => this.#findPredecessors(occurrence));
   }
 
   /** The transitive predecessors of an occurrence, including itself. */

@@ -5,7 +5,7 @@ import type { Occurrence } from '../algebra/ordering.ts';
 import { leastCost } from '../algebra/required.ts';
 import type { Term, TermTable } from '../algebra/terms.ts';
 import type { Letter, Machine } from '../automaton/step.ts';
-import { countWhile, getOrCompute } from '../../base/collections/index.ts';
+import { countWhile } from '../../base/collections/index.ts';
 import { alignmentCandidates } from '../matching/matcher.ts';
 
 /** Letters with the same candidate messages. */
@@ -73,7 +73,7 @@ export class AlignmentHeuristic {
   /** The minimum number of events to skip. */
   surplus(term: Term, offset: number): number {
     const alphabet = this.#terms.alphabet(term);
-    const overfull = getOrCompute(this.#overfull, alphabet, () => this.#findOverfull(alphabet));
+    const overfull = this.#overfull.getOrInsertComputed(alphabet, () => this.#findOverfull(alphabet));
     return overfull.reduce((sum, { offsets, capacity }) => sum + Math.max(0, countFrom(offsets, offset) - capacity), 0);
   }
 
@@ -117,7 +117,7 @@ function groupByCandidates(letters: readonly (Letter | null)[]): LetterGroup[] {
   letters.forEach((letter, offset) => {
     const messages = messagesOf(letter);
     if (messages.length > 0)
-      getOrCompute(groups, messages.join(), () => ({ messages, offsets: [] })).offsets.push(offset);
+      groups.getOrInsertComputed(messages.join(), () => ({ messages, offsets: [] })).offsets.push(offset);
   });
   return [...groups.values()];
 }

@@ -1,6 +1,5 @@
 import { LimitExceeded } from '../algebra/terms.ts';
 import { TAGS_MAX } from '../automaton/in-flight-tags.ts';
-import { getOrCompute } from '../../base/collections/index.ts';
 
 /** A message that was sent but not yet received. The tag separates indistinguishable messages. */
 export interface InFlightMessage {
@@ -61,6 +60,6 @@ export class InFlightTable {
       pending === null ? '-' : `${pending.message}.${pending.tag}`;
     const entries = [...events].map(([index, event]) => `${index}:${keyOf(event)}`);
     const key = `${entries.sort().join()}/${added.map(keyOf).join()}`;
-    return getOrCompute(this.#interned, key, () => ({ id: this.#interned.size, events, added }));
+    return this.#interned.getOrInsertComputed(key, () => ({ id: this.#interned.size, events, added }));
   }
 }

@@ -1,6 +1,5 @@
 import { overtakenPairs, type Contract } from '../../contract/index.ts';
 import { pathsOf } from '../algebra/paths.ts';
-import { getOrCompute } from '../../base/collections/index.ts';
 
 /** The set of messages that an event matches, as an index into `Ambiguity`. */
 export type CandidateSet = number;
@@ -30,20 +29,20 @@ export class Ambiguity {
   intern(messages: readonly number[]): CandidateSet {
     const [first] = messages;
     const bases = messages.length === 1 && first !== undefined ? [this.#baseOf(first)] : this.#basesOf(messages);
-    return getOrCompute(this.#ids, bases.join(), () => this.#sets.push(bases) - 1);
+    return this.#ids.getOrInsertComputed(bases.join(), () => this.#sets.push(bases) - 1);
   }
 
   /** Whether the sets have a message in common. */
   overlap(a: CandidateSet, b: CandidateSet): boolean {
     return (
       a === b ||
-      getOrCompute(this.#cache, `alike ${a} ${b}`, () => this.#pairs(a, b).some(([one, other]) => one === other))
+      this.#cache.getOrInsertComputed(`alike ${a} ${b}`, () => this.#pairs(a, b).some(([one, other]) => one === other))
     );
   }
 
   /** Whether every message of `a` and every message of `b` must be received in sending order. */
   areFifo(a: CandidateSet, b: CandidateSet): boolean {
-    return getOrCompute(this.#cache, `queued ${a} ${b}`, () =>
+    return this.#cache.getOrInsertComputed(`queued ${a} ${b}`, () =>
       this.#pairs(a, b).every(([one, other]) => this.#isFifo(one, other)),
     );
   }

@@ -16,4 +16,11 @@ export class BoundedMap<T> {
     if (this.#newer.size * 2 >= this.#max) [this.#older, this.#newer] = [this.#newer, new Map<string, T>()];
     this.#newer.set(key, value);
   }
+
+  /** As for `Map`. */
+  getOrInsertComputed(key: string, compute: () => T): T {
+    let value = this.get(key);
+    if (value === undefined) this.set(key, (value = compute()));
+    return value;
+  }
 }

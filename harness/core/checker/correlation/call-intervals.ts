@@ -1,5 +1,5 @@
 import { candidatesOf, type Letter } from '../automaton/step.ts';
-import { countWhile, groupBy } from '../../base/collections/index.ts';
+import { countWhile } from '../../base/collections/index.ts';
 
 /** The number of later events that `laterCallsEndSooner` examines. */
 const LOOKAHEAD_MAX = 16;
@@ -22,7 +22,7 @@ export class CallIntervals {
     this.#ends = endsOf(letters);
     this.#followers = indexFollowers(letters);
     const intervals = letters.map((letter) => ({ letter, end: this.endOf(letter) }));
-    this.#bySignature = groupBy(intervals, ({ letter }) => signatureOf(letter));
+    this.#bySignature = Map.groupBy(intervals, ({ letter }) => signatureOf(letter));
   }
 
   /** The end of the event's interval. This is its own position if it has no known followers. */

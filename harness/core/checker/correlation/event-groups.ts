@@ -1,5 +1,5 @@
 import { candidatesOf, type Letter } from '../automaton/step.ts';
-import { append, getOrCompute } from '../../base/collections/index.ts';
+import { append } from '../../base/collections/index.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import type { Slice } from '../slicing/slices.ts';
 import type { SharedEvents } from './ranking.ts';
@@ -53,6 +53,6 @@ export function possibleOwners(
   for (const [instanceId, slice] of slices.entries())
     for (const event of slice.events)
       if (test(slice, event))
-        getOrCompute(owners, event.index, () => ({ event, instanceIds: [] })).instanceIds.push(instanceId);
+        owners.getOrInsertComputed(event.index, () => ({ event, instanceIds: [] })).instanceIds.push(instanceId);
   return owners;
 }

@@ -1,6 +1,6 @@
 import { FAIL, type Term } from '../algebra/terms.ts';
 import type { Letter } from '../automaton/step.ts';
-import { countWhile, groupBy } from '../../base/collections/index.ts';
+import { countWhile } from '../../base/collections/index.ts';
 import type { EventGroup } from './event-groups.ts';
 import type { Lookahead } from './lookahead.ts';
 
@@ -22,7 +22,7 @@ const STEPS_MAX = 3_000_000;
 export function feasibleInstances({ lookahead, own, groups }: FeasibilityOptions): ReadonlySet<number> {
   const feasible = new Set(own.keys());
   const analysis = new CountAnalysis(lookahead, groups);
-  for (const [signature, similar] of groupBy(groups, (group) => group.signature)) {
+  for (const [signature, similar] of Map.groupBy(groups, (group) => group.signature)) {
     const counts = own.map((letters, instanceId) => analysis.feasibleCounts(signature, { letters, instanceId }));
     const demand = counts.filter(({ none, one, more }) => !none && (one || more)).length;
     const capacity = counts.reduce((sum, { one, more }) => sum + (more ? Infinity : one ? 1 : 0), 0);

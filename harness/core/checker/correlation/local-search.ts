@@ -1,6 +1,5 @@
 import { FAIL } from '../algebra/terms.ts';
 import type { Letter } from '../automaton/step.ts';
-import { groupBy } from '../../base/collections/index.ts';
 import { firstIndexOf, type EventGroup } from './event-groups.ts';
 import type { FeasibilityOptions } from './feasibility.ts';
 import { sortByPosition, type Lookahead } from './lookahead.ts';
@@ -52,7 +51,7 @@ export class LocalSearch {
     this.#groups = groups;
     const count = [...own, ...groups.map(({ letters }) => letters)].reduce((sum, letters) => sum + letters.length, 0);
     this.#lettersLeft = Math.min(LETTERS_MAX, LETTERS_PER_PAIR * count ** 2);
-    this.#bySignature = groupBy(groups, ({ signature }) => signature);
+    this.#bySignature = Map.groupBy(groups, ({ signature }) => signature);
     for (const group of groups) this.#assign(group, assignees.get(firstIndexOf(group)) ?? own.length);
     for (const instanceId of this.#assigned.keys()) this.#recheck(instanceId);
   }

@@ -1,6 +1,5 @@
 import { holdsConcurrent, type Contract } from '../../contract/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
-import { groupBy } from '../../base/collections/index.ts';
 import type { TraceFacts } from '../monitor/trace-facts.ts';
 import { hasFullKey, type Slice } from '../slicing/slices.ts';
 import { Background } from './background.ts';
@@ -40,7 +39,7 @@ export function checkNestedInstances(
   }
   for (const trial of trials) commitTrial(trial, facts);
   const covered = new Map<Trial | undefined, InstanceVerdict['sharedChoices']>();
-  for (const family of isFailureFinal ? groupBy(trials, ({ slice }) => slice.key.get(outer)).values() : []) {
+  for (const family of isFailureFinal ? Map.groupBy(trials, ({ slice }) => slice.key.get(outer)).values() : []) {
     if (!family.every(({ verdicts }) => verdicts.every(conforms))) continue;
     const events = [...new Set(family.flatMap(({ slice }) => slice.events))].sort((a, b) => a.index - b.index);
     covered.set(family[0], sharedChoicesOf(contract, events));

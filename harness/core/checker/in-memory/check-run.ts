@@ -1,5 +1,4 @@
 /** Gives one run that a source has found its verdict. */
-import { getOrCompute } from '../../base/collections/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import { excusedBy, limitExceeded, withFinding, type InstanceVerdict } from '../../verdict/index.ts';
 import { withinLimits } from '../automaton/compile.ts';
@@ -101,7 +100,7 @@ const variants = perContract(() => new BoundedMap<Contract>(VARIANTS_MAX));
 /** The contract in which these messages are optional. Its exceptions have become the run's excuses. */
 function contractOfRun(contract: Contract, key: readonly string[], absent: readonly number[]): Contract {
   if (key.length + absent.length === 0) return contract;
-  return getOrCompute(variants(contract), `${key.join()} ${absent.join()}`, () => {
+  return variants(contract).getOrInsertComputed(`${key.join()} ${absent.join()}`, () => {
     const variant = { ...contract, key, term: makeOptional(contract.term, absent) };
     delete variant.exceptions;
     return variant;

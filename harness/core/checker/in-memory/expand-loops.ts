@@ -4,7 +4,6 @@ import { parallelLoops, rewrite } from '../algebra/overlapping-loops.ts';
 import { TERMS_MAX } from '../algebra/terms.ts';
 import { machineOf, withinLimits } from '../automaton/compile.ts';
 import type { Machine } from '../automaton/step.ts';
-import { getOrCompute } from '../../base/collections/index.ts';
 import { conformsSoFar } from '../correlation/trial.ts';
 import { numberIterations } from '../monitor/iterations/parallel-loops.ts';
 import { perContract } from '../matching/per-contract.ts';
@@ -71,7 +70,7 @@ export function conformsInParallel(
   const test = (loop: number): boolean => {
     const marked = (node: Node): Node | undefined =>
       node.kind === 'loop' && node.fragment === loop ? { ...node, parallel: true } : undefined;
-    const variant = getOrCompute(parallelVariants(contract), loop, () => ({
+    const variant = parallelVariants(contract).getOrInsertComputed(loop, () => ({
       ...contract,
       term: rewrite(contract.term, marked),
     }));
@@ -82,5 +81,5 @@ export function conformsInParallel(
   };
   return (loop) =>
     slice.events.length <= HINT_EVENTS_MAX &&
-    getOrCompute((results ??= new Map<number, boolean>()), loop, () => withinLimits(() => test(loop)) === true);
+    (results ??= new Map<number, boolean>()).getOrInsertComputed(loop, () => withinLimits(() => test(loop)) === true);
 }

@@ -3,7 +3,6 @@
  * one-way message of a request arrived before the next request began. But `parent` and `replyTo` may show whose it is.
  */
 import { comparesRuns } from '../../contract/index.ts';
-import { groupBy } from '../../base/collections/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import { conforms, violates } from '../correlation/trial.ts';
 import type { Findings } from '../summary/findings.ts';
@@ -16,7 +15,7 @@ export function acceptLinkedRuns(found: Findings, check: RunCheck): readonly Ins
   if (!isUndecided(instances) || !hasIndependentRuns(found)) return instances;
   const roots = linkedGroups(trace.events);
   const drawnRoots = new Set(inside.map(({ index }) => roots[index]));
-  const trees = [...groupBy([...trace.events.entries()], ([index]) => roots[index])];
+  const trees = [...Map.groupBy([...trace.events.entries()], ([index]) => roots[index])];
   if (drawnRoots.size < 2) return instances;
   const runs: InstanceVerdict[] = [];
   for (const [, tree] of trees.filter(([root]) => drawnRoots.has(root))) {

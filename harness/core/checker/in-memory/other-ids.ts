@@ -1,5 +1,4 @@
 /** A run that lacks an arrow, beside an event of that arrow with an ID that no run has, has most likely sent the wrong ID. */
-import { groupBy } from '../../base/collections/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import type { InstanceVerdict, Violation } from '../../verdict/index.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
@@ -16,7 +15,7 @@ export function withOtherIds({ contract, instances, inside }: Findings): readonl
   const [name] = contract.key;
   const startless = instances.filter(({ finding }) => finding?.kind === 'begun-before').slice(0, STRAYS_MAX);
   if (name === undefined || startless.length === 0) return instances;
-  const byKey = groupBy(inside, ({ values }) => values.get(name));
+  const byKey = Map.groupBy(inside, ({ values }) => values.get(name));
   const eventsOf = ({ key }: InstanceVerdict): readonly MatchedEvent[] => byKey.get(key[name]) ?? [];
   const strays = startless.flatMap((run) => eventsOf(run).slice(0, 1));
   return instances.map((run) => {

@@ -1,5 +1,4 @@
 /** Names a field that would tell overlapping runs apart. This is advice, and changes no outcome. */
-import { groupBy } from '../../base/collections/index.ts';
 import { FIELDS_MARK, LOG_TEXT, type SourcedEvent, type TraceEvent } from '../../trace/index.ts';
 import type { Finding, InstanceVerdict } from '../../verdict/index.ts';
 import { withDrawnKinds } from '../matching/drawn-kinds.ts';
@@ -39,7 +38,7 @@ const checkBy = (
   check: RunCheck,
   runOf: (event: TraceEvent, index: number) => unknown,
 ): readonly InstanceVerdict[] =>
-  [...groupBy([...trace.events.entries()], ([index, { event }]) => runOf(event, index))]
+  [...Map.groupBy([...trace.events.entries()], ([index, { event }]) => runOf(event, index))]
     .filter(([run]) => run !== undefined)
     .flatMap(([, entries]) => check(withDrawnKinds(contract, { events: entries.map(([, one]) => one) }).events));
 

@@ -1,6 +1,5 @@
 /** Chooses the compiled contract for each instance, and hands both to the monitor. */
 import type { Contract } from '../../contract/index.ts';
-import { getOrCompute } from '../../base/collections/index.ts';
 import { LimitExceeded, TERMS_MAX } from '../algebra/terms.ts';
 import { machineOf, withinLimits } from '../automaton/compile.ts';
 import { cachedMachine } from '../automaton/machine-cache.ts';
@@ -39,7 +38,7 @@ function sliceMonitor(
     // An instance that exceeds a limit does not affect the others.
     const own = withinLimits((): CompiledSlice => {
       const variant = withOwnCalls(contract, part);
-      const compiled = machine && getOrCompute(machines, variant, () => compileFor(purpose, variant, options));
+      const compiled = machine && machines.getOrInsertComputed(variant, () => compileFor(purpose, variant, options));
       return compiled === null ? expanded(variant, part, facts.order, options) : { machine: compiled, part };
     });
     if (own instanceof LimitExceeded) return [undecidedRun(part, own.finding)];

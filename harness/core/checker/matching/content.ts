@@ -14,7 +14,6 @@ import {
   type RequestLine,
   type UrlTemplate,
 } from '../../contract/index.ts';
-import { getOrCompute } from '../../base/collections/index.ts';
 import { conventionOf } from '../../operations/index.ts';
 import { RECORDED_TEXT, type Attribute, type TraceEvent } from '../../trace/index.ts';
 import { BoundedMap } from '../base/bounded-map.ts';
@@ -117,7 +116,7 @@ function withSeparators({ label = '' }: Matcher, fitOf: LabelFit): LabelFit {
   const known = new BoundedMap<boolean>(LABELS_CACHED_MAX);
   const isSpelling = (own: string): boolean => foldSpaces(own) === name && !(JOINED.test(text) && JOINED.test(own));
   const fits = ({ label: own, span }: TraceEvent): boolean =>
-    span === undefined && getOrCompute(known, own, () => isSpelling(own));
+    span === undefined && known.getOrInsertComputed(own, () => isSpelling(own));
   return (event) => fitOf(event) ?? (fits(event) ? BY_SPACED_NAME : null);
 }
 

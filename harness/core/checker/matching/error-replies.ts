@@ -1,7 +1,6 @@
 import { mentionsError } from '../../base/words/index.ts';
 import { foldName, type Contract, type ContractMessage, type Matcher } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
-import { getOrCompute } from '../../base/collections/index.ts';
 import { callsByInstance } from './call-pairs.ts';
 import { handledFailures, handlersOf, type Failure } from './handled-errors.ts';
 import { loopedCallsOf, withoutEarlierReplies } from './last-attempts.ts';
@@ -55,7 +54,7 @@ export function answers(
     } else {
       unhandled.push(failure);
       if (reply !== undefined) continue;
-      const statuses = getOrCompute(failed, contract.messages[message]?.drawn ?? -1, (): number[] => []);
+      const statuses = failed.getOrInsertComputed(contract.messages[message]?.drawn ?? -1, (): number[] => []);
       statuses.push(statusOfFailure(sourced.event));
     }
   }

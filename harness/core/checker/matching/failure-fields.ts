@@ -1,5 +1,4 @@
 /** Finds the fields in which a reply reports a failure, whatever its text or status says. */
-import { getOrCompute } from '../../base/collections/index.ts';
 import { failureWordIn, hasNegation, partsOfName } from '../../base/words/index.ts';
 import { foldValueName } from '../../contract/index.ts';
 import { effectOf, memoizeShared, suppliedFields, type Attributes } from '../../operations/index.ts';
@@ -27,7 +26,7 @@ export function alarmsOf(event: TraceEvent): readonly Alarm[] {
 /** The list that a read returns has other things, such as earlier orders, some of which may have failed. */
 const alarmsAmong = memoizeShared((fields: Attributes, isRead: boolean): readonly Alarm[] =>
   Object.entries(fields).flatMap(([field, value]) => {
-    const role = getOrCompute(roles, field, () => roleOf(field));
+    const role = roles.getOrInsertComputed(field, () => roleOf(field));
     const isOthers = isRead && role === 'text' && String(value).startsWith('[');
     return isOthers ? [] : (ALARM_IN[role](field, value) ?? []);
   }),
@@ -73,7 +72,7 @@ const HAS_WORD = /\p{L}{3}|\P{ASCII}/u;
 const TEXT_CHARS_MAX = 2_000;
 
 const wordIn = (text: string): string =>
-  getOrCompute(words, text.slice(0, TEXT_CHARS_MAX), () => failureWordIn(text)?.toLowerCase() ?? '');
+  words.getOrInsertComputed(text.slice(0, TEXT_CHARS_MAX), () => failureWordIn(text)?.toLowerCase() ?? '');
 
 /** Whether a reply that is drawn with this label claims what the field denies, as `approved` does for `isApproved: false`. */
 export function claimsField(label: string, field: string): boolean {

@@ -1,6 +1,5 @@
 /** Reads the fields that a diagram names from events, and compares their values. */
 import { foldValueName, splitCall, unquoted, withoutDoubtMark, type Comparison } from '../../contract/index.ts';
-import { getOrCompute } from '../../base/collections/index.ts';
 import { suppliedFields } from '../../operations/index.ts';
 import { quoteLargeIntegers, type Attribute, type TraceEvent } from '../../trace/index.ts';
 import { BoundedMap } from '../base/bounded-map.ts';
@@ -29,7 +28,8 @@ export class Fields {
   constructor(drawn: readonly string[]) {
     const spellings = new Map<string, string>();
     const dotted = drawn.filter((name) => name.includes('.'));
-    for (const name of [...drawn, ...dotted.map(listOfField)]) getOrCompute(spellings, foldValueName(name), () => name);
+    for (const name of [...drawn, ...dotted.map(listOfField)])
+      spellings.getOrInsertComputed(foldValueName(name), () => name);
     this.names = [...spellings.values()];
     this.#numbers = new Map([...spellings.keys()].map((folded, number) => [folded, number]));
     this.#status = this.numberOf('status');
@@ -87,7 +87,7 @@ export class Fields {
     const numberOf = (text: string): number => this.#numbers.get(foldValueName(text)) ?? NO_FIELD;
     const ofLast = (parts: number): number => numberOf(name.split('.').slice(-parts).join(''));
     // `app.order.id` is `orderId`, and otherwise `id`.
-    return getOrCompute(this.#attributes, name, () => [numberOf(name), ofLast(ofLast(2) === NO_FIELD ? 1 : 2)]);
+    return this.#attributes.getOrInsertComputed(name, () => [numberOf(name), ofLast(ofLast(2) === NO_FIELD ? 1 : 2)]);
   }
 }
 

@@ -2,7 +2,6 @@
 import { mentionsError } from '../../base/words/index.ts';
 import { errorBranches, type Contract, type DrawnOperand } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
-import { groupBy } from '../../base/collections/index.ts';
 import { askAboutFollowUps, type Question } from './follow-ups.ts';
 import type { MatchedEvent } from './matcher.ts';
 import { outcomeOf } from './outcome.ts';
@@ -83,7 +82,7 @@ export function handledFailures(
     const isRetried = failure.messages.some((one) => retried.has(arrowOf(one)));
     const isDelivery = kind === 'async' && point !== undefined;
     if (isDelivery) {
-      children ??= groupBy(events, ({ sourced }) => sourced.event.parent);
+      children ??= Map.groupBy(events, ({ sourced }) => sourced.event.parent);
       if (children.get(id)?.some((child) => entersBranch(failure, child)) === true) handled.add(failure);
     }
     const isSettledBy = (next: MatchedEvent): boolean => {

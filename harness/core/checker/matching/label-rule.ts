@@ -12,7 +12,6 @@ import {
   type Clause,
   type LabelWord,
 } from '../../contract/index.ts';
-import { getOrCompute } from '../../base/collections/index.ts';
 import { areOpposed } from '../../operations/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import { foldSeparators, operationOf, type NamedOperation } from './named-operation.ts';
@@ -74,7 +73,7 @@ export function labelRule(text: string): (event: TraceEvent) => Fit | null {
   const known = new WeakMap<NamedOperation, Fit | null>();
   return (event) => {
     const operation = operationOf(event);
-    return getOrCompute(known, operation, () => fitOf(operation));
+    return known.getOrInsertComputed(operation, () => fitOf(operation));
   };
 }
 

@@ -18,7 +18,6 @@ import {
   type Roles,
 } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
-import { getOrCompute } from '../../base/collections/index.ts';
 import { perContract } from './per-contract.ts';
 import { parameterValues } from './selectors.ts';
 import { absentAmong, findRoles, NO_ROLES, type KnownNodes } from './roles/index.ts';
@@ -40,8 +39,9 @@ export function withMembers(contract: Contract, events: readonly SourcedEvent[])
     members[lifeline] = nodes.toSorted(byNumber);
   const variants = variantsOf(contract);
   if (variants.size >= VARIANTS_MAX) variants.clear();
-  if (assumed.length === 0) return getOrCompute(variants, JSON.stringify(members), () => variantOf(contract, members));
-  return getOrCompute(variants, JSON.stringify([members, roles]), () =>
+  if (assumed.length === 0)
+    return variants.getOrInsertComputed(JSON.stringify(members), () => variantOf(contract, members));
+  return variants.getOrInsertComputed(JSON.stringify([members, roles]), () =>
     variantOf({ ...contract, lifelines: withAssumedNames(contract, assumed), roles }, members),
   );
 }
@@ -90,7 +90,7 @@ function nodesIn(events: readonly SourcedEvent[]): Names[] {
   const aliased = new Map<string, Names>();
   const add = (name: string, aliases: Names | undefined): void => {
     if (aliases === undefined) plain.add(name);
-    else getOrCompute(aliased, `${name}\n${aliases.join()}`, () => [name, ...aliases]);
+    else aliased.getOrInsertComputed(`${name}\n${aliases.join()}`, () => [name, ...aliases]);
   };
   for (const { event } of events) {
     add(event.from, event.span?.sender.aliases);

@@ -3,7 +3,6 @@ import { causeOf } from '../algebra/keyed-calls.ts';
 import { receiptOf, sendOf } from '../algebra/occurrence.ts';
 import type { Relations } from '../algebra/ordering.ts';
 import { enclosingLoops } from '../algebra/paths.ts';
-import { getOrCompute } from '../../base/collections/index.ts';
 import { maxOccurrences } from './reply-limits.ts';
 
 /** The diagram's constraints on messages that are nested in a call. */
@@ -29,7 +28,7 @@ export class NestedCalls {
 
   /** Whether the diagram orders the message after its call. If not, it may belong to an earlier run. */
   isAfterCall(message: number): boolean {
-    return getOrCompute(this.#afterCall, message, () => this.#findAfterCall(message));
+    return this.#afterCall.getOrInsertComputed(message, () => this.#findAfterCall(message));
   }
 
   #findAfterCall(message: number): boolean {
@@ -52,7 +51,7 @@ export class NestedCalls {
 
   /** How often these messages may occur in one call. Infinity if they are in a loop that does not contain the call. */
   most(messages: readonly number[]): number {
-    return getOrCompute(this.#most, messages.join(), () => this.#count(messages));
+    return this.#most.getOrInsertComputed(messages.join(), () => this.#count(messages));
   }
 
   #count(messages: readonly number[]): number {

@@ -3,7 +3,7 @@
  * keeps the likelier one. This lists what else is possible, so that the search can choose.
  */
 import { partsOfName } from '../../base/words/index.ts';
-import { countWhile, getOrCompute, groupBy } from '../../base/collections/index.ts';
+import { countWhile } from '../../base/collections/index.ts';
 import { foldName, type Contract } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { TraceMatcher, type MatchedEvent } from './matcher.ts';
@@ -57,7 +57,7 @@ export class OpenReplies {
     if (!hasUndrawn && !matched.some((one) => this.#mayGetUndrawnReply(one))) return;
     if (!events.some(({ event }) => isUnlinked(event))) return;
     const byIndex = new Map(matched.map((one) => [one.index, one]));
-    const before = groupBy(
+    const before = Map.groupBy(
       outside.toSorted((one, other) => one.event.seq - other.event.seq),
       (other) => countWhile(events, ({ event }) => event.seq < other.event.seq),
     );
@@ -154,7 +154,7 @@ export class OpenReplies {
   }
 
   #routeOf(ends: Ends): Route {
-    return getOrCompute(this.#routes, this.#nameOf(ends), () => ({ undrawn: [], spares: [], drawnCount: 0 }));
+    return this.#routes.getOrInsertComputed(this.#nameOf(ends), () => ({ undrawn: [], spares: [], drawnCount: 0 }));
   }
 
   /** If values have found the runs, the trace IDs are theirs, and a reply without one may belong to any run. */

@@ -11,7 +11,7 @@ import {
   type SharedPlaceholder,
 } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
-import { groupBy, memoize } from '../../base/collections/index.ts';
+import { memoize } from '../../base/collections/index.ts';
 import { capturingContentOf } from './compiled-message.ts';
 import { requestOf } from './content.ts';
 import { frameValue, isFramed } from './frames.ts';
@@ -71,7 +71,7 @@ const readersOf = perContract(({ placeholders = [], messages }) => {
       return match === undefined ? [] : [{ message: use.message, placeholder, read: readerOf(name, use, match) }];
     }),
   );
-  return groupBy(readers, ({ message }) => message);
+  return Map.groupBy(readers, ({ message }) => message);
 });
 
 /** The value that an event has in the place of a label's `{name}`, unless it hides it. */

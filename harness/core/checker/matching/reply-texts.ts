@@ -1,5 +1,4 @@
 /** The text of a reply gives values to placeholders, and chooses between arrows such as `approved` and `declined`. */
-import { getOrCompute } from '../../base/collections/index.ts';
 import { describesError, partsOfName, isHeartbeatAnswer } from '../../base/words/index.ts';
 import {
   callsOfReply,
@@ -24,7 +23,7 @@ import { subjectOf } from '../../verdict/index.ts';
 
 /** A label without its status code, markup and case. */
 const proseOf = (label: string): string =>
-  getOrCompute(proseByLabel, label, () => foldLabel(plainLabel(label).replace(LEADING_STATUS, '').trim()));
+  proseByLabel.getOrInsertComputed(label, () => foldLabel(plainLabel(label).replace(LEADING_STATUS, '').trim()));
 
 /** Cached, because most replies of a trace have one of a few labels. */
 const proseByLabel = new BoundedMap<string>(10_000);

@@ -7,7 +7,6 @@ import {
   type ExpressionScope,
   type Selector,
 } from '../../contract/index.ts';
-import { getOrCompute, groupBy } from '../../base/collections/index.ts';
 import { BoundedMap } from '../base/bounded-map.ts';
 import { perContract } from './per-contract.ts';
 
@@ -29,7 +28,7 @@ export const selectorsFor = (
   selectors: readonly CompiledSelector[],
   folded: string,
 ): readonly CompiledSelector[] | undefined =>
-  getOrCompute(byName, selectors, () => groupBy(selectors, ({ name }) => name)).get(folded);
+  byName.getOrInsertComputed(selectors, () => Map.groupBy(selectors, ({ name }) => name)).get(folded);
 
 export function matchesAny(selectors: readonly CompiledSelector[], folded: string, scope: ExpressionScope): boolean {
   return selectorsFor(selectors, folded)?.some(({ when }) => when === null || when(scope)) === true;

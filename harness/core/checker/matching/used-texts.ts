@@ -4,7 +4,6 @@
  */
 import { foldValueName, plainLabel, type Contract, type ContractMessage, type Matcher } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
-import { getOrCompute, groupBy } from '../../base/collections/index.ts';
 import { hasDrawnArguments, nameOfLabel } from './arguments.ts';
 import { contentOf, type ContentTest } from './content.ts';
 import { lifelinesNamed } from './named-lifelines.ts';
@@ -54,14 +53,14 @@ export function textsUsedBy(contract: Contract, event: TraceEvent): readonly (re
 const alikeOf = perContract(({ messages, drawn }) => {
   const keyOf = (message: ContractMessage): string =>
     acceptsAnyText(message) ? `${message.to} ${drawn[message.drawn]?.text}` : String(message.index);
-  const groups = groupBy(messages, keyOf);
+  const groups = Map.groupBy(messages, keyOf);
   return messages.map((message) => groups.get(keyOf(message))?.map(({ index }) => index));
 });
 
 function variantOf(contract: Contract, uses: readonly (Use | undefined)[]): Contract {
   const variants = variantsOf(contract);
   if (variants.size >= VARIANTS_MAX) variants.clear();
-  return getOrCompute(variants, uses.join(), () => ({
+  return variants.getOrInsertComputed(uses.join(), () => ({
     ...contract,
     messages: contract.messages.map((message, at) => {
       const usedAs = uses[at];

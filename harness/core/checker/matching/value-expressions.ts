@@ -1,6 +1,5 @@
 /** Evaluates the expressions in labels. They have the syntax and functions of CEL, but the numbers of `numbers.ts`. */
 import type { ASTNode } from '@marcbachmann/cel-js';
-import { getOrCompute } from '../../base/collections/index.ts';
 import {
   operandsOf,
   compilePart,
@@ -68,7 +67,7 @@ export const divisionHint = ({ cel }: ValueExpression): string =>
     : '';
 
 function calculate(cel: string, values: FieldValues, arithmetic: Arithmetic): Result {
-  const evaluator = getOrCompute(evaluators, cel, () => {
+  const evaluator = evaluators.getOrInsertComputed(cel, () => {
     const tree = parseExpression(cel);
     return 'error' in tree ? () => undefined : compile(tree, cel);
   });

@@ -3,7 +3,6 @@
  * the monitor and the search try every way to split them among iterations, and a dozen can exhaust their states. If
  * their receiver does nothing in between, they are all of one iteration, and their number does not matter.
  */
-import { getOrCompute } from '../../base/collections/index.ts';
 import type { Contract, ContractMessage, Node } from '../../contract/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import { messagesUnder, pathsOf } from '../algebra/paths.ts';
@@ -61,7 +60,7 @@ const arrowsByContract = new WeakMap<Contract, readonly ContractMessage[]>();
 
 /** The arrows whose bursts can be shortened. There are none if anything but lifelines orders or times the events. */
 function burstArrowsOf(contract: Contract): readonly ContractMessage[] {
-  return getOrCompute(arrowsByContract, contract, () => {
+  return arrowsByContract.getOrInsertComputed(contract, () => {
     const { order, ordered = [], rules = [], term, messages } = contract;
     if (order !== 'lifeline' || ordered.length + rules.length > 0) return [];
     if (messagesUnder(term, ({ kind }) => kind === 'critical').size > 0) return [];

@@ -1,5 +1,5 @@
 /** Decides which events of a run the diagram draws, if its source could not tell for all of them. */
-import { getOrCompute, groupsOf } from '../../base/collections/index.ts';
+import { groupsOf } from '../../base/collections/index.ts';
 import { enclosingOperands, type Contract, type PlacedOperand } from '../../contract/index.ts';
 import { baseOf, stepTerm, type Letter, type Machine } from '../automaton/step.ts';
 import { candidatesOfEvent } from '../matching/matcher.ts';
@@ -174,8 +174,7 @@ function withoutImpossibleBranches({ events, excuses }: SourceRun, contract: Con
     !entered.has(operand);
   const known = new Map<number, boolean>();
   const isPossible = (message: number): boolean =>
-    getOrCompute(
-      known,
+    known.getOrInsertComputed(
       message,
       () => !operandsAround(contract, contract.messages[message]?.drawn ?? -1).some(isImpossible),
     );

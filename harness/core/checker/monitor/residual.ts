@@ -9,7 +9,6 @@ import {
   type Path,
 } from '../automaton/match-paths.ts';
 import { baseOf, candidatesOf, occurrencesOf, stepTerm, type Letter, type Machine } from '../automaton/step.ts';
-import { groupBy } from '../../base/collections/index.ts';
 import { observationOf, stepConstraints, type ConstraintStep, type RunContext } from './constraint-step.ts';
 import { ConstraintMonitor } from './constraints.ts';
 import { transitionsOf, type ForcedStep, type Transition } from './recovery.ts';
@@ -216,7 +215,7 @@ export class Residual {
     const preferred = valid[0] ?? successors[0];
     if (preferred === undefined) throw new Error('An allowed letter has at least one successor.');
     const groups =
-      valid.length > 1 ? [...groupBy(valid, ({ constraints }) => constraints.key).values()] : [[preferred]];
+      valid.length > 1 ? [...Map.groupBy(valid, ({ constraints }) => constraints.key).values()] : [[preferred]];
     this.#interpretations = groups
       .slice(0, INTERPRETATIONS_MAX)
       .map((group) => this.#merge(group, letter, preferred.message));

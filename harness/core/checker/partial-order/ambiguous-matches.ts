@@ -1,7 +1,7 @@
 import { foldName, type Contract, type ContractMessage } from '../../contract/index.ts';
 import { firstShownEnd, receiptEnd, type ProvenOrder, type SourcedEvent, type TraceEvent } from '../../trace/index.ts';
 import { isChain } from '../automaton/letters.ts';
-import { append, getOrCompute } from '../../base/collections/index.ts';
+import { append } from '../../base/collections/index.ts';
 import { callsRepliedTo, isAsReply } from '../matching/compiled-message.ts';
 import { attributeOf } from '../matching/content.ts';
 import {
@@ -143,7 +143,7 @@ class AmbiguityAnalysis {
 
   #exchange(from: string, to: string, traceId = ''): Exchange {
     const key = JSON.stringify([foldName(from), foldName(to), traceId]);
-    return getOrCompute(this.#exchanges, key, () => ({ calls: [], all: [] }));
+    return this.#exchanges.getOrInsertComputed(key, () => ({ calls: [], all: [] }));
   }
 
   #attemptKey(index: number, event: TraceEvent): string {
@@ -267,7 +267,7 @@ class AmbiguityAnalysis {
 
   #isChain(indexes: readonly number[]): boolean {
     const ends = (): number[] => indexes.map((index) => this.#endOf(index));
-    return getOrCompute(this.#chains, indexes, () => isChain(this.#order, ends()));
+    return this.#chains.getOrInsertComputed(indexes, () => isChain(this.#order, ends()));
   }
 
   #endOf(index: number): number {

@@ -4,7 +4,6 @@ import { decide, limitExceeded, type Excerpt, type Finding, type InstanceVerdict
 import { PartialOrder, unorderedNeighbours } from '../automaton/letters.ts';
 import type { TransitionContext } from '../automaton/run-state.ts';
 import { candidatesOf, occurrencesOf, type Letter, type Machine } from '../automaton/step.ts';
-import { getOrCompute } from '../../base/collections/index.ts';
 import { candidatesOfEvent, type MatchResult, type MatchedEvent } from '../matching/matcher.ts';
 import { TRACE_KEY, type Slice } from '../slicing/slices.ts';
 import { quote } from '../violations/excerpt.ts';
@@ -40,7 +39,7 @@ interface FoundOrder {
 
 /** The happens-before order of a trace. */
 export const orderOfTrace = (events: readonly SourcedEvent[]): FoundOrder =>
-  getOrCompute(orderCache, events, () => findOrder(events));
+  orderCache.getOrInsertComputed(events, () => findOrder(events));
 
 /** Cached because one trace is checked against many contracts. */
 const orderCache = new WeakMap<readonly SourcedEvent[], FoundOrder>();

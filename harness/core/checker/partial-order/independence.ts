@@ -2,7 +2,7 @@ import { holdsConcurrent } from '../../contract/index.ts';
 import { receiptOf, sendOf, type Occurrence } from '../algebra/occurrence.ts';
 import type { PartialOrder } from '../automaton/letters.ts';
 import { candidatesOf, occurrencesOf, type Letter, type Machine } from '../automaton/step.ts';
-import { countWhile, getOrCompute, groupBy } from '../../base/collections/index.ts';
+import { countWhile } from '../../base/collections/index.ts';
 
 /**
  * All occurrences that a letter can match. An entry copy (`ContractMessage.entry`) has its own send, but shares its
@@ -29,10 +29,10 @@ export function independenceTest(machine: Machine, order: PartialOrder): Indepen
   const examples = new Map(classes.map((name, index) => [name, order.letters[index]]));
   const dependence = new Map<string, boolean>();
   const areClassesDependent = (a = '', b = ''): boolean =>
-    getOrCompute(dependence, `${a}/${b}`, () => areDependent(machine, examples.get(a), examples.get(b)));
+    dependence.getOrInsertComputed(`${a}/${b}`, () => areDependent(machine, examples.get(a), examples.get(b)));
   /** For each chain and class, the ascending offsets of the class's letters in the chain. */
   const offsetsByChain = order.chains.map((chain) =>
-    groupBy([...chain.keys()], (offset) => classes[chain[offset] ?? -1]),
+    Map.groupBy([...chain.keys()], (offset) => classes[chain[offset] ?? -1]),
   );
   /** For each chain, the offset of the last dependent letter that may precede this one, or -1. */
   const findLastDependent = (letter: number): readonly number[] =>

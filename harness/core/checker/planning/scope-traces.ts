@@ -1,5 +1,4 @@
 /** Marks the requests that a diagram does not describe, even if they share an inner call with it. */
-import { groupBy } from '../../base/collections/index.ts';
 import { messagesIn } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import { callsOfReplies } from '../matching/call-pairs.ts';
@@ -47,7 +46,7 @@ export const openingSteps = perContract((contract): ReadonlySet<number> => {
 
 /** A whole trace is either in or out of scope. */
 function scopeTraces(batch: Scoping, events: readonly SourcedEvent[]): readonly SourcedEvent[] {
-  const traces = groupBy(events, ({ event }) => event.traceId);
+  const traces = Map.groupBy(events, ({ event }) => event.traceId);
   const excluded = new Set(
     [...traces].flatMap(([id, trace]) => (id !== undefined && isOutOfScope(batch, trace) ? trace : [])),
   );

@@ -2,7 +2,6 @@ import { withRulesAcross } from '../rules/apply.ts';
 import type { Contract } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import { withArrows, withStatus, type InstanceVerdict, type Outcome, type SpecVerdict } from '../../verdict/index.ts';
-import { groupBy } from '../../base/collections/index.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { assemble } from '../summary/assemble.ts';
 import type { Findings } from '../summary/findings.ts';
@@ -34,7 +33,7 @@ function findingsOf(contract: Contract, { instances, tables, latencies }: Partit
     ...matched.map(({ first, count }) => [first.sourced, count] as const),
     ...unmatched.map(({ first, count }) => [first, count] as const),
   ]);
-  const errorsByArrow = [...groupBy(errorReplies, ({ first }) => first.arrow)];
+  const errorsByArrow = [...Map.groupBy(errorReplies, ({ first }) => first.arrow)];
   return {
     contract,
     trace: { events: firsts(tables.examples), begun: total('begun') > 0, ended: true },

@@ -5,7 +5,6 @@
  */
 import type { Contract } from '../../contract/index.ts';
 import { effectOf, isUndo } from '../../operations/index.ts';
-import { groupBy } from '../../base/collections/index.ts';
 import { areExclusive, isDrawnBefore, repeatsWithin } from '../matching/arrow-places.ts';
 import type { MatchedEvent, ScopedEvent } from '../matching/match-result.ts';
 import { arrowsOfEvent, type Operation } from './operations.ts';
@@ -193,10 +192,10 @@ export class AttemptMerger {
   /** Maps each nested operation of the earlier attempt to its repetition. An arrow that is drawn twice may occur twice. */
   #pairs(earlier: Operation, later: Operation): ReadonlyMap<Operation, Operation> {
     const identityOf = (child: Operation): string => this.#identityOf(child, earlier);
-    const candidates = groupBy(later.children, identityOf);
+    const candidates = Map.groupBy(later.children, identityOf);
     const pairs = new Map<Operation, Operation>();
     const done = earlier.children.filter((child) => child.hasSucceeded || this.#hasEffect(child));
-    for (const [identity, group] of groupBy(done, identityOf)) {
+    for (const [identity, group] of Map.groupBy(done, identityOf)) {
       const [[first], again = []] = [group, candidates.get(identity)];
       if (first === undefined || first.arrows.length === 0 || again.length === 0) continue;
       const allowed = this.#isInLoop(first, earlier) ? 0 : maxOccurrences(this.contract.term, new Set(first.arrows));

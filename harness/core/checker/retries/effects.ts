@@ -8,7 +8,6 @@ import {
   isUndo,
 } from '../../operations/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
-import { groupBy } from '../../base/collections/index.ts';
 import { isFailedCall, isUnsuccessfulCall, subtreeOf, type RecordedCall } from './recorded-calls.ts';
 import { requestKeyOf } from './same-call.ts';
 
@@ -43,7 +42,7 @@ export function undoes(undo: TraceEvent, write: TraceEvent, { isCompensation = f
 /** Sets `write` on the calls that their own handler rolled back or undid, and on those that undid them. */
 export function markUndone(calls: readonly RecordedCall[]): void {
   const writes = calls.filter((call) => effectOf(call.event) !== 'read' && wasExecuted(call));
-  for (const siblings of groupBy(writes, (call) => call.siblings).values()) {
+  for (const siblings of Map.groupBy(writes, (call) => call.siblings).values()) {
     const open: RecordedCall[] = [];
     for (const call of siblings) {
       const { event, messages } = call;

@@ -1,7 +1,6 @@
 /** The calls of a recording as a tree, each with its reply and its transaction. */
 import type { ContractMessage } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
-import { getOrCompute } from '../../base/collections/index.ts';
 import { isUnsuccessful, outcomeOf } from '../matching/outcome.ts';
 
 /** What a fault injector saw of a call. */
@@ -46,7 +45,8 @@ export class RecordedCalls<Observed = Observation> {
       if (event.kind === 'reply') Object.assign(cause ?? {}, { reply: event, replyMessages: messages });
       else if (event.kind === 'self') enclosing.set(event.id ?? '', parent);
       else {
-        const siblings = parent?.children ?? getOrCompute(roots, `${event.traceId ?? ''} ${event.from}`, () => []);
+        const siblings =
+          parent?.children ?? roots.getOrInsertComputed(`${event.traceId ?? ''} ${event.from}`, () => []);
         const [last, hasBegin] = [siblings.findLast((one) => one.event.to === event.to), event.label === 'BEGIN'];
         const transaction = last && !last.transaction.end && !hasBegin ? last.transaction : { hasBegin };
         const call: RecordedCall<Observed> = {

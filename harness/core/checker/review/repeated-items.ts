@@ -1,5 +1,4 @@
 /** A loop such as `for each chunk` handles each item once, so two of its iterations may not have the same ID. */
-import { getOrCompute } from '../../base/collections/index.ts';
 import { enclosingOperands, isForEach, type Contract, type DrawnOperand } from '../../contract/index.ts';
 import type { FoundRuns } from '../../source.ts';
 import { subjectOf } from '../../verdict/index.ts';
@@ -48,7 +47,7 @@ function firstRepeatIn(contract: Contract, loop: ItemLoop, events: readonly Matc
     const hasOwnId = fields.some(([field, value]) => isId(field, value) && !outerFields.has(field));
     if (run === undefined || others.length > 0 || !hasOwnId || !loop.label.arrows.includes(arrow)) continue;
     if (arrow !== (itemArrow ??= arrow)) continue;
-    const items = getOrCompute(seen, run, () => new Set<string>());
+    const items = seen.getOrInsertComputed(run, () => new Set<string>());
     if (items.has(sendKeyOf(event))) return matched;
     items.add(sendKeyOf(event));
   }

@@ -1,5 +1,4 @@
 /** Corrects the findings of a partition for what the recording could not show, and adds the related warnings. */
-import { groupBy } from '../../base/collections/index.ts';
 import { printStatusRule, type Contract } from '../../contract/index.ts';
 import { hasSelfEvidentViolation, instanceWithMissingEvidence, type InstanceVerdict } from '../../verdict/index.ts';
 import { errorOf } from '../matching/error-replies.ts';
@@ -84,9 +83,9 @@ function instanceEvents({ contract, inside }: Findings): EventsOf {
   let byValue: typeof byTrace;
   const name = contract.key.at(-1);
   return ({ key }) => {
-    const traces = (byTrace ??= groupBy(inside, ({ sourced }) => sourced.event.traceId));
+    const traces = (byTrace ??= Map.groupBy(inside, ({ sourced }) => sourced.event.traceId));
     if (name === undefined) return traces.get(key[TRACE_KEY]) ?? [];
-    const keyed = (byValue ??= groupBy(inside, ({ values }) => values.get(name))).get(key[name]) ?? [];
+    const keyed = (byValue ??= Map.groupBy(inside, ({ values }) => values.get(name))).get(key[name]) ?? [];
     const traceIds = new Set(keyed.map(({ sourced }) => sourced.event.traceId));
     return traceIds.has(undefined) ? keyed : [...traceIds].flatMap((id) => traces.get(id) ?? []);
   };

@@ -2,7 +2,6 @@
 import { describesRefusal, mentionsError } from '../../base/words/index.ts';
 import { callsOfReply, type Contract } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
-import { groupBy } from '../../base/collections/index.ts';
 import { isOutage } from '../matching/handled-errors.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { outcomeOf } from '../matching/outcome.ts';
@@ -90,7 +89,7 @@ export function warnOfDifferentValues(
     ({ value }) =>
       value.placeholder >= (contract.placeholders?.length ?? 0) && value.forms.length > 0 && !value.isOneOfSeveral,
   );
-  for (const group of groupBy(
+  for (const group of Map.groupBy(
     uncompared,
     ({ value, sourced }) => `${value.placeholder} ${sourced.event.traceId}`,
   ).values()) {

@@ -1,5 +1,4 @@
 /** Warns about what a check left out, guessed or could not compare. */
-import { groupBy } from '../../base/collections/index.ts';
 import { AMBIGUOUS_REPLY } from '../../contract/index.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { placeholderValues } from '../matching/placeholder-values.ts';
@@ -19,7 +18,7 @@ export function warnOfPlan({ plan, warnings }: FoundRuns): void {
     });
   for (const key of losses) warnings.add({ key, kind: 'unrecorded' });
   const silent = [...unobservable].filter(([, why]) => why.silent !== undefined);
-  for (const [reason, messages] of groupBy(silent, ([, why]) => why.reason)) {
+  for (const [reason, messages] of Map.groupBy(silent, ([, why]) => why.reason)) {
     const arrows = arrowsText(
       contract,
       messages.flatMap(([message]) => contract.messages[message]?.drawn ?? []),

@@ -1,6 +1,6 @@
 /** Checks the rules of a diagram against the runs of one trace. */
 import { sizeOf } from '../matching/numbers.ts';
-import { append, getOrCompute } from '../../base/collections/index.ts';
+import { append } from '../../base/collections/index.ts';
 import { measuresTime, placeName, type Contract, type Rule } from '../../contract/index.ts';
 import { eventPlace, parseIsoTime } from '../../trace/index.ts';
 import type { Excerpt, InstanceVerdict, Violation } from '../../verdict/index.ts';
@@ -39,7 +39,8 @@ export function checkRules(contract: Contract, runs: readonly RuleRun[], trace: 
   const order = contract.rules?.every(measuresTime) === true ? orderOfTimes(clocks) : orderOf(trace, clocks);
   if (typeof order === 'string') return checker.refuse(order);
   const guessed = new Map<number, readonly number[]>();
-  const guessedAs = (arrow: number): readonly number[] => getOrCompute(guessed, arrow, () => guessedIn(runs, arrow));
+  const guessedAs = (arrow: number): readonly number[] =>
+    guessed.getOrInsertComputed(arrow, () => guessedIn(runs, arrow));
   for (const run of runs)
     checker.addRun({ contract, order, clocks, guessedAs, reader: new RunReader(run, contract, trace.eventAt) });
   return checker.end(order, clocks);

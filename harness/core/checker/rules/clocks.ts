@@ -1,5 +1,4 @@
 /** The clocks of a trace: which one timed each end of an event, and how far it can be trusted. */
-import { getOrCompute } from '../../base/collections/index.ts';
 import {
   DEFAULT_SKEW_MS,
   domainsOf,
@@ -92,7 +91,9 @@ export class Clocks {
     const { merge, hasDomains } = this.#trace;
     if (!hasDomains && hasSeveralLogs(merge)) return domainsOf(event, merge);
     if (!this.areJoined) return event;
-    return { domain: merge?.clockAt?.(event.seq) ?? getOrCompute(this.#logs, source, () => rotatedFileOf(source).log) };
+    return {
+      domain: merge?.clockAt?.(event.seq) ?? this.#logs.getOrInsertComputed(source, () => rotatedFileOf(source).log),
+    };
   }
 
   get #skewMs(): number {

@@ -1,6 +1,5 @@
 import type { Contract } from '../../contract/index.ts';
 import type { Violation } from '../../verdict/index.ts';
-import { groupBy } from '../../base/collections/index.ts';
 import { statusOf, type MatchedEvent } from '../matching/matcher.ts';
 import { quote } from '../violations/excerpt.ts';
 import {
@@ -40,7 +39,7 @@ export function ruleViolations(contract: Contract, events: readonly MatchedEvent
  */
 export function wrongStatuses(contract: Contract, events: readonly MatchedEvent[]): Violation[] {
   const wrong = events.filter(({ messages, wrongStatus }) => messages.length === 0 && wrongStatus.length > 0);
-  const duplicates = groupBy(wrong, ({ index, wrongStatus, sourced: { event } }) =>
+  const duplicates = Map.groupBy(wrong, ({ index, wrongStatus, sourced: { event } }) =>
     JSON.stringify([event.id ?? event.replyTo ?? index, wrongStatus, statusOf(event)]),
   );
   return [...duplicates.values()]

@@ -1,6 +1,5 @@
 import { foldName, type Contract } from '../../contract/index.ts';
 import type { SourcedEvent, Trace } from '../../trace/index.ts';
-import { groupBy } from '../../base/collections/index.ts';
 import { answers, type FailedCalls } from '../matching/error-replies.ts';
 import { withDrawnKinds } from '../matching/drawn-kinds.ts';
 import { matchEvents } from '../matching/match-events.ts';
@@ -119,7 +118,7 @@ function withoutDescendants(
   logs: readonly NamedLog[],
   dropped: ReadonlySet<string>,
 ): MatchedLog[] {
-  const children = groupBy(
+  const children = Map.groupBy(
     logs.flatMap(({ trace }) => trace.events),
     ({ event }) => event.parent,
   );

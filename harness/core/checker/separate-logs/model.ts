@@ -1,4 +1,3 @@
-import { getOrCompute } from '../../base/collections/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import { buildTerm } from '../algebra/build-term.ts';
 import { Deriver } from '../algebra/derivative.ts';
@@ -101,7 +100,7 @@ export class LogModel {
   }
 
   #budgets(): { readonly outcome: StepBudget; readonly attribution: StepBudget } {
-    return getOrCompute(budgets, this.logs, () => ({ outcome: new StepBudget(), attribution: new StepBudget() }));
+    return budgets.getOrInsertComputed(this.logs, () => ({ outcome: new StepBudget(), attribution: new StepBudget() }));
   }
 
   entriesOf(events: readonly MatchedEvent[], isOptional: (matched: MatchedEvent) => boolean): EventEntry[][] {

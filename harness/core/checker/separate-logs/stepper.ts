@@ -2,7 +2,6 @@ import type { Deriver } from '../algebra/derivative.ts';
 import { NONE, type OccurrenceSet } from '../algebra/occurrence-sets.ts';
 import type { Occurrence } from '../algebra/ordering.ts';
 import { FAIL, type Term, type TermTable } from '../algebra/terms.ts';
-import { getOrCompute } from '../../base/collections/index.ts';
 import type { Interaction, LogEntry } from './logs.ts';
 import { OrderAnalysis } from './order-analysis.ts';
 import { WeakDeriver } from './weak-derivative.ts';
@@ -50,8 +49,7 @@ export class LogStepper {
       if (next !== FAIL) found.push(next);
       return;
     }
-    const weak = getOrCompute(
-      this.#weakDerivers,
+    const weak = this.#weakDerivers.getOrInsertComputed(
       relevant,
       () => new WeakDeriver(this.#terms, this.#deriver, relevant),
     );

@@ -2,7 +2,6 @@
 import type { DrawnArrow } from '../../contract/index.ts';
 import { eventPlace } from '../../trace/index.ts';
 import { unique } from '../automaton/step.ts';
-import { groupBy } from '../../base/collections/index.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import { arrowsText, arrowText, firstOf, NAMED_MAX, timesText, arrowSubjects } from './arrow-names.ts';
 import { countAll, type Findings } from './findings.ts';
@@ -51,7 +50,7 @@ export function crossInstanceNotes({ contract, foreign = [] }: Findings): Note[]
   const kind = contract.isOfControlPlane === true ? 'advice' : 'crossed-cause';
   const arrowOf = (event: MatchedEvent): DrawnArrow | undefined =>
     contract.drawn[contract.messages[candidatesOfEvent(event)[0] ?? -1]?.drawn ?? -1];
-  const byArrow = groupBy(foreign, ({ event }) => arrowOf(event));
+  const byArrow = Map.groupBy(foreign, ({ event }) => arrowOf(event));
   return [...byArrow].flatMap(([arrow, found]): Note[] => {
     const [first] = found;
     if (first === undefined) return [];
@@ -85,7 +84,7 @@ function multiTraceSharingWarnings({ contract, shared = [] }: Findings, key: str
 /** Matching events that no instance consumed. */
 function unassignedEventWarnings({ contract, ignored = [] }: Findings, key: string): readonly Note[] {
   if (ignored.length === 0) return [];
-  const byArrow = groupBy(ignored, (event) => contract.messages[candidatesOfEvent(event)[0] ?? -1]?.drawn ?? -1);
+  const byArrow = Map.groupBy(ignored, (event) => contract.messages[candidatesOfEvent(event)[0] ?? -1]?.drawn ?? -1);
   const named = [...byArrow].map(([arrow, events]) => {
     const [first] = events;
     const place = first === undefined ? '' : eventPlace(first.sourced);

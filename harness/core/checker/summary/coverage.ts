@@ -8,7 +8,6 @@ import {
   type InstanceVerdict,
 } from '../../verdict/index.ts';
 import { concurrentLoops } from '../algebra/lifetimes.ts';
-import { getOrCompute } from '../../base/collections/index.ts';
 import { identicalBranchesOf } from './identical-branches.ts';
 
 /**
@@ -50,7 +49,7 @@ function groupByCounts(
   const kinds = new Map<string, { readonly instance: InstanceVerdict; count: number }>();
   for (const instance of instances) {
     const name = `${instance.outcome}${JSON.stringify([instance.taken, instance.sharedChoices])}`;
-    getOrCompute(kinds, name, () => ({ instance, count: 0 })).count++;
+    kinds.getOrInsertComputed(name, () => ({ instance, count: 0 })).count++;
   }
   return kinds.values();
 }

@@ -1,6 +1,5 @@
 /** Finds the branches of an `alt` that match the same events, for example because only unobservable arrows differ. */
 import { messagesIn, nodesOf, type Contract, type Node } from '../../contract/index.ts';
-import { groupBy } from '../../base/collections/index.ts';
 import { perContract } from '../matching/per-contract.ts';
 
 /** The branches that coverage cannot distinguish. The checker attributes their events to the first one. */
@@ -21,7 +20,7 @@ export const identicalBranchesOf = perContract((contract): IdenticalBranches => 
     const sizes = alt.operands.map((node) => messagesIn(node).length);
     const hasEqualSize = (size = 0): boolean => size > 0 && sizes.indexOf(size) !== sizes.lastIndexOf(size);
     const branches = [...alt.operands.entries()].filter(([at]) => hasEqualSize(sizes[at]));
-    for (const same of groupBy(branches, ([, node]) => signatureOf(contract, node)).values()) {
+    for (const same of Map.groupBy(branches, ([, node]) => signatureOf(contract, node)).values()) {
       if (same.length < 2) continue;
       const arrows = same.map(([, node]) => messagesIn(node).map((message) => contract.messages[message]?.drawn ?? -1));
       for (const [at, arrow] of arrows.flatMap((own) => [...own.entries()]))

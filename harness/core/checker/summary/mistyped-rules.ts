@@ -1,5 +1,4 @@
 /** A `forbid` with a typo forbids nothing, and looks like a rule that holds. */
-import { getOrCompute } from '../../base/collections/index.ts';
 import { foldName, shownLabel, type Contract, type Forbidden } from '../../contract/index.ts';
 import { eventPlace, type TraceEvent } from '../../trace/index.ts';
 import type { Note } from '../../verdict/index.ts';
@@ -44,12 +43,12 @@ function nearMissTest(rule: Forbidden): (event: TraceEvent) => boolean {
     inside,
   });
   const labels = new Map<string, boolean>();
-  const isNear = (text: string): boolean => getOrCompute(labels, text, () => isMistyped(pattern, text));
+  const isNear = (text: string): boolean => labels.getOrInsertComputed(text, () => isMistyped(pattern, text));
   const [senders, receivers] = [new Map<string, Fit>(), new Map<string, Fit>()];
   return (event) => {
     const ends = [
-      getOrCompute(senders, event.from, () => fitOfName(rule.from, event.from)),
-      getOrCompute(receivers, event.to, () => fitOfName(rule.to, event.to)),
+      senders.getOrInsertComputed(event.from, () => fitOfName(rule.from, event.from)),
+      receivers.getOrInsertComputed(event.to, () => fitOfName(rule.to, event.to)),
     ];
     if (ends.includes('other')) return false;
     return content(event) === null ? isNear(event.label) : ends.includes('typo') || hasOtherArrowhead(rule, event);

@@ -2,7 +2,7 @@
 import { GRPC_ERRORS, placeName, type Contract } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import { unique } from '../automaton/step.ts';
-import { countWhile, groupBy, groupsOf } from '../../base/collections/index.ts';
+import { countWhile, groupsOf } from '../../base/collections/index.ts';
 import { callsByInstance } from '../matching/call-pairs.ts';
 import {
   anyStatusReplies,
@@ -120,7 +120,7 @@ function divertedReplyWarnings({ contract, unmatched, tally }: Findings): Note[]
   );
   const matcher = new TraceMatcher(contract, { hasParents: false });
   const orphans = orphanedAnswers(unmatched);
-  const byRoute = groupBy(unmatched, ({ event }) => routeOf(event));
+  const byRoute = Map.groupBy(unmatched, ({ event }) => routeOf(event));
   const rare = routesWithRareAnswers(byRoute, tally);
   const hasOtherAnswer = (event: TraceEvent): boolean =>
     byRoute.get(routeOf(event))?.some((other) => other.event.label !== event.label) === true;
@@ -201,23 +201,25 @@ function acceptedSuccessWarnings({ contract, inside }: Findings): Note[] {
 function wrongBranchWarnings(findings: Findings): Note[] {
   const { contract, inside, tally } = findings;
   const open = contract.messages.filter(({ index }) => presumedSuccessReplies(contract).has(index));
-  return [...groupBy(open, ({ replyOf = -1 }) => contract.messages[replyOf]?.drawn)].flatMap(([call = -1, replies]) => {
-    const isOwn = (message: number): boolean => replies.some(({ index }) => index === message);
-    const isAmbiguous = ({ messages, sourced: { event } }: MatchedEvent): boolean =>
-      (httpStatusOf(event) ?? 0) >= 400 && !messages.every(isOwn);
-    const matched = inside.filter(({ messages }) => messages.some(isOwn));
-    const others = matched.filter((one) => !isAmbiguous(one)).map(({ sourced }) => sourced);
-    if (others.length === matched.length) return [];
-    const taken = replies.filter(({ drawn }) => timesTaken(findings, drawn) > 0);
-    const count = taken.reduce((sum, { drawn }) => sum + timesTaken(findings, drawn), 0) - countAll(others, tally);
-    if (count <= 0) return [];
-    const places = taken.map(({ drawn }) => placeName(contract, contract.drawn[drawn])).join(', ');
-    return {
-      kind: 'undrawn-error' as const,
-      text: `${arrowText(contract, contract.drawn[call])} got an error reply ${timesText(count)} in the branch for success; its reply (${places}) has no status`,
-      subjects: arrowSubjects(contract, [call]),
-    };
-  });
+  return [...Map.groupBy(open, ({ replyOf = -1 }) => contract.messages[replyOf]?.drawn)].flatMap(
+    ([call = -1, replies]) => {
+      const isOwn = (message: number): boolean => replies.some(({ index }) => index === message);
+      const isAmbiguous = ({ messages, sourced: { event } }: MatchedEvent): boolean =>
+        (httpStatusOf(event) ?? 0) >= 400 && !messages.every(isOwn);
+      const matched = inside.filter(({ messages }) => messages.some(isOwn));
+      const others = matched.filter((one) => !isAmbiguous(one)).map(({ sourced }) => sourced);
+      if (others.length === matched.length) return [];
+      const taken = replies.filter(({ drawn }) => timesTaken(findings, drawn) > 0);
+      const count = taken.reduce((sum, { drawn }) => sum + timesTaken(findings, drawn), 0) - countAll(others, tally);
+      if (count <= 0) return [];
+      const places = taken.map(({ drawn }) => placeName(contract, contract.drawn[drawn])).join(', ');
+      return {
+        kind: 'undrawn-error' as const,
+        text: `${arrowText(contract, contract.drawn[call])} got an error reply ${timesText(count)} in the branch for success; its reply (${places}) has no status`,
+        subjects: arrowSubjects(contract, [call]),
+      };
+    },
+  );
 }
 
 /** Error replies that conform only because their arrow names no status. */
@@ -233,10 +235,10 @@ function acceptedErrorWarnings({ contract, inside, isSingleTrace, tally }: Findi
       errorOf(sourced.event) !== null &&
       messages.every((message) => (isHiddenError(sourced.event) ? codes : open).has(message)),
   );
-  const byReply = groupBy(failed, ({ messages: [message] }) => contract.messages[message ?? -1]?.drawn ?? -1);
+  const byReply = Map.groupBy(failed, ({ messages: [message] }) => contract.messages[message ?? -1]?.drawn ?? -1);
   return [...byReply].map(([reply, events]) => {
     // Caller and callee may both have logged the reply, so use the log with the most.
-    const logs = isSingleTrace === true ? [events] : [...groupBy(events, ({ sourced }) => sourced.source).values()];
+    const logs = isSingleTrace === true ? [events] : [...Map.groupBy(events, ({ sourced }) => sourced.source).values()];
     const shown = logs.reduce((most, log) => (log.length > most.length ? log : most)).map(({ sourced }) => sourced);
     const count = countAll(shown, tally);
     const statuses = unique(shown.flatMap(({ event }) => errorOf(event) ?? []));

@@ -15,7 +15,6 @@ import { messageAt, messagesOfOperand } from '../monitor/members/layout.ts';
 import { firstOf, messageText, NAMED_MAX } from './arrow-names.ts';
 import type { Findings } from './findings.ts';
 import { missingParticipants, participantNames } from './trace-names.ts';
-import { getOrCompute } from '../../base/collections/index.ts';
 import { entryLines, messagesWithText, roleEntry } from '../matching/roles/index.ts';
 import { lifelinesNamed } from '../matching/named-lifelines.ts';
 
@@ -101,7 +100,7 @@ function nodesWithMessages({ contract, trace }: Findings, { index, messages }: L
   const find = standInFinder(contract, index, messages);
   const found = new Map<string, number>();
   for (const { event } of trace.events)
-    for (const { name, message } of find(event)) getOrCompute(found, name, () => message);
+    for (const { name, message } of find(event)) found.getOrInsertComputed(name, () => message);
   return found;
 }
 

@@ -1,5 +1,4 @@
 /** Reads the values of events once for all that differ only in values that decide nothing. */
-import { getOrCompute } from '../../base/collections/index.ts';
 import type { EventList, EventShapes, ValueReader } from './event-values.ts';
 
 /** By field: the attribute that has its value. Undefined for a field that is the same in all those events. */
@@ -42,7 +41,7 @@ export class EventKinds<Plan> {
     const { attributes, deciding, plans } = (this.#byShape[this.#shapes.numberAt(at)] ??= this.#shapeAt(at));
     const key = deciding.length < 2 ? (deciding[0]?.(at) ?? 0) : deciding.map((numberAt) => numberAt(at)).join();
     if (plans.size >= PLANS_MAX) return plans.get(key);
-    return plans.get(key) ?? getOrCompute(plans, key, () => this.#planning.planOf(at, attributes));
+    return plans.get(key) ?? plans.getOrInsertComputed(key, () => this.#planning.planOf(at, attributes));
   }
 
   /** Reading an event with stand-ins for its values shows which attribute each field comes from. */

@@ -11,7 +11,6 @@ import {
   type DrawnArgument,
   type DrawnCall,
 } from '../../contract/index.ts';
-import { getOrCompute } from '../../base/collections/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { BoundedMap } from '../base/bounded-map.ts';
 import { stemOf } from '../matching/content.ts';
@@ -183,7 +182,7 @@ export class ValueReader {
   #routeOf(event: TraceEvent, type: string): Route {
     if (!this.#isCacheable) return this.#findRoute(event, type);
     const key = `${commonNameOf(this.#contract, event.from)}\n${commonNameOf(this.#contract, event.to)}\n${type}`;
-    return getOrCompute(this.#routes, key, () => this.#findRoute(event, type));
+    return this.#routes.getOrInsertComputed(key, () => this.#findRoute(event, type));
   }
 
   /** A reply in prose takes any text, so it is a candidate only for an event that names no arrow. */

@@ -1,5 +1,5 @@
 /** A value of one member or iteration, such as a packet ID, leads the later messages that have it to their run. */
-import { append, getOrCompute } from '../../base/collections/index.ts';
+import { append } from '../../base/collections/index.ts';
 import { foldName, type Contract, type Definition, type ValueRules } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import type { Fields, FieldValues } from '../matching/field-values.ts';
@@ -73,7 +73,7 @@ export class IssuedValues {
 
   /** Notes the values that an event without a run issues. They are known, but lead nowhere. */
   addStray(read: Read): void {
-    for (const name of namesOf(this.#issuing, read)) getOrCompute(this.#issues, name, () => []);
+    for (const name of namesOf(this.#issuing, read)) this.#issues.getOrInsertComputed(name, () => []);
   }
 
   /** Notes the values of an event that is not checked, such as an undrawn `ping` with its own packet ID. */

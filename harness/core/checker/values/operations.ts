@@ -1,5 +1,4 @@
 /** Applies values to spans and HTTP exchanges. Their source has found the runs, and given events the diagram's names. */
-import { getOrCompute } from '../../base/collections/index.ts';
 import { isHashed } from '../../base/secrets/index.ts';
 import { drawnValuesOf, foldValueName, type Contract, type ContractMessage } from '../../contract/index.ts';
 import { suppliedFields } from '../../operations/index.ts';
@@ -32,7 +31,7 @@ export function suppliesFields(planned: Contract, events: readonly SourcedEvent[
 const knownNames = new WeakMap<readonly SourcedEvent[], readonly string[]>();
 
 const suppliedNames = (events: readonly SourcedEvent[]): readonly string[] =>
-  getOrCompute(knownNames, events, () => {
+  knownNames.getOrInsertComputed(events, () => {
     const distinct = new Set(events.map(({ event }) => suppliedFields(event)));
     return [...new Set([...distinct].flatMap((fields) => Object.keys(fields)))];
   });

@@ -3,7 +3,7 @@
  * earlier values it has. An event that no value places gets no key, so the monitor assigns it.
  */
 import type { Contract, ValueRules } from '../../contract/index.ts';
-import { append, getOrCompute } from '../../base/collections/index.ts';
+import { append } from '../../base/collections/index.ts';
 import { enclosingLoops } from '../algebra/paths.ts';
 import type { EventList, ValueReader } from './event-values.ts';
 import { COMPARISONS, type FieldValues } from '../matching/field-values.ts';
@@ -220,7 +220,7 @@ class RunFinder {
   #subjectAt(at: number): Subject {
     const { event } = this.#events.eventAt(at);
     const { typed, messages, values } = this.#reader.read(event);
-    const candidates = getOrCompute(this.#candidates, messages.join(), () => this.#candidatesOf(messages));
+    const candidates = this.#candidates.getOrInsertComputed(messages.join(), () => this.#candidatesOf(messages));
     return { at, event, values, typed, messages, candidates };
   }
 

@@ -1,6 +1,6 @@
 /** The runs that values have started, and an index from each value to its runs. */
 import { foldName, foldValueName, type Contract, type ValueExpression } from '../../contract/index.ts';
-import { append, countWhile, getOrCompute } from '../../base/collections/index.ts';
+import { append, countWhile } from '../../base/collections/index.ts';
 import type { Attribute, TraceEvent } from '../../trace/index.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { choosingLoops, messagesAsOne } from '../monitor/members/one-of-many.ts';
@@ -75,7 +75,7 @@ export class RunTable {
   numberOf(expression: ValueExpression): number {
     const { cel, names } = expression;
     const inputs = cel === 'v0' ? [] : names.map((name) => this.numberOfName(name));
-    return getOrCompute(this.#numbers, [cel, ...names.map(foldValueName)].join(), () => {
+    return this.#numbers.getOrInsertComputed([cel, ...names.map(foldValueName)].join(), () => {
       return this.#entries.push({ expression, inputs, byValue: new Map() }) - 1;
     });
   }

@@ -1,6 +1,6 @@
 /** A batch or a cumulative answer serves every run that it fits. For each member, the first that fits counts. */
 import type { Contract } from '../../contract/index.ts';
-import { append, countWhile, getOrCompute } from '../../base/collections/index.ts';
+import { append, countWhile } from '../../base/collections/index.ts';
 import type { Attribute, TraceEvent } from '../../trace/index.ts';
 import type { EventList } from './event-values.ts';
 import { COMPARISONS, elementsOf, memberOf, scalarsOf, type FieldValues } from '../matching/field-values.ts';
@@ -54,7 +54,7 @@ export class ServedRuns {
     const value = values[relation?.field ?? -1];
     if (relation === undefined || value === undefined) return false;
     const name = `${clues.message}\n${event.from}\n${event.to}`;
-    const route = getOrCompute(this.#routes, name, (): Route => ({ shares: new Map(), waiting: [], read: 0 }));
+    const route = this.#routes.getOrInsertComputed(name, (): Route => ({ shares: new Map(), waiting: [], read: 0 }));
     if (relation.is === 'has') this.#serveElements(route, offered, relation, value);
     else this.#serveWaiting(route, offered, relation, value);
     return this.shares.has(at);

@@ -1,5 +1,5 @@
 /** Places the events that have the values of no run. */
-import { getOrCompute, groupBy, groupsOf } from '../../base/collections/index.ts';
+import { groupsOf } from '../../base/collections/index.ts';
 import { foldName, type Contract } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import { messageAt } from '../monitor/members/layout.ts';
@@ -43,7 +43,7 @@ export function placeStrays(strays: readonly Stray[], around: Surroundings): Pla
   const runs = new Map<number, RunName>();
   for (const stray of strays)
     if (stray.id !== undefined && !isOfHop(stray))
-      runs.set(stray.at, getOrCompute(byId, stray.id.text, stray.id.newRun));
+      runs.set(stray.at, byId.getOrInsertComputed(stray.id.text, stray.id.newRun));
   const others = strays.filter(({ at }) => !runs.has(at));
   const [answers, uncorrelated] = areUndrawnAnswers(others, around) ? [others, []] : [[], others];
   const assumedUndrawn = withoutFreeCalls(answers, around).flatMap(({ messages }) => messages);
@@ -80,7 +80,7 @@ function areUndrawnAnswers(strays: readonly Stray[], { contract, placed, undrawn
     placed.has(message) && messageAt(contract, message).kind === 'reply';
   const mayBeUndrawn = ({ messages, values }: Stray): boolean =>
     messages.every(hasIdElsewhere) && values.every((one) => one === undefined);
-  const byRoute = groupBy(strays, callRouteOf);
+  const byRoute = Map.groupBy(strays, callRouteOf);
   const followOwnCalls = (route: string, replies: readonly Stray[]): boolean =>
     replies.every(({ at }, nth) => (undrawnCalls.get(route)?.[nth] ?? Infinity) <= at);
   return strays.every(mayBeUndrawn) && [...byRoute].every(([route, replies]) => followOwnCalls(route, replies));

@@ -15,7 +15,6 @@ import {
   type ValuePlan,
   type ValueRules,
 } from '../../contract/index.ts';
-import { getOrCompute } from '../../base/collections/index.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { withoutKey } from '../planning/plan.ts';
 import { fieldsOf } from './event-values.ts';
@@ -30,11 +29,9 @@ export function fieldTest(found: ValuePlan['found']): (message: number, field: s
   const names = new Set(found);
   const known = new Map<string, Map<number, boolean>>();
   return (message, field) =>
-    getOrCompute(
-      getOrCompute(known, field, () => new Map<number, boolean>()),
-      message,
-      () => names.has(fieldName(message, field)),
-    );
+    known
+      .getOrInsertComputed(field, () => new Map<number, boolean>())
+      .getOrInsertComputed(message, () => names.has(fieldName(message, field)));
 }
 
 /** Says that the events of a first arrow carry an ID which only later arrows draw. */
@@ -58,7 +55,7 @@ const variantsOf = perContract(() => new Map<string, Contract>());
 export function withValues(contract: Contract, plan: ValuePlan): Contract {
   const variants = variantsOf(contract);
   if (variants.size >= VARIANTS_MAX) variants.clear();
-  return getOrCompute(variants, JSON.stringify(plan), () => variantOf(contract, plan));
+  return variants.getOrInsertComputed(JSON.stringify(plan), () => variantOf(contract, plan));
 }
 
 /** The contract for merged results, whose traces may have had different fields. */

@@ -1,5 +1,5 @@
 import type { Read } from '../../base/diagnostics/index.ts';
-import { append, groupBy } from '../../base/collections/index.ts';
+import { append } from '../../base/collections/index.ts';
 import {
   walkDiagram,
   type Activation,
@@ -271,7 +271,7 @@ const labelOf = ({ id, label }: Participant): string => (label === '' ? id : lab
 function byNames(library: readonly Diagram[]): ReadonlyMap<string, readonly Diagram[]> {
   // A file may be listed twice: directly, and through its folder.
   const drawings = [...new Map(library.map((one) => [nameInAll(one), one])).values()];
-  const inFile = groupBy(drawings, ({ file }) => file);
+  const inFile = Map.groupBy(drawings, ({ file }) => file);
   const named = new Map<string, Diagram[]>();
   for (const drawing of drawings) {
     const { name, title, file } = drawing;

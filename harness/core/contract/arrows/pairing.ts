@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/collections/index.ts';
 import { arrivals, type Diagram, type FragmentKind } from '../../diagram/index.ts';
 import type { Findings } from '../findings.ts';
 import { loopsOverOneGroup } from '../replicas/fan-outs.ts';
@@ -108,7 +107,7 @@ class Follower {
     this.#followed = followed;
     this.#opens = opens;
     const replies = followed.arrows.filter(({ line }) => line === 'dashed');
-    this.#repliesTo = groupBy(replies, ({ from, to }) => pairKey(to, from));
+    this.#repliesTo = Map.groupBy(replies, ({ from, to }) => pairKey(to, from));
   }
 
   follow(visits: readonly Visit[]): Pairing {

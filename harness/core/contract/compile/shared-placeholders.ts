@@ -1,5 +1,4 @@
 /** Finds the placeholders that must have the same value on several arrows. */
-import { groupBy } from '../../base/collections/index.ts';
 import { type Diagram } from '../../diagram/index.ts';
 import { isGenericName } from '../patterns/generic-names.ts';
 import { quoted, suggest } from '../patterns/names.ts';
@@ -46,7 +45,7 @@ export function sharedPlaceholders(sources: Compiled): Pick<Contract, 'placehold
   });
   if (compared.length === 0) return {};
   const required = parameters.list.filter(({ name }) => settings.get(name) === true);
-  const uses = groupBy(usesOf(sources, required), ({ name }) => name);
+  const uses = Map.groupBy(usesOf(sources, required), ({ name }) => name);
   const placeholders = compared.flatMap((name) => {
     const groups = groupByScope(name, uses.get(name) ?? []);
     if (!settings.has(name)) return groups;

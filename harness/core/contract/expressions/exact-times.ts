@@ -1,6 +1,5 @@
 /** CEL's timestamps and durations have nanoseconds. The library's are `Date`s, so these types replace them. */
 import { Environment, type ParseResult } from '@marcbachmann/cel-js';
-import { getOrCompute } from '../../base/collections/index.ts';
 import { OVERRIDE_SUFFIX } from './library-source.ts';
 
 class Nanoseconds {
@@ -99,5 +98,5 @@ const expressions = new Map<string, ParseResult>();
 /** Evaluates an expression over `a` and `b` with the library's own types. */
 function byLibrary(cel: string, a: unknown, b?: unknown): unknown {
   const environment = (library ??= new Environment({ unlistedVariablesAreDyn: true }));
-  return getOrCompute(expressions, cel, () => environment.parse(cel))({ a, b });
+  return expressions.getOrInsertComputed(cel, () => environment.parse(cel))({ a, b });
 }

@@ -1,5 +1,4 @@
 /** Parses the labels of a contract once, before it is known which fields a trace has. */
-import { getOrCompute } from '../../base/collections/index.ts';
 import type { BindingContent } from '../binding/binding.ts';
 import type { Contract, ContractMessage } from '../types.ts';
 import { messagesIn } from '../walk-term.ts';
@@ -37,7 +36,7 @@ const NO_VALUES: DrawnValues = { calls: new Map(), labels: [], fields: [] };
 /** The values of a contract. One that follows Kubernetes objects has its own rules. */
 export function drawnValuesOf(contract: Contract): DrawnValues {
   if ((contract.flow ?? contract.isOfControlPlane ?? contract.values) !== undefined) return NO_VALUES;
-  return getOrCompute(parsed, contract, () => {
+  return parsed.getOrInsertComputed(contract, () => {
     const calls = callsOf(contract);
     const drawn = [...calls.values()].flatMap((call) => call.arguments).flatMap(({ field }) => field ?? []);
     const labels = labelsOf(contract, (name) => drawn.map(foldValueName).includes(foldValueName(name)));

@@ -1,5 +1,4 @@
 /** Turns each record of one writer into the events that it is. */
-import { getOrCompute } from '../../base/collections/index.ts';
 import { callsOfReply, sharedTextOf } from '../../contract/index.ts';
 import type { End } from '../plain/fields.ts';
 import type { TextValues } from '../plain/text-values/text-values.ts';
@@ -129,7 +128,7 @@ export class LineConverter {
     const { ends, paired } = this.#shared;
     const end = loggedEndOf(target, event, writer);
     if (end === undefined || paired.has(target)) return end;
-    getOrCompute(ends, target, () => new Set()).add(end);
+    ends.getOrInsertComputed(target, () => new Set()).add(end);
     return undefined;
   }
 }

@@ -1,5 +1,5 @@
 /** Reads the files of a log once, for all diagrams, and keeps the records that some diagram may need. */
-import { getOrCompute, groupsOf } from '../../base/collections/index.ts';
+import { groupsOf } from '../../base/collections/index.ts';
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import type { TextSink } from '../plain/detect.ts';
@@ -62,7 +62,7 @@ export class LogReader {
     let room = 1 / this.#sources.length;
     const take = (record: ShapedLine): void => {
       const { line, text, shape } = record;
-      const { number, direction } = getOrCompute(streams, line.writer, () => this.#addStream(source, line));
+      const { number, direction } = streams.getOrInsertComputed(line.writer, () => this.#addStream(source, line));
       const wanted = this.#lists.of(shape, text);
       this.recordCount++;
       this.#checkEncoding(record, file, wanted);

@@ -1,5 +1,4 @@
 /** Says which node is at each end of a line's message. */
-import { getOrCompute } from '../../base/collections/index.ts';
 import { foldName, isNamePattern, nameBeforeNumber, namePatternTest } from '../../contract/index.ts';
 import type { End } from '../plain/fields.ts';
 import type { Party, Target } from './targets.ts';
@@ -33,9 +32,9 @@ function memberAt(party: Party, opposite: Party, other: string | undefined, writ
 
 /** `shop`, `shop-1` and `shop-2` are all `Shop`. */
 export function isNamed(party: Party, writer: string): boolean {
-  const known = getOrCompute(namesTried, party, () => new Map<string, boolean>());
+  const known = namesTried.getOrInsertComputed(party, () => new Map<string, boolean>());
   if (known.size > NAMES_KEPT_MAX) known.clear();
-  return getOrCompute(known, writer, () => party.names.some((name) => isNameOf(name, writer)));
+  return known.getOrInsertComputed(writer, () => party.names.some((name) => isNameOf(name, writer)));
 }
 
 const namesTried = new WeakMap<Party, Map<string, boolean>>();

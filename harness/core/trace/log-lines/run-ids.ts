@@ -1,5 +1,4 @@
 /** The values by which a line says which run it belongs to. */
-import { getOrCompute } from '../../base/collections/index.ts';
 import { drawnValuesOf, foldValueName, type Contract } from '../../contract/index.ts';
 import { lastPartOf } from '../plain/fields.ts';
 import { entriesIn, type Fields } from './fields.ts';
@@ -12,7 +11,7 @@ const keyFields = new WeakMap<Contract, readonly string[]>();
 
 /** The fields of the binding's `instance`, or else those of the first arrow. */
 const keyFieldsOf = (contract: Contract): readonly string[] =>
-  getOrCompute(keyFields, contract, () => {
+  keyFields.getOrInsertComputed(contract, () => {
     const { key, parameters } = contract;
     const [first] = drawnValuesOf(contract).calls.values();
     const drawn = (first?.arguments ?? []).flatMap((one) => (one.kind === 'name' ? one.field : []));

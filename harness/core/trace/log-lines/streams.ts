@@ -1,5 +1,5 @@
 /** Puts the records of a log into lists whose order is known: one for each writer, across the files of a rotation. */
-import { groupBy, groupsOf } from '../../base/collections/index.ts';
+import { groupsOf } from '../../base/collections/index.ts';
 import { cell } from '../plain/merge/number-list.ts';
 import { following } from './records/clock.ts';
 import { byAge, rotatedFileOf, type RotatedFile } from './records/rotation.ts';
@@ -33,7 +33,7 @@ interface Part extends RotatedFile {
 /** `numbers` are those of some records, in ascending order. */
 export function sequencesOf(log: Log, numbers: Iterable<number>): readonly Sequence[] {
   const { store } = log;
-  const parts = [...groupBy([...numbers], (number) => store.streamNumberAt(number))].map(([stream, own]): Part => {
+  const parts = [...Map.groupBy([...numbers], (number) => store.streamNumberAt(number))].map(([stream, own]): Part => {
     const { source, writer, host, isNewestFirst } = cell(store.streams, stream);
     return { ...rotatedFileOf(source), source, writer, host, numbers: isNewestFirst() ? own.toReversed() : own };
   });

@@ -1,5 +1,4 @@
 /** Counts the records of each message by their wording. */
-import { getOrCompute } from '../../base/collections/index.ts';
 import type { Hit } from './matcher.ts';
 import { withValues } from './phrase-writer.ts';
 import type { Target } from './targets.ts';
@@ -43,7 +42,7 @@ export class Tally {
     const { text, meaning, phrases } = target;
     const alarm = isOfRun ? this.#alarmIn(example, [meaning, ...phrases].join('\n')) : undefined;
     if (alarm !== undefined)
-      this.#count(getOrCompute(this.#failures, `${text} ${alarm}`, () => ({ text, alarm, count: 0, example })));
+      this.#count(this.#failures.getOrInsertComputed(`${text} ${alarm}`, () => ({ text, alarm, count: 0, example })));
     const isListed = alarm === undefined && this.untaken.length < UNTAKEN_MAX;
     if (isListed) this.untaken.push(example);
     if (isListed || !isOfRun) this.countersOfRecord = undefined;
@@ -53,7 +52,7 @@ export class Tally {
   addHit({ target, found, phrase }: Hit, example: LogRecord, end: string): void {
     const { text } = example;
     const alarm = this.#alarmIn(example, `${target.meaning}\n${phrase}`);
-    const own = getOrCompute(this.#wordings, target, () => new Map<string, Counted<Wording>>());
+    const own = this.#wordings.getOrInsertComputed(target, () => new Map<string, Counted<Wording>>());
     const said = [
       phrase ?? wordingKey(text, found, found.parts ?? [found]),
       found.form,
@@ -65,12 +64,21 @@ export class Tally {
     const partsOf = (): Wording['parts'] =>
       (found.parts ?? [at]).flatMap((part) => withValues(text, part, found.values));
     this.#count(
-      getOrCompute(own, key, () => ({ count: 0, example, at, parts: partsOf(), phrase, form: found.form, alarm, end })),
+      own.getOrInsertComputed(key, () => ({
+        count: 0,
+        example,
+        at,
+        parts: partsOf(),
+        phrase,
+        form: found.form,
+        alarm,
+        end,
+      })),
     );
   }
 
   addDoubt(kind: LineDoubt['kind'], { arrows, text }: Target, other: string, example: LogRecord): void {
-    getOrCompute(this.#doubts, `${kind} ${arrows.join()}`, () => ({ kind, arrows, text, other, example }));
+    this.#doubts.getOrInsertComputed(`${kind} ${arrows.join()}`, () => ({ kind, arrows, text, other, example }));
   }
 
   linesOf(target: Target): MessageLines {
@@ -85,6 +93,6 @@ export class Tally {
   }
 
   #alarmIn(record: LogRecord, drawn: string): string | undefined {
-    return getOrCompute(this.#alarmFinders, drawn, () => alarmFinder(drawn))(record);
+    return this.#alarmFinders.getOrInsertComputed(drawn, () => alarmFinder(drawn))(record);
   }
 }

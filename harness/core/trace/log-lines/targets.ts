@@ -1,5 +1,5 @@
 /** The messages of a diagram, as the reader of log lines looks for them. */
-import { getOrCompute, groupsOf } from '../../base/collections/index.ts';
+import { groupsOf } from '../../base/collections/index.ts';
 import {
   drawnValuesOf,
   enclosingOperands,
@@ -73,7 +73,7 @@ const targets = new WeakMap<Contract, readonly Target[]>();
 
 /** The targets of a diagram, from top to bottom. */
 export const targetsOf = (contract: Contract): readonly Target[] =>
-  getOrCompute(targets, contract, () => (readsLines(contract) ? findTargets(contract) : []));
+  targets.getOrInsertComputed(contract, () => (readsLines(contract) ? findTargets(contract) : []));
 
 /** All that a diagram and its binding look for in a log. */
 export function findersOf(contract: Contract): readonly Anchored[] {

@@ -1,5 +1,4 @@
 /** Finds where the times of a log contradict its order: in one writer, and between the zones of two files. */
-import { groupBy } from '../../base/collections/index.ts';
 import { cell } from '../plain/merge/number-list.ts';
 import { hasZone } from './records/stamps.ts';
 import type { Sequence } from './streams.ts';
@@ -28,7 +27,7 @@ export function swappedLinesIn<Line extends { readonly run: string }>(
 ): readonly (readonly [upper: Line, lower: Line])[] {
   return sequences.flatMap(({ numbers }) => {
     const lines = misplacedAmong(numbers, timesMs).map((number) => ({ line: read(number), ms: cell(timesMs, number) }));
-    return [...groupBy(lines, ({ line }) => line.run).values()].flatMap((run) =>
+    return [...Map.groupBy(lines, ({ line }) => line.run).values()].flatMap((run) =>
       run.flatMap((lower, at) => {
         const upper = run
           .slice(Math.max(0, at - COMPARED_MAX), at)

@@ -1,5 +1,4 @@
 /** Rewrites one plain event as a native record, which the native reader then validates. */
-import { getOrCompute } from '../../base/collections/index.ts';
 import { foldValueName } from '../../contract/index.ts';
 import { drawnFieldsOf, type DrawnFields } from '../drawn-fields.ts';
 import type { Finding } from '../findings.ts';
@@ -195,7 +194,7 @@ export class Converter {
   }
 
   #noteUse(role: Role, name: string): void {
-    getOrCompute(this.used, role, () => new Set()).add(name);
+    this.used.getOrInsertComputed(role, () => new Set()).add(name);
   }
 
   #recipeOf(layout: Layout): Recipe {
@@ -204,7 +203,7 @@ export class Converter {
   }
 
   #lookUp(layout: Layout): Known {
-    return getOrCompute(this.#recipes, layout, () => ({ layout, recipe: this.#createRecipe(layout) }));
+    return this.#recipes.getOrInsertComputed(layout, () => ({ layout, recipe: this.#createRecipe(layout) }));
   }
 
   #createRecipe(layout: Layout): Recipe {

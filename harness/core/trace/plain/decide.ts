@@ -1,6 +1,6 @@
 /** Decides from the first records how a trace is read, or why it is refused. */
 
-import { groupBy, pick } from '../../base/collections/index.ts';
+import { pick } from '../../base/collections/index.ts';
 import { drawnFieldsOf, type DrawnFields } from '../drawn-fields.ts';
 import type { Finding } from '../findings.ts';
 import { quoteLargeIntegers } from '../normalize-record.ts';
@@ -87,7 +87,7 @@ export function decideReadings(
       return { file, finding: { ...finding, ...(record && pick(record, ['line', 'column'])) } };
     },
   );
-  const routed = groupBy(trial.routed, (row) => entryOf(row)?.file);
+  const routed = Map.groupBy(trial.routed, (row) => entryOf(row)?.file);
   const readings = logReadings(
     heads.map((_, file) => routed.get(file) ?? []),
     { ...trial.reading, kept },

@@ -1,6 +1,5 @@
 /** Decides which events are replies, for events that do not record their kind. */
 import { isHeartbeatAnswer, isHeartbeatRequest } from '../../base/words/index.ts';
-import { getOrCompute } from '../../base/collections/index.ts';
 import { isSentBeforeReceipt } from '../proven-order.ts';
 import type { EventKind, SourcedEvent, TraceEvent } from '../types.ts';
 
@@ -107,7 +106,7 @@ function conversationOf(events: readonly SourcedEvent[], drawnAs: (event: TraceE
     size: events.length,
     channelCount: channels.size,
     cluesAt,
-    traceAt: (at) => getOrCompute(traces, events[at]?.event.traceId, () => traces.size),
+    traceAt: (at) => traces.getOrInsertComputed(events[at]?.event.traceId, () => traces.size),
     agree(one, other) {
       const { values } = cluesAt(other).drawn;
       return cluesAt(one).drawn.values.every((value, at) => value === undefined || (values[at] ?? value) === value);
@@ -125,7 +124,7 @@ export function noSuchEvent(): never {
 /** Reads the clues of an event. `channels` numbers the directions of one trace. */
 export function cluesOf(event: TraceEvent, drawn: DrawnAs, channels: Map<string, number>): Clues {
   const { from, to, label, status } = event;
-  const numberOf = (name: string): number => getOrCompute(channels, name.toLowerCase(), () => channels.size);
+  const numberOf = (name: string): number => channels.getOrInsertComputed(name.toLowerCase(), () => channels.size);
   const unanswering = from === to ? 'self' : 'call';
   return {
     drawn,

@@ -1,5 +1,4 @@
 /** Finds the fields that could be the text of plain events, in place of the one that was read. */
-import { getOrCompute } from '../../base/collections/index.ts';
 import type { SourcedEvent } from '../types.ts';
 import { celName } from './field-map.ts';
 import { foldField, hasRole, lastPartOf, wordsOf } from './fields.ts';
@@ -40,7 +39,7 @@ export function otherTexts(events: readonly SourcedEvent[], labels: readonly str
 function attributesOf(events: readonly SourcedEvent[]): readonly Values[] {
   const found = new Map<string, { readonly values: Set<string>; count: number }>();
   for (const [name, value] of events.flatMap(({ event }) => Object.entries(event.attributes ?? {}))) {
-    const field = getOrCompute(found, name, () => ({ values: new Set<string>(), count: 0 }));
+    const field = found.getOrInsertComputed(name, () => ({ values: new Set<string>(), count: 0 }));
     if (value === '') continue;
     field.count++;
     if (field.values.size < VALUES_MAX) field.values.add(String(value));

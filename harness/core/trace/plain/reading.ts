@@ -1,5 +1,4 @@
 /** What the first events of a trace say about the fields of all its events. */
-import { getOrCompute, groupBy } from '../../base/collections/index.ts';
 import type { MappedField } from './field-map.ts';
 import { endIn, isKind, REQUIRED_ROLES, type Field, type Role } from './fields.ts';
 import { textFor, textNamed, type Row } from './layout.ts';
@@ -140,7 +139,7 @@ const isOneMessage = ([one, other, third]: readonly Row[]): boolean =>
 
 /** Later events have new IDs. Those count if no ID was repeated so far, and the field has already named one. */
 function idTest(rows: readonly Row[], hasMore: boolean, idAt: Reading['idAt']): Reading['isId'] {
-  const byId = groupBy(rows, (row) => idAt('ID', row));
+  const byId = Map.groupBy(rows, (row) => idAt('ID', row));
   byId.delete(undefined);
   const ids = new Set([...byId].filter(([, all]) => isOneMessage(all)).map(([id]) => id));
   const named = ['ID' as const, ...LINKS].filter((role) => rows.some((row) => ids.has(idAt(role, row))));
@@ -151,9 +150,9 @@ function idTest(rows: readonly Row[], hasMore: boolean, idAt: Reading['idAt']): 
 /** The fields by which as many sends find a receipt as without them, and that are not the same for all. */
 function repeatedFieldsOf(rows: readonly Row[]): readonly string[] {
   const ended = rows.filter(({ layout }) => layout.end !== undefined);
-  const rivals = [...groupBy(ended, messageOf).values()].filter((all) => all.length > 2);
+  const rivals = [...Map.groupBy(ended, messageOf).values()].filter((all) => all.length > 2);
   const pairCountBy = (keyOf: (row: Row) => string): number =>
-    rivals.flatMap((all) => [...groupBy(all, keyOf).values()]).reduce((sum, all) => sum + pairCountOf(all), 0);
+    rivals.flatMap((all) => [...Map.groupBy(all, keyOf).values()]).reduce((sum, all) => sum + pairCountOf(all), 0);
   const pairCount = pairCountBy(() => '');
   if (pairCount === 0) return [];
   const layouts = [...new Set(rivals.flat().map(({ layout }) => layout))];
@@ -172,7 +171,7 @@ function isOnlyCut(rows: readonly Row[], name: string): boolean {
   const inFlight = new Map<string, number[]>();
   let lastUnsent = -1;
   for (const [at, row] of rows.entries()) {
-    const sends = getOrCompute(inFlight, `${messageOf(row)}\n${textNamed(name, row)}`, () => []);
+    const sends = inFlight.getOrInsertComputed(`${messageOf(row)}\n${textNamed(name, row)}`, () => []);
     if (row.layout.end === 'send') sends.push(at);
     else if (sends.shift() === undefined) lastUnsent = at;
   }

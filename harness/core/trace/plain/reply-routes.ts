@@ -1,5 +1,4 @@
 /** Turns the replies that are logged with the ends of their calls, as middleware and packet monitors do. */
-import { groupBy } from '../../base/collections/index.ts';
 import { KIND_WORDS } from '../normalize-record.ts';
 import type { FieldMap } from './field-keys.ts';
 import { celName } from './field-map.ts';
@@ -70,7 +69,7 @@ const wayBack = (row: Row): string => routeOf(row, ['receiver', 'sender']);
 /** The replies that can only have the ends of their calls, and those that can only go back. Others may be either. */
 function sortReplies(routed: readonly Row[], { isReply }: Turn): Record<'along' | 'back', readonly Row[]> {
   const rows = routed.filter((row) => routeOf(row) !== wayBack(row));
-  const byWay = groupBy(rows, isReply);
+  const byWay = Map.groupBy(rows, isReply);
   const calls = new Set(byWay.get(false)?.map((row) => routeOf(row)));
   const replies = byWay.get(true) ?? [];
   // Where each side also calls the other, only the name of the sender's field shows that it is the connection's.

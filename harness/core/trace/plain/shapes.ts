@@ -1,5 +1,4 @@
 /** The shapes of log that need no option. Each gives the mapping that a user would otherwise write. */
-import { groupBy } from '../../base/collections/index.ts';
 import type { JsonObject } from '../validate-record.ts';
 import type { FieldMap } from './field-keys.ts';
 import { endIn, endWithin, foldField, lastPartOf, wordsOf } from './fields.ts';
@@ -60,7 +59,7 @@ function namesBothEnds(name: string, rows: readonly Row[]): boolean {
   if (values.every(endIn)) return true;
   // `order_sent` and an `order_received` in the other direction are two messages.
   const rests = new Set(values.map((value) => String(wordsOf(value).filter((word) => !endIn(word)))));
-  const routes = groupBy(rows, routeOf);
+  const routes = Map.groupBy(rows, routeOf);
   return (
     rests.size === 1 && [...routes.values()].every((all) => new Set(all.map((row) => textNamed(name, row))).size > 1)
   );

@@ -1,5 +1,4 @@
 /** Reads a time that a record has in several fields, such as protobuf's `{ seconds, nanos }`. One part alone is no time. */
-import { groupBy } from '../../base/collections/index.ts';
 import { parseIsoTime } from '../time-units.ts';
 
 const UNITS = {
@@ -46,7 +45,8 @@ const stemOf = (words: readonly string[]): string => words.join(' ').toLowerCase
 export function timePartsIn(source: string): readonly TimePart[] | undefined {
   const names = source.split(' + ');
   const parts = names.map(timePartOf);
-  const isOneTime = groupBy(parts, ({ stem }) => stem).size === 1 && groupBy(parts, ({ unit }) => unit).size > 1;
+  const isOneTime =
+    Map.groupBy(parts, ({ stem }) => stem).size === 1 && Map.groupBy(parts, ({ unit }) => unit).size > 1;
   return isOneTime && names.every((name) => /^[\w.@$ -]+$/u.test(name)) ? parts : undefined;
 }
 

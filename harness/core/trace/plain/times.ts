@@ -1,5 +1,4 @@
 /** Reads the times of plain events, and reports those that leave the order of the events in doubt. */
-import { getOrCompute } from '../../base/collections/index.ts';
 import type { Finding } from '../findings.ts';
 import type { RecordOptions } from '../record-options.ts';
 import { isInWholeSeconds, suspectedUnit, toMilliseconds, type TimeUnit } from '../time-units.ts';
@@ -74,7 +73,7 @@ const placeNamed = ({ candidatesFor }: Layout, name: string): number =>
 const PLACES = new WeakMap<Layout, readonly number[]>();
 
 function localText({ layout, texts }: Row, name: string): string {
-  const places = getOrCompute(PLACES, layout, () => {
+  const places = PLACES.getOrInsertComputed(layout, () => {
     const at = placeNamed(layout, name);
     const isTimeOfDay = localTimeOf(textAt(texts, at) ?? '')?.date === '';
     return isTimeOfDay ? [layout.names.findIndex((one) => foldField(one) === 'date'), at] : [at];
@@ -179,7 +178,10 @@ export class TimeReader {
   }
 
   #daysOf(date: string): ReadonlyMap<string, number> {
-    return getOrCompute(this.#days, date, () => new Map(this.#formats.map((format) => [format, dayOf(date, format)])));
+    return this.#days.getOrInsertComputed(
+      date,
+      () => new Map(this.#formats.map((format) => [format, dayOf(date, format)])),
+    );
   }
 
   /** False if two formats put this date at different places among the others. */

@@ -1,5 +1,4 @@
 /** Tries one mapping of fields on the first records of a trace, and sorts them into messages and other records. */
-import { getOrCompute } from '../../base/collections/index.ts';
 import type { JsonObject } from '../validate-record.ts';
 import { Converter } from './convert.ts';
 import { isEvent } from './detect.ts';
@@ -108,7 +107,7 @@ function messageSigns(routed: readonly Row[], { mapped, constants }: Reading): (
   let texts: ReadonlySet<string | undefined> | undefined;
   return (row) => {
     texts ??= new Set(routed.flatMap((one) => textOf(one) ?? []));
-    return getOrCompute(byLayout, row.layout, () => hasSign(row.layout)) || texts.has(textOf(row));
+    return byLayout.getOrInsertComputed(row.layout, () => hasSign(row.layout)) || texts.has(textOf(row));
   };
 }
 

@@ -1,5 +1,4 @@
 /** Notices a trace that lists each message twice, with two kinds such as `S` and `R`. */
-import { groupBy } from '../../base/collections/index.ts';
 import { celName } from './field-map.ts';
 import { endIn, isKind } from './fields.ts';
 import { textNamed, type Row } from './layout.ts';
@@ -36,7 +35,7 @@ function pairsUp(name: string, rows: readonly Row[]): boolean {
   if (!first || !second || third !== undefined) return false;
   // `job-1` and `job-2` are two requests with the same messages.
   if (/\p{L}/u.test(first) && first.replace(/\d+$/, '') === second.replace(/\d+$/, '')) return false;
-  const pairCounts = [...groupBy(rows, routeAndTextOf).values()].map((all) => {
+  const pairCounts = [...Map.groupBy(rows, routeAndTextOf).values()].map((all) => {
     const count = all.filter((row) => textNamed(name, row) === first).length;
     return Math.min(count, all.length - count);
   });

@@ -2,7 +2,6 @@
 import { NEEDS_REVIEW, type Contract } from '../../../core/contract/index.ts';
 import { titleOfTest } from '../lock-entries/index.ts';
 import type { CallsFacts, TestStatus } from '../../../core/trace/index.ts';
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { perContract } from '../../../core/checker/matching/per-contract.ts';
 import { statusFits } from '../../../core/checker/matching/status.ts';
 import type { PartitionResult } from '../../../core/checker/results/partition-result.ts';
@@ -74,7 +73,7 @@ export class CallChecker {
   #hasFunctions = false;
 
   constructor(contract: Contract, facts: CallsFacts, options: CallCheckOptions) {
-    this.resolution = getOrCompute(resolutions(contract), facts, () => new Resolution(contract, facts));
+    this.resolution = resolutions(contract).getOrInsertComputed(facts, () => new Resolution(contract, facts));
     this.cutter = new Cutter(this.resolution);
     this.#options = options;
     this.#monitor = new Monitor(this.resolution, this.#evidence, options.engine);
@@ -118,7 +117,7 @@ export class CallChecker {
     const results =
       violation === undefined
         ? this.#pass.results
-        : getOrCompute(this.#pass.doubtful, violation.arrow, () => this.#newResults());
+        : this.#pass.doubtful.getOrInsertComputed(violation.arrow, () => this.#newResults());
     addStageResult(results.builder, 'cut', cutText(this.resolution, checked.run), group.count);
     results.add(checked, {
       group,

@@ -2,7 +2,6 @@
 import type { Contract, ContractMessage } from '../../../core/contract/index.ts';
 import type { CallsFacts, SourcedEvent, Trace } from '../../../core/trace/index.ts';
 import { removeMessages } from '../../../core/checker/planning/remove-messages.ts';
-import { groupBy } from '../../../core/base/collections/index.ts';
 import { addFact } from './verdict/facts.ts';
 import { CallChecker, type CallCheckOptions } from './call-checker.ts';
 import { callsIn, callTreesOf, type CallNode } from './call-tree.ts';
@@ -55,7 +54,7 @@ export class RecordingChecker {
     const runs = this.#checkers.flatMap((checker) => checker.runsIn(root, group).map((run) => ({ checker, run })));
     // A diagram whose entry was only guessed excuses no run of another.
     const certain = runs.filter(({ run }) => run.checked.run.rule === 'drawn entry');
-    const byEntry = groupBy(certain, ({ run }) => run.checked.run.first.node.start);
+    const byEntry = Map.groupBy(certain, ({ run }) => run.checked.run.first.node.start);
     for (const { checker, run } of runs) {
       const others = (byEntry.get(run.checked.run.first.node.start) ?? []).filter((other) => other.checker !== checker);
       checker.add(

@@ -1,6 +1,5 @@
 /** Lets the call checker use the engine that checks every trace, for one run at a time. */
 import type { Contract } from '../../../core/contract/index.ts';
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import type { AlignmentEdit, Excerpt, InstanceVerdict, QuotedEvent } from '../../../core/verdict/index.ts';
 import { ALIGNMENT_BOUNDS } from '../../../core/checker/alignment/align.ts';
 import { BoundedMap } from '../../../core/checker/base/bounded-map.ts';
@@ -31,10 +30,10 @@ export class RunEngine {
     const { events: matched, excuses, isComplete } = run;
     const surroundings = { eventAt: (index: number) => matched[index]?.sourced };
     const { alignment = ALIGNMENT_BOUNDS } = this.#options;
-    const results = getOrCompute(this.#known, contract, () => new BoundedMap<Known>(KNOWN_MAX));
+    const results = this.#known.getOrInsertComputed(contract, () => new BoundedMap<Known>(KNOWN_MAX));
     const steps = matched.map(stepOf).join('\n');
     const checkWith = (instancesMax: number): Known =>
-      getOrCompute(results, `${instancesMax} ${isComplete} ${[...excuses.keys()].join()}\n${steps}`, () => ({
+      results.getOrInsertComputed(`${instancesMax} ${isComplete} ${[...excuses.keys()].join()}\n${steps}`, () => ({
         instance: checkRun(contract, run, surroundings, { ...this.#options, alignment: { ...alignment, instancesMax } })
           .verdict,
         indexes: new Map(matched.map(({ sourced }, at) => [keyOf(sourced.event), at])),

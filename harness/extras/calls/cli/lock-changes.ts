@@ -1,5 +1,4 @@
 /** Says what a new entry of the lock no longer checks. */
-import { groupBy } from '../../../core/base/collections/index.ts';
 import { renamedTests } from '../checker/index.ts';
 import {
   followEdits,
@@ -71,7 +70,7 @@ function acceptedChanges(before: LockEntry | undefined, after: LockEntry): strin
   });
   const marked = varying.filter((test) => before.varying?.includes(test) !== true);
   const all = [...changes, ...marked.map((test) => ({ change: VARYING, test }))];
-  return [...groupBy(all, ({ change }) => change)].map(
+  return [...Map.groupBy(all, ({ change }) => change)].map(
     ([change, own]) => `${change} (${testsText(own.map(({ test }) => titleOfTest(test)))})`,
   );
 }
@@ -101,7 +100,7 @@ export function lockLosses(locked: LockEntry | undefined, after: LockEntry, arro
   const skipping = (entry?: LockEntry): string[] =>
     entry?.paths.filter(({ run }) => run === 'skips').map(pathText) ?? [];
   return [
-    ...[...groupBy(lost, ({ call }) => call)].map(
+    ...[...Map.groupBy(lost, ({ call }) => call)].map(
       ([call, own]) => `${call} in ${testsText(own.map(({ test }) => titleOfTest(test)))}`,
     ),
     ...skipping(after)
@@ -129,7 +128,7 @@ function callsByTest(entry: LockEntry | undefined, nameOf = (test: string): stri
 
 function withCalls(known: Counts | undefined, calls: readonly string[]): Counts {
   const counts = new Map(known);
-  for (const [call, alike] of groupBy(calls, (one) => one))
+  for (const [call, alike] of Map.groupBy(calls, (one) => one))
     counts.set(call, Math.max(alike.length, counts.get(call) ?? 0));
   return counts;
 }

@@ -1,5 +1,4 @@
 /** Makes the lock's entry for a verdict, so that the lock alone says which calls must stay checked. */
-import { groupBy } from '../../../core/base/collections/index.ts';
 import type { SpecVerdict } from '../../../core/verdict/index.ts';
 import { keyOfPath, lockedCounts, lockedName } from '../lock-entries/index.ts';
 import type { LockEntry } from '../../../core/contract/index.ts';
@@ -15,7 +14,7 @@ export function lockEntryOf({ outcome, paths, arrows, partialRun }: SpecVerdict)
     arrow.callStatus === 'checked' && arrow.events > 0 ? lockedName(arrow) : [],
   );
   const ofPaths = lockedCounts(paths.entry);
-  const checked = [...groupBy(names, (name) => name)].flatMap(([name, alike]) =>
+  const checked = [...Map.groupBy(names, (name) => name)].flatMap(([name, alike]) =>
     alike.length > (ofPaths.get(name) ?? 0) ? alike : [],
   );
   const entry = { ...paths.entry, checked };
@@ -27,7 +26,7 @@ export function withNamesOf(before: LockEntry | undefined, entry: LockEntry): Lo
   const old = new Map(before?.paths.map((path) => [keyOfPath(path), path]));
   const kept = new Set(entry.paths.map(keyOfPath));
   const gone = [...old].filter(([key]) => !kept.has(key)).map(([, path]) => path);
-  const byTests = groupBy(gone, ({ tests }) => tests.join());
+  const byTests = Map.groupBy(gone, ({ tests }) => tests.join());
   const paths = entry.paths.map((path) => {
     const former = old.get(keyOfPath(path)) ?? byTests.get(path.tests.join())?.shift();
     return { ...path, id: former?.id };

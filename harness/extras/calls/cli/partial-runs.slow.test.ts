@@ -1,6 +1,5 @@
 import { expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import { groupBy } from '../../../core/base/collections/index.ts';
 import { checkStream, withCheckedArrows } from '../../../checking/driver/index.ts';
 import type { PartitionResult } from '../../../core/checker/index.ts';
 import { verdictsOfShards } from '../../../checking/shards/index.ts';
@@ -32,7 +31,7 @@ function projectInFiles(pick: Pick): Project {
 
 /** Records the tests that `ran`, in a project whose files have the tests that are `written`. */
 async function resultOf(gate: Project, written: readonly Test[], ran: readonly Test[]): Promise<PartitionResult> {
-  const files = groupBy(
+  const files = Map.groupBy(
     written.map(({ name }) => readTestId(name)),
     ({ file = '' }) => file,
   );

@@ -1,7 +1,6 @@
 /** Reads the lines of code around the calls of a failing run, for the HTML report and the review page. */
 import { readFileSync, statSync } from 'node:fs';
 import { basename, join, relative, resolve } from 'node:path';
-import { getOrCompute, groupBy } from '../../../core/base/collections/index.ts';
 import { maskText } from '../../../core/base/secrets/index.ts';
 import { sourceFiles } from '../recorders/index.ts';
 import { excerptOf, type SourceExcerpt, type SourcePlace, type SourceReader } from '../../../report/index.ts';
@@ -38,7 +37,7 @@ class ProjectCode {
       (file) => !basename(file).startsWith('.') && ignoredPathOf(join(root, file)) === undefined,
     );
     this.#root = root;
-    this.#filesByName = groupBy(files, (file) => basename(file));
+    this.#filesByName = Map.groupBy(files, (file) => basename(file));
   }
 
   /** The place with the path of the project's file. Empty if there is no such file or line. */
@@ -64,7 +63,7 @@ class ProjectCode {
 
   linesOf(file: string): readonly string[] {
     if (this.#lines.size >= FILES_MAX) return this.#lines.get(file) ?? [];
-    return getOrCompute(this.#lines, file, () => maskedLines(join(this.#root, file)));
+    return this.#lines.getOrInsertComputed(file, () => maskedLines(join(this.#root, file)));
   }
 }
 

@@ -1,6 +1,6 @@
 /** Writes `asdrawn.lock`. Each path and each test has one line, so git may merge two locks by keeping the lines of both. */
 import { Document } from 'yaml';
-import { append, groupBy } from '../../../core/base/collections/index.ts';
+import { append } from '../../../core/base/collections/index.ts';
 import { asStored, keyOfPath, stepsOfPath, readTestId } from '../lock-entries/index.ts';
 import type { LockedPath } from '../../../core/contract/index.ts';
 import {
@@ -89,8 +89,8 @@ class Writer {
     }));
     const valueOf = (same: typeof tests): unknown => (same[0]?.row === undefined ? same[0]?.paths : linesOfRows(same));
     const byTitle = (own: typeof tests): unknown =>
-      new Map([...groupBy(own, ({ title }) => title)].map(([title, same]) => [title, valueOf(same)]));
-    return new Map([...groupBy(tests, ({ file }) => file)].map(([file, own]) => [file, byTitle(own)]));
+      new Map([...Map.groupBy(own, ({ title }) => title)].map(([title, same]) => [title, valueOf(same)]));
+    return new Map([...Map.groupBy(tests, ({ file }) => file)].map(([file, own]) => [file, byTitle(own)]));
   }
 
   #add(id: string, tests: readonly string[]): string {
@@ -110,7 +110,7 @@ function partsOf(id: string): { readonly file: string; readonly title: string; r
 }
 
 function linesOfRows(rows: readonly { readonly row: string | undefined; readonly paths: string }[]): object[] {
-  return [...groupBy(rows, ({ paths }) => paths)].flatMap(([paths, same]) =>
+  return [...Map.groupBy(rows, ({ paths }) => paths)].flatMap(([paths, same]) =>
     Array.from({ length: Math.ceil(same.length / ROWS_PER_LINE) }, () => ({
       [paths]: onOneLine(same.splice(0, ROWS_PER_LINE).map(({ row }) => row)),
     })),

@@ -1,6 +1,6 @@
 /** Reads versions 2 and 3 of the lock file into the shape of version 1. After a merge, a key may occur twice. */
 import { isMap, isNode, isSeq, type Document, type Node } from 'yaml';
-import { groupBy, groupsOf } from '../../../core/base/collections/index.ts';
+import { groupsOf } from '../../../core/base/collections/index.ts';
 import { isWriteStep, PATH_KINDS } from '../lock-entries/index.ts';
 import { ELSEWHERE, fieldsOf, isTexts, NO_FILE, shortNames, VARIES } from './lock-layout.ts';
 
@@ -29,7 +29,7 @@ export function readVersion2(document: Document): { readonly diagrams: unknown[]
     pairsOf(titles).flatMap(([title, node]) => linesOf(idOf(file, title), node)),
   );
   const uses = tests.flatMap((line) => line.value.split(' ').map((id) => ({ ...line, id })));
-  const byId = groupBy(uses, ({ id }) => id);
+  const byId = Map.groupBy(uses, ({ id }) => id);
   // A mark that one branch has removed must not come back with the line of the other.
   const steady = new Set(tests.filter(({ value }) => !value.split(' ').includes(VARIES)).map(({ key }) => key));
   const testsOf = (id: string): string[] =>

@@ -1,5 +1,4 @@
 /** Finds the other names of a variable in one source file, so that a binding survives the extraction of a helper. */
-import { groupBy } from '../../../core/base/collections/index.ts';
 
 /** A variable or parameter, and an expression that it gets. */
 interface Assignment {
@@ -17,7 +16,7 @@ const NESTED = /\([^()]*\)|\{[^{}]*\}|\[[^[\]]*\]|<[\w ,.]*>/gu;
 /** The variables and parameters that get no other value than this variable, or another alias of it. */
 export function aliasesIn(source: string, variable: string): string[] {
   const assigned = [...source.matchAll(ASSIGNMENT)].map(([, target = '', value = '']) => ({ target, value }));
-  const targets = [...groupBy([...assigned, ...passedIn(source)], ({ target }) => target)];
+  const targets = [...Map.groupBy([...assigned, ...passedIn(source)], ({ target }) => target)];
   const names = new Set([variable]);
   for (const name of names) {
     const aliases = targets.filter(([, all]) => all.every(({ value }) => variableOf(value) === name));
@@ -35,7 +34,7 @@ function passedIn(source: string): Assignment[] {
     const { items, rest } = readList(source.slice(index + start.length, index + LIST_CHARS_MAX));
     return { name, items, isDeclaration: keyword !== undefined || BODY_START.test(rest) };
   });
-  return [...groupBy(lists, ({ name }) => name).values()].flatMap((uses) => {
+  return [...Map.groupBy(lists, ({ name }) => name).values()].flatMap((uses) => {
     const parameters = parametersOf(uses.find(({ isDeclaration }) => isDeclaration)?.items ?? []);
     const calls = uses.filter(({ isDeclaration }) => !isDeclaration);
     return calls.flatMap(({ items }) => parameters.map((target, at) => ({ target, value: items[at] ?? '' })));

@@ -1,5 +1,4 @@
 /** Describes recorded calls as span attributes. Calls that differ only in their times and tests share one description. */
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { maskText } from '../../../core/base/secrets/index.ts';
 import { writeCall } from '../../spans/conventions/index.ts';
 import type { CallKind, SpanAttributes } from '../../../sources/span-files/index.ts';
@@ -34,11 +33,11 @@ export class CallKinds {
   describerFor(index: RecordIndex): (call: CallRecord) => NumberedKind {
     const known = new Map<string | number | undefined, NumberedKind>();
     return (call) =>
-      getOrCompute(known, keyOf(call, index), () => this.#numbered(kindOf(call, index, this.#conditionsAt)));
+      known.getOrInsertComputed(keyOf(call, index), () => this.#numbered(kindOf(call, index, this.#conditionsAt)));
   }
 
   #numbered(kind: CallKind): NumberedKind {
-    return getOrCompute(this.#byText, JSON.stringify(kind), () => ({ ...kind, id: this.#byText.size }));
+    return this.#byText.getOrInsertComputed(JSON.stringify(kind), () => ({ ...kind, id: this.#byText.size }));
   }
 }
 

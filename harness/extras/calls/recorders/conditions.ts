@@ -1,6 +1,5 @@
 /** Counts and hashes the conditions in a function's source, so that the lock can tell a new branch from an untested one. */
 import { createHash } from 'node:crypto';
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import type { RecordedCall } from '../../spans/conventions/index.ts';
 import { textOfFile } from './source.ts';
 
@@ -36,8 +35,8 @@ export function conditionReader(root: string): (code?: Pick<RecordedCall, 'file'
   const functions = new Map<string, Conditions>();
   return ({ file, line } = {}) => {
     if (file === undefined || line === undefined) return {};
-    const lines = getOrCompute(files, file, () => codeLinesOf(file, textOfFile(root, file)));
-    return getOrCompute(functions, `${file}:${line}`, () => conditionsAt(file, lines, line));
+    const lines = files.getOrInsertComputed(file, () => codeLinesOf(file, textOfFile(root, file)));
+    return functions.getOrInsertComputed(`${file}:${line}`, () => conditionsAt(file, lines, line));
   };
 }
 

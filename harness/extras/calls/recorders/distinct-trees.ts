@@ -1,6 +1,6 @@
 /** Reduces the equal call trees of a recording to one, with the tests that made them. */
 import { createHash } from 'node:crypto';
-import { countWhile, getOrCompute } from '../../../core/base/collections/index.ts';
+import { countWhile } from '../../../core/base/collections/index.ts';
 import { writeCall, writeTests, type RecordedCall, type TestOfCall } from '../../spans/conventions/index.ts';
 import type { CallKind, PackedTree } from '../../../sources/span-files/index.ts';
 import { CallKinds, type NumberedKind } from './call-kinds.ts';
@@ -51,7 +51,7 @@ export class DistinctTrees {
       const tree = { calls, kinds: calls.map(describe), parents: parentsOf(calls), awaited };
       const number = this.#trees.size + 1;
       const key = this.#keepsRepeats ? number : shapeOf(tree, test);
-      const { tests } = getOrCompute(this.#trees, key, (): Distinct => ({
+      const { tests } = this.#trees.getOrInsertComputed(key, (): Distinct => ({
         packed: packed(tree, number, index),
         tests: new Map(),
       }));

@@ -1,7 +1,6 @@
 /** Finds out which tests of the lock ran, and whether the others still exist. */
 import { readFileSync, statSync } from 'node:fs';
 import { join, parse } from 'node:path';
-import { getOrCompute, groupBy } from '../../../core/base/collections/index.ts';
 import { readTestId, testId, titleOfTest, type TestName } from '../lock-entries/index.ts';
 import type { CallsFacts, TestStatus } from '../../../core/trace/index.ts';
 import { TEST_PATTERN } from './protocol.ts';
@@ -71,7 +70,7 @@ class TestFiles {
 
   constructor(source: TestSource, ran: ReadonlySet<string>) {
     this.#source = source;
-    this.#ran = groupBy([...ran].map(readTestId), ({ file }) => file);
+    this.#ran = Map.groupBy([...ran].map(readTestId), ({ file }) => file);
   }
 
   /** A test without a file, or whose file has moved, may be in any file that shows its title. */
@@ -97,7 +96,7 @@ class TestFiles {
 
   /** A base class or a shared suite is in test code that the file names. */
   #titlesWithHelpers(file: string): TestTitles {
-    return getOrCompute(this.#withHelpers, file, () => {
+    return this.#withHelpers.getOrInsertComputed(file, () => {
       const text = this.#textOf(file) ?? '';
       const words = new Set([/[\w.-]+/gu, /[\w-]+/gu].flatMap((word) => text.match(word) ?? []));
       const helpers = this.#list().filter((other) => other !== file && words.has(parse(other).name));
@@ -106,11 +105,11 @@ class TestFiles {
   }
 
   #titlesOf(file: string): TestTitles {
-    return getOrCompute(this.#titles, file, () => new TestTitles(file, this.#textOf(file) ?? ''));
+    return this.#titles.getOrInsertComputed(file, () => new TestTitles(file, this.#textOf(file) ?? ''));
   }
 
   #textOf(file: string): string | undefined {
-    return getOrCompute(this.#texts, file, () => this.#source.read(file));
+    return this.#texts.getOrInsertComputed(file, () => this.#source.read(file));
   }
 
   #list(): readonly string[] {

@@ -1,6 +1,5 @@
 /** Reads the file of one recorded thread. */
 import { createReadStream } from 'node:fs';
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import type { RecordedCall } from '../../spans/conventions/index.ts';
 import { maskWritten } from './mask-written.ts';
 import type {
@@ -91,7 +90,7 @@ function addGap(index: RecordIndex, gap: GapRecord): void {
 
 function mark({ marks }: RecordIndex, call: number, added: Marks): void {
   Object.assign(
-    getOrCompute(marks, call, () => ({})),
+    marks.getOrInsertComputed(call, () => ({})),
     added,
   );
 }
@@ -105,7 +104,7 @@ export async function* treesIn(file: string, { sizes, gaps }: RecordIndex): Asyn
       if (record.kind === 'gap') gaps.push(record);
       if (record.kind !== 'call') continue;
       const root = record.root ?? record.id;
-      const calls = getOrCompute(open, root, () => []);
+      const calls = open.getOrInsertComputed(root, () => []);
       if (calls.push(record) <= (sizes.get(root) ?? 0)) continue;
       complete.push(calls);
       open.delete(root);

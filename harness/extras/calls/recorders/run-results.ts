@@ -2,7 +2,6 @@
 import { existsSync } from 'node:fs';
 import { open, readdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { groupBy } from '../../../core/base/collections/index.ts';
 import { testId } from '../lock-entries/index.ts';
 import type { TestRecord } from './protocol.ts';
 import { INTACT_FILE, RESULTS_SUFFIX, type ResultRecord, type RunRecord } from './result-protocol.ts';
@@ -33,7 +32,7 @@ export async function readResults(folder: string): Promise<RunResults> {
 /** Tests that share an ID are one test to the lock, so they fail together. */
 export function resultsOf(records: readonly RunRecord[]): RunResults {
   const results = records.filter((record) => record.kind !== 'loss');
-  const tests = [...groupBy(results, idOf)].map(([id, own]) => ({ id, kind: finalResult(own) }));
+  const tests = [...Map.groupBy(results, idOf)].map(([id, own]) => ({ id, kind: finalResult(own) }));
   const idsOf = (wanted: ResultRecord['kind']): string[] =>
     tests.filter(({ kind }) => kind === wanted).map(({ id }) => id);
   return {

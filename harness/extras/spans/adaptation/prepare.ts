@@ -1,6 +1,5 @@
 /** Adapts the events of a partition to a plan, before they are matched. */
 import type { SourcedEvent } from '../../../core/trace/index.ts';
-import { groupBy } from '../../../core/base/collections/index.ts';
 import { Warnings } from '../../../core/checker/summary/counted.ts';
 import { arrowIndexOf } from '../../../core/checker/planning/arrow-index.ts';
 import type { Batch, Draft } from './batch.ts';
@@ -46,7 +45,7 @@ export const isAcrossTraces = ({ shape, contract }: CheckPlan): boolean =>
 function prepareSpans(batch: Batch, presence: Presence, events: readonly SourcedEvent[]): readonly Draft[] {
   const { contract, shape } = batch.plan;
   if (!isAcrossTraces(batch.plan))
-    return [...groupBy(events, ({ event }) => event.traceId).values()].flatMap((trace) => {
+    return [...Map.groupBy(events, ({ event }) => event.traceId).values()].flatMap((trace) => {
       const scoped = scopeTrace(batch, presence, trace);
       return scoped.isInScope ? withDomainsIfNeeded(batch, orderTrace(batch, scoped)) : scoped.drafts;
     });
@@ -58,7 +57,7 @@ function prepareSpans(batch: Batch, presence: Presence, events: readonly Sourced
 
 /** Applies the passes to the drafts of each trace ID, and puts them all into one order. */
 function prepareTogether(batch: Batch, presence: Presence, drafts: readonly Draft[]): readonly Draft[] {
-  for (const part of groupBy(drafts, ({ event }) => event.traceId).values())
+  for (const part of Map.groupBy(drafts, ({ event }) => event.traceId).values())
     if (inspect(batch, presence, part)) correctTimes(batch, part);
   markUntimedMessages(batch, drafts);
   return withDomainsIfNeeded(batch, resequence(batch, drafts));
@@ -91,7 +90,7 @@ export function orderTrace(batch: Batch, { drafts, isRewritten }: ScopedTrace): 
 
 /** The drafts of each trace. */
 export function draftsByTrace(plan: CheckPlan, presence: Presence, events: readonly SourcedEvent[]): Draft[][] {
-  return [...groupBy(events, ({ event }) => event.traceId).values()].map((trace) =>
+  return [...Map.groupBy(events, ({ event }) => event.traceId).values()].map((trace) =>
     draftsOf(arrowIndexOf(plan.contract), presence, fitEvents(plan.drawing, trace)),
   );
 }

@@ -1,5 +1,4 @@
 /** Says which recorded calls matter outside the project's code. docs/reference/lock.md lists the rules. */
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import type { TraceEvent } from '../../../core/trace/index.ts';
 import type { RecordedCall } from './call.ts';
 import * as words from './effect-words.ts';
@@ -43,7 +42,7 @@ const RULES: readonly Rule[] = [
 const decisions = new WeakMap<RecordedCall, { readonly rule: string; readonly effect: CallEffect | undefined }>();
 
 function decide(call: RecordedCall, event: TraceEvent): NonNullable<ReturnType<typeof decisions.get>> {
-  return getOrCompute(decisions, call, () => {
+  return decisions.getOrInsertComputed(call, () => {
     const { name = '', library = '', receiver = [], owners = [] } = call;
     const holders = [...receiver, ...owners, library].map(words.spaced);
     const subject = { call, event, method: words.spaced(name), library: words.spaced(library), holders };

@@ -1,5 +1,4 @@
 /** Wording that the formats of a fault report share. */
-import { groupBy } from '../../../core/base/collections/index.ts';
 import { counted } from '../../../core/base/text/index.ts';
 import type { CallArrow, CellStatus, FaultCell, FaultReport, FaultTable } from '../faults/index.ts';
 import type { Outcome } from '../../../core/verdict/index.ts';
@@ -90,7 +89,7 @@ export function placesOf(faults: Finding['otherFaults']): string {
     const kinds = new Set(faults.flatMap(({ arrow, kind }) => (arrow.line === line ? FAULT_HEADINGS[kind] : [])));
     return kinds.size === Object.keys(FAULT_HEADINGS).length ? 'all faults' : [...kinds].join(', ');
   };
-  return [...groupBy([...new Set(faults.map(({ arrow }) => arrow.line))], kindsAt)]
+  return [...Map.groupBy([...new Set(faults.map(({ arrow }) => arrow.line))], kindsAt)]
     .map(([kinds, lines]) => `${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')} (${kinds})`)
     .join(', ');
 }

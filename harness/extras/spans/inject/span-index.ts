@@ -1,7 +1,6 @@
 /** Finds the spans that recorded a call. */
 import { normalizeAttributes } from '../conventions/index.ts';
 import type { Span } from '../../../sources/span-files/index.ts';
-import { groupBy } from '../../../core/base/collections/index.ts';
 import type { CallRecord } from './ledger.ts';
 import { peerPortOf, shapeOfSpan } from './shapes.ts';
 import type { FaultAction } from './types.ts';
@@ -22,7 +21,7 @@ export class SpanIndex {
 
   constructor(spans: readonly Span[]) {
     this.#byId = new Map(spans.map((span) => [span.spanId, span]));
-    this.#children = groupBy(spans, ({ parentSpanId }) => parentSpanId);
+    this.#children = Map.groupBy(spans, ({ parentSpanId }) => parentSpanId);
     this.#outgoing = spans.filter(isOutgoing).sort((a, b) => a.startMs - b.startMs);
     this.#longestMs = this.#outgoing.reduce((longest, span) => Math.max(longest, span.endMs - span.startMs), 0);
   }

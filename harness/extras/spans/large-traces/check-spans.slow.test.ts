@@ -6,7 +6,6 @@ import { recordedSpans, recordingPath } from '../testing/otlp.ts';
 import { outcomesOf, tryCompile } from '../../../testing/generators/stream-cases.ts';
 import { sourceOfTrace, type EventSource, type Trace } from '../../../core/trace/index.ts';
 import type { SpecVerdict } from '../../../core/verdict/index.ts';
-import { groupBy } from '../../../core/base/collections/index.ts';
 import { check, checkStream } from '../../../checking/driver/index.ts';
 import { withRemarks } from '../../../testing/transcripts/verdict-remarks.ts';
 
@@ -14,7 +13,7 @@ const oneTraceAtATime = (trace: Trace): EventSource => ({
   ...sourceOfTrace(trace, 'spans'),
   isBatchedByTrace: true,
   async *read() {
-    yield* await Promise.resolve(groupBy(trace.events, ({ event }) => event.traceId).values());
+    yield* await Promise.resolve(Map.groupBy(trace.events, ({ event }) => event.traceId).values());
   },
 });
 

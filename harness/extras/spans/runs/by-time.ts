@@ -1,5 +1,5 @@
 /** Adds requests that have no joining value, such as a discovery request, to the runs that lack them. */
-import { countWhile, groupBy } from '../../../core/base/collections/index.ts';
+import { countWhile } from '../../../core/base/collections/index.ts';
 import { absorb, type Group } from './by-value.ts';
 import type { Place, RequestSummary, Step } from './types.ts';
 
@@ -33,7 +33,7 @@ export function attachByTime(
   accepts: ValueTest,
 ): Group[] {
   const distanceOf = (place: Place | undefined): number => Math.abs((place?.first ?? Infinity) - anchor.first);
-  return [...groupBy(parts, firstStepOf)]
+  return [...Map.groupBy(parts, firstStepOf)]
     .sort(([one], [other]) => distanceOf(one) - distanceOf(other))
     .flatMap(([step, candidates]) => {
       if (step === undefined) return candidates;

@@ -1,5 +1,4 @@
 /** Groups the requests that carry the same value, such as a session ID, unless several runs share that value. */
-import { getOrCompute, groupBy } from '../../../core/base/collections/index.ts';
 import type { RequestSummary, Step } from './types.ts';
 import { PATH, type EchoedValue } from '../../../core/checker/correlation/echoed-values.ts';
 
@@ -109,7 +108,7 @@ export function linksOf(requests: readonly RequestSummary[], names?: ReadonlySet
     for (const value of request.values.toSorted((one, other) => Number(other.isSent) - Number(one.isSent))) {
       const isListed = value.isListed === true;
       if (isListed && request.steps.length === 0) continue;
-      const link = getOrCompute(links, identityOf(value), () => ({
+      const link = links.getOrInsertComputed(identityOf(value), () => ({
         value,
         requests: [request],
         issuer: value.isSent ? undefined : request,
@@ -126,7 +125,7 @@ export function linksOf(requests: readonly RequestSummary[], names?: ReadonlySet
       if (link.requests.at(-1) === request) link.names.add(value.name);
       if (value.isSent && (!link.value.isSent || (link.value.isAmbient && !value.isAmbient))) link.value = value;
     }
-  const byName = groupBy([...links.values()], ({ value }) => value.name);
+  const byName = Map.groupBy([...links.values()], ({ value }) => value.name);
   for (const link of links.values()) link.varies = (byName.get(link.value.name)?.length ?? 0) > 1;
   const isNamed = (link: Link): boolean =>
     names === undefined ||

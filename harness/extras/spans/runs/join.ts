@@ -1,5 +1,4 @@
 /** Joins requests into runs: by the values that they echo, in time order where runs do not overlap, and then by time. */
-import { groupBy } from '../../../core/base/collections/index.ts';
 import { attachByTime, attachToOnlyActiveRun, byStart, isFailed, overlappingRuns } from './by-time.ts';
 import { absorb, groupByValue, groupWith, isJoined, linksOf, merged, type Group, type Link } from './by-value.ts';
 import { isCommonItem, lackingIn, missingIn, segmentsOf, spansRuns, type Segment } from './in-sequence.ts';
@@ -72,7 +71,7 @@ export function joinRuns(unsorted: readonly RequestSummary[], options: JoinOptio
  */
 function anchorOf(groups: readonly Group[]): Step | undefined {
   const uses = groups.flatMap((group) => [...group.counts.keys()].map((step) => ({ step, group })));
-  return [...groupBy(uses, ({ step }) => step)]
+  return [...Map.groupBy(uses, ({ step }) => step)]
     .map(([step, own]) => ({ step, joined: own.filter(({ group }) => isJoined(group)).length }))
     .sort(
       (a, b) =>
@@ -92,7 +91,7 @@ const isOnce = ({ min, max, places }: Step): boolean =>
  */
 function chooseSplit(evidence: Evidence, segments: ReadonlyMap<RequestSummary, Segment>): Split {
   const { groups } = evidence;
-  const bySegment = groupBy(groups, ({ requests: [first] }) => first && segments.get(first));
+  const bySegment = Map.groupBy(groups, ({ requests: [first] }) => first && segments.get(first));
   const [settled, open]: [Group[][], Group[][]] = [[], []];
   let [missing, agree] = [0, true];
   for (const [segment, own] of bySegment) {

@@ -2,7 +2,6 @@
 import { capturesOf, isGenericName, type Contract, type ContractMessage } from '../../../core/contract/index.ts';
 import type { TraceEvent } from '../../../core/trace/index.ts';
 import { enclosingLoops } from '../../../core/checker/algebra/paths.ts';
-import { groupBy } from '../../../core/base/collections/index.ts';
 import { contentOf } from '../../../core/checker/matching/content.ts';
 import { perContract } from '../../../core/checker/matching/per-contract.ts';
 import { placeholderValues } from '../../../core/checker/matching/placeholder-values.ts';
@@ -44,10 +43,10 @@ const keysOf = perContract((contract) => {
       return same.some(({ message }) => message === use.message) ? [] : [{ ...use, key: same[0]?.key ?? use.key }];
     }),
   ];
-  const keys = [...groupBy(uses, ({ key }) => key).values()].filter(
+  const keys = [...Map.groupBy(uses, ({ key }) => key).values()].filter(
     (own) => own.length > 1 && own.some(({ message }) => loops.get(message)?.length === 0),
   );
-  return groupBy(keys.flat(), ({ message }) => message);
+  return Map.groupBy(keys.flat(), ({ message }) => message);
 });
 
 /** A generic name is qualified by the segment before it, because `/orders/{id}` and `/payments/{id}` are two IDs. */

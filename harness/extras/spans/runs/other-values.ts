@@ -1,5 +1,4 @@
 /** Keeps a request with a wrong ID from being assigned by time, which would hide the fault. */
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import type { ValueTest } from './by-time.ts';
 import type { Group, Link } from './by-value.ts';
 import type { RequestSummary, Step } from './types.ts';
@@ -22,11 +21,9 @@ export interface JoiningFields {
 export function joiningFieldsOf(groups: readonly Group[], shared: readonly Link[]): JoiningFields {
   const fields = new Map<Step, Map<string, Field>>();
   const fieldOf = (step: Step, name: string): Field =>
-    getOrCompute(
-      getOrCompute(fields, step, () => new Map<string, Field>()),
-      name,
-      () => ({ step, partners: new Set() }),
-    );
+    fields
+      .getOrInsertComputed(step, () => new Map<string, Field>())
+      .getOrInsertComputed(name, () => ({ step, partners: new Set() }));
   // A shared value still ties fields together if it is a placeholder, or is issued above all of its uses.
   const sharedKeys = shared.filter(({ value, issuer, isListed, requests }) => {
     const last = isListed ? Infinity : (issuer?.steps[0]?.last ?? Infinity);
@@ -49,7 +46,7 @@ export function joiningFieldsOf(groups: readonly Group[], shared: readonly Link[
     for (const { steps, values } of requests)
       for (const { name, text } of values)
         for (const field of steps.flatMap((step) => fields.get(step)?.get(name) ?? []))
-          if (field.partners.size > 0) getOrCompute(texts, field, () => new Set()).add(text);
+          if (field.partners.size > 0) texts.getOrInsertComputed(field, () => new Set()).add(text);
     return texts;
   };
   const common = new Set(shared.map(({ value }) => value.text));

@@ -7,7 +7,6 @@ import {
   type ContractMessage,
   type Node,
 } from '../../../core/contract/index.ts';
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { perContract } from '../../../core/checker/matching/per-contract.ts';
 import { callOfReply } from '../../../core/checker/matching/reply-limits.ts';
 import type { JoinOptions, Place, RequestSummary, Step } from './types.ts';
@@ -32,7 +31,7 @@ const stepsOf = perContract(() => new Map<string, Step>());
 /** The step of the requests that match these messages. */
 export function stepOf(contract: Contract, messages: readonly ContractMessage[]): Step {
   const indexes = messages.map(({ index }) => index);
-  return getOrCompute(stepsOf(contract), indexes.join(), () => {
+  return stepsOf(contract).getOrInsertComputed(indexes.join(), () => {
     const places = indexes.flatMap((index) => drawnPlaces(contract)[index] ?? []);
     const [first, last] = [Math.min(...places.map((one) => one.first)), Math.max(...places.map((one) => one.last))];
     const [min, max] = countsIn(contract.term, new Set(indexes));

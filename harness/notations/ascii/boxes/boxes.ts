@@ -1,4 +1,4 @@
-import { countWhile, groupBy } from '../../../core/base/collections/index.ts';
+import { countWhile } from '../../../core/base/collections/index.ts';
 import type { Canvas, Rectangle } from '../cells/canvas.ts';
 import { BOTTOM_LEFT, BOTTOM_RIGHT, BOX_BORDER, BOX_SIDE, KIND, LIFELINE, TOP_RIGHT } from '../cells/glyphs.ts';
 
@@ -25,7 +25,7 @@ const GROUP_TITLE_ROWS_MAX = 4;
 
 /** Removes the boxes that contain other boxes. They group participants and are not participants themselves. */
 function withoutGroups(boxes: readonly Box[]): Box[] {
-  const byRow = groupBy(boxes, ({ top }) => top);
+  const byRow = Map.groupBy(boxes, ({ top }) => top);
   return boxes.filter((outer) => {
     for (let row = outer.top + 1; row <= outer.top + GROUP_TITLE_ROWS_MAX && row < outer.bottom; row++) {
       if (holdsOne(outer, byRow.get(row) ?? [])) return false;

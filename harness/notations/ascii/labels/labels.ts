@@ -1,4 +1,3 @@
-import { groupBy } from '../../../core/base/collections/index.ts';
 import type { Arrow } from '../arrows/arrows.ts';
 import type { Loop } from '../arrows/loops.ts';
 import { boundsOf, cellAt, type Canvas, type Chunk } from '../cells/canvas.ts';
@@ -38,7 +37,7 @@ type LabelRow = Omit<Label, 'top'>;
  */
 export function readLabels(given: Setting, arrows: readonly Arrow[], loops: readonly Loop[]): Labels {
   const remarks: NoteBox[] = [];
-  const setting = { ...given, remarks, byRow: groupBy(arrows, ({ row }) => row) };
+  const setting = { ...given, remarks, byRow: Map.groupBy(arrows, ({ row }) => row) };
   const rows = new Map<Arrow | Loop, LabelRow[]>();
   for (const loop of loops) rows.set(loop, rowsBeside(setting, loop));
   const areBelow = loops.length === 0 && standBelow(setting, arrows);

@@ -1,4 +1,4 @@
-import { append, countWhile, groupBy } from '../../../core/base/collections/index.ts';
+import { append, countWhile } from '../../../core/base/collections/index.ts';
 import { type ParticipantKind } from '../../../core/diagram/index.ts';
 import { kindOf, labelOf, nameBeside, type Head } from '../boxes/heads.ts';
 import type { Icon } from '../boxes/icons.ts';
@@ -66,9 +66,9 @@ function skeletonOf(canvas: Canvas, heads: readonly Head[], icons: readonly Icon
   // A diagram with too many participants is rejected, so skip the search for footers.
   const isTooMany = found.length > LIFELINES_MAX;
   let bodyBottom = footerOfIcons(canvas, isTooMany ? [] : icons, found, bandBottom);
-  const lowest = groupBy(later, labelOf);
-  const byLabel = groupBy(found, ({ label }) => label);
-  const footers = groupBy(later.length === 0 || isTooMany ? [] : icons, (icon) => nameAbove(canvas, icon));
+  const lowest = Map.groupBy(later, labelOf);
+  const byLabel = Map.groupBy(found, ({ label }) => label);
+  const footers = Map.groupBy(later.length === 0 || isTooMany ? [] : icons, (icon) => nameAbove(canvas, icon));
   for (const drawn of later) {
     const head = withLineUnder(canvas, drawn, found);
     const label = labelOf(head);

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../core/base/collections/index.ts';
 import { cellAt, type Canvas, type Chunk, type Rectangle } from '../cells/canvas.ts';
 import { KIND } from '../cells/glyphs.ts';
 import { quoted } from '../leftovers/leftovers.ts';
@@ -91,7 +90,7 @@ export function reportNameless(canvas: Canvas, { bodyTop, bodyBottom }: Lifeline
     const top = first[column] ?? -1;
     return count < Math.max(ROWS_MIN, (bodyBottom - top) * SHARE_MIN) ? [] : [{ column, top }];
   });
-  const byTop = groupBy(found, ({ top }) => top);
+  const byTop = Map.groupBy(found, ({ top }) => top);
   for (const { column, top } of found) {
     // Report lines that start on the same row only once, because they may be the sides of one box.
     const [leftmost, another] = byTop.get(top) ?? [];

@@ -1,5 +1,4 @@
 /** Lists the kinds and callers of an audit log. It has no order of steps, so no diagram is bent to fit it. */
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import type { Attribute, Trace } from '../../../core/trace/index.ts';
 import { CLIENT, EFFECTS, GROUP, KIND, STATES, stemOf, wordsIn } from '../audit/index.ts';
 
@@ -53,7 +52,7 @@ export const newKind = (resource: string, isCustom: boolean): Kind => ({
 const inventories = new WeakMap<Trace, Inventory>();
 
 /** The kinds are Kubernetes' own, and those that the log has. */
-export const inventoryOf = (log: Trace): Inventory => getOrCompute(inventories, log, () => collect(log));
+export const inventoryOf = (log: Trace): Inventory => inventories.getOrInsertComputed(log, () => collect(log));
 
 function collect({ events }: Trace): Inventory {
   const kinds = ownKinds();
@@ -83,7 +82,7 @@ type Attributes = Readonly<Record<string, Attribute>>;
 
 function addKind(kinds: Map<string, Kind>, attributes: Attributes): void {
   const resource = String(attributes['k8s.resource']);
-  const kind = getOrCompute(kinds, stemOf(resource), () => newKind(resource, GROUP in attributes));
+  const kind = kinds.getOrInsertComputed(stemOf(resource), () => newKind(resource, GROUP in attributes));
   kinds.set(stemOf(String(attributes[KIND] ?? resource)), kind);
   for (const effect of wordsIn(attributes[EFFECTS])) kind.effects.add(effect);
   for (const state of wordsIn(attributes[STATES])) kind.states.add(state);
@@ -94,7 +93,7 @@ function addKind(kinds: Map<string, Kind>, attributes: Attributes): void {
 
 function addCaller(callers: Map<string, Caller>, attributes: Attributes): void {
   const name = String(attributes[CLIENT]);
-  const { requests } = getOrCompute(callers, name, () => ({
+  const { requests } = callers.getOrInsertComputed(name, () => ({
     name,
     user: attributes['user.name'],
     participant: String(attributes['k8s.caller']),

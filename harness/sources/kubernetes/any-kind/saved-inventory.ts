@@ -1,5 +1,4 @@
 /** An inventory as JSON, so that a saved result can be read without its audit log. It has only names. */
-import { groupBy } from '../../../core/base/collections/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
 import { inventoryOf, type Caller, type Inventory, type Kind } from './inventory.ts';
 
@@ -15,7 +14,7 @@ export interface SavedInventory {
 export function savedInventoryOf(log: Trace): SavedInventory {
   const { kinds, callers } = inventoryOf(log);
   return {
-    kinds: [...groupBy([...kinds], ([, kind]) => kind)].map(([kind, spellings]) => ({
+    kinds: [...Map.groupBy([...kinds], ([, kind]) => kind)].map(([kind, spellings]) => ({
       ...kind,
       effects: [...kind.effects],
       states: [...kind.states],

@@ -1,5 +1,5 @@
 /** Finds the runs of a diagram that the Kubernetes vocabulary has read. */
-import { getOrCompute, groupBy, groupsOf } from '../../../core/base/collections/index.ts';
+import { groupsOf } from '../../../core/base/collections/index.ts';
 import { callsOfReply, type Contract, type ContractException, type Flow } from '../../../core/contract/index.ts';
 import type { MatchedEvent } from '../../../core/checker/matching/matcher.ts';
 import { withoutLateTriggers } from '../../../core/checker/matching/triggers.ts';
@@ -23,8 +23,8 @@ export function findObjectRuns(flow: Flow, { contract, events, matched, isComple
   });
   const others = otherEventsOf(matched);
   const byMessage = flow.steps.map((_, message) => candidatesOf(contract, flow, { message, all, others }));
-  const byFamily = byMessage.map((own) => groupBy(own, ({ fact }) => fact.family));
-  const triggers = groupBy(
+  const byFamily = byMessage.map((own) => Map.groupBy(own, ({ fact }) => fact.family));
+  const triggers = Map.groupBy(
     all.filter(({ matched, fact }) => matched.rules?.exceptions !== undefined && !fact.isFailed),
     ({ fact }) => fact.episode,
   );
@@ -92,7 +92,7 @@ const startsAmong = (candidates: readonly ObjectEvent[] = []): readonly ObjectEv
 
 function otherEventsOf(matched: readonly MatchedEvent[]): OtherEvents {
   const isReply = ({ sourced }: MatchedEvent): boolean => sourced.event.kind === 'reply';
-  const replies = groupBy(
+  const replies = Map.groupBy(
     matched.filter(isReply),
     ({ sourced, answers, closes }) => sourced.event.replyTo ?? answers?.at(-1) ?? closes ?? -1,
   );
@@ -104,7 +104,7 @@ function otherEventsOf(matched: readonly MatchedEvent[]): OtherEvents {
         .flatMap((id) => replies.get(id) ?? [])
         .filter((reply) => matches(reply, message)),
     standingOf: (message) =>
-      getOrCompute(standing, message, () =>
+      standing.getOrInsertComputed(message, () =>
         matched.filter((one) => !isReply(one) && matches(one, message)).slice(0, 1),
       ),
   };

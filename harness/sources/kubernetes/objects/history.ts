@@ -1,5 +1,4 @@
 /** Reads from a control plane's trace which objects each event is about, and what it changed. */
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { foldName, type Change } from '../../../core/contract/index.ts';
 import type { Attribute, SourcedEvent, Trace } from '../../../core/trace/index.ts';
 import { SITUATIONS, type Sign } from '../situations/index.ts';
@@ -62,7 +61,7 @@ const histories = new WeakMap<readonly SourcedEvent[], readonly (Fact | undefine
 
 /** By event index. A reply and an event without an object have no fact. */
 export function historyOf(events: readonly SourcedEvent[]): readonly (Fact | undefined)[] {
-  return getOrCompute(histories, events, () => {
+  return histories.getOrInsertComputed(events, () => {
     const families = new Map<string, Family>();
     const plain = events.map(({ event }) => event);
     const exchanges = exchangesOf(plain);
@@ -80,7 +79,7 @@ function record(exchange: Exchange, families: Map<string, Family>, requests: Fac
   const keys = Object.entries(names).map((name) => [values.namespace, ...name].join('/'));
   const [root] = keys;
   if (root === undefined || values.dryRun === true) return undefined;
-  const family = getOrCompute(families, root, (): Family => ({
+  const family = families.getOrInsertComputed(root, (): Family => ({
     episode: newEpisode(0),
     runningCount: 0,
     specs: new Map(),
@@ -131,13 +130,13 @@ function record(exchange: Exchange, families: Map<string, Family>, requests: Fac
 
 function noteSituations({ situations }: Episode, { pod }: Names, sign: Sign): void {
   for (const { id, evidence } of SITUATIONS)
-    if (evidence?.isShownBy?.(sign) === true) getOrCompute(situations, id, () => new Set()).add(pod);
+    if (evidence?.isShownBy?.(sign) === true) situations.getOrInsertComputed(id, () => new Set()).add(pod);
 }
 
 /** Whether it removes a dead container that a later one has replaced. A kubelet may do so at any time. */
 function isCleanUp({ text, values: { pod, uid, container, containerId } }: Exchange, { containers }: Family): boolean {
   if (containerId === undefined) return false;
-  const created = getOrCompute(containers, [pod, uid, container].join('/'), (): Attribute[] => []);
+  const created = containers.getOrInsertComputed([pod, uid, container].join('/'), (): Attribute[] => []);
   if (text.includes(' CreateContainer ')) created.push(containerId);
   return text.includes(' RemoveContainer ') && created.slice(0, -1).includes(containerId);
 }

@@ -1,5 +1,4 @@
 /** Follows the state of each pod, and notes why it may lack steps. */
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { POD_ENDED } from '../situations/index.ts';
 import type { Exchange, Values } from './exchanges.ts';
 import { namesIn, OVERLAP, type Episode, type Family, type PodState } from './family.ts';
@@ -63,7 +62,7 @@ function noteDisturbance(family: Family, { text, values }: Exchange, state: PodS
   if (POD_CREATION.test(text)) disturbedPods.delete(pod);
   else if (isFromOutside(text) || !['starting', 'waiting', 'running'].includes(state)) disturbedPods.add(pod);
   if (disturbedPods.has(pod)) waitingSince.delete(pod);
-  else if (state === 'waiting') getOrCompute(waitingSince, pod, () => episode);
+  else if (state === 'waiting') waitingSince.getOrInsertComputed(pod, () => episode);
 }
 
 function addToEpisode(episode: Episode, { index, text, values }: Exchange, before: PodState | undefined): void {
@@ -104,5 +103,5 @@ const isUpdateFromOutside = (text: string): boolean => isFromOutside(text) && /^
 
 function noteExcuse(episode: Episode, exchange: Exchange, states: Transition): void {
   const [reason] = POD_EXCUSES.find(([, applies]) => applies(exchange, states, episode)) ?? [];
-  if (reason !== undefined) getOrCompute(episode.podExcuses, String(exchange.values.pod), () => reason);
+  if (reason !== undefined) episode.podExcuses.getOrInsertComputed(String(exchange.values.pod), () => reason);
 }

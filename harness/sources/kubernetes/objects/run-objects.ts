@@ -1,5 +1,4 @@
 /** Finds the objects that each arrow of a run is about, and their events. The order of those events plays no part. */
-import { groupBy } from '../../../core/base/collections/index.ts';
 import type { Flow, FlowStep } from '../../../core/contract/index.ts';
 import type { MatchedEvent } from '../../../core/checker/matching/matcher.ts';
 import { KINDS, type Names } from './family.ts';
@@ -91,7 +90,7 @@ function withMessage(run: RunObjects, arrow: Arrow): readonly RunObjects[] {
   const own = ownEvents(run, arrow);
   const added = own.filter(({ fact }) => !isKnown(fact, run.objects[step.objects]));
   if (added.length === 0 || step.isOfAnother === true || step.objects in run.anyPodOf) return [withEvents(run, own)];
-  const pods = [...groupBy(added, ({ fact }) => fact.names.pod)].flatMap(([pod, events]) =>
+  const pods = [...Map.groupBy(added, ({ fact }) => fact.names.pod)].flatMap(([pod, events]) =>
     pod === undefined ? [] : events.slice(0, 1),
   );
   // Nothing records which old pod a new one replaces.

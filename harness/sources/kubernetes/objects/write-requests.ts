@@ -1,5 +1,4 @@
 /** Says which requests a write to the store may belong to. */
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import type { TraceEvent } from '../../../core/trace/index.ts';
 import type { Exchange } from './exchanges.ts';
 
@@ -21,7 +20,7 @@ export function requestsOfWrites(
   const requests = new Map<number, readonly number[]>();
   for (const exchange of exchanges.filter(({ isFailed }) => !isFailed)) {
     const { index, text } = exchange;
-    const own = getOrCompute(unstored, objectOf(exchange), () => new Set<number>());
+    const own = unstored.getOrInsertComputed(objectOf(exchange), () => new Set<number>());
     if (REQUEST.test(text)) own.add(index);
     if (!WRITE.test(text)) continue;
     const parent = indexById.get(events[index]?.parent);

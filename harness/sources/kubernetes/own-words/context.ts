@@ -1,5 +1,4 @@
 /** Finds the object of a message that names none, from the messages before it. */
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import type { Field } from './fields.ts';
 import { isNamed, kindNamed, objectKey, type Message } from './message.ts';
 
@@ -20,7 +19,8 @@ export class Context {
   add(message: Message): void {
     if (!isNamed(message)) return;
     const key = objectKey(message);
-    for (const id of this.#idsOf(message)) getOrCompute(this.#byId, textOf(id), () => new Map()).set(key, message);
+    for (const id of this.#idsOf(message))
+      this.#byId.getOrInsertComputed(textOf(id), () => new Map()).set(key, message);
     if (message.names.pod === undefined) this.#workloads.set(message.to.name, message);
     else if (['update status', 'delete'].includes(String(message.cause?.action))) this.#starting.delete(key);
     else this.#starting.set(key, message);
@@ -60,7 +60,7 @@ export class Context {
   }
 
   #idsOf(message: Message): readonly Field[] {
-    return getOrCompute(this.#ids, message, () => [
+    return this.#ids.getOrInsertComputed(message, () => [
       ...message.fields.filter(({ path }) => ID_FIELD.test(path)),
       ...(message.sourced.event.label.match(CONTAINER_ID) ?? []).map((value) => ({ path: '.container id', value })),
     ]);

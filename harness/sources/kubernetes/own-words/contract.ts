@@ -1,5 +1,4 @@
 /** Adapts a contract to a translated trace. */
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import type { Contract } from '../../../core/contract/index.ts';
 import type { Trace, TraceEvent } from '../../../core/trace/index.ts';
 import { withLateNotifications, withOvertaking, withRepeats, withTimerSyncs } from './allowances.ts';
@@ -33,6 +32,6 @@ export function contractForTranslation(contract: Contract, { events }: Pick<Trac
 }
 
 function cached(contract: Contract, adapt: Adaptation): Contract {
-  const known = getOrCompute(results, contract, () => new Map<Adaptation, Contract>());
-  return getOrCompute(known, adapt, () => adapt(contract));
+  const known = results.getOrInsertComputed(contract, () => new Map<Adaptation, Contract>());
+  return known.getOrInsertComputed(adapt, () => adapt(contract));
 }

@@ -1,5 +1,4 @@
 /** Says how a trace was translated, and which of its messages were not understood. */
-import { groupBy } from '../../../core/base/collections/index.ts';
 import { counted, someAndMore } from '../../../core/base/text/index.ts';
 import { foldName } from '../../../core/contract/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
@@ -20,7 +19,7 @@ export function describeTranslation(trace: Trace): readonly string[] {
     someAndMore(renamings(messages), LISTED_MAX),
     'replies, causes and owners that are not recorded were inferred from the names',
   ].filter((part) => part !== '');
-  const unread = [...groupBy(messages.filter(isUnread), describeMessage)].map(
+  const unread = [...Map.groupBy(messages.filter(isUnread), describeMessage)].map(
     ([text, { length }]) => `${length} × ${text}`,
   );
   if (unread.length === 0) return [reading.join('; ')];

@@ -1,5 +1,4 @@
 /** Says how a trace differs from its diagram: the allowances that a pass has used, or the events that a failure lacks. */
-import { groupBy } from '../../../core/base/collections/index.ts';
 import { foldName, type Contract } from '../../../core/contract/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
 import { withNotes, type SpecVerdict } from '../../../core/verdict/index.ts';
@@ -66,7 +65,7 @@ function timerTexts(contract: Contract, messages: readonly Message[]): readonly 
 function overtakingTexts(contract: Contract, messages: readonly Message[]): readonly string[] {
   const arrows = contract.notes.filter(({ reason }) => reason === MAY_BE_OVERTAKEN).map(({ drawn }) => drawn);
   const replies = routedMessages(contract).filter(({ message }) => arrows.includes(message.drawn));
-  const families = groupBy(messages, ({ names }) => names.deployment ?? names.replicaset ?? names.pod);
+  const families = Map.groupBy(messages, ({ names }) => names.deployment ?? names.replicaset ?? names.pod);
   return [...families.values()]
     .flatMap(overtakenReplies)
     .filter(({ to }) => replies.some((reply) => reply.to === foldName(to.name)))

@@ -1,5 +1,4 @@
 /** Finds the pods that a scheduler or a kubelet has found by listing, as on a timer, before their notification came. */
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import type { Message } from './message.ts';
 import { POD_WATCHERS } from './repeats.ts';
 
@@ -14,10 +13,10 @@ export function readLateNotifications(messages: readonly Message[]): void {
     const { from, to } = message.sourced.event;
     const { pod } = message.names;
     const request = message.cause ?? message;
-    if (message.action === 'persist') getOrCompute(storedAt, `${waitingFor(request)} ${pod}`, () => at);
+    if (message.action === 'persist') storedAt.getOrInsertComputed(`${waitingFor(request)} ${pod}`, () => at);
     const isListed = Number(listedAt.get(from)) > Number(storedAt.get(`${message.from.role} ${pod}`));
     if (request.action === 'open watch') listedAt.set(request.sourced.event.from, at);
-    else if (isStep(message)) getOrCompute(hadListed, `${from} ${pod}`, () => isListed);
+    else if (isStep(message)) hadListed.getOrInsertComputed(`${from} ${pod}`, () => isListed);
     if (message.watchType === 'ADDED' && hadListed.get(`${to} ${pod}`) === true) message.timerSync = 'late';
   }
 }

@@ -1,5 +1,4 @@
 /** Gives each reply its call and each write its request. Messages that are linked are about the same object. */
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { Context } from './context.ts';
 import { isNamed, kindNamed, KINDS, objectKey, type Message } from './message.ts';
 import { replyEvidence } from './replies.ts';
@@ -42,7 +41,7 @@ class Linker {
   }
 
   #callsFrom(from: string, to: string): Message[] {
-    return getOrCompute(this.#open, `${from}\n${to}`, () => []);
+    return this.#open.getOrInsertComputed(`${from}\n${to}`, () => []);
   }
 
   #takeReply(message: Message): boolean {

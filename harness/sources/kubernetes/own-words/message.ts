@@ -1,5 +1,4 @@
 /** An event while it is being translated. Each pass of translate.ts fills in some of its fields. */
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import type { Action } from '../../../core/contract/flow-types.ts';
 import type { SourcedEvent } from '../../../core/trace/index.ts';
 import { componentOf, type Component } from '../vocabulary/index.ts';
@@ -60,7 +59,7 @@ export function partyOf(recorded: string): Party {
 /** The messages before any pass. */
 export function messagesOf(events: readonly SourcedEvent[]): Message[] {
   const parties = new Map<string, Party>();
-  const party = (name: string): Party => getOrCompute(parties, name, () => partyOf(name));
+  const party = (name: string): Party => parties.getOrInsertComputed(name, () => partyOf(name));
   return events.map((sourced) => {
     const { event } = sourced;
     const from = party(event.from);

@@ -1,11 +1,10 @@
 /** Gives every message about an object the names of that object's owners. */
-import { groupBy } from '../../../core/base/collections/index.ts';
 import { isNamed, kindNamed, objectKey, type Message, type Names } from './message.ts';
 
 /** Completes `names`. */
 export function addOwners(messages: readonly Message[]): void {
   const named = messages.filter(isNamed);
-  const byObject = groupBy(named, objectKey);
+  const byObject = Map.groupBy(named, objectKey);
   const families = new Map<string, Names>();
   /** By object, with the most recently mentioned last. */
   const workloads = new Map<string, Names>();
@@ -55,7 +54,7 @@ const latestOwner = ({ from }: Message, workloads: readonly Names[]): Names | un
 
 /** A pod that is created under the name of a deleted one is another pod. The second `web-0` becomes `web-0.2`. */
 export function separateNamesakes(messages: readonly Message[]): void {
-  for (const [pod, own] of groupBy(messages, ({ names }) => names.pod)) {
+  for (const [pod, own] of Map.groupBy(messages, ({ names }) => names.pod)) {
     if (pod === undefined) continue;
     let generation = 1;
     let isDeleted = false;

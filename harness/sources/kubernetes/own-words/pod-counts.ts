@@ -1,5 +1,4 @@
 /** Each pod may follow the diagram although there are too few, or too many. Only a recorded count can show that. */
-import { groupBy } from '../../../core/base/collections/index.ts';
 import { counted, someAndMore } from '../../../core/base/text/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
 import type { SpecVerdict } from '../../../core/verdict/index.ts';
@@ -26,7 +25,7 @@ export function doubtOfPass(verdict: SpecVerdict, recorded: Trace): string | und
 /** Notes on the workloads of these runs whose pods cannot be compared with a count. */
 export function uncountedNotes(verdict: SpecVerdict, recorded: Trace): readonly string[] {
   const requests = workloadsOf(verdict, recorded).map(({ request }) => request);
-  return [...groupBy(requests, whyUncounted)].flatMap(([reason, own]) =>
+  return [...Map.groupBy(requests, whyUncounted)].flatMap(([reason, own]) =>
     reason === undefined
       ? []
       : `the number of pods of ${someAndMore(own.map(objectKey), LISTED_MAX)} was not checked, because ${reason}`,
@@ -35,7 +34,7 @@ export function uncountedNotes(verdict: SpecVerdict, recorded: Trace): readonly 
 
 function workloadsOf({ instances }: SpecVerdict, recorded: Trace): readonly Workload[] {
   const { messages = [] } = translationOf(recorded) ?? {};
-  const families = groupBy(messages, ({ names }) =>
+  const families = Map.groupBy(messages, ({ names }) =>
     names.deployment === undefined ? names.replicaset : `deployment/${names.deployment}`,
   );
   families.delete(undefined);

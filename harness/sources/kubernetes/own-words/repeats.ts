@@ -1,5 +1,4 @@
 /** Finds what a scheduler or a kubelet does again for a pod, as it does after each change of that pod or on a timer. */
-import { groupBy } from '../../../core/base/collections/index.ts';
 import type { Message } from './message.ts';
 import { outcomeOf } from './replies.ts';
 import { valuesOf } from './values.ts';
@@ -17,7 +16,7 @@ const isAct = ({ action }: Message): boolean => ![undefined, 'get', 'open watch'
 export function readRepeats(messages: readonly Message[]): void {
   const failed = new Set(messages.filter(isFailure).map(({ cause }) => cause));
   const sent = messages.filter(({ from, names }) => POD_WATCHERS.includes(from.role) && names.pod !== undefined);
-  for (const own of groupBy(sent, ({ from, names }) => `${from.role} ${names.pod}`).values())
+  for (const own of Map.groupBy(sent, ({ from, names }) => `${from.role} ${names.pod}`).values())
     for (const one of [...furtherReads(own), ...furtherReports(own, failed)])
       one.repeat = `${one.from.role} ${one.action}`;
   for (const message of messages) message.repeat ??= message.cause?.repeat;

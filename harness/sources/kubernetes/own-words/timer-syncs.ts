@@ -1,5 +1,4 @@
 /** Finds the syncs of a controller that no notification has caused, as those of a periodic loop. */
-import { groupBy } from '../../../core/base/collections/index.ts';
 import type { TraceEvent } from '../../../core/trace/index.ts';
 import type { Message } from './message.ts';
 import { isWrite } from './verbs.ts';
@@ -15,7 +14,7 @@ export const awaitsNotification = ({ attributes }: TraceEvent): boolean => attri
 
 /** Sets `timerSync`. */
 export function readTimerSyncs(messages: readonly Message[]): void {
-  const byWorkload = groupBy(messages, workloadOf);
+  const byWorkload = Map.groupBy(messages, workloadOf);
   byWorkload.delete(undefined);
   for (const own of byWorkload.values()) {
     const ofWorkload = own.filter(({ names }) => names.pod === undefined);

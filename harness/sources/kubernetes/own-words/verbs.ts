@@ -1,5 +1,4 @@
 /** Reads what each message does, with the table that reads the labels of arrows. */
-import { getOrCompute, groupBy } from '../../../core/base/collections/index.ts';
 import { findRequest } from '../../../core/contract/patterns/request-line.ts';
 import { kindOf, lookUp, nounIn, wordsOf } from '../vocabulary/index.ts';
 import { valuesAt } from './fields.ts';
@@ -33,7 +32,7 @@ export function readVerbs(messages: readonly Message[]): void {
     ]);
     Object.assign(
       message,
-      getOrCompute(readings, key, () => readingOf(message)),
+      readings.getOrInsertComputed(key, () => readingOf(message)),
     );
     settleObject(message);
   }
@@ -94,7 +93,7 @@ function isPoll({ action, from, names }: Message): boolean {
 
 /** Corrects the actions that only the other messages about an object explain. */
 export function settleVerbs(messages: readonly Message[]): void {
-  for (const own of groupBy(messages, objectKey).values()) {
+  for (const own of Map.groupBy(messages, objectKey).values()) {
     const has = (action: Message['action']): boolean => own.some((message) => message.action === action);
     // The ReplicaSet's diagram draws `docker run` for the creation, and binds a pod by patching its status.
     if (has('start container') && !has('create container'))

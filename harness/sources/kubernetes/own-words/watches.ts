@@ -1,5 +1,4 @@
 /** Decides which notification gives a component a new object, as the diagrams draw it. The others report changes. */
-import { groupBy } from '../../../core/base/collections/index.ts';
 import { DELETION_WORDS } from '../vocabulary/index.ts';
 import { objectKey, type Message } from './message.ts';
 import { wordsIn } from './verbs.ts';
@@ -12,7 +11,7 @@ const AWAITED: Readonly<Partial<Record<string, RegExp>>> = {
 
 /** Sets `watchType`, and the `cause` of what a notification sets off. */
 export function readWatches(messages: readonly Message[]): void {
-  for (const own of groupBy(
+  for (const own of Map.groupBy(
     messages.filter(({ repeat }) => repeat === undefined),
     objectKey,
   ).values()) {
@@ -20,7 +19,7 @@ export function readWatches(messages: readonly Message[]): void {
     for (const message of notifications)
       message.watchType = DELETION_WORDS.test(wordsIn(message)) ? 'DELETED' : 'MODIFIED';
     const changes = notifications.filter(({ watchType }) => watchType !== 'DELETED');
-    for (const [watcher, received] of groupBy(changes, ({ to }) => to.name))
+    for (const [watcher, received] of Map.groupBy(changes, ({ to }) => to.name))
       for (const message of additions(watcher, received, own)) message.watchType = 'ADDED';
     addCauses(own);
   }

@@ -1,5 +1,5 @@
 /** Says which requests of a pass each arrow may stand for, and which of them it must. */
-import { countWhile, groupBy, groupsOf } from '../../../core/base/collections/index.ts';
+import { countWhile, groupsOf } from '../../../core/base/collections/index.ts';
 import type { RunEvent } from '../../../core/checker/monitor/source-run.ts';
 import type { Flow, RequestStep } from '../../../core/contract/index.ts';
 import type { Candidate } from './families.ts';
@@ -20,7 +20,7 @@ export type Strays = ReadonlyMap<number, readonly Candidate[]>;
 
 /** The claims of a pass, for all objects that it has. With `hasRivals`, a stray that it does not need may be another's. */
 export function claimsOf(pass: Pass, flow: Flow, strays: Strays, hasRivals: boolean): Claims {
-  const byMessage = groupBy(pass.family, ({ message }) => message);
+  const byMessage = Map.groupBy(pass.family, ({ message }) => message);
   const anchors = pass.family.map(({ index }) => index);
   return flow.steps.map((step, message): readonly Claim[] => {
     const period = periodOf(pass, flow, message);

@@ -1,5 +1,4 @@
 /** Groups the requests of a diagram by the object that a run is about. */
-import { getOrCompute, groupBy } from '../../../core/base/collections/index.ts';
 import type { MatchedEvent } from '../../../core/checker/matching/matcher.ts';
 import { did, kindOf, lineageOf, type ApiObject, type ObjectRequest } from './objects.ts';
 import type { Flow } from '../../../core/contract/index.ts';
@@ -41,7 +40,7 @@ function copiesIn(candidates: readonly Candidate[], { operator, steps, start = -
 
 /** A request about an object whose owner is in no run is left out. */
 export function familiesOf(candidates: readonly Candidate[], rootOf: RootFinder): Families {
-  const families = groupBy(candidates, rootOf);
+  const families = Map.groupBy(candidates, rootOf);
   const strays = (families.get(undefined) ?? []).filter(({ object }) => object.owner === undefined);
   return families.set(undefined, strays);
 }
@@ -62,7 +61,7 @@ function reachOf(families: Families, { start, steps }: Flow): number {
 /** An object goes with its owner, its Namespace, the object that it mentions, or the run that created its Namespace. */
 function rootFinder(roots: readonly ApiObject[]): RootFinder {
   const isRoot = new Set<ApiObject | undefined>(roots);
-  const byName = groupBy(
+  const byName = Map.groupBy(
     roots.filter(({ exists }) => exists),
     ({ name }) => name,
   );
@@ -70,7 +69,7 @@ function rootFinder(roots: readonly ApiObject[]): RootFinder {
   const rootOf: RootFinder = ({ object, index }) => {
     const lineage = lineageOf(object);
     const [top = object] = lineage.slice(-1);
-    const named = (): readonly ApiObject[] => getOrCompute(known, top, () => rootsNamedBy(top, byName));
+    const named = (): readonly ApiObject[] => known.getOrInsertComputed(top, () => rootsNamedBy(top, byName));
     const creation = object.home?.changes.find((one) => did(one, 'create'));
     return (
       [object.home, ...lineage].findLast((one) => isRoot.has(one)) ??

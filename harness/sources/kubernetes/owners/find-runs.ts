@@ -1,5 +1,4 @@
 /** Finds the runs of a diagram about any kind of object. A run is one change of an object, with all that it owns. */
-import { groupBy } from '../../../core/base/collections/index.ts';
 import { isSecretName } from '../../../core/base/secrets/index.ts';
 import type { Amounts, SourceRun } from '../../../core/checker/monitor/source-run.ts';
 import type { Flow } from '../../../core/contract/index.ts';
@@ -39,7 +38,7 @@ export function findOwnerRuns(flow: Flow, input: RunInput): readonly SourceRun[]
   const possible = [...families].flatMap(([root, own]) => (root === undefined ? [] : passesOf(root, own, flow)));
   const started = startedPasses(possible, flow);
   const passes = started.map((pass) => ({ all: claimsOf(pass, flow, strays, started.length > 1), ...pass }));
-  const bodiless = groupBy(
+  const bodiless = Map.groupBy(
     requests.filter((one) => did(one, 'bodiless')),
     rootOf,
   );
@@ -86,7 +85,7 @@ function straysOf(families: Families): Strays {
   const strays = (families.get(undefined) ?? [])
     .filter((one) => !did(one, 'failed') || did(one, 'needless'))
     .filter((one) => !owned.has(one.message) || did(one, 'bodiless', 'empty'));
-  return groupBy(strays, ({ message }) => message);
+  return Map.groupBy(strays, ({ message }) => message);
 }
 
 function amountsOf(claims: Claims, { steps }: Flow, strays: Strays): ReadonlyMap<number, Amounts> {

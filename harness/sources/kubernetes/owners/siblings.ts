@@ -1,5 +1,4 @@
 /** Gives each of several objects that one arrow stands for a run of its own, as the three pods of a Job get. */
-import { groupBy } from '../../../core/base/collections/index.ts';
 import type { Flow } from '../../../core/contract/index.ts';
 import { objectsOf, type Claim, type Claims } from './claims.ts';
 import type { ApiObject } from './objects.ts';
@@ -10,7 +9,7 @@ export function splitBySibling(claims: Claims, { steps }: Flow): readonly Claims
     steps[message]?.request?.isForAll === true ? [] : choicesOf(own, message, claims),
   );
   const count = Math.max(1, ...choices.map(({ length }) => length));
-  const byObject = claims.map((own) => groupBy(own, ({ request }) => request.object));
+  const byObject = claims.map((own) => Map.groupBy(own, ({ request }) => request.object));
   return Array.from({ length: count }, (_, rank) =>
     claims.map((own, message) => {
       const objects = choices[steps[message]?.request?.follows ?? message] ?? [];

@@ -1,5 +1,4 @@
 /** A compact document for recorded calls. It lists each kind of call once, and a call as four numbers. */
-import { getOrCompute } from '../../../core/base/collections/index.ts';
 import type { Attribute } from '../../../core/trace/index.ts';
 import { createResource, type Span, type SpanOrigin } from '../span.ts';
 import { FIELD } from './calls-facts.ts';
@@ -34,7 +33,7 @@ const spanIdOf = (position: number): string => (spanIds[position] ??= hex(positi
 /** An OTLP/JSON document without spans, which holds these trees. */
 export function treesDocument(trees: readonly PackedTree[]): JsonObject {
   const positions = new Map<CallKind, number>();
-  const positionOf = (kind: CallKind): number => getOrCompute(positions, kind, () => positions.size);
+  const positionOf = (kind: CallKind): number => positions.getOrInsertComputed(kind, () => positions.size);
   const written = trees.map((tree) => ({ ...tree, kinds: tree.kinds.map(positionOf) }));
   const kinds = [...positions.keys()].map(({ name, kind, attributes }) => ({ name, kind, attributes }));
   return { resourceSpans: [], [FIELD]: { v: VERSION, kinds, trees: written } };

@@ -1,5 +1,4 @@
 /** Writes an execution as plain events. */
-import { groupBy } from '../../../core/base/collections/index.ts';
 import type { Entry, Fields, Flag } from './model.ts';
 
 const EPOCH_MS = 1_700_000_000_000;
@@ -16,7 +15,7 @@ const hasReceipts = (flags: readonly Flag[]): boolean => flags.includes('per-nod
 
 export function writeLogs(log: readonly Entry[], flags: readonly Flag[]): LogFile[] {
   const recorded = hasReceipts(flags) ? log : log.filter(({ end }) => end === 'send');
-  const files = groupBy(recorded, (entry) => (flags.includes('per-node') ? nodeOf(entry).toLowerCase() : 'trace'));
+  const files = Map.groupBy(recorded, (entry) => (flags.includes('per-node') ? nodeOf(entry).toLowerCase() : 'trace'));
   return [...files].map(([name, entries]) => ({
     source: `${name}.jsonl`,
     text: entries.map((entry) => `${JSON.stringify(recordOf(entry, flags))}\n`).join(''),

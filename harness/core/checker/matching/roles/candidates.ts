@@ -1,5 +1,4 @@
 /** Says which participants a node may be, by its name alone. */
-import { groupBy } from '../../../base/collections/index.ts';
 import type { Contract } from '../../../contract/index.ts';
 import { familyOf, isBlank, namedAfter } from './node-names.ts';
 
@@ -21,7 +20,7 @@ export type KnownNodes = ReadonlyMap<string, readonly number[]>;
 
 /** One candidate for each node. */
 export function candidatesAmong(contract: Contract, nodes: KnownNodes, absent: readonly number[]): Candidate[] {
-  const families = groupBy([...nodes.keys()], (name) => familyOf(name) ?? name);
+  const families = Map.groupBy([...nodes.keys()], (name) => familyOf(name) ?? name);
   const inFamily = new Set([...families.values()].filter(({ length }) => length > 1).flat());
   const drawnFamilies = contract.lifelines.map(({ label }) => familyOf(label));
   const knownFamilies = new Set(

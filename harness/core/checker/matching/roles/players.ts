@@ -1,5 +1,5 @@
 /** Gives each node the fewest roles that explain its drawn messages. */
-import { append, getOrCompute } from '../../../base/collections/index.ts';
+import { append } from '../../../base/collections/index.ts';
 import type { ContractMessage } from '../../../contract/index.ts';
 import type { Candidate } from './candidates.ts';
 import type { Route } from './routes.ts';
@@ -73,7 +73,7 @@ function sightingsOf(
   for (const route of routes) {
     const messages = route.messages.filter((one) => ENDS.every((end) => mayBe(nodeNamed(route[end]), one[end])));
     for (const end of ENDS.filter((one) => messages.some((message) => message[one] !== null))) {
-      const own = getOrCompute(sightings, nodeNamed(route[end]), () => new Map<string, Sighting>());
+      const own = sightings.getOrInsertComputed(nodeNamed(route[end]), () => new Map<string, Sighting>());
       own.set(`${end} ${messages.map(({ index }) => index).join()}`, sightingOf(messages, end));
     }
   }

@@ -1,5 +1,4 @@
 /** Lists which nodes exchange the texts of which arrows, whatever the nodes are called. */
-import { getOrCompute } from '../../../base/collections/index.ts';
 import { foldValueName, splitCall, type Contract, type ContractMessage } from '../../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../../trace/index.ts';
 import { BoundedMap } from '../../base/bounded-map.ts';
@@ -18,7 +17,7 @@ const LABELS_CACHED_MAX = 10_000;
 /** The distinct routes, in the order of their first events. */
 export function routesIn(contract: Contract, events: readonly SourcedEvent[]): Route[] {
   const byKey = new Map<string, TraceEvent>();
-  for (const { event } of events) getOrCompute(byKey, routeKeyOf(contract, event), () => event);
+  for (const { event } of events) byKey.getOrInsertComputed(routeKeyOf(contract, event), () => event);
   const examples = [...byKey.values()];
   const directions = new Set(examples.map(({ from, to }) => `${from}\n${to}`));
   return examples.map((event) => {
@@ -54,7 +53,8 @@ const textsOf = perContract((contract): ((event: TraceEvent) => Texts) => {
   if (contract.messages.some(({ match }) => (match.when ?? match.template) !== undefined)) return find;
   const byLabel = new BoundedMap<Texts>(LABELS_CACHED_MAX);
   // A span has further labels.
-  return (event) => (event.span === undefined ? getOrCompute(byLabel, event.label, () => find(event)) : find(event));
+  return (event) =>
+    event.span === undefined ? byLabel.getOrInsertComputed(event.label, () => find(event)) : find(event);
 });
 
 const typeOf = (text: string): string => foldValueName(splitCall(text)?.type ?? text);

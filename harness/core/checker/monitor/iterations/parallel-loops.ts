@@ -3,7 +3,6 @@ import { childrenOf, messagesIn, nodesOf, type Contract, type Node } from '../..
 import { mayOverlap, parallelLoops, rewrite } from '../../algebra/overlapping-loops.ts';
 import { enclosingLoops, type Loop } from '../../algebra/paths.ts';
 import type { End, Letter } from '../../automaton/step.ts';
-import { getOrCompute, groupBy } from '../../../base/collections/index.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../../matching/matcher.ts';
 import { iterationParameter } from '../../slicing/expand-each.ts';
 import { scopeOf, stepsOf, type Scope, type Step } from './scope.ts';
@@ -37,7 +36,7 @@ export function numberIterations(
       JSON.stringify(
         outer.map((one) => numbers.get(index)?.get(iterationParameter(one)) ?? values.get(one.each ?? '')),
       );
-    const executions = [...groupBy(letters, outerValues).values()]
+    const executions = [...Map.groupBy(letters, outerValues).values()]
       .flatMap((group) => [...executionsOf(scope, loop, group)])
       .map((steps) => ({ steps, ...divide(scope, steps, true) }));
     const isLarge = executions.some(({ iterations }) => iterations.length > OWN_COPIES_MAX);
@@ -80,7 +79,7 @@ function sharedCopies(iterations: readonly number[], isOneQueue: boolean): reado
   const copies = new Map<number, number>();
   const busyUntil: number[] = [];
   return iterations.map((iteration, at) =>
-    getOrCompute(copies, iteration, () => {
+    copies.getOrInsertComputed(iteration, () => {
       const free = isOneQueue ? 0 : busyUntil.findIndex((last) => last < at);
       const copy = free < 0 ? busyUntil.length : free;
       busyUntil[copy] = lastSteps.get(iteration) ?? at;
@@ -121,7 +120,7 @@ function executionsOf(scope: Scope, loop: Loop, letters: readonly Letter[]): Ite
     if (candidates.length > 0 && candidates.every((message) => separators.has(message))) execution++;
     executions.set(matchedEvent.index, execution);
   }
-  return groupBy(stepsOf(scope, letters), ({ root }) => executions.get(root)).values();
+  return Map.groupBy(stepsOf(scope, letters), ({ root }) => executions.get(root)).values();
 }
 
 /**

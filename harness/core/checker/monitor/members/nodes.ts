@@ -1,6 +1,6 @@
 /** Reads which node an event has on a lifeline. */
 import { foldName, memberParameter, type Contract } from '../../../contract/index.ts';
-import { getOrCompute, groupsOf } from '../../../base/collections/index.ts';
+import { groupsOf } from '../../../base/collections/index.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../../matching/matcher.ts';
 import { perContract } from '../../matching/per-contract.ts';
 import { messageAt, scopeOf } from './layout.ts';
@@ -22,7 +22,7 @@ const readersOf = perContract(({ lifelines }) =>
     const byFolded = new Map(lifeline.members.map((member) => [foldName(member), member]));
     const byName = new Map<string, string | null>();
     return ({ sourced: { event } }, end) =>
-      getOrCompute(byName, event[end], () => byFolded.get(foldName(event[end])) ?? null) ?? undefined;
+      byName.getOrInsertComputed(event[end], () => byFolded.get(foldName(event[end])) ?? null) ?? undefined;
   }),
 );
 

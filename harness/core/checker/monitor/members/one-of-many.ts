@@ -1,6 +1,5 @@
 /** A lifeline with members that no fan-out is over is the same member throughout a run. */
 import { messagesIn, nounOf, type Contract } from '../../../contract/index.ts';
-import { getOrCompute } from '../../../base/collections/index.ts';
 import { perContract } from '../../matching/per-contract.ts';
 import type { Violation } from '../../../verdict/index.ts';
 import type { MatchedEvent } from '../../matching/matcher.ts';
@@ -64,7 +63,7 @@ export function checkOneOfMany(contract: Contract, events: readonly Consumed[]):
     const use = usesOf(contract)[lifeline];
     if (member === undefined || use === undefined || event.cast.get(lifeline) === member) return [];
     const name = `${lifeline} ${use.isPerCopy ? addressOf(event.cast) : ''}`;
-    const known = getOrCompute(chosen, name, () => new Set([event.cast.get(lifeline) ?? member]));
+    const known = chosen.getOrInsertComputed(name, () => new Set([event.cast.get(lifeline) ?? member]));
     if (event.message === use.choosing) known.add(member);
     return known.has(member) ? [] : [otherMember(contract, event, lifeline, [[...known].at(-1) ?? '', member])];
   };

@@ -7,7 +7,6 @@ import {
   type ContractMessage,
   type Node,
 } from '../../../contract/index.ts';
-import { getOrCompute } from '../../../base/collections/index.ts';
 import { withDecidedFragments } from '../../algebra/decided-fragments.ts';
 import { withoutBreaks } from '../../algebra/desugar.ts';
 import { endsOn, messageOf, sendOf } from '../../algebra/occurrence.ts';
@@ -47,7 +46,8 @@ export interface Program {
 
 const programs = new WeakMap<Machine, Program>();
 
-export const programOf = (machine: Machine): Program => getOrCompute(programs, machine, () => new Compiler(machine));
+export const programOf = (machine: Machine): Program =>
+  programs.getOrInsertComputed(machine, () => new Compiler(machine));
 
 type Of<Kind extends Node['kind']> = Extract<Node, { kind: Kind }>;
 
@@ -98,7 +98,7 @@ class Compiler implements Program {
   }
 
   #build(node: Node): Part {
-    return getOrCompute(this.#built, node, () => this.#compose(node));
+    return this.#built.getOrInsertComputed(node, () => this.#compose(node));
   }
 
   #buildAll(nodes: readonly Node[]): Part[] {
@@ -238,7 +238,7 @@ class Compiler implements Program {
 }
 
 const sizeOf = (node: Node, known = new Map<Node, number>()): number =>
-  getOrCompute(known, node, () => childrenOf(node).reduce((sum, child) => sum + sizeOf(child, known), 1));
+  known.getOrInsertComputed(node, () => childrenOf(node).reduce((sum, child) => sum + sizeOf(child, known), 1));
 
 /** In a fan-out or a parallel loop, a `break` ends only its own copy. */
 const withOwnBreaks = (node: Node): Node =>

@@ -1,6 +1,6 @@
 /** Reads what the trace records about an event, for each message that it may be. Nothing here is inferred. */
 import { callsOfReply, type Contract } from '../../../contract/index.ts';
-import { getOrCompute, groupsOf } from '../../../base/collections/index.ts';
+import { groupsOf } from '../../../base/collections/index.ts';
 import { receiptOf, sendOf } from '../../algebra/occurrence.ts';
 import { baseOf } from '../../automaton/step.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../../matching/matcher.ts';
@@ -40,7 +40,7 @@ export class EventReader {
 
   /** An event must be read after its cause. */
   read(event: MatchedEvent): readonly EventAs[] {
-    return getOrCompute(this.#read, event.index, () => {
+    return this.#read.getOrInsertComputed(event.index, () => {
       const messages = candidatesOfEvent(event).filter((one) => baseOf(this.#program.machine, one) === one);
       return messages.map((message) => this.#readAs(event, message, messages));
     });
@@ -48,7 +48,7 @@ export class EventReader {
 
   /** The messages that any event of a flight may be. */
   readAny(flight: readonly MatchedEvent[]): readonly EventAs[] {
-    return getOrCompute(this.#ofFlights, flight, () => {
+    return this.#ofFlights.getOrInsertComputed(flight, () => {
       const all = flight.flatMap((event) => this.read(event));
       return groupsOf(all, ({ message }) => message).map(([first]) => first);
     });

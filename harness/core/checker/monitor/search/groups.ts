@@ -1,6 +1,5 @@
 /** The members that a fan-out must reach. */
 import { foldName, nounOf, type Contract, type Lifeline } from '../../../contract/index.ts';
-import { getOrCompute } from '../../../base/collections/index.ts';
 import { perContract } from '../../matching/per-contract.ts';
 import { fanOutsOf, lifelineAt, messageAt, type PlacedFanOut } from '../members/layout.ts';
 import { nameMessage } from '../members/texts.ts';
@@ -33,7 +32,7 @@ export function groupsOfRun(contract: Contract, steps: readonly Step[]): Groups 
 
 function groupsWith(contract: Contract, nodes: ReadonlySet<string> | undefined): Groups {
   const groups = new Map<number, Group>();
-  return (index) => getOrCompute(groups, index, () => groupOf(contract, lifelineAt(contract, index), nodes));
+  return (index) => groups.getOrInsertComputed(index, () => groupOf(contract, lifelineAt(contract, index), nodes));
 }
 
 function groupOf(contract: Contract, lifeline: Lifeline, nodes: ReadonlySet<string> | undefined): Group {

@@ -1,6 +1,5 @@
 /** The order of a contract (../../algebra/ordering.ts) as bit masks, with a further bit for each count. */
 import { foldValueName, recordedField, type AnswerCount, type Contract } from '../../../contract/index.ts';
-import { getOrCompute } from '../../../base/collections/index.ts';
 import { messageOf, receiptOf, sendOf, type Occurrence } from '../../algebra/occurrence.ts';
 import { isParallel, waitsForCriticals, type Relation } from '../../algebra/ordering.ts';
 import { baseOf, type Machine } from '../../automaton/step.ts';
@@ -66,7 +65,7 @@ export class Orderings {
   }
 
   of(relation: Relation, kind: Ordering['kind']): Ordering {
-    return getOrCompute(this.#known, `${relation} ${kind}`, () => {
+    return this.#known.getOrInsertComputed(`${relation} ${kind}`, () => {
       const masks: Mask[] = [];
       const before = (end: Occurrence): Mask => (masks[end] ??= this.#before(relation, kind, end));
       return { name: `${this.#known.size}`, kind, isParallel: isParallel(relation), before };

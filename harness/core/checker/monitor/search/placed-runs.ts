@@ -1,6 +1,5 @@
 /** Separates the result of a search into runs. */
 import type { Finding, ValueNote } from '../../../verdict/index.ts';
-import { groupBy } from '../../../base/collections/index.ts';
 import type { MatchedEvent } from '../../matching/matcher.ts';
 import type { Cast } from '../members/nodes.ts';
 import type { Obstacle } from './parts/part.ts';
@@ -36,7 +35,7 @@ export function placedRuns(
   { reading, faults, pending }: Found,
   doubtOf: (fault: Fault) => Doubt | undefined,
 ): PlacedRun[] {
-  const byRun = groupBy(placementsOf(reading), ({ run }) => run);
+  const byRun = Map.groupBy(placementsOf(reading), ({ run }) => run);
   const owed = new Map(pending.map(({ run, obstacles }) => [run, obstacles]));
   return Array.from({ length: Math.max(1, reading.runCount) }, (_, run) => {
     const placements = byRun.get(run) ?? [];

@@ -1,6 +1,5 @@
 /** Lists the places that a step may have in a reading: in a current run, in the background, or at the start of a run. */
 import { requiresMoreThanLoops } from '../../automaton/loop-runs.ts';
-import { getOrCompute } from '../../../base/collections/index.ts';
 import { hasFanOuts, pathTo, repeats, scopeOf } from '../members/layout.ts';
 import { NO_CAST } from '../members/nodes.ts';
 import { starterOf } from '../members/starters.ts';
@@ -156,7 +155,7 @@ export class Placer {
 
   #laneOf(member: string): number {
     const { lanes } = this.#instance;
-    return getOrCompute(lanes, member, () => lanes.size + 1);
+    return lanes.getOrInsertComputed(member, () => lanes.size + 1);
   }
 
   #inCurrent(reading: Reading, own: CurrentRun, move: Move, taken: Taken): Place {

@@ -3,7 +3,7 @@
  * answer would double the readings for each such member. But where one choice is never worse, the other is not needed.
  */
 import { nodesOf, outerMessages } from '../../../contract/index.ts';
-import { getOrCompute, groupsOf } from '../../../base/collections/index.ts';
+import { groupsOf } from '../../../base/collections/index.ts';
 import type { MatchedEvent } from '../../matching/matcher.ts';
 import { isUnsuccessful } from '../../matching/outcome.ts';
 import { scopeOf } from '../members/layout.ts';
@@ -33,7 +33,7 @@ export class Preferences {
   /** The earliest answer serves the count best. A refusal is best left to the background, since an answer may follow. */
   of({ step, candidate: { message, rivals } }: Move): Preference {
     this.#irregular ??= irregularEvents(this.#steps);
-    switch (getOrCompute(this.#roles, message, () => this.#roleOf(message))) {
+    switch (this.#roles.getOrInsertComputed(message, () => this.#roleOf(message))) {
       case 'answer':
         return this.#irregular.has(step.event) || rivals !== 0n ? 'either' : 'awaited';
       case 'step':

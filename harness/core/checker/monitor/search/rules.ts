@@ -1,7 +1,6 @@
 /** Applies the rules that do not depend on the term, such as statuses, `forbid` and `ordered`, to a placed run. */
 import { messagesIn, type Contract } from '../../../contract/index.ts';
 import type { InstanceVerdict } from '../../../verdict/index.ts';
-import { getOrCompute } from '../../../base/collections/index.ts';
 import { receiptOf, sendOf } from '../../algebra/occurrence.ts';
 import { baseOf, type Machine } from '../../automaton/step.ts';
 import type { MatchedEvent } from '../../matching/matcher.ts';
@@ -32,7 +31,7 @@ export function applyRules(
   if (concerned.length === 0) return [];
   return byMember(concerned, (one) => castOf(contract, one)).map(({ cast, items }) => {
     const verdicts = monitor({
-      machine: getOrCompute(orderless, machine, () => withoutOrder(machine)),
+      machine: orderless.getOrInsertComputed(machine, () => withoutOrder(machine)),
       slice: { key: new Map(), events: items.map(narrowed) },
       facts: { ...trialFacts(facts), begun: true, complete: false },
     });

@@ -13,7 +13,7 @@ import {
   type Constraint,
   type ValueExpression,
 } from '../../../contract/index.ts';
-import { append, getOrCompute } from '../../../base/collections/index.ts';
+import { append } from '../../../base/collections/index.ts';
 import { enclosingLoops, type Loop } from '../../algebra/paths.ts';
 import type { Machine } from '../../automaton/step.ts';
 import { areSameValue, needsComparison, type PlaceholderValue } from '../../matching/placeholder-values.ts';
@@ -217,7 +217,7 @@ export class Variables {
   }
 
   #add(fields: Omit<Variable, 'name' | 'users'>, users: Mask, messages: readonly number[]): Variable {
-    const variable = getOrCompute(this.#known, JSON.stringify(fields), () => ({
+    const variable = this.#known.getOrInsertComputed(JSON.stringify(fields), () => ({
       ...fields,
       users,
       name: `${this.#known.size}`,

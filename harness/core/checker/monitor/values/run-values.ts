@@ -1,6 +1,5 @@
 /** The events that the monitor has placed in one run, and the values that they give to its variables. */
 import { foldValueName, type Constraint, type Contract, type Definition } from '../../../contract/index.ts';
-import { getOrCompute, groupBy } from '../../../base/collections/index.ts';
 import type { Attribute } from '../../../trace/index.ts';
 import type { ValueNote, Violation } from '../../../verdict/index.ts';
 import { baseMessage } from '../../algebra/ordering.ts';
@@ -27,7 +26,7 @@ const marksOf = perContract(({ values }) => {
   const marks = new Map<string, string>();
   const spelling = (field: string): string =>
     values?.fields.find((one) => foldValueName(one) === foldValueName(field)) ?? field;
-  return (field: string): string => getOrCompute(marks, field, () => valueMark(spelling(field)));
+  return (field: string): string => marks.getOrInsertComputed(field, () => valueMark(spelling(field)));
 });
 
 /** The value that an event has for a drawn field. */
@@ -64,7 +63,7 @@ export class RunValues {
     this.events = consumed
       .map((one) => ({ ...one, message: baseMessage(contract, one.message) }))
       .sort((one, other) => one.event.index - other.event.index);
-    this.#byMessage = groupBy(this.events, ({ message }) => message);
+    this.#byMessage = Map.groupBy(this.events, ({ message }) => message);
   }
 
   of(message: number): readonly Consumed[] {

@@ -1,5 +1,4 @@
 /** Says of each part of an arrow's label whether it is checked. A part is unchecked unless a rule says how it is compared. */
-import { groupBy } from '../../../base/collections/index.ts';
 import { MASK, maskText } from '../../../base/secrets/index.ts';
 import { namesStatus, type ContractMessage, type DrawnArrow, type LabelPart } from '../../../contract/index.ts';
 import type { DrawnText } from '../../../verdict/index.ts';
@@ -16,7 +15,7 @@ interface Part extends Subject, LabelPart {
 
 /** The arguments of these arrows, and the prose in their labels that is not compared. */
 export function readArrowLabels(subject: Subject, arrows: readonly DrawnArrow[]): DrawnText[] {
-  const byArrow = groupBy(
+  const byArrow = Map.groupBy(
     subject.contract.messages.filter(({ entry }) => entry === undefined),
     ({ drawn }) => drawn,
   );

@@ -1,5 +1,4 @@
 /** Says of each condition and loop label whether it is checked. */
-import { groupBy } from '../../../base/collections/index.ts';
 import {
   describeRule,
   messagesIn,
@@ -128,7 +127,7 @@ function byCount(label: Label): Reading | undefined {
   return fanOut && ifMembers(label, fanOut, 'the branch waits for that many answers');
 }
 
-const guardsByFragment = perContract(({ guards = [] }) => groupBy(guards, ({ fragment }) => fragment));
+const guardsByFragment = perContract(({ guards = [] }) => Map.groupBy(guards, ({ fragment }) => fragment));
 
 /** The guards of the label's fragment. Recorded calls are checked without them. */
 const guardsOf = ({ contract, evidence, fragment }: Label): readonly Guard[] =>

@@ -1,6 +1,5 @@
 /** Says which parts of an arrow's label one event shows to be true. */
 import { partsOfName } from '../../../base/words/index.ts';
-import { getOrCompute } from '../../../base/collections/index.ts';
 import {
   argumentsIn,
   foldLabel,
@@ -23,7 +22,7 @@ const partsByArrow = perContract(() => new Map<number, readonly LabelPart[]>());
 
 /** The parts of an arrow's label. */
 export const partsOfArrow = (contract: Contract, arrow: number): readonly LabelPart[] =>
-  getOrCompute(partsByArrow(contract), arrow, () => splitLabel(onOneLine(contract.drawn[arrow]?.text ?? '')));
+  partsByArrow(contract).getOrInsertComputed(arrow, () => splitLabel(onOneLine(contract.drawn[arrow]?.text ?? '')));
 
 /** Whether the event's own text has a word or an argument of its arrow. */
 export function showsPart(contract: Contract, message: ContractMessage, event: TraceEvent, part: LabelPart): boolean {

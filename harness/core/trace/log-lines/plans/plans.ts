@@ -1,5 +1,4 @@
 /** Keeps what the rules made of a record, for the further records of its shape. */
-import { getOrCompute } from '../../../base/collections/index.ts';
 import type { TextValues } from '../../plain/text-values/text-values.ts';
 import { WRITER_FIELD } from '../converter.ts';
 import type { LineEvent } from '../events.ts';
@@ -46,7 +45,7 @@ export class Plans {
   /** A shape that gives no plan is tried again, ever more rarely. */
   learn(shape: number, record: LogRecord, decision: Decision): void {
     if (shape === NO_SHAPE || this.#count === ALL_PLANS_MAX) return;
-    const known = getOrCompute(this.#byShape, shape, () => ({ plans: [], misses: 0, nextTry: 1 }));
+    const known = this.#byShape.getOrInsertComputed(shape, () => ({ plans: [], misses: 0, nextTry: 1 }));
     if (++known.misses < known.nextTry || known.plans.length === PLANS_MAX) return;
     const plan = planOf(record, decision, this.#values);
     if (plan === undefined) known.nextTry = 2 * known.misses;

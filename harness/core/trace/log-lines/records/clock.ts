@@ -1,5 +1,4 @@
 /** Turns the times of a log's records into numbers. */
-import { getOrCompute } from '../../../base/collections/index.ts';
 import { numberOfTime } from '../../plain/layout.ts';
 import { dayOf, formatsOf, localTimeOf } from '../../plain/local-times.ts';
 import { suspectedUnit, toMilliseconds, type TimeUnit } from '../../time-units.ts';
@@ -45,7 +44,7 @@ export class Calendar implements Moments {
     const number = numberOfTime(stamp);
     if (!Number.isNaN(number)) return { ms: toMilliseconds(number, this.#unitOf(stamp, number)), periodMs: 0 };
     const local = localTimeOf(stamp.replace(COMPACT, '$1-$2-$3 $4:$5:$6'));
-    const day = local && getOrCompute(this.#days, local.date, () => this.#dayOf(local.date));
+    const day = local && this.#days.getOrInsertComputed(local.date, () => this.#dayOf(local.date));
     return day && { ms: day.ms + local.ms, periodMs: day.periodMs };
   }
 

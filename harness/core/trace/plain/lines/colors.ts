@@ -1,8 +1,5 @@
 /** Removes the codes with which a program colors its output and moves the cursor. */
-
-// The build also bundles this module for a platform without Node's modules, where an import would not resolve.
-// eslint-disable-next-line no-restricted-globals -- The function is pure.
-const { stripVTControlCharacters } = process.getBuiltinModule('node:util');
+import { stripVTControlCharacters } from 'node:util';
 
 /** JSON writes the escape character as `\u001b`, and rsyslog as `#033`. */
 const ESCAPED = /(?<!\\)\\u001b|#033(?=\[)/gi;

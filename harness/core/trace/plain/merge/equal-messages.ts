@@ -1,5 +1,4 @@
 /** Decides which sends and receipts may belong together: those with one route, trace ID and repeated fields. */
-import { getOrCompute } from '../../../base/collections/index.ts';
 import { nameIn, TRACE_ID, valueIn, type FieldHashes } from './field-hashes.ts';
 import { cell } from './number-list.ts';
 import { NO_ROW, type Rows } from './rows.ts';
@@ -105,7 +104,7 @@ function usesOf(fields: FieldHashes, ends: Ends): ReadonlyMap<number, FieldUse> 
   const uses = new Map<number, FieldUse>();
   for (const [side, sign] of SIDES) {
     const count = (hash: number): void => {
-      const use = getOrCompute(uses, nameIn(hash), newUse);
+      const use = uses.getOrInsertComputed(nameIn(hash), newUse);
       const balance = use.balance + sign * valueIn(hash);
       use[side]++;
       use.balance = balance - Math.floor(balance / SUM_MAX) * SUM_MAX;
@@ -164,7 +163,7 @@ function classify(
     for (const row of side) {
       sum = 0;
       fields.forEachOf(row, add);
-      take(row, getOrCompute(numbers, sum, nextNumber));
+      take(row, numbers.getOrInsertComputed(sum, nextNumber));
     }
   return numbers.size;
 }

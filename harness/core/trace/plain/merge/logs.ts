@@ -1,5 +1,5 @@
 /** Forms the logs to merge. Each is a list of rows in a known order, and each participant belongs to one of them. */
-import { getOrCompute, groupsOf } from '../../../base/collections/index.ts';
+import { groupsOf } from '../../../base/collections/index.ts';
 import type { Finding } from '../../findings.ts';
 import { sortedByTime } from '../messages.ts';
 import { cell } from './number-list.ts';
@@ -111,7 +111,7 @@ function groupsByParticipant(rows: Rows, parts: readonly Log[]): readonly (reado
   const clocks = new Map([...rows.parts.values()].map(({ name, clock }) => [name, clock && `\n${clock}`]));
   for (const part of parts)
     for (const name of [...recordersOf(rows, part), clocks.get(part.name) ?? []].flat()) {
-      const [own, other] = [leaderOf(part), leaderOf(getOrCompute(firsts, name, () => part))];
+      const [own, other] = [leaderOf(part), leaderOf(firsts.getOrInsertComputed(name, () => part))];
       if (own !== other) leaders.set(own, other);
     }
   return groupsOf(parts, leaderOf);

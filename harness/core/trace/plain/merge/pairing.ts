@@ -1,5 +1,5 @@
 /** Gives each receipt its send. Times play no part in this, so skew cannot change a pair. */
-import { append, getOrCompute } from '../../../base/collections/index.ts';
+import { append } from '../../../base/collections/index.ts';
 import type { EqualMessages } from './equal-messages.ts';
 import type { Log } from './logs.ts';
 import { cell } from './number-list.ts';
@@ -82,8 +82,7 @@ class Replay {
     for (let rank = this.#count - 1; rank >= 0; rank--) {
       const receipt = cell(this.#order, rank);
       if (this.#sends[receipt] === NO_ROW) continue;
-      const laterSends = getOrCompute(
-        byChannel,
+      const laterSends = byChannel.getOrInsertComputed(
         this.#rows.routeAt(receipt).channel,
         () => new Map<number | undefined, number>(),
       );

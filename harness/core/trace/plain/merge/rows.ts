@@ -1,5 +1,4 @@
 /** What the merge remembers of each line of the logs. It is kept in columns of numbers, outside the JavaScript heap. */
-import { getOrCompute } from '../../../base/collections/index.ts';
 import type { TraceEvent } from '../../types.ts';
 import type { End } from '../fields.ts';
 import { FieldHashes } from './field-hashes.ts';
@@ -136,7 +135,7 @@ export class Rows {
   #partOf({ file: own, part = { name: own, clock: undefined }, domain, isNumbered }: RowOrigin): Part {
     const { name: file, clock } = part;
     const key = isNumbered ? `\n${domain ?? ''}` : domain === undefined ? file : `${file}\n${domain}`;
-    return getOrCompute(this.parts, key, () => ({
+    return this.parts.getOrInsertComputed(key, () => ({
       name: key.trim().replace('\n', ': '),
       clock,
       rows: new NumberList(Uint32Array),
@@ -144,8 +143,8 @@ export class Rows {
   }
 
   #routeNumberOf({ from, to, label }: TraceEvent): number {
-    const byReceiver = getOrCompute(this.#channels, from, () => new Map<string, Map<string, number>>());
-    const channel = getOrCompute(byReceiver, to, () => new Map<string, number>());
-    return getOrCompute(channel, label, () => this.routes.push({ from, to, label, channel }) - 1);
+    const byReceiver = this.#channels.getOrInsertComputed(from, () => new Map<string, Map<string, number>>());
+    const channel = byReceiver.getOrInsertComputed(to, () => new Map<string, number>());
+    return channel.getOrInsertComputed(label, () => this.routes.push({ from, to, label, channel }) - 1);
   }
 }

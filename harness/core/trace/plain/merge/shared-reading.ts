@@ -1,5 +1,4 @@
 /** Logs of one system are read in one way, because a log alone may show only one end, or one text. */
-import { groupBy } from '../../../base/collections/index.ts';
 import { textFor, type Row } from '../layout.ts';
 import { PREFIX_FIELDS } from '../log-lines.ts';
 import { constantsOf, textNamed, type Reading } from '../reading.ts';
@@ -46,7 +45,9 @@ const isOfLogger = (name: string, value: string, { constants }: Reading): boolea
 function namesNodes(rows: readonly Row[], { hasBothEnds, hasPositions }: Reading): boolean {
   const ends = rows.filter(({ layout }) => layout.end !== undefined);
   const domainsOf = (some: readonly Row[]): ReadonlySet<string> => new Set(some.map(domainOf));
-  const byNode = [...groupBy(ends, (row) => textFor(row.layout.end === 'send' ? 'sender' : 'receiver', row)).values()];
+  const byNode = [
+    ...Map.groupBy(ends, (row) => textFor(row.layout.end === 'send' ? 'sender' : 'receiver', row)).values(),
+  ];
   if (!hasBothEnds || rows.some(({ layout }) => layout.names.includes('receivedSeq'))) return false;
   const domains = domainsOf(ends);
   // The first rows of a long file may all be those of one node.

@@ -1,5 +1,4 @@
 /** Reads JSON-RPC, in which a response has only the `id` of its request, and a notification has none. */
-import { getOrCompute } from '../../../base/collections/index.ts';
 import { RPC_ERROR } from '../../added-attributes.ts';
 import type { DrawnNames } from '../../drawn-names.ts';
 import type { TraceEvent } from '../../types.ts';
@@ -112,7 +111,7 @@ export class RpcCalls {
   }
 
   #usesOf(key: string, route: string, id: string): Uses {
-    return getOrCompute(this.#uses, key, () => ({
+    return this.#uses.getOrInsertComputed(key, () => ({
       method: '',
       route,
       id,

@@ -1,5 +1,4 @@
 /** Reads an event `status` as the drawn `status: busy`, if one of its fields has that value. */
-import { getOrCompute } from '../../../base/collections/index.ts';
 import type { TraceEvent } from '../../types.ts';
 
 /** Follows one log. */
@@ -17,7 +16,7 @@ export class ValuedLabels {
     if (known !== undefined) return labels.get(known.value) ?? `${label}: another value`;
     const [only, other] = fields.filter(({ value }) => labels.has(value));
     if (only === undefined || other !== undefined) return undefined;
-    getOrCompute(this.#seen, only.key, () => new Set<string>()).add(only.value);
+    this.#seen.getOrInsertComputed(only.key, () => new Set<string>()).add(only.value);
     return labels.get(only.value);
   }
 }

@@ -1,5 +1,4 @@
 /** Decides for a whole column whether `1.500` and `1,500` have decimals or thousands. */
-import { groupBy } from '../../../base/collections/index.ts';
 import { withDoubtMark } from '../../../contract/index.ts';
 
 type DecimalSign = '.' | ',';
@@ -56,7 +55,7 @@ export class NumberSample {
     const entries = this.#read();
     this.#mayUseCommas =
       this.#delimiter === ';' || entries.some(([, text]) => text.includes(',') && signIn(text) === ',');
-    return groupBy(entries, ([name]) => name);
+    return Map.groupBy(entries, ([name]) => name);
   }
 }
 

@@ -4,7 +4,6 @@
  * meaning, and `1.10` may be a version.
  */
 import { quoteLargeIntegers } from '../../normalize-record.ts';
-import { getOrCompute } from '../../../base/collections/index.ts';
 import { isDoubtful } from '../../../contract/index.ts';
 import type { Finding } from '../../findings.ts';
 import type { RecordOptions } from '../../record-options.ts';
@@ -61,13 +60,13 @@ export class TextValues {
 
   fieldOf(name: string): TextField {
     if (this.#fields.size > FIELDS_CACHED_MAX) this.#fields.clear();
-    return getOrCompute(this.#fields, name, () => this.#createField(name));
+    return this.#fields.getOrInsertComputed(name, () => this.#createField(name));
   }
 
   /** Undefined for a field whose numbers have no part in the check. */
   respellerOf(name: string): Respell | undefined {
     if (!this.#loadUses().isValue(name)) return undefined;
-    const spelling = getOrCompute(this.#spellings, name, () => new NumberSpelling(name, this.#sample));
+    const spelling = this.#spellings.getOrInsertComputed(name, () => new NumberSpelling(name, this.#sample));
     return (value) => {
       if (typeof value !== 'string') return undefined;
       const spelled = spelling.read(value);

@@ -1,5 +1,4 @@
 /** Lists the places of a diagram at which a run may begin. */
-import { groupBy } from '../../../../core/base/collections/index.ts';
 import { fragmentsAround } from '../diagram/fragments.ts';
 import { layersInside, ownCallsOf } from '../diagram/layers.ts';
 import { repliesOf } from '../diagram/replies.ts';
@@ -29,7 +28,7 @@ export interface Entry {
 export function entriesOf(resolution: Resolution): Entry[] {
   const arrows = [...resolution.arrows.values()];
   const outermost = arrows.filter(({ parent }) => parent === undefined);
-  const [first, ...others] = [...groupBy(outermost, ({ message }) => message.from)];
+  const [first, ...others] = [...Map.groupBy(outermost, ({ message }) => message.from)];
   return [
     ...(first === undefined ? [] : firstSender(resolution, ...first)),
     ...others.flatMap(([lifeline, sent]) => worker(resolution, lifeline, sent)),

@@ -1,6 +1,5 @@
 /** Chooses the function at which runs begin if no label names it, as a command line or a sender without an arrow does not. */
 import { lockedName } from '../../lock-entries/index.ts';
-import { getOrCompute } from '../../../../core/base/collections/index.ts';
 import type { CallNode } from '../call-tree.ts';
 import type { CheckedRun } from '../monitor/checked-run.ts';
 import { textOfMessage, wordsOfName } from '../resolve/names.ts';
@@ -42,8 +41,8 @@ export class StartFunctions {
   /** Adds a run that happened `count` times. */
   add({ run: { entry, first, root }, kind, instance, taken }: CheckedRun, count: number): void {
     const name = startNameOf(first.node);
-    const functions = getOrCompute(this.#byEntry, entry, () => new Map<string, StartFunction>());
-    const own = getOrCompute(functions, name, (): StartFunction => {
+    const functions = this.#byEntry.getOrInsertComputed(entry, () => new Map<string, StartFunction>());
+    const own = functions.getOrInsertComputed(name, (): StartFunction => {
       const node = { ...first.node, children: [] };
       return { entry, name, node, test: root.call.test, messages: new Set(), violating: 0, runs: 0 };
     });

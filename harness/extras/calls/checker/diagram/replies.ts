@@ -2,7 +2,6 @@
 import { EXCEPTION_NAME, mentionsError } from '../../../../core/base/words/index.ts';
 import { readStatusRule, type Contract } from '../../../../core/contract/index.ts';
 import type { TraceEvent } from '../../../../core/trace/index.ts';
-import { groupBy } from '../../../../core/base/collections/index.ts';
 import { isUnsuccessful } from '../../../../core/checker/matching/outcome.ts';
 import { perContract } from '../../../../core/checker/matching/per-contract.ts';
 import { statusFits } from '../../../../core/checker/matching/status.ts';
@@ -28,7 +27,7 @@ const repliesByCall = perContract((contract) => {
     .map((layer): Reply => ({ ...layer, allows: testOfEnd(contract, layer) }));
   // A normal return fits the reply of an error branch too, so that reply is tried last.
   const isError = ({ drawn }: Reply): number => Number(mentionsError(drawn.text));
-  return groupBy(
+  return Map.groupBy(
     replies.sort((one, other) => isError(one) - isError(other)),
     ({ parent }) => parent,
   );

@@ -1,5 +1,5 @@
 /** Pairs the tests of a recording with those of the lock, and finds the ones that take other paths. */
-import { groupBy, groupsOf } from '../../../../core/base/collections/index.ts';
+import { groupsOf } from '../../../../core/base/collections/index.ts';
 import type { Contract, LockedPath, LockEntry } from '../../../../core/contract/index.ts';
 import { tableOfTest } from '../../lock-entries/index.ts';
 import type { TakenPath } from '../../../../core/checker/results/partition-result.ts';
@@ -49,7 +49,7 @@ export class SuiteComparer {
 
   compare(): SuiteChanges {
     const tests = this.#allTests();
-    const pools = groupBy(tests, (test) => this.#poolOf(test));
+    const pools = Map.groupBy(tests, (test) => this.#poolOf(test));
     const named = pools.get(undefined) ?? [];
     pools.delete(undefined);
     const writing = this.#entry.paths.length > 0 ? tests.map((test) => this.#newWritesOf(test)) : [];
@@ -70,8 +70,8 @@ export class SuiteComparer {
   #allTests(): Test[] {
     const { paths, varying = [] } = this.#entry;
     const rows = paths.flatMap((path) => path.tests.map((name) => ({ name, path })));
-    const before = groupBy(rows, ({ name }) => name);
-    const now = groupBy(this.#paths, ({ test }) => this.#tests.nameOf(test) ?? test);
+    const before = Map.groupBy(rows, ({ name }) => name);
+    const now = Map.groupBy(this.#paths, ({ test }) => this.#tests.nameOf(test) ?? test);
     return [...new Set([...before.keys(), ...now.keys()])]
       .sort()
       .filter((name) => !varying.includes(name))

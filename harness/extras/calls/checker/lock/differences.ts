@@ -1,5 +1,4 @@
 /** Says how the paths of a test differ from those in the lock. */
-import { getOrCompute } from '../../../../core/base/collections/index.ts';
 import { isWriteStep, stepsOfPath } from '../../lock-entries/index.ts';
 import type { Contract, LockedPath, LockEntry } from '../../../../core/contract/index.ts';
 import type { TakenPath } from '../../../../core/checker/results/partition-result.ts';
@@ -116,7 +115,7 @@ export class PathComparer {
 
   #differences(path: TakenPath, locked: LockedPath): readonly Difference[] {
     const prepared = this.#prepare(path);
-    return getOrCompute(prepared.results, locked, () => {
+    return prepared.results.getOrInsertComputed(locked, () => {
       const { steps, possible, ignored } = prepared;
       const all = stepsOfPath(locked).map((name) => ({ name, arrow: null }));
       const before = all.filter(({ name }) => !ignored.has(name));
@@ -139,7 +138,7 @@ export class PathComparer {
   }
 
   #prepare(path: TakenPath): Prepared {
-    return getOrCompute(this.#prepared, path.calls, () => {
+    return this.#prepared.getOrInsertComputed(path.calls, () => {
       const contract = this.#contract;
       const nameOf = (arrow: number): string => lockedNames(contract, [arrow]).join();
       const { calls, visible, writes = [] } = path;

@@ -1,5 +1,5 @@
 /** Finds what the lock remembers about the code of a run, which separates a harmless change from a new behavior. */
-import { getOrCompute, groupsOf } from '../../../../core/base/collections/index.ts';
+import { groupsOf } from '../../../../core/base/collections/index.ts';
 import { maskText } from '../../../../core/base/secrets/index.ts';
 import type { LockEntry } from '../../../../core/contract/index.ts';
 import { effectOfCall, type RecordedCall } from '../../../spans/conventions/index.ts';
@@ -50,8 +50,7 @@ function recordedCallsOf(run: Run): CallNode[] {
 const readsByUse = new WeakMap<RecordedCall, boolean>();
 
 const isReadByUse = ({ call, start: { event } }: CallNode): boolean =>
-  getOrCompute(
-    readsByUse,
+  readsByUse.getOrInsertComputed(
     call,
     () =>
       effectOfCall(call, event)?.isWrite === false &&

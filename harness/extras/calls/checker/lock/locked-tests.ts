@@ -1,5 +1,4 @@
 /** Relates the tests of a recording to those in the lock. */
-import { groupBy } from '../../../../core/base/collections/index.ts';
 import { lockedName, ownTitleOf, readTestId, tableOfTest, titleOfTest } from '../../lock-entries/index.ts';
 import type { Contract, LockedPath } from '../../../../core/contract/index.ts';
 import type { TestStatus } from '../../../../core/trace/index.ts';
@@ -17,9 +16,9 @@ export function renamedTests(before: ReadonlySet<string>, now: ReadonlySet<strin
   const gone = new Set([...before].filter((name) => !now.has(name)));
   const renamed = new Map<string, string>();
   for (const keyOf of gone.size === 0 ? [] : LIKENESSES) {
-    const old = groupBy([...gone], keyOf);
+    const old = Map.groupBy([...gone], keyOf);
     const added = [...now].filter((id) => !before.has(id) && !renamed.has(id));
-    for (const [key, ids] of groupBy(added, keyOf)) {
+    for (const [key, ids] of Map.groupBy(added, keyOf)) {
       const [name = '', id = '', ...others] = [...(old.get(key) ?? []), ...ids];
       if (others.length === 0 && gone.delete(name)) renamed.set(id, name);
     }

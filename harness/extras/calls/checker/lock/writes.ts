@@ -1,5 +1,5 @@
 /** Finds the writes of a run, and their places among its drawn calls. */
-import { getOrCompute, groupsOf } from '../../../../core/base/collections/index.ts';
+import { groupsOf } from '../../../../core/base/collections/index.ts';
 import { maskText } from '../../../../core/base/secrets/index.ts';
 import type { Contract } from '../../../../core/contract/index.ts';
 import { effectOfCall, isDiagnostics } from '../../../spans/conventions/index.ts';
@@ -59,9 +59,9 @@ export function detailsOf(contract: Contract, checked: CheckedRun): Details {
   const writes = new Map<string, FoundWrite>();
   let after = -1;
   for (const place of places) {
-    if (place.arrow !== undefined) getOrCompute(sites, place.arrow, () => siteOf(place));
+    if (place.arrow !== undefined) sites.getOrInsertComputed(place.arrow, () => siteOf(place));
     after = Math.max(after, place.arrow ?? -1);
-    if (isInnermostWrite(place)) getOrCompute(writes, keyOf(place), () => writeAt(place, after));
+    if (isInnermostWrite(place)) writes.getOrInsertComputed(keyOf(place), () => writeAt(place, after));
   }
   return { writes: [...writes.values()], sites };
 }

@@ -1,6 +1,5 @@
 /** Finds the calls that their callers did not wait for. */
 import type { Contract } from '../../../../core/contract/index.ts';
-import { groupBy } from '../../../../core/base/collections/index.ts';
 import type { TraceEvent } from '../../../../core/trace/index.ts';
 import { nameArrow } from '../../../../core/checker/violations/messages.ts';
 import { endOf, startOf } from '../call-tree.ts';
@@ -62,7 +61,7 @@ export function awaitFaultOf(contract: Contract, { taken }: Checked, call: Drawn
 function waitsOf(contract: Contract, { taken }: Checked, isStrict = false): Wait[] {
   const layers = layersOf(contract);
   const calls = [...taken.keys()].sort((one, other) => startOf(one.node) - startOf(other.node));
-  const waits = [...groupBy(calls, ({ sender }) => sender).values()].flatMap((siblings) =>
+  const waits = [...Map.groupBy(calls, ({ sender }) => sender).values()].flatMap((siblings) =>
     siblings.flatMap((call, at) => {
       const layer = layers.get(taken.get(call));
       if (layer === undefined || !mustBeAwaited(call, layer)) return [];

@@ -1,6 +1,5 @@
 /** Gives the steps of a run to the engine that checks every trace. It sees arrows, and no functions. */
 import type { Contract } from '../../../../core/contract/index.ts';
-import { getOrCompute, groupBy } from '../../../../core/base/collections/index.ts';
 import { limitExceeded, type InstanceVerdict, type Violation } from '../../../../core/verdict/index.ts';
 import { FAIL } from '../../../../core/checker/algebra/terms.ts';
 import { cachedMachine } from '../../../../core/checker/automaton/machine-cache.ts';
@@ -106,7 +105,7 @@ export class OrderChecker {
   skipsNoCall({ run, demands }: Attempt, taken: Ordered['taken']): boolean {
     const layers = layersOf(this.#contract);
     const inOrder = run.steps.filter(({ call, isEnd }) => !isEnd && call !== run.first && taken.has(call));
-    return [...groupBy(inOrder, ({ call }) => call.sender).values()].every((steps) => {
+    return [...Map.groupBy(inOrder, ({ call }) => call.sender).values()].every((steps) => {
       const messages = steps.flatMap(({ call }) => taken.get(call) ?? []);
       const parent = layers.get(messages[0])?.parent;
       const isOwn = ([message]: [number | undefined, Demand]): boolean =>
@@ -141,7 +140,7 @@ export class OrderChecker {
   }
 
   #contractFor(within: number | undefined, demands: Demands): Contract {
-    return getOrCompute(this.#contracts, `${within} ${[...demands].join()}`, () =>
+    return this.#contracts.getOrInsertComputed(`${within} ${[...demands].join()}`, () =>
       runContract(this.#contract, within, demands),
     );
   }

@@ -1,7 +1,6 @@
 /** Reduces the attempts of a retried call to the last one. */
 import type { ContractMessage } from '../../../../core/contract/index.ts';
 import { effectOfName } from '../../../../core/operations/index.ts';
-import { groupBy } from '../../../../core/base/collections/index.ts';
 import { NO_RULES } from '../../../../core/checker/matching/rule-match.ts';
 import { excessAttemptText, repeatedWriteText } from '../../../../core/checker/violations/messages.ts';
 import { endOf, hasFailed, startOf } from '../call-tree.ts';
@@ -19,7 +18,7 @@ export interface Retries {
 export function retriesIn(resolution: Resolution, { calls }: Run): Retries {
   const attempts: DrawnCall[] = [];
   let broken: Retries['broken'];
-  for (const siblings of groupBy(calls.slice(1), ({ sender }) => sender).values()) {
+  for (const siblings of Map.groupBy(calls.slice(1), ({ sender }) => sender).values()) {
     let chain: DrawnCall[] = [];
     for (const call of siblings) {
       const failed = chain.at(-1);

@@ -1,5 +1,4 @@
 /** Builds the contract of one run: the arrows inside its entry, without those that the run could not show. */
-import { groupBy } from '../../../../core/base/collections/index.ts';
 import {
   childrenOf,
   mapChildren,
@@ -36,7 +35,7 @@ export function runContract(contract: Contract, entry: number | undefined, deman
   };
 }
 
-const entryCopies = perContract(({ messages }) => groupBy(messages, ({ entry }) => entry?.of));
+const entryCopies = perContract(({ messages }) => Map.groupBy(messages, ({ entry }) => entry?.of));
 
 /** A message of a run's contract, and its copies that enter a `critical` fragment. */
 export const withEntryCopies = (contract: Contract, message: number): number[] => [

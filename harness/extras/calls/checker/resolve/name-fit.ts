@@ -1,7 +1,6 @@
 /** Measures how well a participant's name fits a class, file, folder or variable. */
 import type { Lifeline } from '../../../../core/contract/index.ts';
 import type { SourceUnit } from '../../../../core/trace/index.ts';
-import { getOrCompute } from '../../../../core/base/collections/index.ts';
 import { storeNamed, storesOf } from '../../../spans/conventions/index.ts';
 import { ExactName } from './exact-names.ts';
 import { foldIdentifier, wordsOfName } from './names.ts';
@@ -95,7 +94,7 @@ export function fitOf(participant: Participant, file: string, owners: readonly s
 }
 
 function similarityOf({ names, secondNames, isMapped }: Participant, file: string, owners: readonly string[]): number {
-  const place = getOrCompute(places, `${file} ${owners.join()}`, () => placeOf(file, owners));
+  const place = places.getOrInsertComputed(`${file} ${owners.join()}`, () => placeOf(file, owners));
   if (places.size > PLACES_MAX) places.clear();
   const first = Math.min(...names.map((name) => nameFit(name, place)));
   if (isMapped) return first === FIT.folder ? FIT.implementation : first < FIT.secondName ? first : FIT.none;

@@ -1,5 +1,4 @@
 /** Compares the names in a diagram with those in code, and finds the function that a label names. */
-import { getOrCompute } from '../../../../core/base/collections/index.ts';
 import { perContract } from '../../../../core/checker/matching/per-contract.ts';
 import {
   namesRead,
@@ -66,7 +65,7 @@ const namesByMessage = perContract(() => new WeakMap<ContractMessage, DrawnNames
 
 /** `repo.save(order) - store it` names `save`, and `a(x).b()` names `b`. A request or an SQL statement names nothing. */
 export const namesOf = (contract: Contract, message: ContractMessage): DrawnNames =>
-  getOrCompute(namesByMessage(contract), message, () => readNames(contract, message));
+  namesByMessage(contract).getOrInsertComputed(message, () => readNames(contract, message));
 
 function readNames(contract: Contract, message: ContractMessage): DrawnNames {
   const { match, pattern } = message;

@@ -2,7 +2,6 @@
 import { readFunction, type Contract } from '../../../../core/contract/index.ts';
 import { storesOf, type RecordedCall } from '../../../spans/conventions/index.ts';
 import type { CallsFacts, TraceEvent } from '../../../../core/trace/index.ts';
-import { getOrCompute } from '../../../../core/base/collections/index.ts';
 import { labelTestOf } from '../../../../core/checker/planning/label-test.ts';
 import { hasFailed, isFunctionCall, type CallNode } from '../call-tree.ts';
 import { foldIdentifier, namesOf, SQL, textOfMessage } from './names.ts';
@@ -73,11 +72,10 @@ export function narrowing(
   };
   const conditions = new WeakMap<RecordedCall, Condition>();
   const isKept: Condition = (node, outer) =>
-    getOrCompute(
-      conditions,
-      node.call,
-      () => RULES.find(([applies]) => applies(node, view))?.[1] ?? never,
-    )(node, outer);
+    conditions.getOrInsertComputed(node.call, () => RULES.find(([applies]) => applies(node, view))?.[1] ?? never)(
+      node,
+      outer,
+    );
   return {
     facts: { ...recorded, units, functions: coveredAmong(functions, recorded), isBroad: false },
     narrow: (root) => narrowed(root, isKept),
@@ -122,7 +120,7 @@ function withMarksOf({ isCut, unfollowed, unfollowedReason }: RecordedCall, oute
 const namesByCall = new WeakMap<RecordedCall, readonly string[]>();
 
 function isNamed({ call }: CallNode, { names, selectors }: View): boolean {
-  const own = getOrCompute(namesByCall, call, () =>
+  const own = namesByCall.getOrInsertComputed(call, () =>
     [call.name ?? '', ...namesIn(call.written), ...namesIn(call.registration)].map(foldIdentifier),
   );
   return call.role !== 'function' || own.some((name) => names.has(name)) || selectors.some((selects) => selects(call));

@@ -1,5 +1,4 @@
 /** Finds the code behind each participant of a diagram: by class, file, module, folder or object name. */
-import { getOrCompute } from '../../../../core/base/collections/index.ts';
 import type { Contract } from '../../../../core/contract/index.ts';
 import { clientsOf, storeNamed, storesOf, type RecordedCall } from '../../../spans/conventions/index.ts';
 import type { SourceUnit } from '../../../../core/trace/index.ts';
@@ -67,7 +66,7 @@ export class Participants {
 
   /** The classes in its files that are the participant. */
   classesOf(lifeline: number | null): readonly string[] {
-    return getOrCompute(this.#classes, lifeline, () =>
+    return this.#classes.getOrInsertComputed(lifeline, () =>
       this.unitsOf(lifeline).flatMap(({ file, owners }) =>
         owners.filter(
           (one) => isClassName(one) && this.ownerOf({ role: 'function', file, owners: [one] }) === lifeline,
@@ -162,7 +161,7 @@ export class Participants {
   ownerOf({ file, owners = [], name }: RecordedCall): number | undefined {
     if (file === undefined) return undefined;
     const key = `${file} ${owners.length === 0 ? `${name}()` : owners.join()}`;
-    return getOrCompute(this.#owners, key, () => this.#ownersOf(file, owners, name))[0];
+    return this.#owners.getOrInsertComputed(key, () => this.#ownersOf(file, owners, name))[0];
   }
 
   #ownersOf(file: string, owners: readonly string[], name: string | undefined): number[] {

@@ -2,7 +2,6 @@
 import type { Contract } from '../../../../core/contract/index.ts';
 import type { RecordedCall } from '../../../spans/conventions/index.ts';
 import type { CallsFacts } from '../../../../core/trace/index.ts';
-import { getOrCompute } from '../../../../core/base/collections/index.ts';
 import { BoundedMap } from '../../../../core/checker/base/bounded-map.ts';
 import { testOf } from '../../../../core/checker/matching/selectors.ts';
 import { callsIn, isFunctionCall, type CallNode } from '../call-tree.ts';
@@ -95,7 +94,7 @@ export class Resolution implements Project {
 
   /** Whose code a call entered. */
   readonly calleeOf = (node: CallNode): Callee =>
-    getOrCompute(this.#callees, calleeKeyOf(node), () => calleeOf(node, this, this.#senders));
+    this.#callees.getOrInsertComputed(calleeKeyOf(node), () => calleeOf(node, this, this.#senders));
 
   /** The arrows that one call fits. */
   matchesOf(node: CallNode): readonly Match[] {
@@ -150,16 +149,16 @@ export class Resolution implements Project {
     const decide = (): Decision => this.#decide(node, this.calleeOf(node));
     return this.#hasExpression || node.override !== undefined
       ? decide()
-      : getOrCompute(this.#decisions, node.call, decide);
+      : this.#decisions.getOrInsertComputed(node.call, decide);
   }
 
   #standingFor(callee: Callee, lifeline: number): Callee {
-    const variants = getOrCompute(this.#variants, callee, () => new Map<number, Callee>());
-    return getOrCompute(variants, lifeline, () => ({ ...callee, standsFor: [lifeline] }));
+    const variants = this.#variants.getOrInsertComputed(callee, () => new Map<number, Callee>());
+    return variants.getOrInsertComputed(lifeline, () => ({ ...callee, standsFor: [lifeline] }));
   }
 
   #hiddenBy(node: CallNode, callee: Callee): readonly CallArrow[] {
-    return getOrCompute(this.#hidden, callee, () =>
+    return this.#hidden.getOrInsertComputed(callee, () =>
       [...this.arrows.values()].filter((arrow) => isHiddenByMock(this.#pairOf(arrow, node, callee))),
     );
   }
@@ -187,7 +186,7 @@ export class Resolution implements Project {
   #fitting(node: CallNode, callee: Callee): readonly Match[] {
     const apply = (): Match[] =>
       [...this.arrows.values()].flatMap((arrow) => this.#matchOf(this.#pairOf(arrow, node, callee)));
-    const matches = isFunctionCall(node) ? getOrCompute(this.#matches, callee, apply) : apply();
+    const matches = isFunctionCall(node) ? this.#matches.getOrInsertComputed(callee, apply) : apply();
     return withGuesses(matches.filter(({ arrow }) => arrow.meetsCondition(node.start.event)));
   }
 

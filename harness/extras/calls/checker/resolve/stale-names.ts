@@ -1,6 +1,5 @@
 /** Reports the arrows that name a function which the code no longer has. */
 import { NEEDS_REVIEW } from '../../../../core/contract/index.ts';
-import { getOrCompute } from '../../../../core/base/collections/index.ts';
 import { EMPTY_RUN, withViolations, type InstanceVerdict } from '../../../../core/verdict/index.ts';
 import { quote } from '../../../../core/checker/violations/excerpt.ts';
 import { nameArrow } from '../../../../core/checker/violations/messages.ts';
@@ -52,8 +51,8 @@ export class StaleNames {
   noteTaken({ node, callee }: ResolvedCall, arrow: CallArrow, test: string | undefined): void {
     const { name = '' } = node.call;
     if (!this.#isSuspect(arrow) || (name !== arrow.absent?.renamedTo && arrow.names.includes(callee.name))) return;
-    const known = getOrCompute(this.#replacements, arrow, () => new Map<string, Replacement>());
-    getOrCompute(known, name, () => ({ node: { ...node, children: [] }, test }));
+    const known = this.#replacements.getOrInsertComputed(arrow, () => new Map<string, Replacement>());
+    known.getOrInsertComputed(name, () => ({ node: { ...node, children: [] }, test }));
   }
 
   /** One violation for each stale arrow, whether or not a test reaches it. */

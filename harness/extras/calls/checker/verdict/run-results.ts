@@ -1,5 +1,5 @@
 /** Collects the results of runs, in a form that can be merged with those of other recordings. */
-import { getOrCompute, groupsOf } from '../../../../core/base/collections/index.ts';
+import { groupsOf } from '../../../../core/base/collections/index.ts';
 import type { TestOfCall } from '../../../spans/conventions/index.ts';
 import { testId } from '../../lock-entries/index.ts';
 import type { InstanceVerdict } from '../../../../core/verdict/index.ts';
@@ -42,7 +42,7 @@ const LIMITED =
 const testIds = new BoundedMap<string>(50_000);
 
 const idOf = ({ title = NO_TEST, file }: TestOfCall): string =>
-  getOrCompute(testIds, `${file}#${title}`, () => testId({ title, file }));
+  testIds.getOrInsertComputed(`${file}#${title}`, () => testId({ title, file }));
 
 const KINDS = {
   follows: 'follows the diagram',

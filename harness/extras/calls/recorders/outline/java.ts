@@ -1,5 +1,4 @@
 /** Outlines Java. The recorder takes a lambda as a part of its method, and so does the outline. */
-import { getOrCompute } from '../../../../core/base/collections/index.ts';
 import type { Block, ExitOutline, FileOutline } from '../../../../core/trace/index.ts';
 import { OutlineBuilder, type Arm, type Clause, type Use } from './builder.ts';
 import { describeMethod } from './java-methods.ts';
@@ -252,7 +251,7 @@ class Reader {
     const [item = []] = splitAt(argument, '->').slice(0, -1);
     const collection = this.#source(chain.slice(0, Math.max(at - 2, 0))).replace(/\s*\.stream\(\)[^]*/, '');
     const label = labels.eachLabel(this.#source(item), collection, JAVA);
-    return getOrCompute(this.#streamLoops, chain, () => this.builder.loopBlock(label));
+    return this.#streamLoops.getOrInsertComputed(chain, () => this.builder.loopBlock(label));
   }
 
   /** A last argument such as `this::save` stands for the calls of that method. */

@@ -2,7 +2,6 @@
 import { isRetryLabel } from '../../../../core/contract/index.ts';
 import { effectOf } from '../../../../core/operations/index.ts';
 import { enclosingLoops } from '../../../../core/checker/algebra/paths.ts';
-import { groupBy } from '../../../../core/base/collections/index.ts';
 import { isUnsuccessful, outcomeOf } from '../../../../core/checker/matching/outcome.ts';
 import { maxOccurrences } from '../../../../core/checker/matching/reply-limits.ts';
 import { messageText, messageSubjects } from '../../../../core/checker/summary/arrow-names.ts';
@@ -24,7 +23,7 @@ export function innerLayers(batch: Batch, drafts: readonly Draft[]): Draft[] {
     return false;
   };
   const surplus: Draft[] = [];
-  for (const group of groupBy(inner, ({ event, messages }) => `${event.traceId} ${messages[0]?.index}`).values()) {
+  for (const group of Map.groupBy(inner, ({ event, messages }) => `${event.traceId} ${messages[0]?.index}`).values()) {
     const [first] = group;
     if (first === undefined) continue;
     const drawn = maxOccurrences(term, new Set(first.messages.map(({ index }) => index)));
@@ -56,8 +55,8 @@ const drawsAttempts = ({ plan: { contract } }: Batch, { messages }: Draft): bool
 
 /** The attempts that failed without writing, before the next one began. */
 function retriedAttempts({ plan, warnings }: Batch, calls: readonly Draft[], drafts: readonly Draft[]): Draft[] {
-  const caused = groupBy(drafts, ({ cause }) => cause);
-  return [...groupBy(calls, ({ event }) => `${event.span.outer} ${event.label}`).values()].flatMap((attempts) =>
+  const caused = Map.groupBy(drafts, ({ cause }) => cause);
+  return [...Map.groupBy(calls, ({ event }) => `${event.span.outer} ${event.label}`).values()].flatMap((attempts) =>
     attempts.flatMap((call, at) => {
       const reply = caused.get(call)?.find(({ event }) => event.kind === 'reply');
       const next = attempts[at + 1];

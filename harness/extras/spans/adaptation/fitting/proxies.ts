@@ -1,7 +1,6 @@
 /** Leaves out the proxies, gateways and sidecars that the diagram does not show. */
 import { conventionOf, mergeAttributes } from '../../../../core/operations/index.ts';
 import type { SpanEnd, SpanFacts, TraceEvent } from '../../../../core/trace/index.ts';
-import { groupBy } from '../../../../core/base/collections/index.ts';
 import { rewritten, withParent, type FittedEvent, type FittingPass } from './drawing.ts';
 import type { Drawing } from '../../../../core/checker/planning/drawing.ts';
 import { forwardedCalls } from './forwarding.ts';
@@ -16,7 +15,7 @@ export const collapseProxies: FittingPass = (drawing, events) => {
   const isCandidate = ({ event }: FittedEvent): boolean =>
     isServiceCall(event) && event.parent !== undefined && isUndrawnHop(drawing, event);
   if (!events.some(isCandidate)) return events;
-  const children = groupBy(events, ({ event }) => event.parent);
+  const children = Map.groupBy(events, ({ event }) => event.parent);
   const replies = new Map(events.map((sourced) => [sourced.event.replyTo, sourced]));
   /** The new form of each event, or null if it is left out. */
   const changes = new Map<FittedEvent | undefined, TraceEvent | null>();

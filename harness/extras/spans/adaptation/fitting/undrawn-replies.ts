@@ -3,7 +3,6 @@
  * twice and its reply only once. The second reply would otherwise be reported as a repetition.
  */
 import { childrenOf, messagesIn, nodesOf, type Contract, type Node } from '../../../../core/contract/index.ts';
-import { groupBy } from '../../../../core/base/collections/index.ts';
 import type { Batch, Draft } from '../batch.ts';
 import { answerableBy } from '../../../../core/checker/matching/reply-limits.ts';
 
@@ -13,9 +12,9 @@ export function undrawnReplies({ plan: { contract } }: Batch, drafts: readonly D
   if (calls.every(({ messages }) => messages.length === 1)) return [];
   if (nodesOf(contract.term).some(({ kind }) => kind === 'break')) return [];
   const unanswered = new Set<Draft | undefined>();
-  for (const sent of groupBy(calls, ({ event: { traceId, from } }) => [traceId, from].join('\0')).values()) {
+  for (const sent of Map.groupBy(calls, ({ event: { traceId, from } }) => [traceId, from].join('\0')).values()) {
     const isComplete = fitsPath(contract.term, arrowsOf(sent));
-    for (const group of groupBy(sent, ({ event }) => event.to).values())
+    for (const group of Map.groupBy(sent, ({ event }) => event.to).values())
       for (const call of unansweredIn(contract, group, isComplete)) unanswered.add(call);
   }
   return drafts.filter(({ event, cause }) => event.kind === 'reply' && unanswered.has(cause));

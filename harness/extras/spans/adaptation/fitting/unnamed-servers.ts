@@ -1,6 +1,5 @@
 /** Finds the participant for a recorded server whose name is not in the diagram, such as `localhost:41233`. */
 import type { SourcedEvent, TraceEvent } from '../../../../core/trace/index.ts';
-import { getOrCompute } from '../../../../core/base/collections/index.ts';
 import type { ArrowIndex } from '../../../../core/checker/planning/arrow-index.ts';
 import { isFromBrowser } from './http-clients.ts';
 
@@ -56,8 +55,8 @@ function guessByLabels(
       const isFree = to !== null && !named.has(to) && lifeline?.isActor !== true && lifeline?.isMapped !== true;
       const isSpecific = (match.template ?? match.words ?? match.label) !== undefined;
       if (!isFree || !isSpecific || from === to || isPage(index, message)) continue;
-      const byLifeline = getOrCompute(arrows, event.to, () => new Map<number, Set<number>>());
-      getOrCompute(byLifeline, to, () => new Set()).add(message);
+      const byLifeline = arrows.getOrInsertComputed(event.to, () => new Map<number, Set<number>>());
+      byLifeline.getOrInsertComputed(to, () => new Set()).add(message);
     }
   return new Map(
     [...arrows].flatMap(([server, byLifeline]) => {
@@ -90,7 +89,10 @@ export function unmappedServers(index: ArrowIndex, requests: readonly Request[])
   const servers = new Map<string, Set<number>>();
   for (const { caller, server } of requests) {
     if (index.lifelinesNamed(server).length > 0) continue;
-    const [named, callers] = [index.lifelinesNamed(caller), getOrCompute(servers, server, () => new Set<number>())];
+    const [named, callers] = [
+      index.lifelinesNamed(caller),
+      servers.getOrInsertComputed(server, () => new Set<number>()),
+    ];
     for (const lifeline of named.length > 0 ? named : others) callers.add(lifeline);
   }
   return servers;

@@ -2,7 +2,6 @@
 import type { Contract } from '../../../../core/contract/index.ts';
 import type { CodeSite, SourcedEvent } from '../../../../core/trace/index.ts';
 import type { InstanceVerdict } from '../../../../core/verdict/index.ts';
-import { groupBy } from '../../../../core/base/collections/index.ts';
 import type { MatchedEvent } from '../../../../core/checker/matching/matcher.ts';
 import { isQuoted } from '../../../../core/checker/violations/excerpt.ts';
 
@@ -16,7 +15,7 @@ export function codeSitesOf(
 ): (instance: InstanceVerdict, events: readonly MatchedEvent[]) => readonly CodeSite[] {
   let failedByTrace: ReadonlyMap<string | undefined, readonly SourcedEvent[]> | undefined;
   return (instance, events) => {
-    failedByTrace ??= groupBy(
+    failedByTrace ??= Map.groupBy(
       all.filter(({ event }) => event.span?.failures !== undefined),
       ({ event }) => event.traceId,
     );

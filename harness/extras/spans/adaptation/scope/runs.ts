@@ -3,7 +3,6 @@
  */
 import type { Contract } from '../../../../core/contract/index.ts';
 import { describeOmission } from '../../../../core/trace/index.ts';
-import { getOrCompute, groupBy } from '../../../../core/base/collections/index.ts';
 import { isUnsuccessful } from '../../../../core/checker/matching/outcome.ts';
 import { namesStatusCode, statusFits } from '../../../../core/checker/matching/status.ts';
 import {
@@ -81,13 +80,15 @@ export function assignRuns(
       // of redirects.
       if (joinedBy.length + request.steps.length === 0 && spans?.hasExchanges !== true) continue;
       const name = runs.length === 1 && joinedBy.length === 0 ? undefined : names[index];
-      getOrCompute(assignment, request.traceId, () => []).push({
-        index,
-        name,
-        isGuessed: byTime.has(request),
-        hasLeftovers,
-        doubts,
-      });
+      assignment
+        .getOrInsertComputed(request.traceId, () => [])
+        .push({
+          index,
+          name,
+          isGuessed: byTime.has(request),
+          hasLeftovers,
+          doubts,
+        });
     }
   }
   return assignment;
@@ -124,7 +125,7 @@ export function groupByRun(
         return { ...membership, drafts: at === 0 ? drafts : copyOf(drafts, `@${membership.index}`) };
       }),
     );
-  const runs = [...groupBy(members, ({ index }) => index)]
+  const runs = [...Map.groupBy(members, ({ index }) => index)]
     .sort(([one], [other]) => one - other)
     .map(([, own]) => ({
       name: own[0]?.name,

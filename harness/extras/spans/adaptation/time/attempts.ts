@@ -1,7 +1,6 @@
 /** Finds the attempts of retried calls among span events, from their times. */
 import { TOLERANCES } from '../../../../core/trace/index.ts';
 import type { Contract } from '../../../../core/contract/index.ts';
-import { groupBy } from '../../../../core/base/collections/index.ts';
 import { repeatsWithin } from '../../../../core/checker/matching/arrow-places.ts';
 import { allowsRetries, isRetryable } from '../../../../core/checker/retries/chains.ts';
 import { callKeyOf } from '../../../../core/checker/retries/same-call.ts';
@@ -19,7 +18,7 @@ export function nextAttempts(contract: Contract, drafts: readonly Draft[]): Read
   const calls = drafts.filter(({ event, messages }) => event.kind === 'call' && messages.some(({ retry }) => retry));
   const keyOf = (draft: Draft): string =>
     JSON.stringify([draft.event.traceId, enclosingOf(draft)?.event.id, callKeyOf(draft.event)]);
-  for (const alike of groupBy(calls, keyOf).values()) {
+  for (const alike of Map.groupBy(calls, keyOf).values()) {
     let waiting: Draft[] = [];
     // Timestamps may be whole milliseconds, so several attempts may have the same start time. Of those, the attempts
     // that returned first, and then those that failed, are sorted first.

@@ -1,6 +1,5 @@
 /** Moves the send of a `-)` arrow whose span starts after its sender has replied. It was sent when its work was handed off. */
 import { TOLERANCES } from '../../../../core/trace/index.ts';
-import { groupBy } from '../../../../core/base/collections/index.ts';
 import type { Batch, Draft } from '../batch.ts';
 
 /** No span records the hand-off, so the send moves to its drawn place within the request. Returns whether any moved. */
@@ -13,7 +12,7 @@ export function advanceBackgroundSends(_batch: Batch, drafts: readonly Draft[]):
       messages.every(({ oneWay }) => oneWay === true),
   );
   if (sends.length === 0) return false;
-  const caused = groupBy(drafts, ({ cause }) => cause);
+  const caused = Map.groupBy(drafts, ({ cause }) => cause);
   return sends.filter((send) => advance(send, caused.get(send.cause) ?? [])).length > 0;
 }
 

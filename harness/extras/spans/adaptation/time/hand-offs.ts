@@ -2,7 +2,6 @@
 import { TOLERANCES } from '../../../../core/trace/index.ts';
 import type { Contract } from '../../../../core/contract/index.ts';
 import { conventionOf, other } from '../../../../core/operations/index.ts';
-import { groupBy } from '../../../../core/base/collections/index.ts';
 import type { Batch, Draft } from '../batch.ts';
 
 /**
@@ -15,7 +14,7 @@ export function delayHandOffs({ plan }: Batch, drafts: readonly Draft[]): boolea
       event.kind === 'reply' && messages.length > 0 && conventionOf(event.span) === other && isTracedCall(cause),
   );
   if (replies.length === 0) return false;
-  const caused = groupBy(drafts, ({ cause }) => cause);
+  const caused = Map.groupBy(drafts, ({ cause }) => cause);
   // Inner hand-offs come first, because the outer work ends with theirs.
   return replies.toReversed().filter((reply) => delay(plan.contract, reply, caused)).length > 0;
 }

@@ -7,7 +7,6 @@ import { withUnorderedBodies } from '../../../../core/checker/algebra/overlappin
 import { FAIL, LimitExceeded, TERMS_MAX, type Term } from '../../../../core/checker/algebra/terms.ts';
 import { machineOf, withinLimits } from '../../../../core/checker/automaton/compile.ts';
 import { stepTerm, type End, type Machine } from '../../../../core/checker/automaton/step.ts';
-import { groupBy } from '../../../../core/base/collections/index.ts';
 import { perContract } from '../../../../core/checker/matching/per-contract.ts';
 import { attemptsOf, nextAttempts } from './attempts.ts';
 import type { Batch, Draft } from '../batch.ts';
@@ -41,7 +40,7 @@ export function resequence(batch: Batch, drafts: readonly Draft[]): Draft[] {
   const byEvent = new Map<SourcedEvent, Draft>(drafts.map((draft) => [draft, draft]));
   const [sends, receipts] = [new Map<SourcedEvent, number>(), new Map<SourcedEvent, number>()];
   const next = nextAttempts(batch.plan.contract, drafts);
-  for (const ends of groupBy(
+  for (const ends of Map.groupBy(
     matchedEnds(withoutFailedAttempts(drafts, next)),
     ({ draft }) => draft.event.traceId,
   ).values())

@@ -2,7 +2,6 @@
 import { TOLERANCES } from '../../../../core/trace/index.ts';
 import { messagesIn, nodesOf, type Contract, type ContractMessage } from '../../../../core/contract/index.ts';
 import { enclosingLoops } from '../../../../core/checker/algebra/paths.ts';
-import { groupBy } from '../../../../core/base/collections/index.ts';
 import { perContract } from '../../../../core/checker/matching/per-contract.ts';
 import { messageText } from '../../../../core/checker/summary/arrow-names.ts';
 import { endFailedAttempts } from './attempts.ts';
@@ -57,7 +56,7 @@ export function isPartOf(draft: Draft, call: Draft | undefined): boolean {
 export function adjustTimes(batch: Batch, drafts: readonly Draft[]): boolean {
   const hasRetries = endFailedAttempts(batch.plan.contract, drafts);
   let isChanged = orderConcurrentArrivals(batch.plan.contract, drafts) || hasRetries;
-  for (const ends of groupBy(matchedEnds(drafts), ({ at }) => at.clock).values())
+  for (const ends of Map.groupBy(matchedEnds(drafts), ({ at }) => at.clock).values())
     for (const [index, end] of ends.entries()) {
       const previous = ends[index - 1];
       if (previous === undefined) continue;
@@ -81,7 +80,7 @@ function orderConcurrentArrivals(contract: Contract, drafts: readonly Draft[]): 
   const keyOf = ({ event: { parent, span }, messages }: Draft): string =>
     [parent, span.sender.clock, span.receiver.clock, ...messages.map(({ index }) => index)].join();
   let isChanged = false;
-  for (const calls of groupBy(drafts.filter(isRepeated), keyOf).values())
+  for (const calls of Map.groupBy(drafts.filter(isRepeated), keyOf).values())
     calls.reduceRight((later, call) => {
       const { span } = call.event;
       const { sender, receiver } = later.event.span;

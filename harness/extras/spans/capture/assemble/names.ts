@@ -1,5 +1,4 @@
 /** Names the services of a run. docs/reference/capture.md gives the rules. */
-import { groupBy } from '../../../../core/base/collections/index.ts';
 import type { ProcessPart } from '../record/part.ts';
 import type { Collector, View } from './collector.ts';
 import type { Chain } from './pairing.ts';
@@ -26,7 +25,7 @@ interface Server {
 export function nameServices(chains: readonly Chain[], collector: Collector): Names {
   const views = chains.flat();
   const processes = nameProcesses(new Set(views.flatMap(({ process }) => process ?? [])));
-  const serversByProcess = groupBy(findServers(views, collector), ({ process }) => process);
+  const serversByProcess = Map.groupBy(findServers(views, collector), ({ process }) => process);
   const drivers = findDrivers(chains, [...serversByProcess.keys()], collector);
   const serverNames = new Map(
     [...serversByProcess].flatMap(([process, servers]) => [
@@ -35,7 +34,7 @@ export function nameServices(chains: readonly Chain[], collector: Collector): Na
   );
   const nameOfServer = ({ request }: View): string | undefined =>
     request.service ?? serverNames.get(request.server ?? '');
-  const namesByPort = groupBy(
+  const namesByPort = Map.groupBy(
     views.filter(({ request }) => request.role !== 'client'),
     ({ request }) => request.ports?.split(':')[1],
   );
@@ -82,7 +81,7 @@ export function nameServices(chains: readonly Chain[], collector: Collector): Na
 function nameProcesses(processes: ReadonlySet<ProcessPart>): ReadonlyMap<ProcessPart, Script> {
   const scripts = [...processes].map((process) => ({ process, ...scriptOfProcess(process) }));
   const services = scripts.filter(({ isTest }) => !isTest);
-  const byName = groupBy(services, ({ name }) => name);
+  const byName = Map.groupBy(services, ({ name }) => name);
   return new Map(
     scripts.map((script) => {
       const rivals = script.isTest ? [] : (byName.get(script.name) ?? []);
@@ -147,10 +146,10 @@ function nameServers(
 ): ReadonlyMap<string, string | undefined> {
   const isAlone = (group: readonly Server[]): boolean =>
     group.every((server, at) => (group[at - 1]?.endMs ?? -Infinity) < server.startMs);
-  const byFile = groupBy(servers, ({ site }) => site?.script.file);
+  const byFile = Map.groupBy(servers, ({ site }) => site?.script.file);
   if (process?.isTest === false && !isDriver && byFile.size === 1 && isAlone(servers) && !hasSeveralVariables(servers))
     return new Map(servers.map(({ id }) => [id, process.name]));
-  const preferred = groupBy(servers, ({ site }) => {
+  const preferred = Map.groupBy(servers, ({ site }) => {
     const siblings = byFile.get(site?.script.file) ?? [];
     const needsVariable =
       isDriver || site?.script.isTest === true || !isAlone(siblings) || hasSeveralVariables(siblings);

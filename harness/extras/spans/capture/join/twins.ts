@@ -2,7 +2,6 @@
 import { percentDecoded, type Exchange } from '../../exchanges/index.ts';
 import type { Span } from '../../../../sources/span-files/index.ts';
 import type { Captured } from '../assemble/assemble.ts';
-import { groupBy } from '../../../../core/base/collections/index.ts';
 
 /** How far an SDK's clock may be from ours. Both are on one machine, but SDKs round and drift. */
 const SKEW_MS = 100;
@@ -63,10 +62,10 @@ export function findTwins(captured: readonly Captured[], spans: readonly HttpSpa
   const twins = new Map<Captured, Twins>(captured.map((one) => [one, {}]));
   const unclaimed = new Set(spans);
   const byTime = spans.toSorted((a, b) => a.startMs - b.startMs);
-  const byContext = groupBy(byTime, ({ traceId, spanId, parentSpanId, kind }) =>
+  const byContext = Map.groupBy(byTime, ({ traceId, spanId, parentSpanId, kind }) =>
     [kind, traceId, kind === 'client' ? spanId : parentSpanId].join(),
   );
-  const byRequest = groupBy(byTime, ({ kind, method, path }) => [kind, method, path].join());
+  const byRequest = Map.groupBy(byTime, ({ kind, method, path }) => [kind, method, path].join());
   const claim = (kind: keyof Twins, candidatesOf: (one: Captured) => readonly HttpSpan[]): void => {
     for (const [one, found] of twins) {
       if (found[kind] !== undefined) continue;

@@ -9,7 +9,6 @@ import { tryCompile } from '../../../../testing/generators/stream-cases.ts';
 import { sourceOfTrace, type EventSource, type Trace } from '../../../../core/trace/index.ts';
 import type { SpecVerdict } from '../../../../core/verdict/index.ts';
 import { ALIGNMENT_BOUNDS } from '../../../../core/checker/alignment/align.ts';
-import { groupBy } from '../../../../core/base/collections/index.ts';
 import { checkStream, type StreamOptions } from '../../../../checking/driver/index.ts';
 import { createBatchChecker } from '../../../../large-traces/batch-checker.ts';
 import { TraceShapes } from './trace-shapes.ts';
@@ -43,7 +42,7 @@ const repeated = (spans: readonly Span[], copies = 3): Span[] =>
 
 const inOrder = (parts: readonly (readonly Span[])[]): Trace => {
   const all = traceOfSpans(parts.flat());
-  const byTrace = groupBy(all.events, ({ event }) => event.traceId);
+  const byTrace = Map.groupBy(all.events, ({ event }) => event.traceId);
   const ids = new Set(parts.flat().map(({ traceId }) => traceId));
   let seq = 0;
   const events = [...ids].flatMap((id) => {
@@ -66,7 +65,7 @@ const sourceOf = (trace: Trace): EventSource => ({
   ...sourceOfTrace(trace, 'spans'),
   isBatchedByTrace: true,
   async *read() {
-    yield* await Promise.resolve(groupBy(trace.events, ({ event }) => event.traceId).values());
+    yield* await Promise.resolve(Map.groupBy(trace.events, ({ event }) => event.traceId).values());
   },
 });
 
@@ -87,7 +86,7 @@ async function verdictsOf(
 }
 
 const firstTraces = (spans: readonly Span[], count: number): Span[] =>
-  [...groupBy(spans, ({ traceId }) => traceId).values()]
+  [...Map.groupBy(spans, ({ traceId }) => traceId).values()]
     .filter((trace) => trace.some(({ name }) => name.includes('INSERT')))
     .slice(0, count)
     .flat();
@@ -147,7 +146,9 @@ test('failing traces that are checked one at a time get the same alignments with
   const failing = firstTraces(recordedSpans('shop/bug-swapped-order'), 20).filter(
     ({ traceId }) => isDeep || traceId.startsWith('cf4f0764'),
   );
-  const traces = [...groupBy(repeated(failing), ({ traceId }) => traceId).values()].map((spans) => traceOfSpans(spans));
+  const traces = [...Map.groupBy(repeated(failing), ({ traceId }) => traceId).values()].map((spans) =>
+    traceOfSpans(spans),
+  );
   const [reused, full] = [true, false].map((reusesResults) => {
     const checker = createBatchChecker([compile(arrowsOf('shop'))], { reusesResults });
     return traces.flatMap((trace) => checker.check(trace)[0]!.instances);
@@ -231,7 +232,7 @@ describe('a request that differs from earlier ones in one span', () => {
       const file = readdirSync(recordingPath(system)).find((name) => name.startsWith('technical.m'));
       const arrows = /sequenceDiagram([^`]*)/.exec(readFileSync(recordingPath(`${system}/${file}`), 'utf8'))![1]!;
       const contracts = [compile(arrows), compile(arrows, STRICT), compile(REFUND)];
-      const traces = [...groupBy(recordedSpans(`${system}/good`), ({ traceId }) => traceId).values()];
+      const traces = [...Map.groupBy(recordedSpans(`${system}/good`), ({ traceId }) => traceId).values()];
       const spans = traces.reduce((largest, trace) => (trace.length > largest.length ? trace : largest));
       const property = fc.property(edits, async (picked) => {
         const edited = picked.map(([at, edit, pick]) =>

@@ -24,7 +24,6 @@ import {
   type ScopedTrace,
   type ScopeTemplate,
 } from '../../adaptation/index.ts';
-import { getOrCompute } from '../../../../core/base/collections/index.ts';
 import type { ShapeKey } from './shape-key.ts';
 import type { Shape, ShapedTrace } from './trace-shapes.ts';
 import { variantKeyOf } from './variant-key.ts';
@@ -140,7 +139,7 @@ export class Router {
     const ordered = orderTrace(batch, scoped);
     if (entering === null || reusable.length === 0) return withDomainsIfNeeded(batch, ordered);
     const order = variantKeyOf(plan.contract, scoped.drafts, ordered);
-    const hasDomains = getOrCompute(entering.needsDomains, order, () => {
+    const hasDomains = entering.needsDomains.getOrInsertComputed(order, () => {
       this.#events++;
       return needsDomains(plan.contract, ordered);
     });

@@ -5,7 +5,6 @@
 import type { Contract } from '../../../../core/contract/index.ts';
 import { NumberLists } from '../../../../large-traces/indexing/index.ts';
 import type { SourcedEvent } from '../../../../core/trace/index.ts';
-import { groupBy } from '../../../../core/base/collections/index.ts';
 import type { Row } from '../../../../core/checker/results/partition-result.ts';
 import { EventContents } from './event-contents.ts';
 import { EventOutlines } from './event-outlines.ts';
@@ -109,7 +108,7 @@ export class TraceShapes {
 /** Groups events by trace, without describing them. */
 export const tracesOf = (events: readonly SourcedEvent[]): ShapedTrace[] =>
   Array.from(
-    groupBy(events, ({ event }) => event.traceId),
+    Map.groupBy(events, ({ event }) => event.traceId),
     ([traceId, own]) => ({ traceId, events: own, shape: undefined }),
   );
 

@@ -1,5 +1,4 @@
 /** A loop that has one iteration for each element of a list. */
-import { getOrCompute, groupBy } from '../../../../base/collections/index.ts';
 import type { Contract, DecidedFragment } from '../../../../contract/index.ts';
 import type { Attribute } from '../../../../trace/index.ts';
 import { elementsOf } from '../../../matching/field-values.ts';
@@ -35,7 +34,7 @@ function listOf({ given }: Value, name: string): List | undefined {
   const elements = value === undefined ? undefined : elementsOf(value)?.map(textOf);
   if (value === undefined || elements === undefined) return undefined;
   const hasObjects = elements.some((one) => /^[[{]/u.test(one));
-  const places = hasObjects ? undefined : groupBy([...elements.keys()], (at) => String(elements[at]));
+  const places = hasObjects ? undefined : Map.groupBy([...elements.keys()], (at) => String(elements[at]));
   return { name, value, elements, places };
 }
 
@@ -107,7 +106,7 @@ class ListLoop extends Part {
   #listIn(values: Values, { unevaluated }: Evidence): List | undefined {
     const { formula, fragment } = this.#rules;
     const [input] = fragment.operands.some(({ mayBeEmpty }) => mayBeEmpty) ? [] : evaluateIn(formula, values).inputs;
-    const list = input && getOrCompute(lists, input, () => listOf(input, formula.expression.text));
+    const list = input && lists.getOrInsertComputed(input, () => listOf(input, formula.expression.text));
     if (list === undefined) unevaluated.add(formula.expression);
     return list;
   }

@@ -1,5 +1,4 @@
 /** Counts the calls of undrawn functions and call sites, as `RecordingPlan.repeatsMax` describes. */
-import { getOrCompute } from '../../../../../core/base/collections/index.ts';
 import type { FunctionInfo, SiteInfo } from '../rewritten.ts';
 import { plan } from './plan.ts';
 
@@ -52,10 +51,10 @@ function countsOfTest(test: number | undefined): Counts {
 }
 
 const countsBelow = (parent: Caller, byRoot: WeakMap<Caller, Counts>): Counts =>
-  getOrCompute(byRoot, parent.root ?? parent, (): Counts => new Map());
+  byRoot.getOrInsertComputed(parent.root ?? parent, (): Counts => new Map());
 
 const countOf = (code: Code, counts: Counts): { calls: number; stretch: number } =>
-  getOrCompute(counts, code, () => ({ calls: 0, stretch }));
+  counts.getOrInsertComputed(code, () => ({ calls: 0, stretch }));
 
 /** Takes note of a drawn call inside `parent`. */
 export function noteDrawnCall(parent: Caller | undefined): void {
