@@ -459,9 +459,16 @@ module.exports = {
         path: '^harness/',
         pathNot: [
           ANY_CLI,
-          ...['testing', 'matcher', 'processes', 'scenario-runner', 'kubernetes', 'spans/inject', 'spans/har'].map(
-            folder,
-          ),
+          ...[
+            'testing',
+            'matcher',
+            'packaging',
+            'processes',
+            'scenario-runner',
+            'kubernetes',
+            'spans/inject',
+            'spans/har',
+          ].map(folder),
           HOME_TESTING,
           ...[
             'spans/receiver',

@@ -2,7 +2,7 @@
 // Loading the libraries module by module would cost a second at every start.
 import { build } from 'esbuild';
 import { createHash } from 'node:crypto';
-import { chmod, cp, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { lazyModules, lazySources, separateLibraries } from './lazy-loading.mjs';
 import { licencesOf } from './licences.mjs';
 import { precompiledSchema } from './precompiled-schema.mjs';
