@@ -22,6 +22,7 @@ export function customTarget(system: CustomSystem, { contracts, waitTimeoutMs, s
   const scenarios = generating(() => {
     const arbitrary = typeof system.scenarios === 'function' ? system.scenarios(fc) : system.scenarios;
     if (typeof fieldAt(arbitrary, 'generate') !== 'function') throw new Error('`scenarios` is not an arbitrary');
+    // oxlint-disable-next-line typescript/no-unsafe-class-instance-assignment -- it may be of the user's own fast-check
     return arbitrary as fc.Arbitrary<unknown>;
   });
   // Half of the seeds keep fast-check's bias toward small and boundary values.

@@ -35,9 +35,8 @@ export async function workerCommand(io: Io): Promise<number> {
 
 async function serve(io: Io, signal: AbortSignal): Promise<number> {
   // Only the pool writes to this channel.
-  const requests = on(process as NodeJS.EventEmitter, 'message', { close: ['disconnect'] }) as AsyncIterable<
-    [WorkerRequest]
-  >;
+  // oxlint-disable-next-line typescript/no-unsafe-class-instance-assignment -- only the types deny that it is an emitter
+  const requests = on(process, 'message', { close: ['disconnect'] }) as AsyncIterable<[WorkerRequest]>;
   let options: FuzzOptions | undefined;
   let target: Target | undefined;
   try {
