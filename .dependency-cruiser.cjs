@@ -10,7 +10,7 @@ const STAGES = {
   notations: [],
   processes: [],
   sources: [
-    ...['files', 'event-files', 'span-files', 'endpoint'],
+    ...['files', 'event-files', 'span-files', 'endpoint', 'wire'],
     ...['situations', 'vocabulary', 'objects', 'own-words', 'audit', 'any-kind', 'owners'].map(
       (name) => `kubernetes/${name}`,
     ),
@@ -370,6 +370,7 @@ module.exports = {
     mayOnlyUse('files'),
     mayOnlyUse('event-files', 'files', 'trace', 'base/diagnostics'),
     mayOnlyUse('endpoint', 'files', 'event-files', 'span-files', 'trace', 'base/diagnostics'),
+    mayOnlyUse('wire', 'checker', 'contract', 'trace', 'verdict'),
     mayOnlyUse('kubernetes/situations', 'contract', 'trace'),
     mayOnlyUse('kubernetes/vocabulary', 'kubernetes/situations', 'contract', 'diagram', 'base/diagnostics'),
     mayOnlyUse('kubernetes/any-kind', 'kubernetes/vocabulary', 'kubernetes/audit', 'contract', 'diagram', 'trace'),

@@ -69,8 +69,8 @@ export class Confirmer<Square, Of extends Recording> {
   }
 
   /** The summary will say at which counts the diagram holds, and one play of a count may have been lucky. */
-  async #retestOtherCounts({ operation, hasOverlap, history, faultCount }: Cell<Of>): Promise<void> {
-    if (hasOverlap === true || (history ?? faultCount) !== undefined) return;
+  async #retestOtherCounts({ operation, hasOverlap, history, faultCount, isHeld }: Cell<Of>): Promise<void> {
+    if (hasOverlap === true || (history ?? faultCount ?? isHeld) !== undefined) return;
     const { contract } = this.#results;
     const ofOperation = this.#results.trials.filter(({ cell }) => cell.operation === operation);
     const lucky = groupsOf(ofOperation, ({ cell }) => cell.replicas)

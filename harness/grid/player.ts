@@ -2,7 +2,7 @@
 import { FuzzError } from '../core/base/diagnostics/index.ts';
 import type { Contract } from '../core/contract/index.ts';
 import type { Cell, Play, Recording, Refusal, Runner, Trial } from './types.ts';
-import { isViolation, problemsOf, squareVerdict } from './verdicts.ts';
+import { isProven, isViolation, problemsOf, squareVerdict } from './verdicts.ts';
 
 export interface PlayerOptions<Of extends Recording = Recording> {
   readonly signal?: AbortSignal | undefined;
@@ -93,10 +93,12 @@ export class Player<Square, Of extends Recording> {
   check(contract: Contract, play: Play<Square, Of>): Cell<Of> {
     const recording = play.recordingFor(contract);
     const { scenario, played, lateMs, untried } = recording;
+    const verdict = squareVerdict(contract, recording);
     const cell = {
       ...this.#runner.placeOf(play.square),
       ...{ scenario, lateMs, untried, problems: problemsOf(played) },
-      verdict: squareVerdict(contract, recording),
+      verdict,
+      ...(isProven(verdict) && { plays: { failed: 1, total: 1 } }),
       recording: () => Promise.resolve(play.recordingFor(contract)),
     };
     if (cell.problems.length > 0) this.firstBroken ??= cell;
@@ -105,7 +107,7 @@ export class Player<Square, Of extends Recording> {
 
   /** Announces a cell that will be part of a verdict, if it is the first violation. A scenario that was only tried is not. */
   keep(cell: Cell<Of>): void {
-    if (!this.#runner.confirmsEachStage) this.bailAt(cell);
+    if (!this.#runner.confirmsEachStage || isProven(cell.verdict)) this.bailAt(cell);
     if (this.#hasViolation || !isViolation(cell)) return;
     this.#hasViolation = true;
     this.#options.onFirstViolation?.(cell);

@@ -2,13 +2,15 @@
 import { groupsOf } from '../core/base/collections/index.ts';
 import { delayCount } from './schedules.ts';
 import type { Cell, Row } from './types.ts';
+import { isProven } from './verdicts.ts';
 
 /** The number of its delays and faults. */
 export const disturbanceCount = ({ schedule, faultCount = 0 }: Cell): number => delayCount(schedule) + faultCount;
 
-/** A violation comes before an undecided scenario. Then fewer faults, fewer steps or clients, fewer replicas and fewer delays come first. */
+/** A violation comes before an undecided scenario, and one that a hold proves before any other. Then fewer faults, fewer steps or clients, fewer replicas and fewer delays come first. */
 const MEASURES: readonly ((cell: Cell) => number)[] = [
   ({ verdict }) => Number(verdict.outcome !== 'violates'),
+  ({ verdict }) => Number(!isProven(verdict)),
   ({ faultCount = 0 }) => faultCount,
   ({ size }) => size.steps,
   ({ size }) => size.replicas,

@@ -3,7 +3,7 @@ import { counted } from '../core/base/text/index.ts';
 import { type Violation, hasNote } from '../core/verdict/index.ts';
 import type { RunResult } from '../report/index.ts';
 import type { Cell, Row } from './types.ts';
-import { hasFailed, isViolation } from './verdicts.ts';
+import { hasFailed, isProven, isViolation } from './verdicts.ts';
 
 /** The result that a scenario's square shows, and that every total counts. */
 export function resultOf(cell: Cell): RunResult {
@@ -23,6 +23,15 @@ export function resultAtArrow(cell: Cell, violation: Violation | undefined): Run
 
 /** One sentence on where a failing diagram holds. Only a failure that needs no luck is put down to a count. */
 export function summaryOf(rows: readonly Row[], smallest: Cell, violation: Violation | undefined): string {
+  if (!isProven(smallest.verdict)) return summaryOfPlays(rows, smallest, violation);
+  const failing = rows.filter(({ cells }) => cells.some(isViolation)).map(({ replicas }) => replicas);
+  const counts = listOf([...new Set(failing)].filter(Boolean));
+  return counts === ''
+    ? 'fails when an arrow is held'
+    : `fails when an arrow is held, with ${counts} ${counts === '1' ? 'replica' : 'replicas'}`;
+}
+
+function summaryOfPlays(rows: readonly Row[], smallest: Cell, violation: Violation | undefined): string {
   const cells = rows.flatMap((row) => row.cells);
   // The scenarios that hold may only have been watched for a shorter time.
   if (smallest.lateMs !== undefined) return 'fails on a message that came after its scenario had ended';

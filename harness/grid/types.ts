@@ -72,6 +72,8 @@ export interface Place {
   readonly history?: string | undefined;
   /** Present if it has faults. */
   readonly faultCount?: number | undefined;
+  /** An arrow is held back in it. */
+  readonly isHeld?: true | undefined;
 }
 
 /** How often a scenario was played, and how often it failed. */

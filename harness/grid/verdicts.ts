@@ -18,6 +18,10 @@ export const hasFailed = ({ verdict, problems }: Cell): boolean => isFailure(ver
 /** Whether the scenario was played several times, and failed each time. */
 export const failsEveryTime = ({ plays }: Cell): boolean => plays !== undefined && plays.failed === plays.total;
 
+/** Whether an arrow came while one that it should wait for was held. That needs no second play, and is no race. */
+export const isProven = ({ instances }: SpecVerdict): boolean =>
+  instances.some(({ violations }) => violations[0]?.topic === 'hold');
+
 const STUCK = 'stuck: ';
 
 /** Whether the scenario makes the exit code 1, whatever the others show. */

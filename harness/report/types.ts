@@ -214,6 +214,8 @@ export interface SlowLink {
   readonly ms: number;
   /** Only some of the messages were delayed, and it is not known which. */
   readonly isOccasional?: boolean;
+  /** Only the messages of these arrows waited, because the grid held them. */
+  readonly heldArrows?: readonly number[];
 }
 
 /** The result of many runs, or of one run in which no diagram failed. */

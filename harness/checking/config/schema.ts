@@ -37,6 +37,8 @@ export interface Config extends NonNullable<CompileOptions['rules']> {
     >;
     readonly client?: string | { readonly command: string; readonly count?: number; readonly trace?: 'stdout' };
     readonly fresh?: boolean;
+    readonly setup?: string;
+    readonly trace?: 'wire' | 'logs';
     readonly addresses?: 'shared';
     readonly lists?: Readonly<Record<string, { readonly of: string; readonly item: string; readonly join?: string }>>;
     readonly faults?: string | readonly string[];
@@ -182,6 +184,11 @@ export const CONFIG_SCHEMA = {
             count: { description: 'The most clients at a time.', type: 'integer', minimum: 1 },
             trace: { description: "Write stdout if the client's output is a part of the trace.", const: 'stdout' },
           }),
+          setup: text("A shell line with the client's placeholders that runs once, when all nodes are ready."),
+          trace: {
+            description: 'Take the arrows from the wire, or from the logs. By default, the first scenario decides.',
+            enum: ['wire', 'logs'],
+          },
           fresh: flag('Start new nodes for each scenario, and check their start too.'),
           faults: faults('What the nodes should survive'),
           addresses: {

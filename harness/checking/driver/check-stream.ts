@@ -20,7 +20,7 @@ import { resultOfFindings } from '../../large-traces/index.ts';
 import type { PartitionResult } from '../../core/checker/results/partition-result.ts';
 import { checkIndexed, checkLog, verdictsOf } from './check-indexed.ts';
 import { hasErrors, indexOptions, resolve, type StreamedCheck, type StreamOptions } from './stream-options.ts';
-import { findingsOf, reviewedVerdict } from './check.ts';
+import { checkRuns, findingsOf, reviewedVerdict } from './check.ts';
 import { contractOfTrace, prepareTrace, type PreparedTrace } from './prepare-trace.ts';
 import { wholeTraceFor } from './whole-trace.ts';
 import { withWritesOfOthers } from './other-diagrams.ts';
@@ -148,7 +148,14 @@ function checkInMemory(
     const contract = contractOfTrace(withWritesOfOthers(own, contracts), trace);
     const prepared = prepareTrace(contract, trace, given);
     const findings = ofSpans[at] ?? findingsOf(contract, prepared, options);
-    return { contract, prepared, findings, ...reviewedVerdict(contract, prepared, findings, options) };
+    const reviewed = reviewedVerdict(contract, prepared, findings, options);
+    return {
+      contract,
+      prepared,
+      findings,
+      ...reviewed,
+      ...(trace.wire && { verdict: checkRuns(own, trace, options) }),
+    };
   });
   const isTranslated = all.some(({ prepared }) => prepared.translated !== prepared.recorded);
   let results: PartitionResult[] | undefined;

@@ -8,17 +8,23 @@ import { createBatchChecker } from '../../large-traces/index.ts';
 import { assemble } from '../../core/checker/summary/assemble.ts';
 import type { Findings } from '../../core/checker/summary/findings.ts';
 import { withDifferences } from '../../sources/kubernetes/own-words/index.ts';
-import { contractOfTrace, prepareTrace, type PreparedTrace } from './prepare-trace.ts';
+import { checkWire } from '../../sources/wire/index.ts';
+import { contractOfCluster, contractOfTrace, prepareTrace, type PreparedTrace } from './prepare-trace.ts';
 import { reviewVerdict } from './review-verdict.ts';
 import type { Reviewed } from './reviewed-result.ts';
 
 /** Like `check`, but its notes have not taken effect. For callers that ask whether the runs follow the diagram, or add notes. */
 export function checkRuns(drawn: Contract, given: Trace, options: CheckOptions = {}): SpecVerdict {
+  if (given.wire !== undefined) return checkOnWire(drawn, given.wire, (own, trace) => checkRuns(own, trace, options));
   const contract = contractOfTrace(drawn, given);
   const prepared = prepareTrace(contract, given, options);
   const [ofCalls] = checkCalls([contract], prepared.trace, options) ?? [];
   return ofCalls ?? reviewedVerdict(contract, prepared, findingsOf(contract, prepared, options), options).verdict;
 }
+
+/** A record of the wire names the members of its cluster. */
+const checkOnWire: typeof checkWire = (drawn, wire, check) =>
+  checkWire(drawn, wire, (contract, trace) => check(contractOfCluster(contract, wire.groups), trace));
 
 /** The verdict for what the search has found in a trace in memory. */
 export function reviewedVerdict(
@@ -35,6 +41,8 @@ export function reviewedVerdict(
 
 /** Like `checkRuns`, without advisory notes and the table of unmatched events. For callers that discard most verdicts. */
 export function checkWithoutHints(contract: Contract, given: Trace, options: CheckOptions): SpecVerdict {
+  if (given.wire !== undefined)
+    return checkOnWire(contract, given.wire, (own, trace) => checkWithoutHints(own, trace, options));
   return checkCalls([contract], given, options)?.[0] ?? checkWithUnmatched(contract, given, options).verdict;
 }
 

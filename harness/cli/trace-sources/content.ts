@@ -6,6 +6,7 @@ import { holdsSpans, openSpanSource, type SpanFormat } from '../../sources/span-
 import {
   collectTrace,
   isFaultRecord,
+  isWireRecord,
   type EventSource,
   type Trace,
   type TraceReadOptions,
@@ -33,7 +34,7 @@ export async function openContent(
 ): Promise<TraceContent | Problem> {
   const { io, options } = context;
   const readOptions = readOptionsOf(options);
-  const found: Record<InputKind, ByteInput[]> = { spans: [], native: [], empty: [], faults: [] };
+  const found: Record<InputKind, ByteInput[]> = { spans: [], native: [], empty: [], record: [] };
   for (const input of inputs) {
     const kind = await kindOf(input, io);
     if (typeof kind !== 'string') return kind;
@@ -49,10 +50,10 @@ export async function openContent(
   );
   if (spans === undefined)
     return openNative(
-      native === undefined ? inputs : [...found.native, ...found.faults],
+      native === undefined ? inputs : [...found.native, ...found.record],
       readOptions,
       [...diagnostics, ...unknown, ...emptyLogs(found, readOptions, options)],
-      { isSample: options.isSample === true, mayStream: found.faults.length === 0 },
+      { isSample: options.isSample === true, mayStream: found.record.length === 0 },
     );
   if (native === undefined) return openSpans(found.spans, diagnostics, await formatsOf(io), context);
   if (unknown[0] !== undefined) return { problem: unknown[0] };
@@ -94,7 +95,7 @@ function sampleReadOptions(options: TraceOptions): TraceReadOptions {
   return { ...traceReadOptions(options, 'contracts' in request ? request.contracts : []), hasTimeRules: false };
 }
 
-type InputKind = 'spans' | 'native' | 'empty' | 'faults';
+type InputKind = 'spans' | 'native' | 'empty' | 'record';
 
 /** Objects and lists that each begin with another, too many for the recursion that detects span formats. */
 const THOUSAND_LEVELS = /^(?:\s*(?:\[|\{\s*"[^"]*"\s*:)){1000}/;
@@ -103,7 +104,7 @@ async function kindOf(input: ByteInput, io: Io): Promise<InputKind | Problem> {
   try {
     if ((await headOf(input.read(), 1)).length === 0) return 'empty';
     const start = (await headOf(contentOf(input), START_BYTES)).toString('latin1', 0, START_BYTES);
-    if (isFaultRecord(start)) return 'faults';
+    if (isFaultRecord(start) || isWireRecord(start)) return 'record';
     if (startsWithEvent(start)) return 'native';
     if (THOUSAND_LEVELS.test(start))
       return problem('TRC109', input.name, 'the trace has more than 32 levels of nesting', 'leave out message bodies');

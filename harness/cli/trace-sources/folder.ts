@@ -7,6 +7,7 @@ import { someAndMore } from '../../core/base/text/index.ts';
 import {
   hasEventLine,
   isFaultRecord,
+  isWireRecord,
   isLogOfLines,
   namesEventFields,
   rotatedFileOf,
@@ -23,7 +24,7 @@ import { CHUNK_BYTES } from './spool.ts';
 import { rawTraceOf, type OpenContext, type RawTrace } from './types.ts';
 
 /** `other-json` looks like a trace, but is in no known format. */
-type Kind = 'spans' | 'events' | 'log' | 'empty-log' | 'faults' | 'other-json' | 'other';
+type Kind = 'spans' | 'events' | 'log' | 'empty-log' | 'faults' | 'wire' | 'other-json' | 'other';
 
 interface Entry {
   readonly input: ByteInput;
@@ -87,7 +88,7 @@ async function inputsOf(
 /** Beside a trace, a log without senders and receivers is just the output of some program. The files of a rotation stay together. */
 async function chosenAmong(entries: readonly Entry[], context: OpenContext): Promise<ReadonlySet<Entry>> {
   const logOf = ({ input }: Entry): string => rotatedFileOf(input.name).log;
-  const traces = entries.filter(({ kind }) => kind === 'spans' || kind === 'events');
+  const traces = entries.filter(({ kind }) => ['spans', 'events', 'wire'].includes(kind));
   const names = new Set(traces.map(logOf));
   const logs = entries.filter(({ kind }) => kind === 'log');
   const readsLogs = logs.length > 0 && (await areLogs(traces, context));
@@ -133,6 +134,7 @@ const OWN_OUTPUT = /"specs"\s*:/;
 async function classify(input: ByteInput, formats: readonly SpanFormat[]): Promise<Kind> {
   const head = (await headOf(contentOf(input), HEAD_BYTES)).toString('latin1', 0, HEAD_BYTES);
   if (isFaultRecord(head.replace(/^\xEF\xBB\xBF/, ''))) return 'faults';
+  if (isWireRecord(head)) return 'wire';
   const { log: name } = rotatedFileOf(input.name);
   if (/\.[ct]sv$/i.test(name)) return findHeader(head) === undefined ? 'other' : 'events';
   if (!LOG_NAME.test(name)) return classifyByContent(input, head, formats);

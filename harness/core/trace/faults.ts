@@ -1,6 +1,7 @@
 /** The record of a scenario with faults. It is one more file beside the logs. docs/guides/node-faults.md has its format. */
 import type { Diagnostic, Read } from '../base/diagnostics/index.ts';
 import { toDiagnostic } from './findings.ts';
+import { fieldsOf, isListOf, isNameTable, parsed } from './record-fields.ts';
 
 /** What can be done to a node. The likeliest to show a bug come first. */
 export const FAULT_KINDS = ['crash', 'disconnect', 'pause', 'partition'] as const;
@@ -84,28 +85,11 @@ const damaged = (source: string): Diagnostic =>
     hint: 'replay its scenario to get a new one, or update asdrawn',
   });
 
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
-}
-
 const EVENT_TYPES = { kind: 'string', node: 'string', detail: 'string', ms: 'number', log: 'string', line: 'number' };
 const CLIENT_TYPES = { run: 'string', turn: 'string', exit: 'string', ms: 'number' };
 
-const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> =>
-  ({ ...Object(value) }) as Record<string, unknown>;
-
-const isListOf = (list: unknown, types: Readonly<Record<string, string>>): boolean =>
-  Array.isArray(list) &&
-  list.every((one) => Object.entries(types).every(([name, type]) => typeof fieldsOf(one)[name] === type));
-
-const isNames = (names: unknown): boolean => Array.isArray(names) && names.every((name) => typeof name === 'string');
-
 function isFacts(value: unknown): value is FaultFacts {
   const { v, nodes, groups, events, clients } = fieldsOf(value);
-  const hasNames = [nodes, groups].every((one) => one instanceof Object && Object.values(one).every(isNames));
+  const hasNames = [nodes, groups].every(isNameTable);
   return v === VERSION && hasNames && isListOf(events, EVENT_TYPES) && isListOf(clients, CLIENT_TYPES);
 }

@@ -64,3 +64,5 @@ export {
   RECOVERY_MS,
 } from './faults.ts';
 export type { FaultClient, FaultEvent, FaultFacts, FaultKind } from './faults.ts';
+export { isWireRecord, WIRE_CLIENT, wireRecordOf } from './wire.ts';
+export type { WireClient, WireFacts, WireHold, WireMessage, WireRecord, WireScenario } from './wire.ts';

@@ -11,6 +11,7 @@ import { createRecordReader, readTraceText, withLimits, type TraceReadOptions } 
 import type { Piece } from './records.ts';
 import { RecordTaker, type EventSink } from './take-records.ts';
 import type { SourcedEvent, Trace, TraceEvent } from './types.ts';
+import { isWireRecord, readWireRecord } from './wire.ts';
 
 /** The content of a file, and the name to use for it in diagnostics and verdicts. */
 export interface TraceText {
@@ -35,6 +36,8 @@ export const headCharsOf = (fileCount: number): number => Math.max(65_536, Math.
  */
 export function readTraceTexts(given: readonly TraceText[], options: TraceReadOptions = {}): Read<Trace> {
   const texts = given.map((one) => ({ ...one, text: withoutByteOrderMark(one.text) }));
+  const ofWire = texts.find(({ text }) => isWireRecord(text));
+  if (ofWire !== undefined) return traceOfWire(ofWire, options);
   const record = texts.find(({ text }) => isFaultRecord(text));
   const logs = texts.filter((one) => one !== record);
   const read = readTogether(logs, options);
@@ -43,6 +46,13 @@ export function readTraceTexts(given: readonly TraceText[], options: TraceReadOp
   // The logs of a scenario have all of it.
   const value = { ...read.value, ...(faults && { faults }), begun: true, ended: true };
   return { value, diagnostics: [...read.diagnostics, ...diagnostics] };
+}
+
+/** The logs beside a record of the wire are only the output of its nodes. */
+function traceOfWire({ source, text }: TraceText, { contracts = [] }: TraceReadOptions): Read<Trace> {
+  const { value: record, diagnostics } = readWireRecord(source, text);
+  const wire = record && { wire: { ...record, source, contracts } };
+  return { value: { events: [], begun: true, ended: true, ...wire }, diagnostics };
 }
 
 function readTogether(texts: readonly TraceText[], options: TraceReadOptions): Read<Trace> {

@@ -3,6 +3,7 @@
  * JSON Schema of one line: specs/trace-event.schema.json.
  */
 import type { FaultFacts } from './faults.ts';
+import type { WireFacts } from './wire.ts';
 import type { RawText } from '../base/secrets/index.ts';
 import type { LineFacts } from './log-lines/types.ts';
 
@@ -85,6 +86,8 @@ export interface Trace {
   readonly lines?: LineFacts;
   /** Present if the grid played faults in it. The diagram then promises less. */
   readonly faults?: FaultFacts;
+  /** Present if it is a record of the wire. It then has no events, since each diagram finds its own in the messages. */
+  readonly wire?: WireFacts;
 }
 
 /** What the order of a merged trace rests on. Its positions are one of the possible orders between the logs. */

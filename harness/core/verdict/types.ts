@@ -85,9 +85,17 @@ export interface Violation {
    * Set if later stages treat it specially. Left out of JSON. `retry`: it is about the attempts of one call.
    * `ignored-error`: the run went on after an undrawn error. `open-iteration`: the previous iteration had not finished.
    * `overlap-hint`: the text already says how to let iterations overlap. `pod-count`: it is that of a `countRun`.
-   * `shards`: two runs of different shards break a rule.
+   * `shards`: two runs of different shards break a rule. `hold`: the text says which arrow the grid was holding.
    */
-  readonly topic?: 'retry' | 'ignored-error' | 'open-iteration' | 'overlap-hint' | 'pod-count' | 'shards' | undefined;
+  readonly topic?:
+    | 'retry'
+    | 'ignored-error'
+    | 'open-iteration'
+    | 'overlap-hint'
+    | 'pod-count'
+    | 'shards'
+    | 'hold'
+    | undefined;
   /** A readable description. Its wording may change between releases. */
   readonly text: string;
 }

@@ -4,14 +4,12 @@ import { FuzzError } from '../../core/base/diagnostics/index.ts';
 import type { Cluster } from './cluster.ts';
 import { lastOutput } from './logs.ts';
 import { withOtherMember, type NodeSquare } from './scenarios.ts';
+import { newRunId } from './wire/run-ids.ts';
 
 /** A client has this many delays of time, beside its usual limit. */
 const DELAYS_WAITED = 20;
 /** A member that is chosen at random is missed by so many clients for each member once in 160,000 scenarios. */
 const CLIENTS_PER_MEMBER = 12;
-
-/** Three digits keep an ID apart from a name such as `r1`. */
-let lastRun = 100;
 
 /** How one client ended. */
 export interface ClientEnd {
@@ -67,21 +65,25 @@ async function runUntilReached(
 /** `at` is its place in its wave, after `before` clients of earlier waves. */
 export async function runClient(
   cluster: Cluster,
-  { gapMs, schedule, faults = [] }: NodeSquare,
+  { gapMs, schedule, faults = [], hold }: NodeSquare,
   before: number,
   at: number,
 ): Promise<ClientEnd> {
   const { system, signal } = cluster.setting;
   await cluster.wait(at * gapMs);
-  const run = `r${++lastRun}`;
+  const run = newRunId();
+  const entry: Cluster['clients'][number] = { id: run };
+  cluster.clients.push(entry);
+  await cluster.tell({ kind: 'client', id: run });
   const { ended, stop, errors } = cluster.launchClient(before + at + 1, run);
-  const outageMs = faults.reduce((sum, { ms }) => sum + ms, 0);
+  const outageMs = faults.reduce((sum, { ms }) => sum + ms, hold?.ms ?? 0);
   const limitMs = system.waitMs + outageMs + DELAYS_WAITED * Math.max(0, ...Object.values(schedule.delaysMs));
   const over = new AbortController();
   const limit = sleep(limitMs, undefined, { signal: AbortSignal.any([signal, over.signal]) });
   const exit = await Promise.race([ended, limit]).finally(() => {
     over.abort();
   });
+  entry.exit = String(exit ?? 'no answer');
   await stop();
   return { run, exit, errors };
 }

@@ -56,6 +56,10 @@ export class Cluster {
   readonly aliases = new Aliases();
   /** By participant with a count or with roles: the names of its nodes. */
   readonly members: Record<string, readonly string[]> = {};
+  /** Those that have been started, in that order. */
+  readonly clients: { readonly id: string; exit?: string }[] = [];
+  /** With `roles` on the wire: the member that all clients ask. */
+  askedMember: Node | undefined;
   /** In the order in which they have ended. */
   readonly #exited: Node[] = [];
   readonly #id = ++clusterCount;
@@ -80,12 +84,13 @@ export class Cluster {
   /** Chooses the names, ports and folders. Throws `FuzzError` for a wrong placeholder, before anything is started. */
   async layOut(counts: Counts): Promise<void> {
     const { system } = this.setting;
-    const { roles, client } = system;
+    const { roles, client, setup = '' } = system;
+    if (this.setting.choice.kind !== 'logs') await this.tell({ kind: 'tap' });
     for (const role of roles) await this.#addNodes(role, Number(counts[role.id]));
     for (const node of this.nodes) await this.#addLinks(node, portsUsedBy(node.settings, system));
-    await this.#addLinks(CLIENTS, peerPortsIn([client.command], system));
+    await this.#addLinks(CLIENTS, peerPortsIn([client.command, setup], system));
     for (const node of this.nodes) this.#prepare(node);
-    this.#clientCommand(1, 'r0');
+    for (const command of [client.command, setup]) this.#clientCommand(command, 1, 'r0');
     this.logs.push(...this.nodes.flatMap((node) => this.#logOf(node) ?? []));
     if (client.trace !== undefined) this.logs.push(fileLog(CLIENT, join(this.folder, `${CLIENT}.out`)));
   }
@@ -109,7 +114,13 @@ export class Cluster {
   launchClient(index: number, run: string): Started & { readonly errors: string } {
     const errors = join(this.folder, `${run}.out`);
     const output = this.setting.system.client.trace === undefined ? errors : join(this.folder, `${CLIENT}.out`);
-    return { ...this.#run(CLIENTS, this.#clientCommand(index, run), [output, errors]), errors };
+    const command = this.#clientCommand(this.setting.system.client.command, this.#turnOf(index), run);
+    return { ...this.#run(CLIENTS, command, [output, errors]), errors };
+  }
+
+  /** Starts a command with a client's placeholders, which is no run. */
+  launchAsClient(command: string, output: string): Started {
+    return this.#run(CLIENTS, this.#clientCommand(command, 1, 'r0'), [output, output]);
   }
 
   /** What each node has logged since the last call. */
@@ -234,9 +245,15 @@ export class Cluster {
     }
   }
 
-  #clientCommand(index: number, run: string): string {
+  /** The index at which the asked member has its turn. Each client still gets its own. */
+  #turnOf(index: number): number {
+    const asked = this.askedMember;
+    return asked === undefined ? index : asked.index + (index - 1) * this.#nodesOf(asked.settings).length;
+  }
+
+  #clientCommand(command: string, index: number, run: string): string {
     const values = { run, index: String(index), dir: this.folder };
-    return expandCommand(this.setting.system.client.command, this.#valuesOf({ name: CLIENT, values }));
+    return expandCommand(command, this.#valuesOf({ name: CLIENT, values }));
   }
 
   #valuesOf({ name, values }: Pick<Node, 'name' | 'values'>): Values {

@@ -45,6 +45,10 @@ export interface GridNodes {
   /** By participant. */
   readonly nodes: Readonly<Record<string, string | NodeSettings>>;
   readonly client: string | ClientSettings;
+  /** A command that runs once, when all nodes are ready. It is not in the trace. */
+  readonly setup?: string | undefined;
+  /** Where the arrows are taken from. By default, the first scenario decides. */
+  readonly trace?: 'wire' | 'logs' | undefined;
   /** Starts new nodes for each scenario, whose start is then a part of it. */
   readonly fresh?: boolean | undefined;
   /** What the nodes should survive: `all`, `none`, or some of `crash`, `disconnect`, `pause` and `partition`. */

@@ -1,15 +1,18 @@
 /** Plays one scenario on a running cluster, and reads the logs until they decide it. */
 import type { Contract } from '../../core/contract/index.ts';
 import { contractFor, isFailure, quickCheck, quickVerdict } from '../verdicts.ts';
-import { runClients, whyStuck, type ClientsRun } from './clients.ts';
+import { whyStuck, type ClientsRun } from './clients.ts';
 import type { Cluster } from './cluster.ts';
 import { Stretch, type History } from './history.ts';
 import { exitFailure } from './node.ts';
 import { recordingOf, violatesWhateverFollows, type Observation } from './recording.ts';
-import { scenarioOf, type NodeSquare } from './scenarios.ts';
+import { scenarioOf } from './scenarios.ts';
+import type { Setting } from './setting.ts';
 import { clientsServed, loggingNodes, unloggedRuns } from './silence.ts';
 
 const LOOK_AGAIN_MS = 200;
+/** Logs without any arrow by then are not the trace, if that is still open. */
+const FIRST_LINE_MS = 150;
 
 /** A cluster, and what it has done so far. */
 export interface Served {
@@ -38,13 +41,12 @@ export const extended = ({ startUp, whole, own }: History, later: Stretch): Hist
 });
 
 /** A failure counts once the logs have stopped growing. A missing message may still come, so it is waited for. */
-export async function observe(served: Served, square: NodeSquare): Promise<Outcome> {
+export async function watchLogs(served: Served, run: ClientsRun): Promise<Outcome> {
   const { cluster, earlier } = served;
-  const { system, contracts, quietMs, trace } = cluster.setting;
-  const run = await runClients(cluster, square);
+  const { system, contracts, quietMs, trace, choice } = cluster.setting;
   await cluster.tell({ kind: 'end-delays' });
   await cluster.rest();
-  const deadline = performance.now() + quietMs;
+  const startMs = performance.now();
   const opening = served.opening ?? Stretch.of([], trace);
   let history = {
     startUp: earlier.length === 0 ? served.startUp : undefined,
@@ -61,12 +63,20 @@ export async function observe(served: Served, square: NodeSquare): Promise<Outco
     const isCertain = failing.every(
       ({ contract, recording }) => later.isEmpty && violatesWhateverFollows(contract, recording),
     );
-    if ((observation.started.length > 0 && isCertain) || performance.now() > deadline) {
-      const failures = failing.map(({ contract, recording }) => quickVerdict(contract, recording).outcome);
-      return { observation, clients: run.clients, failures };
-    }
+    const waitMs = choice.awaitsLogs(observation) ? quietMs : FIRST_LINE_MS;
+    if ((observation.started.length > 0 && isCertain) || performance.now() > startMs + waitMs)
+      return outcomeOf(observation, run.clients, cluster.setting);
     await cluster.wait(LOOK_AGAIN_MS);
   }
+}
+
+export function outcomeOf(
+  observation: Observation,
+  clients: Outcome['clients'],
+  { contracts, system }: Setting,
+): Outcome {
+  const verdicts = contracts.map((contract) => quickVerdict(contract, recordingOf(observation, contract, system)));
+  return { observation, clients, failures: verdicts.filter(isFailure).map(({ outcome }) => outcome) };
 }
 
 /** What the cluster and its logs show by now. */

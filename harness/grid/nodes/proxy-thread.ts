@@ -15,6 +15,9 @@ import {
   type Traffic,
 } from './proxy-types.ts';
 import { Senders } from './senders.ts';
+import { wireNowMs } from './wire/clock.ts';
+import { Gates } from './wire/gates.ts';
+import { Tap, type Drained } from './wire/tap.ts';
 
 const HOST = '127.0.0.1';
 /** Every message takes this long, so that logs with milliseconds show its receipt after its send. */
@@ -22,10 +25,16 @@ const LATENCY_MS = 2;
 /** A sender waits while so many of its bytes are held back. */
 const HELD_BYTES_MAX = 8 * 1024 * 1024;
 
+/** Returns the function to call when the chunk is delivered, if it is recorded. */
+type ChunkRecorder = (chunk: Buffer, readMs: number) => (() => void) | undefined;
+
 /** The links of one cluster. */
 class Network implements Links {
   readonly striker = new Striker(this);
   readonly senders = new Senders();
+  readonly gates = new Gates();
+  /** Present while the wire may be the trace. */
+  tap: Tap | undefined;
   readonly #servers: Server[] = [];
   /** Each with the names of its two ends. */
   readonly #sockets = new Map<Socket, readonly string[]>();
@@ -54,6 +63,7 @@ class Network implements Links {
 
   /** A new scenario counts its messages from the start. */
   begin(timing: Timing): void {
+    this.tap?.begin();
     this.#timing = timing;
     this.#counts = new Map();
     this.#routes = new Set();
@@ -73,6 +83,7 @@ class Network implements Links {
   close(): void {
     this.#isClosed = true;
     this.striker.heal();
+    this.gates.set({});
     for (const server of this.#servers) server.close();
     for (const socket of this.#sockets.keys()) socket.destroy();
   }
@@ -96,8 +107,9 @@ class Network implements Links {
 
   #join(near: Socket, { from, to, target }: Link): void {
     const far = connect({ host: HOST, port: target, allowHalfOpen: true, noDelay: true });
-    this.#pipe(near, far, from, to);
-    this.#pipe(far, near, to, from);
+    const listen = this.tap?.listen(from.name, to.name);
+    this.#pipe(near, far, { from, to }, (chunk, readMs) => this.tap && listen?.(0, chunk, readMs));
+    this.#pipe(far, near, { from: to, to: from }, (chunk, readMs) => this.tap && listen?.(1, chunk, readMs));
     if (this.#cutOff !== undefined) this.reset(this.#cutOff);
   }
 
@@ -123,10 +135,10 @@ class Network implements Links {
   }
 
   /** One direction of one connection. Its bytes, its end and its failure keep their order. */
-  #pipe(source: Socket, target: Socket, from: End, to: End): void {
+  #pipe(source: Socket, target: Socket, { from, to }: Pick<Link, 'from' | 'to'>, record: ChunkRecorder): void {
     let queue: Promise<unknown> = Promise.resolve();
     let bytes = 0;
-    const later = (delayMs: number, deliver: () => unknown): void => {
+    const later = (delayMs: number, deliver: () => unknown, readMs = wireNowMs()): void => {
       this.#held += Math.sign(delayMs);
       this.#activeAt = performance.now();
       queue = Promise.all([queue, sleep(Math.max(LATENCY_MS, delayMs))]).then(async () => {
@@ -134,6 +146,7 @@ class Network implements Links {
         this.striker.look();
         await this.#partitions.get(from.name);
         await this.#partitions.get(to.name);
+        await this.gates.pass(`${from.name}:${to.name}`, readMs);
         this.#held -= Math.sign(delayMs);
         this.#activeAt = performance.now();
         deliver();
@@ -146,12 +159,16 @@ class Network implements Links {
       for (const { name } of [from, to]) this.#activity.set(name, performance.now());
       bytes += chunk.length;
       if (bytes > HELD_BYTES_MAX) source.pause();
-      later(this.#delayOf(from, to), () =>
+      const readMs = wireNowMs();
+      const noteDelivery = record(chunk, readMs);
+      const deliver = (): void => {
+        noteDelivery?.();
         target.write(chunk, () => {
           bytes -= chunk.length;
           if (bytes <= HELD_BYTES_MAX) source.resume();
-        }),
-      );
+        });
+      };
+      later(this.#delayOf(from, to), deliver, readMs);
     });
     source.resume();
     source.on('end', () => {
@@ -180,11 +197,20 @@ async function serve(request: ProxyRequest): Promise<Traffic> {
   if (request.kind === 'begin') network.begin(request.timing);
   if (request.kind === 'end-delays') network.endDelays();
   orderStriker(network.striker, request);
+  const drained = orderTap(network, request);
   if (request.kind === 'close') {
     network.close();
     networks.delete(request.cluster);
   }
-  return network.traffic();
+  return { ...network.traffic(), drained };
+}
+
+function orderTap(network: Network, request: ProxyRequest): Drained | undefined {
+  if (request.kind === 'tap') network.tap = new Tap();
+  if (request.kind === 'untap') network.tap = undefined;
+  if (request.kind === 'client') network.tap?.ids.add(request.id);
+  if (request.kind === 'gates') network.gates.set(request.table);
+  return request.kind === 'drain' ? network.tap?.drain() : undefined;
 }
 
 function orderStriker(striker: Striker, request: ProxyRequest): void {

@@ -2,6 +2,8 @@
 import type { FaultKind } from '../../core/trace/index.ts';
 import type { LineExample } from './faults/line-test.ts';
 import type { Names } from './log-names.ts';
+import type { GateTable } from './wire/gates.ts';
+import type { Drained } from './wire/tap.ts';
 
 /** A node, or the clients. `role` is the ID of its participant. */
 export interface End {
@@ -68,6 +70,8 @@ export interface Traffic {
   readonly routes: readonly string[];
   /** From a fault's strike until it has healed. */
   readonly struck: Struck | undefined;
+  /** Only in the reply to `drain`. */
+  readonly drained?: Drained | undefined;
 }
 
 export type ProxyOrder =
@@ -76,6 +80,9 @@ export type ProxyOrder =
   | { readonly kind: 'begin'; readonly timing: Timing }
   | { readonly kind: 'strike'; readonly fault: FaultKind; readonly target: Target }
   | { readonly kind: 'arm'; readonly trigger: Trigger }
+  | { readonly kind: 'client'; readonly id: string }
+  | { readonly kind: 'gates'; readonly table: GateTable }
+  | { readonly kind: 'tap' | 'untap' | 'drain' }
   | { readonly kind: 'end-delays' | 'disarm' | 'heal' | 'look' | 'close' };
 
 export type ProxyRequest = ProxyOrder & { readonly cluster: number };

@@ -1,6 +1,6 @@
 /** Turns what happened in a scenario into the recording that one diagram is checked against. */
 import type { Contract, StatedGroups } from '../../core/contract/index.ts';
-import type { FaultFacts } from '../../core/trace/index.ts';
+import type { FaultFacts, WireMessage } from '../../core/trace/index.ts';
 import { hasNote, isSettled, settlementOf, withFinding, withNotes, type Note } from '../../core/verdict/index.ts';
 import { delayCount } from '../schedules.ts';
 import type { LogText, Objection, Played, Recording } from '../types.ts';
@@ -43,8 +43,11 @@ export interface Observation {
   readonly lateMs?: number;
   /** A fault whose arrow did not come. */
   readonly unstruck?: Fault | undefined;
-  /** The end of each node's output, if the nodes did not get ready. It is kept, but not checked. */
-  readonly outputs?: readonly LogText[];
+  /** On the wire: a part of the plan that could not be played, and the messages that were held. */
+  readonly unplayed?: { readonly text: string; readonly subject: string } | undefined;
+  readonly held?: readonly WireMessage[];
+  /** The files to keep in place of the checked logs, such as the output of nodes that did not get ready. */
+  readonly outputs?: readonly LogText[] | undefined;
 }
 
 export function recordingOf(observation: Observation, drawn: Contract, system: System): NodeRecording {
@@ -59,7 +62,7 @@ export function recordingOf(observation: Observation, drawn: Contract, system: S
   const marked = isDoubted ? { ...trace, losses: [...(trace.losses ?? []), ...missing] } : trace;
   const played = { trace: marked, stuck, broken: [] };
   const recording = {
-    scenario: withAccount(scenarioOf(square, system), trace.faults),
+    scenario: { ...withAccount(scenarioOf(square, system), trace.faults), ...heldLinksOf(observation, drawn) },
     played,
     groups,
     logs: keptLogs(observation, logs),
@@ -68,7 +71,24 @@ export function recordingOf(observation: Observation, drawn: Contract, system: S
   };
   const doubt = stuck ?? crash ?? missing[0];
   if (doubt !== undefined) return { ...recording, objection: undecidedBy(doubt) };
-  return { ...recording, ...shortfallOf(observation, drawn, system), ...unstruckOf(observation, drawn) };
+  return {
+    ...recording,
+    ...shortfallOf(observation, drawn, system),
+    ...unstruckOf(observation, drawn),
+    ...unplayedOf(observation),
+  };
+}
+
+function heldLinksOf({ held = [], square: { hold } }: Observation, { spec }: Contract): Pick<NodeScenario, 'held'> {
+  if (hold === undefined) return {};
+  const heldArrows = hold.point.places.flatMap(({ contract, arrow }) => (contract.spec === spec ? arrow : []));
+  return { held: held.map(({ from, to }) => ({ from: [from], to: [to], ms: hold.ms, heldArrows })) };
+}
+
+function unplayedOf({ unplayed }: Observation): Pick<Recording, 'objection'> {
+  if (unplayed === undefined) return {};
+  const note: Note = { kind: 'unplayed-scenario', text: `not played: ${unplayed.text}`, subjects: [unplayed.subject] };
+  return { objection: (verdict) => withNotes(verdict, [note]) };
 }
 
 const withAccount = (scenario: NodeScenario, facts: FaultFacts | undefined): NodeScenario =>

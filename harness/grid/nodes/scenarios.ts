@@ -1,12 +1,14 @@
 /** The scenarios of a system of nodes, and their IDs, such as `backup=3,clients=2/primary:backup-3=200`. */
 import { counted } from '../../core/base/text/index.ts';
-import { delaysText, PLAIN, type Schedule } from '../schedules.ts';
+import type { SlowLink } from '../../report/index.ts';
+import { delayCount, delaysText, PLAIN, type Schedule } from '../schedules.ts';
 import { DELAY_MAX_MS, entriesIn, entryText, invalidId, withValue } from '../ids.ts';
 import type { Place } from '../types.ts';
 import { faultId, faultText, faultWithId, listsFaults, type Fault } from './faults/fault.ts';
 import type { Point } from './faults/points.ts';
 import { UNKNOWN_SENDER, type End } from './proxy-types.ts';
 import { CLIENT, nameOf, NODES_MAX, type System } from './system.ts';
+import { holdId, holdText, holdWithId, isHoldId, type Hold } from './wire/hold.ts';
 
 /** By the ID of a role: its number of nodes. */
 export type Counts = Readonly<Record<string, number>>;
@@ -24,6 +26,7 @@ export interface NodeSquare {
   readonly earlier?: readonly NodeSquare[];
   /** They are played on new nodes, one after the other, each with its own clients. */
   readonly faults?: readonly Fault[];
+  readonly hold?: Hold | undefined;
 }
 
 /** A scenario of a system of nodes. `steps` are in words. */
@@ -35,6 +38,8 @@ export interface NodeScenario {
   /** With faults: which node met each, and what the clients got. */
   readonly struck?: readonly string[];
   readonly answers?: string;
+  /** With a hold: the links on which its arrow waited. */
+  readonly held?: readonly SlowLink[];
 }
 
 const CLIENTS_MAX = 200;
@@ -64,7 +69,7 @@ const nodeCount = ({ counts }: NodeSquare, system: System): number =>
 
 /** One client, without delays. */
 export const plainSquare = (counts: Counts): NodeSquare => ({ counts, clients: 1, gapMs: 0, schedule: PLAIN });
-const isPlain = ({ clients, schedule }: NodeSquare): boolean => clients === 1 && schedule === PLAIN;
+export const isPlain = ({ clients, schedule }: NodeSquare): boolean => clients === 1 && schedule === PLAIN;
 const requestsIn = (squares: readonly NodeSquare[]): number => squares.reduce((sum, { clients }) => sum + clients, 0);
 
 /** The square with these faults. Its column is named after their kinds. */
@@ -72,6 +77,13 @@ export const withFaults = (counts: Counts, faults: readonly Fault[], schedule = 
   ...plainSquare(counts),
   faults,
   schedule: { ...schedule, name: faults.map(({ kind }) => kind).join(', then ') },
+});
+
+/** One client, while an arrow is held. Its column is named after the hold. */
+export const withHold = (counts: Counts, hold: Hold): NodeSquare => ({
+  ...plainSquare(counts),
+  hold,
+  schedule: { ...PLAIN, name: holdText(hold) },
 });
 
 /** `after 30 requests`, or nothing on new nodes. */
@@ -93,6 +105,7 @@ export const placeOf = (square: NodeSquare, system: System): Place => ({
   hasOverlap: square.clients > 1,
   history: historyTexts(square)[0],
   faultCount: square.faults?.length,
+  isHeld: square.hold && true,
 });
 
 export function scenarioOf(square: NodeSquare, system: System): NodeScenario {
@@ -104,7 +117,8 @@ export function scenarioOf(square: NodeSquare, system: System): NodeScenario {
     const name = [...nodes(countedRoles(system)), faults.map(faultText).join(', then ')].join(', ');
     return { name, counts: [nodeCount(square, system)], steps: [start] };
   }
-  const timing = schedule.order === undefined && schedule !== PLAIN ? `slow ${delaysText(schedule)}` : schedule.name;
+  const timing =
+    schedule.order === undefined && delayCount(schedule) > 0 ? `slow ${delaysText(schedule)}` : schedule.name;
   const run = `run ${clientsText(square)}${gapMs > 0 ? `, one every ${gapMs} ms` : ''}`;
   return {
     name: [...nodes(countedRoles(system)), clientsText(square), timing, ...historyTexts(square)].join(', '),
@@ -141,7 +155,7 @@ export function withOtherMember(
 
 /** Says all that a replay needs. Earlier scenarios come first, each before a `+`, unless they are only a number of requests. */
 export function idOf(square: NodeSquare, system: System): string {
-  const { counts, clients, gapMs, schedule, earlier = [], faults = [] } = square;
+  const { counts, clients, gapMs, schedule, earlier = [], faults = [], hold } = square;
   if (!earlier.every(isPlain))
     return [...earlier, square].map((one) => idOf({ ...one, earlier: [] }, system)).join('+');
   const row = [
@@ -158,7 +172,7 @@ export function idOf(square: NodeSquare, system: System): string {
         .map(entryText)
         .join(),
     )
-    .concat(faults.map(faultId).join())
+    .concat(faults.map(faultId).join(), hold === undefined ? '' : holdId(hold))
     .filter((text) => text !== '')
     .join('/');
 }
@@ -178,7 +192,11 @@ export function scheduleWith(delays: Schedule['delaysMs'], order?: number): Sche
 /** The square with this ID. Throws `FuzzError` if there is none. */
 export function squareOf(id: string, system: System, points: readonly Point[]): NodeSquare {
   const at = id.lastIndexOf('/');
-  if (!listsFaults(id.slice(at + 1))) return squareWithHistory(id, system);
+  if (isHoldId(id.slice(at + 1))) {
+    const square = squareWithHistory(at < 0 ? 'clients=1' : id.slice(0, at), system, points);
+    return { ...withHold(square.counts, holdWithId(id.slice(at + 1), points)), earlier: square.earlier ?? [] };
+  }
+  if (!listsFaults(id.slice(at + 1)) || id.includes('+')) return squareWithHistory(id, system, points);
   const faults = id
     .slice(at + 1)
     .split(',')
@@ -187,10 +205,13 @@ export function squareOf(id: string, system: System, points: readonly Point[]): 
   return withFaults(counts, faults, schedule);
 }
 
-function squareWithHistory(id: string, system: System): NodeSquare {
+function squareWithHistory(id: string, system: System, points: readonly Point[]): NodeSquare {
   const parts = id.split('+');
   const square = singleSquareOf(String(parts.pop()), system);
-  const earlier = [...parts.map((part) => singleSquareOf(part, system)), ...(square.earlier ?? [])];
+  const earlier = [
+    ...parts.map((part) => (part.includes('hold:') ? squareOf(part, system, points) : singleSquareOf(part, system))),
+    ...(square.earlier ?? []),
+  ];
   if (earlier.length > EARLIER_MAX) throw invalidId(`at most ${EARLIER_MAX} scenarios may come before another`);
   if (earlier.some(({ counts }) => JSON.stringify(counts) !== JSON.stringify(square.counts)))
     throw invalidId('scenarios that are joined by "+" must have the same counts');

@@ -5,17 +5,18 @@ import { ErrorWithLogs } from '../error-with-logs.ts';
 import { PLAIN } from '../schedules.ts';
 import type { LogText } from '../types.ts';
 import { isFailure, quickVerdict } from '../verdicts.ts';
-import { clientError } from './clients.ts';
+import { clientError, runClients } from './clients.ts';
 import { Cluster } from './cluster.ts';
 import { observeFaults } from './faults/play.ts';
 import { Stretch } from './history.ts';
 import { foreignNamesError } from './names.ts';
 import { exitFailure, NodeFailure, PortTaken } from './node.ts';
-import { extended, observe, readStretch, type Outcome, type Served } from './observe.ts';
+import { extended, readStretch, watchLogs, type Outcome, type Served } from './observe.ts';
 import { recordingOf, type Observation } from './recording.ts';
 import { idOf, plainSquare, scenarioOf, type NodeSquare } from './scenarios.ts';
 import type { Setting } from './setting.ts';
-import { readStartUp, startNodes } from './start-up.ts';
+import { readStartUp, runSetup, startNodes } from './start-up.ts';
+import { WirePlayer } from './wire/player.ts';
 
 const START_TRIES = 4;
 
@@ -26,12 +27,18 @@ export interface SessionPlay {
   readonly hasFailed: boolean;
 }
 
+/** No later scenario looks at the runs of a hold. */
+const spoilsNodes = ({ hasFailed, observation: { square, stuck, crash } }: SessionPlay): boolean =>
+  hasFailed && (square.hold === undefined || (stuck ?? crash) !== undefined);
+
 export class Session {
   /** The last scenario of each cluster that logged more, or lost a node, after it. */
   readonly late: Observation[] = [];
   readonly #setting: Setting;
   #cluster: Cluster | undefined;
   #served: Served | undefined;
+  /** Present while the wire is, or may be, the trace of the cluster. */
+  #wire: WirePlayer | undefined;
   #endedAt = 0;
 
   constructor(setting: Setting) {
@@ -55,23 +62,28 @@ export class Session {
     if (cluster === undefined || last === undefined) return;
     // A node that has ended cannot serve its endpoint.
     const crash = cluster.ended && exitFailure(cluster.ended, 'after its last scenario').message;
-    const later = crash === undefined ? await readStretch(cluster) : Stretch.of([], this.#setting.trace);
-    const lateMs = performance.now() - this.#endedAt;
-    if (crash !== undefined || !later.isEmpty)
-      this.late.push({ ...last, history: extended(last.history, later), crash, lateMs });
+    const later = crash === undefined ? await this.#afterLast(cluster, last) : last;
+    if (later !== undefined) this.late.push({ ...later, crash, lateMs: performance.now() - this.#endedAt });
     await this.stop();
+  }
+
+  /** Undefined if nothing has happened since the last scenario. */
+  async #afterLast(cluster: Cluster, last: Observation): Promise<Observation | undefined> {
+    if (this.#wire !== undefined) return this.#wire.afterLast(last);
+    const later = await readStretch(cluster);
+    return later.isEmpty ? undefined : { ...last, history: extended(last.history, later) };
   }
 
   async stop(): Promise<void> {
     const cluster = this.#cluster;
-    [this.#cluster, this.#served] = [undefined, undefined];
+    [this.#cluster, this.#served, this.#wire] = [undefined, undefined, undefined];
     await cluster?.stop();
   }
 
   /** If the client before the faults fails, that is the result. */
   async #playFaults(square: NodeSquare): Promise<SessionPlay> {
     const first = await this.#playOne(plainSquare(square.counts));
-    if (this.#served === undefined) return first;
+    if (this.#served === undefined || this.#wire !== undefined) return first;
     return { ...first, observation: await observeFaults(this.#served, first.observation, square) };
   }
 
@@ -81,7 +93,7 @@ export class Session {
       if (this.#setting.system.isFresh) await this.retire();
       const play = await this.#playOn(this.#served ?? (await this.#start(square)), square);
       const needsNewNodes = play.earlier.length > 0 && this.#onlyMissesItsRoute(play.observation);
-      if (play.hasFailed || needsNewNodes) await this.stop();
+      if (spoilsNodes(play) || needsNewNodes) await this.stop();
       return needsNewNodes ? await this.#playOne(square) : play;
     } catch (error) {
       const outputs = this.#cluster?.outputs() ?? [];
@@ -113,13 +125,13 @@ export class Session {
       return this.#start(square, triesLeft - 1);
     }
     const logs = Stretch.of(await readStartUp(cluster), this.#setting.trace);
+    await runSetup(cluster);
     return { cluster, earlier: [], startUp: isFresh ? undefined : logs, opening: isFresh ? logs : undefined };
   }
 
   async #playOn(served: Served, square: NodeSquare): Promise<SessionPlay> {
     const { cluster, earlier } = served;
-    if (!this.#setting.system.isFresh) await cluster.tell({ kind: 'begin', timing: square.schedule });
-    const outcome = await observe(served, square).catch((error: unknown) => {
+    const outcome = await this.#observe(served, square).catch((error: unknown) => {
       throw cluster.ended === undefined ? error : exitFailure(cluster.ended, 'while its log was read');
     });
     const { observation, failures } = outcome;
@@ -129,6 +141,25 @@ export class Session {
     this.#served = { ...served, earlier: [...earlier, observation] };
     this.#endedAt = performance.now();
     return { observation, earlier: earlier.map((one) => one.square), hasFailed: failures.length > 0 };
+  }
+
+  /** While the trace is open, the first scenario is recorded both ways. */
+  async #observe(served: Served, square: NodeSquare): Promise<Outcome> {
+    const { cluster } = served;
+    const { choice, system } = this.#setting;
+    const wire = choice.kind === 'logs' ? undefined : (this.#wire ??= new WirePlayer(served));
+    if (wire !== undefined && choice.kind === 'wire') return wire.play(served, square);
+    if (!system.isFresh) await cluster.tell({ kind: 'begin', timing: square.schedule });
+    await wire?.recorder.begin(square.schedule, { isDisturbed: false });
+    const run = await runClients(cluster, square);
+    const ofLogs = await watchLogs(served, run);
+    if (wire === undefined || choice.decideBy(ofLogs.observation) === 'logs') {
+      this.#wire = undefined;
+      await cluster.tell({ kind: 'untap' });
+      return ofLogs;
+    }
+    wire.recorder.addLines(ofLogs.observation.history.own.read().logs);
+    return wire.play(served, square, run);
   }
 
   /** A mistake in the config. A violation is more telling, and under a delay, a client may give up. */

@@ -6,12 +6,16 @@ import { FuzzError } from '../../core/base/diagnostics/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import type { TraceReadOptions } from '../../core/trace/index.ts';
 import { removedOnKill } from '../../processes/guard.ts';
+import type { Point } from './faults/points.ts';
 import type { Proxies } from './proxies.ts';
 import type { System } from './system.ts';
+import type { TraceChoice } from './wire/choice.ts';
 
 export interface Setting {
   readonly system: System;
   readonly contracts: readonly Contract[];
+  readonly points: readonly Point[];
+  readonly choice: TraceChoice;
   readonly proxies: Proxies;
   /** Each cluster has its own folder in this one. */
   readonly folder: string;

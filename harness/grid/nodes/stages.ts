@@ -6,8 +6,11 @@ import type { Stage, Variations } from '../workload.ts';
 import type { FaultPlan } from './faults/plan.ts';
 import { randomSquares } from './faults/random.ts';
 import type { TakenRoutes } from './routes.ts';
-import { scheduleWith, withFaults, type Counts, type NodeSquare } from './scenarios.ts';
+import { plainSquare, scheduleWith, withFaults, withHold, type Counts, type NodeSquare } from './scenarios.ts';
 import { nameOf, type System } from './system.ts';
+import type { TraceChoice, TraceKind } from './wire/choice.ts';
+import { SHORT_HOLD_MS } from './wire/hold.ts';
+import { holdsAt, type HoldPlan } from './wire/plan.ts';
 
 /** What the squares are chosen from. */
 export interface Planning {
@@ -22,12 +25,19 @@ export interface Planning {
   readonly generated: number;
   readonly taken: TakenRoutes;
   readonly faults: FaultPlan;
+  readonly holds: HoldPlan;
+  /** How long the second hold of an arrow lasts. */
+  readonly outageMs: number;
+  readonly isQuick: boolean;
+  readonly choice: TraceChoice;
 }
 
 /** One kind of scenario. It has a stage for each of its values, such as each delay. */
 interface Kind {
   readonly valuesOf: (planning: Planning) => readonly number[];
   readonly nameOf: (value: number, planning: Planning) => string;
+  /** It is played only with this trace. */
+  readonly needs?: TraceKind;
   /** Its faults may start a diagram that no client does. */
   readonly startsDiagrams?: true;
   readonly squaresOf: (value: number, counts: Counts, planning: Planning) => readonly NodeSquare[];
@@ -44,12 +54,21 @@ const wantedFaults = (stage: number, { system }: Planning): readonly string[] =>
   (FAULT_STAGES[stage] ?? []).filter((kind) => system.roles.some(({ survives }) => survives.includes(kind)));
 
 const KINDS: readonly Kind[] = [
+  { valuesOf: () => [1], nameOf: () => 'each count', squaresOf: (_, counts) => [plainSquare(counts)] },
   {
-    valuesOf: ({ system }) => overlapsOf(system),
-    nameOf: (clients) => (clients === 1 ? 'each count' : `${clients} clients at once`),
-    squaresOf: (clients, counts) => [{ counts, clients, gapMs: 0, schedule: PLAIN }],
+    needs: 'wire',
+    valuesOf: ({ outageMs }) => [...new Set([SHORT_HOLD_MS, outageMs])],
+    nameOf: (ms) => `each arrow held for ${ms} ms`,
+    squaresOf: holdSquares,
   },
   {
+    valuesOf: (planning) => overlapsOf(planning).slice(1),
+    nameOf: (clients) => `${clients} clients at once`,
+    squaresOf: (clients, counts, planning) =>
+      clients > clientsMaxOf(planning) ? [] : [{ counts, clients, gapMs: 0, schedule: PLAIN }],
+  },
+  {
+    needs: 'logs',
     valuesOf: ({ delaysMs }) => delaysMs,
     nameOf: (ms) => `each route ${ms} ms slow`,
     squaresOf: slowSquares,
@@ -60,6 +79,7 @@ const KINDS: readonly Kind[] = [
     squaresOf: streamSquares,
   },
   {
+    needs: 'logs',
     valuesOf: (planning) => [...FAULT_STAGES.keys()].filter((at) => wantedFaults(at, planning).length > 0),
     nameOf: (at, planning) => `faults: ${wantedFaults(at, planning).join(' and ')}`,
     startsDiagrams: true,
@@ -67,6 +87,7 @@ const KINDS: readonly Kind[] = [
       faults.faultsOf(FAULT_STAGES[at] ?? [], counts).map((one) => withFaults(counts, [one])),
   },
   {
+    needs: 'logs',
     valuesOf: ({ faults, generated }) => (faults.isWanted ? [generated] : []),
     nameOf: () => 'two faults in a row, and delays',
     squaresOf: (count, counts, { faults, taken, delaysMs, seed }) =>
@@ -78,19 +99,37 @@ const KINDS: readonly Kind[] = [
 ];
 
 /** All diagrams get the same squares. */
-export const stagesOf = (planning: Planning): readonly Stage<NodeSquare>[] =>
-  KINDS.flatMap((kind) =>
+export function stagesOf(planning: Planning): readonly Stage<NodeSquare>[] {
+  const { choice, sizes } = planning;
+  const fits = ({ needs }: Kind): boolean => needs === undefined || needs === (choice.kind ?? needs);
+  return KINDS.filter(fits).flatMap((kind) =>
     kind.valuesOf(planning).map((value) => ({
       name: kind.nameOf(value, planning),
       startsDiagrams: kind.startsDiagrams,
-      squaresFor: () => planning.sizes.flatMap((counts) => kind.squaresOf(value, counts, planning)),
+      squaresFor: () => (fits(kind) ? sizes.flatMap((counts) => kind.squaresOf(value, counts, planning)) : []),
     })),
   );
+}
+
+const clientsMaxOf = ({ system, holds }: Planning): number =>
+  holds.needsClientsAlone ? 1 : (system.client.count ?? Infinity);
 
 /** The numbers of clients that start together. */
-const overlapsOf = ({ client: { count = Infinity } }: System): readonly number[] => [
-  ...new Set([1, ...OVERLAPS].map((clients) => Math.min(clients, count))),
+const overlapsOf = (planning: Planning): readonly number[] => [
+  ...new Set([1, ...OVERLAPS].map((clients) => Math.min(clients, clientsMaxOf(planning)))),
 ];
+
+/** The delays of streams and random scenarios. On the wire, a longer one could cause a time-out that no hold explains. */
+const shortDelaysOf = ({ delaysMs, choice }: Planning): readonly number[] =>
+  delaysMs.slice(0, choice.kind === 'wire' ? 1 : SHORT_DELAYS);
+
+/** A long hold looks for a time-out, which any members show. The hold of a reply shows that of its request too. */
+function holdSquares(ms: number, counts: Counts, { holds, slowed, isQuick }: Planning): readonly NodeSquare[] {
+  const places = holds.placesAt(counts);
+  if (ms === SHORT_HOLD_MS) return places.flatMap((place) => holdsAt(place, ms)).map((hold) => withHold(counts, hold));
+  const chosen = slowed.includes(counts) ? places.filter(({ hasReply }) => !(isQuick && hasReply)) : [];
+  return chosen.map(({ point }) => withHold(counts, { point, members: 'first', ms }));
+}
 
 /** A route is slow for one member at each of its ends, and then for all. It gets as many clients as it took to reach it. */
 function slowSquares(ms: number, counts: Counts, { system, slowed, taken }: Planning): readonly NodeSquare[] {
@@ -112,21 +151,22 @@ function slowSquares(ms: number, counts: Counts, { system, slowed, taken }: Plan
 }
 
 /** A constant delay keeps the order of a link's messages. So in a stream, only some are late. */
-function streamSquares(ms: number, counts: Counts, { system, seed, taken }: Planning): readonly NodeSquare[] {
+function streamSquares(ms: number, counts: Counts, planning: Planning): readonly NodeSquare[] {
+  const { seed, taken } = planning;
   const schedule = scheduleWith(Object.fromEntries(taken.all(counts).map((route) => [route, ms])), seed % 10_000);
-  const clients = Math.min(STREAM_CLIENTS, system.client.count ?? Infinity);
-  return clients > 1 ? [{ counts, clients, gapMs: Math.ceil(ms / 2), schedule }] : [];
+  const clients = Math.min(STREAM_CLIENTS, clientsMaxOf(planning));
+  return clients > 1 && shortDelaysOf(planning).includes(ms)
+    ? [{ counts, clients, gapMs: Math.ceil(ms / 2), schedule }]
+    : [];
 }
 
 type Choice = [counts: Counts, clients: number, delaysMs: Schedule['delaysMs']];
 
 /** With `failing`, its clients stay as they are. */
-export function variationsOf(
-  { system, sizes, delaysMs, taken }: Planning,
-  failing: NodeSquare | undefined,
-): Variations<NodeSquare, Choice> {
-  const overlaps = overlapsOf(system);
-  const anyDelay = fc.constantFrom(0, 0, ...delaysMs.slice(0, SHORT_DELAYS));
+export function variationsOf(planning: Planning, failing: NodeSquare | undefined): Variations<NodeSquare, Choice> {
+  const { sizes, delaysMs, taken } = planning;
+  const overlaps = overlapsOf(planning);
+  const anyDelay = fc.constantFrom(0, 0, ...shortDelaysOf(planning));
   const byRoute = <Value>(valueOf: (route: string) => Value): Record<string, Value> =>
     Object.fromEntries(taken.all().map((route) => [route, valueOf(route)]));
   const anyDelays = fc.record(

@@ -1,7 +1,9 @@
 /** Starts the nodes of a cluster in order, and waits until they are ready. */
+import { join } from 'node:path';
 import { FuzzError } from '../../core/base/diagnostics/index.ts';
 import type { LogText } from '../types.ts';
 import { sourceOf, type Cluster } from './cluster.ts';
+import type { Started } from './commands.ts';
 import { lastOutput, type NodeLog } from './logs.ts';
 import { IN_USE, NodeFailure, PortTaken, startFailure, type Node } from './node.ts';
 import { FIRST_PORT, peerPortsIn, templatesOf } from './placeholders.ts';
@@ -48,13 +50,24 @@ async function runBefore(cluster: Cluster, node: Node): Promise<void> {
   const { before } = node.settings;
   if (before === undefined) return;
   const output = `${node.output}.before`;
+  await runToEnd(cluster, { name: node.name, output }, 'before', cluster.launchBeside(node, before, output));
+}
+
+/** `key` is the command's key in the config. */
+async function runToEnd(
+  cluster: Cluster,
+  owner: Pick<Node, 'name' | 'output'>,
+  key: string,
+  { ended }: Started,
+): Promise<void> {
+  const { name, output } = owner;
   const details = (): string => lastOutput('that command', output);
   let exit: number | string | undefined;
-  void cluster.launchBeside(node, before, output).ended.then((code) => (exit = code));
-  const [fault, hint] = ['did not finish its "before"', 'that command must end by itself'];
-  await waitFor(cluster, node, { isMet: () => exit !== undefined, fault, hint, details }, undefined);
+  void ended.then((code) => (exit = code));
+  const [fault, hint] = [`did not finish its "${key}"`, 'that command must end by itself'];
+  await waitFor(cluster, owner, { isMet: () => exit !== undefined, fault, hint, details }, undefined);
   if (exit !== 0)
-    throw new NodeFailure(`the "before" of ${node.name} ended with ${exit}`, `correct that command${details()}`);
+    throw new NodeFailure(`the "${key}" of ${name} ended with ${exit}`, `correct that command${details()}`);
 }
 
 /**
@@ -103,7 +116,7 @@ async function open(cluster: Cluster, link: Link): Promise<void> {
 /** What was in `log` before the last test that failed is skipped. */
 async function waitFor(
   cluster: Cluster,
-  { name, output }: Node,
+  { name, output }: Pick<Node, 'name' | 'output'>,
   { isMet, fault, hint, details = () => lastOutput(name, output) }: Condition,
   log: NodeLog | undefined,
 ): Promise<void> {
@@ -121,6 +134,16 @@ async function waitFor(
         `${hint}, or raise --wait-timeout${details()}`,
       );
   }
+}
+
+/** Runs `setup`, if the system has one. What the nodes log meanwhile is skipped. Throws `FuzzError` if it fails. */
+export async function runSetup(cluster: Cluster): Promise<void> {
+  const { setup } = cluster.setting.system;
+  if (setup === undefined) return;
+  const output = join(cluster.folder, 'setup.out');
+  await runToEnd(cluster, { name: 'the system', output }, 'setup', cluster.launchAsClient(setup, output));
+  await cluster.rest();
+  await cluster.readNew();
 }
 
 /** What the nodes have logged from their readiness until the links come to rest. With `fresh`, all that they have logged. */

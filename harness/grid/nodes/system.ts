@@ -1,7 +1,7 @@
 /** A system as a config describes it: the commands of its nodes, and of its client. */
 import { FuzzError } from '../../core/base/diagnostics/index.ts';
 import { foldName, lifelineNamed, type Contract, type Lifeline } from '../../core/contract/index.ts';
-import { FAULT_KINDS, type FaultKind } from '../../core/trace/index.ts';
+import { FAULT_KINDS, WIRE_CLIENT, type FaultKind } from '../../core/trace/index.ts';
 import type { ClientSettings, GridNodes, ListSettings, NodeSettings } from './config.ts';
 
 /** A participant whose nodes are started. */
@@ -24,6 +24,8 @@ export interface System {
   readonly roles: readonly Role[];
   readonly client: ClientSettings;
   readonly lists: ReadonlyMap<string, ListSettings>;
+  readonly setup: string | undefined;
+  readonly trace: GridNodes['trace'];
   readonly isFresh: boolean;
   /** The config says `addresses: shared`. A placeholder may imply that too. */
   readonly isShared: boolean;
@@ -33,7 +35,7 @@ export interface System {
 }
 
 /** The name of the clients in a route. */
-export const CLIENT = 'client';
+export const CLIENT = WIRE_CLIENT;
 const WAIT_MS = 20_000;
 export const NODES_MAX = 30;
 
@@ -42,7 +44,7 @@ const withCommand = <Settings>(given: string | Settings): Settings | { readonly 
 
 /** Throws `FuzzError` for a participant that no diagram has. */
 export function systemOf(
-  { nodes, client, faults = [], fresh = false, addresses, lists = {}, folder = '.' }: GridNodes,
+  { nodes, client, setup, trace, faults = [], fresh = false, addresses, lists = {}, folder = '.' }: GridNodes,
   contracts: readonly Contract[],
   waitMs = WAIT_MS,
 ): System {
@@ -53,6 +55,8 @@ export function systemOf(
     roles,
     client: withCommand(client),
     lists: new Map(Object.entries(lists)),
+    setup,
+    trace,
     isFresh: fresh,
     isShared: addresses === 'shared',
     folder,

@@ -16,12 +16,13 @@ import type { GridNodes } from './config.ts';
 import { OUTAGE_MS } from './faults/fault.ts';
 import { FaultPlan } from './faults/plan.ts';
 import { simplerFormsOf } from './faults/random.ts';
-import { pointsOf, type Point } from './faults/points.ts';
+import { pointsOf } from './faults/points.ts';
 import { Proxies } from './proxies.ts';
 import { recordingOf, speaksAgainst, type NodeRecording, type Observation } from './recording.ts';
 import { TakenRoutes } from './routes.ts';
 import {
   idOf,
+  isPlain,
   placeOf,
   plainSquare,
   sizesOf,
@@ -35,6 +36,8 @@ import { temporaryFolder, type Setting } from './setting.ts';
 import { hasSeveralAddresses, NEEDS_SHARED, sharingLines } from './shared-addresses.ts';
 import { stagesOf, variationsOf, type Planning } from './stages.ts';
 import { systemOf } from './system.ts';
+import { TraceChoice } from './wire/choice.ts';
+import { HoldPlan } from './wire/plan.ts';
 
 const SLOW_MS = [50, 200, 800];
 /** So many sizes are played at a time. Their nodes mostly wait. */
@@ -64,7 +67,6 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
   readonly confirmsEachStage = true;
   readonly #setting: Setting;
   readonly #planning: Planning;
-  readonly #points: readonly Point[];
   readonly #advice: readonly string[];
   readonly #lingerMs: number;
   readonly #removeFolder: () => Promise<void>;
@@ -92,16 +94,29 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
     const delaysMs = slowMs === undefined ? SLOW_MS : [slowMs];
     const slowed = quick === true ? sizes.slice(0, 2).slice(-1) : sizes;
     const { generated = GENERATED, outageMs = OUTAGE_MS, platform = process.platform } = options;
-    this.#points = pointsOf(contracts, system);
-    const faults = new FaultPlan({ system, points: this.#points, sizes, quick: quick === true, outageMs, platform });
-    this.#planning = { system, sizes, seed, generated, delaysMs, slowed, taken: new TakenRoutes(system), faults };
+    const [points, choice] = [pointsOf(contracts, system), new TraceChoice(system, contracts)];
+    const faults = new FaultPlan({ system, points, sizes, quick: quick === true, outageMs, platform });
+    this.#planning = {
+      system,
+      sizes,
+      seed,
+      generated,
+      delaysMs,
+      slowed,
+      taken: new TakenRoutes(system),
+      faults,
+      holds: new HoldPlan(points),
+      outageMs,
+      isQuick: quick === true,
+      choice,
+    };
     this.#advice = faults.isWanted || nodes.faults !== undefined ? [] : [NO_FAULTS];
     this.#isReplay = options.replay !== undefined;
     this.#lingerMs = options.quietMs ?? LINGER_MS;
     const { path: folder, remove } = temporaryFolder();
     this.#removeFolder = remove;
     const trace = { ...options.trace, contracts };
-    this.#setting = { system, contracts, signal, quietMs, folder, trace, proxies: new Proxies() };
+    this.#setting = { system, contracts, points, choice, signal, quietMs, folder, trace, proxies: new Proxies() };
   }
 
   placeOf(square: NodeSquare): Place {
@@ -159,7 +174,12 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
   }
 
   async replay(id: string, results: Results, player: NodePlayer): Promise<void> {
-    const square = squareOf(id, this.#setting.system, this.#points);
+    const { system, points, choice } = this.#setting;
+    const square = squareOf(id, system, points);
+    if (square.hold !== undefined) choice.choose('wire');
+    // An earlier request would change the history of a scenario, so other nodes show which the trace is.
+    if (choice.kind === undefined && !isPlain(square.earlier?.[0] ?? square))
+      await player.unlessStopped(() => this.playAlone(plainSquare(square.counts), 1));
     const cell = await player.cell(results.contract, square);
     if (cell !== undefined) results.add({ square, cell });
   }
@@ -184,8 +204,9 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
   }
 
   notPlayed(contract: Contract): readonly string[] {
-    const { taken, faults } = this.#planning;
-    return this.#isReplay ? [] : [...taken.unseen(contract), ...faults.notPlayed()];
+    const { taken, faults, holds, choice } = this.#planning;
+    if (this.#isReplay) return [];
+    return choice.kind === 'wire' ? holds.notPlayed() : [...taken.unseen(contract), ...faults.notPlayed()];
   }
 
   fixedTiming(): string | undefined {
@@ -200,9 +221,9 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
     await Promise.all([...this.#sessions.values()].map((session) => session.stop()));
     await this.#setting.proxies.close();
     await this.#removeFolder();
-    const advice = this.#isReplay
-      ? []
-      : [...this.#advice, ...sharingLines(this.#setting.system, this.#planning.taken.all())];
+    const { system, taken, holds, choice } = this.#planning;
+    const ofTrace = choice.kind === 'wire' ? holds.account(system) : this.#advice;
+    const advice = this.#isReplay ? [] : [...ofTrace, ...sharingLines(system, taken.all())];
     return { notes: [...this.#warnings.values()], advice, fixedTiming: this.fixedTiming() };
   }
 
@@ -253,6 +274,7 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
     this.#playedAt = performance.now();
     this.#planning.taken.add(asked, observation.routes);
     this.#planning.faults.learn(asked.counts, observation);
+    this.#planning.holds.learn(asked.counts, observation);
     if (isFailure) this.#earlier.getOrInsertComputed(idOf(asked, this.#setting.system), () => earlier);
     for (const { file, code, message, hint } of observation.history.own.read().warnings)
       this.#warnings.getOrInsertComputed(code, () => `${file} warning ${code} ${message}; ${hint}`);

@@ -111,6 +111,7 @@ function titleOf(
   if (first !== undefined && outcome === 'violates')
     return (
       first.change ??
+      holdTitle(first) ??
       countTitle(spec, first, names) ??
       forbiddenLineTitle(first) ??
       partOrderTitle(spec, first, excerpt, names) ??
@@ -121,6 +122,8 @@ function titleOf(
   if (reason !== undefined || awaited === undefined) return reason ?? OUTCOME_MEANING[outcome];
   return `the trace ends before ${names.describeArrow(awaited)}`;
 }
+
+const holdTitle = ({ topic, text }: Violation): string | undefined => (topic === 'hold' ? text : undefined);
 
 /** The numbers differ between the runs of one cause, so the example has them. */
 function countTitle(

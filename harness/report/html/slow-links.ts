@@ -8,8 +8,13 @@ export type EndNames = Readonly<Record<'from' | 'to', readonly string[]>>;
 const plain = (name: string): string => name.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
 
 /** The slowest of the links that the message took. */
-export function slowLinkOf(links: readonly SlowLink[], { event }: Excerpt, names: EndNames): SlowLink | undefined {
-  const isTaken = ({ kind = event.kind, label = event.label, ...ends }: SlowLink): boolean =>
+export function slowLinkOf(
+  links: readonly SlowLink[],
+  { event, arrow }: Excerpt,
+  names: EndNames,
+): SlowLink | undefined {
+  const isTaken = ({ kind = event.kind, label = event.label, heldArrows, ...ends }: SlowLink): boolean =>
+    heldArrows?.includes(arrow ?? -1) !== false &&
     kind === event.kind &&
     label === event.label &&
     (['from', 'to'] as const).every((end) => ends[end].some((one) => names[end].map(plain).includes(plain(one))));
@@ -17,5 +22,7 @@ export function slowLinkOf(links: readonly SlowLink[], { event }: Excerpt, names
 }
 
 /** The mark of a message on this link. */
-export const delayText = ({ ms, isOccasional }: SlowLink): string =>
-  isOccasional === true ? `slow up to ${ms} ms` : `slow ${ms} ms`;
+export function delayText({ ms, isOccasional, heldArrows }: SlowLink): string {
+  if (heldArrows !== undefined) return 'held';
+  return isOccasional === true ? `slow up to ${ms} ms` : `slow ${ms} ms`;
+}

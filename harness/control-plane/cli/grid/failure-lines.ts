@@ -44,7 +44,7 @@ export function faultLinesOf({ scenario }: AnyCell): readonly string[] {
 }
 
 function playsText(cell: AnyCell): string {
-  if (cell.plays === undefined) return '';
+  if (cell.plays === undefined || cell.plays.total === 1) return '';
   const { failed, total } = cell.plays;
   return ` (in ${failed} of ${total} plays${failsEveryTime(cell) ? '' : ', so its replay may pass'})`;
 }
@@ -59,6 +59,7 @@ async function parLines(
   const [violation] = verdict.instances.flatMap(({ violations }) => violations);
   const isRace =
     violation?.kind === 'out-of-order' &&
+    violation.topic !== 'hold' &&
     smallestFailure?.faultCount === undefined &&
     cells.some(({ result }) => result === 'holds');
   return isRace && spec.contract.isBindingShipped !== true ? suggestPar(spec, source, violation, cells) : [];

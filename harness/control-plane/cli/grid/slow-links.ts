@@ -26,8 +26,14 @@ const CHANNEL_MESSAGES: ReadonlyMap<string, Messages> = new Map<string, Messages
   ['runtime.stop', { from: ['Kubelet'], to: ['Docker'], label: 'StopContainer' }],
 ]);
 
+/** The links that a scenario has delayed or held. */
+export const slowLinksOf = (cell: AnyCell): readonly SlowLink[] => [
+  ...delayedLinksOf(cell),
+  ...('start' in cell.scenario ? [] : (cell.scenario.held ?? [])),
+];
+
 /** One link for each delay. On nodes, a schedule with an `order` delays only some messages. */
-export const slowLinksOf = ({ schedule, scenario }: AnyCell): readonly SlowLink[] =>
+const delayedLinksOf = ({ schedule, scenario }: AnyCell): readonly SlowLink[] =>
   Object.entries(schedule.delaysMs).map(([route, ms]) => {
     const ends = route.split(':');
     const messages = CHANNEL_MESSAGES.get(route) ?? { from: ends.slice(0, 1), to: ends.slice(1) };

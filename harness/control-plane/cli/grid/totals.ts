@@ -10,7 +10,7 @@ export function gridTotals(
 ): Pick<RunGrid, 'skipped' | 'varied'> {
   const cells = rows.flatMap((row) => row.cells);
   const counts = new Set(cells.flatMap(({ scenario }) => countsOf(scenario)));
-  const timings = new Set(cells.map(({ schedule }) => delaysText(schedule)));
+  const timings = new Set(cells.map(({ schedule, isHeld }) => `${delaysText(schedule)} ${isHeld}`));
   return { skipped, varied: { replicas: counts.size > 1, timings: fixedTiming === undefined && timings.size > 1 } };
 }
 

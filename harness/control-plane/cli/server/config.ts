@@ -43,13 +43,24 @@ export async function withConfig(io: Io, named: readonly string[], flags: Flags)
 
 /** A system on the command line replaces the whole server, whose command would start something else. */
 function serverOf(
-  { command, nodes, client, faults, fresh, addresses, lists, ...urls }: NonNullable<Config['conformance']>,
+  {
+    command,
+    nodes,
+    client,
+    faults,
+    fresh,
+    addresses,
+    lists,
+    setup,
+    trace,
+    ...urls
+  }: NonNullable<Config['conformance']>,
   flags: Flags,
   folder: string,
 ): Flags {
   if ((flags.target ?? flags.system ?? flags.kubeconfig) !== undefined) return {};
   if (nodes !== undefined && client !== undefined)
-    return { grid: true, nodes: { nodes, client, faults, fresh, addresses, lists, folder } };
+    return { grid: true, nodes: { nodes, client, faults, fresh, addresses, lists, setup, trace, folder } };
   const server = flags.trace === undefined ? urls : pick(urls, ['target']);
   if (command === undefined || flags.command !== undefined) return server;
   const words = typeof command === 'string' ? shellCommand(command) : command;

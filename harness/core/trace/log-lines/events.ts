@@ -135,8 +135,12 @@ export function textOf({ label, template }: Target, fields: Fields, { text }: Lo
   const request = template && requestIn(text);
   if (template && request && matchTemplate(template, request.method, request.path, request.query) !== null)
     return `${request.method} ${[request.path, request.query ?? []].flat().join('?')}`;
-  return label.replace(PLACEHOLDER, (whole, name: string) => valueOf(fields, name) ?? whole);
+  return fillLabel(label, fields);
 }
+
+/** The label with a field's value in place of each placeholder that has one. */
+export const fillLabel = (label: string, fields: Fields): string =>
+  label.replace(PLACEHOLDER, (whole, name: string) => valueOf(fields, name) ?? whole);
 
 /** The name of a placeholder that got no value. */
 export const missingValueIn = ({ text }: LineEvent, { label }: Target): string | undefined =>

@@ -65,6 +65,12 @@ const valueOfText = (text: string, field: TextField): Attribute | null =>
 
 const AS_WRITTEN = new TextValues({}, new NumberSample(() => []));
 
+/** The fields of a text that is no line of a log. `json` is the part that may have an object. */
+export function fieldsOfText(text: string, json: string): ReadonlyMap<string, Attribute> {
+  const record = { text, raw: json, source: '', line: 0, stamp: '', around: '', writer: undefined };
+  return new Map([...fieldsIn(record, AS_WRITTEN)].flatMap(([name, value]) => (value === null ? [] : [[name, value]])));
+}
+
 /** Whether a record has a field of exactly this name. */
 export const hasField = (record: LogRecord, name: string): boolean => fieldsIn(record, AS_WRITTEN).has(name);
 

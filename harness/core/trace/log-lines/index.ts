@@ -1,6 +1,7 @@
 export { convertLog, factsOfLog } from './convert-log.ts';
 export { DECIDING_CHARS, isLogOfLines } from './detect.ts';
-export { hasField } from './fields.ts';
+export { fillLabel } from './events.ts';
+export { fieldsOfText, hasField, jsonEntries } from './fields.ts';
 export { isTraceOfWriter } from './keyless.ts';
 export { statusRangeIn } from './labels.ts';
 export { LogReader, readLog, startOfLog } from './log.ts';

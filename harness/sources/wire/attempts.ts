@@ -1,0 +1,65 @@
+/** Makes one message of a request and its resends. */
+import { groupsOf } from '../../core/base/collections/index.ts';
+import { WIRE_CLIENT } from '../../core/trace/index.ts';
+import { repliesTo, type WireDiagram } from './arrows.ts';
+import type { Found, WireRun } from './types.ts';
+
+/** A request, with the first reply that any of its attempts got. */
+export interface Exchange {
+  readonly attempts: readonly [Found, ...Found[]];
+  readonly reply: Found | undefined;
+}
+
+const deliveryOf = (found: Found | undefined): number => found?.message.deliveredMs ?? Number.MAX_VALUE;
+
+/** Outside a fan-out, an attempt may go to another member. */
+export function exchangesOf(run: WireRun, diagram: WireDiagram): readonly Exchange[] {
+  const requests = run.found.filter(({ call }) => call === undefined);
+  const keyOf = ({ arrow, message }: Found): string =>
+    `${arrow.message.index} ${arrow.fanOut && `${message.from} ${message.to}`}`;
+  return groupsOf(requests, keyOf).flatMap((own) => {
+    const groups: [Found, ...Found[]][] = [];
+    for (const request of own) {
+      const last = groups.at(-1);
+      if (last && isResend(request, { last, count: groups.length }, run, diagram)) last.push(request);
+      else groups.push([request]);
+    }
+    return groups.map((attempts) => ({ attempts, reply: replyTo(attempts, run) }));
+  });
+}
+
+const replyTo = (attempts: readonly Found[], { found }: WireRun): Found | undefined =>
+  found
+    .filter(({ call }) => attempts.some((attempt) => attempt === call))
+    .sort((one, other) => deliveryOf(one) - deliveryOf(other))[0];
+
+/** The attempts of the latest equal request, and the number of such requests so far. */
+interface Earlier {
+  readonly last: readonly [Found, ...Found[]];
+  readonly count: number;
+}
+
+function isResend(request: Found, earlier: Earlier, run: WireRun, diagram: WireDiagram): boolean {
+  const { arrow, message } = request;
+  const isSpare = earlier.count >= arrow.most;
+  // One binary message may have several chunks with the ID.
+  if (message.form === 'binary') return isSpare || isUnanswered(request, earlier, run);
+  const { rules = [] } = diagram.contract;
+  if (rules.some((rule) => rule.kind === 'once' && arrow.target.arrows.includes(rule.arrow))) return false;
+  if (isSpare && (run.scenario.isDisturbed || followsUndrawnRequest(request, run))) return true;
+  const isAwaited = repliesTo(arrow, diagram).length > 0 && (isSpare || run.scenario.isDisturbed);
+  return isAwaited && earlier.last[0].message.text === message.text && isUnanswered(request, earlier, run);
+}
+
+const isUnanswered = ({ message }: Found, { last }: Earlier, run: WireRun): boolean =>
+  last[0].message.to === message.to && deliveryOf(replyTo(last, run)) > message.readMs;
+
+/** A further request of the client, which no arrow draws, may cause any message. */
+export const followsUndrawnRequest = ({ message }: Found, { messages, found }: WireRun): boolean =>
+  messages.some(
+    (one) =>
+      one.from === WIRE_CLIENT &&
+      one.form !== 'binary' &&
+      one.readMs < message.readMs &&
+      !found.some((other) => other.message === one),
+  );

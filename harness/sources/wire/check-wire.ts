@@ -1,0 +1,115 @@
+/** Gives the checker a diagram's events on the wire, and adds to its verdict what they rest on. */
+import { removeMessages } from '../../core/checker/planning/remove-messages.ts';
+import type { Contract, ContractException } from '../../core/contract/index.ts';
+import type { Trace, WireFacts } from '../../core/trace/index.ts';
+import {
+  specWithMissingEvidence,
+  withNotes,
+  type InstanceVerdict,
+  type SpecVerdict,
+  type Violation,
+} from '../../core/verdict/index.ts';
+import { mayWaitFor, memberOf } from './arrows.ts';
+import { eventsOf, GAVE_UP, type RunReading } from './events.ts';
+import { doubtOf, notesOf, quoted, unfoundNotes, unpairedMessages } from './notes.ts';
+import { readWire } from './read-wire.ts';
+import { checkedRuns, heldIn, readingsOf } from './readings.ts';
+import type { Found, WireReading, WireRun } from './types.ts';
+import { unfoundArrows, type Unfound } from './unfound.ts';
+
+type Check = (contract: Contract, trace: Trace) => SpecVerdict;
+
+const MAY_STOP: ContractException = {
+  reason: 'a run that is not confirmed may stop',
+  after: [{ from: null, to: null, isReply: null, match: { label: GAVE_UP, inside: { kind: 'free' } } }],
+  stop: true,
+  omit: [],
+  repeat: [],
+  fail: [],
+};
+
+/** `drawn` must have the groups of the record. `check` is the checker, for a trace of native events. */
+export function checkWire(drawn: Contract, facts: WireFacts, check: Check): SpecVerdict {
+  const wire = readWire(drawn, facts);
+  const runs = checkedRuns(wire, facts);
+  const unfound = unfoundArrows(wire, facts);
+  const checkReading = (readings: readonly RunReading[], losses: readonly string[] = []): SpecVerdict => {
+    const trace = { events: eventsOf(readings, facts), begun: true, ended: true, ...(losses.length > 0 && { losses }) };
+    const verdict = check(contractOf(readings, wire, unfound), trace);
+    return withNotes(verdict, [...unfoundNotes(unfound), ...notesOf(readings, wire)]);
+  };
+  const doubt = doubtOf(runs, wire);
+  if (doubt !== undefined) return specWithMissingEvidence(checkReading([]), doubt);
+  const readings = readingsOf(runs, wire);
+  const fitting = readings
+    .values()
+    .map((one) => checkReading(one))
+    .find(({ outcome }) => outcome !== 'violates');
+  return fitting ?? withHolds(checkReading(readings[0] ?? [], unpairedMessages(runs, wire)), runs);
+}
+
+/** The diagram as far as the wire can put it to the test. */
+function contractOf(readings: readonly RunReading[], wire: WireReading, unfound: readonly Unfound[]): Contract {
+  const { contract } = wire.diagram;
+  const { rules = [], exceptions = [], unordered } = contract;
+  const runs = readings.map(({ run }) => run);
+  // Our own hold must not break a time limit.
+  const delayed = wire.diagram.arrows
+    .filter((arrow) =>
+      runs.flatMap(heldIn).some((held) => held.arrow === arrow || mayWaitFor(arrow, held.arrow, wire.diagram)),
+    )
+    .flatMap(({ target }) => target.arrows);
+  const own: Contract = {
+    ...contract,
+    order: 'causal',
+    unordered: [...unordered, ...acrossConnections(runs)],
+    rules: rules.filter((rule) => rule.kind !== 'within' || !delayed.includes(rule.arrow)),
+    ...(readings.some(({ mayStop }) => mayStop) && { exceptions: [...exceptions, MAY_STOP] }),
+  };
+  const removed = unfound.flatMap(({ arrow, cause }) =>
+    arrow.target.messages.map(({ index }) => [index, { reason: cause }] as const),
+  );
+  return removeMessages(own, new Map(removed));
+}
+
+/** The pairs of arrows from one node to another that a run has sent on different connections. */
+function acrossConnections(runs: readonly WireRun[]): readonly (readonly [number, number])[] {
+  const isAcross = ({ message: one }: Found, { message: other }: Found): boolean =>
+    one.from === other.from && one.to === other.to && one.connection !== other.connection;
+  const indexesOf = ({ arrow }: Found): readonly number[] => arrow.target.messages.map(({ index }) => index);
+  const pairs = runs
+    .flatMap(({ found }) =>
+      found.flatMap((one) => found.filter((other) => isAcross(one, other)).map((other) => [one, other] as const)),
+    )
+    .flatMap(([one, other]) =>
+      indexesOf(one).flatMap((first) => indexesOf(other).map((second) => [first, second] as const)),
+    );
+  return [...new Map(pairs.filter(([first, second]) => first < second).map((pair) => [pair.join(), pair])).values()];
+}
+
+/** Says of a violation that came during a hold what was held. */
+function withHolds(verdict: SpecVerdict, runs: readonly WireRun[]): SpecVerdict {
+  const run = runs.find((one) => heldIn(one).length > 0);
+  const explained = (instance: InstanceVerdict): InstanceVerdict => {
+    const [first, ...others] = instance.violations;
+    const isOwn = instance.excerpt.some(({ event }) => event.traceId === run?.id);
+    return run && first && isOwn ? { ...instance, violations: [duringHold(first, run), ...others] } : instance;
+  };
+  return { ...verdict, instances: verdict.instances.map(explained) };
+}
+
+function duringHold(violation: Violation, run: WireRun): Violation {
+  const held = heldIn(run);
+  const endMs = Number(run.scenario.hold?.endMs);
+  const blamed = violation.kind === 'missing' ? violation.mustFollow : violation.arrow;
+  const early = run.found
+    .filter(({ message }) => message.readMs < endMs)
+    .find((one) => !held.includes(one) && one.arrow.target.arrows.includes(blamed ?? -1));
+  const [first] = held;
+  if (early === undefined || first === undefined || violation.rule !== undefined) return violation;
+  const members = new Intl.ListFormat('en-GB').format(
+    held.map(({ arrow, message }) => memberOf(arrow, message)).sort(),
+  );
+  const text = `${quoted(early.arrow)} was sent while ${quoted(first.arrow)} was held for ${members}`;
+  return { ...violation, topic: 'hold', text };
+}

@@ -1,0 +1,118 @@
+/** Turns the arrows of runs into the events that the checker takes. */
+import { fillLabel, type SourcedEvent, type TraceEvent, type WireFacts } from '../../core/trace/index.ts';
+import { isReply, isToItself, type WireArrow } from './arrows.ts';
+import type { Exchange } from './attempts.ts';
+import { fieldsOf, requestOf } from './kinds.ts';
+import type { Found, WireRun } from './types.ts';
+
+/** One reading of a run. */
+export interface RunReading {
+  readonly run: WireRun;
+  readonly exchanges: readonly Exchange[];
+  /** It may lack its end, because it has met an error or was not confirmed under a delay or a hold. */
+  readonly mayStop: boolean;
+}
+
+/** The label of the event that ends such a run. */
+export const GAVE_UP = 'the run ends without its answer';
+
+/** The proxies' clock counts in steps of a microsecond, so half of one lies between any two of its times. */
+const BETWEEN_MS = 0.0005;
+
+/** An event whose positions are still times. */
+interface Timed {
+  readonly event: Omit<TraceEvent, 'seq'>;
+  readonly sentMs: number;
+  readonly receivedMs: number;
+  /** The ID of its message. */
+  readonly of: number;
+}
+
+/** In the order of their sends. A message that is still held is received after everything else. */
+export function eventsOf(readings: readonly RunReading[], facts: WireFacts): readonly SourcedEvent[] {
+  const endMs = facts.messages.reduce((last, { readMs, deliveredMs = readMs }) => Math.max(last, deliveredMs), 0) + 1;
+  const timed = readings.flatMap((reading) => timedEventsOf(reading, endMs, facts));
+  const ends = timed
+    .flatMap((one) => [
+      { one, ms: one.sentMs, isSend: true },
+      { one, ms: one.receivedMs, isSend: false },
+    ])
+    .sort((one, other) => one.ms - other.ms);
+  const receipts = new Map(ends.flatMap(({ one, isSend }, at) => (isSend ? [] : [[one, at + 1] as const])));
+  const lines = new Map(facts.messages.map(({ id }, at) => [id, at + 2]));
+  return ends.flatMap(({ one, isSend }, at) => {
+    const times = { time: facts.originMs + one.sentMs, receivedTime: facts.originMs + one.receivedMs };
+    const event = { ...one.event, ...times, seq: at + 1, receivedSeq: Number(receipts.get(one)) };
+    return isSend ? { event, source: facts.source, line: lines.get(one.of) ?? 1 } : [];
+  });
+}
+
+function timedEventsOf({ run, exchanges, mayStop }: RunReading, endMs: number, facts: WireFacts): readonly Timed[] {
+  const timed = exchanges.flatMap(({ attempts: [first], reply }) => {
+    const { message } = reply?.call ?? first;
+    const sentMs = isToItself(first.arrow) ? earliestMsOf(first, run) : first.message.readMs;
+    // A server may answer before it has read all of a request.
+    const answeredMs = (reply?.message.readMs ?? Infinity) - BETWEEN_MS;
+    const receivedMs = isToItself(first.arrow) ? sentMs : Math.min(message.deliveredMs ?? endMs, answeredMs);
+    const event = eventOf({ ...first, message }, run, facts);
+    const request = { event, sentMs: Math.min(sentMs, receivedMs), receivedMs, of: first.message.id };
+    return reply === undefined ? [request] : [request, timedReply(reply, eventOf(reply, run, facts), endMs)];
+  });
+  const event = { from: 'grid', to: 'grid', kind: 'self' as const, label: GAVE_UP, traceId: run.id };
+  return mayStop ? [...timed, { event, sentMs: endMs + 1, receivedMs: endMs + 1, of: -1 }] : timed;
+}
+
+const timedReply = ({ message }: Found, event: Timed['event'], endMs: number): Timed => ({
+  event,
+  sentMs: message.readMs,
+  receivedMs: message.deliveredMs ?? endMs,
+  of: message.id,
+});
+
+/** A line may reach its log late, so it may have been written before the node's next send. */
+function earliestMsOf({ arrow, message }: Found, { found }: WireRun): number {
+  const earlier = found.filter((one) => one.arrow === arrow && one.message.from === message.from);
+  const next = found
+    .filter((one) => one.message.from === message.from && one.arrow.message.index > arrow.message.index)
+    .filter((one) => !isToItself(one.arrow))
+    .map((one) => one.message.readMs - BETWEEN_MS);
+  return earlier.length > 1 ? message.readMs : Math.min(message.readMs, ...next);
+}
+
+function eventOf(found: Found, run: WireRun, { groups }: WireFacts): Timed['event'] {
+  const { arrow, message, call } = found;
+  const members = Object.values(groups).flat();
+  const { from, to } = arrow.target;
+  const { status, httpStatus } = arrow.message.match;
+  const fields = new Map([...fieldsOf(message), ...phraseValuesOf(found)]);
+  return {
+    from: members.includes(message.from) ? message.from : from.name,
+    to: members.includes(message.to) ? message.to : to.name,
+    kind: kindOf(arrow),
+    label: labelOf(found, fields, run),
+    id: `${run.id}:${message.id}`,
+    traceId: run.id,
+    attributes: Object.fromEntries(fields),
+    ...(isReply(arrow) && { replyTo: `${run.id}:${call?.message.id}` }),
+    ...(message.status !== undefined && (status ?? httpStatus) !== undefined && { status: message.status }),
+  };
+}
+
+const phraseValuesOf = ({ arrow: { target }, message }: Found): readonly (readonly [string, string])[] =>
+  target.finders.flatMap(({ find }) => [...(find(message.text)?.values ?? [])]);
+
+function kindOf(arrow: WireArrow): TraceEvent['kind'] {
+  if (isToItself(arrow)) return 'self';
+  return arrow.message.kind === 'send' ? 'async' : arrow.message.kind;
+}
+
+/** The drawn label, so that no payload becomes text of a report. A placeholder without a value gets the run's ID. */
+function labelOf(
+  { arrow: { target }, message }: Found,
+  fields: Parameters<typeof fillLabel>[1],
+  { id }: WireRun,
+): string {
+  const [method, path, query] = requestOf(message) ?? [];
+  if (target.template !== undefined && path !== undefined) return `${method} ${[path, query ?? []].flat().join('?')}`;
+  return fillLabel(target.label, fields).replace(/\{[A-Za-z_][\w.-]*\}/g, id);
+}

@@ -1,0 +1,73 @@
+/** Says whose run a message may belong to, whatever the diagram. */
+import { isHeartbeat } from '../../core/base/words/index.ts';
+import { WIRE_CLIENT, type WireClient, type WireMessage, type WireRecord } from '../../core/trace/index.ts';
+import { kindOf } from './kinds.ts';
+
+const linkOf = ({ from, to }: Pick<WireMessage, 'from' | 'to'>): string => `${from}\n${to}`;
+
+const hasClient = ({ from, to }: WireMessage): boolean => from === WIRE_CLIENT || to === WIRE_CLIENT;
+
+export class Links {
+  readonly #record: WireRecord;
+  readonly #byLink: ReadonlyMap<string, readonly WireMessage[]>;
+  /** By connection of a client: the IDs that it has sent on it. */
+  readonly #connectionIds = new Map<number, readonly string[]>();
+  /** Each link with each kind of message that it carries while there is no client. */
+  readonly #idleKinds: ReadonlySet<string>;
+  readonly #byClient = new Map<WireClient, WireMessage[]>();
+
+  constructor(record: WireRecord) {
+    const { messages } = record;
+    this.#record = record;
+    this.#byLink = Map.groupBy(messages, linkOf);
+    for (const { from, connection, runs } of messages)
+      if (from === WIRE_CLIENT && runs !== undefined) this.#connectionIds.getOrInsert(connection, runs);
+    const idle = messages.filter((one) => one.runs === undefined && this.#clientsAt(one).length === 0);
+    this.#idleKinds = new Set(idle.map((one) => `${linkOf(one)}\n${kindOf(one)}`));
+    for (const message of messages)
+      for (const client of this.#ownersOf(message)) this.#byClient.getOrInsert(client, []).push(message);
+  }
+
+  /** Those with its ID, and if it is alone, all that its scenario has besides heartbeats. */
+  of(client: WireClient): readonly WireMessage[] {
+    return this.#byClient.get(client) ?? [];
+  }
+
+  /** All that went in the opposite direction. */
+  backFrom({ from, to }: WireMessage): readonly WireMessage[] {
+    return this.#byLink.get(linkOf({ from: to, to: from })) ?? [];
+  }
+
+  /** Whether the message, or a client's connection as a whole, has this client's ID. */
+  hasId(message: WireMessage, { id }: WireClient): boolean {
+    return this.#idsOf(message).includes(id);
+  }
+
+  /** Whether it has only the IDs of other clients of its scenario. */
+  isOfOthers(message: WireMessage, client: WireClient): boolean {
+    return !this.hasId(message, client) && this.#clientsAt(message).some((other) => this.hasId(message, other));
+  }
+
+  /** Whether such messages also flow between runs. All binary ones are of one kind. */
+  isHeartbeat(message: WireMessage): boolean {
+    if (message.runs !== undefined || hasClient(message)) return false;
+    return this.#idleKinds.has(`${linkOf(message)}\n${kindOf(message)}`) || isHeartbeat(kindOf(message));
+  }
+
+  #idsOf(message: WireMessage): readonly string[] {
+    return (hasClient(message) ? this.#connectionIds.get(message.connection) : message.runs) ?? [];
+  }
+
+  #clientsAt({ readMs }: WireMessage): readonly WireClient[] {
+    return this.#record.scenarios.findLast(({ startMs }) => startMs <= readMs)?.clients ?? [];
+  }
+
+  /** Beside a current ID, an earlier one is only data, as in a page of a database. */
+  #ownersOf(message: WireMessage): readonly WireClient[] {
+    const [ids, current] = [this.#idsOf(message), this.#clientsAt(message)];
+    if (ids.length === 0) return current.length === 1 && !this.isHeartbeat(message) ? current : [];
+    const named = current.filter(({ id }) => ids.includes(id));
+    if (named.length > 0) return named;
+    return this.#record.scenarios.flatMap(({ clients }) => clients.filter(({ id }) => ids.includes(id)));
+  }
+}

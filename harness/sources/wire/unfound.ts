@@ -1,0 +1,66 @@
+/** The drawn arrows that the wire cannot show, each with the cause. */
+import { enclosingOperands, type PlacedOperand } from '../../core/contract/index.ts';
+import type { WireFacts } from '../../core/trace/index.ts';
+import { isOnRoute, isReply, isToItself, type WireArrow } from './arrows.ts';
+import type { WireReading } from './types.ts';
+
+/** An arrow that is left out of the check, which blocks a pass. */
+export interface Unfound {
+  readonly arrow: WireArrow;
+  readonly cause: string;
+  /** Its message may still come. */
+  readonly isAwaited: boolean;
+}
+
+/** An arrow that some run has had is required of the others. So is a reply, if its link carries anything. */
+export function unfoundArrows(wire: WireReading, facts: WireFacts): readonly Unfound[] {
+  const { arrows } = wire.diagram;
+  const seen = new Set(wire.runs.flatMap(({ found }) => found.map(({ arrow }) => arrow)));
+  if (seen.size === 0) return [];
+  const isDue = dueTest(seen, wire);
+  const hasCall = ({ calls }: WireArrow): boolean =>
+    [...seen].some(({ target }) => target.messages.some(({ index }) => calls.includes(index)));
+  const isMissing = (arrow: WireArrow): boolean =>
+    isReply(arrow) && hasCall(arrow) && facts.messages.some((message) => isOnRoute(message, arrow));
+  return arrows.flatMap((arrow) => {
+    const obstacle = obstacleTo(arrow);
+    if (seen.has(arrow) || isMissing(arrow) || (obstacle === undefined && !isDue(arrow))) return [];
+    const isAwaited = arrow.senders.length > 0 && arrow.receivers.length > 0;
+    return { arrow, cause: obstacle ?? causeOf(arrow, wire, facts), isAwaited };
+  });
+}
+
+/** An arrow is due unless it is in a branch or loop of which no arrow has occurred. */
+function dueTest(seen: ReadonlySet<WireArrow>, { diagram }: WireReading): (arrow: WireArrow) => boolean {
+  const { fragments = [], fanOuts = [] } = diagram.contract;
+  const around = enclosingOperands(fragments);
+  const isChoice = ({ at, fragment }: PlacedOperand): boolean =>
+    ['alt', 'opt', 'break', 'loop'].includes(fragment.kind) && !fanOuts.some((one) => one.fragment === at.fragment);
+  const taken = new Set(
+    [...seen]
+      .filter(({ target }) => target.arrows.length === 1)
+      .flatMap(({ message }) => around(message.drawn).map(({ operand }) => operand)),
+  );
+  return ({ target }) =>
+    target.arrows.some((drawn) => around(drawn).every((placed) => !isChoice(placed) || taken.has(placed.operand)));
+}
+
+function obstacleTo(arrow: WireArrow): string | undefined {
+  const { senders, receivers, target } = arrow;
+  if (senders.length === 0) return `${target.from.name} is not under "nodes"`;
+  if (receivers.length === 0) return `${target.to.name} is not under "nodes"`;
+  return isToItself(arrow) ? `it stays inside ${target.from.name}, and no line of that log has its words` : undefined;
+}
+
+function causeOf(arrow: WireArrow, { links }: WireReading, { messages }: WireFacts): string {
+  const { from, to, template } = arrow.target;
+  const route = `from ${from.name} to ${to.name}`;
+  const onRoute = messages.filter((message) => isOnRoute(message, arrow));
+  if (onRoute.length === 0)
+    return `no proxy saw a message ${route}; a node must get the other's address from its command, or announce its {public.address}`;
+  if (onRoute.every((message) => links.isHeartbeat(message)))
+    return `the link ${route} is busy between runs, and no message on it has the run's ID; pass {run} to the client, and turn off encryption and compression`;
+  return template === undefined
+    ? `no message ${route} is left for it; if it shares one with another arrow, draw them as one`
+    : `no request ${route} has that method and path`;
+}
