@@ -77,13 +77,7 @@ async function buildProduct() {
     minifyWhitespace: true,
     minifySyntax: true,
     lineLimit: 200,
-    plugins: [
-      precompiledSchema,
-      lazyModules,
-      separateLibraries('./libraries', libraries),
-      lazySources,
-      launcherImports,
-    ],
+    plugins: [precompiledSchema, lazyModules, separateLibraries(libraries), lazySources, launcherImports],
   });
   const source = toAscii(await readFile('dist/bundle.cjs', 'utf8'));
   await writeFile('dist/bundle.cjs', source);
@@ -121,11 +115,11 @@ async function buildLauncher(hash) {
 /** @returns {Promise<void>} */
 async function buildPreloads() {
   // Preloads run in the user's processes. They are CommonJS, because `--require` also reaches workers.
+  // Each is one file, since a `require` would pass a library through the user's hooks, and through ours.
   const preload = {
     format: 'cjs',
     outdir: 'dist/preload',
     outExtension: { '.js': '.cjs' },
-    plugins: [separateLibraries('../libraries', libraries)],
   };
   await bundle({
     ...preload,

@@ -12,19 +12,18 @@ const RARELY_USED =
   /^(?:node:(?:https?|crypto|child_process|zlib)|re2js|decimal\.js|fast-xml-parser|@babel\/parser|@lezer\/python)$/;
 
 /**
- * Leaves the large libraries out of a bundle, and lists them for the caller to build.
- * @param {string} folder The path of dist/libraries from the bundle.
+ * Leaves the large libraries out of the bundle, and lists them for the caller to build.
  * @param {Record<string, string>} entryPoints Gets each library's specifier, by the name of its file.
  * @returns {import('esbuild').Plugin}
  */
-export function separateLibraries(folder, entryPoints) {
+export function separateLibraries(entryPoints) {
   return {
     name: 'separate-libraries',
     setup(bundler) {
       bundler.onResolve({ filter: SEPARATE_LIBRARY }, ({ path }) => {
         const name = path.replaceAll(/^@|\.js(?:on)?$/g, '').replaceAll('/', '-');
         entryPoints[name] = path;
-        return { path: `${folder}/${name}${path.endsWith('.json') ? '.json' : '.cjs'}`, external: true };
+        return { path: `./libraries/${name}${path.endsWith('.json') ? '.json' : '.cjs'}`, external: true };
       });
     },
   };
