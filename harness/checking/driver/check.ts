@@ -1,6 +1,6 @@
 import type { Contract } from '../../core/contract/index.ts';
 import { sourceOf, TRACE_SOURCES, verdictOfResult } from '../../sources/index.ts';
-import type { Trace } from '../../core/trace/index.ts';
+import type { Trace, WireFacts } from '../../core/trace/index.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
 import { findingsOfTrace, verdictOfFindings } from '../../core/check.ts';
 import type { CheckOptions } from '../../core/checker/in-memory/options.ts';
@@ -15,7 +15,7 @@ import type { Reviewed } from './reviewed-result.ts';
 
 /** Like `check`, but its notes have not taken effect. For callers that ask whether the runs follow the diagram, or add notes. */
 export function checkRuns(drawn: Contract, given: Trace, options: CheckOptions = {}): SpecVerdict {
-  if (given.wire !== undefined) return checkOnWire(drawn, given.wire, (own, trace) => checkRuns(own, trace, options));
+  if (given.wire !== undefined) return checkOnWire(drawn, given.wire, options, checkRuns);
   const contract = contractOfTrace(drawn, given);
   const prepared = prepareTrace(contract, given, options);
   const [ofCalls] = checkCalls([contract], prepared.trace, options) ?? [];
@@ -23,8 +23,15 @@ export function checkRuns(drawn: Contract, given: Trace, options: CheckOptions =
 }
 
 /** A record of the wire names the members of its cluster. */
-const checkOnWire: typeof checkWire = (drawn, wire, check) =>
-  checkWire(drawn, wire, (contract, trace) => check(contractOfCluster(contract, wire.groups), trace));
+const checkOnWire = (
+  drawn: Contract,
+  wire: WireFacts,
+  options: CheckOptions,
+  check: typeof checkWithoutHints,
+): SpecVerdict =>
+  checkWire(drawn, wire, (contract, trace) =>
+    check(contractOfCluster(contract, wire.groups), trace, trace.ended ? options : { ...options, complete: false }),
+  );
 
 /** The verdict for what the search has found in a trace in memory. */
 export function reviewedVerdict(
@@ -41,8 +48,7 @@ export function reviewedVerdict(
 
 /** Like `checkRuns`, without advisory notes and the table of unmatched events. For callers that discard most verdicts. */
 export function checkWithoutHints(contract: Contract, given: Trace, options: CheckOptions): SpecVerdict {
-  if (given.wire !== undefined)
-    return checkOnWire(contract, given.wire, (own, trace) => checkWithoutHints(own, trace, options));
+  if (given.wire !== undefined) return checkOnWire(contract, given.wire, options, checkWithoutHints);
   return checkCalls([contract], given, options)?.[0] ?? checkWithUnmatched(contract, given, options).verdict;
 }
 

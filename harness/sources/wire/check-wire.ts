@@ -1,16 +1,18 @@
 /** Gives the checker a diagram's events on the wire, and adds to its verdict what they rest on. */
 import { removeMessages } from '../../core/checker/planning/remove-messages.ts';
-import type { Contract, ContractException } from '../../core/contract/index.ts';
+import type { Contract } from '../../core/contract/index.ts';
 import type { Trace, WireFacts } from '../../core/trace/index.ts';
 import {
+  excusedBy,
   specWithMissingEvidence,
+  withFinding,
   withNotes,
   type InstanceVerdict,
   type SpecVerdict,
   type Violation,
 } from '../../core/verdict/index.ts';
-import { mayWaitFor, memberOf } from './arrows.ts';
-import { eventsOf, GAVE_UP, type RunReading } from './events.ts';
+import { mayWaitFor, memberOf, type WireDiagram } from './arrows.ts';
+import { eventsOf, type RunReading } from './events.ts';
 import { doubtOf, notesOf, quoted, unfoundNotes, unpairedMessages } from './notes.ts';
 import { readWire } from './read-wire.ts';
 import { checkedRuns, heldIn, readingsOf } from './readings.ts';
@@ -19,23 +21,22 @@ import { unfoundArrows, type Unfound } from './unfound.ts';
 
 type Check = (contract: Contract, trace: Trace) => SpecVerdict;
 
-const MAY_STOP: ContractException = {
-  reason: 'a run that is not confirmed may stop',
-  after: [{ from: null, to: null, isReply: null, match: { label: GAVE_UP, inside: { kind: 'free' } } }],
-  stop: true,
-  omit: [],
-  repeat: [],
-  fail: [],
-};
+const MAY_STOP = excusedBy(['a run that is not confirmed may stop early']);
 
-/** `drawn` must have the groups of the record. `check` is the checker, for a trace of native events. */
+/** `check` is the checker, for a trace of native events that is complete only if it has `ended`. */
 export function checkWire(drawn: Contract, facts: WireFacts, check: Check): SpecVerdict {
   const wire = readWire(drawn, facts);
   const runs = checkedRuns(wire, facts);
   const unfound = unfoundArrows(wire, facts);
   const checkReading = (readings: readonly RunReading[], losses: readonly string[] = []): SpecVerdict => {
-    const trace = { events: eventsOf(readings, facts), begun: true, ended: true, ...(losses.length > 0 && { losses }) };
-    const verdict = check(contractOf(readings, wire, unfound), trace);
+    const stopped = readings.filter(({ mayStop }) => mayStop).map(({ run }) => run);
+    const trace = {
+      events: eventsOf(readings, facts),
+      begun: true,
+      ended: stopped.length === 0,
+      ...(losses.length > 0 && { losses }),
+    };
+    const verdict = withStopped(check(contractOf(readings, wire, unfound), trace), stopped);
     return withNotes(verdict, [...unfoundNotes(unfound), ...notesOf(readings, wire)]);
   };
   const doubt = doubtOf(runs, wire);
@@ -45,13 +46,26 @@ export function checkWire(drawn: Contract, facts: WireFacts, check: Check): Spec
     .values()
     .map((one) => checkReading(one))
     .find(({ outcome }) => outcome !== 'violates');
-  return fitting ?? withHolds(checkReading(readings[0] ?? [], unpairedMessages(runs, wire)), runs);
+  return fitting ?? withHolds(checkReading(readings[0] ?? [], unpairedMessages(runs, wire)), runs, wire);
+}
+
+const isOf = ({ excerpt }: InstanceVerdict, { id }: WireRun): boolean =>
+  excerpt.some(({ event }) => event.traceId === id);
+
+/** Excuses the runs that only lack their end. The other runs of their scenario must still be complete. */
+function withStopped(verdict: SpecVerdict, stopped: readonly WireRun[]): SpecVerdict {
+  if (stopped.length === 0 || verdict.outcome !== 'incomplete') return verdict;
+  const instances = verdict.instances.map((one) =>
+    stopped.some((run) => isOf(one, run)) ? withFinding(one, MAY_STOP) : one,
+  );
+  const isExcused = instances.every(({ outcome }) => outcome === 'conforms');
+  return isExcused ? withFinding({ ...verdict, instances }, MAY_STOP) : { ...verdict, instances };
 }
 
 /** The diagram as far as the wire can put it to the test. */
 function contractOf(readings: readonly RunReading[], wire: WireReading, unfound: readonly Unfound[]): Contract {
   const { contract } = wire.diagram;
-  const { rules = [], exceptions = [], unordered } = contract;
+  const { rules = [], unordered } = contract;
   const runs = readings.map(({ run }) => run);
   // Our own hold must not break a time limit.
   const delayed = wire.diagram.arrows
@@ -64,7 +78,6 @@ function contractOf(readings: readonly RunReading[], wire: WireReading, unfound:
     order: 'causal',
     unordered: [...unordered, ...acrossConnections(runs)],
     rules: rules.filter((rule) => rule.kind !== 'within' || !delayed.includes(rule.arrow)),
-    ...(readings.some(({ mayStop }) => mayStop) && { exceptions: [...exceptions, MAY_STOP] }),
   };
   const removed = unfound.flatMap(({ arrow, cause }) =>
     arrow.target.messages.map(({ index }) => [index, { reason: cause }] as const),
@@ -88,17 +101,18 @@ function acrossConnections(runs: readonly WireRun[]): readonly (readonly [number
 }
 
 /** Says of a violation that came during a hold what was held. */
-function withHolds(verdict: SpecVerdict, runs: readonly WireRun[]): SpecVerdict {
+function withHolds(verdict: SpecVerdict, runs: readonly WireRun[], { diagram }: WireReading): SpecVerdict {
   const run = runs.find((one) => heldIn(one).length > 0);
   const explained = (instance: InstanceVerdict): InstanceVerdict => {
     const [first, ...others] = instance.violations;
-    const isOwn = instance.excerpt.some(({ event }) => event.traceId === run?.id);
-    return run && first && isOwn ? { ...instance, violations: [duringHold(first, run), ...others] } : instance;
+    return run && first && isOf(instance, run)
+      ? { ...instance, violations: [duringHold(first, run, diagram), ...others] }
+      : instance;
   };
   return { ...verdict, instances: verdict.instances.map(explained) };
 }
 
-function duringHold(violation: Violation, run: WireRun): Violation {
+function duringHold(violation: Violation, run: WireRun, diagram: WireDiagram): Violation {
   const held = heldIn(run);
   const endMs = Number(run.scenario.hold?.endMs);
   const blamed = violation.kind === 'missing' ? violation.mustFollow : violation.arrow;
@@ -106,7 +120,7 @@ function duringHold(violation: Violation, run: WireRun): Violation {
     .filter(({ message }) => message.readMs < endMs)
     .find((one) => !held.includes(one) && one.arrow.target.arrows.includes(blamed ?? -1));
   const [first] = held;
-  if (early === undefined || first === undefined || violation.rule !== undefined) return violation;
+  if (early === undefined || first === undefined || !mayWaitFor(early.arrow, first.arrow, diagram)) return violation;
   const members = new Intl.ListFormat('en-GB').format(
     held.map(({ arrow, message }) => memberOf(arrow, message)).sort(),
   );

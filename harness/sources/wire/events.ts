@@ -13,9 +13,6 @@ export interface RunReading {
   readonly mayStop: boolean;
 }
 
-/** The label of the event that ends such a run. */
-export const GAVE_UP = 'the run ends without its answer';
-
 /** The proxies' clock counts in steps of a microsecond, so half of one lies between any two of its times. */
 const BETWEEN_MS = 0.0005;
 
@@ -47,19 +44,19 @@ export function eventsOf(readings: readonly RunReading[], facts: WireFacts): rea
   });
 }
 
-function timedEventsOf({ run, exchanges, mayStop }: RunReading, endMs: number, facts: WireFacts): readonly Timed[] {
-  const timed = exchanges.flatMap(({ attempts: [first], reply }) => {
+function timedEventsOf({ run, exchanges }: RunReading, endMs: number, facts: WireFacts): readonly Timed[] {
+  return exchanges.flatMap(({ attempts, reply }) => {
+    const [first] = attempts;
     const { message } = reply?.call ?? first;
+    const arrivals = attempts.flatMap((one) => (one.message.to === message.to ? (one.message.deliveredMs ?? []) : []));
     const sentMs = isToItself(first.arrow) ? earliestMsOf(first, run) : first.message.readMs;
     // A server may answer before it has read all of a request.
     const answeredMs = (reply?.message.readMs ?? Infinity) - BETWEEN_MS;
-    const receivedMs = isToItself(first.arrow) ? sentMs : Math.min(message.deliveredMs ?? endMs, answeredMs);
+    const receivedMs = isToItself(first.arrow) ? sentMs : Math.min(endMs, ...arrivals, answeredMs);
     const event = eventOf({ ...first, message }, run, facts);
     const request = { event, sentMs: Math.min(sentMs, receivedMs), receivedMs, of: first.message.id };
     return reply === undefined ? [request] : [request, timedReply(reply, eventOf(reply, run, facts), endMs)];
   });
-  const event = { from: 'grid', to: 'grid', kind: 'self' as const, label: GAVE_UP, traceId: run.id };
-  return mayStop ? [...timed, { event, sentMs: endMs + 1, receivedMs: endMs + 1, of: -1 }] : timed;
 }
 
 const timedReply = ({ message }: Found, event: Timed['event'], endMs: number): Timed => ({

@@ -23,8 +23,13 @@ const subjectsOf = ({ target, message }: WireArrow): readonly string[] => [
   subjectOf(target.contract.drawn[message.drawn]),
 ];
 
-/** A kind has words of a payload. */
-const shown = (kind: string, { diagram }: WireReading): string => showText(kind, shownBy(diagram.contract));
+/** The start of a kind that is in our own words, or in those of HTTP. The rest is from a payload. */
+const OWN_WORDS = /^(?:\dxx|GET|HEAD|POST|PUT|PATCH|DELETE|binary message.*)\b/;
+
+function shown(kind: string, { diagram }: WireReading): string {
+  const [own = ''] = OWN_WORDS.exec(kind) ?? [];
+  return own + showText(kind.slice(own.length), shownBy(diagram.contract));
+}
 
 const listed = (kind: Note['kind'], start: string, items: readonly string[]): readonly Note[] =>
   items.length === 0 ? [] : [{ kind, text: `${start}: ${[...new Set(items)].join(', ')}` }];

@@ -1,4 +1,5 @@
 /** Says whose run a message may belong to, whatever the diagram. */
+import { countWhile } from '../../core/base/collections/index.ts';
 import { isHeartbeat } from '../../core/base/words/index.ts';
 import { WIRE_CLIENT, type WireClient, type WireMessage, type WireRecord } from '../../core/trace/index.ts';
 import { kindOf } from './kinds.ts';
@@ -14,6 +15,8 @@ export class Links {
   readonly #connectionIds = new Map<number, readonly string[]>();
   /** Each link with each kind of message that it carries while there is no client. */
   readonly #idleKinds: ReadonlySet<string>;
+  /** Each connection with each node that has sent lines or chunks on it. */
+  readonly #speakers: ReadonlySet<string>;
   readonly #byClient = new Map<WireClient, WireMessage[]>();
 
   constructor(record: WireRecord) {
@@ -22,6 +25,9 @@ export class Links {
     this.#byLink = Map.groupBy(messages, linkOf);
     for (const { from, connection, runs } of messages)
       if (from === WIRE_CLIENT && runs !== undefined) this.#connectionIds.getOrInsert(connection, runs);
+    this.#speakers = new Set(
+      messages.flatMap(({ connection, from, form }) => (form === 'http' ? [] : `${connection} ${from}`)),
+    );
     const idle = messages.filter((one) => one.runs === undefined && this.#clientsAt(one).length === 0);
     this.#idleKinds = new Set(idle.map((one) => `${linkOf(one)}\n${kindOf(one)}`));
     for (const message of messages)
@@ -36,6 +42,17 @@ export class Links {
   /** All that went in the opposite direction. */
   backFrom({ from, to }: WireMessage): readonly WireMessage[] {
     return this.#byLink.get(linkOf({ from: to, to: from })) ?? [];
+  }
+
+  /** Those of them that were read after it was delivered. */
+  backAfter(message: WireMessage): readonly WireMessage[] {
+    const back = this.backFrom(message);
+    return back.slice(countWhile(back, ({ readMs }) => readMs <= (message.deliveredMs ?? Infinity)));
+  }
+
+  /** Whether its connection also has messages of its receiver, apart from the HTTP request that opened a stream. */
+  isInDialog({ connection, to }: WireMessage): boolean {
+    return this.#speakers.has(`${connection} ${to}`);
   }
 
   /** Whether the message, or a client's connection as a whole, has this client's ID. */

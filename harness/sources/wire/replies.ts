@@ -35,28 +35,26 @@ class ReplySearch {
 
   find(): WireMessage | undefined {
     const { id, form, from } = this.#request;
-    const back = this.#context.links.backFrom(this.#request);
-    if (form === 'http') return back.find(({ answers }) => answers === id);
+    if (form === 'http') return this.#context.links.backFrom(this.#request).find(({ answers }) => answers === id);
     if (this.#arrows.length === 0) return undefined;
-    const later = this.#candidatesAmong(back);
+    const later = this.#candidates();
     return from === WIRE_CLIENT && this.#others.length === 0 ? this.#lastOf(later) : this.#firstOf(later);
   }
 
   /** On the request's own connection, unless that only goes one way. */
-  #candidatesAmong(back: readonly WireMessage[]): readonly WireMessage[] {
-    const { connection, deliveredMs = Infinity } = this.#request;
+  #candidates(): readonly WireMessage[] {
     const { links } = this.#context;
-    const own = back.filter((one) => one.connection === connection);
+    const request = this.#request;
+    const isOnConnection = ({ connection }: WireMessage): boolean => connection === request.connection;
+    // What answers another connection's request is not this one's reply.
+    const mayCross = (one: WireMessage): boolean => one.form !== 'http' && !links.isInDialog(one);
     const taken = new Set(this.#run.found.map(({ message }) => message));
-    return (own.length > 0 ? own : back.filter((one) => this.#mayCross(one)))
-      .filter((one) => one.readMs > deliveredMs && !taken.has(one) && !links.isOfOthers(one, this.#run.client))
-      .filter((one) => !this.#others.some((other) => other === bestByWords(one, [...this.#arrows, ...this.#others])));
-  }
-
-  /** What answers another connection's request is not this one's reply. */
-  #mayCross(message: WireMessage): boolean {
-    const asked = this.#context.links.backFrom(message).find(({ connection }) => connection === message.connection);
-    return message.status === undefined && (asked === undefined || asked.form === 'http');
+    const rivals = [...this.#arrows, ...this.#others];
+    return links
+      .backAfter(request)
+      .filter(links.isInDialog(request) ? isOnConnection : mayCross)
+      .filter((one) => !taken.has(one) && !links.isOfOthers(one, this.#run.client))
+      .filter((one) => !this.#others.some((other) => other === bestByWords(one, rivals)));
   }
 
   /** A server may acknowledge the bytes of a request long before it answers, so the client's reply is the last that it gets. */

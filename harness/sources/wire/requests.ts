@@ -5,6 +5,7 @@ import type { WireMessage } from '../../core/trace/index.ts';
 import { isOnRoute, type WireArrow } from './arrows.ts';
 import { kindOf } from './kinds.ts';
 import { teaches, type Basis } from './lessons.ts';
+import type { Links } from './owners.ts';
 import type { Context, Found, WireRun } from './types.ts';
 import { bestByWords, fitsExactly, isExact, wordCount } from './words.ts';
 
@@ -50,8 +51,8 @@ class RoutePairing {
   constructor(messages: readonly WireMessage[], arrows: readonly WireArrow[], run: Run, context: Context) {
     const { links, lessons } = context;
     const hasId = (message: WireMessage): boolean => links.hasId(message, run.client);
-    const kindIn = (message: WireMessage): string =>
-      message.form === 'binary' ? binaryKindOf(message, messages, arrows, context) : kindOf(message);
+    const binaryKinds = binaryKindsOf(messages, arrows, links);
+    const kindIn = (message: WireMessage): string => binaryKinds.get(message) ?? kindOf(message);
     [this.#arrows, this.#context, this.#isLesson] = [arrows, context, teaches(run.scenario)];
     this.#groups = groupsOf(messages, (message) => `${hasId(message)} ${kindIn(message)}`).map((own) => {
       const kind = kindIn(own[0]);
@@ -122,22 +123,22 @@ class RoutePairing {
  * Without the words of one of several arrows, binary messages differ only by their place: a new one begins when something
  * has come back. Those with an ID are counted apart from those without, such as a handshake.
  */
-function binaryKindOf(
-  message: WireMessage,
-  ofRun: readonly WireMessage[],
+function binaryKindsOf(
+  messages: readonly WireMessage[],
   arrows: readonly WireArrow[],
-  { links }: Context,
-): string {
-  const named = arrows.length > 1 ? bestByWords(message, arrows) : undefined;
-  if (named !== undefined) return named.target.label;
-  const { from, to, runs, readMs } = message;
-  const earlier = ofRun.filter(
-    (one) => one.from === from && one.to === to && !one.runs === !runs && one.readMs <= readMs,
-  );
-  const back = links.backFrom(message);
-  const isNew = (one: WireMessage, at: number): boolean =>
-    back.some((answer) => answer.readMs > Number(earlier[at]?.deliveredMs) && answer.readMs < one.readMs);
+  links: Links,
+): ReadonlyMap<WireMessage, string> {
+  const binary = messages.filter(({ form }) => form === 'binary');
   const isRepeated = arrows.length === 1 && arrows[0]?.most === Infinity;
-  const place = isRepeated ? 1 : 1 + earlier.slice(1).filter(isNew).length;
-  return `binary message ${place}${runs === undefined ? '' : ' with the ID'}`;
+  const kinds = groupsOf(binary, ({ from, to, runs }) => `${from} ${to} ${runs === undefined}`).flatMap((own) => {
+    let [place, answeredMs] = [1, Infinity];
+    return own.map((message) => {
+      if (message.readMs > answeredMs && !isRepeated) place++;
+      answeredMs = links.backAfter(message)[0]?.readMs ?? Infinity;
+      const named = arrows.length > 1 ? bestByWords(message, arrows) : undefined;
+      const kind = `binary message ${place}${message.runs === undefined ? '' : ' with the ID'}`;
+      return [message, named?.target.label ?? kind] as const;
+    });
+  });
+  return new Map(kinds);
 }

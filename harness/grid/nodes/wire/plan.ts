@@ -62,16 +62,16 @@ export class HoldPlan {
 
   /** What a pass rests on. */
   account({ roles }: System): readonly string[] {
-    const arrows = [...Map.groupBy(this.#played, ({ point }) => point)].map(
-      ([{ label }, holds]) => `"${label}" for up to ${Math.max(...holds.map(({ ms }) => ms))} ms`,
-    );
+    const arrows = [...new Set(this.#played.map(({ point }) => `"${point.label}"`))];
+    const longestMs = Math.max(...this.#played.map(({ ms }) => ms));
+    const held = arrows.length === 0 ? 'no arrow was held' : `held for up to ${longestMs} ms: ${arrows.join(', ')}`;
     const asked = roles
       .filter((role) => role.roles !== undefined)
       .map(
         ({ participant }) =>
           `each client asked the ${participant} whose run has the drawn shape; a member that forwards or refuses was not checked`,
       );
-    return [`the trace is the wire; held: ${arrows.join(', ') || 'no arrow'}`, ...asked];
+    return [`the trace is the wire; ${held}`, ...asked];
   }
 
   notPlayed(): readonly string[] {
