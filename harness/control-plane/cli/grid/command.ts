@@ -223,15 +223,12 @@ async function saveTrace(
   const cells = result.diagrams.flatMap(cellsOf);
   const cell = shownCell(result) ?? cells.findLast(({ faultCount }) => faultCount === undefined) ?? cells.at(-1);
   if (file === undefined || cell === undefined) return null;
-  // Without the record of its faults, `check` would take a resend for a violation.
-  if (cell.faultCount !== undefined) {
-    io.err(
-      printableLines(`${file} was not written, because one trace cannot hold the faults of nodes\n${KEPT_LOGS}\n`),
-    );
-    return null;
-  }
-  const { played } = await cell.recording();
-  return writeOutput(io, file, savedTrace(played.trace, specs));
+  const { trace } = (await cell.recording()).played;
+  // Without the record of its faults or holds, `check` would take a resend for a violation.
+  const unfit = (trace.faults && 'the faults of nodes') ?? (trace.wire && 'the messages of the wire');
+  if (unfit === undefined) return writeOutput(io, file, savedTrace(trace, specs));
+  io.err(printableLines(`${file} was not written, because one trace cannot hold ${unfit}\n${KEPT_LOGS}\n`));
+  return null;
 }
 
 /** Without a failing scenario, the logs of another show why the grid does not pass. */

@@ -22,6 +22,13 @@ const TRIES = 3;
 
 const NO_FAULTS = { text: 'faults (they strike at the lines of a log, and the trace is the wire)', subject: 'faults' };
 
+/** On a busy machine, some of many clients may time out before they send anything. They have promised nothing. */
+function askingClients(clients: ClientsRun['clients'], { messages }: WireRecord): ClientsRun['clients'] {
+  const sent = new Set(messages.flatMap(({ runs = [] }) => runs));
+  const asking = clients.filter(({ run, exit = 0 }) => exit === 0 || sent.has(run));
+  return asking.length > 0 ? asking : clients;
+}
+
 export class WirePlayer {
   readonly recorder: WireRecorder;
   readonly #cluster: Cluster;
@@ -175,8 +182,10 @@ export class WirePlayer {
   }
 
   #observe(run: ClientsRun, routes: readonly string[], first?: number): Observation {
-    const history = this.#historyOf(this.recorder.record(first));
-    return { ...observationOf(this.#served, run, history, routes), nodes: [], opening: undefined };
+    const record = this.recorder.record(first);
+    const clients = askingClients(run.clients, record);
+    const observation = observationOf(this.#served, { ...run, clients }, this.#historyOf(record), routes);
+    return { ...observation, nodes: [], opening: undefined };
   }
 
   #historyOf(record: WireRecord): Observation['history'] {
