@@ -1,6 +1,7 @@
 /** Gives the checker a diagram's events on the wire, and adds to its verdict what they rest on. */
+import { acceptsAnyText } from '../../core/checker/matching/reply-texts.ts';
 import { removeMessages } from '../../core/checker/planning/remove-messages.ts';
-import type { Contract } from '../../core/contract/index.ts';
+import type { Contract, ContractMessage } from '../../core/contract/index.ts';
 import type { Trace, WireFacts } from '../../core/trace/index.ts';
 import {
   excusedBy,
@@ -76,6 +77,7 @@ function contractOf(readings: readonly RunReading[], wire: WireReading, unfound:
   const own: Contract = {
     ...contract,
     order: 'causal',
+    messages: contract.messages.map((message) => withOwnText(message, wire.diagram)),
     unordered: [...unordered, ...acrossConnections(runs)],
     rules: rules.filter((rule) => rule.kind !== 'within' || !delayed.includes(rule.arrow)),
   };
@@ -83,6 +85,14 @@ function contractOf(readings: readonly RunReading[], wire: WireReading, unfound:
     arrow.target.messages.map(({ index }) => [index, { reason: cause }] as const),
   );
   return removeMessages(own, new Map(removed));
+}
+
+/** The checker takes a reply in any words, and `OK` for any branch. But here, each event has the text of its own arrow. */
+function withOwnText(message: ContractMessage, { arrows }: WireDiagram): ContractMessage {
+  const { target } = arrows.find((arrow) => arrow.target.messages.includes(message)) ?? {};
+  if (target === undefined || !acceptsAnyText(message)) return message;
+  const { replyWords } = message.match;
+  return { ...message, match: { ...message.match, ...(replyWords ? { words: replyWords } : { label: target.label }) } };
 }
 
 /** The pairs of arrows from one node to another that a run has sent on different connections. */

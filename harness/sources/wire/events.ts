@@ -1,6 +1,7 @@
 /** Turns the arrows of runs into the events that the checker takes. */
 import { fillLabel, type SourcedEvent, type TraceEvent, type WireFacts } from '../../core/trace/index.ts';
 import { isReply, isToItself, type WireArrow } from './arrows.ts';
+import { assignedValuesOf } from './assigned.ts';
 import type { Exchange } from './attempts.ts';
 import { fieldsOf, requestOf } from './kinds.ts';
 import type { Found, WireRun } from './types.ts';
@@ -15,6 +16,8 @@ export interface RunReading {
 
 /** The proxies' clock counts in steps of a microsecond, so half of one lies between any two of its times. */
 const BETWEEN_MS = 0.0005;
+/** It keeps the drawn order of the sends that are moved into one such gap. */
+const STEP_MS = BETWEEN_MS / 1000;
 
 /** An event whose positions are still times. */
 interface Timed {
@@ -49,31 +52,39 @@ function timedEventsOf({ run, exchanges }: RunReading, endMs: number, facts: Wir
     const [first] = attempts;
     const { message } = reply?.call ?? first;
     const arrivals = attempts.flatMap((one) => (one.message.to === message.to ? (one.message.deliveredMs ?? []) : []));
-    const sentMs = isToItself(first.arrow) ? earliestMsOf(first, run) : first.message.readMs;
+    const sentMs = sentMsOf(first, run);
+    const answer = reply && {
+      event: eventOf(reply, run, facts),
+      sentMs: sentMsOf(reply, run),
+      receivedMs: reply.message.deliveredMs ?? endMs,
+      of: reply.message.id,
+    };
     // A server may answer before it has read all of a request.
-    const answeredMs = (reply?.message.readMs ?? Infinity) - BETWEEN_MS;
+    const answeredMs = (answer?.sentMs ?? Infinity) - BETWEEN_MS;
     const receivedMs = isToItself(first.arrow) ? sentMs : Math.min(endMs, ...arrivals, answeredMs);
     const event = eventOf({ ...first, message }, run, facts);
     const request = { event, sentMs: Math.min(sentMs, receivedMs), receivedMs, of: first.message.id };
-    return reply === undefined ? [request] : [request, timedReply(reply, eventOf(reply, run, facts), endMs)];
+    return answer === undefined ? [request] : [request, answer];
   });
 }
 
-const timedReply = ({ message }: Found, event: Timed['event'], endMs: number): Timed => ({
-  event,
-  sentMs: message.readMs,
-  receivedMs: message.deliveredMs ?? endMs,
-  of: message.id,
-});
-
-/** A line may reach its log late, so it may have been written before the node's next send. */
-function earliestMsOf({ arrow, message }: Found, { found }: WireRun): number {
-  const earlier = found.filter((one) => one.arrow === arrow && one.message.from === message.from);
-  const next = found
-    .filter((one) => one.message.from === message.from && one.arrow.message.index > arrow.message.index)
-    .filter((one) => !isToItself(one.arrow))
-    .map((one) => one.message.readMs - BETWEEN_MS);
-  return earlier.length > 1 ? message.readMs : Math.min(message.readMs, ...next);
+/**
+ * We may read a message or a line late. So it counts as sent before each later arrow of its node on another connection,
+ * unless its receiver has sent something in between that it may have waited for.
+ */
+function sentMsOf({ arrow, message }: Found, { found }: WireRun): number {
+  const { from, to, readMs, connection } = message;
+  const passes = found.filter((one) => one.arrow === arrow && one.message.from === from && one.message.to === to);
+  if (arrow.most > 1 && passes.length > 1) return readMs;
+  const causes = found.filter((one) => one.message.from === to && one.message.to === from);
+  const causedMs = Math.max(
+    ...causes.flatMap(({ message: { deliveredMs = Infinity } }) => (deliveredMs < readMs ? deliveredMs : [])),
+  );
+  const later = found
+    .filter((one) => one.message.from === from && one.message.connection !== connection && !isToItself(one.arrow))
+    .filter((one) => one.arrow.message.index > arrow.message.index && one.message.readMs > causedMs)
+    .map((one) => one.message.readMs - BETWEEN_MS + (arrow.message.index - one.arrow.message.index) * STEP_MS);
+  return Math.min(readMs, ...later);
 }
 
 function eventOf(found: Found, run: WireRun, { groups }: WireFacts): Timed['event'] {
@@ -81,7 +92,7 @@ function eventOf(found: Found, run: WireRun, { groups }: WireFacts): Timed['even
   const members = Object.values(groups).flat();
   const { from, to } = arrow.target;
   const { status, httpStatus } = arrow.message.match;
-  const fields = new Map([...fieldsOf(message), ...phraseValuesOf(found)]);
+  const fields = new Map([...assignedValuesOf(found, run), ...fieldsOf(message), ...phraseValuesOf(found)]);
   return {
     from: members.includes(message.from) ? message.from : from.name,
     to: members.includes(message.to) ? message.to : to.name,

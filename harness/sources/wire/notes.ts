@@ -4,6 +4,7 @@ import { showText } from '../../core/base/secrets/index.ts';
 import { shownBy } from '../../core/contract/index.ts';
 import { subjectOf, type Note } from '../../core/verdict/index.ts';
 import { isOnRoute, isReply, isToItself, mayWaitFor, type WireArrow } from './arrows.ts';
+import { assignedValuesOf } from './assigned.ts';
 import { followsUndrawnRequest } from './attempts.ts';
 import type { RunReading } from './events.ts';
 import { kindOf } from './kinds.ts';
@@ -12,7 +13,16 @@ import type { Unfound } from './unfound.ts';
 
 type NoteMaker = (readings: readonly RunReading[], wire: WireReading) => readonly Note[];
 
-const MAKERS: readonly NoteMaker[] = [seen, pairedByOrder, unread, unorderedSends, undrawnErrors, otherWords, resends];
+const MAKERS: readonly NoteMaker[] = [
+  seen,
+  pairedByOrder,
+  unread,
+  assigned,
+  unorderedSends,
+  undrawnErrors,
+  otherWords,
+  resends,
+];
 
 export const notesOf: NoteMaker = (readings, wire) => MAKERS.flatMap((make) => make(readings, wire));
 
@@ -50,6 +60,13 @@ function pairedByOrder(_: unknown, wire: WireReading): readonly Note[] {
 function unread(_: unknown, wire: WireReading): readonly Note[] {
   const binary = arrowsWith(wire, ({ message }) => message.form === 'binary');
   return listed('unrecorded', 'binary, so their content was not read', binary.map(quoted));
+}
+
+function assigned(_: unknown, { runs }: WireReading): readonly Note[] {
+  const items = runs.flatMap((run) =>
+    run.found.flatMap((one) => assignedValuesOf(one, run).map(([name]) => `${name} of ${quoted(one.arrow)}`)),
+  );
+  return listed('unrecorded', 'the client did not send these values, so they were not compared', items);
 }
 
 /** Two sends of one node are in order only if the later one waits for something that the earlier one has caused. */
