@@ -179,9 +179,9 @@ describe('a failover', () => {
 
 test.each([
   'docs/examples/etcd/asdrawn.config.yaml',
-  'docs/examples/etcd/elect.bindings.yaml',
+  'docs/examples/etcd-election/asdrawn.config.yaml',
+  'docs/examples/etcd-election/elect.bindings.yaml',
   'docs/examples/postgres/asdrawn.config.yaml',
-  'docs/examples/postgres/commit.bindings.yaml',
 ])('the guide quotes %s, which .ci/clusters plays', (file) => {
   expect(readFileSync('docs/guides/clusters.md', 'utf8')).toContain(readFileSync(file, 'utf8'));
 });

@@ -14,6 +14,8 @@ import { inCopyOf, runIn } from '../../harness/testing/cli/cases.ts';
 import { testsTogether } from '../control-plane/testing/together.ts';
 
 const together = testsTogether();
+process.env['LOG'] = '1';
+
 const EXAMPLE = resolve('docs/examples/nodes');
 const CONFIG = 'asdrawn.config.yaml';
 const STORE = 'node store.mjs {port} {Cache.urls} {dir}';

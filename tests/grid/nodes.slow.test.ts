@@ -8,6 +8,8 @@ import { compileContract, playGrid, readDocument } from '../../harness/index.ts'
 import { BUILT_CLI } from '../../harness/testing/cli/built-cli.ts';
 import { inCopyOf, runIn } from '../../harness/testing/cli/cases.ts';
 
+process.env['LOG'] = '1';
+
 const EXAMPLE = resolve('docs/examples/nodes');
 const CONFIG = 'asdrawn.config.yaml';
 const LIMIT_MS = 120_000;

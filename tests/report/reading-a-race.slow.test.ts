@@ -27,6 +27,7 @@ inBrowser('the report of a system of nodes', (tab) => {
   const found = (): Promise<readonly string[]> => tab.page.locator('#squares a').allInnerTexts();
 
   beforeAll(async () => {
+    process.env['LOG'] = '1';
     cpSync('docs/examples/nodes', tab.folder, { recursive: true });
     writeFileSync(join(tab.folder, 'asdrawn.config.yaml'), CONFIG);
     file = join(tab.folder, 'reports/grid.html');

@@ -1,11 +1,12 @@
 // node cache.mjs PORT NAME: drops its copy of a value when the store asks it to.
 import { createServer } from 'node:http';
+import { logMessage } from './log.mjs';
 
-const [port, node] = process.argv.slice(2);
+const [port, node = ''] = process.argv.slice(2);
 
 createServer((request, response) => {
   const write = String(request.url).slice(1);
-  console.log(JSON.stringify({ node, event: 'recv', peer: 'store', msg: 'Invalidate', write }));
-  console.log(JSON.stringify({ node, event: 'send', peer: 'store', msg: 'Invalidated', write }));
+  logMessage(node, 'recv', 'store', 'Invalidate', write);
+  logMessage(node, 'send', 'store', 'Invalidated', write);
   response.end();
 }).listen(Number(port), '127.0.0.1');

@@ -6,6 +6,7 @@ import { createServer } from 'node:http';
 import { devNull } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { logMessage } from './log.mjs';
 import { getUntilAnswered } from './retry.mjs';
 
 const [port, urls = '', dir] = process.argv.slice(2);
@@ -15,7 +16,7 @@ const journal = dir === undefined ? devNull : join(dir, 'done');
 const doneEarlier = existsSync(journal) ? readFileSync(journal, 'utf8').split('\n') : [];
 
 /** @type {(event: string, peer: string, msg: string, write: string) => void} */
-const log = (event, peer, msg, write) => console.log(JSON.stringify({ node: 'store', event, peer, msg, write }));
+const log = (event, peer, msg, write) => logMessage('store', event, peer, msg, write);
 
 /** @type {(url: string, at: number, write: string) => Promise<void>} */
 async function invalidate(url, at, write) {

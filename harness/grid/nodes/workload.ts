@@ -206,7 +206,7 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
   notPlayed(contract: Contract): readonly string[] {
     const { taken, faults, holds, choice } = this.#planning;
     if (this.#isReplay) return [];
-    return choice.kind === 'wire' ? holds.notPlayed() : [...taken.unseen(contract), ...faults.notPlayed()];
+    return choice.kind === 'wire' ? [] : [...taken.unseen(contract), ...faults.notPlayed()];
   }
 
   fixedTiming(): string | undefined {

@@ -71,11 +71,9 @@ export class HoldPlan {
         ({ participant }) =>
           `each client asked the ${participant} whose run has the drawn shape; a member that forwards or refuses was not checked`,
       );
-    return [`the trace is the wire; ${held}`, ...asked];
-  }
-
-  notPlayed(): readonly string[] {
     const label = this.#arrowWithoutId;
-    return label === undefined ? [] : [`several clients at once ("${label}" does not have the client's {run})`];
+    const alone =
+      label === undefined ? [] : [`each client was played alone, because "${label}" does not have its {run}`];
+    return [`the trace is the wire; ${held}`, ...asked, ...alone];
   }
 }

@@ -20,7 +20,10 @@ const LOOK_AGAIN_MS = 100;
 const IDLE_MS = 1100;
 const TRIES = 3;
 
-const NO_FAULTS = { text: 'faults (they strike at the lines of a log, and the trace is the wire)', subject: 'faults' };
+const NO_FAULTS = {
+  text: 'faults (they need the lines of a log; add "trace: logs" beside "nodes")',
+  subject: 'faults',
+};
 
 /** On a busy machine, some of many clients may time out before they send anything. They have promised nothing. */
 function askingClients(clients: ClientsRun['clients'], { messages }: WireRecord): ClientsRun['clients'] {
