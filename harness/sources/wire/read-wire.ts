@@ -9,6 +9,7 @@ import {
   type WireScenario,
 } from '../../core/trace/index.ts';
 import { diagramOn, isOnRoute, isReply, repliesTo, type WireArrow, type WireDiagram } from './arrows.ts';
+import { moveUnsureReplies } from './late-replies.ts';
 import { Lessons, teaches } from './lessons.ts';
 import { Links } from './owners.ts';
 import { findReply } from './replies.ts';
@@ -64,6 +65,7 @@ function runsOf(client: WireClient, scenario: WireScenario, context: Context): r
   for (const run of runs) {
     findReplies([...run.found], run, context);
     for (const arrows of routes.filter((route) => !ofClient.includes(route))) findRoute(arrows, run, context);
+    moveUnsureReplies(run, context);
   }
   return runs;
 }

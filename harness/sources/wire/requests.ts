@@ -96,7 +96,9 @@ class RoutePairing {
     );
     const all = this.#openGroups.filter((group) => !this.#isOfRival(group));
     const withId = all.filter(({ hasId }) => hasId);
-    const groups = withId.length >= Math.max(1, required.length) ? withId : all;
+    // A client's connection has the ID as a whole, also in its handshake.
+    const withOwnId = withId.filter(({ messages }) => messages.some(({ runs }) => runs !== undefined));
+    const groups = [withOwnId, withId].find(({ length }) => length >= Math.max(1, required.length)) ?? all;
     for (const [at, arrow] of (groups.length >= open.length ? open : required).entries()) {
       const group = groups[at];
       if (group !== undefined) this.#take(group, arrow, isOnly && groups.length === 1 ? 'route' : 'order');

@@ -88,6 +88,8 @@ export class Tap {
           this.#append(entry, text, ids);
         },
         discard: () => {
+          // Its delivery then changes nothing.
+          entry.readMs = NaN;
           this.#changed.delete(entry.id);
           this.#discarded.push(entry.id);
         },
