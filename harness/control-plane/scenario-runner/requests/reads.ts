@@ -58,9 +58,11 @@ export async function checkList(client: UserClient, path: string, step: RequestS
     if (status !== 200) return status === EXPIRED ? undefined : `the status is ${status}, but should be 200`;
     const page: unknown = JSON.parse(text);
     items.push(...listAt(page, 'items'));
-    if (limit > 0 && listAt(page, 'items').length > limit) return `a page has more than ${limit} items`;
     const token = fieldAt(page, 'metadata', 'continue');
     if (typeof token !== 'string' || token === '') break;
+    // Kubernetes lets a server ignore `limit`, but it must then return everything.
+    if (limit > 0 && listAt(page, 'items').length > limit)
+      return `a page has more than ${limit} items, but is not the last`;
     position = { continue: token };
   }
   return compare('the list gives', items, selected(step, all));
