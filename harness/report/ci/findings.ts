@@ -2,6 +2,7 @@ import { counted } from '../../core/base/text/index.ts';
 import { gateOutcome, isUncheckedCall, type SpecVerdict } from '../../core/verdict/index.ts';
 import { causeLine, causesOf } from '../failures/causes.ts';
 import { bothRuns, type RunLine } from '../failures/example-rows.ts';
+import { withCountRuns } from '../html/count-runs.ts';
 import { isSkippedAfterViolation } from '../scenarios/scenario-totals.ts';
 import {
   checkedCount,
@@ -44,7 +45,8 @@ export interface Finding {
 const NO_FILE = /^<[a-z]+>$/u;
 
 /** Lists everything that fails the run, followed by the waived problems. */
-export function findingsOf({ run, errors = [], scenario }: ReportInput): readonly Finding[] {
+export function findingsOf(input: ReportInput): readonly Finding[] {
+  const { run, errors = [], scenario } = withCountRuns(input);
   const names = specNames(run.specs);
   const findings = [
     ...errors.map((error): Finding => ({

@@ -1,4 +1,4 @@
-/** Draws a wrong number of pods, in HTML and Markdown. The other reports have only its sentence. */
+/** Draws a wrong number of pods, in HTML and Markdown, and gives annotations its line. The other reports have only its sentence. */
 import { walkDiagram, type Diagram, type Enclosing } from '../../core/diagram/index.ts';
 import type { SpecVerdict, Violation } from '../../core/verdict/index.ts';
 import { loopKey, type Mark } from '../sequence/sequence-svg.ts';
