@@ -27,6 +27,8 @@ export interface FoundRuns {
   readonly warnings: Warnings;
   /** Without it, the events that share a key or a trace ID are an instance, whose runs follow each other. */
   readonly runsOf?: (input: RunInput) => readonly SourceRun[];
+  /** The indexes of the requests that create an object of this run although it exists. */
+  readonly secondCreationsOf?: (key: InstanceVerdict['key']) => readonly number[];
   /** Without it, the recording has no gaps. */
   readonly doubtsOf?: (findings: Findings) => RecordingDoubts;
 }

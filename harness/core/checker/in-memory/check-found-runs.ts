@@ -12,6 +12,7 @@ import type { SourceRun } from '../monitor/source-run.ts';
 import type { Findings } from '../summary/findings.ts';
 import { notDrawn, withoutImplicitReplies } from '../summary/unmatched.ts';
 import { checkRun, type MonitoredRun, type RunSurroundings } from './check-run.ts';
+import { withoutFalseAbsences } from './false-absences.ts';
 import {
   arrowsWithoutRoute,
   doubtsOfRun,
@@ -90,7 +91,8 @@ function checkAll(
     if (verdict === undefined) return { verdict, events, claims: [] };
     if (violates(verdict)) instancesMax = Math.max(0, instancesMax - 1);
     const claims = checkAmounts(contract, run, verdict);
-    const doubted = doubtsOfRun(run, verdict).reduce(withFinding, withWhatHappened(contract, run, verdict));
+    const explained = withoutFalseAbsences(contract, withWhatHappened(contract, run, verdict), events);
+    const doubted = doubtsOfRun(run, verdict).reduce(withFinding, explained);
     return { verdict: withViolations(doubted, falseClaims(contract, claims)), events, claims };
   });
 }

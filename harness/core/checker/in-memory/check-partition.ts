@@ -23,6 +23,7 @@ import { downgradeToInconclusive } from '../violations/downgrade.ts';
 import { misdirectedEvents, type Misdirected } from '../violations/misdirected.ts';
 import { checkInstances, NO_INSTANCES, type CheckedInstances, type InstanceInput } from './check-instances.ts';
 import { checkFoundRuns } from './check-found-runs.ts';
+import { withSecondCreations } from './false-absences.ts';
 import { acceptLinkedRuns } from './linked-runs.ts';
 import { NOTHING_OUTSIDE, type Outside } from './outside.ts';
 import type { CheckOptions } from './options.ts';
@@ -63,7 +64,8 @@ export function checkPartition(
   if (runsOf !== undefined) {
     const input = { contract, events, matching, begun: surroundings.begun, isComplete: surroundings.complete };
     const followed = checkFoundRuns({ ...input, findRuns: runsOf }, options);
-    return { ...NO_INSTANCES, ...reviewFindings(prepared, followed) };
+    const reviewed = reviewFindings(prepared, followed);
+    return { ...NO_INSTANCES, ...reviewed, instances: withSecondCreations(reviewed, prepared) };
   }
   const partition = { prepared, surroundings: { ...surroundings, matching }, options };
   const searched = findingsOf(contract, events, partition.surroundings, options);
@@ -90,6 +92,7 @@ const PASSES: readonly ((found: PartitionFindings, partition: Partition) => Part
   settleValues,
   (found, { prepared }) => reviewFindings(prepared, found),
   ({ contract, instances }) => ({ instances: withRepeatedStarts(contract, instances) }),
+  (found, { prepared }) => ({ instances: withSecondCreations(found, prepared) }),
 ];
 
 /**
