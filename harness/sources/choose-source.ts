@@ -1,6 +1,6 @@
 /** Chooses the source for a contract and a trace. A new kind of trace gets its line in `sourceOf`. */
 import { nativeSource } from '../core/check.ts';
-import { objectSource } from './kubernetes/objects/index.ts';
+import { objectSource, secondCreationsOf } from './kubernetes/objects/index.ts';
 import { contractForTranslation } from './kubernetes/own-words/index.ts';
 import { withMembers } from '../core/checker/matching/members.ts';
 import type { PlannedTrace } from '../core/checker/planning/plan.ts';
@@ -21,8 +21,11 @@ export const sourceOf = (contract: Contract, trace: Events): Source<CheckPlan> =
 
 /** A control plane whose events were translated is not held to the values that it does not record. */
 const planeSource: Source<CheckPlan> = {
-  ...nativeSource,
   plan: (contract, trace) => nativeSource.plan(contractForTranslation(contract, trace), trace),
+  findRuns(plan, events) {
+    const found = nativeSource.findRuns(plan, events);
+    return { ...found, secondCreationsOf: (key) => secondCreationsOf(found.events, key) };
+  },
 };
 
 const eventSourceOf = ({ isOfControlPlane }: Contract): Source<CheckPlan> =>

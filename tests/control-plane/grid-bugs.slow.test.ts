@@ -74,6 +74,30 @@ together('the report marks the loop that has the wrong count', () =>
   }),
 );
 
+together('an annotation is on the line that the report marks for a wrong count', () =>
+  withPlane('one-short', async (grid) => {
+    const [html, sarif] = [join(folder, 'short.html'), join(folder, 'short.sarif')];
+    const reports = ['--html', html, '--sarif', sarif, '--github'];
+    const { out } = await grid(...SETS, '--replay=replicaset=4', '--wait-timeout=1s', ...reports);
+    const marked = /<ul class="causes".*?\.txt:(\d+)</s.exec(readFileSync(html, 'utf8'))?.[1];
+    const annotated = /^::error file=[^,]+,line=(\d+)/m.exec(out)?.[1];
+    const located = /"startLine": ?(\d+)/.exec(readFileSync(sarif, 'utf8'))?.[1];
+    expect([marked, annotated, located]).toEqual(['28', '28', '28']);
+  }),
+);
+
+together('a scale that is recorded as a second creation is named, and no arrow is missing', () =>
+  withPlane('scale-as-create', async (grid) => {
+    const own = join(folder, 'replicas.mmd');
+    writeFileSync(own, `sequenceDiagram\nkubectl->>API server: Create ReplicaSet\n${CONTROLLER}: create Pod\n`);
+    for (const diagram of [SETS, [own]]) {
+      const found = await grid(...diagram, '--replay=replicaset=2,down=1', '--wait-timeout=1s');
+      expect(found).toEqual(result(1, /"Create ReplicaSet.* happened again for an object that exists/));
+      expect(found.out).not.toMatch(/is missing|never happened/);
+    }
+  }),
+);
+
 together('a fault of scaling does not fail the creation that shares its object', () =>
   withPlane('scale-down-creates', async (grid) => {
     const found = await grid(...SETS, ...SHORT, '--wait-timeout=1s');
