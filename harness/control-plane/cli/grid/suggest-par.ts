@@ -1,5 +1,5 @@
 /** Finds a `par` around two racing arrows with which the diagram holds in all of its scenarios. */
-import { contractFor } from '../../../grid/index.ts';
+import { bySize, contractFor, resultAtArrow } from '../../../grid/index.ts';
 import { loadSpecs, type LoadedSpec } from '../../../cli/input/specs.ts';
 import type { Violation } from '../../../core/verdict/index.ts';
 import { isFailure, quickCheck, type AnyCell } from '../../grid/index.ts';
@@ -24,7 +24,7 @@ export async function suggestPar(
 ): Promise<readonly string[]> {
   const { file, name, dialect } = diagram;
   const separator = SEPARATORS[dialect];
-  if (separator === undefined) return [];
+  if (separator === undefined || !isRace(violation, cells)) return [];
   const lines = source.split(/\r?\n/);
   const arrowLines = contract.drawn.map(({ line }) => line);
   const spans = spansAround(arrowLines, violation).filter(
@@ -46,6 +46,19 @@ export async function suggestPar(
       ];
   }
   return [];
+}
+
+/**
+ * Whether the smallest failure has the drawn order under another timing. An order that depends on the operation or the
+ * number of replicas is a mistake in the diagram, which a `par` would hide.
+ */
+function isRace(violation: Violation, cells: readonly AnyCell[]): boolean {
+  const rowOf = ({ operation, replicas }: AnyCell): string => `${operation} ${replicas}`;
+  const [smallest] = cells
+    .filter(({ verdict }) => isFailure(verdict))
+    .sort(bySize)
+    .map(rowOf);
+  return cells.some((cell) => rowOf(cell) === smallest && resultAtArrow(cell, violation) === 'holds');
 }
 
 async function holdsInAll({ contract }: LoadedSpec, cells: readonly AnyCell[]): Promise<boolean> {
