@@ -29,6 +29,8 @@ export function attributesOfWrite(object: unknown): Record<string, string | numb
     'container.image.name': textAt(listAt(at(object, 'spec', 'template') ?? object, 'spec', 'containers')[0], 'image'),
     'k8s.template.hash': hashOf(at(object, 'spec', 'template')),
     'k8s.deployment.strategy': textAt(object, 'spec', 'strategy', 'type'),
+    'k8s.deployment.max_surge': rolloutLimit(object, 'maxSurge'),
+    'k8s.deployment.max_unavailable': rolloutLimit(object, 'maxUnavailable'),
     ...(textAt(object, 'kind') === 'Pod' && podState(object)),
     ...(textAt(object, 'kind') === 'Node' && nodeState(object)),
     ...(textAt(object, 'kind') === 'Deployment' && { 'k8s.deployment.paused': at(object, 'spec', 'paused') === true }),
@@ -38,6 +40,12 @@ export function attributesOfWrite(object: unknown): Record<string, string | numb
 }
 
 type State = Readonly<Record<string, string | number | boolean | undefined>>;
+
+/** A number of pods, or a percentage. */
+function rolloutLimit(object: unknown, name: string): string | number | undefined {
+  const limits = at(object, 'spec', 'strategy', 'rollingUpdate');
+  return numberAt(limits, name) ?? textAt(limits, name);
+}
 
 /** Without the label that a Deployment adds to its ReplicaSet's template, so that both have the same hash. */
 function hashOf(template: unknown): string | undefined {

@@ -87,6 +87,18 @@ const PAIRS: Readonly<Record<string, readonly [scenario: string, shared: string,
     `${DC}: scale the old ReplicaSet to 0 | ${STOP} | ${DC}: create ReplicaSet`,
     `${DC}: create ReplicaSet | ${DC}: scale the old ReplicaSet to 0`,
   ],
+  'all-available': [
+    'deployment=4,all-available,rollout',
+    `${USER}: set image (replicas=4, maxUnavailable: 0)`,
+    `${RC}: create Pod | Kubelet->>API: Pod is ready | ${RC}: delete an old Pod`,
+    `${RC}: delete an old Pod | ${RC}: create Pod`,
+  ],
+  'no-surge': [
+    'deployment=2,no-surge,rollout',
+    `${USER}: set image (maxSurge: 0)`,
+    `${RC}: delete an old Pod | ${RC}: create Pod`,
+    `${RC}: create Pod | ${RC}: delete an old Pod`,
+  ],
   rollback: [
     'deployment=2,rollback',
     `${USER}: rollout undo`,
@@ -178,17 +190,25 @@ test.each(Object.entries(PAIRS))(
   },
 );
 
-test.each(['recreate', 'rollback', 'restart', 'conflict', 'oversized', 'pressure', 'grace', 'reboot', 'lost'])(
-  'no other situation is checked in place of %s',
-  async (id) => {
-    const [, shared, , fault] = PAIRS[id]!;
-    const { outcome, reason } = await verdictOf(`${shared} | ${fault}`, 'deployment=2,rollout,evict');
-    expect([outcome, reason]).toEqual([
-      'vacuous',
-      expect.stringContaining('never happens in the situation that is drawn'),
-    ]);
-  },
-);
+test.each([
+  'recreate',
+  'no-surge',
+  'rollback',
+  'restart',
+  'conflict',
+  'oversized',
+  'pressure',
+  'grace',
+  'reboot',
+  'lost',
+])('no other situation is checked in place of %s', async (id) => {
+  const [, shared, , fault] = PAIRS[id]!;
+  const { outcome, reason } = await verdictOf(`${shared} | ${fault}`, 'deployment=2,rollout,evict');
+  expect([outcome, reason]).toEqual([
+    'vacuous',
+    expect.stringContaining('never happens in the situation that is drawn'),
+  ]);
+});
 
 test.each(SITUATIONS.filter(({ production }) => production === undefined))(
   'a diagram that begins with $name says that it cannot be played',

@@ -131,7 +131,15 @@ function specFields(entry: unknown): Fields {
     'container.image.name': textAt(container, 'image'),
     'k8s.deployment.paused': textAt(object, 'kind') === 'Deployment' ? isPaused : undefined,
     'k8s.deployment.strategy': textAt(object, 'spec', 'strategy', 'type'),
+    'k8s.deployment.max_surge': rolloutLimit(object, 'maxSurge'),
+    'k8s.deployment.max_unavailable': rolloutLimit(object, 'maxUnavailable'),
   };
+}
+
+/** A number of pods, or a percentage. */
+function rolloutLimit(object: unknown, name: string): string | number | undefined {
+  const limits = valueAt(object, 'spec', 'strategy', 'rollingUpdate');
+  return numberAt(limits, name) ?? textAt(limits, name);
 }
 
 function desiredReplicas(object: unknown): number | undefined {

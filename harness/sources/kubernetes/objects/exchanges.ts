@@ -17,6 +17,8 @@ const ATTRIBUTES = {
   image: 'container.image.name',
   template: 'k8s.template.hash',
   strategy: 'k8s.deployment.strategy',
+  maxSurge: 'k8s.deployment.max_surge',
+  maxUnavailable: 'k8s.deployment.max_unavailable',
   reason: 'k8s.pod.status.reason',
   exitCode: 'process.exit.code',
   generation: 'k8s.object.generation',

@@ -102,7 +102,7 @@ function record(exchange: Exchange, families: Map<string, Family>, requests: Fac
   const mayBeRetry = noteSetback(episode, exchange);
   noteSituations(episode, names, {
     ...exchange,
-    strategy: family.specs.get(root)?.strategy,
+    workload: { ...family.specs.get(root) },
     states: [pod?.state, family.pods.get(String(names.pod))?.state],
     episode,
   });

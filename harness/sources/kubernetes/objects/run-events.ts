@@ -76,19 +76,15 @@ function objectClaims(flow: Flow, run: TriggeredRun, message: number, step: Flow
 
 /** One link, or `undefined` if the event needs none. Empty if it goes with no event of the run. */
 function linksOf({ fact }: ObjectEvent, run: RunObjects, message: number, step: FlowStep): (Link | undefined)[] {
-  const linkTo = (other: number, isSame: (event: ObjectEvent) => boolean): Link[] =>
-    (run.events.get(other) ?? [])
-      .filter(isSame)
-      .slice(0, 1)
-      .map(({ matched }) => ({ event: matched.index, message: other }));
   const causes = run.events.get(step.cause) ?? [];
   // A request that was refused is neither stored nor delivered.
   if (causes.length > 0 && causes.every((cause) => Number(cause.fact.status) >= 400)) return [];
   const isOwnRequest = requestTest(fact, causes);
-  if (isOwnRequest !== undefined) return linkTo(step.cause ?? message, isOwnRequest);
-  const choice = run.anyPodOf[step.objects] ?? message;
-  if (choice >= message || fact.names.pod === undefined || step.isOfAnother === true) return [undefined];
-  return linkTo(choice, (chosen) => chosen.fact.names.pod === fact.names.pod);
+  if (isOwnRequest === undefined) return [undefined];
+  return causes
+    .filter(isOwnRequest)
+    .slice(0, 1)
+    .map(({ matched }) => ({ event: matched.index, message: step.cause ?? message }));
 }
 
 /** Recognizes the request that an event stores or delivers. Undefined if the trace does not show it. */
@@ -176,7 +172,7 @@ const DOUBTS: readonly (readonly [NonNullable<RunEvent['doubt']>, (subject: Subj
   ['one-of-several', ({ fact }) => fact.mayBeRetry],
   // A restart makes some of the calls that a creation or a deletion makes.
   ['one-of-several', ({ fact: { episode } }) => episode.isMixed === true && episode.hasCrash === true],
-  ['one-of-several', (one) => !isSingle(one) || (one.step.objects in one.run.anyPodOf && !isOfOwnPod(one))],
+  ['one-of-several', (one) => !isSingle(one)],
 ];
 
 const mayRepeat = ({ fact, run, message }: Subject): boolean =>

@@ -1,8 +1,9 @@
-/** Finds the objects that each arrow of a run is about, and their events. The order of those events plays no part. */
+/** Finds the objects that each arrow of a run is about, and their events. It leaves out no event for being out of order. */
 import type { Flow, FlowStep } from '../../../core/contract/index.ts';
 import type { MatchedEvent } from '../../../core/checker/matching/matcher.ts';
 import { KINDS, type Names } from './family.ts';
 import type { Fact } from './history.ts';
+import { handoverOf, leaderAmong, partnerAmong, podsInTurn } from './pod-turns.ts';
 
 /** A matched event that is about an object. */
 export interface ObjectEvent {
@@ -18,8 +19,6 @@ export interface RunObjects {
   readonly pod?: (Pick<Fact, 'names' | 'uid'> & { readonly side: FlowStep['objects'] }) | undefined;
   /** The first container that it mentions. A pod's other containers go their own ways. */
   readonly container?: Fact['container'];
-  /** For a side on which several siblings could be meant: the first message about them. */
-  readonly anyPodOf: Readonly<Partial<Record<FlowStep['objects'], number>>>;
   /** By message. */
   readonly events: ReadonlyMap<number | undefined, readonly ObjectEvent[]>;
 }
@@ -30,11 +29,12 @@ export type EventsOf = (message: number) => readonly ObjectEvent[];
 /** The runs that start with this event: one, or one for each pod that it affects. */
 export function runsStartingAt(first: ObjectEvent, flow: Flow, eventsOf: EventsOf): readonly RunObjects[] {
   const side = flow.steps.find((_, message) => message === flow.start)?.objects ?? 'old';
-  let runs = [withObject({ first, objects: { old: {}, new: {} }, anyPodOf: {}, events: new Map() }, side, first.fact)];
+  let runs = [withObject({ first, objects: { old: {}, new: {} }, events: new Map() }, side, first.fact)];
+  const handovers = eventsOf(handoverOf(flow));
   for (const [message, step] of flow.steps.entries())
     runs = runs
       .flatMap((run) => (flow.isForEachPod ? forEachNewPod(run, step) : run))
-      .flatMap((run) => withMessage(run, { message, step, flow, candidates: eventsOf(message) }));
+      .flatMap((run) => withMessage(run, { message, step, flow, candidates: eventsOf(message), handovers }));
   return runs;
 }
 
@@ -59,7 +59,6 @@ export const isOwnPod = ({ pod }: RunObjects, step: FlowStep, name: string | und
 function forEachNewPod(run: RunObjects, step: FlowStep): readonly RunObjects[] {
   const { action, resource, objects, isStanding } = step;
   const { pod, replicaset } = run.objects.new;
-  if ('new' in run.anyPodOf) return [run];
   if (pod !== undefined || resource !== 'pods' || objects !== 'new' || action === 'create' || isStanding === true)
     return [run];
   const pods = createdSince(originOf(run, step)).filter((names) => [undefined, names.replicaset].includes(replicaset));
@@ -78,6 +77,8 @@ interface Arrow {
   readonly step: FlowStep;
   readonly flow: Flow;
   readonly candidates: readonly ObjectEvent[];
+  /** The events of the last arrow about one pod, above the first arrow about another. */
+  readonly handovers: readonly ObjectEvent[];
 }
 
 function withMessage(run: RunObjects, arrow: Arrow): readonly RunObjects[] {
@@ -89,16 +90,21 @@ function withMessage(run: RunObjects, arrow: Arrow): readonly RunObjects[] {
   });
   const own = ownEvents(run, arrow);
   const added = own.filter(({ fact }) => !isKnown(fact, run.objects[step.objects]));
-  if (added.length === 0 || step.isOfAnother === true || step.objects in run.anyPodOf) return [withEvents(run, own)];
+  if (added.length === 0 || step.isOfAnother === true) return [withEvents(run, own)];
+  return followedAmong(added, run, arrow)
+    .map(({ fact }) => withObject(run, step.objects, fact))
+    .map((one) => withEvents(one, ownEvents(one, arrow)));
+}
+
+/** Of the events about objects that the run does not have yet: one for each run that goes on from here. */
+function followedAmong(added: readonly ObjectEvent[], run: RunObjects, arrow: Arrow): readonly ObjectEvent[] {
   const pods = [...Map.groupBy(added, ({ fact }) => fact.names.pod)].flatMap(([pod, events]) =>
     pod === undefined ? [] : events.slice(0, 1),
   );
-  // Nothing records which old pod a new one replaces.
-  if (run.pod !== undefined && pods.length > 1)
-    return [withEvents({ ...run, anyPodOf: { ...run.anyPodOf, [step.objects]: message } }, pods)];
-  return (arrow.flow.isForEachPod && pods.length > 0 ? pods : likeliest(added))
-    .map(({ fact }) => withObject(run, step.objects, fact))
-    .map((one) => withEvents(one, ownEvents(one, arrow)));
+  if (pods.length === 0) return likeliest(added);
+  const turns = podsInTurn(arrow.handovers, run.first);
+  if (run.pod !== undefined) return partnerAmong(pods, turns, run.pod.names.pod);
+  return arrow.flow.isForEachPod ? pods : likeliest([...leaderAmong(pods, turns), ...added]);
 }
 
 /** The first event, or that of a ReplicaSet whose pods were affected. */

@@ -1,6 +1,7 @@
 /** The situations that a diagram of Kubernetes can be about. To add one, add a row, and a pair of diagrams to its test. */
 import { aboutPod, request } from './causes.ts';
 import { creationOf, SETTLE } from './operations.ts';
+import { hasNoSurge, keepsAllAvailable } from './rollout-limits.ts';
 import { phrases, refusal } from './row-parts.ts';
 import type { Move, Production, Situation, Target, Workload } from './types.ts';
 import { UNPLAYABLE } from './unplayable.ts';
@@ -116,7 +117,10 @@ export const SITUATIONS: readonly Situation[] = [
       change: 'image',
       causes: { deployment: [request('User', 'PATCH', 'deployments')] },
     },
-    evidence: { text: 'a strategy other than `Recreate`', isShownBy: ({ strategy }) => strategy !== 'Recreate' },
+    evidence: {
+      text: 'a strategy other than `Recreate`',
+      isShownBy: ({ workload }) => workload.strategy !== 'Recreate',
+    },
   },
   {
     id: 'crash',
@@ -282,8 +286,27 @@ export const SITUATIONS: readonly Situation[] = [
     production: { use: 'setting', settings: { strategy: 'Recreate' }, steps: onDeployment(() => []) },
     evidence: {
       text: 'a write of the Deployment whose `k8s.deployment.strategy` is `Recreate`',
-      isShownBy: ({ strategy }) => strategy === 'Recreate',
+      isShownBy: ({ workload }) => workload.strategy === 'Recreate',
     },
+  },
+  {
+    id: 'all-available',
+    name: 'maxUnavailable 0 for *',
+    example: 'set image (maxUnavailable: 0)',
+    naming: { words: phrases('max unavailable( is| of)? 0'), by: 'diagram', narrows: 'rollout' },
+    production: { use: 'setting', settings: { maxSurge: 1, maxUnavailable: 0 }, steps: onDeployment(() => []) },
+    evidence: {
+      text: 'a `k8s.deployment.max_unavailable` that comes to 0 pods, as the default does below 4 replicas',
+      isShownBy: keepsAllAvailable,
+    },
+  },
+  {
+    id: 'no-surge',
+    name: 'maxSurge 0 for *',
+    example: 'set image (maxSurge: 0)',
+    naming: { words: phrases('max surge( is| of)? 0'), by: 'diagram', narrows: 'rollout' },
+    production: { use: 'setting', settings: { maxSurge: 0, maxUnavailable: 1 }, steps: onDeployment(() => []) },
+    evidence: { text: 'a write of the Deployment whose `k8s.deployment.max_surge` is 0', isShownBy: hasNoSurge },
   },
   {
     id: 'rollback',

@@ -36,6 +36,8 @@ export interface Naming {
   readonly by: 'request' | 'branch' | 'arrow' | 'note' | 'diagram';
   /** The words count only in this other situation. */
   readonly after?: string;
+  /** It is a special case of the strategy with this ID, and takes its place in a diagram that names both. */
+  readonly narrows?: string;
   /** They count only in a diagram that has an arrow with this action. */
   readonly needs?: Action;
 }
@@ -83,7 +85,8 @@ export interface Sign {
   readonly text: string;
   readonly isFailed: boolean;
   readonly values: Readonly<Partial<Record<'phase' | 'reason' | 'exitCode', Attribute>>>;
-  readonly strategy: Attribute | undefined;
+  /** What the topmost owner was last written with. */
+  readonly workload: Readonly<Partial<Record<'strategy' | 'desired' | 'maxSurge' | 'maxUnavailable', Attribute>>>;
   /** The pod's state before the event, and after it. */
   readonly states: readonly [before: string | undefined, after: string | undefined];
   /** What the latest request did to the pod template, and whether a pod has crashed once more. */
@@ -105,6 +108,8 @@ export interface Target<Of extends Kind = Kind> extends Size {
 
 interface Settings {
   readonly strategy?: 'Recreate';
+  readonly maxSurge?: number;
+  readonly maxUnavailable?: number;
   readonly graceSeconds?: number;
   readonly cpu?: number;
   readonly unschedulable?: true;

@@ -64,7 +64,7 @@ export function mentionsIn(labels: readonly Label[], diagram: Diagram): readonly
   if (first === undefined) return [];
   const place = { labels, diagram, first };
   const title: Text = {
-    text: diagram.title ?? '',
+    text: diagram.title ?? headingOf(diagram),
     line: first.arrow.at.line,
     from: first,
     branches: new Map(),
@@ -73,6 +73,9 @@ export function mentionsIn(labels: readonly Label[], diagram: Diagram): readonly
   const texts = [...arrowTexts(place), title, ...noteTexts(place), ...branchTexts(place)];
   return texts.flatMap((text) => situationsOf(text).map((situation) => ({ ...text, situation })));
 }
+
+/** A diagram without a heading is named after a file, which says nothing about it. */
+const headingOf = ({ name }: Diagram): string => (/^\S*$|\.\w+$/.test(name) ? '' : name);
 
 function situationsOf({ text, kind, from }: Text): readonly Situation[] {
   // The subject of a self-arrow is its participant, as in `Node->>Node: fails`.

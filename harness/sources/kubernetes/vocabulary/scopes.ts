@@ -19,7 +19,7 @@ export function withScopes(
   labels: readonly Label[],
   diagram: Diagram,
 ): { readonly labels: readonly Label[]; readonly situations: readonly DrawnSituation[] } {
-  const mentions = withOneStrategy(mentionsIn(labels, diagram)).flatMap((one) => placed(one, labels));
+  const mentions = withOneStrategy(narrowest(mentionsIn(labels, diagram))).flatMap((one) => placed(one, labels));
   const refusals = labels.flatMap((label) => refusalsOf(label, labels, diagram));
   const limiting = mentions.filter(({ situation }) => situation.evidence?.statuses === undefined);
   const scoped = labels.map((label) => ({
@@ -47,6 +47,15 @@ const isRefusal = ({ evidence }: Situation): boolean => evidence?.statuses !== u
 
 const isOfWholeDiagram = ({ situation, branches }: Mention): boolean =>
   situation.naming?.by === 'diagram' && branches.size === 0;
+
+/** `Rolling update (maxUnavailable 0)` names one strategy, and does not compare two. */
+function narrowest(mentions: readonly Mention[]): readonly Mention[] {
+  const isNarrowed = (wider: Mention): boolean =>
+    mentions.some((one) => one.situation.naming?.narrows === wider.situation.id && isBeside(one, wider));
+  return mentions.filter((one) => !isNarrowed(one));
+}
+
+const isBeside = (one: Mention, other: Mention): boolean => String([...one.branches]) === String([...other.branches]);
 
 /** The first mention of a strategy counts. A diagram with a branch for one, or a text with both, compares them. */
 function withOneStrategy(mentions: readonly Mention[]): readonly Mention[] {
