@@ -45,10 +45,15 @@ function reworded({ drawn }: Contract, missing: Violation, steps: readonly Step[
     return [steps.some(({ arrow }) => arrow === missing.arrow) ? asEarly(drawn, missing, steps[at]) : missing];
   const opening = before.findLast(({ arrow }, index) => index > last && arrow <= Number(before[index - 1]?.arrow));
   if (opening === undefined) return [missing];
-  const absence = `${nameArrow(drawn, missing.arrow)} happened before it, but not again`;
-  const text = `${nameArrow(drawn, opening.arrow)} began another pass of its loop; ${absence}`;
-  const again = `${nameArrow(drawn, missing.arrow)} did not happen again in that pass`;
-  return [violationAt(opening, 'unexpected', text), { ...missing, text: again }];
+  const [began, absent] = [nameArrow(drawn, opening.arrow), nameArrow(drawn, missing.arrow)];
+  const text = `${began} began another pass of its loop; ${absent} happened before it, but not again`;
+  // An arrow that the earlier pass had is rightly repeated. One that it skipped has come too late.
+  const isRepeat = before.find(({ arrow }) => arrow === opening.arrow) !== opening;
+  if (isRepeat) return [{ ...missing, text }];
+  return [
+    violationAt(opening, 'unexpected', text),
+    { ...missing, text: `${absent} did not happen again in that pass` },
+  ];
 }
 
 /** The event that did not wait for the arrow is out of order. */
