@@ -16,7 +16,7 @@ const STAGES = {
     ),
   ],
   'large-traces': ['indexing'],
-  checking: ['driver', 'explain', 'equivalence', 'requirements', 'shards', 'config'],
+  checking: ['driver', 'gate', 'explain', 'equivalence', 'requirements', 'shards', 'config'],
   report: [],
   grid: [],
   cli: [],
@@ -88,7 +88,7 @@ const FILES = {
 };
 /** What a module needs to compile diagrams and check traces. */
 const CHECKING = [
-  ...['diagram', 'contract', 'trace', 'operations', 'verdict', 'checker', 'source-choice', 'driver'],
+  ...['diagram', 'contract', 'trace', 'operations', 'verdict', 'checker', 'source-choice', 'driver', 'gate'],
   ...['spans/conventions', 'spans/events', 'spans/adaptation', 'spans/runs', 'calls/checker', 'calls/lock-entries'],
 ];
 const SPAN_READING = [
@@ -121,6 +121,8 @@ const INSIDERS = {
   ),
   '^harness/(?:large-traces/(?!indexing/)|sources/[^/]+$)': ['checker'],
   '^harness/sources/kubernetes/(?:vocabulary|any-kind)/': ['contract'],
+  // The library's checks, in driver/, end in the gate. Through driver's entry point, the two would form a cycle.
+  '^harness/checking/gate/': ['checker', 'driver'],
   '^harness/checking/explain/': ['contract', 'checker'],
   '^harness/sources/kubernetes/own-words/': ['contract', 'trace'],
   '^harness/(?:sources/endpoint|large-traces/indexing)/': ['trace'],

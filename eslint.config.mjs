@@ -61,7 +61,7 @@ export default tseslint.config(
   {
     files: [
       'harness/{core,notations,large-traces,authoring/{bind,review-page},report}/**/*.ts',
-      'harness/checking/{driver,equivalence,explain}/**/*.ts',
+      'harness/checking/{driver,gate,equivalence,explain}/**/*.ts',
       'harness/sources/kubernetes/{vocabulary,objects}/**/*.ts',
       'harness/extras/{spans/{adaptation,runs,large-traces,fault-reports},calls/{checker,lock-entries}}/**/*.ts',
     ],
@@ -93,6 +93,28 @@ export default tseslint.config(
           selector:
             'MemberExpression[object.name=/^(reason|remark|note)$/][property.name=/^(startsWith|endsWith|includes|match)$/]',
           message: "A message may be reworded. Test the finding's kind or the note's topic.",
+        },
+      ],
+    },
+  },
+  {
+    files: ['harness/**/*.ts'],
+    // `validate` checks no runs, and the library exports these functions for verdicts that have passed the gate.
+    ignores: [
+      ...['**/*.test.ts', '**/testing/**', 'harness/checking/gate/**'],
+      ...['harness/index.ts', 'harness/control-plane/cli/validate-command.ts'],
+    ],
+    rules: {
+      '@typescript-eslint/no-restricted-imports': [
+        'error',
+        {
+          patterns: [
+            {
+              regex: '/verdict/index[.]ts$',
+              importNames: ['conclude', 'onlyIfSure', 'judgeRun', 'exitCodeOf'],
+              message: 'Every command must give the same exit code. Use `judge` in harness/checking/gate.',
+            },
+          ],
         },
       ],
     },

@@ -7,7 +7,7 @@ import { failingVerdict, mergeVerdicts } from './merge-verdicts.ts';
 import { withSmallestFirst } from './smallest.ts';
 import { resultOf, summaryOf } from './summary.ts';
 import type { Cell, Recording, Row } from './types.ts';
-import { failsEveryTime, ownVerdict, undecidedVerdict } from './verdicts.ts';
+import { failsEveryTime, judgeSquare, undecidedVerdict } from './verdicts.ts';
 
 export const OTHERS_NOT_PLAYED = 'the other scenarios were not played';
 
@@ -33,18 +33,19 @@ export interface DiagramGrid<Of extends Recording = Recording> {
 export async function sumUp<Square, Of extends Recording>(
   results: DiagramResults<Square, Of>,
   notPlayed: readonly string[],
+  contracts: readonly Contract[],
 ): Promise<DiagramGrid<Of>> {
   const { contract, rows, skipped } = results;
   const cells = rows.flatMap((row) => row.cells);
   const failures = results.failures.map(({ cell }) => cell);
   const [smallest] = failures;
   if (smallest === undefined) {
-    const verdict = await passingVerdict(contract, cells, notPlayed);
+    const verdict = await passingVerdict(contract, cells, notPlayed, contracts);
     return {
       verdict,
       notPlayed,
       skipped,
-      rows: withResults(rows, contract),
+      rows: withResults(rows, contract, contracts),
       summary: 'no scenario contradicts the diagram',
     };
   }
@@ -54,7 +55,7 @@ export async function sumUp<Square, Of extends Recording>(
     verdict,
     notPlayed,
     skipped,
-    rows: withResults(withSmallestFirst(rows, smallest), contract),
+    rows: withResults(withSmallestFirst(rows, smallest), contract, contracts),
     smallestFailure: smallest,
     repeatingFailure: failures.find(failsEveryTime),
     summary: [summaryOf(rows, smallest, violation), ...(skipped > 0 ? [OTHERS_NOT_PLAYED] : [])].join('; '),
@@ -62,10 +63,10 @@ export async function sumUp<Square, Of extends Recording>(
 }
 
 /** A scenario with a fault has notes of its own, so its square shows whether they block. */
-function withResults<Of extends Recording>(rows: readonly Row<Of>[], contract: Contract): DiagramGrid<Of>['rows'] {
+function withResults<Of extends Recording>(rows: readonly Row<Of>[], contract: Contract, contracts: readonly Contract[]): DiagramGrid<Of>['rows'] {
   const withResult = (cell: Cell<Of>): Cell<Of> & { readonly result: RunResult } => {
     if (cell.faultCount === undefined) return { ...cell, result: resultOf(cell) };
-    const own = { ...cell, verdict: ownVerdict(cell, contract) };
+    const own = { ...cell, verdict: judgeSquare(cell.verdict, contract, contracts) };
     return { ...own, result: resultOf(own) };
   };
   return rows.map((row) => ({ ...row, cells: row.cells.map(withResult) }));
@@ -75,10 +76,11 @@ async function passingVerdict(
   contract: Contract,
   cells: readonly Cell[],
   notPlayed: readonly string[],
+  contracts: readonly Contract[],
 ): Promise<SpecVerdict> {
   const texts = notPlayed.map((line) => `not played: ${line}`);
   if (cells.length > 0) {
-    const merged = await mergeVerdicts(contract, cells);
+    const merged = await mergeVerdicts(contract, cells, contracts);
     // An arrow that no scenario has reached may draw the operation itself.
     const kind = merged.arrows.some(({ status }) => status === 'unseen') ? 'refused-operation' : 'untried';
     // The reason in parentheses has the server's address.

@@ -8,13 +8,12 @@ import {
   type ArrowVerdict,
   type SpecVerdict,
   uncheckedCount,
-  blockingNotes,
   type Note,
 } from '../core/verdict/index.ts';
 import type { Cell } from './types.ts';
-import { explainedVerdict, isFailure, ownVerdict } from './verdicts.ts';
+import { explainedVerdict, isFailure, judgeSquare } from './verdicts.ts';
 import { excusedEverywhereNotes } from '../core/checker/summary/unchecked-arrows.ts';
-import { groupsOf } from '../core/base/collections/index.ts';
+import { joinNotes, lastingNotes } from '../checking/gate/index.ts';
 
 const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0);
 const reachOf = ({ verdict }: Cell): number => verdict.arrows.filter(({ events }) => events > 0).length;
@@ -25,9 +24,9 @@ export const widestOf = <One extends Cell>(cells: readonly One[]): One | undefin
   cells.toSorted((one, other) => reachOf(other) - reachOf(one) || uncheckedIn(one) - uncheckedIn(other))[0];
 
 /** For scenarios of which none fails: the verdict on the one that reaches most arrows, with the counts of all. */
-export async function mergeVerdicts(contract: Contract, cells: readonly Cell[]): Promise<SpecVerdict> {
+export async function mergeVerdicts(contract: Contract, cells: readonly Cell[], contracts: readonly Contract[]): Promise<SpecVerdict> {
   // A recovery that is not drawn shows only in its own scenario.
-  const blocked = cells.filter((cell) => cell.faultCount !== undefined && isFailure(ownVerdict(cell, contract)));
+  const blocked = cells.filter((cell) => cell.faultCount !== undefined && isFailure(judgeSquare(cell.verdict, contract, contracts)));
   const widest = widestOf(blocked) ?? widestOf(cells);
   if (widest === undefined) throw new Error('only a diagram with a scenario is summed up');
   const shown = await explainedVerdict(contract, widest);
@@ -53,14 +52,9 @@ const OF_ONE_SCENARIO = ['never-seen', 'unreached-arrow', 'empty-loop', 'unmatch
 
 /** The notes of the shown scenario, and what any other adds that blocks or differs. */
 function notesOfAll(shown: SpecVerdict, verdicts: readonly SpecVerdict[]): readonly Note[] {
-  const others = verdicts
-    .map((verdict) => withoutNotes(verdict, ...OF_ONE_SCENARIO, 'only-first-arrow', 'likely-typo'))
-    .flatMap((verdict) => [...blockingNotes(verdict), ...verdict.notes.filter(({ kind }) => kind === 'difference')]);
+  const others = verdicts.flatMap((verdict) => [...lastingNotes(verdict), ...verdict.notes.filter(({ kind }) => kind === 'difference')]);
   // The size of a group in one scenario would read as the only one that was played.
-  const own = withoutNotes(shown, ...OF_ONE_SCENARIO, 'group-size').notes;
-  const topicOf = ({ kind, subjects, text }: Note): string => `${kind} ${subjects?.join() ?? text}`;
-  const known = new Set(own.map(topicOf));
-  return [...own, ...groupsOf(others, topicOf).flatMap(([first]) => (known.has(topicOf(first)) ? [] : first))];
+  return joinNotes(withoutNotes(shown, ...OF_ONE_SCENARIO, 'group-size').notes, others);
 }
 
 /** The verdict on a failing scenario. An arrow that it does not reach has the result of the other scenarios. */

@@ -1,7 +1,8 @@
 /** The grid's loop: plays the stages of any workload, searches beyond them, confirms the failures, and sums them up. */
 import { counted } from '../core/base/text/index.ts';
 import type { Contract } from '../core/contract/index.ts';
-import { conclude, judgeRun, withFinding, type Outcome } from '../core/verdict/index.ts';
+import { judge, judgeDiagram, type Project } from '../checking/gate/index.ts';
+import { withFinding, type Outcome } from '../core/verdict/index.ts';
 import { OTHERS_NOT_PLAYED, sumUp, type DiagramGrid } from './conclude.ts';
 import { Confirmer } from './confirm.ts';
 import { DiagramResults } from './diagram-results.ts';
@@ -52,10 +53,12 @@ class Loop<Square, Of extends Recording> {
   readonly #workload: Workload<Square, Of>;
   readonly #options: LoopOptions<Of>;
   readonly #player: Player<Square, Of>;
+  readonly #project: Project;
   readonly #finished = new Map<Contract, DiagramGrid<Of>>();
 
   constructor(workload: Workload<Square, Of>, options: LoopOptions<Of>) {
     [this.#workload, this.#options, this.#player] = [workload, options, new Player(workload, options)];
+    this.#project = { contracts: options.contracts, partial: options.replay !== undefined };
   }
 
   async run(): Promise<Omit<LoopResult<Of>, keyof SystemReport>> {
@@ -66,7 +69,7 @@ class Loop<Square, Of extends Recording> {
     const cells = diagrams.flatMap(({ rows }) => rows.flatMap((row) => row.cells));
     const { firstBroken, stoppedBy } = this.#player;
     const [broken = firstBroken] = cells.filter(({ problems }) => problems.length > 0).sort(bySize);
-    const { outcome } = judgeRun(diagrams.map(({ verdict }) => verdict));
+    const { outcome } = judge(this.#project, diagrams.map(({ verdict }) => verdict)).run;
     return { outcome: broken && isViolation(broken) ? 'violates' : outcome, seed, diagrams, broken, stoppedBy };
   }
 
@@ -146,9 +149,8 @@ class Loop<Square, Of extends Recording> {
     const { contract, untried } = results;
     const [workload, player] = [this.#workload, this.#player];
     const notPlayed = [...player.notPlayed(contract), ...(workload.notPlayed?.(contract) ?? []), ...untried];
-    const summed = await sumUp(results, notPlayed);
-    const partial = this.#options.replay !== undefined;
-    const diagram = { ...summed, verdict: conclude(summed.verdict, contract, { partial }) };
+    const summed = await sumUp(results, notPlayed, this.#project.contracts);
+    const diagram = { ...summed, verdict: judgeDiagram(this.#project, contract, summed.verdict) };
     const { stoppedBy } = player;
     this.#finished.set(contract, stoppedBy === undefined ? diagram : asUnfinished(diagram, stoppedBy));
     if (stoppedBy === undefined) this.#options.onDiagram?.(diagram, { contract, fixedTiming: workload.fixedTiming() });

@@ -1,8 +1,9 @@
 /** Checks one recording against one diagram. */
 import { checkRuns, checkWithoutHints, contractOfCluster } from '../checking/driver/index.ts';
+import { judgeDiagram } from '../checking/gate/index.ts';
 import type { Trace } from '../core/trace/index.ts';
 import type { Contract, StatedGroups } from '../core/contract/index.ts';
-import { conclude, withFinding, type Finding, type SpecVerdict } from '../core/verdict/index.ts';
+import { withFinding, type Finding, type SpecVerdict } from '../core/verdict/index.ts';
 import { withDifferences } from '../sources/kubernetes/own-words/index.ts';
 import type { Cell, Played, Recording } from './types.ts';
 
@@ -70,9 +71,9 @@ export function squareVerdict(drawn: Contract, recording: Recording): SpecVerdic
 export const undecidedVerdict = (contract: Contract, finding: Finding): SpecVerdict =>
   withFinding(checkRuns(contract, { events: [], begun: true, ended: true }), finding);
 
-/** The verdict of a square once its notes have taken effect. */
-export const ownVerdict = ({ verdict }: Cell, contract: Contract): SpecVerdict =>
-  conclude(verdict, contract, { partial: true });
+/** The verdict of a square once its notes have taken effect. `contracts` are all diagrams of the grid. */
+export const judgeSquare = (verdict: SpecVerdict, contract: Contract, contracts: readonly Contract[]): SpecVerdict =>
+  judgeDiagram({ contracts, partial: true }, contract, verdict);
 
 /** The verdict on one scenario, with its explanations and timelines. */
 export async function explainedVerdict(drawn: Contract, cell: Cell): Promise<SpecVerdict> {

@@ -123,7 +123,7 @@ beforeAll(async () => {
 
 const NO_ALIGNMENT = { instancesMax: 0, lettersMax: 0, statesMax: 0, stepsMax: 0 };
 function passesOn(trace: Trace, contract: Contract): boolean {
-  const { outcome, arrows } = withSpecsGate(check(contract, trace, { alignment: NO_ALIGNMENT }));
+  const { outcome, arrows } = withSpecsGate(check(contract, trace, { alignment: NO_ALIGNMENT, sure: true }));
   // The vocabulary does not check an arrow that it cannot read, and says so. That is no full pass.
   return outcome === 'conforms' && (contract.flow === undefined || arrows.every(({ status }) => status === 'conforms'));
 }

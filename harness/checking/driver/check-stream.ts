@@ -23,7 +23,6 @@ import { hasErrors, indexOptions, resolve, type StreamedCheck, type StreamOption
 import { findingsOf, reviewedVerdict } from './check.ts';
 import { contractOfTrace, prepareTrace, type PreparedTrace } from './prepare-trace.ts';
 import { wholeTraceFor } from './whole-trace.ts';
-import { withWritesOfOthers } from './other-diagrams.ts';
 import { reviewedResult } from './reviewed-result.ts';
 import { BATCH_EVENTS } from '../../core/checker/in-memory/options.ts';
 
@@ -145,7 +144,7 @@ function checkInMemory(
   const options = resolve(given, summary);
   const ofSpans = contracts.length > 1 && isOfSpans(trace) ? findingsOfSpans(contracts, trace, options) : [];
   const all = contracts.map((own, at) => {
-    const contract = contractOfTrace(withWritesOfOthers(own, contracts), trace);
+    const contract = contractOfTrace(own, trace);
     const prepared = prepareTrace(contract, trace, given);
     const findings = ofSpans[at] ?? findingsOf(contract, prepared, options);
     return { contract, prepared, findings, ...reviewedVerdict(contract, prepared, findings, options) };

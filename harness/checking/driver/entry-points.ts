@@ -1,16 +1,15 @@
-/** The checks that the library exports. Each ends with `conclude`, as the gate of the CLI does. */
+/** The checks that the library exports. Each ends in the gate, as the commands do. */
 import type { CheckLogsOptions, CheckOptions, PartitionResult } from '../../core/checker/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import { isLargeLog, type EventSource, type Trace } from '../../core/trace/index.ts';
-import { conclude, type Scope, type SpecVerdict } from '../../core/verdict/index.ts';
+import type { Scope, SpecVerdict } from '../../core/verdict/index.ts';
 import type { ByteSource } from '../../large-traces/indexing/index.ts';
 import { verdictOfResult } from '../../sources/index.ts';
+import { checkProjectStream, judge, judgeDiagram } from '../gate/index.ts';
 import { checkLog } from './check-indexed.ts';
 import { checkRunsOfLogs } from './check-logs.ts';
-import { checkRunsOfStream } from './check-stream.ts';
 import { checkRuns } from './check.ts';
 import type { StreamedCheck, StreamOptions } from './stream-options.ts';
-import { withoutWritesOf } from './writes-of-others.ts';
 
 /** `sure` also fails what was only assumed, like `--sure`. */
 type Sure = Pick<Scope, 'sure'>;
@@ -26,7 +25,7 @@ const scopeOf = ({ sure, complete }: Sure & { readonly complete?: unknown }): Sc
  * `compileContract` and any trace from a reader. For large traces, use `checkStream`.
  */
 export const check = (contract: Contract, trace: Trace, options: CheckOptions & Sure = {}): SpecVerdict =>
-  conclude(checkLargeLog(contract, trace, options) ?? checkRuns(contract, trace, options), contract, scopeOf(options));
+  judgeAlone(contract, checkLargeLog(contract, trace, options) ?? checkRuns(contract, trace, options), scopeOf(options));
 
 /** Undefined for any other trace. */
 function checkLargeLog(contract: Contract, trace: Trace, options: CheckOptions): SpecVerdict | undefined {
@@ -42,7 +41,7 @@ export const checkLogs = (
   logs: ReadonlyMap<string, Trace>,
   options: CheckLogsOptions & Sure = {},
 ): SpecVerdict =>
-  conclude(checkRunsOfLogs(contract, logs, options), contract, { sure: options.sure, partial: options.cut });
+  judgeAlone(contract, checkRunsOfLogs(contract, logs, options), { sure: options.sure, partial: options.cut });
 
 /**
  * Checks a trace of any size against several contracts, with the same outcomes as `check`. The source may be read more
@@ -53,9 +52,10 @@ export async function checkStream(
   source: EventSource | ByteSource,
   options: StreamOptions & Sure = {},
 ): Promise<StreamedCheck> {
-  const checked = await checkRunsOfStream(contracts, source, options);
+  const checked = await checkProjectStream(contracts, source, options);
+  const { run } = judge({ contracts, ...scopeOf(options) }, checked.verdicts);
   // A copy would compute `results`, which few callers need.
-  return Object.assign(checked, { verdicts: concludeAll(checked.verdicts, contracts, scopeOf(options)) });
+  return Object.assign(checked, { verdicts: run.specs });
 }
 
 /** The verdict of a merged result. Pass `complete: false` if its batches are only a part of the traffic. */
@@ -63,16 +63,8 @@ export const concludeResult = (
   contract: Contract,
   result: PartitionResult,
   options: Pick<CheckOptions, 'complete'> & Sure = {},
-): SpecVerdict => conclude(verdictOfResult(contract, result), contract, scopeOf(options));
+): SpecVerdict => judgeAlone(contract, verdictOfResult(contract, result), scopeOf(options));
 
-/** Concludes verdicts that are in the order of their contracts. */
-export const concludeAll = (
-  verdicts: readonly SpecVerdict[],
-  contracts: readonly Contract[],
-  scope: Scope,
-): SpecVerdict[] =>
-  contracts.flatMap((contract, at) => {
-    const verdict = verdicts[at];
-    const others = contracts.filter((other) => other !== contract);
-    return verdict === undefined ? [] : conclude(withoutWritesOf(others, verdict), contract, scope);
-  });
+/** The project of these checks is one diagram. */
+const judgeAlone = (contract: Contract, checked: SpecVerdict, scope: Scope): SpecVerdict =>
+  judgeDiagram({ contracts: [contract], ...scope }, contract, checked);

@@ -1,5 +1,5 @@
 import type { LockedDiagram } from '../gate/load-lock.ts';
-import type { RunVerdict } from '../../core/verdict/index.ts';
+import type { JudgedRun } from '../../checking/gate/index.ts';
 import { limitHints } from '../commands/limit-options.ts';
 import { goneDiagrams, goneErrors } from '../gate/gone-diagrams.ts';
 import { hasLostEvents } from '../input/conclude.ts';
@@ -81,7 +81,7 @@ async function detailsOf(
     const { saveCheckResult } = await import('../shards/save-result.ts');
     errors.push(...(await saveCheckResult(io, saveResult, result.loaded, { ...result.streamed, errors })));
   }
-  const remedied = async (): Promise<RunVerdict> =>
+  const remedied = async (): Promise<JudgedRun> =>
     (await import('../../authoring/cli/remedies/for-check.ts')).withRemedies(result, recording, settings);
   return {
     errors,

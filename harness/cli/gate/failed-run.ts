@@ -1,12 +1,13 @@
 /** The reports of a run that fails or is interrupted before it has a verdict, or that fails after it. */
 import { stat } from 'node:fs/promises';
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
-import { decide, judgeRun } from '../../core/verdict/index.ts';
-import { renderBadge, type ReportInput } from '../../report/index.ts';
+import { runOf } from '../../checking/gate/index.ts';
+import { decide } from '../../core/verdict/index.ts';
+import { renderBadge } from '../../report/index.ts';
 import { problem } from '../files/files.ts';
 import type { Io } from '../io.ts';
 import { findOrigin } from '../origin/find-origin.ts';
-import { appendJobSummary, render, type ReportFiles } from '../output/write-reports.ts';
+import { appendJobSummary, render, type JudgedReport, type ReportFiles } from '../output/write-reports.ts';
 import { repositoryPath } from './repository-path.ts';
 import { findConfig, loadConfigFor, type Invocation } from './load-config.ts';
 import {
@@ -64,7 +65,7 @@ export async function reportFailedRun(io: Io, args: readonly string[], failure: 
   }
   const { outcome } = decide([{ kind: 'partly-checked', text: 'the command failed before it had a verdict' }]);
   const input = {
-    run: { ...judgeRun([]), outcome },
+    run: { ...runOf([]), outcome },
     diagrams: [],
     sources: new Map(),
     errors,
@@ -98,7 +99,7 @@ async function reportsOfConfig(io: Io, invocation: Invocation, command: string):
 /** With `--json`, standard output holds one document and nothing else. */
 async function printFailure(
   io: Io,
-  input: ReportInput,
+  input: JudgedReport,
   { json, github }: ReportFiles,
   { isReported }: Failure,
 ): Promise<void> {

@@ -4,7 +4,7 @@ import { pick } from '../../core/base/collections/index.ts';
 import { applyPolicy, pathMatcher } from '../../checking/config/index.ts';
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import type { Flags } from '../steps/flags.ts';
-import type { Gate } from '../steps/verdict.ts';
+import type { Gate } from './project-of.ts';
 import { shellCommand } from '../hints/shell-word.ts';
 import type { TraceOptions } from '../trace-sources/types.ts';
 import type { ReportFiles } from '../output/write-reports.ts';

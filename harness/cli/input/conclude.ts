@@ -10,6 +10,7 @@ import {
   withNotes,
 } from '../../core/verdict/index.ts';
 import type { Io } from '../io.ts';
+import { noteSurvivors } from '../trace-sources/survivors.ts';
 import type { LoadedSpecs } from './specs.ts';
 
 /** A problem marker, a lost connection, a failed page, unread pages, and paging that may have skipped events. */
@@ -22,7 +23,7 @@ export const hasLostEvents = (diagnostics: readonly Diagnostic[]): boolean =>
 
 /**
  * Adjusts verdicts, given in the order of `loaded.specs`, for facts about the input that the checker does not have:
- * lost events prevent a pass, and an optional diagram may match no event.
+ * lost events and running processes prevent a pass, and an optional diagram may match no event.
  */
 export function settleVerdicts(
   io: Io,
@@ -55,7 +56,8 @@ export function adjustedVerdicts(
     );
     return length === 0 ? [] : [`no run took ${length} of this diagram's other scenarios`];
   };
-  return (verdicts.length > 1 ? verdicts.map(unlessWithoutLines) : verdicts).map((verdict, index) => {
+  const noted = noteSurvivors(verdicts, traceDiagnostics);
+  return (noted.length > 1 ? noted.map(unlessWithoutLines) : noted).map((verdict, index) => {
     if (loss !== undefined) return withLoss(verdict, loss);
     const { isOptional = false, diagram } = loaded.specs[index] ?? {};
     if (verdict.outcome === 'conforms') return withNotes(verdict, asNotes('untried', untestedBeside(diagram)));

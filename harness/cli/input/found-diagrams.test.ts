@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { check } from '../../checking/driver/index.ts';
 import { readTraceText } from '../../core/trace/index.ts';
-import { skippedDiagrams } from '../gate/conclude-specs.ts';
+import { skippedDiagrams } from '../gate/project-of.ts';
 import { loadSpecs, type LoadedSpecs } from './specs.ts';
 import { shippedSpecs } from './shipped-specs.ts';
 

@@ -7,6 +7,7 @@ import {
   type Origin,
   type ReportInput,
 } from '../../report/index.ts';
+import type { JudgedRun } from '../../checking/gate/index.ts';
 import { outputProblem, problem, reasonOf, type Problem } from '../files/files.ts';
 import { FILE_REPORTS, isSvgFolder, removeStaleReports, reportFiles, type ReportPaths } from '../gate/report-files.ts';
 import { repositoryPath } from '../gate/repository-path.ts';
@@ -25,8 +26,13 @@ export interface ReportFiles extends ReportPaths {
   readonly junitNames?: 'fixed' | 'diagram';
 }
 
+/** A command reports only what the gate has judged. */
+export interface JudgedReport extends ReportInput {
+  readonly run: JudgedRun;
+}
+
 /** Writes the requested reports, then prints the verdict. Returns the exit code. */
-export async function report(io: Io, verdict: ReportInput, options: ReportFiles): Promise<number> {
+export async function report(io: Io, verdict: JudgedReport, options: ReportFiles): Promise<number> {
   const { traceUrl, junitNames } = options;
   const origin = await originOf(verdict, options);
   const text = { ...verdict.text, warnings: io.warnings?.count ?? 0 };
@@ -67,7 +73,7 @@ const jobSummaryFile = (): string => process.env['GITHUB_STEP_SUMMARY'] ?? '';
 /** Lines that a command may print after its report, such as the hint to raise a limit. */
 const LATER_LINES = 1;
 
-function printText(io: Io, input: ReportInput, options: ReportFiles): void {
+function printText(io: Io, input: JudgedReport, options: ReportFiles): void {
   const verbose = options.verbose === true;
   const sharesScreen = io.warnings?.isHolding === true;
   if (verbose || reportExitCode(input) === 0) printHeldWarnings(io);
@@ -84,7 +90,7 @@ function printText(io: Io, input: ReportInput, options: ReportFiles): void {
   (io.printReport ?? io.out)(render('text', { ...input, colour: io.isColour, text }));
 }
 
-async function writeFiles(io: Io, input: ReportInput, paths: ReportPaths): Promise<Problem | null> {
+async function writeFiles(io: Io, input: JudgedReport, paths: ReportPaths): Promise<Problem | null> {
   const blocked = await outputProblem(reportFiles(paths), input.sources.keys());
   if (blocked !== null) return blocked;
   for (const name of FILE_REPORTS) {
@@ -95,7 +101,7 @@ async function writeFiles(io: Io, input: ReportInput, paths: ReportPaths): Promi
   return null;
 }
 
-async function writeReport(io: Io, name: keyof ReportPaths, path: string, input: ReportInput): Promise<Problem | null> {
+async function writeReport(io: Io, name: keyof ReportPaths, path: string, input: JudgedReport): Promise<Problem | null> {
   if (name === 'svg' && isSvgFolder(path))
     return (await import('../gate/svg-folder.ts')).writeSvgFolder(io, path, input);
   const content = name === 'badge' ? await renderBadge(input) : name === 'svg' ? renderSvg(input) : render(name, input);
@@ -103,7 +109,7 @@ async function writeReport(io: Io, name: keyof ReportPaths, path: string, input:
 }
 
 /** Does nothing outside a GitHub job. */
-export async function appendJobSummary(input: ReportInput): Promise<Problem | null> {
+export async function appendJobSummary(input: JudgedReport): Promise<Problem | null> {
   const file = jobSummaryFile();
   if (file === '') return null;
   return appendFile(file, `\n${render('markdown', input)}`).then(
@@ -114,7 +120,7 @@ export async function appendJobSummary(input: ReportInput): Promise<Problem | nu
 }
 
 /** Renders a report by the name of its reporter. */
-export function render(name: string, input: ReportInput): string {
+export function render(name: string, input: JudgedReport): string {
   const reporter = reporters.find((row) => row.name === name);
   if (reporter === undefined) throw new Error(`there is no reporter "${name}" in the table of reporters`);
   return reporter.render(input);

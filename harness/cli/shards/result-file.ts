@@ -4,7 +4,7 @@ import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import type { Shard } from '../../checking/shards/index.ts';
 import { maskData, maskSource, ShownFields } from '../../core/base/secrets/index.ts';
 import { problem, readText, type Problem } from '../files/files.ts';
-import { skippedDiagrams } from '../gate/conclude-specs.ts';
+import { unreadFiles } from '../gate/project-of.ts';
 import type { LoadedSpec, LoadedSpecs } from '../input/specs.ts';
 import { migrateResult } from './stored-results.ts';
 import { namesUsedBy } from '../../core/contract/index.ts';
@@ -57,7 +57,7 @@ export function resultText({ specs, sources, diagnostics }: LoadedSpecs, run: Ru
   const files = new Set(specs.flatMap(({ contract }) => contract.drawn.map(({ file }) => file)));
   const specErrors = diagnostics.filter(({ severity }) => severity === 'error');
   const disclosure = { used: specs.map(({ contract }) => namesUsedBy(contract)) };
-  const all = [...specErrors, ...skippedDiagrams({ specs, diagnostics }), ...run.diagnostics];
+  const all = [...specErrors, ...unreadFiles({ specs, diagnostics }, {}), ...run.diagnostics];
   const shown = maskData({ ...run, diagnostics: all }, disclosure);
   return savedResultText({
     specs,

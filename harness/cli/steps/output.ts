@@ -1,7 +1,8 @@
 /** Step 5 for the commands whose output is a verdict: writes the reports, and then the lock. */
 import type { Diagnostic, Read } from '../../core/base/diagnostics/index.ts';
+import type { JudgedRun } from '../../checking/gate/index.ts';
 import type { LockedDiagram } from '../gate/load-lock.ts';
-import { isUndecided, neverSeen, type SpecVerdict, type RunVerdict } from '../../core/verdict/index.ts';
+import { isUndecided, neverSeen, type SpecVerdict } from '../../core/verdict/index.ts';
 import type { SourceReader, Suggestion } from '../../report/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import { projectFolder } from '../gate/load-config.ts';
@@ -43,7 +44,7 @@ export interface ReportDetails {
   /** That example as it is read with other fields. */
   readonly exampleWith?: TraceContent['sampleWith'];
   /** The result with remedies for the diagrams that fail. */
-  readonly remedied?: () => Promise<RunVerdict>;
+  readonly remedied?: () => Promise<JudgedRun>;
   /** For the trace of a control plane. */
   readonly addInvariants?: RecordedPlane['addInvariants'] | undefined;
   /** Errors other than those in the diagrams, already printed. They make the exit code 2. */

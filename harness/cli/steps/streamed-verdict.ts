@@ -2,7 +2,8 @@
 import { printable } from '../../core/base/diagnostics/index.ts';
 import { isInOwnWords } from '../../sources/kubernetes/own-words/index.ts';
 import { collectTrace, isAuditLog, type EventSource } from '../../core/trace/index.ts';
-import { checkRunsOfStream, type StreamedCheck, type StreamOptions } from '../../checking/driver/index.ts';
+import type { StreamedCheck, StreamOptions } from '../../checking/driver/index.ts';
+import { checkProjectStream } from '../../checking/gate/index.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import { eventsThatFit, hasRefusedPartition, partitionEventsThatFit } from '../commands/limit-options.ts';
@@ -17,7 +18,6 @@ import { frameSources } from '../streaming/code-frames.ts';
 import { withLimitedHeapGrowth } from '../streaming/heap-growth.ts';
 import { withProgress } from '../streaming/progress-line.ts';
 import { printReading } from '../trace-sources/native-content.ts';
-import { noteSurvivors } from '../trace-sources/survivors.ts';
 import { contractsOf, type Diagrams } from './diagrams.ts';
 import type { Recording } from './recording.ts';
 import { applyGate, checkerOptions, type Result, type VerdictSettings } from './verdict.ts';
@@ -52,7 +52,7 @@ export async function checkRecording(
   const frames = await frameSources(source, diagnostics);
   stopOnErrors(io, diagnostics, new Map([...loaded.sources, ...recording.sources, ...frames]));
   const explained = plane?.explain(streamed.verdicts) ?? streamed.verdicts;
-  const settled = settleVerdicts(io, loaded, noteSurvivors(explained, diagnostics), diagnostics);
+  const settled = settleVerdicts(io, loaded, explained, diagnostics);
   const verdicts = await comparedWithEarlierRuns(loaded, recording, settled);
   // No binding replaces an attribute. A partition that was refused as too large must not be matched again.
   const lacksAttribute = explained.some((verdict, at) => verdict !== streamed.verdicts[at]);
@@ -109,7 +109,7 @@ function checkSource(
     withLimitedHeapGrowth((onEvents) => {
       // An audit log is in memory already, and reports no progress in reading.
       if (isAuditLog(source.summary())) onEvents(Infinity);
-      return checkRunsOfStream(contracts, source, {
+      return checkProjectStream(contracts, source, {
         ...options,
         complete: ({ diagnostics }) => options.complete === true && !hasLostEvents(diagnostics),
         onProgress: (progress) => {

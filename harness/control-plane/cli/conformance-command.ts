@@ -1,11 +1,10 @@
 import { hasErrors, printable } from '../../core/base/diagnostics/index.ts';
+import { judge, type JudgedRun } from '../../checking/gate/index.ts';
 import { maskData } from '../../core/base/secrets/index.ts';
 import { counted } from '../../core/base/text/index.ts';
 import {
-  judgeRun,
   specWithMissingEvidence,
   withNotes,
-  type RunVerdict,
   type SpecVerdict,
   type Note,
 } from '../../core/verdict/index.ts';
@@ -32,7 +31,7 @@ import {
 import { shortFuzz, type Fuzzed } from './conformance/short-fuzz.ts';
 import { stallText } from './conformance/stall.ts';
 import { outputProblem, type Problem } from '../../cli/files/files.ts';
-import { concludeSpecs } from '../../cli/gate/conclude-specs.ts';
+import { projectOf } from '../../cli/gate/project-of.ts';
 import { settleVerdicts } from '../../cli/input/conclude.ts';
 import { interruptibleWithDeadline, killable } from '../../cli/lifecycle/interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../../cli/io.ts';
@@ -70,7 +69,7 @@ interface Context {
 
 /** The run to report, which is a generated one if that failed, or the reason why there is none. */
 type Result = (
-  | { readonly run: Run; readonly verdict: RunVerdict; readonly fuzzed?: Fuzzed }
+  | { readonly run: Run; readonly verdict: JudgedRun; readonly fuzzed?: Fuzzed }
   | { readonly failure: Failure | Problem; readonly hasStarted: boolean }
 ) & { readonly levels?: string };
 
@@ -154,11 +153,11 @@ async function playAndCheck(context: Context, scenario: Scenario, signal: AbortS
   const fixed = await playScenario(system, scenario, options, signal);
   const run = 'played' in fixed ? await withExercises(context, fixed, signal) : fixed;
   if (!('played' in run)) return { failure: run, hasStarted: run.isDuringSteps === true };
-  const verdict = await killable(() => judge(context, run));
+  const verdict = await killable(() => verdictOf(context, run));
   if (verdict.exitCode !== 0 || options.fuzz === undefined || options.grid === true) return { run, verdict };
   const fuzzed = await shortFuzz(io, system, loaded, { ...options, runs: options.fuzz, signal });
   if ('hint' in fuzzed) return { failure: fuzzed, hasStarted: true };
-  return 'played' in fuzzed ? { run: fuzzed, verdict: judge(context, fuzzed) } : { run, verdict, fuzzed };
+  return 'played' in fuzzed ? { run: fuzzed, verdict: verdictOf(context, fuzzed) } : { run, verdict, fuzzed };
 }
 
 /** Adds which levels pass. After a failure, that takes a run of each lower level. */
@@ -179,7 +178,7 @@ async function withLevels({ io, all, options }: Context, result: Result, signal:
 /** A generated scenario runs only after the fixed one has passed, and an unusable trace is reported without levels. */
 const needsLowerLevels = ({ isGenerated, played }: Run): boolean => !isGenerated && !hasErrors(played.diagnostics);
 
-function judge({ io, loaded, options, replay }: Context, run: Run): RunVerdict {
+function verdictOf({ io, loaded, options, replay }: Context, run: Run): JudgedRun {
   const { scenario, played, omissions, isGenerated } = run;
   const { trace, stuck, diagnostics } = played;
   const checked = checkDiagrams(loaded, played, { timelines: options.html !== undefined });
@@ -195,9 +194,9 @@ function judge({ io, loaded, options, replay }: Context, run: Run): RunVerdict {
   );
   const notChecked = [...skipped.filter(({ name }) => !needsSimulation(name)), ...checked.notChecked];
   const gated = isGenerated ? noted.map(excuseUnexercised) : noted;
-  const judged = judgeRun(concludeSpecs(gated, loaded, { ...options, partial: true }), replay, options.minCoverage);
+  const judged = judge(projectOf(loaded, { ...options, partial: true }), gated).run;
   return {
-    ...withInvariants(judged, { broken, notChecked }, trace),
+    ...withInvariants({ ...judged, replay }, { broken, notChecked }, trace),
     ...(stuck !== null && { stuck: stallText(scenario.steps, stuck, played.stall) }),
   };
 }
@@ -244,7 +243,7 @@ function subjectOf({ system, loaded, all, options }: Context): string {
   return `Testing the message order of "${system.name.replace(/^the run on /, '')}" against ${diagrams}${level}`;
 }
 
-function hintsFor({ io, loaded, options }: Context, played: Run['played'], { specs }: RunVerdict): readonly string[] {
+function hintsFor({ io, loaded, options }: Context, played: Run['played'], { specs }: JudgedRun): readonly string[] {
   // A reply that was a refusal is not missing from the trace.
   const isRefusal = played.broken.some(({ invariant }) => invariant === 'failures-respected');
   const contracts = loaded.specs.map(({ contract }) => contract).filter((_, at) => specs[at]?.outcome !== 'conforms');

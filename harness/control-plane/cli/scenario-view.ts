@@ -1,5 +1,6 @@
 /** Describes scenarios and failed invariants for the reports of `conformance` and `fuzz`. */
 import type { ScenarioView } from '../../report/index.ts';
+import type { JudgedRun } from '../../checking/gate/index.ts';
 import { isSecretName, MASK } from '../../core/base/secrets/index.ts';
 import {
   INVARIANT_TABLE,
@@ -15,7 +16,6 @@ import {
   withFailedInvariants,
   type FailedInvariant,
   type QuotedEvent,
-  type RunVerdict,
 } from '../../core/verdict/index.ts';
 
 /** What an invariant requires. Undefined for the assertions of a custom system. */
@@ -33,10 +33,10 @@ export const heldInvariants = (
 
 /** Adds the broken invariants to the verdict, and the checks that were skipped. */
 export function withInvariants(
-  run: RunVerdict,
+  run: JudgedRun,
   { broken, notChecked }: Pick<InvariantResults, 'broken' | 'notChecked'>,
   trace: Trace,
-): RunVerdict {
+): JudgedRun {
   const failedInvariants = broken.map((one) => failedInvariant({ ...one, name: one.invariant }, trace));
   return {
     ...withFailedInvariants(run, failedInvariants),

@@ -1,8 +1,9 @@
-import { checkRuns, checkWithoutHints } from '../../checking/driver/index.ts';
+import { checkWithoutHints } from '../../checking/driver/index.ts';
+import { checkProject, judge, type JudgedSpec } from '../../checking/gate/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import { withStatedGroups, attributeCause, specName } from '../scenario-runner/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
-import { type SpecVerdict, conclude } from '../../core/verdict/index.ts';
+import type { SpecVerdict } from '../../core/verdict/index.ts';
 import { clusterTarget } from './cluster-target.ts';
 import { customTarget, isCustomSystem } from './custom-target.ts';
 import { FuzzError } from '../../core/base/diagnostics/index.ts';
@@ -41,15 +42,10 @@ export async function runScenario(target: Target, contracts: readonly Contract[]
   if (error !== undefined)
     throw new FuzzError(`${error.file}:${error.line} ${error.code} ${error.message}`, error.hint, scenario);
   // Hints and alignments only explain a failure, and most failing runs are discarded while shrinking.
-  const verdicts = contracts.map((given) => {
-    const contract = withStatedGroups(given, groups);
-    const own = skipped?.has(given) === true ? { ...trace, events: [] } : trace;
-    return conclude(
-      checkWithoutHints(contract, own, { complete: isComplete, alignment: NO_ALIGNMENT }),
-      contract,
-      ONE_SCENARIO,
-    );
-  });
+  const stated = contracts.map((contract) => withStatedGroups(contract, groups));
+  const unobserved = new Set(stated.filter(({ spec }) => [...(skipped ?? [])].some((one) => one.spec === spec)));
+  const options = { complete: isComplete, alignment: NO_ALIGNMENT, unobserved };
+  const verdicts = judgeScenario(stated, checkProject(stated, trace, options, checkWithoutHints));
   if (unrecorded !== undefined) rejectUnrecorded(contracts, verdicts, unrecorded, trace);
   const invariants = broken.map(({ invariant, message, events }): FuzzFinding => ({
     kind: 'invariant',
@@ -93,12 +89,7 @@ function rejectUnrecorded(
 
 /** The same run with full explanations in its verdicts. */
 export function explainRun(run: FuzzRun, contracts: readonly Contract[]): FuzzRun {
-  const verdicts = contracts.map((contract, index) => {
-    const known = run.verdicts[index];
-    return known?.counts.events === 0
-      ? known
-      : checkAfresh(withStatedGroups(contract, run.groups), run.trace, run.isComplete);
-  });
+  const verdicts = checkAfresh(run, contracts);
   const findings = allFindings(
     verdicts,
     run.findings.filter(({ kind }) => kind === 'invariant'),
@@ -106,15 +97,23 @@ export function explainRun(run: FuzzRun, contracts: readonly Contract[]): FuzzRu
   return findings.length === 0 ? run : { ...run, verdicts, findings };
 }
 
-/** Checks a copy of the contract, so that the choice among equally good explanations cannot depend on what the checker cached. */
-export const checkAfresh = (
-  contract: Contract,
-  trace: Trace,
-  complete: boolean,
+/**
+ * Checks copies of the contracts, so that the choice among equally good explanations cannot depend on what the checker
+ * cached. A diagram that saw no events in the run sees none here.
+ */
+export function checkAfresh(
+  { trace, isComplete, groups, verdicts }: FuzzRun,
+  contracts: readonly Contract[],
   { timelines = false } = {},
-): SpecVerdict => conclude(checkRuns({ ...contract }, trace, { complete, timelines }), contract, ONE_SCENARIO);
+): readonly JudgedSpec[] {
+  const copies = contracts.map((contract) => ({ ...withStatedGroups(contract, groups) }));
+  const unobserved = new Set(copies.filter((_, at) => verdicts[at]?.counts.events === 0));
+  return judgeScenario(copies, checkProject(copies, trace, { complete: isComplete, timelines, unobserved }));
+}
 
-const ONE_SCENARIO = { partial: true };
+/** One scenario sees only a part of the traffic. */
+const judgeScenario = (contracts: readonly Contract[], checked: readonly SpecVerdict[]): readonly JudgedSpec[] =>
+  judge({ contracts, partial: true }, checked).run.specs;
 
 /**
  * Orders the findings by time, because the first is the likely cause. A missing message and a wrong final state have no

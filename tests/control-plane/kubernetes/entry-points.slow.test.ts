@@ -3,13 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from '@jest/globals';
-import {
-  check,
-  checkStream,
-  checkTogether,
-  checkWithoutHints,
-  concludeAll,
-} from '../../../harness/checking/driver/index.ts';
+import { check, checkStream, checkWithoutHints } from '../../../harness/checking/driver/index.ts';
+import { checkProject, checkTogether, judge } from '../../../harness/checking/gate/index.ts';
 import { failsWhateverFollows } from '../../../harness/grid/index.ts';
 import { contractsOf, diagramsFor, loadDiagrams } from '../../../harness/cli/steps/diagrams.ts';
 import { quickCheck } from '../../../harness/control-plane/grid/index.ts';
@@ -74,26 +69,14 @@ const CASES: readonly Case[] = [
 const COMPLETE = { complete: true, alignment: { instancesMax: 0, lettersMax: 0, statesMax: 0, stepsMax: 0 } };
 const isAudit = (text: string): boolean => text.includes('"auditID"');
 
+const judged = (contracts: Contract[], checked: readonly SpecVerdict[]): unknown =>
+  outcomesOf(judge({ contracts }, checked).run.specs);
+
 /** Each gets the trace as it was read. */
 const ENTRY_POINTS: Record<string, (contracts: Contract[], trace: Trace, text: string) => unknown> = {
-  checkTogether: (contracts, trace) =>
-    outcomesOf(concludeAll(checkTogether(contracts, trace, COMPLETE), contracts, {})),
-  checkWithoutHints: (contracts, trace) =>
-    outcomesOf(
-      concludeAll(
-        contracts.map((one) => checkWithoutHints(one, trace, COMPLETE)),
-        contracts,
-        {},
-      ),
-    ),
-  'the grid': (contracts, trace) =>
-    outcomesOf(
-      concludeAll(
-        contracts.map((one) => quickCheck(one, { trace, stuck: null })),
-        contracts,
-        {},
-      ),
-    ),
+  checkTogether: (contracts, trace) => judged(contracts, checkTogether(contracts, trace, COMPLETE)),
+  checkWithoutHints: (contracts, trace) => judged(contracts, checkProject(contracts, trace, COMPLETE, checkWithoutHints)),
+  'the grid': (contracts, trace) => judged(contracts, contracts.map((one) => quickCheck(one, { trace, stuck: null }))),
   'a stream of events': async (contracts, trace) =>
     outcomesOf((await checkStream(contracts, sourceOfTrace(trace, 'log'), COMPLETE)).verdicts),
   'a stream of bytes': async (contracts, trace, text) => {

@@ -1,18 +1,11 @@
-// One input has one outcome, whichever way it is checked, and whatever its size.
-import { createReadStream, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+// One input has one outcome, whatever its size.
 import { describe, expect, test } from '@jest/globals';
-import * as fc from 'fast-check';
-import { runProgram } from '../../../harness/cli/index.ts';
 import * as library from '../../../harness/index.ts';
-import { createMatcher } from '../../../harness/matcher/to-conform-to.ts';
-import { BUILT_CLI } from '../../../harness/testing/cli/built-cli.ts';
 import { runIn } from '../../../harness/testing/cli/cases.ts';
-import { verdictIo } from '../../../harness/testing/index.ts';
-import { events, EXAMPLES, fileOf, inFolder, textOf, type Example } from './examples.ts';
+import { allAre, contractIn, throughTheCli, throughTheLibrary } from './entry-points.ts';
+import { events, EXAMPLES, inFolder, textOf, type Example } from './examples.ts';
 
-const { check, checkStream, createBatchChecker, judgeRun, verdictOfResult } = library;
-const matcher = createMatcher(BUILT_CLI);
+const { check } = library;
 
 /** More events than are checked in memory. They are between other participants. */
 const NOISE = events(Array.from({ length: 5_001 }, () => 'Cron>Janitor sweep').join('; '));
@@ -26,52 +19,6 @@ const NATIVE_NOISE = NOISE.map((_, at) => ({
   domain: 'cron',
   time: at,
 }));
-/** In one test or scenario, these only inform. */
-const OF_ALL_TRAFFIC = ['empty-loop', 'unmatched-route', 'only-first-arrow'];
-
-function contractIn(folder: string, example: Example): library.Contract {
-  const [diagram] = library.readDocument(example.diagram, join(folder, fileOf(example))).value;
-  const bindings =
-    example.binding === undefined ? [] : library.readBinding(example.binding, 'flow.bindings.yaml').value;
-  return library.compileContract(diagram!, bindings).value;
-}
-
-async function throughTheCli(folder: string, example: Example): Promise<Record<string, number>> {
-  const result = join(folder, 'result.json');
-  const checked = await runIn(folder, [
-    'check',
-    fileOf(example),
-    '--trace',
-    'trace.jsonl',
-    '--no-config',
-    '--save-result',
-    result,
-  ]);
-  return { check: checked.code, merge: (await runIn(folder, ['merge', result, '--no-config'])).code };
-}
-
-async function throughTheLibrary(folder: string, example: Example): Promise<Record<string, number>> {
-  const [contract, name] = [contractIn(folder, example), join(folder, 'trace.jsonl')];
-  const options = { complete: true };
-  const trace = library.readTraceText(readFileSync(name, 'utf8'), name, { contracts: [contract] }).value;
-  const inMemory = await checkStream([contract], library.sourceOfTrace(trace, name), options);
-  const indexed = await checkStream([contract], { name, bytes: () => createReadStream(name) }, options);
-  const verdicts = {
-    check: check(contract, trace, options),
-    stream: inMemory.verdicts[0]!,
-    'result of the stream': verdictOfResult(contract, inMemory.results[0]!),
-    index: indexed.verdicts[0]!,
-    'result of the index': verdictOfResult(contract, indexed.results[0]!),
-    batch: verdictOfResult(contract, createBatchChecker([contract], options).check(trace)[0]!),
-  };
-  return Object.fromEntries(
-    Object.entries(verdicts).map(([way, verdict]) => [`library: ${way}`, judgeRun([verdict]).exitCode]),
-  );
-}
-
-const allAre = (codes: Record<string, number>, code: number): void => {
-  expect(codes).toEqual(Object.fromEntries(Object.keys(codes).map((way) => [way, code])));
-};
 
 /** The example with the binding that settles its correct trace. */
 async function settled(example: Example): Promise<Example> {
@@ -83,11 +30,11 @@ async function settled(example: Example): Promise<Example> {
   });
 }
 
-describe.each(Object.entries(EXAMPLES).filter(([, { source }]) => source === undefined))('%s', (kind, example) => {
+describe.each(Object.entries(EXAMPLES).filter(([, { source }]) => source === undefined))('%s', (_, example) => {
   describe.each([
     ['small', []],
     ['large', example.faulty.some((one) => 'seq' in one) ? NATIVE_NOISE : NOISE],
-  ])('in a %s trace', (size, noise) => {
+  ])('in a %s trace', (_size, noise) => {
     const codesOf = (own: Example, records: readonly object[]) =>
       inFolder(own, textOf([...records, ...noise]), async (folder) => ({
         ...(await throughTheCli(folder, own)),
@@ -101,29 +48,8 @@ describe.each(Object.entries(EXAMPLES).filter(([, { source }]) => source === und
     test('the settled input passes everywhere', async () => {
       allAre(await codesOf(await settled(example), example.correct), 0);
     });
-
-    if (size === 'small')
-      test('the matcher and the fuzzer agree', async () => {
-        await inFolder(example, '', async (folder) => {
-          const { pass } = matcher.call({}, example.faulty, join(folder, fileOf(example)));
-          const system = {
-            name: 'replay',
-            scenarios: fc.constant(1),
-            play: () => example.faulty as never,
-          };
-          const { outcome } = await library.fuzz({ contracts: [contractIn(folder, example)], system, runs: 1 });
-          expect([pass, outcome]).toEqual(OF_ALL_TRAFFIC.includes(kind) ? [true, 'conforms'] : [false, 'inconclusive']);
-        });
-      });
   });
 });
-
-test.each(Object.entries(EXAMPLES).filter(([, { source }]) => source !== undefined))(
-  '%s is undecided in its saved result',
-  async (_, example) => {
-    allAre(await inFolder(example, textOf(example.faulty), (folder) => throughTheCli(folder, example)), 3);
-  },
-);
 
 test.each(['undrawn-error', 'other-words', 'changed-value', 'repeated-id', 'unknown-value'] as const)(
   '%s is found after thousands of correct runs',
@@ -169,25 +95,5 @@ test('`sure` of the library fails what was assumed, as `--sure` does', async () 
     const outcomes = [false, true].map((sure) => check(contract, trace, { complete: true, sure }).outcome);
     const { code } = await runIn(folder, ['check', 'flow.mmd', '--trace', 'trace.jsonl', '--sure']);
     expect([outcomes, code]).toEqual([['conforms', 'inconclusive'], 3]);
-  });
-});
-
-test.each([
-  ['', 3],
-  ['accept: { cancelled-call: all }\n', 0],
-])('listen agrees with check, with the binding %j', async (binding, expected) => {
-  const example = EXAMPLES['cancelled-call'];
-  await inFolder(example, textOf(example.faulty), async (folder) => {
-    if (binding !== '') writeFileSync(join(folder, 'flow.bindings.yaml'), binding);
-    let onUrl: (url: string) => void;
-    const listening = new Promise<string>((resolve) => (onUrl = resolve));
-    const print = (text: string): void => /http:\/\/127\.0\.0\.1:\d+/.exec(text)?.forEach(onUrl);
-    const args = ['listen', join(folder, 'flow.mmd'), '--listen', '0', '--quiet-period', '200ms', '--no-config'];
-    const exited = runProgram({ ...verdictIo(), out: print, err: print }, args, '0');
-    const headers = { 'content-type': 'application/json' };
-    await fetch(`${await listening}/v1/traces`, { method: 'POST', headers, body: JSON.stringify(example.faulty[0]) });
-    // The listener's own handler was added last.
-    process.listeners('SIGTERM').at(-1)?.('SIGTERM');
-    allAre({ listen: await exited, ...(await throughTheCli(folder, example)) }, expected);
   });
 });

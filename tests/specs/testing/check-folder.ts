@@ -4,19 +4,19 @@ import { basename, join } from 'node:path';
 import { renderDiagnostic, type Diagnostic } from '../../../harness/core/base/diagnostics/index.ts';
 import { counted } from '../../../harness/core/base/text/index.ts';
 import { NEEDS_REVIEW, type Contract } from '../../../harness/core/contract/index.ts';
-import { judgeRun } from '../../../harness/core/verdict/index.ts';
-import { skippedDiagrams } from '../../../harness/cli/gate/conclude-specs.ts';
+import { runOf } from '../../../harness/checking/gate/index.ts';
+import { skippedDiagrams } from '../../../harness/cli/gate/project-of.ts';
 import { defaultScenario } from '../../../harness/cli/input/shipped-specs.ts';
 import type { Io } from '../../../harness/cli/io.ts';
 import { loadSpecs, type LoadedSpec, type LoadedSpecs } from '../../../harness/cli/input/specs.ts';
-import { report } from '../../../harness/cli/output/write-reports.ts';
+import { report, type JudgedReport } from '../../../harness/cli/output/write-reports.ts';
 import { controlPlane } from '../../../harness/control-plane/cli/index.ts';
 import { brokenLines, gridLines, gridReport } from '../../../harness/control-plane/cli/grid/report-input.ts';
 import { gridProgress } from '../../../harness/control-plane/cli/grid/progress.ts';
 import type { Simulator } from '../../../harness/control-plane/grid/index.ts';
 import { readScenario, type Scenario } from '../../../harness/control-plane/scenario-runner/index.ts';
 import { withUniqueNames } from '../../../harness/report/wording/unique-names.ts';
-import { specsText, type ReportInput } from '../../../harness/report/index.ts';
+import { specsText } from '../../../harness/report/index.ts';
 import { withBriefDifferences } from './brief-differences.ts';
 import { withSpecsGate } from './gate.ts';
 import { playChanged } from './play-changed.ts';
@@ -101,6 +101,8 @@ async function checkOn(simulator: Simulator, folder: Folder, options: FolderOpti
   const input = await gridReport(
     result,
     result.diagrams.map(({ verdict }) => withSpecsGate(verdict)),
+    // A skipped file fails a test of its own, and so blocks no diagram.
+    { contracts: grid.contracts, sure: true },
     context,
   );
   const failures = new Map([...diagrams.keys()].map((name, at) => [name, failureText(input, at)]));
@@ -131,7 +133,7 @@ function attributeToSelected(failures: FolderResult['failures'], titles: Folder[
   return new Map([...failures].filter(([name]) => titles.has(name)).map(([name, text]) => [name, text + ofSkipped]));
 }
 
-function asPartial(input: ReportInput, { loaded }: Folder, pattern: RegExp): ReportInput {
+function asPartial(input: JudgedReport, { loaded }: Folder, pattern: RegExp): JudgedReport {
   const { run, scenario, grids = [] } = input;
   if (scenario === undefined) throw new Error("a grid's report has a scenario");
   const share = `${run.specs.length} of ${counted(loaded.diagrams.length, 'sequence diagram')}`;
@@ -150,12 +152,12 @@ function reuseLine(total: number, reusedCount: number): string {
 }
 
 /** Empty if the diagram passes. */
-function failureText({ run, grids = [], sources }: ReportInput, at: number): string {
+function failureText({ run, grids = [], sources }: JudgedReport, at: number): string {
   const [verdict, grid] = [run.specs[at], grids[at]];
   if (verdict === undefined || grid === undefined) throw new Error('each diagram has a verdict and a grid');
   if (verdict.outcome === 'conforms') return '';
   const heading = verdict.outcome === 'violates' ? `${DIFFERS}.\n${grid.summary}` : `${UNCHECKED}.`;
-  const text = specsText({ run: judgeRun([verdict]), sources, isOfScenario: true, text: { hasOwnNextStep: true } });
+  const text = specsText({ run: runOf([verdict]), sources, isOfScenario: true, text: { hasOwnNextStep: true } });
   return `${heading}\n\n${text}\n${gridLines(grid).join('\n')}\n`;
 }
 
@@ -183,7 +185,7 @@ function factsOf({ drawn, notes, spec }: Contract, { borrowed }: LoadedSpecs): r
 }
 
 /** Returns the text of the report for a terminal. */
-async function writeReport(loaded: LoadedSpecs, input: ReportInput, html: string): Promise<string> {
+async function writeReport(loaded: LoadedSpecs, input: JudgedReport, html: string): Promise<string> {
   const output: string[] = [];
   const { subject, fuzzed } = input.scenario ?? {};
   const io = ioOf((text) => void output.push(text));

@@ -1,7 +1,6 @@
-/** What `npm test` demands of a diagram in `specs`, beyond `asdrawn conformance`. */
+/** What `npm test` demands of a diagram in `specs`, beyond `asdrawn conformance --sure`. */
 import {
   neverSeen,
-  onlyIfSure,
   untakenBranch,
   withFinding,
   type SpecVerdict,
@@ -20,7 +19,7 @@ export function withSpecsGate(original: SpecVerdict): SpecVerdict {
   }
   if (outcome !== 'conforms') return verdict;
   const reason = contradiction(verdict) ?? untakenBranch(verdict) ?? unseenArrow(verdict);
-  return reason === undefined ? onlyIfSure(verdict) : withFinding(verdict, { kind: 'partly-checked', text: reason });
+  return reason === undefined ? verdict : withFinding(verdict, { kind: 'partly-checked', text: reason });
 }
 
 function contradiction({ arrows }: SpecVerdict): string | undefined {

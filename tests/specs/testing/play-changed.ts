@@ -1,5 +1,5 @@
 /** Plays the simulated grid only for the diagrams that have no result from an earlier run of watch mode. */
-import { judgeRun } from '../../../harness/core/verdict/index.ts';
+import { judge } from '../../../harness/checking/gate/index.ts';
 import {
   playUntilStopped,
   type AnyCell,
@@ -39,10 +39,11 @@ export async function playChanged(
       entry.save({ grid: withRecordings(grid, () => undefined), reached: result.reached });
     return grid;
   });
+  const { run } = judge({ contracts: options.contracts }, diagrams.map(({ verdict }) => verdict));
   return {
     ...result,
     diagrams,
-    outcome: result.outcome === 'violates' ? 'violates' : judgeRun(diagrams.map(({ verdict }) => verdict)).outcome,
+    outcome: result.outcome === 'violates' ? 'violates' : run.outcome,
     reached: [...result.reached, ...entries.flatMap(({ value }) => value?.reached ?? [])],
     reusedCount: entries.length - changed.length,
   };

@@ -1,6 +1,7 @@
 /** Adds remedies to the result of a failing `check`, within limits that `update` does not have. */
 import { StepLimit, stepsToCheck } from '../../update/index.ts';
-import type { RunVerdict, SpecVerdict } from '../../../core/verdict/index.ts';
+import type { JudgedRun, JudgedSpec } from '../../../checking/gate/index.ts';
+import type { SpecVerdict } from '../../../core/verdict/index.ts';
 import { hasLostEvents } from '../../../cli/input/conclude.ts';
 import { readRecording, type Recording } from '../../../cli/steps/recording.ts';
 import type { Settings } from '../../../cli/steps/settings.ts';
@@ -22,7 +23,7 @@ export async function withRemedies(
   result: StreamedResult,
   recording: Recording,
   settings: Settings,
-): Promise<RunVerdict> {
+): Promise<JudgedRun> {
   const { run } = result;
   // A remedy would be written in the words of the translation, and `update` refuses to edit such a diagram.
   if (result.streamed.translation !== undefined)
@@ -45,13 +46,13 @@ export async function withRemedies(
 }
 
 function withFound(
-  run: RunVerdict,
+  run: JudgedRun,
   options: ReportFiles,
   find: (at: number) => FoundRemedies | undefined,
   show = (text: string): string => text,
-): RunVerdict {
+): JudgedRun {
   const drawsChanges = [options.html, options.markdown, options.github].some(Boolean);
-  const specs = run.specs.map((verdict, at): SpecVerdict => {
+  const specs = run.specs.map((verdict, at): JudgedSpec => {
     const found = fails(verdict) ? find(at) : undefined;
     if (found === undefined) return verdict;
     const remedies = found.tried.map(({ remedy }) => shownRemedy(remedy, show));

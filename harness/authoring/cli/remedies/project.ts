@@ -1,6 +1,6 @@
 /** Checks a project against a recording in memory, as `check` would, with edits that are not saved yet. */
 import type { StepLimit } from '../../update/index.ts';
-import { checkRunsOfStream } from '../../../checking/driver/index.ts';
+import { checkProjectStream } from '../../../checking/gate/index.ts';
 import { pick } from '../../../core/base/collections/index.ts';
 import type { PartitionOptions } from '../../../core/checker/index.ts';
 import { sourceOfTrace } from '../../../core/trace/index.ts';
@@ -55,7 +55,7 @@ export async function checkProject(project: Project): Promise<CheckedProject> {
 export async function checkInPartitions(project: Project): Promise<CheckedProject> {
   const loaded = await loadForCheck(project);
   const source = sourceOfTrace(project.trace, 'trace');
-  const { verdicts } = await checkRunsOfStream(contractsOf(loaded), source, checkOptionsOf(project));
+  const { verdicts } = await checkProjectStream(contractsOf(loaded), source, checkOptionsOf(project));
   return { ...project, ...applyGate(loaded, adjustedVerdicts(loaded, verdicts, project.diagnostics), project.gate) };
 }
 

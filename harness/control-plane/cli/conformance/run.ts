@@ -1,7 +1,8 @@
 /** Plays one scenario on the system that the options select, and checks its trace. */
 import { hasErrors } from '../../../core/base/diagnostics/index.ts';
-import { checkTogether } from '../../../checking/driver/index.ts';
-import { judgeRun, type SpecVerdict } from '../../../core/verdict/index.ts';
+import { checkTogether, judge } from '../../../checking/gate/index.ts';
+import { projectOf } from '../../../cli/gate/project-of.ts';
+import type { SpecVerdict } from '../../../core/verdict/index.ts';
 import type { Contract } from '../../../core/contract/index.ts';
 import { adaptScenario } from '../../kubernetes/index.ts';
 import {
@@ -121,7 +122,7 @@ export function checkDiagrams(
   const { skipped, notChecked, unrecorded } = uncheckedParts(contracts, trace);
   // These attributes are listed with what they would check, so they need no note that suspects a typo.
   const knownMissing = notChecked.flatMap(({ needs }) => needs);
-  const verdicts = checkTogether(contracts, trace, { complete, timelines, skipped, knownMissing });
+  const verdicts = checkTogether(contracts, trace, { complete, timelines, unobserved: skipped, knownMissing });
   return { verdicts: withAttributeCauses(verdicts, contracts, unrecorded, trace), notChecked, skipped };
 }
 
@@ -137,5 +138,5 @@ export async function passesLevel(
   if (!('steps' in scenario && 'start' in system)) return false;
   const run = await playScenario(system, scenario, options, signal);
   if (!('played' in run) || run.played.broken.length > 0 || hasErrors(run.played.diagnostics)) return false;
-  return judgeRun(checkDiagrams(loaded, run.played).verdicts).exitCode === 0;
+  return judge(projectOf(loaded, { partial: true }), checkDiagrams(loaded, run.played).verdicts).run.exitCode === 0;
 }

@@ -1,4 +1,3 @@
-import { withStatedGroups } from '../../scenario-runner/index.ts';
 import { join } from 'node:path';
 import { counted } from '../../../core/base/text/index.ts';
 import { printable, printableLines } from '../../../core/base/diagnostics/index.ts';
@@ -16,10 +15,12 @@ import {
   type FuzzResult,
   type FuzzRun,
 } from '../../scenario-search/index.ts';
-import { disclosureOf, reporters, type Origin, type ReportInput } from '../../../report/index.ts';
+import { disclosureOf, type Origin } from '../../../report/index.ts';
 import { maskData } from '../../../core/base/secrets/index.ts';
 import { readTraceText } from '../../../core/trace/index.ts';
-import { exitCodeOf } from '../../../core/verdict/index.ts';
+import { judge, judgeSearch, type JudgedSpec } from '../../../checking/gate/index.ts';
+import { projectOf } from '../../../cli/gate/project-of.ts';
+import { render } from '../../../cli/output/write-reports.ts';
 import { outputProblem } from '../../../cli/files/files.ts';
 import { interruptibleWithDeadline } from '../../../cli/lifecycle/interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../../../cli/io.ts';
@@ -220,12 +221,15 @@ async function publish(
   const written = failure && (await writeFailure(context, failure));
   // A single scenario is not expected to exercise every spec.
   const isCleanReplay = options.replay !== undefined && result.outcome === 'vacuous' && result.explored.instances > 0;
-  const outcome = isCleanReplay ? 'conforms' : result.outcome;
+  const { contracts, verdicts } = context.totals.passes(context.loaded.specs);
+  const { run } = judge({ ...projectOf(context.loaded, { ...options, partial: true }), contracts }, verdicts);
+  const { outcome, exitCode, blocked } = judgeSearch(isCleanReplay ? 'conforms' : result.outcome, run);
   const summary: Summary = maskData(
     {
       ...result,
       outcome,
-      exitCode: interrupted ?? exitCodeOf(outcome),
+      exitCode: interrupted ?? exitCode,
+      ...(blocked.length > 0 && { blocked }),
       ...(written && { failure: written }),
     },
     disclosureOf(written?.verdicts ?? []),
@@ -256,7 +260,7 @@ function printedSummary({ io, invocation: { options }, search }: Context, summar
 
 async function writeFailure(context: Context, failure: FuzzFailure): Promise<FailureSummary> {
   const { io, invocation, loaded, store } = context;
-  const { scenario, findings, shrinkRuns, isMinimal, isReproduced, shrinkStop, shrinkError, isComplete } = failure;
+  const { scenario, findings, shrinkRuns, isMinimal, isReproduced, shrinkStop, shrinkError } = failure;
   const files = failureFiles(invocation.options.out);
   const replay = replayCommand(io.command, invocation, await store.saveShrunk(storedScenario(scenario)));
   if (isReproduced) await store.removeUnshrunk();
@@ -265,10 +269,11 @@ async function writeFailure(context: Context, failure: FuzzFailure): Promise<Fai
   await writeOrThrow(io, files.trace, saved);
   // Parse the saved trace again, so that the report quotes lines of a file that still exists when the system is gone.
   const trace = { ...failure.trace, events: readTraceText(saved.content, files.trace).value.events };
-  const failing = loaded.specs.filter((_, index) =>
-    ['violates', 'incomplete'].includes(failure.verdicts[index]?.outcome ?? ''),
-  );
-  const contracts = failing.map(({ contract }) => withStatedGroups(contract, failure.groups));
+  const isFailing = (_: unknown, index: number): boolean =>
+    ['violates', 'incomplete'].includes(failure.verdicts[index]?.outcome ?? '');
+  const failing = loaded.specs.filter(isFailing);
+  const explain = (timelines: boolean): readonly JudgedSpec[] =>
+    checkAfresh({ ...failure, trace }, context.search.contracts, { timelines }).filter(isFailing);
   const summary = {
     scenario,
     findings,
@@ -283,12 +288,11 @@ async function writeFailure(context: Context, failure: FuzzFailure): Promise<Fai
     ...(shrinkError !== undefined && { shrinkError }),
     replay,
     files,
-    verdicts: contracts.map((contract) => checkAfresh(contract, trace, isComplete)),
+    verdicts: explain(false),
   };
   // Only the page has every event of a run. The summary is also printed as JSON.
-  const verdicts = contracts.map((contract) => checkAfresh(contract, trace, isComplete, { timelines: true }));
   const input = {
-    ...failureReport({ ...summary, verdicts }),
+    ...failureReport({ ...summary, verdicts: explain(true) }),
     diagrams: failing.map(({ diagram }) => diagram),
     sources: loaded.sources,
   };
@@ -303,6 +307,3 @@ async function writeFailure(context: Context, failure: FuzzFailure): Promise<Fai
 
 const writeReport = (io: Io, file: string, content: string): Promise<void> =>
   writeOrThrow(io, file, { kind: 'report', content });
-
-const render = (format: string, input: ReportInput): string =>
-  reporters.find(({ name }) => name === format)?.render(input) ?? '';

@@ -2,7 +2,8 @@ import { dirname, relative, sep } from 'node:path';
 import type { Exploration, FuzzFinding, SpecExploration } from '../../scenario-search/index.ts';
 import { NOT_VARIED } from '../../scenario-runner/index.ts';
 import { element, escapeText, fuzzJunit, headOf, renderSummaryPage, testCase } from '../../../report/index.ts';
-import type { ExploredDiagram, Origin, ReportInput, SummaryTable } from '../../../report/index.ts';
+import type { ExploredDiagram, Origin, SummaryTable } from '../../../report/index.ts';
+import type { JudgedReport } from '../../../cli/output/write-reports.ts';
 import { requirementOf, scenarioView } from '../scenario-view.ts';
 import {
   apiCoverage,
@@ -72,7 +73,7 @@ export const failureHtml = (failure: FailureSummary, origin?: Origin): string =>
   });
 
 /** The verdict and the scenario of a failure, as reports take them. */
-export const failureReport = (failure: FailureSummary): Pick<ReportInput, 'run' | 'scenario'> => ({
+export const failureReport = (failure: FailureSummary): Pick<JudgedReport, 'run' | 'scenario'> => ({
   run: failingRun(failure),
   scenario: scenarioView(failure.scenario, shrinkNote(failure), shrinkWarnings(failure), failure.hits),
 });

@@ -3,12 +3,14 @@ import { printable } from '../../../core/base/diagnostics/index.ts';
 import type { Exploration, FuzzFailure, FuzzResult, ShrinkStop, SpecExploration } from '../../scenario-search/index.ts';
 import { NOT_VARIED } from '../../scenario-runner/index.ts';
 import { causesText, notCheckedLines, notCheckedSummary, scenarioCauses, specsText } from '../../../report/index.ts';
-import { judgeRun, withFailedInvariants, type FailedInvariant, type RunVerdict } from '../../../core/verdict/index.ts';
+import { runOf, type JudgedRun, type JudgedSpec } from '../../../checking/gate/index.ts';
+import { withFailedInvariants, type FailedInvariant } from '../../../core/verdict/index.ts';
 import { delayLines, maskedJson, scenarioLines, type QuotedHit } from '../scenario-view.ts';
 import type { FuzzCommandOptions } from './setup.ts';
 
 /** A failure without its trace, which is in a file. `verdicts` has only the specs that failed. */
 export interface FailureSummary extends Omit<FuzzFailure, 'trace' | 'samples' | 'isComplete' | 'hits' | 'pairs'> {
+  readonly verdicts: readonly JudgedSpec[];
   readonly hits: readonly QuotedHit[];
   readonly failedInvariants: readonly FailedInvariant[];
   readonly replay: string;
@@ -18,6 +20,8 @@ export interface FailureSummary extends Omit<FuzzFailure, 'trace' | 'samples' | 
 /** The output of `--json`, and the source of the other formats. It has no times, so equal searches give equal output. */
 export interface Summary extends Omit<FuzzResult, 'failure'> {
   readonly exitCode: number;
+  /** Why the project does not pass although its scenarios do, such as a skipped diagram. */
+  readonly blocked?: readonly string[];
   /** After a failure of a control plane: which conformance levels pass, and what the next one needs. */
   readonly levels?: string;
   /** After a search of a control plane without a failure: the invariants that no run put to the test. */
@@ -71,8 +75,8 @@ function failureText(
 }
 
 /** The verdict of the shrunk scenario. */
-export function failingRun({ verdicts, failedInvariants, replay }: FailureSummary): RunVerdict {
-  return withFailedInvariants(judgeRun(verdicts, replay), failedInvariants);
+export function failingRun({ verdicts, failedInvariants, replay }: FailureSummary): JudgedRun {
+  return withFailedInvariants({ ...runOf(verdicts), replay }, failedInvariants);
 }
 
 /** Joins lines that may quote the system under test. */
@@ -93,6 +97,7 @@ const NO_EVENTS = [
 export function warningLines({
   outcome,
   stopError,
+  blocked = [],
   explored: { runs, events, specs, vacuousRuns, firstVacuous, firstInconclusive: first },
 }: Summary): string[] {
   const unused = outcome === 'vacuous' ? specs.filter(({ instances }) => instances === 0) : [];
@@ -111,7 +116,8 @@ export function warningLines({
     ...(first === undefined
       ? []
       : [`first inconclusive instance: ${first.reason}`, `  in scenario ${maskedJson(first.scenario)}`]),
-    ...(outcome === 'inconclusive'
+    ...blocked,
+    ...(outcome === 'inconclusive' && first !== undefined
       ? ['hint: --max-inconclusive PERCENT tolerates a share of inconclusive instances']
       : []),
   ];

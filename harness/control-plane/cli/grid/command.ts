@@ -5,7 +5,7 @@ import { asNotes, withNotes, type RunVerdict } from '../../../core/verdict/index
 import { ErrorWithLogs } from '../../../grid/index.ts';
 import type { RunGrid } from '../../../report/index.ts';
 import { fileError, type Problem } from '../../../cli/files/files.ts';
-import { concludeSpecs } from '../../../cli/gate/conclude-specs.ts';
+import { projectOf, type Gate } from '../../../cli/gate/project-of.ts';
 import { settleVerdicts } from '../../../cli/input/conclude.ts';
 import { endpointOptions, traceReadOptions } from '../../../cli/input/trace-flags.ts';
 import { interruptibleWithDeadline, type Interruption } from '../../../cli/lifecycle/interrupt.ts';
@@ -13,7 +13,6 @@ import { printDiagnostics } from '../../../cli/output/print-diagnostics.ts';
 import { EXIT_AUTHOR_ERROR, refuse, type Io } from '../../../cli/io.ts';
 import { flagsText } from '../../../cli/hints/shell-word.ts';
 import type { LoadedSpecs, SpecOptions } from '../../../cli/input/specs.ts';
-import type { Gate } from '../../../cli/steps/verdict.ts';
 import { report, type ReportFiles } from '../../../cli/output/write-reports.ts';
 import {
   CLEAN_UP_MS,
@@ -190,7 +189,8 @@ async function publish(
     withNotes(withTimingNote(verdict, result), asNotes('advice', result.advice ?? [])),
   );
   const verdicts = settleVerdicts(io, loaded, noted, []);
-  const input = await gridReport(result, concludeSpecs(verdicts, loaded, flags), context);
+  const project = projectOf(loaded, { ...flags, partial: flags.replay !== undefined });
+  const input = await gridReport(result, verdicts, project, context);
   const { fixedTiming, delaysPath } = result;
   const advice = fixedTiming === undefined || delaysPath === undefined ? [] : delaysAdvice(delaysPath);
   for (const line of [...result.notes, ...advice, ...(result.advice ?? [])]) io.err(`${printable(line)}\n`);

@@ -2,7 +2,8 @@
 import { printable } from '../../../core/base/diagnostics/index.ts';
 import type { Contract } from '../../../core/contract/index.ts';
 import { withNotes, type SpecVerdict } from '../../../core/verdict/index.ts';
-import { concludeSpecs } from '../../../cli/gate/conclude-specs.ts';
+import { judge } from '../../../checking/gate/index.ts';
+import { projectOf } from '../../../cli/gate/project-of.ts';
 import { adjustedVerdicts } from '../../../cli/input/conclude.ts';
 import { CLEAR_LINE, type Io } from '../../../cli/io.ts';
 import type { LoadedSpecs } from '../../../cli/input/specs.ts';
@@ -24,7 +25,7 @@ export const withTimingNote = (verdict: SpecVerdict, { fixedTiming }: Pick<GridR
 export function earlyResults(
   io: Io,
   loaded: LoadedSpecs,
-  flags: Parameters<typeof concludeSpecs>[2] & Pick<FullGridOptions, 'replay'> & { readonly nodes?: GridNodes },
+  flags: Parameters<typeof projectOf>[1] & Pick<FullGridOptions, 'replay'> & { readonly nodes?: GridNodes },
 ): Pick<FullGridOptions, 'onFirstViolation' | 'onDiagram'> {
   if (flags.replay !== undefined) return {};
   const contracts = loaded.specs.map(({ contract }) => contract);
@@ -54,7 +55,7 @@ export function earlyResults(
       // A verdict depends on the others only if they are vacuous, and those are known before any that conforms.
       const all = contracts.map((one) => known.get(one) ?? noted);
       const at = contracts.indexOf(contract);
-      const verdict = concludeSpecs(adjustedVerdicts(loaded, all, []), loaded, flags)[at];
+      const verdict = judge(projectOf(loaded, flags), adjustedVerdicts(loaded, all, [])).run.specs[at];
       if (verdict !== undefined) print(verdictLine(verdict, names[at] ?? ''));
     },
   };

@@ -1,7 +1,9 @@
 /** Turns the result of a grid into the input of the reports. `npm test` uses it too. */
 import { counted } from '../../../core/base/text/index.ts';
-import { judgeRun, type RunVerdict, type SpecVerdict } from '../../../core/verdict/index.ts';
-import { withScenarioCounts, type ReportInput, type RunGrid, type ScenarioView } from '../../../report/index.ts';
+import { judge, type JudgedRun, type Project } from '../../../checking/gate/index.ts';
+import type { JudgedReport } from '../../../cli/output/write-reports.ts';
+import type { SpecVerdict } from '../../../core/verdict/index.ts';
+import { withScenarioCounts, type RunGrid, type ScenarioView } from '../../../report/index.ts';
 import { judgementFlags } from '../../../cli/hints/judgement-flags.ts';
 import { flagsText, shellWord } from '../../../cli/hints/shell-word.ts';
 import type { LoadedSpec, LoadedSpecs, SpecOptions } from '../../../cli/input/specs.ts';
@@ -15,7 +17,7 @@ import { slowLinksOf } from './slow-links.ts';
 /** What was checked, and how to check it again. */
 export interface GridContext {
   readonly loaded: LoadedSpecs;
-  readonly options: SpecOptions & { readonly minCoverage?: number };
+  readonly options: SpecOptions;
   /** Such as `npx asdrawn`. */
   readonly command: string;
   /** The flags that select the system, each after a space. */
@@ -74,13 +76,14 @@ export async function tellingLines(diagram: DiagramGrid, context: GridContext): 
 export const gridLines = ({ notes, scenario }: RunGrid): readonly string[] =>
   scenario === undefined ? notes : [...notes, `replay: ${scenario.replay}`];
 
-/** `verdicts` are those of the result's diagrams, after the caller's gate. */
+/** Judges `verdicts`, which are those of the result's diagrams with the caller's notes. */
 export async function gridReport(
   result: GridResult,
   verdicts: readonly SpecVerdict[],
+  project: Project,
   context: GridContext,
-): Promise<ReportInput & { readonly grids: readonly RunGrid[] }> {
-  const { loaded, options } = context;
+): Promise<JudgedReport & { readonly grids: readonly RunGrid[] }> {
+  const { loaded } = context;
   const timing = result.fixedTiming === undefined ? [] : [`timing was not varied: ${result.fixedTiming}`];
   const grids: RunGrid[] = [];
   for (const [diagram, spec] of withSpecs(result, loaded)) {
@@ -103,7 +106,7 @@ export async function gridReport(
   const withCounts = verdicts.map((verdict, at) => withScenarioCounts(verdict, grids[at]));
   return {
     run: {
-      ...(await withBroken(judgeRun(withCounts, undefined, options.minCoverage), result)),
+      ...(await withBroken(judge(project, withCounts).run, result)),
       varied: variedIn(withCounts),
     },
     grids,
@@ -140,7 +143,7 @@ function rowsOf({ rows, smallestFailure }: DiagramGrid, spec: LoadedSpec, contex
   }));
 }
 
-async function withBroken(run: RunVerdict, { broken }: GridResult): Promise<RunVerdict> {
+async function withBroken(run: JudgedRun, { broken }: GridResult): Promise<JudgedRun> {
   if (broken === undefined) return run;
   const { played } = await broken.recording();
   return withInvariants(run, { broken: played.broken, notChecked: [] }, played.trace);

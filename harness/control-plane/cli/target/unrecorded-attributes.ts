@@ -1,4 +1,4 @@
-import { checkTogether } from '../../../checking/driver/index.ts';
+import { checkTogether } from '../../../checking/gate/index.ts';
 import { specWithMissingEvidence, type SpecVerdict } from '../../../core/verdict/index.ts';
 import type { Contract } from '../../../core/contract/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';

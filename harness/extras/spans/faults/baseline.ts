@@ -1,5 +1,5 @@
 /** Reads the run without faults. */
-import { checkRuns, checkCalls } from '../../../checking/driver/index.ts';
+import { checkProject } from '../../../checking/gate/index.ts';
 import type { Contract, ContractMessage } from '../../../core/contract/index.ts';
 import type { InstanceVerdict, SpecVerdict } from '../../../core/verdict/index.ts';
 import { CallTree, joinRequests, type Call } from './call-tree.ts';
@@ -32,12 +32,12 @@ export function readBaseline(
 ): readonly Baseline[] {
   const traceIds = [...new Set(injection.calls.map(({ traceId }) => traceId))];
   const slots = new Map(traceIds.map((traceId, slot) => [traceId, slot]));
-  const options = { complete: true, timelines: true };
-  const ofCalls = checkCalls(contracts, trace, options);
-  return contracts.map((contract, at) => {
+  const verdicts = checkProject(contracts, trace, { complete: true, timelines: true });
+  return contracts.flatMap((contract, at) => {
+    const verdict = verdicts[at];
+    if (verdict === undefined) return [];
     const drawing = new Drawing(contract);
     const tree = new CallTree(contract, trace, injection.calls);
-    const verdict = ofCalls?.[at] ?? checkRuns(contract, trace, options);
     // A run with faults is joined in the same way, so that both count the iterations of a loop alike.
     if (hasDrawnRoots(tree, drawing)) for (const instance of verdict.instances) joinRequests(callsOf(instance, tree));
     const doubts = new Map<Call, string>();

@@ -19,7 +19,9 @@ import { disclosureOf, specsText } from '../../../../report/index.ts';
 import { faultsHtml, faultsJunit, faultsText } from '../../fault-reports/index.ts';
 import { maskData } from '../../../../core/base/secrets/index.ts';
 import { savedTrace } from '../../../../cli/gate/saved-trace.ts';
-import { exitCodeOf, judgeRun } from '../../../../core/verdict/index.ts';
+import { judge, judgeSearch, runOf, type JudgedRun } from '../../../../checking/gate/index.ts';
+import { projectOf } from '../../../../cli/gate/project-of.ts';
+import { adjustedVerdicts } from '../../../../cli/input/conclude.ts';
 import { outputProblem } from '../../../../cli/files/files.ts';
 import { removeStaleReports, reportFiles } from '../../../../cli/gate/report-files.ts';
 import {
@@ -113,8 +115,8 @@ async function fuzzWithFaults(context: Context): Promise<number> {
       process.env,
     ),
   );
-  const violated = baselines.filter(({ verdict }) => verdict.outcome === 'violates');
-  if (violated.length > 0) return publish(context, violatedWithoutFaults(context, violated));
+  const run = judgeBaseline(context, baselines, first);
+  if (run.outcome === 'violates') return publish(context, violatedWithoutFaults(context, run), run);
   const { runs = Infinity, time = Infinity } = options;
   const isLimited = Math.min(runs, time) < Infinity;
   const search = {
@@ -143,8 +145,15 @@ async function fuzzWithFaults(context: Context): Promise<number> {
   progress.end();
   // A finding that needed no fault is replayed without any.
   if (result.outcome === 'vacuous' && result.runs.saved > 0 && replay !== undefined && saved.flat().length === 0)
-    return publish(context, { ...result, outcome: 'conforms' });
-  return publish(context, withProxyLimits(context, withSetUpHint(context, result, first)));
+    return publish(context, { ...result, outcome: 'conforms' }, run);
+  return publish(context, withProxyLimits(context, withSetUpHint(context, result, first)), run);
+}
+
+/** Judges the run without faults as `check` does. Here, `--sure` is about the faults that were not tried. */
+function judgeBaseline({ loaded, options }: Context, baselines: readonly Baseline[], first: Played): JudgedRun {
+  const checked = baselines.map(({ verdict }) => verdict);
+  const project = projectOf(loaded, { diagram: options.diagram, partial: options.replay !== undefined });
+  return judge(project, adjustedVerdicts(loaded, checked, first.diagnostics)).run;
 }
 
 /** A replay has its file already, and reports at once. */
@@ -212,10 +221,10 @@ async function failedWithoutFaults({ io, options }: Context, failure: string): P
   return new FuzzError(`without any fault, ${failure}`, `the search needs a run that passes; the output is in ${log}`);
 }
 
-function violatedWithoutFaults({ io, paths, options }: Context, violated: readonly Baseline[]): FaultResult {
-  const run = judgeRun(violated.map(({ verdict }) => verdict));
+function violatedWithoutFaults({ io, paths, options }: Context, { specs }: JudgedRun): FaultResult {
+  const run = runOf(specs.filter(({ outcome }) => outcome === 'violates'));
   io.err(specsText({ run: maskData(run, disclosureOf(run.specs)), colour: io.isColour }));
-  const names = violated.map(({ verdict }) => verdict.spec.name).join('", "');
+  const names = run.specs.map(({ spec }) => spec.name).join('", "');
   const check = `${io.command} check ${[...paths, ...(options.calls === true ? ['--calls'] : []), '--', ...showCommand(options.command)].map(shellWord).join(' ')}`;
   return {
     outcome: 'violates',
@@ -250,7 +259,7 @@ function withSetUpHint({ io, options }: Context, result: FaultResult, first: Pla
   return { ...result, warnings: [...result.warnings, `no fault could be injected: ${hint}`] };
 }
 
-async function publish(context: Context, result: FaultResult): Promise<number> {
+async function publish(context: Context, result: FaultResult, baseline: JudgedRun): Promise<number> {
   const { io, paths, options, interruption } = context;
   const { html, junit, replay, seed } = options;
   const findings = await saveShrunk(context, result.findings);
@@ -260,10 +269,11 @@ async function publish(context: Context, result: FaultResult): Promise<number> {
   const { tried, ...rest } = coverageOf(tables);
   const coverage = replay === undefined ? { tried, ...rest } : { tried, possible: tried, reachable: 0, options: [] };
   const isUnsure = options.sure === true && result.outcome === 'conforms' && tried < coverage.possible;
-  const outcome = isUnsure ? 'inconclusive' : result.outcome;
-  const exitCode = interruption.code() ?? exitCodeOf(outcome);
+  const { outcome, blocked, ...ending } = judgeSearch(isUnsure ? 'inconclusive' : result.outcome, baseline);
+  const exitCode = interruption.code() ?? ending.exitCode;
+  const warnings = [...result.warnings, ...blocked];
   const report: FaultReport = maskData(
-    { v: 1, exitCode, seed, command, ...result, outcome, coverage, tables, findings },
+    { v: 1, exitCode, seed, command, ...result, outcome, coverage, tables, findings, warnings },
     { used: context.loaded.specs.map(({ contract }) => namesUsedBy(contract)) },
   );
   if (interruption.signal.aborted) io.err('asdrawn: interrupted; the command was stopped\n');

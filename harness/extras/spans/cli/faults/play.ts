@@ -1,6 +1,6 @@
 /** Runs the user's command once, with faults, and returns what it recorded. */
 import { closeSync, openSync } from 'node:fs';
-import { hasErrors } from '../../../../core/base/diagnostics/index.ts';
+import { hasErrors, type Diagnostic } from '../../../../core/base/diagnostics/index.ts';
 import type { FaultRun } from '../../faults/index.ts';
 import { startInjector, type RequestPlan } from '../../inject/index.ts';
 import type { Span } from '../../../../sources/span-files/index.ts';
@@ -21,6 +21,7 @@ export interface Played extends FaultRun {
   readonly isPrompt: boolean;
   /** The warnings and errors about the run, as they would be printed. */
   readonly messages: string;
+  readonly diagnostics: readonly Diagnostic[];
   readonly durationMs: number;
 }
 
@@ -35,12 +36,13 @@ export async function play(
   const output = openSync(log, 'w');
   const injector = startInjector({ plans, hosts: options.faultHost, temporaryFolder: io.temporaryFolder });
   const batches: (readonly Span[])[] = [];
-  const run: { -readonly [Key in 'trace' | 'hasTrace' | 'failure' | 'isPrompt' | 'messages']: Played[Key] } = {
+  const run: { -readonly [Key in Exclude<keyof Played, 'injection' | 'durationMs' | 'timedOutAtMs'>]: Played[Key] } = {
     trace: { events: [], begun: true, ended: true },
     hasTrace: false,
     failure: null,
     isPrompt: false,
     messages: '',
+    diagnostics: [],
   };
   const trial: Trial = {
     environment: options.calls === true ? (env) => env : injector.environment,
@@ -59,7 +61,7 @@ export async function play(
     await withTrace({ ...io, err }, { ...options, trial }, async ({ load, sources }) => {
       const { value, diagnostics } = await load();
       printDiagnostics({ ...io, err }, diagnostics, sources);
-      if (!hasErrors(diagnostics)) Object.assign(run, { trace: value, hasTrace: true });
+      if (!hasErrors(diagnostics)) Object.assign(run, { trace: value, hasTrace: true, diagnostics });
       return 0;
     }).catch((error: unknown) => {
       // The search has got the signal too, and reports what it has found.

@@ -7,7 +7,6 @@ import { loadDiagrams } from '../../../../cli/steps/diagrams.ts';
 import type { Flags } from '../../../../cli/steps/flags.ts';
 import { outputFiles, writeReports } from '../../../../cli/steps/output.ts';
 import { readSettings } from '../../../../cli/steps/settings.ts';
-import { applyGate } from '../../../../cli/steps/verdict.ts';
 import { stopOnErrors, stopOnProblem } from '../../../../cli/lifecycle/stop.ts';
 import { Listener, type ListenOptions } from './listener.ts';
 
@@ -34,6 +33,5 @@ export async function listenCommand(io: Io, named: readonly string[], flags: Fla
 
   io.err(`${countsText(listener.live.counts)}\n`);
   const errors = await listener.result.finish();
-  const result = applyGate(loaded, listener.verdicts(), { ...settings.verdict, partial: true });
-  return writeReports(io, result, { errors }, settings);
+  return writeReports(io, listener.judged(), { errors }, settings);
 }

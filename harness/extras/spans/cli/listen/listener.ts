@@ -4,7 +4,7 @@ import type { Contract } from '../../../../core/contract/index.ts';
 import { GroupChecker, LiveChecker } from '../../live/index.ts';
 import { verdictsOfShards, type Shard } from '../../../../checking/shards/index.ts';
 import { LOOPBACK, type Page, type Receiver } from '../../receiver/index.ts';
-import { judgeRun, type SpecVerdict } from '../../../../core/verdict/index.ts';
+import type { SpecVerdict } from '../../../../core/verdict/index.ts';
 import type { Origin } from '../../../../report/index.ts';
 import { limitOptions } from '../../../../cli/commands/limit-options.ts';
 import type { Problem } from '../../../../cli/files/files.ts';
@@ -13,7 +13,7 @@ import type { Io } from '../../../../cli/io.ts';
 import { findOrigin, reportDate } from '../../../../cli/origin/find-origin.ts';
 import type { LoadedSpecs } from '../../../../cli/input/specs.ts';
 import type { OutputSettings } from '../../../../cli/steps/output.ts';
-import type { VerdictSettings } from '../../../../cli/steps/verdict.ts';
+import { applyGate, type Result, type VerdictSettings } from '../../../../cli/steps/verdict.ts';
 import { withLimitedHeapGrowth } from '../../../../cli/streaming/heap-growth.ts';
 import { openReceiver } from '../recording/open-receiver.ts';
 import type { ReceiverFlags } from '../../../../cli/trace-sources/types.ts';
@@ -21,7 +21,6 @@ import { render, reportFiles } from '../../../../cli/output/write-reports.ts';
 import { ListenerResult } from './listener-result.ts';
 import { LiveLog } from './live-log.ts';
 import { Metrics } from './metrics.ts';
-import { concludeSpecs } from '../../../../cli/gate/conclude-specs.ts';
 
 /** The options of `asdrawn listen`. Durations are in milliseconds. */
 export interface ListenOptions extends ReceiverFlags, VerdictSettings, OutputSettings {
@@ -157,6 +156,11 @@ export class Listener {
     );
   }
 
+  /** The verdict so far. A listener sees only a part of the traffic. */
+  judged(): Result {
+    return applyGate(this.#loaded, this.verdicts(), { ...this.#options, partial: true });
+  }
+
   #pages(): ReadonlyMap<string, Page> {
     const html = { contentType: 'text/html; charset=utf-8', render: () => this.#htmlReport() };
     const metrics = (): Promise<string> =>
@@ -179,11 +183,9 @@ export class Listener {
   }
 
   #report(format: string, origin?: Origin): string {
-    const { policy, sure, minCoverage, traceUrl } = this.#options;
+    const { traceUrl } = this.#options;
     const { specs, sources } = this.#loaded;
-    const verdicts = this.verdicts();
-    const { value, diagnostics: errors } = policy?.(verdicts, false) ?? { value: verdicts, diagnostics: [] };
-    const run = judgeRun(concludeSpecs(value, this.#loaded, { sure, partial: true }), undefined, minCoverage);
+    const { run, ruleDiagnostics: errors } = this.judged();
     const input = {
       run,
       diagrams: specs.map(({ diagram }) => diagram),
