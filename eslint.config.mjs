@@ -103,6 +103,8 @@ export default tseslint.config(
     ignores: [
       ...['**/*.test.ts', '**/testing/**', 'harness/checking/gate/**'],
       ...['harness/index.ts', 'harness/control-plane/cli/validate-command.ts'],
+      // It only decides whether to wait for more lines.
+      'harness/grid/nodes/faults/findings.ts',
     ],
     rules: {
       '@typescript-eslint/no-restricted-imports': [

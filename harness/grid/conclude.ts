@@ -1,12 +1,13 @@
 /** Makes one result of the scenarios of a diagram. */
 import type { Contract } from '../core/contract/index.ts';
-import { withNotes, type SpecVerdict, type Note } from '../core/verdict/index.ts';
+import { withNotes, type SpecVerdict } from '../core/verdict/index.ts';
 import type { RunResult } from '../report/index.ts';
 import type { DiagramResults } from './diagram-results.ts';
 import { failingVerdict, mergeVerdicts } from './merge-verdicts.ts';
 import { withSmallestFirst } from './smallest.ts';
 import { resultOf, summaryOf } from './summary.ts';
 import type { Cell, Recording, Row } from './types.ts';
+import { notPlayedNote } from './unvaried.ts';
 import { failsEveryTime, judgeSquare, undecidedVerdict } from './verdicts.ts';
 
 export const OTHERS_NOT_PLAYED = 'the other scenarios were not played';
@@ -63,7 +64,11 @@ export async function sumUp<Square, Of extends Recording>(
 }
 
 /** A scenario with a fault has notes of its own, so its square shows whether they block. */
-function withResults<Of extends Recording>(rows: readonly Row<Of>[], contract: Contract, contracts: readonly Contract[]): DiagramGrid<Of>['rows'] {
+function withResults<Of extends Recording>(
+  rows: readonly Row<Of>[],
+  contract: Contract,
+  contracts: readonly Contract[],
+): DiagramGrid<Of>['rows'] {
   const withResult = (cell: Cell<Of>): Cell<Of> & { readonly result: RunResult } => {
     if (cell.faultCount === undefined) return { ...cell, result: resultOf(cell) };
     const own = { ...cell, verdict: judgeSquare(cell.verdict, contract, contracts) };
@@ -78,14 +83,15 @@ async function passingVerdict(
   notPlayed: readonly string[],
   contracts: readonly Contract[],
 ): Promise<SpecVerdict> {
-  const texts = notPlayed.map((line) => `not played: ${line}`);
   if (cells.length > 0) {
     const merged = await mergeVerdicts(contract, cells, contracts);
     // An arrow that no scenario has reached may draw the operation itself.
     const kind = merged.arrows.some(({ status }) => status === 'unseen') ? 'refused-operation' : 'untried';
-    // The reason in parentheses has the server's address.
-    const notes = texts.map((text): Note => ({ kind, text, skipped: text.replace(/ \(.*/s, '') }));
-    return withNotes(merged, notes);
+    return withNotes(
+      merged,
+      notPlayed.map((line) => notPlayedNote(line, kind)),
+    );
   }
+  const texts = notPlayed.map((line) => `not played: ${line}`);
   return undecidedVerdict(contract, { kind: 'nothing-matched', text: texts.join('; ') });
 }

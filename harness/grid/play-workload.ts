@@ -2,7 +2,7 @@
 import { counted } from '../core/base/text/index.ts';
 import type { Contract } from '../core/contract/index.ts';
 import { judge, judgeDiagram, type Project } from '../checking/gate/index.ts';
-import { withFinding, type Outcome } from '../core/verdict/index.ts';
+import { withFinding, withNotes, type Outcome } from '../core/verdict/index.ts';
 import { OTHERS_NOT_PLAYED, sumUp, type DiagramGrid } from './conclude.ts';
 import { Confirmer } from './confirm.ts';
 import { DiagramResults } from './diagram-results.ts';
@@ -10,6 +10,7 @@ import { Player, whyStopped, type PlayerOptions } from './player.ts';
 import { search } from './search.ts';
 import { bySize } from './smallest.ts';
 import type { Cell, Recording, RowOptions, SystemReport } from './types.ts';
+import { timingNotes } from './unvaried.ts';
 import { failsEveryTime, isViolation } from './verdicts.ts';
 import type { Stage, Workload } from './workload.ts';
 
@@ -69,7 +70,10 @@ class Loop<Square, Of extends Recording> {
     const cells = diagrams.flatMap(({ rows }) => rows.flatMap((row) => row.cells));
     const { firstBroken, stoppedBy } = this.#player;
     const [broken = firstBroken] = cells.filter(({ problems }) => problems.length > 0).sort(bySize);
-    const { outcome } = judge(this.#project, diagrams.map(({ verdict }) => verdict)).run;
+    const { outcome } = judge(
+      this.#project,
+      diagrams.map(({ verdict }) => verdict),
+    ).run;
     return { outcome: broken && isViolation(broken) ? 'violates' : outcome, seed, diagrams, broken, stoppedBy };
   }
 
@@ -150,10 +154,12 @@ class Loop<Square, Of extends Recording> {
     const [workload, player] = [this.#workload, this.#player];
     const notPlayed = [...player.notPlayed(contract), ...(workload.notPlayed?.(contract) ?? []), ...untried];
     const summed = await sumUp(results, notPlayed, this.#project.contracts);
-    const diagram = { ...summed, verdict: judgeDiagram(this.#project, contract, summed.verdict) };
+    const fixedTiming = workload.fixedTiming();
+    const noted = withNotes(summed.verdict, timingNotes(fixedTiming, workload.fixedTimingKind));
+    const diagram = { ...summed, verdict: judgeDiagram(this.#project, contract, noted) };
     const { stoppedBy } = player;
     this.#finished.set(contract, stoppedBy === undefined ? diagram : asUnfinished(diagram, stoppedBy));
-    if (stoppedBy === undefined) this.#options.onDiagram?.(diagram, { contract, fixedTiming: workload.fixedTiming() });
+    if (stoppedBy === undefined) this.#options.onDiagram?.(diagram, { contract, fixedTiming });
   }
 }
 

@@ -1,6 +1,7 @@
 /** What the grid's loop asks of a kind of system. */
 import type { Arbitrary } from '../core/base/sampling/types.ts';
 import type { Contract } from '../core/contract/index.ts';
+import type { NoteKind } from '../core/verdict/index.ts';
 import type { DiagramResults } from './diagram-results.ts';
 import type { Player } from './player.ts';
 import type { Recording, Runner, SystemReport } from './types.ts';
@@ -47,6 +48,8 @@ export interface Workload<Square, Of extends Recording> extends Runner<Square, O
   notPlayed?(contract: Contract): readonly string[];
   /** Why timing cannot be varied, as far as that is known. */
   fixedTiming(): string | undefined;
+  /** The kind of the note on that. Default: one that only informs, for a system whose routes each have their own note. */
+  readonly fixedTimingKind?: NoteKind;
   /** Leaves nothing behind in the system. */
   close(): Promise<SystemReport>;
 }

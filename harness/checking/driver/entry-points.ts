@@ -25,7 +25,11 @@ const scopeOf = ({ sure, complete }: Sure & { readonly complete?: unknown }): Sc
  * `compileContract` and any trace from a reader. For large traces, use `checkStream`.
  */
 export const check = (contract: Contract, trace: Trace, options: CheckOptions & Sure = {}): SpecVerdict =>
-  judgeAlone(contract, checkLargeLog(contract, trace, options) ?? checkRuns(contract, trace, options), scopeOf(options));
+  judgeAlone(
+    contract,
+    checkLargeLog(contract, trace, options) ?? checkRuns(contract, trace, options),
+    scopeOf(options),
+  );
 
 /** Undefined for any other trace. */
 function checkLargeLog(contract: Contract, trace: Trace, options: CheckOptions): SpecVerdict | undefined {

@@ -22,7 +22,8 @@ export function checkProject(
   { unobserved, ...options }: ProjectOptions = {},
   checkOne: (contract: Contract, trace: Trace, options: CheckOptions) => SpecVerdict = checkRuns,
 ): readonly SpecVerdict[] {
-  const traceFor = (contract: Contract): Trace => (unobserved?.has(contract) === true ? { ...trace, events: [] } : trace);
+  const traceFor = (contract: Contract): Trace =>
+    unobserved?.has(contract) === true ? { ...trace, events: [] } : trace;
   return (
     checkCalls(contracts, trace, options) ??
     contracts.map((contract) => checkOne(withWritesOfOthers(contract, contracts), traceFor(contract), options))

@@ -14,7 +14,9 @@ export function judgeSearch(found: Outcome, run: JudgedRun): SearchEnding {
   const blocking = found === 'conforms' || found === 'vacuous' ? undecided : [];
   const outcome = blocking[0]?.outcome ?? found;
   const blocked = blocking.map((one) =>
-    [`${one.spec.name} is ${one.outcome}: ${one.reason ?? 'a run has not ended'}`, ...settlementSentences(one)].join('; '),
+    [`${one.spec.name} is ${one.outcome}: ${one.reason ?? 'a run has not ended'}`, ...settlementSentences(one)].join(
+      '; ',
+    ),
   );
   return { outcome, exitCode: exitCodeOf(outcome), blocked };
 }

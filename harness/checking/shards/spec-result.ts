@@ -10,12 +10,15 @@ import {
   asNotes,
   withNotes,
 } from '../../core/verdict/index.ts';
+import { absentFieldNotes, joinSupplies, supplyOf, type Supply } from './absent-fields.ts';
 
 /** The mergeable result of checking some traces against one contract. */
 export interface SpecResult {
   readonly partition: PartitionResult;
   /** Arrows that a conforming instance skipped because they seemed unobservable. Other traces may show that they are not. */
   readonly skipped: readonly number[];
+  /** Present in a sum: the fields that its parts have recorded. */
+  readonly supplies?: readonly Supply[];
 }
 
 export function specResultOf(partition: PartitionResult, { contract, unobservable }: CheckPlan): SpecResult {
@@ -59,7 +62,7 @@ export const spansTraces = ({ shape, spans, contract }: CheckPlan): boolean =>
 
 /** Adds up results, for each contract. */
 export class ResultSum {
-  readonly #sums: { readonly builder: ResultBuilder; readonly skipped: Set<number> }[] = [];
+  readonly #sums: { readonly builder: ResultBuilder; readonly skipped: Set<number>; supplies: Supply[] }[] = [];
   readonly #listAll: boolean;
 
   constructor({ listAll = false } = {}) {
@@ -67,16 +70,25 @@ export class ResultSum {
   }
 
   add(results: readonly SpecResult[]): this {
-    for (const [index, { partition, skipped }] of results.entries()) {
-      const sum = (this.#sums[index] ??= { builder: new ResultBuilder(this.#listAll), skipped: new Set() });
+    for (const [index, { partition, skipped, supplies = [supplyOf(partition)] }] of results.entries()) {
+      const sum = (this.#sums[index] ??= {
+        builder: new ResultBuilder(this.#listAll),
+        skipped: new Set(),
+        supplies: [],
+      });
       sum.builder.add(partition);
       for (const arrow of skipped) sum.skipped.add(arrow);
+      sum.supplies = joinSupplies([...sum.supplies, ...supplies]);
     }
     return this;
   }
 
   build(): readonly SpecResult[] {
-    return this.#sums.map(({ builder, skipped }) => ({ partition: builder.build(), skipped: [...skipped] }));
+    return this.#sums.map(({ builder, skipped, supplies }) => ({
+      partition: builder.build(),
+      skipped: [...skipped],
+      supplies,
+    }));
   }
 }
 
@@ -112,7 +124,7 @@ export function withSplitInstances(
 /** `losses` prevent a pass. `warnings` say that something was not checked, which only `--sure` acts on. */
 export function verdictOf(
   contract: Contract,
-  { partition, skipped }: SpecResult,
+  { partition, skipped, supplies = [] }: SpecResult,
   losses: readonly string[],
   warnings: readonly string[],
 ): SpecVerdict {
@@ -127,6 +139,9 @@ export function verdictOf(
         `some instances lack the arrow at line ${line}, and were checked before any trace had shown that it is recorded`,
     ),
   ];
-  const noted = withNotes(verdict, asNotes('unrecorded', [...reasons, ...warnings]));
+  const noted = withNotes(verdict, [
+    ...absentFieldNotes({ contract, partition, verdict }, supplies),
+    ...asNotes('unrecorded', [...reasons, ...warnings]),
+  ]);
   return reasons[0] === undefined ? noted : specWithMissingEvidence(noted, reasons[0]);
 }

@@ -79,7 +79,10 @@ async function detailsOf(
   const errors = [...recording.errors];
   if (saveResult !== undefined) {
     const { saveCheckResult } = await import('../shards/save-result.ts');
-    errors.push(...(await saveCheckResult(io, saveResult, result.loaded, { ...result.streamed, errors })));
+    const failedInvariants = result.plane?.addInvariants(result.run).run.failedInvariants;
+    errors.push(
+      ...(await saveCheckResult(io, saveResult, result.loaded, { ...result.streamed, failedInvariants, errors })),
+    );
   }
   const remedied = async (): Promise<JudgedRun> =>
     (await import('../../authoring/cli/remedies/for-check.ts')).withRemedies(result, recording, settings);

@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import picomatch from 'picomatch';
 import { pick } from '../../core/base/collections/index.ts';
-import { applyPolicy, pathMatcher } from '../../checking/config/index.ts';
+import { applyPolicy } from '../../checking/config/index.ts';
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import type { Flags } from '../steps/flags.ts';
 import type { Gate } from './project-of.ts';
@@ -9,7 +9,7 @@ import { shellCommand } from '../hints/shell-word.ts';
 import type { TraceOptions } from '../trace-sources/types.ts';
 import type { ReportFiles } from '../output/write-reports.ts';
 import { projectFolder, type LoadedConfig } from './load-config.ts';
-import { compileOptionsOf, diagramFilter, fieldOptionOf } from './project-settings.ts';
+import { compileOptionsOf, diagramFilter, fieldOptionOf, fileFilter, fileMatcher } from './project-settings.ts';
 import { FILE_REPORTS } from './report-files.ts';
 import { relativePath } from './repository-path.ts';
 
@@ -61,22 +61,21 @@ interface SpecSelection {
 }
 
 /** A glob becomes its base folder and a filter, so its files are treated like any others found in a folder. */
-export function selectSpecs(
-  { config, folder, locate, errorAt }: LoadedConfig,
-  named: readonly string[],
-): SpecSelection {
-  const matcher = (pattern: string): ((file: string) => boolean) => {
-    const matches = pathMatcher(relativePath(folder, locate(pattern)));
-    return (file) => matches(relativePath(folder, file));
-  };
-  const excludes = [config.exclude ?? []].flat().map(matcher);
-  const isAllowed = (file: string): boolean => !excludes.some((matches) => matches(file));
+export function selectSpecs(loaded: LoadedConfig, named: readonly string[]): SpecSelection {
+  const { config, locate, errorAt } = loaded;
+  const isAllowed = fileFilter(loaded);
   if (named.length > 0) return { paths: named, includesFile: isAllowed, unmatchedGlobs: () => [] };
 
   const entries = [config.specs ?? []].flat().map((pattern, index) => {
     const scanned = picomatch.scan(pattern);
     const isGlob = scanned.isGlob && !existsSync(locate(pattern));
-    return { pattern, index, isGlob, path: locate(isGlob ? scanned.base : pattern), matches: matcher(pattern) };
+    return {
+      pattern,
+      index,
+      isGlob,
+      path: locate(isGlob ? scanned.base : pattern),
+      matches: fileMatcher(loaded, pattern),
+    };
   });
   const unmatched = new Set(entries.filter(({ isGlob }) => isGlob));
   const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();

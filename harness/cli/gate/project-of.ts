@@ -6,7 +6,7 @@ import type { Note, SpecVerdict } from '../../core/verdict/index.ts';
 import type { LoadedSpecs } from '../input/specs.ts';
 import type { Project } from '../../checking/gate/index.ts';
 
-type Specs = Pick<LoadedSpecs, 'specs' | 'diagnostics'>;
+type Specs = Pick<LoadedSpecs, 'specs' | 'diagnostics' | 'isSelection'>;
 
 /** Warnings that a diagram, or a document that may contain one, was skipped. */
 const SKIPPED: ReadonlySet<string> = new Set([
@@ -39,20 +39,17 @@ export interface Gate {
   readonly partial?: boolean;
 }
 
-/** With `diagram`, only that one was asked for, so others that were skipped do not count. */
-interface Selection {
-  readonly diagram?: string | undefined;
-}
-
 /** The contracts are in the order of `loaded.specs`. */
-export function projectOf(loaded: Specs, options: Gate & Selection): Project {
-  const { policy, sure, partial, minCoverage } = options;
+export function projectOf(loaded: Specs, { policy, sure, partial, minCoverage }: Gate): Project {
   const contracts = loaded.specs.map(({ contract }) => contract);
   const lifelines = contracts.flatMap((contract) => contract.lifelines);
-  const unread = unreadFiles(loaded, options);
+  const unread = unreadFiles(loaded);
   return {
     contracts,
-    skipped: [...skippedNotes(unread.filter((one) => !isUnreadBinding(one))), ...unread.filter(isUnreadBinding).map(bindingNote)],
+    skipped: [
+      ...skippedNotes(unread.filter((one) => !isUnreadBinding(one))),
+      ...unread.filter(isUnreadBinding).map(bindingNote),
+    ],
     policy: (verdicts) => policy?.(verdicts, hasErrors(loaded.diagnostics), lifelines),
     sure,
     partial,
@@ -61,8 +58,8 @@ export function projectOf(loaded: Specs, options: Gate & Selection): Project {
 }
 
 /** The warnings that block a project. A saved result keeps them. */
-export const unreadFiles = (loaded: Specs, { diagram }: Selection): readonly Diagnostic[] => [
-  ...(diagram === undefined ? skippedDiagrams(loaded) : []),
+export const unreadFiles = (loaded: Specs): readonly Diagnostic[] => [
+  ...(loaded.isSelection === true ? [] : skippedDiagrams(loaded)),
   ...loaded.diagnostics.filter(isUnreadBinding),
 ];
 

@@ -1,6 +1,6 @@
 /** The settings of the config file that change what a diagram requires. */
 import { withFormerName } from '../../core/base/text/index.ts';
-import type { Config } from '../../checking/config/index.ts';
+import { pathMatcher, type Config } from '../../checking/config/index.ts';
 import type { CompileOptions } from '../../core/contract/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
 import type { NativeTraceFlags } from '../input/trace-flags.ts';
@@ -35,6 +35,18 @@ export const fieldOptionOf = ({ fields }: Config, { field }: FieldOption): Field
 
 type FieldOption = Pick<NativeTraceFlags, 'field'>;
 
+/** Whether a file matches a path or glob of the config. */
+export function fileMatcher({ folder, locate }: LoadedConfig, pattern: string): (file: string) => boolean {
+  const matches = pathMatcher(relativePath(folder, locate(pattern)));
+  return (file) => matches(relativePath(folder, file));
+}
+
+/** Leaves out the files that `exclude` lists. */
+export function fileFilter(loaded: LoadedConfig): (file: string) => boolean {
+  const excludes = [loaded.config.exclude ?? []].flat().map((pattern) => fileMatcher(loaded, pattern));
+  return (file) => !excludes.some((matches) => matches(file));
+}
+
 /** Leaves out the diagrams and scenarios that `exclude` lists as `FILE#NAME`, unless `--diagram` names one. */
 export function diagramFilter(
   { config, folder, locate }: LoadedConfig,
@@ -58,6 +70,7 @@ export async function withProjectSettings<Options extends SpecOptions & FieldOpt
   return (
     loaded && {
       ...compileOptionsOf(loaded.config),
+      includesFile: fileFilter(loaded),
       includesDiagram: diagramFilter(loaded, options),
       ...calls,
       ...options,

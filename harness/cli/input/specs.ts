@@ -61,6 +61,8 @@ export interface LoadedSpecs {
   readonly lock?: Lock | undefined;
   /** All diagrams of the documents that were read, whether or not they were selected. */
   readonly documented?: readonly Diagram[];
+  /** One diagram was asked for by its name, so others that were skipped do not count. */
+  readonly isSelection?: boolean;
 }
 
 /** Diagrams as they were parsed, before compilation. */
@@ -99,6 +101,7 @@ export async function loadSpecs(paths: readonly string[], given: SpecOptions): P
   diagnostics.push(...lock.diagnostics);
   return {
     refused: new Map(refused),
+    isSelection: options.diagram !== undefined,
     specs:
       lock.diagnostics.length > 0
         ? []

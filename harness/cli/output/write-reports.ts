@@ -101,7 +101,12 @@ async function writeFiles(io: Io, input: JudgedReport, paths: ReportPaths): Prom
   return null;
 }
 
-async function writeReport(io: Io, name: keyof ReportPaths, path: string, input: JudgedReport): Promise<Problem | null> {
+async function writeReport(
+  io: Io,
+  name: keyof ReportPaths,
+  path: string,
+  input: JudgedReport,
+): Promise<Problem | null> {
   if (name === 'svg' && isSvgFolder(path))
     return (await import('../gate/svg-folder.ts')).writeSvgFolder(io, path, input);
   const content = name === 'badge' ? await renderBadge(input) : name === 'svg' ? renderSvg(input) : render(name, input);

@@ -1,7 +1,7 @@
 import type { Diagnostic, Read } from '../../core/base/diagnostics/index.ts';
 import { counted } from '../../core/base/text/index.ts';
 import { countsOfShards, countsText, verdictsOfShards, type Shard } from '../../checking/shards/index.ts';
-import { isLeftToOtherTests, type SpecVerdict } from '../../core/verdict/index.ts';
+import { isLeftToOtherTests, withFailedInvariants, type SpecVerdict } from '../../core/verdict/index.ts';
 import { fileError, filesBelow, outputProblem, problem, type Problem } from '../files/files.ts';
 import { loadLock, type LockOptions } from '../gate/load-lock.ts';
 import { removeStaleReports } from '../gate/report-files.ts';
@@ -65,7 +65,9 @@ export async function mergeCommand(io: Io, paths: readonly string[], flags: Merg
   const losses = [...absences, ...unfinished].map(({ file, message }) => `${file}: ${message}`);
   const merged = verdictsOfAll(specs, shards.filter(hasSpecs), { ...settings.verdict, losses });
   const verdicts = settleVerdicts(io, loaded, merged, diagnostics);
-  const result = applyGate(loaded, verdicts, settings.verdict);
+  const judged = applyGate(loaded, verdicts, settings.verdict);
+  const invariants = shards.flatMap(({ failedInvariants = [] }) => failedInvariants);
+  const result = { ...judged, run: withFailedInvariants(judged.run, invariants) };
   // An unfinished result normally makes the verdicts fail. If the run would still pass, as when every diagram is
   // expected to fail, report it as an error instead.
   const errors = result.run.exitCode === 0 ? unfinished : [];

@@ -9,14 +9,17 @@ import type { LoadedSpec, LoadedSpecs } from '../input/specs.ts';
 import { migrateResult } from './stored-results.ts';
 import { namesUsedBy } from '../../core/contract/index.ts';
 import type { TraceEvent } from '../../core/trace/index.ts';
+import type { FailedInvariant } from '../../core/verdict/index.ts';
 import { savedResultOf } from './saved-events.ts';
 import { savedSpecOf, specOfSaved, type SavedSpec } from './saved-specs.ts';
 
 /** Raise it whenever `ResultFile` changes incompatibly, including the diagrams and partition results in it. */
 const FORMAT_VERSION = 3;
+/** The same format with `failedInvariants`. A release that does not know them would merge the result into a pass. */
+const WITH_INVARIANTS = 4;
 /** Up to this version, a result has compiled contracts. */
 const WITH_CONTRACTS = 2;
-const READABLE_VERSIONS: readonly unknown[] = [1, WITH_CONTRACTS, FORMAT_VERSION];
+const READABLE_VERSIONS: readonly unknown[] = [1, WITH_CONTRACTS, FORMAT_VERSION, WITH_INVARIANTS];
 const FORMAT = 'asdrawn-result';
 
 const EVENT_FIELDS: Readonly<Record<keyof TraceEvent, true>> = {
@@ -32,6 +35,8 @@ export interface RunResult extends Shard {
   readonly earlierRunIds?: readonly string[];
   /** How many of the included runs had not stopped cleanly when this was written. Any prevents a pass. */
   readonly unfinishedRuns?: number;
+  /** For the trace of a control plane. Absent if all hold. */
+  readonly failedInvariants?: readonly FailedInvariant[] | undefined;
   /** Warnings about the trace, and errors that fail the run. */
   readonly diagnostics: readonly Diagnostic[];
 }
@@ -53,11 +58,12 @@ export const runIdsOf = ({ runId, earlierRunIds = [] }: RunResult): readonly str
 /** Recognizes a result file by its first bytes. */
 export const isResultText = (text: string): boolean => text.slice(0, 100).includes(`"${FORMAT}"`);
 
-export function resultText({ specs, sources, diagnostics }: LoadedSpecs, run: RunResult): string {
+export function resultText(loaded: LoadedSpecs, run: RunResult): string {
+  const { specs, sources, diagnostics } = loaded;
   const files = new Set(specs.flatMap(({ contract }) => contract.drawn.map(({ file }) => file)));
   const specErrors = diagnostics.filter(({ severity }) => severity === 'error');
   const disclosure = { used: specs.map(({ contract }) => namesUsedBy(contract)) };
-  const all = [...specErrors, ...unreadFiles({ specs, diagnostics }, {}), ...run.diagnostics];
+  const all = [...specErrors, ...unreadFiles(loaded), ...run.diagnostics];
   const shown = maskData({ ...run, diagnostics: all }, disclosure);
   return savedResultText({
     specs,
@@ -76,8 +82,9 @@ export function resultText({ specs, sources, diagnostics }: LoadedSpecs, run: Ru
 
 /** The text of a result whose secrets are already masked. One that was read with its contracts keeps them. */
 export function savedResultText(result: SavedResult): string {
+  const latest = result.failedInvariants === undefined ? FORMAT_VERSION : WITH_INVARIANTS;
   const [version, content] = result.specs.every(({ compiledWith }) => compiledWith !== undefined)
-    ? [FORMAT_VERSION, { ...result, specs: result.specs.map(savedSpecOf) } satisfies ResultFile]
+    ? [latest, { ...result, specs: result.specs.map(savedSpecOf) } satisfies ResultFile]
     : [WITH_CONTRACTS, result];
   const json = JSON.stringify(content, withoutOwnFields);
   return `{"v":${version},"format":"${FORMAT}","sha256":"${checksumOf(json)}","result":${json}}\n`;
@@ -103,7 +110,9 @@ export async function readResult(file: string): Promise<SavedResult | Problem> {
   if (!READABLE_VERSIONS.includes(v)) return incompatible(file);
   // The checksum shows that this is exactly what resultText wrote.
   if (sha256 === checksumOf(JSON.stringify(result)))
-    return v === FORMAT_VERSION ? withContracts(result as ResultFile, file) : migrateResult(result as SavedResult);
+    return Number(v) > WITH_CONTRACTS
+      ? withContracts(result as ResultFile, file)
+      : migrateResult(result as SavedResult);
   return problem(
     'CLI422',
     file,

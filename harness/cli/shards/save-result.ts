@@ -90,7 +90,7 @@ export function saveCheckResult(
   io: Io,
   file: string,
   loaded: LoadedSpecs,
-  checked: StreamedCheck & { readonly errors: readonly Diagnostic[] },
+  checked: StreamedCheck & Pick<RunResult, 'failedInvariants'> & { readonly errors: readonly Diagnostic[] },
 ): Promise<readonly Diagnostic[]> {
   const results = loaded.specs.map(({ contract }, index) => {
     const partition = withDigests(checked.results[index] ?? emptyResult());
@@ -99,6 +99,7 @@ export function saveCheckResult(
   return saveResult(io, file, loaded, {
     runId: randomUUID(),
     results,
+    failedInvariants: checked.failedInvariants,
     diagnostics: [...checked.summary.diagnostics, ...checked.errors],
   });
 }

@@ -9,12 +9,7 @@ import { GATE_KEYS, type VerdictSettings } from './verdict.ts';
 
 /** All of them together. Only a command and `settings.ts` have this object. */
 export interface Flags
-  extends
-    Omit<DiagramSettings, 'paths'>,
-    RecordingSettings,
-    Omit<VerdictSettings, 'diagram'>,
-    OutputSettings,
-    KeptFlags {
+  extends Omit<DiagramSettings, 'paths'>, RecordingSettings, VerdictSettings, OutputSettings, KeptFlags {
   /** The default config names the diagrams and the trace, so a suggested command need not. */
   readonly isFromConfig?: boolean;
   readonly logs?: readonly string[];

@@ -13,8 +13,6 @@ import type { Recorded } from './recording.ts';
 
 /** How to check, and what passes. */
 export interface VerdictSettings extends Gate, LimitFlags {
-  /** Only this diagram was asked for, so others that were skipped do not count. */
-  readonly diagram?: string | undefined;
   /** For incomplete instances, find the shortest sequence of messages that would complete them. */
   readonly finish?: boolean;
   /** Keep the events of each listed instance. */
@@ -24,7 +22,7 @@ export interface VerdictSettings extends Gate, LimitFlags {
 }
 
 /** The settings that can change a result. The others add details to it. */
-export const GATE_KEYS = ['policy', 'listAll', 'minCoverage', 'sure', 'diagram', 'partial', ...LIMIT_NAMES] as const;
+export const GATE_KEYS = ['policy', 'listAll', 'minCoverage', 'sure', 'partial', ...LIMIT_NAMES] as const;
 
 /** Diagrams with their result. `verdicts` and `run.specs` are in the order of `loaded.specs`. */
 export interface Result extends Judgement {
@@ -49,7 +47,11 @@ export const checkerOptions = ({ isOver }: Pick<Recorded, 'isOver'>, settings: V
 });
 
 /** Judges the verdicts, and keeps them beside the diagrams for the later steps. */
-export const applyGate = (loaded: LoadedSpecs, verdicts: readonly SpecVerdict[], settings: VerdictSettings): Result => ({
+export const applyGate = (
+  loaded: LoadedSpecs,
+  verdicts: readonly SpecVerdict[],
+  settings: VerdictSettings,
+): Result => ({
   loaded,
   verdicts,
   ...judge(projectOf(loaded, settings), verdicts),

@@ -2,12 +2,7 @@ import { hasErrors, printable } from '../../core/base/diagnostics/index.ts';
 import { judge, type JudgedRun } from '../../checking/gate/index.ts';
 import { maskData } from '../../core/base/secrets/index.ts';
 import { counted } from '../../core/base/text/index.ts';
-import {
-  specWithMissingEvidence,
-  withNotes,
-  type SpecVerdict,
-  type Note,
-} from '../../core/verdict/index.ts';
+import { specWithMissingEvidence, withNotes, type SpecVerdict, type Note } from '../../core/verdict/index.ts';
 import {
   checksInLevel,
   LEVELS,

@@ -12,11 +12,7 @@ import {
 } from '../scenario-runner/index.ts';
 import { describeFault } from './fault-text.ts';
 import type { Trace, TraceEvent } from '../../core/trace/index.ts';
-import {
-  withFailedInvariants,
-  type FailedInvariant,
-  type QuotedEvent,
-} from '../../core/verdict/index.ts';
+import { withFailedInvariants, type FailedInvariant, type QuotedEvent } from '../../core/verdict/index.ts';
 
 /** What an invariant requires. Undefined for the assertions of a custom system. */
 export const requirementOf = (name: string): string | undefined =>

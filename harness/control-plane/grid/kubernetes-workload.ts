@@ -1,5 +1,6 @@
 /** The rows of a control plane: the operations that its diagrams draw, on a simulation, a server or a cluster. */
 import { groupsOf } from '../../core/base/collections/index.ts';
+import type { NoteKind } from '../../core/verdict/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import { noLongerPlayable, PLAIN } from '../../grid/index.ts';
 import type { Place, Play, Refusal, RowOptions, Stage, SystemReport, Variations, Workload } from '../../grid/index.ts';
@@ -47,6 +48,7 @@ export async function openPlane(system: ControlPlane, options: ControlPlaneOptio
 export class KubernetesWorkload implements Workload<AnySquare, Recording> {
   readonly isDeterministic: boolean;
   readonly confirmsEachStage = false;
+  readonly fixedTimingKind: NoteKind;
   /** By invariant: one condition of interest that was put to the test. */
   readonly reached = new Map<string, Condition>();
   readonly #plane: Plane;
@@ -59,6 +61,8 @@ export class KubernetesWorkload implements Workload<AnySquare, Recording> {
     const { isSimulated } = plane;
     const { seed = 1, randomSchedules = 3, slowMs = SLOW_MS[isSimulated ? 'simulated' : 'real'], quick } = options;
     [this.#plane, this.#options, this.isDeterministic] = [plane, options, isSimulated];
+    // A replay is meant to have one timing.
+    this.fixedTimingKind = options.replay === undefined ? 'unplayed-scenario' : 'untried';
     this.#stageOptions = { seed, slowMs, randomSchedules, isSimulated, isQuick: quick === true };
   }
 

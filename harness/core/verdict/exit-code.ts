@@ -41,7 +41,10 @@ export function judgeRun(specs: readonly SpecVerdict[], replay?: string, minCove
 }
 
 /** The verdict of a scenario, with the invariants that do not hold. */
-export function withFailedInvariants<Run extends RunVerdict>(run: Run, failedInvariants: readonly FailedInvariant[]): Run {
+export function withFailedInvariants<Run extends RunVerdict>(
+  run: Run,
+  failedInvariants: readonly FailedInvariant[],
+): Run {
   if (failedInvariants.length === 0) return run;
   const findings = failedInvariants.map(({ message }): Finding => ({ kind: 'violation', text: message }));
   const { outcome } = decide(findings, run.outcome);

@@ -1,6 +1,7 @@
 /** The routes that messages have taken, such as `store:cache` and `store:cache-2`. Only those can be made slow. */
 import type { Contract } from '../../core/contract/index.ts';
 import { PLAIN, routeName } from '../schedules.ts';
+import { unproxiedLine } from '../unvaried.ts';
 import { UNKNOWN_SENDER } from './proxy-types.ts';
 import type { Counts, NodeSquare } from './scenarios.ts';
 import { CLIENT, drawnRoutes, type System } from './system.ts';
@@ -41,12 +42,10 @@ export class TakenRoutes {
       .filter(({ from, to }) => from !== undefined && to !== undefined && from !== to)
       .map(({ from, to }) => `${from}:${to}`);
     const seen = this.all();
-    const reasonFor = (route: string): string =>
+    const lineFor = (route: string): string =>
       route.split(':').some((end) => seen.includes(`${UNKNOWN_SENDER.role}:${end}`))
-        ? `the sender of a shared address is unknown, so messages were delayed by their receiver, as from "${UNKNOWN_SENDER.name}"`
-        : "no proxy saw a message; a node must get the other's address from its command, or announce its {public.address}";
-    return [...new Set(drawn)]
-      .filter((route) => !seen.includes(route))
-      .map((one) => `slow ${routeName(one)} (${reasonFor(one)})`);
+        ? `slow ${routeName(route)} (the sender of a shared address is unknown, so messages were delayed by their receiver, as from "${UNKNOWN_SENDER.name}")`
+        : unproxiedLine(route);
+    return [...new Set(drawn)].filter((route) => !seen.includes(route)).map(lineFor);
   }
 }

@@ -75,8 +75,13 @@ const judged = (contracts: Contract[], checked: readonly SpecVerdict[]): unknown
 /** Each gets the trace as it was read. */
 const ENTRY_POINTS: Record<string, (contracts: Contract[], trace: Trace, text: string) => unknown> = {
   checkTogether: (contracts, trace) => judged(contracts, checkTogether(contracts, trace, COMPLETE)),
-  checkWithoutHints: (contracts, trace) => judged(contracts, checkProject(contracts, trace, COMPLETE, checkWithoutHints)),
-  'the grid': (contracts, trace) => judged(contracts, contracts.map((one) => quickCheck(one, { trace, stuck: null }))),
+  checkWithoutHints: (contracts, trace) =>
+    judged(contracts, checkProject(contracts, trace, COMPLETE, checkWithoutHints)),
+  'the grid': (contracts, trace) =>
+    judged(
+      contracts,
+      contracts.map((one) => quickCheck(one, { trace, stuck: null })),
+    ),
   'a stream of events': async (contracts, trace) =>
     outcomesOf((await checkStream(contracts, sourceOfTrace(trace, 'log'), COMPLETE)).verdicts),
   'a stream of bytes': async (contracts, trace, text) => {

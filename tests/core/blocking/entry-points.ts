@@ -58,7 +58,6 @@ export async function throughTheLibrary(folder: string, example: Example): Promi
   );
 }
 
-
 /** Checks two shards, each with its own arguments, and merges their results in both orders. */
 export async function throughShards(folder: string, first: string[], second: string[]): Promise<ExitCodes> {
   const results = ['first.json', 'second.json'].map((name) => join(folder, name));
@@ -112,7 +111,13 @@ export async function throughTheGrid(
   const workload: Workload<null, Recording> = {
     isDeterministic: true,
     confirmsEachStage: false,
-    placeOf: () => ({ id: 'replay', operation: 'replay', replicas: '1', schedule: PLAIN, size: { steps: 1, replicas: 1 } }),
+    placeOf: () => ({
+      id: 'replay',
+      operation: 'replay',
+      replicas: '1',
+      schedule: PLAIN,
+      size: { steps: 1, replicas: 1 },
+    }),
     async *play(squares) {
       yield* await Promise.resolve(squares.map(() => play));
     },

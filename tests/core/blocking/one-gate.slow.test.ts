@@ -13,7 +13,7 @@ import { readCalls, unitsIn } from '../../../harness/extras/calls/testing/call-s
 import * as library from '../../../harness/index.ts';
 import { createMatcher } from '../../../harness/matcher/to-conform-to.ts';
 import { BUILT_CLI } from '../../../harness/testing/cli/built-cli.ts';
-import { runIn } from '../../../harness/testing/cli/cases.ts';
+import { inCopyOf, runIn } from '../../../harness/testing/cli/cases.ts';
 import {
   allAre,
   contractIn,
@@ -44,9 +44,9 @@ const exporter = (folder: string): string[] => [
   `fetch(process.env.OTEL_EXPORTER_OTLP_ENDPOINT + '/v1/traces', { method: 'POST', headers: { 'content-type': 'application/json' }, body: fs.readFileSync(${JSON.stringify(join(folder, 'trace.jsonl'))}) })`,
 ];
 
-async function throughTheFaultFuzzer(folder: string, file: string, command = exporter(folder)): Promise<number> {
-  const flags = ['--no-config', '--max-wait', '200ms', '--out', join(folder, 'out')];
-  return (await runIn(folder, ['fuzz', file, ...flags, '--', ...command])).code;
+async function throughTheFaultFuzzer(folder: string, file: string): Promise<number> {
+  const flags = ['--no-config', '--out', join(folder, 'out')];
+  return (await runIn(folder, ['fuzz', file, ...flags, '--', ...exporter(folder)])).code;
 }
 
 /** One test or scenario sees only a part of the traffic, in which some kinds only inform. */
@@ -72,8 +72,14 @@ async function bySource(kind: BlockingKind, example: Example, folder: string): P
   if (source === 'document') return { fuzz: await throughTheFuzzer(folder, file, '--no-config') };
   if (source !== undefined) return {};
   const contract = contractIn(folder, example);
-  const ofAll = { ...(await throughTheLibrary(folder, example)), grid: await throughTheGrid([contract], traceOf(faulty, contract)) };
-  const ofParts = { ...(await throughParts(folder, example)), fuzz: await throughTheFuzzer(folder, file, '--no-config') };
+  const ofAll = {
+    ...(await throughTheLibrary(folder, example)),
+    grid: await throughTheGrid([contract], traceOf(faulty, contract)),
+  };
+  const ofParts = {
+    ...(await throughParts(folder, example)),
+    fuzz: await throughTheFuzzer(folder, file, '--no-config'),
+  };
   if (!('inPart' in BLOCKING[kind])) return { ...ofAll, ...ofParts };
   allAre(ofParts, 0);
   return ofAll;
@@ -94,9 +100,12 @@ const ofExample = (kind: BlockingKind, example: Example): Promise<ExitCodes> =>
 
 /** The logs of a scenario with a fault, as the grid keeps them. `victim` is the run that the fault has hit. */
 function underFault(kind: BlockingKind, victim: string): Row {
-  const arrows = 'Client->>Shop: place(orderId); Shop->>Bank: charge(orderId); Bank->>Bank: debit(orderId); Bank-->>Shop: approved(orderId); Shop-->>Client: paid(orderId); Shop-)Bank: notify(orderId)';
+  const arrows =
+    'Client->>Shop: place(orderId); Shop->>Bank: charge(orderId); Bank->>Bank: debit(orderId); Bank-->>Shop: approved(orderId); Shop-->>Client: paid(orderId); Shop-)Bank: notify(orderId)';
   const good = 'shop place; shop charge; bank debit; shop approved; shop paid; shop sent notify';
-  const lines = [good, victim, good].flatMap((run, at) => run.split('; ').map((line) => `${line} orderId=r${101 + at}`));
+  const lines = [good, victim, good].flatMap((run, at) =>
+    run.split('; ').map((line) => `${line} orderId=r${101 + at}`),
+  );
   const logOf = (node: string): library.TraceText => ({
     source: `${node}.log`,
     text: lines
@@ -105,15 +114,32 @@ function underFault(kind: BlockingKind, victim: string): Row {
       .join('')
       .replaceAll(`INFO ${node} `, 'INFO '),
   });
-  const strike: FaultEvent = { kind: 'disconnect', node: 'shop', detail: 'an arrow', ms: 100, log: 'shop.log', line: 1 };
+  const strike: FaultEvent = {
+    kind: 'disconnect',
+    node: 'shop',
+    detail: 'an arrow',
+    ms: 100,
+    log: 'shop.log',
+    line: 1,
+  };
   const record = faultRecordOf({
     nodes: { Shop: ['shop'], Bank: ['bank'] },
     groups: {},
     events: [strike, { ...strike, kind: 'heal', ms: 400 }],
-    clients: (['before', 'victim', 'after'] as const).map((turn, at) => ({ run: `r${101 + at}`, turn, exit: '0', ms: 500 * at })),
+    clients: (['before', 'victim', 'after'] as const).map((turn, at) => ({
+      run: `r${101 + at}`,
+      turn,
+      exit: '0',
+      ms: 500 * at,
+    })),
   });
   const texts = [logOf('shop'), logOf('bank'), record];
-  const example = { diagram: `sequenceDiagram\n${arrows.replaceAll('; ', '\n')}\n`, faulty: [], correct: [], key: 'accept' };
+  const example = {
+    diagram: `sequenceDiagram\n${arrows.replaceAll('; ', '\n')}\n`,
+    faulty: [],
+    correct: [],
+    key: 'accept',
+  };
   return () =>
     inFolder(example, textOf(events('Cron>Janitor sweep')), async (folder) => {
       for (const { source, text } of texts) writeFileSync(join(folder, source), text);
@@ -133,7 +159,10 @@ function underFault(kind: BlockingKind, victim: string): Row {
 
 /** Each test is a shard. `locked` are the tests as the lock has them. */
 function ofCalls(kind: BlockingKind, arrows: string, tests: readonly string[], locked?: readonly string[]): Row {
-  const [diagram] = library.readDocument(`sequenceDiagram\nactor U\n${arrows.replaceAll('; ', '\n')}\n`, 'flow.mmd').value;
+  const [diagram] = library.readDocument(
+    `sequenceDiagram\nactor U\n${arrows.replaceAll('; ', '\n')}\n`,
+    'flow.mmd',
+  ).value;
   const contractOf = (lock?: library.Contract['lock']): library.Contract =>
     lock === undefined
       ? library.compileContract(diagram!, []).value
@@ -145,7 +174,8 @@ function ofCalls(kind: BlockingKind, arrows: string, tests: readonly string[], l
   };
   return async () => {
     const contract = contractOf(locked && { entry: check(contractOf({}), callsOf(locked)).paths!.entry });
-    const streamed = (some: readonly string[]) => library.checkStream([contract], library.sourceOfTrace(callsOf(some), 'calls'));
+    const streamed = (some: readonly string[]) =>
+      library.checkStream([contract], library.sourceOfTrace(callsOf(some), 'calls'));
     const verdict = check(contract, callsOf(tests));
     expect(blockingNotes(verdict).map((note) => note.kind)).toEqual([kind]);
     const parts = await Promise.all(tests.map((one) => streamed([one])));
@@ -174,6 +204,7 @@ const ofGrid =
 /** Its spans pass. */
 const SPANS = { ...EXAMPLES['cancelled-call'], binding: 'accept: { cancelled-call: all }\n' };
 
+/** The fuzzer stops such a process itself. */
 const withSurvivor: Row = () =>
   inFolder(SPANS, textOf(SPANS.faulty), async (folder) => {
     const pids = join(folder, 'pids');
@@ -183,7 +214,6 @@ const withSurvivor: Row = () =>
       return {
         check: (await runIn(folder, ['check', '--no-config', ...args])).code,
         ...(await throughShards(folder, args, ['flow.mmd', '--trace', 'trace.jsonl'])),
-        'fuzz with a command': await throughTheFaultFuzzer(folder, 'flow.mmd', command),
       };
     } finally {
       for (const pid of readFileSync(pids, 'utf8').trim().split('\n')) process.kill(Number(pid));
@@ -197,7 +227,10 @@ const [BUYS, GIFT] = ['buys; Shop.buy; Till.charge', 'gift; Shop.buy; Till.charg
 const OTHER_ROWS: Record<Exclude<BlockingKind, keyof typeof EXAMPLES>, Row> = {
   'stopped-run': underFault('stopped-run', 'shop place; shop charge'),
   'lost-arrow': underFault('lost-arrow', 'shop place; shop charge; bank debit; shop approved; shop paid'),
-  'early-arrow': underFault('early-arrow', 'shop place; shop charge; bank debit; shop paid; shop approved; shop sent notify'),
+  'early-arrow': underFault(
+    'early-arrow',
+    'shop place; shop charge; bank debit; shop paid; shop approved; shop sent notify',
+  ),
   'changed-path': ofCalls('changed-path', BUY, [BUYS, GIFT.replace('charge', 'charge !Declined')], [BUYS, GIFT]),
   'early-return': ofCalls(
     'early-return',
@@ -209,7 +242,10 @@ const OTHER_ROWS: Record<Exclude<BlockingKind, keyof typeof EXAMPLES>, Row> = {
     'closes again; Desk.close; Accounts.destroy',
   ]),
   'refused-operation': ofGrid({ notPlayed: () => ['packing (the server returned 404)'] }),
-  'unplayed-scenario': ofGrid({ fixedTiming: () => 'it has no route for delays', fixedTimingKind: 'unplayed-scenario' }),
+  'unplayed-scenario': ofGrid({
+    fixedTiming: () => 'it has no route for delays',
+    fixedTimingKind: 'unplayed-scenario',
+  }),
   'running-process': withSurvivor,
 };
 
@@ -228,9 +264,28 @@ describe('with spans', () => {
 
   test.each([
     ['a skipped diagram', { ...SPANS, file: 'flow.md', diagram: document }],
-    ['an unread rule', { ...SPANS, diagram: `${SPANS.diagram}Note over Shop,Bank: never more than a few charges within a while\n` }],
+    [
+      'an unread rule',
+      { ...SPANS, diagram: `${SPANS.diagram}Note over Shop,Bank: never more than a few charges within a while\n` },
+    ],
   ])('%s blocks every entry point', async (_, example) => {
     allAre(await ofExample('skipped-file', example), 3);
+  });
+
+  test('a field that only one trace has blocks the listener, whichever comes first', async () => {
+    const request = (trace: string, attributes: string): object =>
+      JSON.parse(
+        JSON.stringify(SPANS.faulty[0])
+          .replaceAll('a'.repeat(32), trace.repeat(32))
+          .replaceAll('"attributes":[{"key":"http.', `"attributes":[${attributes}{"key":"http.`),
+      ) as object;
+    const amount = '{"key":"amount","value":{"intValue":"5"}},';
+    const example = { ...SPANS, diagram: SPANS.diagram.replace(/POST \S+/g, '$& (amount)') };
+    const codeOf = (...requests: object[]): Promise<number> =>
+      inFolder(example, '', (folder) => throughTheListener(folder, 'flow.mmd', requests));
+    expect(await codeOf(request('a', amount), request('b', ''))).toBe(3);
+    expect(await codeOf(request('a', ''), request('b', amount))).toBe(3);
+    expect(await codeOf(request('a', amount), request('b', amount))).toBe(0);
   });
 
   test('what the binding accepts passes the listener too', async () => {
@@ -241,13 +296,36 @@ describe('with spans', () => {
   });
 });
 
+test('a write that another diagram draws blocks no entry point, and one that none draws blocks each', async () => {
+  const codesOf = (diagrams: string): Promise<ExitCodes> =>
+    inCopyOf(join(import.meta.dirname, 'testdata/two-writes'), async (folder) => {
+      const writes =
+        'Client>Shop POST /orders traceId=t; Shop>Db INSERT orders traceId=t; Shop>Db UPDATE stock traceId=t';
+      writeFileSync(join(folder, 'trace.jsonl'), textOf(events(writes)));
+      const args = [diagrams, '--trace', 'trace.jsonl'];
+      return {
+        check: (await runIn(folder, ['check', '--no-config', ...args])).code,
+        ...(await throughShards(folder, args, args)),
+        fuzz: await throughTheFuzzer(folder, diagrams, '--no-config'),
+        grid: (await runIn(folder, ['conformance', diagrams, '--quick', '--config', 'asdrawn.config.yaml'])).code,
+      };
+    });
+  allAre(await codesOf('d'), 0);
+  allAre(await codesOf('d/order.mmd'), 3);
+});
+
 describe('a project', () => {
   const ORDER = 'Web>Shop order; Shop>Depot ship';
-  const example = { diagram: 'sequenceDiagram\nWeb-)Shop: order\nShop-)Depot: ship\n', faulty: [], correct: [], key: '' };
+  const example = {
+    diagram: 'sequenceDiagram\nWeb-)Shop: order\nShop-)Depot: ship\n',
+    faulty: [],
+    correct: [],
+    key: '',
+  };
   const SKIPPED = '```sequence\nWeb->Shop: cancel\n```\n';
 
-  const codesWith = (files: Record<string, string>, trace = ORDER, flags: string[] = []): Promise<ExitCodes> =>
-    inFolder(example, textOf(events(trace)), async (folder) => {
+  const codesWith = (files: Record<string, string>, flags: string[] = []): Promise<ExitCodes> =>
+    inFolder(example, textOf(events(ORDER)), async (folder) => {
       for (const [name, text] of Object.entries({ 'asdrawn.config.yaml': 'version: 1', ...files }))
         writeFileSync(join(folder, name), text);
       const config = ['--config', join(folder, 'asdrawn.config.yaml')];
@@ -271,7 +349,13 @@ describe('a project', () => {
   });
 
   test('is not blocked by a skipped diagram if another was asked for', async () => {
-    allAre(await codesWith({ 'old.md': SKIPPED }, ORDER, ['--diagram', 'flow.mmd']), 0);
+    allAre(
+      await codesWith({ 'old.md': `${SKIPPED}\n# Order\n\n\`\`\`mermaid\n${example.diagram}\`\`\`\n` }, [
+        '--diagram',
+        'Order',
+      ]),
+      0,
+    );
   });
 
   test('is blocked by a skipped diagram beside an expected failure', async () => {
@@ -288,34 +372,70 @@ describe('two shards have the exit code of one check', () => {
   const PAY = 'Web-)Shop: order(orderId, amount); Shop-)Bank: charge(orderId, amount)';
   const paid = (id: number, order: string, charge = order): string =>
     `Web>Shop order orderId=${id} ${order}; Shop>Bank charge orderId=${id} ${charge}`.replaceAll(' ;', ';').trim();
-  const GIFTS = 'Web-)Shop: order(orderId, card); opt gift; Shop-)Depot: wrap(orderId, card); end; Shop-)Depot: ship(orderId)';
+  const GIFTS =
+    'Web-)Shop: order(orderId, card); opt gift; Shop-)Depot: wrap(orderId, card); end; Shop-)Depot: ship(orderId)';
   const gift = 'Web>Shop order orderId=1 card=a; Shop>Depot wrap orderId=1 card=a; Shop>Depot ship orderId=1';
-  const CHECKED = 'Web-)Shop: order(orderId, amount); opt amount > 100; Shop-)Risk: review(orderId); end; Shop-)Depot: ship(orderId)';
+  const CHECKED =
+    'Web-)Shop: order(orderId, amount); opt amount > 100; Shop-)Risk: review(orderId); end; Shop-)Depot: ship(orderId)';
 
   test.each([
     ['a field is misspelt in one', 3, PAY, paid(1, 'amount=5'), paid(2, 'amout=5', 'amout=6')],
     ['a field is absent from one', 3, PAY, paid(1, 'amount=5'), paid(2, '')],
     ['one arrow lacks a field in one', 3, PAY, paid(1, 'amount=5'), paid(2, 'amount=5', '')],
-    ['the field of a condition is absent from one', 3, CHECKED, 'Web>Shop order orderId=1 amount=5; Shop>Depot ship orderId=1', 'Web>Shop order orderId=2; Shop>Depot ship orderId=2'],
-    ['the field of a constant is absent from one', 3, PAY.replace('amount)', 'tries=1)').replace(', amount', ''), paid(1, 'tries=1', ''), paid(2, '')],
+    [
+      'the field of a condition is absent from one',
+      3,
+      CHECKED,
+      'Web>Shop order orderId=1 amount=5; Shop>Depot ship orderId=1',
+      'Web>Shop order orderId=2; Shop>Depot ship orderId=2',
+    ],
+    [
+      'the field of a constant is absent from one',
+      3,
+      PAY.replace('amount)', 'tries=1)').replace(', amount', ''),
+      paid(1, 'tries=1', ''),
+      paid(2, ''),
+    ],
     ['both have the same ID', 3, PAY, paid(1, 'amount=5'), paid(1, 'amount=5')],
     ['both have the field', 0, PAY, paid(1, 'amount=5'), paid(2, 'amount=6')],
     ['neither has the field', 0, PAY, paid(1, ''), paid(2, '')],
     ['an absent field is drawn only once', 0, PAY.replace(', amount', ''), paid(1, '', 'amount=5'), paid(2, '')],
-    ['the binding lets a field be absent', 0, PAY, paid(1, 'amount=5'), paid(2, ''), 'parameters: { amount: { same: false } }'],
+    [
+      'the binding lets a field be absent',
+      0,
+      PAY,
+      paid(1, 'amount=5'),
+      paid(2, ''),
+      'parameters: { amount: { same: false } }',
+    ],
     ['only one takes a branch', 0, GIFTS, gift, 'Web>Shop order orderId=2 card=b; Shop>Depot ship orderId=2'],
-    ['only one takes a branch that needs a field', 0, GIFTS, gift, 'Web>Shop order orderId=2; Shop>Depot ship orderId=2'],
-    ['only one takes a loop', 0, 'Web-)Shop: order; loop for each item; Shop-)Stock: reserve; end; Shop-)Depot: ship', 'Web>Shop order; Shop>Depot ship', 'Web>Shop order; Shop>Stock reserve; Shop>Depot ship'],
-  ] as [string, number, string, string, string, string?][])('if %s', async (...[, code, arrows, first, second, binding]) => {
-    const diagram = `sequenceDiagram\n${arrows.replaceAll('; ', '\n')}\n`;
-    const example = { diagram, faulty: [], correct: [], key: '', ...(binding !== undefined && { binding }) };
-    await inFolder(example, textOf(events(`${first}; ${second}`)), async (folder) => {
-      const shard = (name: string, text: string): string[] => {
-        writeFileSync(join(folder, name), textOf(events(text)));
-        return ['flow.mmd', '--trace', name];
-      };
-      const shards = await throughShards(folder, shard('first.jsonl', first), shard('second.jsonl', second));
-      allAre({ ...(await throughTheCli(folder, example)), ...shards }, code);
-    });
-  });
+    [
+      'only one takes a branch that needs a field',
+      0,
+      GIFTS,
+      gift,
+      'Web>Shop order orderId=2; Shop>Depot ship orderId=2',
+    ],
+    [
+      'only one takes a loop',
+      0,
+      'Web-)Shop: order; loop for each item; Shop-)Stock: reserve; end; Shop-)Depot: ship',
+      'Web>Shop order; Shop>Depot ship',
+      'Web>Shop order; Shop>Stock reserve; Shop>Depot ship',
+    ],
+  ] as [string, number, string, string, string, string?][])(
+    'if %s',
+    async (...[, code, arrows, first, second, binding]) => {
+      const diagram = `sequenceDiagram\n${arrows.replaceAll('; ', '\n')}\n`;
+      const example = { diagram, faulty: [], correct: [], key: '', ...(binding !== undefined && { binding }) };
+      await inFolder(example, textOf(events(`${first}; ${second}`)), async (folder) => {
+        const shard = (name: string, text: string): string[] => {
+          writeFileSync(join(folder, name), textOf(events(text)));
+          return ['flow.mmd', '--trace', name];
+        };
+        const shards = await throughShards(folder, shard('first.jsonl', first), shard('second.jsonl', second));
+        allAre({ ...(await throughTheCli(folder, example)), ...shards }, code);
+      });
+    },
+  );
 });

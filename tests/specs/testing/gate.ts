@@ -1,10 +1,5 @@
 /** What `npm test` demands of a diagram in `specs`, beyond `asdrawn conformance --sure`. */
-import {
-  neverSeen,
-  untakenBranch,
-  withFinding,
-  type SpecVerdict,
-} from '../../../harness/core/verdict/index.ts';
+import { neverSeen, untakenBranch, withFinding, type SpecVerdict } from '../../../harness/core/verdict/index.ts';
 
 const EXERCISE = 'correct the diagram or its binding, or add a step to specs/conformance.scenario.json';
 

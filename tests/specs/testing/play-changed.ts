@@ -39,7 +39,10 @@ export async function playChanged(
       entry.save({ grid: withRecordings(grid, () => undefined), reached: result.reached });
     return grid;
   });
-  const { run } = judge({ contracts: options.contracts }, diagrams.map(({ verdict }) => verdict));
+  const { run } = judge(
+    { contracts: options.contracts },
+    diagrams.map(({ verdict }) => verdict),
+  );
   return {
     ...result,
     diagrams,

@@ -222,7 +222,7 @@ async function publish(
   // A single scenario is not expected to exercise every spec.
   const isCleanReplay = options.replay !== undefined && result.outcome === 'vacuous' && result.explored.instances > 0;
   const { contracts, verdicts } = context.totals.passes(context.loaded.specs);
-  const { run } = judge({ ...projectOf(context.loaded, { ...options, partial: true }), contracts }, verdicts);
+  const { run } = judge({ ...projectOf(context.loaded, { partial: true }), contracts }, verdicts);
   const { outcome, exitCode, blocked } = judgeSearch(isCleanReplay ? 'conforms' : result.outcome, run);
   const summary: Summary = maskData(
     {

@@ -17,7 +17,7 @@ interface Job {
 /** Runs scenarios in child processes. Threads would not do: a system module may use signals, `process.env` and native code. */
 export class WorkerPool implements Executor {
   readonly lookahead: number;
-  readonly #invocation: Invocation;
+  readonly #invocation: WorkerRequest['invocation'];
   /** Each worker, with the job that it is running. */
   readonly #workers = new Map<ChildProcess, Job | undefined>();
   readonly #exits: Promise<unknown>[] = [];
@@ -25,7 +25,7 @@ export class WorkerPool implements Executor {
   #error: FuzzError | undefined;
 
   constructor(invocation: Invocation, signal: AbortSignal) {
-    this.#invocation = invocation;
+    this.#invocation = { ...invocation, hasFilters: invocation.options.includesFile !== undefined };
     this.lookahead = invocation.options.jobs * QUEUED_PER_WORKER;
     signal.addEventListener('abort', () => {
       this.#fail('the search was interrupted');

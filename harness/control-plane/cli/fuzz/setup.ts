@@ -4,6 +4,7 @@ import { judgementFlags } from '../../../cli/hints/judgement-flags.ts';
 import { specsInLevel } from '../conformance/levels.ts';
 import { toFuzzError } from '../../../cli/fuzz/output-files.ts';
 import type { SearchOptions } from '../../../cli/fuzz/options.ts';
+import { withProjectSettings } from '../../../cli/gate/project-settings.ts';
 import type { Io } from '../../../cli/io.ts';
 import { shellWord } from '../../../cli/hints/shell-word.ts';
 import { loadSpecs, type LoadedSpecs } from '../../../cli/input/specs.ts';
@@ -28,12 +29,19 @@ export interface Invocation {
   readonly options: FuzzCommandOptions;
 }
 
+/** `hasFilters`: the config has chosen among the diagrams. */
+export interface WorkerInvocation extends Invocation {
+  readonly hasFilters: boolean;
+}
+
 export const specsOfLevel = (all: LoadedSpecs, { level = 'kubernetes' }: FuzzCommandOptions): LoadedSpecs =>
   specsInLevel(all, level);
 
-/** Loads the specs that the command line names, up to its level. */
-export const loadFuzzSpecs = async ({ paths, options }: Invocation): Promise<LoadedSpecs> =>
-  specsOfLevel(await loadAllSpecs({ paths, options }), options);
+/** Loads a worker's specs. The config's filters are functions, which JSON has dropped, so it reads them again. */
+export async function loadWorkerSpecs(io: Io, { paths, options, hasFilters }: WorkerInvocation): Promise<LoadedSpecs> {
+  const filtered = hasFilters ? await withProjectSettings({ ...io, err: () => undefined }, options) : options;
+  return specsOfLevel(await loadAllSpecs({ paths, options: filtered ?? options }), options);
+}
 
 /** Loads the specs of every level. A custom system has its own labels, so the vocabulary does not apply to it. */
 export async function loadAllSpecs({ paths, options }: Invocation): Promise<LoadedSpecs> {

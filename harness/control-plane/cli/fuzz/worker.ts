@@ -3,10 +3,10 @@ import { createTarget, FuzzError, runScenario } from '../../scenario-search/inde
 import type { FuzzOptions, FuzzRun, Target } from '../../scenario-search/index.ts';
 import { interruptible } from '../../../cli/lifecycle/interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../../../cli/io.ts';
-import { loadFuzzSpecs, toFuzzOptions, type Invocation } from './setup.ts';
+import { loadWorkerSpecs, toFuzzOptions, type Invocation, type WorkerInvocation } from './setup.ts';
 
 export interface WorkerRequest {
-  readonly invocation: Invocation;
+  readonly invocation: WorkerInvocation;
   readonly scenario: unknown;
 }
 
@@ -41,7 +41,7 @@ async function serve(io: Io, signal: AbortSignal): Promise<number> {
   let target: Target | undefined;
   try {
     for await (const [{ invocation, scenario }] of requests) {
-      options ??= await toFuzzOptions(io, await loadFuzzSpecs(invocation), invocation.options);
+      options ??= await toFuzzOptions(io, await loadWorkerSpecs(io, invocation), invocation.options);
       target ??= createTarget({ ...options, signal });
       const reply = await replyOf(runScenario(target, options.contracts, scenario), invocation);
       // The callback absorbs the error of a channel that has closed meanwhile.

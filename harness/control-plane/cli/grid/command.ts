@@ -27,7 +27,7 @@ import type { RunOptions } from '../conformance/run.ts';
 import { auditBindingHints } from '../target/audit-hint.ts';
 import { DEFAULT_IMAGE, DEFAULT_ROLLOUT_IMAGE, targetFlags } from '../target/options.ts';
 import { serverArguments, type ServerFlags } from '../server/options.ts';
-import { earlyResults, withTimingNote } from './early-results.ts';
+import { earlyResults } from './early-results.ts';
 import { keepLogs, removeKeptLogs } from './node-logs.ts';
 import { gridProgress } from './progress.ts';
 import {
@@ -185,9 +185,7 @@ async function publish(
     printDiagnostics(io, [unsaved.problem], loaded.sources);
     return EXIT_AUTHOR_ERROR;
   }
-  const noted = result.diagrams.map(({ verdict }) =>
-    withNotes(withTimingNote(verdict, result), asNotes('advice', result.advice ?? [])),
-  );
+  const noted = result.diagrams.map(({ verdict }) => withNotes(verdict, asNotes('advice', result.advice ?? [])));
   const verdicts = settleVerdicts(io, loaded, noted, []);
   const project = projectOf(loaded, { ...flags, partial: flags.replay !== undefined });
   const input = await gridReport(result, verdicts, project, context);

@@ -1,25 +1,16 @@
 /** Prints results to standard error while the grid is still playing. The report on standard output keeps its order. */
 import { printable } from '../../../core/base/diagnostics/index.ts';
 import type { Contract } from '../../../core/contract/index.ts';
-import { withNotes, type SpecVerdict } from '../../../core/verdict/index.ts';
+import type { SpecVerdict } from '../../../core/verdict/index.ts';
 import { judge } from '../../../checking/gate/index.ts';
 import { projectOf } from '../../../cli/gate/project-of.ts';
 import { adjustedVerdicts } from '../../../cli/input/conclude.ts';
 import { CLEAR_LINE, type Io } from '../../../cli/io.ts';
 import type { LoadedSpecs } from '../../../cli/input/specs.ts';
-import { OTHER_TIMINGS, specNames, verdictLine, withScenarioCounts } from '../../../report/index.ts';
-import type { GridNodes, GridResult, FullGridOptions } from '../../grid/index.ts';
+import { specNames, verdictLine, withScenarioCounts } from '../../../report/index.ts';
+import type { GridNodes, FullGridOptions } from '../../grid/index.ts';
 import { keepLogsOf } from './node-logs.ts';
 import { gridTotals } from './totals.ts';
-
-/** Adds the note that `--sure` counts if the timing could not be varied. */
-export const withTimingNote = (verdict: SpecVerdict, { fixedTiming }: Pick<GridResult, 'fixedTiming'>): SpecVerdict =>
-  withNotes(
-    verdict,
-    fixedTiming === undefined
-      ? []
-      : [{ text: `timing was not varied: ${fixedTiming}`, kind: 'untried', skipped: OTHER_TIMINGS }],
-  );
 
 /** The callbacks that print where the first violation is, and each diagram's verdict as the report will have it. */
 export function earlyResults(
@@ -47,10 +38,7 @@ export function earlyResults(
       void keepLogsOf(cell, flags.nodes?.folder);
     },
     onDiagram(diagram, { contract, ...stage }) {
-      const noted = withTimingNote(
-        withScenarioCounts(diagram.verdict, { ...diagram, ...gridTotals(diagram, stage) }),
-        stage,
-      );
+      const noted = withScenarioCounts(diagram.verdict, { ...diagram, ...gridTotals(diagram, stage) });
       known.set(contract, noted);
       // A verdict depends on the others only if they are vacuous, and those are known before any that conforms.
       const all = contracts.map((one) => known.get(one) ?? noted);

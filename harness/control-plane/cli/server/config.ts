@@ -18,12 +18,13 @@ interface Settings {
   readonly unmatchedGlobs: () => readonly Diagnostic[];
 }
 
-/** A config without the section `conformance` is meant for `check` alone, and changes nothing. Stops at an error in it. */
+/** A config without the section `conformance` is meant for `check`, and only its `accept` applies. Stops at an error in it. */
 export async function withConfig(io: Io, named: readonly string[], flags: Flags): Promise<Settings> {
   const file = findConfig(flags.config);
   const loaded = file === undefined ? undefined : (await loadConfigFor(io, file, { named, flags })).loaded;
   if (loaded === null) throw new Stopped();
-  if (loaded?.config.conformance === undefined) return { paths: named, flags, unmatchedGlobs: () => [] };
+  if (loaded?.config.conformance === undefined)
+    return { paths: named, flags: { ...acceptedBy(loaded?.config), ...flags }, unmatchedGlobs: () => [] };
   const { config } = loaded;
   const { reportOptions, selectSpecs } = await import('../../../cli/gate/merge-config.ts');
   const { paths, includesFile, unmatchedGlobs } = selectSpecs(loaded, named);
@@ -40,6 +41,10 @@ export async function withConfig(io: Io, named: readonly string[], flags: Flags)
   };
   return { paths, flags: merged, unmatchedGlobs };
 }
+
+/** The line that settles a finding of a shipped diagram goes into the config, whichever sections that has. */
+const acceptedBy = (config: Config | undefined): Flags =>
+  config?.accept === undefined ? {} : { rules: { accept: config.accept } };
 
 /** A system on the command line replaces the whole server, whose command would start something else. */
 function serverOf(

@@ -1,6 +1,6 @@
 /** What a scenario's logs show so far, to decide whether more is waited for. */
-import { blockingNotes } from '../../../core/verdict/index.ts';
-import { isFailure, judgeSquare, quickVerdict } from '../../verdicts.ts';
+import { blockingNotes, conclude } from '../../../core/verdict/index.ts';
+import { isFailure, quickVerdict } from '../../verdicts.ts';
 import { recordingOf, type Observation } from '../recording.ts';
 import type { Setting } from '../setting.ts';
 
@@ -18,7 +18,7 @@ export const isAmong = ({ texts }: Findings, known: Findings): boolean =>
 
 export function findingsOf(observation: Observation, { contracts, system }: Setting): Findings {
   const failing = contracts
-    .map((one) => judgeSquare(quickVerdict(one, recordingOf(observation, one, system)), one, contracts))
+    .map((one) => conclude(quickVerdict(one, recordingOf(observation, one, system)), one, { partial: true }))
     .filter(isFailure);
   const violations = failing
     .flatMap(({ instances }) => instances)

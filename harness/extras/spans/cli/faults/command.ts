@@ -152,7 +152,7 @@ async function fuzzWithFaults(context: Context): Promise<number> {
 /** Judges the run without faults as `check` does. Here, `--sure` is about the faults that were not tried. */
 function judgeBaseline({ loaded, options }: Context, baselines: readonly Baseline[], first: Played): JudgedRun {
   const checked = baselines.map(({ verdict }) => verdict);
-  const project = projectOf(loaded, { diagram: options.diagram, partial: options.replay !== undefined });
+  const project = projectOf(loaded, { partial: options.replay !== undefined });
   return judge(project, adjustedVerdicts(loaded, checked, first.diagnostics)).run;
 }
 
