@@ -2,6 +2,7 @@
 import { expect } from '@jest/globals';
 import { runProgram } from '../../harness/cli/index.ts';
 import { captureIo } from '../../harness/testing/index.ts';
+import { ACCEPT_FIXED_TIMING } from './testing/fixed-timing.ts';
 import { SmallPlane } from './testing/small-plane.ts';
 import { testsTogether } from './testing/together.ts';
 
@@ -36,7 +37,7 @@ async function gridWith(late: Late, objects: 'kept' | 'deleted') {
     },
   });
   const io = captureIo();
-  const flags = ['--grid', '--quiet-period=50ms', '--fuzz=1'];
+  const flags = ['--grid', '--quiet-period=50ms', '--fuzz=1', ACCEPT_FIXED_TIMING];
   const code = await plane.serve((url) => runProgram(io, ['conformance', ...DIAGRAM, ...flags, '--target', url], '0'));
   return [code, io.printed()];
 }

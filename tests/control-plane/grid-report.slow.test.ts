@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterAll, expect } from '@jest/globals';
 import { runProgram } from '../../harness/cli/index.ts';
 import { captureIo } from '../../harness/testing/index.ts';
+import { ACCEPT_FIXED_TIMING } from './testing/fixed-timing.ts';
 import { SmallPlane, type Habits } from './testing/small-plane.ts';
 import { testsTogether } from './testing/together.ts';
 
@@ -41,7 +42,7 @@ together('a pod too few is drawn too', async () => {
 });
 
 together('without the route for delays, timings do not pass', async () => {
-  const { code, marks, text } = await report({ delays: 'absent' }, '--quick', '--fuzz=1');
+  const { code, marks, text } = await report({ delays: 'absent' }, '--quick', '--fuzz=1', ACCEPT_FIXED_TIMING);
   expect({ code, marks }).toEqual({ code: 0, marks: [] });
   expect(text).toMatch(/Other replica counts ✓ pass .* Other timings – not varied PUT \S+ returned 404/);
 });

@@ -6,6 +6,7 @@ import { afterAll, expect } from '@jest/globals';
 import { runProgram } from '../../harness/cli/index.ts';
 import type { RunVerdict } from '../../harness/core/verdict/index.ts';
 import { captureIo } from '../../harness/testing/index.ts';
+import { ACCEPT_FIXED_TIMING } from './testing/fixed-timing.ts';
 import { SmallPlane, type Habits } from './testing/small-plane.ts';
 import { testsTogether } from './testing/together.ts';
 
@@ -128,7 +129,7 @@ together('--bail plays the whole grid of a correct server', async () => {
 
 together('without delays, no headline says that timings were varied', async () => {
   const words = 'replica counts varied, timings not varied';
-  const { code, out, markdown, junit, printedAfter } = await grid({ delays: 'absent' }, START);
+  const { code, out, markdown, junit, printedAfter } = await grid({ delays: 'absent' }, START, ACCEPT_FIXED_TIMING);
   expect(code).toBe(0);
   expect(out.trimEnd().split('\n').at(-1)).toContain(words);
   expect(markdown?.split('\n').find((line) => line.startsWith('###'))).toContain(words);
@@ -141,7 +142,7 @@ together('without delays, no headline says that timings were varied', async () =
 });
 
 together('a verdict that is printed early obeys --sure', async () => {
-  const { code, json, printedAfter } = await grid({ delays: 'absent' }, START, '--sure', '--json');
+  const { code, json, printedAfter } = await grid({ delays: 'absent' }, START, ACCEPT_FIXED_TIMING, '--sure', '--json');
   expect([code, json().varied]).toEqual([3, { replicas: true, timings: false }]);
   expect(printedAfter(/inconclusive +start\.mmd/)).toBeDefined();
   expect(printedAfter(/conforms/)).toBeUndefined();

@@ -4,6 +4,7 @@ import { runProgram } from '../../harness/cli/index.ts';
 import { loadSpecs } from '../../harness/cli/input/specs.ts';
 import { playGrid } from '../../harness/index.ts';
 import { captureIo } from '../../harness/testing/index.ts';
+import { ACCEPT_FIXED_TIMING } from './testing/fixed-timing.ts';
 import { SmallPlane, type Habits } from './testing/small-plane.ts';
 import { testsTogether } from './testing/together.ts';
 
@@ -43,16 +44,16 @@ const CASES: readonly (readonly [claim: string, Habits, flags: readonly string[]
     /smallest failure: creating a Deployment, replicas: 8, no delays/,
   ],
   [
-    'without the route for delays, the lines to add are shown',
+    'without the route for delays, the grid blocks, and shows the lines to add and the line that accepts it',
     { delays: 'absent' },
     [],
-    0,
-    /app\.put\('\/trace\/delays'.*timing was not varied: PUT \S+ returned 404/s,
+    3,
+    /app\.put\('\/trace\/delays'.*timing was not varied: PUT \S+ returned 404.*unplayed-scenario: \["timings"\]/s,
   ],
   [
     'pods need not be named after their owner',
     { delays: 'absent', podName: (_, number) => `pod-${number}` },
-    [],
+    [ACCEPT_FIXED_TIMING],
     0,
     /one at a time/,
   ],
@@ -168,9 +169,9 @@ test('mistakes in the flags are refused', async () => {
 });
 
 // Other tests in this process would look like a delay.
-test('a route that delays nothing does not pass --sure', async () => {
+test('a route that delays nothing does not pass', async () => {
   const plane = new SmallPlane({ delays: 'ignored' });
-  expect(await grid(plane, '--sure', '--fuzz=1')).toEqual(result(3, /timing was not varied: PUT \S+ has no effect/));
+  expect(await grid(plane, '--fuzz=1')).toEqual(result(3, /timing was not varied: PUT \S+ has no effect/));
 }, 120_000);
 
 together('a server that is still starting is waited for', async () => {

@@ -127,7 +127,7 @@ describe('the grid of a system of nodes', () => {
   );
 
   test(
-    'does not count a route that no proxy saw',
+    'blocks on a route that no proxy saw',
     () =>
       played(
         [
@@ -136,9 +136,11 @@ describe('the grid of a system of nodes', () => {
           ["'node cache", "'echo {port} > {dir}/../cache-port; node cache"],
           ONE_CLIENT,
         ],
-        ['--fuzz', '1', '--sure', '--verbose'],
+        ['--fuzz', '1', '--verbose'],
         ({ code, output }) => {
-          expect(output).toMatch(/not played: slow store → cache \(no proxy saw/);
+          expect(output).toMatch(
+            /not played: slow store → cache \(no proxy saw.*unplayed-scenario: \["slow store:cache"/s,
+          );
           expect([code, output]).toEqual([3, expect.stringContaining('timings not varied')]);
         },
       ),

@@ -1,4 +1,7 @@
 /** `check` divides a trace into families of objects. The invariants must come out as they do on the undivided trace. */
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { beforeAll, expect, test } from '@jest/globals';
 import {
   checkHistory,
@@ -163,6 +166,26 @@ test('`check` gives the invariants the events that concern no diagram', async ()
   expect(await runProgram(io, ['check', 'specs', '--trace', '-'], '0')).toBe(1);
   expect(io.printed()).toContain('retries-back-off');
   expect(io.printed()).toContain('5 diagrams: 3 vacuous, 2 conform');
+}, 60_000);
+
+test('`merge` fails a shard that breaks an invariant, although its diagrams pass', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'asdrawn-'));
+  const result = join(folder, 'result.json');
+  const mergeOf = async (events: Events) => {
+    const args = ['check', 'specs/create-pod', '--trace', '-', '--save-result', result];
+    const checked = await runProgram(captureIo(toNdjson(traceOf(events))), args, '0');
+    const io = captureIo();
+    const codes = [checked, await runProgram(io, ['merge', result], '0')];
+    return [codes, io.printed().includes('retries-back-off'), readFileSync(result, 'utf8').slice(0, 6)];
+  };
+  const pod = await simulate([{ do: 'create', kind: 'pod', name: 'bare' }, { do: 'settle' }]);
+  const events = eventsOf(pod);
+  try {
+    expect(await mergeOf(inSequence([events, failingLists(1)]))).toEqual([[1, 1], true, '{"v":4']);
+    expect(await mergeOf(events)).toEqual([[0, 0], false, '{"v":3']);
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
 }, 60_000);
 
 test("a kubelet's restart excuses a restart count that it forgot, although its list names no pod", async () => {

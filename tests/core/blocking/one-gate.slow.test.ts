@@ -1,4 +1,5 @@
 // Each kind of finding that blocks has a row, which gives one input to every entry point that can meet that kind.
+import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
@@ -346,6 +347,16 @@ describe('a project', () => {
     allAre(await codesWith({ 'old.md': SKIPPED }), 3);
     for (const line of ['accept: { skipped-file: [old.md] }', 'exclude: [old.md]'])
       allAre(await codesWith({ 'old.md': SKIPPED, 'asdrawn.config.yaml': `version: 1\n${line}` }), 0);
+  });
+
+  test('has the same diagrams in the workers of the fuzzer', async () => {
+    await inFolder(example, textOf(events(ORDER)), async (folder) => {
+      writeFileSync(join(folder, 'a-draft.mmd'), 'sequenceDiagram\nWeb-)Shop: order\nShop-)Bank: charge\n');
+      writeFileSync(join(folder, 'asdrawn.config.yaml'), 'version: 1\nexclude: [a-draft.mmd]');
+      expect(await throughTheFuzzer(folder, folder, '--config', 'asdrawn.config.yaml')).toBe(0);
+      const args = [BUILT_CLI, 'fuzz', '.', '--system', 'system.cjs', '--runs', '2', '--jobs', '2'];
+      expect(spawnSync(process.execPath, args, { cwd: folder }).status).toBe(0);
+    });
   });
 
   test('is not blocked by a skipped diagram if another was asked for', async () => {

@@ -9,13 +9,20 @@ import { findLeftovers } from './leftovers.ts';
 
 const FOLDER = 'reports/kubernetes';
 const RECORDINGS: Recordings = { auditLog: `${FOLDER}/audit.log`, spans: `${FOLDER}/spans.jsonl` };
+/** The messages of a cluster cannot be delayed, so its grid accepts that. */
+const FIXED_TIMING = 'tests/control-plane/testdata/fixed-timing.config.yaml';
 const EXIT_INTERRUPTED = 130;
 const REPLAY_HINT =
   'hint: this cluster stops now; give the arguments of a replay command to this script, without --kubeconfig and --trace\n';
 
 /** Flags that each command gets unless the user passes them. `up` only keeps the cluster running. */
 const DEFAULT_FLAGS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  conformance: { '--wait-timeout': '90s', '--html': `${FOLDER}/index.html`, '--junit': `${FOLDER}/junit.xml` },
+  conformance: {
+    '--config': FIXED_TIMING,
+    '--wait-timeout': '90s',
+    '--html': `${FOLDER}/index.html`,
+    '--junit': `${FOLDER}/junit.xml`,
+  },
   fuzz: { '--wait-timeout': '90s', '--runs': '20', '--out': `${FOLDER}/fuzz` },
   model: {},
   up: {},

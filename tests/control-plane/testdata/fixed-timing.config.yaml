@@ -1,0 +1,3 @@
+# For a server without the route for delays.
+version: 1
+accept: { unplayed-scenario: [timings] }
