@@ -3,7 +3,7 @@ import { exitCodeOf, settlementSentences, type Outcome } from '../../core/verdic
 import type { JudgedRun } from './judge.ts';
 
 /** How a search ends. */
-export interface SearchEnding extends Pick<JudgedRun, 'outcome' | 'exitCode'> {
+interface SearchEnding extends Pick<JudgedRun, 'outcome' | 'exitCode'> {
   /** One sentence for each diagram that blocks a search which found nothing. */
   readonly blocked: readonly string[];
 }

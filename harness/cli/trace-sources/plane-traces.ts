@@ -3,7 +3,7 @@ import type { StreamOptions } from '../../checking/driver/index.ts';
 import type { JudgedRun } from '../../checking/gate/index.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
-import type { JudgedReport } from '../output/write-reports.ts';
+import type { ReportInput } from '../../report/index.ts';
 import type { SpanFormat } from '../../sources/span-files/index.ts';
 import type { EventSource, Trace } from '../../core/trace/index.ts';
 
@@ -31,5 +31,5 @@ export interface RecordedPlane {
   readonly source: EventSource;
   /** Names the cause for each diagram that fails for lack of an attribute. */
   readonly explain: (verdicts: readonly SpecVerdict[]) => readonly SpecVerdict[];
-  readonly addInvariants: (run: JudgedRun) => Pick<JudgedReport, 'run' | 'scenario'>;
+  readonly addInvariants: (run: JudgedRun) => { readonly run: JudgedRun } & Pick<ReportInput, 'scenario'>;
 }

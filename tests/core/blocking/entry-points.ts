@@ -14,15 +14,20 @@ const { check, checkStream, createBatchChecker, judgeRun, verdictOfResult } = li
 /** By entry point. */
 export type ExitCodes = Record<string, number>;
 
+function only<Item>([item]: readonly Item[]): Item {
+  if (item === undefined) throw new Error('each example has one diagram');
+  return item;
+}
+
 export const allAre = (codes: ExitCodes, code: number): void => {
   expect(codes).toEqual(Object.fromEntries(Object.keys(codes).map((way) => [way, code])));
 };
 
 export function contractIn(folder: string, example: Example): library.Contract {
-  const [diagram] = library.readDocument(example.diagram, join(folder, fileOf(example))).value;
+  const diagrams = library.readDocument(example.diagram, join(folder, fileOf(example))).value;
   const bindings =
     example.binding === undefined ? [] : library.readBinding(example.binding, 'flow.bindings.yaml').value;
-  return library.compileContract(diagram!, bindings).value;
+  return library.compileContract(only(diagrams), bindings).value;
 }
 
 export async function throughTheCli(folder: string, example: Example): Promise<ExitCodes> {
@@ -47,11 +52,11 @@ export async function throughTheLibrary(folder: string, example: Example): Promi
   const indexed = await checkStream([contract], { name, bytes: () => createReadStream(name) }, options);
   const verdicts = {
     check: check(contract, trace, options),
-    stream: inMemory.verdicts[0]!,
-    'result of the stream': verdictOfResult(contract, inMemory.results[0]!),
-    index: indexed.verdicts[0]!,
-    'result of the index': verdictOfResult(contract, indexed.results[0]!),
-    batch: verdictOfResult(contract, createBatchChecker([contract], options).check(trace)[0]!),
+    stream: only(inMemory.verdicts),
+    'result of the stream': verdictOfResult(contract, only(inMemory.results)),
+    index: only(indexed.verdicts),
+    'result of the index': verdictOfResult(contract, only(indexed.results)),
+    batch: verdictOfResult(contract, only(createBatchChecker([contract], options).check(trace))),
   };
   return Object.fromEntries(
     Object.entries(verdicts).map(([way, verdict]) => [`library: ${way}`, judgeRun([verdict]).exitCode]),

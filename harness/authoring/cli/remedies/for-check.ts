@@ -1,7 +1,6 @@
 /** Adds remedies to the result of a failing `check`, within limits that `update` does not have. */
 import { StepLimit, stepsToCheck } from '../../update/index.ts';
 import type { JudgedRun, JudgedSpec } from '../../../checking/gate/index.ts';
-import type { SpecVerdict } from '../../../core/verdict/index.ts';
 import { hasLostEvents } from '../../../cli/input/conclude.ts';
 import { readRecording, type Recording } from '../../../cli/steps/recording.ts';
 import type { Settings } from '../../../cli/steps/settings.ts';
