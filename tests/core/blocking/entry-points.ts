@@ -85,7 +85,7 @@ export async function throughTheFuzzer(folder: string, diagrams: string, ...flag
 /** Sends these OTLP requests to a listener, one trace after the other, and stops it. */
 export async function throughTheListener(folder: string, file: string, requests: readonly object[]): Promise<number> {
   const { promise: listening, resolve } = Promise.withResolvers<string>();
-  const print = (text: string): void => /http:\/\/127\.0\.0\.1:\d+/.exec(text)?.forEach((url) => resolve(url));
+  const print = (text: string): void => /http:\/\/127\.0\.0\.1:\d+/.exec(text)?.forEach(resolve);
   const args = ['listen', join(folder, file), '--listen', '0', '--quiet-period', '100ms', '--no-config'];
   const exited = runProgram({ ...verdictIo(), out: print, err: print }, args, '0');
   const [url, headers] = [await listening, { 'content-type': 'application/json' }];
