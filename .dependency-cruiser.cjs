@@ -553,6 +553,8 @@ module.exports = {
           '^harness/testing/',
           HOME_TESTING,
           '^tests/extras/clients/main\\.ts$',
+          // The part that two tests share.
+          '^tests/core/blocking/entry-points\\.ts$',
           '^tests/(extras/(stacks|runners)|architecture/own-gate|report/(privacy|testing))/',
         ],
       },
