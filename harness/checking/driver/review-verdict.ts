@@ -13,6 +13,7 @@ import {
   unrecordedNotes,
 } from '../../sources/kubernetes/own-words/index.ts';
 import { reviewLines } from './log-lines/review.ts';
+import { reviewMembers } from './logged-members.ts';
 import { reviewMerge } from './merged-logs.ts';
 import type { PreparedTrace } from './prepare-trace.ts';
 import { reviewSingleBranches } from './single-branch.ts';
@@ -23,6 +24,7 @@ type Review = (verdict: SpecVerdict, contract: Contract, prepared: PreparedTrace
 const REVIEWS: readonly Review[] = [
   (verdict, contract, { translated }, options) => reviewMerge(verdict, contract, translated, options),
   (verdict, contract, { recorded }) => reviewLines(verdict, contract, linesOf(recorded)),
+  (verdict, contract, { recorded }) => reviewMembers(verdict, contract, recorded),
   reviewTranslation,
   reviewSingleBranches,
 ];

@@ -6,6 +6,8 @@ const TIED =
   'events of different files have the same time, so their order is unknown; record finer times, or receipts too';
 const SKEWED =
   'only the times of different clocks put events out of order, and the clocks may differ by as much; if they agree, add `skew: 0` to the binding';
+const OFFSET =
+  'in every run, the events of two logs are out of order by the same time, so one clock may be off by as much; if the clocks agree, add `skew: 0` to the binding';
 const RESORTED =
   'only their times put the events of one writer out of order, and its lines say otherwise; sort the file by time, or number the events in a field "seq"';
 
@@ -13,13 +15,33 @@ const RESORTED =
 export function doubtOfOrder(
   { instances }: SpecVerdict,
   merge: MergeFacts,
-  skewMs = DEFAULT_SKEW_MS,
+  skewMs: number | undefined,
 ): string | undefined {
+  if (skewMs === undefined && hasConstantOffset(instances, merge)) return OFFSET;
   const violating = instances.filter(({ outcome }) => outcome === 'violates');
-  const doubts = violating.map((run) => doubtOfRun(run, merge, skewMs));
+  const doubts = violating.map((run) => doubtOfRun(run, merge, skewMs ?? DEFAULT_SKEW_MS));
   const isExplained = (run: InstanceVerdict, at: number): boolean =>
     doubts[at] !== undefined || mayLackTied(run, merge);
   return violating.every(isExplained) ? doubts.find((doubt) => doubt !== undefined) : undefined;
+}
+
+/** Two runs are late by the same time too easily. */
+const OFFSET_RUNS_MIN = 3;
+
+/** Whether no run conforms, and each violation would go if one clock were moved by the same time. */
+function hasConstantOffset(runs: readonly InstanceVerdict[], merge: MergeFacts): boolean {
+  if (!areJoined(merge) || runs.some(({ outcome }) => outcome === 'conforms')) return false;
+  const offsets = runs.filter(({ outcome }) => outcome === 'violates').map((run) => offsetIn(run, merge));
+  const [first = NaN] = offsets;
+  return offsets.length >= OFFSET_RUNS_MIN && offsets.every((one) => Math.abs(one - first) <= DEFAULT_SKEW_MS / 2);
+}
+
+/** How far the event at fault is from the one of another clock that would mend it. NaN if there is none. */
+function offsetIn({ violations: [first], excerpt }: InstanceVerdict, merge: MergeFacts): number {
+  if (first?.event == null || first.rule !== undefined) return NaN;
+  const own = stampOf(first.event, merge);
+  const others = excerpt.filter((row) => wouldMend(row, first)).map(({ event }) => stampOf(event, merge));
+  return Number(others.find(({ clock }) => clock !== own.clock)?.timeMs) - own.timeMs;
 }
 
 /** Without a key, the event that one run has too often is the one that the next run lacks. */

@@ -121,7 +121,7 @@ export { valueRulesOf } from './values/rules.ts';
 export { recordedField, unrecordedFieldNotes } from './replicas/counted-fields.ts';
 export { type BlockingKind } from './binding/blocking-kinds.ts';
 export { isForEach } from './patterns/loop-label.ts';
-export { statesLimit } from './rules/possible-rules.ts';
+export { hasDuration, statesLimit } from './rules/possible-rules.ts';
 export { comparesRuns, describeRule, measuresTime, namesOfRule, spellingsOf } from './rules/describe.ts';
 export type { Rule, RuleText, Stretch, UnreadRule } from './rules/types.ts';
 export { namesUsedBy, shownBy, shownLabel } from './used-names.ts';

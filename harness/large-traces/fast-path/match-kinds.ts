@@ -1,3 +1,4 @@
+import { hasSuspectOutcome } from '../../core/checker/review/outcomes.ts';
 import { isSuspectReply } from '../../core/checker/review/reply-fields.ts';
 import { isInFlight, type TraceEvent } from '../../core/trace/index.ts';
 import { blockingCalls } from '../../core/checker/review/unawaited.ts';
@@ -50,7 +51,7 @@ export interface MatchKind {
   readonly error: number | null;
   /** An unmatched reply that reports an error in words. */
   readonly isSetback: boolean;
-  /** The reply of a span with a field that may report a failure. */
+  /** It has a field that may report a failure or another outcome. */
   readonly hasAlarm: boolean;
   /** An error reply whose arrows name no status. */
   readonly isUndrawnError: boolean;
@@ -105,7 +106,7 @@ export function matchKinds(
       ...(ordered.length === 0
         ? { error: errorOf(event), isSetback: reportsSetback(event) }
         : { error: null, isSetback: false }),
-      hasAlarm: isSuspectReply(contract, event),
+      hasAlarm: isSuspectReply(contract, event) || hasSuspectOutcome(contract, event, messages),
       isUndrawnError: ordered.length > 0 && errorOf(event) !== null && ordered.every((one) => open.has(one)),
       unansweredArrow: arrowsOf(
         contract,

@@ -18,3 +18,4 @@ export { withKinds } from './index-kinds.ts';
 export { indexWithLogDomains } from './log-domains.ts';
 /** @internal */
 export { indexLog, readLargeLog } from './index-log.ts';
+export { READ_IN } from './segments.ts';

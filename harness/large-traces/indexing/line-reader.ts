@@ -31,7 +31,7 @@ export class LineReader {
     this.#taker = taker;
     this.#lineCharsMax = lineCharsMax;
     this.#scanner = new LineScanner(
-      new Segments(writer.attributeNumber, (name) => taker.needsField(name), writer.index.projection.isReadInReplies),
+      new Segments(writer.attributeNumber, (name) => taker.needsField(name), writer.index.projection.readersOf),
     );
   }
 

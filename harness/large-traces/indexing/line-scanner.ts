@@ -33,7 +33,7 @@ import {
   SKIPPED_TEXT,
   TEXT,
   WANTS_MAX,
-} from './segments.ts';
+READ_IN } from './segments.ts';
 import { HASH_FACTOR, HASH_START, keyAt, keyOf } from './texts.ts';
 
 /** The types of attribute values. */
@@ -93,7 +93,7 @@ export class LineScanner {
   scan(bytes: Uint8Array, view: DataView, start: number): number {
     const segments = this.#segments;
     let present = 0;
-    let readInReplies = 0;
+    let readers = 0;
     let segment = segments.start;
     let at = start;
     this.attributes = 0;
@@ -111,7 +111,7 @@ export class LineScanner {
       // JSON allows a duplicate name, and the last value wins.
       if ((present & bits) !== 0) return -1;
       present |= bits;
-      readInReplies |= Number(segment.isReadInReplies);
+      readers |= Number(segment.readers);
       switch (action) {
         case TEXT: {
           const end = this.#readText(view, at);
@@ -144,7 +144,7 @@ export class LineScanner {
           break;
         case LINE_END:
           this.present = present;
-          return this.#isComplete(readInReplies !== 0) ? at : -1;
+          return this.#isComplete(readers) ? at : -1;
         default:
           at = this.#readAttribute(bytes, view, at, action, what);
           if (at < 0) return -1;
@@ -153,8 +153,8 @@ export class LineScanner {
   }
 
   /** Whether the line that was scanned needs nothing from the JSON parser. */
-  #isComplete(isReadIfReply: boolean): boolean {
-    if (isReadIfReply && EVENT_KINDS[this.kind] === 'reply') return false;
+  #isComplete(readers: number): boolean {
+    if (readers & (EVENT_KINDS[this.kind] === 'reply' ? READ_IN.replies : READ_IN.others)) return false;
     return (this.present & MANDATORY) === MANDATORY && this.#isReceiptValid();
   }
 

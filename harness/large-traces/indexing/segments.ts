@@ -50,9 +50,12 @@ interface Parsed {
   readonly what: number;
   readonly bits: number;
   readonly place: number;
-  /** It names an attribute with which a reply needs the JSON parser. */
-  readonly isReadInReplies?: boolean;
+  /** The events that need the JSON parser if they have the attribute that it names. */
+  readonly readers?: number;
 }
+
+/** Bits for kinds of event. */
+export const READ_IN = { replies: 1, others: 2, any: 3 } as const;
 
 /** A parsed segment with the bytes by which it is recognized. */
 export interface Segment extends Parsed {
@@ -75,18 +78,18 @@ export class Segments {
   readonly #wants = new Map<string, number>();
   readonly #wantOf: (name: string) => number;
   readonly #needsField: (field: string) => boolean;
-  readonly #isReadInReplies: (attribute: string) => boolean;
+  readonly #readersOf: (attribute: string) => number;
 
   /**
    * `wantOf` gives the number of an attribute. A line with an unknown field for which `needsField` is true goes
-   * to the JSON parser, and so does a reply with an attribute for which `isReadInReplies` is true.
+   * to the JSON parser, and so does an event that is among the `readersOf` one of its attributes.
    */
   constructor(
     wantOf: (name: string) => number,
     needsField: (field: string) => boolean,
-    isReadInReplies: (attribute: string) => boolean = () => false,
+    readersOf: (attribute: string) => number = () => 0,
   ) {
-    this.#isReadInReplies = isReadInReplies;
+    this.#readersOf = readersOf;
     this.#wantOf = wantOf;
     this.#needsField = needsField;
   }
@@ -172,7 +175,7 @@ export class Segments {
       what,
       bits,
       place: AT_ATTRIBUTES,
-      isReadInReplies: this.#isReadInReplies(name.text),
+      readers: this.#readersOf(name.text),
     });
     // A null attribute is left to the JSON parser.
     if (want === UNWANTED) return unwanted(segment, bytes, at, false);
@@ -204,7 +207,7 @@ function segmentOf(parsed: Parsed, bytes: Uint8Array, at: number): Segment {
   };
   const whole = parsed.length >> 2;
   const rest = parsed.length & 3;
-  const { length, action, what, bits, place, isReadInReplies = false } = parsed;
+  const { length, action, what, bits, place, readers = 0 } = parsed;
   // A literal instead of `...parsed`, so that all segments have one hidden class.
   return {
     length,
@@ -212,7 +215,7 @@ function segmentOf(parsed: Parsed, bytes: Uint8Array, at: number): Segment {
     what,
     bits,
     place,
-    isReadInReplies,
+    readers,
     words: Array.from({ length: whole }, (_, index) => wordAt(at + 4 * index, 4)),
     tail: wordAt(at + 4 * whole, rest),
     mask: rest === 0 ? 0 : (1 << (rest << 3)) - 1,

@@ -15,8 +15,8 @@ export interface Projection {
   readonly isKept?: (attribute: string) => boolean;
   /** The attributes to store for a parsed event, if they are not just its own. */
   readonly attributesOf?: (event: TraceEvent) => TraceEvent['attributes'];
-  /** Whether `attributesOf` reads this attribute of a reply, so that such a line must be parsed. */
-  readonly isReadInReplies?: (attribute: string) => boolean;
+  /** The events in which `attributesOf` reads this attribute, as one of `READ_IN` or 0. Such a line must be parsed. */
+  readonly readersOf?: (attribute: string) => number;
   /** True if matching reads `seq` or `time`. Every event then has its own shape. */
   readonly readsPosition: boolean;
 }

@@ -24,6 +24,7 @@ import { replyTextKey } from '../../core/checker/matching/reply-texts.ts';
 import { retryLoopsOf } from '../../core/checker/matching/retry-loops.ts';
 import { rulesOf } from '../../core/checker/matching/rules.ts';
 import { differenceKey } from '../../core/checker/matching/as-drawn.ts';
+import { branchLabelsOf, outcomeKeyOf } from '../../core/checker/matching/outcome-fields.ts';
 import { readStatus } from '../../core/checker/matching/status.ts';
 import { NO_VALUES } from '../../core/checker/matching/value-sets.ts';
 import { checkedMarksOf } from '../../core/checker/monitor/values/run-values.ts';
@@ -149,7 +150,7 @@ export class TraitReader {
     if (ruled?.rules !== undefined) key += JSON.stringify(ruled.rules);
     key += status === undefined ? setbackKeyOf(event) : JSON.stringify(status);
     const outcome = spanOutcomeKeyOf(event);
-    key += outcome;
+    key += outcome + (candidates.length > 0 ? outcomeKeyOf(event, branchLabelsOf(contract)) : '');
     const hasOtherUse = outcome !== '' || isHop || isStray || scoping.length > preconditions;
     return {
       key,

@@ -4,10 +4,11 @@ import { similarFieldsOf } from '../../core/checker/summary/misspelt-fields.ts';
 import { ruleFieldsOf } from '../../core/checker/rules/runs.ts';
 import { compileExpression, conditionExpressionsIn, namesRead, type Contract } from '../../core/contract/index.ts';
 import { FIELDS_MARK, hashOfAttributes, type TraceEvent } from '../../core/trace/index.ts';
-import type { Projection } from '../indexing/index.ts';
+import { READ_IN, type Projection } from '../indexing/index.ts';
 import { isPairedInOrder } from '../../core/checker/monitor/search/flights.ts';
 import { MATCHED_ATTRIBUTES } from '../../core/checker/matching/content.ts';
 import { ALARMS_MARK, alarmsOf, mayAlarm } from '../../core/checker/matching/failure-fields.ts';
+import { branchLabelsOf, isOutcomeField, OUTCOMES_MARK, outcomesOf } from '../../core/checker/matching/outcome-fields.ts';
 import { frameAttributes } from '../../core/checker/matching/frames.ts';
 import { mayUseValues } from '../../core/checker/values/read-by-values.ts';
 import type { Fields } from '../../core/checker/matching/field-values.ts';
@@ -34,24 +35,27 @@ export function projectionOf(contracts: readonly Contract[]): Projection {
   const followed = contracts.some(({ flow }) => flow !== undefined)
     ? [...HISTORY_ATTRIBUTES, ...OBJECT_ATTRIBUTES]
     : [];
+  const labels = new Set(contracts.flatMap((contract) => [...branchLabelsOf(contract)]));
   const matched = new Set([...MATCHED_ATTRIBUTES, ...followed, ...frames.flatMap(frameAttributes), ...read.matched]);
   return {
     isMatched: (attribute) => matched.has(attribute) || prefixes.some((prefix) => attribute.startsWith(prefix)),
     identifiers: [...identifiers],
     isKept: (attribute) => attribute === FIELDS_MARK || drawnFields.some((fields) => fields.isRead(attribute)),
-    attributesOf: withDerivedFields,
-    isReadInReplies: mayAlarm,
+    attributesOf: (event) => withDerivedFields(event, labels),
+    readersOf: (attribute) => (isOutcomeField(attribute) ? READ_IN.any : Number(mayAlarm(attribute)) * READ_IN.replies),
     readsPosition: ['seq', 'time', 'traceId'].some((field) => matched.has(field)),
   };
 }
 
 /** An index keeps few attributes, so it gets what the checker would derive from the others. */
-function withDerivedFields(event: TraceEvent): TraceEvent['attributes'] {
+function withDerivedFields(event: TraceEvent, labels: ReadonlySet<string>): TraceEvent['attributes'] {
   const alarms = event.kind === 'reply' || event.isKindInferred === true ? alarmsOf(event) : [];
-  const attributes =
-    alarms.length === 0 ? event.attributes : { ...event.attributes, [ALARMS_MARK]: JSON.stringify(alarms) };
+  const attributes = withMark(withMark(event.attributes, ALARMS_MARK, alarms), OUTCOMES_MARK, outcomesOf(event, labels));
   return isPairedInOrder(event) ? { ...attributes, [FIELDS_MARK]: hashOfAttributes(event) } : attributes;
 }
+
+const withMark = (attributes: TraceEvent['attributes'], mark: string, found: readonly object[]): TraceEvent['attributes'] =>
+  found.length === 0 ? attributes : { ...attributes, [mark]: JSON.stringify(found) };
 
 /** What the bindings read: values that they test, values that they only compare or look for, and groups of attributes. */
 export function attributesRead(contracts: readonly Contract[]): {

@@ -24,7 +24,8 @@ export function absentLabelQuestions({ messages }: LineFacts, contract: Contract
     operandsOf(arrow)
       .slice(0, 1)
       .some(({ fragment, operand }) => fragment.kind === 'opt' && operand.arrows.every((one) => arrows.has(one)));
-  return [{ prevents: 'violation', arrows: [...arrows].filter((arrow) => !isSkipped(arrow)), text }];
+  const open = [...arrows].filter((arrow) => !isSkipped(arrow));
+  return [{ prevents: 'violation', arrows: open, rivals: rivalsOf(open, contract), text }];
 }
 
 /** Whether every run has one of these messages. */

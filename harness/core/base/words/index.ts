@@ -7,6 +7,7 @@ export { CALM_LEVELS, errorLevelIn, LEVEL_DIGITS, LEVELS } from './levels.ts';
 export { partsOfName, withSpacedWords } from './names.ts';
 export { hasNegation, NOT_WORDS } from './negations.ts';
 export { FOREIGN_FAILURE } from './other-languages.ts';
+export { isFailingOutcome, OUTCOME_DIGITS, outcomeKindOf, type OutcomeKind } from './outcomes.ts';
 export { failureWordIn, statesFailure } from './stated-failures.ts';
 export { LINKING_WORDS, MESSAGE_WORDS, RECEIVING_WORDS, SENDING_WORDS, SUCCESS_WORDS } from './steps.ts';
 export { formsOf } from './verb-forms.ts';

@@ -11,6 +11,8 @@ import { hasEach } from '../slicing/expand-each.ts';
 import type { ParentIndex } from '../slicing/key-propagation.ts';
 import { BROADCAST_PAIRS_MAX, keyedByTrace, slice, type Slicing } from '../slicing/slices.ts';
 import type { Findings } from '../summary/findings.ts';
+import { conforms } from '../correlation/trial.ts';
+import { assertBalanced } from './event-balance.ts';
 import { checkSlices } from './check-slices.ts';
 import type { CheckOptions } from './options.ts';
 
@@ -104,5 +106,7 @@ function monitorSlices(input: InstanceInput, separatesOrphans: boolean, options:
     reason,
     instances: downgradeAmbiguousRetries(found.instances, slicing.slices, retried),
   };
+  if (reason === null && checked.instances.every(conforms))
+    assertBalanced({ matched, inRuns: accounted, inFindings: checked.ignored });
   return { checked, runs: [failed, unfinished], hasOrphans: slicing.hasOrphans };
 }

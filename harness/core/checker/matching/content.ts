@@ -22,6 +22,7 @@ import { isFramed, unmetFields } from './frames.ts';
 import { BY_NAME, IN_FULL, labelRule, type Fit } from './label-rule.ts';
 import { FAILURE_ATTRIBUTES } from './refusals.ts';
 import { testOf } from './selectors.ts';
+import { OUTCOMES_MARK } from './outcome-fields.ts';
 import { spanPhrasing } from './span-phrasing.ts';
 import { STATUS_ATTRIBUTES } from './status.ts';
 import { NO_VALUES, type Values } from './value-sets.ts';
@@ -40,6 +41,7 @@ export const MATCHED_ATTRIBUTES: readonly string[] = [
   RECORDED_TEXT,
   ...STATUS_ATTRIBUTES,
   ...FAILURE_ATTRIBUTES,
+  OUTCOMES_MARK,
 ];
 
 const LABELS_CACHED_MAX = 1_000;

@@ -1,5 +1,5 @@
 /** Finds the fields in which a reply reports a failure, whatever its text or status says. */
-import { failureWordIn, hasNegation, partsOfName } from '../../base/words/index.ts';
+import { failureWordIn, hasNegation, isFailingOutcome, outcomeKindOf, partsOfName, type OutcomeKind } from '../../base/words/index.ts';
 import { foldValueName } from '../../contract/index.ts';
 import { effectOf, memoizeShared, suppliedFields, type Attributes } from '../../operations/index.ts';
 import type { Attribute, TraceEvent } from '../../trace/index.ts';
@@ -28,14 +28,25 @@ const alarmsAmong = memoizeShared((fields: Attributes, isRead: boolean): readonl
   Object.entries(fields).flatMap(([field, value]) => {
     const role = roles.getOrInsertComputed(field, () => roleOf(field));
     const isOthers = isRead && role === 'text' && String(value).startsWith('[');
-    return isOthers ? [] : (ALARM_IN[role](field, value) ?? []);
+    return isOthers ? [] : (failingOutcome(field, value) ?? ALARM_IN[role](field, value) ?? []);
   }),
 );
+
+/** `http_code: 502`, `exitCode: 1` and `success: 0`. */
+function failingOutcome(field: string, value: Attribute): Alarm | undefined {
+  const kind = outcomeKindIn(field);
+  return kind !== 'none' && isFailingOutcome(kind, value) ? { field, word: kind === 'success' ? 'false' : 'error' } : undefined;
+}
+
+/** What kind of outcome a field is. */
+export const outcomeKindIn = (field: string): OutcomeKind | 'none' =>
+  kinds.getOrInsertComputed(field, () => (mayAlarm(field) ? outcomeKindOf(field) : undefined) ?? 'none');
 
 type Role = 'error' | 'success' | 'text' | 'other';
 
 const CACHED_MAX = 10_000;
 const roles = new BoundedMap<Role>(CACHED_MAX);
+const kinds = new BoundedMap<OutcomeKind | 'none'>(CACHED_MAX);
 const words = new BoundedMap<string>(CACHED_MAX);
 
 const ERROR_FIELD = /(?:^|\.)(?:errors?|error[._]?(?:message|msg|code))$/iu;

@@ -105,20 +105,21 @@ function repeatedReplies(events: readonly MatchedEvent[]): ReadonlySet<MatchedEv
 }
 
 /**
- * Whether a reply that matches `message` rules out the paths on which `call` has no reply. A drawn text or status decides the
- * branch of its own call. If each branch draws the call again, only a drawn error does.
+ * Whether a reply that matches `message` rules out the paths on which `call` has no reply. A drawn text always does,
+ * since the event would otherwise vanish. A status decides the branch of its own call. If each branch draws the call again,
+ * only a drawn error does.
  */
 function isDecisive(contract: Contract, { sourced }: MatchedEvent, message: number, call: number): boolean {
   const { messages, drawn, term, fragments = [] } = contract;
   const reply = messages[message];
   if (reply?.replyOf === undefined) return false;
+  if (repeatsText(contract, reply, sourced.event) && !isGeneric(sourced.event)) return true;
   const { status, httpStatus, when, label, words, branch } = reply.match;
   const isChecked = (status ?? httpStatus ?? when ?? label ?? words ?? branch?.only) !== undefined;
   const isError = isUnsuccessful(sourced.event);
   const namesError = isError && (isChecked || mentionsError(drawn[reply.drawn]?.text ?? ''));
   if (!callsOfReply(reply).includes(call))
     return namesError && maxOccurrences(term, new Set([call, reply.replyOf])) === 1;
-  if (repeatsText(contract, reply, sourced.event) && !isGeneric(sourced.event)) return true;
   // Beside a branch such as `timeout`, the arrival of a reply is itself what the arrow checks.
   const around = fragments.find(({ operands }) => operands.some(({ arrows }) => arrows.includes(reply.drawn)));
   return isChecked || namesError || (!isError && around?.operands.some(({ text }) => mentionsSilence(text)) === true);

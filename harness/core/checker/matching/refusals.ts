@@ -64,7 +64,7 @@ export function undrawnAlarm(contract: Contract, event: TraceEvent, { calls, rep
 }
 
 /** With `alt status == "paid"`, or a binding's condition on that reply's `status`, the diagram says what each value means. */
-function testedFields({ values, guards = [] }: Contract, { calls, reply }: Answered): Fields {
+export function testedFields({ values, guards = [] }: Contract, { calls, reply }: Answered): Fields {
   const drawn = (values?.fragments ?? [])
     .flatMap((fragment) => fragment.values)
     .flatMap(({ sources }) => sources.flat())

@@ -146,8 +146,17 @@ export function isInOtherWords(contract: Contract, index: number, event: TraceEv
   const drawn = proseOf(contract.drawn[contract.messages[index]?.drawn ?? -1]?.text ?? '');
   const said = proseOf(event.label);
   if (GENERAL_SUCCESS.test(lettersOf(said))) return describesError(drawn);
-  const isData = DATA.test(said) && setbackWordOf(event) === undefined;
-  return !isData && lettersOf(said) !== lettersOf(drawn);
+  return !isHarmlessData(contract, index, event) && lettersOf(said) !== lettersOf(drawn);
+}
+
+/** `0`, `0 rows` and `-1`. */
+const NOT_POSITIVE = /^(?:[-−][\d.,]+|0+(?:[.,]0+)?)(?: ?\p{L}+)?$/u;
+
+/** Any number may be `the number left`, but zero is no sign of `updated`. */
+function isHarmlessData(contract: Contract, index: number, event: TraceEvent): boolean {
+  const message = contract.messages[index];
+  if (message !== undefined && NOT_POSITIVE.test(event.label.trim()) && drawsSuccess(contract, message)) return false;
+  return DATA.test(proseOf(event.label)) && setbackWordOf(event) === undefined;
 }
 
 const lettersOf = (text: string): string => text.replace(/[^\p{L}\p{N}]+/gu, '');

@@ -1,6 +1,5 @@
 /** Warns if the reply of a span or an exchange has a status of success and reports a failure in a field. */
-import { statesFailure, suggestsError } from '../../base/words/index.ts';
-import { errorBranches, type Contract, type ContractMessage } from '../../contract/index.ts';
+import type { Contract, ContractMessage } from '../../contract/index.ts';
 import type { FoundRuns } from '../../source.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
@@ -9,9 +8,9 @@ import type { MatchedEvent } from '../matching/matcher.ts';
 import { isUnsuccessful } from '../matching/outcome.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { undrawnAlarm } from '../matching/refusals.ts';
-import { canAgree } from '../matching/status.ts';
 import { messageSubjects, messageText } from '../summary/arrow-names.ts';
 import type { Findings } from '../summary/findings.ts';
+import { isInRetryLoop, mayBeFailure, showsFailure } from './drawn-failures.ts';
 
 /** Such a reply matches by its status alone, so only the rest of its run shows whether the failure is drawn. */
 export function warnOfFailureFields(
@@ -57,31 +56,14 @@ function undrawnField(run: Run, call: MatchedEvent, reply: SourcedEvent): string
   const [asked] = takenAs(call);
   if (asked === undefined || isRetried(run, call, asked)) return undefined;
   const own = takenAs(events.find(({ sourced }) => sourced.event.replyTo === reply.event.replyTo));
-  const showsFailure =
+  const isDrawn =
     own.some((one) => mayBeFailure(contract, one)) ||
     failurePaths(contract).some((one) => one.drawn > asked.drawn && isTaken(one));
-  return showsFailure ? undefined : undrawnAlarm(contract, reply.event, { calls: call.messages, reply: own[0] })?.field;
+  return isDrawn ? undefined : undrawnAlarm(contract, reply.event, { calls: call.messages, reply: own[0] })?.field;
 }
 
-/** An attempt in a retry loop may fail, unless it is the last. */
-const isRetried = ({ contract, events }: Run, call: MatchedEvent, { index, drawn }: ContractMessage): boolean =>
-  branchesOf(contract).retried.has(drawn) &&
-  events.some((later) => later.index > call.index && later.messages.includes(index));
+const isRetried = ({ contract, events }: Run, call: MatchedEvent, asked: ContractMessage): boolean =>
+  isInRetryLoop(contract, asked) &&
+  events.some((later) => later.index > call.index && later.messages.includes(asked.index));
 
-const branchesOf = perContract(errorBranches);
-
-const namesFailure = (text: string): boolean => suggestsError(text) || statesFailure(text);
-
-const mayBeFailure = ({ drawn }: Contract, { drawn: arrow, match: { status } }: ContractMessage): boolean =>
-  namesFailure(drawn[arrow]?.text ?? '') || (status !== undefined && !canAgree(status, { kind: 'success' }));
-
-/** The arrows in a branch for a failure, and those in any branch that name one themselves. */
-const failurePaths = perContract((contract) => {
-  const { around, branches } = branchesOf(contract);
-  return contract.messages.filter((message) => {
-    const labels = (around.get(message.drawn) ?? []).map(({ text }) => text);
-    return (
-      branches.has(message.drawn) || labels.some(namesFailure) || (labels.length > 0 && mayBeFailure(contract, message))
-    );
-  });
-});
+const failurePaths = perContract((contract) => contract.messages.filter((message) => showsFailure(contract, message)));

@@ -8,6 +8,7 @@ import type { FoundRuns, RecordingDoubts } from '../../source.ts';
 import { messageSubjects, messageText } from '../summary/arrow-names.ts';
 import type { Findings } from '../summary/findings.ts';
 import { firstRequestOf, hasUnsettledEntry } from '../summary/unsettled.ts';
+import { warnOfOutcomes } from './outcomes.ts';
 import { warnOfRepeatedItems } from './repeated-items.ts';
 import { warnOfFailureFields } from './reply-fields.ts';
 import { reportUnawaited } from './report-unawaited.ts';
@@ -63,6 +64,7 @@ export function reviewFindings(found: FoundRuns, findings: Findings): Findings {
   warnOfDifferentValues(found, findings.inside);
   warnOfSwallowedErrors(found, findings);
   warnOfFailureFields(found, findings, eventsOf);
+  warnOfOutcomes(found, findings.inside);
   warnOfUnseenCalls(found, instances);
   return { ...findings, instances, counted: [...(findings.counted ?? []), ...warnings.list] };
 }

@@ -12,14 +12,27 @@ type Within = Rule & { kind: 'within' };
 export const WITHIN: RunCheck<Within> = {
   violation: 'too-late',
   faultsOf(rule, setting) {
-    const { closed, open } = stretchesOf(rule, setting);
-    const overdue = setting.reader.run.outcome === 'incomplete' ? open : [];
-    return [
-      ...closed.flatMap(([start, end]) => faultBetween(start, end, { minMs: -Infinity, maxMs: rule.maxMs }, setting)),
-      ...overdue.filter((start) => isDue(rule, start, setting)).flatMap((start) => faultSince(start, rule, setting)),
-    ];
+    const faults = lateSteps(rule, setting);
+    if (rule.otherReading === undefined) return faults;
+    const others = lateSteps({ ...rule, ...rule.otherReading }, setting);
+    const [late, otherLate] = [faults, others].map((own) => own.find((fault) => !('doubt' in fault)));
+    const step = (late ?? otherLate)?.step;
+    const isAgreed = step === undefined || (late !== undefined && otherLate !== undefined);
+    return isAgreed ? faults : [{ step, doubt: TWO_READINGS }];
   },
 };
+
+const TWO_READINGS =
+  'it may limit the arrow above it or the one below, and only one of them is in time; put it below the limited arrow, and add "of ARROW"';
+
+function lateSteps(rule: Within, setting: Setting): Fault[] {
+  const { closed, open } = stretchesOf(rule, setting);
+  const overdue = setting.reader.run.outcome === 'incomplete' ? open : [];
+  return [
+    ...closed.flatMap(([start, end]) => faultBetween(start, end, { minMs: -Infinity, maxMs: rule.maxMs }, setting)),
+    ...overdue.filter((start) => isDue(rule, start, setting)).flatMap((start) => faultSince(start, rule, setting)),
+  ];
+}
 
 export const AT_LEAST: RunCheck<Rule & { kind: 'at-least' }> = {
   violation: 'out-of-order',

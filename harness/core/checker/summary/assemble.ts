@@ -1,4 +1,4 @@
-import { allowForEqualBranches, allowForUnreadCounts, allowForUnreadFanOuts } from './unread-diagram.ts';
+import { allowForEqualBranches, allowForFurtherAnswers, allowForUnreadCounts, allowForUnreadFanOuts } from './unread-diagram.ts';
 import { listRules, unreadConditionNotes, unreadRuleNotes } from './unread-rules.ts';
 import { pick } from '../../base/collections/index.ts';
 import type { Contract } from '../../contract/index.ts';
@@ -49,6 +49,7 @@ import { untestedNotes } from './untested-arrows.ts';
 import { hasUnsettledEntry, unreadNotes, unsettledNotes } from './unsettled.ts';
 import { adviceOn, neverSeenNotes, uncheckedIn } from './warnings.ts';
 import { allowForGenericKey } from './generic-key.ts';
+import { isNoise, lostSpansDoubt } from './across-runs.ts';
 import { otherRolesDoubt } from './assumed-roles.ts';
 import { namesUsedBy } from '../../contract/index.ts';
 
@@ -62,7 +63,7 @@ interface AssembleOptions {
 }
 
 /** Each gives the finding that may explain the violations of a run. The first one counts. */
-const DOUBTS = [unknownMembersDoubt, otherRolesDoubt, failedConditionsDoubt];
+const DOUBTS = [unknownMembersDoubt, otherRolesDoubt, failedConditionsDoubt, lostSpansDoubt];
 
 /** The runs, without the violations that rest on a guess. */
 function doubtedRuns(monitored: Findings): readonly InstanceVerdict[] {
@@ -73,7 +74,7 @@ function doubtedRuns(monitored: Findings): readonly InstanceVerdict[] {
     const [finding] = run.violations.length === 0 ? [] : doubts.flatMap((doubt) => doubt(run) ?? []);
     return finding === undefined ? run : withoutViolations(run, finding);
   });
-  return [allowForUnreadCounts, allowForUnreadFanOuts, allowForEqualBranches, allowForGenericKey].reduce(
+  return [allowForUnreadCounts, allowForUnreadFanOuts, allowForFurtherAnswers, allowForEqualBranches, allowForGenericKey].reduce(
     (runs: readonly InstanceVerdict[], allow) => allow(contract, runs),
     doubted,
   );
@@ -162,7 +163,7 @@ export function assemble(
     ...secondSendNotes(findings, verdict),
     ...crossInstanceNotes(findings),
     ...untiedStepNotes(contract),
-    ...(findings.counted ?? []).map(countedNote),
+    ...(findings.counted ?? []).filter((warning) => !isNoise(warning, findings)).map(countedNote),
     ...asNotes('advice', clockWarnings(contract, latencies)),
   ]);
 }

@@ -9,6 +9,10 @@ export interface Counted extends Omit<Note, 'text'> {
   /** Where it first occurred. Without a location, the count is not printed. */
   readonly first?: string;
   readonly fix?: string;
+  /** Two arrows whose times are inverted by less than the margin of their clock. It is a note only if all runs have it. */
+  readonly inverted?: readonly number[];
+  /** It shows that a service lost spans. These are the arrows that only the spans of that service can show. */
+  readonly mayHide?: readonly number[];
 }
 
 /** Collects warnings and counts repeats. */

@@ -19,6 +19,7 @@ import { firstOf, NAMED_MAX } from './arrow-names.ts';
 import type { Findings } from './findings.ts';
 import { participantNames } from './trace-names.ts';
 import { loopsOverMembers } from '../monitor/members/one-of-many.ts';
+import { GAP_IN_NUMBERS, idleMemberNotes, namedIn } from './idle-members.ts';
 import { emptyGroups } from './empty-groups.ts';
 import { drawnNames, unknownMembers } from './unknown-members.ts';
 import { assumedRoleNotes, doubtOfRoles } from './assumed-roles.ts';
@@ -80,6 +81,10 @@ export function doubtOfGroups(findings: Findings): Finding | undefined {
 export const uncheckedMemberNotes = (findings: Findings): Note[] => [
   ...asNotes('assumed', assumedRoleNotes(findings.contract)),
   ...undrawnNodes(findings),
+  ...idleMemberNotes(findings.contract, findings.trace.events, [
+    GAP_IN_NUMBERS,
+    namedIn('the text of another event', () => new Set(findings.trace.events.map(({ event }) => event.label))),
+  ]),
   ...unknownMembers(findings).flatMap(({ text, isLikely, looped }) =>
     isLikely ? [] : uncounted(text, looped.lifeline.label),
   ),

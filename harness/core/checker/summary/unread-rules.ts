@@ -2,6 +2,7 @@
 import { partsOfName } from '../../base/words/index.ts';
 import {
   foldValueName,
+  hasDuration,
   placeName,
   statesLimit,
   type Contract,
@@ -39,7 +40,7 @@ export function unreadRuleNotes(
     (contract.flow ?? contract.isOfControlPlane) === undefined || statesLimit(text);
   const advice = isOfCalls ? 'recorded calls have no values or times' : 'this kind of check cannot show it';
   return [
-    ...unreadRules
+    ...[...unreadRules, ...unreadDurations(uncheckedTexts)]
       .filter(mayBeRule)
       .filter(isUnread)
       .map((one) => noteOf(isOfCalls ? 'advice' : 'unread-rule', one)),
@@ -48,6 +49,14 @@ export function unreadRuleNotes(
     ),
   ];
 }
+
+/** A time in a condition or on an arrow, as in `else no answer within 5 s`, is compared with nothing. */
+const unreadDurations = (texts: NonNullable<SpecVerdict['uncheckedTexts']>): UnreadRule[] =>
+  texts
+    .filter(({ kind, text }) => ['condition', 'prose'].includes(kind) && /\d/u.test(text) && hasDuration(text))
+    .map(({ text, file, line }) => ({ text, file, line, advice: AS_NOTE }));
+
+const AS_NOTE = 'state the time in a note instead, as "within 300 ms of ARROW" or "at least 1 s after ARROW"';
 
 /** Every check keeps the passes of a loop in sequence, unless its label says otherwise. */
 const isSequence = (rule: Rule): boolean => rule.kind === 'passes-at-a-time' && rule.most === 1;

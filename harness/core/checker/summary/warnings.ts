@@ -8,6 +8,7 @@ import {
   type ArrowVerdict,
   type Note,
   subjectOf,
+  type Violation,
 } from '../../verdict/index.ts';
 import { arrowText } from './arrow-names.ts';
 import { exceptionNotes } from '../monitor/exceptions.ts';
@@ -57,7 +58,20 @@ export function adviceOn(findings: Findings): string[] {
     ...staleEntryWarnings(findings),
     ...exceptionNotes(contract, [...instances, ...(tally?.unlisted ?? []).map(({ instance }) => instance)]),
     ...majorityHints(contract),
+    ...racingReplyHints(findings),
   ];
+}
+
+/** A caller with two open calls does not control which is answered first, but its lifeline orders their replies. */
+function racingReplyHints({ contract, instances }: Findings): string[] {
+  const replyAt = (arrow: number | null) => contract.messages.find(({ kind, drawn }) => kind === 'reply' && drawn === arrow);
+  const isRace = ({ kind, arrow, mustFollow }: Violation): boolean => {
+    const [early, late] = [replyAt(arrow), replyAt(mustFollow)];
+    return kind === 'out-of-order' && early !== undefined && early.to === late?.to && Number(early.replyOf) < late.index;
+  };
+  return instances.some(({ violations }) => violations.some(isRace))
+    ? ['if either of two open calls may be answered first, draw each call with its reply in a branch of a `par`']
+    : [];
 }
 
 const UNORDERED_DOMAINS =

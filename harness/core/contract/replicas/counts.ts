@@ -29,6 +29,8 @@ interface Answers extends Pick<AnswerCount, 'end'> {
   readonly last: readonly number[];
   /** Those have different texts, as `yes` and `no` do. */
   readonly areDifferent: boolean;
+  /** A member still has a step of its own after its answer, so a count may mean either. */
+  readonly hasLaterStep: boolean;
   /** Every copy has an answer that arrives. */
   readonly areRequired: boolean;
   /** The texts of the arrows above the first answer that members do not send. */
@@ -61,7 +63,7 @@ export function countsOf(
   const [own] = label === undefined ? [] : read(label, ownCount(label.text, answers));
   const branches = branchesIn(contract, below).filter((branch) => mayCount(contract, branch, fanOut, answers));
   const counts = branches.flatMap((one) =>
-    read(one.label, fullCount(one, answers) ?? branchCount(one.label, one.place, fanOut, answers)),
+    read(one.label, countOfBranch(contract, one, fanOut, answers)),
   );
   if (own === undefined) return [...impliedCounts(counts, branches, answers), ...counts];
   const shortfall = branches.find((branch) => isForShortfall(branch, own));
@@ -69,6 +71,15 @@ export function countsOf(
   const waiting = excludedBy(shortfall, below);
   if (waiting.length === 0) read(shortfall.label, 'unread');
   return [{ ...own, waiting }, ...counts];
+}
+
+/** If the members answer only inside the branch, the fan-out has nothing to count. One answer there shows `at least one`. */
+function countOfBranch(contract: Drawn, branch: Branch, fanOut: Found, answers: Answers): Count {
+  const count = fullCount(branch, answers) ?? branchCount(branch.label, branch.place, fanOut, answers);
+  const isOfMember = ({ drawn, from }: ContractMessage): boolean =>
+    from === fanOut.lifeline && branch.label.arrows.includes(drawn);
+  const isMisplaced = answers.end === 'send' && contract.messages.some(isOfMember);
+  return typeof count === 'object' && isMisplaced && count.needed !== 1 ? 'unread' : count;
 }
 
 /** A branch that repeats the fan-out's count shows that it may not be reached, so only that branch waits. */
@@ -112,9 +123,10 @@ const withoutNames = (label: string, { texts }: Answers): string =>
 function unreadPartOf(label: string, count: Count, answers: Answers): UnreadText['kind'] | undefined {
   if (count === undefined) return undefined;
   if (count === 'unread') return 'count';
-  if (count.branch !== undefined || !answers.areDifferent) return undefined;
   const clause = waitingClause(label) ?? label;
-  return readNames(clause, answers).named.length === 0 && choosesAnswer(clause) ? 'answer' : undefined;
+  if (count.branch !== undefined || readNames(clause, answers).named.length > 0) return undefined;
+  const isOpen = answers.hasLaterStep ? !mentionsAnswers(clause) : answers.areDifferent && choosesAnswer(clause);
+  return isOpen ? 'answer' : undefined;
 }
 
 /** The hub gets the answers. If nothing comes back to it, the last participant that a member sends to does. */
@@ -127,17 +139,19 @@ function answersOf({ messages, drawn }: Drawn, { lifeline, hub }: Found, body: N
   const counted = new Set(own.filter(isAnswer).map(({ index }) => index));
   const last = outerMessages(body, 'last', (message) => counted.has(message)).messages;
   const arrives = (message: number): boolean => last.includes(message) && messages[message]?.receipt === undefined;
+  const later = own.filter(({ index, from, to }) => from === lifeline && to === lifeline && index > Math.max(...last));
   const textOf = ({ drawn: arrow }: ContractMessage): string => drawn[arrow]?.text ?? '';
   return {
     end: waiter === undefined ? 'send' : 'receipt',
     last,
+    hasLaterStep: later.length > 0,
     areRequired: !outerMessages(body, 'last', arrives).mayBeEmpty,
     earlier: messages
       .slice(0, Math.min(...counted))
       .filter(({ from }) => from !== lifeline)
       .map(textOf),
     areDifferent: new Set(own.filter(({ index }) => last.includes(index)).map(textOf)).size > 1,
-    texts: sent.map((message) => [message.index, textOf(message)]),
+    texts: [...sent, ...later].map((message) => [message.index, textOf(message)]),
   };
 }
 

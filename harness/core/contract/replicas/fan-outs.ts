@@ -64,7 +64,24 @@ function fanOutAt(
   return phrases
     .flatMap((words) => namedLifeline(contract, words, ends))
     .slice(0, 1)
-    .map((named) => ({ ...place, ...named, hub: hubOf(messages, named.lifeline), isInTurn: saysInTurn(label) }));
+    .map((named) => ({
+      ...place,
+      ...named,
+      hub: unobservedHub(contract, place, named.lifeline) ?? hubOf(messages, named.lifeline),
+      isInTurn: saysInTurn(label),
+    }));
+}
+
+/** The node that asks the members waits for them, also if its request is unobservable and so has no message. */
+function unobservedHub(
+  { fragments, drawn, messages, lifelines }: Drawn,
+  { fragment, operand }: Pick<FanOut, 'fragment' | 'operand'>,
+  member: number,
+): number | undefined {
+  const first = drawn[fragments?.[fragment]?.operands[operand]?.arrows[0] ?? -1];
+  if (first === undefined || messages.some((one) => one.drawn === first.index)) return undefined;
+  const hub = lifelines.findIndex(({ label }, index) => label === first.from && index !== member);
+  return hub >= 0 && first.to === lifelines[member]?.label ? hub : undefined;
 }
 
 /** The receiver comes first, because it is usually the member. */

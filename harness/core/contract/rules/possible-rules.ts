@@ -72,6 +72,12 @@ const SAME_MEANING: readonly (readonly [RegExp, string])[] = (
 /** Whether a text has a length of time, in any language. */
 export const hasDuration = (text: string): boolean => ANY_DURATION.test(text);
 
+const COMPARED = String.raw`(?<![-=])>|<(?!-)|[=≤≥≠]|\b(?:than|below|under|above|over|exceeds?|reaches|equals?|is)\b`;
+const COMPARED_NUMBER = new RegExp(String.raw`(?:${COMPARED}) ?-?\d|\d ?[<>=!≤≥≠]`, 'u');
+
+/** Whether a label in lower case compares something with a number, as `n < 3` and `fewer than 3 failed` do. */
+export const comparesNumber = (label: string): boolean => COMPARED_NUMBER.test(label);
+
 const phraseOf = (name: string): string =>
   partsOfName(
     name.replace(

@@ -5,7 +5,7 @@ import { onOneLine } from '../patterns/names.ts';
 import type { Contract, DrawnFragment } from '../types.ts';
 import { namesAmongArguments } from '../values/grammar.ts';
 import { passesOf, sectionOf } from './fragment-rules.ts';
-import { adviceFor, hasDuration } from './possible-rules.ts';
+import { adviceFor, comparesNumber, hasDuration } from './possible-rules.ts';
 import { PASSES_AT_A_TIME, RUNS_AT_A_TIME, SENTENCES } from './sentences.ts';
 import type { Rule, RuleText, UnreadRule } from './types.ts';
 
@@ -14,6 +14,10 @@ type Found = readonly (Rule | UnreadRule)[];
 
 /** A longer text is prose. */
 const SENTENCE_CHARS_MAX = 300;
+/** Editors put a no-break or a thin space before a unit. */
+const OTHER_SPACES = /(?:[^\S\r\n]|\u200b|\u2060|&nbsp;)+/gu;
+/** `must happen within 2 s` is `within 2 s`. */
+const MODAL = /^(?:(?:it|this) )?(?:must|should|shall|has to|needs to) (?:(?:happen|occur|follow|come|be(?: sent| done)?) )?/iu;
 const FEWER_THAN = /^(?:(?:fewer|less) than |< ?)(\d{1,2})\b/iu;
 
 /** The fields of a contract for its rules. Those of its binding come last, since saved marks refer to a rule by its index. */
@@ -33,7 +37,7 @@ export function readRules(
 }
 
 const sentenceOf = (text: string): string =>
-  onOneLine(text)
+  onOneLine(text.replace(OTHER_SPACES, ' '))
     .replace(/\*\*|[`"]/g, '')
     .replace(/^[\s[]*(?:(?:rule|invariant):)?\s*|[\s.!\]]+$/gi, '')
     .slice(0, SENTENCE_CHARS_MAX);
@@ -64,10 +68,11 @@ function rulesOfNote(note: Note, { file: own }: Diagram, contract: Drawn): Found
 const orElse = (found: Found, other: Found): Found => (found.length > 0 ? found : other);
 
 function ruleOfSentence(said: RuleText, note: Note, contract: Drawn): Found {
-  const sentence = SENTENCES.find(({ grammar }) => grammar.test(said.text));
+  const demanded = said.text.replace(MODAL, '');
+  const sentence = SENTENCES.find(({ grammar }) => grammar.test(demanded));
   if (sentence === undefined) return possibleRule(said, argumentsOf(contract));
   if (note.before === 0 || (note.borders ?? 0) > 0) return [{ ...said, advice: 'put it directly below its arrow' }];
-  const parts = { ...sentence.grammar.exec(said.text)?.groups };
+  const parts = { ...sentence.grammar.exec(demanded)?.groups };
   const demand = sentence.read(parts, { ...contract, note, above: note.before - 1 });
   return [
     typeof demand === 'string' ? { ...said, advice: demand } : { ...said, ...demand, per: namesIn(parts['per']) },
@@ -79,7 +84,7 @@ function rulesOfFragment(fragment: DrawnFragment, contract: Drawn): Found {
   const [first, ...others] = operands.map(({ text, line }) => ({ text: sentenceOf(text), file, line }));
   if (first === undefined) return [];
   if (kind === 'critical') return ruleOfCritical(first, fragment, contract);
-  if (kind === 'loop') return rulesOfLoop(first, fragment, contract);
+  if (kind === 'loop') return orElse(rulesOfLoop(first, fragment, contract), possibleBound(first));
   return kind.startsWith('par') ? [first, ...others].flatMap((said) => possibleTitle(said, fragment, contract)) : [];
 }
 
@@ -115,6 +120,12 @@ function rulesOfLoop(said: RuleText, loop: DrawnFragment, contract: Drawn): Foun
   // The passes of a loop are in sequence anyway, unless its label says otherwise.
   return countOf(most) === 1 ? [] : [{ ...said, advice: 'draw the arrows that begin and end a pass inside the loop' }];
 }
+
+/** Nothing evaluates `while attempts < 3`, so the loop would allow any number of passes. */
+const possibleBound = (said: RuleText): Found =>
+  comparesNumber(normalizeLabel(said.text))
+    ? [{ ...said, advice: 'if it limits the passes, write it as "up to 3 times"', mayBeRead: true }]
+    : [];
 
 /** `for each item` names an argument and is no rule. No count or condition reads a duration or `at a time`. */
 function possibleLabel(said: RuleText, text: string, contract: Drawn): Found {

@@ -74,7 +74,14 @@ export function limitAround(place: NotePlace): Found {
   const [only, other] = ofReplies.length > 1 ? ofReplies.filter(isOwn) : ofReplies;
   if (only !== undefined && other === undefined) return only;
   const isBetween = ofReplies.length === 0 && above + 1 < drawn.length;
-  return isBetween ? { from: [above], arrow: above + 1 } : 'it does not say where the limit starts; add "of ARROW"';
+  return isBetween ? limitBetween(place) : 'it does not say where the limit starts; add "of ARROW"';
+}
+
+/** Every other note is about the arrow above it. So a limit at that arrow's participants may end there instead. */
+function limitBetween(place: NotePlace): Stretch {
+  const { above, drawn } = place;
+  const mayEndAbove = above > 0 && standsAt(place, [drawn[above]?.from, drawn[above]?.to]);
+  return { from: [above], arrow: above + 1, ...(mayEndAbove && { otherReading: { from: [above - 1], arrow: above } }) };
 }
 
 /**

@@ -13,6 +13,8 @@ export interface Stretch {
   readonly arrow: number;
   /** For `of the previous ping`: the arrows that show that its loop has ended. */
   readonly exits?: readonly number[];
+  /** For a limit without `of`: the stretch that ends above the note, if the note may be about that one instead. */
+  readonly otherReading?: Stretch;
 }
 
 /** What a rule demands. Arrows are indexes into `Contract.drawn`. */

@@ -6,6 +6,7 @@ import type { TextSink } from '../plain/detect.ts';
 import { NumberList } from '../plain/merge/number-list.ts';
 import { REPLACEMENT_CHARACTER } from '../take-records.ts';
 import { Anchors } from './anchors.ts';
+import { Mentions } from './mentions.ts';
 import { ByShape, NO_SHAPE } from './plans/by-shape.ts';
 import { LineShapes } from './plans/line-shapes.ts';
 import { Calendar, Direction } from './records/clock.ts';
@@ -39,6 +40,7 @@ export class LogReader {
   readonly #lists = new ByShape(this.#wantedFor.bind(this));
   readonly #stampReaders = new ByShape(stampReaderOf);
   readonly #seeksOnlyAscii: boolean;
+  readonly #mentions: Mentions;
   readonly #sampled: number[] = [];
   readonly #files: LogFile[] = [];
 
@@ -48,6 +50,7 @@ export class LogReader {
     this.#seeksOnlyAscii = options.contracts?.every(seeksOnlyAscii) === true;
     this.#calendar = new Calendar(options.timeUnit);
     this.#shapes = new LineShapes(options.contracts ?? [], options);
+    this.#mentions = new Mentions(options.contracts ?? []);
     this.#candidates = new Map(options.contracts?.map((contract) => [contract, new NumberList(Uint32Array)]));
     this.#wanted = new Anchors(
       [...this.#candidates].flatMap(([contract, numbers]) =>
@@ -69,6 +72,7 @@ export class LogReader {
       if (!direction.isDecided) direction.add(this.#stampOf(record));
       if (wanted.length > 0 && !file.admits(line)) return;
       if (wanted.length > 0 || room > 0 || this.#options.keepsAll) this.#keep(record, number, wanted);
+      if (wanted.length === 0) this.#mentions.add(shape, text);
       if (room <= 0) return;
       this.#sampled.push(this.#store.size - 1);
       room -= Math.max(1 / SAMPLE_RECORDS, text.length / SAMPLE_CHARS);
@@ -88,6 +92,7 @@ export class LogReader {
       calendar: this.#calendar,
       candidates: this.#candidates,
       sample: sampled.map((number) => ({ ...store.at(number), number })),
+      mentions: this.#mentions.names,
       recordCount: this.recordCount,
       begun: files.some(({ taker }) => taker.isBegun),
       ended: files.some(({ taker }) => taker.isEnded),

@@ -75,6 +75,8 @@ export interface Log {
   readonly numbers?: Int32Array;
   /** The first records of each file. */
   readonly sample: readonly SampledRecord[];
+  /** The names that may be members of a fan-out, in all records that have no label or phrase. */
+  readonly mentions: ReadonlySet<string>;
   readonly recordCount: number;
   readonly begun: boolean;
   readonly ended: boolean;

@@ -7,6 +7,7 @@ import { noteContradictions } from './scope/contradictions.ts';
 import { applyExplicitEntries } from './scope/explicit-entries.ts';
 import { findGaps } from './scope/gaps.ts';
 import { advanceBackgroundSends } from './time/background-sends.ts';
+import { countEarlyReplies } from './time/early-replies.ts';
 import { delayHandOffs } from './time/hand-offs.ts';
 import { markOmissions, markUntimedMessages } from './scope/omissions.ts';
 import type { Presence } from './fitting/participants.ts';
@@ -32,6 +33,7 @@ const GAP_PASSES: readonly ScopePass[] = [
   markRetriedWrites,
 ];
 const TIME_PASSES: readonly TimePass[] = [
+  countEarlyReplies,
   delayStreamReplies,
   delayHandOffs,
   advanceBackgroundSends,

@@ -43,6 +43,8 @@ export interface Gate {
   readonly accepts: (answer: TraceEvent) => boolean;
   /** The ends of the branch that waits, or else `EVERYTHING`. */
   readonly branch: Mask;
+  /** The sends that wait for it, even if no lifeline orders them after the fan-out. */
+  readonly waiting: Mask;
 }
 
 /** The orderings and gates of one contract. */
@@ -76,10 +78,10 @@ export class Orderings {
     const machine = this.#machine;
     const ends = maskOf(this.#ends.filter((earlier) => machine.relations.mustPrecede(relation, earlier, end)));
     const own = bitOf(sendOf(baseOf(machine, messageOf(end))));
-    const gates = this.gates.filter(({ fanOut, answers, branch }) =>
-      branch === EVERYTHING
-        ? (ends & (answers | maskOf(fanOut.first.map(sendOf)))) !== 0n
-        : kind === 'below' && (branch & own) !== 0n,
+    const follows = ({ fanOut, answers }: Gate): boolean =>
+      (ends & (answers | maskOf(fanOut.first.map(sendOf)))) !== 0n;
+    const gates = this.gates.filter(
+      (gate) => (gate.branch === EVERYTHING && follows(gate)) || (kind === 'below' && (gate.waiting & own) !== 0n),
     );
     return ends | bitsOf(gates) | (waitsForCriticals(relation) ? OPEN_CRITICAL : 0n);
   }
@@ -94,14 +96,16 @@ function gateOf(machine: Machine, fanOut: PlacedFanOut, count: AnswerCount, bit:
   const { contract } = machine;
   const counted = [...fanOut.messages].filter((message) => count.messages.includes(originalOf(machine, message)));
   const answers = maskOf(counted.map(count.end === 'send' ? sendOf : receiptOf));
-  return {
-    fanOut,
-    count,
-    bit,
-    answers,
-    accepts: valueTestOf(contract, count),
-    branch: waitingEnds(machine, count),
-  };
+  const branch = waitingEnds(machine, count);
+  const waiting = branch === EVERYTHING ? sendsOfSilentHub(contract, fanOut) : branch;
+  return { fanOut, count, bit, answers, accepts: valueTestOf(contract, count), branch, waiting };
+}
+
+/** If the hub has no message in the fan-out, only the count holds it back. Without a hub, that is every other sender. */
+function sendsOfSilentHub({ messages: all }: Contract, { hub, lifeline, messages }: PlacedFanOut): Mask {
+  const isHub = (end: number | null): boolean => (hub === null ? end !== lifeline : end === hub);
+  const isSilent = all.every(({ index, from, to }) => !messages.has(index) || ![from, to].some(isHub));
+  return isSilent ? maskOf(all.filter(({ from }) => isHub(from)).map(({ index }) => sendOf(index))) : 0n;
 }
 
 function waitingEnds(machine: Machine, { branch, waiting }: AnswerCount): Mask {

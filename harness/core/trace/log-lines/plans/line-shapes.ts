@@ -1,5 +1,5 @@
 /** Gives one number to all lines on which the rules decide alike: those that differ only in their slots. */
-import { LEVEL_DIGITS } from '../../../base/words/index.ts';
+import { LEVEL_DIGITS, OUTCOME_DIGITS } from '../../../base/words/index.ts';
 import type { Contract } from '../../../contract/index.ts';
 import { STATUS_DIGITS } from '../labels.ts';
 import { STAMP_DIGITS } from '../records/stamps.ts';
@@ -11,6 +11,7 @@ import { LINE_CHARS_MAX, ShapeMask } from './shape-mask.ts';
 /** A rule that looks into a slot must be listed here. The slot is then a part of the shape. */
 const READ_SLOTS = {
   status: STATUS_DIGITS,
+  outcome: OUTCOME_DIGITS,
   level: LEVEL_DIGITS,
   time: STAMP_DIGITS,
   escapedColor: String.raw`(?<=#)\d{3}(?=\[)|(?<=\\u)\d\w{3}`,

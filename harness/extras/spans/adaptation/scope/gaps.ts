@@ -7,6 +7,7 @@ import { placeholderValues } from '../../../../core/checker/matching/placeholder
 import { readStatus } from '../../../../core/checker/matching/status.ts';
 import { messageText, messageSubjects } from '../../../../core/checker/summary/arrow-names.ts';
 import { arrowIndexOf } from '../../../../core/checker/planning/arrow-index.ts';
+import type { Counted } from '../../../../core/checker/summary/counted.ts';
 import type { Batch, Draft } from '../batch.ts';
 import { assumedPeerNote } from './assumed-peers.ts';
 import { addGap, arrowsAround, withFragments } from './reach.ts';
@@ -84,8 +85,8 @@ function noteSimilar({ plan: { contract, unobservable }, warnings }: Batch, draf
 function gapOf(
   { plan }: Batch,
   { event, messages, assumed, cause, entry, original }: Draft,
-): { key: string; fix: string } | undefined {
-  const { gap, sender } = event.span;
+): Pick<Counted, 'key' | 'fix' | 'mayHide'> | undefined {
+  const { gap } = event.span;
   const isInstrumented = (lifeline: number | null): boolean => plan.spans?.instrumented.has(lifeline) === true;
   // A missing parent is normal for a request from outside: its client may send a `traceparent` header without exporting
   // a span.
@@ -96,10 +97,7 @@ function gapOf(
       ({ from, index }) => (plan.entries.has(index) || plan.joining !== undefined) && !isInstrumented(from),
     );
   if (gap === 'missing-parent' && !isFromOutside)
-    return {
-      key: `the trace is incomplete: a span of ${sender.aliases === undefined ? event.from : event.to} has a missing parent`,
-      fix: CHECK_EXPORT,
-    };
+    return missingParent(plan.contract, event);
   if (gap === 'batch')
     return {
       key: `${event.to} processed several messages in one span, so its calls cannot be assigned to one message`,
@@ -123,6 +121,17 @@ function gapOf(
   return wasReached
     ? { key: `the trace is incomplete: ${event.from} sent no span for a call that it received`, fix: CHECK_EXPORT }
     : undefined;
+}
+
+/** The parent of a call that a service makes is a span of its own. That of a request which it gets is the caller's. */
+function missingParent(contract: Contract, { from, to, span }: Draft['event']): Pick<Counted, 'key' | 'fix' | 'mayHide'> {
+  const isOwnCall = span.sender.aliases === undefined;
+  const lifelines = isOwnCall ? arrowIndexOf(contract).lifelinesNamed(from) : [];
+  return {
+    key: `the trace is incomplete: a span of ${isOwnCall ? from : to} has a missing parent`,
+    fix: CHECK_EXPORT,
+    mayHide: contract.messages.filter((one) => one.kind !== 'reply' && lifelines.includes(Number(one.from))).map(({ drawn }) => drawn),
+  };
 }
 
 const GRPC_UNAVAILABLE = 14;

@@ -4,6 +4,7 @@ import type { TraceEvent } from '../../../../core/trace/index.ts';
 import { isFromBrowser } from '../../adaptation/index.ts';
 import { clausesOf } from '../../conventions/index.ts';
 import { alarmKeyOf } from '../../../../core/checker/matching/failure-fields.ts';
+import { outcomeKeyOf } from '../../../../core/checker/matching/outcome-fields.ts';
 import { STATUS_ATTRIBUTES } from '../../../../core/checker/matching/status.ts';
 import type { Vocabulary } from './vocabulary.ts';
 
@@ -82,7 +83,8 @@ export class EventContents {
     for (const other of span?.labels ?? NO_VALUES) key += this.#patternOf(other, values);
     key += ` ${this.#patternOf(path, values)}${isQueryHidden ? '?' : this.#patternOf(query, values)}`;
     key += ` ${this.#numberOf(method)} ${effectOf(event)} ${isFromBrowser(event)}`;
-    key += ` ${this.#numberOf(alarmKeyOf({ ...event, kind: 'reply' }))}`;
+    const reply: TraceEvent = { ...event, kind: 'reply' };
+    key += ` ${this.#numberOf(alarmKeyOf(reply) + outcomeKeyOf(reply, this.#vocabulary.branchLabels))}`;
     key += ` ${this.#numberOf(statement === undefined ? undefined : clausesOf(String(statement)).join())}`;
     for (const name of STATUS_ATTRIBUTES)
       if (attributes[name] !== undefined) key += ` ${this.#numberOf(name)}=${this.#numberOf(attributes[name])}`;

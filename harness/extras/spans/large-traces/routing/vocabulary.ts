@@ -7,6 +7,7 @@ import {
   type Contract,
   type Matcher,
 } from '../../../../core/contract/index.ts';
+import { branchLabelsOf } from '../../../../core/checker/matching/outcome-fields.ts';
 
 /** A text with a marker in place of each such word, and those words in order. */
 export interface Generalized {
@@ -34,6 +35,8 @@ const HIDDEN_VALUES = ['redacted', 'masked', 'filtered', 'xxx'];
 export class Vocabulary {
   /** Whether some arrow or rule draws a query string. */
   readonly readsQuery: boolean;
+  /** The labels of branches, which a field of a reply may have. */
+  readonly branchLabels: ReadonlySet<string>;
   readonly #words: ReadonlySet<string>;
   readonly #affixes: readonly string[];
 
@@ -41,6 +44,7 @@ export class Vocabulary {
     const matchers = contracts.flatMap(matchersOf);
     const texts = matchers.flatMap(textsOf).flatMap((text) => [text, plainLabel(text)].map(foldLabel));
     this.readsQuery = texts.some((text) => text.includes('?')) || contracts.some(hasQueryPlaceholder);
+    this.branchLabels = new Set(contracts.flatMap((contract) => [...branchLabelsOf(contract)]));
     this.#words = new Set(texts.flatMap((text) => text.match(/[a-z\d]+/g) ?? []));
     this.#affixes = [...new Set([...HIDDEN_VALUES, ...texts.flatMap((text) => text.match(AFFIX) ?? [])])];
   }

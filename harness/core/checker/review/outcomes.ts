@@ -1,0 +1,149 @@
+/** An outcome is read wherever it stands: a field may report a failure, another status, or another branch. */
+import { partsOfName } from '../../base/words/index.ts';
+import { callsOfReply, enclosingOperands, placeName, type Contract, type ContractMessage } from '../../contract/index.ts';
+import type { FoundRuns } from '../../source.ts';
+import type { TraceEvent } from '../../trace/index.ts';
+import type { MatchedEvent } from '../matching/matcher.ts';
+import { branchLabelsOf, isBranching, namesOfBranch, outcomesOf, type OutcomeField } from '../matching/outcome-fields.ts';
+import { perContract } from '../matching/per-contract.ts';
+import { testedFields } from '../matching/refusals.ts';
+import { undrawnFailureField } from '../matching/reply-texts.ts';
+import { readStatus, statusFits } from '../matching/status.ts';
+import { messageSubjects, messageText } from '../summary/arrow-names.ts';
+import type { Counted } from '../summary/counted.ts';
+import { drawsFailure, isInRetryLoop, showsFailure } from './drawn-failures.ts';
+
+/** An event that has an outcome, one of the arrows that it matches, and the later events of its run. */
+interface Step {
+  readonly contract: Contract;
+  readonly event: TraceEvent;
+  readonly message: ContractMessage;
+  readonly later: () => Iterable<MatchedEvent>;
+}
+
+type Objection = Pick<Counted, 'kind' | 'key'>;
+
+/** Warns of each field that speaks against every arrow which its event matches. */
+export function warnOfOutcomes({ plan: { contract }, warnings }: FoundRuns, inside: readonly MatchedEvent[]): void {
+  let laterOf: ReturnType<typeof laterEvents> | undefined;
+  for (const matched of inside) {
+    const { messages, sourced } = matched;
+    const later = (): Iterable<MatchedEvent> => (laterOf ??= laterEvents(contract, inside))(matched);
+    for (const outcome of outcomesOf(sourced.event, branchLabelsOf(contract))) {
+      const objections = messagesOf(contract, messages).map((message) =>
+        objectionTo(outcome, { contract, event: sourced.event, message, later }),
+      );
+      const [first] = objections;
+      if (first !== undefined && !objections.includes(undefined))
+        warnings.add({ ...first, subjects: messageSubjects(contract, messages[0]) }, sourced);
+    }
+  }
+}
+
+/** Whether an event has an outcome that only the rest of its run may explain, or that speaks against an arrow. */
+export const hasSuspectOutcome = (contract: Contract, event: TraceEvent, messages: readonly number[]): boolean =>
+  outcomesOf(event, branchLabelsOf(contract)).some(
+    (outcome) =>
+      branchLabelsOf(contract).has(outcome.says) ||
+      messagesOf(contract, messages).some((message) => objectionTo(outcome, { contract, event, message, later: () => [] })),
+  );
+
+const messagesOf = ({ messages }: Contract, indexes: readonly number[]): ContractMessage[] =>
+  indexes.flatMap((index) => messages[index] ?? []);
+
+function objectionTo(outcome: OutcomeField, step: Step): Objection | undefined {
+  const { contract, message } = step;
+  if (testedFields(contract, { calls: callsOfReply(message), reply: message }).isRead(outcome.field)) return undefined;
+  const objection = otherStatus(outcome, step) ?? undrawnFailure(outcome, step) ?? otherBranch(outcome, step);
+  const subject = `the field "${outcome.field}" of ${objection && messageText(contract, message.index)}`;
+  return objection && { ...objection, key: `${subject} ${objection.key}` };
+}
+
+/** A recorded status of the event itself has been compared already. */
+function otherStatus({ says, isFailure }: OutcomeField, { event, message: { match } }: Step): Objection | undefined {
+  if (!/^\d{3}$/u.test(says) || readStatus(event) !== undefined) return undefined;
+  if (statusFits(match, { ...event, status: Number(says) })) return undefined;
+  return { kind: isFailure ? 'undrawn-error' : 'contradicted-label', key: `has the status ${says}, which is not the drawn one` };
+}
+
+/** A failure is drawn if the arrow names one or draws the field, or if the run retries or takes a branch for it. */
+function undrawnFailure({ field, isFailure }: OutcomeField, step: Step): Objection | undefined {
+  const { contract, event, message } = step;
+  if (!isFailure || isReportedElsewhere(step) || drawsFailure(contract, message)) return undefined;
+  const words = partsOfName(contract.drawn[message.drawn]?.text.replace(/^[^({]*/u, '') ?? '').join(' ');
+  if (event.kind !== 'reply' && words.includes(partsOfName(field).join(' '))) return undefined;
+  for (const { messages } of step.later()) {
+    if (messages.includes(message.index) && isInRetryLoop(contract, message)) return undefined;
+    if (messages.some((index) => index <= message.index && startsRun(contract, index))) break;
+    if (messagesOf(contract, messages).some((one) => showsFailure(contract, one))) return undefined;
+  }
+  return { kind: 'undrawn-error', key: 'reports a failure, and the diagram shows none' };
+}
+
+const startsRun = ({ messages }: Contract, index: number): boolean => messages[index]?.drawn === messages[0]?.drawn;
+
+/** `reply-fields.ts` reads the failures of spans, whose replies need no arrow. */
+const isReportedElsewhere = ({ contract, event, message }: Step): boolean =>
+  event.span !== undefined ||
+  (event.kind === 'reply' && readStatus(event)?.failed === true) ||
+  undrawnFailureField(contract, message.index, event) !== undefined;
+
+/** A branch, with the arrows at any depth of it and of its whole fragment. */
+interface Branch {
+  readonly names: readonly string[];
+  readonly place: string;
+  readonly own: readonly number[];
+  readonly all: readonly number[];
+}
+
+const branchesOf = perContract((contract): readonly Branch[] => {
+  const { fragments = [], messages } = contract;
+  const operandsAround = enclosingOperands(fragments);
+  const messagesIn = (part: object): number[] =>
+    messages.flatMap(({ index, drawn }) =>
+      operandsAround(drawn).some(({ fragment, operand }) => part === fragment || part === operand) ? index : [],
+    );
+  return fragments.filter(isBranching).flatMap((fragment) =>
+    fragment.operands.map((operand) => ({
+      names: namesOfBranch(operand.text),
+      place: `"${operand.text}" (${placeName(contract, { file: fragment.file, line: operand.line })})`,
+      own: messagesIn(operand),
+      all: messagesIn(fragment),
+    })),
+  );
+});
+
+/** Only the nearest fragment with that label counts. If it is an earlier one, the run has already chosen. */
+function otherBranch({ says }: OutcomeField, step: Step): Objection | undefined {
+  const { contract, message } = step;
+  const { drawn } = message;
+  const branch = branchesOf(contract).find(
+    ({ names, all }) => names.includes(says) && messagesOf(contract, all).some((one) => one.drawn >= drawn),
+  );
+  if (branch === undefined || takes(branch, step)) return undefined;
+  return { kind: 'contradicted-label', key: `has the label of the branch ${branch.place}, which its run does not take` };
+}
+
+/** The next arrow of the fragment decides. A later event of the same arrow, as in a retry, has its own outcome. */
+function takes({ own, all }: Branch, { contract, message, later }: Step): boolean {
+  if (all.includes(message.index)) return own.includes(message.index) || (message.kind !== 'reply' && own.length === 0);
+  for (const { messages } of later()) {
+    if (messages.some((index) => all.includes(index))) return messages.some((index) => own.includes(index));
+    if (messages.includes(message.index)) return true;
+    if (messages.some((index) => startsRun(contract, index))) break;
+  }
+  return own.length === 0;
+}
+
+/** Looks up the events that follow one, with its trace ID and its key. */
+function laterEvents({ key }: Contract, inside: readonly MatchedEvent[]): (event: MatchedEvent) => Iterable<MatchedEvent> {
+  const runOf = ({ sourced, values }: MatchedEvent): string | undefined => values.get(String(key.at(-1))) ?? sourced.event.traceId;
+  const next = new Map<MatchedEvent, MatchedEvent | undefined>();
+  for (const run of Map.groupBy(inside, runOf).values()) for (const [at, event] of run.entries()) next.set(event, run[at + 1]);
+  return function* after(event) {
+    for (let one = next.get(event), left = LATER_MAX; one !== undefined && left > 0; one = next.get(one), left--) yield one;
+  };
+}
+
+/** So many later events are searched. If none explains an outcome, it blocks. */
+const LATER_MAX = 10_000;
