@@ -78,6 +78,10 @@ export function testedFields({ values, guards = [] }: Contract, { calls, reply }
 export const drawsSuccess = (contract: Contract, { index }: ContractMessage): boolean =>
   setbacksRuledOut(contract)[index]?.includes('error') === true;
 
+/** Whether a reply arrow says that its call was granted, as `updated` does and `the number left` does not. */
+export const drawsGrant = (contract: Contract, message: number): boolean =>
+  setbacksRuledOut(contract)[message]?.includes('refusal') === true;
+
 /** Whether an event says that its call failed, while the arrow draws a success. The rules for statuses come first. */
 export function refusesDrawn(contract: Contract, message: ContractMessage, event: TraceEvent): boolean {
   const found = setbackOf(event);

@@ -18,7 +18,7 @@ import { perContract } from './per-contract.ts';
 import { LEADING_STATUS, readStatus, statusFits } from './status.ts';
 import { NO_VALUES } from './value-sets.ts';
 import { allowsMessage } from './value-marks.ts';
-import { refusesDrawn, undrawnAlarm, drawsSuccess, setbackWordOf } from './refusals.ts';
+import { refusesDrawn, undrawnAlarm, drawsGrant, drawsSuccess, setbackWordOf } from './refusals.ts';
 import { subjectOf } from '../../verdict/index.ts';
 
 /** A label without its status code, markup and case. */
@@ -154,8 +154,7 @@ const NOT_POSITIVE = /^(?:[-−][\d.,]+|0+(?:[.,]0+)?)(?: ?\p{L}+)?$/u;
 
 /** Any number may be `the number left`, but zero is no sign of `updated`. */
 function isHarmlessData(contract: Contract, index: number, event: TraceEvent): boolean {
-  const message = contract.messages[index];
-  if (message !== undefined && NOT_POSITIVE.test(event.label.trim()) && drawsSuccess(contract, message)) return false;
+  if (NOT_POSITIVE.test(event.label.trim()) && drawsGrant(contract, index)) return false;
   return DATA.test(proseOf(event.label)) && setbackWordOf(event) === undefined;
 }
 

@@ -29,7 +29,7 @@ export function warnOfOutcomes({ plan: { contract }, warnings }: FoundRuns, insi
   for (const matched of inside) {
     const { messages, sourced } = matched;
     const later = (): Iterable<MatchedEvent> => (laterOf ??= laterEvents(contract, inside))(matched);
-    for (const outcome of outcomesOf(sourced.event, branchLabelsOf(contract))) {
+    for (const outcome of allOutcomesOf(contract, sourced.event)) {
       const objections = messagesOf(contract, messages).map((message) =>
         objectionTo(outcome, { contract, event: sourced.event, message, later }),
       );
@@ -42,11 +42,19 @@ export function warnOfOutcomes({ plan: { contract }, warnings }: FoundRuns, insi
 
 /** Whether an event has an outcome that only the rest of its run may explain, or that speaks against an arrow. */
 export const hasSuspectOutcome = (contract: Contract, event: TraceEvent, messages: readonly number[]): boolean =>
-  outcomesOf(event, branchLabelsOf(contract)).some(
+  allOutcomesOf(contract, event).some(
     (outcome) =>
       branchLabelsOf(contract).has(outcome.says) ||
       messagesOf(contract, messages).some((message) => objectionTo(outcome, { contract, event, message, later: () => [] })),
   );
+
+/** The rules for statuses read only replies. So the status of any other message is an outcome, unless it is its text. */
+function allOutcomesOf(contract: Contract, event: TraceEvent): readonly OutcomeField[] {
+  const fields = outcomesOf(event, branchLabelsOf(contract));
+  const status = event.kind === 'reply' || event.span !== undefined ? 0 : (readStatus(event)?.http ?? 0);
+  const says = String(status);
+  return status < 400 || event.label.includes(says) ? fields : [...fields, { field: 'status', says, isFailure: true }];
+}
 
 const messagesOf = ({ messages }: Contract, indexes: readonly number[]): ContractMessage[] =>
   indexes.flatMap((index) => messages[index] ?? []);
