@@ -143,8 +143,9 @@ describe.each(transcriptFiles())('the traces of %s', (file) => {
     for (const { contract, trace } of cases) {
       const { isMatched, identifiers } = projectionOf([contract]);
       const read = new Set<string>();
-      // The index calls `alarmsOf` for each reply before it drops the fields, and keeps the result.
-      const isDerived = ({ kind }: TraceEvent) => kind === 'reply' && new Error().stack!.includes('alarmsOf');
+      // The index calls `alarmsOf` for each reply, and `outcomesOf`, before it drops the fields, and keeps their results.
+      const isDerived = ({ kind }: TraceEvent) =>
+        (kind === 'reply' ? /alarmsOf|outcomesOf/ : /outcomesOf/).test(new Error().stack!);
       const spyOn = (event: TraceEvent): ProxyHandler<NonNullable<TraceEvent['attributes']>> => ({
         get(target, name: string) {
           if (!read.has(name) && !isDerived(event)) read.add(name);

@@ -9,7 +9,10 @@ import { withNotes, type SpecVerdict } from '../../core/verdict/index.ts';
 export function reviewMembers(verdict: SpecVerdict, contract: Contract, trace: Trace): SpecVerdict {
   const log = trace.lines?.log;
   if (verdict.groups === undefined || log === undefined) return verdict;
-  const signs = [ownLogs(log), namedIn('a line of the log', () => [...log.mentions, ...log.sample.map(({ text }) => text)])];
+  const signs = [
+    ownLogs(log),
+    namedIn('a line of the log', () => [...log.mentions, ...log.sample.map(({ text }) => text)]),
+  ];
   return withNotes(verdict, idleMemberNotes(withMembers(contract, trace.events), trace.events, signs));
 }
 
@@ -17,7 +20,12 @@ export function reviewMembers(verdict: SpecVerdict, contract: Contract, trace: T
 const ownLogs = ({ sources, store }: Log): Sign => ({
   how: 'its own log',
   namesFor: () => [
-    ...sources.flatMap((source) => rotatedFileOf(source).log.replace(/\.\w+$/u, '').split(/[\\/]/u).slice(-2)),
+    ...sources.flatMap((source) =>
+      rotatedFileOf(source)
+        .log.replace(/\.\w+$/u, '')
+        .split(/[\\/]/u)
+        .slice(-2),
+    ),
     ...store.streams.flatMap(({ writer }) => writer?.split('/') ?? []),
   ],
 });

@@ -33,7 +33,8 @@ import {
   SKIPPED_TEXT,
   TEXT,
   WANTS_MAX,
-READ_IN } from './segments.ts';
+  READ_IN,
+} from './segments.ts';
 import { HASH_FACTOR, HASH_START, keyAt, keyOf } from './texts.ts';
 
 /** The types of attribute values. */

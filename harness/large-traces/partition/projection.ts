@@ -8,7 +8,12 @@ import { READ_IN, type Projection } from '../indexing/index.ts';
 import { isPairedInOrder } from '../../core/checker/monitor/search/flights.ts';
 import { MATCHED_ATTRIBUTES } from '../../core/checker/matching/content.ts';
 import { ALARMS_MARK, alarmsOf, mayAlarm } from '../../core/checker/matching/failure-fields.ts';
-import { branchLabelsOf, isOutcomeField, OUTCOMES_MARK, outcomesOf } from '../../core/checker/matching/outcome-fields.ts';
+import {
+  branchLabelsOf,
+  isOutcomeField,
+  OUTCOMES_MARK,
+  outcomesOf,
+} from '../../core/checker/matching/outcome-fields.ts';
 import { frameAttributes } from '../../core/checker/matching/frames.ts';
 import { mayUseValues } from '../../core/checker/values/read-by-values.ts';
 import type { Fields } from '../../core/checker/matching/field-values.ts';
@@ -50,12 +55,19 @@ export function projectionOf(contracts: readonly Contract[]): Projection {
 /** An index keeps few attributes, so it gets what the checker would derive from the others. */
 function withDerivedFields(event: TraceEvent, labels: ReadonlySet<string>): TraceEvent['attributes'] {
   const alarms = event.kind === 'reply' || event.isKindInferred === true ? alarmsOf(event) : [];
-  const attributes = withMark(withMark(event.attributes, ALARMS_MARK, alarms), OUTCOMES_MARK, outcomesOf(event, labels));
+  const attributes = withMark(
+    withMark(event.attributes, ALARMS_MARK, alarms),
+    OUTCOMES_MARK,
+    outcomesOf(event, labels),
+  );
   return isPairedInOrder(event) ? { ...attributes, [FIELDS_MARK]: hashOfAttributes(event) } : attributes;
 }
 
-const withMark = (attributes: TraceEvent['attributes'], mark: string, found: readonly object[]): TraceEvent['attributes'] =>
-  found.length === 0 ? attributes : { ...attributes, [mark]: JSON.stringify(found) };
+const withMark = (
+  attributes: TraceEvent['attributes'],
+  mark: string,
+  found: readonly object[],
+): TraceEvent['attributes'] => (found.length === 0 ? attributes : { ...attributes, [mark]: JSON.stringify(found) });
 
 /** What the bindings read: values that they test, values that they only compare or look for, and groups of attributes. */
 export function attributesRead(contracts: readonly Contract[]): {

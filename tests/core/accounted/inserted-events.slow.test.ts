@@ -8,7 +8,14 @@ import { judge } from '../../../harness/testing/executions/oracle.ts';
 import { cyclic } from '../../../harness/testing/executions/plan.ts';
 import { programsWithFanOuts, programsWithoutFanOuts } from '../../../harness/testing/executions/programs.ts';
 import type { Message } from '../../../harness/testing/executions/thread.ts';
-import { CHECK_OPTIONS, contractOf, recordingOf, trials, valueOf, type Trial } from '../../../harness/testing/executions/trials.ts';
+import {
+  CHECK_OPTIONS,
+  contractOf,
+  recordingOf,
+  trials,
+  valueOf,
+  type Trial,
+} from '../../../harness/testing/executions/trials.ts';
 import { caseCount } from '../../../harness/testing/jest/case-count.ts';
 import { Tally } from '../../../harness/testing/oracle/tally.ts';
 
@@ -28,10 +35,17 @@ function inserted({ program: { members } }: Trial, messages: readonly Message[],
 }
 
 /** Any call may get an `OK`, also one without a reply arrow. The oracle knows only drawn replies. */
-function mayAnswerUndrawn({ from, to, text }: Message, messages: readonly Message[], arrows: readonly Arrow[]): boolean {
+function mayAnswerUndrawn(
+  { from, to, text }: Message,
+  messages: readonly Message[],
+  arrows: readonly Arrow[],
+): boolean {
   const isDrawn = (reply: Message): boolean => arrows.some((one) => one.text === reply.text);
   const calls = messages.filter((one) => one.kind === 'call' && one.from === to && one.to === from);
-  return text === 'OK' && calls.some((call) => !messages.some((one) => one.kind === 'reply' && one.handling === call && isDrawn(one)));
+  return (
+    text === 'OK' &&
+    calls.some((call) => !messages.some((one) => one.kind === 'reply' && one.handling === call && isDrawn(one)))
+  );
 }
 
 const FORMATS_OF_ONE_FILE = FORMATS.filter(({ flag }) => flag === '--trace');
@@ -94,13 +108,13 @@ const partOf = (labels: readonly Label[]): Part => ({
 });
 
 const stretches = fc.uniqueArray(fc.constantFrom(...LABELS), { minLength: 1, maxLength: 3 }).map(partOf);
-const fragments = fc.tuple(fc.constantFrom('loop', 'opt'), stretches, fc.nat(1)).map(
-  ([kind, { lines, pattern, run }, passes]): Part => ({
+const fragments = fc
+  .tuple(fc.constantFrom('loop', 'opt'), stretches, fc.nat(1))
+  .map(([kind, { lines, pattern, run }, passes]): Part => ({
     lines: [kind, ...lines, 'end'],
     pattern: `(?:${pattern})${kind === 'loop' ? '*' : '?'}`,
     run: passes === 0 ? [] : run,
-  }),
-);
+  }));
 
 /** A reply below an optional call may answer each of the calls above it. */
 function answersFurtherCall(diagram: string, label: Label, run: readonly Label[]): boolean {
@@ -118,32 +132,42 @@ const RECORDINGS = {
   'bound lines': (run: readonly Label[]) => run.map((label, at) => `2027-01-04T10:00:${10 + at}.001Z INFO <${label}>`),
 };
 
-test.each(Object.entries(RECORDINGS))('in %s, no further event vanishes from a stretch, a loop or an opt', async (source, record) => {
-  const tally = new Tally();
-  const diagrams = fc.array(fc.oneof(stretches, fragments), { minLength: 1, maxLength: 3 });
-  const property = fc.property(fc.noBias(diagrams), fc.noBias(fc.nat()), (generated, place) => {
-    const parts = [partOf(['launch']), ...generated];
-    const diagram = ['sequenceDiagram', ...parts.flatMap(({ lines }) => lines)].join('\n');
-    const drawn = LABELS.filter((label) => `${diagram}\n`.includes(`: ${label}\n`));
-    const binding = source === 'bound lines' ? { messages: Object.fromEntries(drawn.map((label) => [label, { line: `<${label}>` }])) } : {};
-    const contract = valueOf(
-      compileContract(cyclic(valueOf(readDocument(diagram, 'flow.mmd')), 0), valueOf(readBinding(JSON.stringify(binding), 'flow.bindings.yaml'))),
-    );
-    const passes = (run: readonly Label[]): boolean => {
-      const trace = readTraceText(`${record(run).join('\n')}\n`, 'trace', { contracts: [contract] });
-      return check(contract, valueOf(trace), CHECK_OPTIONS).outcome === 'conforms';
-    };
-    const run = parts.flatMap((part) => part.run);
-    fc.pre(passes(run));
-    const oracle = new RegExp(`^(?:${parts.map(({ pattern }) => pattern).join('')})+$`, 'u');
-    for (const [at, label] of drawn.entries()) {
-      const longer = run.toSpliced((place + at) % (run.length + 1), 0, label);
-      if (answersFurtherCall(diagram, label, longer)) continue;
-      const isPass = passes(longer);
-      tally.add(isPass ? 'passes' : label);
-      if (isPass && !oracle.test(`${longer.join()},`)) throw new Error(['a further event passes', longer.join(), diagram].join('\n'));
-    }
-  });
-  await fc.assert(property, { numRuns: caseCount(100, 5000) });
-  expect(['passes', ...LABELS].filter((name) => tally.count(name) === 0)).toEqual([]);
-});
+test.each(Object.entries(RECORDINGS))(
+  'in %s, no further event vanishes from a stretch, a loop or an opt',
+  async (source, record) => {
+    const tally = new Tally();
+    const diagrams = fc.array(fc.oneof(stretches, fragments), { minLength: 1, maxLength: 3 });
+    const property = fc.property(fc.noBias(diagrams), fc.noBias(fc.nat()), (generated, place) => {
+      const parts = [partOf(['launch']), ...generated];
+      const diagram = ['sequenceDiagram', ...parts.flatMap(({ lines }) => lines)].join('\n');
+      const drawn = LABELS.filter((label) => `${diagram}\n`.includes(`: ${label}\n`));
+      const binding =
+        source === 'bound lines'
+          ? { messages: Object.fromEntries(drawn.map((label) => [label, { line: `<${label}>` }])) }
+          : {};
+      const contract = valueOf(
+        compileContract(
+          cyclic(valueOf(readDocument(diagram, 'flow.mmd')), 0),
+          valueOf(readBinding(JSON.stringify(binding), 'flow.bindings.yaml')),
+        ),
+      );
+      const passes = (run: readonly Label[]): boolean => {
+        const trace = readTraceText(`${record(run).join('\n')}\n`, 'trace', { contracts: [contract] });
+        return check(contract, valueOf(trace), CHECK_OPTIONS).outcome === 'conforms';
+      };
+      const run = parts.flatMap((part) => part.run);
+      fc.pre(passes(run));
+      const oracle = new RegExp(`^(?:${parts.map(({ pattern }) => pattern).join('')})+$`, 'u');
+      for (const [at, label] of drawn.entries()) {
+        const longer = run.toSpliced((place + at) % (run.length + 1), 0, label);
+        if (answersFurtherCall(diagram, label, longer)) continue;
+        const isPass = passes(longer);
+        tally.add(isPass ? 'passes' : label);
+        if (isPass && !oracle.test(`${longer.join()},`))
+          throw new Error(['a further event passes', longer.join(), diagram].join('\n'));
+      }
+    });
+    await fc.assert(property, { numRuns: caseCount(100, 5000) });
+    expect(['passes', ...LABELS].filter((name) => tally.count(name) === 0)).toEqual([]);
+  },
+);

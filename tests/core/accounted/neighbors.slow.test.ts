@@ -59,7 +59,11 @@ describe('every event has a place', () => {
     [AT_LEAST, `${COPIED}; mirror-1>H copied; H>U done; mirror-2>H copied`, 3],
     [AT_LEAST, `${COPIED}; mirror-1>H copied; mirror-1>H copied; H>U done`, 1],
     [AT_LEAST, `${COPIED}; H>U done`, 1],
-    [AT_LEAST.replace('at least one mirror answers', 'all mirrors answer'), `${COPIED}; mirror-1>H copied; H>U done`, 3],
+    [
+      AT_LEAST.replace('at least one mirror answers', 'all mirrors answer'),
+      `${COPIED}; mirror-1>H copied; H>U done`,
+      3,
+    ],
     [majority(APPLY), `${SENT}; ${APPLIED}; P>C stored`, 0],
     [majority(APPLY), `${SENT}; P>C stored; ${APPLIED}`, 1],
     [majority('Secondary->>Secondary: applied'), `C>P put; ${APPLIED}; P>C stored`, 0],
@@ -72,7 +76,13 @@ describe('every event has a place', () => {
 
   test('an event in no run and no finding is an internal error', () => {
     const event = { seq: 1, from: 'A', to: 'B', kind: 'call', label: 'go' } as const;
-    const one = { index: 0, sourced: { event, source: 't', line: 1 }, messages: [0], wrongStatus: [], values: new Map() };
+    const one = {
+      index: 0,
+      sourced: { event, source: 't', line: 1 },
+      messages: [0],
+      wrongStatus: [],
+      values: new Map(),
+    };
     const balanceOf = (inRuns: number[], inFindings: (typeof one)[]) => () => {
       assertBalanced({ matched: [one], inRuns: new Set(inRuns), inFindings });
     };
@@ -119,7 +129,8 @@ describe('an outcome is read wherever it stands', () => {
   const step = (fields: string): string => `W>S order; S>B capture ${fields}; S>D ship`;
   const HANDLED = 'W-)S: order; S-)B: capture; alt captured; S-)D: ship; else capture failed; S-)M: sorry; end';
   const STATUS = 'S->>B: charge; B-->>S: 201 Created; S-)D: ship';
-  const CODES = 'S->>B: charge; B-->>S: 201 or 402; alt 201 Created; S-)D: ship; else 402 Payment Required; S-)M: sorry; end';
+  const CODES =
+    'S->>B: charge; B-->>S: 201 or 402; alt 201 Created; S-)D: ship; else 402 Payment Required; S-)M: sorry; end';
   const STOCK = 'S->>K: reserve; K-->>S: result; alt in stock; S-)D: ship; else sold out; S-)M: sorry; end';
   const reserved = (outcome: string, next: string): string => `S>K reserve; K>S result outcome=${outcome}; ${next}`;
   const UPDATE = 'S->>Db: update; Db-->>S: updated';
@@ -128,9 +139,15 @@ describe('an outcome is read wherever it stands', () => {
     ...['http_code=200', 'exitCode=0', 'parse_errors=0', 'success=1', 'zip_code=501', 'max_errors=3', 'code=7'].map(
       (fields): Row => [STEPS, step(fields), 0],
     ),
-    ...['httpStatus=503', 'exit_code=137', 'returncode=1', 'parseErrors=2', 'success=0', 'is_success=false', 'result=404'].map(
-      (fields): Row => [STEPS, step(fields), 3],
-    ),
+    ...[
+      'httpStatus=503',
+      'exit_code=137',
+      'returncode=1',
+      'parseErrors=2',
+      'success=0',
+      'is_success=false',
+      'result=404',
+    ].map((fields): Row => [STEPS, step(fields), 3]),
     [HANDLED, 'W>S order; S>B capture http_code=502; S>M sorry', 0],
     [HANDLED, 'W>S order; S>B capture http_code=502; S>D ship; W>S order; S>B capture http_code=502; S>M sorry', 3],
     ['loop retry; S-)B: capture; end; S-)D: ship', 'S>B capture http_code=502; S>B capture http_code=200; S>D ship', 0],
@@ -156,7 +173,11 @@ describe('an outcome is read wherever it stands', () => {
     [204, 0],
     [502, 3],
   ])('the last of many lines has http_code=%d, which exits with %d', async (last, exit) => {
-    const lines = times(RUNS, (run) => [`order id=${run}`, `capture id=${run} http_code=${codeOf(run, last)}`, `ship id=${run}`]);
+    const lines = times(RUNS, (run) => [
+      `order id=${run}`,
+      `capture id=${run} http_code=${codeOf(run, last)}`,
+      `ship id=${run}`,
+    ]);
     expect(await exitOf(STEPS, { 'app.log': logOf(lines) })).toBe(exit);
   });
 
@@ -224,7 +245,11 @@ describe('a difference that every run shows is no noise', () => {
   test.each([
     ['ten runs', (spans: Record<string, unknown>[]) => spans.slice(0, 20), 3],
     ['nine runs', (spans: Record<string, unknown>[]) => spans.slice(0, 18), 0],
-    ['all runs but one', (spans: Record<string, unknown>[]) => spans.map((one, index) => (index === 0 ? awaited(one) : one)), 0],
+    [
+      'all runs but one',
+      (spans: Record<string, unknown>[]) => spans.map((one, index) => (index === 0 ? awaited(one) : one)),
+      0,
+    ],
   ])('an inversion of 1 ms in %s', async (_, change, exit) => {
     for (const arrows of [ORDER, ORDER.replace(' Db-->>Shop: ok;', '')])
       expect(await exitOf(arrows, spansOf('missing-await-short', change))).toBe(exit);

@@ -14,7 +14,9 @@ export interface EventBalance {
 /** Throws if an event has vanished, since no verdict may pass without it. */
 export function assertBalanced({ matched, inRuns, inFindings }: EventBalance): void {
   const reported = new Set(inFindings);
-  const lost = matched.filter((one) => !inRuns.has(one.index) && !reported.has(one) && candidatesOfEvent(one).length > 0);
+  const lost = matched.filter(
+    (one) => !inRuns.has(one.index) && !reported.has(one) && candidatesOfEvent(one).length > 0,
+  );
   const [first] = lost;
   if (first === undefined) return;
   throw new Error(

@@ -1,5 +1,12 @@
 /** Finds the fields in which a reply reports a failure, whatever its text or status says. */
-import { failureWordIn, hasNegation, isFailingOutcome, outcomeKindOf, partsOfName, type OutcomeKind } from '../../base/words/index.ts';
+import {
+  failureWordIn,
+  hasNegation,
+  isFailingOutcome,
+  outcomeKindOf,
+  partsOfName,
+  type OutcomeKind,
+} from '../../base/words/index.ts';
 import { foldValueName } from '../../contract/index.ts';
 import { effectOf, memoizeShared, suppliedFields, type Attributes } from '../../operations/index.ts';
 import type { Attribute, TraceEvent } from '../../trace/index.ts';
@@ -35,18 +42,18 @@ const alarmsAmong = memoizeShared((fields: Attributes, isRead: boolean): readonl
 /** `http_code: 502`, `exitCode: 1` and `success: 0`. */
 function failingOutcome(field: string, value: Attribute): Alarm | undefined {
   const kind = outcomeKindIn(field);
-  return kind !== 'none' && isFailingOutcome(kind, value) ? { field, word: kind === 'success' ? 'false' : 'error' } : undefined;
+  return isFailingOutcome(kind, value) ? { field, word: kind === 'success' ? 'false' : 'error' } : undefined;
 }
 
-/** What kind of outcome a field is. */
-export const outcomeKindIn = (field: string): OutcomeKind | 'none' =>
-  kinds.getOrInsertComputed(field, () => (mayAlarm(field) ? outcomeKindOf(field) : undefined) ?? 'none');
+/** What kind of outcome a field is, unless it describes the recording. */
+export const outcomeKindIn = (field: string): OutcomeKind =>
+  kinds.getOrInsertComputed(field, () => (mayAlarm(field) ? outcomeKindOf(field) : 'none'));
 
 type Role = 'error' | 'success' | 'text' | 'other';
 
 const CACHED_MAX = 10_000;
 const roles = new BoundedMap<Role>(CACHED_MAX);
-const kinds = new BoundedMap<OutcomeKind | 'none'>(CACHED_MAX);
+const kinds = new BoundedMap<OutcomeKind>(CACHED_MAX);
 const words = new BoundedMap<string>(CACHED_MAX);
 
 const ERROR_FIELD = /(?:^|\.)(?:errors?|error[._]?(?:message|msg|code))$/iu;

@@ -2,7 +2,7 @@
 import { isFailingOutcome, type OutcomeKind } from '../../base/words/index.ts';
 import { foldValueName, type Contract } from '../../contract/index.ts';
 import { suppliedFields } from '../../operations/index.ts';
-import type { Attribute, TraceEvent } from '../../trace/index.ts';
+import type { TraceEvent } from '../../trace/index.ts';
 import { BoundedMap } from '../base/bounded-map.ts';
 import { mayAlarm, outcomeKindIn } from './failure-fields.ts';
 import { perContract } from './per-contract.ts';
@@ -32,26 +32,26 @@ export function outcomesOf(event: TraceEvent, labels: ReadonlySet<string>): read
   if (typeof marked === 'string') return JSON.parse(marked) as OutcomeField[];
   const mayBeReply = event.kind === 'reply' || event.isKindInferred === true;
   const fields = event.span === undefined || mayBeReply ? suppliedFields(event) : {};
+  const readsWords = mayBeReply && labels.size > 0;
   let found = NONE;
   for (const field in fields) {
     const role = roleOf(field);
-    const isRead = role === 'none' ? mayBeReply && labels.size > 0 : role !== 'unread';
-    const outcome = isRead ? outcomeIn(field, fields[field], labels) : undefined;
-    if (outcome !== undefined) found = [...found, outcome];
+    if (role === 'none' ? readsWords : role !== 'unread')
+      found = found.concat(outcomesIn(field, String(fields[field]), labels));
   }
   return found;
 }
 
-function outcomeIn(field: string, value: Attribute | undefined, labels: ReadonlySet<string>): OutcomeField | undefined {
-  const [role, text] = [roleOf(field), String(value)];
-  const isFailure = role !== 'none' && role !== 'unread' && isFailingOutcome(role, text);
-  if (role === 'status' && STATUS.test(text)) return { field, says: text, isFailure };
-  if (isFailure) return { field, says: '', isFailure };
+function outcomesIn(field: string, text: string, labels: ReadonlySet<string>): readonly OutcomeField[] {
+  const kind = outcomeKindIn(field);
+  const isFailure = isFailingOutcome(kind, text);
+  if (kind === 'status' && STATUS.test(text)) return [{ field, says: text, isFailure }];
+  if (isFailure) return [{ field, says: '', isFailure }];
   const says = WORDS.test(text) ? folded.getOrInsertComputed(text, () => foldValueName(text)) : '';
-  return labels.has(says) ? { field, says, isFailure } : undefined;
+  return labels.has(says) ? [{ field, says, isFailure }] : NONE;
 }
 
-type Role = OutcomeKind | 'none' | 'unread';
+type Role = OutcomeKind | 'unread';
 
 const roles = new BoundedMap<Role>(10_000);
 
@@ -65,12 +65,16 @@ export const isOutcomeField = (field: string): boolean => !['none', 'unread'].in
 
 /** What a field says if it names this branch: its label, or the status at the start of that. */
 export const namesOfBranch = (label: string): string[] =>
-  [foldValueName(label), LEADING_STATUS.exec(label)?.[1] ?? ''].filter((name) => /^(?!true$|false$|\d\d?$)../u.test(name));
+  [foldValueName(label), LEADING_STATUS.exec(label)?.[1] ?? ''].filter((name) =>
+    /^(?!true$|false$|\d\d?$)../u.test(name),
+  );
 
 /** The names of all branches of a diagram. */
 export const branchLabelsOf = perContract(
   ({ fragments = [] }): ReadonlySet<string> =>
-    new Set(fragments.filter(isBranching).flatMap(({ operands }) => operands.flatMap(({ text }) => namesOfBranch(text)))),
+    new Set(
+      fragments.filter(isBranching).flatMap(({ operands }) => operands.flatMap(({ text }) => namesOfBranch(text))),
+    ),
 );
 
 /** Whether a run chooses among the operands of a fragment. */

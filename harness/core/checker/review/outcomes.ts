@@ -1,10 +1,23 @@
 /** An outcome is read wherever it stands: a field may report a failure, another status, or another branch. */
+import { countWhile } from '../../base/collections/index.ts';
 import { partsOfName } from '../../base/words/index.ts';
-import { callsOfReply, enclosingOperands, placeName, type Contract, type ContractMessage } from '../../contract/index.ts';
+import {
+  callsOfReply,
+  enclosingOperands,
+  placeName,
+  type Contract,
+  type ContractMessage,
+} from '../../contract/index.ts';
 import type { FoundRuns } from '../../source.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
-import { branchLabelsOf, isBranching, namesOfBranch, outcomesOf, type OutcomeField } from '../matching/outcome-fields.ts';
+import {
+  branchLabelsOf,
+  isBranching,
+  namesOfBranch,
+  outcomesOf,
+  type OutcomeField,
+} from '../matching/outcome-fields.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { testedFields } from '../matching/refusals.ts';
 import { undrawnFailureField } from '../matching/reply-texts.ts';
@@ -18,8 +31,11 @@ interface Step {
   readonly contract: Contract;
   readonly event: TraceEvent;
   readonly message: ContractMessage;
-  readonly later: () => Iterable<MatchedEvent>;
+  readonly later: () => Later;
 }
+
+/** The messages that each event matches. */
+type Later = IteratorObject<readonly number[], void>;
 
 type Objection = Pick<Counted, 'kind' | 'key'>;
 
@@ -28,7 +44,7 @@ export function warnOfOutcomes({ plan: { contract }, warnings }: FoundRuns, insi
   let laterOf: ReturnType<typeof laterEvents> | undefined;
   for (const matched of inside) {
     const { messages, sourced } = matched;
-    const later = (): Iterable<MatchedEvent> => (laterOf ??= laterEvents(contract, inside))(matched);
+    const later = (): Later => (laterOf ??= laterEvents(contract, inside))(matched);
     for (const outcome of allOutcomesOf(contract, sourced.event)) {
       const objections = messagesOf(contract, messages).map((message) =>
         objectionTo(outcome, { contract, event: sourced.event, message, later }),
@@ -45,7 +61,9 @@ export const hasSuspectOutcome = (contract: Contract, event: TraceEvent, message
   allOutcomesOf(contract, event).some(
     (outcome) =>
       branchLabelsOf(contract).has(outcome.says) ||
-      messagesOf(contract, messages).some((message) => objectionTo(outcome, { contract, event, message, later: () => [] })),
+      messagesOf(contract, messages).some((message) =>
+        objectionTo(outcome, { contract, event, message, later: () => [].values() }),
+      ),
   );
 
 /** The rules for statuses read only replies. So the status of any other message is an outcome, unless it is its text. */
@@ -63,32 +81,35 @@ function objectionTo(outcome: OutcomeField, step: Step): Objection | undefined {
   const { contract, message } = step;
   if (testedFields(contract, { calls: callsOfReply(message), reply: message }).isRead(outcome.field)) return undefined;
   const objection = otherStatus(outcome, step) ?? undrawnFailure(outcome, step) ?? otherBranch(outcome, step);
-  const subject = `the field "${outcome.field}" of ${objection && messageText(contract, message.index)}`;
-  return objection && { ...objection, key: `${subject} ${objection.key}` };
+  return (
+    objection && {
+      ...objection,
+      key: `the field "${outcome.field}" of ${messageText(contract, message.index)} ${objection.key}`,
+    }
+  );
 }
 
 /** A recorded status of the event itself has been compared already. */
 function otherStatus({ says, isFailure }: OutcomeField, { event, message: { match } }: Step): Objection | undefined {
   if (!/^\d{3}$/u.test(says) || readStatus(event) !== undefined) return undefined;
   if (statusFits(match, { ...event, status: Number(says) })) return undefined;
-  return { kind: isFailure ? 'undrawn-error' : 'contradicted-label', key: `has the status ${says}, which is not the drawn one` };
+  return {
+    kind: isFailure ? 'undrawn-error' : 'contradicted-label',
+    key: `has the status ${says}, which is not the drawn one`,
+  };
 }
 
 /** A failure is drawn if the arrow names one or draws the field, or if the run retries or takes a branch for it. */
 function undrawnFailure({ field, isFailure }: OutcomeField, step: Step): Objection | undefined {
   const { contract, event, message } = step;
   if (!isFailure || isReportedElsewhere(step) || drawsFailure(contract, message)) return undefined;
-  const words = partsOfName(contract.drawn[message.drawn]?.text.replace(/^[^({]*/u, '') ?? '').join(' ');
-  if (event.kind !== 'reply' && words.includes(partsOfName(field).join(' '))) return undefined;
-  for (const { messages } of step.later()) {
-    if (messages.includes(message.index) && isInRetryLoop(contract, message)) return undefined;
-    if (messages.some((index) => index <= message.index && startsRun(contract, index))) break;
-    if (messagesOf(contract, messages).some((one) => showsFailure(contract, one))) return undefined;
-  }
-  return { kind: 'undrawn-error', key: 'reports a failure, and the diagram shows none' };
+  const drawnFields = partsOfName(String(contract.drawn[message.drawn]?.text).replace(/^[^({]*/u, '')).join(' ');
+  if (event.kind !== 'reply' && drawnFields.includes(partsOfName(field).join(' '))) return undefined;
+  const handles = (next: ContractMessage): boolean =>
+    next === message ? isInRetryLoop(contract, message) : showsFailure(contract, next);
+  const isHandled = step.later().some((messages) => messagesOf(contract, messages).some(handles));
+  return isHandled ? undefined : { kind: 'undrawn-error', key: 'reports a failure, and the diagram shows none' };
 }
-
-const startsRun = ({ messages }: Contract, index: number): boolean => messages[index]?.drawn === messages[0]?.drawn;
 
 /** `reply-fields.ts` reads the failures of spans, whose replies need no arrow. */
 const isReportedElsewhere = ({ contract, event, message }: Step): boolean =>
@@ -129,29 +150,32 @@ function otherBranch({ says }: OutcomeField, step: Step): Objection | undefined 
     ({ names, all }) => names.includes(says) && messagesOf(contract, all).some((one) => one.drawn >= drawn),
   );
   if (branch === undefined || takes(branch, step)) return undefined;
-  return { kind: 'contradicted-label', key: `has the label of the branch ${branch.place}, which its run does not take` };
+  return {
+    kind: 'contradicted-label',
+    key: `has the label of the branch ${branch.place}, which its run does not take`,
+  };
 }
 
 /** The next arrow of the fragment decides. A later event of the same arrow, as in a retry, has its own outcome. */
-function takes({ own, all }: Branch, { contract, message, later }: Step): boolean {
-  if (all.includes(message.index)) return own.includes(message.index) || (message.kind !== 'reply' && own.length === 0);
-  for (const { messages } of later()) {
-    if (messages.some((index) => all.includes(index))) return messages.some((index) => own.includes(index));
-    if (messages.includes(message.index)) return true;
-    if (messages.some((index) => startsRun(contract, index))) break;
-  }
-  return own.length === 0;
-}
-
-/** Looks up the events that follow one, with its trace ID and its key. */
-function laterEvents({ key }: Contract, inside: readonly MatchedEvent[]): (event: MatchedEvent) => Iterable<MatchedEvent> {
-  const runOf = ({ sourced, values }: MatchedEvent): string | undefined => values.get(String(key.at(-1))) ?? sourced.event.traceId;
-  const next = new Map<MatchedEvent, MatchedEvent | undefined>();
-  for (const run of Map.groupBy(inside, runOf).values()) for (const [at, event] of run.entries()) next.set(event, run[at + 1]);
-  return function* after(event) {
-    for (let one = next.get(event), left = LATER_MAX; one !== undefined && left > 0; one = next.get(one), left--) yield one;
-  };
+function takes({ own, all }: Branch, { message: { index }, later }: Step): boolean {
+  if (all.includes(index)) return own.includes(index);
+  const next = later().find((messages) => [index, ...all].some((one) => messages.includes(one)));
+  return next?.some((one) => [index, ...own].includes(one)) ?? own.length === 0;
 }
 
 /** So many later events are searched. If none explains an outcome, it blocks. */
 const LATER_MAX = 10_000;
+
+/** Looks up the events that follow one with its key or trace ID, up to the first arrow of the next run. */
+function laterEvents({ key, messages }: Contract, inside: readonly MatchedEvent[]): (event: MatchedEvent) => Later {
+  const runOf = ({ sourced, values }: MatchedEvent): unknown => values.get(String(key.at(-1))) ?? sourced.event.traceId;
+  const runs = Map.groupBy(inside, runOf);
+  return function* after(event) {
+    const run = runs.get(runOf(event)) ?? [];
+    const start = countWhile(run, ({ index }) => index <= event.index);
+    for (const next of run.slice(start, start + LATER_MAX)) {
+      yield next.messages;
+      if (next.messages.some((one) => messages[one]?.drawn === messages[0]?.drawn)) return;
+    }
+  };
+}

@@ -16,6 +16,11 @@ export function isNoise({ count, inverted }: Counted, findings: Findings): boole
 export function lostSpansDoubt({ counted = [] }: Findings): (run: InstanceVerdict) => Finding | undefined {
   return ({ violations: [first] }) => {
     const loss = counted.find(({ mayHide = [] }) => first?.kind === 'missing' && mayHide.includes(Number(first.arrow)));
-    return loss && { kind: 'missing-evidence', text: `the same service lost spans in another trace; in the recorded spans, ${first?.text}` };
+    return (
+      loss && {
+        kind: 'missing-evidence',
+        text: `the same service lost spans in another trace; in the recorded spans, ${first?.text}`,
+      }
+    );
   };
 }

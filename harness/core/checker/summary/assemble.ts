@@ -1,4 +1,9 @@
-import { allowForEqualBranches, allowForFurtherAnswers, allowForUnreadCounts, allowForUnreadFanOuts } from './unread-diagram.ts';
+import {
+  allowForEqualBranches,
+  allowForFurtherAnswers,
+  allowForUnreadCounts,
+  allowForUnreadFanOuts,
+} from './unread-diagram.ts';
 import { listRules, unreadConditionNotes, unreadRuleNotes } from './unread-rules.ts';
 import { pick } from '../../base/collections/index.ts';
 import type { Contract } from '../../contract/index.ts';
@@ -74,10 +79,13 @@ function doubtedRuns(monitored: Findings): readonly InstanceVerdict[] {
     const [finding] = run.violations.length === 0 ? [] : doubts.flatMap((doubt) => doubt(run) ?? []);
     return finding === undefined ? run : withoutViolations(run, finding);
   });
-  return [allowForUnreadCounts, allowForUnreadFanOuts, allowForFurtherAnswers, allowForEqualBranches, allowForGenericKey].reduce(
-    (runs: readonly InstanceVerdict[], allow) => allow(contract, runs),
-    doubted,
-  );
+  return [
+    allowForUnreadCounts,
+    allowForUnreadFanOuts,
+    allowForFurtherAnswers,
+    allowForEqualBranches,
+    allowForGenericKey,
+  ].reduce((runs: readonly InstanceVerdict[], allow) => allow(contract, runs), doubted);
 }
 
 function unreadTextNotes(

@@ -1,5 +1,12 @@
 /** Every member that a trace knows is accounted for. One that no event has would otherwise shrink its group. */
-import { foldName, isNamePattern, namePatternTest, stemOf, type Contract, type Lifeline } from '../../contract/index.ts';
+import {
+  foldName,
+  isNamePattern,
+  namePatternTest,
+  stemOf,
+  type Contract,
+  type Lifeline,
+} from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import type { Note } from '../../verdict/index.ts';
 import { firstOf, NAMED_MAX } from './arrow-names.ts';
@@ -44,7 +51,10 @@ const NUMBER = /\d+(?=[\])]?(?:[.:].*)?$)/u;
 const numberOf = (name: string): number => Number(NUMBER.exec(name)?.[0]);
 
 /** `cache-1.db:6379` and `Cache01` are one node. */
-const spellingsOf = (name: string): string[] => [foldName(name), ...[stemOf(name) ?? []].flat().map((stem) => `${stem} ${numberOf(name)}`)];
+const spellingsOf = (name: string): string[] => [
+  foldName(name),
+  ...[stemOf(name) ?? []].flat().map((stem) => `${stem} ${numberOf(name)}`),
+];
 
 const fits = ({ members = [], traced }: Lifeline, name: string): boolean =>
   members.some((member) => stemOf(member) === (stemOf(name) ?? '')) ||

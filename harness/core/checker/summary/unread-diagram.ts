@@ -69,15 +69,26 @@ export function allowForFurtherAnswers(
 ): readonly InstanceVerdict[] {
   const { fanOuts = [], fragments = [], unreadTexts = [], drawn, lifelines } = contract;
   const counting = [
-    ...fanOuts.flatMap(({ counts }) => counts.flatMap(({ branch }) => branch ?? [])).map(({ fragment, operand }) => fragments[fragment]?.operands[operand]),
-    ...fragments.flatMap(({ operands }) => operands).filter((one) => unreadTexts.some(({ kind, line }) => kind === 'count' && line === one.line)),
+    ...fanOuts
+      .flatMap(({ counts }) => counts.flatMap(({ branch }) => branch ?? []))
+      .map(({ fragment, operand }) => fragments[fragment]?.operands[operand]),
+    ...fragments
+      .flatMap(({ operands }) => operands)
+      .filter((one) => unreadTexts.some(({ kind, line }) => kind === 'count' && line === one.line)),
   ].flatMap((operand) => operand?.arrows ?? []);
   const isFurtherAnswer = ({ arrow, event }: Violation, { excerpt }: InstanceVerdict): boolean => {
     const senders = excerpt.filter((row) => row.arrow === arrow).map((row) => row.event.from);
     const isOfMember = fanOuts.some(({ lifeline }) => lifelines[lifeline]?.label === drawn[Number(arrow)]?.from);
-    return event !== null && counting.includes(Number(arrow)) && isOfMember && senders.length > 1 && new Set(senders).size === senders.length;
+    return (
+      event !== null &&
+      counting.includes(Number(arrow)) &&
+      isOfMember &&
+      senders.length > 1 &&
+      new Set(senders).size === senders.length
+    );
   };
-  const reason = 'the label of a branch allows several answers, but its arrow is that of one member; draw the answer inside the fan-out';
+  const reason =
+    'the label of a branch allows several answers, but its arrow is that of one member; draw the answer inside the fan-out';
   return instances.map((run) =>
     run.violations.every((one) => isFurtherAnswer(one, run)) ? downgradeToInconclusive(run, reason) : run,
   );

@@ -64,10 +64,13 @@ export function adviceOn(findings: Findings): string[] {
 
 /** A caller with two open calls does not control which is answered first, but its lifeline orders their replies. */
 function racingReplyHints({ contract, instances }: Findings): string[] {
-  const replyAt = (arrow: number | null) => contract.messages.find(({ kind, drawn }) => kind === 'reply' && drawn === arrow);
+  const replyAt = (arrow: number | null) =>
+    contract.messages.find(({ kind, drawn }) => kind === 'reply' && drawn === arrow);
   const isRace = ({ kind, arrow, mustFollow }: Violation): boolean => {
     const [early, late] = [replyAt(arrow), replyAt(mustFollow)];
-    return kind === 'out-of-order' && early !== undefined && early.to === late?.to && Number(early.replyOf) < late.index;
+    return (
+      kind === 'out-of-order' && early !== undefined && early.to === late?.to && Number(early.replyOf) < late.index
+    );
   };
   return instances.some(({ violations }) => violations.some(isRace))
     ? ['if either of two open calls may be answered first, draw each call with its reply in a branch of a `par`']

@@ -62,9 +62,7 @@ export function countsOf(
   const label = contract.fragments?.[fanOut.fragment]?.operands[fanOut.operand];
   const [own] = label === undefined ? [] : read(label, ownCount(label.text, answers));
   const branches = branchesIn(contract, below).filter((branch) => mayCount(contract, branch, fanOut, answers));
-  const counts = branches.flatMap((one) =>
-    read(one.label, countOfBranch(contract, one, fanOut, answers)),
-  );
+  const counts = branches.flatMap((one) => read(one.label, countOfBranch(contract, one, fanOut, answers)));
   if (own === undefined) return [...impliedCounts(counts, branches, answers), ...counts];
   const shortfall = branches.find((branch) => isForShortfall(branch, own));
   if (shortfall === undefined) return withOwnCount(own, counts);

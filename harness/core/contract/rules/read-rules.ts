@@ -17,7 +17,8 @@ const SENTENCE_CHARS_MAX = 300;
 /** Editors put a no-break or a thin space before a unit. */
 const OTHER_SPACES = /(?:[^\S\r\n]|\u200b|\u2060|&nbsp;)+/gu;
 /** `must happen within 2 s` is `within 2 s`. */
-const MODAL = /^(?:(?:it|this) )?(?:must|should|shall|has to|needs to) (?:(?:happen|occur|follow|come|be(?: sent| done)?) )?/iu;
+const MODAL =
+  /^(?:(?:it|this) )?(?:must|should|shall|has to|needs to) (?:(?:happen|occur|follow|come|be(?: sent| done)?) )?/iu;
 const FEWER_THAN = /^(?:(?:fewer|less) than |< ?)(\d{1,2})\b/iu;
 
 /** The fields of a contract for its rules. Those of its binding come last, since saved marks refer to a rule by its index. */

@@ -13,14 +13,18 @@ export class Mentions {
 
   constructor(contracts: readonly Contract[]) {
     const stems = contracts.flatMap(({ fanOuts = [], lifelines }) =>
-      fanOuts.flatMap(({ lifeline, noun }) => [noun, ...(lifelines[lifeline]?.traced ?? []).map(({ name }) => stemIn(name))]),
+      fanOuts.flatMap(({ lifeline, noun }) => [
+        noun,
+        ...(lifelines[lifeline]?.traced ?? []).map(({ name }) => stemIn(name)),
+      ]),
     );
     const source = String.raw`[\w-]*(?:${stems.map((stem) => RegExp.escape(stem)).join('|')})[_-]?\d+(?![\w-])`;
     this.#pattern = stems.length === 0 ? undefined : new RegExp(`(?<![\\w-])${source}`, 'giu');
   }
 
   add(shape: number, text: string): void {
-    if (this.#pattern === undefined || this.names.size >= NAMES_MAX || this.#examples.of(shape, text).length === 0) return;
+    if (this.#pattern === undefined || this.names.size >= NAMES_MAX || this.#examples.of(shape, text).length === 0)
+      return;
     for (const name of this.#namesIn(text)) this.names.add(name);
   }
 

@@ -96,8 +96,7 @@ function gapOf(
     messages.some(
       ({ from, index }) => (plan.entries.has(index) || plan.joining !== undefined) && !isInstrumented(from),
     );
-  if (gap === 'missing-parent' && !isFromOutside)
-    return missingParent(plan.contract, event);
+  if (gap === 'missing-parent' && !isFromOutside) return missingParent(plan.contract, event);
   if (gap === 'batch')
     return {
       key: `${event.to} processed several messages in one span, so its calls cannot be assigned to one message`,
@@ -124,13 +123,18 @@ function gapOf(
 }
 
 /** The parent of a call that a service makes is a span of its own. That of a request which it gets is the caller's. */
-function missingParent(contract: Contract, { from, to, span }: Draft['event']): Pick<Counted, 'key' | 'fix' | 'mayHide'> {
+function missingParent(
+  contract: Contract,
+  { from, to, span }: Draft['event'],
+): Pick<Counted, 'key' | 'fix' | 'mayHide'> {
   const isOwnCall = span.sender.aliases === undefined;
   const lifelines = isOwnCall ? arrowIndexOf(contract).lifelinesNamed(from) : [];
   return {
     key: `the trace is incomplete: a span of ${isOwnCall ? from : to} has a missing parent`,
     fix: CHECK_EXPORT,
-    mayHide: contract.messages.filter((one) => one.kind !== 'reply' && lifelines.includes(Number(one.from))).map(({ drawn }) => drawn),
+    mayHide: contract.messages
+      .filter((one) => one.kind !== 'reply' && lifelines.includes(Number(one.from)))
+      .map(({ drawn }) => drawn),
   };
 }
 
