@@ -1,5 +1,4 @@
 import { hasSuspectOutcome } from '../../core/checker/review/outcomes.ts';
-import { isSuspectReply } from '../../core/checker/review/reply-fields.ts';
 import { isInFlight, type TraceEvent } from '../../core/trace/index.ts';
 import { blockingCalls } from '../../core/checker/review/unawaited.ts';
 import type { Automaton, Letter } from '../../core/checker/automaton/lazy-dfa.ts';
@@ -106,7 +105,7 @@ export function matchKinds(
       ...(ordered.length === 0
         ? { error: errorOf(event), isSetback: reportsSetback(event) }
         : { error: null, isSetback: false }),
-      hasAlarm: isSuspectReply(contract, event) || hasSuspectOutcome(contract, event, messages),
+      hasAlarm: hasSuspectOutcome(contract, event, messages),
       isUndrawnError: ordered.length > 0 && errorOf(event) !== null && ordered.every((one) => open.has(one)),
       unansweredArrow: arrowsOf(
         contract,

@@ -126,7 +126,7 @@ export class TraitReader {
 
     let key = `${Number(isBetweenParticipants)}${Number(isStray)}${Number(this.#only?.(event) ?? true)}`;
     for (const { message, isAsDrawn, sign, captures } of candidates)
-      key += ` ${message.index}${isAsDrawn ? '+' : '-'}${sign ?? ''}${captures.size}${differenceKey(contract, message.index, event)}${replyTextKey(contract, message.index, event)}${shownPartsKey(contract, message.index, event)}`;
+      key += ` ${message.index}${isAsDrawn ? '+' : '-'}${sign ?? ''}${captures.size}${differenceKey(contract, message.index, event)}${replyTextKey(contract, message.index, event)}${shownPartsKey(contract, message.index, event)}${outcomeKeyOf(event, branchLabelsOf(contract))}`;
     for (const { message } of candidates)
       for (const { placeholder, forms, isOneOfSeveral } of placeholderValues(
         withUncompared(contract),
@@ -150,7 +150,7 @@ export class TraitReader {
     if (ruled?.rules !== undefined) key += JSON.stringify(ruled.rules);
     key += status === undefined ? setbackKeyOf(event) : JSON.stringify(status);
     const outcome = spanOutcomeKeyOf(event);
-    key += outcome + (candidates.length > 0 ? outcomeKeyOf(event, branchLabelsOf(contract)) : '');
+    key += outcome;
     const hasOtherUse = outcome !== '' || isHop || isStray || scoping.length > preconditions;
     return {
       key,

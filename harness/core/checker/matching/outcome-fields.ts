@@ -1,6 +1,6 @@
 /** Finds the fields in which an event says how its step ended, whatever kind of event it is. */
 import { isFailingOutcome, type OutcomeKind } from '../../base/words/index.ts';
-import { foldValueName, type Contract } from '../../contract/index.ts';
+import { foldValueName } from '../../contract/index.ts';
 import { suppliedFields } from '../../operations/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import { BoundedMap } from '../base/bounded-map.ts';

@@ -25,6 +25,7 @@ import { readStatus, statusFits } from '../matching/status.ts';
 import { messageSubjects, messageText } from '../summary/arrow-names.ts';
 import type { Counted } from '../summary/counted.ts';
 import { drawsFailure, isInRetryLoop, showsFailure } from './drawn-failures.ts';
+import { isSuspectReply } from './reply-fields.ts';
 
 /** An event that has an outcome, one of the arrows that it matches, and the later events of its run. */
 interface Step {
@@ -58,6 +59,7 @@ export function warnOfOutcomes({ plan: { contract }, warnings }: FoundRuns, insi
 
 /** Whether an event has an outcome that only the rest of its run may explain, or that speaks against an arrow. */
 export const hasSuspectOutcome = (contract: Contract, event: TraceEvent, messages: readonly number[]): boolean =>
+  isSuspectReply(contract, event) ||
   allOutcomesOf(contract, event).some(
     (outcome) =>
       branchLabelsOf(contract).has(outcome.says) ||
