@@ -24,6 +24,7 @@ import { replyTextKey } from '../../core/checker/matching/reply-texts.ts';
 import { retryLoopsOf } from '../../core/checker/matching/retry-loops.ts';
 import { rulesOf } from '../../core/checker/matching/rules.ts';
 import { differenceKey } from '../../core/checker/matching/as-drawn.ts';
+import { branchLabelsOf, outcomeKeyOf } from '../../core/checker/matching/outcome-fields.ts';
 import { readStatus } from '../../core/checker/matching/status.ts';
 import { NO_VALUES } from '../../core/checker/matching/value-sets.ts';
 import { checkedMarksOf } from '../../core/checker/monitor/values/run-values.ts';
@@ -125,7 +126,7 @@ export class TraitReader {
 
     let key = `${Number(isBetweenParticipants)}${Number(isStray)}${Number(this.#only?.(event) ?? true)}`;
     for (const { message, isAsDrawn, sign, captures } of candidates)
-      key += ` ${message.index}${isAsDrawn ? '+' : '-'}${sign ?? ''}${captures.size}${differenceKey(contract, message.index, event)}${replyTextKey(contract, message.index, event)}${shownPartsKey(contract, message.index, event)}`;
+      key += ` ${message.index}${isAsDrawn ? '+' : '-'}${sign ?? ''}${captures.size}${differenceKey(contract, message.index, event)}${replyTextKey(contract, message.index, event)}${shownPartsKey(contract, message.index, event)}${outcomeKeyOf(event, branchLabelsOf(contract))}`;
     for (const { message } of candidates)
       for (const { placeholder, forms, isOneOfSeveral } of placeholderValues(
         withUncompared(contract),
