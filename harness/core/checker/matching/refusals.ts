@@ -64,7 +64,7 @@ export function undrawnAlarm(contract: Contract, event: TraceEvent, { calls, rep
 }
 
 /** With `alt status == "paid"`, or a binding's condition on that reply's `status`, the diagram says what each value means. */
-function testedFields({ values, guards = [] }: Contract, { calls, reply }: Answered): Fields {
+export function testedFields({ values, guards = [] }: Contract, { calls, reply }: Answered): Fields {
   const drawn = (values?.fragments ?? [])
     .flatMap((fragment) => fragment.values)
     .flatMap(({ sources }) => sources.flat())
@@ -77,6 +77,10 @@ function testedFields({ values, guards = [] }: Contract, { calls, reply }: Answe
 /** Whether a reply arrow cannot stand for an error. */
 export const drawsSuccess = (contract: Contract, { index }: ContractMessage): boolean =>
   setbacksRuledOut(contract)[index]?.includes('error') === true;
+
+/** Whether a reply arrow says that its call was granted, as `updated` does and `the number left` does not. */
+export const drawsGrant = (contract: Contract, message: number): boolean =>
+  setbacksRuledOut(contract)[message]?.includes('refusal') === true;
 
 /** Whether an event says that its call failed, while the arrow draws a success. The rules for statuses come first. */
 export function refusesDrawn(contract: Contract, message: ContractMessage, event: TraceEvent): boolean {

@@ -18,7 +18,7 @@ import { perContract } from './per-contract.ts';
 import { LEADING_STATUS, readStatus, statusFits } from './status.ts';
 import { NO_VALUES } from './value-sets.ts';
 import { allowsMessage } from './value-marks.ts';
-import { refusesDrawn, undrawnAlarm, drawsSuccess, setbackWordOf } from './refusals.ts';
+import { refusesDrawn, undrawnAlarm, drawsGrant, drawsSuccess, setbackWordOf } from './refusals.ts';
 import { subjectOf } from '../../verdict/index.ts';
 
 /** A label without its status code, markup and case. */
@@ -146,8 +146,16 @@ export function isInOtherWords(contract: Contract, index: number, event: TraceEv
   const drawn = proseOf(contract.drawn[contract.messages[index]?.drawn ?? -1]?.text ?? '');
   const said = proseOf(event.label);
   if (GENERAL_SUCCESS.test(lettersOf(said))) return describesError(drawn);
-  const isData = DATA.test(said) && setbackWordOf(event) === undefined;
-  return !isData && lettersOf(said) !== lettersOf(drawn);
+  return !isHarmlessData(contract, index, event) && lettersOf(said) !== lettersOf(drawn);
+}
+
+/** `0`, `0 rows` and `-1`. */
+const NOT_POSITIVE = /^(?:[-−][\d.,]+|0+(?:[.,]0+)?)(?: ?\p{L}+)?$/u;
+
+/** Any number may be `the number left`, but zero is no sign of `updated`. */
+function isHarmlessData(contract: Contract, index: number, event: TraceEvent): boolean {
+  if (NOT_POSITIVE.test(event.label.trim()) && drawsGrant(contract, index)) return false;
+  return DATA.test(proseOf(event.label)) && setbackWordOf(event) === undefined;
 }
 
 const lettersOf = (text: string): string => text.replace(/[^\p{L}\p{N}]+/gu, '');
