@@ -36,3 +36,6 @@ export type { Machine } from './automaton/step.ts';
 export { rolesIn, withMembers } from './matching/members.ts';
 export { entryLines, familyOf, isBlank, roleEntries, type RoleEntry } from './matching/roles/index.ts';
 export type { SavedMark } from './summary/saved-mark.ts';
+export { acceptsAnyText } from './matching/reply-texts.ts';
+export { statusFits } from './matching/status.ts';
+export { removeMessages } from './planning/remove-messages.ts';

@@ -10,6 +10,8 @@ export interface WireMessage {
   readonly from: string;
   readonly to: string;
   readonly connection: number;
+  /** Its receiver has opened that connection. */
+  readonly isBack?: true | undefined;
   /** `log` is a line in the log of `from`, which was written before `readMs`. */
   readonly form: 'http' | 'text' | 'binary' | 'log';
   /** Its start. HTTP has its first line and its body, and a binary message its printable parts. It is private. */

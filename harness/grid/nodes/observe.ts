@@ -9,6 +9,7 @@ import { recordingOf, violatesWhateverFollows, type Observation } from './record
 import { scenarioOf } from './scenarios.ts';
 import type { Setting } from './setting.ts';
 import { clientsServed, loggingNodes, unloggedRuns } from './silence.ts';
+import { awaitsLogs } from './wire/first-logs.ts';
 
 const LOOK_AGAIN_MS = 200;
 /** Logs without any arrow by then are not the trace, if that is still open. */
@@ -43,7 +44,7 @@ export const extended = ({ startUp, whole, own }: History, later: Stretch): Hist
 /** A failure counts once the logs have stopped growing. A missing message may still come, so it is waited for. */
 export async function watchLogs(served: Served, run: ClientsRun): Promise<Outcome> {
   const { cluster, earlier } = served;
-  const { system, contracts, quietMs, trace, choice } = cluster.setting;
+  const { system, contracts, quietMs, trace } = cluster.setting;
   await cluster.tell({ kind: 'end-delays' });
   await cluster.rest();
   const startMs = performance.now();
@@ -63,7 +64,7 @@ export async function watchLogs(served: Served, run: ClientsRun): Promise<Outcom
     const isCertain = failing.every(
       ({ contract, recording }) => later.isEmpty && violatesWhateverFollows(contract, recording),
     );
-    const waitMs = choice.awaitsLogs(observation) ? quietMs : FIRST_LINE_MS;
+    const waitMs = awaitsLogs(observation, cluster.setting) ? quietMs : FIRST_LINE_MS;
     if ((observation.started.length > 0 && isCertain) || performance.now() > startMs + waitMs)
       return outcomeOf(observation, run.clients, cluster.setting);
     await cluster.wait(LOOK_AGAIN_MS);

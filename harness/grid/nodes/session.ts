@@ -16,6 +16,7 @@ import { recordingOf, type Observation } from './recording.ts';
 import { idOf, plainSquare, scenarioOf, type NodeSquare } from './scenarios.ts';
 import type { Setting } from './setting.ts';
 import { readStartUp, runSetup, startNodes } from './start-up.ts';
+import { decideTrace } from './wire/first-logs.ts';
 import { WirePlayer } from './wire/player.ts';
 
 const START_TRIES = 4;
@@ -153,7 +154,7 @@ export class Session {
     await wire?.recorder.begin(square.schedule, { isDisturbed: false });
     const run = await runClients(cluster, square);
     const ofLogs = await watchLogs(served, run);
-    if (wire === undefined || choice.decideBy(ofLogs.observation) === 'logs') {
+    if (wire === undefined || decideTrace(ofLogs.observation, this.#setting) === 'logs') {
       this.#wire = undefined;
       await cluster.tell({ kind: 'untap' });
       return ofLogs;

@@ -204,9 +204,8 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
   }
 
   notPlayed(contract: Contract): readonly string[] {
-    const { taken, faults, holds, choice } = this.#planning;
-    if (this.#isReplay) return [];
-    return choice.kind === 'wire' ? [] : [...taken.unseen(contract), ...faults.notPlayed()];
+    const { taken, faults, choice } = this.#planning;
+    return this.#isReplay || choice.kind === 'wire' ? [] : [...taken.unseen(contract), ...faults.notPlayed()];
   }
 
   fixedTiming(): string | undefined {

@@ -1,6 +1,5 @@
 /** Gives the checker a diagram's events on the wire, and adds to its verdict what they rest on. */
-import { acceptsAnyText } from '../../core/checker/matching/reply-texts.ts';
-import { removeMessages } from '../../core/checker/planning/remove-messages.ts';
+import { acceptsAnyText, removeMessages } from '../../core/checker/index.ts';
 import type { Contract, ContractMessage } from '../../core/contract/index.ts';
 import type { Trace, WireFacts } from '../../core/trace/index.ts';
 import {
@@ -12,7 +11,7 @@ import {
   type SpecVerdict,
   type Violation,
 } from '../../core/verdict/index.ts';
-import { mayWaitFor, memberOf, type WireDiagram } from './arrows.ts';
+import { mayWaitFor, memberOf, type WireArrow, type WireDiagram } from './arrows.ts';
 import { eventsOf, type RunReading } from './events.ts';
 import { doubtOf, notesOf, quoted, unfoundNotes, unpairedMessages } from './notes.ts';
 import { readWire } from './read-wire.ts';
@@ -77,7 +76,7 @@ function contractOf(readings: readonly RunReading[], wire: WireReading, unfound:
   const own: Contract = {
     ...contract,
     order: 'causal',
-    messages: contract.messages.map((message) => withOwnText(message, wire.diagram)),
+    messages: contract.messages.map((message) => withOwnText(withoutStatus(message, wire), wire.diagram)),
     unordered: [...unordered, ...acrossConnections(runs)],
     rules: rules.filter((rule) => rule.kind !== 'within' || !delayed.includes(rule.arrow)),
   };
@@ -87,9 +86,19 @@ function contractOf(readings: readonly RunReading[], wire: WireReading, unfound:
   return removeMessages(own, new Map(removed));
 }
 
+const isMessageOf = ({ target }: WireArrow, message: ContractMessage): boolean =>
+  target.messages.some(({ index }) => index === message.index);
+
+/** A drawn `OK` asks for a status only of HTTP. */
+function withoutStatus(message: ContractMessage, { runs }: WireReading): ContractMessage {
+  const { status, ...match } = message.match;
+  const isOther = (one: Found): boolean => isMessageOf(one.arrow, message) && one.message.form !== 'http';
+  return status !== undefined && runs.some(({ found }) => found.some(isOther)) ? { ...message, match } : message;
+}
+
 /** The checker takes a reply in any words, and `OK` for any branch. But here, each event has the text of its own arrow. */
 function withOwnText(message: ContractMessage, { arrows }: WireDiagram): ContractMessage {
-  const { target } = arrows.find((arrow) => arrow.target.messages.includes(message)) ?? {};
+  const { target } = arrows.find((arrow) => isMessageOf(arrow, message)) ?? {};
   if (target === undefined || !acceptsAnyText(message)) return message;
   const { replyWords } = message.match;
   return { ...message, match: { ...message.match, ...(replyWords ? { words: replyWords } : { label: target.label }) } };

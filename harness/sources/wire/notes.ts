@@ -151,7 +151,7 @@ function undrawnFanOuts({ found, scenario }: WireRun): readonly string[] {
   return groupsOf(scenario.isDisturbed ? [] : single, ({ arrow }) => arrow).flatMap((own) => {
     const [{ arrow }, { size }] = [own[0], new Set(own.map(({ message }) => message.to))];
     const loop = `loop for each ${arrow.target.to.name.toLowerCase()}`;
-    const advice = `draw it and its reply inside "${loop}", or "${loop}, until a majority" if not all must answer`;
+    const advice = `draw those members as one participant, with it and its reply inside "${loop}", or "${loop}, until a majority" if not all must answer`;
     return size > 1 ? `${quoted(arrow)} reaches ${size} members, but is drawn for one; ${advice}` : [];
   });
 }

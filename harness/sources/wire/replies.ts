@@ -1,9 +1,9 @@
 /** Finds the reply to a request, and says whether it is a drawn one. */
 import { describesError, failureWordIn, suggestsError } from '../../core/base/words/index.ts';
-import { statusFits } from '../../core/checker/matching/status.ts';
+import { statusFits } from '../../core/checker/index.ts';
 import { WIRE_CLIENT, type WireMessage } from '../../core/trace/index.ts';
 import { isOnRoute, isReply, repliesTo, type WireArrow } from './arrows.ts';
-import { isFailure, kindOf } from './kinds.ts';
+import { isFailure, kindOf, stemsIn } from './kinds.ts';
 import { teaches, type Basis } from './lessons.ts';
 import type { Context, Found, WireRun } from './types.ts';
 import { bestByWords, fitsExactly } from './words.ts';
@@ -136,7 +136,7 @@ class ReplyPairing {
   /** A failure is an arrow that says so, or a later branch. A success is any arrow that does not state an error. */
   #candidates(): readonly WireArrow[] {
     const open = this.#arrows.filter(({ target }) => target.phrases.length === 0);
-    if (isFailure(this.#message)) return open.filter(({ target }, at) => at > 0 || suggestsError(target.meaning));
+    if (isFailure(this.#message)) return open.filter((arrow, at) => at > 0 || drawsFailure(arrow, open, this.#message));
     const successes = open.filter(({ target }) => !describesError(target.meaning));
     return successes.length > 0 ? successes : open;
   }
@@ -164,6 +164,13 @@ class ReplyPairing {
     if (isCertain && lessons.knows(arrow)) this.#run.unusual.push({ ...this.#reply, arrow });
     return arrow;
   }
+}
+
+/** The success of `cancel` or `invalidate` sounds like an error. So it needs a success beside it, or the message's own word. */
+function drawsFailure({ target, stems }: WireArrow, replies: readonly WireArrow[], message: WireMessage): boolean {
+  const hasSuccess = replies.some((other) => !suggestsError(other.target.meaning));
+  const said = stemsIn(failureWordIn(kindOf(message)) ?? '');
+  return suggestsError(target.meaning) && (hasSuccess || !said.isDisjointFrom(stems));
 }
 
 /** Whether the label has this very status, as `404` and `5xx` may. A word such as `OK` is too general. */

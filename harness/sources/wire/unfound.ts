@@ -2,7 +2,7 @@
 import { enclosingOperands, type PlacedOperand } from '../../core/contract/index.ts';
 import type { WireFacts } from '../../core/trace/index.ts';
 import { isOnRoute, isReply, isToItself, type WireArrow } from './arrows.ts';
-import type { WireReading } from './types.ts';
+import type { Found, WireReading } from './types.ts';
 
 /** An arrow that is left out of the check, which blocks a pass. */
 export interface Unfound {
@@ -12,16 +12,18 @@ export interface Unfound {
   readonly isAwaited: boolean;
 }
 
-/** An arrow that some run has had is required of the others. So is a reply, if its link carries anything. */
+/** An arrow that some run has had is required of the others. So is a reply, if its sender uses our proxy. */
 export function unfoundArrows(wire: WireReading, facts: WireFacts): readonly Unfound[] {
   const { arrows } = wire.diagram;
-  const seen = new Set(wire.runs.flatMap(({ found }) => found.map(({ arrow }) => arrow)));
+  const found = wire.runs.flatMap((run) => run.found);
+  const seen = new Set(found.map(({ arrow }) => arrow));
   if (seen.size === 0) return [];
   const isDue = dueTest(seen, wire);
-  const hasCall = ({ calls }: WireArrow): boolean =>
-    [...seen].some(({ target }) => target.messages.some(({ index }) => calls.includes(index)));
+  const callsOf = ({ calls }: WireArrow): readonly Found[] =>
+    found.filter(({ arrow }) => arrow.target.messages.some(({ index }) => calls.includes(index)));
   const isMissing = (arrow: WireArrow): boolean =>
-    isReply(arrow) && hasCall(arrow) && facts.messages.some((message) => isOnRoute(message, arrow));
+    isReply(arrow) &&
+    callsOf(arrow).some(({ message }) => message.isBack ?? facts.messages.some((one) => isOnRoute(one, arrow)));
   return arrows.flatMap((arrow) => {
     const obstacle = obstacleTo(arrow);
     if (seen.has(arrow) || isMissing(arrow) || (obstacle === undefined && !isDue(arrow))) return [];
@@ -57,10 +59,13 @@ function causeOf(arrow: WireArrow, { links }: WireReading, { messages }: WireFac
   const route = `from ${from.name} to ${to.name}`;
   const onRoute = messages.filter((message) => isOnRoute(message, arrow));
   if (onRoute.length === 0)
-    return `no proxy saw a message ${route}; a node must get the other's address from its command, or announce its {public.address}`;
-  if (onRoute.every((message) => links.isHeartbeat(message)))
+    return `no proxy saw a message ${route}; either none is sent, or the node must get the other's address from its command, or announce its {public.address}`;
+  const heartbeats = onRoute.filter((message) => links.isHeartbeat(message));
+  if (heartbeats.length === onRoute.length)
     return `the link ${route} is busy between runs, and no message on it has the run's ID; pass {run} to the client, and turn off encryption and compression`;
+  if (heartbeats.some(({ form }) => form === 'binary'))
+    return `no further message ${route} has the run's ID, and a binary one without it cannot be told from a heartbeat`;
   return template === undefined
-    ? `no message ${route} is left for it; if it shares one with another arrow, draw them as one`
+    ? `no message ${route} is left for it; it is not sent, has no {run} on a busy link, or shares a message with another arrow`
     : `no request ${route} has that method and path`;
 }

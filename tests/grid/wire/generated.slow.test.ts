@@ -16,7 +16,9 @@ const traits = fc.record({
 });
 const leaf = fc.tuple(traits, fc.constantFrom(1, 2, 3, 4)).map(([own, members]) => ({ ...own, members, calls: [] }));
 const callerOf = <Call>(call: fc.Arbitrary<Call>) =>
-  fc.tuple(traits, fc.array(call, { minLength: 1, maxLength: 2 })).map(([own, calls]) => ({ ...own, members: 1, calls }));
+  fc
+    .tuple(traits, fc.array(call, { minLength: 1, maxLength: 2 }))
+    .map(([own, calls]) => ({ ...own, members: 1, calls }));
 
 type Unnamed = Omit<Service, 'name' | 'calls'> & { readonly calls: readonly Unnamed[] };
 
@@ -25,21 +27,26 @@ const named = (service: Unnamed, names: string[]): Service => ({
   name: String(names.shift()),
   calls: service.calls.map((call) => named(call, names)),
 });
-const system = callerOf(fc.oneof(leaf, callerOf(leaf))).map((root) => named({ ...root, resendMs: undefined }, [...NAMES]));
+const system = callerOf(fc.oneof(leaf, callerOf(leaf))).map((root) =>
+  named({ ...root, resendMs: undefined }, [...NAMES]),
+);
 /** Each message is split in two, or sent whole. */
 const cuts = fc.array(fc.nat(40), { minLength: 1, maxLength: 7 });
 
 async function verdictsOn(root: Service, places: readonly number[], unawaited?: Service) {
   let count = 0;
   const simulation = new Simulation(root, (length) => Number(places[count++ % places.length]) % length, unawaited);
-  const verdictOn = (recording: Recording) => quickVerdict(contractFor(simulation.contract, recording.groups), recording);
+  const verdictOn = (recording: Recording) =>
+    quickVerdict(contractFor(simulation.contract, recording.groups), recording);
   const verdicts = [verdictOn(await simulation.playUsual())];
   for (const hold of simulation.holds) verdicts.push(verdictOn(await simulation.playHold(hold)));
   return verdicts;
 }
 
 const textsOf = (verdicts: Awaited<ReturnType<typeof verdictsOn>>) =>
-  verdicts.flatMap(({ instances }) => instances.flatMap(({ violations }) => violations.slice(0, 1).map(({ text }) => text)));
+  verdicts.flatMap(({ instances }) =>
+    instances.flatMap(({ violations }) => violations.slice(0, 1).map(({ text }) => text)),
+  );
 
 afterEach(() => void jest.restoreAllMocks());
 
@@ -63,7 +70,9 @@ test('without one wait, they violate at the arrow that should have waited', asyn
       const next = caller.calls[at + 1];
       const early = next === undefined ? replyLabel(caller) : requestLabel(next);
       const texts = textsOf(await verdictsOn(root, places, service));
-      expect(texts).toContainEqual(expect.stringContaining(`"${early}" was sent while "${requestLabel(service)}" was held`));
+      expect(texts).toContainEqual(
+        expect.stringContaining(`"${early}" was sent while "${requestLabel(service)}" was held`),
+      );
     }),
     { seed: 2, numRuns: 40, endOnFailure: true },
   );

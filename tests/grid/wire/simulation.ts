@@ -20,7 +20,7 @@ export interface Planned {
   readonly members: 'first' | 'last';
 }
 
-export function contractOf(root: Service): Contract {
+function contractOf(root: Service): Contract {
   const [diagram] = readDocument(['sequenceDiagram', ...linesOf('Client', root)].join('\n'), 'flow.mmd').value;
   const contract = diagram && compileContract(diagram, []).value;
   if (!contract) throw new Error('the generated diagram is invalid');
@@ -54,7 +54,9 @@ export class Simulation {
 
   get holds(): Planned[] {
     return heldArrowsOf(this.contract, this.#recorder.facts()).flatMap((arrow) =>
-      (['first', 'last'] as const).slice(0, arrow.enough < arrow.links.length ? 2 : 1).map((members) => ({ arrow, members })),
+      (['first', 'last'] as const)
+        .slice(0, arrow.enough < arrow.links.length ? 2 : 1)
+        .map((members) => ({ arrow, members })),
     );
   }
 
@@ -68,7 +70,7 @@ export class Simulation {
     await holding.during(async () => void (client = this.#runClient()));
     this.#network.advance(600);
     await client;
-    if (!process.env['GO'] && holding.held.length === 0) throw new Error(`arrow ${arrow.arrows[0]} was not held`);
+    if (holding.held.length === 0) throw new Error(`arrow ${arrow.arrows[0]} was not held`);
     return this.#recording('a hold');
   }
 

@@ -20,7 +20,6 @@ const SAME_MESSAGE_MS = 100;
 const REQUEST_LINE = /^[A-Z-]+ \S+ HTTP\/1\.[01]\r?\n/;
 const START_OF_REQUEST_LINE = /^[A-Z-]+(?: \S*(?: (?:H[TP/.01]*\r?)?)?)?$/;
 const LINE_CHARS_MAX = 16_384;
-// eslint-disable-next-line no-control-regex -- these are what makes a chunk binary
 const CONTROL = /[\0-\x08\x0e-\x1f]/;
 /** A character of UTF-8 has up to so many bytes after its first. */
 const CUT_BYTES_MAX = 3;

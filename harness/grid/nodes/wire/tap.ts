@@ -59,7 +59,10 @@ export class Tap {
   /** `from` has connected to `to`. */
   listen(from: string, to: string): Listener {
     const connection = ++this.#connectionCount;
-    const framing = new Framing([this.#opener(from, to, connection), this.#opener(to, from, connection)]);
+    const framing = new Framing([
+      this.#opener({ from, to, connection }),
+      this.#opener({ from: to, to: from, connection, isBack: true }),
+    ]);
     return (side, bytes, readMs) => {
       const touched = (this.#touched = new Set());
       framing.push(side, bytes, readMs);
@@ -71,12 +74,13 @@ export class Tap {
     };
   }
 
-  #opener(from: string, to: string, connection: number): Opener {
+  #opener(way: Pick<WireMessage, 'from' | 'to' | 'connection' | 'isBack'>): Opener {
+    const { from, to } = way;
     // An ID may be split between two chunks, also where each is a message.
     let tail = '';
     return (head): Draft => {
       const budget = this.#budgetOf(from, to);
-      const entry: Entry = { ...this.#placeIn(budget, from), from, to, connection, ...head, text: '', readMs: 0 };
+      const entry: Entry = { ...this.#placeIn(budget, from), ...way, ...head, text: '', readMs: 0 };
       if (budget.spare.get(from) === entry.id) this.#holders.set(entry.id, entry);
       return {
         id: entry.id,

@@ -1,0 +1,27 @@
+/** Says whether the logs of the first scenario are the trace, if the config has left that open. */
+import { hasNote, type SpecVerdict } from '../../../core/verdict/index.ts';
+import { quickVerdict } from '../../verdicts.ts';
+import { recordingOf, type Observation } from '../recording.ts';
+import type { Setting } from '../setting.ts';
+import type { TraceKind } from './choice.ts';
+
+const verdictsOn = (observation: Observation, { contracts, system }: Setting): readonly SpecVerdict[] =>
+  contracts.map((one) => quickVerdict(one, recordingOf(observation, one, system)));
+
+const hasArrows = ({ counts }: SpecVerdict): boolean => counts.taken > 0;
+
+const isDecided = (verdict: SpecVerdict): boolean =>
+  ['conforms', 'violates'].includes(verdict.outcome) && !hasNote(verdict, 'guessed-line', 'unmatched-route');
+
+/** Whether more lines could still make the logs the trace. */
+export function awaitsLogs(observation: Observation, setting: Setting): boolean {
+  const { kind } = setting.choice;
+  return kind === undefined ? verdictsOn(observation, setting).some(hasArrows) : kind === 'logs';
+}
+
+/** The logs are the trace if their own words decide a diagram, or if they name their senders and receivers. */
+export function decideTrace(observation: Observation, setting: Setting): TraceKind {
+  const { lines } = observation.history.own.read().trace;
+  const speaks = verdictsOn(observation, setting).some(lines === undefined ? hasArrows : isDecided);
+  return setting.choice.choose(speaks ? 'logs' : 'wire');
+}

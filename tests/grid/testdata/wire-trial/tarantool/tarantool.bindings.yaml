@@ -1,0 +1,1 @@
+accept: { unread-arrow: ["CONFIRM"] }
