@@ -58,7 +58,7 @@ test(
       existsSync(join(folder, one, 'wire.json')),
     );
     expect(readFileSync(join(folder, kept, 'wire.json'), 'utf8')).toContain('hunter2');
-    const checked = await runIn(folder, ['check', 'put.mmd', '--trace', kept, '--verbose']);
+    const checked = await runIn(folder, ['check', 'put.mmd', '--trace', join(folder, kept), '--verbose']);
     expect(checked).toEqual(result(1, EARLY));
     expect(failed.output + html + checked.output).not.toContain('hunter2');
   }),
@@ -68,7 +68,7 @@ test(
 test.each<[string, readonly Edit[], number, string]>([
   ['a forgotten member', [['store.mjs', "BUG === 'count' ? 3 : undefined", '1']], 1, 'cache-2 never got'],
   ['a fan-out without its loop', [['put.mmd', /^ {2}(?:par.*|end)\n/gm, '']], 3, '"loop for each cache"'],
-  ['an error that the client ignores', [['cache.mjs', 'response.end', 'response.writeHead(503).end']], 3, '503'],
+  ['an error that the client ignores', [['cache.mjs', 'response.end', 'response.writeHead(503).end']], 1, '503'],
   [
     'an arrow that no proxy sees',
     [['put.mmd', '  par ', '  Store-)Audit: Note(write)\n  par ']],

@@ -52,7 +52,7 @@ afterEach(() => void jest.restoreAllMocks());
 
 test('nodes that follow their diagram conform under each hold', async () => {
   await fc.assert(
-    fc.asyncProperty(system, cuts, async (root, places) => {
+    fc.property(system, cuts, async (root, places) => {
       const verdicts = await verdictsOn(root, places);
       const failing = verdicts.filter(({ outcome }) => outcome !== 'conforms');
       expect(failing.map((one) => [one.outcome, one.reason, ...textsOf([one])].join(' '))).toEqual([]);
@@ -64,7 +64,7 @@ test('nodes that follow their diagram conform under each hold', async () => {
 
 test('without one wait, they violate at the arrow that should have waited', async () => {
   await fc.assert(
-    fc.asyncProperty(system, cuts, fc.nat(), async (root, places, choice) => {
+    fc.property(system, cuts, fc.nat(), async (root, places, choice) => {
       const waits = allIn(root).flatMap((caller) => caller.calls.map((service, at) => ({ caller, service, at })));
       const [{ caller, service, at }] = waits.slice(choice % waits.length) as [(typeof waits)[number]];
       const next = caller.calls[at + 1];

@@ -90,17 +90,26 @@ export class Nodes {
         waiting.push(() => {
           connection(1, reply, onReply);
         });
-        if (isFirst) this.#network.after(service.workMs, () => this.#work(to, service.calls, run, answer));
+        if (isFirst)
+          this.#network.after(service.workMs, () => {
+            this.#work(to, service.calls, run, answer);
+          });
         else if (isDone) answer();
       });
     };
     attempt(true);
-    if (service.resendMs !== undefined) this.#network.after(service.resendMs, () => isAnswered || attempt(false));
+    if (service.resendMs !== undefined)
+      this.#network.after(service.resendMs, () => {
+        if (!isAnswered) attempt(false);
+      });
   }
 
   #work(name: string, [next, ...rest]: readonly Service[], run: string, done: () => void): void {
     if (next === undefined) done();
-    else this.call(name, next, run, () => this.#work(name, rest, run, done));
+    else
+      this.call(name, next, run, () => {
+        this.#work(name, rest, run, done);
+      });
   }
 
   #connectionOf(from: string, to: string, { protocol }: Service): Connection {
@@ -112,7 +121,11 @@ export class Nodes {
     if (service.heartbeatMs === undefined) return;
     const [ping, pong] = PROTOCOLS[service.protocol].heartbeat;
     const connection = this.#connectionOf(from, to, service);
-    connection(0, ping, () => connection(1, pong));
-    this.#network.after(service.heartbeatMs, () => this.#beat(from, to, service));
+    connection(0, ping, () => {
+      connection(1, pong);
+    });
+    this.#network.after(service.heartbeatMs, () => {
+      this.#beat(from, to, service);
+    });
   }
 }

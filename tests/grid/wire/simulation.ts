@@ -67,7 +67,10 @@ export class Simulation {
     const scene = { cluster, recorder, peerLinks: [], violates: () => false };
     const holding = new Holding({ point, members, ms: 500 }, { ...arrow, point, contract }, scene);
     let client = Promise.resolve();
-    await holding.during(async () => void (client = this.#runClient()));
+    await holding.during(() => {
+      client = this.#runClient();
+      return Promise.resolve();
+    });
     this.#network.advance(600);
     await client;
     if (holding.held.length === 0) throw new Error(`arrow ${arrow.arrows[0]} was not held`);
@@ -103,7 +106,10 @@ function clusterOf(services: readonly Service[], contract: Contract, network: Ne
     nodes: services.flatMap((service) => namesOf(service).map((name) => ({ name, role: service.name }))),
     members: Object.fromEntries(groups.map((service) => [service.name, namesOf(service)])),
     setting: { contracts: [contract], quietMs: 3000, system: { roles } },
-    wait: (ms: number) => Promise.resolve(network.advance(ms)),
+    wait(ms: number) {
+      network.advance(ms);
+      return Promise.resolve();
+    },
     tell({ kind, table = {} }: { kind: string; table?: GateTable }) {
       if (kind === 'begin') network.tap.begin();
       if (kind === 'gates') network.setGates(table);
