@@ -3,6 +3,7 @@ import { acceptsAnyText, removeMessages } from '../../core/checker/index.ts';
 import type { Contract, ContractMessage } from '../../core/contract/index.ts';
 import type { Trace, WireFacts } from '../../core/trace/index.ts';
 import {
+  asNotes,
   excusedBy,
   specWithMissingEvidence,
   withFinding,
@@ -17,7 +18,7 @@ import { doubtOf, notesOf, quoted, unfoundNotes, unpairedMessages } from './note
 import { readWire } from './read-wire.ts';
 import { checkedRuns, heldIn, readingsOf } from './readings.ts';
 import type { Found, WireReading, WireRun } from './types.ts';
-import { unfoundArrows, type Unfound } from './unfound.ts';
+import { unfoundArrows, whyNoRun, type Unfound } from './unfound.ts';
 
 type Check = (contract: Contract, trace: Trace) => SpecVerdict;
 
@@ -28,6 +29,10 @@ export function checkWire(drawn: Contract, facts: WireFacts, check: Check): Spec
   const wire = readWire(drawn, facts);
   const runs = checkedRuns(wire, facts);
   const unfound = unfoundArrows(wire, facts);
+  const advice = asNotes(
+    'advice',
+    unfoundNotes(whyNoRun(wire, facts)).map(({ text }) => text),
+  );
   const checkReading = (readings: readonly RunReading[], losses: readonly string[] = []): SpecVerdict => {
     const stopped = readings.filter(({ mayStop }) => mayStop).map(({ run }) => run);
     const trace = {
@@ -37,7 +42,7 @@ export function checkWire(drawn: Contract, facts: WireFacts, check: Check): Spec
       ...(losses.length > 0 && { losses }),
     };
     const verdict = withStopped(check(contractOf(readings, wire, unfound), trace), stopped);
-    return withNotes(verdict, [...unfoundNotes(unfound), ...notesOf(readings, wire)]);
+    return withNotes(verdict, [...unfoundNotes(unfound), ...advice, ...notesOf(readings, wire)]);
   };
   const doubt = doubtOf(runs, wire);
   if (doubt !== undefined) return specWithMissingEvidence(checkReading([]), doubt);

@@ -32,6 +32,12 @@ export function unfoundArrows(wire: WireReading, facts: WireFacts): readonly Unf
   });
 }
 
+/** Why no run has begun, if none has. */
+export function whyNoRun(wire: WireReading, facts: WireFacts): readonly Unfound[] {
+  const arrows = wire.runs.some(({ found }) => found.length > 0) ? [] : wire.diagram.arrows.slice(0, 1);
+  return arrows.map((arrow) => ({ arrow, cause: obstacleTo(arrow) ?? causeOf(arrow, wire, facts), isAwaited: false }));
+}
+
 /** An arrow is due unless it is in a branch or loop of which no arrow has occurred. */
 function dueTest(seen: ReadonlySet<WireArrow>, { diagram }: WireReading): (arrow: WireArrow) => boolean {
   const { fragments = [], fanOuts = [] } = diagram.contract;
@@ -59,7 +65,7 @@ function causeOf(arrow: WireArrow, { links }: WireReading, { messages }: WireFac
   const route = `from ${from.name} to ${to.name}`;
   const onRoute = messages.filter((message) => isOnRoute(message, arrow));
   if (onRoute.length === 0)
-    return `no proxy saw a message ${route}; either none is sent, or the node must get the other's address from its command, or announce its {public.address}`;
+    return `no proxy saw a message ${route}; either none is sent, or the sender must get the other's address from its command, or announce its {public.address}`;
   const heartbeats = onRoute.filter((message) => links.isHeartbeat(message));
   if (heartbeats.length === onRoute.length)
     return `the link ${route} is busy between runs, and no message on it has the run's ID; pass {run} to the client, and turn off encryption and compression`;

@@ -90,6 +90,12 @@ test.each<[string, readonly Edit[], number, string]>([
     0,
     '5 of 5 arrows checked',
   ],
+  [
+    'a client that asks nobody',
+    [[CONFIG, /client: .*/, 'client: exit 0']],
+    4,
+    'no proxy saw a message from Client to Store',
+  ],
   ['a setup that fails', [[CONFIG, '  client:', '  setup: exit 7\n  client:']], 2, 'setup'],
   [
     'a setup that uses the nodes',

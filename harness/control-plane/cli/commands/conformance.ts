@@ -60,11 +60,7 @@ export function addConformanceCommand(program: Command, run: Run): void {
       'with --grid: delay of a slow route (default: 150ms; simulated: 200ms; nodes: 50, 200 and 800ms)',
       duration,
     )
-    .option(
-      '--outage <duration>',
-      'with the faults of nodes: length of a pause or a partition (default: 2.5s)',
-      duration,
-    )
+    .option('--outage <duration>', 'for nodes: length of a long hold, a pause or a partition (default: 2.5s)', duration)
     .option('--replay <scenario>', 'with --grid: play only this scenario, as a report names it', once)
     .addOption(levelOption())
     .option('--fuzz <runs>', 'then run this many random scenarios of replica counts and timings', positiveCount)
