@@ -1,5 +1,6 @@
 import type { Contract } from '../../core/contract/index.ts';
-import type { InstanceVerdict, SpecVerdict } from '../../core/verdict/index.ts';
+import { withNotes, type InstanceVerdict, type SpecVerdict } from '../../core/verdict/index.ts';
+import { absentMemberNotes } from './absent-members.ts';
 import { addCounts, lossesOf, type SpanCounts } from './span-counts.ts';
 import { planOfResult, ResultSum, spansTraces, verdictOf, withSplitInstances, type SpecResult } from './spec-result.ts';
 
@@ -38,6 +39,18 @@ export function verdictsOfShards(
   contracts: readonly Contract[],
   shards: readonly Shard[],
   options: MergeOptions = {},
+): SpecVerdict[] {
+  const verdicts = summedVerdicts(contracts, shards, options);
+  return contracts.flatMap((contract, index) => {
+    const parts = shards.flatMap(({ results }) => results[index] ?? []);
+    return verdicts.slice(index, index + 1).map((verdict) => withNotes(verdict, absentMemberNotes(contract, parts)));
+  });
+}
+
+function summedVerdicts(
+  contracts: readonly Contract[],
+  shards: readonly Shard[],
+  options: MergeOptions,
 ): SpecVerdict[] {
   const { results: merged, counts } = sumOfShards(shards, options);
   const losses = [...(options.losses ?? []), ...(counts === undefined ? [] : lossesOf(counts))];

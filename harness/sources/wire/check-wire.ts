@@ -36,7 +36,7 @@ export function checkWire(drawn: Contract, facts: WireFacts, check: Check): Spec
   const checkReading = (readings: readonly RunReading[], losses: readonly string[] = []): SpecVerdict => {
     const stopped = readings.filter(({ mayStop }) => mayStop).map(({ run }) => run);
     const trace = {
-      events: eventsOf(readings, facts),
+      events: eventsOf(readings, wire.diagram, facts),
       begun: true,
       ended: stopped.length === 0,
       ...(losses.length > 0 && { losses }),

@@ -1,9 +1,10 @@
 /** Turns the arrows of runs into the events that the checker takes. */
 import { fillLabel, type SourcedEvent, type TraceEvent, type WireFacts } from '../../core/trace/index.ts';
-import { isReply, isToItself, type WireArrow } from './arrows.ts';
+import { isReply, isToItself, type WireArrow, type WireDiagram } from './arrows.ts';
 import { assignedValuesOf } from './assigned.ts';
 import type { Exchange } from './attempts.ts';
 import { fieldsOf, requestOf } from './kinds.ts';
+import { BETWEEN_MS, sentMsOf } from './send-times.ts';
 import type { Found, WireRun } from './types.ts';
 
 /** One reading of a run. */
@@ -13,11 +14,6 @@ export interface RunReading {
   /** It may lack its end, because it has met an error or was not confirmed under a delay or a hold. */
   readonly mayStop: boolean;
 }
-
-/** The proxies' clock counts in steps of a microsecond, so half of one lies between any two of its times. */
-const BETWEEN_MS = 0.0005;
-/** It keeps the drawn order of the sends that are moved into one such gap. */
-const STEP_MS = BETWEEN_MS / 1000;
 
 /** An event whose positions are still times. */
 interface Timed {
@@ -29,9 +25,13 @@ interface Timed {
 }
 
 /** In the order of their sends. A message that is still held is received after everything else. */
-export function eventsOf(readings: readonly RunReading[], facts: WireFacts): readonly SourcedEvent[] {
+export function eventsOf(
+  readings: readonly RunReading[],
+  diagram: WireDiagram,
+  facts: WireFacts,
+): readonly SourcedEvent[] {
   const endMs = facts.messages.reduce((last, { readMs, deliveredMs = readMs }) => Math.max(last, deliveredMs), 0) + 1;
-  const timed = readings.flatMap((reading) => timedEventsOf(reading, endMs, facts));
+  const timed = readings.flatMap((reading) => timedEventsOf(reading, endMs, diagram, facts));
   const ends = timed
     .flatMap((one) => [
       { one, ms: one.sentMs, isSend: true },
@@ -47,15 +47,20 @@ export function eventsOf(readings: readonly RunReading[], facts: WireFacts): rea
   });
 }
 
-function timedEventsOf({ run, exchanges }: RunReading, endMs: number, facts: WireFacts): readonly Timed[] {
+function timedEventsOf(
+  { run, exchanges }: RunReading,
+  endMs: number,
+  diagram: WireDiagram,
+  facts: WireFacts,
+): readonly Timed[] {
   return exchanges.flatMap(({ attempts, reply }) => {
     const [first] = attempts;
     const { message } = reply?.call ?? first;
     const arrivals = attempts.flatMap((one) => (one.message.to === message.to ? (one.message.deliveredMs ?? []) : []));
-    const sentMs = sentMsOf(first, run);
+    const sentMs = sentMsOf(first, run, diagram);
     const answer = reply && {
       event: eventOf(reply, run, facts),
-      sentMs: sentMsOf(reply, run),
+      sentMs: sentMsOf(reply, run, diagram),
       receivedMs: reply.message.deliveredMs ?? endMs,
       of: reply.message.id,
     };
@@ -66,25 +71,6 @@ function timedEventsOf({ run, exchanges }: RunReading, endMs: number, facts: Wir
     const request = { event, sentMs: Math.min(sentMs, receivedMs), receivedMs, of: first.message.id };
     return answer === undefined ? [request] : [request, answer];
   });
-}
-
-/**
- * We may read a message or a line late. So it counts as sent before each later arrow of its node on another connection,
- * unless its receiver has sent something in between that it may have waited for.
- */
-function sentMsOf({ arrow, message }: Found, { found }: WireRun): number {
-  const { from, to, readMs, connection } = message;
-  const passes = found.filter((one) => one.arrow === arrow && one.message.from === from && one.message.to === to);
-  if (arrow.most > 1 && passes.length > 1) return readMs;
-  const causes = found.filter((one) => one.message.from === to && one.message.to === from);
-  const causedMs = Math.max(
-    ...causes.flatMap(({ message: { deliveredMs = Infinity } }) => (deliveredMs < readMs ? deliveredMs : [])),
-  );
-  const later = found
-    .filter((one) => one.message.from === from && one.message.connection !== connection && !isToItself(one.arrow))
-    .filter((one) => one.arrow.message.index > arrow.message.index && one.message.readMs > causedMs)
-    .map((one) => one.message.readMs - BETWEEN_MS + (arrow.message.index - one.arrow.message.index) * STEP_MS);
-  return Math.min(readMs, ...later);
 }
 
 function eventOf(found: Found, run: WireRun, { groups }: WireFacts): Timed['event'] {

@@ -7,6 +7,8 @@ import { fieldsOfText, jsonEntries, type Attribute, type WireMessage } from '../
 const TELLING_FIELD =
   /^(?:type|kind|op|operation|cmd|command|method|action|event|msg|message|state|status|result|error)$/i;
 const WORD = /(?<![\p{L}\p{N}_-])\p{L}[\p{L}_-]*(?![\p{L}\p{N}_-])/u;
+/** As in `"error": ""`. */
+const NO_VALUE = /^(?:|0|none|null|nil)$/i;
 const FIRST_ERROR = 400;
 
 /** The stems of the words in a text. A word with a digit is a value. */
@@ -50,7 +52,9 @@ function sayingOf(message: WireMessage): string {
 
 function sayingOfField([name, value]: readonly [string, Attribute]): readonly string[] {
   if (typeof value === 'boolean') return [`${name}=${value}`];
-  return TELLING_FIELD.test(name) ? [`${name}=${WORD.exec(String(value))?.[0] ?? ''}`] : [];
+  return TELLING_FIELD.test(name) && !NO_VALUE.test(String(value))
+    ? [`${name}=${WORD.exec(String(value))?.[0] ?? ''}`]
+    : [];
 }
 
 /** Zero and negative numbers are no sign of success, as when Redis says that 0 replicas have a write. */

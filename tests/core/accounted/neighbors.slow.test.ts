@@ -277,3 +277,41 @@ describe('a difference that every run shows is no noise', () => {
     expect(await exitOf('A-)B: start(jobId); B-)C: build(jobId); C-)D: deploy(jobId)', logs, binding)).toBe(exit);
   });
 });
+
+describe('a reply arrow with fields', () => {
+  const paid = (fields: object): Files => ({
+    'trace.jsonl': jsonLines([
+      { from: 'Shop', to: 'Bank', message: 'charge', orderId: 1 },
+      { from: 'Bank', to: 'Shop', message: 'charged', orderId: 1, ...fields },
+    ]),
+  });
+
+  test.each([
+    [{ status: 502 }, 3],
+    [{ ok: false }, 3],
+    [{ error: 'card declined' }, 3],
+    [{ status: 200, ok: true, error: '' }, 0],
+  ])('with %j exits with %d', async (fields, exit) => {
+    expect(await exitOf('Shop->>Bank: charge(orderId); Bank-->>Shop: charged(orderId)', paid(fields))).toBe(exit);
+  });
+});
+
+test.each([
+  [2, 3],
+  [3, 0],
+])('shards with 3 and %d members merge to exit code %d', async (count, exit) => {
+  const folder = mkdtempSync(join(tmpdir(), 'asdrawn-accounted-'));
+  writeFileSync(
+    join(folder, 'flow.mmd'),
+    'sequenceDiagram\nWeb-)Store: put\npar for each cache\nStore-)Cache: drop\nend\n',
+  );
+  const results = [3, count].map((_, shard) => join(folder, `${shard}.json`));
+  for (const [shard, members] of [3, count].entries()) {
+    const drops = times(members, (index) => [{ from: 'Store', to: `cache-${index + 1}`, message: 'drop' }]);
+    writeFileSync(join(folder, 'trace.jsonl'), jsonLines([{ from: 'Web', to: 'Store', message: 'put' }, ...drops]));
+    await runIn(folder, ['check', 'flow.mmd', '--trace', 'trace.jsonl', '--save-result', String(results[shard])]);
+  }
+  const { code } = await runIn(folder, ['merge', ...results]);
+  rmSync(folder, { recursive: true });
+  expect(code).toBe(exit);
+});

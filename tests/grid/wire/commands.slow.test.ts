@@ -96,6 +96,8 @@ test.each<[string, readonly Edit[], number, string]>([
     4,
     'no proxy saw a message from Client to Store',
   ],
+  ['a reply with an empty error', [['cache.mjs', 'response.end()', `response.end('{"error":""}')`]], 0, '4 of 4'],
+  ['a reply with an error', [['cache.mjs', 'response.end()', `response.end('{"error":"full"}')`]], 1, 'Invalidated'],
   ['a setup that fails', [[CONFIG, '  client:', '  setup: exit 7\n  client:']], 2, 'setup'],
   [
     'a setup that uses the nodes',

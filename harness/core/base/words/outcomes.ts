@@ -16,7 +16,7 @@ const KINDS: readonly (readonly [RegExp, OutcomeKind])[] = [
   [/(?:\bexit|\breturn) ?(?:code|status)$/u, 'exit'],
   [/(?:status|code|result)$/u, 'status'],
   [/errors?(?: count)?$/u, 'errors'],
-  [/success$/u, 'success'],
+  [/success$|^ok$/u, 'success'],
 ];
 
 /** What kind of outcome a field is. */

@@ -237,7 +237,8 @@ const alternativesOf = perContract((contract) => {
   return new Map(pairs.filter(([, others]) => others.length > 0));
 });
 
-const hasDrawnFields = ({ kind, index, match }: ContractMessage): boolean =>
+/** Whether a reply arrow is matched by its type and its fields, as `Saved(id)` is. */
+export const hasDrawnFields = ({ kind, index, match }: ContractMessage): boolean =>
   kind === 'reply' && match.when === allowsMessage(index);
 
 /** Whether two arrows are in different branches of one `alt`. */

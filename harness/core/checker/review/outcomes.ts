@@ -10,6 +10,7 @@ import {
 } from '../../contract/index.ts';
 import type { FoundRuns } from '../../source.ts';
 import type { TraceEvent } from '../../trace/index.ts';
+import { alarmsOf } from '../matching/failure-fields.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import {
   branchLabelsOf,
@@ -20,7 +21,7 @@ import {
 } from '../matching/outcome-fields.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { testedFields } from '../matching/refusals.ts';
-import { undrawnFailureField } from '../matching/reply-texts.ts';
+import { hasDrawnFields, undrawnFailureField } from '../matching/reply-texts.ts';
 import { readStatus, statusFits } from '../matching/status.ts';
 import { messageSubjects, messageText } from '../summary/arrow-names.ts';
 import type { Counted } from '../summary/counted.ts';
@@ -46,7 +47,7 @@ export function warnOfOutcomes({ plan: { contract }, warnings }: FoundRuns, insi
   for (const matched of inside) {
     const { messages, sourced } = matched;
     const later = (): Later => (laterOf ??= laterEvents(contract, inside))(matched);
-    for (const outcome of allOutcomesOf(contract, sourced.event)) {
+    for (const outcome of allOutcomesOf(contract, sourced.event, messages)) {
       const objections = messagesOf(contract, messages).map((message) =>
         objectionTo(outcome, { contract, event: sourced.event, message, later }),
       );
@@ -60,7 +61,7 @@ export function warnOfOutcomes({ plan: { contract }, warnings }: FoundRuns, insi
 /** Whether an event has an outcome that only the rest of its run may explain, or that speaks against an arrow. */
 export const hasSuspectOutcome = (contract: Contract, event: TraceEvent, messages: readonly number[]): boolean =>
   isSuspectReply(contract, event) ||
-  allOutcomesOf(contract, event).some(
+  allOutcomesOf(contract, event, messages).some(
     (outcome) =>
       branchLabelsOf(contract).has(outcome.says) ||
       messagesOf(contract, messages).some((message) =>
@@ -68,10 +69,23 @@ export const hasSuspectOutcome = (contract: Contract, event: TraceEvent, message
       ),
   );
 
-/** The rules for statuses read only replies. So the status of any other message is an outcome, unless it is its text. */
-function allOutcomesOf(contract: Contract, event: TraceEvent): readonly OutcomeField[] {
-  const fields = outcomesOf(event, branchLabelsOf(contract));
-  const status = event.kind === 'reply' || event.span !== undefined ? 0 : (readStatus(event)?.http ?? 0);
+/** The rules for statuses and errors read only replies, and leave out an arrow with fields, such as `charged(orderId)`. */
+const isReadAsReply = (event: TraceEvent, arrows: readonly ContractMessage[]): boolean =>
+  event.span !== undefined || (event.kind === 'reply' && !arrows.some(hasDrawnFields));
+
+/** The fields `error` and `success`, if the arrow is a reply with fields. */
+const alarmsOn = (event: TraceEvent, arrows: readonly ContractMessage[]): readonly OutcomeField[] =>
+  (arrows.some(hasDrawnFields) ? alarmsOf(event) : [])
+    .filter(({ word }) => word === 'error' || word === 'false')
+    .map(({ field }) => ({ field, says: '', isFailure: true }));
+
+/** The status of a message that is not read as a reply is an outcome, unless it is its text. */
+function allOutcomesOf(contract: Contract, event: TraceEvent, messages: readonly number[]): readonly OutcomeField[] {
+  const arrows = messagesOf(contract, messages);
+  const own = outcomesOf(event, branchLabelsOf(contract));
+  if (isReadAsReply(event, arrows)) return own;
+  const fields = [...own, ...alarmsOn(event, arrows).filter(({ field }) => !own.some((one) => one.field === field))];
+  const status = readStatus(event)?.http ?? 0;
   const says = String(status);
   return status < 400 || event.label.includes(says) ? fields : [...fields, { field: 'status', says, isFailure: true }];
 }
@@ -113,10 +127,11 @@ function undrawnFailure({ field, isFailure }: OutcomeField, step: Step): Objecti
   return isHandled ? undefined : { kind: 'undrawn-error', key: 'reports a failure, and the diagram shows none' };
 }
 
-/** `reply-fields.ts` reads the failures of spans, whose replies need no arrow. */
+/** `reply-fields.ts` reads the failures of spans, whose replies need no arrow. In Kubernetes, a crash is a situation. */
 const isReportedElsewhere = ({ contract, event, message }: Step): boolean =>
   event.span !== undefined ||
-  (event.kind === 'reply' && readStatus(event)?.failed === true) ||
+  contract.isOfControlPlane === true ||
+  (isReadAsReply(event, [message]) && readStatus(event)?.failed === true) ||
   undrawnFailureField(contract, message.index, event) !== undefined;
 
 /** A branch, with the arrows at any depth of it and of its whole fragment. */
