@@ -3,11 +3,13 @@ import type { WireMessage } from '../../../core/trace/index.ts';
 import { messagesOfArrow } from '../../../sources/wire/index.ts';
 import type { Cluster } from '../cluster.ts';
 import type { GateTable } from './gates.ts';
-import { SHORT_HOLD_MS, type Hold } from './hold.ts';
+import type { Hold } from './hold.ts';
 import type { HoldPlace } from './plan.ts';
 import type { WireRecorder } from './recorder.ts';
 
 const POLL_MS = { searching: 4, holding: 25 };
+/** The members that are not held have this long to answer. Hardly any election is over sooner. */
+const PEERS_OPEN_MS = 150;
 /** Half a step of the proxies' clock. */
 const JUST_BEFORE_MS = 0.0005;
 
@@ -17,7 +19,7 @@ const linkOf = ({ from, to }: Pick<WireMessage, 'from' | 'to'>): string => `${fr
 export interface HoldScene {
   readonly cluster: Cluster;
   readonly recorder: WireRecorder;
-  /** The links that are also held once a long hold may cause an election, which could answer for the held members. */
+  /** The links that are also held once the hold may have caused an election, which could answer for the held members. */
   readonly peerLinks: readonly string[];
   /** Whether what has been recorded violates a diagram, whatever follows. */
   readonly violates: () => boolean;
@@ -87,7 +89,7 @@ export class Holding {
   }
 
   #gates(): GateTable {
-    const isolatedMs = this.#startMs + SHORT_HOLD_MS;
+    const isolatedMs = this.#startMs + PEERS_OPEN_MS;
     return Object.fromEntries([
       ...this.#searchedLinks.map((link) => [link, this.#nowMs] as const),
       ...this.#scene.peerLinks.map((link) => [link, Math.min(isolatedMs, this.#searchedMs(link))] as const),

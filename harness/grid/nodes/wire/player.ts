@@ -119,7 +119,10 @@ export class WirePlayer {
     const record = this.recorder.record();
     if (outcome.failures.length === 0 || (await this.#members.hasStayed())) return outcome;
     this.#wasDisturbed = true;
-    const endMs = record.scenarios.at(-1)?.hold?.endMs ?? Infinity;
+    const { startMs = Infinity, hold } = record.scenarios.at(-1) ?? {};
+    // A member that catches up gets its messages again, which would bring its runs into a later check.
+    this.recorder.dropSince(startMs);
+    const endMs = hold?.endMs ?? Infinity;
     const history = this.#historyOf({ ...record, messages: record.messages.filter(({ readMs }) => readMs < endMs) });
     const cut = outcomeOf(
       { ...outcome.observation, history, outputs: undefined },

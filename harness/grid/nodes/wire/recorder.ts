@@ -54,6 +54,11 @@ export class WireRecorder {
     if (last !== undefined) last.isDropped = true;
   }
 
+  /** Drops the scenario that began at this time, and all later ones. */
+  dropSince(startMs: number): void {
+    for (const one of this.#played) one.isDropped ||= one.startMs >= startMs;
+  }
+
   noteHold(hold: WireHold): void {
     const last = this.#played.at(-1);
     if (last !== undefined) last.hold = hold;
