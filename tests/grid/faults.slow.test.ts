@@ -14,7 +14,9 @@ import { inCopyOf, runIn } from '../../harness/testing/cli/cases.ts';
 import { testsTogether } from '../control-plane/testing/together.ts';
 
 const together = testsTogether();
-process.env['LOG'] = '1';
+import { useExampleLogs } from './example-logs.ts';
+
+useExampleLogs();
 
 const EXAMPLE = resolve('docs/examples/nodes');
 const CONFIG = 'asdrawn.config.yaml';

@@ -7,8 +7,9 @@ import { describe, expect, test } from '@jest/globals';
 import { compileContract, playGrid, readDocument } from '../../harness/index.ts';
 import { BUILT_CLI } from '../../harness/testing/cli/built-cli.ts';
 import { inCopyOf, runIn } from '../../harness/testing/cli/cases.ts';
+import { useExampleLogs } from './example-logs.ts';
 
-process.env['LOG'] = '1';
+useExampleLogs();
 
 const EXAMPLE = resolve('docs/examples/nodes');
 const CONFIG = 'asdrawn.config.yaml';

@@ -4,6 +4,9 @@ import { join } from 'node:path';
 import { beforeAll, expect, test } from '@jest/globals';
 import { runIn } from '../../harness/testing/cli/cases.ts';
 import { inBrowser } from './testing/report-tab.ts';
+import { useExampleLogs } from '../grid/example-logs.ts';
+
+useExampleLogs();
 
 const CONFIG = `version: 1
 specs: put.mmd
@@ -27,7 +30,6 @@ inBrowser('the report of a system of nodes', (tab) => {
   const found = (): Promise<readonly string[]> => tab.page.locator('#squares a').allInnerTexts();
 
   beforeAll(async () => {
-    process.env['LOG'] = '1';
     cpSync('docs/examples/nodes', tab.folder, { recursive: true });
     writeFileSync(join(tab.folder, 'asdrawn.config.yaml'), CONFIG);
     file = join(tab.folder, 'reports/grid.html');

@@ -4,6 +4,7 @@ let lastMicros = 0;
 
 /** In milliseconds. Within a thread, each call gives a later time, so times order what the proxies have done. */
 export function wireNowMs(): number {
-  lastMicros = Math.max(lastMicros + 1, Number(process.hrtime.bigint() / 1000n));
+  const earlier = lastMicros;
+  while (lastMicros === earlier) lastMicros = Number(process.hrtime.bigint() / 1000n);
   return lastMicros / 1000;
 }
