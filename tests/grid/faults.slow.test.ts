@@ -12,12 +12,11 @@ import { compileContract, playGrid, readDocument } from '../../harness/index.ts'
 import { BUILT_CLI } from '../../harness/testing/cli/built-cli.ts';
 import { inCopyOf, runIn } from '../../harness/testing/cli/cases.ts';
 import { testsTogether } from '../control-plane/testing/together.ts';
-
-const together = testsTogether();
 import { useExampleLogs } from './example-logs.ts';
 
 useExampleLogs();
 
+const together = testsTogether();
 const EXAMPLE = resolve('docs/examples/nodes');
 const CONFIG = 'asdrawn.config.yaml';
 const STORE = 'node store.mjs {port} {Cache.urls} {dir}';
