@@ -48,7 +48,7 @@ test('each route of the reference has an operation, or a reason why it has none'
 });
 
 const WRITTEN_BY_CLIENTS =
-  /export interface (?:ObjectMeta|OwnerReference|LabelSelector\w*|EnvironmentVariable|Container|ContainerPort|ResourceRequirements|Toleration|Taint|\w+Spec|DeploymentStrategy) \{([^]*?)\n\}/g;
+  /\binterface (?:ObjectMeta|OwnerReference|LabelSelector\w*|EnvironmentVariable|Container|ContainerPort|ResourceRequirements|Toleration|Taint|\w+Spec|DeploymentStrategy) \{([^]*?)\n\}/g;
 const SET_BY_SERVER = /^(?:namespace|resourceVersion|generation|creationTimestamp|deletion\w+)$/;
 
 test("each field of the reference's objects is varied, or has a reason why it is not", () => {

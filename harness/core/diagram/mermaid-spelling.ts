@@ -20,14 +20,14 @@ export function mermaidText(text: string): string {
 }
 
 /**
- * Like `mermaidText`, for a diagram that a page renders. It also escapes the start of a tag, the `$$` of KaTeX, a code
+ * Like `mermaidText`, for a diagram that a page renders. It also escapes the start of a tag or an entity, the `$$` of KaTeX, a code
  * fence, and the `ﬂ` and `¶` with which Mermaid marks entity codes internally. Nothing else is escaped, because Mermaid
  * measures an entity code as seven characters. A line break becomes `<br/>`, and an empty text a no-break space.
  */
 export const mermaidTextToRender = (text: string): string =>
   (text || '\u00a0')
     .split('\n')
-    .map((line) => mermaidText(line).replace(/<(?=[a-z/!?])|\$(?=\$)|`(?=`)|[ﬂ¶]/gi, entity))
+    .map((line) => mermaidText(line).replace(/<(?=[a-z/!?])|&(?=[a-z]{2})|\$(?=\$)|`(?=`)|[ﬂ¶]/gi, entity))
     .join('<br/>');
 
 /**
