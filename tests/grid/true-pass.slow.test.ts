@@ -20,6 +20,7 @@ interface System {
   readonly Back?: string | object;
   readonly client?: string | object;
   readonly fresh?: boolean;
+  readonly trace?: 'logs';
   readonly note?: string;
   readonly binding?: string;
 }
@@ -30,7 +31,7 @@ function withSystem(system: System, use: (run: Run, folder: string) => Promise<v
   const { Front = FRONT, Back = BACK, client = { command: CLIENT, count: 1 }, fresh, note = '', binding } = system;
   return () =>
     inCopyOf(join(import.meta.dirname, 'nodes-grid'), (folder) => {
-      const conformance = { nodes: { Front, Back }, client, fresh };
+      const conformance = { nodes: { Front, Back }, client, fresh, trace: system.trace };
       writeFileSync(join(folder, CONFIG), JSON.stringify({ version: 1, specs: 'flow.mmd', conformance }));
       appendFileSync(join(folder, 'flow.mmd'), note);
       if (binding !== undefined) writeFileSync(join(folder, 'flow.bindings.yaml'), binding);
@@ -101,6 +102,7 @@ gives(
   {
     Front: `${FRONT} | sed -u 's/.*/front is busy/'`,
     Back: { command: BACK, trace: false },
+    trace: 'logs',
   },
   ONCE,
   3,
@@ -188,7 +190,7 @@ gives(
 
 gives(
   'a node that is not ready under a delay leaves that scenario undecided',
-  { fresh: true, Back: 'exit 1' },
+  { fresh: true, Back: 'exit 1', trace: 'logs' },
   ['--replay', 'clients=1/front:back=10'],
   3,
   /before all nodes were ready, under this delay/,

@@ -177,6 +177,7 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
     const { system, points, choice } = this.#setting;
     const square = squareOf(id, system, points);
     if (square.hold !== undefined) choice.choose('wire');
+    if (square.faults !== undefined) choice.choose('logs');
     // An earlier request would change the history of a scenario, so other nodes show which the trace is.
     if (choice.kind === undefined && !isPlain(square.earlier?.[0] ?? square))
       await player.unlessStopped(() => this.playAlone(plainSquare(square.counts), 1));
