@@ -5,7 +5,6 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from '@jest/globals';
-import { lineTest } from '../../harness/grid/nodes/faults/line-test.ts';
 import { NodesWorkload } from '../../harness/grid/nodes/workload.ts';
 import { playWorkload } from '../../harness/grid/index.ts';
 import { compileContract, playGrid, readDocument } from '../../harness/index.ts';
@@ -189,17 +188,6 @@ for (const signal of ['SIGINT', 'SIGKILL'] as const)
       expect(isIn('RSDT')).toBe(false);
     }),
   );
-
-test("an arrow's line is known with other values, and no other line of its run is taken for it", () => {
-  const others = ['12:00:01 INFO ready to commit r1 for ann'];
-  const isArrow = lineTest({ line: '12:00:02 INFO commit r1 for ann', others, wording: 'commit(txId)' });
-  const lines = [
-    '12:00:09 INFO commit r2 for bob',
-    '12:00:08 INFO ready to commit r2 for bob',
-    '12:00:07 INFO beat for ann',
-  ];
-  expect(lines.map(isArrow)).toEqual([true, false, false]);
-});
 
 together(
   'a saved trace is never that of a fault, which check would not know about',

@@ -37,10 +37,9 @@ export const headCharsOf = (fileCount: number): number => Math.max(65_536, Math.
 export function readTraceTexts(given: readonly TraceText[], options: TraceReadOptions = {}): Read<Trace> {
   const texts = given.map((one) => ({ ...one, text: withoutByteOrderMark(one.text) }));
   const ofWire = texts.find(({ text }) => isWireRecord(text));
-  if (ofWire !== undefined) return traceOfWire(ofWire, options);
   const record = texts.find(({ text }) => isFaultRecord(text));
   const logs = texts.filter((one) => one !== record);
-  const read = readTogether(logs, options);
+  const read = ofWire === undefined ? readTogether(logs, options) : traceOfWire(ofWire, options);
   if (record === undefined) return read;
   const { value: faults, diagnostics } = readFaultRecord(record.source, record.text);
   // The logs of a scenario have all of it.

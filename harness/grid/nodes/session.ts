@@ -7,6 +7,7 @@ import type { LogText } from '../types.ts';
 import { isFailure, quickVerdict } from '../verdicts.ts';
 import { clientError, runClients } from './clients.ts';
 import { Cluster } from './cluster.ts';
+import { LogEvidence } from './faults/evidence.ts';
 import { observeFaults } from './faults/play.ts';
 import { Stretch } from './history.ts';
 import { foreignNamesError } from './names.ts';
@@ -16,6 +17,7 @@ import { recordingOf, type Observation } from './recording.ts';
 import { idOf, plainSquare, scenarioOf, type NodeSquare } from './scenarios.ts';
 import type { Setting } from './setting.ts';
 import { readStartUp, runSetup, startNodes } from './start-up.ts';
+import { WireEvidence } from './wire/evidence.ts';
 import { decideTrace } from './wire/first-logs.ts';
 import { WirePlayer } from './wire/player.ts';
 
@@ -84,8 +86,13 @@ export class Session {
   /** If the client before the faults fails, that is the result. */
   async #playFaults(square: NodeSquare): Promise<SessionPlay> {
     const first = await this.#playOne(plainSquare(square.counts));
-    if (this.#served === undefined || this.#wire !== undefined) return first;
-    return { ...first, observation: await observeFaults(this.#served, first.observation, square) };
+    const served = this.#served;
+    if (served === undefined) return first;
+    const evidence =
+      this.#wire === undefined
+        ? new LogEvidence(served, first.observation.history.own)
+        : new WireEvidence(served, this.#wire.recorder);
+    return { ...first, observation: await observeFaults(served.cluster, evidence, first.observation, square) };
   }
 
   /** Any error of the system gets the logs, in which its cause is likely to be. */

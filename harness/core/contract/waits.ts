@@ -1,5 +1,6 @@
-/** What waits for what, as far as the wire can prove it. */
-import { enclosingOperands, type Contract, type ContractMessage } from '../../core/contract/index.ts';
+/** What waits for what, by the messages alone. */
+import { enclosingOperands } from './drawn-operands.ts';
+import type { Contract, ContractMessage } from './types.ts';
 
 /** The relations between the messages of one diagram. */
 export interface Waits {
