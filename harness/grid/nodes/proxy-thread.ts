@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parentPort } from 'node:worker_threads';
+import { Brake } from './faults/brake.ts';
 import {
   UNKNOWN_SENDER,
   type End,
@@ -32,6 +33,7 @@ type ChunkRecorder = (chunk: Buffer, readMs: number) => (() => void) | undefined
 class Network {
   readonly senders = new Senders();
   readonly gates = new Gates();
+  readonly brake = new Brake();
   /** Present while the wire may be the trace. */
   tap: Tap | undefined;
   readonly #servers: Server[] = [];
@@ -79,6 +81,7 @@ class Network {
     this.#isClosed = true;
     this.heal();
     this.gates.set({});
+    this.brake.watch([]);
     for (const server of this.#servers) server.close();
     for (const socket of this.#sockets.keys()) socket.destroy();
   }
@@ -200,7 +203,10 @@ function orderTap(network: Network, request: ProxyRequest): Drained | undefined 
   if (request.kind === 'tap') network.tap = new Tap();
   if (request.kind === 'untap') network.tap = undefined;
   if (request.kind === 'client') network.tap?.ids.add(request.id);
-  if (request.kind === 'gates') network.gates.set(request.table);
+  if (request.kind === 'gates') {
+    network.gates.set(request.table);
+    network.brake.watch(request.watched ?? []);
+  }
   return request.kind === 'drain' ? network.tap?.drain() : undefined;
 }
 

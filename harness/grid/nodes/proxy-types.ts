@@ -1,4 +1,5 @@
 /** The messages between the grid and the thread of its proxies. */
+import type { Watched } from './faults/brake.ts';
 import type { GateTable } from './wire/gates.ts';
 import type { Drained } from './wire/tap.ts';
 
@@ -47,7 +48,7 @@ export type ProxyOrder =
   | { readonly kind: 'begin'; readonly timing: Timing }
   | { readonly kind: 'strike'; readonly fault: LinkFault; readonly node: string }
   | { readonly kind: 'client'; readonly id: string }
-  | { readonly kind: 'gates'; readonly table: GateTable }
+  | { readonly kind: 'gates'; readonly table: GateTable; readonly watched?: readonly Watched[] }
   | { readonly kind: 'tap' | 'untap' | 'drain' }
   | { readonly kind: 'end-delays' | 'heal' | 'look' | 'close' };
 

@@ -1,8 +1,10 @@
 /** Waits for the place of a fault. The node's links deliver only what was sent before the last look at the trace. */
 import { contractFor, isFailure, quickCheck } from '../../verdicts.ts';
 import type { Cluster } from '../cluster.ts';
+import { sizeOf } from '../log-bytes.ts';
 import type { Node } from '../node.ts';
 import { wireNowMs } from '../wire/clock.ts';
+import type { Watched } from './brake.ts';
 import type { Evidence, Line } from './evidence.ts';
 import type { Fault } from './fault.ts';
 import { memberAt, sightingsOf, type Sighting } from './sightings.ts';
@@ -31,23 +33,33 @@ export class Ambush {
   async during(runClient: () => Promise<unknown>): Promise<Struck | undefined> {
     const cluster = this.#cluster;
     let deadline = Infinity;
-    await this.#openUntil(wireNowMs());
+    await this.#openUntil(wireNowMs(), this.#watched());
     void runClient().then(() => (deadline = performance.now() + cluster.setting.quietMs));
     for (let isOver = false; !isOver; await cluster.wait(POLL_MS)) {
-      const nowMs = wireNowMs();
+      const [nowMs, watched] = [wireNowMs(), this.#watched()];
       const struck = (await this.#evidence.read()) ? await this.#find() : undefined;
       if (struck !== undefined) return struck;
-      await this.#openUntil(nowMs);
+      await this.#openUntil(nowMs, watched);
       isOver = deadline < Infinity && (performance.now() > deadline || this.#conforms());
     }
     await cluster.tell({ kind: 'gates', table: {} });
     return undefined;
   }
 
-  async #openUntil(ms: number): Promise<void> {
+  async #openUntil(ms: number, watched: readonly Watched[] = []): Promise<void> {
     await this.#cluster.tell({
       kind: 'gates',
       table: Object.fromEntries(this.#candidates.map(({ name }) => [name, ms])),
+      watched,
+    });
+  }
+
+  /** What a crash loses depends on the steps inside the node, which no gate holds back. */
+  #watched(): readonly Watched[] {
+    const { kind, side } = this.#fault;
+    return (kind === 'crash' && side === undefined ? this.#candidates : []).map((node) => {
+      const file = this.#cluster.fileOf(node);
+      return { pid: Number(node.process?.pid), file, size: sizeOf(file) };
     });
   }
 
