@@ -64,7 +64,8 @@ describe('strict rules', () => {
   test('tie that reply to success although the sample has no error', () => {
     const { first, answer, outcomeOf } = setUp(ORDER, [order(201, ship)]);
     const text = answer(first(), 0);
-    expect([outcomeOf(text, order(500, ship)), outcomeOf(text, order(409))]).toEqual(['violates', 'conforms']);
+    expect(outcomeOf(text, order(500, ship))).toBe('violates');
+    expect(outcomeOf(text, order(201, ship), order(409))).toBe('conforms');
   });
 
   test('wait for all answers and a pass, and are added once', () => {
