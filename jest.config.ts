@@ -17,7 +17,7 @@ const config: Config = {
   testSequencer: '<rootDir>/harness/testing/jest/sequencer.mjs',
   globalTeardown: '<rootDir>/harness/testing/jest/global-teardown.mjs',
   globalSetup: '<rootDir>/harness/testing/jest/global-setup.mjs',
-  setupFiles: ['register-hooks.mjs', 'optimizer.ts', 'fixed-seed.ts', 'timeouts.ts'].map(
+  setupFiles: ['register-hooks.mjs', 'optimizer.ts', 'bundler.ts', 'fixed-seed.ts', 'timeouts.ts'].map(
     (file) => `<rootDir>/harness/testing/jest/${file}`,
   ),
   testResultsProcessor: '<rootDir>/harness/testing/jest/require-match.mjs',

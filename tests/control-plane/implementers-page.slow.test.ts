@@ -44,7 +44,7 @@ test('the attributes are those that the bindings, the invariants and the situati
     .map((file) => readFileSync(join('harness/control-plane/scenario-runner', file), 'utf8'));
   const read = sources.flatMap((source) => source.match(/(?<=')(?:k8s|container|process)\.[\w.]+(?=')/g) ?? []);
   const ofAuditLogs = ['k8s.audit.id', 'k8s.dry_run'];
-  const ofSituations = HISTORY_ATTRIBUTES.filter((name) => /strategy|template|reason/.test(name));
+  const ofSituations = HISTORY_ATTRIBUTES.filter((name) => /strategy|template|reason|max_/.test(name));
   const used = new Set(
     [...attributesUsed(contracts), ...read, ...ofSituations].filter((name) => !ofAuditLogs.includes(name)),
   );

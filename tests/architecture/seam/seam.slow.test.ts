@@ -66,7 +66,7 @@ describe('the import rules', () => {
       write(`harness/${target}`, 'export const one = 1;\nexport type One = 1;\n');
       write(`harness/${file}`, STATEMENTS[kind](specifier(`harness/${file}`, target)));
     }
-    const cruiser = resolve('node_modules/dependency-cruiser/bin/dependency-cruise.mjs');
+    const cruiser = resolve('node_modules/dependency-cruiser/bin/dependency-cruiser.mjs');
     const args = [cruiser, '--config', resolve('.dependency-cruiser.cjs'), '--output-type', 'json', 'harness'];
     const { stdout } = spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' });
     ({ violations } = (JSON.parse(stdout) as { summary: { violations: typeof violations } }).summary);
