@@ -70,7 +70,7 @@ function causeOf(arrow: WireArrow, { links }: WireReading, { messages }: WireFac
   if (heartbeats.length === onRoute.length)
     return `the link ${route} is busy between runs, and no message on it has the run's ID; pass {run} to the client, and turn off encryption and compression`;
   if (heartbeats.some(({ form }) => form === 'binary'))
-    return `no further message ${route} has the run's ID, and a binary one without it cannot be told from a heartbeat`;
+    return `no further message ${route} has the run's ID, and a binary one without it looks like a heartbeat`;
   return template === undefined
     ? `no message ${route} is left for it; it is not sent, has no {run} on a busy link, or shares a message with another arrow`
     : `no request ${route} has that method and path`;
