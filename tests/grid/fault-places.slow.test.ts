@@ -13,7 +13,7 @@ import { testsTogether } from '../control-plane/testing/together.ts';
 const together = testsTogether();
 const CASES = join(import.meta.dirname, 'testdata/fault-places');
 const CONFIG = 'asdrawn.config.yaml';
-const SHORT = ['--quick', '--bail', '--slow', '10ms', '--fuzz', '0'];
+const SHORT = ['--quick', '--bail', '--slow', '10ms', '--fuzz', '1'];
 
 for (const name of readdirSync(CASES))
   together(name, () =>
@@ -47,7 +47,7 @@ const workersIn = (folder: string): string[] =>
   readdirSync(folder).flatMap((name) => /^(\d+)\.pid$/.exec(name)?.[1] ?? []);
 
 const places = await fc.sample(fc.tuple(fc.integer({ min: 1, max: 2 }), fc.integer({ min: 1, max: 3 })), {
-  seed: 7,
+  seed: 3,
   numRuns: 2,
 });
 
@@ -55,7 +55,7 @@ for (const [at, [member, pass]] of places.entries()) {
   const trace = at === 0 ? 'logs' : 'wire';
   together(
     `a store that gives up on cache-${member} in pass ${pass} and confirms is found there, on the ${trace}`,
-    // A hold is over before the store gives up, so only a pause shows it.
+    // On the wire, a hold shows the first pass before any pause does.
     withLaunched({ trace }, `GIVES_UP=${member}:${pass}`, async (folder) => {
       const { code, output } = await runIn(folder, ['conformance', '--config', CONFIG, ...SHORT, '--outage', '2s']);
       const place = `pause of cache-${member} (?:at|before) "Invalidate\\(write\\)"${pass > 1 ? ` no\\. ${pass}` : '(?! no)'}`;

@@ -62,9 +62,12 @@ together('the example survives each fault at each end of each arrow, and two in 
   const ends = [
     'store@put',
     'store@invalidate',
-    'cache@invalidate',
+    'store@invalidate:2',
+    'cache-1@invalidate',
+    'cache-2@invalidate',
     'store@invalidated',
-    'cache@invalidated',
+    'cache-1@invalidated',
+    'cache-2@invalidated',
     'store@stored',
   ];
   const kinds = Object.entries({ crash: 300, disconnect: 50, pause: 200, partition: 200 });
@@ -94,7 +97,7 @@ together(
     { Store: { command: `echo >> {dir}/starts; [ $(wc -l < {dir}/starts) -lt 3 ] && ${STORE}`, faults: 'crash' } },
     async (run) => {
       expect(await run(...SHORT)).toEqual(
-        result(1, /--replay cache=2,clients=1\/crash:store@\w+=300,crash:store@\w+=300\n/),
+        result(1, /--replay cache=2,clients=1\/crash:store@[\w:]+=300,crash:store@[\w:]+=300\n/),
       );
     },
   ),

@@ -148,7 +148,10 @@ class Network {
     this.#sockets.set(source, [from.name, to.name]);
     source.on('close', () => this.#sockets.delete(source));
     source.on('data', (chunk: Buffer) => {
-      for (const route of routesOf(from, to)) this.#routes.add(route);
+      for (const route of routesOf(from, to)) {
+        this.#routes.delete(route);
+        this.#routes.add(route);
+      }
       bytes += chunk.length;
       if (bytes > HELD_BYTES_MAX) source.pause();
       const readMs = wireNowMs();
@@ -189,8 +192,7 @@ async function serve(request: ProxyRequest): Promise<Traffic> {
   if (request.kind === 'launched') network.senders.byPid.set(request.pid, request.sender);
   if (request.kind === 'begin') network.begin(request.timing);
   if (request.kind === 'end-delays') network.endDelays();
-  if (request.kind === 'strike') network.strike(request.fault, request.node);
-  if (request.kind === 'heal') network.heal();
+  orderFault(network, request);
   const drained = orderTap(network, request);
   if (request.kind === 'close') {
     network.close();
@@ -208,6 +210,12 @@ function orderTap(network: Network, request: ProxyRequest): Drained | undefined 
     network.brake.watch(request.watched ?? []);
   }
   return request.kind === 'drain' ? network.tap?.drain() : undefined;
+}
+
+function orderFault(network: Network, request: ProxyRequest): void {
+  if (request.kind === 'strike') network.strike(request.fault, request.node);
+  if (request.kind === 'leave') network.brake.leave(request.pid);
+  if (request.kind === 'heal') network.heal();
 }
 
 parentPort?.on('message', ({ id, request }: { id: number; request: ProxyRequest }) => {

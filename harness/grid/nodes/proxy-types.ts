@@ -36,7 +36,7 @@ export interface Traffic {
   /** The number of chunks that wait for their delay. */
   readonly held: number;
   readonly quietMs: number;
-  /** The routes that have had a message in this scenario. */
+  /** The routes that have had a message in this scenario, the latest last. */
   readonly routes: readonly string[];
   /** Only in the reply to `drain`. */
   readonly drained?: Drained | undefined;
@@ -47,6 +47,7 @@ export type ProxyOrder =
   | { readonly kind: 'launched'; readonly sender: End; readonly pid: number }
   | { readonly kind: 'begin'; readonly timing: Timing }
   | { readonly kind: 'strike'; readonly fault: LinkFault; readonly node: string }
+  | { readonly kind: 'leave'; readonly pid: number | undefined }
   | { readonly kind: 'client'; readonly id: string }
   | { readonly kind: 'gates'; readonly table: GateTable; readonly watched?: readonly Watched[] }
   | { readonly kind: 'tap' | 'untap' | 'drain' }

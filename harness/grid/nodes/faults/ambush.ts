@@ -8,6 +8,7 @@ import type { Watched } from './brake.ts';
 import type { Evidence, Line } from './evidence.ts';
 import type { Fault } from './fault.ts';
 import { memberAt, sightingsOf, type Sighting } from './sightings.ts';
+import { strikesProcesses } from './strike.ts';
 
 const POLL_MS = 2;
 /** A receiver gets so long to act on a message before a fault that comes after it. */
@@ -54,10 +55,10 @@ export class Ambush {
     });
   }
 
-  /** What a crash loses depends on the steps inside the node, which no gate holds back. */
+  /** What a crash or a pause interrupts depends on the steps inside the node, which no gate holds back. */
   #watched(): readonly Watched[] {
     const { kind, side } = this.#fault;
-    return (kind === 'crash' && side === undefined ? this.#candidates : []).map((node) => {
+    return (strikesProcesses(kind) && side === undefined ? this.#candidates : []).map((node) => {
       const file = this.#cluster.fileOf(node);
       return { pid: Number(node.process?.pid), file, size: sizeOf(file) };
     });

@@ -24,6 +24,12 @@ export class Brake {
     if (watched.length > 0) this.#timer = setInterval(this.#look, POLL_MS);
   }
 
+  /** A fault has stopped this group, so it must not go on. */
+  leave(pid: number | undefined): void {
+    this.#watched = this.#watched.filter((one) => one.pid !== pid);
+    this.#stopped.delete(Number(pid));
+  }
+
   readonly #look = (): void => {
     const ahead = new Set(this.#watched.filter(({ file, size }) => sizeOf(file) > size).map(({ pid }) => pid));
     for (const pid of this.#stopped.symmetricDifference(ahead))

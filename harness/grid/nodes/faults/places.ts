@@ -24,7 +24,15 @@ export class Places {
       const runs = sightingsOf(point, trace, groups);
       const found = roles
         .filter(({ id }) => point.roles.includes(id))
-        .flatMap((role) => runs.flatMap((run) => occurrencesIn(run, { point, role }, groups[role.participant])));
+        .flatMap((role) =>
+          runs.flatMap((run) =>
+            occurrencesIn(
+              run,
+              { point, role },
+              [groups[role.participant]].flat().filter((name) => typeof name === 'string'),
+            ),
+          ),
+        );
       for (const one of found)
         this.#all.getOrInsert(`${point.id} ${one.role.id} ${one.member} ${one.nth}`, {
           ...one,
@@ -52,7 +60,7 @@ export class Places {
 function occurrencesIn(
   run: readonly Sighting[],
   place: Pick<Occurrence, 'point' | 'role'>,
-  members: readonly string[] = [],
+  members: readonly string[],
 ): readonly Occurrence[] {
   const names = members.length > 1 && place.role.roles === undefined ? members : [];
   return [...Map.groupBy(run, (sighting) => memberAt(sighting, names))].flatMap(([member, own]) =>

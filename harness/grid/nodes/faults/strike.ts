@@ -16,12 +16,16 @@ const EFFECTS: Readonly<Record<FaultKind, Effects>> = {
   partition: { links: 'hold' },
 };
 
+/** Whether it is done to processes, and not only to links. */
+export const strikesProcesses = (kind: FaultKind): boolean => EFFECTS[kind].processes !== undefined;
+
 /** Opens the gates too. Returns whether it has struck each process. */
 export async function strike(kind: FaultKind, node: Node, cluster: Cluster): Promise<boolean> {
   const { processes, links } = EFFECTS[kind];
   node.isDown = processes !== undefined;
   const hasStruck = processes === undefined || (await node.process?.freeze());
   if (processes === 'kill') node.process?.release('SIGKILL');
+  await cluster.tell({ kind: 'leave', pid: node.process?.pid });
   if (links !== undefined) await cluster.tell({ kind: 'strike', fault: links, node: node.name });
   await cluster.tell({ kind: 'gates', table: {} });
   return hasStruck === true;
