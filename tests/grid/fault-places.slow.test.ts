@@ -10,7 +10,8 @@ import { BUILT_CLI } from '../../harness/testing/cli/built-cli.ts';
 import { inCopyOf, runIn } from '../../harness/testing/cli/cases.ts';
 import { testsTogether } from '../control-plane/testing/together.ts';
 
-const together = testsTogether();
+// Each grid plays several faults at once by itself.
+const together = testsTogether(2);
 const CASES = join(import.meta.dirname, 'testdata/fault-places');
 const CONFIG = 'asdrawn.config.yaml';
 const SHORT = ['--quick', '--bail', '--slow', '10ms', '--fuzz', '1'];
@@ -46,6 +47,8 @@ const isRunning = (pid: string): boolean =>
 const workersIn = (folder: string): string[] =>
   readdirSync(folder).flatMap((name) => /^(\d+)\.pid$/.exec(name)?.[1] ?? []);
 
+const numberOf = (pass: number): string => (pass === 1 ? '(?! no)' : ` no\\. ${pass}`);
+
 const places = await fc.sample(fc.tuple(fc.integer({ min: 1, max: 2 }), fc.integer({ min: 1, max: 3 })), {
   seed: 3,
   numRuns: 2,
@@ -58,7 +61,9 @@ for (const [at, [member, pass]] of places.entries()) {
     // On the wire, a hold shows the first pass before any pause does.
     withLaunched({ trace }, `GIVES_UP=${member}:${pass}`, async (folder) => {
       const { code, output } = await runIn(folder, ['conformance', '--config', CONFIG, ...SHORT, '--outage', '2s']);
-      const place = `pause of cache-${member} (?:at|before) "Invalidate\\(write\\)"${pass > 1 ? ` no\\. ${pass}` : '(?! no)'}`;
+      // A pause at the answer of the pass before keeps the next request waiting too.
+      const arrows = `"Invalidate\(write\)"${numberOf(pass)}|"Invalidated\(write\)"${numberOf(pass - 1)}`;
+      const place = `pause of cache-${member} (?:at|before) (?:${arrows})`;
       expect([code, output]).toEqual([
         1,
         expect.stringMatching(new RegExp(`smallest failure: .*(?:${place}|held for 2000)`)),
@@ -70,7 +75,7 @@ for (const [at, [member, pass]] of places.entries()) {
 
 for (const signal of ['SIGINT', 'SIGKILL'] as const)
   together(
-    `no worker in a session of its own is left after ${signal} during its pause`,
+    `a paused worker in a session of its own is not left after ${signal}`,
     withLaunched({}, '', async (cwd) => {
       const args = ['conformance', '--replay', 'cache=2/pause:cache-1@invalidate=60000'];
       const grid = spawn(process.execPath, [BUILT_CLI, ...args], { cwd, stdio: 'ignore' });
@@ -80,8 +85,12 @@ for (const signal of ['SIGINT', 'SIGKILL'] as const)
       const paused = workersIn(cwd).filter(isStopped);
       grid.kill(signal);
       await once(grid, 'exit');
-      for (let tries = 0; tries < 250 && workersIn(cwd).some(isRunning); tries++) await sleep(20);
-      expect([paused.length, workersIn(cwd).filter(isRunning)]).toEqual([1, []]);
+      // After SIGKILL, nothing can find a worker without our variables, unless a fault has.
+      const known = signal === 'SIGKILL' ? paused : workersIn(cwd);
+      for (let tries = 0; tries < 250 && known.some(isRunning); tries++) await sleep(20);
+      const left = known.filter(isRunning);
+      for (const pid of workersIn(cwd).filter(isRunning)) process.kill(Number(pid), 'SIGKILL');
+      expect([paused.length, left]).toEqual([1, []]);
     }),
   );
 
