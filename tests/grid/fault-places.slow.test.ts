@@ -31,7 +31,7 @@ for (const name of readdirSync(CASES))
 
 function withLaunched(settings: object, env: string, use: (folder: string) => Promise<void>): () => Promise<void> {
   return () =>
-    inCopyOf(join(import.meta.dirname, 'nodes-launched'), (folder) => {
+    inCopyOf(join(import.meta.dirname, 'testdata/nodes-launched'), (folder) => {
       const nodes = {
         Store: `${env} node store.mjs {port} {Cache.urls}`,
         Cache: { count: 2, command: `${env} node launcher.mjs cache.mjs {port} {name}`, faults: ['pause'] },

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { expect, test } from '@jest/globals';
+import { expect } from '@jest/globals';
 import { NodesWorkload } from '../../harness/grid/nodes/workload.ts';
 import { playWorkload } from '../../harness/grid/index.ts';
 import { compileContract, playGrid, readDocument } from '../../harness/index.ts';

@@ -36,7 +36,8 @@ export class Ambush {
     let deadline = Infinity;
     await this.#openUntil(wireNowMs(), this.#watched());
     void runClient().then(() => (deadline = performance.now() + cluster.setting.quietMs));
-    for (let isOver = false; !isOver; await cluster.wait(POLL_MS)) {
+    for (let isOver = false; !isOver;) {
+      await cluster.wait(POLL_MS);
       const [nowMs, watched] = [wireNowMs(), this.#watched()];
       const struck = (await this.#evidence.read()) ? await this.#find() : undefined;
       if (struck !== undefined) return struck;
