@@ -17,24 +17,24 @@ export interface Frozen {
 /** `mark` is in the environment of its descendants, and so finds those whose parent has ended. */
 export function freezeTree(leader: number, mark: string): Frozen {
   signalGroup(leader, 'SIGSTOP');
-  const members = new Map<number, number>();
+  const members = new Set<number>();
+  /** By group. The leader's has its guard already. */
+  const guards = new Map<number, () => void>([[leader, () => undefined]]);
   const isNew = ({ pid, parent, group }: LinuxProcess): boolean =>
     !members.has(pid) && (group === leader || members.has(parent) || procFile(pid, 'environ').includes(mark));
   // A process that is not stopped yet may start another.
   for (let found; (found = (linuxProcesses() ?? []).filter(isNew)).length > 0;)
     for (const { pid, group } of found) {
-      members.set(pid, group);
+      members.add(pid);
+      guards.getOrInsertComputed(group, () => guard(String(group)));
       signalProcess(pid, 'SIGSTOP');
     }
-  const guards = [...new Set(members.values())]
-    .filter((group) => group !== leader)
-    .map((group) => guard(String(group)));
   return {
-    hasStopped: haveStopped([...members.keys()]),
+    hasStopped: haveStopped([...members]),
     release(signal) {
-      for (const pid of members.keys()) signalProcess(pid, signal);
+      for (const pid of members) signalProcess(pid, signal);
       signalGroup(leader, signal);
-      for (const unguard of guards) unguard();
+      for (const unguard of guards.values()) unguard();
     },
   };
 }

@@ -12,11 +12,26 @@ export type Sighting = Excerpt['event'];
 export const sightingsOf = ({ places }: Point, trace: Trace, groups: StatedGroups): readonly (readonly Sighting[])[] =>
   places.flatMap(({ contract, arrow }) => {
     const arrows = twinsOf(contract, arrow);
-    const { instances } = quickCheck(contractFor(contract, groups), { trace, stuck: 'not over' });
+    const { instances } = quickCheck(contractFor(contract, groups), {
+      trace: withSendsUnderWay(trace),
+      stuck: 'not over',
+    });
     return instances.map(({ timeline = [] }) =>
       timeline.filter((row) => arrows.includes(row.arrow ?? -1)).map(({ event }) => event),
     );
   });
+
+const ON_ITS_WAY = { kind: 'async', isKindInferred: true, point: 'send' } as const;
+const traces = new WeakMap<Trace, Trace>();
+
+/** A send whose receipt no log has yet is not lost. It is the very moment for a fault. */
+const withSendsUnderWay = (trace: Trace): Trace =>
+  traces.getOrInsertComputed(trace, () => ({
+    ...trace,
+    events: trace.events.map((one) =>
+      one.event.kind === 'lost' ? { ...one, event: { ...one.event, ...ON_ITS_WAY } } : one,
+    ),
+  }));
 
 /** An arrow, and the equal ones in other branches. Only the rest of a run shows which of them it has had. */
 function twinsOf(contract: Contract, arrow: number): readonly number[] {
