@@ -62,7 +62,7 @@ for (const [at, [member, pass]] of places.entries()) {
     withLaunched({ trace }, `GIVES_UP=${member}:${pass}`, async (folder) => {
       const { code, output } = await runIn(folder, ['conformance', '--config', CONFIG, ...SHORT, '--outage', '2s']);
       // A pause at the answer of the pass before keeps the next request waiting too.
-      const arrows = `"Invalidate\(write\)"${numberOf(pass)}|"Invalidated\(write\)"${numberOf(pass - 1)}`;
+      const arrows = `"Invalidate\\(write\\)"${numberOf(pass)}|"Invalidated\\(write\\)"${numberOf(pass - 1)}`;
       const place = `pause of cache-${member} (?:at|before) (?:${arrows})`;
       expect([code, output]).toEqual([
         1,
