@@ -15,7 +15,8 @@ import { useExampleLogs } from './example-logs.ts';
 
 useExampleLogs();
 
-const together = testsTogether();
+// Each grid plays several faults at once by itself, and all share this thread.
+const together = testsTogether(4);
 const EXAMPLE = resolve('docs/examples/nodes');
 const CONFIG = 'asdrawn.config.yaml';
 const STORE = 'node store.mjs {port} {Cache.urls} {dir}';

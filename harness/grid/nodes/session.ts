@@ -22,6 +22,8 @@ import { decideTrace } from './wire/first-logs.ts';
 import { WirePlayer } from './wire/player.ts';
 
 const START_TRIES = 4;
+const FAULT_TRIES = 3;
+const TOO_BUSY = { text: 'a fault (the machine was too busy to end it in time)', subject: 'late faults' };
 
 /** A scenario, with those that its cluster had played before it. */
 export interface SessionPlay {
@@ -84,7 +86,7 @@ export class Session {
   }
 
   /** If the client before the faults fails, that is the result. */
-  async #playFaults(square: NodeSquare): Promise<SessionPlay> {
+  async #playFaults(square: NodeSquare, triesLeft = FAULT_TRIES): Promise<SessionPlay> {
     const first = await this.#playOne(plainSquare(square.counts));
     const served = this.#served;
     if (served === undefined) return first;
@@ -92,7 +94,11 @@ export class Session {
       this.#wire === undefined
         ? new LogEvidence(served, first.observation.history.own)
         : new WireEvidence(served, this.#wire.recorder);
-    return { ...first, observation: await observeFaults(served.cluster, evidence, first.observation, square) };
+    const observation = await observeFaults(served.cluster, evidence, first.observation, square);
+    if (observation !== undefined) return { ...first, observation };
+    await this.stop();
+    if (triesLeft > 1) return this.#playFaults(square, triesLeft - 1);
+    return { ...first, observation: { ...first.observation, square, unplayed: TOO_BUSY } };
   }
 
   /** Any error of the system gets the logs, in which its cause is likely to be. */

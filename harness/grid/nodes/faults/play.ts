@@ -25,14 +25,18 @@ import { heal, strike } from './strike.ts';
 const LOOK_AGAIN_MS = 200;
 /** So many clients are sent for each member until one comes to the place of a fault. */
 const TRIES_PER_MEMBER = 3;
+const LATE_MAX_MS = 1000;
 
-/** `first` is the scenario of the client before the faults. */
+/**
+ * `first` is the scenario of the client before the faults. Undefined if the scenario fails after a fault that we have ended
+ * too late, as on a busy machine.
+ */
 export const observeFaults = (
   cluster: Cluster,
   evidence: Evidence,
   first: Observation,
   square: NodeSquare,
-): Promise<Observation> => new FaultPlay(cluster, evidence, first, square).run();
+): Promise<Observation | undefined> => new FaultPlay(cluster, evidence, first, square).run();
 
 class FaultPlay {
   readonly #cluster: Cluster;
@@ -48,20 +52,24 @@ class FaultPlay {
   #stuck: string | null = null;
   /** The node whose fault has not healed yet. */
   #down: Node | undefined;
+  /** The most by which a fault has lasted longer than planned. */
+  #lateMs = 0;
 
   constructor(cluster: Cluster, evidence: Evidence, first: Observation, square: NodeSquare) {
     [this.#cluster, this.#evidence, this.#first, this.#square] = [cluster, evidence, first, square];
     this.#clients = first.runs.slice(-1).map((run) => ({ run, turn: 'before', exit: '0', ms: 0 }));
   }
 
-  async run(): Promise<Observation> {
+  async run(): Promise<Observation | undefined> {
     for (const fault of this.#square.faults ?? [])
       if (this.#goesOn && this.#unstruck === undefined)
         await (fault.point === BETWEEN_CLIENTS ? this.#playBetweenClients(fault) : this.#play(fault));
     if (this.#events.length === 0) return { ...this.#first, square: this.#square, unstruck: this.#unstruck };
     if (this.#goesOn) await this.#recover();
     await this.#evidence.read();
-    return this.#observation();
+    const observation = await this.#observation();
+    const isOurFault = this.#lateMs > LATE_MAX_MS && findingsOf(observation, this.#cluster.setting).texts.length > 0;
+    return isOurFault ? undefined : observation;
   }
 
   /** After a node has ended or failed to restart, its clients would only wait. */
@@ -86,11 +94,13 @@ class FaultPlay {
       this.#unstruck = fault;
       return;
     }
+    const endMs = this.#nowMs + fault.ms;
     await this.#strike(fault, struck);
     await cluster.wait(fault.ms / 2);
     if (mayOverlap) void this.#startClient('during');
-    await cluster.wait(fault.ms / 2);
-    await this.#heal(fault, struck.node);
+    await cluster.wait(Math.max(0, endMs - this.#nowMs));
+    const healedMs = await this.#heal(fault, struck.node);
+    this.#lateMs = Math.max(this.#lateMs, healedMs - endMs);
     if (!mayOverlap) await Promise.all(this.#running);
   }
 
@@ -134,13 +144,16 @@ class FaultPlay {
       this.#stuck = `the ${kind} of ${node.name} missed a process; run all of them as the user who runs asdrawn`;
   }
 
-  async #heal({ kind }: Fault, node: Node): Promise<void> {
+  /** Returns when we had done our part, after which a node may still need time to start. */
+  async #heal({ kind }: Fault, node: Node): Promise<number> {
     await this.#evidence.read();
     const place = { node: node.name, detail: '', ...this.#evidence.endOf(node.name) };
     await heal(kind, node, this.#cluster);
+    const healedMs = this.#nowMs;
     if (kind === 'crash' && this.#stuck === null) await this.#restart(node);
     this.#down = undefined;
     this.#events.push({ ...place, kind: kind === 'crash' ? 'restart' : 'heal', ms: this.#nowMs });
+    return healedMs;
   }
 
   /** A node that ends has not recovered. One that is slow, or whose port is taken, leaves the scenario undecided. */
