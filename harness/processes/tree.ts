@@ -20,8 +20,11 @@ export function freezeTree(leader: number, mark: string): Frozen {
   const members = new Set<number>();
   /** By group. The leader's has its guard already. */
   const guards = new Map<number, () => void>([[leader, () => undefined]]);
+  const marked = new Map<number, boolean>();
+  const isMarked = (pid: number): boolean =>
+    marked.getOrInsertComputed(pid, () => procFile(pid, 'environ').includes(mark));
   const isNew = ({ pid, parent, group }: LinuxProcess): boolean =>
-    !members.has(pid) && (group === leader || members.has(parent) || procFile(pid, 'environ').includes(mark));
+    !members.has(pid) && (group === leader || members.has(parent) || isMarked(pid));
   // A process that is not stopped yet may start another.
   for (let found; (found = (linuxProcesses() ?? []).filter(isNew)).length > 0;)
     for (const { pid, group } of found) {
