@@ -129,7 +129,8 @@ export class TraceFiles {
     const losses = takers.flatMap((taker) => taker.losses);
     const begun = takers.some(({ isBegun }) => isBegun);
     const coarse = takers.some(({ hasWholeSeconds }) => hasWholeSeconds) && { hasWholeSeconds: true as const };
-    return { arrangement, diagnostics, begun, ended, ...(losses.length > 0 && { losses }), ...coarse };
+    const vague = takers.flatMap(({ timesLack }) => (timesLack ? { timesLack } : []))[0];
+    return { arrangement, diagnostics, begun, ended, ...(losses.length > 0 && { losses }), ...coarse, ...vague };
   }
 
   #createReader(number: number, take: (sourced: SourcedEvent) => void, rows: Rows | undefined): FileReader {

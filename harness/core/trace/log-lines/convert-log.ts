@@ -21,7 +21,7 @@ import { sequencesOf, type Sequence } from './streams.ts';
 import { swappedArrowsIn } from './swapped-lines.ts';
 import { Tally } from './tally.ts';
 import type { Target } from './targets.ts';
-import { shiftedLinesIn } from './time-doubts.ts';
+import { shiftedLinesIn, undirectedLinesIn } from './time-doubts.ts';
 
 /** The events of a log, and the changes that they still need. */
 export interface ConvertedLog<List> {
@@ -49,7 +49,9 @@ export function convertLog<List extends EventList>(
 }
 
 /** What a log says about its whole trace. */
-export function factsOfLog(lines: LineFacts): Pick<Trace, 'begun' | 'ended' | 'losses' | 'lines' | 'hasWholeSeconds'> {
+export function factsOfLog(
+  lines: LineFacts,
+): Pick<Trace, 'begun' | 'ended' | 'losses' | 'lines' | 'hasWholeSeconds' | 'timesLack'> {
   const { begun, ended, losses } = lines.log;
   return {
     begun,
@@ -57,6 +59,7 @@ export function factsOfLog(lines: LineFacts): Pick<Trace, 'begun' | 'ended' | 'l
     ...(losses.length > 0 && { losses }),
     lines,
     ...(lines.hasWholeSeconds && { hasWholeSeconds: true }),
+    ...(lines.hasLocalTimes && { timesLack: 'zone' }),
   };
 }
 
@@ -130,6 +133,7 @@ class Conversion<List extends EventList> {
       hasMixedClocks: !areSeparate && new Set(this.#readers.flatMap(({ clock }) => clock.hasFractions ?? [])).size > 1,
       ...this.#doubtsOfTimes(),
       hasWholeSeconds: this.#readers.some(({ clock }) => clock.hasFractions === false),
+      hasLocalTimes: this.#readers.some(({ clock }) => clock.isLocal),
       areSeparate,
       startUp,
       lacksStart,
@@ -140,12 +144,13 @@ class Conversion<List extends EventList> {
   }
 
   /** Fields that the user names give the order without the lines. */
-  #doubtsOfTimes(): Pick<LineFacts, 'swapped' | 'shifted'> {
+  #doubtsOfTimes(): Pick<LineFacts, 'swapped' | 'shifted' | 'undirected'> {
     const { log, sequences, matcher, areSeparate, roles } = this.#setting;
     const timed = { sequences, timesMs: this.#timesMs, store: log.store };
     return {
       swapped: roles.has('time') || roles.has('seq') ? [] : swappedArrowsIn(timed, matcher),
       shifted: areSeparate ? [] : shiftedLinesIn(timed),
+      undirected: undirectedLinesIn(timed),
     };
   }
 

@@ -14,7 +14,8 @@ import { LogFile } from './records/file.ts';
 import type { ShapedLine } from './records/shaped-lines.ts';
 import { stampOfRecord, stampReaderOf } from './records/stamps.ts';
 import { RecordStore } from './records/store.ts';
-import type { Line } from './records/unwrap.ts';
+import { streamKeyOf, type Line } from './records/unwrap.ts';
+import { syslogHostIn } from './records/writers.ts';
 import { findersOf, seeksOnlyAscii, type Anchored } from './targets.ts';
 import type { Log, LogOptions } from './types.ts';
 
@@ -39,10 +40,12 @@ export class LogReader {
   readonly #shapes: LineShapes;
   readonly #lists = new ByShape(this.#wantedFor.bind(this));
   readonly #stampReaders = new ByShape(stampReaderOf);
+  readonly #headers = new ByShape((text) => ({ isOfSyslog: syslogHostIn(text) !== undefined }));
   readonly #seeksOnlyAscii: boolean;
   readonly #mentions: Mentions;
   readonly #sampled: number[] = [];
   readonly #files: LogFile[] = [];
+  #firstHost: string | undefined;
 
   constructor(sources: readonly string[], options: LogOptions) {
     this.#sources = sources;
@@ -65,7 +68,10 @@ export class LogReader {
     let room = 1 / this.#sources.length;
     const take = (record: ShapedLine): void => {
       const { line, text, shape } = record;
-      const { number, direction } = streams.getOrInsertComputed(line.writer, () => this.#addStream(source, line));
+      const origin = this.#originOf(record);
+      const { number, direction } = streams.getOrInsertComputed(streamKeyOf(origin), () =>
+        this.#addStream(source, origin),
+      );
       const wanted = this.#lists.of(shape, text);
       this.recordCount++;
       this.#checkEncoding(record, file, wanted);
@@ -116,9 +122,16 @@ export class LogReader {
     return lists;
   }
 
-  #addStream(source: string, { writer, host }: Line): { number: number; direction: Direction } {
+  /** The first host of a syslog shares its channel with the lines that name none. */
+  #originOf({ line, shape, text }: ShapedLine): Line {
+    const name = this.#headers.of(shape, text).isOfSyslog ? syslogHostIn(text) : undefined;
+    return name === undefined || name === (this.#firstHost ??= name) ? line : { ...line, channel: { name } };
+  }
+
+  #addStream(source: string, { writer, host, channel }: Line): { number: number; direction: Direction } {
     const direction = new Direction(this.#calendar);
-    const number = this.#store.streams.push({ source, writer, host, isNewestFirst: () => direction.isNewestFirst }) - 1;
+    const [isNewestFirst, hasDirection] = [() => direction.isNewestFirst, () => direction.isShown];
+    const number = this.#store.streams.push({ source, writer, host, channel, isNewestFirst, hasDirection }) - 1;
     return { number, direction };
   }
 

@@ -21,13 +21,25 @@ export interface LogRecord {
   readonly writer: string | undefined;
 }
 
-/** The records that one writer has in one file. */
+/** One way by which the lines of a writer reach a file: a pipe, a process or a host. Each has a clock of its own. */
+export interface Channel {
+  readonly name: string;
+  /** Those of Loki. Some name the writer, and others describe the line. */
+  readonly labels?: readonly (readonly [name: string, value: unknown])[];
+  /** Its tool prints the newest line first, unless it is told otherwise. */
+  readonly mayBeReversed?: boolean;
+}
+
+/** The records that one writer has in one channel of one file. */
 export interface Stream {
   readonly source: string;
   readonly writer: string | undefined;
   /** Writers with different hosts have different clocks. */
   readonly host: string | undefined;
+  readonly channel: Channel | undefined;
   readonly isNewestFirst: () => boolean;
+  /** Whether two of its times differ, and so show its direction. */
+  readonly hasDirection: () => boolean;
 }
 
 /** The records of a log, by their numbers. */
@@ -183,8 +195,12 @@ export interface LineFacts {
   readonly swapped: readonly SwappedLines[];
   /** The first lines of two files that may be in different time zones. Otherwise empty. */
   readonly shifted: readonly LogRecord[];
+  /** The first and the last line of a writer that may be listed in either direction. Otherwise empty. */
+  readonly undirected: readonly LogRecord[];
   /** Some writer's times have no fractions. */
   readonly hasWholeSeconds: boolean;
+  /** Some writer's times do not say their zone. */
+  readonly hasLocalTimes: boolean;
   /** Without a key: each writer was taken to have runs of its own. */
   readonly areSeparate: boolean;
   /** Without a key: the arrows before the first run, which were left out. */
