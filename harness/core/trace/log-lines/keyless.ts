@@ -22,7 +22,7 @@ const COMPARED_RECORDS = 2000;
 const ID_FIELD = /(?<!process|thread|event|container)(?:[_.-]id|Id|ID)$|^id$/;
 const TRACE_ID = /trace[_.-]?id\W{1,4}0*[^\W0]/i;
 
-/** `hasIds`: a phrase or `--field` gives the events an ID of their run. */
+/** `hasIds`: the events have an ID of their run. */
 export function runsOf(sequences: readonly Sequence[], log: Log, matcher: LineMatcher, hasIds: boolean): Runs {
   const asGiven = { sequences, areSeparate: false, startUp: [] };
   const [contract, ...others] = new Set(matcher.targets.map((target) => target.contract));
@@ -70,7 +70,8 @@ function hasKey(contract: Contract): boolean {
   return contract.key.length + contract.parameters.length + [...fields].length > 0;
 }
 
-function opensRunOf({ term }: Contract): (target: Target) => boolean {
+/** Tells whether a run may begin with an arrow. */
+export function opensRunOf({ term }: Contract): (target: Target) => boolean {
   const first = outerMessages(term, 'first').messages;
   return ({ messages }) => messages.some(({ index }) => first.includes(index));
 }

@@ -178,11 +178,29 @@ export interface SwappedLines {
   readonly records: readonly LogRecord[];
 }
 
+/** A field, or a word before a value, that the lines of all arrows have. */
+export interface IdField {
+  readonly name: string;
+  readonly example: string;
+  /** It may name something else than a run: its name is not an ID's, or its values do not each stand for one run. */
+  readonly isGuess: boolean;
+}
+
+/** What separates the runs of a log, if neither the diagram nor its binding says so. */
+export interface RunId {
+  readonly chosen: IdField | undefined;
+  /** The other IDs, which split the lines in another way. */
+  readonly rivals: readonly IdField[];
+  /** A line that has several values of the ID, also of a drawn one. */
+  readonly list: { readonly name: string; readonly record: LogRecord } | undefined;
+}
+
 /** How the lines of a log became events. */
 export interface LineFacts {
   readonly log: Log;
   /** The diagrams that these events are for. Each is checked against events of its own. */
   readonly contracts: readonly Contract[];
+  readonly runId: RunId;
   readonly messages: readonly MessageLines[];
   readonly doubts: readonly LineDoubt[];
   readonly failures: readonly FailedLines[];

@@ -18,6 +18,7 @@ import { isBare, LineUnwrapper, type Line } from './unwrap.ts';
 
 /** So much of a file shows whether it is a response of Loki. */
 const HEAD_CHARS = 1000;
+const CLOUDWATCH_ADVICE = '; aws logs get-log-events always sets it, so use filter-log-events';
 const MARKER_START = /^\{\s*"kind"/;
 const MESSAGE_FIELD = /^(?:@?(?:msg|message|event|log|line|text)|@mt?|resourceLogs)$/i;
 
@@ -135,7 +136,8 @@ export class LogFile implements TextSink {
 
   #takeEnvelope(envelope: JsonObject, count: number): void {
     this.#fullPage = signsOfFullPage(envelope, count);
-    for (const title of [...lossesIn(envelope), ...signsOfMorePages(envelope, count)])
+    const advice = 'nextForwardToken' in envelope ? CLOUDWATCH_ADVICE : '';
+    for (const title of [...lossesIn(envelope), ...signsOfMorePages(envelope, count).map((sign) => sign + advice)])
       this.taker.takePiece(problemMarker(title));
   }
 }

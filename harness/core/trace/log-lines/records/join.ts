@@ -111,9 +111,9 @@ export class RecordJoiner {
     return opened(shaped);
   }
 
-  #mayContinue({ first, body }: Open, { stamp }: Line): boolean {
+  #mayContinue({ first, body }: Open, { stamp, body: added }: Line): boolean {
     const needsTime = this.#isTimed || (first.line.stamp !== undefined && stamp === undefined);
-    return needsTime && body.length <= RECORD_CHARS_MAX;
+    return needsTime && body.length + added.length <= RECORD_CHARS_MAX;
   }
 
   /** The repeats have the place and the time of the line that counts them. */

@@ -1,33 +1,19 @@
-/** The values by which a line says which run it belongs to. */
-import { drawnValuesOf, foldValueName, type Contract } from '../../contract/index.ts';
-import { lastPartOf } from '../plain/fields.ts';
-import { entriesIn, type Fields } from './fields.ts';
-import type { Hit } from './matcher.ts';
+/** Gives a line without a key, such as a forbidden one, to a run that its writer has logged. */
+import { drawnValuesOf, type Contract } from '../../contract/index.ts';
+import { foldFieldName as fold, type Fields } from './fields.ts';
 import { stampOfRecord } from './records/stamps.ts';
 import { tokensOf } from './shapes.ts';
-import type { LogRecord } from './types.ts';
 
 const keyFields = new WeakMap<Contract, readonly string[]>();
 
 /** The fields of the binding's `instance`, or else those of the first arrow. */
-const keyFieldsOf = (contract: Contract): readonly string[] =>
+export const keyFieldsOf = (contract: Contract): readonly string[] =>
   keyFields.getOrInsertComputed(contract, () => {
     const { key, parameters } = contract;
     const [first] = drawnValuesOf(contract).calls.values();
     const drawn = (first?.arguments ?? []).flatMap((one) => (one.kind === 'name' ? one.field : []));
     return key.length > 0 ? key.map((name) => parameters.find((one) => one.name === name)?.from ?? name) : drawn;
   });
-
-/** Equal for the lines of one run that have its key or its trace ID. Empty for a line with neither. */
-export function runIdIn(record: LogRecord, { target, found }: Hit): string {
-  const values = new Map([...entriesIn([record]), ...found.values].map(([name, value]) => [fold(name), value]));
-  return ['traceId', ...keyFieldsOf(target.contract).slice(0, 1)]
-    .map((name) => values.get(fold(name)))
-    .join('\n')
-    .trim();
-}
-
-const fold = (name: string): string => foldValueName(lastPartOf(name));
 
 /** So many runs are remembered. */
 const RECENT_MAX = 1_000;
@@ -38,10 +24,11 @@ export class RecentRuns {
   /** By the value of the last key: the key's fields. The latest run comes last. */
   readonly #runs = new Map<string, Fields>();
 
-  constructor(contracts: readonly Contract[]) {
+  /** `found` are the names of the IDs that no arrow draws. */
+  constructor(contracts: readonly Contract[], found: readonly string[]) {
     this.#names = contracts
       .filter(({ forbidden }) => forbidden !== undefined)
-      .flatMap(keyFieldsOf)
+      .flatMap((contract) => [...keyFieldsOf(contract), ...found])
       .map(fold);
   }
 
