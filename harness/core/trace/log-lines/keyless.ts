@@ -1,4 +1,5 @@
 /** What the first arrow says about the runs of a log in which no value separates them. */
+import { isIdOfRun } from '../../base/words/index.ts';
 import { entriesIn } from './fields.ts';
 import { drawnValuesOf, outerMessages, type Contract } from '../../contract/index.ts';
 import type { SourcedEvent } from '../types.ts';
@@ -19,7 +20,6 @@ export interface Runs {
 }
 
 const COMPARED_RECORDS = 2000;
-const ID_FIELD = /(?<!process|thread|event|container)(?:[_.-]id|Id|ID)$|^id$/;
 const TRACE_ID = /trace[_.-]?id\W{1,4}0*[^\W0]/i;
 
 /** `hasIds`: the events have an ID of their run. */
@@ -57,7 +57,7 @@ function withoutStartUp(
 function areReplicas(sequences: readonly Sequence[], { store }: Log, { targets }: LineMatcher): boolean {
   const idsOf = ({ numbers }: Sequence): readonly string[] => {
     const entries = entriesIn(numbers.slice(0, COMPARED_RECORDS).map((number) => store.at(number)));
-    return [...new Set(entries.filter(([name]) => ID_FIELD.test(name)).map((entry) => entry.join('=')))];
+    return [...new Set(entries.filter((entry) => isIdOfRun(...entry)).map((entry) => entry.join('=')))];
   };
   const ids = sequences.flatMap(idsOf);
   return !targets.some(hasGroup) && new Set(ids).size === ids.length;

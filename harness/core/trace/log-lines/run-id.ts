@@ -1,6 +1,6 @@
 /** Finds the value that separates the runs of a log, before any check. docs/reference/log-lines.md#runs has the rules. */
 import { groupsOf } from '../../base/collections/index.ts';
-import { isId, partsOfName } from '../../base/words/index.ts';
+import { isId, isIdOfRun } from '../../base/words/index.ts';
 import { drawnValuesOf, type Contract } from '../../contract/index.ts';
 import { RUN_PREFIX } from '../added-attributes.ts';
 import { NO_TRACE_ID, TRACE_ID_FIELD } from './events.ts';
@@ -17,9 +17,6 @@ import { ANY_WORD, listPatternOf, namesIn, patternsFor } from './worded-values.t
 /** So many records with a label or a phrase decide, of all writers together. */
 const SURVEYED_RECORDS = 2000;
 
-/** The ID of a writer, an owner or a kind of line is the same in several runs, or changes within one. */
-const OTHER_THING =
-  /(?:^| )(?:process|thread|goroutine|host|node|machine|boot|container|docker|pod|instance|worker|server|service|app|cluster|stream|invocation|user|customer|account|tenant|client|span|parent|event)(?: id)?$/;
 /** These name a request, of which one order may have several. */
 const OF_TRANSPORT = /(?:request|req|correlation|trace|uu)[_.-]?id$/i;
 /** Any other value, such as an address, is no run's name. */
@@ -113,7 +110,7 @@ function candidateOf(name: string, lines: readonly Line[]): readonly Candidate[]
   const begun = runs.filter((own) => startsOf(own).length > 0);
   const countArrows = (own: readonly Line[]): number => new Set(own.map(({ target }) => target)).size;
   const traits = {
-    isId: isId(name, example) && !OTHER_THING.test(partsOfName(name).join(' ')),
+    isId: isIdOfRun(name, example),
     linksArrows: countArrows(begun.flat()) === countArrows(lines),
     isReused: begun.some((own) => groupsOf(startsOf(own), ({ target }) => target).some(isRepeated)),
   };
