@@ -179,6 +179,30 @@ test.each([
   expect(await exitOf(flow, logOf(lines))).toBe(code);
 });
 
+test.each([
+  [FLOW, ['reserve orders 1, 2', 'capture order 1', 'capture order 2', 'ship order 1', 'ship order 2'], 3],
+  [flowWith('(id)'), ['reserve id=[1,2]', 'capture id=1', 'capture id=2', 'ship id=1', 'ship id=2'], 3],
+  ['A->>B: reserve; loop each; A->>B: ship; end', ['reserve itemIds=[1,2]', 'ship itemId=1', 'ship itemId=2'], 0],
+  [FLOW, linesOf(CORRECT, (id) => `simulated ${id}`), 3],
+  [FLOW, linesOf(CORRECT, (id) => `pending ${id}`), 3],
+  [FLOW, linesOf(CORRECT, (id) => `for booking ${id}`), 0],
+  [flowWith('(amount)'), linesOf(CORRECT, (id) => `amount=5 orderId=${id}`), 0],
+  [flowWith('(amount)'), linesOf(CROSSED, (id) => `amount=5 orderId=${id}`), 1],
+])('%s with %j exits with %d', async (flow, lines, code) => {
+  expect(await exitOf(flow, logOf(lines))).toBe(code);
+});
+
+test.each(['order_id=', 'req.orderID=', 'for order '])('"%s" is another spelling of "orderId="', async (other) => {
+  const codeOf = (steps: string): Promise<number> =>
+    exitOf(
+      FLOW,
+      logOf(
+        linesOf(steps, (id) => `orderId=${id}`).map((line) => line.replace('capture orderId=', `capture ${other}`)),
+      ),
+    );
+  expect([await codeOf(OVERLAPPING), await codeOf(CROSSED)]).toEqual([0, 1]);
+});
+
 test('`instance` may name a drawn field without declaring it', async () => {
   const codeOf = (steps: string): Promise<number> =>
     exitOf(flowWith('(order)'), logOf(linesOf(steps, (id) => `order ${id}`)), 'instance: order');

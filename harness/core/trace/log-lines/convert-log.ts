@@ -94,7 +94,7 @@ function idSettingOf(
   runId: RunId,
   contracts: readonly Contract[],
 ): Pick<Setting, 'runId' | 'idNames' | 'traceIdOfRun' | 'worded'> {
-  const idNames = [runId.chosen?.name ?? []].flat().filter((name) => !TRACE_ID_FIELD.test(name));
+  const idNames = (runId.chosen?.spellings ?? []).filter((name) => !TRACE_ID_FIELD.test(name));
   return {
     runId,
     idNames,

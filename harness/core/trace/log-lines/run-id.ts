@@ -1,7 +1,7 @@
 /** Finds the value that separates the runs of a log, before any check. docs/reference/log-lines.md#runs has the rules. */
 import { groupsOf } from '../../base/collections/index.ts';
-import { isId, isIdOfRun } from '../../base/words/index.ts';
-import { drawnValuesOf, type Contract } from '../../contract/index.ts';
+import { isId, isIdOfRun, partsOfName } from '../../base/words/index.ts';
+import { drawnValuesOf, foldValueName, type Contract } from '../../contract/index.ts';
 import { RUN_PREFIX } from '../added-attributes.ts';
 import { NO_TRACE_ID, TRACE_ID_FIELD } from './events.ts';
 import { entriesIn, foldFieldName } from './fields.ts';
@@ -21,6 +21,10 @@ const SURVEYED_RECORDS = 2000;
 const OF_TRANSPORT = /(?:request|req|correlation|trace|uu)[_.-]?id$/i;
 /** Any other value, such as an address, is no run's name. */
 const PLAIN_VALUE = /^(?=.*\d)[\w./-]+$/;
+
+/** The path before an ID's own name, as in `args.volume_id`, but not in `order.id`. */
+const PATH = /^.*\.(?=\w+(?:Id|ID|_id)$)/;
+const LIST = /^\[.*,/;
 
 /** No value separates the runs, or the diagram or its binding says which one does. */
 export const NO_RUN_ID: RunId = { chosen: undefined, rivals: [], list: undefined };
@@ -47,15 +51,41 @@ interface Candidate extends IdField {
 /** The ID of the runs, and the other fields that may be it. */
 export function findRunId(contract: Contract, sequences: readonly Sequence[], log: Log, matcher: LineMatcher): RunId {
   if (contract.instance !== undefined) return NO_RUN_ID;
-  const lines = surveyedLines(contract, sequences, log, matcher);
+  const { lines, spellings } = withOneSpelling(surveyedLines(contract, sequences, log, matcher));
   const drawn = keyFieldsOf(contract).map(foldFieldName);
-  const names = [...new Set(lines.flatMap(({ values }) => [...values.keys()]))];
   const isDrawn = (name: string): boolean => drawn.includes(foldFieldName(name));
-  const list = names.filter((name) => isDrawn(name) || isId(name)).flatMap((name) => listOf(name, lines, contract))[0];
-  const candidates = [...(lines[0]?.values.keys() ?? [])].flatMap((name) => candidateOf(name, lines));
-  const hasOwnKey =
-    contract.key.length > 0 || names.some((name) => isDrawn(name) && (isId(name) || isInAll(name, lines)));
+  // A loop may go through a list.
+  const hasLoop = contract.fragments?.some(({ kind }) => kind === 'loop') === true;
+  const names = [...spellings.keys()];
+  const [list] = names.filter((name) => isDrawn(name) || !hasLoop).flatMap((name) => listOf(name, lines, contract));
+  const candidates = [...spellings].flatMap(([name, all]) => candidateOf(name, all, lines));
+  const hasOwnKey = [
+    contract.key.length > 0,
+    names.some((name) => isDrawn(name) && isId(name)),
+    candidates.some(({ name, isReused }) => isDrawn(name) && !isReused),
+  ].includes(true);
   return hasOwnKey ? { ...NO_RUN_ID, list } : { ...choose(candidates, contract), list };
+}
+
+/** Two services may write `orderId` and `order_id`, and a third `order 7`. The first spelling stands for all. */
+function withOneSpelling(written: readonly Line[]): {
+  lines: readonly Line[];
+  spellings: ReadonlyMap<string, readonly string[]>;
+} {
+  const groups = groupsOf([...new Set(written.flatMap(({ values }) => [...values.keys()]))], (name) =>
+    foldValueName(name.replace(PATH, '')),
+  );
+  const common = groups.filter((all) => all.length > 1 || isId(all[0]));
+  const lines = written.map((line) => {
+    const added = common.flatMap((all) => {
+      const value = [...all, partsOfName(all[0]).slice(0, -1).join('')]
+        .map((name) => line.values.get(name))
+        .find(Boolean);
+      return value === undefined ? [] : [[all[0], value] as const];
+    });
+    return { ...line, values: new Map([...added, ...line.values]) };
+  });
+  return { lines, spellings: new Map(groups.map((all) => [all[0], all])) };
 }
 
 /**
@@ -78,7 +108,7 @@ function choose(candidates: readonly Candidate[], contract: Contract): Omit<RunI
   return { chosen: chosen && fieldOf(chosen), rivals: rivals.map(fieldOf) };
 }
 
-const fieldOf = ({ name, example, isGuess }: Candidate): IdField => ({ name, example, isGuess });
+const fieldOf = ({ name, spellings, example, isGuess }: Candidate): IdField => ({ name, spellings, example, isGuess });
 
 const isTraceId = ({ name }: Candidate): boolean => TRACE_ID_FIELD.test(name);
 
@@ -99,11 +129,9 @@ const isSameSplit = (one: Candidate, other: Candidate): boolean =>
   one.runs.length === other.runs.length &&
   one.runs.every((lines) => new Set(lines.map(({ values }) => values.get(other.name))).size === 1);
 
-const isInAll = (name: string, lines: readonly Line[]): boolean => lines.every(({ values }) => values.has(name));
-
 /** Empty unless all lines have the field, and two have the same value. */
-function candidateOf(name: string, lines: readonly Line[]): readonly Candidate[] {
-  const runs = isInAll(name, lines) ? groupsOf(lines, ({ values }) => values.get(name)) : [];
+function candidateOf(name: string, spellings: readonly string[], lines: readonly Line[]): readonly Candidate[] {
+  const runs = lines.every(({ values }) => values.has(name)) ? groupsOf(lines, ({ values }) => values.get(name)) : [];
   if (runs.every(({ length }) => length === 1)) return [];
   const example = String(lines[0]?.values.get(name));
   const startsOf = (own: readonly Line[]): readonly Line[] => own.filter(({ opensRun }) => opensRun);
@@ -114,7 +142,9 @@ function candidateOf(name: string, lines: readonly Line[]): readonly Candidate[]
     linksArrows: countArrows(begun.flat()) === countArrows(lines),
     isReused: begun.some((own) => groupsOf(startsOf(own), ({ target }) => target).some(isRepeated)),
   };
-  return [{ name, example, runs, ...traits, isGuess: !traits.isId || !traits.linksArrows || traits.isReused }];
+  return [
+    { name, spellings, example, runs, ...traits, isGuess: !traits.isId || !traits.linksArrows || traits.isReused },
+  ];
 }
 
 const isRepeated = (lines: readonly [Line, ...Line[]]): boolean => lines.length > lines[0].target.arrows.length;
@@ -123,7 +153,9 @@ const isRepeated = (lines: readonly [Line, ...Line[]]): boolean => lines.length 
 function listOf(name: string, lines: readonly Line[], contract: Contract): readonly NonNullable<RunId['list']>[] {
   const pattern = listPatternOf(name);
   const others = lines.filter(({ values }) => !values.has(name));
-  const isBatch = drawnValuesOf(contract).fields.some((field) => pattern.test(`${field}=1`));
+  const isBatch = drawnValuesOf(contract).fields.some(
+    (field) => foldValueName(field) !== foldValueName(name) && pattern.test(`${field}=[1,2]`),
+  );
   const areLists = !isBatch && others.every(({ record }) => pattern.test(record.text));
   return others.slice(0, Number(areLists)).map(({ record }) => ({ name, record }));
 }
@@ -139,7 +171,9 @@ function surveyedLines(contract: Contract, sequences: readonly Sequence[], log: 
     bestOf(matcher.hitsIn(record.text))
       .slice(0, 1)
       .map(({ target, found }) => {
-        const entries = [...entriesIn([record], worded), ...found.values].filter((entry) => !isOutsideTrace(entry));
+        const entries = [...entriesIn([record], worded), ...found.values].filter(
+          (entry) => !isOutsideTrace(entry) && !LIST.test(entry[1]),
+        );
         return { record, target, opensRun: opensRun(target), values: new Map(entries) };
       }),
   );

@@ -2,6 +2,7 @@
 import type { Contract } from '../../contract/index.ts';
 import type { MappedField } from '../plain/field-map.ts';
 import { attributeName } from '../plain/convert.ts';
+import type { Draft } from '../plain/kinds.ts';
 import { NumberSample } from '../plain/text-values/number-spelling.ts';
 import { TextValues } from '../plain/text-values/text-values.ts';
 import type { SourcedEvent } from '../types.ts';
@@ -38,7 +39,7 @@ export interface Setting extends Runs {
   readonly paired: ReadonlySet<Target>;
   readonly lacksStart: boolean;
   readonly runId: RunId;
-  /** Has the name of that ID, unless there is none, or it is a trace ID already. */
+  /** Has the spellings of that ID, unless there is none, or it is a trace ID already. */
   readonly idNames: readonly string[];
   readonly traceIdOfRun: (value: unknown) => string;
   readonly worded: ValuePatterns;
@@ -130,17 +131,20 @@ export class SequenceReader {
   }
 
   #eventOf(one: LineEvent, { source, line, stamp }: LogRecord, position: number, at: number): SourcedEvent {
-    const { roles, areSeparate, idNames, traceIdOfRun } = this.#setting;
+    const { roles, areSeparate, idNames } = this.#setting;
     const event = traceEventOf(one, position, roles.has('parent') || roles.has('replyTo'));
     const time = this.clock.read(one.time ?? stamp);
     if (time !== undefined) event.time = time;
-    for (const name of idNames) {
-      const value = one.fields.get(name) ?? undefined;
-      if (value === undefined) this.lacksId ||= one.hit !== undefined;
-      else event.traceId = traceIdOfRun(value);
-    }
+    if (idNames.length > 0) this.#addRunId(event, one);
     if (areSeparate) event.traceId ??= this.#sequence.name;
     return at === 0 ? { event, source, line } : { event, source, line, column: at + 1 };
+  }
+
+  #addRunId(event: Draft, { fields, hit }: LineEvent): void {
+    const { idNames, traceIdOfRun } = this.#setting;
+    const value = fields.get(String(idNames.find((name) => fields.has(name)))) ?? undefined;
+    if (value === undefined) this.lacksId ||= hit !== undefined;
+    else event.traceId = traceIdOfRun(value);
   }
 
   /** For a record whose one event varies only in its time, its trace ID and its fields. */
@@ -164,7 +168,7 @@ export class SequenceReader {
 
   /** The ID of the run takes the place of a line's own trace ID. */
   #runReaderOf(fields: PlannedEvent['fields'], own: Variation['traceId']): Variation['traceId'] {
-    const id = fields.find(({ name }) => this.#setting.idNames.includes(name));
+    const [id] = this.#setting.idNames.flatMap((own) => fields.filter(({ name }) => name === own));
     return id === undefined ? own : (record) => this.#setting.traceIdOfRun(id.source.value?.(record) ?? id.value);
   }
 }

@@ -181,6 +181,8 @@ export interface SwappedLines {
 /** A field, or a word before a value, that the lines of all arrows have. */
 export interface IdField {
   readonly name: string;
+  /** The names that lines have for it, such as `orderId` and `order_id`. */
+  readonly spellings: readonly string[];
   readonly example: string;
   /** It may name something else than a run: its name is not an ID's, or its values do not each stand for one run. */
   readonly isGuess: boolean;

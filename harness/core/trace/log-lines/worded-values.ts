@@ -7,6 +7,9 @@ export const BARE_UUID = 'uuid';
 
 /** A value has a digit, so `order received` has none. A time and a count with a unit, such as `5ms`, are none. */
 const VALUE = String.raw`(?!\d+[nµum]?s\b)(?=[\w./-]*\d)\w(?:[\w./-]{0,200}\w)?(?![\w=/-]|[.:,]\d)`;
+const ITEM = String.raw`["'#]?[\w.-]*\d[\w-]*`;
+/** `simulated 7` and `pending 7` say how the step went, but `for booking 7` names a thing. */
+const NOUN = '(?:(?<=\\b(?:for|of) )|(?![a-z]+ing ))[a-z]{2,30}(?<![^e]ed)';
 const WORD_START = String.raw`(?<![\w.=/-])`;
 
 /** Each match has a name in its first group, and a value behind itself in the second. */
@@ -27,7 +30,7 @@ export const patternsFor = (names: readonly string[]): ValuePatterns =>
   [...new Set(names)].map((name) => [name, name === BARE_UUID ? UUID_PATTERN : patternOf(spellingsOf(name))]);
 
 /** Finds each word that stands before a value, under its own name. */
-export const ANY_WORD: ValuePatterns = [[undefined, patternOf('[a-z]{2,30}')], ...patternsFor([BARE_UUID])];
+export const ANY_WORD: ValuePatterns = [[undefined, patternOf(NOUN)], ...patternsFor([BARE_UUID])];
 
 /** The fields that a diagram draws, or that its binding reads. */
 export const namesIn = (contract: Contract): readonly string[] =>
@@ -35,6 +38,9 @@ export const namesIn = (contract: Contract): readonly string[] =>
     /^[a-z]\w*$/i.test(name),
   );
 
-/** Whether a text has the plural of a name with a value, as in `partitions: a-1, b-2` and `"orderIds":[1,2]`. */
+/** Finds a list of values behind a name, as in `partitions: a-1, b-2` and `"orderIds":[1,2]`. */
 export const listPatternOf = (name: string): RegExp =>
-  new RegExp(String.raw`\b${spellingsOf(name)}e?s\b["':= ]{1,3}[[("'#]{0,2}[\w.-]*\d`, 'i');
+  new RegExp(
+    String.raw`\b${spellingsOf(name)}(?:e?s\b["':= ]{1,3}[[(]?|["':= ]{1,3}\[)${ITEM}["']?(?:, ?| and )${ITEM}`,
+    'i',
+  );
