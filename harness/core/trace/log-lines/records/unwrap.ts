@@ -25,7 +25,7 @@ export class LineUnwrapper {
   readonly #take: (line: Line) => void;
   readonly #charsMax: number;
   /** By writer and channel: the start of a line that was split. */
-  readonly #parts = new Map<string, Line>();
+  readonly #parts = new Map<string | undefined, Line>();
 
   constructor(take: (line: Line) => void, charsMax: number) {
     this.#take = take;
