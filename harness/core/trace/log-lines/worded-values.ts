@@ -1,5 +1,5 @@
 /** The values that a line names in words, as `received order 7731` does, and not as `order=7731`. */
-import { partsOfName, UUID } from '../../base/words/index.ts';
+import { LINKING_WORDS, partsOfName, UUID } from '../../base/words/index.ts';
 import { drawnValuesOf, type Contract } from '../../contract/index.ts';
 
 /** The name of the first UUID in a line that is no field's value. */
@@ -9,7 +9,7 @@ export const BARE_UUID = 'uuid';
 const VALUE = String.raw`(?!\d+[nµum]?s\b)(?=[\w./-]*\d)\w(?:[\w./-]{0,200}\w)?(?![\w=/-]|[.:,]\d)`;
 const ITEM = String.raw`["'#]?[\w.-]*\d[\w-]*`;
 /** `simulated 7` and `pending 7` say how the step went, but `for booking 7` names a thing. */
-const NOUN = '(?:(?<=\\b(?:for|of) )|(?![a-z]+ing ))[a-z]{2,30}(?<![^e]ed)';
+const NOUN = String.raw`(?!(?:${LINKING_WORDS}) )(?:(?<=\b(?:for|of) )|(?![a-z]+ing ))[a-z]{2,30}(?<![^e]ed)`;
 const WORD_START = String.raw`(?<![\w.=/-])`;
 
 /** Each match has a name in its first group, and a value behind itself in the second. */
