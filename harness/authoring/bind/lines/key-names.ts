@@ -44,6 +44,10 @@ export function instanceFieldIn({ instance, parameters }: Content): string | und
   return typeof field === 'string' ? field : name;
 }
 
+/** The same, unless it is `traceId`, which says that no value of the phrases is an ID. */
+export const chosenFieldIn = (content: Content): string | undefined =>
+  [instanceFieldIn(content)].find((field) => field !== 'traceId');
+
 /** The values that these phrases capture under a name. */
 export const capturedBy = (phrases: readonly string[], name: string, study: Study): ReadonlySet<string> =>
   new Set(

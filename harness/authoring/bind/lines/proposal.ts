@@ -4,7 +4,7 @@ import { groupsOf } from '../../../core/base/collections/index.ts';
 import { bestAlignment, hasRival, linesWith, rankedOptions, type Alignment, type Option } from './alignment.ts';
 import { isConfirmed } from './confirmation.ts';
 import { isWrittenWithReply } from './evidence.ts';
-import { capturedBy, instanceFieldIn, keySettings, nameOfKey } from './key-names.ts';
+import { capturedBy, chosenFieldIn, instanceFieldIn, keySettings, nameOfKey } from './key-names.ts';
 import { signatureOf, withColumnsOf } from './keys.ts';
 import type { NamedKey } from './phrases.ts';
 import { doOverlap, meanOf, splitsByKey, type Split } from './runs.ts';
@@ -186,7 +186,7 @@ function withoutLine({ branch }: Step, chosen: readonly Option[]): Suggestion {
 /** The ID that `check` finds comes first. */
 function chooseKey(draft: LogProposal): NamedKey | undefined {
   const { study, content, plans, otherKeys } = draft;
-  const hasInstance = instanceFieldIn(content) !== undefined;
+  const hasInstance = chosenFieldIn(content) !== undefined;
   if (!hasInstance && plans.some(({ given }) => given.kind === 'line')) return undefined;
   const found = study.trials.runIdOf(content, proposedEdit(draft));
   const isFound = (key: NamedKey): boolean =>

@@ -1,5 +1,5 @@
 /** The values that may be the ID of a log's runs, and the changes that choose one. */
-import { instanceFieldIn, keySettings, nameOfKey } from './key-names.ts';
+import { chosenFieldIn, keySettings, nameOfKey } from './key-names.ts';
 import type { NamedKey } from './phrases.ts';
 import { answeredEntryOf, isOpen, shareOf, type LogProposal } from './proposal.ts';
 import type { Change, Edit, Setting } from './trials.ts';
@@ -40,7 +40,7 @@ export function runIdChangeFor(answer: string, proposal: LogProposal): Change | 
   const answered = { ...proposal, plans: plans.filter((plan) => !isOpen(plan)) };
   if (value === NO_RUN_ID) return changeTo(undefined, answered);
   const key = [...runIdsOf(proposal), ...study.keys.all()].find(({ ids }) => ids.has(value));
-  const named = key && { ...key, name: instanceFieldIn(content) ?? nameOfKey(key, study) };
+  const named = key && { ...key, name: chosenFieldIn(content) ?? nameOfKey(key, study) };
   return named && shareOf(named, answered.plans) > 0 ? changeTo(named, answered) : undefined;
 }
 
@@ -52,7 +52,7 @@ function changeTo(key: NamedKey | undefined, { plans, content, study }: LogPropo
   );
   // `check` would find an ID by itself.
   const isFound = key === undefined && study.trials.runIdOf(content, { entries, settings: [] }) !== undefined;
-  const settings = [...settingsFor(key, instanceFieldIn(content)), ...(isFound ? [BY_TRACE] : [])];
+  const settings = [...settingsFor(key, chosenFieldIn(content)), ...(isFound ? [BY_TRACE] : [])];
   const said = key === undefined ? 'runs have no ID' : `each value such as ${exampleOf(key)} is one run`;
   return {
     name: 'instance',
