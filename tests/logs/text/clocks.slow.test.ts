@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 import { testCases } from '../../../harness/testing/cli/cases.ts';
-import { exitOf, isoAt, withWritten } from './written-logs.ts';
+import { exitOf, isoAt, withWritten } from '../../../harness/testing/cli/written-logs.ts';
 
 describe('cases', () => {
   testCases(join(import.meta.dirname, 'clocks'));

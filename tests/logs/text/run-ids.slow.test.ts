@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { testCases } from '../../../harness/testing/cli/cases.ts';
-import { checked, exitOf, isoAt, logOf, withWritten, type Files } from './written-logs.ts';
+import { checked, exitOf, isoAt, logOf, withWritten, type Files } from '../../../harness/testing/cli/written-logs.ts';
 
 describe('cases', () => {
   testCases(join(import.meta.dirname, 'run-ids'));
@@ -61,7 +61,7 @@ describe('the same runs in every form', () => {
 
   test('the correct log passes, and a doubled, dropped or swapped step never does', () =>
     fc.assert(
-      fc.asyncProperty(samples, async ({ ids, turns, fault, faulty, at }) => {
+      fc.property(samples, async ({ ids, turns, fault, faulty, at }) => {
         const runs = ids.map((id) => STEPS.map((name): Step => [name, id]));
         const broken = runs.map((run, index) => (index === faulty % runs.length ? fault(run, at) : run));
         const settings = FORMS.flatMap(([name, write]) =>

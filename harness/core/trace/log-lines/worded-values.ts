@@ -3,7 +3,7 @@ import { LINKING_WORDS, partsOfName, UUID } from '../../base/words/index.ts';
 import { drawnValuesOf, type Contract } from '../../contract/index.ts';
 
 /** The name of the first UUID in a line that is no field's value. */
-export const BARE_UUID = 'uuid';
+const BARE_UUID = 'uuid';
 
 /** A value has a digit, so `order received` has none. A time and a count with a unit, such as `5ms`, are none. */
 const VALUE = String.raw`(?!\d+[nµum]?s\b)(?=[\w./-]*\d)\w(?:[\w./-]{0,200}\w)?(?![\w=/-]|[.:,]\d)`;

@@ -2,7 +2,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { runIn } from '../../../harness/testing/cli/cases.ts';
+import { runIn } from './cases.ts';
 
 /** The lines of each file. */
 export type Files = Readonly<Record<string, readonly string[]>>;
