@@ -9,11 +9,12 @@ import {
   wordsBeside,
   type LineDoubt,
   type LineFacts,
+  type LogRecord,
   type MessageLines,
   type Wording,
 } from '../../../core/trace/index.ts';
 import { alarmOf, exampleOf, linesLike, named, quotedPhrase, type Question } from './questions.ts';
-import { MASK, replaceLineSecrets, showText } from '../../../core/base/secrets/index.ts';
+import { showText } from '../../../core/base/secrets/index.ts';
 
 const WORDINGS_SHOWN = 6;
 const GUESSES_SHOWN = 20;
@@ -78,18 +79,20 @@ export function unusualGuesses({ messages, runId }: LineFacts, contract: Contrac
           new Set([...wordsBeside(lines.text, form, contract), ...partsOfName(runId.chosen?.name ?? '')]),
         );
         if (word === undefined) return [];
-        const text = `${named(lines.text)} stands only beside ${shownWord(word, example.text, contract)}, so its lines may mean something else: ${linesLike(count, example, contract)}`;
+        const text = `${named(lines.text)} stands only beside ${shownWord(word, example, contract)}, so its lines may mean something else: ${linesLike(count, example, contract)}`;
         const value = phraseOf(wording, lines, contract);
         return [{ prevents: 'nothing', kind: 'guessed-line', subjects: [lines.text], value, text }];
       }),
     );
 }
 
-/** A word that may be somebody's name or a secret is not shown. A part of an identifier is neither. */
-function shownWord(word: string, text: string, contract: Contract): string {
-  const inCode = replaceLineSecrets(text, () => MASK).match(/\b\p{Ll}+(?:\p{Lu}\p{Ll}+)+(?=\.)/gu) ?? [];
-  const isShown = partsOfName([showText(text, shownBy(contract)), ...inCode].join(' ')).includes(word);
-  return isShown ? named(word) : 'a word that may be data';
+/** An object in the code, as in `volumeExecutor.Unmount`, is a name in the system, and no data. */
+const IN_CODE = /\b\p{Ll}+(?:\p{Lu}\p{Ll}+)+(?=\.\p{L})/gu;
+
+/** A word of a line, unless it may be somebody's name or a secret. */
+function shownWord(word: string, { text }: LogRecord, contract: Contract): string {
+  const shown = showText(text, shownBy(contract), text.match(IN_CODE) ?? []);
+  return partsOfName(shown).includes(word) ? named(word) : 'a word that may be data';
 }
 
 /** One note for all arrows without a `line`. */
