@@ -52,7 +52,9 @@ test('the lines that are printed for overlapping runs separate them, and an acce
   const jobs = ['submit', 'start', 'finish'].flatMap((step) => [`${step} job=ann`, `${step} job=bob`]);
   const printed = /add "(.*)" and "(.*)" to the binding/.exec((await check(jobs, [])).output)!.slice(1);
   expect((await check(jobs, printed)).code).toBe(0);
-  expect((await check([...jobs.slice(0, 3), 'finish job=bob', 'start job=bob', 'finish job=ann'], printed)).code).toBe(1);
+  expect((await check([...jobs.slice(0, 3), 'finish job=bob', 'start job=bob', 'finish job=ann'], printed)).code).toBe(
+    1,
+  );
   const alarmed = await check(
     [...jobs.slice(0, 5), 'finish job=bob failed'],
     [...printed, 'accept: { alarming-line: all }'],
