@@ -1,1 +1,0 @@
-await fetch(process.argv.slice(2).join('/'));
