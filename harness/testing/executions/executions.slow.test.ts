@@ -11,7 +11,7 @@ import { programsWithFanOuts, programsWithoutFanOuts } from './programs.ts';
 import { BUGS } from './thread.ts';
 import { faultOf, recordingOf, resultsOf, trials, type Result, type Trial } from './trials.ts';
 
-const TRIALS = Number(process.env['EXECUTIONS_TRIALS'] ?? caseCount(20, 1000));
+const TRIALS = Number(process.env['EXECUTIONS_TRIALS'] ?? caseCount(200, 1000));
 
 const SITUATIONS = [
   'overtaking',
@@ -63,9 +63,7 @@ describe('generated diagrams, executed as programs', () => {
 
   test('nearly all executions get a definite verdict', () => {
     expect(correct.frequent({ inconclusive: 0.05, 'passes with a note': 0.05 }, correct.count('all'))).toEqual([]);
-    // The share is about 0.8 %, and in a small sample, one execution is as much.
-    const inconclusive = TRIALS < 200 ? 0.03 : 0.01;
-    expect(faulty.frequent({ inconclusive, 'passes with a note': 0.1 }, faulty.count('rejected'))).toEqual([]);
+    expect(faulty.frequent({ inconclusive: 0.01, 'passes with a note': 0.1 }, faulty.count('rejected'))).toEqual([]);
     expect(faulty.frequent({ undecided: 0.1, allowed: 0.4 }, faulty.count('all'))).toEqual([]);
   });
 
