@@ -125,7 +125,7 @@ const PULLED = {
   'primary.mjs': `import { createServer } from 'node:http';
     import * as net from 'node:net';
     let replica;
-    net.createServer((socket) => (replica = socket).write('hello\\n')).listen(process.argv[3], '127.0.0.1');
+    net.createServer((socket) => (replica = socket).on('error', () => {}).write('hello\\n')).listen(process.argv[3], '127.0.0.1');
     createServer((request, response) => {
       replica.write(request.url + '\\n');
       if (process.env.ACK) replica.once('data', () => response.end());
