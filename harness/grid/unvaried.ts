@@ -15,12 +15,17 @@ const NO_PROXY =
 /** The line in `notPlayed` for a drawn route that passes no proxy, such as `store:cache`. */
 export const unproxiedLine = (route: string): string => `slow ${routeName(route)} (${NO_PROXY})`;
 
-/** The note for a line in `notPlayed`. `kind` is for any line that `unproxiedLine` did not write. */
+const NO_STRIKE = 'none of its drawn arrows came';
+
+/** The line in `notPlayed` for a participant that should survive faults, and has met none. */
+export const unstruckLine = (participant: string): string => `faults of ${participant} (${NO_STRIKE})`;
+
+/** The note for a line in `notPlayed`. `kind` is for any line that this file did not write. */
 export function notPlayedNote(line: string, kind: NoteKind): Note {
   // The reason in parentheses has the server's address.
   const name = line.replace(/ \(.*/s, '');
   const note = { kind, text: `not played: ${line}`, skipped: `not played: ${name}` };
-  return line.endsWith(`(${NO_PROXY})`)
+  return [NO_PROXY, NO_STRIKE].some((reason) => line.endsWith(`(${reason})`))
     ? { ...note, kind: 'unplayed-scenario', subjects: [name.replace(' → ', ':')] }
     : note;
 }

@@ -327,7 +327,7 @@ export class ContractChecker {
   }
 
   #check(indexed: Indexed, facts: TraceFacts, cache: VariantCache): PartitionResult {
-    const { begun, merge, hasWholeSeconds, losses = [] } = facts;
+    const { begun, merge, hasWholeSeconds, timesLack, losses = [] } = facts;
     const input = {
       ...indexed,
       plan: { ...this.plan, losses },
@@ -335,6 +335,7 @@ export class ContractChecker {
       complete: isComplete(facts, this.#options.complete),
       merge,
       hasWholeSeconds,
+      timesLack,
       isMerged: hasSeveralLogs(merge),
     };
     const result = withinLimits(() =>

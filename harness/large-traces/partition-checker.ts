@@ -1,5 +1,5 @@
 import { HAS } from './indexing/index.ts';
-import type { MergeFacts, SourcedEvent } from '../core/trace/index.ts';
+import type { MergeFacts, SourcedEvent, Trace } from '../core/trace/index.ts';
 import { type CheckPlan, type Prepared, runsOfAdapted, sourceOf } from '../sources/index.ts';
 import type { MatcherOptions } from '../core/checker/matching/matcher.ts';
 import type { EventClasses } from './partition/event-classes.ts';
@@ -20,6 +20,7 @@ export interface IndexedInput extends Pick<Surroundings, 'begun' | 'complete' | 
   readonly plan: CheckPlan;
   readonly merge?: MergeFacts | undefined;
   readonly hasWholeSeconds?: true | undefined;
+  readonly timesLack?: Trace['timesLack'];
   readonly classes: EventClasses;
   /**
    * The reasons why violations in some traces are unreliable, by trace ID. They were found while adapting span events,

@@ -41,9 +41,17 @@ export function withRuleResults(
 
 function ruleTraceOf({ partitions, input, options }: PartitionChecker): RuleTrace {
   const { index, hasSeveralClocks: hasDomains } = partitions;
-  const { merge, hasWholeSeconds, latestTimes, plan } = input;
+  const { merge, hasWholeSeconds, timesLack, latestTimes, plan } = input;
   const skewMs = plan.contract.skewMs ?? options.skew;
-  const trace = { size: index.size, eventAt: index.eventAt.bind(index), merge, hasWholeSeconds, hasDomains, skewMs };
+  const trace = {
+    size: index.size,
+    eventAt: index.eventAt.bind(index),
+    merge,
+    hasWholeSeconds,
+    timesLack,
+    hasDomains,
+    skewMs,
+  };
   if (plan.spans === null || latestTimes === undefined) return trace;
   for (const [clock, timeMs] of new Clocks(trace).latestMs) latestTimes.raise(clock, timeMs);
   return { ...trace, latestMs: latestTimes };

@@ -5,6 +5,7 @@
 import { randomUUID } from 'node:crypto';
 import { guard } from './guard.ts';
 import { linuxProcesses, procFile, type Environment, type Processes, type ProcessGroup } from './process-group.ts';
+import { signalProcess } from './signal-group.ts';
 
 const VARIABLE = 'ASDRAWN_RUN';
 
@@ -19,12 +20,7 @@ export function markedProcesses(except?: () => number | undefined): Processes & 
   return {
     variables: { [VARIABLE]: id },
     signal(name) {
-      for (const { pid } of marked())
-        try {
-          process.kill(pid, name);
-        } catch {
-          // The process has just ended.
-        }
+      for (const { pid } of marked()) signalProcess(pid, name);
     },
     members: () => marked().map(({ name, pid }) => `${name} (pid ${pid})`),
     release: guard(mark),

@@ -115,16 +115,24 @@ function posixGroup(startLeader: () => ChildProcess): ProcessGroup {
 const linuxMembers = (group: number): readonly string[] | undefined =>
   linuxProcesses()?.flatMap((one) => (one.group === group ? `${one.name} (pid ${one.pid})` : []));
 
+/** A process as /proc shows it. */
+export interface LinuxProcess {
+  readonly pid: number;
+  readonly name: string;
+  readonly parent: number;
+  readonly group: number;
+}
+
 /** Leaves out zombies, which stay in their group for ever in a container without an init process. Null without /proc. */
-export function linuxProcesses(): readonly { pid: number; name: string; group: number }[] | null {
+export function linuxProcesses(): readonly LinuxProcess[] | null {
   const statusOf = (pid: string): readonly string[] =>
-    /^\d+ \((.*)\) (\S) \d+ (\d+) /s.exec(procFile(pid, 'stat')) ?? [];
+    /^\d+ \((.*)\) (\S) (\d+) (\d+) /s.exec(procFile(pid, 'stat')) ?? [];
   if (statusOf('self').length === 0) return null;
   return readdirSync('/proc')
     .filter((entry) => /^\d+$/.test(entry))
     .flatMap((pid) => {
-      const [, name = '', state = 'Z', group] = statusOf(pid);
-      return state === 'Z' ? [] : [{ pid: Number(pid), name, group: Number(group) }];
+      const [, name = '', state = 'Z', parent, group] = statusOf(pid);
+      return state === 'Z' ? [] : [{ pid: Number(pid), name, parent: Number(parent), group: Number(group) }];
     });
 }
 

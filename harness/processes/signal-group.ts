@@ -6,3 +6,6 @@ export function signalGroup(group: number, name: NodeJS.Signals | 0): boolean {
     return false;
   }
 }
+
+/** The same for one process, which may just have ended. */
+export const signalProcess = (pid: number, name: NodeJS.Signals): boolean => signalGroup(-pid, name);

@@ -252,11 +252,21 @@ describe('a recovery that is not drawn blocks', () => {
   });
 
   test('an arrow may come again later, but not first', () => {
-    const victim = 'shop place; shop charge; bank debit; shop paid; shop approved';
+    const victim = 'shop place; shop charge; shop approved; bank debit; shop paid';
     expect(resultOf(payment, { victim: `${GOOD}; shop approved` })).toBe('conforms');
-    expect(resultOf(payment, { victim })).toBe('inconclusive: early-arrow paid(orderId)');
+    expect(resultOf(payment, { victim })).toBe('inconclusive: early-arrow approved(orderId)');
     expect(resultOf(payment, { victim, binding: settled({ victim }) })).toBe('conforms');
   });
+
+  test.each([undefined, 'accept: { early-arrow: all }'])(
+    'but an early answer of success violates, with %s',
+    (binding) => {
+      const victim = 'shop place; shop charge; bank debit; shop paid; shop approved';
+      expect(resultOf(payment, { victim, ...(binding && { binding }) })).toMatch(
+        /^violates: .*"paid.* was sent before .*"approved/,
+      );
+    },
+  );
 
   test('a write happens once, until it is idempotent', () => {
     expect(resultOf(payment, { victim: TWICE })).toBe('inconclusive: repeated-write debit(orderId)');

@@ -4,8 +4,7 @@ import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { expect, test } from '@jest/globals';
-import { lineTest } from '../../harness/grid/nodes/faults/line-test.ts';
+import { expect } from '@jest/globals';
 import { NodesWorkload } from '../../harness/grid/nodes/workload.ts';
 import { playWorkload } from '../../harness/grid/index.ts';
 import { compileContract, playGrid, readDocument } from '../../harness/index.ts';
@@ -16,7 +15,8 @@ import { useExampleLogs } from './example-logs.ts';
 
 useExampleLogs();
 
-const together = testsTogether();
+// Each grid plays several faults at once by itself, and all share this thread.
+const together = testsTogether(4);
 const EXAMPLE = resolve('docs/examples/nodes');
 const CONFIG = 'asdrawn.config.yaml';
 const STORE = 'node store.mjs {port} {Cache.urls} {dir}';
@@ -63,9 +63,12 @@ together('the example survives each fault at each end of each arrow, and two in 
   const ends = [
     'store@put',
     'store@invalidate',
-    'cache@invalidate',
+    'store@invalidate:2',
+    'cache-1@invalidate',
+    'cache-2@invalidate',
     'store@invalidated',
-    'cache@invalidated',
+    'cache-1@invalidated',
+    'cache-2@invalidated',
     'store@stored',
   ];
   const kinds = Object.entries({ crash: 300, disconnect: 50, pause: 200, partition: 200 });
@@ -95,7 +98,7 @@ together(
     { Store: { command: `echo >> {dir}/starts; [ $(wc -l < {dir}/starts) -lt 3 ] && ${STORE}`, faults: 'crash' } },
     async (run) => {
       expect(await run(...SHORT)).toEqual(
-        result(1, /--replay cache=2,clients=1\/crash:store@\w+=300,crash:store@\w+=300\n/),
+        result(1, /--replay cache=2,clients=1\/crash:store@[\w:]+=300,crash:store@[\w:]+=300\n/),
       );
     },
   ),
@@ -189,17 +192,6 @@ for (const signal of ['SIGINT', 'SIGKILL'] as const)
       expect(isIn('RSDT')).toBe(false);
     }),
   );
-
-test("an arrow's line is known with other values, and no other line of its run is taken for it", () => {
-  const others = ['12:00:01 INFO ready to commit r1 for ann'];
-  const isArrow = lineTest({ line: '12:00:02 INFO commit r1 for ann', others, wording: 'commit(txId)' });
-  const lines = [
-    '12:00:09 INFO commit r2 for bob',
-    '12:00:08 INFO ready to commit r2 for bob',
-    '12:00:07 INFO beat for ann',
-  ];
-  expect(lines.map(isArrow)).toEqual([true, false, false]);
-});
 
 together(
   'a saved trace is never that of a fault, which check would not know about',

@@ -15,7 +15,7 @@ import type { Reviewed } from './reviewed-result.ts';
 
 /** Like `check`, but its notes have not taken effect. For callers that ask whether the runs follow the diagram, or add notes. */
 export function checkRuns(drawn: Contract, given: Trace, options: CheckOptions = {}): SpecVerdict {
-  if (given.wire !== undefined) return checkOnWire(drawn, given.wire, options, checkRuns);
+  if (given.wire !== undefined) return checkOnWire(drawn, given.wire, given.faults, options, checkRuns);
   const contract = contractOfTrace(drawn, given);
   const prepared = prepareTrace(contract, given, options);
   const [ofCalls] = checkCalls([contract], prepared.trace, options) ?? [];
@@ -26,10 +26,11 @@ export function checkRuns(drawn: Contract, given: Trace, options: CheckOptions =
 const checkOnWire = (
   drawn: Contract,
   wire: WireFacts,
+  faults: Trace['faults'],
   options: CheckOptions,
   check: typeof checkWithoutHints,
 ): SpecVerdict =>
-  checkWire(drawn, wire, (contract, trace) =>
+  checkWire(drawn, { wire, faults }, (contract, trace) =>
     check(contractOfCluster(contract, wire.groups), trace, trace.ended ? options : { ...options, complete: false }),
   );
 
@@ -48,7 +49,7 @@ export function reviewedVerdict(
 
 /** Like `checkRuns`, without advisory notes and the table of unmatched events. For callers that discard most verdicts. */
 export function checkWithoutHints(contract: Contract, given: Trace, options: CheckOptions): SpecVerdict {
-  if (given.wire !== undefined) return checkOnWire(contract, given.wire, options, checkWithoutHints);
+  if (given.wire !== undefined) return checkOnWire(contract, given.wire, given.faults, options, checkWithoutHints);
   return checkCalls([contract], given, options)?.[0] ?? checkWithUnmatched(contract, given, options).verdict;
 }
 

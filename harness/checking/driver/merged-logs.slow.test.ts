@@ -24,7 +24,7 @@ function eventOf(line: string): object {
   const [route = '', type, ...rest] = line.split(' ');
   const [from, to] = route.split('>');
   const fields = rest.map((word) => {
-    if (word.startsWith('@')) return ['ts', Number(word.slice(1))];
+    if (word.startsWith('@')) return ['ts', Date.UTC(2027, 0, 4) + Number(word.slice(1))];
     return word.includes('=') ? word.split('=') : ['kind', word];
   });
   return { from, to, type, ...(Object.fromEntries(fields) as object) };

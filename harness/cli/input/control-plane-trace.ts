@@ -48,7 +48,9 @@ export function specsForAuditLog(loaded: LoadedSpecs, auditLog: Trace, options: 
 const fitsShippedBinding = ({ contract }: LoadedSpec, trace: Trace): boolean =>
   isInOwnWords(trace) ? !isReadAsDrawn(contract, trace) : isOfControlPlane(trace) || hasKubernetesAttributes(trace);
 
+/** The events of log lines have the diagram's own names, which say nothing about the system. */
 function withVocabularyFor(trace: Trace, spec: LoadedSpec, options: CompileOptions): LoadedSpec {
+  if (trace.lines !== undefined) return spec;
   const isTranslated = isInOwnWords(trace);
   if (!isTranslated && !isOfControlPlane(trace)) return spec;
   const read = withoutBinding(spec, { ...options, vocabulary: true });

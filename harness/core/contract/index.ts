@@ -129,3 +129,4 @@ export { namesUsedBy, shownBy, shownLabel } from './used-names.ts';
 export { lifelineNamed } from './arrows/addresses.ts';
 export { namesAmongArguments } from './values/grammar.ts';
 export { sharedTextOf } from './compile/shared-lines.ts';
+export { waitsOf, type Waits } from './waits.ts';

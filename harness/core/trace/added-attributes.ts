@@ -12,3 +12,6 @@ export const RPC_ERROR = 'JSON-RPC error';
 
 /** The attribute in which an event keeps the line of the log that it was read from. */
 export const LOG_TEXT = 'log_line';
+
+/** How the trace ID starts that a source gives the events of a run which it has found, as in `run orderId=7`. */
+export const RUN_PREFIX = 'run ';

@@ -32,7 +32,7 @@ export {
 } from './plain/index.ts';
 /** @internal */
 export * from './log-lines/index.ts';
-export { FIELDS_MARK, LOG_TEXT, RECORDED_TEXT, RPC_ERROR } from './added-attributes.ts';
+export { FIELDS_MARK, LOG_TEXT, RECORDED_TEXT, RPC_ERROR, RUN_PREFIX } from './added-attributes.ts';
 export { TOLERANCES } from './tolerances.ts';
 export { parseIsoTime, type TimeUnit } from './time-units.ts';
 export { createRecorder, toNdjson } from './recorder.ts';

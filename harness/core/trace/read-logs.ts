@@ -37,10 +37,9 @@ export const headCharsOf = (fileCount: number): number => Math.max(65_536, Math.
 export function readTraceTexts(given: readonly TraceText[], options: TraceReadOptions = {}): Read<Trace> {
   const texts = given.map((one) => ({ ...one, text: withoutByteOrderMark(one.text) }));
   const ofWire = texts.find(({ text }) => isWireRecord(text));
-  if (ofWire !== undefined) return traceOfWire(ofWire, options);
   const record = texts.find(({ text }) => isFaultRecord(text));
   const logs = texts.filter((one) => one !== record);
-  const read = readTogether(logs, options);
+  const read = ofWire === undefined ? readTogether(logs, options) : traceOfWire(ofWire, options);
   if (record === undefined) return read;
   const { value: faults, diagnostics } = readFaultRecord(record.source, record.text);
   // The logs of a scenario have all of it.
@@ -129,7 +128,8 @@ export class TraceFiles {
     const losses = takers.flatMap((taker) => taker.losses);
     const begun = takers.some(({ isBegun }) => isBegun);
     const coarse = takers.some(({ hasWholeSeconds }) => hasWholeSeconds) && { hasWholeSeconds: true as const };
-    return { arrangement, diagnostics, begun, ended, ...(losses.length > 0 && { losses }), ...coarse };
+    const vague = takers.flatMap(({ timesLack }) => (timesLack ? { timesLack } : []))[0];
+    return { arrangement, diagnostics, begun, ended, ...(losses.length > 0 && { losses }), ...coarse, ...vague };
   }
 
   #createReader(number: number, take: (sourced: SourcedEvent) => void, rows: Rows | undefined): FileReader {

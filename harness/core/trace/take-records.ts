@@ -41,6 +41,7 @@ export class RecordTaker {
   losses: readonly string[] = [];
   /** See `Trace.hasWholeSeconds`. */
   hasWholeSeconds = false;
+  timesLack: Trace['timesLack'];
   /** The names of the fields that would be read differently if a diagram drew them. */
   readonly interpreted = new Set<string>();
   readonly #mistyped = new MistypedFields();
@@ -125,9 +126,15 @@ export class RecordTaker {
   }
 
   /** What the records have said about the whole trace. */
-  facts(): Pick<Trace, 'begun' | 'ended' | 'losses' | 'hasWholeSeconds'> {
-    const { isBegun: begun, isEnded: ended, losses, hasWholeSeconds } = this;
-    return { begun, ended, ...(losses.length > 0 && { losses }), ...(hasWholeSeconds && { hasWholeSeconds }) };
+  facts(): Pick<Trace, 'begun' | 'ended' | 'losses' | 'hasWholeSeconds' | 'timesLack'> {
+    const { isBegun: begun, isEnded: ended, losses, hasWholeSeconds, timesLack } = this;
+    return {
+      begun,
+      ended,
+      ...(losses.length > 0 && { losses }),
+      ...(hasWholeSeconds && { hasWholeSeconds }),
+      ...(timesLack && { timesLack }),
+    };
   }
 
   /** Reports a trace without events, unless it has other errors. */

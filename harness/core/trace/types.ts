@@ -80,6 +80,8 @@ export interface Trace {
   readonly calls?: CallsFacts;
   /** Some times are written without a fraction of a second. A log that has no other is no more exact than that. */
   readonly hasWholeSeconds?: true;
+  /** Some times are numbers whose size shows no unit, or local times, which jump when summer time begins. */
+  readonly timesLack?: 'unit' | 'zone' | undefined;
   /** Present if the trace was merged from several logs. */
   readonly merge?: MergeFacts;
   /** Present if the events were made from a log without senders and receivers. Its fields may change between releases. */

@@ -10,6 +10,7 @@ import { newRunId } from './wire/run-ids.ts';
 const DELAYS_WAITED = 20;
 /** A member that is chosen at random is missed by so many clients for each member once in 160,000 scenarios. */
 const CLIENTS_PER_MEMBER = 12;
+const EXIT_MS = 20;
 
 /** How one client ended. */
 export interface ClientEnd {
@@ -18,6 +19,8 @@ export interface ClientEnd {
   readonly exit: number | string | undefined;
   /** The file with its standard error. */
   readonly errors: string;
+  /** By `performance.now`. */
+  readonly endedAt: number;
 }
 
 /** What the clients of a scenario have done. */
@@ -79,13 +82,17 @@ export async function runClient(
   const outageMs = faults.reduce((sum, { ms }) => sum + ms, hold?.ms ?? 0);
   const limitMs = system.waitMs + outageMs + DELAYS_WAITED * Math.max(0, ...Object.values(schedule.delaysMs));
   const over = new AbortController();
-  const limit = sleep(limitMs, undefined, { signal: AbortSignal.any([signal, over.signal]) });
+  // On a busy machine, the timer may be handled before an exit that came in time.
+  const limit = sleep(limitMs, undefined, { signal: AbortSignal.any([signal, over.signal]) }).then(() =>
+    sleep(EXIT_MS, undefined),
+  );
   const exit = await Promise.race([ended, limit]).finally(() => {
     over.abort();
   });
   entry.exit = String(exit ?? 'no answer');
+  const endedAt = performance.now();
   await stop();
-  return { run, exit, errors };
+  return { run, exit, errors, endedAt };
 }
 
 /** Null unless a client has hung. */

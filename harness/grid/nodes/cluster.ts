@@ -64,6 +64,7 @@ export class Cluster {
   readonly #exited: Node[] = [];
   readonly #id = ++clusterCount;
   readonly #commands: Commands;
+  readonly #busyLogs = new Set<string>();
   readonly #ports: Port[] = [];
   readonly #usedPorts = portsWithSockets();
   readonly #isShared: boolean;
@@ -113,9 +114,21 @@ export class Cluster {
   /** The clients take the members of a participant in turn. `errors` is the file with its standard error. */
   launchClient(index: number, run: string): Started & { readonly errors: string } {
     const errors = join(this.folder, `${run}.out`);
-    const output = this.setting.system.client.trace === undefined ? errors : join(this.folder, `${CLIENT}.out`);
+    const log = this.setting.system.client.trace && this.#freeClientLog();
+    const output = log === undefined ? errors : join(this.folder, `${log}.out`);
     const command = this.#clientCommand(this.setting.system.client.command, this.#turnOf(index), run);
-    return { ...this.#run(CLIENTS, command, [output, errors]), errors };
+    const started = this.#run(CLIENTS, command, [output, errors]);
+    void started.ended.then(() => this.#busyLogs.delete(String(log)));
+    return { ...started, errors };
+  }
+
+  /** Two clients at once have two logs, or the parts of their lines would be mixed. */
+  #freeClientLog(): string {
+    let name = CLIENT;
+    for (let number = 2; this.#busyLogs.has(name); number++) name = `${CLIENT}.${number}`;
+    this.#busyLogs.add(name);
+    if (!this.logs.some((log) => log.name === name)) this.logs.push(fileLog(name, join(this.folder, `${name}.out`)));
+    return name;
   }
 
   /** Starts a command with a client's placeholders, which is no run. */
@@ -127,11 +140,20 @@ export class Cluster {
   async readNew(): Promise<readonly LogText[]> {
     const logs = await Promise.all(this.logs.map(async (log) => ({ name: log.name, text: await log.readNew() })));
     for (const node of this.nodes) this.aliases.learn(node, logs.find(({ name }) => name === node.name)?.text ?? '');
-    const names = this.names();
+    const names = this.#names();
     return logs.map(({ name, text }) => ({ source: sourceOf(name), text: withNames(text, names) }));
   }
 
-  names(): Names {
+  /** The names of each participant's nodes. */
+  nodesByParticipant(): Readonly<Record<string, readonly string[]>> {
+    return Object.fromEntries(
+      this.setting.system.roles.flatMap((role) =>
+        role.participants.map((participant) => [participant, this.#nodesOf(role).map(({ name }) => name)]),
+      ),
+    );
+  }
+
+  #names(): Names {
     const byPort = new Map([
       ...this.nodes.flatMap(({ name, ports }) => [...ports.values()].map((port) => [port, name] as const)),
       ...this.links.map(({ port, to }) => [port, to.name] as const),
@@ -269,7 +291,7 @@ export class Cluster {
     const { trace, endpoint } = node.settings;
     const { signal, trace: options } = this.setting;
     if (endpoint !== undefined)
-      return endpointLog(node.name, expand(endpoint, this.#valuesOf(node)), { ...options, signal });
+      return endpointLog(node, expand(endpoint, this.#valuesOf(node)), { ...options, signal });
     return trace === false ? undefined : fileLog(node.name, this.fileOf(node));
   }
 }

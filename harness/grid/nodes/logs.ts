@@ -4,6 +4,7 @@ import { ShownFields, showText } from '../../core/base/secrets/index.ts';
 import { followUrl, type FetchTraceOptions } from '../../sources/endpoint/index.ts';
 import { textOf } from '../../sources/files/index.ts';
 import { bytesOf, sizeOf } from './log-bytes.ts';
+import type { Started } from './commands.ts';
 
 const MIB = 1024 * 1024;
 /** The most that one node may log in one scenario. */
@@ -20,8 +21,6 @@ export interface NodeLog {
   readNew(): Promise<string>;
   /** Returns a function that skips all that has been logged by now, without reading it. */
   mark(): () => void;
-  /** For a file: where the next line will be. */
-  readonly position?: () => { readonly file: string; readonly offset: number };
 }
 
 /** The end of a file, in whole lines: a line that was cut may hold the rest of a secret. */
@@ -67,7 +66,6 @@ export function fileLog(name: string, file: string): NodeLog {
   let offset = 0;
   return {
     name,
-    position: () => ({ file, offset }),
     readNew() {
       const size = sizeOf(file);
       if (size < offset) offset = 0;
@@ -84,9 +82,24 @@ export function fileLog(name: string, file: string): NodeLog {
   };
 }
 
-/** An endpoint is read only once its node is ready, so none of its events are skipped. */
-export function endpointLog(name: string, url: string, options: FetchTraceOptions): NodeLog {
-  const readLines = followUrl(url, options);
+/** The node that serves an endpoint. */
+interface Server {
+  readonly name: string;
+  readonly process?: Started;
+  readonly isDown?: boolean;
+}
+
+/**
+ * An endpoint is read only while its node is up, so none of its events are skipped. After a restart, it may begin anew, or
+ * have its earlier events again.
+ */
+export function endpointLog(node: Server, url: string, options: FetchTraceOptions): NodeLog {
+  const { name } = node;
+  const followers = new Map<
+    Started | undefined,
+    { readLines: ReturnType<typeof followUrl>; known: ReadonlySet<string> }
+  >();
+  const seen: string[] = [];
   const errorOf = ({ message, hint }: Diagnostic): FuzzError =>
     new FuzzError(
       `the endpoint of ${name} cannot be read: ${message}`,
@@ -95,9 +108,16 @@ export function endpointLog(name: string, url: string, options: FetchTraceOption
   return {
     name,
     async readNew() {
+      if (node.isDown === true) return '';
+      const { readLines, known } = followers.getOrInsertComputed(node.process, () => ({
+        readLines: followUrl(url, options),
+        known: new Set(seen),
+      }));
       const { value, diagnostics } = await readLines();
       if (diagnostics[0] !== undefined) throw errorOf(diagnostics[0]);
-      return value.map((line) => `${line}\n`).join('');
+      const lines = value.filter((line) => !known.has(line));
+      for (const line of lines) seen.push(line);
+      return lines.map((line) => `${line}\n`).join('');
     },
     mark: () => () => undefined,
   };

@@ -17,6 +17,8 @@ export interface Node extends End {
   /** Its latest process, and how that has ended, if it has. */
   process?: Started;
   exit?: number | string | undefined;
+  /** A fault has stopped or killed its processes. */
+  isDown?: boolean;
 }
 
 /** A node has ended, or was not ready in time. */

@@ -4,11 +4,12 @@ import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parentPort } from 'node:worker_threads';
-import { Striker, type Links } from './faults/striker.ts';
+import { Brake } from './faults/brake.ts';
 import {
   UNKNOWN_SENDER,
   type End,
   type Link,
+  type LinkFault,
   type ProxyReply,
   type ProxyRequest,
   type Timing,
@@ -29,19 +30,17 @@ const HELD_BYTES_MAX = 8 * 1024 * 1024;
 type ChunkRecorder = (chunk: Buffer, readMs: number) => (() => void) | undefined;
 
 /** The links of one cluster. */
-class Network implements Links {
-  readonly striker = new Striker(this);
+class Network {
   readonly senders = new Senders();
   readonly gates = new Gates();
+  readonly brake = new Brake();
   /** Present while the wire may be the trace. */
   tap: Tap | undefined;
   readonly #servers: Server[] = [];
   /** Each with the names of its two ends. */
   readonly #sockets = new Map<Socket, readonly string[]>();
-  /** By node: the end of its partition. */
-  readonly #partitions = new Map<string, Promise<void>>();
-  /** By node: the time of its latest message. */
-  readonly #activity = new Map<string, number>();
+  /** The node whose messages are held back, until this is resolved. */
+  #partition: (PromiseWithResolvers<undefined> & { readonly node: string }) | undefined;
   #timing: Timing = { delaysMs: {} };
   /** By sender and receiver: the number of chunks so far. */
   #counts = new Map<string, number>();
@@ -75,34 +74,31 @@ class Network implements Links {
   }
 
   traffic(): Traffic {
-    const { struck } = this.striker;
-    return { held: this.#held, quietMs: performance.now() - this.#activeAt, routes: [...this.#routes], struck };
+    return { held: this.#held, quietMs: performance.now() - this.#activeAt, routes: [...this.#routes] };
   }
 
-  /** A node that is paused must go on, or it would not see that it is asked to end. */
   close(): void {
     this.#isClosed = true;
-    this.striker.heal();
+    this.heal();
     this.gates.set({});
+    this.brake.watch([]);
     for (const server of this.#servers) server.close();
     for (const socket of this.#sockets.keys()) socket.destroy();
   }
 
-  reset(node: string): () => void {
+  strike(fault: LinkFault, node: string): void {
+    if (fault === 'hold') this.#partition = { node, ...Promise.withResolvers() };
+    else this.#reset(node);
+  }
+
+  heal(): void {
+    this.#partition?.resolve(undefined);
+    [this.#partition, this.#cutOff] = [undefined, undefined];
+  }
+
+  #reset(node: string): void {
     this.#cutOff = node;
     for (const [socket, ends] of this.#sockets) if (ends.includes(node)) abort(socket);
-    return () => (this.#cutOff = undefined);
-  }
-
-  hold(node: string): () => void {
-    let end = (): void => undefined;
-    this.#partitions.set(node, new Promise((resolve) => (end = resolve)));
-    return end;
-  }
-
-  lastActive(nodes: readonly string[]): string | undefined {
-    const timeOf = (node: string): number => this.#activity.get(node) ?? 0;
-    return nodes.toSorted((one, other) => timeOf(other) - timeOf(one))[0];
   }
 
   #join(near: Socket, { from, to, target }: Link): void {
@@ -110,7 +106,7 @@ class Network implements Links {
     const listen = this.tap?.listen(from.name, to.name);
     this.#pipe(near, far, { from, to }, (chunk, readMs) => this.tap && listen?.(0, chunk, readMs));
     this.#pipe(far, near, { from: to, to: from }, (chunk, readMs) => this.tap && listen?.(1, chunk, readMs));
-    if (this.#cutOff !== undefined) this.reset(this.#cutOff);
+    if (this.#cutOff !== undefined) this.#reset(this.#cutOff);
   }
 
   /** Its bytes wait until its sender is known. */
@@ -142,11 +138,8 @@ class Network implements Links {
       this.#held += Math.sign(delayMs);
       this.#activeAt = performance.now();
       queue = Promise.all([queue, sleep(Math.max(LATENCY_MS, delayMs))]).then(async () => {
-        // What was sent after an arrow's line must meet that arrow's fault.
-        this.striker.look();
-        await this.#partitions.get(from.name);
-        await this.#partitions.get(to.name);
-        await this.gates.pass(`${from.name}:${to.name}`, readMs);
+        await this.gates.pass(from.name, to.name, readMs);
+        if ([from.name, to.name].includes(this.#partition?.node ?? '')) await this.#partition?.promise;
         this.#held -= Math.sign(delayMs);
         this.#activeAt = performance.now();
         deliver();
@@ -155,14 +148,16 @@ class Network implements Links {
     this.#sockets.set(source, [from.name, to.name]);
     source.on('close', () => this.#sockets.delete(source));
     source.on('data', (chunk: Buffer) => {
-      for (const route of routesOf(from, to)) this.#routes.add(route);
-      for (const { name } of [from, to]) this.#activity.set(name, performance.now());
+      for (const route of routesOf(from, to)) {
+        this.#routes.delete(route);
+        this.#routes.add(route);
+      }
       bytes += chunk.length;
       if (bytes > HELD_BYTES_MAX) source.pause();
       const readMs = wireNowMs();
       const noteDelivery = record(chunk, readMs);
       const deliver = (): void => {
-        noteDelivery?.();
+        if (!target.destroyed) noteDelivery?.();
         target.write(chunk, () => {
           bytes -= chunk.length;
           if (bytes <= HELD_BYTES_MAX) source.resume();
@@ -181,7 +176,8 @@ class Network implements Links {
 }
 
 /** The other end must see a refused or broken connection as a failure, and not as an empty reply. */
-const abort = (socket: Socket): Socket => (socket.readyState === 'open' ? socket.resetAndDestroy() : socket.destroy());
+const abort = (socket: Socket): Socket =>
+  ['open', 'writeOnly'].includes(socket.readyState) ? socket.resetAndDestroy() : socket.destroy();
 
 /** A route may name each end by its participant or by its node. */
 const routesOf = (from: End, to: End): readonly string[] =>
@@ -196,7 +192,7 @@ async function serve(request: ProxyRequest): Promise<Traffic> {
   if (request.kind === 'launched') network.senders.byPid.set(request.pid, request.sender);
   if (request.kind === 'begin') network.begin(request.timing);
   if (request.kind === 'end-delays') network.endDelays();
-  orderStriker(network.striker, request);
+  orderFault(network, request);
   const drained = orderTap(network, request);
   if (request.kind === 'close') {
     network.close();
@@ -209,15 +205,17 @@ function orderTap(network: Network, request: ProxyRequest): Drained | undefined 
   if (request.kind === 'tap') network.tap = new Tap();
   if (request.kind === 'untap') network.tap = undefined;
   if (request.kind === 'client') network.tap?.ids.add(request.id);
-  if (request.kind === 'gates') network.gates.set(request.table);
+  if (request.kind === 'gates') {
+    network.gates.set(request.table);
+    network.brake.watch(request.watched ?? []);
+  }
   return request.kind === 'drain' ? network.tap?.drain() : undefined;
 }
 
-function orderStriker(striker: Striker, request: ProxyRequest): void {
-  if (request.kind === 'strike') striker.strike(request.fault, request.target);
-  if (request.kind === 'arm') striker.arm(request.trigger);
-  if (request.kind === 'disarm') striker.disarm();
-  if (request.kind === 'heal') striker.heal();
+function orderFault(network: Network, request: ProxyRequest): void {
+  if (request.kind === 'strike') network.strike(request.fault, request.node);
+  if (request.kind === 'leave') network.brake.leave(request.pid);
+  if (request.kind === 'heal') network.heal();
 }
 
 parentPort?.on('message', ({ id, request }: { id: number; request: ProxyRequest }) => {

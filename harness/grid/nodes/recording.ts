@@ -94,16 +94,16 @@ function unplayedOf({ unplayed }: Observation): Pick<Recording, 'objection'> {
 const withAccount = (scenario: NodeScenario, facts: FaultFacts | undefined): NodeScenario =>
   facts === undefined ? scenario : { ...scenario, struck: faultLines(facts), answers: clientsLine(facts) };
 
-/** A fault that did not strike was not tried. A planned one blocks, but the other faults are still played. */
+/** A fault that did not strike was not tried. One at a usual place blocks, but the other faults are still played. */
 function unstruckOf({ unstruck, square }: Observation, contract: Contract): Pick<Recording, 'objection' | 'untried'> {
   if (unstruck === undefined) return {};
-  const text = `${faultText(unstruck)} (that arrow was not logged to a file in time)`;
+  const text = `${faultText(unstruck)} (that arrow did not come)`;
   const note: Note = {
     kind: 'unplayed-scenario',
     text: `not played: ${text}`,
     subjects: [`faults at ${unstruck.point.id}`],
   };
-  const isPlanned = square.faults?.length === 1 && delayCount(square.schedule) === 0;
+  const isPlanned = square.faults?.length === 1 && delayCount(square.schedule) === 0 && unstruck.isRare !== true;
   return isPlanned && !isSettled(note, contract)
     ? { objection: (verdict) => withNotes(verdict, [note]) }
     : { untried: text };

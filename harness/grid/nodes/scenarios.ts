@@ -4,7 +4,7 @@ import type { SlowLink } from '../../report/index.ts';
 import { delayCount, delaysText, PLAIN, type Schedule } from '../schedules.ts';
 import { DELAY_MAX_MS, entriesIn, entryText, invalidId, withValue } from '../ids.ts';
 import type { Place } from '../types.ts';
-import { faultId, faultText, faultWithId, listsFaults, type Fault } from './faults/fault.ts';
+import { faultId, faultText, faultWithId, listsFaults, placeText, type Fault } from './faults/fault.ts';
 import type { Point } from './faults/points.ts';
 import { UNKNOWN_SENDER, type End } from './proxy-types.ts';
 import { CLIENT, nameOf, NODES_MAX, type System } from './system.ts';
@@ -94,9 +94,7 @@ function historyTexts({ earlier = [] }: NodeSquare): readonly string[] {
 
 export const placeOf = (square: NodeSquare, system: System): Place => ({
   id: idOf(square, system),
-  operation:
-    square.faults?.map(({ role, point }) => `${role.participant} at "${point.label}"`).join(', then ') ??
-    [clientsText(square), ...historyTexts(square)].join(', '),
+  operation: square.faults?.map(placeText).join(', then ') ?? [clientsText(square), ...historyTexts(square)].join(', '),
   replicas: countedRoles(system)
     .map(({ id }) => square.counts[id])
     .join(' + '),

@@ -7,6 +7,7 @@ import type { LogText } from '../types.ts';
 import { isFailure, quickVerdict } from '../verdicts.ts';
 import { clientError, runClients } from './clients.ts';
 import { Cluster } from './cluster.ts';
+import { LogEvidence } from './faults/evidence.ts';
 import { observeFaults } from './faults/play.ts';
 import { Stretch } from './history.ts';
 import { foreignNamesError } from './names.ts';
@@ -16,10 +17,13 @@ import { recordingOf, type Observation } from './recording.ts';
 import { idOf, plainSquare, scenarioOf, type NodeSquare } from './scenarios.ts';
 import type { Setting } from './setting.ts';
 import { readStartUp, runSetup, startNodes } from './start-up.ts';
+import { WireEvidence } from './wire/evidence.ts';
 import { decideTrace } from './wire/first-logs.ts';
 import { WirePlayer } from './wire/player.ts';
 
 const START_TRIES = 4;
+const FAULT_TRIES = 3;
+const TOO_BUSY = { text: 'a fault (the machine was too busy to end it in time)', subject: 'late faults' };
 
 /** A scenario, with those that its cluster had played before it. */
 export interface SessionPlay {
@@ -82,10 +86,19 @@ export class Session {
   }
 
   /** If the client before the faults fails, that is the result. */
-  async #playFaults(square: NodeSquare): Promise<SessionPlay> {
+  async #playFaults(square: NodeSquare, triesLeft = FAULT_TRIES): Promise<SessionPlay> {
     const first = await this.#playOne(plainSquare(square.counts));
-    if (this.#served === undefined || this.#wire !== undefined) return first;
-    return { ...first, observation: await observeFaults(this.#served, first.observation, square) };
+    const served = this.#served;
+    if (served === undefined) return first;
+    const evidence =
+      this.#wire === undefined
+        ? new LogEvidence(served, first.observation.history.own)
+        : new WireEvidence(served, this.#wire.recorder);
+    const observation = await observeFaults(served.cluster, evidence, first.observation, square);
+    if (observation !== undefined) return { ...first, observation };
+    await this.stop();
+    if (triesLeft > 1) return this.#playFaults(square, triesLeft - 1);
+    return { ...first, observation: { ...first.observation, square, unplayed: TOO_BUSY } };
   }
 
   /** Any error of the system gets the logs, in which its cause is likely to be. */

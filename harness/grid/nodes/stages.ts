@@ -79,7 +79,6 @@ const KINDS: readonly Kind[] = [
     squaresOf: streamSquares,
   },
   {
-    needs: 'logs',
     valuesOf: (planning) => [...FAULT_STAGES.keys()].filter((at) => wantedFaults(at, planning).length > 0),
     nameOf: (at, planning) => `faults: ${wantedFaults(at, planning).join(' and ')}`,
     startsDiagrams: true,
@@ -87,7 +86,6 @@ const KINDS: readonly Kind[] = [
       faults.faultsOf(FAULT_STAGES[at] ?? [], counts).map((one) => withFaults(counts, [one])),
   },
   {
-    needs: 'logs',
     valuesOf: ({ faults, generated }) => (faults.isWanted ? [generated] : []),
     nameOf: () => 'two faults in a row, and delays',
     squaresOf: (count, counts, { faults, taken, delaysMs, seed }) =>

@@ -98,13 +98,12 @@ async function startNode(cluster: Cluster, node: Node, together: readonly Node[]
 }
 
 /** Starts a node that was killed, with its folder and its ports. All that it logs is a part of the scenario. */
-export async function restartNode(cluster: Cluster, name: string): Promise<void> {
-  const node = cluster.nodes.find((one) => one.name === name);
-  if (node === undefined) throw new Error('A fault strikes only the nodes of its cluster.');
+export async function restartNode(cluster: Cluster, node: Node): Promise<void> {
   await Promise.all([node.process?.stop(), node.process?.ended]);
   const readiness = readinessOf(cluster, node);
   cluster.launch(node);
   await waitFor(cluster, node, readiness, undefined);
+  node.isDown = false;
 }
 
 async function open(cluster: Cluster, link: Link): Promise<void> {

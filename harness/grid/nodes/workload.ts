@@ -95,7 +95,7 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
     const slowed = quick === true ? sizes.slice(0, 2).slice(-1) : sizes;
     const { generated = GENERATED, outageMs = OUTAGE_MS, platform = process.platform } = options;
     const [points, choice] = [pointsOf(contracts, system), new TraceChoice(system, contracts)];
-    const faults = new FaultPlan({ system, points, sizes, quick: quick === true, outageMs, platform });
+    const faults = new FaultPlan({ system, points, sizes, quick: quick === true, outageMs, platform, seed, choice });
     this.#planning = {
       system,
       sizes,
@@ -177,7 +177,7 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
     const { system, points, choice } = this.#setting;
     const square = squareOf(id, system, points);
     if (square.hold !== undefined) choice.choose('wire');
-    if (square.faults !== undefined) choice.choose('logs');
+    for (const { side } of square.faults ?? []) choice.choose(side === undefined ? 'logs' : 'wire');
     // An earlier request would change the history of a scenario, so other nodes show which the trace is.
     if (choice.kind === undefined && !isPlain(square.earlier?.[0] ?? square))
       await player.unlessStopped(() => this.playAlone(plainSquare(square.counts), 1));
@@ -206,7 +206,8 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
 
   notPlayed(contract: Contract): readonly string[] {
     const { taken, faults, choice } = this.#planning;
-    return this.#isReplay || choice.kind === 'wire' ? [] : [...taken.unseen(contract), ...faults.notPlayed()];
+    if (this.#isReplay) return [];
+    return [...(choice.kind === 'wire' ? [] : taken.unseen(contract)), ...faults.notPlayed()];
   }
 
   fixedTiming(): string | undefined {
@@ -221,8 +222,8 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
     await Promise.all([...this.#sessions.values()].map((session) => session.stop()));
     await this.#setting.proxies.close();
     await this.#removeFolder();
-    const { system, taken, holds, choice } = this.#planning;
-    const ofTrace = choice.kind === 'wire' ? holds.account(system) : this.#advice;
+    const { system, taken, holds, faults, choice } = this.#planning;
+    const ofTrace = [...(choice.kind === 'wire' ? holds.account(system) : []), ...this.#advice, ...faults.account()];
     const advice = this.#isReplay ? [] : [...ofTrace, ...sharingLines(system, taken.all())];
     return { notes: [...this.#warnings.values()], advice, fixedTiming: this.fixedTiming() };
   }
@@ -245,6 +246,7 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
     setting.signal.throwIfAborted();
     const session = new Session(setting);
     const { observation } = await session.play(asked).finally(() => session.stop());
+    this.#planning.faults.notePlayed(observation);
     return { ...this.#playOf(observation), asked };
   }
 

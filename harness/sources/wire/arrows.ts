@@ -3,13 +3,14 @@ import {
   callsOfReply,
   enclosingOperands,
   lifelineNamed,
+  waitsOf,
   type Contract,
   type ContractMessage,
   type FanOut,
+  type Waits,
 } from '../../core/contract/index.ts';
 import { targetsOf, WIRE_CLIENT, type Target, type WireMessage, type WireRecord } from '../../core/trace/index.ts';
 import { stemsIn } from './kinds.ts';
-import { waitsOf, type Waits } from './waits.ts';
 
 /** Equal arrows are one, since no message can tell them apart. */
 export interface WireArrow {

@@ -16,16 +16,22 @@ import { mayWaitFor, memberOf, type WireArrow, type WireDiagram } from './arrows
 import { eventsOf, type RunReading } from './events.ts';
 import { doubtOf, notesOf, quoted, unfoundNotes, unpairedMessages } from './notes.ts';
 import { readWire } from './read-wire.ts';
-import { checkedRuns, heldIn, readingsOf } from './readings.ts';
+import { checkedRuns, deliveredIn, heldIn, readingsOf } from './readings.ts';
 import type { Found, WireReading, WireRun } from './types.ts';
 import { unfoundArrows, whyNoRun, type Unfound } from './unfound.ts';
 
 type Check = (contract: Contract, trace: Trace) => SpecVerdict;
 
+/** A record of the wire, and that of its faults if it has any. */
+interface WireTrace {
+  readonly wire: WireFacts;
+  readonly faults?: Trace['faults'] | undefined;
+}
+
 const MAY_STOP = excusedBy(['a run that is not confirmed may stop early']);
 
 /** `check` is the checker, for a trace of native events that is complete only if it has `ended`. */
-export function checkWire(drawn: Contract, facts: WireFacts, check: Check): SpecVerdict {
+export function checkWire(drawn: Contract, { wire: facts, faults }: WireTrace, check: Check): SpecVerdict {
   const wire = readWire(drawn, facts);
   const runs = checkedRuns(wire, facts);
   const unfound = unfoundArrows(wire, facts);
@@ -39,6 +45,7 @@ export function checkWire(drawn: Contract, facts: WireFacts, check: Check): Spec
       events: eventsOf(readings, wire.diagram, facts),
       begun: true,
       ended: stopped.length === 0,
+      ...(faults && { faults }),
       ...(losses.length > 0 && { losses }),
     };
     const verdict = withStopped(check(contractOf(readings, wire, unfound), trace), stopped);
@@ -46,7 +53,7 @@ export function checkWire(drawn: Contract, facts: WireFacts, check: Check): Spec
   };
   const doubt = doubtOf(runs, wire);
   if (doubt !== undefined) return specWithMissingEvidence(checkReading([]), doubt);
-  const readings = readingsOf(runs, wire);
+  const readings = faults === undefined ? readingsOf(runs, wire) : [deliveredIn(runs, wire)];
   const fitting = readings
     .values()
     .map((one) => checkReading(one))

@@ -26,6 +26,17 @@ export function readingsOf(runs: readonly WireRun[], wire: WireReading): readonl
   return [plain, late, late.map((one) => withoutRecovery(one, wire))];
 }
 
+/** Under a fault, a message that was not delivered is lost. The promises of the diagram then say what may be absent. */
+export function deliveredIn(runs: readonly WireRun[], { diagram }: WireReading): readonly RunReading[] {
+  const hasArrived = ({ message }: Found): boolean => message.form === 'log' || message.deliveredMs !== undefined;
+  return runs.map((run) => {
+    const exchanges = exchangesOf(run, diagram)
+      .filter(({ attempts }) => attempts.some(hasArrived))
+      .map((one) => (one.reply === undefined || hasArrived(one.reply) ? one : { ...one, reply: undefined }));
+    return { run, exchanges, mayStop: false };
+  });
+}
+
 function readingOf(run: WireRun, exchanges: readonly Exchange[], { diagram }: WireReading): RunReading {
   const isUnanswered = exchanges.some(
     ({ attempts: [{ arrow, message }], reply }) =>

@@ -8,12 +8,12 @@ const TIMEOUT_MS = 600_000;
  * Returns a `test` for bodies that mostly wait. Our runner runs `test.concurrent` in turn, so the first of these tests starts
  * them all.
  */
-export function testsTogether(): (name: string, body: () => Promise<void>) => void {
+export function testsTogether(atOnce = AT_ONCE): (name: string, body: () => Promise<void>) => void {
   let start: (() => void) | undefined;
   const started = new Promise<void>((resolve) => (start = resolve));
   const ends: Promise<unknown>[] = [];
   return (name, body) => {
-    const result = (ends.at(-AT_ONCE) ?? started).then(body);
+    const result = (ends.at(-atOnce) ?? started).then(body);
     ends.push(result.catch(() => undefined));
     test(
       name,

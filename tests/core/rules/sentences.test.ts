@@ -79,9 +79,21 @@ table(
   'a limit that repeats',
   'A-)B: open; loop; A-)B: ping; Note over A: within 1 s of the previous ping or open; end; A-)B: close',
   [
-    ['conforms', 'in time', 'A>B open time=0; A>B ping time=900; A>B ping time=1800; A>B close time=1900'],
-    ['violates', 'the first is late', 'A>B open time=0; A>B ping time=1100; A>B close time=1900'],
-    ['violates', 'a later one is late', 'A>B open time=0; A>B ping time=500; A>B ping time=1800; A>B close time=1900'],
+    [
+      'conforms',
+      'in time',
+      'A>B open time=1800000000000; A>B ping time=1800000000900; A>B ping time=1800000001800; A>B close time=1800000001900',
+    ],
+    [
+      'violates',
+      'the first is late',
+      'A>B open time=1800000000000; A>B ping time=1800000001100; A>B close time=1800000001900',
+    ],
+    [
+      'violates',
+      'a later one is late',
+      'A>B open time=1800000000000; A>B ping time=1800000000500; A>B ping time=1800000001800; A>B close time=1800000001900',
+    ],
   ],
 );
 

@@ -17,7 +17,7 @@ test.each([
   ['mollie-invoice', '.log', [3, 3], [0, 1]],
   ['paho-keepalive', '.log', [3, 3], [0, 1]],
   ['redpanda-offset', '.log', [3, 3], [0, 1]],
-  ['yii-queue', '.log', [3, 3], [0, 1]],
+  ['yii-queue', '.log', [3, 1], [0, 1]],
 ])('%s, as it was drawn and with the advice', async (name, end, first, advised) => {
   expect(await codesOf(name, 'flow.mmd', end)).toEqual(first);
   expect(await codesOf(name, 'advised/flow.mmd', end)).toEqual(advised);

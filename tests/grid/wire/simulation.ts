@@ -100,12 +100,12 @@ export class Simulation {
 /** Only what the recorder and a hold use. */
 function clusterOf(services: readonly Service[], contract: Contract, network: Network): Cluster {
   const groups = services.filter(({ members }) => members > 1);
-  const roles = services.map(({ name }) => ({ id: name, participants: [name] }));
   return {
     clients: [],
     nodes: services.flatMap((service) => namesOf(service).map((name) => ({ name, role: service.name }))),
+    nodesByParticipant: () => Object.fromEntries(services.map((service) => [service.name, namesOf(service)])),
     members: Object.fromEntries(groups.map((service) => [service.name, namesOf(service)])),
-    setting: { contracts: [contract], quietMs: 3000, system: { roles } },
+    setting: { contracts: [contract], quietMs: 3000 },
     wait(ms: number) {
       network.advance(ms);
       return Promise.resolve();

@@ -168,7 +168,7 @@ describe('real programs', () => {
       expect(bindingIn(copy)).toContain("'Worker {run}: dequeued job'");
       expect((await reviewIn(copy, '--answer', 'run=unknown')).code).toBe(2);
       await reviewIn(copy, '--answer', 'run=none');
-      expect(bindingIn(copy)).not.toMatch(/^instance:|\{run\}/m);
+      expect(bindingIn(copy)).not.toMatch(/^instance: (?!traceId$)|\{(?:run|traceId)\}/m);
     }));
 
   test('bind names the edits that a weak gate passes', () =>

@@ -88,7 +88,7 @@ describe('other systems', () => {
   });
 
   test('runs that go through several files are not taken for those of replicas', async () => {
-    expect([await codeOf('x-replicas', 'good'), await codeOf('x-replicas', 'bug')]).toEqual([3, 3]);
+    expect([await codeOf('x-replicas', 'good'), await codeOf('x-replicas', 'bug')]).toEqual([0, 1]);
   });
 
   test("neither Gin's routes nor a health check are a run", async () => {

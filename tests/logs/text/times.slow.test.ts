@@ -37,12 +37,12 @@ test.each([
   expect([await codeAt('20'), await codeAt('40')]).toEqual([0, 1]);
 });
 
-test('times without a zone that lie whole hours from others decide nothing, until the clocks are said to agree', async () => {
+test('times without a zone that lie as far from others as a zone decide nothing, until the clocks are said to agree', async () => {
   const files = (hour: string) => ({
     'api.log': [`2027-01-05T10:00:10.000Z ${step('reserve')}`, `2027-01-05T10:00:20.000Z ${step('capture')}`],
     'jobs.log': [`2027-01-05 ${hour}:15.000 ${step('ship')}`],
   });
-  const codes = [await codeOf(files('11:00')), await codeOf(files('11:00'), 'skew: 0'), await codeOf(files('10:47'))];
+  const codes = [await codeOf(files('11:00')), await codeOf(files('11:00'), 'skew: 0'), await codeOf(files('10:07'))];
   expect(codes).toEqual([3, 0, 0]);
 });
 

@@ -49,12 +49,14 @@ test('the lines that are printed for overlapping runs separate them, and an acce
     writeFileSync(join(folder, 'job.log'), lines.map((line, at) => `10:00:0${at} INFO ${line}\n`).join(''));
     return run('check', join(folder, 'job.mmd'), '--trace', join(folder, 'job.log'));
   };
-  const jobs = ['submit', 'start', 'finish'].flatMap((step) => [`${step} job=a1`, `${step} job=b2`]);
+  const jobs = ['submit', 'start', 'finish'].flatMap((step) => [`${step} job=ann`, `${step} job=bob`]);
   const printed = /add "(.*)" and "(.*)" to the binding/.exec((await check(jobs, [])).output)!.slice(1);
   expect((await check(jobs, printed)).code).toBe(0);
-  expect((await check([...jobs.slice(0, 3), 'finish job=b2', 'start job=b2', 'finish job=a1'], printed)).code).toBe(1);
+  expect((await check([...jobs.slice(0, 3), 'finish job=bob', 'start job=bob', 'finish job=ann'], printed)).code).toBe(
+    1,
+  );
   const alarmed = await check(
-    [...jobs.slice(0, 5), 'finish job=b2 failed'],
+    [...jobs.slice(0, 5), 'finish job=bob failed'],
     [...printed, 'accept: { alarming-line: all }'],
   );
   rmSync(folder, { recursive: true });

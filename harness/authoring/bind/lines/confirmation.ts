@@ -41,5 +41,5 @@ function isNeutral({ find, target }: Step, { templates, lines }: Statement, { co
     ]);
     return found !== undefined && unusualWordIn(record.text, found, known) === undefined;
   });
-  return isPlain && !lines.some(({ record }) => isAlarmed(record) !== undefined);
+  return isPlain && !lines.some(({ record }) => isAlarmed(record, find(record.text)) !== undefined);
 }

@@ -11,7 +11,17 @@ export {
   type EntryText,
 } from './entries.ts';
 export { idCount } from './keys.ts';
-export { entryOf, isOpen, keyEdit, NOT_LOGGED, propose, proposedEntry, shareOf, UNTESTED } from './proposal.ts';
+export {
+  answeredEntryOf,
+  entryOf,
+  isOpen,
+  keyEdit,
+  NOT_LOGGED,
+  propose,
+  proposedEntry,
+  shareOf,
+  UNTESTED,
+} from './proposal.ts';
 export type { Plan, LogProposal } from './proposal.ts';
 export type { Statement } from './statements.ts';
 export { studyOf, type Study } from './study.ts';

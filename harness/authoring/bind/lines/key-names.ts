@@ -1,4 +1,5 @@
 /** Gives the ID of a log's runs its name in the binding. */
+import { isId } from '../../../core/base/words/index.ts';
 import { drawnValuesOf, foldValueName } from '../../../core/contract/index.ts';
 import { compilePhrase, FIELD_KEYS, hasField } from '../../../core/trace/index.ts';
 import { idOf, idRangeIn, type RunKey } from './keys.ts';
@@ -27,7 +28,7 @@ export function nameOfKey(key: RunKey, { contract, steps }: Study): string {
   // The field `order=A7` is not the value of `A{order}`.
   const isFree = (name: string): boolean =>
     columns.every(({ prefix, template }) => prefix === '' || !hasField(template.example.record, name));
-  return [...names, ...fields].filter(isUsable).find(isFree) ?? UNNAMED;
+  return [...names, ...fields.filter((name) => isId(name)), ...fields].filter(isUsable).find(isFree) ?? UNNAMED;
 }
 
 function textBefore(line: Line, key: RunKey): string {
@@ -42,6 +43,10 @@ export function instanceFieldIn({ instance, parameters }: Content): string | und
   const field: unknown = Reflect.get({ ...Object(parameters) }, name);
   return typeof field === 'string' ? field : name;
 }
+
+/** The same, unless it is `traceId`, which says that no value of the phrases is an ID. */
+export const chosenFieldIn = (content: Content): string | undefined =>
+  [instanceFieldIn(content)].find((field) => field !== 'traceId');
 
 /** The values that these phrases capture under a name. */
 export const capturedBy = (phrases: readonly string[], name: string, study: Study): ReadonlySet<string> =>

@@ -76,6 +76,18 @@ export class Keys {
   }
 }
 
+/** Unless the key has one of these templates, adds the slot of each that has the most IDs, and mostly IDs. */
+export function withColumnsOf(templates: readonly Template[], key: RunKey): RunKey {
+  const { ids, columns } = key;
+  const countOf = ({ values }: Column): number => new Set(values).intersection(ids).size;
+  const fitting = (templates.some((template) => columns.has(template)) ? [] : templates)
+    .flatMap(columnsOf)
+    .flatMap((column) => [column, withoutPrefix(column)])
+    .filter((column) => countOf(column) > Math.max(1, new Set(column.values).size / 2));
+  const bestLast = fitting.reverse().sort((one, other) => countOf(one) - countOf(other));
+  return { ids, columns: new Map([...columns, ...bestLast.map((column) => [column.template, column] as const)]) };
+}
+
 /** Equal for keys that give equal phrases. */
 export const signatureOf = ({ columns }: RunKey): string =>
   [...columns.values()]

@@ -4,8 +4,8 @@ import { groupsOf } from '../../../core/base/collections/index.ts';
 import { bestAlignment, hasRival, linesWith, rankedOptions, type Alignment, type Option } from './alignment.ts';
 import { isConfirmed } from './confirmation.ts';
 import { isWrittenWithReply } from './evidence.ts';
-import { capturedBy, instanceFieldIn, keySettings, nameOfKey } from './key-names.ts';
-import { signatureOf } from './keys.ts';
+import { capturedBy, chosenFieldIn, instanceFieldIn, keySettings, nameOfKey } from './key-names.ts';
+import { signatureOf, withColumnsOf } from './keys.ts';
 import type { NamedKey } from './phrases.ts';
 import { doOverlap, meanOf, splitsByKey, type Split } from './runs.ts';
 import type { Statement } from './statements.ts';
@@ -183,14 +183,24 @@ function withoutLine({ branch }: Step, chosen: readonly Option[]): Suggestion {
   return branch === undefined || isTaken ? 'none' : 'untested';
 }
 
-/**
- * Without a key, runs may conform only because they borrow each other's lines. So any key that works is better. But a
- * line without the key may be given to any run, which hides a bug, and so most lines must have it.
- */
+/** The ID that `check` finds comes first. */
 function chooseKey(draft: LogProposal): NamedKey | undefined {
-  const { study, content, plans, alignment, otherKeys } = draft;
-  const hasInstance = instanceFieldIn(content) !== undefined;
+  const { study, content, plans, otherKeys } = draft;
+  const hasInstance = chosenFieldIn(content) !== undefined;
   if (!hasInstance && plans.some(({ given }) => given.kind === 'line')) return undefined;
+  const found = study.trials.runIdOf(content, proposedEdit(draft));
+  const isFound = (key: NamedKey): boolean =>
+    found?.isGuess === false && key.name === found.name && key.ids.has(found.example);
+  return otherKeys.find(isFound) ?? bestKey(draft, hasInstance);
+}
+
+/**
+ * A phrase can also capture an ID that has no name, as in `[41654]`. Without a key, runs may conform only because they
+ * borrow each other's lines. So any key that works is better. But a line without the key may be given to any run, which
+ * hides a bug, and so most lines must have it.
+ */
+function bestKey(draft: LogProposal, hasInstance: boolean): NamedKey | undefined {
+  const { study, content, plans, alignment, otherKeys } = draft;
   const isOverlapping = doOverlap(alignment.split.runs);
   const tried = otherKeys
     .map((key) => ({ key, share: shareOf(key, plans) }))
@@ -212,6 +222,15 @@ export const shareOf = ({ columns }: NamedKey, plans: readonly Plan[]): number =
 export function entryOf(statements: readonly Statement[], { study, key }: Pick<LogProposal, 'study' | 'key'>): Entry {
   const phrases = [...new Set(statements.flatMap((statement) => study.phrases.phrasesOf(statement, key)))];
   return { line: phrases.length === 1 ? phrases.join() : phrases };
+}
+
+/** Like `entryOf`, for lines that a person has chosen. They have the ID, even if its values are small enough to be equal by chance. */
+export function answeredEntryOf(
+  statements: readonly Statement[],
+  { study, key }: Pick<LogProposal, 'study' | 'key'>,
+): Entry {
+  const templates = statements.flatMap((statement) => statement.templates);
+  return entryOf(statements, { study, key: key && { ...key, ...withColumnsOf(templates, key) } });
 }
 
 /** The entry that is proposed for an open step. Only a person can say that a step is not logged. */

@@ -1,13 +1,14 @@
 /** The values that may be the ID of a log's runs, and the changes that choose one. */
-import { instanceFieldIn, keySettings, nameOfKey } from './key-names.ts';
+import { chosenFieldIn, keySettings, nameOfKey } from './key-names.ts';
 import type { NamedKey } from './phrases.ts';
-import { entryOf, isOpen, shareOf, type LogProposal } from './proposal.ts';
+import { answeredEntryOf, isOpen, shareOf, type LogProposal } from './proposal.ts';
 import type { Change, Edit, Setting } from './trials.ts';
 
 /** `run=41654` chooses the ID that has this value, and `run=none` says that runs have none. */
 export const RUN_ID_ANSWER = 'run=';
 export const NO_RUN_ID = 'none';
 const CANDIDATES_MAX = 4;
+const BY_TRACE: Setting = [['instance'], 'traceId'];
 
 /** One of the values of a key. */
 export const exampleOf = ({ ids }: NamedKey): string => [...ids].slice(0, 1).join();
@@ -39,7 +40,7 @@ export function runIdChangeFor(answer: string, proposal: LogProposal): Change | 
   const answered = { ...proposal, plans: plans.filter((plan) => !isOpen(plan)) };
   if (value === NO_RUN_ID) return changeTo(undefined, answered);
   const key = [...runIdsOf(proposal), ...study.keys.all()].find(({ ids }) => ids.has(value));
-  const named = key && { ...key, name: instanceFieldIn(content) ?? nameOfKey(key, study) };
+  const named = key && { ...key, name: chosenFieldIn(content) ?? nameOfKey(key, study) };
   return named && shareOf(named, answered.plans) > 0 ? changeTo(named, answered) : undefined;
 }
 
@@ -47,12 +48,15 @@ export function runIdChangeFor(answer: string, proposal: LogProposal): Change | 
 function changeTo(key: NamedKey | undefined, { plans, content, study }: LogProposal): Change {
   const withLines = plans.filter(({ statements }) => statements.length > 0);
   const entries: Edit['entries'] = new Map(
-    withLines.map(({ step, statements }) => [step, entryOf(statements, { study, key })]),
+    withLines.map(({ step, statements }) => [step, answeredEntryOf(statements, { study, key })]),
   );
+  // `check` would find an ID by itself.
+  const isFound = key === undefined && study.trials.runIdOf(content, { entries, settings: [] }) !== undefined;
+  const settings = [...settingsFor(key, chosenFieldIn(content)), ...(isFound ? [BY_TRACE] : [])];
   const said = key === undefined ? 'runs have no ID' : `each value such as ${exampleOf(key)} is one run`;
   return {
     name: 'instance',
-    edit: { entries, settings: settingsFor(key, instanceFieldIn(content)) },
+    edit: { entries, settings },
     effect: `${said}, and every phrase is written anew`,
   };
 }

@@ -75,7 +75,7 @@ function stepOf(target: Target, arrows: Step['arrows'], call: Target | undefined
   const beside = operands.flatMap(({ operand }) => operand.arrows.map((arrow) => contract.drawn[arrow]?.text));
   return {
     ...{ arrows, target, text, words, call, status, operands, branch },
-    find: (line) => finders[0]?.find(line) ?? otherForms[0]?.find(line),
+    find: (line) => finders[0]?.find(line) ?? [...otherForms][0]?.find(line),
     remarks: termsOf(text).filter((word) => !words.includes(word)),
     context: termsOf([...from.names, ...to.names, branch?.text].join(' ')),
     isInLoop: all.every((path) => path.some(isLoop)),

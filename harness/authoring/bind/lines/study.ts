@@ -3,7 +3,7 @@ import { groupsOf } from '../../../core/base/collections/index.ts';
 import { showText } from '../../../core/base/secrets/index.ts';
 import { shownBy, type Contract } from '../../../core/contract/index.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
-import { stampRangeIn, type Log, type Trace } from '../../../core/trace/index.ts';
+import { LineMatcher, stampRangeIn, targetsOf, type Log, type Trace } from '../../../core/trace/index.ts';
 import { compileContract } from '../../../sources/index.ts';
 import { WordEvidence } from './evidence.ts';
 import { Keys } from './keys.ts';
@@ -40,7 +40,8 @@ export class Study {
     this.steps = stepsOf(this.contract);
     this.vocabulary = new Vocabulary(this.steps.map(({ text }) => text));
     this.trials = new Trials(diagram, trace, log);
-    this.lines = linesOf(this.trials.whole.lines?.log ?? log, this.vocabulary);
+    const targets = targetsOf(this.contract);
+    this.lines = linesOf(this.trials.whole.lines?.log ?? log, this.vocabulary, new LineMatcher(targets, targets));
     this.statements = new Statements(this.lines, this.steps, this.vocabulary);
     this.words = new WordEvidence(this.statements.all);
     this.phrases = new PhraseWriter(this);
@@ -57,8 +58,9 @@ export class Study {
     return `${isUnique ? nameOf(source) : source}:${line}`;
   }
 
-  /** The first line of a record, without its time. */
-  messageOf({ record: { text } }: Line): string {
+  /** The line with a record's message, without its time. */
+  messageOf({ record, start }: Line): string {
+    const text = record.text.slice(start);
     const stamp = stampRangeIn(text);
     const said = stamp !== undefined && stamp.start < 12 ? text.slice(0, stamp.start) + text.slice(stamp.end) : text;
     return said

@@ -1,9 +1,12 @@
 /** Groups the lines of a log by the statement that wrote them. */
 import { groupsOf } from '../../../core/base/collections/index.ts';
 import {
+  messageStartIn,
+  partsOf,
   stampRangeIn,
   statusRangeIn,
   tokensOf,
+  type LineMatcher,
   type Log,
   type SampledRecord,
   type Token,
@@ -14,6 +17,8 @@ import type { Vocabulary } from './step-words.ts';
 export interface Line {
   readonly record: SampledRecord;
   readonly index: number;
+  /** Where the line of its message begins. */
+  readonly start: number;
   /** Without those of its time. */
   readonly tokens: readonly Token[];
   readonly template: Template;
@@ -44,9 +49,11 @@ const ALTERNATIVES_MAX = 12;
 /** Names are looked for in so many templates. */
 const TEMPLATES_MAX = 3_000;
 
-/** The lines of a log's sample, in the order of time. */
-export function linesOf(log: Log, vocabulary: Vocabulary): readonly Line[] {
-  const scanned = inOrderOfTime(log).map((record, index) => scan(record, index, vocabulary));
+/** The lines of a log's sample, in the order of time. `matcher` splits its records as in a check. */
+export function linesOf(log: Log, vocabulary: Vocabulary, matcher: LineMatcher): readonly Line[] {
+  const scanned = inOrderOfTime(log)
+    .flatMap((record) => partsOf(record, matcher))
+    .map((record, index) => scan({ record, index, start: messageStartIn(record, matcher) }, vocabulary));
   const groupsFor = (lines: readonly Scanned[]): readonly Group[] =>
     groupsOf(lines, ({ frame }) => frame).flatMap((group) => split(group, vocabulary));
   const first = groupsFor(scanned);
@@ -69,10 +76,10 @@ function inOrderOfTime({ sample, store, calendar }: Log): readonly SampledRecord
     .map(({ record }) => record);
 }
 
-function scan(record: SampledRecord, index: number, vocabulary: Vocabulary): Scanned {
-  const { text } = record;
+function scan(line: Pick<Line, 'record' | 'index' | 'start'>, vocabulary: Vocabulary): Scanned {
+  const { text } = line.record;
   const stamp = stampRangeIn(text) ?? { start: 0, end: 0 };
-  const tokens = tokensOf(text)
+  const tokens = tokensOf(text, line.start)
     .flatMap(withoutStem)
     .filter(({ start, end }) => end <= stamp.start || start >= stamp.end);
   const isWord = ({ text: token }: Token): boolean =>
@@ -81,7 +88,7 @@ function scan(record: SampledRecord, index: number, vocabulary: Vocabulary): Sca
   const gaps = tokens.map(({ start }, at) =>
     text.slice(tokens[at - 1]?.end ?? 0, start).replace(/[\s\p{L}\p{N}]+/gu, ''),
   );
-  return { record, index, tokens, words, frame: `${gaps.join(' ')}\n${placesOf(words)}` };
+  return { ...line, tokens, words, frame: `${gaps.join(' ')}\n${placesOf(words)}` };
 }
 
 /** `INBOX.a7f3` is a word and a value. */
@@ -163,7 +170,7 @@ function templateLines(group: Group): readonly Line[] {
     slots: [...first.tokens.keys()].filter((at) => !fixed.includes(at)),
     words: new Set(fixed.map((at) => String(first.words[at]))),
   };
-  for (const { record, index, tokens } of group) lines.push({ record, index, tokens, template });
+  for (const { record, index, start, tokens } of group) lines.push({ record, index, start, tokens, template });
   return lines;
 }
 

@@ -2,7 +2,14 @@
 import { check } from '../../../checking/driver/index.ts';
 import { readBinding, type Contract } from '../../../core/contract/index.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
-import { startOfLog, traceOfLog, type Log, type Trace } from '../../../core/trace/index.ts';
+import {
+  readForContract,
+  startOfLog,
+  traceOfLog,
+  type IdField,
+  type Log,
+  type Trace,
+} from '../../../core/trace/index.ts';
 import type { SpecVerdict } from '../../../core/verdict/index.ts';
 import { compileContract } from '../../../sources/index.ts';
 import type { Step } from './steps.ts';
@@ -81,6 +88,12 @@ export class Trials {
     const contract = this.compile(this.#edited(content, edit));
     const verdict = check(contract, trace, { complete: trace.ended, alignment: NO_ALIGNMENT, timelines });
     return { verdict, worth: worthOf(verdict, trace) };
+  }
+
+  /** The ID that `check` finds by itself, for a binding with these changes. */
+  runIdOf(content: Content, edit: Edit): IdField | undefined {
+    const contract = this.compile({ ...this.#edited(content, edit), instance: undefined, parameters: undefined });
+    return readForContract(this.start, contract).lines?.runId.chosen;
   }
 
   /** The diagram with a binding. */

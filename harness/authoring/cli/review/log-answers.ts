@@ -1,11 +1,13 @@
 /** Reads the values of `--answer` for a log, such as `all`, `12=34` and `rest=0`. */
 import { resolve } from 'node:path';
 import {
-  entryOf,
+  answeredEntryOf,
   NOT_LOGGED,
   printEntry,
   RUN_ID_ANSWER,
   UNTESTED,
+  linesOfEntry,
+  type Entry,
   type Line,
   type LogProposal,
 } from '../../bind/index.ts';
@@ -123,7 +125,7 @@ function valueOf(choice: string, proposal: LogProposal | undefined): string | Pr
   const hint = 'use a number that review shows, 0 for "not logged", or a phrase; --find WORD lists more lines';
   if (!NUMBERS.test(choice))
     return study.phrases.linesWith([choice]).length > 0
-      ? printEntry({ line: choice })
+      ? printEntry(withRunId(choice, proposal))
       : refusal(`no line of the sample has the phrase "${choice}"`, hint);
   const lines: Line[] = [];
   for (const number of choice.split(',')) {
@@ -131,5 +133,14 @@ function valueOf(choice: string, proposal: LogProposal | undefined): string | Pr
     if (line === undefined) return refusal(`no record of the sample begins at ${number}`, hint);
     lines.push(line);
   }
-  return printEntry(entryOf(study.statements.of(lines), proposal));
+  return printEntry(answeredEntryOf(study.statements.of(lines), proposal));
+}
+
+/** A line without the ID may be given to any run. So a phrase without values gives way to one that takes the same lines, and their ID. */
+function withRunId(phrase: string, proposal: LogProposal): Entry {
+  const { study, key } = proposal;
+  const lines = study.phrases.linesWith([phrase]);
+  const entry = answeredEntryOf(study.statements.of(lines), proposal);
+  const isSame = new Set(linesOfEntry(entry, study)).symmetricDifference(new Set(lines)).size === 0;
+  return isSame && !phrase.includes('{') && printEntry(entry).includes(`{${key?.name}}`) ? entry : { line: phrase };
 }

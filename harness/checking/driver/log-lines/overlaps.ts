@@ -18,18 +18,18 @@ export function overlapQuestions(
     violation.event?.traceId === undefined &&
     first.arrows.includes(Number(violation.arrow));
   const violating = instances.filter(({ outcome }) => outcome === 'violates');
-  if (violating.length === 0 || !violating.every(beginsEarly) || !areBalanced(first, facts, contract)) return [];
+  if (violating.length === 0 || !violating.every(beginsEarly) || !areBalanced(facts, contract)) return [];
   const text = `the runs may overlap, since ${named(first.text)} comes again before the run above it has ended; draw the ID of a run, as in ${first.words}(id), or name it as "instance"`;
   return [{ prevents: 'violation', text }];
 }
 
-function areBalanced(first: MessageLines, { messages }: LineFacts, { fragments = [] }: Contract): boolean {
+/** Whether each required arrow occurs as often as the first. */
+export function areBalanced({ messages }: LineFacts, { fragments = [] }: Contract): boolean {
   const operandsOf = enclosingOperands(fragments);
   const depthOf = (arrow: number): number => operandsOf(arrow).filter(({ fragment }) => fragment.kind !== 'par').length;
   const runsIn = ({ wordings, arrows }: MessageLines): number =>
     wordings.reduce((sum, { count }) => sum + count, 0) / arrows.length;
-  const depth = depthOf(Number(first.arrows[0]));
-  return messages
-    .filter(({ arrows }) => arrows.every((arrow) => depthOf(arrow) <= depth))
-    .every((lines) => runsIn(lines) === runsIn(first));
+  const depth = depthOf(Number(messages[0]?.arrows[0]));
+  const required = messages.filter(({ arrows }) => arrows.every((arrow) => depthOf(arrow) <= depth));
+  return new Set(required.map(runsIn)).size < 2;
 }

@@ -24,6 +24,9 @@ export interface Question {
   readonly value?: string;
 }
 
+/** The kinds of violation in which a run has too few or too many lines. */
+export const MISCOUNTS = ['missing', 'repeated', 'unexpected'];
+
 const EXAMPLE_CHARS_MAX = 160;
 const LABEL_CHARS_MAX = 60;
 

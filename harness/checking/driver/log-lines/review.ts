@@ -24,12 +24,12 @@ import {
 } from './absences.ts';
 import { allowForLateLines } from './late-lines.ts';
 import { overlapQuestions } from './overlaps.ts';
-import { named, type Question } from './questions.ts';
+import { MISCOUNTS, named, type Question } from './questions.ts';
+import { runIdQuestions } from './run-id.ts';
 import { timeQuestions } from './times.ts';
 import { doubtQuestions, guessQuestions, loggedArrowsOf, unusualGuesses, wordingQuestions } from './wordings.ts';
 
 const ARROWS_SHOWN = 8;
-const MISCOUNTS = ['missing', 'repeated', 'unexpected'];
 const IF_CUT = 'if the log was copied while a run was still going on, add --partial';
 const IF_MISREAD = 'if a quoted line belongs to another flow, or is written late, see docs/guides/log.md#common-cases';
 
@@ -66,6 +66,7 @@ const questionsOf = (verdict: SpecVerdict, contract: Contract, facts: LineFacts)
   ...doubtQuestions(facts, contract),
   ...facts.messages.flatMap((lines) => absentPhraseQuestions(lines, facts, contract)),
   ...unsettledQuestions(contract),
+  ...runIdQuestions(verdict, facts, contract),
   ...lossQuestions(verdict, facts),
   ...timeQuestions(verdict, facts, contract),
   ...uncheckedRules(contract),

@@ -14,6 +14,7 @@ export const timeQuestions = (verdict: SpecVerdict, facts: LineFacts, { skewMs }
   ...(facts.hasMixedClocks && mayRestOnOrder(verdict) ? [MIXED_CLOCKS] : []),
   ...facts.swapped.map(swapQuestion),
   ...(facts.shifted.length > 0 && skewMs !== 0 ? [zoneQuestion(facts.shifted)] : []),
+  ...(facts.undirected.length > 0 ? [directionQuestion(facts.undirected)] : []),
 ];
 
 /** A wrong status or a forbidden line is wrong in any order. */
@@ -33,5 +34,10 @@ const swapQuestion = ({ arrows, texts, records }: SwappedLines): Question => ({
 
 const zoneQuestion = (records: readonly LogRecord[]): Question => ({
   prevents: 'any',
-  text: `${placesOf(records)} lie whole hours apart, and a time without an offset may be in any zone; log with offsets or in UTC, or add \`skew: 0\` to the binding if the files have one zone`,
+  text: `${placesOf(records)} lie as far apart as two time zones, and a time without an offset may be in any zone; log with offsets or in UTC, or add \`skew: 0\` to the binding if the files have one zone`,
+});
+
+const directionQuestion = (records: readonly LogRecord[]): Question => ({
+  prevents: 'any',
+  text: `${placesOf(records)} have the same time, and logcli may print the newest line first; run it with --forward --output raw`,
 });

@@ -9,11 +9,12 @@ import {
   wordsBeside,
   type LineDoubt,
   type LineFacts,
+  type LogRecord,
   type MessageLines,
   type Wording,
 } from '../../../core/trace/index.ts';
 import { alarmOf, exampleOf, linesLike, named, quotedPhrase, type Question } from './questions.ts';
-import { MASK, showText } from '../../../core/base/secrets/index.ts';
+import { showText } from '../../../core/base/secrets/index.ts';
 
 const WORDINGS_SHOWN = 6;
 const GUESSES_SHOWN = 20;
@@ -66,20 +67,32 @@ function nameOf(wording: Wording, lines: MessageLines, contract: Contract): stri
 }
 
 /** A line may only mention a label, as `capture disabled` does. */
-export function unusualGuesses({ messages }: LineFacts, contract: Contract): readonly Question[] {
+export function unusualGuesses({ messages, runId }: LineFacts, contract: Contract): readonly Question[] {
   return messages
     .filter(({ phrases, wordings }) => phrases.length === 0 && wordings.every(({ alarm }) => alarm === undefined))
     .flatMap((lines) =>
       lines.wordings.slice(0, 1).flatMap((wording): Question[] => {
         const { example, at, count, form } = wording;
-        const word = unusualWordIn(example.text, at, new Set(wordsBeside(lines.text, form, contract)));
+        const word = unusualWordIn(
+          example.text,
+          at,
+          new Set([...wordsBeside(lines.text, form, contract), ...partsOfName(runId.chosen?.name ?? '')]),
+        );
         if (word === undefined) return [];
-        const beside = partsOfName(showText(example.text, shownBy(contract))).find((one) => one === word) ?? MASK;
-        const text = `${named(lines.text)} stands only beside ${named(beside)}, so its lines may mean something else: ${linesLike(count, example, contract)}`;
+        const text = `${named(lines.text)} stands only beside ${shownWord(word, example, contract)}, so its lines may mean something else: ${linesLike(count, example, contract)}`;
         const value = phraseOf(wording, lines, contract);
         return [{ prevents: 'nothing', kind: 'guessed-line', subjects: [lines.text], value, text }];
       }),
     );
+}
+
+/** An object in the code, as in `volumeExecutor.Unmount`, is a name in the system, and no data. */
+const IN_CODE = /\b\p{Ll}+(?:\p{Lu}\p{Ll}+)+(?=\.\p{L})/gu;
+
+/** A word of a line, unless it may be somebody's name or a secret. */
+function shownWord(word: string, { text }: LogRecord, contract: Contract): string {
+  const shown = showText(text, shownBy(contract), text.match(IN_CODE) ?? []);
+  return partsOfName(shown).includes(word) ? named(word) : 'a word that may be data';
 }
 
 /** One note for all arrows without a `line`. */

@@ -1,35 +1,25 @@
 /** The other forms of an English verb. */
-import { stemmer } from 'stemmer';
+import { loadVerbs } from './load-verbs.cjs';
 
-/** A shorter word, such as `to` or `ok`, is seldom a verb. */
-const VERB = /^[a-z]{3,}$/;
+/** A shorter word, such as `to` or `ok`, is seldom a verb. A past form states a result: `storing` is not yet `stored`. */
+const HAS_FORMS = /^[a-z]{3,}$(?<![^e]ed)/;
+/** With a bare ending, `hop` and `strip` would be other verbs. */
+const DOUBLES_ITS_END = /^[^aeiou]*[aeiou][^aeiouwxy]$/;
 
 /**
- * The word in lower case, and then its forms with `-ed` and `-ing`: `stopped` and `stopping` for `stop`. Some of them are
- * no words. A past form has no others, since it states a result: `storing` is not yet `stored`.
+ * The word in lower case, and then its past forms and its form with `-ing`: `stopped` and `stopping` for `stop`. Some of
+ * them are no words. The bare endings add what the library lacks, such as `synced`, `canceled` and `enqueueing`.
  */
 export function formsOf(written: string): readonly string[] {
   const word = written.toLowerCase();
-  if (!VERB.test(word) || /[^e]ed$/.test(word)) return [word];
-  const root = word.replace(/(?:ing|ies|e?s|e|y)$/, '');
-  const roots = [word, root, root + root.slice(-1), `${root}i`, `${root}y`];
-  const forms = roots.flatMap((one) => [`${one}ed`, `${one}ing`]).filter((form) => stemmer(form) === stemmer(word));
-  return [...new Set([word, ...forms, ...(IRREGULAR.get(word) ?? [])])];
+  if (!HAS_FORMS.test(word)) return [word];
+  const { model, methods } = loadVerbs();
+  const { toInfinitive, conjugate } = methods.two.transform.verb;
+  const verbs = /(?:ing|s)$/.test(word) ? [word, toInfinitive(word, model)] : [word];
+  const forms = verbs.flatMap((verb) => {
+    const { PastTense, Gerund, Participle } = conjugate(verb, model);
+    const bare = DOUBLES_ITS_END.test(verb) ? [] : [verb.replace(/e?$/, 'ed'), `${verb}ing`];
+    return [PastTense, Gerund, Participle, ...bare].filter((form) => form !== undefined);
+  });
+  return [...new Set([word, ...forms])];
 }
-
-/** No stemmer knows these past forms. */
-const IRREGULAR = new Map(
-  Object.entries({
-    ...{ begin: ['began', 'begun'], bind: ['bound'], build: ['built'], buy: ['bought'], choose: ['chose', 'chosen'] },
-    ...{
-      find: ['found'],
-      get: ['got'],
-      hold: ['held'],
-      leave: ['left'],
-      lose: ['lost'],
-      make: ['made'],
-      pay: ['paid'],
-    },
-    ...{ run: ['ran'], sell: ['sold'], send: ['sent'], take: ['took', 'taken'], write: ['wrote', 'written'] },
-  }),
-);

@@ -38,7 +38,8 @@ export function attemptsIn(drawn: Contract, recorded: readonly SourcedEvent[]): 
   const contract = withUsedTexts(withMembers(drawn, recorded), recorded);
   const all = sendsOf(drawn, contract, recorded);
   const sends = all.filter((send, at) => !isRetriedError(contract, send, all.slice(at + 1)));
-  const groups = groupsOf(sends, (send) => (isSentOnce(contract, send) ? identityOf(send) : send));
+  const hasOwnPass = passTest(contract, sends);
+  const groups = groupsOf(sends, (send) => (isSentOnce(contract, send) || hasOwnPass(send) ? identityOf(send) : send));
   const events = groups.map(firstDelivery);
   const ids = new Map(groups.flatMap((own, at) => own.map(({ sourced }) => [sourced.event.id, events[at]?.event.id])));
   return {
@@ -81,6 +82,23 @@ const identityOf = ({ sourced: { event }, messages, values }: Send): string =>
 function isSentOnce(contract: Contract, { messages: [message, other], values }: Send): boolean {
   if (message === undefined || other !== undefined) return false;
   return values.some((value) => value !== undefined) && !isInLoop(contract, messageAt(contract, message).drawn);
+}
+
+/**
+ * Tests whether an event of a loop says which pass it is in, as `write(upload, chunk)` does. That is a value which no arrow
+ * outside a loop has, and which changes from one request of a run to the next.
+ */
+function passTest(contract: Contract, sends: readonly Send[]): (send: Send) => boolean {
+  const isLooped = ({ messages }: Send): boolean =>
+    messages.some((one) => isInLoop(contract, messageAt(contract, one).drawn));
+  const [outside, inside] = [sends.filter((one) => !isLooped(one)), sends.filter(isLooped)];
+  const requests = inside.filter(({ messages }) => messages.join() === inside[0]?.messages.join());
+  const isOwn = (at: number): boolean => outside.every(({ values }) => values[at] === undefined);
+  const runOf = ({ values }: Send): string => JSON.stringify(values.filter((_, at) => !isOwn(at)));
+  const changes = (at: number): boolean =>
+    groupsOf(requests, runOf).some((own) => new Set(own.map(({ values }) => values[at])).size > 1);
+  const counters = [...(requests[0]?.values.keys() ?? [])].filter((at) => isOwn(at) && changes(at));
+  return ({ messages, values }) => messages.length === 1 && counters.some((at) => values[at] !== undefined);
 }
 
 /** Whether one member may do this arrow several times in a run. A fan-out has one pass for each member. */

@@ -2,20 +2,23 @@
 import type { Contract } from '../../contract/index.ts';
 import type { FoundRuns } from '../../source.ts';
 import { eventPlace, isBetweenClients, type FaultFacts, type SourcedEvent, type Trace } from '../../trace/index.ts';
-import { decide, withViolations, type InstanceVerdict } from '../../verdict/index.ts';
+import { decide, withViolations, type InstanceVerdict, type Violation } from '../../verdict/index.ts';
 import { monitorRuns } from '../in-memory/monitor-runs.ts';
 import type { CheckOptions } from '../in-memory/options.ts';
+import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import { isUnsuccessful } from '../matching/outcome.ts';
+import { messageAt } from '../monitor/members/layout.ts';
 import { withoutSteps } from '../rules/runs.ts';
 import { Warnings, type Counted } from '../summary/counted.ts';
 import type { Findings } from '../summary/findings.ts';
 import type { Attempts } from './attempts.ts';
+import { circumstancesOf } from './circumstances.ts';
 import { explainRun, type Monitor } from './explain-run.ts';
 import { promisesOf, type Broken } from './promises.ts';
 import { recoveryOf } from './recovery.ts';
 import { rowsOf } from './rows.ts';
 import { rulesOf } from './rules.ts';
-import { clientsOf, eventsByRun, eventWithoutRun, sendsOf, type FaultRun } from './runs.ts';
+import { clientsOf, eventsByRun, eventsWithoutRun, sendsOf, type FaultRun } from './runs.ts';
 import { strikesText, type Scenario } from './scenario.ts';
 
 /** A trace with faults, and the runs that were found among its first attempts. */
@@ -32,8 +35,9 @@ export function findingsUnderFaults({ trace, faults, attempts, found }: UnderFau
   const first = monitor(contract, found.events);
   const byRun = eventsByRun(first);
   const clients = clientsOf(byRun, faults);
+  const known = circumstancesOf({ contract, faults });
   const runs = byRun.map((events, at): FaultRun => {
-    const explained = explainRun(contract, events, monitor);
+    const explained = explainRun(contract, events, monitor, known);
     return { ...explained, sends: sendsOf(events, explained, attempts), client: clients[at] };
   });
   const whole = monitor(contract, withoutUnneeded(found.events, byRun, runs));
@@ -41,9 +45,9 @@ export function findingsUnderFaults({ trace, faults, attempts, found }: UnderFau
   const rules = rulesOf(contract, runs, whole, { trace, options });
   const broken = brokenPromises(runs, scenario);
   // A fault between clients has started the only run, so no event can be in another.
-  const doubt = runs.length === 1 && isBetweenClients(faults) ? undefined : eventWithoutRun(first)?.sourced;
+  const unplaced = runs.length === 1 && isBetweenClients(faults) ? [] : eventsWithoutRun(first);
   const instances = runs.map((run, at) =>
-    verdictOf(run, { broken: broken[at], breach: rules.breaches[at], doubt }, faults),
+    verdictOf(run, { broken: broken[at], breach: rules.breaches[at], unplaced }, faults),
   );
   return {
     ...whole,
@@ -100,11 +104,11 @@ function brokenPromises(runs: readonly FaultRun[], scenario: Scenario): readonly
 interface Results {
   readonly broken: Broken | undefined;
   readonly breach: InstanceVerdict | undefined;
-  /** An event that does not say which run it is in. */
-  readonly doubt: SourcedEvent | undefined;
+  /** The events that do not say which run they are in. */
+  readonly unplaced: readonly MatchedEvent[];
 }
 
-function verdictOf(run: FaultRun, { broken, breach, doubt }: Results, faults: FaultFacts): InstanceVerdict {
+function verdictOf(run: FaultRun, { broken, breach, unplaced }: Results, faults: FaultFacts): InstanceVerdict {
   const found = [...(breach?.violations ?? []), ...(broken?.violations ?? [])];
   const violations = found.map((one) => ({ ...one, text: `${one.text} (after ${strikesText(faults)})` }));
   const rows = rowsOf(run, violations[0], faults);
@@ -121,9 +125,17 @@ function verdictOf(run: FaultRun, { broken, breach, doubt }: Results, faults: Fa
   if (violations.length === 0) return verdict;
   const others = breach?.excerpt.filter(({ isOfOtherRun }) => isOfOtherRun) ?? [];
   const shown = { ...verdict, excerpt: [...others, ...rows.filter(({ isFault }) => isFault === undefined)] };
-  if (doubt === undefined || found.some(({ arrow }) => arrow === null)) return withViolations(shown, violations);
-  const text = `${eventPlace(doubt)} does not say which run it is in, so log the run's ID with each arrow; in the likeliest reading, ${violations[0]?.text}`;
+  const doubts = found.map((one) => unplaced.find((event) => mayExplain(event, one, run.contract)));
+  const [doubt] = doubts;
+  if (doubt === undefined || doubts.includes(undefined)) return withViolations(shown, violations);
+  const text = `${eventPlace(doubt.sourced)} does not say which run it is in, so log the run's ID with each arrow; in the likeliest reading, ${violations[0]?.text}`;
   return { ...shown, ...decide([{ kind: 'ambiguous', text }]) };
+}
+
+/** No event explains that a system did not recover. An order rests only on its two arrows, and anything else on the whole run. */
+function mayExplain(event: MatchedEvent, { kind, arrow, mustFollow }: Violation, contract: Contract): boolean {
+  if (kind !== 'out-of-order') return arrow !== null;
+  return candidatesOfEvent(event).some((message) => [arrow, mustFollow].includes(messageAt(contract, message).drawn));
 }
 
 function notesOf(runs: readonly FaultRun[], broken: readonly Broken[], faults: FaultFacts): readonly Counted[] {

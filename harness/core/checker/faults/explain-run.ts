@@ -1,6 +1,6 @@
 /** Finds the fewest choices that a fault allows, with which the monitor accepts a run. */
 import { pick } from '../../base/collections/index.ts';
-import { callsOfReply, type Contract, type ContractMessage } from '../../contract/index.ts';
+import { callsOfReply, waitsOf, type Contract, type ContractMessage } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import {
   EMPTY_RUN,
@@ -13,7 +13,7 @@ import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import { isUnsuccessful } from '../matching/outcome.ts';
 import { drawnFieldsOf } from '../matching/value-marks.ts';
 import { makeOptional } from '../monitor/exceptions.ts';
-import { isCounted, scopeOf } from '../monitor/members/layout.ts';
+import { isCounted, messageAt, scopeOf } from '../monitor/members/layout.ts';
 import type { Findings } from '../summary/findings.ts';
 import { isQuoted } from '../violations/excerpt.ts';
 
@@ -26,6 +26,15 @@ interface Choices {
   readonly events: readonly MatchedEvent[];
   readonly absent: readonly Violation[];
   readonly early: readonly Violation[];
+  /** Those that an attempt had, which the run then began anew. */
+  readonly abandoned: readonly Violation[];
+}
+
+/** What the record of a scenario says about an event. */
+export interface Circumstances {
+  /** Whether its receiver may have stopped waiting for it. */
+  readonly mayBeUnread: (event: MatchedEvent) => boolean;
+  readonly isSuccess: (event: MatchedEvent) => boolean;
 }
 
 /** A run with its choices. It still violates if no choice explains it. */
@@ -38,15 +47,22 @@ const CHECKS_MAX = 400;
 const TOO_MANY = limitExceeded(`${CHECKS_MAX} ways to read the resends of a run`);
 
 /** Each row gives the ways to go on after a violation. */
-const CHOICES: readonly ((violation: Violation, choices: Choices) => readonly Choices[])[] = [
+const CHOICES: readonly ((violation: Violation, choices: Choices, known: Circumstances) => readonly Choices[])[] = [
   withoutError,
   withoutResend,
+  withoutLateReply,
+  withoutAbandonedStep,
   withAbsentArrow,
   withEarlyArrow,
 ];
 
 /** `events` are all those of one run. */
-export function explainRun(contract: Contract, events: readonly MatchedEvent[], monitor: Monitor): Explained {
+export function explainRun(
+  contract: Contract,
+  events: readonly MatchedEvent[],
+  monitor: Monitor,
+  known: Circumstances,
+): Explained {
   let checksLeft = CHECKS_MAX;
   const explain = (choices: Choices): Explained => {
     const own = { ...choices, ...check(choices, monitor) };
@@ -55,12 +71,12 @@ export function explainRun(contract: Contract, events: readonly MatchedEvent[], 
     if (--checksLeft < 0) return { ...own, verdict: withoutViolations(own.verdict, TOO_MANY) };
     return (
       cheapestOf(
-        CHOICES.flatMap((choose) => choose(violation, choices)),
+        CHOICES.flatMap((choose) => choose(violation, choices, known)),
         explain,
       ) ?? own
     );
   };
-  return explain({ contract: { ...contract, runs: 'once' }, events, absent: [], early: [] });
+  return explain({ contract: { ...contract, runs: 'once' }, events, absent: [], early: [], abandoned: [] });
 }
 
 function check({ contract, events }: Choices, monitor: Monitor): Pick<Explained, 'verdict' | 'counted'> {
@@ -71,11 +87,12 @@ function check({ contract, events }: Choices, monitor: Monitor): Pick<Explained,
   return { verdict: instances.find(({ outcome }) => outcome !== 'conforms') ?? instances[0] ?? EMPTY_RUN, counted };
 }
 
+const gapCountOf = ({ absent, early, abandoned }: Choices): number => absent.length + early.length + abandoned.length;
+
 /** A violation costs more than any number of choices, and a note on a value costs as much as one. */
-const costOf = ({ verdict, absent, early, counted = [] }: Explained): number =>
+const costOf = ({ verdict, counted = [], ...choices }: Explained): number =>
   (verdict.outcome === 'conforms' ? 0 : CHECKS_MAX) +
-  absent.length +
-  early.length +
+  gapCountOf(choices) +
   counted.filter(({ kind }) => kind === 'changed-value').length;
 
 /** Nothing is cheaper than a way that needs only resends, so the search ends there. */
@@ -84,7 +101,7 @@ function cheapestOf(ways: readonly Choices[], explain: (way: Choices) => Explain
   for (const way of ways) {
     const one = explain(way);
     if (best === undefined || costOf(one) < costOf(best)) best = one;
-    if (costOf(best) === way.absent.length + way.early.length && way === ways[0]) break;
+    if (costOf(best) === gapCountOf(way) && way === ways[0]) break;
   }
   return best;
 }
@@ -111,6 +128,38 @@ function withoutResend(violation: Violation, choices: Choices): readonly Choices
   if (earlier === undefined) return [];
   const unneeded = valuesOf(earlier) === valuesOf(event) ? [event] : [event, earlier];
   return unneeded.map((one) => without(choices, one));
+}
+
+/** A reply that nobody received chooses no branch. Its receiver has then taken the branch for a time-out. */
+function withoutLateReply(violation: Violation, choices: Choices, { mayBeUnread }: Circumstances): readonly Choices[] {
+  const { contract, events } = choices;
+  const event = eventOf(violation, choices);
+  if (event === undefined || violation.kind !== 'unexpected') return [];
+  const { areBeside } = waitsOf(contract);
+  const messagesIn = (one: MatchedEvent): readonly ContractMessage[] =>
+    candidatesOfEvent(one).map((message) => messageAt(contract, message));
+  const isLateFor = (reply: MatchedEvent, other: MatchedEvent): boolean =>
+    mayBeUnread(reply) &&
+    messagesIn(reply).some(
+      (one) => one.kind === 'reply' && messagesIn(other).some((it) => it.from === one.to && areBeside(one, it)),
+    );
+  const late = events.filter((one) =>
+    one === event ? events.some((it) => isLateFor(one, it)) : isLateFor(one, event),
+  );
+  return late.map((one) => without(choices, one));
+}
+
+/** A run that starts over is judged by its last attempt. But an answer of success cannot be taken back. */
+function withoutAbandonedStep(
+  violation: Violation,
+  choices: Choices,
+  { isSuccess }: Circumstances,
+): readonly Choices[] {
+  const { events, abandoned } = choices;
+  const event = eventOf(violation, choices);
+  if (event === undefined || violation.kind !== 'missing' || isSuccess(event)) return [];
+  const isRepeated = events.slice(events.indexOf(event) + 1).some((one) => isSameArrow(one, event));
+  return isRepeated ? [{ ...without(choices, event), abandoned: [...abandoned, violation] }] : [];
 }
 
 /** Whether two events may be one arrow of one member. */

@@ -2,7 +2,6 @@
 import { groupsOf } from '../../base/collections/index.ts';
 import {
   enclosingOperands,
-  errorBranches,
   foldName,
   lifelineNamed,
   placeName,
@@ -14,7 +13,8 @@ import type { Violation } from '../../verdict/index.ts';
 import { isCounted, messageAt, scopeOf } from '../monitor/members/layout.ts';
 import { arrowSubjects, arrowText } from '../summary/arrow-names.ts';
 import type { Counted } from '../summary/counted.ts';
-import { isDrawnError, isInLoop } from './attempts.ts';
+import { earlyAnswerIn, lastAnswersOf } from './answers.ts';
+import { isInLoop } from './attempts.ts';
 import { logNameOf, type Scenario } from './scenario.ts';
 import type { FaultRun, Sent } from './runs.ts';
 
@@ -33,14 +33,28 @@ export function promisesOf(run: FaultRun, scenario: Scenario): Broken {
   const unexplained = run.verdict.violations.slice(0, 1);
   if (run.client?.turn === 'after')
     return { violations: [...run.absent, ...run.early, ...unexplained].slice(0, 1).map(ofLastRun), notes: repeats };
-  const lacking = withoutUnloggedSteps(run, scenario).filter((one) => !isOfDownMember(one, scenario));
+  const excused = unloggedSteps(run, scenario);
+  const lacking = run.absent.filter((one) => !excused.includes(one) && !isOfDownMember(one, scenario));
   const unfinished = unfinishedRecovery(run, lacking, scenario);
   if (unfinished !== undefined) return { violations: [unfinished], notes: repeats };
-  const early = run.early.map((one) => earlyNote(one, contract));
+  // The attempts of a run that starts over have no order.
+  const early = run.abandoned.length > 0 ? [] : run.early.map((one) => earlyNote(one, contract));
   const { violations, notes } = isConfirmed(run, scenario)
     ? gapsOfConfirmed(lacking, unexplained, scenario)
     : gapsOfOther(lacking, unexplained, contract);
-  return { violations, notes: [...notes, ...early, ...repeats] };
+  const broken =
+    violations[0] ??
+    earlyAnswerIn(
+      run,
+      lacking.filter((one) => !mayBeLost(one, scenario)),
+      scenario,
+    );
+  if (broken !== undefined) return { violations: [broken], notes: repeats };
+  const others = [
+    ...run.abandoned.slice(0, 1).map((one) => startedOverNote(one, contract)),
+    ...excused.map((one) => excusedNote(one, contract)),
+  ];
+  return { violations: [], notes: [...notes, ...early, ...repeats, ...others] };
 }
 
 const ofLastRun = (violation: Violation): Violation => ({
@@ -57,34 +71,15 @@ function unfinishedRecovery(run: FaultRun, lacking: readonly Violation[], scenar
   const [first] = lacking.toSorted((one, other) => Number(one.arrow) - Number(other.arrow));
   if (first === undefined || run.client !== undefined || !isBetweenClients(faults)) return undefined;
   const struck = faults.events.filter(isStrike).map(({ node }) => node);
-  const down = Object.entries(faults.nodes)
-    .filter(([, names]) => names.some((name) => struck.includes(name)))
-    .map(([participant]) => lifelineNamed(contract.lifelines, participant));
   const isOfDown = messagesOf(contract, first.arrow).some(({ from, to }) =>
-    down.some((one) => one === from || one === to),
+    [from, to].some((end) => isOfNodes(end, struck, scenario)),
   );
   return isOfDown ? undefined : { ...first, text: `${first.text}, although the fault lasted until then` };
 }
 
-/** The last arrow to the client on each path, unless it is an error. */
-function answersOf({ contract, faults }: Scenario): readonly number[] {
-  const { messages, lifelines } = contract;
-  const nodes = Object.keys(faults.nodes).map((participant) => lifelineNamed(lifelines, participant));
-  const client = messages[0]?.from ?? -1;
-  const toClient = messages.filter(({ from, to }) => to === client && from !== client && !nodes.includes(client));
-  const { around } = errorBranches(contract);
-  const isFollowed = (one: ContractMessage): boolean =>
-    toClient.some(
-      (later) =>
-        later.drawn > one.drawn &&
-        (around.get(later.drawn) ?? []).every((branch) => around.get(one.drawn)?.includes(branch)),
-    );
-  return toClient.filter((one) => !isFollowed(one) && !isDrawnError(contract, one.drawn)).map((one) => one.drawn);
-}
-
 /** If no answer is drawn, the client's exit code stands for it. */
 export function isConfirmed({ sends, client }: FaultRun, scenario: Scenario): boolean {
-  const answers = answersOf(scenario);
+  const answers = lastAnswersOf(scenario);
   if (answers.length === 0) return client?.exit === '0';
   return sends.some(({ arrow, sourced }) => answers.includes(arrow) && sourced.event.kind !== 'lost');
 }
@@ -108,17 +103,44 @@ function isOnlyOfKilled({ arrow, members = [] }: Violation, { faults, sends }: S
 
 const hasGoneOn = ({ event, mustFollow }: Violation): boolean => (event ?? mustFollow) !== null;
 
-/** A killed node may have done one step that it did not log, if it goes on from it. A rule needs its line. */
-function withoutUnloggedSteps({ absent, sends }: FaultRun, scenario: Scenario): readonly Violation[] {
+/**
+ * A killed node may have done one step that it did not log, if it goes on from it. A message that it receives is the step of
+ * another node, and a rule needs its line.
+ */
+function unloggedSteps({ absent, sends }: FaultRun, scenario: Scenario): readonly Violation[] {
   const { contract, faults } = scenario;
-  const killed = crashesIn(faults).map(foldName);
+  const killed = crashesIn(faults);
   const hasRule = ({ arrow }: Violation): boolean =>
     (contract.rules ?? []).some((rule) => 'arrow' in rule && rule.arrow === arrow);
   const goesOn = (gap: Violation): boolean =>
-    sends.some(({ arrow, sourced }) => arrow > Number(gap.arrow) && killed.includes(foldName(sourced.event.from)));
-  const areUnlogged = absent.every((one) => goesOn(one) && isOnlyOfKilled(one, scenario) && !hasRule(one));
-  return areUnlogged && absent.length <= killed.length ? [] : absent;
+    sends.some(
+      ({ arrow, sourced }) => arrow > Number(gap.arrow) && killed.map(foldName).includes(foldName(sourced.event.from)),
+    );
+  const isOwnStep = (gap: Violation): boolean =>
+    isOnlyOfKilled(gap, scenario) &&
+    messagesOf(contract, gap.arrow).every((one) => isOfNodes(one.from, killed, scenario));
+  const areUnlogged = absent.every((one) => goesOn(one) && isOwnStep(one) && !hasRule(one));
+  return areUnlogged && absent.length <= killed.length ? absent : [];
 }
+
+/** Whether one of these nodes is that participant. */
+const isOfNodes = (lifeline: number | null, names: readonly string[], { contract, faults }: Scenario): boolean =>
+  Object.entries(faults.nodes).some(
+    ([participant, own]) =>
+      lifelineNamed(contract.lifelines, participant) === lifeline && own.some((name) => names.includes(name)),
+  );
+
+const excusedNote = ({ arrow }: Violation, contract: Contract): Note => ({
+  kind: 'advice',
+  key: `a run lacks ${nameOf(contract, arrow)}, which the killed node may have done without logging it`,
+});
+
+const startedOverNote = ({ mustFollow }: Violation, contract: Contract): Note => ({
+  kind: 'early-arrow',
+  subjects: arrowSubjects(contract, [Number(mustFollow)]),
+  key: `a run gave up at ${nameOf(contract, mustFollow)}, and started over`,
+  fix: 'draw its attempts inside "loop until it succeeds", with an "alt" for the one that fails',
+});
 
 /** Where only some answers are needed, a member that has met the fault need not be asked. */
 function isOfDownMember({ arrow, members = [], count }: Violation, { contract, faults }: Scenario): boolean {
@@ -127,23 +149,33 @@ function isOfDownMember({ arrow, members = [], count }: Violation, { contract, f
   return isOptional && areDown && count === undefined;
 }
 
-/** What was confirmed has happened. But a one-way message may be lost, and so may the lines of a killed node. */
+/** A fault may lose the lines of a killed node, and a one-way message of the node that has met it, or one that follows from those. */
+function mayBeLost(gap: Violation, scenario: Scenario): boolean {
+  const struck = scenario.faults.events.filter(isStrike).map(({ node }) => node);
+  const isOneWay = messagesOf(scenario.contract, gap.arrow).some(({ oneWay }) => oneWay);
+  const isInReach = scenario.contract.messages.some(
+    ({ drawn, from, to }) => drawn <= Number(gap.arrow) && [from, to].some((end) => isOfNodes(end, struck, scenario)),
+  );
+  return isOnlyOfKilled(gap, scenario) || (isOneWay && isInReach);
+}
+
+/** What was confirmed has happened, apart from what a fault may lose. */
 function gapsOfConfirmed(lacking: readonly Violation[], unexplained: readonly Violation[], scenario: Scenario): Broken {
   const { contract } = scenario;
-  const mayBeLost = (one: Violation): boolean =>
-    isOnlyOfKilled(one, scenario) || messagesOf(contract, one.arrow).some(({ oneWay }) => oneWay);
-  const certain = lacking.filter((one) => !mayBeLost(one));
+  const certain = lacking.filter((one) => !mayBeLost(one, scenario));
   return {
     violations: [
       ...certain.map((one) => ({ ...one, text: `${one.text}; the run was confirmed` })),
       ...unexplained,
     ].slice(0, 1),
-    notes: lacking.filter(mayBeLost).map(({ arrow }) => ({
-      kind: 'lost-arrow',
-      subjects: arrowSubjects(contract, [Number(arrow)]),
-      key: `a confirmed run lacks ${nameOf(contract, arrow)}`,
-      fix: 'if it may be lost, draw it inside an "opt"',
-    })),
+    notes: lacking
+      .filter((one) => !certain.includes(one))
+      .map(({ arrow }) => ({
+        kind: 'lost-arrow',
+        subjects: arrowSubjects(contract, [Number(arrow)]),
+        key: `a confirmed run lacks ${nameOf(contract, arrow)}`,
+        fix: 'if it may be lost, draw it inside an "opt"',
+      })),
   };
 }
 

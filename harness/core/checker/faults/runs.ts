@@ -46,10 +46,10 @@ export function eventsByRun({ contract, inside, instances }: Findings): readonly
 const hasKey = (key: readonly string[], values: MatchedEvent['values']): boolean =>
   key.length > 0 && key.every((name) => values.has(name));
 
-/** An event that does not say which run it is in, if there is one. */
-export function eventWithoutRun({ contract, inside }: Findings): MatchedEvent | undefined {
+/** The events that do not say which run they are in. */
+export function eventsWithoutRun({ contract, inside }: Findings): readonly MatchedEvent[] {
   const [key, events] = keyedByTrace(contract, inside);
-  return events.find((event) => candidatesOfEvent(event).length > 0 && !hasKey(key, event.values));
+  return events.filter((event) => candidatesOfEvent(event).length > 0 && !hasKey(key, event.values));
 }
 
 /** Every send of a run, in order. `all` are its events before any was left out. */

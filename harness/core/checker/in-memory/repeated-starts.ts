@@ -8,11 +8,11 @@ import { describeViolation } from '../violations/messages.ts';
 export const withRepeatedStarts = (contract: Contract, runs: readonly InstanceVerdict[]): readonly InstanceVerdict[] =>
   runs.map((run, at) => {
     const earlier = runs[at - 1];
-    return earlier !== undefined && isLoneRepeat(run, earlier) ? asRepeat(contract, run) : run;
+    return earlier !== undefined && isLoneRepeat(run, earlier, contract) ? asRepeat(contract, run) : run;
   });
 
-function isLoneRepeat(run: InstanceVerdict, earlier: InstanceVerdict): boolean {
-  if (run.outcome !== 'violates' || run.events !== 1 || !repeatsId(run)) return false;
+function isLoneRepeat(run: InstanceVerdict, earlier: InstanceVerdict, contract: Contract): boolean {
+  if (run.outcome !== 'violates' || run.events !== 1 || !repeatsId(run, contract)) return false;
   const isSameId = JSON.stringify(earlier.key) === JSON.stringify(run.key);
   const isTaken = Object.keys(run.taken).every((arrow) => arrow in earlier.taken);
   return (

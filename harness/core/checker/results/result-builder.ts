@@ -2,7 +2,7 @@ import { EMPTY_RUN, type Finding, type InstanceVerdict, type Outcome } from '../
 import { UNMATCHED_ROWS } from '../summary/unmatched.ts';
 import { LatencyHistogram } from './latency-histogram.ts';
 import type { Items, PartitionResult, Row, Total } from './partition-result.ts';
-import { repeatsId } from '../summary/repeated-ids.ts';
+import { repeatsKey } from '../summary/repeated-ids.ts';
 
 /** Instances listed for each outcome. Further ones are checked and counted. */
 const LISTED_MAX = { conforming: 1_000, other: 10_000 };
@@ -95,7 +95,7 @@ export class ResultBuilder {
 
   #isFirstRepeatedId(instance: InstanceVerdict): boolean {
     if (this.#hasRepeatedId) return false;
-    return (this.#hasRepeatedId = repeatsId(instance));
+    return (this.#hasRepeatedId = repeatsKey(instance));
   }
 
   addUnlisted(

@@ -8,7 +8,7 @@ import { perContract } from '../matching/per-contract.ts';
 import { drawnFieldsOf } from '../matching/value-marks.ts';
 import { sendKeyOf } from '../retries/same-call.ts';
 import { messageText } from '../summary/arrow-names.ts';
-import { isId } from '../summary/repeated-ids.ts';
+import { isId } from '../../base/words/index.ts';
 
 /** A loop over items. */
 interface ItemLoop {

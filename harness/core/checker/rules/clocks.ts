@@ -19,6 +19,7 @@ export interface RuleTrace {
   readonly eventAt: (at: number) => SourcedEvent;
   readonly merge?: Trace['merge'] | undefined;
   readonly hasWholeSeconds?: Trace['hasWholeSeconds'] | undefined;
+  readonly timesLack?: Trace['timesLack'];
   /** Its events have several clock domains of their own. */
   readonly hasDomains: boolean;
   /** How far two clocks may differ, if the user or the caller has said so. */
@@ -29,7 +30,7 @@ export interface RuleTrace {
 
 export type End = 'send' | 'receipt';
 
-const SECOND_MS = 1_000;
+const [SECOND_MS, HOUR_MS] = [1_000, 3_600_000];
 
 /** What only a pass over all events shows. */
 interface Survey {
@@ -66,6 +67,21 @@ export class Clocks {
 
   elapsed(one: Stamp, other: Stamp): Elapsed {
     return elapsedBetween(one, other, one.clock === other.clock ? 0 : this.#skewMs);
+  }
+
+  /** Like `elapsed`, for a limit, which also needs the unit of the times and a clock that has not jumped. */
+  duration(one: Stamp, other: Stamp): Elapsed {
+    const { minMs, maxMs } = this.elapsed(one, other);
+    if (this.lack === 'unit') return { minMs: -Infinity, maxMs: Infinity };
+    // Local times go from 01:59:59 to 03:00:00 in one second.
+    const mayHaveJumped = this.lack === 'zone' && other.timeMs - one.timeMs >= HOUR_MS;
+    return { minMs: mayHaveJumped ? minMs - HOUR_MS : minMs, maxMs };
+  }
+
+  /** What the times do not say. With `skew: 0`, the user has said that no clock jumps. */
+  get lack(): Trace['timesLack'] {
+    const { timesLack, skewMs } = this.#trace;
+    return timesLack === 'zone' && skewMs === 0 ? undefined : timesLack;
   }
 
   /** Whether `skew: 0` would let these two prove more. */

@@ -60,7 +60,7 @@ function faultBetween(start: number, step: number, allowed: Elapsed, setting: Se
 
 function compare(one: Stamp, other: Stamp, allowed: Elapsed, clocks: Clocks): 'kept' | 'broken' | Doubt {
   if (Number.isNaN(other.timeMs - one.timeMs)) return { doubt: 'the events have no time' };
-  const { minMs, maxMs } = clocks.elapsed(one, other);
+  const { minMs, maxMs } = clocks.duration(one, other);
   const [least, most] = [allowed.minMs - ROUNDING_MS, allowed.maxMs + ROUNDING_MS];
   // A clock that went back between two lines may be wrong by as much.
   if (maxMs < 0) return least < 0 && -maxMs <= most ? 'kept' : { doubt: 'the later event has the earlier time' };
@@ -88,7 +88,14 @@ function rivalsOf(start: number, step: number, { reader, guessedAs }: Setting): 
   );
 }
 
+const LACKS = {
+  unit: 'the times are numbers without a unit; add --time-unit',
+  zone: 'the times have no zone, and may have jumped by an hour for summer time; log with offsets or in UTC, or add `skew: 0` to the binding',
+};
+
 function doubtOf(one: Stamp, other: Stamp, clocks: Clocks): Doubt {
+  const { lack } = clocks;
+  if (lack && clocks.duration(one, other).minMs < clocks.elapsed(one, other).minMs) return { doubt: LACKS[lack] };
   return clocks.isSkewed(one, other)
     ? { doubt: 'its arrows have different clocks, which may differ by enough to change the result', isOfSkew: true }
     : { doubt: 'the times are not exact enough to decide it; record milliseconds' };
@@ -123,5 +130,5 @@ function faultSince(start: number, { arrow, maxMs }: Within, setting: Setting): 
   if (stamp === undefined) return [];
   const last = clocks.endOfLog(stamp);
   const text = `did not come after "${first?.text}", although the trace continues for ${duration(last.timeMs - stamp.timeMs)}`;
-  return clocks.elapsed(stamp, last).minMs > maxMs + ROUNDING_MS ? [{ step: start, start, text, missing: arrow }] : [];
+  return clocks.duration(stamp, last).minMs > maxMs + ROUNDING_MS ? [{ step: start, start, text, missing: arrow }] : [];
 }

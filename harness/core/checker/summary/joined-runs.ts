@@ -1,9 +1,7 @@
 /** A source that joins several traces into one run gives their events the run's name as their trace ID. */
+import { RUN_PREFIX } from '../../trace/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import { TRACE_KEY } from '../slicing/slices.ts';
-
-/** How such a name starts. */
-export const RUN_PREFIX = 'run ';
 
 /** The name of the requests that joined no run. */
 export const UNJOINED_RUN = `${RUN_PREFIX}(no joining value)`;

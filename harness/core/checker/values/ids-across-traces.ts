@@ -3,7 +3,7 @@ import type { Definition, ValueRules } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import { nameMessage } from '../monitor/members/texts.ts';
 import type { Warnings } from '../summary/counted.ts';
-import { isId } from '../summary/repeated-ids.ts';
+import { isId } from '../../base/words/index.ts';
 import type { Take } from './marked-events.ts';
 import { keyDefinitions } from './run-clues.ts';
 import type { Survey } from './survey.ts';
@@ -14,7 +14,7 @@ import { MESSAGES_MARK, valueMark } from '../matching/value-marks.ts';
 function namesRun(keys: readonly Definition[], { constraints }: ValueRules): boolean {
   const carried = constraints
     .flatMap(({ sources }) => sources.flat())
-    .filter(({ field, isOfRun }) => isOfRun && isId(field, undefined));
+    .filter(({ field, isOfRun }) => isOfRun && isId(field));
   return keys.some(({ name }) => carried.length === 0 || carried.some((one) => one.name === name));
 }
 

@@ -25,7 +25,7 @@ import { termOf } from './contract-term.ts';
 import { findDecisions, withDecidingCopies } from './decisions.ts';
 import { withEntries } from './entries.ts';
 import { compileExceptions } from './exceptions.ts';
-import { entryStatusOf, instanceKey } from './instances.ts';
+import { entryStatusOf, instanceKey, withKeyDeclared } from './instances.ts';
 import { lifetimesOf } from './lifetimes.ts';
 import { withDrawnSpellings } from './drawn-spellings.ts';
 import { draftMessages, replacedArrows, withKeys } from './messages.ts';
@@ -98,7 +98,7 @@ function compile(drawn: Diagram, chosen: Binding | null, options: Options, findi
   const binding = chosen !== null && onlyAccepts(chosen) ? null : chosen;
   const said = withProjectRules(binding?.content ?? defaultContent(drawn, options), options.rules);
   const declared = options.errata === false ? withoutErrata(said) : said;
-  const { diagram, content } = withExamples({ diagram: drawn, content: declared }, findings);
+  const { diagram, content } = withExamples({ diagram: drawn, content: withKeyDeclared(declared, drawn) }, findings);
   const sources = sourcesOf(diagram, content, options, findings);
   const own = compileSources(sources, binding, options);
   const contract = { ...(sources.withRules?.(own, sources) ?? own), written: writtenIn(sources, chosen) };

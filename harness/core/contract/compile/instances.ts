@@ -1,4 +1,5 @@
 /** Compiles the binding keys that define an instance: `instance`, `join` and `entryStatus`. */
+import type { Diagram } from '../../diagram/index.ts';
 import type { Binding, BindingContent } from '../binding/binding.ts';
 import type { Findings } from '../findings.ts';
 import { quoted, suggest } from '../patterns/names.ts';
@@ -45,6 +46,21 @@ export function instanceKey(
           : suggest(name, parameters.names, 'parameters'),
       });
   return { key: names.filter((name) => parameters.get(name) !== undefined), instance: 'key' };
+}
+
+/** Declares each name of `instance` that an arrow draws as a field, as in `charge(order)`, or that a phrase captures. */
+export function withKeyDeclared(content: BindingContent, { messages }: Diagram): BindingContent {
+  const labels = messages.map(({ text }) => text).join('\n');
+  const fields: readonly string[] = labels.match(/(?<=\((?:[^()]*,)? ?)\w+(?= ?[,)])/g) ?? [];
+  const phrases = Object.values(content.messages ?? {}).map((entry) =>
+    JSON.stringify(Reflect.get(Object(entry), 'line')),
+  );
+  const isField = (name: string): boolean => fields.includes(name) || phrases.join().includes(`{${name}}`);
+  const names = [content.instance ?? []].flat().filter((name) => name !== 'traceId' && !labels.includes(`{${name}}`));
+  const declared = Object.fromEntries(names.filter(isField).map((name) => [name, name]));
+  return Object.keys(declared).length === 0
+    ? content
+    : { ...content, parameters: { ...declared, ...content.parameters } };
 }
 
 /** Reads `entryStatus` like the label of a reply. */

@@ -10,18 +10,21 @@ import type { SourcedEvent, Trace } from '../types.ts';
 import type { Shared } from './converter.ts';
 import { ORDER_OF_LINES, orderOfTimes, orderOfWriters, type EventOrder } from './event-order.ts';
 import { OrderedSink, type EventList } from './event-sinks.ts';
+import { TRACE_ID_FIELD } from './events.ts';
 import { runsOf } from './keyless.ts';
-import { candidatesIn } from './log.ts';
-import type { Log, LineFacts } from './types.ts';
+import { candidatesIn, withOtherForms } from './log.ts';
+import type { Log, LineFacts, RunId } from './types.ts';
 import { matcherFor } from './matcher.ts';
 import { LineShapes } from './plans/line-shapes.ts';
 import { forbiddenLines, sequencesSince } from './rules.ts';
+import { findRunId, NO_RUN_ID, runNamer } from './run-id.ts';
 import { SequenceReader, type Setting } from './sequence-reader.ts';
 import { sequencesOf, type Sequence } from './streams.ts';
 import { swappedArrowsIn } from './swapped-lines.ts';
 import { Tally } from './tally.ts';
 import type { Target } from './targets.ts';
-import { shiftedLinesIn } from './time-doubts.ts';
+import { shiftedLinesIn, undirectedLinesIn } from './time-doubts.ts';
+import { namesIn, patternsFor } from './worded-values.ts';
 
 /** The events of a log, and the changes that they still need. */
 export interface ConvertedLog<List> {
@@ -35,21 +38,28 @@ export interface ConvertedLog<List> {
   readonly again: (lines: ReadonlySet<number>, take: (sourced: SourcedEvent, number: number) => void) => void;
 }
 
-/** Only the whole log shows that both ends log a message, and it is then converted again. */
+/** Only the whole log shows that a line lacks the ID, or that both ends log a message. It is then converted again. */
 export function convertLog<List extends EventList>(
   log: Log,
   contracts: readonly Contract[],
   createList: () => List,
 ): ConvertedLog<List> {
-  const setting = settingOf(log, contracts);
-  const first = new Conversion(setting, createList());
-  const { paired } = first;
+  const surveyed = new Conversion(settingOf(log, contracts, findRunId), createList());
+  const first = surveyed.lacksId
+    ? new Conversion(
+        settingOf(log, contracts, () => NO_RUN_ID),
+        createList(),
+      )
+    : surveyed;
+  const { paired, setting } = first;
   const final = paired.size === 0 ? first : new Conversion({ ...setting, paired, areSeparate: false }, createList());
   return final.end();
 }
 
 /** What a log says about its whole trace. */
-export function factsOfLog(lines: LineFacts): Pick<Trace, 'begun' | 'ended' | 'losses' | 'lines' | 'hasWholeSeconds'> {
+export function factsOfLog(
+  lines: LineFacts,
+): Pick<Trace, 'begun' | 'ended' | 'losses' | 'lines' | 'hasWholeSeconds' | 'timesLack'> {
   const { begun, ended, losses } = lines.log;
   return {
     begun,
@@ -57,22 +67,40 @@ export function factsOfLog(lines: LineFacts): Pick<Trace, 'begun' | 'ended' | 'l
     ...(losses.length > 0 && { losses }),
     lines,
     ...(lines.hasWholeSeconds && { hasWholeSeconds: true }),
+    ...(lines.hasLocalTimes && { timesLack: 'zone' }),
   };
 }
 
-function settingOf(log: Log, contracts: readonly Contract[]): Setting {
+function settingOf(log: Log, contracts: readonly Contract[], findId: typeof findRunId): Setting {
   const only = contracts.length === 1 ? contracts[0] : undefined;
-  const candidates = candidatesIn(log, contracts);
+  const exact = candidatesIn(log, contracts);
+  const matcher = matcherFor(contracts, exact, log.store);
+  const candidates = withOtherForms(exact, matcher.inflected, log);
   const all = sequencesOf(log, candidates);
   const started = only?.since === undefined ? all : sequencesSince(only.since, all, log);
-  const matcher = matcherFor(contracts, candidates, log.store);
   const mapped = compileFields(log.options.fields ?? {});
   const inPhrases = matcher.targets.flatMap(({ phrases }) => phrases.join().match(/(?<=\{)\w+(?=\})/g) ?? []);
   const roles = new Set([...inPhrases, ...mapped.flatMap(({ key, source }) => (source === '' ? [] : key))]);
-  const runs = runsOf(started ?? all, log, matcher, roles.has('traceId'));
+  const sequences = started ?? all;
+  const runId = only === undefined || roles.has('traceId') ? NO_RUN_ID : findId(only, sequences, log, matcher);
+  const ids = idSettingOf(runId, contracts);
+  const runs = runsOf(sequences, log, matcher, roles.has('traceId') || ids.idNames.length > 0);
   const shapeOf = shapesFor(log, contracts);
   const [forbidden, lacksStart] = [forbiddenLines(contracts), started === undefined];
-  return { ...runs, log, contracts, matcher, mapped, forbidden, roles, paired: new Set(), lacksStart, shapeOf };
+  return { ...runs, ...ids, log, contracts, matcher, mapped, forbidden, roles, paired: new Set(), lacksStart, shapeOf };
+}
+
+function idSettingOf(
+  runId: RunId,
+  contracts: readonly Contract[],
+): Pick<Setting, 'runId' | 'idNames' | 'traceIdOfRun' | 'worded'> {
+  const idNames = (runId.chosen?.spellings ?? []).filter((name) => !TRACE_ID_FIELD.test(name));
+  return {
+    runId,
+    idNames,
+    traceIdOfRun: runNamer(runId),
+    worded: patternsFor([...contracts.flatMap(namesIn), ...idNames]),
+  };
 }
 
 function orderFor({ log: { sources, options, ended }, sequences, paired, roles, areSeparate }: Setting): EventOrder {
@@ -111,17 +139,26 @@ class Conversion<List extends EventList> {
     setting.sequences.reduce((position, sequence) => this.#convert(sequence, position), 1);
   }
 
+  get setting(): Setting {
+    return this.#setting;
+  }
+
+  get lacksId(): boolean {
+    return this.#readers.some(({ lacksId }) => lacksId);
+  }
+
   get paired(): ReadonlySet<Target> {
     return new Set([...this.#shared.ends].flatMap(([target, ends]) => (ends.size > 1 ? [target] : [])));
   }
 
   end(): ConvertedLog<List> {
-    const { log, contracts, matcher, areSeparate, startUp, lacksStart } = this.#setting;
+    const { log, contracts, matcher, areSeparate, startUp, lacksStart, runId } = this.#setting;
     const [{ tally }, taken] = [this.#shared, this.#taken];
     const { value: arrangement, diagnostics } = this.#order.arrange();
     const facts: LineFacts = {
       log,
       contracts,
+      runId,
       messages: matcher.targets.map((target) => tally.linesOf(target)),
       doubts: tally.doubts,
       failures: tally.failures,
@@ -130,6 +167,7 @@ class Conversion<List extends EventList> {
       hasMixedClocks: !areSeparate && new Set(this.#readers.flatMap(({ clock }) => clock.hasFractions ?? [])).size > 1,
       ...this.#doubtsOfTimes(),
       hasWholeSeconds: this.#readers.some(({ clock }) => clock.hasFractions === false),
+      hasLocalTimes: this.#readers.some(({ clock }) => clock.isLocal),
       areSeparate,
       startUp,
       lacksStart,
@@ -140,12 +178,13 @@ class Conversion<List extends EventList> {
   }
 
   /** Fields that the user names give the order without the lines. */
-  #doubtsOfTimes(): Pick<LineFacts, 'swapped' | 'shifted'> {
-    const { log, sequences, matcher, areSeparate, roles } = this.#setting;
+  #doubtsOfTimes(): Pick<LineFacts, 'swapped' | 'shifted' | 'undirected'> {
+    const { log, sequences, areSeparate, roles } = this.#setting;
     const timed = { sequences, timesMs: this.#timesMs, store: log.store };
     return {
-      swapped: roles.has('time') || roles.has('seq') ? [] : swappedArrowsIn(timed, matcher),
+      swapped: roles.has('time') || roles.has('seq') ? [] : swappedArrowsIn(timed, this.#setting),
       shifted: areSeparate ? [] : shiftedLinesIn(timed),
+      undirected: undirectedLinesIn(timed),
     };
   }
 
@@ -197,10 +236,11 @@ class Conversion<List extends EventList> {
   }
 }
 
-const sharedOf = ({ matcher, paired }: Setting): Shared & { readonly start: object } => ({
+const sharedOf = ({ matcher, paired, worded }: Setting): Shared & { readonly start: object } => ({
   matcher,
   tally: new Tally(),
   ends: new Map<Target, Set<End>>(),
   paired,
+  worded,
   start: {},
 });

@@ -14,11 +14,12 @@ import {
 import { fieldNamed, fieldsIn } from './fields.ts';
 import { statusIn } from './labels.ts';
 import { bestOf, type Hit, type LineMatcher } from './matcher.ts';
-import { endOf, isNamed, loggedEndOf } from './members.ts';
+import { endOf, isNamed, loggedEndOf, namedEndsIn } from './members.ts';
 import { mayBeWrittenOnReceipt } from './receipts.ts';
 import type { Tally } from './tally.ts';
 import type { Target } from './targets.ts';
 import type { LogRecord } from './types.ts';
+import type { ValuePatterns } from './worded-values.ts';
 
 /** What the files of a log share. */
 export interface Shared {
@@ -28,6 +29,7 @@ export interface Shared {
   readonly ends: Map<Target, Set<End>>;
   /** The messages that both ends log. */
   readonly paired: ReadonlySet<Target>;
+  readonly worded: ValuePatterns;
 }
 
 /** The name of a field that may name the writer. */
@@ -58,7 +60,7 @@ export class LineConverter {
   }
 
   #entryOf(record: LogRecord): Entry {
-    const fields = fieldsIn(record, this.#values);
+    const fields = fieldsIn(record, this.#values, this.#shared.worded);
     const names = [fieldNamed(fields, WRITER_FIELD), record.writer?.split('/').at(-1), this.#fileWriter];
     return { record, fields, writer: this.#shared.matcher.writerAmong(names) };
   }
@@ -66,7 +68,7 @@ export class LineConverter {
   #convertHits(all: readonly Hit[], entry: Entry): readonly LineEvent[] {
     const { tally } = this.#shared;
     const { record, writer } = entry;
-    const best = bestOf(all);
+    const best = withNamedEnds(bestOf(all), record.text);
     const [first, ...tied] = writer === undefined ? best : hitsOfWriter(best, writer);
     if (first === undefined) {
       for (const { target } of best) tally.addDoubt('other-writer', target, String(writer), record);
@@ -131,6 +133,13 @@ export class LineConverter {
     ends.getOrInsertComputed(target, () => new Set()).add(end);
     return undefined;
   }
+}
+
+/** Of arrows with one label, `sending prepare to Orders` is the one whose ends it names. */
+function withNamedEnds(hits: readonly Hit[], text: string): readonly Hit[] {
+  if (hits.length < 2 || hits.some(({ phrase }) => phrase !== undefined)) return hits;
+  const counts = hits.map(({ target }) => namedEndsIn(text, target));
+  return hits.filter((_, at) => counts[at] === Math.max(...counts));
 }
 
 /**

@@ -37,10 +37,11 @@ export interface LineEvent extends FieldMap {
 /** The name of a field with a trace ID. */
 export const TRACE_ID_FIELD = /^trace[_.-]?id$/i;
 /** OpenTelemetry writes zeros outside a span. */
-const NO_TRACE_ID = /^[0-]*$/;
+export const NO_TRACE_ID = /^[0-]*$/;
 /** A drawn field is a value, unless it has one of these roles. */
 const REQUIRED_ROLES = ['sender', 'receiver', 'text', 'node', 'peer'];
-const PLACEHOLDER = /\{([^{}]+)\}/g;
+/** `{...}` stands for omitted text, and `{amount, currency}` is a body. */
+const PLACEHOLDER = /\{([\p{L}_$][^{},]*)\}/gu;
 
 /** The event for a hit. A placeholder without a value stays in its text. */
 export function eventOf(hit: Hit, entry: Entry, values: TextValues): LineEvent {

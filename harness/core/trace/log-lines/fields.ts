@@ -1,11 +1,14 @@
-/** The fields of a record: its JSON, and its `key=value` and `key: value` pairs. */
+/** The fields of a record: its JSON, and its `key=value` and `key: value` pairs, and the values behind some words. */
+import { foldValueName } from '../../contract/index.ts';
 import { flatEntries, isTooDeep, quoteLargeIntegers } from '../normalize-record.ts';
 import { objectOf } from '../plain/event-signs.ts';
+import { lastPartOf } from '../plain/fields.ts';
 import { NumberSample } from '../plain/text-values/number-spelling.ts';
 import { TextValues, type TextField } from '../plain/text-values/text-values.ts';
 import type { Attribute } from '../types.ts';
 import { JSON_START } from './records/stamps.ts';
 import type { LogRecord } from './types.ts';
+import type { ValuePatterns } from './worded-values.ts';
 
 /** By name, with dots for a nested one. */
 export type Fields = ReadonlyMap<string, Attribute | null>;
@@ -28,17 +31,21 @@ interface FieldReader<Value> {
 }
 
 /** The fields of a record, with their values. */
-export const fieldsIn = (record: LogRecord, values: TextValues): Fields =>
-  collectFields(record, {
+export const fieldsIn = (record: LogRecord, values: TextValues, worded: ValuePatterns = []): Fields =>
+  collectFields(record, worded, {
     ofJson: (name, value) => valueOfJson(value, values.fieldOf(name)),
     ofPair: (name, value) => valueOfText(value, values.fieldOf(name)),
   });
 
 /**
- * The first field of a name counts. JSON comes before pairs, `order=7` before the logger's `order: created`, and the
- * envelope last.
+ * The first field of a name counts. JSON comes before pairs, `order=7` before the logger's `order: created`, then
+ * the envelope, and `order 7` last.
  */
-export function collectFields<Value>(record: LogRecord, { ofJson, ofPair }: FieldReader<Value>): Map<string, Value> {
+export function collectFields<Value>(
+  record: LogRecord,
+  worded: ValuePatterns,
+  { ofJson, ofPair }: FieldReader<Value>,
+): Map<string, Value> {
   const fields = new Map<string, Value>();
   const addJson = (part: JsonPart): void => {
     for (const [name, value] of jsonEntries(record[part]).slice(0, FIELDS_MAX))
@@ -54,8 +61,26 @@ export function collectFields<Value>(record: LogRecord, { ofJson, ofPair }: Fiel
         fields.set(name, ofPair(name, bare(value), match));
     }
   addJson('around');
+  addWorded(fields, record.text, worded, ofPair);
   return fields;
 }
+
+function addWorded<Value>(
+  fields: Map<string, Value>,
+  text: string,
+  worded: ValuePatterns,
+  ofPair: FieldReader<Value>['ofPair'],
+): void {
+  for (const [known, pattern] of worded)
+    for (const match of text.matchAll(pattern)) {
+      const name = known ?? String(match[1]).toLowerCase();
+      const isTaken = fields.keys().some((other) => foldFieldName(other) === foldFieldName(name));
+      if (!isTaken) fields.set(name, ofPair(name, String(match[2]), match));
+    }
+}
+
+/** Equal for `orderId`, `order_id` and `request.orderId`. */
+export const foldFieldName = (name: string): string => foldValueName(lastPartOf(name));
 
 /** A value of a record's JSON, as the checker gets it. */
 export const valueOfJson = (value: Attribute, { respell }: TextField): Attribute => respell?.(value) ?? value;
@@ -75,9 +100,12 @@ export function fieldsOfText(text: string, json: string): ReadonlyMap<string, At
 export const hasField = (record: LogRecord, name: string): boolean => fieldsIn(record, AS_WRITTEN).has(name);
 
 /** The fields of some records, as they are written. */
-export const entriesIn = (records: readonly LogRecord[]): readonly (readonly [string, string])[] =>
+export const entriesIn = (
+  records: readonly LogRecord[],
+  worded?: ValuePatterns,
+): readonly (readonly [string, string])[] =>
   records
-    .flatMap((record) => [...fieldsIn(record, AS_WRITTEN)])
+    .flatMap((record) => [...fieldsIn(record, AS_WRITTEN, worded)])
     .flatMap(([name, value]) => (value === null ? [] : [[name, String(value)] as const]));
 
 /** Gives a text the value that JSON would. */

@@ -5,6 +5,8 @@ export { fieldsOfText, hasField, jsonEntries } from './fields.ts';
 export { isTraceOfWriter } from './keyless.ts';
 export { statusRangeIn } from './labels.ts';
 export { LogReader, readLog, startOfLog } from './log.ts';
+export { LineMatcher } from './matcher.ts';
+export { messageStartIn, partsOf } from './parts.ts';
 export type { Log } from './types.ts';
 export { phraseFor, phraseOf, withValues, type KeptRange } from './phrase-writer.ts';
 export { compilePhrase, literalsOf, type Finder } from './phrases.ts';

@@ -1,4 +1,5 @@
 /** What the first arrow says about the runs of a log in which no value separates them. */
+import { isIdOfRun } from '../../base/words/index.ts';
 import { entriesIn } from './fields.ts';
 import { drawnValuesOf, outerMessages, type Contract } from '../../contract/index.ts';
 import type { SourcedEvent } from '../types.ts';
@@ -19,10 +20,9 @@ export interface Runs {
 }
 
 const COMPARED_RECORDS = 2000;
-const ID_FIELD = /(?<!process|thread|event|container)(?:[_.-]id|Id|ID)$|^id$/;
 const TRACE_ID = /trace[_.-]?id\W{1,4}0*[^\W0]/i;
 
-/** `hasIds`: a phrase or `--field` gives the events an ID of their run. */
+/** `hasIds`: the events have an ID of their run. */
 export function runsOf(sequences: readonly Sequence[], log: Log, matcher: LineMatcher, hasIds: boolean): Runs {
   const asGiven = { sequences, areSeparate: false, startUp: [] };
   const [contract, ...others] = new Set(matcher.targets.map((target) => target.contract));
@@ -57,7 +57,7 @@ function withoutStartUp(
 function areReplicas(sequences: readonly Sequence[], { store }: Log, { targets }: LineMatcher): boolean {
   const idsOf = ({ numbers }: Sequence): readonly string[] => {
     const entries = entriesIn(numbers.slice(0, COMPARED_RECORDS).map((number) => store.at(number)));
-    return [...new Set(entries.filter(([name]) => ID_FIELD.test(name)).map((entry) => entry.join('=')))];
+    return [...new Set(entries.filter((entry) => isIdOfRun(...entry)).map((entry) => entry.join('=')))];
   };
   const ids = sequences.flatMap(idsOf);
   return !targets.some(hasGroup) && new Set(ids).size === ids.length;
@@ -70,7 +70,8 @@ function hasKey(contract: Contract): boolean {
   return contract.key.length + contract.parameters.length + [...fields].length > 0;
 }
 
-function opensRunOf({ term }: Contract): (target: Target) => boolean {
+/** Tells whether a run may begin with an arrow. */
+export function opensRunOf({ term }: Contract): (target: Target) => boolean {
   const first = outerMessages(term, 'first').messages;
   return ({ messages }) => messages.some(({ index }) => first.includes(index));
 }

@@ -4,6 +4,7 @@ import { formsOf } from '../../base/words/index.ts';
 import { matchTemplate, type UrlTemplate } from '../../contract/index.ts';
 import type { Finder, Found } from './phrases.ts';
 import type { TextRange } from './types.ts';
+import { spellingsOf } from './worded-values.ts';
 
 const LETTER = String.raw`[\p{Lu}\p{Ll}\p{N}]`;
 /** Between two words, also in `captureFailed` and `HTTPRequest`, but not inside `10.0.0.200` or `10:00:01,250`. */
@@ -22,12 +23,19 @@ const NOT_ASCII = /[\u0080-\uffff]/;
 /** The source of a pattern that every record with these words matches. Undefined if they have no letter or digit. */
 function patternOfWords(words: string, sourceOf: (literal: string) => string): string | undefined {
   const sources = literalsIn(words).map(sourceOf);
+  const names = placeholdersIn(words);
   const between = (source: string, at: number): string => {
+    // The value of `{orderId}` in `capture orderId=1` and in `capture order 1` is 1.
+    const name = `(?:${spellingsOf(String(names[at - 1]))}(?:=|:? #?(?=\\S*\\d)))?`;
     const before = sources[at - 1] === '' ? '(?<![^\\s"\'([{=])' : SEPARATOR;
-    return `${before}(${VALUE})${source === '' ? '' : `[^\\p{L}\\p{N}]{1,4}${source}`}`;
+    return `${before}${name}(${VALUE})${source === '' ? '' : `[^\\p{L}\\p{N}]{1,4}${source}`}`;
   };
   return sources.some(Boolean) ? sources.map((one, at) => (at === 0 ? one : between(one, at))).join('') : undefined;
 }
+
+/** A star has the empty name. */
+const placeholdersIn = (words: string): readonly string[] =>
+  (words.match(/\{[^{}]*\}|\*/g) ?? []).map((one) => one.slice(1, -1));
 
 const literalsIn = (words: string): readonly string[] =>
   words.slice(0, LABEL_CHARS_MAX).split(/\{[^{}]*\}|\*/, VALUES_MAX + 1);
@@ -75,7 +83,7 @@ export function anchorsOfForms(words: string): readonly string[] {
 function finderOf(words: string, sourceOf: (literal: string) => string): Finder {
   const patterns: { ascii?: RegExp; unicode?: RegExp } = {};
   const source = patternOfWords(words, sourceOf) ?? '(?!)';
-  const names = (words.match(/\{[^{}]*\}|\*/g) ?? []).map((one) => one.slice(1, -1));
+  const names = placeholdersIn(words);
   return (text) => {
     // Unicode's classes are slow to compile, and an ASCII text needs none.
     const pattern = NOT_ASCII.test(text)

@@ -14,8 +14,9 @@ import { LogFile } from './records/file.ts';
 import type { ShapedLine } from './records/shaped-lines.ts';
 import { stampOfRecord, stampReaderOf } from './records/stamps.ts';
 import { RecordStore } from './records/store.ts';
-import type { Line } from './records/unwrap.ts';
-import { findersOf, seeksOnlyAscii, type Anchored } from './targets.ts';
+import { streamKeyOf, type Line } from './records/unwrap.ts';
+import { syslogHostIn } from './records/writers.ts';
+import { findersOf, seeksOnlyAscii, targetsOf, type Anchored, type Target } from './targets.ts';
 import type { Log, LogOptions } from './types.ts';
 
 /** The sample has so many records or characters of all files together. */
@@ -38,11 +39,15 @@ export class LogReader {
   readonly #wanted: Anchors<Wanted>;
   readonly #shapes: LineShapes;
   readonly #lists = new ByShape(this.#wantedFor.bind(this));
+  readonly #inflections = new ByShape((text) => ({ hasLabel: this.#hasOtherForm(text) }));
+  #formTest: ((text: string) => boolean) | undefined;
   readonly #stampReaders = new ByShape(stampReaderOf);
+  readonly #headers = new ByShape((text) => ({ isOfSyslog: syslogHostIn(text) !== undefined }));
   readonly #seeksOnlyAscii: boolean;
   readonly #mentions: Mentions;
   readonly #sampled: number[] = [];
   readonly #files: LogFile[] = [];
+  #firstHost: string | undefined;
 
   constructor(sources: readonly string[], options: LogOptions) {
     this.#sources = sources;
@@ -65,13 +70,16 @@ export class LogReader {
     let room = 1 / this.#sources.length;
     const take = (record: ShapedLine): void => {
       const { line, text, shape } = record;
-      const { number, direction } = streams.getOrInsertComputed(line.writer, () => this.#addStream(source, line));
+      const origin = this.#originOf(record);
+      const { number, direction } = streams.getOrInsertComputed(streamKeyOf(origin), () =>
+        this.#addStream(source, origin),
+      );
       const wanted = this.#lists.of(shape, text);
       this.recordCount++;
       this.#checkEncoding(record, file, wanted);
       if (!direction.isDecided) direction.add(this.#stampOf(record));
       if (wanted.length > 0 && !file.admits(line)) return;
-      if (wanted.length > 0 || room > 0 || this.#options.keepsAll) this.#keep(record, number, wanted);
+      if (wanted.length > 0 || room > 0 || this.#mayBeNeeded(record)) this.#keep(record, number, wanted);
       if (wanted.length === 0) this.#mentions.add(shape, text);
       if (room <= 0) return;
       this.#sampled.push(this.#store.size - 1);
@@ -116,9 +124,25 @@ export class LogReader {
     return lists;
   }
 
-  #addStream(source: string, { writer, host }: Line): { number: number; direction: Direction } {
+  /** Only the whole log shows whether a label is needed in other forms. A small log is all in the sample. */
+  #mayBeNeeded({ shape, text }: ShapedLine): boolean {
+    return this.#options.keepsAll || this.#inflections.of(shape, text).hasLabel;
+  }
+
+  #hasOtherForm(text: string): boolean {
+    return (this.#formTest ??= otherFormTest([...this.#candidates.keys()].flatMap(targetsOf)))(text);
+  }
+
+  /** The first host of a syslog shares its channel with the lines that name none. */
+  #originOf({ line, shape, text }: ShapedLine): Line {
+    const name = this.#headers.of(shape, text).isOfSyslog ? syslogHostIn(text) : undefined;
+    return name === undefined || name === (this.#firstHost ??= name) ? line : { ...line, channel: { name } };
+  }
+
+  #addStream(source: string, { writer, host, channel }: Line): { number: number; direction: Direction } {
     const direction = new Direction(this.#calendar);
-    const number = this.#store.streams.push({ source, writer, host, isNewestFirst: () => direction.isNewestFirst }) - 1;
+    const [isNewestFirst, hasDirection] = [() => direction.isNewestFirst, () => direction.isShown];
+    const number = this.#store.streams.push({ source, writer, host, channel, isNewestFirst, hasDirection }) - 1;
     return { number, direction };
   }
 
@@ -152,14 +176,31 @@ export function readLog(
 }
 
 /** The numbers of the records that have a label or a phrase of these diagrams, in ascending order. */
-export function candidatesIn({ candidates, store, numbers }: Log, contracts: readonly Contract[]): Int32Array {
+export function candidatesIn(log: Log, contracts: readonly Contract[]): Int32Array {
+  const { candidates, store } = log;
   const known = contracts.flatMap((contract) => candidates.get(contract)?.toIntegers() ?? []);
   const [only] = known;
   if (only !== undefined && contracts.length === 1) return only;
   if (known.length === contracts.length) return Int32Array.from(new Set(known.flatMap((one) => [...one]))).sort();
   const anchors = new Anchors(contracts.flatMap(findersOf).map((one) => [one.anchor, one] as const));
-  const all = numbers ?? Int32Array.from({ length: store.size }, (_, number) => number);
-  return all.filter((number) => anchors.itemsIn(store.at(number).text).length > 0);
+  return numbersIn(log).filter((number) => anchors.itemsIn(store.at(number).text).length > 0);
+}
+
+/** Adds the records that have the labels of these targets with other forms of their verbs. */
+export function withOtherForms(candidates: Int32Array, targets: readonly Target[], log: Log): Int32Array {
+  if (targets.length === 0) return candidates;
+  const [known, hasForm] = [new Set(candidates), otherFormTest(targets)];
+  return numbersIn(log).filter((number) => known.has(number) || hasForm(log.store.at(number).text));
+}
+
+const numbersIn = ({ numbers, store }: Log): Int32Array =>
+  numbers ?? Int32Array.from({ length: store.size }, (_, number) => number);
+
+function otherFormTest(targets: readonly Target[]): (text: string) => boolean {
+  const anchors = new Anchors(
+    targets.flatMap(({ otherForms }) => [...otherForms].map((one) => [one.anchor, one] as const)),
+  );
+  return (text) => anchors.itemsIn(text).some(({ find }) => find(text) !== undefined);
 }
 
 /** The first records of each file, as a log of their own. */

@@ -29,15 +29,15 @@ interface Search extends Omit<Hit, 'found'> {
 /** Looks for the messages of some diagrams. */
 export class LineMatcher {
   readonly targets: readonly Target[];
+  /** Their labels are also found with other forms of their verbs. */
+  readonly inflected: readonly Target[];
   readonly #searches: Anchors<Search>;
   readonly #parties: readonly Party[];
 
-  /** The labels of `inflected` are also found with other forms of their verbs. */
-  constructor(targets: readonly Target[], inflected: ReadonlySet<Target> = new Set()) {
+  constructor(targets: readonly Target[], inflected: readonly Target[] = []) {
     this.targets = targets;
-    const all = this.targets
-      .flatMap(searchesOf)
-      .filter(({ kind, target }) => kind !== 'other-form' || inflected.has(target));
+    this.inflected = inflected;
+    const all = [...targets.flatMap(searchesOf), ...inflected.flatMap(otherSearchesOf)];
     this.#searches = new Anchors(all.map((one, rank) => [one.anchor, { ...one, rank }] as const));
     const parties = this.targets.flatMap(({ from, to }) => [from, to]);
     this.#parties = groupsOf(parties, ({ names }) => names.join()).map(([party]) => party);
@@ -75,14 +75,16 @@ export class LineMatcher {
 const withoutContainer = (text: string): string => text.replace(CONTAINER, (prefix) => ' '.repeat(prefix.length));
 
 function searchesOf(target: Target): readonly (Anchored & Omit<Search, 'rank'>)[] {
-  const { finders, phrases, otherForms, mention } = target;
+  const { finders, phrases, mention } = target;
   const own = phrases.length > 0 ? 'phrase' : 'label';
   return [
     ...finders.map((one, at) => ({ ...one, target, phrase: phrases[at], kind: own }) as const),
-    ...otherForms.map((one) => ({ ...one, target, phrase: undefined, kind: 'other-form' }) as const),
     ...[mention ?? []].flat().map((one) => ({ ...one, target, phrase: undefined, kind: 'mention' }) as const),
   ];
 }
+
+const otherSearchesOf = (target: Target): ReturnType<typeof searchesOf> =>
+  [...target.otherForms].map((one) => ({ ...one, target, phrase: undefined, kind: 'other-form' }));
 
 function hitsOf(all: readonly Search[], wanted: Search['kind'], text: string): readonly Hit[] {
   const searches = all.filter(({ kind }) => kind === wanted);
@@ -125,10 +127,12 @@ const hitsAmong = (numbers: Iterable<number>, store: Records): Survey =>
 export function matcherFor(contracts: readonly Contract[], numbers: Iterable<number>, store: Records): LineMatcher {
   const targets = withWriters(contracts.flatMap(targetsOf), hitsAmong(numbers, store));
   const exact = new LineMatcher(targets);
-  const absent = new Set(exact.targets.filter(({ otherForms }) => otherForms.length > 0));
+  const absent = new Set(
+    exact.targets.filter(({ phrases, template }) => phrases.length === 0 && template === undefined),
+  );
   for (const number of numbers) {
     if (absent.size === 0) return exact;
     for (const { target } of bestOf(exact.hitsIn(store.at(number).text))) absent.delete(target);
   }
-  return new LineMatcher(targets, absent);
+  return new LineMatcher(targets, [...absent]);
 }

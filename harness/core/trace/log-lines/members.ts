@@ -1,6 +1,7 @@
 /** Says which node is at each end of a line's message. */
 import { foldName, isNamePattern, nameBeforeNumber, namePatternTest } from '../../contract/index.ts';
 import type { End } from '../plain/fields.ts';
+import { finderOfWords } from './labels.ts';
 import type { Party, Target } from './targets.ts';
 
 /** The names of the two ends. */
@@ -44,6 +45,12 @@ const isNameOf = (name: string, writer: string): boolean =>
   isNamePattern(name)
     ? namePatternTest(name)(writer)
     : [writer, nameBeforeNumber(writer)].map(foldName).includes(foldName(name));
+
+/** How many ends of an arrow a text names, as `from Shop` and `to Bank` do. */
+export const namedEndsIn = (text: string, { from, to }: Target): number =>
+  [from.names.map((name) => `from ${name}`), to.names.map((name) => `to ${name}`)].filter((wordings) =>
+    wordings.some((words) => finderOfWords(words)(text) !== undefined),
+  ).length;
 
 /** The end of the message at which this participant is. */
 export function endOf({ from, to }: Target, writer: string | undefined): End | undefined {

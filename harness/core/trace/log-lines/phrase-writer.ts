@@ -56,7 +56,18 @@ export function phraseFor(wording: Wording, others: readonly LogRecord[], shown:
   const [{ text }, ranges] = [wording.example, rangesFor(wording, others)];
   const phrase = phraseOf(text, ranges);
   // Most phrases need no choice, which keeps a passing check quick.
-  return shown.isWording(phrase) ? phrase : phraseOf(showKeepingLength(text, shown, stars), ranges);
+  return shown.isWording(phrase)
+    ? phrase
+    : phraseOf(withOwnVerbs(showKeepingLength(text, shown, stars), wording), ranges);
+}
+
+/** Another form of a label's verb is the diagram's own word. Without `Writing`, a phrase would take `Withheld result`. */
+function withOwnVerbs(masked: string, { example: { text }, at, form = '' }: Wording): string {
+  const verbs = form.split(',').filter(Boolean);
+  return verbs.reduce((shown, verb) => {
+    const start = text.toLowerCase().indexOf(verb, at.start);
+    return shown.slice(0, start) + text.slice(start, start + verb.length) + shown.slice(start + verb.length);
+  }, masked);
 }
 
 /** Splits a range so that each of its values is a part with its name. */

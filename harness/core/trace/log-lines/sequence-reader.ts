@@ -2,6 +2,7 @@
 import type { Contract } from '../../contract/index.ts';
 import type { MappedField } from '../plain/field-map.ts';
 import { attributeName } from '../plain/convert.ts';
+import type { Draft } from '../plain/kinds.ts';
 import { NumberSample } from '../plain/text-values/number-spelling.ts';
 import { TextValues } from '../plain/text-values/text-values.ts';
 import type { SourcedEvent } from '../types.ts';
@@ -16,13 +17,14 @@ import { eventFrom, fieldsOf, type PlannedEvent } from './plans/planned-events.t
 import { Plans, type Plan } from './plans/plans.ts';
 import { Clock } from './records/clock.ts';
 import type { ForbiddenLines } from './rules.ts';
-import { RecentRuns } from './run-ids.ts';
+import { RecentRuns } from './recent-runs.ts';
 import { recordOf, type Sequence } from './streams.ts';
 import type { Tally } from './tally.ts';
 import type { Target } from './targets.ts';
 import { traceEventOf, withMappedRoles } from './trace-events.ts';
-import type { Log, LogRecord } from './types.ts';
+import type { Log, LogRecord, RunId } from './types.ts';
 import type { Repeat, Variation } from './variations.ts';
+import type { ValuePatterns } from './worded-values.ts';
 
 /** What holds for all records of one reading. */
 export interface Setting extends Runs {
@@ -36,6 +38,11 @@ export interface Setting extends Runs {
   /** The messages that both ends log. */
   readonly paired: ReadonlySet<Target>;
   readonly lacksStart: boolean;
+  readonly runId: RunId;
+  /** Has the spellings of that ID, unless there is none, or it is a trace ID already. */
+  readonly idNames: readonly string[];
+  readonly traceIdOfRun: (value: unknown) => string;
+  readonly worded: ValuePatterns;
   readonly shapeOf: (number: number, record: LogRecord) => number;
 }
 
@@ -54,6 +61,8 @@ const SPELLING_RECORDS = 2000;
 export class SequenceReader {
   readonly values: TextValues;
   readonly clock: Clock;
+  /** Whether the line of some arrow lacks the ID that the first ones have. */
+  lacksId = false;
   readonly #setting: Setting;
   readonly #sequence: Sequence;
   readonly #converter: LineConverter;
@@ -64,14 +73,17 @@ export class SequenceReader {
   constructor(sequence: Sequence, setting: Setting, shared: Shared & { readonly start: object }) {
     const { log, contracts } = setting;
     const firstRecords = (): LogRecord[] => sequence.numbers.slice(0, SPELLING_RECORDS).map((one) => log.store.at(one));
-    this.values = new TextValues({ ...log.options, contracts }, new NumberSample(() => entriesIn(firstRecords())));
+    this.values = new TextValues(
+      { ...log.options, contracts },
+      new NumberSample(() => entriesIn(firstRecords(), setting.worded)),
+    );
     this.clock = new Clock(log.calendar, shared.start);
     this.#setting = setting;
     this.#sequence = sequence;
     this.#converter = new LineConverter(shared, this.values, sequence.stem);
     this.#tally = shared.tally;
-    this.#runs = new RecentRuns(contracts);
-    this.#plans = new Plans(this.values);
+    this.#runs = new RecentRuns(contracts, setting.idNames);
+    this.#plans = new Plans(this.values, setting.worded);
   }
 
   /** Passes on the events of a record. Returns whether it is an arrow. */
@@ -119,12 +131,20 @@ export class SequenceReader {
   }
 
   #eventOf(one: LineEvent, { source, line, stamp }: LogRecord, position: number, at: number): SourcedEvent {
-    const { roles, areSeparate } = this.#setting;
+    const { roles, areSeparate, idNames } = this.#setting;
     const event = traceEventOf(one, position, roles.has('parent') || roles.has('replyTo'));
     const time = this.clock.read(one.time ?? stamp);
     if (time !== undefined) event.time = time;
+    if (idNames.length > 0) this.#addRunId(event, one);
     if (areSeparate) event.traceId ??= this.#sequence.name;
     return at === 0 ? { event, source, line } : { event, source, line, column: at + 1 };
+  }
+
+  #addRunId(event: Draft, { fields, hit }: LineEvent): void {
+    const { idNames, traceIdOfRun } = this.#setting;
+    const value = fields.get(String(idNames.find((name) => fields.has(name)))) ?? undefined;
+    if (value === undefined) this.lacksId ||= hit !== undefined;
+    else event.traceId = traceIdOfRun(value);
   }
 
   /** For a record whose one event varies only in its time, its trace ID and its fields. */
@@ -132,7 +152,7 @@ export class SequenceReader {
     const { traceId, ...others } = Object.fromEntries(roles);
     if (label !== undefined || Object.keys(others).length > 0 || example.time !== undefined) return undefined;
     const repeat = sink.repeaterOf?.({
-      traceId,
+      traceId: this.#runReaderOf(fields, traceId),
       attributes: new Map(
         fields.flatMap(({ name, source }) => (source.value ? [[attributeName(name), source.value]] : [])),
       ),
@@ -144,5 +164,11 @@ export class SequenceReader {
       if (key.length > 0) this.#runs.addKey(fieldsOf(key, record));
       return repeat(record, sink.position, this.clock.read(record.stamp));
     };
+  }
+
+  /** The ID of the run takes the place of a line's own trace ID. */
+  #runReaderOf(fields: PlannedEvent['fields'], own: Variation['traceId']): Variation['traceId'] {
+    const [id] = this.#setting.idNames.flatMap((own) => fields.filter(({ name }) => name === own));
+    return id === undefined ? own : (record) => this.#setting.traceIdOfRun(id.source.value?.(record) ?? id.value);
   }
 }

@@ -15,9 +15,9 @@ const CALENDAR = /^(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun|Jan|Feb|Mar|Apr|May|Jun|Jul|Au
 /** Only the start of a long record is compared. */
 const CHARS_MAX = 600;
 
-/** The tokens in the first line of a record. */
-export function tokensOf(text: string): readonly Token[] {
-  const [first = ''] = text.slice(0, CHARS_MAX).split('\n', 1);
+/** The tokens in the first line of a record, or in all lines down to the one that has the offset `reach`. */
+export function tokensOf(text: string, reach = 0): readonly Token[] {
+  const first = text.slice(0, reach) + text.slice(reach, reach + CHARS_MAX).replace(/\n.*/s, '');
   return [...first.matchAll(TOKEN)].map(({ 0: token, index: start }) => ({
     text: token,
     start,

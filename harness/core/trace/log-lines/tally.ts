@@ -2,7 +2,7 @@
 import type { Hit } from './matcher.ts';
 import { withValues } from './phrase-writer.ts';
 import type { Target } from './targets.ts';
-import type { FailedLines, LineDoubt, LogRecord, MessageLines, Wording } from './types.ts';
+import type { FailedLines, LineDoubt, LogRecord, MessageLines, TextRange, Wording } from './types.ts';
 import { alarmFinder, wordingKey } from './wordings.ts';
 
 type Counted<Lines> = Lines & { count: number };
@@ -51,7 +51,7 @@ export class Tally {
   /** `end` separates the send from the receipt, which have a wording each. */
   addHit({ target, found, phrase }: Hit, example: LogRecord, end: string): void {
     const { text } = example;
-    const alarm = this.#alarmIn(example, `${target.meaning}\n${phrase}`);
+    const alarm = this.#alarmIn(example, `${target.meaning}\n${phrase}`, found);
     const own = this.#wordings.getOrInsertComputed(target, () => new Map<string, Counted<Wording>>());
     const said = [
       phrase ?? wordingKey(text, found, found.parts ?? [found]),
@@ -92,7 +92,7 @@ export class Tally {
     this.countersOfRecord?.push(counter);
   }
 
-  #alarmIn(record: LogRecord, drawn: string): string | undefined {
-    return this.#alarmFinders.getOrInsertComputed(drawn, () => alarmFinder(drawn))(record);
+  #alarmIn(record: LogRecord, drawn: string, label?: TextRange): string | undefined {
+    return this.#alarmFinders.getOrInsertComputed(drawn, () => alarmFinder(drawn))(record, label);
   }
 }

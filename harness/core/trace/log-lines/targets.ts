@@ -54,8 +54,8 @@ export interface Target {
   readonly phrases: readonly string[];
   /** One for each phrase, or else one for the label. */
   readonly finders: readonly Anchored[];
-  /** Without phrases: find the label with other forms of its verbs. */
-  readonly otherForms: readonly Anchored[];
+  /** Without phrases: find the label with other forms of its verbs. Reading them loads the library of those forms. */
+  readonly otherForms: Iterable<Anchored>;
   /** With phrases: finds the label, which a line that reports a failure may have instead. */
   readonly mention: Anchored | undefined;
 }
@@ -75,14 +75,11 @@ const targets = new WeakMap<Contract, readonly Target[]>();
 export const targetsOf = (contract: Contract): readonly Target[] =>
   targets.getOrInsertComputed(contract, () => (readsLines(contract) ? findTargets(contract) : []));
 
-/** All that a diagram and its binding look for in a log. */
+/** All that a diagram and its binding look for in a log, apart from the other forms of verbs. */
 export function findersOf(contract: Contract): readonly Anchored[] {
   const { forbidden = [], since = [] } = contract;
   const ofRules = [since, ...forbidden.map(({ phrases = [] }) => phrases)].flat().map(anchoredPhrase);
-  return [
-    ...targetsOf(contract).flatMap(({ finders, otherForms, mention }) => [finders, otherForms, mention ?? []].flat()),
-    ...ofRules,
-  ];
+  return [...targetsOf(contract).flatMap(({ finders, mention }) => [finders, mention ?? []].flat()), ...ofRules];
 }
 
 /** Whether all labels and phrases of a diagram are ASCII, which is the same in UTF-8 and in the usual code pages. */
@@ -155,9 +152,13 @@ const guessOf = (words: string, template: UrlTemplate | undefined): Anchored =>
     ? { anchor: anchorOfWords(words), find: finderOfWords(words) }
     : { anchor: anchorOf(template.method), find: finderOfRequest(template) };
 
-function otherFormsOf(words: string): readonly Anchored[] {
-  const find = finderOfForms(words);
-  return anchorsOfForms(words).map((anchor) => ({ anchor, find }));
+function otherFormsOf(words: string): Iterable<Anchored> {
+  const search = (): readonly Anchored[] => {
+    const find = finderOfForms(words);
+    return anchorsOfForms(words).map((anchor) => ({ anchor, find }));
+  };
+  let forms: readonly Anchored[] | undefined;
+  return { [Symbol.iterator]: () => (forms ??= search()).values() };
 }
 
 /** The label without its bracket, or else the binding's pattern. */

@@ -1,6 +1,6 @@
 /** Finds where the times of a log contradict its order: in one writer, and between the zones of two files. */
 import { cell } from '../plain/merge/number-list.ts';
-import { hasZone } from './records/stamps.ts';
+import { hasZone } from '../plain/time-zones.ts';
 import type { Sequence } from './streams.ts';
 import type { LogRecord, Records } from './types.ts';
 
@@ -58,31 +58,38 @@ function behindExtreme(numbers: readonly number[], valueOf: (number: number) => 
 
 /** The first and the last line of a writer that are arrows and have a time. */
 interface Span {
-  readonly file: string;
+  readonly clock: string;
   readonly first: LogRecord;
   readonly endsMs: readonly [number, number];
 }
 
-/** Zones differ by multiples of this, and by at most a day. */
-const [HALF_HOUR_MS, DAY_MS] = [1_800_000, 86_400_000];
-/** The two files of a run begin or end so close together. */
-const NEAR_MS = 120_000;
+/** Two zones differ by 15 minutes at least, less the time that a run takes, and by 26 hours at most. */
+const [ZONE_GAP_MIN_MS, ZONE_GAP_MAX_MS] = [10 * 60_000, 27 * 3_600_000];
 
-/** The first lines of two files that lie whole hours apart, although one of them does not say its zone. */
+/** The first lines of two clocks that lie as far apart as two zones, although one of them does not say its zone. */
 export function shiftedLinesIn({ sequences, timesMs, store }: TimedLog): readonly LogRecord[] {
-  const [reference, ...others] = sequences.flatMap(({ file, numbers }): Span[] => {
+  const [reference, ...others] = sequences.flatMap(({ clock, numbers }): Span[] => {
     const isTimed = (number: number): boolean => !Number.isNaN(timesMs[number]);
     const [first, last] = [numbers.find(isTimed), numbers.findLast(isTimed)];
     if (first === undefined || last === undefined) return [];
-    return [{ file, first: store.at(first), endsMs: [cell(timesMs, first), cell(timesMs, last)] }];
+    return [{ clock, first: store.at(first), endsMs: [cell(timesMs, first), cell(timesMs, last)] }];
   });
-  const other = reference && others.find((one) => one.file !== reference.file && mayDifferInZone(reference, one));
+  const other = reference && others.find((one) => one.clock !== reference.clock && mayDifferInZone(reference, one));
   return reference && other ? [reference.first, other.first] : [];
 }
 
 function mayDifferInZone(one: Span, other: Span): boolean {
   if (hasZone(one.first.stamp) && hasZone(other.first.stamp)) return false;
   const gapsMs = one.endsMs.map((ms, at) => Math.abs(ms - cell(other.endsMs, at)));
-  const isOffset = (ms: number): boolean => ms < DAY_MS && (ms + NEAR_MS) % HALF_HOUR_MS < 2 * NEAR_MS;
-  return gapsMs.every((ms) => ms > HALF_HOUR_MS / 2) && gapsMs.some(isOffset);
+  return Math.min(...gapsMs) > ZONE_GAP_MIN_MS && Math.min(...gapsMs) < ZONE_GAP_MAX_MS;
+}
+
+/** The first and the last line of a writer whose tool lists them in either direction, if all have one time. */
+export function undirectedLinesIn({ sequences, store }: TimedLog): readonly LogRecord[] {
+  const isUndirected = (number: number): boolean => {
+    const { channel, hasDirection } = cell(store.streams, store.streamNumberAt(number));
+    return channel?.mayBeReversed === true && !hasDirection();
+  };
+  const lines = sequences.find(({ numbers }) => numbers.length > 1 && isUndirected(cell(numbers, 0)))?.numbers ?? [];
+  return [...lines.slice(0, 1), ...lines.slice(-1)].map((number) => store.at(number));
 }

@@ -11,6 +11,7 @@ import {
 import type { Contract } from '../../contract/index.ts';
 import { ZONE } from '../plain/time-zones.ts';
 import type { TextRange } from './types.ts';
+import { withoutOpeningNo } from './wordings.ts';
 
 const USUAL_WORD = new RegExp(
   `^(?:${[SENDING_WORDS, RECEIVING_WORDS, SUCCESS_WORDS, LEVELS, MESSAGE_WORDS, LINKING_WORDS].join('|')})$`,
@@ -32,7 +33,9 @@ const CHARS_MAX = 300;
 export function unusualWordIn(text: string, { start, end }: TextRange, drawn: ReadonlySet<string>): string | undefined {
   // The words behind a status code only explain it.
   if (STATUS_CODE.test(text.slice(start, end))) return undefined;
-  const before = text.slice(Math.max(0, start - CHARS_MAX), start).replace(PREFIX, '');
+  const before = withoutOpeningNo(text, start)
+    .slice(Math.max(0, start - CHARS_MAX), start)
+    .replace(PREFIX, '');
   const after = text.slice(end, end + CHARS_MAX).replace(SUFFIX, '');
   const isKnown = (word: string): boolean => word.length === 1 || USUAL_WORD.test(word) || drawn.has(word);
   return partsOfName(`${before} ${after}`.replace(/\babout to\b/i, ' ').replace(VALUE, ' ')).find(

@@ -44,13 +44,22 @@ const CALM_LEVEL = new RegExp(String.raw`\b(?:${CALM_LEVELS})\b`, 'i');
  * Finds a word or a level which says that something did not happen, or failed. An arrow that is `drawn` as an error may
  * have errors. A collector gives all of standard error the level of an error, so the line's own level comes first.
  */
-export function alarmFinder(drawn: string): (record: LogRecord) => string | undefined {
+export function alarmFinder(drawn: string): (record: LogRecord, label?: TextRange) => string | undefined {
   const wordIn = alarmTest(drawn);
   if (wordIn === undefined) return () => undefined;
   const levelIn = ({ text, around }: LogRecord): string | undefined =>
     errorLevelIn(text.slice(0, SEARCHED_CHARS)) ?? (CALM_LEVEL.test(text) ? undefined : errorLevelIn(around));
-  return (record) => wordIn(record.text) ?? levelIn(record);
+  return (record, label) => wordIn(withoutOpeningNo(record.text, label?.start ?? 0)) ?? levelIn(record);
 }
+
+const OPENING_NO = /\b[Nn]o \p{L}+(?: \p{L}+)?[;,.] /gu;
+
+/**
+ * Blanks a clause such as `no work;` before a label, which only gives the reason for the step. Behind the label, as in
+ * `capture; no response`, it may be the outcome.
+ */
+export const withoutOpeningNo = (text: string, labelStart: number): string =>
+  text.slice(0, labelStart).replace(OPENING_NO, (clause) => ' '.repeat(clause.length)) + text.slice(labelStart);
 
 /** Equal for the records that say the same around their label. */
 export function wordingKey(text: string, at: TextRange, parts: readonly TextRange[]): string {

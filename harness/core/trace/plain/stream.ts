@@ -9,6 +9,7 @@ import type { RecordOptions } from '../record-options.ts';
 import type { JsonObject } from '../validate-record.ts';
 import { Converter } from './convert.ts';
 import { decideReadings, type Decision } from './decide.ts';
+import { lackOf } from './times.ts';
 import { isEvent } from './detect.ts';
 import { objectOf } from './event-signs.ts';
 import { FIELDS_MAX, RowReader, type Row } from './layout.ts';
@@ -126,7 +127,9 @@ class Conversion {
     const { findings, taker, options } = this.#destination;
     for (const name of this.#converter.interpreted) taker.interpreted.add(name);
     if (this.#hasFailed) return undefined;
-    taker.hasWholeSeconds = this.#decision.reading.timeField?.hasWholeSeconds === true;
+    const { timeField } = this.#decision.reading;
+    taker.hasWholeSeconds = timeField?.hasWholeSeconds === true;
+    taker.timesLack = timeField && lackOf(timeField, options);
     taker.losses = [...taker.losses, ...this.#finder.doubts()];
     return this.#order.arrange(findings, options.partial === true && !taker.isEnded, (counts) => {
       findings.add(howRead(this.#converter.used, counts));

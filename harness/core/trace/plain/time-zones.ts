@@ -7,10 +7,18 @@ const HOURS_AHEAD: Readonly<Record<string, number>> = {
   ...{ BRT: -3, EDT: -4, EST: -5, CDT: -5, MDT: -6, MST: -7, PDT: -7, PST: -8, AKDT: -8, AKST: -9, HST: -10 },
 };
 
+/** They are read as in North America, but Manila and Havana write them too. */
+const AMBIGUOUS_ZONE = /\b(?:PST|CDT)\b/;
+
 const OFFSET = String.raw`[+-](?:\d\d:?\d\d\b|(?:0\d|1[0-4])\b(?![:.-]\d))`;
 
 /** The source of a pattern for a zone behind a time of day: `Z`, `+01`, `+01:00`, `GMT+1` or `CET`. */
 export const ZONE = String.raw`Z| ?(?:${OFFSET}|(?:UTC|GMT)[+-]\d\d?(?::?\d\d)?\b|(?:${Object.keys(HOURS_AHEAD).join('|')})\b)`;
+
+const WITH_ZONE = new RegExp(String.raw`:\d\d(?:[.,]\d+)?(?:\s?[AP]M)?(?:${ZONE})|^\d{10}[\d.]*$`);
+
+/** Whether a time names a moment without the zone of its writer. */
+export const hasZone = (stamp: string): boolean => WITH_ZONE.test(stamp) && !AMBIGUOUS_ZONE.test(stamp);
 
 const AT_START = new RegExp(String.raw`^\s*(?:${ZONE})`);
 const MINUTE_MS = 60_000;

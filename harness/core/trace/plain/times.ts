@@ -2,12 +2,14 @@
 import type { Finding } from '../findings.ts';
 import type { RecordOptions } from '../record-options.ts';
 import { isInWholeSeconds, suspectedUnit, toMilliseconds, type TimeUnit } from '../time-units.ts';
+import type { Trace } from '../types.ts';
 import type { MappedField } from './field-map.ts';
 import { foldField } from './fields.ts';
 import { numberOfTime, textAt, textFor, type Column, type Layout, type Row } from './layout.ts';
 import { dayOf, formatsOf, localTimeOf, type LocalTime } from './local-times.ts';
 import { quoted } from './messages.ts';
 import { isPacketList } from './packet-texts.ts';
+import { hasZone } from './time-zones.ts';
 
 /** The field that says when each event happened. */
 export interface TimeField {
@@ -20,6 +22,8 @@ export interface TimeField {
   readonly formats: readonly string[];
   /** Some of the first times have no fraction of a second. */
   readonly hasWholeSeconds: boolean;
+  /** The first time, as it is written. */
+  readonly example: string;
 }
 
 const HOUR_MS = 3_600_000;
@@ -52,7 +56,19 @@ export function timeFieldOf(rows: readonly Row[], mapped: readonly MappedField[]
     dates: distinct,
     formats: formatsOf(distinct),
     hasWholeSeconds: texts.some(isInWholeSeconds),
+    example: texts.slice(0, 1).join(),
   };
+}
+
+/** Unix milliseconds have been above this since 1973. */
+const EPOCH_MS_MIN = 1e11;
+const MILLISECONDS_NAME = /(?:ms|millis(?:econds)?)\W?$/i;
+
+/** What the times of a field do not say. `30.1` may be the seconds or the milliseconds since any start. */
+export function lackOf({ name, unit, example }: TimeField, { timeUnit }: RecordOptions): Trace['timesLack'] {
+  if (example.includes(':')) return hasZone(example) ? undefined : 'zone';
+  const isNamed = timeUnit !== undefined || unit !== 'ms' || MILLISECONDS_NAME.test(name);
+  return !isNamed && Number(example) < EPOCH_MS_MIN && suspectedUnit(Number(example)) === null ? 'unit' : undefined;
 }
 
 /** Whether a value is a date or a time of day. A MAC address is neither. */

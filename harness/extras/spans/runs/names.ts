@@ -1,5 +1,6 @@
 /** Names each run after the value that joined it. The name is the trace ID of its events while they are checked. */
-import { RUN_PREFIX, UNJOINED_RUN } from '../../../core/checker/summary/joined-runs.ts';
+import { UNJOINED_RUN } from '../../../core/checker/summary/joined-runs.ts';
+import { RUN_PREFIX } from '../../../core/trace/index.ts';
 import type { Run } from './types.ts';
 
 const VALUE_LENGTH_MAX = 48;

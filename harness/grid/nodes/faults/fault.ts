@@ -1,13 +1,25 @@
-/** One planned fault, and its part of a scenario's ID, such as `crash:bank@debit=300`. */
+/** One planned fault, and its part of a scenario's ID, such as `crash:bank@debit=300` or `pause:cache-3@drop:2=2500`. */
 import { FAULT_KINDS, type FaultKind } from '../../../core/trace/index.ts';
 import { invalidId } from '../../ids.ts';
-import type { Role } from '../system.ts';
+import { nameOf, NODES_MAX, type Role } from '../system.ts';
 import { BETWEEN_CLIENTS, type Point } from './points.ts';
 
-export interface Fault {
-  readonly kind: FaultKind;
+/** One time that a run has an arrow with a node at one of its ends. */
+export interface Occurrence {
   readonly role: Role;
   readonly point: Point;
+  /** Without it, any node of the role will do. */
+  readonly member?: string | undefined;
+  /** From 1. */
+  readonly nth: number;
+  /** The first client's run lacked it, so it may not come again. */
+  readonly isRare?: boolean;
+}
+
+export interface Fault extends Occurrence {
+  readonly kind: FaultKind;
+  /** On the wire: whether it strikes before the message is delivered, or after. */
+  readonly side?: 'before' | 'after' | undefined;
   /** How long it lasts. */
   readonly ms: number;
 }
@@ -27,25 +39,36 @@ export const durationOf = (kind: FaultKind, point: Point, outageMs: number): num
     partition: outageMs,
   })[kind];
 
-/** `crash of Bank at "debit(paymentId)"`. */
-export const faultText = ({ kind, role, point }: Fault): string => `${kind} of ${role.participant} at "${point.label}"`;
+/** `Bank at "debit(paymentId)"`, or `cache-3 after "drop" no. 2`. */
+export const placeText = ({ role, member, point, nth, side }: Fault): string =>
+  `${member ?? role.participant} ${side ?? 'at'} "${point.label}"${nth > 1 ? ` no. ${nth}` : ''}`;
 
-export const faultId = ({ kind, role, point, ms }: Fault): string => `${kind}:${role.id}@${point.id}=${ms}`;
+export const faultText = (fault: Fault): string => `${fault.kind} of ${placeText(fault)}`;
+
+export function faultId({ kind, role, member, point, nth, side, ms }: Fault): string {
+  const place = [point.id, nth > 1 ? nth : [], side ?? []].flat().join(':');
+  return `${kind}:${member ?? role.id}@${place}=${ms}`;
+}
 
 /** Whether a part of an ID lists faults. */
 export const listsFaults = (text: string): boolean => text.includes('@');
 
+const ID = /^(\w+):(.+)@([^:]+)(?::([1-9]\d{0,3}))?(?::(before|after))?=(\d+)$/;
+const SIDES = ['before', 'after'] as const;
+
+const hasMember = (role: Role, name: string | undefined): boolean =>
+  Array.from({ length: NODES_MAX }, (_, at) => nameOf(role, at + 1)).some((one) => one === name);
+
 /** Throws `FuzzError` if the system or its diagrams have no such fault. */
 export function faultWithId(id: string, roles: readonly Role[], points: readonly Point[]): Fault {
-  const [, name, roleId, pointId, ms] = /^(\w+):(.+)@(.+)=(\d+)$/.exec(id) ?? [];
+  const [, name, node, pointId, nth = '1', side, ms] = ID.exec(id) ?? [];
   const kind = FAULT_KINDS.find((one) => one === name);
   const point = [...points, BETWEEN_CLIENTS].find((one) => one.id === pointId);
-  const role = roles.find((one) => one.id === roleId);
+  const role = roles.find((one) => one.id === node) ?? roles.find((one) => hasMember(one, node));
   if (kind === undefined || Number(ms) > OUTAGE_MAX_MS)
     throw invalidId(`"${id}" is no fault; write it like crash:bank@debit=300, with ${FAULT_KINDS.join(', ')}`);
   if (role === undefined || point === undefined)
-    throw invalidId(
-      `there is no "${roleId}" at "${pointId}"; the arrows are ${points.map((one) => one.id).join(', ')}`,
-    );
-  return { kind, role, point, ms: Number(ms) };
+    throw invalidId(`there is no "${node}" at "${pointId}"; the arrows are ${points.map((one) => one.id).join(', ')}`);
+  const member = node === role.id ? undefined : node;
+  return { kind, role, member, point, nth: Number(nth), side: SIDES.find((one) => one === side), ms: Number(ms) };
 }

@@ -1,17 +1,21 @@
-/** Chooses the faults: each kind, at each end of each arrow that the runs have. */
-import { append } from '../../../core/base/collections/index.ts';
+/** Chooses the faults: each kind, at each end of each arrow, each time that a run has it. */
 import type { Contract } from '../../../core/contract/index.ts';
-import type { FaultKind } from '../../../core/trace/index.ts';
+import { isStrike, type FaultKind } from '../../../core/trace/index.ts';
+import { unstruckLine } from '../../unvaried.ts';
 import { contractFor, quickCheck } from '../../verdicts.ts';
 import { UNKNOWN_SENDER } from '../proxy-types.ts';
 import type { Stretch } from '../history.ts';
 import type { Observation } from '../recording.ts';
 import type { Counts } from '../scenarios.ts';
-import { mayFollowFault, type Role, type System } from '../system.ts';
-import { durationOf, type Fault } from './fault.ts';
+import { hasAnyRoles, mayFollowFault, type Role, type System } from '../system.ts';
+import type { TraceChoice } from '../wire/choice.ts';
+import { durationOf, type Fault, type Occurrence } from './fault.ts';
+import { OCCURRENCES_MAX, Places } from './places.ts';
 import { BETWEEN_CLIENTS, type Point } from './points.ts';
 
 const ON_LINKS: readonly FaultKind[] = ['disconnect', 'partition'];
+/** These lose a message that is not delivered yet. The others only delay it. */
+const LOSING: readonly FaultKind[] = ['crash', 'disconnect'];
 
 /** What is needed to choose them. */
 export interface FaultOptions {
@@ -21,18 +25,21 @@ export interface FaultOptions {
   readonly quick: boolean;
   readonly outageMs: number;
   readonly platform: NodeJS.Platform;
+  readonly seed: number;
+  readonly choice: TraceChoice;
 }
 
 export class FaultPlan {
   /** The smallest size that has two nodes of each participant that may, and unless it is quick, also the largest. */
   readonly sizes: readonly Counts[];
   readonly #options: FaultOptions;
-  /** By size: the arrows of each scenario so far. */
-  readonly #arrows = new Map<Counts, (readonly Point[])[]>();
+  readonly #places = new Map<Counts, Places>();
   /** The arrows that only the start of the nodes has had, and those of the diagrams that nothing has started. */
   readonly #clientless = new Set<Point>();
   /** The ends of the routes that a proxy has seen. */
   readonly #linked = new Set<string>();
+  /** The participants of which a node has met a fault. */
+  readonly #struck = new Set<string>();
 
   constructor(options: FaultOptions) {
     const { system, sizes, quick } = options;
@@ -45,53 +52,95 @@ export class FaultPlan {
 
   /** Whether some node should survive a fault. */
   get isWanted(): boolean {
-    return this.#options.system.roles.some(({ survives }) => survives.length > 0);
+    return this.#roles.length > 0;
+  }
+
+  /** On the wire, the run of a failover has no shape that we could check. */
+  get #roles(): readonly Role[] {
+    const { system, choice } = this.#options;
+    return choice.kind === 'wire' && hasAnyRoles(system)
+      ? []
+      : system.roles.filter(({ survives }) => survives.length > 0);
   }
 
   /** Notes which arrows and links a scenario without faults has. */
-  learn(counts: Counts, { history, opening, groups, routes }: Observation): void {
+  learn(counts: Counts, observation: Observation): void {
     if (!this.isWanted || !this.sizes.includes(counts)) return;
+    const { history, opening, groups, routes } = observation;
     const countIn = (stretch: Stretch | undefined, { places }: Point): number =>
       places.reduce((sum, { contract, arrow }) => sum + eventCount(contractFor(contract, groups), arrow, stretch), 0);
     const { points } = this.#options;
     const seen = points.filter((point) => countIn(history.own, point) > 0);
     const ofClients = seen.filter((point) => countIn(history.own, point) > countIn(opening, point));
-    if (!this.#arrows.has(counts))
+    if (!this.#places.has(counts))
       for (const point of points.filter((one) =>
         seen.includes(one) ? !ofClients.includes(one) : this.#waitsForFault(one, seen),
       ))
         this.#clientless.add(point);
-    append(this.#arrows, counts, ofClients);
+    this.#places.getOrInsertComputed(counts, () => new Places()).learn(ofClients, this.#roles, observation);
     for (const end of routes.flatMap((route) => route.split(':'))) this.#linked.add(end);
   }
 
-  /** None for a size that gets no faults. */
+  notePlayed({ history }: Observation): void {
+    const { nodes = {}, events = [] } = history.own.read().trace.faults ?? {};
+    for (const [participant, names] of Object.entries(nodes))
+      if (events.some((event) => isStrike(event) && names.includes(event.node))) this.#struck.add(participant);
+  }
+
+  /** None for a size that gets no faults. The first occurrences come first. */
   faultsOf(kinds: readonly FaultKind[], counts: Counts): readonly Fault[] {
+    const { outageMs } = this.#options;
     return kinds.flatMap((kind) =>
-      [...this.#pointsOf(counts), ...this.#otherPoints(counts)].flatMap((point) =>
-        this.#rolesAt(point)
-          .filter((role) => role.survives.includes(kind) && this.#obstacleTo(kind, role) === undefined)
-          .map((role) => ({ kind, role, point, ms: durationOf(kind, point, this.#options.outageMs) })),
-      ),
+      this.#occurrencesAt(counts)
+        .filter(({ role }) => role.survives.includes(kind) && this.#obstacleTo(kind, role) === undefined)
+        .flatMap((one) =>
+          this.#sidesOf(kind).map((side) => ({ ...one, kind, side, ms: durationOf(kind, one.point, outageMs) })),
+        ),
     );
   }
 
   /** One line for each fault that was asked for, and cannot be played. */
   notPlayed(): readonly string[] {
-    const { system, points } = this.#options;
-    const ofKinds = system.roles.flatMap((role) =>
+    const ofKinds = this.#roles.flatMap((role) =>
       role.survives.flatMap((kind) => {
         const obstacle = this.#obstacleTo(kind, role);
         return obstacle === undefined ? [] : `${kind} of ${role.participant} (${obstacle})`;
       }),
     );
-    const struck = this.sizes.flatMap((counts) => this.#pointsOf(counts));
     // Without any arrow, the verdict has the cause.
-    if (struck.length === 0) return ofKinds;
-    const unseen = points.filter(
-      (point) => ![...struck, ...this.#clientless].includes(point) && this.#rolesAt(point).length > 0,
-    );
-    return [...ofKinds, ...unseen.map(({ label }) => `faults at "${label}" (not every run has that arrow)`)];
+    if (this.#options.points.every((point) => this.#everywhere(point).length === 0)) return ofKinds;
+    const drawn = this.#options.points.filter(({ roles }) => this.#roles.some(({ id }) => roles.includes(id)));
+    const unseen = drawn.filter((point) => !this.#clientless.has(point) && this.#everywhere(point).length === 0);
+    const spared = this.#roles
+      .filter(({ id, participant }) => !this.#struck.has(participant) && drawn.some(({ roles }) => roles.includes(id)))
+      .filter((role) => role.survives.some((kind) => this.#obstacleTo(kind, role) === undefined));
+    return [
+      ...ofKinds,
+      ...unseen.map(({ label }) => `faults at "${label}" (no run has that arrow)`),
+      ...spared.map(({ participant }) => unstruckLine(participant)),
+    ];
+  }
+
+  /** Says where only a sample was struck. */
+  account(): readonly string[] {
+    const isSampled = (point: Point): boolean =>
+      [...this.#places.values()].some((places) =>
+        this.#roles.some((role) => places.at(point).filter((one) => one.role === role).length > OCCURRENCES_MAX),
+      );
+    return this.#options.points
+      .filter(isSampled)
+      .map(
+        ({ label }) => `faults struck ${OCCURRENCES_MAX} occurrences of "${label}": the first, the last and a sample`,
+      );
+  }
+
+  #everywhere(point: Point): readonly Occurrence[] {
+    return [...this.#places.values()].flatMap((places) => places.at(point));
+  }
+
+  #sidesOf(kind: FaultKind): readonly Fault['side'][] {
+    if (this.#options.choice.kind !== 'wire') return [undefined];
+    return LOSING.includes(kind) ? ['before', 'after'] : ['before'];
   }
 
   #obstacleTo(kind: FaultKind, { id }: Role): string | undefined {
@@ -101,25 +150,23 @@ export class FaultPlan {
     return this.#linked.has(id) ? undefined : 'no proxy saw a message of it';
   }
 
-  /** A cluster's first run shows what an arrow's line looks like, and a later one meets the fault. So both must have it. */
-  #pointsOf(counts: Counts): readonly Point[] {
-    const [first = [], ...later] = this.#arrows.get(counts) ?? [];
-    return first.filter((point) => later.length === 0 || later.some((points) => points.includes(point)));
-  }
-
-  #otherPoints(counts: Counts): readonly Point[] {
-    return this.#clientless.size > 0 && this.sizes.includes(counts) ? [BETWEEN_CLIENTS] : [];
+  #occurrencesAt(counts: Counts): readonly Occurrence[] {
+    const { points, seed } = this.#options;
+    const places = this.#places.get(counts);
+    const ofClients = points.flatMap((point) =>
+      this.#roles.flatMap((role) => places?.chosenAt(point, role, seed) ?? []),
+    );
+    const between = this.#clientless.size > 0 && places !== undefined ? this.#roles : [];
+    return [
+      ...ofClients.sort((one, other) => one.nth - other.nth),
+      ...between.map((role) => ({ role, point: BETWEEN_CLIENTS, nth: 1 })),
+    ];
   }
 
   /** Whether a node begins the arrow's diagram, and has not done so yet. */
   #waitsForFault({ places }: Point, seen: readonly Point[]): boolean {
     const started = seen.flatMap((one) => one.places.map(({ contract }) => contract));
     return places.some(({ contract }) => !started.includes(contract) && mayFollowFault(contract, this.#options.system));
-  }
-
-  #rolesAt(point: Point): readonly Role[] {
-    const roles = this.#options.system.roles.filter(({ survives }) => survives.length > 0);
-    return point === BETWEEN_CLIENTS ? roles : roles.filter(({ id }) => point.roles.includes(id));
   }
 }
 

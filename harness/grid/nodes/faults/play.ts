@@ -7,62 +7,69 @@ import {
   type FaultEvent,
   type FaultFacts,
 } from '../../../core/trace/index.ts';
+import { PLAIN } from '../../schedules.ts';
 import { runClient, type ClientEnd } from '../clients.ts';
-import { sourceOf, type Cluster } from '../cluster.ts';
-import { Stretch } from '../history.ts';
+import type { Cluster } from '../cluster.ts';
 import { NodeFailure, PortTaken, type Node } from '../node.ts';
-import { observationOf, type Served } from '../observe.ts';
-import type { Struck } from '../proxy-types.ts';
 import type { Observation } from '../recording.ts';
 import type { NodeSquare } from '../scenarios.ts';
 import { restartNode } from '../start-up.ts';
+import { Ambush, type Struck } from './ambush.ts';
+import type { Evidence } from './evidence.ts';
 import type { Fault } from './fault.ts';
 import { findingsOf, isAmong, NOTHING, type Findings } from './findings.ts';
 import { leadingNode } from './leading-node.ts';
 import { BETWEEN_CLIENTS } from './points.ts';
-import { triggerOf } from './trigger.ts';
+import { heal, strike } from './strike.ts';
 
-const POLL_MS = 10;
 const LOOK_AGAIN_MS = 200;
+/** So many clients are sent for each member until one comes to the place of a fault. */
+const TRIES_PER_MEMBER = 3;
+const LATE_MAX_MS = 1000;
 
-/** `first` is the scenario of the client before the faults. */
-export const observeFaults = (served: Served, first: Observation, square: NodeSquare): Promise<Observation> =>
-  new FaultPlay(served, first, square).run();
+/**
+ * `first` is the scenario of the client before the faults. Undefined if the scenario fails after a fault that we have ended
+ * too late, as on a busy machine.
+ */
+export const observeFaults = (
+  cluster: Cluster,
+  evidence: Evidence,
+  first: Observation,
+  square: NodeSquare,
+): Promise<Observation | undefined> => new FaultPlay(cluster, evidence, first, square).run();
 
 class FaultPlay {
-  readonly #served: Served;
   readonly #cluster: Cluster;
+  readonly #evidence: Evidence;
   readonly #first: Observation;
   readonly #square: NodeSquare;
   readonly #startedAt = performance.now();
   readonly #events: FaultEvent[] = [];
   readonly #clients: FaultClient[];
   readonly #running: Promise<unknown>[] = [];
-  /** By log: how many lines have been read. */
-  readonly #lines = new Map<string, number>();
-  #logs: Stretch;
   #last: readonly ClientEnd[] = [];
   #unstruck: Fault | undefined;
   #stuck: string | null = null;
   /** The node whose fault has not healed yet. */
-  #down: string | undefined;
+  #down: Node | undefined;
+  /** The most by which a fault has lasted longer than planned. */
+  #lateMs = 0;
 
-  constructor(served: Served, first: Observation, square: NodeSquare) {
-    [this.#served, this.#cluster, this.#first, this.#square] = [served, served.cluster, first, square];
-    this.#clients = first.runs.map((run) => ({ run, turn: 'before', exit: '0', ms: 0 }));
-    this.#logs = first.history.own;
-    this.#count(this.#logs.read().logs);
+  constructor(cluster: Cluster, evidence: Evidence, first: Observation, square: NodeSquare) {
+    [this.#cluster, this.#evidence, this.#first, this.#square] = [cluster, evidence, first, square];
+    this.#clients = first.runs.slice(-1).map((run) => ({ run, turn: 'before', exit: '0', ms: 0 }));
   }
 
-  async run(): Promise<Observation> {
-    await this.#cluster.tell({ kind: 'begin', timing: this.#square.schedule });
+  async run(): Promise<Observation | undefined> {
     for (const fault of this.#square.faults ?? [])
       if (this.#goesOn && this.#unstruck === undefined)
         await (fault.point === BETWEEN_CLIENTS ? this.#playBetweenClients(fault) : this.#play(fault));
     if (this.#events.length === 0) return { ...this.#first, square: this.#square, unstruck: this.#unstruck };
     if (this.#goesOn) await this.#recover();
-    await this.#read();
-    return this.#observation();
+    await this.#evidence.read();
+    const observation = await this.#observation();
+    const isOurFault = this.#lateMs > LATE_MAX_MS && findingsOf(observation, this.#cluster.setting).texts.length > 0;
+    return isOurFault ? undefined : observation;
   }
 
   /** After a node has ended or failed to restart, its clients would only wait. */
@@ -71,7 +78,7 @@ class FaultPlay {
   }
 
   get #exited(): readonly Node[] {
-    return this.#cluster.nodes.filter(({ name, exit }) => exit !== undefined && name !== this.#down);
+    return this.#cluster.nodes.filter((node) => node.exit !== undefined && node !== this.#down);
   }
 
   get #nowMs(): number {
@@ -81,18 +88,19 @@ class FaultPlay {
   /** One client meets the fault, and another starts in the middle of it. */
   async #play(fault: Fault): Promise<void> {
     const cluster = this.#cluster;
-    const mayOverlap = cluster.setting.system.client.count !== 1;
-    const struck = await this.#strike(fault);
+    const mayOverlap = cluster.setting.system.client.count !== 1 && this.#evidence.mayOverlap;
+    const struck = await this.#placeOf(fault);
     if (struck === undefined) {
       this.#unstruck = fault;
       return;
     }
-    const { node, log, line } = struck;
-    this.#events.push({ kind: fault.kind, node, detail: fault.point.label, ms: this.#nowMs, log: sourceOf(log), line });
+    const endMs = this.#nowMs + fault.ms;
+    await this.#strike(fault, struck);
     await cluster.wait(fault.ms / 2);
     if (mayOverlap) void this.#startClient('during');
-    await cluster.wait(fault.ms / 2);
-    await this.#heal(fault, node);
+    await cluster.wait(Math.max(0, endMs - this.#nowMs));
+    const healedMs = await this.#heal(fault, struck.node);
+    this.#lateMs = Math.max(this.#lateMs, healedMs - endMs);
     if (!mayOverlap) await Promise.all(this.#running);
   }
 
@@ -100,49 +108,61 @@ class FaultPlay {
   async #playBetweenClients(fault: Fault): Promise<void> {
     const cluster = this.#cluster;
     await Promise.all(this.#running);
-    await this.#read();
-    const node = leadingNode(fault.role, cluster, this.#logs.read().trace);
+    await this.#evidence.read();
+    const node = leadingNode(fault.role, cluster, (await this.#observation()).history.own.read().trace);
     if (node === undefined) return;
-    const { name } = node;
-    await cluster.tell({ kind: 'strike', fault: fault.kind, target: { name, pid: node.process?.pid } });
-    const place = { log: sourceOf(name), line: this.#linesOf(name) };
-    this.#events.push({ kind: fault.kind, node: name, detail: fault.point.label, ms: this.#nowMs, ...place });
-    this.#down = name;
+    await this.#evidence.begin(this.#square.schedule);
+    await this.#strike(fault, { node, ...this.#evidence.endOf(node.name) });
     await cluster.wait(fault.ms);
     await this.#watch(NOTHING, this.#nowMs + cluster.setting.system.waitMs);
-    this.#down = undefined;
-    await this.#heal(fault, name);
+    await this.#heal(fault, node);
   }
 
-  /** Undefined if the arrow has not come by the time that a missing message is waited for. */
-  async #strike(fault: Fault): Promise<Struck | undefined> {
+  /** Sends clients until one comes to the place. If none reaches its member, another member has that part in this cluster. */
+  async #placeOf(fault: Fault): Promise<Struck | undefined> {
     const cluster = this.#cluster;
-    await this.#read();
-    const trigger = triggerOf(fault, cluster, this.#first.history.own.read(), (name) => this.#linesOf(name));
-    if (trigger === undefined) return undefined;
-    await cluster.tell({ kind: 'arm', trigger });
-    let deadline = Infinity;
-    void this.#startClient('victim').then(() => (deadline = this.#nowMs + cluster.setting.quietMs));
-    while ((await cluster.tell({ kind: 'look' })).struck === undefined && this.#nowMs < deadline)
-      await cluster.wait(POLL_MS);
-    return (await cluster.tell({ kind: 'disarm' })).struck;
+    const tries = TRIES_PER_MEMBER * Math.max(...Object.values(this.#square.counts));
+    await Promise.all(this.#running);
+    for (let left = tries; left >= 0 && this.#goesOn; left--) {
+      await this.#evidence.begin(this.#square.schedule);
+      const ambush = new Ambush(left > 0 ? fault : { ...fault, member: undefined }, cluster, this.#evidence);
+      const struck = await ambush.during(() => this.#startClient('victim'));
+      if (struck !== undefined) return struck;
+      this.#retitleLast(this.#events.length === 0 ? 'before' : 'during');
+    }
+    return undefined;
   }
 
-  async #heal({ kind }: Fault, name: string): Promise<void> {
-    await this.#read();
-    const place = { node: name, detail: '', log: sourceOf(name), line: this.#linesOf(name) };
-    await this.#cluster.tell({ kind: 'heal' });
-    if (kind === 'crash') await this.#restart(name);
+  #retitleLast(turn: FaultClient['turn']): void {
+    this.#clients.push(...this.#clients.splice(-1).map((client) => ({ ...client, turn })));
+  }
+
+  async #strike({ kind, point }: Fault, { node, log, line }: Struck): Promise<void> {
+    this.#down = node;
+    this.#events.push({ kind, node: node.name, detail: point.label, ms: this.#nowMs, log, line });
+    if (!(await strike(kind, node, this.#cluster)))
+      this.#stuck = `the ${kind} of ${node.name} missed a process; run all of them as the user who runs asdrawn`;
+  }
+
+  /** Returns when we had done our part, after which a node may still need time to start. */
+  async #heal({ kind }: Fault, node: Node): Promise<number> {
+    await this.#evidence.read();
+    const place = { node: node.name, detail: '', ...this.#evidence.endOf(node.name) };
+    await heal(kind, node, this.#cluster);
+    const healedMs = this.#nowMs;
+    if (kind === 'crash' && this.#stuck === null) await this.#restart(node);
+    this.#down = undefined;
     this.#events.push({ ...place, kind: kind === 'crash' ? 'restart' : 'heal', ms: this.#nowMs });
+    return healedMs;
   }
 
   /** A node that ends has not recovered. One that is slow, or whose port is taken, leaves the scenario undecided. */
-  async #restart(name: string): Promise<void> {
+  async #restart(node: Node): Promise<void> {
     try {
-      await restartNode(this.#cluster, name);
+      await restartNode(this.#cluster, node);
     } catch (error) {
       if (!(error instanceof NodeFailure || error instanceof PortTaken)) throw error;
-      if (error instanceof PortTaken) this.#stuck = `${name} could not listen on its port again; set SO_REUSEADDR`;
+      if (error instanceof PortTaken) this.#stuck = `${node.name} could not listen on its port again; set SO_REUSEADDR`;
       else if (this.#cluster.ended === undefined) this.#stuck = `after its crash, ${error.message}`;
     }
   }
@@ -158,7 +178,7 @@ class FaultPlay {
     const known = await this.#settle(NOTHING, recoveredMs);
     const isEarly = this.#nowMs < recoveredMs;
     if ((await this.#serveLast(known)) || !isEarly) return;
-    this.#clients.push(...this.#clients.splice(-1).map((client) => ({ ...client, turn: 'during' as const })));
+    this.#retitleLast('during');
     this.#last = [];
     await cluster.wait(Math.max(0, recoveredMs - this.#nowMs));
     await this.#serveLast(await this.#settle(NOTHING, 0));
@@ -167,6 +187,7 @@ class FaultPlay {
   /** Returns whether its run adds nothing to what is `known`. */
   async #serveLast(known: Findings): Promise<boolean> {
     if (!this.#goesOn) return true;
+    await this.#evidence.begin(PLAIN);
     this.#last = [await this.#startClient('after')].flatMap((end) => end ?? []);
     return isAmong(await this.#settle(known, 0), known);
   }
@@ -180,11 +201,11 @@ class FaultPlay {
 
   async #watch(known: Findings, deadline: number): Promise<Findings> {
     const cluster = this.#cluster;
-    await this.#read();
+    await this.#evidence.read();
     let findings = await this.#findings();
     while (!isAmong(findings, known) && !findings.isFinal && this.#nowMs < deadline && this.#goesOn) {
       await cluster.wait(LOOK_AGAIN_MS);
-      if (await this.#read()) findings = await this.#findings();
+      if (await this.#evidence.read()) findings = await this.#findings();
     }
     return findings;
   }
@@ -197,7 +218,8 @@ class FaultPlay {
   #startClient(turn: FaultClient['turn']): Promise<ClientEnd | undefined> {
     const running = runClient(this.#cluster, this.#square, this.#running.length + 1, 0).then(
       (end) => {
-        this.#clients.push({ run: end.run, turn, exit: String(end.exit ?? 'no answer'), ms: this.#nowMs });
+        const ms = Math.round(end.endedAt - this.#startedAt);
+        this.#clients.push({ run: end.run, turn, exit: String(end.exit ?? 'no answer'), ms });
         return end;
       },
       () => undefined,
@@ -206,48 +228,23 @@ class FaultPlay {
     return running;
   }
 
-  /** Returns whether anything is new. */
-  async #read(): Promise<boolean> {
-    const logs = await this.#cluster.readNew();
-    this.#count(logs);
-    this.#logs = this.#logs.followedBy(Stretch.of(logs, this.#cluster.setting.trace));
-    return logs.some(({ text }) => text !== '');
-  }
-
-  #count(logs: readonly { readonly source: string; readonly text: string }[]): void {
-    for (const { source, text } of logs)
-      this.#lines.set(source, (this.#lines.get(source) ?? 0) + text.split('\n').length - 1);
-  }
-
-  #linesOf(name: string): number {
-    return this.#lines.get(sourceOf(name)) ?? 0;
-  }
-
   async #observation(): Promise<Observation> {
-    const cluster = this.#cluster;
-    const own = this.#logs.followedBy(Stretch.of([faultRecordOf(this.#facts())], cluster.setting.trace));
-    const { routes } = await cluster.tell({ kind: 'look' });
     // Only a client that the system has served must have a run.
     const run = { square: this.#square, clients: this.#last.filter(({ exit }) => exit === 0), hasReached: true };
-    const seen = observationOf(this.#served, run, { startUp: undefined, whole: own, own }, routes);
+    const seen = await this.#evidence.observe(run, faultRecordOf(this.#facts()));
     return { ...seen, stuck: this.#stuck, crash: undefined, unstruck: this.#unstruck };
   }
 
   #facts(): FaultFacts {
-    const { nodes, members, setting } = this.#cluster;
-    const namesOf = (role: string): readonly string[] =>
-      nodes.filter((node) => node.role === role).map(({ name }) => name);
     const exits = this.#exited
       .filter(() => this.#stuck === null)
       .map(({ name, exit }): FaultEvent => ({
         ...{ kind: 'exit', node: name, detail: String(exit), ms: this.#nowMs },
-        ...{ log: sourceOf(name), line: this.#linesOf(name) },
+        ...this.#evidence.endOf(name),
       }));
     return {
-      nodes: Object.fromEntries(
-        setting.system.roles.flatMap(({ id, participants }) => participants.map((one) => [one, namesOf(id)])),
-      ),
-      groups: members,
+      nodes: this.#cluster.nodesByParticipant(),
+      groups: this.#cluster.members,
       events: [...this.#events, ...exits],
       clients: this.#clients,
     };

@@ -9,6 +9,7 @@ import { Stretch } from '../history.ts';
 import { observationOf, outcomeOf, type Outcome, type Served } from '../observe.ts';
 import { recordingOf, violatesWhateverFollows, type Observation } from '../recording.ts';
 import { isPlain, plainSquare, withHold, type NodeSquare } from '../scenarios.ts';
+import { hasAnyRoles } from '../system.ts';
 import { holdText, SHORT_HOLD_MS, type Hold } from './hold.ts';
 import { Holding } from './holding.ts';
 import { MemberSearch } from './member-search.ts';
@@ -21,7 +22,7 @@ const IDLE_MS = 1100;
 const TRIES = 3;
 
 const NO_FAULTS = {
-  text: 'faults (they need the lines of a log; add "trace: logs" beside "nodes")',
+  text: 'faults (with "roles", they need a log; add "trace: logs" beside "nodes")',
   subject: 'faults',
 };
 
@@ -82,7 +83,8 @@ export class WirePlayer {
     }
     const second = await this.#run(square);
     const both = await this.#watch({ ...second, clients: [...earlier.clients, ...second.clients] }, 0);
-    const unplayed = system.roles.some(({ survives }) => survives.length > 0) ? NO_FAULTS : undefined;
+    const unplayed =
+      system.roles.some(({ survives }) => survives.length > 0) && hasAnyRoles(system) ? NO_FAULTS : undefined;
     return { ...both, observation: { ...both.observation, unplayed } };
   }
 

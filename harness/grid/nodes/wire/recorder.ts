@@ -94,18 +94,14 @@ export class WireRecorder {
 
   /** `first` is the index of the first scenario to check. */
   record(first = this.length - 1): WireRecord {
-    const { clients, nodes, members, setting } = this.#cluster;
+    const { clients, members } = this.#cluster;
     const scenarios = this.#played.flatMap(({ isDropped, firstClient, ...scenario }, at) =>
       isDropped ? [] : { ...scenario, clients: clients.slice(firstClient, this.#played[at + 1]?.firstClient) },
     );
     const isKept = ({ readMs }: WireMessage): boolean =>
       this.#played.findLast(({ startMs }) => startMs <= readMs)?.isDropped === false;
-    const namesOf = (role: string): readonly string[] =>
-      nodes.filter((one) => one.role === role).map(({ name }) => name);
     return {
-      nodes: Object.fromEntries(
-        setting.system.roles.flatMap(({ id, participants }) => participants.map((one) => [one, namesOf(id)])),
-      ),
+      nodes: this.#cluster.nodesByParticipant(),
       groups: members,
       originMs: ORIGIN_MS,
       first,

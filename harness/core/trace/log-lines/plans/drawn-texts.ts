@@ -20,7 +20,9 @@ export class DrawnTexts {
 
   constructor(contracts: readonly Contract[]) {
     const sought = contracts.flatMap(soughtTextsOf);
-    const texts = [...sought, ...contracts.flatMap((contract) => namesUsedBy(contract).fields)];
+    // `to Node1` and `to Node2` may be two arrows.
+    const names = contracts.flatMap(targetsOf).flatMap(({ from, to }) => [...from.names, ...to.names]);
+    const texts = [...sought, ...names, ...contracts.flatMap((contract) => namesUsedBy(contract).fields)];
     const numbers = texts.flatMap((text) => text.match(NUMBERS) ?? []).flatMap(joinedRunsOf);
     const anyNumber = String.raw`(?<!\d)(?:${[...new Set(numbers)].join('|')})(?!\d)`;
     this.numbers = numbers.length === 0 ? undefined : new RegExp(anyNumber, 'g');

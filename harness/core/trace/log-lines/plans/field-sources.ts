@@ -5,6 +5,7 @@ import type { Attribute } from '../../types.ts';
 import { collectFields, jsonEntries, valueOfJson, type JsonPart } from '../fields.ts';
 import { JSON_START } from '../records/stamps.ts';
 import type { LogRecord, TextRange } from '../types.ts';
+import type { ValuePatterns } from '../worded-values.ts';
 
 /** Reads something from a record of one shape. */
 export type Reader<Value> = (record: LogRecord) => Value;
@@ -31,15 +32,22 @@ export function valueAt({ start, end }: TextRange, name: string, values: TextVal
 }
 
 /** The sources of the record's own fields. */
-export function sourcesIn(record: LogRecord, values: TextValues): ReadonlyMap<string, FieldSource> {
+export function sourcesIn(
+  record: LogRecord,
+  values: TextValues,
+  worded: ValuePatterns,
+): ReadonlyMap<string, FieldSource> {
   const marked = { ...record, raw: withPlaces(record.raw), around: withPlaces(record.around) };
-  return collectFields<FieldSource>(marked, {
+  return collectFields<FieldSource>(marked, worded, {
     ofJson: (name, value, part) => ({ value: jsonReader(name, String(value), { record, part }, values) }),
     ofPair(name, value, match) {
       const nameStart = match.index + match[0].indexOf(name);
       const start = match.index + match[0].length + String(match[2]).indexOf(value);
       return {
-        name: mayHaveSlot(name) ? textAt({ start: nameStart, end: nameStart + name.length }) : undefined,
+        name:
+          mayHaveSlot(name) && match[1] === name
+            ? textAt({ start: nameStart, end: nameStart + name.length })
+            : undefined,
         value: mayHaveSlot(value) ? valueAt({ start, end: start + value.length }, name, values) : undefined,
       };
     },

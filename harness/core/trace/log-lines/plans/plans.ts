@@ -4,6 +4,7 @@ import { WRITER_FIELD } from '../converter.ts';
 import type { LineEvent } from '../events.ts';
 import type { Counter } from '../tally.ts';
 import type { LogRecord } from '../types.ts';
+import type { ValuePatterns } from '../worded-values.ts';
 import { NO_SHAPE } from './by-shape.ts';
 import { mayHaveSlot, sourcesIn, type Reader } from './field-sources.ts';
 import { planEvent, type PlannedEvent } from './planned-events.ts';
@@ -30,11 +31,13 @@ const [PLANS_MAX, ALL_PLANS_MAX] = [64, 20_000];
 /** The plans for the records of one writer. */
 export class Plans {
   readonly #values: TextValues;
+  readonly #worded: ValuePatterns;
   readonly #byShape = new Map<number, { readonly plans: Plan[]; misses: number; nextTry: number }>();
   #count = 0;
 
-  constructor(values: TextValues) {
+  constructor(values: TextValues, worded: ValuePatterns) {
     this.#values = values;
+    this.#worded = worded;
   }
 
   find(shape: number, record: LogRecord): Plan | undefined {
@@ -47,7 +50,7 @@ export class Plans {
     if (shape === NO_SHAPE || this.#count === ALL_PLANS_MAX) return;
     const known = this.#byShape.getOrInsertComputed(shape, () => ({ plans: [], misses: 0, nextTry: 1 }));
     if (++known.misses < known.nextTry || known.plans.length === PLANS_MAX) return;
-    const plan = planOf(record, decision, this.#values);
+    const plan = planOf(record, decision, this.#values, this.#worded);
     if (plan === undefined) known.nextTry = 2 * known.misses;
     else {
       known.plans.push(plan);
@@ -61,10 +64,15 @@ function holds({ conditions }: Plan, record: LogRecord): boolean {
   return true;
 }
 
-function planOf(record: LogRecord, { events: made, counters }: Decision, values: TextValues): Plan | undefined {
+function planOf(
+  record: LogRecord,
+  { events: made, counters }: Decision,
+  values: TextValues,
+  worded: ValuePatterns,
+): Plan | undefined {
   // The alarm `Error42` has a slot, and each alarm has a counter.
   if (counters === undefined || counters.some(({ alarm = '' }) => mayHaveSlot(alarm))) return undefined;
-  const own = sourcesIn(record, values);
+  const own = sourcesIn(record, values, worded);
   const events = made.flatMap((event) => planEvent(event, record, own, values) ?? []);
   const writers = [...own].flatMap(([name, { value }]) => (WRITER_FIELD.test(name) ? (value ?? []) : []));
   const slots = [...writers, ...events.flatMap(({ readSlots }) => readSlots)];

@@ -1,6 +1,7 @@
 /** Turns the times of a log's records into numbers. */
 import { numberOfTime } from '../../plain/layout.ts';
 import { dayOf, formatsOf, localTimeOf } from '../../plain/local-times.ts';
+import { hasZone } from '../../plain/time-zones.ts';
 import { suspectedUnit, toMilliseconds, type TimeUnit } from '../../time-units.ts';
 import type { Moment, Moments } from '../types.ts';
 import { Minute } from './minute.ts';
@@ -76,6 +77,8 @@ export const following = (latestMs: number, moment: Moment): number =>
 export class Clock {
   /** Whether some time has a fraction of a second. Undefined before the first time. */
   hasFractions: boolean | undefined;
+  /** Whether its first time lacks a zone. */
+  isLocal: boolean | undefined;
   readonly #calendar: Moments;
   /** The first time of the log. */
   readonly #start: { moment?: Moment };
@@ -106,6 +109,7 @@ export class Clock {
   #momentOf(stamp: string): Moment | undefined {
     const format = formatOf(stamp);
     if (format !== (this.#format ??= format)) return undefined;
+    this.isLocal ??= !hasZone(stamp);
     this.#minute = Minute.of(stamp, this.#calendar);
     return this.#minute?.momentOf(stamp) ?? this.#calendar.momentOf(stamp);
   }
@@ -135,6 +139,10 @@ export class Direction {
 
   get isDecided(): boolean {
     return this.#rises + this.#falls >= STEPS_MAX || this.#records >= RECORDS_MAX;
+  }
+
+  get isShown(): boolean {
+    return this.#rises + this.#falls > 0;
   }
 
   /** The threads of a program write some records late, in either direction. */

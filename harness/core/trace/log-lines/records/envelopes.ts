@@ -4,10 +4,11 @@ import { quoteLargeIntegers } from '../../normalize-record.ts';
 import { objectOf } from '../../plain/event-signs.ts';
 import { CONTAINER } from '../../plain/lines/prefixes.ts';
 import { isObject, type JsonObject } from '../../validate-record.ts';
-import { lokiRecordsOf, streamName } from './loki-streams.ts';
+import type { Channel } from '../types.ts';
+import { labelsIn, lokiRecordsOf, streamName } from './loki-streams.ts';
 import { otlpLogRecordsOf } from './otlp-logs.ts';
 import { stampOfRecord } from './stamps.ts';
-import { writerIn } from './writers.ts';
+import { pipeNamed, processIn, writerIn } from './writers.ts';
 
 /** The content of an envelope, and what the envelope says about it. */
 export interface Content {
@@ -18,11 +19,12 @@ export interface Content {
   readonly writer?: string | undefined;
   /** The pod or machine whose clock the writer reads, if it may be another than that of the file's other writers. */
   readonly host?: string | undefined;
+  readonly channel?: Channel | undefined;
   readonly stamp?: string | undefined;
   /** The envelope's other fields. */
   readonly around?: JsonObject | undefined;
-  /** For a line that may be split: the parts with one `channel` belong together, until one `isLast`. */
-  readonly part?: { readonly channel: string; readonly isLast: boolean };
+  /** For a line that may be split: the parts of one writer and channel belong together, until one `isLast`. */
+  readonly part?: { readonly isLast: boolean };
 }
 
 interface Envelope {
@@ -53,8 +55,14 @@ const ENVELOPES: Readonly<Record<string, Envelope>> = {
   },
   'CRI, as containerd and CRI-O write it': {
     sign: /^(\d{4}-[\d-]+T[\d:.]+(?:Z|[+-][\d:]+)) (std(?:out|err)) ([FP])(?: |$)/,
-    open: (line, [whole, stamp, channel = '', tag]) => [
-      { body: line.slice(whole.length), prefix: `${stamp} `, stamp, part: { channel, isLast: tag === 'F' } },
+    open: (line, [whole, stamp, pipe, tag]) => [
+      {
+        body: line.slice(whole.length),
+        prefix: `${stamp} `,
+        stamp,
+        channel: pipeNamed(pipe),
+        part: { isLast: tag === 'F' },
+      },
     ],
   },
   '--timestamps of Docker and kubectl': {
@@ -64,9 +72,10 @@ const ENVELOPES: Readonly<Record<string, Envelope>> = {
   "Loki's logcli": {
     sign: /^(\d{4}-[\d-]+T[\d:]+(?:Z|[+-][\d:]+)) (\{(?:\w+="[^"]*"(?:, )?)*\}) +/,
     open(line, [prefix, stamp, labels]) {
-      const [body, writer] = [line.slice(prefix.length), streamName(labels)];
+      const body = line.slice(prefix.length);
+      const channel = { name: '', labels: labelsIn(String(labels)), mayBeReversed: true };
       // Its own time has only whole seconds.
-      return [{ body, prefix, writer, host: writer, stamp: stampOfRecord(body) ?? stamp }];
+      return [{ body, prefix, writer: streamName(labels), channel, stamp: stampOfRecord(body) ?? stamp }];
     },
   },
   "a stream of Loki's API": {
@@ -102,10 +111,12 @@ const textOf = (value: unknown): string | undefined => (typeof value === 'string
 function openDocker({ log, time, ...around }: JsonObject): readonly Content[] | undefined {
   if (typeof log !== 'string') return undefined;
   const isLast = log.endsWith('\n') || new TextEncoder().encode(log).length < DOCKER_PART_BYTES_MIN;
-  const part = { channel: String(around['stream']), isLast };
+  const channel = pipeNamed(around['stream']);
   const stamp = textOf(time) ?? textOf(around['@timestamp']);
   const { kubernetes } = around;
-  return [{ body: log, stamp, around, part, ...writerIn(isObject(kubernetes) ? kubernetes : around) }];
+  return [
+    { body: log, stamp, around, channel, part: { isLast }, ...writerIn(isObject(kubernetes) ? kubernetes : around) },
+  ];
 }
 
 function openCloudWatch({ message, timestamp, ...around }: JsonObject): readonly Content[] | undefined {
@@ -118,8 +129,8 @@ function openCloudWatch({ message, timestamp, ...around }: JsonObject): readonly
 function openJournal({ MESSAGE: message, ...around }: JsonObject): readonly Content[] | undefined {
   const body = Array.isArray(message) ? new TextDecoder().decode(Uint8Array.from(message, Number)) : textOf(message);
   if (body === undefined) return undefined;
-  const part = { channel: String(around['CONTAINER_ID']), isLast: around['CONTAINER_PARTIAL_MESSAGE'] !== 'true' };
-  return [{ body, stamp: textOf(around['__REALTIME_TIMESTAMP']), around, part }];
+  const part = { isLast: around['CONTAINER_PARTIAL_MESSAGE'] !== 'true' };
+  return [{ body, stamp: textOf(around['__REALTIME_TIMESTAMP']), around, channel: processIn(around), part }];
 }
 
 /** The record keeps its form, and gets the message that its template and its values stand for. */

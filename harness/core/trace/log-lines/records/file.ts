@@ -1,6 +1,6 @@
 /** Turns the text of one file into records: it splits the lines, unwraps them, and joins those that belong together. */
 import { createFindings, type Findings } from '../../findings.ts';
-import type { TextSink } from '../../plain/detect.ts';
+import { chooseByStart, type TextSink } from '../../plain/detect.ts';
 import { objectOf } from '../../plain/event-signs.ts';
 import { lossesIn, problemMarker, signsOfFullPage, signsOfMorePages } from '../../plain/more-pages.ts';
 import { createPlainSplitter } from '../../plain/split.ts';
@@ -11,11 +11,14 @@ import { hasMarkerKind, isObject, type JsonObject } from '../../validate-record.
 import { ByShape } from '../plans/by-shape.ts';
 import type { LineShapes } from '../plans/line-shapes.ts';
 import { RecordJoiner } from './join.ts';
-import { isLokiStream } from './loki-streams.ts';
+import { isLokiResponse, isLokiStream, LOKI_STREAM_CHARS_MAX, signsOfLokiLimit } from './loki-streams.ts';
 import { lossIn } from './losses.ts';
 import { withoutShape, type ShapedLine } from './shaped-lines.ts';
 import { isBare, LineUnwrapper, type Line } from './unwrap.ts';
 
+/** So much of a file shows whether it is a response of Loki. */
+const HEAD_CHARS = 1000;
+const CLOUDWATCH_ADVICE = '; aws logs get-log-events always sets it, so use filter-log-events';
 const MARKER_START = /^\{\s*"kind"/;
 const MESSAGE_FIELD = /^(?:@?(?:msg|message|event|log|line|text)|@mt?|resourceLogs)$/i;
 
@@ -49,13 +52,7 @@ export class LogFile implements TextSink {
     this.#shapes = shapes;
     this.#joiner = new RecordJoiner(take);
     this.#unwrapper = new LineUnwrapper(this.#takeUnwrapped.bind(this), limits.lineCharsMax);
-    this.#splitter = createPlainSplitter(limits.lineCharsMax, {
-      findings: this.findings,
-      isEventLike: isLogEntry,
-      takeEnvelope: this.#takeEnvelope.bind(this),
-      forLines: () => this.#takeLine.bind(this),
-      take: this.#takeItem.bind(this),
-    });
+    this.#splitter = chooseByStart((head) => head.length >= HEAD_CHARS, this.#splitterFor.bind(this));
   }
 
   push(chunk: string): void {
@@ -74,6 +71,19 @@ export class LogFile implements TextSink {
     if (body.length < this.#limits.lineCharsMax) return this.taker.count(line);
     this.taker.takePiece({ kind: 'too-long', line });
     return false;
+  }
+
+  #splitterFor(head: string): TextSink {
+    const sink = {
+      findings: this.findings,
+      isEventLike: isLogEntry,
+      takeEnvelope: this.#takeEnvelope.bind(this),
+      forLines: () => this.#takeLine.bind(this),
+      take: this.#takeItem.bind(this),
+    };
+    if (!isLokiResponse(head)) return createPlainSplitter(this.#limits.lineCharsMax, sink);
+    const takeEnvelope = (): void => void (this.#fullPage = signsOfLokiLimit(this.#unwrapper.contentCount));
+    return createPlainSplitter(LOKI_STREAM_CHARS_MAX, { ...sink, takeEnvelope });
   }
 
   /** Each item of a list is a record. */
@@ -126,7 +136,8 @@ export class LogFile implements TextSink {
 
   #takeEnvelope(envelope: JsonObject, count: number): void {
     this.#fullPage = signsOfFullPage(envelope, count);
-    for (const title of [...lossesIn(envelope), ...signsOfMorePages(envelope, count)])
+    const advice = 'nextForwardToken' in envelope ? CLOUDWATCH_ADVICE : '';
+    for (const title of [...lossesIn(envelope), ...signsOfMorePages(envelope, count).map((sign) => sign + advice)])
       this.taker.takePiece(problemMarker(title));
   }
 }

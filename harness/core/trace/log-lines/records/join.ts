@@ -3,7 +3,7 @@ import { LEVELS } from '../../../base/words/index.ts';
 import { ByShape } from '../plans/by-shape.ts';
 import { withoutShape, type ShapedLine } from './shaped-lines.ts';
 import { hasStamp, stampOf, stampOfRecord } from './stamps.ts';
-import type { Line } from './unwrap.ts';
+import { streamKeyOf, type Line } from './unwrap.ts';
 
 /** A logger without times still begins each record with its level. */
 export const LEVEL_AT_START = new RegExp(String.raw`^\[?(?:${LEVELS})\b`);
@@ -92,8 +92,8 @@ export class RecordJoiner {
   }
 
   #join(shaped: ShapedLine): void {
-    const { body, writer } = shaped.line;
-    const role = this.#roles.of(shaped.shape, body);
+    const writer = streamKeyOf(shaped.line);
+    const role = this.#roles.of(shaped.shape, shaped.line.body);
     if (role.isDropped) return;
     const above = this.#writers.get(writer);
     this.#writers.set(writer, above === undefined ? opened(shaped) : this.#behind(above, shaped, role));
@@ -111,9 +111,9 @@ export class RecordJoiner {
     return opened(shaped);
   }
 
-  #mayContinue({ first, body }: Open, { stamp }: Line): boolean {
+  #mayContinue({ first, body }: Open, { stamp, body: added }: Line): boolean {
     const needsTime = this.#isTimed || (first.line.stamp !== undefined && stamp === undefined);
-    return needsTime && body.length <= RECORD_CHARS_MAX;
+    return needsTime && body.length + added.length <= RECORD_CHARS_MAX;
   }
 
   /** The repeats have the place and the time of the line that counts them. */

@@ -20,7 +20,6 @@ const WITHOUT_COLONS = String.raw`1\d{9}(?:\d{3}|\.\d+)?|20\d\d[01]\d[0-3]\d[ T-
 const STAMP = new RegExp(
   String.raw`(?:${DATE}|(?<![\w:]))${CLOCK}(?:\s?[AP]M\b)?(?:${ZONE})?|(?<=^\[?)(?:${WITHOUT_COLONS})\b`,
 );
-const WITH_ZONE = new RegExp(String.raw`:\d\d(?:[.,]\d+)?(?:\s?[AP]M)?(?:${ZONE})|^\d{10}[\d.]*$`);
 /** MongoDB puts its time into `{"$date": …}`. */
 const TIME_FIELD =
   /"@?(?:t|time|timestamp|ts|asctime|datetime)" ?: ?(?:\{"\$date" ?: ?)?"?((?=[^",}]*\d:\d)[^"]{8,60}|1\d{9}[\d.]*)/i;
@@ -48,9 +47,6 @@ export function stampRangeIn(text: string): TextRange | undefined {
   const stamp = stampOf(text);
   return stamp === undefined ? undefined : { start: text.indexOf(stamp), end: text.indexOf(stamp) + stamp.length };
 }
-
-/** Whether a time names a moment without the zone of its writer. */
-export const hasZone = (stamp: string): boolean => WITH_ZONE.test(stamp);
 
 /** The time of a record: that before its JSON, or else one at the top level of the JSON. A deeper one is payload. */
 export function stampOfRecord(text: string): string | undefined {

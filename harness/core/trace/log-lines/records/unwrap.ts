@@ -7,6 +7,10 @@ export interface Line extends Omit<Content, 'part'> {
   readonly line: number;
 }
 
+/** Equal for the lines of one file that are in the order in which they were written. */
+export const streamKeyOf = ({ writer, channel }: Pick<Line, 'writer' | 'channel'>): string | undefined =>
+  channel === undefined ? writer : `${writer}\n${channel.name}`;
+
 /** Compose's prefix, Docker's time and a template are three. */
 const LAYERS_MAX = 4;
 
@@ -16,10 +20,12 @@ export const isBare = (body: string): boolean =>
 
 /** Follows one file. */
 export class LineUnwrapper {
+  /** The number of entries in the outermost envelopes so far. */
+  contentCount = 0;
   readonly #take: (line: Line) => void;
   readonly #charsMax: number;
   /** By writer and channel: the start of a line that was split. */
-  readonly #parts = new Map<string, Line>();
+  readonly #parts = new Map<string | undefined, Line>();
 
   constructor(take: (line: Line) => void, charsMax: number) {
     this.#take = take;
@@ -29,6 +35,7 @@ export class LineUnwrapper {
   add(line: Line, layers = LAYERS_MAX): void {
     const body = withoutColors(line.body);
     const contents = layers > 0 ? contentsOf(body) : undefined;
+    if (layers === LAYERS_MAX) this.contentCount += contents?.length ?? 0;
     if (contents === undefined) this.#split(line, body);
     else for (const content of contents) this.#addContent(line, content, layers - 1);
   }
@@ -46,6 +53,7 @@ export class LineUnwrapper {
       prefix: (outer.prefix ?? '') + (inner.prefix ?? ''),
       writer: outer.writer ?? inner.writer,
       host: outer.host ?? inner.host,
+      channel: outer.channel ?? inner.channel,
       stamp: outer.stamp ?? inner.stamp,
       around: outer.around ?? inner.around,
     };
@@ -53,8 +61,8 @@ export class LineUnwrapper {
     else this.#addPart(line, part, layers);
   }
 
-  #addPart(line: Line, { channel, isLast }: NonNullable<Content['part']>, layers: number): void {
-    const key = `${line.writer} ${channel}`;
+  #addPart(line: Line, { isLast }: NonNullable<Content['part']>, layers: number): void {
+    const key = streamKeyOf(line);
     const start = this.#parts.get(key);
     const whole =
       start === undefined ? line : { ...start, body: (start.body + line.body).slice(0, this.#charsMax + 1) };

@@ -1,0 +1,63 @@
+/** The wire as the trace of a scenario with faults. */
+import { wireRecordOf, type Trace, type WireRecord } from '../../../core/trace/index.ts';
+import { arrowWithoutId } from '../../../sources/wire/index.ts';
+import type { Schedule } from '../../schedules.ts';
+import type { LogText } from '../../types.ts';
+import type { ClientsRun } from '../clients.ts';
+import type { Evidence, Line } from '../faults/evidence.ts';
+import type { Sighting } from '../faults/sightings.ts';
+import { Stretch } from '../history.ts';
+import { observationOf, type Served } from '../observe.ts';
+import type { Observation } from '../recording.ts';
+import type { WireRecorder } from './recorder.ts';
+
+const LOG = 'wire.json';
+
+export class WireEvidence implements Evidence {
+  readonly mayOverlap: boolean;
+  readonly #served: Served;
+  readonly #recorder: WireRecorder;
+  /** The scenario of the client before the faults. */
+  readonly #first: number;
+  #earlierLines = 0;
+  #latest: Trace | undefined;
+
+  constructor(served: Served, recorder: WireRecorder) {
+    [this.#served, this.#recorder, this.#first] = [served, recorder, recorder.length - 1];
+    const facts = recorder.facts();
+    this.mayOverlap = facts.contracts.every((contract) => arrowWithoutId(contract, facts) === undefined);
+  }
+
+  async begin(schedule: Schedule): Promise<void> {
+    await this.#recorder.begin(schedule, { isDisturbed: true });
+    [this.#earlierLines, this.#latest] = [this.endOf().line, undefined];
+  }
+
+  async read(): Promise<boolean> {
+    const { messages } = await this.#recorder.readAll();
+    if (messages.length > 0) this.#latest = undefined;
+    return messages.length > 0;
+  }
+
+  latest(): Trace {
+    return (this.#latest ??= this.#stretchOf(this.#recorder.record(), []).read().trace);
+  }
+
+  lineOf({ line }: Sighting): Line | undefined {
+    return line > this.#earlierLines ? { log: LOG, line } : undefined;
+  }
+
+  endOf(): Line {
+    return { log: LOG, line: this.#recorder.record().messages.length + 1 };
+  }
+
+  observe(run: ClientsRun, record: LogText): Promise<Observation> {
+    const own = this.#stretchOf(this.#recorder.record(this.#first), [record]);
+    const seen = observationOf(this.#served, run, { startUp: undefined, whole: own, own }, []);
+    return Promise.resolve({ ...seen, nodes: [], opening: undefined });
+  }
+
+  #stretchOf(record: WireRecord, others: readonly LogText[]): Stretch {
+    return Stretch.of([wireRecordOf(record), ...others], this.#served.cluster.setting.trace);
+  }
+}

@@ -1,0 +1,1 @@
+await fetch(process.argv.slice(2).join('/'));
