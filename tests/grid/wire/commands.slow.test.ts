@@ -105,6 +105,7 @@ test.each<[string, readonly Edit[], number, string]>([
     0,
     'ran 2 times',
   ],
+  ['faults', [[CONFIG, '  client:', '  faults: all\n  client:']], 3, 'trace: logs'],
 ])(
   '%s',
   (_, edits, code, text) =>
