@@ -11,7 +11,7 @@ import { search } from './search.ts';
 import { bySize } from './smallest.ts';
 import type { Cell, Recording, RowOptions, SystemReport } from './types.ts';
 import { timingNotes } from './unvaried.ts';
-import { failsEveryTime, isViolation } from './verdicts.ts';
+import { isViolation } from './verdicts.ts';
 import type { Stage, Workload } from './workload.ts';
 
 export interface LoopOptions<Of extends Recording> extends RowOptions, PlayerOptions<Of> {
@@ -140,7 +140,7 @@ class Loop<Square, Of extends Recording> {
   async #confirm(results: DiagramResults<Square, Of>): Promise<void> {
     this.#player.phase = 'playing a failure again';
     await new Confirmer(results, this.#workload, this.#player).confirm();
-    for (const { cell } of results.failures) if (failsEveryTime(cell)) this.#player.bailAt(cell);
+    for (const { cell } of results.failures) this.#player.bailAt(cell);
   }
 
   async #finish(results: DiagramResults<Square, Of>): Promise<void> {

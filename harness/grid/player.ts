@@ -107,7 +107,9 @@ export class Player<Square, Of extends Recording> {
 
   /** Announces a cell that will be part of a verdict, if it is the first violation. A scenario that was only tried is not. */
   keep(cell: Cell<Of>): void {
-    if (!this.#runner.confirmsEachStage || isProven(cell.verdict)) this.bailAt(cell);
+    // The set-up may explain a first failure. It explains none under a hold or a fault, whose nodes had served a client.
+    const isCertain = isProven(cell.verdict) || cell.faultCount !== undefined;
+    if (isCertain || !this.#runner.confirmsEachStage) this.bailAt(cell);
     if (this.#hasViolation || !isViolation(cell)) return;
     this.#hasViolation = true;
     this.#options.onFirstViolation?.(cell);

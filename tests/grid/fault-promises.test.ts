@@ -255,7 +255,17 @@ describe('a recovery that is not drawn blocks', () => {
     const victim = 'shop place; shop charge; shop approved; bank debit; shop paid';
     expect(resultOf(payment, { victim: `${GOOD}; shop approved` })).toBe('conforms');
     expect(resultOf(payment, { victim })).toBe('inconclusive: early-arrow approved(orderId)');
-    expect(resultOf(payment, { victim, binding: settled({ victim }) })).toBe('conforms');
+    expect(resultOf(payment, { victim, binding: 'accept: { early-arrow: all }' })).toBe('conforms');
+  });
+
+  test('no line is offered that accepts the early or lost work of a confirmed run', () => {
+    const early = verdictOf(payment, { victim: 'shop place; shop charge; shop approved; bank debit; shop paid' });
+    const notifies = { arrows: `${payment.arrows}; Shop-)Bank: notify(orderId)`, good: `${GOOD}; shop sent notify` };
+    const lost = verdictOf(notifies, { victim: GOOD });
+    expect([early, lost].map(({ outcome, reason, settlement }) => [outcome, reason, settlement])).toEqual([
+      ['inconclusive', expect.stringContaining('"par"'), undefined],
+      ['inconclusive', expect.stringContaining('"opt"'), undefined],
+    ]);
   });
 
   test.each([undefined, 'accept: { early-arrow: all }'])(

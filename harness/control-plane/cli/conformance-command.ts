@@ -68,7 +68,8 @@ type Result = (
   | { readonly failure: Failure | Problem; readonly hasStarted: boolean }
 ) & { readonly levels?: string };
 
-const GRID_FLAGS = ['bail', 'quick', 'seed', 'slow', 'outage', 'replay'];
+const GRID_FLAGS = ['bail', 'quick', 'seed', 'slow', 'outage', 'keep-logs', 'replay'];
+const keyOf = (flag: string): string => flag.replace(/-(.)/gu, (_, letter: string) => letter.toUpperCase());
 
 /** `asdrawn conformance`: runs a scenario on a control plane and checks its trace. Returns the exit code. */
 export async function conformanceCommand(
@@ -78,7 +79,7 @@ export async function conformanceCommand(
 ): Promise<number> {
   const { paths: specs, flags } = withTrailingDiagrams(named, given);
   const settings = await withConfig(io, specs, flags);
-  const stray = settings.flags.grid === true ? undefined : GRID_FLAGS.find((name) => name in flags);
+  const stray = settings.flags.grid === true ? undefined : GRID_FLAGS.find((name) => keyOf(name) in flags);
   if (stray !== undefined) return fail(io, { message: `--${stray} is an option of the grid`, hint: 'add --grid' });
   const { paths, options } = withShippedSpecs<ConformanceOptions>(settings.paths, {
     level: 'kubernetes',

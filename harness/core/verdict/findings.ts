@@ -31,7 +31,7 @@ export interface Note {
   readonly text: string;
   /** What its settling line names: the labels of arrows or loops, or the names of values, rules or files. */
   readonly subjects?: readonly string[] | undefined;
-  /** Narrower subjects for `accept`, which allow only what this trace has. */
+  /** Narrower subjects for `accept`, which allow only what this trace has. If there are none, no line is offered. */
   readonly cases?: readonly string[] | undefined;
   /** What the trace has, for a settling line that repeats it. */
   readonly value?: string | undefined;

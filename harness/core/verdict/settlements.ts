@@ -43,13 +43,14 @@ interface Open extends Blocking {
   readonly note: Note;
 }
 
-/** Pasted at once, its lines settle all these notes. The bindings of the package are not the user's to edit. */
-export function settlementOf(notes: readonly Note[], contract: Contract, verdict: SpecVerdict): Settlement {
+/** Pasted at once, its lines settle all these notes that offer one. The bindings of the package are not the user's to edit. */
+export function settlementOf(notes: readonly Note[], contract: Contract, verdict: SpecVerdict): Settlement | undefined {
   const open = notes.flatMap((note): Open[] => {
     const row = rowOf(note);
-    if (row === undefined) return [];
+    if (row === undefined || note.cases?.length === 0) return [];
     return [{ ...row, note, line: hasRoomFor(row.line, note, contract, verdict) ? row.line : { form: 'accept' } }];
   });
+  if (open.length === 0) return undefined;
   const { written, spec, isBindingShipped } = contract;
   return {
     file: isBindingShipped === true ? CONFIG_FILE : (written?.file ?? bindingFileOf(spec.file)),

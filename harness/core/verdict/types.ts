@@ -86,6 +86,7 @@ export interface Violation {
    * `ignored-error`: the run went on after an undrawn error. `open-iteration`: the previous iteration had not finished.
    * `overlap-hint`: the text already says how to let iterations overlap. `pod-count`: it is that of a `countRun`.
    * `shards`: two runs of different shards break a rule. `hold`: the text says which arrow the grid was holding.
+   * `recovery`: a node or a client failed after a fault had healed.
    */
   readonly topic?:
     | 'retry'
@@ -95,6 +96,7 @@ export interface Violation {
     | 'pod-count'
     | 'shards'
     | 'hold'
+    | 'recovery'
     | undefined;
   /** A readable description. Its wording may change between releases. */
   readonly text: string;

@@ -8,6 +8,7 @@ import { isFailure, quickVerdict } from '../verdicts.ts';
 import { clientError, runClients } from './clients.ts';
 import { Cluster } from './cluster.ts';
 import { LogEvidence } from './faults/evidence.ts';
+import { findingsOf } from './faults/findings.ts';
 import { observeFaults } from './faults/play.ts';
 import { Stretch } from './history.ts';
 import { foreignNamesError } from './names.ts';
@@ -24,6 +25,10 @@ import { WirePlayer } from './wire/player.ts';
 const START_TRIES = 4;
 const FAULT_TRIES = 3;
 const TOO_BUSY = { text: 'a fault (the machine was too busy to end it in time)', subject: 'late faults' };
+const UNSTEADY = {
+  text: 'a recovery in two plays of a fault (the system recovered in only one, or the machine was busy)',
+  subject: 'unsteady recoveries',
+};
 
 /** A scenario, with those that its cluster had played before it. */
 export interface SessionPlay {
@@ -53,7 +58,7 @@ export class Session {
   /** Plays the square's earlier scenarios, and then itself. If one of those fails, that is the result. */
   async play(square: NodeSquare): Promise<SessionPlay> {
     const { earlier = [], faults } = square;
-    if (faults !== undefined) return this.#playFaults(square);
+    if (faults !== undefined) return this.#playFaultsUntilSure(square);
     for (const [at, one] of earlier.entries()) {
       const play = await this.#playOne({ ...one, earlier: earlier.slice(0, at) });
       if (play.hasFailed) return play;
@@ -83,6 +88,17 @@ export class Session {
     const cluster = this.#cluster;
     [this.#cluster, this.#served, this.#wire] = [undefined, undefined, undefined];
     await cluster?.stop();
+  }
+
+  /** A busy machine may keep a client waiting, so a failure to recover must repeat. */
+  async #playFaultsUntilSure(square: NodeSquare): Promise<SessionPlay> {
+    const lacksRecovery = ({ observation }: SessionPlay): boolean =>
+      findingsOf(observation, this.#setting).lacksOnlyRecovery === true;
+    const first = await this.#playFaults(square);
+    if (!lacksRecovery(first)) return first;
+    await this.stop();
+    const second = await this.#playFaults(square);
+    return lacksRecovery(second) ? second : { ...second, observation: { ...second.observation, unplayed: UNSTEADY } };
   }
 
   /** If the client before the faults fails, that is the result. */

@@ -111,7 +111,7 @@ function titleOf(
   if (first !== undefined && outcome === 'violates')
     return (
       first.change ??
-      holdTitle(first) ??
+      ownTitle(first) ??
       countTitle(spec, first, names) ??
       forbiddenLineTitle(first) ??
       partOrderTitle(spec, first, excerpt, names) ??
@@ -123,7 +123,9 @@ function titleOf(
   return `the trace ends before ${names.describeArrow(awaited)}`;
 }
 
-const holdTitle = ({ topic, text }: Violation): string | undefined => (topic === 'hold' ? text : undefined);
+/** The arrows of these say nothing about their cause. */
+const ownTitle = ({ topic, text }: Violation): string | undefined =>
+  topic === 'hold' || topic === 'recovery' ? text : undefined;
 
 /** The numbers differ between the runs of one cause, so the example has them. */
 function countTitle(

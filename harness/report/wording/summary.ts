@@ -97,6 +97,7 @@ export const VIOLATION_WORDS: Readonly<Record<ViolationKind, string>> = {
 /** The kind of a violation, in a few words. */
 export const violationWords = ({ kind, isUnawaited, topic, rule }: Violation): string => {
   if (rule !== undefined) return 'breaks the rule';
+  if (topic === 'recovery') return 'did not recover';
   if (topic === 'pod-count') return kind === 'repeated' ? 'too many' : 'too few';
   return isUnawaited === true ? 'not awaited' : VIOLATION_WORDS[kind];
 };

@@ -230,7 +230,7 @@ const OTHER_ROWS: Record<Exclude<BlockingKind, keyof typeof EXAMPLES>, Row> = {
   'lost-arrow': underFault('lost-arrow', 'shop place; shop charge; bank debit; shop approved; shop paid'),
   'early-arrow': underFault(
     'early-arrow',
-    'shop place; shop charge; bank debit; shop paid; shop approved; shop sent notify',
+    'shop place; shop charge; shop approved; bank debit; shop paid; shop sent notify',
   ),
   'changed-path': ofCalls('changed-path', BUY, [BUYS, GIFT.replace('charge', 'charge !Declined')], [BUYS, GIFT]),
   'early-return': ofCalls(

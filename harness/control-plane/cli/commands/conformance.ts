@@ -61,6 +61,7 @@ export function addConformanceCommand(program: Command, run: Run): void {
       duration,
     )
     .option('--outage <duration>', 'for nodes: length of a long hold, a pause or a partition (default: 2.5s)', duration)
+    .option('--keep-logs', 'for nodes: also keep the logs of the scenarios that hold, in .asdrawn/grid')
     .option('--replay <scenario>', 'with --grid: play only this scenario, as a report names it', once)
     .addOption(levelOption())
     .option('--fuzz <runs>', 'then run this many random scenarios of replica counts and timings', positiveCount)

@@ -28,7 +28,7 @@ import { auditBindingHints } from '../target/audit-hint.ts';
 import { DEFAULT_IMAGE, DEFAULT_ROLLOUT_IMAGE, targetFlags } from '../target/options.ts';
 import { serverArguments, type ServerFlags } from '../server/options.ts';
 import { earlyResults } from './early-results.ts';
-import { keepLogs, removeKeptLogs } from './node-logs.ts';
+import { keepLogs, keepLogsOf, removeKeptLogs } from './node-logs.ts';
 import { gridProgress } from './progress.ts';
 import {
   brokenLines,
@@ -47,6 +47,7 @@ export interface GridFlags extends SpecOptions, RunOptions, ReportFiles, Gate, S
   readonly grid?: boolean;
   readonly quick?: boolean;
   readonly bail?: boolean;
+  readonly keepLogs?: boolean;
   readonly saveTrace?: string;
   /** The number of generated scenarios. */
   readonly fuzz?: number;
@@ -81,6 +82,7 @@ export async function gridCommand(io: Io, loaded: LoadedSpecs, flags: GridFlags,
     const replay = { command: io.command, systemFlags: systemFlags(flags), serverArguments: serverArguments(flags) };
     const context = { ...replay, loaded, options: flags, systemName, project: flags.nodes?.folder };
     if (result !== undefined && hasReport(result)) {
+      if (flags.keepLogs === true) await printAllLogs(io, result, flags);
       const exitCode = await publish(io, { result, signalCode }, context, flags);
       if ('cluster' in stage.system) await printBindingHints(io, result, flags);
       if (result.stoppedBy instanceof FuzzError) await printStop(io, result.stoppedBy, flags);
@@ -108,6 +110,11 @@ async function printStop(io: Io, error: FuzzError, { nodes }: GridFlags): Promis
   printError(io, error);
   const lines = error instanceof ErrorWithLogs ? await keepLogs(error.id, error.logs, nodes?.folder) : [];
   for (const line of lines) io.err(`${printable(line)}\n`);
+}
+
+async function printAllLogs(io: Io, { diagrams }: GridResult, { nodes }: GridFlags): Promise<void> {
+  for (const cell of new Map(diagrams.flatMap(cellsOf).map((one) => [one.id, one])).values())
+    for (const line of await keepLogsOf(cell, nodes?.folder)) io.err(`${printable(line)}\n`);
 }
 
 async function printBindingHints(io: Io, result: GridResult, flags: GridFlags): Promise<void> {

@@ -40,8 +40,8 @@ export function promisesOf(run: FaultRun, scenario: Scenario): Broken {
   // The attempts of a run that starts over have no order.
   const early = run.abandoned.length > 0 ? [] : run.early.map((one) => earlyNote(one, contract));
   const { violations, notes } = isConfirmed(run, scenario)
-    ? gapsOfConfirmed(lacking, unexplained, scenario)
-    : gapsOfOther(lacking, unexplained, contract);
+    ? gapsOfConfirmed({ lacking, unexplained, early }, scenario)
+    : gapsOfOther({ lacking, unexplained, early }, contract);
   const broken =
     violations[0] ??
     earlyAnswerIn(
@@ -54,7 +54,7 @@ export function promisesOf(run: FaultRun, scenario: Scenario): Broken {
     ...run.abandoned.slice(0, 1).map((one) => startedOverNote(one, contract)),
     ...excused.map((one) => excusedNote(one, contract)),
   ];
-  return { violations: [], notes: [...notes, ...early, ...repeats, ...others] };
+  return { violations: [], notes: [...notes, ...repeats, ...others] };
 }
 
 const ofLastRun = (violation: Violation): Violation => ({
@@ -159,30 +159,39 @@ function mayBeLost(gap: Violation, scenario: Scenario): boolean {
   return isOnlyOfKilled(gap, scenario) || (isOneWay && isInReach);
 }
 
-/** What was confirmed has happened, apart from what a fault may lose. */
-function gapsOfConfirmed(lacking: readonly Violation[], unexplained: readonly Violation[], scenario: Scenario): Broken {
+/** Where a run departs from the diagram. */
+interface Gaps {
+  readonly lacking: readonly Violation[];
+  /** No choice explains these. */
+  readonly unexplained: readonly Violation[];
+  readonly early: readonly Note[];
+}
+
+/** What was confirmed has happened, apart from what a fault may lose. No line is offered that would accept such a loss. */
+function gapsOfConfirmed({ lacking, unexplained, early }: Gaps, scenario: Scenario): Broken {
   const { contract } = scenario;
   const certain = lacking.filter((one) => !mayBeLost(one, scenario));
+  const lost = lacking.filter((one) => !certain.includes(one)).map((one) => lostNote(one, contract));
   return {
     violations: [
       ...certain.map((one) => ({ ...one, text: `${one.text}; the run was confirmed` })),
       ...unexplained,
     ].slice(0, 1),
-    notes: lacking
-      .filter((one) => !certain.includes(one))
-      .map(({ arrow }) => ({
-        kind: 'lost-arrow',
-        subjects: arrowSubjects(contract, [Number(arrow)]),
-        key: `a confirmed run lacks ${nameOf(contract, arrow)}`,
-        fix: 'if it may be lost, draw it inside an "opt"',
-      })),
+    notes: [...lost, ...early].map((note) => ({ ...note, cases: [] })),
   };
 }
+
+const lostNote = ({ arrow }: Violation, contract: Contract): Note => ({
+  kind: 'lost-arrow',
+  subjects: arrowSubjects(contract, [Number(arrow)]),
+  key: `a confirmed run lacks ${nameOf(contract, arrow)}`,
+  fix: 'if it may be lost, draw it inside an "opt"',
+});
 
 const nameOf = (contract: Contract, arrow: number | null): string => arrowText(contract, contract.drawn[Number(arrow)]);
 
 /** A run without its answer may have gone on without an arrow. If it has not finished, it stopped at the first that it lacks. */
-function gapsOfOther(lacking: readonly Violation[], unexplained: readonly Violation[], contract: Contract): Broken {
+function gapsOfOther({ lacking, unexplained, early }: Gaps, contract: Contract): Broken {
   // No choice makes up for the answers that a count lacks.
   const short = unexplained.filter(({ kind, count }) => kind === 'missing' || count !== undefined);
   const all = [...lacking, ...short.map((one) => (one.kind === 'missing' ? one : asMissing(one)))];
@@ -192,7 +201,7 @@ function gapsOfOther(lacking: readonly Violation[], unexplained: readonly Violat
   const stops = all.every(hasGoneOn) ? [] : [stoppedNote(first, contract)];
   return {
     violations: unexplained.filter((one) => !short.includes(one)),
-    notes: [...stops, ...skips.map(([one]) => skippedNote(one, contract))],
+    notes: [...stops, ...skips.map(([one]) => skippedNote(one, contract)), ...early],
   };
 }
 

@@ -7,6 +7,7 @@ import type { Scenario } from './scenario.ts';
 
 const violationOf = (text: string): Violation => ({
   ...{ kind: 'unexpected', arrow: null, event: null, mustFollow: null, expected: [] },
+  topic: 'recovery',
   text: `the system did not recover: ${text}`,
 });
 

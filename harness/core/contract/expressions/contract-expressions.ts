@@ -7,10 +7,16 @@ export const expressionsIn = (contracts: readonly Contract[]): readonly string[]
   ...conditionExpressionsIn(contracts),
 ];
 
+const CONDITIONS = new WeakMap<Contract, ReadonlySet<string>>();
+
+/** The conditions of the contracts. */
+export const conditionExpressionsIn = (contracts: readonly Contract[]): ReadonlySet<string> =>
+  new Set(contracts.flatMap((contract) => [...CONDITIONS.getOrInsertComputed(contract, conditionsOf)]));
+
 /** Searches every field, so that the conditions of a new binding feature are found without a change here. */
-export function conditionExpressionsIn(contracts: readonly Contract[]): ReadonlySet<string> {
+function conditionsOf(contract: Contract): ReadonlySet<string> {
   const conditions = new Set<string>();
-  const pending: object[] = [...contracts];
+  const pending: object[] = [contract];
   for (let node = pending.pop(); node !== undefined; node = pending.pop())
     for (const [field, value] of Object.entries(node) as [string, unknown][]) {
       if (typeof value === 'object' && value !== null) pending.push(value);

@@ -16,6 +16,8 @@ export type Line = Pick<FaultEvent, 'log' | 'line'>;
 export interface Evidence {
   /** Whether the messages of two clients can be told apart. */
   readonly mayOverlap: boolean;
+  /** It grows with everything that is read. */
+  readonly size: number;
   /** A client is about to start, and no other is running. */
   begin(schedule: Schedule): Promise<void>;
   /** Returns whether anything is new. */
@@ -46,6 +48,10 @@ export class LogEvidence implements Evidence {
     [this.#served, this.#first, this.#all, this.#latest] = [served, first, first, first];
     this.#count(first.read().logs);
     this.#firstLines = new Map(this.#lines);
+  }
+
+  get size(): number {
+    return this.#lines.values().reduce((sum, count) => sum + count, 0);
   }
 
   async begin(timing: Schedule): Promise<void> {

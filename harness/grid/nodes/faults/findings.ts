@@ -9,6 +9,8 @@ export interface Findings {
   readonly texts: readonly string[];
   /** No later line can undo one of them. */
   readonly isFinal: boolean;
+  /** The only violation is that the system did not recover. */
+  readonly lacksOnlyRecovery?: boolean;
 }
 
 export const NOTHING: Findings = { texts: [], isFinal: false };
@@ -30,5 +32,6 @@ export function findingsOf(observation: Observation, { contracts, system }: Sett
       ...violations.map(({ run, kind, arrow }) => JSON.stringify([run.key, kind, arrow])),
     ],
     isFinal: violations.some(({ kind }) => kind !== 'missing'),
+    lacksOnlyRecovery: violations.length > 0 && violations.every(({ topic }) => topic === 'recovery'),
   };
 }

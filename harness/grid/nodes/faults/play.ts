@@ -21,6 +21,7 @@ import { findingsOf, isAmong, NOTHING, type Findings } from './findings.ts';
 import { leadingNode } from './leading-node.ts';
 import { BETWEEN_CLIENTS } from './points.ts';
 import { heal, strike } from './strike.ts';
+import { besideAmbushes, betweenAmbushes } from './turns.ts';
 
 const LOOK_AGAIN_MS = 200;
 /** So many clients are sent for each member until one comes to the place of a fault. */
@@ -38,6 +39,13 @@ export const observeFaults = (
   square: NodeSquare,
 ): Promise<Observation | undefined> => new FaultPlay(cluster, evidence, first, square).run();
 
+/** The whole scenario at one moment. */
+interface Look extends Findings {
+  readonly observation: Observation;
+  /** It differs once anything has happened. */
+  readonly state: string;
+}
+
 class FaultPlay {
   readonly #cluster: Cluster;
   readonly #evidence: Evidence;
@@ -54,6 +62,7 @@ class FaultPlay {
   #down: Node | undefined;
   /** The most by which a fault has lasted longer than planned. */
   #lateMs = 0;
+  #lastLook: Look | undefined;
 
   constructor(cluster: Cluster, evidence: Evidence, first: Observation, square: NodeSquare) {
     [this.#cluster, this.#evidence, this.#first, this.#square] = [cluster, evidence, first, square];
@@ -66,10 +75,8 @@ class FaultPlay {
         await (fault.point === BETWEEN_CLIENTS ? this.#playBetweenClients(fault) : this.#play(fault));
     if (this.#events.length === 0) return { ...this.#first, square: this.#square, unstruck: this.#unstruck };
     if (this.#goesOn) await this.#recover();
-    await this.#evidence.read();
-    const observation = await this.#observation();
-    const isOurFault = this.#lateMs > LATE_MAX_MS && findingsOf(observation, this.#cluster.setting).texts.length > 0;
-    return isOurFault ? undefined : observation;
+    const { observation, texts } = await this.#look();
+    return this.#lateMs > LATE_MAX_MS && texts.length > 0 ? undefined : observation;
   }
 
   /** After a node has ended or failed to restart, its clients would only wait. */
@@ -89,13 +96,12 @@ class FaultPlay {
   async #play(fault: Fault): Promise<void> {
     const cluster = this.#cluster;
     const mayOverlap = cluster.setting.system.client.count !== 1 && this.#evidence.mayOverlap;
-    const struck = await this.#placeOf(fault);
+    const struck = await this.#strikeAtPlace(fault);
     if (struck === undefined) {
       this.#unstruck = fault;
       return;
     }
-    const endMs = this.#nowMs + fault.ms;
-    await this.#strike(fault, struck);
+    const endMs = Number(this.#events.at(-1)?.ms) + fault.ms;
     await cluster.wait(fault.ms / 2);
     if (mayOverlap) void this.#startClient('during');
     await cluster.wait(Math.max(0, endMs - this.#nowMs));
@@ -108,8 +114,7 @@ class FaultPlay {
   async #playBetweenClients(fault: Fault): Promise<void> {
     const cluster = this.#cluster;
     await Promise.all(this.#running);
-    await this.#evidence.read();
-    const node = leadingNode(fault.role, cluster, (await this.#observation()).history.own.read().trace);
+    const node = leadingNode(fault.role, cluster, (await this.#look()).observation.history.own.read().trace);
     if (node === undefined) return;
     await this.#evidence.begin(this.#square.schedule);
     await this.#strike(fault, { node, ...this.#evidence.endOf(node.name) });
@@ -119,18 +124,22 @@ class FaultPlay {
   }
 
   /** Sends clients until one comes to the place. If none reaches its member, another member has that part in this cluster. */
-  async #placeOf(fault: Fault): Promise<Struck | undefined> {
-    const cluster = this.#cluster;
+  async #strikeAtPlace(fault: Fault): Promise<Struck | undefined> {
     const tries = TRIES_PER_MEMBER * Math.max(...Object.values(this.#square.counts));
     await Promise.all(this.#running);
     for (let left = tries; left >= 0 && this.#goesOn; left--) {
-      await this.#evidence.begin(this.#square.schedule);
-      const ambush = new Ambush(left > 0 ? fault : { ...fault, member: undefined }, cluster, this.#evidence);
-      const struck = await ambush.during(() => this.#startClient('victim'));
+      const struck = await besideAmbushes(() => this.#ambush(left > 0 ? fault : { ...fault, member: undefined }));
       if (struck !== undefined) return struck;
       this.#retitleLast(this.#events.length === 0 ? 'before' : 'during');
     }
     return undefined;
+  }
+
+  async #ambush(fault: Fault): Promise<Struck | undefined> {
+    await this.#evidence.begin(this.#square.schedule);
+    const struck = await new Ambush(fault, this.#cluster, this.#evidence).during(() => this.#startClient('victim'));
+    if (struck !== undefined) await this.#strike(fault, struck);
+    return struck;
   }
 
   #retitleLast(turn: FaultClient['turn']): void {
@@ -201,17 +210,25 @@ class FaultPlay {
 
   async #watch(known: Findings, deadline: number): Promise<Findings> {
     const cluster = this.#cluster;
-    await this.#evidence.read();
-    let findings = await this.#findings();
-    while (!isAmong(findings, known) && !findings.isFinal && this.#nowMs < deadline && this.#goesOn) {
+    for (;;) {
+      const isLast = this.#nowMs >= deadline || !this.#goesOn;
+      const findings = await this.#look();
+      if (isLast || isAmong(findings, known) || findings.isFinal) return findings;
       await cluster.wait(LOOK_AGAIN_MS);
-      if (await this.#evidence.read()) findings = await this.#findings();
     }
-    return findings;
   }
 
-  async #findings(): Promise<Findings> {
-    return findingsOf(await this.#observation(), this.#cluster.setting);
+  /** Checks the scenario again only if it has changed. */
+  async #look(): Promise<Look> {
+    await this.#evidence.read();
+    const state = (): string => JSON.stringify([this.#evidence.size, this.#facts(), this.#stuck, this.#unstruck?.ms]);
+    if (this.#lastLook?.state !== state())
+      this.#lastLook = await betweenAmbushes(async () => {
+        await this.#evidence.read();
+        const [own, observation] = [state(), await this.#observation()];
+        return { state: own, observation, ...findingsOf(observation, this.#cluster.setting) };
+      });
+    return this.#lastLook;
   }
 
   /** Undefined if the grid was stopped meanwhile, which the next wait reports. */

@@ -28,6 +28,10 @@ export class WireEvidence implements Evidence {
     this.mayOverlap = facts.contracts.every((contract) => arrowWithoutId(contract, facts) === undefined);
   }
 
+  get size(): number {
+    return JSON.stringify(this.#recorder.record(this.#first)).length;
+  }
+
   async begin(schedule: Schedule): Promise<void> {
     await this.#recorder.begin(schedule, { isDisturbed: true });
     [this.#earlierLines, this.#latest] = [this.endOf().line, undefined];
