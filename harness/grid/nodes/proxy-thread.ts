@@ -9,7 +9,7 @@ import {
   UNKNOWN_SENDER,
   type End,
   type Link,
-  type LinkFault,
+  type LinkStrike,
   type ProxyReply,
   type ProxyRequest,
   type Timing,
@@ -39,14 +39,14 @@ class Network {
   readonly #servers: Server[] = [];
   /** Each with the names of its two ends. */
   readonly #sockets = new Map<Socket, readonly string[]>();
-  /** The node whose messages are held back, until this is resolved. */
-  #partition: (PromiseWithResolvers<undefined> & { readonly node: string }) | undefined;
+  /** The messages between such ends are held back, until this is resolved. */
+  #partition: (PromiseWithResolvers<undefined> & { readonly cuts: (ends: readonly string[]) => boolean }) | undefined;
   #timing: Timing = { delaysMs: {} };
   /** By sender and receiver: the number of chunks so far. */
   #counts = new Map<string, number>();
   #routes = new Set<string>();
-  /** The node whose connections are being reset. */
-  #cutOff: string | undefined;
+  /** The nodes whose connections are being reset. */
+  #cutOff: readonly string[] = [];
   #isClosed = false;
   #held = 0;
   #activeAt = 0;
@@ -86,19 +86,20 @@ class Network {
     for (const socket of this.#sockets.keys()) socket.destroy();
   }
 
-  strike(fault: LinkFault, node: string): void {
-    if (fault === 'hold') this.#partition = { node, ...Promise.withResolvers() };
-    else this.#reset(node);
+  strike({ fault, nodes, spared }: LinkStrike): void {
+    const cuts = (ends: readonly string[]): boolean => hasAny(ends, nodes) && !hasAny(ends, spared);
+    if (fault === 'reset') this.#reset(nodes);
+    else this.#partition = { cuts, ...Promise.withResolvers() };
   }
 
   heal(): void {
     this.#partition?.resolve(undefined);
-    [this.#partition, this.#cutOff] = [undefined, undefined];
+    [this.#partition, this.#cutOff] = [undefined, []];
   }
 
-  #reset(node: string): void {
-    this.#cutOff = node;
-    for (const [socket, ends] of this.#sockets) if (ends.includes(node)) abort(socket);
+  #reset(nodes: readonly string[]): void {
+    this.#cutOff = nodes;
+    for (const [socket, ends] of this.#sockets) if (hasAny(ends, nodes)) abort(socket);
   }
 
   #join(near: Socket, { from, to, target }: Link): void {
@@ -106,7 +107,7 @@ class Network {
     const listen = this.tap?.listen(from.name, to.name);
     this.#pipe(near, far, { from, to }, (chunk, readMs) => this.tap && listen?.(0, chunk, readMs));
     this.#pipe(far, near, { from: to, to: from }, (chunk, readMs) => this.tap && listen?.(1, chunk, readMs));
-    if (this.#cutOff !== undefined) this.#reset(this.#cutOff);
+    if (this.#cutOff.length > 0) this.#reset(this.#cutOff);
   }
 
   /** Its bytes wait until its sender is known. */
@@ -139,7 +140,7 @@ class Network {
       this.#activeAt = performance.now();
       queue = Promise.all([queue, sleep(Math.max(LATENCY_MS, delayMs))]).then(async () => {
         await this.gates.pass(from.name, to.name, readMs);
-        if ([from.name, to.name].includes(this.#partition?.node ?? '')) await this.#partition?.promise;
+        if (this.#partition?.cuts([from.name, to.name]) === true) await this.#partition.promise;
         this.#held -= Math.sign(delayMs);
         this.#activeAt = performance.now();
         deliver();
@@ -174,6 +175,8 @@ class Network {
     });
   }
 }
+
+const hasAny = (ends: readonly string[], names: readonly string[]): boolean => ends.some((end) => names.includes(end));
 
 /** The other end must see a refused or broken connection as a failure, and not as an empty reply. */
 const abort = (socket: Socket): Socket =>
@@ -213,7 +216,7 @@ function orderTap(network: Network, request: ProxyRequest): Drained | undefined 
 }
 
 function orderFault(network: Network, request: ProxyRequest): void {
-  if (request.kind === 'strike') network.strike(request.fault, request.node);
+  if (request.kind === 'strike') network.strike(request);
   if (request.kind === 'leave') network.brake.leave(request.pid);
   if (request.kind === 'heal') network.heal();
 }

@@ -31,6 +31,13 @@ export interface Timing {
 /** `reset` breaks a node's connections, and what is in flight is lost. `hold` keeps its messages back. */
 export type LinkFault = 'reset' | 'hold';
 
+/** A fault of the links of these nodes. Their links to the `spared` ends go on. */
+export interface LinkStrike {
+  readonly fault: LinkFault;
+  readonly nodes: readonly string[];
+  readonly spared: readonly string[];
+}
+
 /** The state of a cluster's links. */
 export interface Traffic {
   /** The number of chunks that wait for their delay. */
@@ -46,7 +53,7 @@ export type ProxyOrder =
   | { readonly kind: 'open'; readonly link: Link }
   | { readonly kind: 'launched'; readonly sender: End; readonly pid: number }
   | { readonly kind: 'begin'; readonly timing: Timing }
-  | { readonly kind: 'strike'; readonly fault: LinkFault; readonly node: string }
+  | ({ readonly kind: 'strike' } & LinkStrike)
   | { readonly kind: 'leave'; readonly pid: number | undefined }
   | { readonly kind: 'client'; readonly id: string }
   | { readonly kind: 'gates'; readonly table: GateTable; readonly watched?: readonly Watched[] }

@@ -24,6 +24,8 @@ export interface Observation {
   readonly history: History;
   /** With `fresh`: the part of its lines that came before its first client. */
   readonly opening?: Stretch | undefined;
+  /** With faults and `roles`: whether another member led the last run than the first. */
+  readonly hasRoleMoved?: boolean | undefined;
   readonly groups: StatedGroups;
   readonly nodes: readonly LoggingNode[];
   /** The routes that its messages took. */

@@ -109,7 +109,7 @@ export class Session {
     const evidence =
       this.#wire === undefined
         ? new LogEvidence(served, first.observation.history.own)
-        : new WireEvidence(served, this.#wire.recorder);
+        : new WireEvidence(served, this.#wire);
     const observation = await observeFaults(served.cluster, evidence, first.observation, square);
     if (observation !== undefined) return { ...first, observation };
     await this.stop();

@@ -16,8 +16,18 @@ export interface Occurrence {
   readonly isRare?: boolean;
 }
 
+/** The faults of a failover, which is played where any member may take over. `text` follows the place in its name. */
+export const FAILOVERS = [
+  { id: 'long', kind: 'crash', text: 'for the outage' },
+  { id: 'all', kind: 'crash', text: 'with all other members' },
+  { id: 'peers', kind: 'partition', text: 'from its peers only' },
+] as const;
+
+export type Failover = (typeof FAILOVERS)[number];
+
 export interface Fault extends Occurrence {
   readonly kind: FaultKind;
+  readonly failover?: Failover | undefined;
   /** On the wire: whether it strikes before the message is delivered, or after. */
   readonly side?: 'before' | 'after' | undefined;
   /** How long it lasts. */
@@ -31,29 +41,31 @@ const RESTART_MS = 300;
 const DISCONNECT_MS = 50;
 
 /** How long a kind of fault lasts. A node that is back at once would cause no failover. */
-export const durationOf = (kind: FaultKind, point: Point, outageMs: number): number =>
+export const durationOf = ({ kind, point, failover }: Omit<Fault, 'ms'>, outageMs: number): number =>
   ({
-    crash: point === BETWEEN_CLIENTS ? outageMs : RESTART_MS,
+    crash: point === BETWEEN_CLIENTS || failover?.id === 'long' ? outageMs : RESTART_MS,
     disconnect: DISCONNECT_MS,
     pause: outageMs,
     partition: outageMs,
   })[kind];
 
 /** `Bank at "debit(paymentId)"`, or `cache-3 after "drop" no. 2`. */
-export const placeText = ({ role, member, point, nth, side }: Fault): string =>
-  `${member ?? role.participant} ${side ?? 'at'} "${point.label}"${nth > 1 ? ` no. ${nth}` : ''}`;
+export function placeText({ role, member, point, nth, side, failover }: Fault): string {
+  const place = [member ?? role.participant, side ?? 'at', `"${point.label}"`];
+  return [...place, nth > 1 ? `no. ${nth}` : [], failover?.text ?? []].flat().join(' ');
+}
 
 export const faultText = (fault: Fault): string => `${fault.kind} of ${placeText(fault)}`;
 
-export function faultId({ kind, role, member, point, nth, side, ms }: Fault): string {
-  const place = [point.id, nth > 1 ? nth : [], side ?? []].flat().join(':');
+export function faultId({ kind, role, member, point, nth, side, failover, ms }: Fault): string {
+  const place = [point.id, nth > 1 ? nth : [], side ?? [], failover?.id ?? []].flat().join(':');
   return `${kind}:${member ?? role.id}@${place}=${ms}`;
 }
 
 /** Whether a part of an ID lists faults. */
 export const listsFaults = (text: string): boolean => text.includes('@');
 
-const ID = /^(\w+):(.+)@([^:]+)(?::([1-9]\d{0,3}))?(?::(before|after))?=(\d+)$/;
+const ID = /^(\w+):(.+)@([^:]+)(?::([1-9]\d{0,3}))?(?::(before|after))?(?::(long|all|peers))?=(\d+)$/;
 const SIDES = ['before', 'after'] as const;
 
 const hasMember = (role: Role, name: string | undefined): boolean =>
@@ -61,7 +73,7 @@ const hasMember = (role: Role, name: string | undefined): boolean =>
 
 /** Throws `FuzzError` if the system or its diagrams have no such fault. */
 export function faultWithId(id: string, roles: readonly Role[], points: readonly Point[]): Fault {
-  const [, name, node, pointId, nth = '1', side, ms] = ID.exec(id) ?? [];
+  const [, name, node, pointId, nth = '1', side, form, ms] = ID.exec(id) ?? [];
   const kind = FAULT_KINDS.find((one) => one === name);
   const point = [...points, BETWEEN_CLIENTS].find((one) => one.id === pointId);
   const role = roles.find((one) => one.id === node) ?? roles.find((one) => hasMember(one, node));
@@ -70,5 +82,9 @@ export function faultWithId(id: string, roles: readonly Role[], points: readonly
   if (role === undefined || point === undefined)
     throw invalidId(`there is no "${node}" at "${pointId}"; the arrows are ${points.map((one) => one.id).join(', ')}`);
   const member = node === role.id ? undefined : node;
-  return { kind, role, member, point, nth: Number(nth), side: SIDES.find((one) => one === side), ms: Number(ms) };
+  return {
+    ...{ kind, role, member, point, nth: Number(nth), ms: Number(ms) },
+    side: SIDES.find((one) => one === side),
+    failover: FAILOVERS.find((one) => one.id === form),
+  };
 }

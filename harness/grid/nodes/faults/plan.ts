@@ -7,9 +7,9 @@ import { UNKNOWN_SENDER } from '../proxy-types.ts';
 import type { Stretch } from '../history.ts';
 import type { Observation } from '../recording.ts';
 import type { Counts } from '../scenarios.ts';
-import { hasAnyRoles, mayFollowFault, type Role, type System } from '../system.ts';
+import { mayFollowFault, type Role, type System } from '../system.ts';
 import type { TraceChoice } from '../wire/choice.ts';
-import { durationOf, type Fault, type Occurrence } from './fault.ts';
+import { durationOf, FAILOVERS, type Fault, type Occurrence } from './fault.ts';
 import { OCCURRENCES_MAX, Places } from './places.ts';
 import { BETWEEN_CLIENTS, type Point } from './points.ts';
 
@@ -40,6 +40,8 @@ export class FaultPlan {
   readonly #linked = new Set<string>();
   /** The participants of which a node has met a fault. */
   readonly #struck = new Set<string>();
+  /** For each scenario with faults and `roles`: whether another member had the role at its end. */
+  readonly #roleMoves: boolean[] = [];
 
   constructor(options: FaultOptions) {
     const { system, sizes, quick } = options;
@@ -55,12 +57,8 @@ export class FaultPlan {
     return this.#roles.length > 0;
   }
 
-  /** On the wire, the run of a failover has no shape that we could check. */
   get #roles(): readonly Role[] {
-    const { system, choice } = this.#options;
-    return choice.kind === 'wire' && hasAnyRoles(system)
-      ? []
-      : system.roles.filter(({ survives }) => survives.length > 0);
+    return this.#options.system.roles.filter(({ survives }) => survives.length > 0);
   }
 
   /** Notes which arrows and links a scenario without faults has. */
@@ -81,7 +79,8 @@ export class FaultPlan {
     for (const end of routes.flatMap((route) => route.split(':'))) this.#linked.add(end);
   }
 
-  notePlayed({ history }: Observation): void {
+  notePlayed({ history, hasRoleMoved }: Observation): void {
+    if (hasRoleMoved !== undefined) this.#roleMoves.push(hasRoleMoved);
     const { nodes = {}, events = [] } = history.own.read().trace.faults ?? {};
     for (const [participant, names] of Object.entries(nodes))
       if (events.some((event) => isStrike(event) && names.includes(event.node))) this.#struck.add(participant);
@@ -93,9 +92,8 @@ export class FaultPlan {
     return kinds.flatMap((kind) =>
       this.#occurrencesAt(counts)
         .filter(({ role }) => role.survives.includes(kind) && this.#obstacleTo(kind, role) === undefined)
-        .flatMap((one) =>
-          this.#sidesOf(kind).map((side) => ({ ...one, kind, side, ms: durationOf(kind, one.point, outageMs) })),
-        ),
+        .flatMap((one) => this.#formsOf({ ...one, kind }, counts))
+        .map((one) => ({ ...one, ms: durationOf(one, outageMs) })),
     );
   }
 
@@ -121,17 +119,28 @@ export class FaultPlan {
     ];
   }
 
-  /** Says where only a sample was struck. */
+  /** Says where only a sample was struck, and whether a role moved. */
   account(): readonly string[] {
     const isSampled = (point: Point): boolean =>
       [...this.#places.values()].some((places) =>
         this.#roles.some((role) => places.at(point).filter((one) => one.role === role).length > OCCURRENCES_MAX),
       );
-    return this.#options.points
+    const sampled = this.#options.points
       .filter(isSampled)
       .map(
         ({ label }) => `faults struck ${OCCURRENCES_MAX} occurrences of "${label}": the first, the last and a sample`,
       );
+    return [...sampled, ...movesLines(this.#roleMoves)];
+  }
+
+  /** A failover is played once at each arrow, before its message is delivered. */
+  #formsOf(fault: Omit<Fault, 'ms'>, counts: Counts): readonly Omit<Fault, 'ms'>[] {
+    const { kind, role, point, nth } = fault;
+    const usual = this.#sidesOf(kind).map((side) => ({ ...fault, side }));
+    const mayFailOver = role.roles !== undefined && Number(counts[role.id]) > 1;
+    const failovers = mayFailOver && nth === 1 && point !== BETWEEN_CLIENTS ? FAILOVERS : [];
+    const [side] = this.#sidesOf(kind);
+    return [...usual, ...failovers.filter((one) => one.kind === kind).map((failover) => ({ ...fault, side, failover }))];
   }
 
   #everywhere(point: Point): readonly Occurrence[] {
@@ -168,6 +177,12 @@ export class FaultPlan {
     const started = seen.flatMap((one) => one.places.map(({ contract }) => contract));
     return places.some(({ contract }) => !started.includes(contract) && mayFollowFault(contract, this.#options.system));
   }
+}
+
+function movesLines(moves: readonly boolean[]): readonly string[] {
+  const count = moves.filter(Boolean).length;
+  if (count > 0) return [`a role moved to another member in ${count} of ${moves.length} scenarios with faults`];
+  return moves.length === 0 ? [] : ['no fault moved a role to another member; if a failover takes longer, raise --outage'];
 }
 
 const eventCount = (contract: Contract, arrow: number, stretch: Stretch | undefined): number =>

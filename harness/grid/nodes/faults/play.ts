@@ -18,7 +18,7 @@ import { Ambush, type Struck } from './ambush.ts';
 import type { Evidence } from './evidence.ts';
 import type { Fault } from './fault.ts';
 import { findingsOf, isAmong, NOTHING, type Findings } from './findings.ts';
-import { leadingNode } from './leading-node.ts';
+import { hasRoleMoved, leadingNode } from './leading-node.ts';
 import { BETWEEN_CLIENTS } from './points.ts';
 import { heal, strike } from './strike.ts';
 import { besideAmbushes, betweenAmbushes } from './turns.ts';
@@ -58,8 +58,8 @@ class FaultPlay {
   #last: readonly ClientEnd[] = [];
   #unstruck: Fault | undefined;
   #stuck: string | null = null;
-  /** The node whose fault has not healed yet. */
-  #down: Node | undefined;
+  /** The nodes whose fault has not healed yet. */
+  #down: readonly Node[] = [];
   /** The most by which a fault has lasted longer than planned. */
   #lateMs = 0;
   #lastLook: Look | undefined;
@@ -76,7 +76,8 @@ class FaultPlay {
     if (this.#events.length === 0) return { ...this.#first, square: this.#square, unstruck: this.#unstruck };
     if (this.#goesOn) await this.#recover();
     const { observation, texts } = await this.#look();
-    return this.#lateMs > LATE_MAX_MS && texts.length > 0 ? undefined : observation;
+    if (this.#lateMs > LATE_MAX_MS && texts.length > 0) return undefined;
+    return { ...observation, hasRoleMoved: hasRoleMoved(this.#cluster, this.#first, observation) };
   }
 
   /** After a node has ended or failed to restart, its clients would only wait. */
@@ -85,7 +86,7 @@ class FaultPlay {
   }
 
   get #exited(): readonly Node[] {
-    return this.#cluster.nodes.filter((node) => node.exit !== undefined && node !== this.#down);
+    return this.#cluster.nodes.filter((node) => node.exit !== undefined && !this.#down.includes(node));
   }
 
   get #nowMs(): number {
@@ -105,7 +106,7 @@ class FaultPlay {
     await cluster.wait(fault.ms / 2);
     if (mayOverlap) void this.#startClient('during');
     await cluster.wait(Math.max(0, endMs - this.#nowMs));
-    const healedMs = await this.#heal(fault, struck.node);
+    const healedMs = await this.#heal(fault);
     this.#lateMs = Math.max(this.#lateMs, healedMs - endMs);
     if (!mayOverlap) await Promise.all(this.#running);
   }
@@ -120,13 +121,14 @@ class FaultPlay {
     await this.#strike(fault, { node, ...this.#evidence.endOf(node.name) });
     await cluster.wait(fault.ms);
     await this.#watch(NOTHING, this.#nowMs + cluster.setting.system.waitMs);
-    await this.#heal(fault, node);
+    await this.#heal(fault);
   }
 
   /** Sends clients until one comes to the place. If none reaches its member, another member has that part in this cluster. */
   async #strikeAtPlace(fault: Fault): Promise<Struck | undefined> {
     const tries = TRIES_PER_MEMBER * Math.max(...Object.values(this.#square.counts));
     await Promise.all(this.#running);
+    await this.#followRole();
     for (let left = tries; left >= 0 && this.#goesOn; left--) {
       const struck = await besideAmbushes(() => this.#ambush(left > 0 ? fault : { ...fault, member: undefined }));
       if (struck !== undefined) return struck;
@@ -146,22 +148,32 @@ class FaultPlay {
     this.#clients.push(...this.#clients.splice(-1).map((client) => ({ ...client, turn })));
   }
 
-  async #strike({ kind, point }: Fault, { node, log, line }: Struck): Promise<void> {
-    this.#down = node;
-    this.#events.push({ kind, node: node.name, detail: point.label, ms: this.#nowMs, log, line });
-    if (!(await strike(kind, node, this.#cluster)))
+  async #followRole(): Promise<void> {
+    if (this.#goesOn && !(await this.#evidence.followRole()))
+      this.#stuck = 'after the fault, no member served a run of the drawn shape; if that takes longer, raise --wait-timeout';
+  }
+
+  async #strike(fault: Fault, { node, log, line }: Struck): Promise<void> {
+    const { kind, point, failover } = fault;
+    const peers = this.#cluster.nodes.filter((one) => one !== node && one.settings === node.settings);
+    this.#down = failover?.id === 'all' ? [node, ...peers] : [node];
+    for (const { name } of this.#down)
+      this.#events.push({ kind, node: name, detail: point.label, ms: this.#nowMs, log, line });
+    if (!(await strike(fault, this.#down, this.#cluster)))
       this.#stuck = `the ${kind} of ${node.name} missed a process; run all of them as the user who runs asdrawn`;
   }
 
   /** Returns when we had done our part, after which a node may still need time to start. */
-  async #heal({ kind }: Fault, node: Node): Promise<number> {
+  async #heal({ kind }: Fault): Promise<number> {
     await this.#evidence.read();
-    const place = { node: node.name, detail: '', ...this.#evidence.endOf(node.name) };
-    await heal(kind, node, this.#cluster);
+    const places = this.#down.map(({ name }) => ({ node: name, detail: '', ...this.#evidence.endOf(name) }));
+    this.#evidence.noteHealing();
+    await heal(kind, this.#down, this.#cluster);
     const healedMs = this.#nowMs;
-    if (kind === 'crash' && this.#stuck === null) await this.#restart(node);
-    this.#down = undefined;
-    this.#events.push({ ...place, kind: kind === 'crash' ? 'restart' : 'heal', ms: this.#nowMs });
+    if (kind === 'crash' && this.#stuck === null) await Promise.all(this.#down.map((node) => this.#restart(node)));
+    this.#down = [];
+    for (const place of places)
+      this.#events.push({ ...place, kind: kind === 'crash' ? 'restart' : 'heal', ms: this.#nowMs });
     return healedMs;
   }
 
@@ -182,6 +194,7 @@ class FaultPlay {
     const recoveredMs = this.#nowMs + RECOVERY_MS;
     await Promise.all(this.#running);
     await cluster.tell({ kind: 'end-delays' });
+    await this.#followRole();
     // A last client that failed early would count as one during the fault.
     if (isBetweenClients(this.#facts())) await cluster.wait(RECOVERY_MS);
     const known = await this.#settle(NOTHING, recoveredMs);

@@ -9,7 +9,6 @@ import { Stretch } from '../history.ts';
 import { observationOf, outcomeOf, type Outcome, type Served } from '../observe.ts';
 import { recordingOf, violatesWhateverFollows, type Observation } from '../recording.ts';
 import { isPlain, plainSquare, withHold, type NodeSquare } from '../scenarios.ts';
-import { hasAnyRoles } from '../system.ts';
 import { holdText, SHORT_HOLD_MS, type Hold } from './hold.ts';
 import { Holding } from './holding.ts';
 import { MemberSearch } from './member-search.ts';
@@ -21,11 +20,6 @@ const LOOK_AGAIN_MS = 100;
 const IDLE_MS = 1100;
 const TRIES = 3;
 
-const NO_FAULTS = {
-  text: 'faults (with "roles", they need a log; add "trace: logs" beside "nodes")',
-  subject: 'faults',
-};
-
 /** On a busy machine, some of many clients may time out before they send anything. They have promised nothing. */
 function askingClients(clients: ClientsRun['clients'], { messages }: WireRecord): ClientsRun['clients'] {
   const sent = new Set(messages.flatMap(({ runs = [] }) => runs));
@@ -35,8 +29,8 @@ function askingClients(clients: ClientsRun['clients'], { messages }: WireRecord)
 
 export class WirePlayer {
   readonly recorder: WireRecorder;
+  readonly members: MemberSearch;
   readonly #cluster: Cluster;
-  readonly #members: MemberSearch;
   #served: Served;
   #isCalibrated = false;
   /** A hold or a delay may have moved a role. */
@@ -45,7 +39,7 @@ export class WirePlayer {
   constructor(served: Served) {
     [this.#served, this.#cluster] = [served, served.cluster];
     this.recorder = new WireRecorder(served.cluster);
-    this.#members = new MemberSearch(served.cluster, this.recorder, () => this.#hasDrawnShape());
+    this.members = new MemberSearch(served.cluster, this.recorder, () => this.#hasDrawnShape());
   }
 
   /** `first` is the client that has run while the trace was still open. */
@@ -69,10 +63,10 @@ export class WirePlayer {
 
   /** Two clients in a row show the usual kinds of message. Between them, the links show their heartbeats if that is needed. */
   async #calibrate(square: NodeSquare, first: ClientsRun | undefined): Promise<Outcome> {
-    const { contracts, system } = this.#cluster.setting;
-    const hasRoles = this.#members.candidates.length > 0;
+    const { contracts } = this.#cluster.setting;
+    const hasRoles = this.members.candidates.length > 0;
     if (hasRoles) this.recorder.dropLast();
-    await this.#members.findFirst();
+    await this.members.findFirst();
     const earlier = first !== undefined && !hasRoles ? first : await this.#run(square);
     const outcome = await this.#watch(earlier, 0);
     if (earlier.clients.some(({ exit }) => exit !== 0)) return outcome;
@@ -82,10 +76,7 @@ export class WirePlayer {
       await this.#cluster.wait(IDLE_MS);
     }
     const second = await this.#run(square);
-    const both = await this.#watch({ ...second, clients: [...earlier.clients, ...second.clients] }, 0);
-    const unplayed =
-      system.roles.some(({ survives }) => survives.length > 0) && hasAnyRoles(system) ? NO_FAULTS : undefined;
-    return { ...both, observation: { ...both.observation, unplayed } };
+    return this.#watch({ ...second, clients: [...earlier.clients, ...second.clients] }, 0);
   }
 
   /** An order that is wrong without any hold may be luck. A hold shows it at each replay. */
@@ -102,7 +93,7 @@ export class WirePlayer {
   /** A hold that does not take is tried again, and so is a failure during which a role has moved. */
   async #playWithRoles(square: NodeSquare): Promise<Outcome> {
     for (let tries = 1; ; tries++) {
-      const isFound = !this.#wasDisturbed || (await this.#members.findAgain());
+      const isFound = !this.#wasDisturbed || (await this.members.findAgain());
       const outcome = await this.#playOnce(square);
       const kept = isFound ? await this.#unlessRoleMoved(outcome) : undefined;
       if (kept !== undefined && (kept.observation.unplayed === undefined || tries === TRIES)) return kept;
@@ -119,7 +110,7 @@ export class WirePlayer {
   /** After an election, the run has another shape than the drawn one. What came during the hold is still checked. */
   async #unlessRoleMoved(outcome: Outcome): Promise<Outcome | undefined> {
     const record = this.recorder.record();
-    if (outcome.failures.length === 0 || (await this.#members.hasStayed())) return outcome;
+    if (outcome.failures.length === 0 || (await this.members.hasStayed())) return outcome;
     this.#wasDisturbed = true;
     const { startMs = Infinity, hold } = record.scenarios.at(-1) ?? {};
     // A member that catches up gets its messages again, which would bring its runs into a later check.
@@ -145,7 +136,7 @@ export class WirePlayer {
     const [place] = holdPlacesOf([hold.point], recorder.facts());
     await recorder.begin(square.schedule, { isDisturbed: true });
     const asked = cluster.askedMember?.name;
-    const peerLinks = this.#members.candidates.map(({ name }) => `${name}:${asked}`);
+    const peerLinks = this.members.candidates.map(({ name }) => `${name}:${asked}`);
     const violates = (): boolean => this.#violates(this.#observe({ square, clients: [], hasReached: true }, []));
     const holding = place && new Holding(hold, place, { cluster, recorder, peerLinks, violates });
     const run = await (holding?.during(() => runClients(cluster, square)) ?? runClients(cluster, square));

@@ -22,6 +22,8 @@ interface Played extends Omit<WireScenario, 'clients'> {
 
 export class WireRecorder {
   readonly #cluster: Cluster;
+  /** By run: the time from which its messages are left out. */
+  readonly #forgotten = new Map<string, number>();
   readonly #messages = new Map<number, WireMessage>();
   readonly #played: Played[] = [];
   /** Lines count down, so that they have no `id` of a message. */
@@ -57,6 +59,11 @@ export class WireRecorder {
   /** Drops the scenario that began at this time, and all later ones. */
   dropSince(startMs: number): void {
     for (const one of this.#played) one.isDropped ||= one.startMs >= startMs;
+  }
+
+  /** Leaves out the messages of these runs from this time on, also those that are still to come. */
+  forget(runs: readonly string[], sinceMs: number): void {
+    for (const run of runs) this.#forgotten.getOrInsert(run, sinceMs);
   }
 
   noteHold(hold: WireHold): void {
@@ -98,8 +105,9 @@ export class WireRecorder {
     const scenarios = this.#played.flatMap(({ isDropped, firstClient, ...scenario }, at) =>
       isDropped ? [] : { ...scenario, clients: clients.slice(firstClient, this.#played[at + 1]?.firstClient) },
     );
-    const isKept = ({ readMs }: WireMessage): boolean =>
-      this.#played.findLast(({ startMs }) => startMs <= readMs)?.isDropped === false;
+    const isKept = (message: WireMessage): boolean =>
+      this.#played.findLast(({ startMs }) => startMs <= message.readMs)?.isDropped === false &&
+      !this.#isForgotten(message, scenarios);
     return {
       nodes: this.#cluster.nodesByParticipant(),
       groups: members,
@@ -108,6 +116,14 @@ export class WireRecorder {
       scenarios,
       messages: [...this.#messages.values()].filter(isKept).sort((one, other) => one.readMs - other.readMs),
     };
+  }
+
+  /** A message without an ID is forgotten with the last client of its scenario. */
+  #isForgotten({ readMs, runs }: WireMessage, scenarios: readonly WireScenario[]): boolean {
+    const isOver = (run: string): boolean => readMs > Number(this.#forgotten.get(run));
+    if (runs !== undefined) return runs.some(isOver);
+    const clients = scenarios.findLast(({ startMs }) => startMs <= readMs)?.clients ?? [];
+    return clients.length > 0 && clients.every(({ id }) => isOver(id));
   }
 
   facts(): WireFacts {
