@@ -47,8 +47,15 @@ function isResend(request: Found, earlier: Earlier, run: WireRun, diagram: WireD
   const { rules = [] } = diagram.contract;
   if (rules.some((rule) => rule.kind === 'once' && arrow.target.arrows.includes(rule.arrow))) return false;
   if (isSpare && (run.scenario.isDisturbed || followsUndrawnRequest(request, run))) return true;
+  if (earlier.last[0].message.text !== message.text) return false;
   const isAwaited = repliesTo(arrow, diagram).length > 0 && (isSpare || run.scenario.isDisturbed);
-  return isAwaited && earlier.last[0].message.text === message.text && isUnanswered(request, earlier, run);
+  return isAwaited && (isUnanswered(request, earlier, run) || followsClientResend(request, run));
+}
+
+/** A node may do all its work again for a client that has asked again. That is no further pass of a loop. */
+function followsClientResend({ message }: Found, { found: [first, ...later], scenario }: WireRun): boolean {
+  const resends = later.filter((one) => one.arrow === first?.arrow && one.message.text === first.message.text);
+  return scenario.isDisturbed && resends.some((one) => one.message.readMs < message.readMs);
 }
 
 const isUnanswered = ({ message }: Found, { last }: Earlier, run: WireRun): boolean =>

@@ -26,7 +26,10 @@ export function heldArrowsOf(contract: Contract, facts: WireFacts): readonly Hel
   const byClient = [...Map.groupBy(wire.runs, ({ client }) => client).values()]
     .filter((runs) => runs.every(({ scenario }) => teaches(scenario)))
     .map((runs) => runs.flatMap(({ found }) => found));
+  // A poll that is held cannot be told from those that get nothing. Its reply is held in its place.
+  const polls = byClient.flat().flatMap(({ arrow, message }) => (wire.links.isPoll(message) ? arrow : []));
   const awaited = diagram.arrows
+    .filter((arrow) => !polls.includes(arrow))
     .filter((arrow) => !isOfClient(arrow) && !isToItself(arrow))
     .filter((arrow) => byClient.length > 0 && byClient.every((found) => found.some((one) => one.arrow === arrow)))
     .filter((arrow) =>

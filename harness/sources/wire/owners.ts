@@ -13,6 +13,8 @@ export class Links {
   readonly #byLink: ReadonlyMap<string, readonly WireMessage[]>;
   /** By connection of a client: the IDs that it has sent on it. */
   readonly #connectionIds = new Map<number, readonly string[]>();
+  /** By HTTP request: the IDs in its response. A worker that polls learns its run only from that. */
+  readonly #answerIds: ReadonlyMap<number | undefined, readonly string[] | undefined>;
   /** Each link with each kind of message that it carries while there is no client. */
   readonly #idleKinds: ReadonlySet<string>;
   /** Each connection with each node that has sent lines or chunks on it. */
@@ -25,6 +27,7 @@ export class Links {
     this.#byLink = Map.groupBy(messages, linkOf);
     for (const { from, connection, runs } of messages)
       if (from === WIRE_CLIENT && runs !== undefined) this.#connectionIds.getOrInsert(connection, runs);
+    this.#answerIds = new Map(messages.map(({ answers, runs }) => [answers, runs]));
     this.#speakers = new Set(
       messages.flatMap(({ connection, from, form }) => (form === 'http' ? [] : `${connection} ${from}`)),
     );
@@ -60,6 +63,11 @@ export class Links {
     return this.#idsOf(message).includes(id);
   }
 
+  /** Whether only its response says whose it is. */
+  isPoll({ id, runs }: WireMessage): boolean {
+    return runs === undefined && this.#answerIds.get(id) !== undefined;
+  }
+
   /** Whether it has only the IDs of other clients of its scenario. */
   isOfOthers(message: WireMessage, client: WireClient): boolean {
     return !this.hasId(message, client) && this.#clientsAt(message).some((other) => this.hasId(message, other));
@@ -72,7 +80,8 @@ export class Links {
   }
 
   #idsOf(message: WireMessage): readonly string[] {
-    return (hasClient(message) ? this.#connectionIds.get(message.connection) : message.runs) ?? [];
+    if (hasClient(message)) return this.#connectionIds.get(message.connection) ?? [];
+    return message.runs ?? this.#answerIds.get(message.id) ?? [];
   }
 
   #clientsAt({ readMs }: WireMessage): readonly WireClient[] {

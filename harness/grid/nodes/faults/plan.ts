@@ -140,7 +140,10 @@ export class FaultPlan {
     const mayFailOver = role.roles !== undefined && Number(counts[role.id]) > 1;
     const failovers = mayFailOver && nth === 1 && point !== BETWEEN_CLIENTS ? FAILOVERS : [];
     const [side] = this.#sidesOf(kind);
-    return [...usual, ...failovers.filter((one) => one.kind === kind).map((failover) => ({ ...fault, side, failover }))];
+    return [
+      ...usual,
+      ...failovers.filter((one) => one.kind === kind).map((failover) => ({ ...fault, side, failover })),
+    ];
   }
 
   #everywhere(point: Point): readonly Occurrence[] {
@@ -182,7 +185,9 @@ export class FaultPlan {
 function movesLines(moves: readonly boolean[]): readonly string[] {
   const count = moves.filter(Boolean).length;
   if (count > 0) return [`a role moved to another member in ${count} of ${moves.length} scenarios with faults`];
-  return moves.length === 0 ? [] : ['no fault moved a role to another member; if a failover takes longer, raise --outage'];
+  return moves.length === 0
+    ? []
+    : ['no fault moved a role to another member; if a failover takes longer, raise --outage'];
 }
 
 const eventCount = (contract: Contract, arrow: number, stretch: Stretch | undefined): number =>

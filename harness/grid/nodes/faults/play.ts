@@ -150,7 +150,8 @@ class FaultPlay {
 
   async #followRole(): Promise<void> {
     if (this.#goesOn && !(await this.#evidence.followRole()))
-      this.#stuck = 'after the fault, no member served a run of the drawn shape; if that takes longer, raise --wait-timeout';
+      this.#stuck =
+        'after the fault, no member served a run of the drawn shape; if that takes longer, raise --wait-timeout';
   }
 
   async #strike(fault: Fault, { node, log, line }: Struck): Promise<void> {

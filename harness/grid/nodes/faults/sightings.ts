@@ -17,7 +17,7 @@ export const sightingsOf = ({ places }: Point, trace: Trace, groups: StatedGroup
       stuck: 'not over',
     });
     return instances.map(({ timeline = [] }) =>
-      timeline.filter((row) => arrows.includes(row.arrow ?? -1)).map(({ event }) => event),
+      timeline.filter((row) => arrows.includes(row.arrow ?? -1) && !row.violating).map(({ event }) => event),
     );
   });
 

@@ -16,6 +16,15 @@ import type { WireRecorder } from './recorder.ts';
 
 const LOG = 'wire.json';
 
+/** An answer counts only if its client ends well, but a fault must strike before the client gets it. */
+const asIfServed = (record: WireRecord): WireRecord => ({
+  ...record,
+  scenarios: record.scenarios.map((scenario) => ({
+    ...scenario,
+    clients: scenario.clients.map((client) => ({ ...client, exit: client.exit ?? '0' })),
+  })),
+});
+
 export class WireEvidence implements Evidence {
   readonly mayOverlap: boolean;
   readonly #served: Served;
@@ -66,7 +75,7 @@ export class WireEvidence implements Evidence {
   }
 
   latest(): Trace {
-    return (this.#latest ??= this.#stretchOf(this.#recorder.record(), []).read().trace);
+    return (this.#latest ??= this.#stretchOf(asIfServed(this.#recorder.record()), []).read().trace);
   }
 
   lineOf({ line }: Sighting): Line | undefined {
