@@ -94,6 +94,25 @@ for (const signal of ['SIGINT', 'SIGKILL'] as const)
     }),
   );
 
+const TRIAL = join(import.meta.dirname, 'testdata/faults-trial');
+
+for (const [claim, system, bug, args, exit, text] of [
+  ['a poll is found by the ID in its response', 'printq', '', 'clients=1/hold:first@job=500', 0, '7 of 7 arrows'],
+  ['work after a failed call violates', 'printq', 'done-anyway', 'clients=1/hold:first@printed=2500', 1, 'mark done'],
+  ['a fault strikes at an answer in a line', 'ledger', '', 'backup=2/crash:primary@committed:before=300', 3, 'restarted'],
+  ['work for a resend is no further pass', 'seats', '', 'clients=1/hold:first@ticket=2500', 0, '6 of 6 arrows'],
+  ['an early answer beside such loops violates', 'seats', 'confirm-anyway', 'clients=1/hold:first@ticket=2500', 1, 'held'],
+] as const)
+  together(claim, () =>
+    inCopyOf(join(TRIAL, system), async (folder) => {
+      const config = readFileSync(join(folder, CONFIG), 'utf8').replaceAll(/\bnode (?=\w+\.js)/g, `BUG=${bug} node `);
+      writeFileSync(join(folder, CONFIG), config);
+      const diagram = system === 'seats' ? 'flow.advised.mmd' : 'flow.mmd';
+      const { code, output } = await runIn(folder, ['conformance', diagram, '--config', CONFIG, '--replay', args]);
+      expect([code, output]).toEqual([exit, expect.stringContaining(text)]);
+    }),
+  );
+
 const WIRE_FAULTS = [
   ['', 'crash:store@invalidate:before=300', 0],
   ['', 'crash:cache-2@invalidated:before=300', 0],

@@ -84,6 +84,7 @@ together(
     expect([code, output]).toEqual(
       result(1, /fault: crash of store at "\w+\(write\)", then store restarted\n +clients: r/),
     );
+    expect(output).toMatch(/fails under a fault, in 1 of/);
     const [kept = ''] = readdirSync(join(folder, '.asdrawn/grid')).filter((name) => output.includes(name));
     const checked = await runIn(folder, ['check', 'put.mmd', '--trace', join(folder, '.asdrawn/grid', kept)]);
     expect([checked.code, checked.output]).toEqual(result(1, /the run was confirmed \(after the crash of store/));
@@ -107,7 +108,16 @@ together(
 together(
   'a node that does not start again has not recovered',
   withSystem({ Store: `mkdir {dir}/lock && ${STORE}` }, async (run) => {
-    expect(await run('--replay', 'crash:store@put=300')).toEqual(result(1, /did not recover: store ended with 1/));
+    expect(await run('--replay', 'crash:store@put=300')).toEqual(
+      result(1, /1 of \d+ \w+: the system did not recover: store ended with 1/),
+    );
+  }),
+);
+
+together(
+  'a failure to recover that does not repeat leaves the scenario undecided',
+  withSystem({ Store: `mkdir {dir}/lock || ! mkdir failed-once && ${STORE}` }, async (run) => {
+    expect(await run('--replay', 'crash:store@put=300')).toEqual(result(3, /the system recovered in only one/));
   }),
 );
 

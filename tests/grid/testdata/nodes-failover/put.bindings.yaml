@@ -1,0 +1,1 @@
+accept: { stopped-run: all }
