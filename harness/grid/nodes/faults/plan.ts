@@ -110,7 +110,8 @@ export class FaultPlan {
     const drawn = this.#options.points.filter(({ roles }) => this.#roles.some(({ id }) => roles.includes(id)));
     const unseen = drawn.filter((point) => !this.#clientless.has(point) && this.#everywhere(point).length === 0);
     const spared = this.#roles
-      .filter(({ id, participant }) => !this.#struck.has(participant) && drawn.some(({ roles }) => roles.includes(id)))
+      .filter(({ participants }) => this.#struck.isDisjointFrom(new Set(participants)))
+      .filter(({ id }) => drawn.some(({ roles }) => roles.includes(id)))
       .filter((role) => role.survives.some((kind) => this.#obstacleTo(kind, role) === undefined));
     return [
       ...ofKinds,
