@@ -53,9 +53,10 @@ function isResend(request: Found, earlier: Earlier, run: WireRun, diagram: WireD
 }
 
 /** A node may do all its work again for a client that has asked again. That is no further pass of a loop. */
-function followsClientResend({ message }: Found, { found: [first, ...later], scenario }: WireRun): boolean {
-  const resends = later.filter((one) => one.arrow === first?.arrow && one.message.text === first.message.text);
-  return scenario.isDisturbed && resends.some((one) => one.message.readMs < message.readMs);
+function followsClientResend({ message }: Found, { found: [first, ...later] }: WireRun): boolean {
+  if (first?.arrow.most !== 1 || first.message.form === 'binary' || first.message.from !== WIRE_CLIENT) return false;
+  const resends = later.filter((one) => one.arrow === first.arrow && one.message.text === first.message.text);
+  return resends.some((one) => one.message.readMs <= message.readMs);
 }
 
 const isUnanswered = ({ message }: Found, { last }: Earlier, run: WireRun): boolean =>

@@ -19,8 +19,6 @@ export class Lessons {
   readonly pairings: Pairing[] = [];
   /** The arrows that some message has shown without its run's ID. */
   readonly withoutId = new Set<WireArrow>();
-  /** The client sends the same request twice in a row, so that is no resend. */
-  repeatsRequests = false;
   readonly #statuses = new Map<WireArrow, Set<number | undefined>>();
 
   learn(pairing: Pairing): void {

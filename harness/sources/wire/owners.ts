@@ -3,6 +3,7 @@ import { countWhile } from '../../core/base/collections/index.ts';
 import { isHeartbeat } from '../../core/base/words/index.ts';
 import { WIRE_CLIENT, type WireClient, type WireMessage, type WireRecord } from '../../core/trace/index.ts';
 import { kindOf } from './kinds.ts';
+import { teaches } from './lessons.ts';
 
 const linkOf = ({ from, to }: Pick<WireMessage, 'from' | 'to'>): string => `${from}\n${to}`;
 
@@ -61,6 +62,16 @@ export class Links {
   /** Whether the message, or a client's connection as a whole, has this client's ID. */
   hasId(message: WireMessage, { id }: WireClient): boolean {
     return this.#idsOf(message).includes(id);
+  }
+
+  /** Whether each undisturbed client sends such a request twice. A single one may have timed out, as on a busy machine. */
+  isUsuallyRepeated(request: WireMessage): boolean {
+    const isAlike = (one: WireMessage): boolean => one.from === WIRE_CLIENT && kindOf(one) === kindOf(request);
+    return this.#record.scenarios
+      .filter(teaches)
+      .flatMap(({ clients }) => clients.map((client) => this.of(client).filter(isAlike)))
+      .filter((own) => own.length > 0)
+      .every((own) => new Set(own.map(({ text }) => text)).size < own.length);
   }
 
   /** Whether only its response says whose it is. */

@@ -10,7 +10,7 @@ import {
 } from '../../core/trace/index.ts';
 import { diagramOn, isOnRoute, isReply, repliesTo, type WireArrow, type WireDiagram } from './arrows.ts';
 import { moveUnsureReplies } from './late-replies.ts';
-import { Lessons, teaches } from './lessons.ts';
+import { Lessons } from './lessons.ts';
 import { Links } from './owners.ts';
 import { findReply } from './replies.ts';
 import { findRequests } from './requests.ts';
@@ -57,7 +57,7 @@ function runsOf(client: WireClient, scenario: WireScenario, context: Context): r
       return findRequests(onRoute, arrows, { client, scenario }, context);
     })
     .sort((one, other) => one.message.readMs - other.message.readMs);
-  const runs = (ofClient.length === 0 ? [[]] : cutRequests(requests, scenario, context)).map((found, ordinal) => {
+  const runs = (ofClient.length === 0 ? [[]] : cutRequests(requests, context)).map((found, ordinal) => {
     const id = ordinal === 0 ? client.id : `${client.id}.${ordinal + 1}`;
     return { id, ordinal, client, scenario, found, messages: [], errors: [], unusual: [] };
   });
@@ -71,7 +71,7 @@ function runsOf(client: WireClient, scenario: WireScenario, context: Context): r
 }
 
 /** A further first arrow begins a run, unless it is a resend or is drawn in a loop. */
-function cutRequests(requests: readonly Found[], scenario: WireScenario, { diagram, lessons }: Context): Found[][] {
+function cutRequests(requests: readonly Found[], { diagram, links }: Context): Found[][] {
   const own = diagram.arrows.filter(isFromClient);
   const isFirst = ({ message, most }: WireArrow): boolean =>
     most === 1 &&
@@ -80,10 +80,9 @@ function cutRequests(requests: readonly Found[], scenario: WireScenario, { diagr
   for (const request of requests) {
     const last = runs.at(-1);
     const isSame = last?.[0]?.message.text === request.message.text;
-    const isResend = request.message.form === 'binary' || (isSame && scenario.isDisturbed && !lessons.repeatsRequests);
+    const isResend = request.message.form === 'binary' || (isSame && !links.isUsuallyRepeated(request.message));
     if (last === undefined || (isFirst(request.arrow) && !isResend)) runs.push([request]);
     else last.push(request);
-    if (teaches(scenario) && isSame) lessons.repeatsRequests = true;
   }
   return runs;
 }

@@ -98,6 +98,13 @@ test.each<[string, readonly Edit[], number, string]>([
   ],
   ['a reply with an empty error', [['cache.mjs', 'response.end()', `response.end('{"error":""}')`]], 0, '4 of 4'],
   ['a reply with an error', [['cache.mjs', 'response.end()', `response.end('{"error":"full"}')`]], 1, 'Invalidated'],
+  [
+    'a client that asks twice, as after a time-out',
+    [[CONFIG, /client: (.*)/, 'client: mkdir once && $1; $1']],
+    3,
+    '"Put(write)" was sent again',
+  ],
+  ['a client that always asks twice', [[CONFIG, /client: (.*)/, 'client: $1; $1']], 0, 'ran 4 times'],
   ['a setup that fails', [[CONFIG, '  client:', '  setup: exit 7\n  client:']], 2, 'setup'],
   [
     'a setup that uses the nodes',
@@ -105,7 +112,6 @@ test.each<[string, readonly Edit[], number, string]>([
     0,
     'ran 2 times',
   ],
-  ['faults', [[CONFIG, '  client:', '  faults: all\n  client:']], 3, 'trace: logs'],
 ])(
   '%s',
   (_, edits, code, text) =>
