@@ -26,9 +26,7 @@ together('correct members pass, and the result says that a role has moved', asyn
   const played = await play('crash, partition', 'crash', '--quick', '--slow', '10ms', '--fuzz', '1');
   expect(played.result).toEqual(result(0, /a role moved to another member in \d+ of \d+ scenarios with faults/));
   const crashedIn = (id: string) =>
-    played.records
-      .find(({ file }) => file.includes(`clients=1_${id}=`))
-      ?.events.filter(({ kind }) => kind === 'crash');
+    played.records.find(({ file }) => file.includes(`clients=1_${id}=`))?.events.filter(({ kind }) => kind === 'crash');
   expect(crashedIn('crash_peer_append_before_long')).toHaveLength(1);
   expect(crashedIn('crash_peer_append_before_all')).toHaveLength(3);
 });

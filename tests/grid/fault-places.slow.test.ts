@@ -99,15 +99,37 @@ const TRIAL = join(import.meta.dirname, 'testdata/faults-trial');
 for (const [claim, system, bug, args, exit, text] of [
   ['a poll is found by the ID in its response', 'printq', '', 'clients=1/hold:first@job=500', 0, '7 of 7 arrows'],
   ['work after a failed call violates', 'printq', 'done-anyway', 'clients=1/hold:first@printed=2500', 1, 'mark done'],
-  ['a fault strikes at an answer in a line', 'ledger', '', 'backup=2/crash:primary@committed:before=300', 3, 'restarted'],
+  [
+    'a fault strikes at an answer in a line',
+    'ledger',
+    '',
+    'backup=2/crash:primary@committed:before=300',
+    3,
+    'restarted',
+  ],
+  [
+    'a retry under a new key blocks',
+    'seats',
+    'fresh-ref',
+    'disconnect:inventory@seat-number:before=50',
+    3,
+    'other content',
+  ],
   ['work for a resend is no further pass', 'seats', '', 'clients=1/hold:first@ticket=2500', 0, '6 of 6 arrows'],
-  ['an early answer beside such loops violates', 'seats', 'confirm-anyway', 'clients=1/hold:first@ticket=2500', 1, 'held'],
+  [
+    'an early answer beside such loops violates',
+    'seats',
+    'confirm-anyway',
+    'clients=1/hold:first@ticket=2500',
+    1,
+    'held',
+  ],
 ] as const)
   together(claim, () =>
     inCopyOf(join(TRIAL, system), async (folder) => {
       const config = readFileSync(join(folder, CONFIG), 'utf8').replaceAll(/\bnode (?=\w+\.js)/g, `BUG=${bug} node `);
       writeFileSync(join(folder, CONFIG), config);
-      const diagram = system === 'seats' ? 'flow.advised.mmd' : 'flow.mmd';
+      const diagram = args.includes('@ticket') ? 'flow.advised.mmd' : 'flow.mmd';
       const { code, output } = await runIn(folder, ['conformance', diagram, '--config', CONFIG, '--replay', args]);
       expect([code, output]).toEqual([exit, expect.stringContaining(text)]);
     }),

@@ -5,7 +5,7 @@ import { shownBy } from '../../core/contract/index.ts';
 import { subjectOf, type Note } from '../../core/verdict/index.ts';
 import { isOnRoute, isReply, isToItself, mayWaitFor, type WireArrow } from './arrows.ts';
 import { assignedValuesOf } from './assigned.ts';
-import { followsUndrawnRequest } from './attempts.ts';
+import { followsUndrawnRequest, type Exchange } from './attempts.ts';
 import type { RunReading } from './events.ts';
 import { kindOf } from './kinds.ts';
 import type { Found, WireReading, WireRun } from './types.ts';
@@ -22,6 +22,7 @@ const MAKERS: readonly NoteMaker[] = [
   undrawnErrors,
   otherWords,
   resends,
+  changedResends,
 ];
 
 export const notesOf: NoteMaker = (readings, wire) => MAKERS.flatMap((make) => make(readings, wire));
@@ -126,6 +127,23 @@ function resends(readings: readonly RunReading[]): readonly Note[] {
     ({ run, exchanges }) =>
       exchanges.flatMap(({ attempts }) => attempts.slice(1).filter((one) => isUnprovoked(one, run))),
     ({ arrow }) => ({ kind: 'second-send', text: `${quoted(arrow)} was sent again, although nothing was delayed` }),
+  );
+}
+
+/** A retry under a new key does its work twice, although its receiver removes duplicates. */
+function changedResends(readings: readonly RunReading[]): readonly Note[] {
+  const changedIn = ({ attempts }: Exchange): readonly Found[] => {
+    const [first, ...others] = attempts.filter(({ message }) => message.deliveredMs !== undefined);
+    const mayDiffer = first?.message.form === 'binary' || first?.arrow.message.idempotent !== undefined;
+    return mayDiffer ? [] : others.filter(({ message }) => message.text !== first?.message.text);
+  };
+  return byArrow(
+    readings.filter(({ run }) => run.scenario.isDisturbed),
+    ({ exchanges }) => exchanges.flatMap(changedIn),
+    ({ arrow }) => ({
+      kind: 'repeated-write',
+      text: `${quoted(arrow)} was sent again with other content, so its receiver may do the work twice`,
+    }),
   );
 }
 
