@@ -177,10 +177,12 @@ export class Cluster {
     return this.setting.proxies.ask({ ...order, cluster: this.#id });
   }
 
-  /** Waits until no message is held back, and then for a pause. */
-  async rest(): Promise<Traffic> {
+  /** Waits until no message is held back, and then for a pause. Heartbeats under a delay are always held, so that needs a limit. */
+  async rest(limitMs = Infinity): Promise<Traffic> {
+    const deadline = performance.now() + limitMs;
     for (let waitedMs = 0; ;) {
       const traffic = await this.tell({ kind: 'look' });
+      if (performance.now() > deadline) return traffic;
       waitedMs = traffic.held > 0 ? 0 : waitedMs + POLL_MS;
       if (waitedMs > REST_WAIT_MAX_MS || (traffic.held === 0 && traffic.quietMs >= REST_MS)) return traffic;
       await this.wait(POLL_MS);
