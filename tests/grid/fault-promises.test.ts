@@ -18,6 +18,8 @@ interface Scenario {
   readonly fault?: string;
   readonly binding?: string;
   readonly exits?: string;
+  /** The node whose log has whole seconds. */
+  readonly coarse?: string;
   readonly clients?: Record<string, Partial<FaultClient>>;
 }
 
@@ -45,6 +47,7 @@ function logsOf(runs: readonly string[]): Map<string, string> {
 function verdictOf({ arrows, good, groups = {} }: System, scenario: Scenario) {
   const { victim, last = good, fault = 'disconnect shop', binding, exits, clients = {} } = scenario;
   const logs = logsOf([good, victim, last]);
+  for (const [name, text] of logs) if (name === scenario.coarse) logs.set(name, text.replace(/\.\d+Z/g, 'Z'));
   const [kind, node = ''] = fault.split(' ');
   const strike = { kind, node, detail: 'an arrow', ms: 100, log: `${node}.log`, line: 1 } as FaultEvent;
   const record = faultRecordOf({
@@ -166,6 +169,12 @@ describe('the rules between runs hold', () => {
     expect(resultOf(once, { victim: TWICE, binding: 'duplicates: allow' })).toMatch(
       /^violates: .*breaks "once per orderId"/,
     );
+  });
+
+  test('"once per" needs no order, so whole seconds withdraw only the other violations', () => {
+    expect(resultOf(once, { victim: TWICE, coarse: 'bank' })).toMatch(/^violates: .*breaks "once per orderId"/);
+    const victim = 'shop place; shop charge; bank debit; shop paid; shop approved';
+    expect(verdictOf(once, { victim, coarse: 'bank' }).reason).toContain('whole seconds');
   });
 
   test('a value may be sent again or renewed, but may not go back after a restart', () => {

@@ -52,6 +52,8 @@ export const DECIDING = {
 export const INFORMING = {
   /** A node, caller, peer, line or order was guessed, and no event speaks against the guess. */
   assumed: 'assumes',
+  /** The lines of an arrow do not say which member is at one of its ends. */
+  'unnamed-member': 'assumes',
   /** The recording cannot show something, such as a status or a count. */
   unrecorded: 'assumes',
   /** A number of replicas was not compared in this trace. */

@@ -4,11 +4,10 @@ import type { LineDoubt, LineFacts } from '../../../core/trace/index.ts';
 import {
   instanceWithMissingEvidence,
   specWithMissingEvidence,
-  worstOf,
-  type ArrowVerdict,
   type SpecVerdict,
   type Violation,
 } from '../../../core/verdict/index.ts';
+import { withRuns } from '../proven-violations.ts';
 import { exampleOf, named } from './questions.ts';
 
 type Arrow = Contract['drawn'][number];
@@ -30,17 +29,7 @@ export function allowForLateLines(verdict: SpecVerdict, contract: Contract, { do
       : instanceWithMissingEvidence(run, reasonOf(first, contract));
   });
   if (instances.every((run, at) => run === verdict.instances[at])) return verdict;
-  const left = instances.flatMap(({ violations }) => violations);
-  const arrows = verdict.arrows.map((arrow): ArrowVerdict => {
-    const violations = left.filter((one) => one.arrow === arrow.index).length;
-    return {
-      ...arrow,
-      violations,
-      status: arrow.status === 'violates' && violations === 0 ? 'conforms' : arrow.status,
-    };
-  });
-  const outcome = worstOf(instances.map((run) => run.outcome));
-  return specWithMissingEvidence({ ...verdict, instances, arrows, outcome }, 'a one-way message may be logged late');
+  return specWithMissingEvidence(withRuns(verdict, instances), 'a one-way message may be logged late');
 }
 
 function reasonOf({ doubt, early }: LateLine, contract: Contract): string {

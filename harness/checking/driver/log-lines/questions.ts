@@ -4,6 +4,7 @@ import type { LogRecord } from '../../../core/trace/index.ts';
 import type { NoteKind } from '../../../core/verdict/index.ts';
 import { shownBy, type Contract } from '../../../core/contract/index.ts';
 import { showText } from '../../../core/base/secrets/index.ts';
+import type { IsProven } from '../proven-violations.ts';
 
 /**
  * One open point. `prevents` says which outcome it rules out: `any` verdict, a `pass`, a `violation`, or `nothing`. With
@@ -14,6 +15,8 @@ export interface Question {
   readonly arrows?: readonly number[];
   /** It explains no violation of a run that has one of these arrows. */
   readonly rivals?: readonly number[];
+  /** It explains none of these violations. If the verdict has one, it withdraws only the others. */
+  readonly spares?: IsProven;
   readonly text: string;
   /** Further notes, such as one for each wording. */
   readonly details?: readonly string[];

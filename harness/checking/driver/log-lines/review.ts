@@ -14,6 +14,7 @@ import {
   asNotes,
 } from '../../../core/verdict/index.ts';
 import { verdictOfResult } from '../../../sources/index.ts';
+import { provenPartOf } from '../proven-violations.ts';
 import {
   absentLabelQuestions,
   absentPhraseQuestions,
@@ -36,8 +37,9 @@ const IF_MISREAD = 'if a quoted line belongs to another flow, or is written late
 /** Adds what was guessed, and makes a verdict inconclusive that an open question could change. */
 export function reviewLines(checked: SpecVerdict, contract: Contract, facts: LineFacts | undefined): SpecVerdict {
   if (facts === undefined) return checked;
-  const verdict = allowForLateLines(checked, contract, facts);
-  const questions = questionsOf(verdict, contract, facts);
+  const whole = allowForLateLines(checked, contract, facts);
+  const questions = questionsOf(whole, contract, facts);
+  const verdict = questions.reduce(withSparedOnly, whole);
   const open = [
     ...questions,
     ...unsupportedGuesses(verdict, facts),
@@ -55,6 +57,9 @@ export function reviewLines(checked: SpecVerdict, contract: Contract, facts: Lin
     { kind, text: adviceFor(contract), isBackground: contract.binding === null },
   ]);
 }
+
+const withSparedOnly = (verdict: SpecVerdict, { spares, text }: Question): SpecVerdict =>
+  (spares && provenPartOf(verdict, spares, text)) ?? verdict;
 
 const questionsOf = (verdict: SpecVerdict, contract: Contract, facts: LineFacts): readonly Question[] => [
   ...startQuestions(facts, contract),
@@ -105,11 +110,12 @@ const notesOf = (
 const violationsOf = ({ instances }: SpecVerdict): readonly Violation[] =>
   instances.flatMap(({ violations }) => violations.slice(0, 1));
 
-function isOpen({ prevents, arrows, rivals = [] }: Question, verdict: SpecVerdict): boolean {
+function isOpen({ prevents, arrows, rivals = [], spares }: Question, verdict: SpecVerdict): boolean {
   const isExplained = ({ arrow, mustFollow, expected }: Violation): boolean =>
     arrows?.some((one) => [arrow, mustFollow, ...expected].includes(one)) ?? true;
   const takesRival = ({ outcome, excerpt }: InstanceVerdict): boolean =>
     outcome === 'violates' && excerpt.some(({ arrow }) => rivals.includes(arrow ?? -1));
+  const isSpared = (run: InstanceVerdict): boolean => run.violations.some((one) => spares?.(one, run));
   switch (prevents) {
     case 'any':
       return true;
@@ -119,7 +125,7 @@ function isOpen({ prevents, arrows, rivals = [] }: Question, verdict: SpecVerdic
       return (
         verdict.outcome !== 'conforms' &&
         violationsOf(verdict).every(isExplained) &&
-        !verdict.instances.some(takesRival)
+        ![takesRival, isSpared].some((stands) => verdict.instances.some(stands))
       );
     case 'nothing':
       return false;

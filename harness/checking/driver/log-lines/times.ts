@@ -2,6 +2,7 @@
 import type { Contract } from '../../../core/contract/index.ts';
 import type { LineFacts, LogRecord, SwappedLines } from '../../../core/trace/index.ts';
 import { hasSelfEvidentViolation, type SpecVerdict } from '../../../core/verdict/index.ts';
+import { breaksCount } from '../proven-violations.ts';
 import { named, type Question } from './questions.ts';
 
 const MIXED_CLOCKS: Question = {
@@ -10,10 +11,10 @@ const MIXED_CLOCKS: Question = {
 };
 
 /** With `skew: 0`, the user has said that all clocks agree. */
-export const timeQuestions = (verdict: SpecVerdict, facts: LineFacts, { skewMs }: Contract): readonly Question[] => [
-  ...(facts.hasMixedClocks && mayRestOnOrder(verdict) ? [MIXED_CLOCKS] : []),
+export const timeQuestions = (verdict: SpecVerdict, facts: LineFacts, contract: Contract): readonly Question[] => [
+  ...(facts.hasMixedClocks && mayRestOnOrder(verdict) ? [{ ...MIXED_CLOCKS, spares: breaksCount(contract) }] : []),
   ...facts.swapped.map(swapQuestion),
-  ...(facts.shifted.length > 0 && skewMs !== 0 ? [zoneQuestion(facts.shifted)] : []),
+  ...(facts.shifted.length > 0 && contract.skewMs !== 0 ? [zoneQuestion(facts.shifted)] : []),
   ...(facts.undirected.length > 0 ? [directionQuestion(facts.undirected)] : []),
 ];
 

@@ -13,6 +13,7 @@ import {
   type MessageLines,
   type Wording,
 } from '../../../core/trace/index.ts';
+import { isForbidden } from '../proven-violations.ts';
 import { alarmOf, exampleOf, linesLike, named, quotedPhrase, type Question } from './questions.ts';
 import { showText } from '../../../core/base/secrets/index.ts';
 
@@ -112,6 +113,8 @@ const unnamedMember =
   (placeholder: string): Explain =>
   ({ text, other }) => ({
     prevents: 'violation',
+    spares: isForbidden,
+    kind: 'unnamed-member',
     text: `${other} is several nodes, and the lines of ${named(text)} do not say which; put ${placeholder} into its "line"`,
   });
 
