@@ -239,3 +239,27 @@ test.each([
   const lines = ['start', text, text, 'end'].map((msg) => `a ${JSON.stringify({ msg })}`);
   expect(resultOf(flow, lines.join('; '))).toMatch(result);
 });
+
+describe('a line that names no member', () => {
+  const arrows = 'Client->>Shop: place(id); Shop->>Shard: put(id); Shop-->>Client: done(id)';
+  const phrases = { place: 'place {id}', put: 'put {id}', done: 'done {id}' };
+  const forbid = { 'no drop': { line: 'dropped {id}' } };
+  const flow = { arrows, phrases, binding: { forbid, groups: { Shard: ['shard-1', 'shard-2'] } } };
+  const [twice, dropped] = [
+    'shop place a; shop put a; shop put a; shop done a',
+    'shop place b; shop put b; shop dropped b',
+  ];
+
+  test('does not withdraw a forbidden line, but still withdraws a count', () => {
+    expect(resultOf(flow, twice)).toMatch(/^inconclusive: .*put \{receiver\}/);
+    expect(resultOf(flow, `${twice}; ${dropped}; shop done b`)).toBe('violates: "no drop" must never occur');
+  });
+
+  test('is not taken for the first of a list, and neither is a line that names that one doubted', () => {
+    const binding = { participants: { Shard: ['east', 'west'] }, groups: { Shard: ['east', 'west'] } };
+    const named = { arrows, phrases: { ...phrases, put: 'put {id} on {receiver}' }, binding };
+    expect(resultOf(named, 'shop place a; shop put a on east; shop done a')).toMatch(/^conforms/);
+    expect(resultOf(named, 'shop place a; shop done a; shop put a on east')).toMatch(/^violates/);
+    expect(resultOf({ arrows, phrases, binding }, twice)).toMatch(/^inconclusive: .*put \{receiver\}/);
+  });
+});

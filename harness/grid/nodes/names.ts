@@ -30,6 +30,6 @@ export function foreignNamesError(
   if (lines !== undefined || foreign.length === 0 || missing.length === 0) return undefined;
   return new FuzzError(
     `the logs name ${foreign.join(', ')} in place of ${missing.join(', ')}`,
-    "pass {name} or {index} to each node, so that it logs that name; for other names, give the participant a pattern in the binding, as in participants: { Backup: 'node*' }",
+    "pass {name} or {index} to each node, so that it logs that name; for other names, give the participant a pattern in the binding, as in participants: { Backup: 'node*' }, or a list with a name for each node",
   );
 }

@@ -16,6 +16,8 @@ export interface Role extends NodeSettings {
   readonly counts: readonly number[];
   /** The name of a node. A star stands for its index. */
   readonly pattern: string;
+  /** The names that the binding lists for its nodes. They come before the pattern. */
+  readonly names: readonly string[];
   readonly survives: readonly FaultKind[];
 }
 
@@ -72,7 +74,22 @@ function roleOf(participant: string, settings: NodeSettings, contracts: readonly
     .find(({ name }) => /^[\w.-]*\*[\w.-]*$/.test(name));
   const pattern = settings.count === undefined ? id : (bound?.name ?? `${id}-*`);
   const [counts, survives] = [countsOf(participant, settings.count ?? 1), faultKindsOf(settings.faults)];
-  return { ...settings, participant, participants, id, pattern, counts, survives };
+  const role = { ...settings, participant, participants, id, pattern, names: [], counts, survives };
+  return { ...role, names: listedNamesOf(role, lifelineIn(contracts, participant)) };
+}
+
+/** A node's name is also that of its folder, and a part of a scenario's ID. */
+const NODE_NAME = /^\w[\w.-]*$/;
+
+/** None unless the binding has a name for each node, and the usual names would not fit it. */
+function listedNamesOf(role: Role, lifeline: Lifeline | undefined): readonly string[] {
+  if (role.count === undefined || role.roles !== undefined || lifeline === undefined) return [];
+  const listed = [...new Set(lifeline.group?.listed ?? lifeline.traced.map(({ name }) => name))];
+  const usual = Array.from({ length: Math.max(...role.counts) }, (_, at) => nameOf(role, at + 1));
+  // With the participant's own name among them, they are other names for all of its nodes.
+  const isMember = (name: string): boolean => NODE_NAME.test(name) && lifelineNamed([lifeline], name) < 0;
+  const isComplete = listed.length >= Math.max(2, usual.length) && listed.every(isMember);
+  return isComplete && !usual.every((name) => listed.includes(name)) ? listed : [];
 }
 
 const lifelineIn = (contracts: readonly Contract[], name: string): Lifeline | undefined =>
@@ -84,14 +101,19 @@ function participantsOf(key: string, { roles = [] }: NodeSettings, contracts: re
   const names = [...new Set(roles.length === 0 || isDrawn(key) ? [key, ...roles] : roles)];
   const unknown = names.find((name) => !isDrawn(name));
   if (unknown === undefined) return names;
-  const labels = new Set(contracts.flatMap(({ lifelines }) => lifelines.map(({ label }) => label)));
+  const lifelines = contracts.flatMap((contract) => contract.lifelines);
+  const group = lifelines.find(({ traced }) => traced.some(({ name }) => name === key));
+  const labels = new Set(lifelines.map(({ label }) => label));
   const [place, other] =
     unknown === key ? ['nodes', ', or list those that its members may be as "roles"'] : [`"nodes.${key}.roles"`, ''];
   throw new FuzzError(
     `"${unknown}" under ${place} is no participant of a diagram`,
-    `use one of ${[...labels].join(', ')}${other}`,
+    group === undefined ? `use one of ${[...labels].join(', ')}${other}` : groupHint(group),
   );
 }
+
+const groupHint = ({ id, traced }: Lifeline): string =>
+  `write one key for all of them, as in ${id}: { count: ${traced.length}, command: ... }; its nodes get the names in the binding as {name}`;
 
 /** The role with this key under `nodes`. */
 export const roleNamed = (name: string, { roles }: System): Role | undefined =>
@@ -121,7 +143,8 @@ function faultKindsOf(stated: string | readonly string[] = []): readonly FaultKi
 }
 
 /** The name of a role's node. Indexes begin with 1. */
-export const nameOf = ({ pattern }: Role, index: number): string => pattern.replace('*', String(index));
+export const nameOf = ({ pattern, names }: Role, index: number): string =>
+  names[index - 1] ?? pattern.replace('*', String(index));
 
 /** The ends of a drawn arrow, by the IDs of their roles. An end without nodes, such as the client, has none. */
 export interface DrawnRoute {

@@ -173,9 +173,11 @@ function partyOf(index: number | null, contract: Contract): Party {
   const lifeline = contract.lifelines[index ?? -1];
   if (index === null || lifeline === undefined) return { name: 'outside', names: [], isGroup: false };
   const traced = lifeline.traced.map(({ name }) => name);
+  const members = lifeline.group?.listed ?? [];
   return {
-    name: traced.find((name) => !name.includes('*')) ?? lifeline.label,
-    names: [...traced, lifeline.id, lifeline.label, ...(lifeline.group?.listed ?? [])],
+    // A line that names no member must not be taken for the first one.
+    name: traced.find((name) => !name.includes('*') && !members.includes(name)) ?? lifeline.label,
+    names: [...traced, lifeline.id, lifeline.label, ...members],
     isGroup:
       isFannedOut(contract, index) ||
       (traced.length > 0 && traced.every(isNamePattern)) ||
