@@ -5,6 +5,7 @@ import { hasNote, isSettled, settlementOf, withFinding, withNotes, type Note } f
 import { delayCount } from '../schedules.ts';
 import type { LogText, Objection, Played, Recording } from '../types.ts';
 import { contractFor, isFailure, quickCheck, quickVerdict } from '../verdicts.ts';
+import { adviceOf } from './advice.ts';
 import { clientsLine, faultLines } from './faults/account.ts';
 import { faultText, type Fault } from './faults/fault.ts';
 import { decidingLogs, type History, type Stretch } from './history.ts';
@@ -73,6 +74,7 @@ export function recordingOf(observation: Observation, drawn: Contract, system: S
   if (doubt !== undefined) return { ...recording, objection: undecidedBy(doubt) };
   return {
     ...recording,
+    ...adviceOf(square, system),
     ...shortfallOf(observation, drawn, system),
     ...unstruckOf(observation, drawn),
     ...unplayedOf(observation),
