@@ -1,7 +1,9 @@
 /** Runs the clients of one scenario. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { FuzzError } from '../../core/base/diagnostics/index.ts';
+import type { Schedule } from '../schedules.ts';
 import type { Cluster } from './cluster.ts';
+import type { Started } from './commands.ts';
 import { lastOutput } from './logs.ts';
 import { withOtherMember, type NodeSquare } from './scenarios.ts';
 import { newRunId } from './wire/run-ids.ts';
@@ -46,16 +48,18 @@ export async function runClients(cluster: Cluster, planned: NodeSquare): Promise
 
 const hasEnded = ({ exit }: ClientEnd): boolean => exit !== undefined;
 
+const hasDelayed = ({ delaysMs }: Schedule, routes: readonly string[]): boolean =>
+  Object.keys(delaysMs).some((route) => routes.includes(route));
+
 async function runUntilReached(
   cluster: Cluster,
   square: NodeSquare,
   earlier: readonly ClientEnd[],
 ): Promise<ClientsRun> {
-  const delayed = Object.keys(square.schedule.delaysMs);
   const clients = [...earlier];
   const limit = earlier.length + CLIENTS_PER_MEMBER * Math.max(...Object.values(square.counts));
   const isReached = (routes: readonly string[]): boolean =>
-    delayed.length === 0 || delayed.some((route) => routes.includes(route));
+    Object.keys(square.schedule.delaysMs).length === 0 || hasDelayed(square.schedule, routes);
   for (;;) {
     const wave = Array.from({ length: square.clients }, (_, at) => runClient(cluster, square, clients.length, at));
     clients.push(...(await Promise.all(wave)));
@@ -81,18 +85,34 @@ export async function runClient(
   const { ended, stop, errors } = cluster.launchClient(before + at + 1, run);
   const outageMs = faults.reduce((sum, { ms }) => sum + ms, hold?.ms ?? 0);
   const limitMs = system.waitMs + outageMs + DELAYS_WAITED * Math.max(0, ...Object.values(schedule.delaysMs));
+  const exit = (await endWithin(limitMs, ended, signal)) ?? (await endWithoutDelays(cluster, schedule, ended));
+  entry.exit = String(exit ?? 'no answer');
+  const endedAt = performance.now();
+  await stop();
+  return { run, exit, errors, endedAt };
+}
+
+/** Undefined if the client has not ended by then. */
+function endWithin(limitMs: number, ended: Started['ended'], signal: AbortSignal): Promise<ClientEnd['exit']> {
   const over = new AbortController();
   // On a busy machine, the timer may be handled before an exit that came in time.
   const limit = sleep(limitMs, undefined, { signal: AbortSignal.any([signal, over.signal]) }).then(() =>
     sleep(EXIT_MS, undefined),
   );
-  const exit = await Promise.race([ended, limit]).finally(() => {
+  return Promise.race([ended, limit]).finally(() => {
     over.abort();
   });
-  entry.exit = String(exit ?? 'no answer');
-  const endedAt = performance.now();
-  await stop();
-  return { run, exit, errors, endedAt };
+}
+
+/** A system whose time-out is below the delay may retry for as long as that lasts. It hangs only if it does so afterwards too. */
+async function endWithoutDelays(
+  cluster: Cluster,
+  schedule: Schedule,
+  ended: Started['ended'],
+): Promise<ClientEnd['exit']> {
+  if (!hasDelayed(schedule, (await cluster.tell({ kind: 'look' })).routes)) return undefined;
+  await cluster.tell({ kind: 'end-delays' });
+  return endWithin(cluster.setting.system.waitMs, ended, cluster.setting.signal);
 }
 
 /** Null unless a client has hung. */

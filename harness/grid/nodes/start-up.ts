@@ -141,7 +141,8 @@ export async function runSetup(cluster: Cluster): Promise<void> {
   if (setup === undefined) return;
   const output = join(cluster.folder, 'setup.out');
   await runToEnd(cluster, { name: 'the system', output }, 'setup', cluster.launchAsClient(setup, output));
-  await cluster.rest();
+  // With `fresh`, the scenario's delays have begun.
+  await cluster.rest(cluster.setting.system.waitMs);
   await cluster.readNew();
 }
 
