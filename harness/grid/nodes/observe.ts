@@ -1,7 +1,8 @@
 /** Plays one scenario on a running cluster, and reads the logs until they decide it. */
 import type { Contract } from '../../core/contract/index.ts';
+import { PLAIN } from '../schedules.ts';
 import { contractFor, isFailure, quickCheck, quickVerdict } from '../verdicts.ts';
-import { whyStuck, type ClientsRun } from './clients.ts';
+import { clientError, whyStuck, type ClientsRun } from './clients.ts';
 import type { Cluster } from './cluster.ts';
 import { Stretch, type History } from './history.ts';
 import { exitFailure } from './node.ts';
@@ -78,6 +79,16 @@ export function outcomeOf(
 ): Outcome {
   const verdicts = contracts.map((contract) => quickVerdict(contract, recordingOf(observation, contract, system)));
   return { observation, clients, failures: verdicts.filter(isFailure).map(({ outcome }) => outcome) };
+}
+
+/** A client that fails without a delay leaves its scenario undecided, unless that violates. */
+export function withFailedClient(outcome: Outcome, setting: Setting): Outcome {
+  const { observation, clients, failures } = outcome;
+  if (failures.includes('violates') || observation.square.schedule !== PLAIN) return outcome;
+  const error = clientError(clients, scenarioOf(observation.square, setting.system).name);
+  // A node that has ended is the likelier cause, and leaves it undecided too.
+  if (error === undefined || observation.crash !== undefined) return outcome;
+  return outcomeOf({ ...observation, stuck: `${error.message}; ${error.hint}` }, clients, setting);
 }
 
 /** What the cluster and its logs show by now. */

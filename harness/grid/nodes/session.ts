@@ -12,7 +12,7 @@ import { observeFaults } from './faults/play.ts';
 import { Stretch } from './history.ts';
 import { foreignNamesError } from './names.ts';
 import { exitFailure, NodeFailure, PortTaken } from './node.ts';
-import { extended, readStretch, watchLogs, type Outcome, type Served } from './observe.ts';
+import { extended, readStretch, watchLogs, withFailedClient, type Outcome, type Served } from './observe.ts';
 import { recordingOf, type Observation } from './recording.ts';
 import { idOf, plainSquare, scenarioOf, type NodeSquare } from './scenarios.ts';
 import type { Setting } from './setting.ts';
@@ -36,6 +36,9 @@ export interface SessionPlay {
 const spoilsNodes = ({ hasFailed, observation: { square, stuck, crash } }: SessionPlay): boolean =>
   hasFailed && (square.hold === undefined || (stuck ?? crash) !== undefined);
 
+/** A grid is known by its proxies, which all its sessions share. */
+const begunGrids = new WeakSet<Setting['proxies']>();
+
 export class Session {
   /** The last scenario of each cluster that logged more, or lost a node, after it. */
   readonly late: Observation[] = [];
@@ -45,9 +48,13 @@ export class Session {
   /** Present while the wire is, or may be, the trace of the cluster. */
   #wire: WirePlayer | undefined;
   #endedAt = 0;
+  /** Whether its next scenario is the first of the grid. */
+  #isFirst: boolean;
 
   constructor(setting: Setting) {
     this.#setting = setting;
+    this.#isFirst = !begunGrids.has(setting.proxies);
+    begunGrids.add(setting.proxies);
   }
 
   /** Plays the square's earlier scenarios, and then itself. If one of those fails, that is the result. */
@@ -145,9 +152,11 @@ export class Session {
 
   async #playOn(served: Served, square: NodeSquare): Promise<SessionPlay> {
     const { cluster, earlier } = served;
-    const outcome = await this.#observe(served, square).catch((error: unknown) => {
+    const played = await this.#observe(served, square).catch((error: unknown) => {
       throw cluster.ended === undefined ? error : exitFailure(cluster.ended, 'while its log was read');
     });
+    const outcome = this.#isFirst ? played : withFailedClient(played, this.#setting);
+    this.#isFirst = false;
     const { observation, failures } = outcome;
     const error = this.#errorIn(served, outcome);
     const id = idOf(square, this.#setting.system);
@@ -183,7 +192,7 @@ export class Session {
     const foreign = foreignNamesError(history.own.read().trace, cluster.members, contracts);
     if (foreign !== undefined || failures.includes('violates') || square.schedule !== PLAIN) return foreign;
     const { name } = scenarioOf(square, system);
-    if (cluster.ended === undefined) return clientError(clients, name);
+    if (cluster.ended === undefined) return observation.stuck === null ? clientError(clients, name) : undefined;
     const isFirstRequest = earlier.length === 0 && clients.length === 1;
     return isFirstRequest ? exitFailure(cluster.ended, `in the scenario "${name}"`) : undefined;
   }
