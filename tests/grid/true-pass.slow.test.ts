@@ -1,48 +1,16 @@
 // Everything that the nodes did counts, and everything that the result of a grid claims was done.
-import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from '@jest/globals';
 import * as fc from 'fast-check';
 import { caseCount } from '../../harness/testing/index.ts';
-import { inCopyOf, pasteSettlement, runIn } from '../../harness/testing/cli/cases.ts';
+import { pasteSettlement, runIn } from '../../harness/testing/cli/cases.ts';
 import { testsTogether } from '../control-plane/testing/together.ts';
+import { BACK, CLIENT, FRONT, ONCE, result, withSystem, type System } from './small-system.ts';
 
 const together = testsTogether();
-const CONFIG = 'asdrawn.config.yaml';
-const FRONT = 'node node.mjs front {port} {Back.urls}';
-const BACK = 'node node.mjs {name} {port}';
-const CLIENT = 'node client.mjs {Front.url}/{run}';
 const SHORT = ['--slow', '10ms', '--fuzz', '1', '--quiet-period', '400ms'];
-const ONCE = ['--replay', 'clients=1', '--quiet-period', '400ms'];
 
-interface System {
-  readonly Front?: string | object;
-  readonly Back?: string | object;
-  readonly client?: string | object;
-  readonly fresh?: boolean;
-  readonly trace?: 'logs';
-  readonly note?: string;
-  readonly binding?: string;
-}
-
-type Run = (...args: string[]) => Promise<[code: number, output: string]>;
-
-function withSystem(system: System, use: (run: Run, folder: string) => Promise<void>): () => Promise<void> {
-  const { Front = FRONT, Back = BACK, client = { command: CLIENT, count: 1 }, fresh, note = '', binding } = system;
-  return () =>
-    inCopyOf(join(import.meta.dirname, 'nodes-grid'), (folder) => {
-      const conformance = { nodes: { Front, Back }, client, fresh, trace: system.trace };
-      writeFileSync(join(folder, CONFIG), JSON.stringify({ version: 1, specs: 'flow.mmd', conformance }));
-      appendFileSync(join(folder, 'flow.mmd'), note);
-      if (binding !== undefined) writeFileSync(join(folder, 'flow.bindings.yaml'), binding);
-      return use(async (...args) => {
-        const { code, output } = await runIn(folder, ['conformance', '--config', CONFIG, ...args]);
-        return [code, output];
-      }, folder);
-    });
-}
-
-const result = (code: number, output: RegExp) => [code, expect.stringMatching(output)];
 const replayIn = (output: string): string[] => String(/--grid (.*)/.exec(output)?.[1]).split(' ');
 
 function gives(claim: string, system: System, args: readonly string[], code: number, output: RegExp): void {

@@ -13,6 +13,9 @@ let served = 0;
 const call = (url) =>
   new Promise((resolve) => get(url, { agent: false }, (reply) => resolve(reply.resume())).on('error', resolve));
 
+/** Tries again whenever a reply takes 150 ms. */
+const untilInTime = async (attempt) => (await Promise.race([attempt(), sleep(150)])) ?? untilInTime(attempt);
+
 function logger(job, way) {
   return (event, peer, msg, more) => {
     const times = way === 'stops logging' ? 0 : way === 'repeats' && event === 'send' ? 2 : 1;
@@ -27,8 +30,8 @@ async function front(job, log, way) {
   const [ticket, at] = [way === 'counts down' ? 1000 - served : served, served % backs.length];
   const back = backs.length > 1 ? `back-${at + 1}` : 'back';
   log('recv', 'client', 'Ask');
-  log('send', back, 'Work');
-  const done = call(`${backs[at]}/${job}`).then(() => log('recv', back, 'Done'));
+  const work = () => (log('send', back, 'Work'), call(`${backs[at]}/${job}`));
+  const done = (way === 'retries' ? untilInTime(work) : work()).then(() => log('recv', back, 'Done'));
   await (way === 'is impatient' ? Promise.race([done, sleep(1000)]) : done);
   log('send', 'client', 'Answer', { ticket });
   if (way === 'repeats late') setTimeout(() => log('send', 'client', 'Answer', { ticket }), 700);
@@ -61,5 +64,6 @@ createServer(({ url = '' }, response) => {
   if (url.startsWith('/trace')) serveTrace(url, response);
   else void serve(url.slice(1), response);
 }).listen(Number(port), '127.0.0.1', () => {
+  if (WAY === 'polls') setInterval(() => void call(`${backs[0]}/trace`), 50);
   if (WAY === 'complains') console.log(JSON.stringify({ node, event: 'send', peer: 'client', msg: 'Panic' }));
 });
