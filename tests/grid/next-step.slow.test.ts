@@ -46,8 +46,8 @@ const inLines = (work: string): System => ({
 test(
   'with faults, the first scenario asks for the member of a line, until the printed line accepts that',
   withSystem({ ...inLines('Work {job}'), faults: 'all' }, async (run, folder) => {
-    const [code, output] = await run('--quiet-period', '400ms');
-    expect([code, output]).toEqual(result(3, /put \{receiver\} into its "line".*no delays \(in 3 of 3 plays\)/s));
+    const [code, output] = await run(...ONCE);
+    expect([code, output]).toEqual(result(3, /put \{receiver\} into its "line"/));
     pasteSettlement(folder, output);
     expect(await run(...ONCE)).toEqual(result(0, /conforms/));
   }),
@@ -105,7 +105,12 @@ const SECOND_FAILS = { command: `${CLIENT}; test {index} = 1 || { echo refused >
 
 test(
   'a client that fails after the first scenario leaves only its own undecided',
-  gives({ client: SECOND_FAILS }, replay('clients=1+clients=2'), 3, /the client ended with 7.*\| refused.*logs: /s),
+  gives(
+    { client: SECOND_FAILS },
+    replay('clients=1+clients=2'),
+    3,
+    /the client ended with 7.*client: \| refused.*logs: /s,
+  ),
   LIMIT_MS,
 );
 

@@ -88,7 +88,9 @@ export function withFailedClient(outcome: Outcome, setting: Setting): Outcome {
   const error = clientError(clients, scenarioOf(observation.square, setting.system).name);
   // A node that has ended is the likelier cause, and leaves it undecided too.
   if (error === undefined || observation.crash !== undefined) return outcome;
-  return outcomeOf({ ...observation, stuck: `${error.message}; ${error.hint}` }, clients, setting);
+  // A reason has one line.
+  const stuck = `${error.message}; ${error.hint.replace('\n', '; ').replace(/\n */g, ' ')}`;
+  return outcomeOf({ ...observation, stuck }, clients, setting);
 }
 
 /** What the cluster and its logs show by now. */
