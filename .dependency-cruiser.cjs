@@ -554,8 +554,9 @@ module.exports = {
           '^harness/testing/',
           HOME_TESTING,
           '^tests/extras/clients/main\\.ts$',
-          // The part that two tests share.
+          // The parts that two tests share.
           '^tests/core/blocking/entry-points\\.ts$',
+          '^tests/grid/small-system\\.ts$',
           '^tests/(extras/(stacks|runners)|architecture/own-gate|report/(privacy|testing))/',
         ],
       },
