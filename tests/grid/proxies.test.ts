@@ -33,7 +33,7 @@ async function endForHalfClosed(answer: (socket: Socket, proxies: Proxies) => un
 
 test('a half-closed client sees a reset as a failure, and an empty reply as an end', async () => {
   const disconnect = (_: Socket, proxies: Proxies) =>
-    proxies.ask({ kind: 'strike', cluster: 1, fault: 'reset', node: 'store' });
+    proxies.ask({ kind: 'strike', cluster: 1, fault: 'reset', nodes: ['store'], spared: [] });
   expect(await endForHalfClosed(disconnect)).toContain('ECONNRESET');
   expect(await endForHalfClosed((socket) => socket.end())).toBe('end');
 });

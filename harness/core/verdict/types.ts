@@ -361,7 +361,7 @@ export interface SpecVerdict {
   /** Everything that was guessed, skipped or is worth knowing. JSON has their texts, as `remarks`. */
   readonly notes: readonly Note[];
   /** If notes prevent a pass: the lines that settle them. */
-  readonly settlement?: Settlement;
+  readonly settlement?: Settlement | undefined;
   /** It is `incomplete` because it checks fewer calls than the binding or the lock lists. Left out of JSON. */
   readonly hasLostCalls?: true | undefined;
   /** With recorded calls: the result of each stage of the check, for `--verbose`. Left out of JSON. */

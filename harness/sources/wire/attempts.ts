@@ -47,10 +47,13 @@ function isResend(request: Found, earlier: Earlier, run: WireRun, diagram: WireD
   const { rules = [] } = diagram.contract;
   if (rules.some((rule) => rule.kind === 'once' && arrow.target.arrows.includes(rule.arrow))) return false;
   if (isSpare && (run.scenario.isDisturbed || followsUndrawnRequest(request, run))) return true;
-  if (earlier.last[0].message.text !== message.text) return false;
   const isAwaited = repliesTo(arrow, diagram).length > 0 && (isSpare || run.scenario.isDisturbed);
-  return isAwaited && (isUnanswered(request, earlier, run) || followsClientResend(request, run));
+  return isAwaited && isRetry(request, earlier, run);
 }
+
+const isRetry = (request: Found, earlier: Earlier, run: WireRun): boolean =>
+  earlier.last[0].message.text === request.message.text &&
+  (isUnanswered(request, earlier, run) || followsClientResend(request, run));
 
 /** A node may do all its work again for a client that has asked again. That is no further pass of a loop. */
 function followsClientResend({ message }: Found, { found: [first, ...later] }: WireRun): boolean {

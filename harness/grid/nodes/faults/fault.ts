@@ -23,7 +23,7 @@ export const FAILOVERS = [
   { id: 'peers', kind: 'partition', text: 'from its peers only' },
 ] as const;
 
-export type Failover = (typeof FAILOVERS)[number];
+type Failover = (typeof FAILOVERS)[number];
 
 export interface Fault extends Occurrence {
   readonly kind: FaultKind;
