@@ -8,7 +8,7 @@ import { isFailure, quickVerdict } from '../verdicts.ts';
 import { clientError, runClients } from './clients.ts';
 import { Cluster } from './cluster.ts';
 import { LogEvidence } from './faults/evidence.ts';
-import { findingsOf } from './faults/findings.ts';
+import { findingsOf, lacksOnlyRecovery } from './faults/findings.ts';
 import { observeFaults } from './faults/play.ts';
 import { Stretch } from './history.ts';
 import { foreignNamesError } from './names.ts';
@@ -100,7 +100,7 @@ export class Session {
   /** A busy machine may keep a client waiting, so a failure to recover must repeat. */
   async #playFaultsUntilSure(square: NodeSquare): Promise<SessionPlay> {
     const lacksRecovery = ({ observation }: SessionPlay): boolean =>
-      findingsOf(observation, this.#setting).lacksOnlyRecovery === true;
+      lacksOnlyRecovery(findingsOf(observation, this.#setting));
     const first = await this.#playFaults(square);
     if (!lacksRecovery(first)) return first;
     await this.stop();

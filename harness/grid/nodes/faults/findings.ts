@@ -1,5 +1,5 @@
 /** What a scenario's logs show so far, to decide whether more is waited for. */
-import { blockingNotes, conclude } from '../../../core/verdict/index.ts';
+import { blockingNotes, conclude, type Violation } from '../../../core/verdict/index.ts';
 import { isFailure, quickVerdict } from '../../verdicts.ts';
 import { recordingOf, type Observation } from '../recording.ts';
 import type { Setting } from '../setting.ts';
@@ -9,14 +9,17 @@ export interface Findings {
   readonly texts: readonly string[];
   /** No later line can undo one of them. */
   readonly isFinal: boolean;
-  /** The only violation is that the system did not recover. */
-  readonly lacksOnlyRecovery?: boolean;
+  readonly violations: readonly Violation[];
 }
 
-export const NOTHING: Findings = { texts: [], isFinal: false };
+export const NOTHING: Findings = { texts: [], isFinal: false, violations: [] };
 
 export const isAmong = ({ texts }: Findings, known: Findings): boolean =>
   texts.every((text) => known.texts.includes(text));
+
+/** Whether the only violation is that the system did not recover. */
+export const lacksOnlyRecovery = ({ violations }: Findings): boolean =>
+  violations.length > 0 && violations.every(({ topic }) => topic === 'recovery');
 
 export function findingsOf(observation: Observation, { contracts, system }: Setting): Findings {
   const failing = contracts
@@ -32,6 +35,6 @@ export function findingsOf(observation: Observation, { contracts, system }: Sett
       ...violations.map(({ run, kind, arrow }) => JSON.stringify([run.key, kind, arrow])),
     ],
     isFinal: violations.some(({ kind }) => kind !== 'missing'),
-    lacksOnlyRecovery: violations.length > 0 && violations.every(({ topic }) => topic === 'recovery'),
+    violations,
   };
 }

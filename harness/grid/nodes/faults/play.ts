@@ -29,7 +29,7 @@ const TRIES_PER_MEMBER = 3;
 const LATE_MAX_MS = 1000;
 
 /**
- * `first` is the scenario of the client before the faults. Undefined if the scenario fails after a fault that we have ended
+ * `first` is the scenario of the client before the faults. Undefined if the scenario blocks after a fault that we have ended
  * too late, as on a busy machine.
  */
 export const observeFaults = (
@@ -75,8 +75,10 @@ class FaultPlay {
         await (fault.point === BETWEEN_CLIENTS ? this.#playBetweenClients(fault) : this.#play(fault));
     if (this.#events.length === 0) return { ...this.#first, square: this.#square, unstruck: this.#unstruck };
     if (this.#goesOn) await this.#recover();
-    const { observation, texts } = await this.#look();
-    if (this.#lateMs > LATE_MAX_MS && texts.length > 0) return undefined;
+    const { observation, texts, violations } = await this.#look();
+    // A longer fault may stop more runs, but it excuses no broken promise.
+    const onlyBlocks = texts.length > 0 && violations.length === 0;
+    if (onlyBlocks && this.#lateMs > LATE_MAX_MS) return undefined;
     return { ...observation, hasRoleMoved: hasRoleMoved(this.#cluster, this.#first, observation) };
   }
 
