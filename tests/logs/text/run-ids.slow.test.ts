@@ -113,6 +113,24 @@ test('two IDs that split the lines differently block until the binding names one
   expect(output).toContain('"requestId" and "orderId" split');
 });
 
+test.each([
+  [FLOW, 'storeId=4', 0],
+  [FLOW, 'region_id=eu1 merchantId=9', 0],
+  [FLOW, 'orderId=4', 3],
+  [FLOW, 'parcelId=4', 3],
+  [FLOW, 'storeId=4 orderId=4', 3],
+  [FLOW, 'storeId=4 orderId=#', 0],
+  [FLOW, 'storeId=4 for order #', 0],
+  [FLOW, 'orderId=4 paymentId=#', 3],
+  [FLOW.replace('reserve', 'reserve store'), 'storeId=4', 3],
+  [FLOW.replace('reserve', 'reserve store'), 'storeId=#', 0],
+  [FLOW.replace('reserve', 'reserve store'), 'storeId=4 orderId=#', 0],
+])('two runs of %s with %s in every line exit with %d', async (flow, fields, code) => {
+  const first = String(/: ([^;]+)/.exec(flow)?.[1]);
+  const lines = linesOf(CORRECT, (id) => fields.replace('#', String(id))).map((line) => line.replace('reserve', first));
+  expect(await exitOf(flow, logOf(lines))).toBe(code);
+});
+
 test('a value of one line, or one that changes within runs, makes no correct log violate', async () => {
   const withField = (valueOf: (at: number) => string): Files =>
     logOf([...STEPS, ...STEPS, ...STEPS].map((name, at) => `${name} ${valueOf(at)}`));
@@ -148,9 +166,10 @@ test.each(['token', 'card', 'pin', 'ssn', 'phone', 'iban'])('nor is that of the 
 });
 
 describe('a large log', () => {
-  const many = Array.from({ length: 15_000 }, (_, at) => runOf(at + 10)).join('; ');
-  const codeOf = (last: string, fieldsOf: (id: number) => string): Promise<number> =>
-    exitOf(FLOW, logOf(linesOf(`${many}; ${last}`, fieldsOf)));
+  const runsOf = (length: number): string => Array.from({ length }, (_, at) => runOf(at + 10)).join('; ');
+  const [some, many] = [runsOf(1000), runsOf(15_000)];
+  const codeOf = (last: string, fieldsOf: (id: number) => string, first = many): Promise<number> =>
+    exitOf(FLOW, logOf(linesOf(`${first}; ${last}`, fieldsOf)));
 
   test.each([
     [OVERLAPPING, 0],
@@ -159,6 +178,33 @@ describe('a large log', () => {
     ['reserve; capture; ship', 0],
   ])('that ends with "%s" exits with %d', async (last, code) => {
     expect(await codeOf(last, (id) => `orderId=${id}`)).toBe(code);
+  });
+
+  test('has two IDs that differ only at its end', async () => {
+    const withOrder = (orderOf: (id: number) => number): Promise<number> =>
+      codeOf(CORRECT, (id) => `paymentId=p${id} orderId=${orderOf(id)}`);
+    expect([await withOrder((id) => id), await withOrder((id) => Math.max(id, 2))]).toEqual([0, 3]);
+  });
+
+  test('takes the ID that its last lines still have', async () => {
+    const fieldsOf = (id: number): string => (id < 10 ? `requestId=r${id}` : `requestId=r${id} orderId=${id}`);
+    expect([await codeOf(OVERLAPPING, fieldsOf, some), await codeOf(CROSSED, fieldsOf, some)]).toEqual([0, 1]);
+  });
+
+  test('lists IDs only at its end', async () => {
+    const lines = [...linesOf(some, (id) => `orderId=${id}`), 'reserve orderIds=[1,2]', 'capture orderId=1'];
+    expect(await exitOf(FLOW, logOf([...lines, 'ship orderId=1']))).toBe(3);
+  });
+
+  test('has no value twice in its first lines', async () => {
+    const ids = Array.from({ length: 3000 }, (_, at) => at);
+    const linesFor = (name: string, own: readonly number[]): string[] => own.map((id) => `${name} orderId=${id}`);
+    const codes = [
+      await exitOf('A->>B: capture', logOf(linesFor('capture', ids))),
+      await exitOf('A->>B: capture', logOf(linesFor('capture', [...ids, 2500]))),
+      await exitOf(FLOW, logOf(STEPS.flatMap((name) => linesFor(name, ids)))),
+    ];
+    expect(codes).toEqual([0, 3, 0]);
   });
 
   test('has its IDs in words too', async () => {

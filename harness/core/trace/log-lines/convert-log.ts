@@ -7,10 +7,10 @@ import { compileFields } from '../plain/field-map.ts';
 import type { End } from '../plain/fields.ts';
 import type { Arrangement } from '../plain/timeline.ts';
 import type { SourcedEvent, Trace } from '../types.ts';
-import type { Shared } from './converter.ts';
 import { ORDER_OF_LINES, orderOfTimes, orderOfWriters, type EventOrder } from './event-order.ts';
 import { OrderedSink, type EventList } from './event-sinks.ts';
 import { TRACE_ID_FIELD } from './events.ts';
+import { IdExceptions } from './id-exceptions.ts';
 import { runsOf } from './keyless.ts';
 import { candidatesIn, withOtherForms } from './log.ts';
 import type { Log, LineFacts, RunId } from './types.ts';
@@ -18,7 +18,7 @@ import { matcherFor } from './matcher.ts';
 import { LineShapes } from './plans/line-shapes.ts';
 import { forbiddenLines, sequencesSince } from './rules.ts';
 import { findRunId, NO_RUN_ID, runNamer } from './run-id.ts';
-import { SequenceReader, type Setting } from './sequence-reader.ts';
+import { SequenceReader, type Setting, type SharedByReaders } from './sequence-reader.ts';
 import { sequencesOf, type Sequence } from './streams.ts';
 import { swappedArrowsIn } from './swapped-lines.ts';
 import { Tally } from './tally.ts';
@@ -38,22 +38,31 @@ export interface ConvertedLog<List> {
   readonly again: (lines: ReadonlySet<number>, take: (sourced: SourcedEvent, number: number) => void) => void;
 }
 
-/** Only the whole log shows that a line lacks the ID, or that both ends log a message. It is then converted again. */
+/** Only the whole log shows that both ends log a message. It is then converted again. */
 export function convertLog<List extends EventList>(
   log: Log,
   contracts: readonly Contract[],
   createList: () => List,
 ): ConvertedLog<List> {
-  const surveyed = new Conversion(settingOf(log, contracts, findRunId), createList());
-  const first = surveyed.lacksId
-    ? new Conversion(
-        settingOf(log, contracts, () => NO_RUN_ID),
-        createList(),
-      )
-    : surveyed;
+  const first = withSettledId((exceptions) => new Conversion(settingOf(log, contracts, exceptions), createList()));
   const { paired, setting } = first;
   const final = paired.size === 0 ? first : new Conversion({ ...setting, paired, areSeparate: false }, createList());
   return final.end();
+}
+
+/**
+ * Chooses the ID again with the lines that contradict the choice, until there are no new ones. Each round rules out or
+ * settles one field. `convert` takes no ID if it gets no exceptions.
+ */
+function withSettledId<List extends EventList>(
+  convert: (exceptions?: ReadonlySet<number>) => Conversion<List>,
+  known: ReadonlySet<number> = new Set(),
+): Conversion<List> {
+  const conversion = convert(known);
+  const { lacking, conflicting } = conversion.exceptions;
+  const all = known.union(new Set(conflicting.concat(lacking ?? [])));
+  if (all.size > known.size) return withSettledId(convert, all);
+  return lacking === undefined ? conversion : convert();
 }
 
 /** What a log says about its whole trace. */
@@ -71,7 +80,7 @@ export function factsOfLog(
   };
 }
 
-function settingOf(log: Log, contracts: readonly Contract[], findId: typeof findRunId): Setting {
+function settingOf(log: Log, contracts: readonly Contract[], exceptions: ReadonlySet<number> | undefined): Setting {
   const only = contracts.length === 1 ? contracts[0] : undefined;
   const exact = candidatesIn(log, contracts);
   const matcher = matcherFor(contracts, exact, log.store);
@@ -82,7 +91,8 @@ function settingOf(log: Log, contracts: readonly Contract[], findId: typeof find
   const inPhrases = matcher.targets.flatMap(({ phrases }) => phrases.join().match(/(?<=\{)\w+(?=\})/g) ?? []);
   const roles = new Set([...inPhrases, ...mapped.flatMap(({ key, source }) => (source === '' ? [] : key))]);
   const sequences = started ?? all;
-  const runId = only === undefined || roles.has('traceId') ? NO_RUN_ID : findId(only, sequences, log, matcher);
+  const isSought = only !== undefined && exceptions !== undefined && !roles.has('traceId');
+  const runId = isSought ? findRunId(only, { sequences, log, matcher, exceptions }) : NO_RUN_ID;
   const ids = idSettingOf(runId, contracts);
   const runs = runsOf(sequences, log, matcher, roles.has('traceId') || ids.idNames.length > 0);
   const shapeOf = shapesFor(log, contracts);
@@ -99,7 +109,7 @@ function idSettingOf(
     runId,
     idNames,
     traceIdOfRun: runNamer(runId),
-    worded: patternsFor([...contracts.flatMap(namesIn), ...idNames]),
+    worded: patternsFor([...contracts.flatMap(namesIn), ...idNames, ...runId.unsettled.flatMap((one) => one.spellings)]),
   };
 }
 
@@ -120,7 +130,7 @@ function shapesFor({ candidates, store, options }: Log, contracts: readonly Cont
 class Conversion<List extends EventList> {
   readonly #setting: Setting;
   readonly #list: List;
-  readonly #shared: ReturnType<typeof sharedOf>;
+  readonly #shared: SharedByReaders;
   readonly #order: EventOrder;
   readonly #readers: SequenceReader[] = [];
   /** By record: whether it is an arrow, the number of its first event plus one, and its time. */
@@ -143,8 +153,8 @@ class Conversion<List extends EventList> {
     return this.#setting;
   }
 
-  get lacksId(): boolean {
-    return this.#readers.some(({ lacksId }) => lacksId);
+  get exceptions(): IdExceptions {
+    return this.#shared.exceptions;
   }
 
   get paired(): ReadonlySet<Target> {
@@ -236,11 +246,12 @@ class Conversion<List extends EventList> {
   }
 }
 
-const sharedOf = ({ matcher, paired, worded }: Setting): Shared & { readonly start: object } => ({
+const sharedOf = ({ matcher, paired, worded, idNames, runId }: Setting): SharedByReaders => ({
   matcher,
   tally: new Tally(),
   ends: new Map<Target, Set<End>>(),
   paired,
   worded,
   start: {},
+  exceptions: new IdExceptions(idNames, runId),
 });

@@ -1,6 +1,6 @@
 /** Finds the value that separates the runs of a log, before any check. docs/reference/log-lines.md#runs has the rules. */
 import { groupsOf } from '../../base/collections/index.ts';
-import { isId, isIdOfRun, partsOfName } from '../../base/words/index.ts';
+import { isId, isIdOfRun, otherThingOf, partsOfName } from '../../base/words/index.ts';
 import { drawnValuesOf, foldValueName, type Contract } from '../../contract/index.ts';
 import { RUN_PREFIX } from '../added-attributes.ts';
 import { NO_TRACE_ID, TRACE_ID_FIELD } from './events.ts';
@@ -14,7 +14,7 @@ import type { Target } from './targets.ts';
 import type { IdField, Log, LogRecord, RunId } from './types.ts';
 import { ANY_WORD, listPatternOf, namesIn, patternsFor } from './worded-values.ts';
 
-/** So many records with a label or a phrase decide, of all writers together. */
+/** So many records with a label or a phrase are read first, of all writers together. */
 const SURVEYED_RECORDS = 2000;
 
 /** These name a request, of which one order may have several. */
@@ -27,7 +27,7 @@ const PATH = /^.*\.(?=\w+(?:Id|ID|_id)$)/;
 const LIST = /^\[.*,/;
 
 /** No value separates the runs, or the diagram or its binding says which one does. */
-export const NO_RUN_ID: RunId = { chosen: undefined, rivals: [], list: undefined };
+export const NO_RUN_ID: RunId = { chosen: undefined, rivals: [], unsettled: [], list: undefined };
 
 /** The line of an arrow, with its fields and the values behind its words. */
 interface Line {
@@ -48,23 +48,40 @@ interface Candidate extends IdField {
   readonly isReused: boolean;
 }
 
+/** The records that decide. */
+interface Survey {
+  readonly sequences: readonly Sequence[];
+  readonly log: Log;
+  readonly matcher: LineMatcher;
+  /** The numbers of later records that contradict the first ones. */
+  readonly exceptions: ReadonlySet<number>;
+}
+
 /** The ID of the runs, and the other fields that may be it. */
-export function findRunId(contract: Contract, sequences: readonly Sequence[], log: Log, matcher: LineMatcher): RunId {
+export function findRunId(contract: Contract, survey: Survey): RunId {
   if (contract.instance !== undefined) return NO_RUN_ID;
-  const { lines, spellings } = withOneSpelling(surveyedLines(contract, sequences, log, matcher));
+  const { lines, spellings } = withOneSpelling(surveyedLines(contract, survey));
   const drawn = keyFieldsOf(contract).map(foldFieldName);
   const isDrawn = (name: string): boolean => drawn.includes(foldFieldName(name));
   // A loop may go through a list.
   const hasLoop = contract.fragments?.some(({ kind }) => kind === 'loop') === true;
   const names = [...spellings.keys()];
   const [list] = names.filter((name) => isDrawn(name) || !hasLoop).flatMap((name) => listOf(name, lines, contract));
-  const candidates = [...spellings].flatMap(([name, all]) => candidateOf(name, all, lines));
+  const common = [...spellings].filter(([name]) => lines.every(({ values }) => values.has(name)));
+  const candidates = common.flatMap(([name, all]) => candidateOf(name, all, lines));
   const hasOwnKey = [
     contract.key.length > 0,
     names.some((name) => isDrawn(name) && isId(name)),
     candidates.some(({ name, isReused }) => isDrawn(name) && !isReused),
   ].includes(true);
-  return hasOwnKey ? { ...NO_RUN_ID, list } : { ...choose(candidates, contract), list };
+  if (hasOwnKey) return { ...NO_RUN_ID, list };
+  const { chosen, rivals, twins } = choose(candidates, contract);
+  const ofLines = common
+    .map(([name, all]) => ({ name, spellings: all, example: String(lines[0]?.values.get(name)), isGuess: true }))
+    .filter((one) => isIdOfRun(one.name, one.example) && !isTraceId(one));
+  const isLong = survey.sequences.some(({ numbers }) => numbers.length > shareOfEach(survey.sequences));
+  const unsettled = chosen === undefined ? ofLines : twins;
+  return { chosen, rivals, list, unsettled: isLong ? unsettled : [] };
 }
 
 /** Two services may write `orderId` and `order_id`, and a third `order 7`. The first spelling stands for all. */
@@ -98,19 +115,31 @@ export function runNamer({ chosen }: RunId): (value: unknown) => string {
   return (value) => names.getOrInsert(String(value), `${RUN_PREFIX}#${names.size + 1}`);
 }
 
-function choose(candidates: readonly Candidate[], contract: Contract): Omit<RunId, 'list'> {
+/** `twins` split the lines as the chosen ID does. */
+function choose(
+  candidates: readonly Candidate[],
+  contract: Contract,
+): Pick<RunId, 'chosen' | 'rivals'> & { readonly twins: readonly IdField[] } {
   const ids = candidates.filter((one) => one.isId);
   // Beside a trace ID, an ID of each hop is usual.
   const usable = ids.some(isTraceId) ? ids.filter((one) => one.linksArrows || isTraceId(one)) : ids;
   const guesses = drawnValuesOf(contract).fields.length === 0 ? candidates.filter(behavesLikeId) : [];
-  const [chosen] = [...usable.toSorted((one, other) => rankOf(other) - rankOf(one)), ...guesses];
-  const rivals = usable.filter((one) => !isTraceId(one) && !isSameSplit(one, chosen ?? one));
-  return { chosen: chosen && fieldOf(chosen), rivals: rivals.map(fieldOf) };
+  const subjects = candidates.filter((one) => one.linksArrows && isSubject(one, contract));
+  const [chosen] = [...usable.toSorted((one, other) => rankOf(other) - rankOf(one)), ...guesses, ...subjects];
+  if (chosen === undefined) return { chosen, rivals: [], twins: [] };
+  const others = usable.filter((one) => one !== chosen && !isTraceId(one));
+  const rivals = others.filter((one) => !isSameSplit(one, chosen));
+  const twins = others.filter((one) => !rivals.includes(one) && !isTraceId(chosen));
+  return { chosen: fieldOf(chosen), rivals: rivals.map(fieldOf), twins: twins.map(fieldOf) };
 }
+
+/** `storeId` says where an order is placed, but it is the ID of a run that has `create store`. */
+const isSubject = ({ name, example }: Candidate, { drawn }: Contract): boolean =>
+  isId(name, example) && drawn.some(({ text }) => partsOfName(text).includes(String(otherThingOf(name))));
 
 const fieldOf = ({ name, spellings, example, isGuess }: Candidate): IdField => ({ name, spellings, example, isGuess });
 
-const isTraceId = ({ name }: Candidate): boolean => TRACE_ID_FIELD.test(name);
+const isTraceId = ({ name }: IdField): boolean => TRACE_ID_FIELD.test(name);
 
 const rankOf = ({ name, linksArrows, isReused }: Candidate): number =>
   4 * Number(linksArrows) + 2 * Number(!isReused) + Number(!OF_TRANSPORT.test(name));
@@ -129,9 +158,9 @@ const isSameSplit = (one: Candidate, other: Candidate): boolean =>
   one.runs.length === other.runs.length &&
   one.runs.every((lines) => new Set(lines.map(({ values }) => values.get(other.name))).size === 1);
 
-/** Empty unless all lines have the field, and two have the same value. */
+/** For a field that all lines have. Empty unless two have the same value. */
 function candidateOf(name: string, spellings: readonly string[], lines: readonly Line[]): readonly Candidate[] {
-  const runs = lines.every(({ values }) => values.has(name)) ? groupsOf(lines, ({ values }) => values.get(name)) : [];
+  const runs = groupsOf(lines, ({ values }) => values.get(name));
   if (runs.every(({ length }) => length === 1)) return [];
   const example = String(lines[0]?.values.get(name));
   const startsOf = (own: readonly Line[]): readonly Line[] => own.filter(({ opensRun }) => opensRun);
@@ -160,12 +189,17 @@ function listOf(name: string, lines: readonly Line[], contract: Contract): reado
   return others.slice(0, Number(areLists)).map(({ record }) => ({ name, record }));
 }
 
-function surveyedLines(contract: Contract, sequences: readonly Sequence[], log: Log, matcher: LineMatcher): Line[] {
+const shareOfEach = ({ length }: readonly Sequence[]): number => Math.ceil(SURVEYED_RECORDS / length);
+
+function surveyedLines(contract: Contract, { sequences, log, matcher, exceptions }: Survey): Line[] {
   const [opensRun, worded] = [opensRunOf(contract), [...patternsFor(namesIn(contract)), ...ANY_WORD]];
   const records = sequences.flatMap((sequence) =>
-    sequence.numbers
-      .slice(0, Math.ceil(SURVEYED_RECORDS / sequences.length))
-      .flatMap((number) => partsOf(recordOf(sequence, number, log), matcher)),
+    [
+      ...new Set([
+        ...sequence.numbers.slice(0, shareOfEach(sequences)),
+        ...[...exceptions].filter((number) => sequence.numbers.includes(number)),
+      ]),
+    ].flatMap((number) => partsOf(recordOf(sequence, number, log), matcher)),
   );
   return records.flatMap((record) =>
     bestOf(matcher.hitsIn(record.text))

@@ -2,13 +2,13 @@
 import type { Contract } from '../../contract/index.ts';
 import type { MappedField } from '../plain/field-map.ts';
 import { attributeName } from '../plain/convert.ts';
-import type { Draft } from '../plain/kinds.ts';
 import { NumberSample } from '../plain/text-values/number-spelling.ts';
 import { TextValues } from '../plain/text-values/text-values.ts';
 import type { SourcedEvent } from '../types.ts';
 import { LineConverter, type Shared } from './converter.ts';
 import type { LineEvent } from './events.ts';
 import { entriesIn } from './fields.ts';
+import { valueUnder, type IdExceptions } from './id-exceptions.ts';
 import type { Runs } from './keyless.ts';
 import type { LineMatcher } from './matcher.ts';
 import { partsOf } from './parts.ts';
@@ -55,22 +55,29 @@ export interface EventSink {
   repeaterOf?(variation: Variation): Repeat | undefined;
 }
 
+/** What the readers of all writers have in common. */
+export interface SharedByReaders extends Shared {
+  readonly start: object;
+  readonly exceptions: IdExceptions;
+}
+
 const SPELLING_RECORDS = 2000;
 
 /** Reads the records of one writer, from the oldest. */
 export class SequenceReader {
   readonly values: TextValues;
   readonly clock: Clock;
-  /** Whether the line of some arrow lacks the ID that the first ones have. */
-  lacksId = false;
   readonly #setting: Setting;
   readonly #sequence: Sequence;
   readonly #converter: LineConverter;
   readonly #tally: Tally;
   readonly #runs: RecentRuns;
   readonly #plans: Plans;
+  readonly #exceptions: IdExceptions;
+  /** That of the record which is being read. */
+  #number = 0;
 
-  constructor(sequence: Sequence, setting: Setting, shared: Shared & { readonly start: object }) {
+  constructor(sequence: Sequence, setting: Setting, shared: SharedByReaders) {
     const { log, contracts } = setting;
     const firstRecords = (): LogRecord[] => sequence.numbers.slice(0, SPELLING_RECORDS).map((one) => log.store.at(one));
     this.values = new TextValues(
@@ -82,12 +89,14 @@ export class SequenceReader {
     this.#sequence = sequence;
     this.#converter = new LineConverter(shared, this.values, sequence.stem);
     this.#tally = shared.tally;
+    this.#exceptions = shared.exceptions;
     this.#runs = new RecentRuns(contracts, setting.idNames);
     this.#plans = new Plans(this.values, setting.worded);
   }
 
   /** Passes on the events of a record. Returns whether it is an arrow. */
   read(number: number, sink: EventSink): boolean {
+    this.#number = number;
     const record = recordOf(this.#sequence, number, this.#setting.log);
     const shape = record === this.#sequence.first ? NO_SHAPE : this.#setting.shapeOf(number, record);
     const plan = this.#plans.find(shape, record);
@@ -121,7 +130,10 @@ export class SequenceReader {
   /** Returns the number of events. */
   #pass(record: LogRecord, drawn: readonly LineEvent[], sink: EventSink): number {
     const { forbidden, mapped } = this.#setting;
-    for (const { fields } of drawn) this.#runs.add(fields);
+    for (const { fields } of drawn) {
+      this.#runs.add(fields);
+      this.#exceptions.add(fields, this.#number);
+    }
     const withKey = (one: LineEvent): LineEvent => ({ ...one, fields: this.#runs.withKey(one.fields, record.text) });
     let count = 0;
     for (const event of [...drawn, ...forbidden(record, drawn.length > 0, this.values).map(withKey)])
@@ -131,20 +143,14 @@ export class SequenceReader {
   }
 
   #eventOf(one: LineEvent, { source, line, stamp }: LogRecord, position: number, at: number): SourcedEvent {
-    const { roles, areSeparate, idNames } = this.#setting;
+    const { roles, areSeparate, idNames, traceIdOfRun } = this.#setting;
     const event = traceEventOf(one, position, roles.has('parent') || roles.has('replyTo'));
     const time = this.clock.read(one.time ?? stamp);
     if (time !== undefined) event.time = time;
-    if (idNames.length > 0) this.#addRunId(event, one);
+    const id = valueUnder(idNames, one.fields);
+    if (id !== undefined) event.traceId = traceIdOfRun(id);
     if (areSeparate) event.traceId ??= this.#sequence.name;
     return at === 0 ? { event, source, line } : { event, source, line, column: at + 1 };
-  }
-
-  #addRunId(event: Draft, { fields, hit }: LineEvent): void {
-    const { idNames, traceIdOfRun } = this.#setting;
-    const value = fields.get(String(idNames.find((name) => fields.has(name)))) ?? undefined;
-    if (value === undefined) this.lacksId ||= hit !== undefined;
-    else event.traceId = traceIdOfRun(value);
   }
 
   /** For a record whose one event varies only in its time, its trace ID and its fields. */
@@ -159,8 +165,12 @@ export class SequenceReader {
       changingNames: fields.flatMap(({ name, source }) => (source.name ? name : [])),
     });
     const key = fields.filter(({ name }) => this.#runs.isOfKey(name));
+    const { idNames, runId } = this.#setting;
+    const names = runId.unsettled.flatMap(({ spellings }) => [...idNames, ...spellings]);
+    const ids = fields.filter(({ name }) => names.includes(name));
     if (repeat === undefined) return undefined;
     return (record) => {
+      if (ids.length > 0) this.#exceptions.add(fieldsOf(ids, record), this.#number);
       if (key.length > 0) this.#runs.addKey(fieldsOf(key, record));
       return repeat(record, sink.position, this.clock.read(record.stamp));
     };

@@ -193,6 +193,8 @@ export interface RunId {
   readonly chosen: IdField | undefined;
   /** The other IDs, which split the lines in another way. */
   readonly rivals: readonly IdField[];
+  /** The IDs that only the later lines of a long log can tell from the chosen one, or else from the ID of a line. */
+  readonly unsettled: readonly IdField[];
   /** A line that has several values of the ID, also of a drawn one. */
   readonly list: { readonly name: string; readonly record: LogRecord } | undefined;
 }
