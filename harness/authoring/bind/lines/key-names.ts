@@ -2,12 +2,13 @@
 import { isId } from '../../../core/base/words/index.ts';
 import { drawnValuesOf, foldValueName } from '../../../core/contract/index.ts';
 import { compilePhrase, FIELD_KEYS, hasField } from '../../../core/trace/index.ts';
-import { idOf, idRangeIn, type RunKey } from './keys.ts';
+import { idOf, idRangeIn, isUsedOnce, type RunKey } from './keys.ts';
 import type { Study } from './study.ts';
 import type { Line } from './templates.ts';
 import type { Content, Setting } from './trials.ts';
 
-const UNNAMED = 'run';
+/** The names of a value that the log does not name. With the first, a second run with one value blocks, as for any ID. */
+export const UNNAMED = ['runId', 'run'] as const;
 /** An expression reads these names from the event itself. */
 const RESERVED = [...FIELD_KEYS.filter((name) => name !== 'id'), 'from', 'to', 'label', 'in', 'true', 'false', 'null'];
 const isUsable = (name: string): boolean => /^[A-Za-z_]\w*$/.test(name) && !RESERVED.includes(name);
@@ -28,7 +29,7 @@ export function nameOfKey(key: RunKey, { contract, steps }: Study): string {
   // The field `order=A7` is not the value of `A{order}`.
   const isFree = (name: string): boolean =>
     columns.every(({ prefix, template }) => prefix === '' || !hasField(template.example.record, name));
-  return [...names, ...fields.filter((name) => isId(name)), ...fields].filter(isUsable).find(isFree) ?? UNNAMED;
+  return [...names, ...fields.filter((name) => isId(name)), ...fields].filter(isUsable).find(isFree) ?? UNNAMED[isUsedOnce(key) ? 0 : 1];
 }
 
 function textBefore(line: Line, key: RunKey): string {

@@ -1,5 +1,6 @@
 /** Finds the values that many templates share, and that may be the IDs of runs. */
 import { groupsOf } from '../../../core/base/collections/index.ts';
+import { UNIT_OF_TIME } from '../../../core/base/words/index.ts';
 import type { TextRange } from '../../../core/trace/index.ts';
 import type { Line, Template } from './templates.ts';
 
@@ -24,6 +25,7 @@ export interface RunKey {
 
 /** The lines of one second or of one duration are no run. */
 const TIME = /^\d{4}-\d\d-\d\d|^\d\d:\d\d:\d\d(?!:)|^\d+\.\d+(?:[mµnu]?s)?$|^\d+[mµnu]?s$/u;
+const TIME_UNIT = new RegExp(`^ ${UNIT_OF_TIME}`, 'u');
 const SEEDS_MAX = 40;
 const VALUES_MAX = 200;
 const TEMPLATES_MAX = 500;
@@ -103,7 +105,8 @@ function columnsOf(template: Template): readonly Column[] {
     const word = template.fixed.includes(at - 1) ? before?.text : '';
     const context = `${word}${record.text.slice(before?.end, token?.start)}`;
     const values = lines.map((line) => String(line.tokens[at]?.text));
-    return TIME.test(String(token?.text)) ? [] : { template, at, prefix: '', context, values };
+    const isTime = TIME.test(String(token?.text)) || TIME_UNIT.test(record.text.slice(token?.end));
+    return isTime ? [] : { template, at, prefix: '', context, values };
   });
 }
 
@@ -116,6 +119,11 @@ function withoutPrefix(column: Column): Column {
 
 const idsOf = ({ template, at, prefix }: Column): ReadonlySet<string> =>
   new Set(template.lines.map(({ tokens }) => String(tokens[at]?.text.slice(prefix.length))));
+
+/** Whether no line occurs twice with one ID. A word, such as a search term, may still come again. */
+export const isUsedOnce = ({ columns, ids }: RunKey): boolean =>
+  [...ids].every((id) => /\d/.test(id)) &&
+  [...columns.values()].every((column) => idsOf(column).size === column.template.lines.length);
 
 /** The number of IDs in all lines. `ids` has those of one template, which some runs may lack. */
 export const idCount = ({ columns }: RunKey): number =>

@@ -4,7 +4,7 @@ import { groupsOf } from '../../../core/base/collections/index.ts';
 import { bestAlignment, hasRival, linesWith, rankedOptions, type Alignment, type Option } from './alignment.ts';
 import { isConfirmed } from './confirmation.ts';
 import { isWrittenWithReply } from './evidence.ts';
-import { capturedBy, chosenFieldIn, instanceFieldIn, keySettings, nameOfKey } from './key-names.ts';
+import { capturedBy, chosenFieldIn, instanceFieldIn, keySettings, nameOfKey, UNNAMED } from './key-names.ts';
 import { signatureOf, withColumnsOf } from './keys.ts';
 import type { NamedKey } from './phrases.ts';
 import { doOverlap, meanOf, splitsByKey, type Split } from './runs.ts';
@@ -139,7 +139,7 @@ function namedKeys(splits: readonly Split[], study: Study, field: string | undef
     signatureOf,
   );
   const keys = distinct.map(([key]) => ({ ...key, name: nameOfKey(key, study) }));
-  const isNamed = ({ name }: NamedKey): number => Number(name === field && name !== 'run');
+  const isNamed = ({ name }: NamedKey): number => Number(name === field && UNNAMED.every((one) => one !== name));
   return keys.sort((one, other) => isNamed(other) - isNamed(one)).map((key) => ({ ...key, name: field ?? key.name }));
 }
 

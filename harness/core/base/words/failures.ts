@@ -18,9 +18,9 @@ export const MAY_BE_FAILURE =
 const FAILURE = new RegExp(String.raw`\b(?:${REPORTED.error}|${REPORTED.refusal})\b|\B(?:Exception|Error)\b`, 'i');
 const NEGATION = new RegExp(String.raw`\b(?:${NOT_WORDS}|${OMISSION_WORDS}|would)(?![\w-])|n't\b`, 'i');
 
-/** `timeout=30`, `"error":null`, PHP's empty `[failure_code] =>`, `0 keys skipped` and `/failed` report nothing, but `level=error` and `err=EOF` do. */
+/** `timeout=30`, `"error":null`, `code=NoError`, PHP's empty `[failure_code] =>`, `0 keys skipped` and `/failed` report nothing, but `level=error` and `err=EOF` do. */
 const HARMLESS =
-  /\b[\w-]+"?\s?[=:]\s?"?(?:null|<?nil>?|none|false|0|""|'')(?!\w)|\[[\w-]+\] =>(?= *$| +(?:null|false|0)(?!\w)| *\[\w+\] =>| *\))|\b(?!err(?:or)?\b)[\w-]+(?==|":)|(?<![\w/])\/\S*|(?<!\S)0 (?:[a-z]+ )?(?:errors|failures|failed|skipped|ignored|dropped|discarded|rejected)\b/gim;
+  /\b[\w-]+"?\s?[=:]\s?"?(?:null|<?nil>?|none|no_?error|false|0|""|'')(?!\w)|\[[\w-]+\] =>(?= *$| +(?:null|false|0)(?!\w)| *\[\w+\] =>| *\))|\b(?!err(?:or)?\b)[\w-]+(?==|":)|(?<![\w/])\/\S*|(?<!\S)0 (?:[a-z]+ )?(?:errors|failures|failed|skipped|ignored|dropped|discarded|rejected)\b/gim;
 /** `Non blocking` is `non-blocking`. */
 const NON_PREFIX = /\bnon (?=\p{L})/giu;
 /** `tls=no`, `"tls": "no"` and `tls: no`, but not `login: no password`. */

@@ -2,6 +2,7 @@
 import { compilePhrase } from './phrases.ts';
 import type { LogRecord, TextRange, Wording } from './types.ts';
 import { phaseIn, wordAfter, wordBefore } from './wordings.ts';
+import { partsOfName } from '../../base/words/index.ts';
 import { replaceLineSecrets, showKeepingLength, type ShownFields } from '../../base/secrets/index.ts';
 
 /** A part of a record that a phrase keeps. With a `name`, it is a value. */
@@ -58,16 +59,23 @@ export function phraseFor(wording: Wording, others: readonly LogRecord[], shown:
   // Most phrases need no choice, which keeps a passing check quick.
   return shown.isWording(phrase)
     ? phrase
-    : phraseOf(withOwnVerbs(showKeepingLength(text, shown, stars), wording), ranges);
+    : phraseOf(withOwnWords(showKeepingLength(text, shown, stars), wording, shown), ranges);
 }
 
-/** Another form of a label's verb is the diagram's own word. Without `Writing`, a phrase would take `Withheld result`. */
-function withOwnVerbs(masked: string, { example: { text }, at, form = '' }: Wording): string {
-  const verbs = form.split(',').filter(Boolean);
-  return verbs.reduce((shown, verb) => {
-    const start = text.toLowerCase().indexOf(verb, at.start);
-    return shown.slice(0, start) + text.slice(start, start + verb.length) + shown.slice(start + verb.length);
-  }, masked);
+/**
+ * A label's words are the diagram's own, also in another form or inside a hidden name. Without `Writing`, a phrase would
+ * take `Withheld result`, and without `JobQueued` in `App\Events\JobQueued`, it would take every line.
+ */
+function withOwnWords(masked: string, { example: { text }, at, form = '' }: Wording, shown: ShownFields): string {
+  const verbs = form.split(',');
+  const isOwn = (part: string): boolean => verbs.includes(part) || shown.hasWord(part);
+  const words = [...text.slice(at.start, at.end).matchAll(/[\p{L}\p{N}]+/gu)];
+  return words
+    .filter(([word]) => partsOfName(word).every(isOwn))
+    .reduce((all, { 0: word, index }) => {
+      const start = at.start + index;
+      return all.slice(0, start) + word + all.slice(start + word.length);
+    }, masked);
 }
 
 /** Splits a range so that each of its values is a part with its name. */

@@ -14,7 +14,7 @@ import type { TextRange } from './types.ts';
 import { withoutOpeningNo } from './wordings.ts';
 
 const USUAL_WORD = new RegExp(
-  `^(?:${[SENDING_WORDS, RECEIVING_WORDS, SUCCESS_WORDS, LEVELS, MESSAGE_WORDS, LINKING_WORDS].join('|')})$`,
+  `^(?:${[SENDING_WORDS, RECEIVING_WORDS, SUCCESS_WORDS, LEVELS, MESSAGE_WORDS, LINKING_WORDS, 'id'].join('|')})$`,
   'i',
 );
 /** All before a message: a time, a level, a logger's name, or the name of the message's field. */
@@ -24,8 +24,8 @@ const PREFIX = new RegExp(
 );
 /** The message ends with its string, its line, or where its fields begin. */
 const SUFFIX = /["\t\n{].*/s;
-/** `amount=5`, `amount: 5`, a quoted text, a list, and any token with a digit or a slash. */
-const VALUE = /[\w.-]+ ?= ?\S*|[\w.-]+: \S*\d\S*|'[^']*'|\[[^\]]*\]|\S*[\d@/]\S*/g;
+/** `amount=5`, `amount: 5`, a quoted text, a list, any token with a digit or a slash, and the namespace of `App\Events\`. */
+const VALUE = /[\w.-]+ ?= ?\S*|[\w.-]+: \S*\d\S*|'[^']*'|\[[^\]]*\]|\S*[\d@/]\S*|\b(?:[A-Z]\w*\\)+(?= )/g;
 const STATUS_CODE = /^[1-5]\d\d\b/;
 const CHARS_MAX = 300;
 

@@ -1,12 +1,12 @@
 /** The values that a line names in words, as `received order 7731` does, and not as `order=7731`. */
-import { LINKING_WORDS, partsOfName, UUID } from '../../base/words/index.ts';
+import { LINKING_WORDS, partsOfName, UNIT_OF_TIME, UUID } from '../../base/words/index.ts';
 import { drawnValuesOf, type Contract } from '../../contract/index.ts';
 
 /** The name of the first UUID in a line that is no field's value. */
 const BARE_UUID = 'uuid';
 
 /** A value has a digit, so `order received` has none. A time and a count with a unit, such as `5ms`, are none. */
-const VALUE = String.raw`(?!\d+[nµum]?s\b)(?=[\w./-]*\d)\w(?:[\w./-]{0,200}\w)?(?![\w=/-]|[.:,]\d)`;
+const VALUE = String.raw`(?!\d+(?:[nµum]?s\b| ${UNIT_OF_TIME}))(?=[\w./-]*\d)\w(?:[\w./-]{0,200}\w)?(?![\w=/-]|[.:,]\d)`;
 const ITEM = String.raw`["'#]?[\w.-]*\d[\w-]*`;
 /** `simulated 7` and `pending 7` say how the step went, but `for booking 7` names a thing. */
 const NOUN = String.raw`(?!(?:${LINKING_WORDS}) )(?:(?<=\b(?:for|of) )|(?![a-z]+ing ))[a-z]{2,30}(?<![^e]ed)`;

@@ -20,6 +20,8 @@ const WITHOUT_COLONS = String.raw`1\d{9}(?:\d{3}|\.\d+)?|20\d\d[01]\d[0-3]\d[ T-
 const STAMP = new RegExp(
   String.raw`(?:${DATE}|(?<![\w:]))${CLOCK}(?:\s?[AP]M\b)?(?:${ZONE})?|(?<=^\[?)(?:${WITHOUT_COLONS})\b`,
 );
+/** The last column of a table, as in `Heartbeat | ok | 2027-01-04 10:00:01`. */
+const LAST_COLUMN = new RegExp(String.raw` \| ((?:${DATE})${CLOCK}(?:\s?[AP]M\b)?(?:${ZONE})?)$`, 'm');
 /** MongoDB puts its time into `{"$date": …}`. */
 const TIME_FIELD =
   /"@?(?:t|time|timestamp|ts|asctime|datetime)" ?: ?(?:\{"\$date" ?: ?)?"?((?=[^",}]*\d:\d)[^"]{8,60}|1\d{9}[\d.]*)/i;
@@ -36,11 +38,14 @@ export const STAMP_DIGITS = [
   String.raw`(?<=:\d\d(?:[.,]\d+)?(?:\s?[AP]M)? ?(?:UTC|GMT)?[+-])\d[\d:]*`,
 ].join('|');
 
-/** The time at the start of a line. */
-export const stampOf = (text: string): string | undefined => STAMP.exec(text.slice(0, PREFIX_CHARS_MAX))?.[0];
+const lastColumnOf = (text: string): string | undefined => LAST_COLUMN.exec(text)?.[1];
 
-/** Whether a line has a time at its start. */
-export const hasStamp = (text: string): boolean => STAMP.test(text.slice(0, PREFIX_CHARS_MAX));
+/** The time at the start of a line, or else in its last column. */
+export const stampOf = (text: string): string | undefined =>
+  STAMP.exec(text.slice(0, PREFIX_CHARS_MAX))?.[0] ?? lastColumnOf(text);
+
+/** Whether a line has such a time. */
+export const hasStamp = (text: string): boolean => stampOf(text) !== undefined;
 
 /** Where that time stands. */
 export function stampRangeIn(text: string): TextRange | undefined {
@@ -53,7 +58,8 @@ export function stampOfRecord(text: string): string | undefined {
   const start = text.search(JSON_START);
   if (start < 0) return stampOf(text);
   const [head, json] = [text.slice(0, start), text.slice(start)];
-  return SYSLOG_HEADER.test(head) ? (stampOfJson(json) ?? stampOf(head)) : (stampOf(head) ?? stampOfJson(json));
+  if (SYSLOG_HEADER.test(head)) return stampOfJson(json) ?? stampOf(head);
+  return stampOf(head) ?? lastColumnOf(text) ?? stampOfJson(json);
 }
 
 /** Gives `stampOfRecord` for the records that have the shape of this one. */

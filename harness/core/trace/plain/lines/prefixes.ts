@@ -12,8 +12,11 @@ export interface Prefix {
   readonly rest: string;
 }
 
-/** `web-1  | ` of `docker compose logs`, or `[pod/web-1/app] ` of `kubectl logs --prefix`. A number before a bar is a time. */
-export const CONTAINER = /^(?:(?![\d.T-]+ )([A-Za-z\d][\w.-]*) +\| ?|\[pod\/([^\]\s]+)\] ?)/;
+/**
+ * `web-1  | ` of `docker compose logs`, or `[pod/web-1/app] ` of `kubectl logs --prefix`. A number before a bar is a time,
+ * and a word with a capital begins a row of a table, as in `Heartbeat | charger | ok`.
+ */
+export const CONTAINER = /^(?:(?![\d.T-]+ |[A-Z][A-Za-z]* \| .* \| )([A-Za-z\d][\w.-]*) +\| ?|\[pod\/([^\]\s]+)\] ?)/;
 const TIME = String.raw`\d{4}[-/]\d\d[-/]\d\d[T ][\d:.,]+(?:Z|[+-][\d:]+)?`;
 /** A warning or an error may be about a message that was not sent, so its level stays in the text. */
 const LEVEL = `(?:${CALM_LEVELS}|${CALM_LEVELS.toLowerCase()})`;
