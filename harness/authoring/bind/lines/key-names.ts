@@ -29,7 +29,10 @@ export function nameOfKey(key: RunKey, { contract, steps }: Study): string {
   // The field `order=A7` is not the value of `A{order}`.
   const isFree = (name: string): boolean =>
     columns.every(({ prefix, template }) => prefix === '' || !hasField(template.example.record, name));
-  return [...names, ...fields.filter((name) => isId(name)), ...fields].filter(isUsable).find(isFree) ?? UNNAMED[isUsedOnce(key) ? 0 : 1];
+  return (
+    [...names, ...fields.filter((name) => isId(name)), ...fields].filter(isUsable).find(isFree) ??
+    UNNAMED[isUsedOnce(key) ? 0 : 1]
+  );
 }
 
 function textBefore(line: Line, key: RunKey): string {

@@ -120,10 +120,12 @@ function withoutPrefix(column: Column): Column {
 const idsOf = ({ template, at, prefix }: Column): ReadonlySet<string> =>
   new Set(template.lines.map(({ tokens }) => String(tokens[at]?.text.slice(prefix.length))));
 
-/** Whether no line occurs twice with one ID. A word, such as a search term, may still come again. */
-export const isUsedOnce = ({ columns, ids }: RunKey): boolean =>
-  [...ids].every((id) => /\d/.test(id)) &&
-  [...columns.values()].every((column) => idsOf(column).size === column.template.lines.length);
+/** Whether its values are words, such as search terms or names, which may come again. */
+export const hasWords = ({ ids }: RunKey): boolean => [...ids].some((id) => !/\d/.test(id));
+
+/** Whether no line occurs twice with one ID, and none is likely to. */
+export const isUsedOnce = (key: RunKey): boolean =>
+  !hasWords(key) && [...key.columns.values()].every((column) => idsOf(column).size === column.template.lines.length);
 
 /** The number of IDs in all lines. `ids` has those of one template, which some runs may lack. */
 export const idCount = ({ columns }: RunKey): number =>

@@ -4,6 +4,7 @@ import { errorLevelIn } from '../../../core/base/words/index.ts';
 import type { SpecVerdict } from '../../../core/verdict/index.ts';
 import { addressAmong } from './addresses.ts';
 import type { LogProposal } from './proposal.ts';
+import { hasWords } from './keys.ts';
 import { keyChanges } from './run-ids.ts';
 import { combined, PASS, type Change, type Edit, type Setting, type Tried } from './trials.ts';
 
@@ -127,7 +128,7 @@ export function errorRuleFor({ study: { statements }, content }: LogProposal): r
 export function onceRuleFor({ key, content, alignment: { split } }: LogProposal): readonly Change[] {
   const isUnique = key !== undefined && split.key !== undefined && split.runs.length <= split.key.ids.size;
   const effect = `a second run with one value of ${key?.name} violates`;
-  return isUnique && content['runs'] === undefined
+  return isUnique && !hasWords(key) && content['runs'] === undefined
     ? [{ name: 'once', edit: settingsEdit([[['runs'], 'once']]), effect }]
     : [];
 }

@@ -5,14 +5,14 @@ import { bestAlignment, hasRival, linesWith, rankedOptions, type Alignment, type
 import { isConfirmed } from './confirmation.ts';
 import { isWrittenWithReply } from './evidence.ts';
 import { capturedBy, chosenFieldIn, instanceFieldIn, keySettings, nameOfKey, UNNAMED } from './key-names.ts';
-import { signatureOf, withColumnsOf } from './keys.ts';
+import { signatureOf, withColumnsOf, type RunKey } from './keys.ts';
 import type { NamedKey } from './phrases.ts';
 import { doOverlap, meanOf, splitsByKey, type Split } from './runs.ts';
 import type { Statement } from './statements.ts';
 import { givenParts, type Given, type Step } from './steps.ts';
 import type { Study } from './study.ts';
 import type { Line } from './templates.ts';
-import { combined, type Content, type Edit, type Entry } from './trials.ts';
+import { combined, PASS, type Content, type Edit, type Entry } from './trials.ts';
 
 /** Some lines that a step may be. */
 interface Choice {
@@ -63,7 +63,8 @@ export const NOT_LOGGED: Entry = { unobservable: 'not logged' };
 export const UNTESTED: Entry = { untested: 'no run of the sample takes this branch' };
 const ANSWERED: Entry = { unobservable: 'the log has this request only when it is answered' };
 
-const phrasesIn = (given: Given): readonly string[] => (given.kind === 'line' ? given.phrases : []);
+/** The phrases that a binding has for a step. */
+export const phrasesIn = (given: Given): readonly string[] => (given.kind === 'line' ? given.phrases : []);
 
 /** Whether the binding does not say yet which lines a step is. */
 export const isOpen = ({ given }: Pick<Plan, 'given'>): boolean => ['open', 'other'].includes(given.kind);
@@ -97,7 +98,19 @@ export function propose(study: Study, content: Content, guesses: object = {}): L
   const keys = namedKeys([...own, alignment.split, ...rivals], study, instanceFieldIn(content));
   const draft = { study, content, plans, alignment, key: undefined, otherKeys: keys };
   const key = own.length > 0 ? keys[0] : chooseKey(draft);
-  return withoutDoubtfulLines({ ...draft, key, otherKeys: keys.filter((one) => one !== key) });
+  return withoutDoubtfulLines(withIdInGuesses({ ...draft, key, otherKeys: keys.filter((one) => one !== key) }));
+}
+
+/** Small IDs may be equal to other numbers by chance. A guess, which a person reviews, captures them if the sample passes so. */
+function withIdInGuesses(proposal: LogProposal): LogProposal {
+  const { study, content, plans, key } = proposal;
+  if (key === undefined) return proposal;
+  const guesses = plans.filter((plan) => plan.isGuess).flatMap(({ statements }) => statements);
+  const { columns } = guesses.reduce<RunKey>((all, { templates }) => withColumnsOf(templates, all), key);
+  const wider = { ...proposal, key: { ...key, columns } };
+  return columns.size > key.columns.size && study.trials.run(content, proposedEdit(wider)).worth === PASS
+    ? wider
+    : proposal;
 }
 
 const firstKeys = new WeakMap<Study, string | undefined>();
@@ -220,9 +233,13 @@ export const shareOf = ({ columns }: NamedKey, plans: readonly Plan[]): number =
 
 /** The entry that takes the lines of these statements. */
 export function entryOf(statements: readonly Statement[], { study, key }: Pick<LogProposal, 'study' | 'key'>): Entry {
-  const phrases = [...new Set(statements.flatMap((statement) => study.phrases.phrasesOf(statement, key)))];
-  return { line: phrases.length === 1 ? phrases.join() : phrases };
+  return entryWith([...new Set(statements.flatMap((statement) => study.phrases.phrasesOf(statement, key)))]);
 }
+
+/** The entry with these phrases. */
+export const entryWith = (phrases: readonly string[]): Entry => ({
+  line: phrases.length === 1 ? phrases.join() : phrases,
+});
 
 /** Like `entryOf`, for lines that a person has chosen. They have the ID, even if its values are small enough to be equal by chance. */
 export function answeredEntryOf(

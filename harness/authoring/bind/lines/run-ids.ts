@@ -1,8 +1,9 @@
 /** The values that may be the ID of a log's runs, and the changes that choose one. */
+import { linesOfEntry } from './entries.ts';
 import { chosenFieldIn, keySettings, nameOfKey } from './key-names.ts';
 import type { NamedKey } from './phrases.ts';
-import { answeredEntryOf, isOpen, shareOf, type LogProposal } from './proposal.ts';
-import type { Change, Edit, Setting } from './trials.ts';
+import { answeredEntryOf, entryWith, isOpen, phrasesIn, shareOf, type LogProposal } from './proposal.ts';
+import type { Change, Edit, Entry, Setting } from './trials.ts';
 
 /** `run=41654` chooses the ID that has this value, and `run=none` says that runs have none. */
 export const RUN_ID_ANSWER = 'run=';
@@ -44,11 +45,19 @@ export function runIdChangeFor(answer: string, proposal: LogProposal): Change | 
   return named && shareOf(named, answered.plans) > 0 ? changeTo(named, answered) : undefined;
 }
 
-/** All phrases are written anew, since they capture the key. */
+/** The phrases are written anew, since they capture the key. */
 function changeTo(key: NamedKey | undefined, { plans, content, study }: LogProposal): Change {
+  // A person's phrase stays, unless another takes no further lines, and their ID.
+  const isImproved = (entry: Entry, anew: Entry): boolean =>
+    captures(anew, key?.name) && new Set(linesOfEntry(anew, study)).isSubsetOf(new Set(linesOfEntry(entry, study)));
   const withLines = plans.filter(({ statements }) => statements.length > 0);
   const entries: Edit['entries'] = new Map(
-    withLines.map(({ step, statements }) => [step, answeredEntryOf(statements, { study, key })]),
+    withLines.map(({ step, statements, given }) => {
+      const anew = answeredEntryOf(statements, { study, key });
+      const own = entryWith(phrasesIn(given));
+      const isKept = given.kind === 'line' && !captures(own, chosenFieldIn(content)) && !isImproved(own, anew);
+      return [step, isKept ? own : anew];
+    }),
   );
   // `check` would find an ID by itself.
   const isFound = key === undefined && study.trials.runIdOf(content, { entries, settings: [] }) !== undefined;
@@ -60,6 +69,8 @@ function changeTo(key: NamedKey | undefined, { plans, content, study }: LogPropo
     effect: `${said}, and every phrase is written anew`,
   };
 }
+
+const captures = (entry: Entry, name: string | undefined): boolean => JSON.stringify(entry).includes(`{${name}}`);
 
 function settingsFor(key: NamedKey | undefined, field: string | undefined): readonly Setting[] {
   if (field === undefined) return key === undefined ? [] : keySettings(key.name);

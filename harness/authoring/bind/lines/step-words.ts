@@ -1,5 +1,12 @@
 /** Compares the words of a log with those of a diagram. */
-import { alarmTest, formsOf, LEVELS, RECEIVING_WORDS, SENDING_WORDS, SUCCESS_WORDS } from '../../../core/base/words/index.ts';
+import {
+  alarmTest,
+  formsOf,
+  LEVELS,
+  RECEIVING_WORDS,
+  SENDING_WORDS,
+  SUCCESS_WORDS,
+} from '../../../core/base/words/index.ts';
 import { isSameWord, stem, wordsOf } from '../words.ts';
 
 const wordPattern = (...sources: readonly string[]): RegExp => new RegExp(`^(?:${sources.join('|')})$`, 'i');

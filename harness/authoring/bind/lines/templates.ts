@@ -1,5 +1,6 @@
 /** Groups the lines of a log by the statement that wrote them. */
 import { groupsOf } from '../../../core/base/collections/index.ts';
+import { TIME_AGO } from '../../../core/base/words/index.ts';
 import {
   messageStartIn,
   partsOf,
@@ -76,10 +77,15 @@ function inOrderOfTime({ sample, store, calendar }: Log): readonly SampledRecord
     .map(({ record }) => record);
 }
 
+const RELATIVE_TIME = new RegExp(TIME_AGO, 'g');
+
 function scan(line: Pick<Line, 'record' | 'index' | 'start'>, vocabulary: Vocabulary): Scanned {
   const { text } = line.record;
   const stamp = stampRangeIn(text) ?? { start: 0, end: 0 };
-  const tokens = tokensOf(text, line.start)
+  const tokens = tokensOf(
+    text.replace(RELATIVE_TIME, ({ length }) => ' '.repeat(length)),
+    line.start,
+  )
     .flatMap(withoutStem)
     .filter(({ start, end }) => end <= stamp.start || start >= stamp.end);
   const isWord = ({ text: token }: Token): boolean =>

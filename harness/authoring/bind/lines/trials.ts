@@ -1,6 +1,6 @@
 /** Checks the sample of a log against bindings that are not written yet. */
 import { check } from '../../../checking/driver/index.ts';
-import { readBinding, type Contract } from '../../../core/contract/index.ts';
+import { addressesOf, readBinding, type Contract } from '../../../core/contract/index.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
 import {
   readForContract,
@@ -102,12 +102,17 @@ export class Trials {
     return compileContract(this.#diagram, readBinding(text, 'the binding').value).value;
   }
 
-  /** A key such as `line 7` wins over any other. */
+  /** A key such as `line 7` wins over any other, except one such as `2nd write`, which therefore goes. */
   #edited(content: Content, { entries, settings }: Edit): Content {
     const messages = [...entries].flatMap(([{ arrows }, entry]) =>
       arrows.map((arrow): Setting => [['messages', `line ${this.#diagram.messages[arrow]?.at.line}`], entry]),
     );
-    return [...messages, ...settings].reduce(
+    const edited = new Set([...entries.keys()].flatMap(({ arrows }) => arrows));
+    const addresses = addressesOf(this.#diagram);
+    const replaced = Object.keys({ ...Object(content['messages']) })
+      .filter((key) => addresses.find(key)?.arrows.every((arrow) => edited.has(arrow)))
+      .map((key): Setting => [['messages', key], undefined]);
+    return [...replaced, ...messages, ...settings].reduce(
       (data, [path, value]) => Object.assign<Content, unknown>({}, withValueAt(data, path, value)),
       content,
     );

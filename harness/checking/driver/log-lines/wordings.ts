@@ -42,9 +42,10 @@ const alarmedPhrase = (text: string, { phrase, alarm, count, example }: Wording,
   text: `the phrase ${quotedPhrase(String(phrase))} of ${named(text)} also takes ${linesLike(count, example, contract)}; if ${named(String(alarm))} means that it did not happen, make the phrase longer or forbid that line`,
 });
 
-const phraseOf = (wording: Wording, { wordings }: MessageLines, contract: Contract): string =>
+const phraseOf = (wording: Wording, { wordings, words }: MessageLines, contract: Contract): string =>
   phraseFor(
     wording,
+    words,
     wordings.filter((other) => other !== wording).map(({ example }) => example),
     shownBy(contract),
   );

@@ -4,8 +4,6 @@ import { partsOfName } from './names.ts';
 const ID_NAME = /(?:Id|ID|_id|^id|\.id)$/u;
 /** The source of a regular expression. */
 export const UUID = String.raw`[\da-fA-F]{8}(?:-[\da-fA-F]{4}){3}-[\da-fA-F]{12}`;
-/** The source of a regular expression. A number before such a word is no ID, but `order 7 second attempt` has one. */
-export const UNIT_OF_TIME = String.raw`(?:ms|(?:millisecond|second|minute|hour|day)(?:s| ago))\b(?![=:])`;
 const WHOLE_UUID = new RegExp(`^${UUID}$`, 'u');
 
 /** Whether a field names one thing, by its name or its value. */

@@ -3,7 +3,8 @@ export { describesError, describesRefusal, mentionsError, mentionsSilence, sugge
 export { anyWordOf, DRAWN, EXCEPTION_NAME, FAILED_STATUS_WORDS, REPORTED } from './failure-words.ts';
 export { alarmTest, ERROR, MAY_BE_FAILURE, REFUSAL } from './failures.ts';
 export { HEARTBEAT_WORDS, isHeartbeat, isHeartbeatAnswer, isHeartbeatRequest } from './heartbeats.ts';
-export { isId, isIdOfRun, otherThingOf, UNIT_OF_TIME, UUID } from './ids.ts';
+export { isId, isIdOfRun, otherThingOf, UUID } from './ids.ts';
+export { TIME_AGO, UNIT_OF_TIME } from './times.ts';
 export { CALM_LEVELS, errorLevelIn, LEVEL_DIGITS, LEVELS } from './levels.ts';
 export { partsOfName, withSpacedWords } from './names.ts';
 export { hasNegation, NOT_WORDS } from './negations.ts';

@@ -109,7 +109,11 @@ function idSettingOf(
     runId,
     idNames,
     traceIdOfRun: runNamer(runId),
-    worded: patternsFor([...contracts.flatMap(namesIn), ...idNames, ...runId.unsettled.flatMap((one) => one.spellings)]),
+    worded: patternsFor([
+      ...contracts.flatMap(namesIn),
+      ...idNames,
+      ...runId.unsettled.flatMap((one) => one.spellings),
+    ]),
   };
 }
 

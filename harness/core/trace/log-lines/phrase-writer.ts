@@ -52,23 +52,23 @@ function rangesFor({ example: { text }, at, parts }: Wording, others: readonly L
 }
 
 /** The phrase that a verdict proposes for the binding. It has a star for each word that may not be shown. */
-export function phraseFor(wording: Wording, others: readonly LogRecord[], shown: ShownFields): string {
+export function phraseFor(wording: Wording, label: string, others: readonly LogRecord[], shown: ShownFields): string {
   if (wording.phrase !== undefined) return wording.phrase;
   const [{ text }, ranges] = [wording.example, rangesFor(wording, others)];
   const phrase = phraseOf(text, ranges);
   // Most phrases need no choice, which keeps a passing check quick.
   return shown.isWording(phrase)
     ? phrase
-    : phraseOf(withOwnWords(showKeepingLength(text, shown, stars), wording, shown), ranges);
+    : phraseOf(withOwnWords(showKeepingLength(text, shown, stars), wording, label), ranges);
 }
 
 /**
  * A label's words are the diagram's own, also in another form or inside a hidden name. Without `Writing`, a phrase would
  * take `Withheld result`, and without `JobQueued` in `App\Events\JobQueued`, it would take every line.
  */
-function withOwnWords(masked: string, { example: { text }, at, form = '' }: Wording, shown: ShownFields): string {
-  const verbs = form.split(',');
-  const isOwn = (part: string): boolean => verbs.includes(part) || shown.hasWord(part);
+function withOwnWords(masked: string, { example: { text }, at, form = '' }: Wording, label: string): string {
+  const own = partsOfName(`${label} ${form}`).join('');
+  const isOwn = (part: string): boolean => own.includes(part);
   const words = [...text.slice(at.start, at.end).matchAll(/[\p{L}\p{N}]+/gu)];
   return words
     .filter(([word]) => partsOfName(word).every(isOwn))

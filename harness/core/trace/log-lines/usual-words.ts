@@ -7,6 +7,7 @@ import {
   RECEIVING_WORDS,
   SENDING_WORDS,
   SUCCESS_WORDS,
+  TIME_AGO,
 } from '../../base/words/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import { ZONE } from '../plain/time-zones.ts';
@@ -26,6 +27,7 @@ const PREFIX = new RegExp(
 const SUFFIX = /["\t\n{].*/s;
 /** `amount=5`, `amount: 5`, a quoted text, a list, any token with a digit or a slash, and the namespace of `App\Events\`. */
 const VALUE = /[\w.-]+ ?= ?\S*|[\w.-]+: \S*\d\S*|'[^']*'|\[[^\]]*\]|\S*[\d@/]\S*|\b(?:[A-Z]\w*\\)+(?= )/g;
+const NEUTRAL_PHRASE = new RegExp(String.raw`\babout to\b|${TIME_AGO}`, 'gi');
 const STATUS_CODE = /^[1-5]\d\d\b/;
 const CHARS_MAX = 300;
 
@@ -38,7 +40,7 @@ export function unusualWordIn(text: string, { start, end }: TextRange, drawn: Re
     .replace(PREFIX, '');
   const after = text.slice(end, end + CHARS_MAX).replace(SUFFIX, '');
   const isKnown = (word: string): boolean => word.length === 1 || USUAL_WORD.test(word) || drawn.has(word);
-  return partsOfName(`${before} ${after}`.replace(/\babout to\b/i, ' ').replace(VALUE, ' ')).find(
+  return partsOfName(`${before} ${after}`.replace(NEUTRAL_PHRASE, ' ').replace(VALUE, ' ')).find(
     (word) => !isKnown(word),
   );
 }

@@ -1,5 +1,5 @@
 /** What a record says around a label. Records with one label may mean different things. */
-import { alarmTest, CALM_LEVELS, errorLevelIn } from '../../base/words/index.ts';
+import { alarmTest, CALM_LEVELS, errorLevelIn, TIME_AGO } from '../../base/words/index.ts';
 import type { LogRecord, TextRange } from './types.ts';
 
 /** The nearest word on each side is looked for in so many characters. */
@@ -9,6 +9,7 @@ const SEARCHED_CHARS = 2000;
 const WORD = String.raw`[\p{L}\p{N}_@./-]`;
 const BEFORE = new RegExp(String.raw`(?<!${WORD})(${WORD}*[\p{L}\p{N}])([^\p{L}\p{N}]*)$`, 'u');
 const AFTER = new RegExp(String.raw`^([^\p{L}\p{N}]*)([\p{L}\p{N}]${WORD}*)(?<![.-])`, 'u');
+const STARTS_WITH_TIME = new RegExp(String.raw`^\W*${TIME_AGO}`);
 /** An ID, an address, a host name or a path differs from line to line. */
 const VARIES = /[\p{N}@/]|\.[^.]+\./u;
 
@@ -19,9 +20,10 @@ export function wordBefore(text: string, { start }: TextRange): TextRange | unde
   return { start: start - whole.length, end: start - gap.length };
 }
 
-/** The word behind a range. Undefined for a value, a quoted text, or the name of a field. */
+/** The word behind a range. Undefined for a value, a time, a quoted text, or the name of a field. */
 export function wordAfter(text: string, { end }: TextRange): TextRange | undefined {
-  const [whole = '', gap = '', word = '0'] = AFTER.exec(text.slice(end, end + NEAR_CHARS)) ?? [];
+  const near = text.slice(end, end + NEAR_CHARS).replace(STARTS_WITH_TIME, ' 0');
+  const [whole = '', gap = '', word = '0'] = AFTER.exec(near) ?? [];
   if (VARIES.test(word) || /["'<\n=]/.test(gap) || text[end + whole.length] === '=') return undefined;
   return { start: end + gap.length, end: end + whole.length };
 }
