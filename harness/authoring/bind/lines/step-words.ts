@@ -28,14 +28,15 @@ const SHARED_LETTERS_MIN = 4;
 const forms = new Map<string, readonly string[]>();
 
 /** `tried` is a form of `try`, as it is for `check`. */
-const isFormOf = (verb: string, word: string): boolean =>
-  verb[0] === word[0] && forms.getOrInsertComputed(verb, formsOf).includes(word);
+const areForms = (one: string, other: string): boolean =>
+  one[0] === other[0] && (hasForm(one, other) || hasForm(other, one));
+const hasForm = (verb: string, word: string): boolean => forms.getOrInsertComputed(verb, formsOf).includes(word);
 
 /** From 0 to 1. `promoted` is like `promotion`, and `SUB` a little like `subscribe`. */
 function likenessOf(one: string, other: string): number {
   const [short, long] = one.length < other.length ? [stem(one), stem(other)] : [stem(other), stem(one)];
   if (one === other) return 1;
-  if (short === long || isFormOf(one, other) || isFormOf(other, one)) return SAME_WORD;
+  if (short === long || areForms(one, other)) return SAME_WORD;
   if (short.length < SHARED_LETTERS_MIN) return short.length === 3 && long.startsWith(short) ? 0.4 : 0;
   if (long.startsWith(short) || isSameWord(one, other)) return 0.6;
   return long.endsWith(short) ? 0.3 : 0;
