@@ -49,7 +49,7 @@ describe('bind', () => {
   test('takes only the line that its label confirms, and lists three for each other arrow', () =>
     inProject({}, async ({ asdrawn, binding }) => {
       const { output } = await asdrawn('bind');
-      expect(binding()).toContain("capture: { line: 'calling capture for {run}' }");
+      expect(binding()).toContain("capture: { line: 'calling capture for {runId}' }");
       expect(binding()).toMatch(
         /place order: needs review\n {2}# {3}\{ line: '[^']*basket.*\n.*\n( {2}# {3}\{.*\n.*\n){2}\n/,
       );
@@ -202,7 +202,7 @@ describe('review', () => {
     inProject({}, async ({ answer, binding }) => {
       await answer('all', '5=6', '4=0');
       expect(binding()).toMatch(
-        /ship: \{ unobservable: not logged \}\n\n +notify customer: \{ line: '[^']*parcel[^']*\{run\}' \}\n +# +3 lines/,
+        /ship: \{ unobservable: not logged \}\n\n +notify customer: \{ line: '[^']*parcel[^']*\{runId\}' \}\n +# +3 lines/,
       );
     }));
 
