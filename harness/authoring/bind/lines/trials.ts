@@ -109,7 +109,7 @@ export class Trials {
     );
     const edited = new Set([...entries.keys()].flatMap(({ arrows }) => arrows));
     const addresses = addressesOf(this.#diagram);
-    const replaced = Object.keys({ ...Object(content['messages']) })
+    const replaced = Object.keys(content['messages'] ?? {})
       .filter((key) => addresses.find(key)?.arrows.every((arrow) => edited.has(arrow)))
       .map((key): Setting => [['messages', key], undefined]);
     return [...replaced, ...messages, ...settings].reduce(

@@ -1,4 +1,5 @@
 /** The first lines of a long log propose the ID of its runs. This finds the later lines that contradict them. */
+import type { Attribute } from '../types.ts';
 import type { Fields } from './fields.ts';
 import type { IdField, RunId } from './types.ts';
 
@@ -17,7 +18,7 @@ interface Pairing {
 }
 
 /** The value of a field under the first of its names. */
-export const valueUnder = (names: readonly string[], fields: Fields): unknown =>
+export const valueUnder = (names: readonly string[], fields: Fields): Attribute | undefined =>
   fields.get(String(names.find((name) => fields.has(name)))) ?? undefined;
 
 /** Sees the lines of all arrows. */
