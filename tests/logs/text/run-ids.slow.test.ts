@@ -337,13 +337,3 @@ describe('review', () => {
     });
   });
 });
-
-test('bind knows the forms of a verb that check knows', () => {
-  const lines = [1, 2, 3].flatMap((id) =>
-    ['reserve', 'audit noted', 'pay was withheld', 'ship'].map((one) => `${one} id=${id}`),
-  );
-  return withWritten(FLOW.replace('capture', 'withhold funds'), logOf(lines), async ({ run, binding }) => {
-    await run('review', '--answer', 'all');
-    expect(binding()).toMatch(/withhold funds: \{ line: '[^']*(?:pay|withheld)/);
-  });
-});

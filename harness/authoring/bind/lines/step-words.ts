@@ -1,12 +1,5 @@
 /** Compares the words of a log with those of a diagram. */
-import {
-  alarmTest,
-  formsOf,
-  LEVELS,
-  RECEIVING_WORDS,
-  SENDING_WORDS,
-  SUCCESS_WORDS,
-} from '../../../core/base/words/index.ts';
+import { alarmTest, LEVELS, RECEIVING_WORDS, SENDING_WORDS, SUCCESS_WORDS } from '../../../core/base/words/index.ts';
 import { isSameWord, stem, wordsOf } from '../words.ts';
 
 const wordPattern = (...sources: readonly string[]): RegExp => new RegExp(`^(?:${sources.join('|')})$`, 'i');
@@ -25,18 +18,10 @@ const alarmIn = alarmTest('');
 export const SAME_WORD = 0.9;
 const SHARED_LETTERS_MIN = 4;
 
-const forms = new Map<string, readonly string[]>();
-
-/** `tried` is a form of `try`, as it is for `check`. */
-const areForms = (one: string, other: string): boolean =>
-  one[0] === other[0] && (hasForm(one, other) || hasForm(other, one));
-const hasForm = (verb: string, word: string): boolean => forms.getOrInsertComputed(verb, formsOf).includes(word);
-
 /** From 0 to 1. `promoted` is like `promotion`, and `SUB` a little like `subscribe`. */
 function likenessOf(one: string, other: string): number {
   const [short, long] = one.length < other.length ? [stem(one), stem(other)] : [stem(other), stem(one)];
-  if (one === other) return 1;
-  if (short === long || areForms(one, other)) return SAME_WORD;
+  if (short === long) return one === other ? 1 : SAME_WORD;
   if (short.length < SHARED_LETTERS_MIN) return short.length === 3 && long.startsWith(short) ? 0.4 : 0;
   if (long.startsWith(short) || isSameWord(one, other)) return 0.6;
   return long.endsWith(short) ? 0.3 : 0;
