@@ -2,6 +2,7 @@
 import { compilePhrase } from './phrases.ts';
 import type { LogRecord, TextRange, Wording } from './types.ts';
 import { phaseIn, wordAfter, wordBefore } from './wordings.ts';
+import { partsOfName } from '../../base/words/index.ts';
 import { replaceLineSecrets, showKeepingLength, type ShownFields } from '../../base/secrets/index.ts';
 
 /** A part of a record that a phrase keeps. With a `name`, it is a value. */
@@ -51,23 +52,30 @@ function rangesFor({ example: { text }, at, parts }: Wording, others: readonly L
 }
 
 /** The phrase that a verdict proposes for the binding. It has a star for each word that may not be shown. */
-export function phraseFor(wording: Wording, others: readonly LogRecord[], shown: ShownFields): string {
+export function phraseFor(wording: Wording, label: string, others: readonly LogRecord[], shown: ShownFields): string {
   if (wording.phrase !== undefined) return wording.phrase;
   const [{ text }, ranges] = [wording.example, rangesFor(wording, others)];
   const phrase = phraseOf(text, ranges);
   // Most phrases need no choice, which keeps a passing check quick.
   return shown.isWording(phrase)
     ? phrase
-    : phraseOf(withOwnVerbs(showKeepingLength(text, shown, stars), wording), ranges);
+    : phraseOf(withOwnWords(showKeepingLength(text, shown, stars), wording, label), ranges);
 }
 
-/** Another form of a label's verb is the diagram's own word. Without `Writing`, a phrase would take `Withheld result`. */
-function withOwnVerbs(masked: string, { example: { text }, at, form = '' }: Wording): string {
-  const verbs = form.split(',').filter(Boolean);
-  return verbs.reduce((shown, verb) => {
-    const start = text.toLowerCase().indexOf(verb, at.start);
-    return shown.slice(0, start) + text.slice(start, start + verb.length) + shown.slice(start + verb.length);
-  }, masked);
+/**
+ * A label's words are the diagram's own, also in another form or inside a hidden name. Without `Writing`, a phrase would
+ * take `Withheld result`, and without `JobQueued` in `App\Events\JobQueued`, it would take every line.
+ */
+function withOwnWords(masked: string, { example: { text }, at, form = '' }: Wording, label: string): string {
+  const own = partsOfName(`${label} ${form}`).join('');
+  const isOwn = (part: string): boolean => own.includes(part);
+  const words = [...text.slice(at.start, at.end).matchAll(/[\p{L}\p{N}]+/gu)];
+  return words
+    .filter(([word]) => partsOfName(word).every(isOwn))
+    .reduce((all, { 0: word, index }) => {
+      const start = at.start + index;
+      return all.slice(0, start) + word + all.slice(start + word.length);
+    }, masked);
 }
 
 /** Splits a range so that each of its values is a part with its name. */
