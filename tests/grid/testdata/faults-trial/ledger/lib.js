@@ -1,3 +1,4 @@
+/* eslint-disable @typescript-eslint/no-unused-expressions -- it stands for the code of a user */
 const net=require('node:net'),fs=require('node:fs'),path=require('node:path'),rl=require('node:readline');
 exports.log=(...a)=>console.log(new Date().toISOString(),...a);
 exports.sleep=ms=>new Promise(r=>setTimeout(r,ms));
