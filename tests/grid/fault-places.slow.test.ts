@@ -115,6 +115,8 @@ for (const [claim, system, bug, args, exit, text] of [
     3,
     'other content',
   ],
+  ['a lost call may take the drawn branch', 'saga', '', 'crash:hotels@reserve-room:before=2500', 0, 'conforms'],
+  ['a lost call is no refusal', 'saga', 'timeout-is-refusal', 'crash:hotels@reserve-room:before=2500', 3, 'Sold out'],
   ['work for a resend is no further pass', 'seats', '', 'clients=1/hold:first@ticket=2500', 0, '6 of 6 arrows'],
   [
     'an early answer beside such loops violates',
@@ -127,7 +129,7 @@ for (const [claim, system, bug, args, exit, text] of [
 ] as const)
   together(claim, () =>
     inCopyOf(join(TRIAL, system), async (folder) => {
-      const config = readFileSync(join(folder, CONFIG), 'utf8').replaceAll(/\bnode (?=\w+\.js)/g, `BUG=${bug} node `);
+      const config = readFileSync(join(folder, CONFIG), 'utf8').replaceAll(/\bnode (?=\w+\.m?js)/g, `BUG=${bug} node `);
       writeFileSync(join(folder, CONFIG), config);
       const diagram = args.includes('@ticket') ? 'flow.advised.mmd' : 'flow.mmd';
       const { code, output } = await runIn(folder, ['conformance', diagram, '--config', CONFIG, '--replay', args]);

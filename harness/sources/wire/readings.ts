@@ -1,6 +1,6 @@
 /** The ways in which the runs of a record can be read. A run violates only if none of them fits. */
 import { WIRE_CLIENT, type WireFacts } from '../../core/trace/index.ts';
-import { mayWaitFor, repliesTo, type WireArrow } from './arrows.ts';
+import { mayWaitFor, repliesTo, type WireArrow, type WireDiagram } from './arrows.ts';
 import { exchangesOf, type Exchange } from './attempts.ts';
 import type { RunReading } from './events.ts';
 import { isFailure } from './kinds.ts';
@@ -28,13 +28,24 @@ export function readingsOf(runs: readonly WireRun[], wire: WireReading): readonl
 
 /** Under a fault, a message that was not delivered is lost. The promises of the diagram then say what may be absent. */
 export function deliveredIn(runs: readonly WireRun[], { diagram }: WireReading): readonly RunReading[] {
-  const hasArrived = ({ message }: Found): boolean => message.form === 'log' || message.deliveredMs !== undefined;
   return runs.map((run) => {
-    const exchanges = exchangesOf(run, diagram)
-      .filter(({ attempts }) => attempts.some(hasArrived))
+    const all = exchangesOf(run, diagram);
+    const exchanges = all
+      .flatMap((one) => (one.attempts.some(hasArrived) ? one : asUnanswered(one, all, diagram)))
       .map((one) => (one.reply === undefined || hasArrived(one.reply) ? one : { ...one, reply: undefined }));
     return { run, exchanges, mayStop: false };
   });
+}
+
+const hasArrived = ({ message }: Found): boolean => message.form === 'log' || message.deliveredMs !== undefined;
+
+/** To its sender, a call that never arrived is one without an answer. A branch may draw that, and any other lacks the reply. */
+function asUnanswered(lost: Exchange, all: readonly Exchange[], diagram: WireDiagram): readonly Exchange[] {
+  const [{ arrow, message }] = lost.attempts;
+  const alike = all.filter(({ attempts: [one] }) => one.arrow === arrow && one.message.to === message.to);
+  const standsAlone = alike[0] === lost && !alike.some(({ attempts }) => attempts.some(hasArrived));
+  if (!standsAlone || repliesTo(arrow, diagram).length === 0) return [];
+  return [{ attempts: [{ arrow, message: { ...message, deliveredMs: message.readMs } }], reply: undefined }];
 }
 
 function readingOf(run: WireRun, exchanges: readonly Exchange[], { diagram }: WireReading): RunReading {
