@@ -36,10 +36,21 @@ export const events = (text: string): object[] =>
     };
   });
 
-/** Native events of two clocks. */
+const START_MS = Date.UTC(2027, 0, 1);
+
+/** Events of two clocks. */
 const timed = (shipMs: number): object[] => [
-  { seq: 1, from: 'Web', to: 'Shop', kind: 'send', label: 'order', id: '1', domain: 'web', time: 0 },
-  { seq: 1, from: 'Shop', to: 'Depot', kind: 'send', label: 'ship', causes: ['1'], domain: 'shop', time: shipMs },
+  { seq: 1, from: 'Web', to: 'Shop', kind: 'send', label: 'order', id: '1', domain: 'web', time: START_MS },
+  {
+    seq: 1,
+    from: 'Shop',
+    to: 'Depot',
+    kind: 'send',
+    label: 'ship',
+    causes: ['1'],
+    domain: 'shop',
+    time: START_MS + shipMs,
+  },
 ];
 
 const timedLines = (captureTime: string): object[] => [
