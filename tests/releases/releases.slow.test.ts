@@ -51,8 +51,12 @@ function isNew(project: string, [name, run]: [string, { line: string }]): boolea
   return seen.size < seen.add(JSON.stringify([run, outcomes, checksumOfInputs(project, run.line)])).size;
 }
 
-describe.each(releases)('release $name', ({ project, runs }) => {
-  const distinct = Object.entries(runs).filter((run) => isDeepRun || isNew(project, run));
+/** These stored commands have an answer that came too early under a fault. It only blocked, and the changelog has the step. */
+const EARLY_ANSWERS = ['0.12.0 faults-replay', '0.12.0 faults-logs'];
+
+describe.each(releases)('release $name', ({ name: release, project, runs }) => {
+  const hasEarlyAnswer = ([name]: [string, unknown]): boolean => EARLY_ANSWERS.includes(`${release} ${name}`);
+  const distinct = Object.entries(runs).filter((run) => !hasEarlyAnswer(run) && (isDeepRun || isNew(project, run)));
   const cwd = process.cwd();
   beforeEach(() => {
     process.chdir(project);
@@ -67,6 +71,14 @@ describe.each(releases)('release $name', ({ project, runs }) => {
     const [old, now] = [readJson(`verdicts/${name}.json`), JSON.parse(stdout) as unknown];
     expect(outcomesOf(now).sort()).toEqual(outcomesOf(old).sort());
   });
+
+  for (const [name, { line }] of Object.entries(runs).filter(hasEarlyAnswer))
+    test(`${name} has all its runs, and its early answer violates`, async () => {
+      const { status, stdout } = await cli(line.split(' '));
+      const runsIn = (verdict: unknown) => outcomesOf(verdict).filter((one) => one.includes('.instances[]'));
+      expect([status, stdout]).toEqual([1, expect.stringMatching(/Answer.* was sent before .*Polled/)]);
+      expect(runsIn(JSON.parse(stdout))).toHaveLength(runsIn(readJson(`verdicts/${name}.json`)).length);
+    });
 
   if (existsSync(join(project, 'cluster')))
     test('its cluster data directory has the same objects', async () => {
