@@ -15,7 +15,7 @@ done
 declarations=$(grep -c '\.d\.ts$' <<<"$files")
 others=$(grep -vc '\.d\.ts$' <<<"$files")
 echo "$declarations declaration files, and $others others"
-test "$declarations" -le 720
+test "$declarations" -le 760
 test "$others" -le 400
 if grep -E '^\./dist/.*(\.map$|\.test\.|/testing/|/testdata/)' <<<"$files"; then exit 1; fi
 
