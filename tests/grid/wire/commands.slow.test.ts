@@ -68,7 +68,6 @@ test(
 test.each<[string, readonly Edit[], number, string]>([
   ['a forgotten member', [['store.mjs', "BUG === 'count' ? 3 : undefined", '1']], 1, 'cache-2 never got'],
   ['a fan-out without its loop', [['put.mmd', /^ {2}(?:par.*|end)\n/gm, '']], 3, '"loop for each cache"'],
-  ['an error that the client ignores', [['cache.mjs', 'response.end', 'response.writeHead(503).end']], 1, '503'],
   [
     'an arrow that no proxy sees',
     [['put.mmd', '  par ', '  Store-)Audit: Note(write)\n  par ']],
@@ -118,6 +117,15 @@ test.each<[string, readonly Edit[], number, string]>([
     withExample(edits, async (run, folder) => {
       expect(await run(folder, ONCE)).toEqual(result(code, text));
     })(),
+  LIMIT_MS,
+);
+
+// The short report has no room for this note at times.
+test(
+  'an error that the client ignores',
+  withExample([['cache.mjs', 'response.end', 'response.writeHead(503).end']], async (run, folder) => {
+    expect(await run(folder, [...ONCE, '--verbose'])).toEqual(result(1, 'got an error reply (503)'));
+  }),
   LIMIT_MS,
 );
 
