@@ -111,7 +111,7 @@ for (const [claim, system, bug, args, exit, text] of [
     'a retry under a new key blocks',
     'seats',
     'fresh-ref',
-    'disconnect:inventory@seat-number:before=50',
+    'pause:inventory@post-reservations:before=1800',
     3,
     'other content',
   ],
