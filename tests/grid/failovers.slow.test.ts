@@ -22,13 +22,15 @@ const play = (from: string, to: string, ...args: string[]) =>
 
 const result = (code: number, output: RegExp) => [code, expect.stringMatching(output)];
 
-together('correct members pass, and the result says that a role has moved', async () => {
-  const played = await play('crash, partition', 'crash', '--quick', '--slow', '10ms', '--fuzz', '1');
-  expect(played.result).toEqual(result(0, /a role moved to another member in \d+ of \d+ scenarios with faults/));
-  const crashedIn = (id: string) =>
-    played.records.find(({ file }) => file.includes(`clients=1_${id}=`))?.events.filter(({ kind }) => kind === 'crash');
-  expect(crashedIn('crash_peer_append_before_long')).toHaveLength(1);
-  expect(crashedIn('crash_peer_append_before_all')).toHaveLength(3);
+together('on the wire, the grid blocks and asks for a log', async () => {
+  const played = await play('', '', '--replay', 'peer=3,clients=1');
+  expect(played.result).toEqual(result(3, /with "roles", they need a log/));
+});
+
+together('a crash of all members strikes each of them', async () => {
+  const played = await play('', '', '--replay', 'peer=3/crash:peer@append:before:all=300');
+  expect(played.result).toEqual(result(0, /conforms/));
+  expect(played.records[0]?.events.filter(({ kind }) => kind === 'crash')).toHaveLength(3);
 });
 
 const CUT_OFF = ['--replay', 'peer=3/partition:peer@put:before:peers=2500'];

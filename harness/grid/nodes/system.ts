@@ -162,3 +162,6 @@ export function drawnRoutes({ lifelines, messages }: Contract, { roles }: System
     roles.find(({ participants }) => participants.some((name) => lifelineNamed(lifelines, name) === lifeline))?.id;
   return messages.map(({ drawn, from, to }) => ({ arrow: drawn, from: idAt(from), to: idAt(to) }));
 }
+
+/** Whether some member may be any of several participants. */
+export const hasAnyRoles = ({ roles }: System): boolean => roles.some((role) => role.roles !== undefined);

@@ -7,7 +7,7 @@ import { UNKNOWN_SENDER } from '../proxy-types.ts';
 import type { Stretch } from '../history.ts';
 import type { Observation } from '../recording.ts';
 import type { Counts } from '../scenarios.ts';
-import { mayFollowFault, type Role, type System } from '../system.ts';
+import { hasAnyRoles, mayFollowFault, type Role, type System } from '../system.ts';
 import type { TraceChoice } from '../wire/choice.ts';
 import { durationOf, FAILOVERS, type Fault, type Occurrence } from './fault.ts';
 import { OCCURRENCES_MAX, Places } from './places.ts';
@@ -57,8 +57,12 @@ export class FaultPlan {
     return this.#roles.length > 0;
   }
 
+  /** On the wire, a run around an election may lack arrows although it is correct, so only a replay strikes such members. */
   get #roles(): readonly Role[] {
-    return this.#options.system.roles.filter(({ survives }) => survives.length > 0);
+    const { system, choice } = this.#options;
+    return choice.kind === 'wire' && hasAnyRoles(system)
+      ? []
+      : system.roles.filter(({ survives }) => survives.length > 0);
   }
 
   /** Notes which arrows and links a scenario without faults has. */

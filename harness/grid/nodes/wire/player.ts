@@ -9,6 +9,7 @@ import { Stretch } from '../history.ts';
 import { observationOf, outcomeOf, type Outcome, type Served } from '../observe.ts';
 import { recordingOf, violatesWhateverFollows, type Observation } from '../recording.ts';
 import { isPlain, plainSquare, withHold, type NodeSquare } from '../scenarios.ts';
+import { hasAnyRoles } from '../system.ts';
 import { holdText, SHORT_HOLD_MS, type Hold } from './hold.ts';
 import { Holding } from './holding.ts';
 import { MemberSearch } from './member-search.ts';
@@ -19,6 +20,11 @@ const LOOK_AGAIN_MS = 100;
 /** Most heartbeats come at least once a second. */
 const IDLE_MS = 1100;
 const TRIES = 3;
+
+const NO_FAULTS = {
+  text: 'faults (with "roles", they need a log; add "trace: logs" beside "nodes")',
+  subject: 'faults',
+};
 
 /** On a busy machine, some of many clients may time out before they send anything. They have promised nothing. */
 function askingClients(clients: ClientsRun['clients'], { messages }: WireRecord): ClientsRun['clients'] {
@@ -63,7 +69,7 @@ export class WirePlayer {
 
   /** Two clients in a row show the usual kinds of message. Between them, the links show their heartbeats if that is needed. */
   async #calibrate(square: NodeSquare, first: ClientsRun | undefined): Promise<Outcome> {
-    const { contracts } = this.#cluster.setting;
+    const { contracts, system } = this.#cluster.setting;
     const hasRoles = this.members.candidates.length > 0;
     if (hasRoles) this.recorder.dropLast();
     await this.members.findFirst();
@@ -76,7 +82,10 @@ export class WirePlayer {
       await this.#cluster.wait(IDLE_MS);
     }
     const second = await this.#run(square);
-    return this.#watch({ ...second, clients: [...earlier.clients, ...second.clients] }, 0);
+    const both = await this.#watch({ ...second, clients: [...earlier.clients, ...second.clients] }, 0);
+    const unplayed =
+      system.roles.some(({ survives }) => survives.length > 0) && hasAnyRoles(system) ? NO_FAULTS : undefined;
+    return { ...both, observation: { ...both.observation, unplayed } };
   }
 
   /** An order that is wrong without any hold may be luck. A hold shows it at each replay. */
