@@ -3,7 +3,7 @@ import { groupsOf } from '../../core/base/collections/index.ts';
 import { showText } from '../../core/base/secrets/index.ts';
 import { shownBy } from '../../core/contract/index.ts';
 import { subjectOf, type Note } from '../../core/verdict/index.ts';
-import { isOnRoute, isReply, isToItself, mayWaitFor, type WireArrow } from './arrows.ts';
+import { isOfClient, isOnRoute, isReply, isToItself, mayWaitFor, type WireArrow } from './arrows.ts';
 import { assignedValuesOf } from './assigned.ts';
 import { followsUndrawnRequest, type Exchange } from './attempts.ts';
 import type { RunReading } from './events.ts';
@@ -181,6 +181,16 @@ function gapsIn({ messages }: WireRun, { lessons }: WireReading): readonly strin
     .filter((one) => one.runs !== undefined || [...lessons.withoutId].some((arrow) => isOnRoute(one, arrow)))
     .map(({ from, to }) => `${from} sent too many messages to ${to} in one run, so some were not kept`);
 }
+
+/** After a fault, a member may catch up in another way, as from a snapshot, which stands for the arrows that it lacks. */
+export const catchUpMessages = (runs: readonly WireRun[], { diagram }: WireReading): readonly string[] =>
+  runs.flatMap(({ messages, found }) => {
+    const unknown = messages.filter((one) => one.runs !== undefined && !found.some(({ message }) => message === one));
+    return diagram.arrows
+      .filter((arrow) => !isReply(arrow) && !isOfClient(arrow))
+      .filter((arrow) => unknown.some((one) => one.status === undefined && isOnRoute(one, arrow)))
+      .map((arrow) => `after the fault, a message of another kind may stand for ${quoted(arrow)}; draw that recovery`);
+  });
 
 /** A message of an unknown kind may be an arrow that no run has had, and so explain a violation. */
 export function unpairedMessages(runs: readonly WireRun[], wire: WireReading): readonly string[] {
