@@ -14,7 +14,7 @@ import {
 } from '../../core/verdict/index.ts';
 import { mayWaitFor, memberOf, type WireArrow, type WireDiagram } from './arrows.ts';
 import { eventsOf, type RunReading } from './events.ts';
-import { catchUpMessages, doubtOf, notesOf, quoted, unfoundNotes, unpairedMessages } from './notes.ts';
+import { catchUpMessages, doubtOf, movedReplies, notesOf, quoted, unfoundNotes, unpairedMessages } from './notes.ts';
 import { readWire } from './read-wire.ts';
 import { checkedRuns, deliveredIn, heldIn, readingsOf } from './readings.ts';
 import type { Found, WireReading, WireRun } from './types.ts';
@@ -58,7 +58,8 @@ export function checkWire(drawn: Contract, { wire: facts, faults }: WireTrace, c
     .values()
     .map((one) => checkReading(one))
     .find(({ outcome }) => outcome !== 'violates');
-  const [catchUp] = faults === undefined || fitting !== undefined ? [] : catchUpMessages(runs, wire);
+  const [catchUp] =
+    faults === undefined || fitting !== undefined ? [] : [...catchUpMessages(runs, wire), ...movedReplies(runs, wire)];
   if (catchUp !== undefined) return specWithMissingEvidence(checkReading([]), catchUp);
   return fitting ?? withHolds(checkReading(readings[0] ?? [], unpairedMessages(runs, wire)), runs, wire);
 }

@@ -192,6 +192,18 @@ export const catchUpMessages = (runs: readonly WireRun[], { diagram }: WireReadi
       .map((arrow) => `after the fault, a message of another kind may stand for ${quoted(arrow)}; draw that recovery`);
   });
 
+/** Outside HTTP, a node whose connection broke may give its answer on the next one. */
+export const movedReplies = (runs: readonly WireRun[], { links }: WireReading): readonly string[] =>
+  runs.flatMap(({ found }) =>
+    found
+      .filter(({ message, call, arrow }) => call === undefined && message.form !== 'http' && !isOfClient(arrow))
+      .filter((one) => !found.some(({ call, message }) => call === one && message.deliveredMs !== undefined))
+      .filter(({ message }) =>
+        links.backAfter(message).some((one) => one.connection !== message.connection && one.runs === undefined),
+      )
+      .map(({ arrow }) => `after the fault, a message on another connection may be the reply to ${quoted(arrow)}`),
+  );
+
 /** A message of an unknown kind may be an arrow that no run has had, and so explain a violation. */
 export function unpairedMessages(runs: readonly WireRun[], wire: WireReading): readonly string[] {
   const seenArrows = arrowsWith(wire, () => true);
