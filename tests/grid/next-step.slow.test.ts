@@ -63,7 +63,7 @@ const RETRYING = `WAY=retries ${FRONT}`;
 const TOO_SLOW = [...replay('clients=1/back:front=160'), '--wait-timeout', '8s'];
 
 test(
-  'a retry under a delay is told the setting that allows it',
+  'the verdict on a retry under a delay names the setting that allows it',
   gives(
     { Front: `WAY=repeats ${FRONT}` },
     replay('clients=1/front:back=10'),

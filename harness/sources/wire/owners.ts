@@ -74,7 +74,7 @@ export class Links {
       .every((own) => new Set(own.map(({ text }) => text)).size < own.length);
   }
 
-  /** Whether only its response says whose it is. */
+  /** Whether only the response to this request has a run's ID. */
   isPoll({ id, runs }: WireMessage): boolean {
     return runs === undefined && this.#answerIds.get(id) !== undefined;
   }

@@ -280,7 +280,7 @@ test.each([
   expect(await exitOf(`A->>B: open; A->>B: ${label} disk`, logOf(['open', `${word} disk`]))).toBe(code);
 });
 
-test('numbered receivers are told apart in every line of a shape', async () => {
+test('numbered receivers are distinguished in every line of a shape', async () => {
   const flow = 'C->>Node1: prepare; C->>Node2: prepare';
   const codeOf = (nodes: string): Promise<number> =>
     exitOf(flow, logOf(Array.from(nodes, (node) => `sending prepare to Node${node}`)));

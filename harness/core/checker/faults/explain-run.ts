@@ -130,7 +130,7 @@ function withoutResend(violation: Violation, choices: Choices): readonly Choices
   return unneeded.map((one) => without(choices, one));
 }
 
-/** A reply that nobody received chooses no branch. Its receiver has then taken the branch for a time-out. */
+/** A reply that was not received chooses no branch. Its receiver has then taken the branch for a time-out. */
 function withoutLateReply(violation: Violation, choices: Choices, { mayBeUnread }: Circumstances): readonly Choices[] {
   const { contract, events } = choices;
   const event = eventOf(violation, choices);

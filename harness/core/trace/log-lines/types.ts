@@ -26,7 +26,7 @@ export interface Channel {
   readonly name: string;
   /** Those of Loki. Some name the writer, and others describe the line. */
   readonly labels?: readonly (readonly [name: string, value: unknown])[];
-  /** Its tool prints the newest line first, unless it is told otherwise. */
+  /** By default, its tool prints the newest line first. */
   readonly mayBeReversed?: boolean;
 }
 
