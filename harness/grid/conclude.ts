@@ -3,7 +3,7 @@ import type { Contract } from '../core/contract/index.ts';
 import { withNotes, type SpecVerdict } from '../core/verdict/index.ts';
 import type { RunResult } from '../report/index.ts';
 import type { DiagramResults } from './diagram-results.ts';
-import { failingVerdict, mergeVerdicts } from './merge-verdicts.ts';
+import { failingVerdict, mergeVerdicts, withReadCounts } from './merge-verdicts.ts';
 import { withSmallestFirst } from './smallest.ts';
 import { resultOf, summaryOf } from './summary.ts';
 import type { Cell, Recording, Row } from './types.ts';
@@ -41,7 +41,7 @@ export async function sumUp<Square, Of extends Recording>(
   const failures = results.failures.map(({ cell }) => cell);
   const [smallest] = failures;
   if (smallest === undefined) {
-    const verdict = await passingVerdict(contract, cells, notPlayed, contracts);
+    const verdict = withReadCounts(await passingVerdict(contract, cells, notPlayed, contracts), cells);
     return {
       verdict,
       notPlayed,
@@ -50,7 +50,7 @@ export async function sumUp<Square, Of extends Recording>(
       summary: 'no scenario contradicts the diagram',
     };
   }
-  const verdict = await failingVerdict(contract, smallest, cells);
+  const verdict = withReadCounts(await failingVerdict(contract, smallest, cells), cells);
   const [violation] = verdict.instances.flatMap(({ violations }) => violations);
   return {
     verdict,

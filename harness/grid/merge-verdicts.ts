@@ -4,6 +4,9 @@ import { coverageOf } from '../core/checker/summary/coverage.ts';
 import type { Contract } from '../core/contract/index.ts';
 import {
   withArrows,
+  withNotes,
+  readCountsText,
+  type ReadCounts,
   withoutNotes,
   type ArrowVerdict,
   type SpecVerdict,
@@ -105,6 +108,21 @@ export async function failingVerdict(contract: Contract, failure: Cell, cells: r
     ...withArrows(withoutNotes(shown, ...OF_ONE_SCENARIO), arrows),
     coverage: coverageOf(contract, arrowsForCoverage(arrows), instances),
   };
+}
+
+/** Counts the runs that all scenarios have read back. */
+export function withReadCounts(verdict: SpecVerdict, cells: readonly Cell[]): SpecVerdict {
+  const all = cells.flatMap((cell) => cell.verdict.readBack ?? []);
+  if (all.length === 0) return verdict;
+  const total = (name: keyof ReadCounts): number => sum(all.map((counts) => counts[name]));
+  const readBack = {
+    confirmed: total('confirmed'),
+    unknown: total('unknown'),
+    lost: total('lost'),
+    stale: total('stale'),
+    doubled: total('doubled'),
+  };
+  return withNotes({ ...verdict, readBack }, [{ kind: 'advice', text: readCountsText(readBack) }]);
 }
 
 function mergeArrow(shown: ArrowVerdict, all: readonly ArrowVerdict[]): ArrowVerdict {

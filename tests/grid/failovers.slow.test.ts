@@ -22,9 +22,9 @@ const play = (from: string, to: string, ...args: string[]) =>
 
 const result = (code: number, output: RegExp) => [code, expect.stringMatching(output)];
 
-together('on the wire, the grid blocks and asks for a log', async () => {
-  const played = await play('', '', '--replay', 'peer=3,clients=1');
-  expect(played.result).toEqual(result(3, /with "roles", they need a log/));
+together('on the wire, the grid plays them, and says whether a role moved', async () => {
+  const played = await play('crash, partition', 'partition', '--quick', '--fuzz', '0', '--outage', '600ms');
+  expect(played.result).toEqual(result(0, /no fault moved a role to another member/));
 });
 
 together('a crash of all members strikes each of them', async () => {

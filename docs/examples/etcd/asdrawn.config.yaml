@@ -8,6 +8,7 @@ conformance:
       roles: [Leader, Follower]
       ready: ready to serve client requests
       command: >-
-        etcd --name {name} --data-dir {dir} --listen-client-urls {url} --advertise-client-urls {public.url}
+        etcd $FLAGS --name {name} --data-dir {dir} --listen-client-urls {url} --advertise-client-urls {public.url}
         --listen-peer-urls {url2} --initial-advertise-peer-urls {public.url2} --initial-cluster {peers}
-  client: etcdctl --endpoints {Node.url} put {run} 1
+  client: etcdctl --endpoints {Node.url} put {run} {run}
+  read: etcdctl --endpoints {Node.url} get {run} --print-value-only --consistency ${READS:-l}

@@ -81,7 +81,7 @@ function systemProblems({ conformance }: Config): readonly Problem[] {
   if (conformance === undefined) return [];
   const [server, nodes] = [
     ['target', 'endpoint', 'command'],
-    ['nodes', 'client', 'fresh', 'faults', 'addresses', 'lists', 'setup', 'trace'],
+    ['nodes', 'client', 'fresh', 'faults', 'addresses', 'lists', 'setup', 'read', 'trace'],
   ].map((keys) => keys.find((key) => key in conformance));
   const hint = 'give the "target" of a control plane, or the "nodes" and the "client" of any other system';
   if (server !== undefined && nodes !== undefined)

@@ -36,6 +36,7 @@ export interface Config extends NonNullable<CompileOptions['rules']> {
       >
     >;
     readonly client?: string | { readonly command: string; readonly count?: number; readonly trace?: 'stdout' };
+    readonly read?: string | { readonly command: string; readonly eventually?: boolean };
     readonly fresh?: boolean;
     readonly setup?: string;
     readonly trace?: 'wire' | 'logs';
@@ -183,6 +184,9 @@ export const CONFIG_SCHEMA = {
           client: commandOr('The shell line that starts one run, or a mapping with its "command".', {
             count: { description: 'The most clients at a time.', type: 'integer', minimum: 1 },
             trace: { description: "Write stdout if the client's output is a part of the trace.", const: 'stdout' },
+          }),
+          read: commandOr('The shell line that prints what the system has of {run}, or a mapping with its "command".', {
+            eventually: flag('Read only when the system is quiet, for replicas that may lag and reads that consume.'),
           }),
           setup: text("A shell line with the client's placeholders that runs once, when all nodes are ready."),
           trace: {

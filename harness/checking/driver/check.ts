@@ -15,7 +15,7 @@ import type { Reviewed } from './reviewed-result.ts';
 
 /** Like `check`, but its notes have not taken effect. For callers that ask whether the runs follow the diagram, or add notes. */
 export function checkRuns(drawn: Contract, given: Trace, options: CheckOptions = {}): SpecVerdict {
-  if (given.wire !== undefined) return checkOnWire(drawn, given.wire, given.faults, options, checkRuns);
+  if (given.wire !== undefined) return checkOnWire(drawn, given.wire, given, options, checkRuns);
   const contract = contractOfTrace(drawn, given);
   const prepared = prepareTrace(contract, given, options);
   const [ofCalls] = checkCalls([contract], prepared.trace, options) ?? [];
@@ -26,11 +26,11 @@ export function checkRuns(drawn: Contract, given: Trace, options: CheckOptions =
 const checkOnWire = (
   drawn: Contract,
   wire: WireFacts,
-  faults: Trace['faults'],
+  { faults, reads }: Trace,
   options: CheckOptions,
   check: typeof checkWithoutHints,
 ): SpecVerdict =>
-  checkWire(drawn, { wire, faults }, (contract, trace) =>
+  checkWire(drawn, { wire, faults, reads }, (contract, trace) =>
     check(contractOfCluster(contract, wire.groups), trace, trace.ended ? options : { ...options, complete: false }),
   );
 
@@ -49,7 +49,7 @@ export function reviewedVerdict(
 
 /** Like `checkRuns`, without advisory notes and the table of unmatched events. For callers that discard most verdicts. */
 export function checkWithoutHints(contract: Contract, given: Trace, options: CheckOptions): SpecVerdict {
-  if (given.wire !== undefined) return checkOnWire(contract, given.wire, given.faults, options, checkWithoutHints);
+  if (given.wire !== undefined) return checkOnWire(contract, given.wire, given, options, checkWithoutHints);
   return checkCalls([contract], given, options)?.[0] ?? checkWithUnmatched(contract, given, options).verdict;
 }
 
@@ -87,6 +87,6 @@ export function checkCalls(
   return contracts.flatMap((contract, at) => (results[at] === undefined ? [] : verdictOfResult(contract, results[at])));
 }
 
-/** The results of a check, before they become a verdict. */
+/** The results of a check, before they become a verdict. A read finds its run by the timelines. */
 export const findingsOf = (contract: Contract, { trace }: PreparedTrace, options: CheckOptions): Findings =>
-  findingsOfTrace(contract, trace, sourceOf(contract, trace), options);
+  findingsOfTrace(contract, trace, sourceOf(contract, trace), trace.reads ? { ...options, timelines: true } : options);

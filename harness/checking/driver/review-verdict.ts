@@ -1,6 +1,7 @@
 /** Keeps a verdict from relying on more than the preparation of its trace could show. */
 import { checkTrace } from '../../core/check.ts';
 import type { CheckOptions } from '../../core/checker/in-memory/options.ts';
+import { withReads } from '../../core/checker/reads/read-back.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import { specWithMissingEvidence, type SpecVerdict, asNotes, withNotes } from '../../core/verdict/index.ts';
@@ -27,6 +28,7 @@ const REVIEWS: readonly Review[] = [
   (verdict, contract, { recorded }) => reviewMembers(verdict, contract, recorded),
   reviewTranslation,
   reviewSingleBranches,
+  (verdict, contract, { recorded }) => withReads(verdict, contract, recorded),
 ];
 
 /** Adds what the preparation assumed, and makes a verdict inconclusive that it cannot support. */

@@ -5,7 +5,7 @@ import { contentOf, headOf, textOf, type ByteInput } from '../../sources/files/i
 import { holdsSpans, openSpanSource, type SpanFormat } from '../../sources/span-files/index.ts';
 import {
   collectTrace,
-  isFaultRecord,
+  isScenarioRecord,
   isWireRecord,
   type EventSource,
   type Trace,
@@ -104,7 +104,7 @@ async function kindOf(input: ByteInput, io: Io): Promise<InputKind | Problem> {
   try {
     if ((await headOf(input.read(), 1)).length === 0) return 'empty';
     const start = (await headOf(contentOf(input), START_BYTES)).toString('latin1', 0, START_BYTES);
-    if (isFaultRecord(start) || isWireRecord(start)) return 'record';
+    if (isScenarioRecord(start) || isWireRecord(start)) return 'record';
     if (startsWithEvent(start)) return 'native';
     if (THOUSAND_LEVELS.test(start))
       return problem('TRC109', input.name, 'the trace has more than 32 levels of nesting', 'leave out message bodies');

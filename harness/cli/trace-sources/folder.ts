@@ -6,7 +6,7 @@ import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { someAndMore } from '../../core/base/text/index.ts';
 import {
   hasEventLine,
-  isFaultRecord,
+  isScenarioRecord,
   isWireRecord,
   isLogOfLines,
   namesEventFields,
@@ -24,7 +24,7 @@ import { CHUNK_BYTES } from './spool.ts';
 import { rawTraceOf, type OpenContext, type RawTrace } from './types.ts';
 
 /** `other-json` looks like a trace, but is in no known format. */
-type Kind = 'spans' | 'events' | 'log' | 'empty-log' | 'faults' | 'wire' | 'other-json' | 'other';
+type Kind = 'spans' | 'events' | 'log' | 'empty-log' | 'record' | 'wire' | 'other-json' | 'other';
 
 interface Entry {
   readonly input: ByteInput;
@@ -93,7 +93,7 @@ async function chosenAmong(entries: readonly Entry[], context: OpenContext): Pro
   const logs = entries.filter(({ kind }) => kind === 'log');
   const readsLogs = logs.length > 0 && (await areLogs(traces, context));
   const read = [...traces, ...logs.filter((one) => readsLogs || names.has(logOf(one)))];
-  const beside = entries.filter(({ kind }) => read.length > 0 && ['empty-log', 'faults'].includes(kind));
+  const beside = entries.filter(({ kind }) => read.length > 0 && ['empty-log', 'record'].includes(kind));
   return new Set(entries.filter((one) => read.includes(one) || beside.includes(one)));
 }
 
@@ -133,7 +133,7 @@ const OWN_OUTPUT = /"specs"\s*:/;
 
 async function classify(input: ByteInput, formats: readonly SpanFormat[]): Promise<Kind> {
   const head = (await headOf(contentOf(input), HEAD_BYTES)).toString('latin1', 0, HEAD_BYTES);
-  if (isFaultRecord(head.replace(/^\xEF\xBB\xBF/, ''))) return 'faults';
+  if (isScenarioRecord(head.replace(/^\xEF\xBB\xBF/, ''))) return 'record';
   if (isWireRecord(head)) return 'wire';
   const { log: name } = rotatedFileOf(input.name);
   if (/\.[ct]sv$/i.test(name)) return findHeader(head) === undefined ? 'other' : 'events';

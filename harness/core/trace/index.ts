@@ -54,15 +54,10 @@ export { withMessagesInFlight } from './plain/undelivered.ts';
 export { KIND_WORDS, quoteLargeIntegers } from './normalize-record.ts';
 export { isAuditLog } from './audit-log.ts';
 export { DEFAULT_SKEW_MS, elapsedBetween, type Elapsed, type Stamp } from './time-proof.ts';
-export {
-  FAULT_KINDS,
-  faultRecordOf,
-  isBetweenClients,
-  isFaultRecord,
-  isStrike,
-  placeInFaultRecord,
-  RECOVERY_MS,
-} from './faults.ts';
+export { FAULT_KINDS, faultRecordOf, isBetweenClients, isStrike, placeInFaultRecord, RECOVERY_MS } from './faults.ts';
 export type { FaultClient, FaultEvent, FaultFacts, FaultKind } from './faults.ts';
-export { isWireRecord, WIRE_CLIENT, wireRecordOf } from './wire.ts';
+export { isScenarioRecord } from './read-logs.ts';
+export { placeInReadRecord, readRecordOf } from './reads.ts';
+export type { ReadBack, ReadClient, ReadFacts } from './reads.ts';
+export { isWireRecord, WIRE_CLIENT, WIRE_DISK, wireRecordOf } from './wire.ts';
 export type { WireClient, WireFacts, WireHold, WireMessage, WireRecord, WireScenario } from './wire.ts';

@@ -11,6 +11,7 @@ import { createRecordReader, readTraceText, withLimits, type TraceReadOptions } 
 import type { Piece } from './records.ts';
 import { RecordTaker, type EventSink } from './take-records.ts';
 import type { SourcedEvent, Trace, TraceEvent } from './types.ts';
+import { isReadRecord, parseReadRecord } from './reads.ts';
 import { isWireRecord, readWireRecord } from './wire.ts';
 
 /** The content of a file, and the name to use for it in diagnostics and verdicts. */
@@ -37,13 +38,21 @@ export const headCharsOf = (fileCount: number): number => Math.max(65_536, Math.
 export function readTraceTexts(given: readonly TraceText[], options: TraceReadOptions = {}): Read<Trace> {
   const texts = given.map((one) => ({ ...one, text: withoutByteOrderMark(one.text) }));
   const ofWire = texts.find(({ text }) => isWireRecord(text));
-  const record = texts.find(({ text }) => isFaultRecord(text));
-  const logs = texts.filter((one) => one !== record);
+  const logs = texts.filter(({ text }) => !isScenarioRecord(text));
   const read = ofWire === undefined ? readTogether(logs, options) : traceOfWire(ofWire, options);
-  if (record === undefined) return read;
-  const { value: faults, diagnostics } = readFaultRecord(record.source, record.text);
+  return texts.filter((one) => !logs.includes(one)).reduce(withRecord, read);
+}
+
+/** Whether a file with this start says what the grid did in a scenario. It stands beside the logs, or the wire. */
+export const isScenarioRecord = (head: string): boolean => isFaultRecord(head) || isReadRecord(head);
+
+function withRecord(read: Read<Trace>, { source, text }: TraceText): Read<Trace> {
+  const [key, parse] = isFaultRecord(text)
+    ? (['faults', readFaultRecord] as const)
+    : (['reads', parseReadRecord] as const);
+  const { value: facts, diagnostics } = parse(source, text);
   // The logs of a scenario have all of it.
-  const value = { ...read.value, ...(faults && { faults }), begun: true, ended: true };
+  const value = { ...read.value, ...(facts && { [key]: facts }), begun: true, ended: true };
   return { value, diagnostics: [...read.diagnostics, ...diagnostics] };
 }
 

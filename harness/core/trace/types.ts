@@ -3,6 +3,7 @@
  * JSON Schema of one line: specs/trace-event.schema.json.
  */
 import type { FaultFacts } from './faults.ts';
+import type { ReadFacts } from './reads.ts';
 import type { WireFacts } from './wire.ts';
 import type { RawText } from '../base/secrets/index.ts';
 import type { LineFacts } from './log-lines/types.ts';
@@ -88,6 +89,10 @@ export interface Trace {
   readonly lines?: LineFacts;
   /** Present if the grid played faults in it. The diagram then promises less. */
   readonly faults?: FaultFacts;
+  /** Present if the grid reads its runs back. */
+  readonly reads?: ReadFacts;
+  /** Under faults, by trace ID: why the recording cannot show whether the run had its arrows. */
+  readonly unreadableRuns?: ReadonlyMap<string, string>;
   /** Present if it is a record of the wire. It then has no events, since each diagram finds its own in the messages. */
   readonly wire?: WireFacts;
 }

@@ -12,8 +12,8 @@ export interface WireMessage {
   readonly connection: number;
   /** Its receiver has opened that connection. */
   readonly isBack?: true | undefined;
-  /** `log` is a line in the log of `from`, which was written before `readMs`. */
-  readonly form: 'http' | 'text' | 'binary' | 'log';
+  /** `log` is a line in the log of `from`, which was written before `readMs`. A `sync` lasted from `readMs` to `deliveredMs`. */
+  readonly form: 'http' | 'text' | 'binary' | 'log' | 'sync';
   /** Its start. HTTP has its first line and its body, and a binary message its printable parts. It is private. */
   readonly text: string;
   readonly readMs: number;
@@ -23,6 +23,8 @@ export interface WireMessage {
   /** For an HTTP response: its status, and the `id` of its request. */
   readonly status?: number | undefined;
   readonly answers?: number | undefined;
+  /** For a sync: the last write to its file before it, if that file is written by system calls. */
+  readonly writtenMs?: number | undefined;
   /** Its link had too many messages, so those directly before it were not kept. */
   readonly followsGap?: true | undefined;
 }
@@ -31,6 +33,8 @@ export interface WireMessage {
 export interface WireClient {
   readonly id: string;
   readonly exit?: string | undefined;
+  /** Its run was read back from this time on, which may cause any message. */
+  readonly readMs?: number | undefined;
 }
 
 /** These messages of one arrow were held back, and with them all that followed on their links. */
@@ -60,6 +64,8 @@ export interface WireRecord {
   readonly originMs: number;
   /** The index of the first scenario to check. The earlier ones show what is usual. */
   readonly first: number;
+  /** Why the syncs of the nodes were not recorded, although a diagram draws them. */
+  readonly diskObstacle?: string | undefined;
   readonly scenarios: readonly WireScenario[];
   /** In the order in which they were read. */
   readonly messages: readonly WireMessage[];
@@ -73,6 +79,8 @@ export interface WireFacts extends WireRecord {
 
 /** The name of the clients, as a sender or a receiver. */
 export const WIRE_CLIENT = 'client';
+/** The receiver of a sync. */
+export const WIRE_DISK = 'disk';
 
 const VERSION = 1;
 const START = /^\s*\{\s*"asdrawn"\s*:\s*"wire"/;

@@ -33,6 +33,7 @@ export {
   withNotes,
   withoutNotes,
 } from './notes.ts';
+export { isOfRead, readCountsText } from './read-back.ts';
 export { BLOCKING } from './blocking-kinds.ts';
 export { conclude, onlyIfSure, untakenBranch, type Scope } from './conclude.ts';
 /** @internal */

@@ -86,7 +86,7 @@ export interface Violation {
    * `ignored-error`: the run went on after an undrawn error. `open-iteration`: the previous iteration had not finished.
    * `overlap-hint`: the text already says how to let iterations overlap. `pod-count`: it is that of a `countRun`.
    * `shards`: two runs of different shards break a rule. `hold`: the text says which arrow the grid was holding.
-   * `recovery`: a node or a client failed after a fault had healed.
+   * `recovery`: a node or a client failed after a fault had healed. `lost`, `stale`, `doubled`: a run was read back so.
    */
   readonly topic?:
     | 'retry'
@@ -97,6 +97,9 @@ export interface Violation {
     | 'shards'
     | 'hold'
     | 'recovery'
+    | 'lost'
+    | 'stale'
+    | 'doubled'
     | undefined;
   /** A readable description. Its wording may change between releases. */
   readonly text: string;
@@ -348,6 +351,8 @@ export interface SpecVerdict {
     /** Those that were left out, because they could not change a failure. The other counts do not include them. */
     readonly notPlayed?: number;
   };
+  /** With `read`: the runs that were read back. A grid counts those of all its scenarios. */
+  readonly readBack?: ReadCounts;
   /** For a grid: what differed between this diagram's scenarios. */
   readonly varied?: Varied;
   /** The events behind `unmatched`, in order. Collected with the timelines, and left out of JSON. */
@@ -389,6 +394,9 @@ export interface SpecVerdict {
   /** Present when this spec counts towards the exit code differently from its `outcome`. */
   readonly waiver?: Waiver;
 }
+
+/** A run is `unknown` if it was not confirmed, so it may be absent. The last three counts are failures among the first two. */
+export type ReadCounts = Readonly<Record<'confirmed' | 'unknown' | 'lost' | 'stale' | 'doubled', number>>;
 
 /** An argument, other words of an arrow's label, a condition, loop label or note. The first two have the position of their arrow. */
 export interface UncheckedText {

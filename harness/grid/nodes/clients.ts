@@ -34,16 +34,19 @@ export interface ClientsRun {
   readonly hasReached: boolean;
 }
 
+/** It is called when a client has ended, and its scenario waits for it. */
+export type AfterClient = (client: ClientEnd) => Promise<void>;
+
 /** Sends further clients until a message takes the slow route. Under round robin, the first may miss the slow member. */
-export async function runClients(cluster: Cluster, planned: NodeSquare): Promise<ClientsRun> {
-  const first = await runUntilReached(cluster, planned, []);
+export async function runClients(cluster: Cluster, planned: NodeSquare, afterEach?: AfterClient): Promise<ClientsRun> {
+  const first = await runUntilReached(cluster, planned, [], afterEach);
   if (first.hasReached || !first.clients.every(hasEnded)) return first;
   // A leader, for example, may be another member than in the cluster from which the square was planned.
   const { routes } = await cluster.tell({ kind: 'look' });
   const square = withOtherMember(planned, routes, cluster.nodes);
   if (square === undefined) return first;
   await cluster.tell({ kind: 'begin', timing: square.schedule });
-  return runUntilReached(cluster, square, first.clients);
+  return runUntilReached(cluster, square, first.clients, afterEach);
 }
 
 const hasEnded = ({ exit }: ClientEnd): boolean => exit !== undefined;
@@ -55,13 +58,18 @@ async function runUntilReached(
   cluster: Cluster,
   square: NodeSquare,
   earlier: readonly ClientEnd[],
+  afterEach: AfterClient | undefined,
 ): Promise<ClientsRun> {
   const clients = [...earlier];
   const limit = earlier.length + CLIENTS_PER_MEMBER * Math.max(...Object.values(square.counts));
   const isReached = (routes: readonly string[]): boolean =>
     Object.keys(square.schedule.delaysMs).length === 0 || hasDelayed(square.schedule, routes);
   for (;;) {
-    const wave = Array.from({ length: square.clients }, (_, at) => runClient(cluster, square, clients.length, at));
+    const wave = Array.from({ length: square.clients }, async (_, at) => {
+      const client = await runClient(cluster, square, clients.length, at);
+      await afterEach?.(client);
+      return client;
+    });
     clients.push(...(await Promise.all(wave)));
     const hasReached =
       isReached((await cluster.tell({ kind: 'look' })).routes) || isReached((await cluster.rest()).routes);

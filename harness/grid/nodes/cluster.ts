@@ -7,6 +7,7 @@ import { freePort, portsWithSockets, type Port } from '../../processes/ports.ts'
 import type { LogText } from '../types.ts';
 import { Aliases } from './aliases.ts';
 import { Commands, type Started } from './commands.ts';
+import { Disks } from './disk/disks.ts';
 import { withNames, type Names } from './log-names.ts';
 import { endpointLog, fileLog, tailOf, type NodeLog } from './logs.ts';
 import type { Node } from './node.ts';
@@ -22,7 +23,8 @@ import {
   type PeerPort,
   type Values,
 } from './placeholders.ts';
-import { UNKNOWN_SENDER, type End, type Link, type ProxyOrder, type Traffic } from './proxy-types.ts';
+import { READER, UNKNOWN_SENDER, type End, type Link, type ProxyOrder, type Traffic } from './proxy-types.ts';
+import { Reader } from './reads/reader.ts';
 import type { Counts } from './scenarios.ts';
 import type { Setting } from './setting.ts';
 import { CLIENT, nameOf, type Role, type System } from './system.ts';
@@ -57,7 +59,10 @@ export class Cluster {
   /** By participant with a count or with roles: the names of its nodes. */
   readonly members: Record<string, readonly string[]> = {};
   /** Those that have been started, in that order. */
-  readonly clients: { readonly id: string; exit?: string }[] = [];
+  readonly clients: { readonly id: string; exit?: string; readMs?: number }[] = [];
+  readonly disks: Disks;
+  /** Present with `read`, once the nodes are laid out. */
+  reader: Reader | undefined;
   /** With `roles` on the wire: the member that all clients ask. */
   askedMember: Node | undefined;
   /** In the order in which they have ended. */
@@ -75,6 +80,7 @@ export class Cluster {
     this.folder = mkdtempSync(join(setting.folder, 'cluster-'));
     this.#isShared = hasSharedAddresses(setting.system);
     this.#commands = new Commands(setting.system.folder);
+    this.disks = new Disks(setting.choice.kind === 'logs' ? [] : setting.disk.roles);
   }
 
   /** The first node that has ended, and has not been started again. */
@@ -85,13 +91,14 @@ export class Cluster {
   /** Chooses the names, ports and folders. Throws `FuzzError` for a wrong placeholder, before anything is started. */
   async layOut(counts: Counts): Promise<void> {
     const { system } = this.setting;
-    const { roles, client, setup = '' } = system;
+    const { roles, client, read, setup = '' } = system;
     if (this.setting.choice.kind !== 'logs') await this.tell({ kind: 'tap' });
     for (const role of roles) await this.#addNodes(role, Number(counts[role.id]));
     for (const node of this.nodes) await this.#addLinks(node, portsUsedBy(node.settings, system));
     await this.#addLinks(CLIENTS, peerPortsIn([client.command, setup], system));
     for (const node of this.nodes) this.#prepare(node);
     for (const command of [client.command, setup]) this.#clientCommand(command, 1, 'r0');
+    this.reader = read && new Reader(this);
     this.logs.push(...this.nodes.flatMap((node) => this.#logOf(node) ?? []));
     if (client.trace !== undefined) this.logs.push(fileLog(CLIENT, join(this.folder, `${CLIENT}.out`)));
   }
@@ -99,7 +106,8 @@ export class Cluster {
   /** Starts a node's process. */
   launch(node: Node): void {
     node.exit = undefined;
-    node.process = this.launchBeside(node, node.settings.command, node.output);
+    const command = this.disks.commandOf(node, expandCommand(node.settings.command, this.#valuesOf(node)));
+    node.process = this.#run(node, command, [node.output, node.output]);
     void node.process.ended.then((exit) => {
       node.exit = exit;
       this.#exited.push(node);
@@ -134,6 +142,20 @@ export class Cluster {
   /** Starts a command with a client's placeholders, which is no run. */
   launchAsClient(command: string, output: string): Started {
     return this.#run(CLIENTS, this.#clientCommand(command, 1, 'r0'), [output, output]);
+  }
+
+  /** The `read` of a run, at the members with this index. It has their own ports, so no hold or delay is in its way. */
+  readCommand(index: number, run: string): string {
+    const { system } = this.setting;
+    return expandCommand(String(system.read?.command), {
+      own: { run, index: String(index), dir: this.folder },
+      system,
+      membersOf: (role) => this.#nodesOf(role).map(({ values }) => values),
+    });
+  }
+
+  launchRead(command: string, files: readonly [output: string, errors: string]): Started {
+    return this.#run(READER, command, files);
   }
 
   /** What each node has logged since the last call. */
@@ -192,7 +214,7 @@ export class Cluster {
   /** Throws if the grid or the cluster has been stopped meanwhile. */
   async wait(ms: number): Promise<void> {
     await sleep(ms, undefined, { signal: this.setting.signal });
-    this.#throwIfStopped();
+    this.throwIfStopped();
   }
 
   async stop(): Promise<void> {
@@ -204,14 +226,14 @@ export class Cluster {
   }
 
   #run(sender: End, command: string, files: readonly [output: string, errors: string]): Started {
-    this.#throwIfStopped();
+    this.throwIfStopped();
     const started = this.#commands.start(command, files);
     const { pid } = started;
     if (this.#isShared && pid !== undefined) void this.tell({ kind: 'launched', sender: endOf(sender), pid });
     return started;
   }
 
-  #throwIfStopped(): void {
+  throwIfStopped(): void {
     this.setting.signal.throwIfAborted();
     if (this.#isStopped) throw new FuzzError('the nodes were stopped', 'run the grid again');
   }

@@ -17,6 +17,7 @@ const CHECKS: readonly ((role: Role, system: System) => readonly FuzzError[])[] 
 export function checkConfig(system: System): void {
   const [error] = [
     ...listErrors(system),
+    ...readErrors(system),
     ...CHECKS.flatMap((check) => system.roles.flatMap((role) => check(role, system))),
   ];
   if (error !== undefined) throw error;
@@ -36,6 +37,12 @@ function listErrors(system: System): readonly FuzzError[] {
     const hint = 'use only the letters a to z, and not the name of another placeholder, such as port or name';
     return isListName(name) ? [] : new FuzzError(`"lists.${name}" cannot be the name of a list`, hint);
   });
+}
+
+function readErrors({ client, read }: System): readonly FuzzError[] {
+  const hint = 'let the client store {run}, as its key and its value, and let "read" print what the system has of it';
+  const lacksRun = read !== undefined && !client.command.includes('{run}');
+  return lacksRun ? [new FuzzError('"read" needs a client with {run}', hint)] : [];
 }
 
 function unknownAfter(role: Role, system: System): readonly FuzzError[] {

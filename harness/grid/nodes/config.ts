@@ -32,6 +32,13 @@ export interface ClientSettings {
   readonly trace?: 'stdout';
 }
 
+/** The command that prints what the system has of one run. */
+export interface ReadSettings {
+  readonly command: string;
+  /** Members may lag, or the command consumes what it reads. */
+  readonly eventually?: boolean;
+}
+
 /** A placeholder with one item for each member. */
 export interface ListSettings {
   readonly of: string;
@@ -45,6 +52,7 @@ export interface GridNodes {
   /** By participant. */
   readonly nodes: Readonly<Record<string, string | NodeSettings>>;
   readonly client: string | ClientSettings;
+  readonly read?: string | ReadSettings | undefined;
   /** A command that runs once, when all nodes are ready. It is not in the trace. */
   readonly setup?: string | undefined;
   /** Where the arrows are taken from. By default, the first scenario decides. */

@@ -12,6 +12,9 @@ export interface End {
 /** The sender of a shared link, and of a connection whose process is not found. */
 export const UNKNOWN_SENDER: End = { role: 'anyone', name: 'anyone' };
 
+/** The sender of a read. It asks the nodes directly, but they may pass it on to the address of a proxy. */
+export const READER: End = { role: '(read)', name: '(read)' };
+
 /** The proxy at `port` takes the connections of one sender, or of all, to the receiver at `target`. */
 export interface Link {
   readonly from: End;

@@ -1,6 +1,6 @@
 /** Turns what happened in a scenario into the recording that one diagram is checked against. */
 import type { Contract, StatedGroups } from '../../core/contract/index.ts';
-import type { FaultFacts, WireMessage } from '../../core/trace/index.ts';
+import { readRecordOf, type FaultFacts, type ReadFacts, type Trace, type WireMessage } from '../../core/trace/index.ts';
 import { hasNote, isSettled, settlementOf, withFinding, withNotes, type Note } from '../../core/verdict/index.ts';
 import { delayCount } from '../schedules.ts';
 import type { LogText, Objection, Played, Recording } from '../types.ts';
@@ -27,6 +27,8 @@ export interface Observation {
   readonly opening?: Stretch | undefined;
   /** With faults and `roles`: whether another member led the last run than the first. */
   readonly hasRoleMoved?: boolean | undefined;
+  /** With `read`, once its runs have been read back. */
+  readonly reads?: ReadFacts | undefined;
   readonly groups: StatedGroups;
   readonly nodes: readonly LoggingNode[];
   /** The routes that its messages took. */
@@ -63,12 +65,12 @@ export function recordingOf(observation: Observation, drawn: Contract, system: S
   // As a loss, a missing log withdraws each violation that it could explain.
   const isDoubted = missing.length > 0 && quickCheck(contract, { trace, stuck }).outcome === 'violates';
   const marked = isDoubted ? { ...trace, losses: [...(trace.losses ?? []), ...missing] } : trace;
-  const played = { trace: marked, stuck, broken: [] };
+  const played = { trace: withReads(marked, observation.reads), stuck, broken: [] };
   const recording = {
     scenario: { ...withAccount(scenarioOf(square, system), trace.faults), ...heldLinksOf(observation, drawn) },
     played,
     groups,
-    logs: keptLogs(observation, logs),
+    logs: [...keptLogs(observation, logs), ...[observation.reads ?? []].flat().map(readRecordOf)],
     crash,
     lateMs,
   };
@@ -82,6 +84,14 @@ export function recordingOf(observation: Observation, drawn: Contract, system: S
     ...unplayedOf(observation),
   };
 }
+
+const readTraces = new WeakMap<ReadFacts, WeakMap<Trace, Trace>>();
+
+/** The verdicts of a trace are cached, so this is always the same object. */
+const withReads = (trace: Trace, reads: ReadFacts | undefined): Trace =>
+  reads === undefined
+    ? trace
+    : readTraces.getOrInsert(reads, new WeakMap()).getOrInsertComputed(trace, () => ({ ...trace, reads }));
 
 function heldLinksOf({ held = [], square: { hold } }: Observation, { spec }: Contract): Pick<NodeScenario, 'held'> {
   if (hold === undefined) return {};

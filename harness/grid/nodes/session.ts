@@ -14,6 +14,7 @@ import { Stretch } from './history.ts';
 import { foreignNamesError } from './names.ts';
 import { exitFailure, NodeFailure, PortTaken } from './node.ts';
 import { extended, readStretch, watchLogs, withFailedClient, type Outcome, type Served } from './observe.ts';
+import { withReads } from './reads/read-scenario.ts';
 import { recordingOf, type Observation } from './recording.ts';
 import { idOf, plainSquare, scenarioOf, type NodeSquare } from './scenarios.ts';
 import type { Setting } from './setting.ts';
@@ -40,6 +41,12 @@ export interface SessionPlay {
 /** No later scenario looks at the runs of a hold. */
 const spoilsNodes = ({ hasFailed, observation: { square, stuck, crash } }: SessionPlay): boolean =>
   hasFailed && (square.hold === undefined || (stuck ?? crash) !== undefined);
+
+type Finish = typeof withReads;
+
+/** The client before a fault is read back after it, since a read may consume its run. Only a calibration cannot wait. */
+const UNREAD: Finish = (outcome, cluster, recorder) =>
+  cluster.reader?.calibration === undefined ? withReads(outcome, cluster, recorder) : Promise.resolve(outcome);
 
 /** A grid is known by its proxies, which all its sessions share. */
 const begunGrids = new WeakSet<Setting['proxies']>();
@@ -110,7 +117,7 @@ export class Session {
 
   /** If the client before the faults fails, that is the result. */
   async #playFaults(square: NodeSquare, triesLeft = FAULT_TRIES): Promise<SessionPlay> {
-    const first = await this.#playOne(plainSquare(square.counts));
+    const first = await this.#playOne(plainSquare(square.counts), UNREAD);
     const served = this.#served;
     if (served === undefined) return first;
     const evidence =
@@ -125,10 +132,10 @@ export class Session {
   }
 
   /** Any error of the system gets the logs, in which its cause is likely to be. */
-  async #playOne(square: NodeSquare): Promise<SessionPlay> {
+  async #playOne(square: NodeSquare, finish: Finish = withReads): Promise<SessionPlay> {
     try {
       if (this.#setting.system.isFresh) await this.retire();
-      const play = await this.#playOn(this.#served ?? (await this.#start(square)), square);
+      const play = await this.#playOn(this.#served ?? (await this.#start(square)), square, finish);
       const needsNewNodes = play.earlier.length > 0 && this.#onlyMissesItsRoute(play.observation);
       if (spoilsNodes(play) || needsNewNodes) await this.stop();
       return needsNewNodes ? await this.#playOne(square) : play;
@@ -166,17 +173,17 @@ export class Session {
     return { cluster, earlier: [], startUp: isFresh ? undefined : logs, opening: isFresh ? logs : undefined };
   }
 
-  async #playOn(served: Served, square: NodeSquare): Promise<SessionPlay> {
+  async #playOn(served: Served, square: NodeSquare, finish: Finish): Promise<SessionPlay> {
     const { cluster, earlier } = served;
     const played = await this.#observe(served, square).catch((error: unknown) => {
       throw cluster.ended === undefined ? error : exitFailure(cluster.ended, 'while its log was read');
     });
     const outcome = this.#isFirst ? played : withFailedClient(played, this.#setting);
     this.#isFirst = false;
-    const { observation, failures } = outcome;
     const error = this.#errorIn(served, outcome);
     const id = idOf(square, this.#setting.system);
-    if (error !== undefined) throw ErrorWithLogs.from(error, id, observation.history.own.read().logs);
+    if (error !== undefined) throw ErrorWithLogs.from(error, id, outcome.observation.history.own.read().logs);
+    const { observation, failures } = await finish(outcome, cluster, this.#wire?.recorder);
     this.#served = { ...served, earlier: [...earlier, observation] };
     this.#endedAt = performance.now();
     return { observation, earlier: earlier.map((one) => one.square), hasFailed: failures.length > 0 };
@@ -190,7 +197,7 @@ export class Session {
     if (wire !== undefined && choice.kind === 'wire') return wire.play(served, square);
     if (!system.isFresh) await cluster.tell({ kind: 'begin', timing: square.schedule });
     await wire?.recorder.begin(square.schedule, { isDisturbed: false });
-    const run = await runClients(cluster, square);
+    const run = await runClients(cluster, square, wire === undefined ? cluster.reader?.readAtOnce : undefined);
     const ofLogs = await watchLogs(served, run);
     if (wire === undefined || decideTrace(ofLogs.observation, this.#setting) === 'logs') {
       this.#wire = undefined;

@@ -6,8 +6,10 @@ import { FuzzError } from '../../core/base/diagnostics/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import type { TraceReadOptions } from '../../core/trace/index.ts';
 import { removedOnKill } from '../../processes/guard.ts';
+import type { DiskPlan } from './disk/disks.ts';
 import type { Point } from './faults/points.ts';
 import type { Proxies } from './proxies.ts';
+import type { Calibration } from './reads/calibration.ts';
 import type { System } from './system.ts';
 import type { TraceChoice } from './wire/choice.ts';
 
@@ -17,6 +19,9 @@ export interface Setting {
   readonly points: readonly Point[];
   readonly choice: TraceChoice;
   readonly proxies: Proxies;
+  readonly disk: DiskPlan;
+  /** With `read`, by the names of a cluster's nodes. */
+  readonly calibrations: Map<string, Calibration>;
   /** Each cluster has its own folder in this one. */
   readonly folder: string;
   readonly signal: AbortSignal;

@@ -29,6 +29,8 @@ export interface Planning {
   /** How long the second hold of an arrow lasts. */
   readonly outageMs: number;
   readonly isQuick: boolean;
+  /** One client is played several times, for a sync or a read. */
+  readonly isRepeated: boolean;
   readonly choice: TraceChoice;
 }
 
@@ -43,6 +45,8 @@ interface Kind {
   readonly squaresOf: (value: number, counts: Counts, planning: Planning) => readonly NodeSquare[];
 }
 
+/** A sync in the background may fall into one run by chance. */
+const PLAYS_IN_A_ROW = 5;
 const OVERLAPS = [2, 5];
 const STREAM_CLIENTS = 24;
 const SHORT_DELAYS = 2;
@@ -56,10 +60,23 @@ const wantedFaults = (stage: number, { system }: Planning): readonly string[] =>
 const KINDS: readonly Kind[] = [
   { valuesOf: () => [1], nameOf: () => 'each count', squaresOf: (_, counts) => [plainSquare(counts)] },
   {
+    valuesOf: ({ isRepeated }) => (isRepeated ? [PLAYS_IN_A_ROW] : []),
+    nameOf: (plays) => `${plays} clients in a row`,
+    squaresOf: (plays, counts) => [
+      { ...plainSquare(counts), earlier: Array.from({ length: plays - 1 }, () => plainSquare(counts)) },
+    ],
+  },
+  {
     needs: 'wire',
     valuesOf: ({ outageMs }) => [...new Set([SHORT_HOLD_MS, outageMs])],
     nameOf: (ms) => `each arrow held for ${ms} ms`,
     squaresOf: holdSquares,
+  },
+  {
+    needs: 'wire',
+    valuesOf: ({ system: { read }, outageMs }) => (read === undefined || read.eventually === true ? [] : [outageMs]),
+    nameOf: () => 'a read while one member is behind',
+    squaresOf: lagSquares,
   },
   {
     valuesOf: (planning) => overlapsOf(planning).slice(1),
@@ -123,10 +140,18 @@ const shortDelaysOf = ({ delaysMs, choice }: Planning): readonly number[] =>
 
 /** A long hold looks for a time-out, which any members show. The hold of a reply shows that of its request too. */
 function holdSquares(ms: number, counts: Counts, { holds, slowed, isQuick }: Planning): readonly NodeSquare[] {
-  const places = holds.placesAt(counts);
+  const places = holds.placesAt(counts).filter(({ isAwaited }) => isAwaited);
   if (ms === SHORT_HOLD_MS) return places.flatMap((place) => holdsAt(place, ms)).map((hold) => withHold(counts, hold));
   const chosen = slowed.includes(counts) ? places.filter(({ hasReply }) => !(isQuick && hasReply)) : [];
   return chosen.map(({ point }) => withHold(counts, { point, members: 'first', ms }));
+}
+
+/** The client gets its answer, and is read back while one member is behind. */
+function lagSquares(ms: number, counts: Counts, { holds }: Planning): readonly NodeSquare[] {
+  return holds
+    .placesAt(counts)
+    .filter(({ mayLag }) => mayLag)
+    .map(({ point }) => withHold(counts, { point, members: 'one', ms }));
 }
 
 /** A route is slow for one member at each of its ends, and then for all. It gets as many clients as it took to reach it. */

@@ -2,7 +2,7 @@
 import { FuzzError } from '../../core/base/diagnostics/index.ts';
 import { foldName, lifelineNamed, type Contract, type Lifeline } from '../../core/contract/index.ts';
 import { FAULT_KINDS, WIRE_CLIENT, type FaultKind } from '../../core/trace/index.ts';
-import type { ClientSettings, GridNodes, ListSettings, NodeSettings } from './config.ts';
+import type { ClientSettings, GridNodes, ListSettings, NodeSettings, ReadSettings } from './config.ts';
 
 /** A participant whose nodes are started. */
 export interface Role extends NodeSettings {
@@ -25,6 +25,7 @@ export interface Role extends NodeSettings {
 export interface System {
   readonly roles: readonly Role[];
   readonly client: ClientSettings;
+  readonly read: ReadSettings | undefined;
   readonly lists: ReadonlyMap<string, ListSettings>;
   readonly setup: string | undefined;
   readonly trace: GridNodes['trace'];
@@ -46,7 +47,7 @@ const withCommand = <Settings>(given: string | Settings): Settings | { readonly 
 
 /** Throws `FuzzError` for a participant that no diagram has. */
 export function systemOf(
-  { nodes, client, setup, trace, faults = [], fresh = false, addresses, lists = {}, folder = '.' }: GridNodes,
+  { nodes, client, read, setup, trace, faults = [], fresh = false, addresses, lists = {}, folder = '.' }: GridNodes,
   contracts: readonly Contract[],
   waitMs = WAIT_MS,
 ): System {
@@ -56,6 +57,7 @@ export function systemOf(
   return {
     roles,
     client: withCommand(client),
+    read: read === undefined ? undefined : withCommand(read),
     lists: new Map(Object.entries(lists)),
     setup,
     trace,
@@ -162,6 +164,3 @@ export function drawnRoutes({ lifelines, messages }: Contract, { roles }: System
     roles.find(({ participants }) => participants.some((name) => lifelineNamed(lifelines, name) === lifeline))?.id;
   return messages.map(({ drawn, from, to }) => ({ arrow: drawn, from: idAt(from), to: idAt(to) }));
 }
-
-/** Whether some member may be any of several participants. */
-export const hasAnyRoles = ({ roles }: System): boolean => roles.some((role) => role.roles !== undefined);

@@ -13,6 +13,7 @@ import { hasFailed, quickVerdict } from '../verdicts.ts';
 import type { Stage, Variations, Workload } from '../workload.ts';
 import { checkConfig } from './config-errors.ts';
 import type { GridNodes } from './config.ts';
+import { diskPlanOf } from './disk/disks.ts';
 import { OUTAGE_MS } from './faults/fault.ts';
 import { FaultPlan } from './faults/plan.ts';
 import { simplerFormsOf } from './faults/random.ts';
@@ -95,6 +96,7 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
     const slowed = quick === true ? sizes.slice(0, 2).slice(-1) : sizes;
     const { generated = GENERATED, outageMs = OUTAGE_MS, platform = process.platform } = options;
     const [points, choice] = [pointsOf(contracts, system), new TraceChoice(system, contracts)];
+    const disk = diskPlanOf(choice.kind === 'logs' ? [] : contracts, system);
     const faults = new FaultPlan({ system, points, sizes, quick: quick === true, outageMs, platform, seed, choice });
     this.#planning = {
       system,
@@ -108,6 +110,7 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
       holds: new HoldPlan(points),
       outageMs,
       isQuick: quick === true,
+      isRepeated: disk.roles.length > 0 || system.read !== undefined,
       choice,
     };
     this.#advice = faults.isWanted || nodes.faults !== undefined ? [] : [NO_FAULTS];
@@ -116,7 +119,19 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
     const { path: folder, remove } = temporaryFolder();
     this.#removeFolder = remove;
     const trace = { ...options.trace, contracts };
-    this.#setting = { system, contracts, points, choice, signal, quietMs, folder, trace, proxies: new Proxies() };
+    this.#setting = {
+      system,
+      contracts,
+      points,
+      choice,
+      signal,
+      quietMs,
+      folder,
+      trace,
+      proxies: new Proxies(),
+      disk,
+      calibrations: new Map(),
+    };
   }
 
   placeOf(square: NodeSquare): Place {
@@ -178,8 +193,8 @@ export class NodesWorkload implements Workload<NodeSquare, NodeRecording> {
     const square = squareOf(id, system, points);
     if (square.hold !== undefined) choice.choose('wire');
     for (const { side } of square.faults ?? []) choice.choose(side === undefined ? 'logs' : 'wire');
-    // An earlier request would change the history of a scenario, so other nodes show which the trace is.
-    if (choice.kind === undefined && !isPlain(square.earlier?.[0] ?? square))
+    // An earlier request would change the history of a scenario, so other nodes show which the trace is, and calibrate `read`.
+    if (system.read !== undefined || (choice.kind === undefined && !isPlain(square.earlier?.[0] ?? square)))
       await player.unlessStopped(() => this.playAlone(plainSquare(square.counts), 1));
     const cell = await player.cell(results.contract, square);
     if (cell !== undefined) results.add({ square, cell });

@@ -8,6 +8,7 @@ import type {
   SpecVerdict,
   Violation,
 } from '../../core/verdict/index.ts';
+import { isOfRead } from '../../core/verdict/index.ts';
 import { failingScenarioText } from '../scenarios/scenario-totals.ts';
 import {
   arrowName,
@@ -124,8 +125,8 @@ function titleOf(
 }
 
 /** The arrows of these say nothing about their cause. */
-const ownTitle = ({ topic, text }: Violation): string | undefined =>
-  topic === 'hold' || topic === 'recovery' ? text : undefined;
+const ownTitle = (first: Violation): string | undefined =>
+  first.topic === 'hold' || first.topic === 'recovery' || isOfRead(first) ? first.text : undefined;
 
 /** The numbers differ between the runs of one cause, so the example has them. */
 function countTitle(

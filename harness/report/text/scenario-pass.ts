@@ -23,6 +23,7 @@ export function passLines(specs: readonly SpecVerdict[], paint: Paint): readonly
     ),
   );
   for (const text of specs.flatMap(differenceNotes)) notes.delete(text);
+  for (const counts of specs.flatMap(({ readBack }) => readBack ?? [])) notes.add(readCountsText(counts));
   const rows = specs.flatMap((spec, index) => {
     const { glyph, word, tone } = specHead(spec);
     const row = `${paint(tone, `${glyph} ${word.padEnd(12)}`)} ${padded(names[index] ?? '', columns)}   ${checkedText(spec)}${passProviso(spec)}`;

@@ -31,6 +31,7 @@ const LINES_MAX = 8;
 /** The topic of a violation, and how to allow that behavior. */
 const HINTS = [
   ['ignored-error', 'if this call may fail, give its arrow "{ mayFail: REASON }" in the binding'],
+  ['stale', 'if a member may lag, write read: { command: ..., eventually: true } in the config'],
 ] as const;
 
 /** Other diagrams get advice about a loop only from the checker, which has tried it. */

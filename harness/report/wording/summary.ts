@@ -14,6 +14,7 @@ import {
   type QuotedEvent,
   type RunVerdict,
   type SpecVerdict,
+  isOfRead,
   type Violation,
   type ViolationKind,
   type Waiver,
@@ -95,7 +96,9 @@ export const VIOLATION_WORDS: Readonly<Record<ViolationKind, string>> = {
 };
 
 /** The kind of a violation, in a few words. */
-export const violationWords = ({ kind, isUnawaited, topic, rule }: Violation): string => {
+export const violationWords = (violation: Violation): string => {
+  const { kind, isUnawaited, topic, rule } = violation;
+  if (isOfRead(violation)) return String(topic);
   if (rule !== undefined) return 'breaks the rule';
   if (topic === 'recovery') return 'did not recover';
   if (topic === 'pod-count') return kind === 'repeated' ? 'too many' : 'too few';

@@ -9,7 +9,14 @@ import {
   type FanOut,
   type Waits,
 } from '../../core/contract/index.ts';
-import { targetsOf, WIRE_CLIENT, type Target, type WireMessage, type WireRecord } from '../../core/trace/index.ts';
+import {
+  targetsOf,
+  WIRE_CLIENT,
+  WIRE_DISK,
+  type Target,
+  type WireMessage,
+  type WireRecord,
+} from '../../core/trace/index.ts';
 import { stemsIn } from './kinds.ts';
 
 /** Equal arrows are one, since no message can tell them apart. */
@@ -20,6 +27,8 @@ export interface WireArrow {
   /** The nodes that may be at each end. None for a participant that is neither a node nor the client. */
   readonly senders: readonly string[];
   readonly receivers: readonly string[];
+  /** It goes to the disk of a node, or comes back from there. */
+  readonly isSync: boolean;
   /** The stems of its label. */
   readonly stems: ReadonlySet<string>;
   /** The messages that it may answer. A solid arrow has some if it goes back along an open call. */
@@ -39,6 +48,8 @@ export interface WireDiagram extends Waits {
 /** They stand in many labels and messages, and say nothing about either. */
 const FILLERS = stemsIn('a an the to of for in on and or with from by is');
 
+const DISKS = [WIRE_DISK];
+
 export function diagramOn(contract: Contract, nodes: WireRecord['nodes']): WireDiagram {
   const waits = waitsOf(contract);
   const nodesAt = nodeFinder(contract, nodes);
@@ -48,6 +59,7 @@ export function diagramOn(contract: Contract, nodes: WireRecord['nodes']): WireD
       message,
       senders: nodesAt(message.from),
       receivers: nodesAt(message.to),
+      isSync: [message.from, message.to].some((end) => nodesAt(end) === DISKS),
       stems: stemsIn(target.label.replace(/\{[^{}]*\}/g, '')).difference(FILLERS),
       calls: target.messages.flatMap(callsOf),
       ...repetitionOf(message, target, waits),
@@ -59,10 +71,10 @@ export function diagramOn(contract: Contract, nodes: WireRecord['nodes']): WireD
 const callsOf = (message: ContractMessage): readonly number[] =>
   message.kind === 'reply' ? callsOfReply(message) : (message.match.orReply?.calls ?? []);
 
-/** The client is the first participant without nodes that sends to a node. */
+/** The client is the first other participant that sends to a node. */
 function nodeFinder({ lifelines, messages }: Contract, nodes: WireRecord['nodes']) {
   const byLifeline = new Map<number | null, readonly string[]>(
-    Object.entries(nodes).map(([name, names]) => [lifelineNamed(lifelines, name), names]),
+    Object.entries({ [WIRE_DISK]: DISKS, ...nodes }).map(([name, names]) => [lifelineNamed(lifelines, name), names]),
   );
   const request = messages.find(({ from, to }) => !byLifeline.has(from) && byLifeline.has(to));
   if (request !== undefined) byLifeline.set(request.from, [WIRE_CLIENT]);
@@ -96,10 +108,14 @@ export const isOnRoute = ({ from, to, form }: WireMessage, arrow: WireArrow): bo
 
 export const isToItself = ({ message }: WireArrow): boolean => message.from === message.to;
 
+export const isToDisk = ({ isSync, senders }: WireArrow): boolean => isSync && !senders.includes(WIRE_DISK);
+
 export const isReply = ({ message }: WireArrow): boolean => message.kind === 'reply';
 
 export const isOfClient = ({ senders, receivers }: WireArrow): boolean =>
   [...senders, ...receivers].includes(WIRE_CLIENT);
+
+export const isAnswer = (arrow: WireArrow): boolean => isReply(arrow) || isOfClient(arrow);
 
 /** The arrows that may answer this one. */
 export const repliesTo = ({ target }: WireArrow, { arrows }: WireDiagram): readonly WireArrow[] =>

@@ -41,12 +41,13 @@ interface Earlier {
 
 function isResend(request: Found, earlier: Earlier, run: WireRun, diagram: WireDiagram): boolean {
   const { arrow, message } = request;
+  if (arrow.isSync) return false;
   const isSpare = earlier.count >= arrow.most;
   // One binary message may have several chunks with the ID.
   if (message.form === 'binary') return isSpare || isUnanswered(request, earlier, run);
   const { rules = [] } = diagram.contract;
   if (rules.some((rule) => rule.kind === 'once' && arrow.target.arrows.includes(rule.arrow))) return false;
-  if (isSpare && (run.scenario.isDisturbed || followsUndrawnRequest(request, run))) return true;
+  if (isSpare && isProvoked(request, run)) return true;
   const isAwaited = repliesTo(arrow, diagram).length > 0 && (isSpare || run.scenario.isDisturbed);
   return isAwaited && isRetry(request, earlier, run);
 }
@@ -65,8 +66,26 @@ function followsClientResend({ message }: Found, { found: [first, ...later] }: W
 const isUnanswered = ({ message }: Found, { last }: Earlier, run: WireRun): boolean =>
   last[0].message.to === message.to && deliveryOf(replyTo(last, run)) > message.readMs;
 
-/** A further request of the client, which no arrow draws, may cause any message. */
-export const followsUndrawnRequest = ({ message }: Found, { messages, found }: WireRun): boolean =>
+/** Hardly any time-out is shorter. */
+const SLOW_MS = 200;
+
+/** Whether the run has a cause for sending this request again. */
+export const isProvoked = (request: Found, run: WireRun): boolean =>
+  run.scenario.isDisturbed || followsUndrawnRequest(request, run) || followsSlowAttempt(request, run);
+
+/** A busy machine delays a reply as a hold does. */
+function followsSlowAttempt({ arrow, message }: Found, run: WireRun): boolean {
+  const equal = run.found.filter((one) => one.arrow === arrow && one.message.text === message.text);
+  return equal.some((earlier) => {
+    const reply = replyTo([earlier], run);
+    const isAwaited = reply !== undefined || message.form === 'http';
+    return isAwaited && Math.min(message.readMs, deliveryOf(reply)) - earlier.message.readMs > SLOW_MS;
+  });
+}
+
+/** A read, or a further request of the client which no arrow draws, may cause any message. */
+const followsUndrawnRequest = ({ message }: Found, { messages, found, client }: WireRun): boolean =>
+  message.readMs > Number(client.readMs) ||
   messages.some(
     (one) =>
       one.from === WIRE_CLIENT &&

@@ -5,6 +5,7 @@ import type { Trace, WireFacts } from '../../core/trace/index.ts';
 import {
   asNotes,
   excusedBy,
+  isOfRead,
   specWithMissingEvidence,
   withFinding,
   withNotes,
@@ -14,24 +15,26 @@ import {
 } from '../../core/verdict/index.ts';
 import { mayWaitFor, memberOf, type WireArrow, type WireDiagram } from './arrows.ts';
 import { eventsOf, type RunReading } from './events.ts';
-import { catchUpMessages, doubtOf, movedReplies, notesOf, quoted, unfoundNotes, unpairedMessages } from './notes.ts';
+import { doubtOf, notesOf, quoted, unfoundNotes, unpairedMessages } from './notes.ts';
 import { readWire } from './read-wire.ts';
 import { checkedRuns, deliveredIn, heldIn, readingsOf } from './readings.ts';
+import { unreadableRuns } from './recoveries.ts';
 import type { Found, WireReading, WireRun } from './types.ts';
 import { unfoundArrows, whyNoRun, type Unfound } from './unfound.ts';
 
 type Check = (contract: Contract, trace: Trace) => SpecVerdict;
 
-/** A record of the wire, and that of its faults if it has any. */
+/** A record of the wire, and those of its faults and reads if it has any. */
 interface WireTrace {
   readonly wire: WireFacts;
   readonly faults?: Trace['faults'] | undefined;
+  readonly reads?: Trace['reads'] | undefined;
 }
 
 const MAY_STOP = excusedBy(['a run that is not confirmed may stop early']);
 
 /** `check` is the checker, for a trace of native events that is complete only if it has `ended`. */
-export function checkWire(drawn: Contract, { wire: facts, faults }: WireTrace, check: Check): SpecVerdict {
+export function checkWire(drawn: Contract, { wire: facts, faults, reads }: WireTrace, check: Check): SpecVerdict {
   const wire = readWire(drawn, facts);
   const runs = checkedRuns(wire, facts);
   const unfound = unfoundArrows(wire, facts);
@@ -45,7 +48,8 @@ export function checkWire(drawn: Contract, { wire: facts, faults }: WireTrace, c
       events: eventsOf(readings, wire.diagram, facts),
       begun: true,
       ended: stopped.length === 0,
-      ...(faults && { faults }),
+      ...(faults && { faults, unreadableRuns: unreadableRuns(runs, wire, facts) }),
+      ...(reads && { reads }),
       ...(losses.length > 0 && { losses }),
     };
     const verdict = withStopped(check(contractOf(readings, wire, unfound), trace), stopped);
@@ -58,9 +62,6 @@ export function checkWire(drawn: Contract, { wire: facts, faults }: WireTrace, c
     .values()
     .map((one) => checkReading(one))
     .find(({ outcome }) => outcome !== 'violates');
-  const [catchUp] =
-    faults === undefined || fitting !== undefined ? [] : [...catchUpMessages(runs, wire), ...movedReplies(runs, wire)];
-  if (catchUp !== undefined) return specWithMissingEvidence(checkReading([]), catchUp);
   return fitting ?? withHolds(checkReading(readings[0] ?? [], unpairedMessages(runs, wire)), runs, wire);
 }
 
@@ -154,10 +155,12 @@ function duringHold(violation: Violation, run: WireRun, diagram: WireDiagram): V
     .filter(({ message }) => message.readMs < endMs)
     .find((one) => !held.includes(one) && one.arrow.target.arrows.includes(blamed ?? -1));
   const [first] = held;
-  if (early === undefined || first === undefined || !mayWaitFor(early.arrow, first.arrow, diagram)) return violation;
+  if (first === undefined) return violation;
   const members = new Intl.ListFormat('en-GB').format(
     held.map(({ arrow, message }) => memberOf(arrow, message)).sort(),
   );
-  const text = `${quoted(early.arrow)} was sent while ${quoted(first.arrow)} was held for ${members}`;
-  return { ...violation, topic: 'hold', text };
+  const hold = `${quoted(first.arrow)} was held for ${members}`;
+  if (isOfRead(violation)) return { ...violation, text: `${violation.text} (${hold})` };
+  if (early === undefined || !mayWaitFor(early.arrow, first.arrow, diagram)) return violation;
+  return { ...violation, topic: 'hold', text: `${quoted(early.arrow)} was sent while ${hold}` };
 }

@@ -66,7 +66,8 @@ function timedEventsOf(
     };
     // A server may answer before it has read all of a request.
     const answeredMs = (answer?.sentMs ?? Infinity) - BETWEEN_MS;
-    const receivedMs = isToItself(first.arrow) ? sentMs : Math.min(endMs, ...arrivals, answeredMs);
+    const receivedMs =
+      isToItself(first.arrow) || first.arrow.isSync ? sentMs : Math.min(endMs, ...arrivals, answeredMs);
     const event = eventOf({ ...first, message }, run, facts);
     const request = { event, sentMs: Math.min(sentMs, receivedMs), receivedMs, of: first.message.id };
     return answer === undefined ? [request] : [request, answer];
@@ -84,13 +85,17 @@ function eventOf(found: Found, run: WireRun, { groups }: WireFacts): Timed['even
     to: members.includes(message.to) ? message.to : to.name,
     kind: kindOf(arrow),
     label: labelOf(found, fields, run),
-    id: `${run.id}:${message.id}`,
+    id: idOf(found, run),
     traceId: run.id,
     attributes: Object.fromEntries(fields),
-    ...(isReply(arrow) && { replyTo: `${run.id}:${call?.message.id}` }),
+    ...(call && isReply(arrow) && { replyTo: idOf(call, run) }),
     ...(message.status !== undefined && (status ?? httpStatus) !== undefined && { status: message.status }),
   };
 }
+
+/** One sync may stand for several arrows. */
+const idOf = ({ arrow, message }: Found, { id }: WireRun): string =>
+  [id, message.id, ...(arrow.isSync ? [arrow.message.index] : [])].join(':');
 
 const phraseValuesOf = ({ arrow: { target }, message }: Found): readonly (readonly [string, string])[] =>
   target.finders.flatMap(({ find }) => [...(find(message.text)?.values ?? [])]);

@@ -7,7 +7,7 @@ import { readWire } from './read-wire.ts';
 import type { Found, WireReading } from './types.ts';
 import { unfoundArrows } from './unfound.ts';
 
-/** An arrow between two nodes that a later one waits for. */
+/** An arrow between two nodes. */
 export interface HeldArrow {
   /** Indexes into `Contract.drawn`. */
   readonly arrows: readonly number[];
@@ -15,6 +15,10 @@ export interface HeldArrow {
   readonly links: readonly (readonly (readonly [string, string])[])[];
   /** So many members must be held that the others do not suffice. */
   readonly enough: number;
+  /** A later arrow waits for it. */
+  readonly isAwaited: boolean;
+  /** The client may get its answer while one member still lacks it. */
+  readonly mayLag: boolean;
   /** Its reply is held too, which shows the same wait. */
   readonly hasReply: boolean;
 }
@@ -28,18 +32,23 @@ export function heldArrowsOf(contract: Contract, facts: WireFacts): readonly Hel
     .map((runs) => runs.flatMap(({ found }) => found));
   // A poll that is held cannot be told from those that get nothing. Its reply is held in its place.
   const polls = byClient.flat().flatMap(({ arrow, message }) => (wire.links.isPoll(message) ? arrow : []));
-  const awaited = diagram.arrows
+  const usual = diagram.arrows
     .filter((arrow) => !polls.includes(arrow))
-    .filter((arrow) => !isOfClient(arrow) && !isToItself(arrow))
-    .filter((arrow) => byClient.length > 0 && byClient.every((found) => found.some((one) => one.arrow === arrow)))
-    .filter((arrow) =>
-      diagram.arrows.some((later) => !isReplyOf(later, arrow, wire) && mayWaitFor(later, arrow, diagram)),
-    );
-  return awaited.flatMap((arrow) => {
+    .filter((arrow) => !isOfClient(arrow) && !isToItself(arrow) && !arrow.isSync)
+    .filter((arrow) => byClient.length > 0 && byClient.every((found) => found.some((one) => one.arrow === arrow)));
+  const awaited = usual.filter((arrow) =>
+    diagram.arrows.some((later) => !isReplyOf(later, arrow, wire) && mayWaitFor(later, arrow, diagram)),
+  );
+  return usual.map((arrow) => {
     const links = linksOf(arrow, byClient.at(-1) ?? []);
-    const enough = links.length - neededOf(arrow, links.length) + 1;
-    const hasReply = repliesTo(arrow, diagram).some((reply) => awaited.includes(reply));
-    return enough > links.length ? [] : { arrows: arrow.target.arrows, links, enough: Math.max(1, enough), hasReply };
+    const enough = Math.max(1, links.length - neededOf(arrow, links.length) + 1);
+    const isForAnswer = diagram.arrows.some((later) => isOfClient(later) && mayWaitFor(later, arrow, diagram));
+    return {
+      ...{ arrows: arrow.target.arrows, links, enough },
+      isAwaited: awaited.includes(arrow) && enough <= links.length,
+      mayLag: !isReply(arrow) && (enough > 1 || !isForAnswer),
+      hasReply: repliesTo(arrow, diagram).some((reply) => awaited.includes(reply)),
+    };
   });
 }
 
@@ -75,7 +84,7 @@ export function messagesOfArrow(contract: Contract, facts: WireFacts, drawn: num
 /** How many pairs of nodes have exchanged each request in the last scenario. It is highest for a run of the drawn shape. */
 export function arrowCountOf(contract: Contract, facts: WireFacts): number {
   const keys = foundLast(contract, facts)
-    .filter(({ call }) => call === undefined)
+    .filter(({ call, arrow }) => call === undefined && !arrow.isSync)
     .map(({ arrow, message }) => `${arrow.message.index} ${message.from} ${message.to}`);
   return new Set(keys).size;
 }
@@ -89,7 +98,7 @@ const foundLast = (contract: Contract, facts: WireFacts): readonly Found[] =>
 export function arrowWithoutId(contract: Contract, facts: WireFacts, { ofNodes = false } = {}): string | undefined {
   const { runs, links } = readWire(contract, facts);
   const requests = runs.flatMap(({ found, client }) =>
-    found.filter(({ call, message }) => call === undefined && !links.hasId(message, client)),
+    found.filter(({ call, message, arrow }) => call === undefined && !arrow.isSync && !links.hasId(message, client)),
   );
   return requests.find(({ message }) => !ofNodes || message.from !== WIRE_CLIENT)?.arrow.target.text;
 }

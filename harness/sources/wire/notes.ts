@@ -3,9 +3,9 @@ import { groupsOf } from '../../core/base/collections/index.ts';
 import { showText } from '../../core/base/secrets/index.ts';
 import { shownBy } from '../../core/contract/index.ts';
 import { subjectOf, type Note } from '../../core/verdict/index.ts';
-import { isOfClient, isOnRoute, isReply, isToItself, mayWaitFor, type WireArrow } from './arrows.ts';
+import { isAnswer, isOnRoute, isReply, isToDisk, isToItself, mayWaitFor, type WireArrow } from './arrows.ts';
 import { assignedValuesOf } from './assigned.ts';
-import { followsUndrawnRequest, type Exchange } from './attempts.ts';
+import { isProvoked, type Exchange } from './attempts.ts';
 import type { RunReading } from './events.ts';
 import { kindOf } from './kinds.ts';
 import type { Found, WireReading, WireRun } from './types.ts';
@@ -49,7 +49,15 @@ const arrowsWith = ({ runs, diagram }: WireReading, holds: (found: Found) => boo
   diagram.arrows.filter((arrow) => runs.some(({ found }) => found.some((one) => one.arrow === arrow && holds(one))));
 
 function seen(_: unknown, wire: WireReading): readonly Note[] {
-  return listed('advice', 'seen on the wire', arrowsWith(wire, ({ arrow }) => !isToItself(arrow)).map(quoted));
+  const arrows = arrowsWith(wire, ({ arrow }) => !isToItself(arrow));
+  return [
+    ...listed('advice', 'seen on the wire', arrows.filter(({ isSync }) => !isSync).map(quoted)),
+    ...listed(
+      'unrecorded',
+      'seen as a sync of any file that the node had written',
+      arrows.filter(isToDisk).map(quoted),
+    ),
+  ];
 }
 
 function pairedByOrder(_: unknown, wire: WireReading): readonly Note[] {
@@ -78,11 +86,15 @@ function unorderedSends(_: unknown, wire: WireReading): readonly Note[] {
     const earlier = arrows
       .slice(0, at)
       .findLast(({ message }) => message.from === later.message.from && !diagram.areBeside(message, later.message));
-    const isOrdered = earlier === undefined || (!isToItself(earlier) && mayWaitFor(later, earlier, diagram));
-    return isOrdered ? [] : `${quoted(earlier)} before ${quoted(later)}`;
+    return earlier === undefined || isProvenOrder(earlier, later, wire)
+      ? []
+      : `${quoted(earlier)} before ${quoted(later)}`;
   });
   return listed('unrecorded', 'the wire does not prove the order of two sends', pairs);
 }
+
+const isProvenOrder = (earlier: WireArrow, later: WireArrow, { diagram }: WireReading): boolean =>
+  isToDisk(earlier) ? isAnswer(later) : !isToItself(earlier) && mayWaitFor(later, earlier, diagram);
 
 /** One note for each arrow of the runs without a hold. Under one, a node may time out, refuse and send again. */
 function byArrow(
@@ -121,7 +133,7 @@ function otherWords(readings: readonly RunReading[], wire: WireReading): readonl
 
 function resends(readings: readonly RunReading[]): readonly Note[] {
   const isUnprovoked = (found: Found, run: WireRun): boolean =>
-    !run.scenario.isDisturbed && found.message.form !== 'binary' && !followsUndrawnRequest(found, run);
+    found.message.form !== 'binary' && !isProvoked(found, run);
   return byArrow(
     readings,
     ({ run, exchanges }) =>
@@ -181,28 +193,6 @@ function gapsIn({ messages }: WireRun, { lessons }: WireReading): readonly strin
     .filter((one) => one.runs !== undefined || [...lessons.withoutId].some((arrow) => isOnRoute(one, arrow)))
     .map(({ from, to }) => `${from} sent too many messages to ${to} in one run, so some were not kept`);
 }
-
-/** After a fault, a member may catch up in another way, as from a snapshot, which stands for the arrows that it lacks. */
-export const catchUpMessages = (runs: readonly WireRun[], { diagram }: WireReading): readonly string[] =>
-  runs.flatMap(({ messages, found }) => {
-    const unknown = messages.filter((one) => one.runs !== undefined && !found.some(({ message }) => message === one));
-    return diagram.arrows
-      .filter((arrow) => !isReply(arrow) && !isOfClient(arrow))
-      .filter((arrow) => unknown.some((one) => one.status === undefined && isOnRoute(one, arrow)))
-      .map((arrow) => `after the fault, a message of another kind may stand for ${quoted(arrow)}; draw that recovery`);
-  });
-
-/** Outside HTTP, a node whose connection broke may give its answer on the next one. */
-export const movedReplies = (runs: readonly WireRun[], { links }: WireReading): readonly string[] =>
-  runs.flatMap(({ found }) =>
-    found
-      .filter(({ message, call, arrow }) => call === undefined && message.form !== 'http' && !isOfClient(arrow))
-      .filter((one) => !found.some(({ call, message }) => call === one && message.deliveredMs !== undefined))
-      .filter(({ message }) =>
-        links.backAfter(message).some((one) => one.connection !== message.connection && one.runs === undefined),
-      )
-      .map(({ arrow }) => `after the fault, a message on another connection may be the reply to ${quoted(arrow)}`),
-  );
 
 /** A message of an unknown kind may be an arrow that no run has had, and so explain a violation. */
 export function unpairedMessages(runs: readonly WireRun[], wire: WireReading): readonly string[] {

@@ -1,7 +1,7 @@
 /** Says whose run a message may belong to, whatever the diagram. */
 import { countWhile } from '../../core/base/collections/index.ts';
 import { isHeartbeat } from '../../core/base/words/index.ts';
-import { WIRE_CLIENT, type WireClient, type WireMessage, type WireRecord } from '../../core/trace/index.ts';
+import { WIRE_CLIENT, WIRE_DISK, type WireClient, type WireMessage, type WireRecord } from '../../core/trace/index.ts';
 import { kindOf } from './kinds.ts';
 import { teaches } from './lessons.ts';
 
@@ -23,9 +23,9 @@ export class Links {
   readonly #byClient = new Map<WireClient, WireMessage[]>();
 
   constructor(record: WireRecord) {
-    const { messages } = record;
+    const messages = record.messages.filter(({ form }) => form !== 'sync');
     this.#record = record;
-    this.#byLink = Map.groupBy(messages, linkOf);
+    this.#byLink = Map.groupBy(record.messages, linkOf);
     for (const { from, connection, runs } of messages)
       if (from === WIRE_CLIENT && runs !== undefined) this.#connectionIds.getOrInsert(connection, runs);
     this.#answerIds = new Map(messages.map(({ answers, runs }) => [answers, runs]));
@@ -41,6 +41,11 @@ export class Links {
   /** Those with its ID, and if it is alone, all that its scenario has besides heartbeats. */
   of(client: WireClient): readonly WireMessage[] {
     return this.#byClient.get(client) ?? [];
+  }
+
+  /** The syncs of a node, which are of no run. */
+  syncsOf(node: string): readonly WireMessage[] {
+    return this.#byLink.get(linkOf({ from: node, to: WIRE_DISK })) ?? [];
   }
 
   /** All that went in the opposite direction. */

@@ -14,6 +14,7 @@ import { Lessons } from './lessons.ts';
 import { Links } from './owners.ts';
 import { findReply } from './replies.ts';
 import { findRequests } from './requests.ts';
+import { findSyncs } from './syncs.ts';
 import type { Context, Found, WireReading, WireRun } from './types.ts';
 
 /** A word that may be an ID of the client's own making, such as `op-3fa2b1`. */
@@ -66,6 +67,7 @@ function runsOf(client: WireClient, scenario: WireScenario, context: Context): r
     findReplies([...run.found], run, context);
     for (const arrows of routes.filter((route) => !ofClient.includes(route))) findRoute(arrows, run, context);
     moveUnsureReplies(run, context);
+    findSyncs(run, context);
   }
   return runs;
 }

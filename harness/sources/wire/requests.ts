@@ -47,6 +47,8 @@ class RoutePairing {
   readonly #arrows: readonly WireArrow[];
   readonly #context: Context;
   readonly #isLesson: boolean;
+  /** A new kind of message after this time is taken for one of the read. */
+  readonly #readBackMs: number;
 
   constructor(messages: readonly WireMessage[], arrows: readonly WireArrow[], run: Run, context: Context) {
     const { links, lessons } = context;
@@ -54,6 +56,7 @@ class RoutePairing {
     const binaryKinds = binaryKindsOf(messages, arrows, links);
     const kindIn = (message: WireMessage): string => binaryKinds.get(message) ?? kindOf(message);
     [this.#arrows, this.#context, this.#isLesson] = [arrows, context, teaches(run.scenario)];
+    this.#readBackMs = run.client.readMs ?? Infinity;
     this.#groups = groupsOf(messages, (message) => `${hasId(message)} ${kindIn(message)}`).map((own) => {
       const kind = kindIn(own[0]);
       const usual = arrows.filter((arrow) => hasId(own[0]) || lessons.withoutId.has(arrow));
@@ -73,7 +76,7 @@ class RoutePairing {
   }
 
   get #openGroups(): readonly Group[] {
-    return this.#groups.filter(({ arrow }) => arrow === undefined);
+    return this.#groups.filter(({ arrow, messages }) => arrow === undefined && messages[0].readMs < this.#readBackMs);
   }
 
   #pairByWords(arrow: WireArrow): void {

@@ -11,7 +11,7 @@ const STEP_MS = BETWEEN_MS / 1000;
 export function sentMsOf({ arrow, message }: Found, { found }: WireRun, diagram: WireDiagram): number {
   const { from, to, readMs, connection } = message;
   const passes = found.filter((one) => one.arrow === arrow && one.message.from === from && one.message.to === to);
-  if (arrow.most > 1 && passes.length > 1) return readMs;
+  if (arrow.isSync || (arrow.most > 1 && passes.length > 1)) return readMs;
   const causesMs = found
     .filter((one) => one.message.to === from && mayWaitFor(arrow, one.arrow, diagram))
     .map((one) => one.message.deliveredMs ?? Infinity);

@@ -1,7 +1,7 @@
 /** The drawn arrows that the wire cannot show, each with the cause. */
 import { enclosingOperands, type PlacedOperand } from '../../core/contract/index.ts';
 import type { WireFacts } from '../../core/trace/index.ts';
-import { isOnRoute, isReply, isToItself, type WireArrow } from './arrows.ts';
+import { isOnRoute, isReply, isToItself, type WireArrow, type WireDiagram } from './arrows.ts';
 import type { Found, WireReading } from './types.ts';
 
 /** An arrow that is left out of the check, which blocks a pass. */
@@ -12,24 +12,30 @@ export interface Unfound {
   readonly isAwaited: boolean;
 }
 
-/** An arrow that some run has had is required of the others. So is a reply, if its sender uses our proxy. */
+/** An arrow that some run has had is required of the others. So is a reply, if its sender uses our proxy, and a sync. */
 export function unfoundArrows(wire: WireReading, facts: WireFacts): readonly Unfound[] {
   const { arrows } = wire.diagram;
   const found = wire.runs.flatMap((run) => run.found);
   const seen = new Set(found.map(({ arrow }) => arrow));
   if (seen.size === 0) return [];
-  const isDue = dueTest(seen, wire);
+  const isDue = dueTest(seen, wire.diagram);
   const callsOf = ({ calls }: WireArrow): readonly Found[] =>
     found.filter(({ arrow }) => arrow.target.messages.some(({ index }) => calls.includes(index)));
   const isMissing = (arrow: WireArrow): boolean =>
     isReply(arrow) &&
     callsOf(arrow).some(({ message }) => message.isBack ?? facts.messages.some((one) => isOnRoute(one, arrow)));
-  return arrows.flatMap((arrow) => {
-    const obstacle = obstacleTo(arrow);
-    if (seen.has(arrow) || isMissing(arrow) || (obstacle === undefined && !isDue(arrow))) return [];
-    const isAwaited = arrow.senders.length > 0 && arrow.receivers.length > 0;
-    return { arrow, cause: obstacle ?? causeOf(arrow, wire, facts), isAwaited };
-  });
+  const ofSyncs = arrows.flatMap((arrow) =>
+    arrow.isSync && facts.diskObstacle !== undefined ? { arrow, cause: facts.diskObstacle, isAwaited: false } : [],
+  );
+  const ofMessages = arrows
+    .filter((arrow) => !arrow.isSync || obstacleTo(arrow) !== undefined)
+    .flatMap((arrow) => {
+      const obstacle = obstacleTo(arrow);
+      if (seen.has(arrow) || isMissing(arrow) || (obstacle === undefined && !isDue(arrow))) return [];
+      const isAwaited = arrow.senders.length > 0 && arrow.receivers.length > 0;
+      return { arrow, cause: obstacle ?? causeOf(arrow, wire, facts), isAwaited };
+    });
+  return [...ofMessages, ...ofSyncs];
 }
 
 /** Why no run has begun, if none has. */
@@ -39,7 +45,7 @@ export function whyNoRun(wire: WireReading, facts: WireFacts): readonly Unfound[
 }
 
 /** An arrow is due unless it is in a branch or loop of which no arrow has occurred. */
-function dueTest(seen: ReadonlySet<WireArrow>, { diagram }: WireReading): (arrow: WireArrow) => boolean {
+export function dueTest(seen: ReadonlySet<WireArrow>, diagram: WireDiagram): (arrow: WireArrow) => boolean {
   const { fragments = [], fanOuts = [] } = diagram.contract;
   const around = enclosingOperands(fragments);
   const isChoice = ({ at, fragment }: PlacedOperand): boolean =>

@@ -53,11 +53,13 @@ export class Simulation {
   }
 
   get holds(): Planned[] {
-    return heldArrowsOf(this.contract, this.#recorder.facts()).flatMap((arrow) =>
-      (['first', 'last'] as const)
-        .slice(0, arrow.enough < arrow.links.length ? 2 : 1)
-        .map((members) => ({ arrow, members })),
-    );
+    return heldArrowsOf(this.contract, this.#recorder.facts())
+      .filter(({ isAwaited }) => isAwaited)
+      .flatMap((arrow) =>
+        (['first', 'last'] as const)
+          .slice(0, arrow.enough < arrow.links.length ? 2 : 1)
+          .map((members) => ({ arrow, members })),
+      );
   }
 
   async playHold({ arrow, members }: Planned): Promise<Recording> {
@@ -105,7 +107,8 @@ function clusterOf(services: readonly Service[], contract: Contract, network: Ne
     nodes: services.flatMap((service) => namesOf(service).map((name) => ({ name, role: service.name }))),
     nodesByParticipant: () => Object.fromEntries(services.map((service) => [service.name, namesOf(service)])),
     members: Object.fromEntries(groups.map((service) => [service.name, namesOf(service)])),
-    setting: { contracts: [contract], quietMs: 3000 },
+    setting: { contracts: [contract], quietMs: 3000, disk: {} },
+    disks: { readNew: () => [] },
     wait(ms: number) {
       network.advance(ms);
       return Promise.resolve();

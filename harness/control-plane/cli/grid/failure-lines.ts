@@ -1,5 +1,6 @@
 /** Says which scenario fails a diagram, how often it did, and where its logs are. */
 import type { LoadedSpec } from '../../../cli/input/specs.ts';
+import { readCountsText } from '../../../core/verdict/index.ts';
 import { delaysText, failsEveryTime, type AnyCell, type DiagramGrid } from '../../grid/index.ts';
 import { logLines } from './node-logs.ts';
 import { suggestPar } from './suggest-par.ts';
@@ -31,6 +32,7 @@ export async function failureLines(
     `${heading}: ${scenario.name}${playsText(smallest)}`,
     ...(scenario.name.includes(delays) ? [] : [`delays: ${delays}`]),
     ...faultLinesOf(smallest),
+    ...[diagram.verdict.readBack ?? []].flat().map(readCountsText),
     ...(crash === undefined ? [] : [`${crash}, so look at the end of its log`]),
     ...(repeating === smallest ? [] : [`a larger one that always fails: ${context.replayOf(repeating)}`]),
     ...(await logLines(smallest, diagram.verdict, context)),

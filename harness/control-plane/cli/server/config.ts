@@ -48,25 +48,13 @@ const acceptedBy = (config: Config | undefined): Flags =>
 
 /** A system on the command line replaces the whole server, whose command would start something else. */
 function serverOf(
-  {
-    command,
-    nodes,
-    client,
-    faults,
-    fresh,
-    addresses,
-    lists,
-    setup,
-    trace,
-    ...urls
-  }: NonNullable<Config['conformance']>,
+  { command, nodes, client, ...others }: NonNullable<Config['conformance']>,
   flags: Flags,
   folder: string,
 ): Flags {
   if ((flags.target ?? flags.system ?? flags.kubeconfig) !== undefined) return {};
-  if (nodes !== undefined && client !== undefined)
-    return { grid: true, nodes: { nodes, client, faults, fresh, addresses, lists, setup, trace, folder } };
-  const server = flags.trace === undefined ? urls : pick(urls, ['target']);
+  if (nodes !== undefined && client !== undefined) return { grid: true, nodes: { ...others, nodes, client, folder } };
+  const server = pick(others, flags.trace === undefined ? ['target', 'endpoint'] : ['target']);
   if (command === undefined || flags.command !== undefined) return server;
   const words = typeof command === 'string' ? shellCommand(command) : command;
   return { ...server, command: words, commandFolder: projectFolder(flags) };

@@ -10,7 +10,9 @@ import type { Scenario } from './scenario.ts';
 
 const waitsIn = perContract(waitsOf);
 
-type Setting = Pick<Scenario, 'contract' | 'faults'>;
+interface Setting extends Pick<Scenario, 'contract'> {
+  readonly faults: Pick<Scenario['faults'], 'nodes'>;
+}
 
 function messagesToClient({ contract: { messages, lifelines }, faults }: Setting): readonly ContractMessage[] {
   const nodes = Object.keys(faults.nodes).map((participant) => lifelineNamed(lifelines, participant));

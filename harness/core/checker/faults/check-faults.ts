@@ -13,6 +13,7 @@ import { Warnings, type Counted } from '../summary/counted.ts';
 import type { Findings } from '../summary/findings.ts';
 import type { Attempts } from './attempts.ts';
 import { circumstancesOf } from './circumstances.ts';
+import { afterExcuses } from './excuses.ts';
 import { explainRun, type Monitor } from './explain-run.ts';
 import { promisesOf, type Broken } from './promises.ts';
 import { recoveryOf } from './recovery.ts';
@@ -43,7 +44,7 @@ export function findingsUnderFaults({ trace, faults, attempts, found }: UnderFau
   const whole = monitor(contract, withoutUnneeded(found.events, byRun, runs));
   const scenario = { contract, faults, sends: runs.flatMap(({ sends }) => sends) };
   const rules = rulesOf(contract, runs, whole, { trace, options });
-  const broken = brokenPromises(runs, scenario);
+  const broken = brokenPromises(runs, scenario, trace);
   // A fault between clients has started the only run, so no event can be in another.
   const unplaced = runs.length === 1 && isBetweenClients(faults) ? [] : eventsWithoutRun(first);
   const instances = runs.map((run, at) =>
@@ -91,11 +92,11 @@ const isOfNoRun = ({ violations }: InstanceVerdict): boolean =>
   violations.some(({ kind }) => ['forbidden', 'not-drawn', 'no-such-connection'].includes(kind));
 
 /** By run. A system that has not recovered is shown with the run that met the fault. */
-function brokenPromises(runs: readonly FaultRun[], scenario: Scenario): readonly Broken[] {
+function brokenPromises(runs: readonly FaultRun[], scenario: Scenario, trace: Trace): readonly Broken[] {
   const recovery = recoveryOf(runs, scenario);
   const victim = runs.find(({ client }) => client?.turn === 'victim') ?? runs[1] ?? runs[0];
   return runs.map((run) => {
-    const own = promisesOf(run, scenario);
+    const own = afterExcuses(promisesOf(run, scenario), run, trace);
     if (run !== victim) return own;
     return { violations: [...own.violations, ...recovery.violations], notes: [...own.notes, ...recovery.notes] };
   });

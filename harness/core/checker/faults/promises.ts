@@ -101,7 +101,7 @@ function isOnlyOfKilled({ arrow, members = [] }: Violation, { faults, sends }: S
   return own.length > 0 && own.every(isOfKilled) && !isOfOtherMember;
 }
 
-const hasGoneOn = ({ event, mustFollow }: Violation): boolean => (event ?? mustFollow) !== null;
+const hasGoneOn = ({ mustFollow }: Violation): boolean => mustFollow !== null;
 
 /**
  * A killed node may have done one step that it did not log, if it goes on from it. A message that it receives is the step of
@@ -238,8 +238,8 @@ function sameStopsOf(arrow: number, contract: Contract): readonly number[] {
 function skippedNote({ arrow, mustFollow }: Violation, contract: Contract): Note {
   return {
     kind: 'early-arrow',
-    subjects: arrowSubjects(contract, [mustFollow ?? Number(arrow)]),
-    key: `${mustFollow === null ? 'a run went on' : `${nameOf(contract, mustFollow)} happened`} without ${nameOf(contract, arrow)}`,
+    subjects: arrowSubjects(contract, [Number(mustFollow)]),
+    key: `${nameOf(contract, mustFollow)} happened without ${nameOf(contract, arrow)}`,
     fix: 'if a recovery does that, draw its arrows in a "break" or an "opt"',
   };
 }

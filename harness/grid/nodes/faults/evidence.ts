@@ -20,8 +20,6 @@ export interface Evidence {
   readonly size: number;
   /** A client is about to start, and no other is running. */
   begin(schedule: Schedule): Promise<void>;
-  /** The fault is about to end. */
-  noteHealing(): void;
   /** Lets the next client ask the member that has the drawn role by now. False if none has taken it in time. */
   followRole(): Promise<boolean>;
   /** Returns whether anything is new. */
@@ -62,10 +60,6 @@ export class LogEvidence implements Evidence {
     await this.read();
     [this.#latest, this.#earlierLines] = [this.#first, new Map(this.#lines)];
     await this.#served.cluster.tell({ kind: 'begin', timing });
-  }
-
-  noteHealing(): void {
-    // A log says who has which role, so all of it is checked.
   }
 
   followRole(): Promise<boolean> {

@@ -16,14 +16,14 @@ export interface Occurrence {
   readonly isRare?: boolean;
 }
 
-/** The faults of a failover, which is played where any member may take over. `text` follows the place in its name. */
+/** The faults of a failover, which is played with `roles` or `read`. `text` follows the place in its name. */
 export const FAILOVERS = [
-  { id: 'long', kind: 'crash', text: 'for the outage' },
+  { id: 'long', kind: 'crash', text: 'until a failover' },
   { id: 'all', kind: 'crash', text: 'with all other members' },
   { id: 'peers', kind: 'partition', text: 'from its peers only' },
 ] as const;
 
-type Failover = (typeof FAILOVERS)[number];
+export type Failover = (typeof FAILOVERS)[number];
 
 export interface Fault extends Occurrence {
   readonly kind: FaultKind;
@@ -40,10 +40,15 @@ const RESTART_MS = 300;
 /** Many programs log a request before they connect. */
 const DISCONNECT_MS = 50;
 
+/** The others must first notice that a node is gone, and then agree on its successor. */
+const FAILOVER_OUTAGES = 2;
+
+const crashMsAt = (point: Point, outageMs: number): number => (point === BETWEEN_CLIENTS ? outageMs : RESTART_MS);
+
 /** How long a kind of fault lasts. A node that is back at once would cause no failover. */
 export const durationOf = ({ kind, point, failover }: Omit<Fault, 'ms'>, outageMs: number): number =>
   ({
-    crash: point === BETWEEN_CLIENTS || failover?.id === 'long' ? outageMs : RESTART_MS,
+    crash: failover?.id === 'long' ? FAILOVER_OUTAGES * outageMs : crashMsAt(point, outageMs),
     disconnect: DISCONNECT_MS,
     pause: outageMs,
     partition: outageMs,

@@ -7,9 +7,9 @@ import { UNKNOWN_SENDER } from '../proxy-types.ts';
 import type { Stretch } from '../history.ts';
 import type { Observation } from '../recording.ts';
 import type { Counts } from '../scenarios.ts';
-import { hasAnyRoles, mayFollowFault, type Role, type System } from '../system.ts';
+import { mayFollowFault, type Role, type System } from '../system.ts';
 import type { TraceChoice } from '../wire/choice.ts';
-import { durationOf, FAILOVERS, type Fault, type Occurrence } from './fault.ts';
+import { durationOf, FAILOVERS, type Failover, type Fault, type Occurrence } from './fault.ts';
 import { OCCURRENCES_MAX, Places } from './places.ts';
 import { BETWEEN_CLIENTS, type Point } from './points.ts';
 
@@ -57,12 +57,8 @@ export class FaultPlan {
     return this.#roles.length > 0;
   }
 
-  /** On the wire, a run around an election may lack arrows although it is correct, so only a replay strikes such members. */
   get #roles(): readonly Role[] {
-    const { system, choice } = this.#options;
-    return choice.kind === 'wire' && hasAnyRoles(system)
-      ? []
-      : system.roles.filter(({ survives }) => survives.length > 0);
+    return this.#options.system.roles.filter(({ survives }) => survives.length > 0);
   }
 
   /** Notes which arrows and links a scenario without faults has. */
@@ -142,13 +138,19 @@ export class FaultPlan {
   #formsOf(fault: Omit<Fault, 'ms'>, counts: Counts): readonly Omit<Fault, 'ms'>[] {
     const { kind, role, point, nth } = fault;
     const usual = this.#sidesOf(kind).map((side) => ({ ...fault, side }));
-    const mayFailOver = role.roles !== undefined && Number(counts[role.id]) > 1;
-    const failovers = mayFailOver && nth === 1 && point !== BETWEEN_CLIENTS ? FAILOVERS : [];
+    const failovers = nth === 1 && point !== BETWEEN_CLIENTS ? this.#failoversOf(role, counts) : [];
     const [side] = this.#sidesOf(kind);
     return [
       ...usual,
       ...failovers.filter((one) => one.kind === kind).map((failover) => ({ ...fault, side, failover })),
     ];
+  }
+
+  /** With `read`, a node of another participant may take over, as a replica does. */
+  #failoversOf({ id, roles }: Role, counts: Counts): readonly Failover[] {
+    const { read } = this.#options.system;
+    if (Number(counts[id]) > 1) return (roles ?? read) === undefined ? [] : FAILOVERS;
+    return read === undefined || Object.keys(counts).length === 1 ? [] : FAILOVERS.filter((one) => one.id !== 'all');
   }
 
   #everywhere(point: Point): readonly Occurrence[] {

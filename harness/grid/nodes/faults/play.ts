@@ -1,4 +1,5 @@
 /** Plays a square's faults on a cluster that has served one client. */
+import { setTimeout as sleep } from 'node:timers/promises';
 import {
   faultRecordOf,
   isBetweenClients,
@@ -14,13 +15,14 @@ import { NodeFailure, PortTaken, type Node } from '../node.ts';
 import type { Observation } from '../recording.ts';
 import type { NodeSquare } from '../scenarios.ts';
 import { restartNode } from '../start-up.ts';
+import { SHORT_HOLD_MS } from '../wire/hold.ts';
 import { Ambush, type Struck } from './ambush.ts';
 import type { Evidence } from './evidence.ts';
 import type { Fault } from './fault.ts';
 import { findingsOf, isAmong, NOTHING, type Findings } from './findings.ts';
 import { hasRoleMoved, leadingNode } from './leading-node.ts';
 import { BETWEEN_CLIENTS } from './points.ts';
-import { heal, strike } from './strike.ts';
+import { cutOffPeers, heal, strike } from './strike.ts';
 import { besideAmbushes, betweenAmbushes } from './turns.ts';
 
 const LOOK_AGAIN_MS = 200;
@@ -79,7 +81,10 @@ class FaultPlay {
     // A longer fault may stop more runs, but it excuses no broken promise.
     const onlyBlocks = texts.length > 0 && violations.length === 0;
     if (onlyBlocks && this.#lateMs > LATE_MAX_MS) return undefined;
-    return { ...observation, hasRoleMoved: hasRoleMoved(this.#cluster, this.#first, observation) };
+    // The trace ends here, so it has nothing that the reads cause.
+    if (this.#goesOn) await this.#cluster.reader?.readQuietly(this.#ends);
+    const reads = this.#cluster.reader?.factsOf(this.#ends, this.#startedAt);
+    return { ...observation, reads, hasRoleMoved: hasRoleMoved(this.#cluster, this.#first, observation) };
   }
 
   /** After a node has ended or failed to restart, its clients would only wait. */
@@ -89,6 +94,14 @@ class FaultPlay {
 
   get #exited(): readonly Node[] {
     return this.#cluster.nodes.filter((node) => node.exit !== undefined && !this.#down.includes(node));
+  }
+
+  get #ends(): readonly Pick<ClientEnd, 'run' | 'exit' | 'endedAt'>[] {
+    return this.#clients.map(({ run, exit, ms }) => ({
+      run,
+      exit: exit === '0' ? 0 : exit,
+      endedAt: this.#startedAt + ms,
+    }));
   }
 
   get #nowMs(): number {
@@ -142,8 +155,17 @@ class FaultPlay {
   async #ambush(fault: Fault): Promise<Struck | undefined> {
     await this.#evidence.begin(this.#square.schedule);
     const struck = await new Ambush(fault, this.#cluster, this.#evidence).during(() => this.#startClient('victim'));
-    if (struck !== undefined) await this.#strike(fault, struck);
+    if (struck !== undefined)
+      await this.#strike(fault, fault.failover?.id === 'long' ? await this.#isolate(struck) : struck);
     return struck;
+  }
+
+  /** The node hears only its clients for a moment, so it may confirm what its peers will never get. */
+  async #isolate({ node }: Struck): Promise<Struck> {
+    await cutOffPeers(node, this.#cluster);
+    await Promise.race([this.#running.at(-1), sleep(SHORT_HOLD_MS)]);
+    await this.#evidence.read();
+    return { node, ...this.#evidence.endOf(node.name) };
   }
 
   #retitleLast(turn: FaultClient['turn']): void {
@@ -151,7 +173,7 @@ class FaultPlay {
   }
 
   async #followRole(): Promise<void> {
-    if (this.#goesOn && !(await this.#evidence.followRole()))
+    if (this.#goesOn && this.#events.length > 0 && !(await this.#evidence.followRole()))
       this.#stuck =
         'after the fault, no member served a run of the drawn shape; if that takes longer, raise --wait-timeout';
   }
@@ -170,7 +192,6 @@ class FaultPlay {
   async #heal({ kind }: Fault): Promise<number> {
     await this.#evidence.read();
     const places = this.#down.map(({ name }) => ({ node: name, detail: '', ...this.#evidence.endOf(name) }));
-    this.#evidence.noteHealing();
     await heal(kind, this.#down, this.#cluster);
     const healedMs = this.#nowMs;
     if (kind === 'crash' && this.#stuck === null) await Promise.all(this.#down.map((node) => this.#restart(node)));
@@ -265,7 +286,8 @@ class FaultPlay {
     // Only a client that the system has served must have a run.
     const run = { square: this.#square, clients: this.#last.filter(({ exit }) => exit === 0), hasReached: true };
     const seen = await this.#evidence.observe(run, faultRecordOf(this.#facts()));
-    return { ...seen, stuck: this.#stuck, crash: undefined, unstruck: this.#unstruck };
+    const reads = this.#cluster.reader?.factsOf([], this.#startedAt);
+    return { ...seen, reads, stuck: this.#stuck, crash: undefined, unstruck: this.#unstruck };
   }
 
   #facts(): FaultFacts {

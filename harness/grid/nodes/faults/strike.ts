@@ -37,6 +37,12 @@ export async function strike({ kind, failover }: Fault, nodes: readonly Node[], 
   return results.every(Boolean);
 }
 
+/** Holds the node's messages back, apart from those of its clients. A crash then loses them. */
+export async function cutOffPeers({ name }: Node, cluster: Cluster): Promise<void> {
+  await cluster.tell({ kind: 'strike', fault: 'hold', nodes: [name], spared: [CLIENT] });
+  await cluster.tell({ kind: 'gates', table: {} });
+}
+
 /** A node that was killed must still be started again. */
 export async function heal(kind: FaultKind, nodes: readonly Node[], cluster: Cluster): Promise<void> {
   for (const node of nodes) {

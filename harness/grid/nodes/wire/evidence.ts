@@ -9,7 +9,6 @@ import type { Sighting } from '../faults/sightings.ts';
 import { Stretch } from '../history.ts';
 import { observationOf, type Served } from '../observe.ts';
 import type { Observation } from '../recording.ts';
-import { wireNowMs } from './clock.ts';
 import type { MemberSearch } from './member-search.ts';
 import type { WirePlayer } from './player.ts';
 import type { WireRecorder } from './recorder.ts';
@@ -34,8 +33,6 @@ export class WireEvidence implements Evidence {
   readonly #first: number;
   #earlierLines = 0;
   #latest: Trace | undefined;
-  /** When the last fault ended, and the clients that had not. Present until the roles have been looked at. */
-  #healing: { readonly ms: number; readonly open: readonly string[] } | undefined;
 
   constructor(served: Served, { recorder, members }: WirePlayer) {
     [this.#served, this.#recorder, this.#members, this.#first] = [served, recorder, members, recorder.length - 1];
@@ -52,19 +49,7 @@ export class WireEvidence implements Evidence {
     [this.#earlierLines, this.#latest] = [this.endOf().line, undefined];
   }
 
-  noteHealing(): void {
-    const open = this.#served.cluster.clients.filter(({ exit }) => exit === undefined);
-    this.#healing = { ms: wireNowMs(), open: open.map(({ id }) => id) };
-  }
-
-  /** A run that goes on under another leader has no drawn shape, so only the runs that ended during the fault are checked. */
-  async followRole(): Promise<boolean> {
-    const healing = this.#healing;
-    this.#healing = undefined;
-    const earlier = this.#served.cluster.clients.map(({ id }) => id);
-    if (healing === undefined || (await this.#members.hasStayed())) return true;
-    this.#recorder.forget(healing.open, 0);
-    this.#recorder.forget(earlier, healing.ms);
+  followRole(): Promise<boolean> {
     return this.#members.findAgain();
   }
 

@@ -1,6 +1,7 @@
 /** Says whether the logs of the first scenario are the trace, if the config has left that open. */
 import { hasNote, type SpecVerdict } from '../../../core/verdict/index.ts';
 import { quickVerdict } from '../../verdicts.ts';
+import { diskRoutes } from '../disk/disks.ts';
 import { recordingOf, type Observation } from '../recording.ts';
 import type { Setting } from '../setting.ts';
 import type { TraceKind } from './choice.ts';
@@ -23,5 +24,14 @@ export function awaitsLogs(observation: Observation, setting: Setting): boolean 
 export function decideTrace(observation: Observation, setting: Setting): TraceKind {
   const { lines } = observation.history.own.read().trace;
   const speaks = verdictsOn(observation, setting).some(lines === undefined ? hasArrows : isDecided);
-  return setting.choice.choose(speaks ? 'logs' : 'wire');
+  return setting.choice.choose(speaks && !lacksSyncs(observation, setting) ? 'logs' : 'wire');
 }
+
+/** Only the wire has the syncs of a node that does not log them. */
+const lacksSyncs = (observation: Observation, setting: Setting): boolean =>
+  verdictsOn(observation, setting).some(({ arrows }, at) =>
+    setting.contracts
+      .slice(at, at + 1)
+      .flatMap((contract) => diskRoutes(contract, setting.system))
+      .some(({ arrow }) => arrows[arrow]?.events === 0),
+  );

@@ -105,6 +105,8 @@ class Http {
   #message: Draft | undefined;
   /** When the first part of the message's body came. */
   #bodyMs: number | undefined;
+  /** When the head came, if it states no length. */
+  #openEndedMs = Infinity;
   #nowMs = 0;
   #isOver = false;
 
@@ -113,6 +115,7 @@ class Http {
     this.#parser = new HTTPParser(type);
     this.#parser[HTTPParser.kOnHeadersComplete] = (head) => {
       [this.#bodyMs, this.#rest] = [undefined, new Chunks(open)];
+      this.#openEndedMs = head.headers.some((name) => /^content-length$/i.test(name)) ? Infinity : this.#nowMs;
       const body = type === HTTPParser.REQUEST ? this.#beginRequest(head) : this.#beginResponse(head);
       this.#isOver = head.upgrade;
       return head.upgrade ? NO_MORE_HTTP : body;
@@ -151,10 +154,11 @@ class Http {
     return asked?.method === 'HEAD' ? NO_BODY : HAS_BODY;
   }
 
-  /** A body that goes on is a stream of messages, as between the members of etcd. */
+  /** A body that goes on is a stream of messages, as between the members of etcd. After a reconnect, they follow the head at once. */
   #pushBody(bytes: Buffer): void {
     this.#bodyMs ??= this.#nowMs;
-    if (this.#nowMs - this.#bodyMs > SAME_MESSAGE_MS) this.#rest.push(bytes, this.#nowMs);
+    const isStream = this.#nowMs > this.#openEndedMs && !isText(bytes);
+    if (isStream || this.#nowMs - this.#bodyMs > SAME_MESSAGE_MS) this.#rest.push(bytes, this.#nowMs);
     else this.#message?.append(isText(bytes) ? bytes.toString() : printableIn(bytes), bytes);
   }
 }

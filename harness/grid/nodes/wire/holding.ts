@@ -40,7 +40,7 @@ export class Holding {
 
   constructor(hold: Hold, place: HoldPlace, scene: HoldScene) {
     const { links, enough } = place;
-    const chosen = hold.members === 'first' ? links.slice(0, enough) : links.slice(-enough);
+    const chosen = { first: links.slice(0, enough), last: links.slice(-enough), one: links.slice(-1) }[hold.members];
     [this.#hold, this.#place, this.#scene] = [hold, place, scene];
     this.#members = chosen.map((own) => own.map(([from, to]) => linkOf({ from, to })));
   }

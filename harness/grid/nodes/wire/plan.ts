@@ -8,7 +8,7 @@ import type { Counts } from '../scenarios.ts';
 import type { System } from '../system.ts';
 import type { Hold } from './hold.ts';
 
-/** An arrow that can be held on one cluster, in the first diagram that waits for it. */
+/** An arrow that can be held on one cluster, in the first diagram that waits for it, or else has it. */
 export interface HoldPlace extends HeldArrow {
   readonly point: Point;
   readonly contract: Contract;
@@ -23,6 +23,7 @@ export const holdPlacesOf = (points: readonly Point[], facts: WireFacts): readon
           .filter(({ arrows }) => arrows[0] === arrow)
           .map((held) => ({ ...held, point, contract })),
       )
+      .sort((one, other) => Number(other.isAwaited) - Number(one.isAwaited))
       .slice(0, 1),
   );
 

@@ -3,13 +3,12 @@ import { wireRecordOf, type WireRecord } from '../../../core/trace/index.ts';
 import { arrowWithoutId, awaitsArrow } from '../../../sources/wire/index.ts';
 import { PLAIN } from '../../schedules.ts';
 import { isProven, quickVerdict } from '../../verdicts.ts';
-import { runClients, type ClientsRun } from '../clients.ts';
+import { runClients, type AfterClient, type ClientsRun } from '../clients.ts';
 import type { Cluster } from '../cluster.ts';
 import { Stretch } from '../history.ts';
 import { observationOf, outcomeOf, type Outcome, type Served } from '../observe.ts';
 import { recordingOf, violatesWhateverFollows, type Observation } from '../recording.ts';
 import { isPlain, plainSquare, withHold, type NodeSquare } from '../scenarios.ts';
-import { hasAnyRoles } from '../system.ts';
 import { holdText, SHORT_HOLD_MS, type Hold } from './hold.ts';
 import { Holding } from './holding.ts';
 import { MemberSearch } from './member-search.ts';
@@ -20,11 +19,6 @@ const LOOK_AGAIN_MS = 100;
 /** Most heartbeats come at least once a second. */
 const IDLE_MS = 1100;
 const TRIES = 3;
-
-const NO_FAULTS = {
-  text: 'faults (with "roles", they need a log; add "trace: logs" beside "nodes")',
-  subject: 'faults',
-};
 
 /** On a busy machine, some of many clients may time out before they send anything. They have promised nothing. */
 function askingClients(clients: ClientsRun['clients'], { messages }: WireRecord): ClientsRun['clients'] {
@@ -69,7 +63,7 @@ export class WirePlayer {
 
   /** Two clients in a row show the usual kinds of message. Between them, the links show their heartbeats if that is needed. */
   async #calibrate(square: NodeSquare, first: ClientsRun | undefined): Promise<Outcome> {
-    const { contracts, system } = this.#cluster.setting;
+    const { contracts } = this.#cluster.setting;
     const hasRoles = this.members.candidates.length > 0;
     if (hasRoles) this.recorder.dropLast();
     await this.members.findFirst();
@@ -82,17 +76,14 @@ export class WirePlayer {
       await this.#cluster.wait(IDLE_MS);
     }
     const second = await this.#run(square);
-    const both = await this.#watch({ ...second, clients: [...earlier.clients, ...second.clients] }, 0);
-    const unplayed =
-      system.roles.some(({ survives }) => survives.length > 0) && hasAnyRoles(system) ? NO_FAULTS : undefined;
-    return { ...both, observation: { ...both.observation, unplayed } };
+    return this.#watch({ ...second, clients: [...earlier.clients, ...second.clients] }, 0);
   }
 
   /** An order that is wrong without any hold may be luck. A hold shows it at each replay. */
   async #proofOf({ observation }: Outcome): Promise<Outcome | undefined> {
     const { points, contracts, system } = this.#cluster.setting;
     const places = this.#violates(observation) ? holdPlacesOf(points, this.recorder.facts()) : [];
-    for (const hold of places.flatMap((place) => holdsAt(place, SHORT_HOLD_MS))) {
+    for (const hold of places.filter(({ isAwaited }) => isAwaited).flatMap((place) => holdsAt(place, SHORT_HOLD_MS))) {
       const held = await this.#playWithRoles(withHold(observation.square.counts, hold));
       if (contracts.some((one) => isProven(quickVerdict(one, recordingOf(held.observation, one, system))))) return held;
     }
@@ -113,7 +104,9 @@ export class WirePlayer {
   async #playOnce(square: NodeSquare): Promise<Outcome> {
     const { hold, schedule } = square;
     this.#wasDisturbed = schedule !== PLAIN;
-    return hold === undefined ? this.#watch(await this.#run(square)) : this.#playHold(square, hold);
+    return hold === undefined
+      ? this.#watch(await this.#run(square, this.#cluster.reader?.readAtOnce))
+      : this.#playHold(square, hold);
   }
 
   /** After an election, the run has another shape than the drawn one. What came during the hold is still checked. */
@@ -145,10 +138,12 @@ export class WirePlayer {
     const [place] = holdPlacesOf([hold.point], recorder.facts());
     await recorder.begin(square.schedule, { isDisturbed: true });
     const asked = cluster.askedMember?.name;
-    const peerLinks = this.members.candidates.map(({ name }) => `${name}:${asked}`);
+    const peers = hold.members === 'one' ? [] : this.members.candidates;
+    const peerLinks = peers.map(({ name }) => `${name}:${asked}`);
     const violates = (): boolean => this.#violates(this.#observe({ square, clients: [], hasReached: true }, []));
     const holding = place && new Holding(hold, place, { cluster, recorder, peerLinks, violates });
-    const run = await (holding?.during(() => runClients(cluster, square)) ?? runClients(cluster, square));
+    const runAll = (): Promise<ClientsRun> => runClients(cluster, square, cluster.reader?.readAtOnce);
+    const run = await (holding?.during(runAll) ?? runAll());
     const outcome = await this.#watch(run);
     const held = holding?.held ?? [];
     const missed = { text: `${holdText(hold)} (that arrow did not come)`, subject: `hold of ${hold.point.id}` };
@@ -158,9 +153,9 @@ export class WirePlayer {
     };
   }
 
-  async #run(square: NodeSquare): Promise<ClientsRun> {
+  async #run(square: NodeSquare, afterEach?: AfterClient): Promise<ClientsRun> {
     await this.recorder.begin(square.schedule, { isDisturbed: square.schedule !== PLAIN });
-    return runClients(this.#cluster, square);
+    return runClients(this.#cluster, square, afterEach);
   }
 
   /** A missing message may still come, so it is waited for. `first` is the index of the first scenario to check. */

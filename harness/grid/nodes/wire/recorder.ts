@@ -10,7 +10,7 @@ import {
 import type { Schedule } from '../../schedules.ts';
 import type { LogText } from '../../types.ts';
 import { sourceOf, type Cluster } from '../cluster.ts';
-import { wireNowMs } from './clock.ts';
+import { wireNowMs, wireOriginMs } from './clock.ts';
 
 /** A scenario, whose clients are those of the cluster from this index until the next scenario's. */
 interface Played extends Omit<WireScenario, 'clients'> {
@@ -22,11 +22,11 @@ interface Played extends Omit<WireScenario, 'clients'> {
 
 export class WireRecorder {
   readonly #cluster: Cluster;
-  /** By run: the time from which its messages are left out. */
-  readonly #forgotten = new Map<string, number>();
+  /** The messages between these times are left out. */
+  readonly #skipped: (readonly [startMs: number, endMs: number])[] = [];
   readonly #messages = new Map<number, WireMessage>();
   readonly #played: Played[] = [];
-  /** Lines count down, so that they have no `id` of a message. */
+  /** Lines and syncs count down, so that they have no `id` of a message. */
   #lineId = 0;
 
   constructor(cluster: Cluster) {
@@ -61,9 +61,10 @@ export class WireRecorder {
     for (const one of this.#played) one.isDropped ||= one.startMs >= startMs;
   }
 
-  /** Leaves out the messages of these runs from this time on, also those that are still to come. */
-  forget(runs: readonly string[], sinceMs: number): void {
-    for (const run of runs) this.#forgotten.getOrInsert(run, sinceMs);
+  /** Leaves out what has come from this time until now. */
+  async skipSince(startMs: number): Promise<void> {
+    await this.readAll();
+    this.#skipped.push([startMs, wireNowMs()]);
   }
 
   noteHold(hold: WireHold): void {
@@ -76,8 +77,10 @@ export class WireRecorder {
     const { drained } = await this.#cluster.tell({ kind: 'drain' });
     const { messages = [], discarded = [], nowMs = 0 } = drained ?? {};
     for (const id of discarded) this.#messages.delete(id);
-    for (const message of messages) this.#messages.set(message.id, message);
-    return { messages, nowMs };
+    // A sync is reported before its node goes on, so each that came before these messages is there by now.
+    const syncs = (await this.#cluster.disks.readNew()).map((sync) => ({ id: --this.#lineId, ...sync }));
+    for (const message of [...messages, ...syncs]) this.#messages.set(message.id, message);
+    return { messages: [...messages, ...syncs], nowMs };
   }
 
   /** Keeps the lines that may be a node's arrows to itself. */
@@ -101,37 +104,31 @@ export class WireRecorder {
 
   /** `first` is the index of the first scenario to check. */
   record(first = this.length - 1): WireRecord {
-    const { clients, members } = this.#cluster;
+    const { clients, members, setting } = this.#cluster;
     const scenarios = this.#played.flatMap(({ isDropped, firstClient, ...scenario }, at) =>
       isDropped ? [] : { ...scenario, clients: clients.slice(firstClient, this.#played[at + 1]?.firstClient) },
     );
-    const isKept = (message: WireMessage): boolean =>
-      this.#played.findLast(({ startMs }) => startMs <= message.readMs)?.isDropped === false &&
-      !this.#isForgotten(message, scenarios);
+    // A member may catch up while the grid looks for a role.
+    const checked = scenarios.slice(first).flatMap((scenario) => scenario.clients.map(({ id }) => id));
+    const isKept = ({ readMs, runs = [] }: WireMessage): boolean =>
+      !this.#skipped.some(([startMs, endMs]) => startMs < readMs && readMs < endMs) &&
+      (this.#played.findLast(({ startMs }) => startMs <= readMs)?.isDropped === false ||
+        runs.some((run) => checked.includes(run)));
     return {
       nodes: this.#cluster.nodesByParticipant(),
       groups: members,
-      originMs: ORIGIN_MS,
+      originMs: Math.round(wireOriginMs()),
       first,
+      diskObstacle: setting.disk.obstacle,
       scenarios,
       messages: [...this.#messages.values()].filter(isKept).sort((one, other) => one.readMs - other.readMs),
     };
-  }
-
-  /** A message without an ID is forgotten with the last client of its scenario. */
-  #isForgotten({ readMs, runs }: WireMessage, scenarios: readonly WireScenario[]): boolean {
-    const isOver = (run: string): boolean => readMs > Number(this.#forgotten.get(run));
-    if (runs !== undefined) return runs.some(isOver);
-    const clients = scenarios.findLast(({ startMs }) => startMs <= readMs)?.clients ?? [];
-    return clients.length > 0 && clients.every(({ id }) => isOver(id));
   }
 
   facts(): WireFacts {
     return { ...this.record(), source: '', contracts: this.#cluster.setting.contracts };
   }
 }
-
-const ORIGIN_MS = Math.round(Date.now() - wireNowMs());
 
 const ownTargetsOf = ({ contracts }: Cluster['setting']) =>
   contracts.flatMap(targetsOf).filter(({ messages: [first] }) => first?.from === first?.to);

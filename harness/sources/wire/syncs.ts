@@ -1,0 +1,96 @@
+/** Finds the sync for each arrow to the disk: one that began after its node had got the run, and had written to that file. */
+import type { ContractMessage } from '../../core/contract/index.ts';
+import type { WireMessage } from '../../core/trace/index.ts';
+import { isAnswer, isOfClient, isToDisk, repliesTo, type WireArrow } from './arrows.ts';
+import { BETWEEN_MS } from './send-times.ts';
+import type { Context, Found, WireRun } from './types.ts';
+import { dueTest } from './unfound.ts';
+
+/** It keeps the drawn order of the arrows that are placed at one time. */
+const STEP_MS = BETWEEN_MS / 1000;
+
+/** One time that a node has to sync. */
+interface Duty {
+  readonly arrow: WireArrow;
+  readonly drawn: ContractMessage;
+  /** The message that the node has got last. */
+  readonly cause: WireMessage;
+}
+
+/** Adds the syncs to a run that has its other arrows. */
+export function findSyncs(run: WireRun, context: Context): void {
+  const { diagram } = context;
+  const arrows = diagram.arrows.filter(isToDisk);
+  if (arrows.length === 0) return;
+  const isDue = dueTest(new Set(run.found.map(({ arrow }) => arrow)), diagram);
+  const duties = arrows
+    .filter(isDue)
+    .flatMap((arrow) => arrow.target.messages.flatMap((drawn) => dutiesOf(arrow, drawn, run)));
+  const isFirst = (duty: Duty): boolean =>
+    duties.find(({ arrow, cause }) => arrow === duty.arrow && cause === duty.cause) === duty;
+  for (const duty of duties.filter(isFirst)) findSync(duty, run, context);
+}
+
+/** The nearest arrow above that a node has received starts its sync. A resend does not, unless a loop draws it. */
+function dutiesOf(arrow: WireArrow, drawn: ContractMessage, { found }: WireRun): readonly Duty[] {
+  const received = found
+    .filter((one) => one.arrow.message.to === drawn.from && one.arrow.message.index < drawn.index)
+    .filter(({ message }) => message.deliveredMs !== undefined && message.form !== 'sync')
+    .sort((one, other) => Number(one.message.deliveredMs) - Number(other.message.deliveredMs));
+  const nearest = Math.max(...received.map((one) => one.arrow.message.index));
+  const causes = received.filter((one) => one.arrow.message.index === nearest).map(({ message }) => message);
+  return [...Map.groupBy(causes, ({ to }) => to).values()]
+    .flatMap((own) => (arrow.most === Infinity ? own : own.slice(0, 1)))
+    .map((cause) => ({ arrow, drawn, cause }));
+}
+
+/**
+ * A leader may send its requests while its disk works, as Raft allows. So if the node has answers below the sync, only
+ * those must wait for it.
+ */
+function findSync(duty: Duty, run: WireRun, context: Context): void {
+  const { arrow, drawn, cause } = duty;
+  const sinceMs = Number(cause.deliveredMs);
+  const syncs = context.links.syncsOf(cause.to).filter(({ writtenMs, readMs }) => (writtenMs ?? readMs) > sinceMs);
+  const [first] = syncs;
+  if (first === undefined) return;
+  for (const reply of sendsBelow(duty, run, context).filter((one) => mayBeHeartbeat(one, run, context)))
+    moveBehind(first, reply, run, context);
+  const sends = sendsBelow(duty, run, context);
+  const answers = sends.filter((one) => isAnswer(one.arrow));
+  const deadlineMs = firstMsOf(answers.length > 0 ? answers : sends);
+  const timely = syncs.findLast((one) => sends.length > 0 && Number(one.deliveredMs) < deadlineMs);
+  const sync = timely ?? first;
+  const endMs = Math.min(Number(sync.deliveredMs), firstMsOf(timely === undefined ? [] : sends) - 2 * BETWEEN_MS);
+  add({ arrow, message: at(sync, endMs + drawn.index * STEP_MS) }, run, context);
+}
+
+const firstMsOf = (sends: readonly Found[]): number => Math.min(...sends.map(({ message }) => message.readMs));
+
+const sendsBelow = ({ drawn, cause }: Duty, { found }: WireRun, { diagram }: Context): readonly Found[] =>
+  found
+    .filter(({ message }) => message.from === cause.to && message.readMs > Number(cause.deliveredMs))
+    .filter(({ message }) => message.form !== 'sync' && message.form !== 'log')
+    .filter(({ arrow }) => arrow.message.index > drawn.index && !diagram.areBeside(arrow.message, drawn));
+
+const mayBeHeartbeat = ({ arrow, call, message }: Found, { client }: WireRun, { links }: Context): boolean =>
+  call !== undefined && !isOfClient(arrow) && message.form === 'binary' && !links.hasId(message, client);
+
+/** If the true reply has come earlier, its receiver has gone on before this one, which the checker sees. */
+function moveBehind({ deliveredMs }: WireMessage, reply: Found, run: WireRun, { links }: Context): void {
+  const { from, to, readMs, connection } = reply.message;
+  const later = links
+    .backFrom({ ...reply.message, from: to, to: from })
+    .find((one) => one.connection === connection && one.readMs >= Math.max(readMs, Number(deliveredMs)));
+  run.found.splice(run.found.indexOf(reply), 1, ...(later === undefined ? [] : [{ ...reply, message: later }]));
+}
+
+const at = (message: WireMessage, ms: number): WireMessage => ({ ...message, readMs: ms, deliveredMs: ms });
+
+/** The disk's reply follows at once, since the arrow stands at the end of the sync. */
+function add(call: Found, run: WireRun, { diagram }: Context): void {
+  const { from, to, readMs } = call.message;
+  const message = at({ ...call.message, from: to, to: from }, readMs + STEP_MS / 2);
+  const replies = repliesTo(call.arrow, diagram).slice(0, 1);
+  run.found.push(call, ...replies.map((arrow) => ({ arrow, message, call })));
+}
