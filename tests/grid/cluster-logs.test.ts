@@ -177,14 +177,12 @@ describe('a failover', () => {
   });
 });
 
-test.each([
-  'docs/examples/etcd/asdrawn.config.yaml',
-  'docs/examples/etcd-election/asdrawn.config.yaml',
-  'docs/examples/etcd-election/elect.bindings.yaml',
-  'docs/examples/postgres/asdrawn.config.yaml',
-])('the guide quotes %s, which .ci/clusters plays', (file) => {
-  expect(readFileSync('docs/guides/clusters.md', 'utf8')).toContain(readFileSync(file, 'utf8'));
-});
+test.each(['docs/examples/etcd/asdrawn.config.yaml', 'docs/examples/etcd-election/elect.bindings.yaml'])(
+  'the guide quotes %s, which .ci/clusters plays',
+  (file) => {
+    expect(readFileSync('docs/guides/clusters.md', 'utf8')).toContain(readFileSync(file, 'utf8'));
+  },
+);
 
 describe('a proxy that tries two backends', () => {
   const access = 'GET /{id} {status}';

@@ -1,6 +1,6 @@
 /** The terminal report of a scenario that passed. It fits on one screen; `--verbose` prints the full report instead. */
 import { displayWidth, printable } from '../../core/base/diagnostics/index.ts';
-import { type SpecVerdict, uncheckedCount } from '../../core/verdict/index.ts';
+import { type SpecVerdict, readCountsText, uncheckedCount } from '../../core/verdict/index.ts';
 import { differenceNotes, differenceLines } from '../wording/differences.ts';
 import { noteText } from '../wording/note-text.ts';
 import { checkedText, invariantsText } from '../scenarios/scenario-pass.ts';
