@@ -19,6 +19,7 @@ import { doubtOf, notesOf, quoted, unfoundNotes, unpairedMessages } from './note
 import { readWire } from './read-wire.ts';
 import { checkedRuns, deliveredIn, heldIn, readingsOf } from './readings.ts';
 import { unreadableRuns } from './recoveries.ts';
+import { syncOrders } from './syncs.ts';
 import type { Found, WireReading, WireRun } from './types.ts';
 import { unfoundArrows, whyNoRun, type Unfound } from './unfound.ts';
 
@@ -81,7 +82,7 @@ function withStopped(verdict: SpecVerdict, stopped: readonly WireRun[]): SpecVer
 /** The diagram as far as the wire can put it to the test. */
 function contractOf(readings: readonly RunReading[], wire: WireReading, unfound: readonly Unfound[]): Contract {
   const { contract } = wire.diagram;
-  const { rules = [], unordered } = contract;
+  const { rules = [], ordered = [], unordered } = contract;
   const runs = readings.map(({ run }) => run);
   // Our own hold must not break a time limit.
   const delayed = wire.diagram.arrows
@@ -93,6 +94,7 @@ function contractOf(readings: readonly RunReading[], wire: WireReading, unfound:
     ...contract,
     order: 'causal',
     messages: contract.messages.map((message) => withOwnText(withoutStatus(message, wire), wire.diagram)),
+    ordered: [...ordered, ...syncOrders(wire.diagram)],
     unordered: [...unordered, ...acrossConnections(runs)],
     rules: rules.filter((rule) => rule.kind !== 'within' || !delayed.includes(rule.arrow)),
   };

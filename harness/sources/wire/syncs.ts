@@ -1,7 +1,7 @@
 /** Finds the sync for each arrow to the disk: one that began after its node had got the run, and had written to that file. */
 import type { ContractMessage } from '../../core/contract/index.ts';
 import type { WireMessage } from '../../core/trace/index.ts';
-import { isAnswer, isOfClient, isToDisk, repliesTo, type WireArrow } from './arrows.ts';
+import { isAnswer, isOfClient, isToDisk, repliesTo, type WireArrow, type WireDiagram } from './arrows.ts';
 import { BETWEEN_MS } from './send-times.ts';
 import type { Context, Found, WireRun } from './types.ts';
 import { dueTest } from './unfound.ts';
@@ -29,6 +29,16 @@ export function findSyncs(run: WireRun, context: Context): void {
   const isFirst = (duty: Duty): boolean =>
     duties.find(({ arrow, cause }) => arrow === duty.arrow && cause === duty.cause) === duty;
   for (const duty of duties.filter(isFirst)) findSync(duty, run, context);
+}
+
+/** The pairs of a sync and a send of its node below it. That must wait, also if no reply of the disk is drawn. */
+export function syncOrders({ arrows, contract, areBeside }: WireDiagram): readonly (readonly [number, number])[] {
+  const syncs = arrows.filter(isToDisk).flatMap(({ target }) => target.messages);
+  return syncs.flatMap((sync) =>
+    contract.messages
+      .filter((later) => later.from === sync.from && later.index > sync.index && !areBeside(sync, later))
+      .map((later) => [sync.index, later.index] as const),
+  );
 }
 
 /** The nearest arrow above that a node has received starts its sync. A resend does not, unless a loop draws it. */

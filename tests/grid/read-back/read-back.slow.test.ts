@@ -135,6 +135,12 @@ for (const [mode, id, code] of [
     expect(played).toEqual(result(code, code === 0 ? /4 of 4 arrows checked/ : /"fsync" \(Store → Disk\)/));
   });
 
+withStrace('an answer waits for a sync that is drawn without a reply', async () => {
+  const arrows = SYNCED.replace('Disk-->>Store: done\n', '');
+  expect(await replay({ arrows }, 'clients=1')).toEqual(result(0, /3 of 3 arrows checked/));
+  expect(await replay({ arrows, env: 'MODE=background' }, 'clients=1')).toEqual(result(1, /sent before "fsync"/));
+});
+
 withStrace('a node that may not be traced blocks its arrow', () =>
   withStore({ arrows: SYNCED }, (_, folder) => {
     writeFileSync(join(folder, 'strace'), '#!/bin/sh\necho "Operation not permitted" >&2; exit 1', { mode: 0o755 });

@@ -84,7 +84,9 @@ function logOf({ runs }: Store) {
   return { source: 'store.jsonl', text: events.map((event) => JSON.stringify(event)).join('\n') };
 }
 
-afterEach(() => jest.restoreAllMocks());
+afterEach(() => {
+  jest.restoreAllMocks();
+});
 
 test('each loss, stale answer and duplicate is found, and a run that was not confirmed may be absent', () =>
   fc.assert(

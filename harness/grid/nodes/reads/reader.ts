@@ -7,8 +7,8 @@ import { Answers, countOf, type Target } from './answers.ts';
 import { runRead } from './command.ts';
 import { calibrate, RETRY_MS, type Calibration } from './calibration.ts';
 
-/** A member that lacks a run has failed already. It is asked for so long to tell a stale answer from a loss. */
-const STALE_MS = 1000;
+/** A member that gives no answer is asked for so long, if another has given one. */
+const SILENT_MS = 1000;
 
 type Client = Pick<ClientEnd, 'run' | 'exit' | 'endedAt'>;
 
@@ -66,19 +66,22 @@ export class Reader {
     };
   }
 
-  /** If no member answers, the system gets as long as it has for its start. */
   async #settle(client: Client, calibration: Calibration): Promise<void> {
-    const { system, quietMs } = this.#cluster.setting;
-    const patienceMs = this.#isEventual ? RECOVERY_MS + quietMs : STALE_MS;
     const startedAt = performance.now();
     const reads: ReadBack[] = [];
     for (let open = this.#answers.targets; open.length > 0;) {
       reads.push(...(await Promise.all(open.map((target) => this.#read(target, client.run, calibration)))));
-      const hasAnswer = reads.some(({ copies }) => copies !== undefined);
-      const isOver = performance.now() - startedAt > (hasAnswer ? patienceMs : system.waitMs);
+      const isOver = performance.now() - startedAt > this.#patienceMs(reads);
       open = isOver ? [] : this.#openTargets(client, reads, calibration);
       if (open.length > 0) await this.#cluster.wait(RETRY_MS);
     }
+  }
+
+  /** Asking again tells a stale answer from a loss. If no member answers, the system gets as long as for its start. */
+  #patienceMs(reads: readonly ReadBack[]): number {
+    const { system, quietMs } = this.#cluster.setting;
+    if (reads.some(({ copies }) => Number(copies) < 1)) return RECOVERY_MS + (this.#isEventual ? quietMs : 0);
+    return reads.some(({ copies }) => copies !== undefined) ? SILENT_MS : system.waitMs;
   }
 
   /** A run whose client has failed may be absent. What is consumed is read once more, which shows a second copy. */
