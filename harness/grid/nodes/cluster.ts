@@ -24,7 +24,6 @@ import {
   type Values,
 } from './placeholders.ts';
 import { READER, UNKNOWN_SENDER, type End, type Link, type ProxyOrder, type Traffic } from './proxy-types.ts';
-import { Reader } from './reads/reader.ts';
 import type { Counts } from './scenarios.ts';
 import type { Setting } from './setting.ts';
 import { CLIENT, nameOf, type Role, type System } from './system.ts';
@@ -61,8 +60,6 @@ export class Cluster {
   /** Those that have been started, in that order. */
   readonly clients: { readonly id: string; exit?: string; readMs?: number }[] = [];
   readonly disks: Disks;
-  /** Present with `read`, once the nodes are laid out. */
-  reader: Reader | undefined;
   /** With `roles` on the wire: the member that all clients ask. */
   askedMember: Node | undefined;
   /** In the order in which they have ended. */
@@ -91,14 +88,13 @@ export class Cluster {
   /** Chooses the names, ports and folders. Throws `FuzzError` for a wrong placeholder, before anything is started. */
   async layOut(counts: Counts): Promise<void> {
     const { system } = this.setting;
-    const { roles, client, read, setup = '' } = system;
+    const { roles, client, setup = '' } = system;
     if (this.setting.choice.kind !== 'logs') await this.tell({ kind: 'tap' });
     for (const role of roles) await this.#addNodes(role, Number(counts[role.id]));
     for (const node of this.nodes) await this.#addLinks(node, portsUsedBy(node.settings, system));
     await this.#addLinks(CLIENTS, peerPortsIn([client.command, setup], system));
     for (const node of this.nodes) this.#prepare(node);
     for (const command of [client.command, setup]) this.#clientCommand(command, 1, 'r0');
-    this.reader = read && new Reader(this);
     this.logs.push(...this.nodes.flatMap((node) => this.#logOf(node) ?? []));
     if (client.trace !== undefined) this.logs.push(fileLog(CLIENT, join(this.folder, `${CLIENT}.out`)));
   }

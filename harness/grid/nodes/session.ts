@@ -15,6 +15,7 @@ import { foreignNamesError } from './names.ts';
 import { exitFailure, NodeFailure, PortTaken } from './node.ts';
 import { extended, readStretch, watchLogs, withFailedClient, type Outcome, type Served } from './observe.ts';
 import { withReads } from './reads/read-scenario.ts';
+import { readerOf } from './reads/reader.ts';
 import { recordingOf, type Observation } from './recording.ts';
 import { idOf, plainSquare, scenarioOf, type NodeSquare } from './scenarios.ts';
 import type { Setting } from './setting.ts';
@@ -46,7 +47,7 @@ type Finish = typeof withReads;
 
 /** The client before a fault is read back after it, since a read may consume its run. Only a calibration cannot wait. */
 const UNREAD: Finish = (outcome, cluster, recorder) =>
-  cluster.reader?.calibration === undefined ? withReads(outcome, cluster, recorder) : Promise.resolve(outcome);
+  readerOf(cluster)?.calibration === undefined ? withReads(outcome, cluster, recorder) : Promise.resolve(outcome);
 
 /** A grid is known by its proxies, which all its sessions share. */
 const begunGrids = new WeakSet<Setting['proxies']>();
@@ -197,7 +198,7 @@ export class Session {
     if (wire !== undefined && choice.kind === 'wire') return wire.play(served, square);
     if (!system.isFresh) await cluster.tell({ kind: 'begin', timing: square.schedule });
     await wire?.recorder.begin(square.schedule, { isDisturbed: false });
-    const run = await runClients(cluster, square, wire === undefined ? cluster.reader?.readAtOnce : undefined);
+    const run = await runClients(cluster, square, wire === undefined ? readerOf(cluster)?.readAtOnce : undefined);
     const ofLogs = await watchLogs(served, run);
     if (wire === undefined || decideTrace(ofLogs.observation, this.#setting) === 'logs') {
       this.#wire = undefined;

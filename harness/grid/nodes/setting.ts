@@ -9,7 +9,7 @@ import { removedOnKill } from '../../processes/guard.ts';
 import type { DiskPlan } from './disk/disks.ts';
 import type { Point } from './faults/points.ts';
 import type { Proxies } from './proxies.ts';
-import type { Calibration } from './reads/calibration.ts';
+import type { Calibration } from './reads/types.ts';
 import type { System } from './system.ts';
 import type { TraceChoice } from './wire/choice.ts';
 

@@ -1,6 +1,6 @@
 /** Finds the sync for each arrow to the disk: one that began after its node had got the run, and had written to that file. */
-import type { ContractMessage } from '../../core/contract/index.ts';
-import type { WireMessage } from '../../core/trace/index.ts';
+import { enclosingOperands, type Contract, type ContractMessage } from '../../core/contract/index.ts';
+import { WIRE_DISK, type WireMessage } from '../../core/trace/index.ts';
 import { isAnswer, isOfClient, isToDisk, repliesTo, type WireArrow, type WireDiagram } from './arrows.ts';
 import { BETWEEN_MS } from './send-times.ts';
 import type { Context, Found, WireRun } from './types.ts';
@@ -28,7 +28,31 @@ export function findSyncs(run: WireRun, context: Context): void {
     .flatMap((arrow) => arrow.target.messages.flatMap((drawn) => dutiesOf(arrow, drawn, run)));
   const isFirst = (duty: Duty): boolean =>
     duties.find(({ arrow, cause }) => arrow === duty.arrow && cause === duty.cause) === duty;
-  for (const duty of duties.filter(isFirst)) findSync(duty, run, context);
+  for (const duty of duties.filter(isFirst)) (isWrite(duty, diagram) ? addWrite : findSync)(duty, run, context);
+}
+
+/** Of `write` and `fsync` in a row, only the second can be missing, since a sync counts only after a write. */
+function isWrite({ drawn }: Duty, { contract }: WireDiagram): boolean {
+  const next = contract.messages.find(({ index, from }) => index > drawn.index && from !== drawn.to);
+  return next?.from === drawn.from && next.to === drawn.to && isInSameOperands(drawn, next, contract);
+}
+
+function isInSameOperands(one: ContractMessage, other: ContractMessage, { fragments = [] }: Contract): boolean {
+  const [first, second] = [one, other].map(({ drawn }) => enclosingOperands(fragments)(drawn)[0]?.operand);
+  return first === second;
+}
+
+function addWrite({ arrow, drawn, cause }: Duty, run: WireRun, context: Context): void {
+  const write = {
+    id: cause.id,
+    from: cause.to,
+    to: WIRE_DISK,
+    connection: 0,
+    form: 'sync',
+    text: '',
+    readMs: 0,
+  } as const;
+  add({ arrow, message: at(write, Number(cause.deliveredMs) + drawn.index * STEP_MS) }, run, context);
 }
 
 /** The pairs of a sync and a send of its node below it. That must wait, also if no reply of the disk is drawn. */

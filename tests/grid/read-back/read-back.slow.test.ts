@@ -13,7 +13,7 @@ import { result } from '../small-system.ts';
 
 const together = testsTogether(3);
 const hasStrace = spawnSync('strace', ['-o', '/dev/null', 'true']).status === 0;
-const withStrace = hasStrace ? together : (name: string, body: () => Promise<void>) => test.skip(name, body);
+const withStrace: typeof together = hasStrace ? together : test.skip;
 
 const PUT = 'Client->>Store: put\nStore-->>Client: stored';
 const SYNCED = 'Client->>Store: put\nStore->>Disk: fsync\nDisk-->>Store: done\nStore-->>Client: stored';
@@ -141,6 +141,13 @@ withStrace('an answer waits for a sync that is drawn without a reply', async () 
   expect(await replay({ arrows, env: 'MODE=background' }, 'clients=1')).toEqual(result(1, /sent before "fsync"/));
 });
 
+withStrace('of a write and a sync in a row, the sync is the one that is missing', async () => {
+  const arrows = SYNCED.replace('Store->>Disk', 'Store->>Disk: write\n$&');
+  expect(await replay({ arrows }, 'clients=1')).toEqual(result(0, /5 of 5 arrows checked/));
+  const played = await replay({ arrows, env: 'MODE=write' }, 'clients=1', '--quiet-period', '500ms');
+  expect(played).toEqual(result(1, /"fsync" \(Store → Disk\) is missing/));
+});
+
 withStrace('a node that may not be traced blocks its arrow', () =>
   withStore({ arrows: SYNCED }, (_, folder) => {
     writeFileSync(join(folder, 'strace'), '#!/bin/sh\necho "Operation not permitted" >&2; exit 1', { mode: 0o755 });
@@ -158,6 +165,6 @@ test.each([
   [PUT, { Store: 'store' }],
   [SYNCED, { Store: 'store', Disk: 'disk' }],
 ])('no node is traced without an arrow to the disk, or if a node has that name', (arrows, nodes) => {
-  const contracts = [compileContract(readDocument(`sequenceDiagram\n${arrows}`, 'put.mmd').value[0]!, []).value!];
+  const contracts = [compileContract(readDocument(`sequenceDiagram\n${arrows}`, 'put.mmd').value[0]!, []).value];
   expect(diskPlanOf(contracts, systemOf({ nodes, client: 'client' }, contracts))).toEqual({ roles: [] });
 });

@@ -13,7 +13,7 @@ const DIAGRAM = `sequenceDiagram
   else
     Store-->>Client: full(id)
   end`;
-const contract = compileContract(readDocument(DIAGRAM, 'put.mmd').value[0]!, []).value!;
+const contract = compileContract(readDocument(DIAGRAM, 'put.mmd').value[0]!, []).value;
 
 /** A refused client ends well, as curl does. One that gave up had its answer too late. */
 const ENDS = ['confirmed', 'refused', 'gave up'] as const;
@@ -90,7 +90,7 @@ afterEach(() => {
 
 test('each loss, stale answer and duplicate is found, and a run that was not confirmed may be absent', () =>
   fc.assert(
-    fc.asyncProperty(anyStore, async (store) => {
+    fc.property(anyStore, async (store) => {
       const { value: trace } = readTraceTexts([logOf(store), await readBack(store)], { contracts: [contract] });
       const verdict = check(contract, trace);
       const confirmed = store.runs.filter(({ end }) => end === 'confirmed');

@@ -1,4 +1,5 @@
 /** The words and the picture of a read that breaks a promise. */
+import { pick } from '../../base/collections/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import {
   isStrike,
@@ -8,7 +9,7 @@ import {
   type ReadClient,
   type ReadFacts,
 } from '../../trace/index.ts';
-import { withViolations, type Excerpt, type InstanceVerdict, type Violation } from '../../verdict/index.ts';
+import { EMPTY_RUN, withViolations, type Excerpt, type InstanceVerdict, type Violation } from '../../verdict/index.ts';
 import { strikesText } from '../faults/scenario.ts';
 
 /** The read that shows the failure of one client's run. */
@@ -37,7 +38,7 @@ const WORDS = {
 
 /** The run with the read as its last rows, and as its first violation. */
 export function withFailedRead(run: InstanceVerdict, failed: FailedRead, scenario: Scenario): InstanceVerdict {
-  const own = (run.timeline ?? []).map(({ ranks: _, ...row }) => ({ ...row, violating: false }));
+  const own = (run.timeline ?? []).map((row) => ({ ...row, violating: false }));
   const [request, reply] = rowsOf(failed, own, scenario);
   const violation: Violation = {
     ...{ kind: 'unexpected', arrow: failed.answer, event: reply.event, mustFollow: null, expected: [] },
@@ -46,8 +47,8 @@ export function withFailedRead(run: InstanceVerdict, failed: FailedRead, scenari
   };
   const timeline = [...own, request, reply];
   const excerpt = timeline.filter(({ isFault }) => isFault === undefined);
-  const { alignment: _, reason: __, finding: ___, ...rest } = run;
-  return withViolations({ ...rest, violations: [], timeline, excerpt }, [violation, ...run.violations]);
+  const rest = { ...EMPTY_RUN, ...pick(run, ['key', 'run', 'events', 'taken']) };
+  return withViolations({ ...rest, timeline, excerpt }, [violation, ...run.violations]);
 }
 
 function rowsOf(
@@ -57,6 +58,9 @@ function rowsOf(
 ): readonly [Excerpt, Excerpt] {
   const client = String(lifelines[messages[0]?.from ?? 0]?.label);
   const seq = Math.max(0, ...own.map(({ event }) => event.seq));
+  const lastRank = Math.max(...own.flatMap(({ ranks = [] }) => ranks));
+  const ranksAt = (step: number): Pick<Excerpt, 'ranks'> =>
+    lastRank < 0 ? {} : { ranks: [lastRank + step, lastRank + step + 1] };
   const place = placeInReadRecord(facts.reads.indexOf(read));
   const [participant = read.member, names = []] =
     Object.entries(facts.nodes).find(([, all]) => all.includes(read.member)) ?? [];
@@ -65,12 +69,12 @@ function rowsOf(
   return [
     {
       event: { ...place, seq: seq + 1, from: client, to: node, kind: 'call', label: 'read' },
-      ...{ arrow: null, violating: false },
+      ...{ arrow: null, violating: false, ...ranksAt(1) },
       ...(isMember && { members: { to: node } }),
     },
     {
       event: { ...place, seq: seq + 2, from: node, to: client, kind: 'reply', label: WORDS[topic][2] },
-      ...{ arrow: null, violating: true },
+      ...{ arrow: null, violating: true, ...ranksAt(3) },
       ...(isMember && { members: { from: node } }),
     },
   ];

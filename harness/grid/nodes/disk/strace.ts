@@ -14,7 +14,7 @@ const FORMAT = ['-qq', '-z', '-ttt', '-T', '-y', '-s', '0', '-e', 'signal=none']
 /** The work of an io_uring is no system call, so a program must do without one, as on a kernel that has none. */
 const argumentsFor = (file: string, command: string): readonly string[] => [
   ...['-f', '--seccomp-bpf', ...FORMAT, '-A', '-o', file],
-  ...['-e', `trace=${SYNCS},${WRITES},?open,openat,io_uring_setup`],
+  ...['-e', `trace=${SYNCS},${WRITES},?open,openat,mmap,io_uring_setup`],
   ...['-e', `inject=${SYNCS}:delay_enter=${DELAY_MICROS}`, '-e', 'inject=io_uring_setup:error=ENOSYS'],
   ...shellCommand(command),
 ];

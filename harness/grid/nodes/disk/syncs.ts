@@ -8,7 +8,7 @@ export interface Sync {
   readonly file: string;
   readonly startMs: number;
   readonly endMs: number;
-  /** When the last write to that file before it began. Absent if there was none, as with a mapped file. */
+  /** When the last write to that file before it began. Absent if its writes cannot be seen, as those of a mapped file. */
   readonly writtenMs?: number | undefined;
 }
 
@@ -16,6 +16,7 @@ export interface Sync {
 const CALL = /^\d+ +(\d+\.\d+) (\w+)\((.*)\) += (.*) <(\d+\.\d+)>$/;
 /** A socket or a pipe has no path. */
 const FILE = /^(\d+)<(\/(?!dev\/(?!shm\/)|proc\/|sys\/)[^>]*)>/;
+const WRITABLE_MAP = /PROT_WRITE.*MAP_SHARED.*, \d+<([^>]*)>/;
 const SYNC_FLAG = /\b(?:O|RWF)_D?SYNC\b/;
 
 interface Call extends Pick<Sync, 'startMs' | 'endMs'> {
@@ -31,6 +32,8 @@ const keyOf = (descriptor: string, path: string): string => `${descriptor} ${dir
 export class SyncFinder {
   /** The open files for which each write is a sync. */
   readonly #syncing = new Set<string>();
+  /** The paths of the files that may be written without a call. */
+  readonly #mapped = new Set<string | undefined>();
   /** By path: when its writes began. */
   readonly #writes = new Map<string, number[]>();
 
@@ -47,10 +50,15 @@ export class SyncFinder {
   #take(call: Call): readonly Sync[] {
     if (call.name.includes('sync')) return this.#sync(call);
     if (call.name.includes('write')) return this.#write(call);
-    const [, descriptor = '', path = ''] = FILE.exec(call.result) ?? [];
-    const flags = call.args.slice(call.args.lastIndexOf('"'));
-    this.#syncing[SYNC_FLAG.test(flags) ? 'add' : 'delete'](keyOf(descriptor, path));
+    if (call.name === 'mmap') this.#mapped.add(WRITABLE_MAP.exec(call.args)?.[1]);
+    else this.#open(call);
     return [];
+  }
+
+  #open({ args, result }: Call): void {
+    const [, descriptor = '', path = ''] = FILE.exec(result) ?? [];
+    const flags = args.slice(args.lastIndexOf('"'));
+    this.#syncing[SYNC_FLAG.test(flags) ? 'add' : 'delete'](keyOf(descriptor, path));
   }
 
   #write({ args, startMs, endMs }: Call): readonly Sync[] {
@@ -66,7 +74,7 @@ export class SyncFinder {
     if (!name.startsWith('f')) return args.includes('MS_ASYNC') ? [] : [{ file: '', startMs, endMs }];
     const [, , path] = FILE.exec(args) ?? [];
     if (path === undefined || statSync(path, { throwIfNoEntry: false })?.isDirectory() === true) return [];
-    const writes = this.#writes.get(path);
+    const writes = this.#mapped.has(path) ? undefined : this.#writes.get(path);
     const writtenMs = writes && (writes.findLast((ms) => ms <= startMs) ?? 0);
     return [{ file: basename(path), startMs, endMs, writtenMs }];
   }

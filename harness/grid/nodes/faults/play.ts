@@ -12,6 +12,7 @@ import { PLAIN } from '../../schedules.ts';
 import { runClient, type ClientEnd } from '../clients.ts';
 import type { Cluster } from '../cluster.ts';
 import { NodeFailure, PortTaken, type Node } from '../node.ts';
+import { readerOf } from '../reads/reader.ts';
 import type { Observation } from '../recording.ts';
 import type { NodeSquare } from '../scenarios.ts';
 import { restartNode } from '../start-up.ts';
@@ -82,8 +83,8 @@ class FaultPlay {
     const onlyBlocks = texts.length > 0 && violations.length === 0;
     if (onlyBlocks && this.#lateMs > LATE_MAX_MS) return undefined;
     // The trace ends here, so it has nothing that the reads cause.
-    if (this.#goesOn) await this.#cluster.reader?.readQuietly(this.#ends);
-    const reads = this.#cluster.reader?.factsOf(this.#ends, this.#startedAt);
+    if (this.#goesOn) await readerOf(this.#cluster)?.readQuietly(this.#ends);
+    const reads = readerOf(this.#cluster)?.factsOf(this.#ends, this.#startedAt);
     return { ...observation, reads, hasRoleMoved: hasRoleMoved(this.#cluster, this.#first, observation) };
   }
 
@@ -286,7 +287,7 @@ class FaultPlay {
     // Only a client that the system has served must have a run.
     const run = { square: this.#square, clients: this.#last.filter(({ exit }) => exit === 0), hasReached: true };
     const seen = await this.#evidence.observe(run, faultRecordOf(this.#facts()));
-    const reads = this.#cluster.reader?.factsOf([], this.#startedAt);
+    const reads = readerOf(this.#cluster)?.factsOf([], this.#startedAt);
     return { ...seen, reads, stuck: this.#stuck, crash: undefined, unstruck: this.#unstruck };
   }
 

@@ -4,19 +4,9 @@ import { RECOVERY_MS } from '../../../core/trace/index.ts';
 import type { Cluster } from '../cluster.ts';
 import { newRunId } from '../wire/run-ids.ts';
 import { countOf, type Answers, type Target } from './answers.ts';
+import type { Calibration } from './types.ts';
 
 export const RETRY_MS = 100;
-
-/** What is usual for one size of cluster. */
-export interface Calibration {
-  /** How often an answer has the ID that it is asked for: if that was never written, and if it was once. */
-  readonly unwritten: number;
-  readonly written: number;
-  /** A second read no longer finds a run. */
-  readonly consumes: boolean;
-  /** The labels of the arrows of the confirmed run. */
-  readonly usualArrows: readonly string[];
-}
 
 /** `run` is confirmed, and the system is quiet. Throws `FuzzError` if the command cannot tell the two IDs apart. */
 export async function calibrate(

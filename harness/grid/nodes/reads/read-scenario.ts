@@ -7,6 +7,7 @@ import { outcomeOf, readStretch, type Outcome } from '../observe.ts';
 import { recordingOf, type Observation } from '../recording.ts';
 import { wireNowMs } from '../wire/clock.ts';
 import type { WireRecorder } from '../wire/recorder.ts';
+import { readerOf } from './reader.ts';
 
 /** The first such scenario of each size calibrates the command. Throws `FuzzError` if that fails. With logs, there is no `recorder`. */
 export async function withReads(
@@ -14,7 +15,7 @@ export async function withReads(
   cluster: Cluster,
   recorder: WireRecorder | undefined,
 ): Promise<Outcome> {
-  const { reader } = cluster;
+  const reader = readerOf(cluster);
   const { observation, clients, failures } = outcome;
   if (reader === undefined || failures.length > 0) return outcome;
   const first = reader.calibration === undefined ? clients.findLast(({ exit }) => exit === 0) : undefined;

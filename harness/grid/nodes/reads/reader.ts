@@ -5,12 +5,19 @@ import type { Cluster } from '../cluster.ts';
 import { wireNowMs } from '../wire/clock.ts';
 import { Answers, countOf, type Target } from './answers.ts';
 import { runRead } from './command.ts';
-import { calibrate, RETRY_MS, type Calibration } from './calibration.ts';
+import { calibrate, RETRY_MS } from './calibration.ts';
+import type { Calibration } from './types.ts';
 
 /** A member that gives no answer is asked for so long, if another has given one. */
 const SILENT_MS = 1000;
 
 type Client = Pick<ClientEnd, 'run' | 'exit' | 'endedAt'>;
+
+const readers = new WeakMap<Cluster, Reader>();
+
+/** The one reader of a cluster that is laid out. Undefined without `read`. */
+export const readerOf = (cluster: Cluster): Reader | undefined =>
+  cluster.setting.system.read && readers.getOrInsertComputed(cluster, () => new Reader(cluster));
 
 export class Reader {
   readonly #cluster: Cluster;

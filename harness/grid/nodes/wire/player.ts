@@ -7,6 +7,7 @@ import { runClients, type AfterClient, type ClientsRun } from '../clients.ts';
 import type { Cluster } from '../cluster.ts';
 import { Stretch } from '../history.ts';
 import { observationOf, outcomeOf, type Outcome, type Served } from '../observe.ts';
+import { readerOf } from '../reads/reader.ts';
 import { recordingOf, violatesWhateverFollows, type Observation } from '../recording.ts';
 import { isPlain, plainSquare, withHold, type NodeSquare } from '../scenarios.ts';
 import { holdText, SHORT_HOLD_MS, type Hold } from './hold.ts';
@@ -105,7 +106,7 @@ export class WirePlayer {
     const { hold, schedule } = square;
     this.#wasDisturbed = schedule !== PLAIN;
     return hold === undefined
-      ? this.#watch(await this.#run(square, this.#cluster.reader?.readAtOnce))
+      ? this.#watch(await this.#run(square, readerOf(this.#cluster)?.readAtOnce))
       : this.#playHold(square, hold);
   }
 
@@ -142,7 +143,7 @@ export class WirePlayer {
     const peerLinks = peers.map(({ name }) => `${name}:${asked}`);
     const violates = (): boolean => this.#violates(this.#observe({ square, clients: [], hasReached: true }, []));
     const holding = place && new Holding(hold, place, { cluster, recorder, peerLinks, violates });
-    const runAll = (): Promise<ClientsRun> => runClients(cluster, square, cluster.reader?.readAtOnce);
+    const runAll = (): Promise<ClientsRun> => runClients(cluster, square, readerOf(cluster)?.readAtOnce);
     const run = await (holding?.during(runAll) ?? runAll());
     const outcome = await this.#watch(run);
     const held = holding?.held ?? [];
