@@ -2,7 +2,7 @@
 import type { WireFacts, WireMessage } from '../../core/trace/index.ts';
 import { isOfClient, isOnRoute, isReply, mayWaitFor, type WireArrow } from './arrows.ts';
 import { quoted } from './notes.ts';
-import type { WireReading, WireRun } from './types.ts';
+import type { Found, WireReading, WireRun } from './types.ts';
 
 /** By the ID of a run: why it may have had an arrow that was not found. */
 export function unreadableRuns(
@@ -35,11 +35,13 @@ function comesTooLate(late: WireMessage, arrow: WireArrow, { found }: WireRun, {
 }
 
 /** Outside HTTP, a node whose connection broke may give its answer on the next one. */
-const movedReplies = ({ found }: WireRun, { links }: WireReading): readonly string[] =>
-  found
+function movedReplies(run: WireRun, wire: WireReading): readonly string[] {
+  const { found } = run;
+  const mayBeReply = (later: WireMessage, { arrow, message }: Found): boolean =>
+    later.connection !== message.connection && later.runs === undefined && !comesTooLate(later, arrow, run, wire);
+  return found
     .filter(({ message, call, arrow }) => call === undefined && message.form !== 'http' && !isOfClient(arrow))
     .filter((one) => !found.some(({ call, message }) => call === one && message.deliveredMs !== undefined))
-    .filter(({ message }) =>
-      links.backAfter(message).some((one) => one.connection !== message.connection && one.runs === undefined),
-    )
+    .filter((one) => wire.links.backAfter(one.message).some((later) => mayBeReply(later, one)))
     .map(({ arrow }) => `a message on another connection may be the reply to ${quoted(arrow)}`);
+}

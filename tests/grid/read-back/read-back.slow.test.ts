@@ -61,8 +61,8 @@ together('a write that is only in memory is lost in a crash, and the kept files 
     expect(played[1]).toMatch(/runs read back: \d confirmed, \d unknown, [12] lost, 0 stale, 0 doubled/);
     expect(played[1]).not.toContain('accept:');
     expect(readFileSync(join(folder, 'report.html'), 'utf8')).toContain('not found');
-    const [kept = ''] = globSync('.asdrawn/grid/*', { cwd: folder });
-    expect(await run('check', 'put.mmd', '--trace', kept)).toEqual(result(1, lost));
+    const [kept = ''] = globSync(join(folder, '.asdrawn/grid/*'));
+    expect(await run('check', join(folder, 'put.mmd'), '--trace', kept)).toEqual(result(1, lost));
   }),
 );
 

@@ -1,5 +1,5 @@
 /** The disks of one cluster. Only the nodes with an arrow to one are traced. */
-import { lifelineNamed, type Contract } from '../../../core/contract/index.ts';
+import { lifelineNamed, type Contract, type ContractMessage } from '../../../core/contract/index.ts';
 import { WIRE_DISK, type WireMessage, type WireRecord } from '../../../core/trace/index.ts';
 import { fileLog, type NodeLog } from '../logs.ts';
 import type { Node } from '../node.ts';
@@ -8,11 +8,13 @@ import { wireMsOf } from '../wire/clock.ts';
 import { straceObstacle, tracedCommand } from './strace.ts';
 import { SyncFinder } from './syncs.ts';
 
-/** The arrows from a node to `Disk`, unless a node has that name. */
+/** The arrows from a node to `Disk`, unless a node has that name, or the binding leaves them out. */
 export function diskRoutes(contract: Contract, system: System): ReturnType<typeof drawnRoutes> {
   const disk = lifelineNamed(contract.lifelines, WIRE_DISK);
+  const isSync = (message: ContractMessage | undefined): boolean =>
+    message?.to === disk && message.match.when !== 'false';
   return drawnRoutes(contract, system).filter(
-    ({ from, to }, at) => contract.messages[at]?.to === disk && from !== undefined && to === undefined,
+    ({ from, to }, at) => isSync(contract.messages[at]) && from !== undefined && to === undefined,
   );
 }
 

@@ -1,4 +1,5 @@
 /** Asks the members of one cluster for runs, and counts the IDs in what they print. */
+import { groupsOf } from '../../../core/base/collections/index.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Answer, runRead } from './command.ts';
 
@@ -22,15 +23,7 @@ export class Answers {
   readonly #totals = new Map<string, { count: number; asked: number }>();
 
   constructor(cluster: Cluster, run: typeof runRead) {
-    const { nodes } = cluster;
-    const indexes = [...new Set([1, ...nodes.map(({ index }) => index)])];
-    const commands = indexes.map((index) => cluster.readCommand(index, 'r0').replace(/\D+/g, ' ').split(' '));
-    const targets = indexes.map((index, at) => {
-      const asked = nodes.filter(({ ports }) => [...ports.values()].some((port) => commands[at]?.includes(`${port}`)));
-      const [first = nodes[0], second] = asked;
-      return { index, member: String(second === undefined ? first?.name : first?.settings.participant) };
-    });
-    this.targets = targets.filter((one, at) => targets.findIndex(({ member }) => member === one.member) === at);
+    this.targets = targetsOf(cluster);
     [this.#cluster, this.#run] = [cluster, run];
   }
 
@@ -46,4 +39,20 @@ export class Answers {
   totalOf(run: string): { count: number; asked: number } {
     return this.#totals.getOrInsert(run, { count: 0, asked: 0 });
   }
+}
+
+/** A command with all members, or with none, is the same for each index. */
+function targetsOf(cluster: Cluster): readonly Target[] {
+  const { nodes } = cluster;
+  const indexes = [...new Set([1, ...nodes.map(({ index }) => index)])];
+  const asked = indexes.map((index) => {
+    const numbers = cluster.readCommand(index, 'r0').split(/\D+/);
+    return nodes.filter(({ ports }) => ports.values().some((port) => numbers.includes(String(port))));
+  });
+  const targets = asked.map((own, at) => {
+    const [first = nodes[0], second] = own;
+    const member = own.find((node) => !asked.every((others) => others.includes(node))) ?? (second ? undefined : first);
+    return { index: Number(indexes[at]), member: String(member?.name ?? first?.settings.participant) };
+  });
+  return groupsOf(targets, ({ member }) => member).map(([first]) => first);
 }

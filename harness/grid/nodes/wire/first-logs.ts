@@ -28,10 +28,10 @@ export function decideTrace(observation: Observation, setting: Setting): TraceKi
 }
 
 /** Only the wire has the syncs of a node that does not log them. */
-const lacksSyncs = (observation: Observation, setting: Setting): boolean =>
-  verdictsOn(observation, setting).some(({ arrows }, at) =>
-    setting.contracts
-      .slice(at, at + 1)
-      .flatMap((contract) => diskRoutes(contract, setting.system))
-      .some(({ arrow }) => arrows[arrow]?.events === 0),
-  );
+function lacksSyncs(observation: Observation, { contracts, system }: Setting): boolean {
+  const counts = contracts.flatMap((contract) => {
+    const { arrows } = quickVerdict(contract, recordingOf(observation, contract, system));
+    return diskRoutes(contract, system).map(({ arrow }) => arrows[arrow]?.events);
+  });
+  return counts.length > 0 && counts.every((count) => count === 0);
+}
