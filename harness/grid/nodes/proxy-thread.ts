@@ -23,6 +23,8 @@ import { Tap, type Drained } from './wire/tap.ts';
 const HOST = '127.0.0.1';
 /** Every message takes this long, so that logs with milliseconds show its receipt after its send. */
 const LATENCY_MS = 2;
+/** In some protocols, the server speaks first. */
+const REQUEST_WAIT_MS = 200;
 /** A sender waits while so many of its bytes are held back. */
 const HELD_BYTES_MAX = 8 * 1024 * 1024;
 
@@ -107,7 +109,16 @@ class Network {
     const listen = this.tap?.listen(from.name, to.name);
     this.#pipe(near, far, { from, to }, (chunk, readMs) => this.tap && listen?.(0, chunk, readMs));
     this.#pipe(far, near, { from: to, to: from }, (chunk, readMs) => this.tap && listen?.(1, chunk, readMs));
-    if (this.#cutOff.length > 0) this.#reset(this.#cutOff);
+    if (!hasAny([from.name, to.name], this.#cutOff)) return;
+    far.destroy();
+    void this.#refuse(near);
+  }
+
+  /** On the wire, its request is read first. Otherwise a run would seem not to have tried that arrow. */
+  async #refuse(socket: Socket): Promise<void> {
+    const request = new Promise((resolve) => socket.once('data', resolve));
+    if (this.tap !== undefined && socket.bytesRead === 0) await Promise.race([request, sleep(REQUEST_WAIT_MS)]);
+    abort(socket);
   }
 
   /** Its bytes wait until its sender is known. */
@@ -170,8 +181,8 @@ class Network {
     source.on('end', () => {
       later(0, () => target.end());
     });
-    source.on('error', () => {
-      later(0, () => abort(target));
+    source.on('error', ({ code }: NodeJS.ErrnoException) => {
+      later(0, () => (code === 'ECONNREFUSED' ? this.#refuse(target) : abort(target)));
     });
   }
 }
