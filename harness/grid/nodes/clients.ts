@@ -34,7 +34,7 @@ export interface ClientsRun {
   readonly hasReached: boolean;
 }
 
-/** It is called when a client has ended, and its scenario waits for it. */
+/** It is called when a client has ended, unless that is one of a stream, and its scenario waits for it. */
 export type AfterClient = (client: ClientEnd) => Promise<void>;
 
 /** Sends further clients until a message takes the slow route. Under round robin, the first may miss the slow member. */
@@ -67,7 +67,7 @@ async function runUntilReached(
   for (;;) {
     const wave = Array.from({ length: square.clients }, async (_, at) => {
       const client = await runClient(cluster, square, clients.length, at);
-      await afterEach?.(client);
+      if (square.gapMs === 0) await afterEach?.(client);
       return client;
     });
     clients.push(...(await Promise.all(wave)));

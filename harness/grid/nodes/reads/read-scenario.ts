@@ -1,4 +1,4 @@
-/** Adds the reads to a scenario without faults, once its arrows have held. */
+/** Adds the reads to a scenario without faults. */
 import { FuzzError } from '../../../core/base/diagnostics/index.ts';
 import type { SpecVerdict } from '../../../core/verdict/index.ts';
 import { contractFor, quickCheck, quickVerdict } from '../../verdicts.ts';
@@ -7,7 +7,7 @@ import { outcomeOf, readStretch, type Outcome } from '../observe.ts';
 import { recordingOf, type Observation } from '../recording.ts';
 import { wireNowMs } from '../wire/clock.ts';
 import type { WireRecorder } from '../wire/recorder.ts';
-import { readerOf } from './reader.ts';
+import { readerOf, type Reader } from './reader.ts';
 
 /** The first such scenario of each size calibrates the command. Throws `FuzzError` if that fails. With logs, there is no `recorder`. */
 export async function withReads(
@@ -16,8 +16,8 @@ export async function withReads(
   recorder: WireRecorder | undefined,
 ): Promise<Outcome> {
   const reader = readerOf(cluster);
-  const { observation, clients, failures } = outcome;
-  if (reader === undefined || failures.length > 0) return outcome;
+  const { observation, clients } = outcome;
+  if (reader === undefined || !isWorthReading(outcome, reader)) return outcome;
   const first = reader.calibration === undefined ? clients.findLast(({ exit }) => exit === 0) : undefined;
   const startMs = wireNowMs();
   if (first !== undefined) await reader.calibrate(first.run, arrowsIn(observation, cluster));
@@ -27,6 +27,14 @@ export async function withReads(
   const read = outcomeOf({ ...observation, reads }, clients, cluster.setting);
   if (first !== undefined && !verdictsOn(read.observation, cluster).some(hasConfirmedRun)) throw noConfirmedRun();
   return read;
+}
+
+/** A loss says more than the arrow that it lacks. But a hold has proved its failure, and a failed run calibrates nothing. */
+function isWorthReading(
+  { observation: { square, stuck, crash }, failures }: Outcome,
+  { calibration }: Reader,
+): boolean {
+  return failures.length === 0 || (calibration !== undefined && (square.hold ?? stuck ?? crash) === undefined);
 }
 
 const verdictsOn = (observation: Observation, { setting }: Cluster): readonly SpecVerdict[] =>

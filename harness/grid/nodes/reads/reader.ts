@@ -11,6 +11,9 @@ import type { Calibration } from './types.ts';
 /** A member that gives no answer is asked for so long, if another has given one. */
 const SILENT_MS = 1000;
 
+/** Many commands at once would starve the nodes, which may then miss each other's heartbeats. */
+const RUNS_AT_ONCE = 3;
+
 type Client = Pick<ClientEnd, 'run' | 'exit' | 'endedAt'>;
 
 const readers = new WeakMap<Cluster, Reader>();
@@ -56,7 +59,12 @@ export class Reader {
   /** Asks each member once the system is quiet, and again while it lacks a run. */
   async readQuietly(clients: readonly Client[]): Promise<void> {
     const { calibration } = this;
-    if (calibration !== undefined) await Promise.all(clients.map((client) => this.#settle(client, calibration)));
+    if (calibration === undefined) return;
+    const [waiting, startedAt] = [clients.values(), performance.now()];
+    const readInTurn = async (): Promise<void> => {
+      for (const client of waiting) await this.#settle(client, calibration, startedAt);
+    };
+    await Promise.all(Array.from({ length: RUNS_AT_ONCE }, readInTurn));
   }
 
   /** The times count from `originMs`. */
@@ -73,14 +81,13 @@ export class Reader {
     };
   }
 
-  async #settle(client: Client, calibration: Calibration): Promise<void> {
-    const startedAt = performance.now();
+  async #settle(client: Client, calibration: Calibration, startedAt: number): Promise<void> {
     const reads: ReadBack[] = [];
     for (let open = this.#answers.targets; open.length > 0;) {
       reads.push(...(await Promise.all(open.map((target) => this.#read(target, client.run, calibration)))));
       const isOver = performance.now() - startedAt > this.#patienceMs(reads);
       open = isOver ? [] : this.#openTargets(client, reads, calibration);
-      if (open.length > 0) await this.#cluster.wait(RETRY_MS);
+      if (open.length > 0) await this.#cluster.wait(RETRY_MS + (performance.now() - startedAt) / 4);
     }
   }
 
