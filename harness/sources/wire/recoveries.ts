@@ -34,7 +34,7 @@ function comesTooLate(late: WireMessage, arrow: WireArrow, { found }: WireRun, {
   return needsAll && answers.some(({ message }) => message.readMs < (late.deliveredMs ?? Infinity));
 }
 
-/** Outside HTTP, a node whose connection broke may give its answer on the next one. */
+/** Outside HTTP, a node may give its answer on the next connection if the first broke. */
 function movedReplies(run: WireRun, wire: WireReading): readonly string[] {
   const { found } = run;
   const mayBeReply = (later: WireMessage, { arrow, message }: Found): boolean =>

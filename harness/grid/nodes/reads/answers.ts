@@ -5,7 +5,7 @@ import type { Answer, runRead } from './command.ts';
 
 /** The `read` command as it asks one member. */
 export interface Target {
-  /** The node whose port it has, or else a participant. */
+  /** The node that has its port, or else a participant. */
   readonly member: string;
   /** The place of that node among its participant's, from 1. */
   readonly index: number;

@@ -98,7 +98,7 @@ export class Reader {
     return reads.some(({ copies }) => copies !== undefined) ? SILENT_MS : system.waitMs;
   }
 
-  /** A run whose client has failed may be absent. What is consumed is read once more, which shows a second copy. */
+  /** The run of a client that has failed may be absent. What is consumed is read once more, which shows a second copy. */
   #openTargets({ exit }: Client, reads: readonly ReadBack[], { consumes }: Calibration): readonly Target[] {
     const { targets } = this.#answers;
     const done = reads.filter(({ copies }) => Number(copies) >= (exit === 0 ? 1 : 0));
