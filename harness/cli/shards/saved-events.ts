@@ -1,7 +1,7 @@
 /** The example events in a result file. It has only what a report may show of them. */
 import { createHash } from 'node:crypto';
 import type { SpecResult } from '../../checking/shards/index.ts';
-import { showText, type ShownFields } from '../../core/base/secrets/index.ts';
+import { showMessageName, showText, type ShownFields } from '../../core/base/secrets/index.ts';
 import type { PartitionResult } from '../../core/checker/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import type { Note, NoteKind } from '../../core/verdict/index.ts';
@@ -48,7 +48,7 @@ function withSavedKeys(tables: Tables, shown: ShownFields): Tables {
     planned: planned.map(withEventKey),
     unmatched: unmatched.map(withEventKey),
     undrawnWrites: undrawnWrites.map(({ count, first }) => {
-      const write = { ...first, recorded: showText(first.recorded ?? first.label, shown, [first.label]) };
+      const write = { ...first, recorded: showMessageName(first.recorded ?? first.label, shown, [first.label]) };
       return { key: digestOf({ ...write, first: undefined }), count, first: write };
     }),
   };

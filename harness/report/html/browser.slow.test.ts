@@ -207,7 +207,7 @@ suite('the HTML report in a browser (needs Chromium on PATH or in CHROMIUM_PATH)
     await page.locator('[data-instance="204"]').click();
     expect(await slot(page, 'position').innerText()).toBe('205 of 205');
     await slot(page, 'actual').locator('[data-step="0"]').click();
-    expect(await page.locator('#inspector').innerText()).toContain(text);
+    expect(await page.locator('#inspector').innerText()).toContain('</script><!--"><');
     expect(await page.locator('img').count()).toBe(0);
     expect(await axeViolations(page)).toEqual([]);
     await page.getByRole('link', { name: 'Next', exact: true }).click();

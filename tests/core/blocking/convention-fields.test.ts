@@ -20,9 +20,5 @@ test('a report has the value of each attribute that the checker or a convention 
     .flatMap((name) => readFileSync(join(FOLDER, name), 'utf8').match(/(?<=')[a-z_]+(?:\.[a-z_\d]+)+(?=')/g) ?? []);
   const names = [...named, ...MATCHED_ATTRIBUTES, ...HISTORY_ATTRIBUTES, ...OBJECT_ATTRIBUTES];
   const { attributes } = maskData({ attributes: Object.fromEntries(names.map((name) => [name, 'x'])) }, { used: [] });
-  expect(
-    Object.keys(attributes)
-      .filter((name) => attributes[name] !== 'x')
-      .sort(),
-  ).toEqual(NO_FIELDS.toSorted());
+  expect([...new Set(names)].filter((name) => attributes[name] !== 'x').sort()).toEqual(NO_FIELDS.toSorted());
 });

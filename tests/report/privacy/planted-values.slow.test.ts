@@ -10,7 +10,7 @@ import { runProgram } from '../../../harness/cli/index.ts';
 import { BUILT_CLI } from '../../../harness/testing/cli/built-cli.ts';
 import { captureIo, caseCount } from '../../../harness/testing/index.ts';
 import { Planter } from './planter.ts';
-import { ORDER, plainEvents, REQUESTS, spans, TRACES, type Files } from './sources.ts';
+import { ORDER, plainEvents, REQUESTS, spans, TRACES, wire, type Files } from './sources.ts';
 
 const home = process.cwd();
 const folders: string[] = [];
@@ -79,6 +79,12 @@ for (const [name, filesOf] of Object.entries(TRACES))
     expect(merged.code).toBe(checked.code);
     return [checked, json, merged];
   });
+
+holds('check of the wire', 2, async (planter) => {
+  enterProject(wire(planter));
+  const check = ['check', 'flow.mmd', '--trace', 'trace.json'];
+  return [await run(...check, ...REPORTS, RESULT), await run(...check, '--json')];
+});
 
 holds('listen', 1, async (planter) => {
   enterProject({ 'flow.mmd': REQUESTS });

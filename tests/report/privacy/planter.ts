@@ -6,6 +6,9 @@ const CHARACTERS = 'abcdefghjkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789';
 /** These surnames are English words too. */
 const SURNAMES = ['Shepherd', 'Thatcher', 'Sparrow', 'Falcon', 'Heather', 'Walnut'];
 
+/** English words that say something about a person. */
+const CONDITIONS = ['diabetes', 'pregnant', 'bankrupt', 'divorced', 'asthma', 'refugee'];
+
 /** Each value has a mark that no other text has. */
 export class Planter {
   readonly #numbers: Iterator<number, never>;
@@ -40,12 +43,26 @@ export class Planter {
     const named = [`holder=${value}`, `holder: ${value}`, `holder="${value}"`, `{'holder': '${value}'}`];
     const others = [`for ${value}`, `for "${value}"`, `<holder>${value}</holder>`, `[holder ${value}]`];
     const nested = [`card.number=${value}`, `card number: ${value}`, `password ${value}`, `verify(${value})`];
-    return `refused ${this.pick([...named, ...others, ...nested])}`;
+    const word = this.word(`${position}, as a name`);
+    const asNames = [
+      `with ${word}= attached`,
+      `by ${word}(admin)`,
+      `{"${word}": 3}`,
+      `{"holder": {"number": "${value}"}}`,
+    ];
+    return `refused ${this.pick([...named, ...others, ...nested, ...asNames, `as ${this.#condition(position)}`])}`;
   }
 
-  /** Undrawn fields, also one whose path ends with the drawn `number`. */
+  /** No other text has this word, so that no two runs share it. */
+  #condition(position: string): string {
+    const word = CONDITIONS.find((one) => !this.#marks.has(one)) ?? this.word(position);
+    this.#marks.set(word, position);
+    return word;
+  }
+
+  /** Undrawn fields, also one whose path ends with the drawn `number`, and the key of a map. */
   fields(position: string): Record<string, string> {
-    const names = ['holder', 'userId', 'card.number', 'secret'];
+    const names = ['holder', 'userId', 'card.number', 'secret', `points.${this.word(`${position}: a key`)}`];
     return Object.fromEntries(names.map((name) => [name, this.value(`${position}: ${name}`)]));
   }
 

@@ -1,4 +1,5 @@
 /** A faulty trace of each source, with a private value in each position that its diagram does not use. */
+import { wireRecordOf, type WireMessage } from '../../../harness/core/trace/index.ts';
 import { entry, har } from '../../../harness/testing/cli/har.ts';
 import { entriesOf, diagramOf } from '../../operators/audit-logs.ts';
 import type { Planter } from './planter.ts';
@@ -173,6 +174,70 @@ function rules(planter: Planter): Files {
   return { 'flow.mmd': diagram(...arrows), trace: asLines(events) };
 }
 
+/** Each value is drawn, and differs from the one before it. */
+function drawnSecrets(planter: Planter): Files {
+  const name = planter.pick(['cardNumber', 'cvv', 'pin', 'ssn', 'iban']);
+  const [first, second] = [planter.word(`a drawn ${name}`), planter.word(`a drawn ${name}`)];
+  const pay = planter.pick([{ message: 'pay', job: 1, [name]: first }, { message: `pay(1, ${first})` }]);
+  const events = [
+    { from: 'Web', to: 'Shop', ...pay },
+    { from: 'Shop', to: 'Bank', message: 'charge', job: 1, [name]: second },
+  ];
+  const arrows = [`Web-)Shop: pay(job, ${name})`, `Shop-)Bank: charge(job, ${name})`, 'Shop-)Web: done(job)'];
+  return { 'flow.mmd': diagram(...arrows), trace: asLines(events) };
+}
+
+/** The second run has its answer before the store has replied, or has a reply in other words. */
+export function wire(planter: Planter): Files {
+  const payload = (): string =>
+    planter.pick([
+      planter.text('a payload'),
+      JSON.stringify({ ...planter.fields('a payload'), [planter.word('a key')]: true }),
+    ]);
+  const steps = {
+    put: ['client', 'front', 'PUT'],
+    store: ['front', 'back', 'STORE'],
+    stored: ['back', 'front', 'STORED'],
+    other: ['back', 'front', planter.word('the first word of a payload')],
+    done: ['front', 'client', 'DONE'],
+  } as const;
+  const usual = ['put', 'store', 'stored', 'done'] as const;
+  const stories = [
+    usual,
+    planter.pick([['put', 'done', 'store', 'stored'] as const, ['put', 'store', 'other', 'done'] as const]),
+  ];
+  const messages = stories.flatMap((story, run) =>
+    story.map((step, at): WireMessage => {
+      const [[from, to, word], id, readMs] = [steps[step], `r10000000${run}`, 100 * run + 10 * at + 1];
+      const ends = {
+        from,
+        to,
+        connection: 2 * run + Number([from, to].includes('back')),
+        isBack: from === 'back' || to === 'client' || undefined,
+      };
+      return {
+        id: 4 * run + at,
+        ...ends,
+        form: 'text',
+        text: `${word} ${id} ${payload()}`,
+        readMs,
+        deliveredMs: readMs + 1,
+        runs: [id],
+      };
+    }),
+  );
+  const scenarios = stories.map((_, run) => ({
+    startMs: 100 * run,
+    clients: [{ id: `r10000000${run}`, exit: '0' }],
+    isDisturbed: false,
+  }));
+  const nodes = { Front: ['front'], Back: ['back'] };
+  return {
+    'flow.mmd': diagram('Client->>Front: put', 'Front->>Back: store', 'Back-->>Front: stored', 'Front-->>Client: done'),
+    'trace.json': wireRecordOf({ nodes, groups: {}, originMs: 0, first: 0, scenarios, messages }).text,
+  };
+}
+
 const bound = (planter: Planter, files: Files): Files => ({ 'flow.bindings.yaml': planter.pick(BINDINGS), ...files });
 
 /** Each has the files `flow.mmd` and `trace`. */
@@ -184,4 +249,5 @@ export const TRACES: Readonly<Record<string, (planter: Planter) => Files>> = {
   'HTTP exchanges': exchanges,
   'an audit log': auditLog,
   'rules between runs': rules,
+  'drawn secrets': drawnSecrets,
 };

@@ -1,5 +1,5 @@
 /** A remedy may copy texts of the trace into a diagram. Reports show those by the rule for free text. */
-import { namesIn, ShownFields, showText } from '../../../core/base/secrets/index.ts';
+import { namesIn, ShownFields, showMessageName } from '../../../core/base/secrets/index.ts';
 import { namesUsedBy } from '../../../core/contract/index.ts';
 import type { Diagram } from '../../../core/diagram/index.ts';
 import type { Remedy } from '../../../core/verdict/index.ts';
@@ -10,13 +10,13 @@ export function newTextsShown(project: CheckedProject, edited: readonly CheckedP
   const shown = new ShownFields(project.loaded.specs.map(({ contract }) => namesUsedBy(contract)));
   const drawn = new Set(textsIn(project));
   const doubtful = [...new Set(edited.flatMap(textsIn))].filter(
-    (text) => !drawn.has(text) && showText(text, shown) !== text,
+    (text) => !drawn.has(text) && showMessageName(text, shown) !== text,
   );
   const events = doubtful.length === 0 ? [] : project.trace.events;
   const names = [...new Set(events.flatMap(({ event }) => namesIn(event, shown)))];
   const changes = doubtful
     .sort((one, other) => other.length - one.length)
-    .map((text) => [text, showText(text, shown, names)] as const);
+    .map((text) => [text, showMessageName(text, shown, names)] as const);
   return (text) => changes.reduce((all, [raw, chosen]) => all.replaceAll(raw, () => chosen), text);
 }
 

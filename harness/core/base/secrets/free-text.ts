@@ -1,12 +1,12 @@
 /** Chooses what is shown of free text: a line of a log, an error message, an undrawn label or a path. */
 import { ignoringColours, type Range } from './colours.ts';
 import { LINE_PARTS, TEXT_FIELDS, TEXT_PARTS } from './convention-fields.ts';
-import { fieldsIn, secretRanges, type Field } from './line-fields.ts';
+import { fieldsIn, pathsOf, secretRanges, type Field } from './line-fields.ts';
 import { STEP_WORDS } from './log-words.ts';
 import { blotOut, MASK, replaceRanges } from './mask-text.ts';
 import { isOrdinaryWord, mayBeName, WORD, wordsOf } from './ordinary-words.ts';
 import { isSecretName } from './patterns.ts';
-import { rangesOf, type ShownFields } from './shown-fields.ts';
+import { isHiddenName, rangesOf, type ShownFields } from './shown-fields.ts';
 import type { ShownText } from './text-types.ts';
 
 /** What one text may show besides ordinary words. */
@@ -14,6 +14,8 @@ interface Allowed {
   readonly shown: ShownFields;
   /** The words of values that are shown anyway, such as the ID of the run. In lower case. */
   readonly own: ReadonlySet<string>;
+  /** The text begins with the name of a message or a field. */
+  readonly startsWithName?: boolean;
 }
 
 /** The rest of a longer text is hidden unread. */
@@ -36,8 +38,8 @@ const ALWAYS_SHOWN = anyOf(
   /\bHTTP\/\d(?:\.\d)?/,
   // A place in the code
   /(?<![\w./-])[\w./-]{1,200}\.(?:[cm]?[jt]sx?|py|java|kt|go|rb|rs|cs|php)(?:", line \d{1,5}(?:, in \w+)?|(?::\d{1,5}){1,2}\b)/,
-  // A name in the system: a local address, a placeholder of a route, a function, or a hash that replaced a credential
-  /\b(?:localhost|127\.0\.0\.1)(?::\d{1,5})?\b|\{[A-Za-z_.]{1,40}\}|(?<![\p{L}\p{N}])\p{L}{1,60}(?=\()|hashed-[\da-f]{20}/u,
+  // A name in the system: a local address, a placeholder of a route, or a hash that replaced a credential
+  /\b(?:localhost|127\.0\.0\.1)(?::\d{1,5})?\b|\{[A-Za-z_.]{1,40}\}|hashed-[\da-f]{20}/u,
 );
 
 /** An ordinary word is data here. */
@@ -62,17 +64,39 @@ const SENTENCE = /^[^\s,]+ [^\s=:]+(?:\s|$)/;
 /** A value without quotes may have further words, up to the next field of a record. */
 const MORE_WORDS = /^(?: [^\s=:,;()[\]{}"]{1,100}){1,12}(?=[,;] ?[\w.-]+[=:]|[)}])/u;
 const MORE_PROSE = /^(?: [^\s=:,;()[\]{}"]{1,100}(?![^\s,;)\]}]))+/u;
+/** What stands before the name of a resource. Behind a plural such as `/patients/`, a segment is a value. */
+const BEFORE_RESOURCE = /\b[A-Z]{3,7} (?:https?:\/\/[^\s/]+)?(?:\/[^\s?]*)?(?<!s)\/(?:\w+[-_])*$/;
+const BEFORE_RESOURCE_CHARS_MAX = 200;
+/** The words of one name, such as `gift_wrap`. */
+const IN_FIRST_NAME = /^(?:\p{L}+[-_])*$/u;
+const NAME_FORM = /^[\p{L}_@][\p{L}_-]{0,40}\d{0,2}$|^\d{1,3}$/u;
 const BETWEEN_MASKS = new RegExp(`${MASK}(?:[-_.@+' ]{0,2}${MASK})+`, 'g');
 
 /**
  * Keeps the time, level and status, the values of used fields, the words of the diagrams, and ordinary words. Each other
  * stretch becomes one `•••`. `values` are shown elsewhere, so the text may repeat them.
  */
-export function showText(text: string, shown: ShownFields, values: readonly string[] = []): ShownText {
-  const hidden = hiddenRanges(text, { shown, own: new Set(values.flatMap(wordsOf)) });
-  // This is the one place that makes such a text.
-  return replaceRanges(text, hidden, () => MASK).replace(BETWEEN_MASKS, MASK) as ShownText;
-}
+export const showText = (text: string, shown: ShownFields, values: readonly string[] = []): ShownText =>
+  withMasks(text, hiddenRanges(text, allowedBy(shown, values)));
+
+/** The same for the label of a request. Its first word names the message, so it may be any English word. */
+export const showMessageName = (label: string, shown: ShownFields, values: readonly string[] = []): ShownText =>
+  withMasks(label, hiddenRanges(label, { ...allowedBy(shown, values), startsWithName: true }));
+
+/** The same for the path of a field. Its later parts may be the keys of a map, and all parts of one from a line may be data. */
+export const showFieldName = (path: string, shown: ShownFields, { isOfLine }: { readonly isOfLine: boolean }): string =>
+  shown.hasWholeTexts || shown.has(path)
+    ? path
+    : withMasks(path, hiddenInName(path, { shown, own: new Set(), startsWithName: !isOfLine }));
+
+const allowedBy = (shown: ShownFields, values: readonly string[]): Allowed => ({
+  shown,
+  own: new Set(values.flatMap(wordsOf)),
+});
+
+// This is the one place that makes such a text.
+const withMasks = (text: string, hidden: readonly Range[]): ShownText =>
+  replaceRanges(text, hidden, () => MASK).replace(BETWEEN_MASKS, MASK) as ShownText;
 
 /** The same for a code frame or a phrase, whose offsets must stay valid. */
 export const showKeepingLength = (text: string, shown: ShownFields, blot = blotOut): string =>
@@ -92,16 +116,17 @@ function hiddenRanges(text: string, allowed: Allowed): Range[] {
 /** A text is a row of fields with words between them. */
 function hiddenIn(text: string, allowed: Allowed): Range[] {
   const placed = allowed.shown.placedValues(text);
-  const secrets = placed.filter(({ name }) => isSecretName(name)).map(({ range }) => range);
+  const secrets = placed.filter(({ name }) => isSecretName(name) || isHiddenName(name)).map(({ range }) => range);
   const kept = [...rangesOf(ALWAYS_SHOWN, text), ...placed.map(({ range }) => range)];
   const fields = fieldsIn(text, (field) => !isWithin(kept, field.start) && !isProse(text, field, allowed));
   const gaps = [0, ...fields.map(({ end }) => end)].map((start, at): Range => [
     start,
     fields[at]?.start ?? text.length,
   ]);
+  const paths = pathsOf(text, fields);
   return [
     ...secrets,
-    ...fields.flatMap((field) => hiddenInField(text, field, allowed)),
+    ...fields.flatMap((field, at) => hiddenInField(text, { ...field, path: String(paths[at]) }, allowed)),
     ...gaps.flatMap((gap) => hiddenWords(text, gap, allowed, kept)),
   ];
 }
@@ -115,13 +140,25 @@ function isProse(text: string, { name, start, range, mayBeProse }: Field, { show
 
 const isTextField = (name: string): boolean => TEXT_FIELDS.has(name) || TEXT_PARTS.test(name);
 
-function hiddenInField(text: string, field: Field, allowed: Allowed): Range[] {
+/** A field with the names of the objects around it. */
+interface NestedField extends Field {
+  readonly path: string;
+}
+
+/** What stands before `=` may be data too, as in Base64. So a name is free text, unless two runs have it. */
+function hiddenInName(name: string, allowed: Allowed): Range[] {
+  const isName = (part: string): boolean =>
+    NAME_FORM.test(part) && wordsOf(part).every((word) => allowed.shown.isRepeated(word));
+  const indexes = rangesOf(/(?<=\.)\d{1,3}(?=\.|$)/g, name);
+  const isKnownName = isTextField(name) || LINE_PARTS.test(name) || name.split('.').every(isName);
+  return isKnownName ? [] : hiddenWords(name, [0, name.length], allowed, indexes);
+}
+
+function hiddenInField(text: string, field: NestedField, allowed: Allowed): Range[] {
   const { name, start, value, range, mayBeProse } = field;
-  // A name is shown, unless it may be somebody's.
-  const inName = /@.*\.|\d{4}/.test(name) || (mayBeProse && /^\p{Lu}/u.test(name));
-  const ofName = inName ? hiddenWords(text, [start, start + name.length], allowed) : [];
+  const ofName = allowed.shown.has(name) ? [] : moved(hiddenInName(name, { ...allowed, startsWithName: false }), start);
   if (isUsed(text, field, allowed) || LINE_PARTS.test(name)) return ofName;
-  if (isTextField(name)) return [...ofName, ...moved(hiddenIn(value, allowed), range[0])];
+  if (isTextField(name)) return [...ofName, ...moved(hiddenIn(value, { ...allowed, startsWithName: false }), range[0])];
   if (wordsOf(value).every((word) => allowed.own.has(word) || (isKnown(word, allowed) && !/\d/.test(word))))
     return ofName;
   const [more = ''] = (mayBeProse ? MORE_PROSE : MORE_WORDS).exec(text.slice(range[1])) ?? [];
@@ -129,9 +166,9 @@ function hiddenInField(text: string, field: Field, allowed: Allowed): Range[] {
 }
 
 /** A name before a colon may have several words, and `card number: 4111` is not the drawn `number`. */
-function isUsed(text: string, { name, start, mayBeProse }: Field, allowed: Allowed): boolean {
+function isUsed(text: string, { path, start, mayBeProse }: NestedField, allowed: Allowed): boolean {
   const before = mayBeProse ? (WORD_BEFORE.exec(text.slice(Math.max(0, start - 40), start))?.slice(1) ?? []) : [];
-  return allowed.shown.has(name) && before.every((word) => isKnown(word, allowed));
+  return allowed.shown.has(path) && before.every((word) => isKnown(word, allowed));
 }
 
 function hiddenWords(text: string, [start, end]: Range, allowed: Allowed, kept: readonly Range[] = []): Range[] {
@@ -140,11 +177,22 @@ function hiddenWords(text: string, [start, end]: Range, allowed: Allowed, kept: 
   const isOrdinary = (word: string, at: number): boolean =>
     !isWithin(data, at) &&
     !mayBeName(text, start + at, word) &&
-    (isOrdinaryWord(word) || allowed.shown.hasSimilarWord(word));
+    (isOrdinaryWord(word, isOfProgram(text, start + at, word, allowed)) || allowed.shown.hasSimilarWord(word));
+  const isFunction = (word: string, at: number): boolean =>
+    gap[at + word.length] === '(' && NAME_FORM.test(word) && allowed.shown.isRepeated(word);
   const words = [...gap.matchAll(WORD)].filter(
-    ({ 0: word, index }) => !isWithin(kept, start + index) && !isKnown(word, allowed) && !isOrdinary(word, index),
+    ({ 0: word, index }) =>
+      !isWithin(kept, start + index) && !isKnown(word, allowed) && !isFunction(word, index) && !isOrdinary(word, index),
   );
   return words.map(({ 0: word, index }) => [start + index, start + index + word.length]);
+}
+
+/** Whether the word at this offset is the program's own, and not one of its data. */
+function isOfProgram(text: string, at: number, word: string, { shown, startsWithName }: Allowed): boolean {
+  const before = text.slice(Math.max(0, at - BEFORE_RESOURCE_CHARS_MAX), at);
+  return (
+    shown.isRepeated(word) || BEFORE_RESOURCE.test(before) || (startsWithName === true && IN_FIRST_NAME.test(before))
+  );
 }
 
 const isKnown = (word: string, { shown, own }: Allowed): boolean =>
@@ -159,7 +207,8 @@ const LITERAL = /(["'`])(?:(?!\1)[^\\\n]|\\.){0,4000}\1|(?<![\w.])\d{6,}/g;
 
 /** Source code is made of names, so only its literals are free text. */
 export function showCode(code: string, shown: ShownFields): string {
-  const isShown = (word: string): boolean => shown.hasWord(word) || isOrdinaryWord(word) || /^\d{1,3}$/.test(word);
+  const isShown = (word: string): boolean =>
+    shown.hasWord(word) || isOrdinaryWord(word, true) || /^\d{1,3}$/.test(word);
   const showLiteral = (literal: string): string =>
     literal.replace(WORD, (word) => (isShown(word) ? word : MASK)).replace(BETWEEN_MASKS, MASK);
   return shown.hasWholeTexts ? code : code.replace(LITERAL, showLiteral);

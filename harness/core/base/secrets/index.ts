@@ -2,9 +2,10 @@ export { hasSecret, MASK, maskKeepingLength, maskOutput, maskText, replaceSecret
 export { maskData, maskSource, type Disclosure } from './mask-data.ts';
 export { isHashed, isSecretName, looksGenerated } from './patterns.ts';
 export { isCustomSecretName, setCustomSecrets, showsAll, type CustomSecrets } from './custom.ts';
-export { showCode, showKeepingLength, showText } from './free-text.ts';
+export { wordsOf } from './ordinary-words.ts';
+export { showCode, showKeepingLength, showMessageName, showText } from './free-text.ts';
 export { replaceLineSecrets } from './line-fields.ts';
 export { namesIn, showLabel, showSite, type LabelledEvent } from './shown-events.ts';
-export { isWholePath, ShownFields, type UsedNames } from './shown-fields.ts';
+export { isHiddenName, isWholePath, ShownFields, type UsedNames } from './shown-fields.ts';
 export { Placeholders } from './placeholders.ts';
 export type { RawText, ShownText } from './text-types.ts';

@@ -79,21 +79,32 @@ export function fieldsIn(line: string, isChosen: (field: Field) => boolean): Fie
   return fields;
 }
 
+/** Gives the fields of nested objects their whole paths, such as `patient.id`. */
+export function pathsOf(line: string, fields: readonly Field[]): readonly string[] {
+  const objects = fields
+    .filter(({ value, end }) => value === '' && line[end] === '{')
+    .map(({ name, end }) => ({ name, start: end, end: endOfBrackets(line, end) }));
+  return fields.map(({ name, start }) =>
+    [...objects.filter((outer) => outer.start < start && start < outer.end).map((outer) => outer.name), name].join('.'),
+  );
+}
+
 /** A value in quotes is found without them. */
 function valueAt(line: string, start: number, quoted: RegExp): Range {
   const matchOf = (pattern: RegExp): RegExpExecArray | null => matchAt(pattern, line, start);
-  if (line[start] === '[') return [start, endOfList(line, start)];
+  if (line[start] === '[') return [start, endOfBrackets(line, start)];
   const [, quote, text = ''] = matchOf(quoted) ?? [];
   if (quote !== undefined) return [start + quote.length, start + quote.length + text.length];
   const [value = ''] = matchOf(UNNAMED) ?? (line[start] === '{' ? null : matchOf(BARE)) ?? [];
   return [start, value.length < BARE_CHARS_MAX ? start + value.length : line.length];
 }
 
-/** A list that is not closed takes the rest of the line. */
-function endOfList(line: string, start: number): number {
+/** A list or an object that is not closed takes the rest of the line. */
+function endOfBrackets(line: string, start: number): number {
+  const [opening, closing] = line[start] === '[' ? '[]' : '{}';
   let depth = 0;
-  for (const { 0: token, index } of line.slice(start).matchAll(/"[^"]*"|[[\]]/g)) {
-    depth += Number(token === '[') - Number(token === ']');
+  for (const { 0: token, index } of line.slice(start).matchAll(/"[^"]*"|[[\]{}]/g)) {
+    depth += Number(token === opening) - Number(token === closing);
     if (depth === 0) return start + index + 1;
   }
   return line.length;

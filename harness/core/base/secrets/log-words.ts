@@ -31,6 +31,8 @@ export const TECHNICAL_WORDS = setOf(
   'unhandled unhealthy unmarshal unprocessable unregister unsubscribe unsubscribed upload uploaded upstream uri url',
   'username util utf8 uuid validator webhook webhooks websocket workflow xml yaml email emails checkout download',
   'admin callback changelog checkpoint datastore failover fallback lifecycle precommit prefetch readonly rollout',
+  'self kwargs exc errno traceback stacktrace backtrace',
+  'addr amt attr attrs cvc cvv desc iban idp lat lng lvl meta pin qty ref refs rid sid ssn tid txid val ver zip',
   'ping pong heartbeat heartbeats keepalive handshake',
   'amqp jwt mqtt oidc saml smtp ssh graphql csrf cors cdn sms otp sku s3 sqs sns md5 sha1 sha256 base64 e2e',
   'econnrefused econnreset enoent enotfound epipe etimedout eacces eaddrinuse sigint sigkill sigterm oom',

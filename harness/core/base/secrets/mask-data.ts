@@ -10,7 +10,7 @@ import {
   type ErrorSite,
   type LabelledEvent,
 } from './shown-events.ts';
-import { ShownFields, type UsedNames } from './shown-fields.ts';
+import { isHiddenName, ShownFields, type UsedNames } from './shown-fields.ts';
 import { maskQuotedSql } from './payloads.ts';
 
 /** Fields whose keys are names chosen by the traced system. */
@@ -22,7 +22,7 @@ const STRUCTURE = new Set([
 ]);
 
 /** The events of a run. A report may count thousands of runs and show a few, so these are masked when they are read. */
-const ROWS = new Set(['excerpt', 'timeline']);
+const ROWS = new Set(['excerpt', 'timeline', 'otherLines']);
 
 /** Which values of a trace an output may have. */
 export interface Disclosure {
@@ -48,8 +48,11 @@ export function maskData<T>(data: T, disclosure: Disclosure = EVERYTHING): T {
     const text = maskQuotedSql(original);
     return masker(text, customRanges(text));
   });
+  const isHiddenKey = memoized((name) => isHiddenName(name) && !shown.has(name));
   const maskNamed = (fields: Fields, scope: Scope): Fields =>
-    mapValues(fields, (value, name) => (isSecretValue(name, value) ? MASK : maskValue(value, scope)));
+    mapValues(fields, (value, name) =>
+      isSecretValue(name, value) || isHiddenKey(name) ? MASK : maskValue(value, scope),
+    );
   const maskField = (name: string, value: unknown, scope: Scope): unknown => {
     const own = STRUCTURE.has(name) ? { ...scope, mask: maskCredentials } : scope;
     return NAMED_VALUES.has(name) && isRecord(value) ? maskNamed(value, own) : maskValue(value, own);

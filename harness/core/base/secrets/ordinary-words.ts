@@ -1,4 +1,5 @@
 /** Decides which words of a text may be shown. */
+import { isCommonWord } from './common-words.ts';
 import { isEnglishWord } from './english-words.ts';
 import { STEP_WORDS, TECHNICAL_WORDS } from './log-words.ts';
 
@@ -26,18 +27,22 @@ export const wordsOf = (text: string): readonly string[] => text.toLowerCase().m
 /** The parts of an identifier such as `reserveStock`, in lower case. */
 export const partsOf = (word: string): readonly string[] => word.split(PART_START).map((part) => part.toLowerCase());
 
-const isListed = (word: string): boolean =>
-  [STEP_WORDS, TECHNICAL_WORDS].some((list) => list.has(word)) || SHORT_FORM.test(word) || isEnglishWord(word);
+const isLogWord = (word: string): boolean =>
+  [STEP_WORDS, TECHNICAL_WORDS].some((list) => list.has(word)) || SHORT_FORM.test(word) || isCommonWord(word);
 
-/** Whether a word is common in English or in logs, or is an identifier made of such words, as `MsgAppResp` is. */
-export function isOrdinaryWord(word: string): boolean {
-  return isListed(word.toLowerCase()) || isIdentifier(partsOf(word));
+/**
+ * Whether a word is one of logs and protocols, or an identifier made of such words, as `MsgAppResp` is. Another English
+ * word may be a diagnosis, so it counts only if there is evidence that it `isOfProgram`.
+ */
+export function isOrdinaryWord(word: string, isOfProgram: boolean): boolean {
+  const isListed = (part: string): boolean => isLogWord(part) || (isOfProgram && isEnglishWord(part));
+  const isLong = (part: string): boolean => part.length > 2 && isListed(part);
+  const parts = partsOf(word);
+  return (
+    isListed(word.toLowerCase()) ||
+    (parts.some(isLong) && parts.every((part) => ABBREVIATION.test(part) || isLong(part)))
+  );
 }
-
-const isLong = (part: string): boolean => part.length > 2 && isListed(part);
-
-const isIdentifier = (parts: readonly string[]): boolean =>
-  parts.some(isLong) && parts.every((part) => ABBREVIATION.test(part) || isLong(part));
 
 /** Whether the word at `start` may be a name, such as `Rose`: it has a capital in mid-sentence, or the next word has one too. */
 export function mayBeName(text: string, start: number, word: string): boolean {

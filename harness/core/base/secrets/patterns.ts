@@ -8,6 +8,14 @@ const AMBIGUOUS_PARAMETER = /^(?:key|code|session|session[-_]id|sid|ticket|asser
 /** Whether an attribute, header or parameter with this name holds a secret. */
 export const isSecretName = (name: string): boolean => SECRET_NAME.test(name) && !METADATA_NAME.test(name);
 
+/** The number of a card, an account or a person, and what unlocks a card. The words are in lower case, with a space between them. */
+const PERSONAL_NAME =
+  /(?:^| )(?:(?:card|cc|account|acct|routing|passport|licen[cs]e|insurance|security|phone|mobile|tax|patient) ?(?:number|num|nr|no)|(?:credit|debit)? ?card|pan|cv[vcn]2?|csc|pin(?: ?code)?|(?:security|verification) ?code|iban|ssn|nino|passport|phone|msisdn|(?:tax|national) ?id)$/;
+
+/** Whether a field with this name stays hidden even if a diagram draws it. */
+export const isPersonalName = (name: string): boolean =>
+  PERSONAL_NAME.test(name.replace(/(?<=[a-z])(?=[A-Z])|[-_.]+/g, ' ').toLowerCase());
+
 /** Whether a value looks generated, as opposed to being a word in a sentence. */
 export const looksGenerated = (value: string): boolean =>
   value.length >= 20 || (value.length >= 5 && /\d/.test(value) && /[a-z]/i.test(value));

@@ -2,7 +2,7 @@
 import { ellipsized } from '../text/index.ts';
 import { CODE_FIELD, LINE_FIELD, TEXT_FIELDS } from './convention-fields.ts';
 import { isCustomSecretName } from './custom.ts';
-import { showCode, showText } from './free-text.ts';
+import { showCode, showFieldName, showMessageName, showText } from './free-text.ts';
 import { MASK } from './mask-text.ts';
 import { isHashed, isSecretName } from './patterns.ts';
 import { maskPayload, maskSpanLabel } from './payloads.ts';
@@ -16,6 +16,7 @@ export interface LabelledEvent {
   readonly from: string;
   readonly to: string;
   readonly label: string;
+  readonly kind?: string;
   readonly status?: number;
   readonly traceId?: string;
   /** The label with the values of the drawn fields. */
@@ -40,13 +41,16 @@ const DRAWN_VALUES = /\([^]*/;
 
 /** The label of an event, for a sentence of a verdict. */
 export const showLabel = (event: LabelledEvent, shown: ShownFields, label = event.label): ShownText =>
-  showText(label, shown, namesIn(event, shown));
+  labelRuleOf(event)(label, shown, namesIn(event, shown));
+
+/** The text of a reply may be nothing but data. */
+const labelRuleOf = ({ kind }: LabelledEvent): typeof showText => (kind === 'reply' ? showText : showMessageName);
 
 /** A copy with the values of only the used fields, and with its free text chosen. `key` has the values that name its run. */
 export function showEvent(event: LabelledEvent, shown: ShownFields, key: readonly string[]): LabelledEvent {
   const { from, to, label, attributes, span, shown: withValues } = event;
   const values = [...key, ...namesIn(event, shown)];
-  const show = (text: string): string => showText(text, shown, values);
+  const show = (text: string): string => labelRuleOf(event)(text, shown, values);
   const showNode = (name: string): string => (MAIL_ADDRESS.test(name) ? showText(name, shown) : name);
   const showSpanLabel = (text: string): string => show(maskSpanLabel(text, span?.protocol, attributes ?? {}, shown));
   return {
@@ -63,15 +67,19 @@ export function showEvent(event: LabelledEvent, shown: ShownFields, key: readonl
 /** The same for a place in the code. */
 export function showSite<Site extends ErrorSite>(site: Site, shown: ShownFields, key: readonly string[] = []): Site {
   const { span, message, location, type } = site;
-  const show = (text: string): string => showText(text, shown, [...key, [location, type].join(' ')]);
-  return { ...site, span: show(span), ...(message !== undefined && { message: show(message) }) };
+  const values = [...key, [location, type].join(' ')];
+  return {
+    ...site,
+    span: showMessageName(span, shown, values),
+    ...(message !== undefined && { message: showText(message, shown, values) }),
+  };
 }
 
 /** Whether an attribute or a part of a key is masked entirely. */
 export const isSecretValue = (name: string, value: unknown): boolean =>
   (isSecretName(name) || isCustomSecretName(name)) && !isHashed(value);
 
-/** Every name, and the chosen values. */
+/** The chosen names and values. Fields whose names are hidden alike become one. */
 export function showAttributes(attributes: Fields, shown: ShownFields, values: readonly string[]): Fields {
   const choose = (name: string, value: unknown): unknown => {
     if (isSecretValue(name, value)) return MASK;
@@ -83,7 +91,13 @@ export function showAttributes(attributes: Fields, shown: ShownFields, values: r
   };
   const shorten = (name: string, value: unknown): unknown =>
     name === LINE_FIELD && !shown.hasWholeTexts ? ellipsized(String(value), LINE_CHARS_MAX) : value;
-  return Object.fromEntries(Object.entries(attributes).map(([name, one]) => [name, shorten(name, choose(name, one))]));
+  const isOfLine = LINE_FIELD in attributes;
+  return Object.fromEntries(
+    Object.entries(attributes).map(([name, one]) => [
+      showFieldName(name, shown, { isOfLine }),
+      shorten(name, choose(name, one)),
+    ]),
+  );
 }
 
 /** The names and values of an event that are shown as they are. */

@@ -5,6 +5,7 @@ import { CONVENTION_FIELDS, ENVELOPE, OBJECT_DATA, TEXT_FIELDS } from './convent
 import { customShownFields, showsAll } from './custom.ts';
 import { partsOf, WORD, wordsOf } from './ordinary-words.ts';
 import { STEP_WORDS } from './log-words.ts';
+import { isPersonalName } from './patterns.ts';
 
 /** What a diagram and its binding refer to. */
 export interface UsedNames {
@@ -12,6 +13,8 @@ export interface UsedNames {
   readonly fields: readonly string[];
   /** Their participants, labels, phrases and expressions. */
   readonly texts: readonly string[];
+  /** The words that the lines of two runs both have, in lower case. Only a verdict that quotes a log has them. */
+  readonly repeated?: readonly string[];
 }
 
 /** Where a text has the value of a placeholder. */
@@ -34,12 +37,14 @@ export class ShownFields {
   readonly #drawn: string;
   readonly #words: ReadonlySet<string>;
   readonly #values: ReadonlySet<string>;
+  readonly #repeated: ReadonlySet<string>;
   readonly #answers = new Map<string, boolean>();
   #misspellings: ReadonlySet<string> | undefined;
   #placeholders: readonly (readonly [name: string, pattern: RegExp])[] | undefined;
 
   constructor(used: readonly UsedNames[], { hasWholeTexts = false } = {}) {
-    const own = [...used.flatMap(({ fields }) => fields), ...customShownFields()];
+    const own = [...used.flatMap(({ fields }) => fields).filter((name) => !isHiddenName(name)), ...customShownFields()];
+    this.#repeated = new Set(used.flatMap(({ repeated = [] }) => repeated));
     this.hasWholeTexts = hasWholeTexts || showsAll();
     this.#names = new Set(own.filter((name) => !name.includes('*')).map(fold));
     this.#pattern = patternOf(showsAll() ? ['*'] : own.filter((name) => name.includes('*')));
@@ -62,6 +67,11 @@ export class ShownFields {
   /** Whether a diagram or a binding has this word, or all parts of this identifier. */
   hasWord(word: string): boolean {
     return this.#words.has(word.toLowerCase()) || partsOf(word).every((part) => this.#words.has(part));
+  }
+
+  /** Whether two runs have this word. */
+  isRepeated(word: string): boolean {
+    return this.#repeated.has(word.toLowerCase());
   }
 
   /** Whether a text has only their words, and words for the steps of a message. */
@@ -96,6 +106,10 @@ export class ShownFields {
     return this.#values.has(value);
   }
 }
+
+/** Whether a drawn name is that of a card or a person's number, and the config does not show it. */
+export const isHiddenName = (name: string): boolean =>
+  isPersonalName(name) && !showsAll() && !customShownFields().map(fold).includes(fold(name));
 
 /** The ranges of all matches of a global pattern. */
 export const rangesOf = (pattern: RegExp, text: string): Range[] =>

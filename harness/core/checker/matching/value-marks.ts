@@ -1,7 +1,7 @@
 /** The attributes that an event gets from its values. The matcher and the monitor read them, and no verdict shows them. */
 import { memoize } from '../../base/collections/index.ts';
 import type { QuotedEvent } from '../../verdict/index.ts';
-import { isCustomSecretName, isSecretName, isWholePath, MASK } from '../../base/secrets/index.ts';
+import { isCustomSecretName, isHiddenName, isSecretName, isWholePath, MASK } from '../../base/secrets/index.ts';
 import { foldValueName, splitCall, withoutRemark, type Contract } from '../../contract/index.ts';
 import type { Attribute, TraceEvent } from '../../trace/index.ts';
 
@@ -35,7 +35,7 @@ export const drawnFieldsOf = ({ attributes = {} }: TraceEvent): (readonly [field
 
 /** `names` are those that one value has, separated by spaces. */
 export const isSecretField = (names: string): boolean =>
-  names.split(' ').some((name) => isSecretName(name) || isCustomSecretName(name));
+  names.split(' ').some((name) => isSecretName(name) || isCustomSecretName(name) || isHiddenName(name));
 
 /** A value as a verdict prints it: on one line, shortened, and masked if its field has a secret's name. */
 export function showValue(field: string, value: Attribute): string {

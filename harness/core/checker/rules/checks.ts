@@ -2,6 +2,7 @@
 import { groupsOf } from '../../base/collections/index.ts';
 import type { Rule } from '../../contract/index.ts';
 import { order as compareValues } from '../matching/numbers.ts';
+import { isSecretField } from '../matching/value-marks.ts';
 import type { End } from './clocks.ts';
 import { pointOf, stepsOf, type Mark, type PairCheck, type Readings, type RunCheck, type Setting } from './marks.ts';
 import { PASSES, SECTIONS } from './sections.ts';
@@ -43,8 +44,11 @@ const CHECKS: Checks = {
       return sign < 0 ? 'holds' : 'broken';
     },
     replaces: (earlier, later, { isBefore }) => signOf(earlier, later) <= 0 && isBefore(earlier.start, later.start),
-    message: ({ field }, earlier, later, other, show) =>
-      `has ${field}=${show(field, later)}, after ${field}=${show(field, earlier)} in ${other}`,
+    message({ field }, earlier, later, other, show) {
+      // Every output masks `token=3` as a credential, but a number that a rule orders is none.
+      const name = isSecretField(field) ? `${field} ` : `${field}=`;
+      return `has ${name}${show(field, later)}, after ${name}${show(field, earlier)} in ${other}`;
+    },
   },
   'none-after': {
     violation: 'unexpected',
