@@ -1,5 +1,5 @@
 /** Checks one recording against one diagram. */
-import { checkRuns, checkWithoutHints, contractOfCluster } from '../checking/driver/index.ts';
+import { checkRuns, checkWithoutHints, contractOfCluster, withRunLines } from '../checking/driver/index.ts';
 import { judgeDiagram } from '../checking/gate/index.ts';
 import type { Trace } from '../core/trace/index.ts';
 import type { Contract, StatedGroups } from '../core/contract/index.ts';
@@ -86,7 +86,7 @@ export async function explainedVerdict(drawn: Contract, cell: Cell): Promise<Spe
   const { trace, stuck } = recording.played;
   return withObjection(
     contract,
-    checkRuns({ ...contract }, trace, { complete: stuck === null, timelines: true }),
+    withRunLines(checkRuns({ ...contract }, trace, { complete: stuck === null, timelines: true }), trace.lines),
     recording,
   );
 }

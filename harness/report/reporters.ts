@@ -17,11 +17,11 @@ const masked =
   (input: ReportInput) =>
     render(withStandIns(input, examplesMax, (few) => disclosed(withoutTimelines(few))));
 
-/** Only the HTML report shows timelines, unmatched events and grids, and only the lock has the paths of the tests. */
+/** Only the HTML report shows timelines without faults, unmatched events and grids, and only the lock has the paths of the tests. */
 function withoutTimelines(input: ReportInput): ReportInput {
   const strip = (instance: InstanceVerdict): InstanceVerdict => {
     const { timeline, ...rest } = instance;
-    return timeline === undefined ? instance : rest;
+    return timeline === undefined || timeline.some(({ isFault }) => isFault) ? instance : rest;
   };
   const specs = input.run.specs.map((spec) => ({
     ...spec,

@@ -88,7 +88,7 @@ together(
     const [kept = ''] = readdirSync(join(folder, '.asdrawn/grid')).filter((name) => output.includes(name));
     const checked = await runIn(folder, ['check', 'put.mmd', '--trace', join(folder, '.asdrawn/grid', kept)]);
     expect([checked.code, checked.output]).toEqual(result(1, /the run was confirmed \(after the crash of store/));
-    expect(readFileSync(join(folder, 'report.html'), 'utf8')).toContain('restart (fault)');
+    expect(readFileSync(join(folder, 'report.html'), 'utf8')).toContain('restart (recovery)');
     expect((await run('--replay', String(/--replay (\S+)/.exec(output)?.[1])))[0]).toBe(1);
   }),
 );

@@ -7,3 +7,4 @@ export { arrowsOfEvents, arrowsSeen, matchEvents } from './event-arrows.ts';
 export { contractOfCluster, prepareTrace } from './prepare-trace.ts';
 /** @internal */
 export { hasInnerLines } from './log-lines/wordings.ts';
+export { withRunLines } from './log-lines/run-lines.ts';

@@ -89,6 +89,7 @@ async function detailsOf(
   return {
     errors,
     sources: recording.sources,
+    lines: result.streamed.summary.lines,
     inputs: inputLines(io, recording.files, result.streamed.summary.diagnostics),
     addInvariants: result.plane?.addInvariants,
     ...(result.mayNeedBinding && { example: recording.sample, exampleWith: recording.sampleWith }),

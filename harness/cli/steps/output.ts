@@ -16,6 +16,7 @@ import type { SpecOptions } from '../input/specs.ts';
 import { stopOnProblem } from '../lifecycle/stop.ts';
 import type { TraceContent } from '../trace-sources/types.ts';
 import { report, type ReportFiles } from '../output/write-reports.ts';
+import { withRunLines } from '../../checking/driver/index.ts';
 import { errorsOf, type Result } from './verdict.ts';
 
 /** What to print and write. */
@@ -37,6 +38,8 @@ export interface ReportDetails {
   readonly sources?: ReadonlyMap<string, string>;
   /** The files that were read, and how. */
   readonly inputs?: readonly string[];
+  /** Present if the trace is a log of lines. */
+  readonly lines?: Trace['lines'] | undefined;
   /** The trace comes from an endpoint that sent no end marker. */
   readonly lacksEndMarker?: boolean;
   /** The trace or a sample of it, from which binding entries are suggested. */
@@ -74,7 +77,7 @@ export async function writeReports(
     suggestions: await suggestionsFor(result, examples, settings),
   };
   const input = {
-    run: (await remedied?.()) ?? run,
+    run: (await remedied?.()) ?? { ...run, specs: run.specs.map((spec) => withRunLines(spec, details.lines)) },
     diagrams: loaded.specs.map(({ diagram }) => diagram),
     sources,
     errors,

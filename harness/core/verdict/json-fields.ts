@@ -5,6 +5,7 @@ import type { SpecVerdict } from './types.ts';
 /** Each typed field, and the lists that identify its owner. A trace's attributes may have the same names. */
 const TYPED_FIELDS: ReadonlyMap<string, readonly string[]> = new Map([
   ['finding', ['remarks', 'excerpt']],
+  ['otherLines', ['excerpt']],
   ['notes', ['remarks']],
   ['used', ['remarks']],
   ['topic', ['expected']],

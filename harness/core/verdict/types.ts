@@ -121,6 +121,14 @@ export interface Excerpt {
   readonly hops?: readonly QuotedEvent[];
 }
 
+/** A line of a run in a log that is no arrow. Its event has only a place and the text of the line. */
+export interface OtherLine extends Excerpt {
+  /** Only failing runs have a line with these words. */
+  readonly isUnusual: boolean;
+  /** It has the level or the words of an error. */
+  readonly isAlarming: boolean;
+}
+
 /**
  * One edit to a trace. `skip` removes an event that resembles `arrow`. `missing` inserts the message of `arrow`, at
  * the latest just before the event `before` (null: at the end). The other kinds accept an event although its `status`
@@ -178,6 +186,8 @@ export interface InstanceVerdict {
   readonly codeSites?: readonly CodeSite[];
   /** The events of this run in order, from its start. Collected only for the HTML report, and left out of JSON. */
   readonly timeline?: readonly Excerpt[];
+  /** Unless it conforms: its lines that are no arrow. Collected only for reports, and left out of JSON. */
+  readonly otherLines?: readonly OtherLine[] | undefined;
   /** How often each arrow occurred, by arrow index. Zero counts are left out. */
   readonly taken: Readonly<Record<number, number>>;
   /** With a nested key: choices that the instances of one outer key covered together. Only the first of them has it. */

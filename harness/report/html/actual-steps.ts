@@ -1,9 +1,10 @@
-import type { Excerpt, InstanceVerdict, QuotedEvent } from '../../core/verdict/index.ts';
+import type { Excerpt, InstanceVerdict, OtherLine, QuotedEvent } from '../../core/verdict/index.ts';
 import { movesOf, type Move } from '../wording/alignment-words.ts';
 import { ownRows } from '../failures/example-rows.ts';
+import { faultWord, isOtherLine, lineRemark, wholeRun } from '../failures/whole-run.ts';
 import { shortened } from '../disclosure/long-text.ts';
 import type { Mark } from '../sequence/sequence-svg.ts';
-import { RECORDED_TEXT, recordedLabel, violationWords } from '../wording/summary.ts';
+import { loggedLine, RECORDED_TEXT, recordedLabel, violationWords } from '../wording/summary.ts';
 import type { SlowLink } from '../types.ts';
 import { UNMATCHED } from './folded-steps.ts';
 import { orderedRows, type OrderedRow, type Route } from './message-order.ts';
@@ -46,16 +47,23 @@ export function actualSteps(
   const unmatchedByNextRow = Map.groupBy(unmatched, ({ seq }) => rows.find(({ event }) => event.seq > seq));
   const unmatchedBefore = (row: Excerpt | undefined): Step[] =>
     (unmatchedByNextRow.get(row) ?? []).map((event) => ({
-      ...plainStep(rowOf(event, rows)),
+      ...plainStep(rowOf(asReceived(event, rows), rows)),
       mark: UNMATCHED,
       received: receiptByTime(event, rows),
     }));
   const placeholdersBefore = (event: QuotedEvent | null): Step[] =>
-    moves.flatMap((move) =>
-      'before' in move && isSameEvent(move.before, event)
-        ? [withAbsentMember(view, instance, placeholder(view, move))]
-        : [],
+    withAbsentMembers(
+      view,
+      instance,
+      moves
+        .filter((move) => 'before' in move && isSameEvent(move.before, event))
+        .map((move) => placeholder(view, move)),
     );
+  const whole = wholeRun(instance, rows);
+  const linesByNextRow = Map.groupBy(whole.filter(isOtherLine), (line) =>
+    whole.slice(whole.indexOf(line)).find((row) => !isOtherLine(row)),
+  );
+  const linesBefore = (row: Excerpt | undefined): Step[] => (linesByNextRow.get(row) ?? []).map(lineStep);
 
   const stepOf = (row: Excerpt): Step => {
     const { event } = row;
@@ -70,9 +78,35 @@ export function actualSteps(
   const groups = rows.map((row): Step[] => {
     const { event } = row;
     const hops = (row.hops ?? []).map((hop) => ({ ...stepOf({ ...row, event: hop }), mark: null }));
-    return [...placeholdersBefore(event), ...unmatchedBefore(row), ...hops, { ...stepOf(row), received: row.received }];
+    return [
+      ...linesBefore(row),
+      ...placeholdersBefore(event),
+      ...unmatchedBefore(row),
+      ...hops,
+      { ...stepOf(row), received: row.received },
+    ];
   });
-  return [...withReceipts(groups), ...placeholdersBefore(null), ...unmatchedBefore(undefined)];
+  return [
+    ...withReceipts(groups),
+    ...linesBefore(undefined),
+    ...placeholdersBefore(null),
+    ...unmatchedBefore(undefined),
+  ];
+}
+
+/** A line that is no arrow has no lifeline, so only the table has it. */
+const lineStep = (row: OtherLine): Step => ({
+  ...{ from: null, to: null, kind: row.event.kind, arrow: null, source: row.event.source, line: row.event.line },
+  ...{ label: loggedLine(row.event) ?? '', startMs: null, durationMs: null, attributes: [] },
+  mark: { tone: row.isUnusual ? 'warn' : 'info', text: lineRemark(row) },
+});
+
+/** A node that has crashed receives nothing until its restart. */
+function asReceived(event: QuotedEvent, rows: readonly Excerpt[]): QuotedEvent {
+  const latest = rows.findLast(
+    (row) => row.isFault === true && row.event.seq < event.seq && foldName(row.event.to) === foldName(event.to),
+  );
+  return latest?.event.label === 'crash' ? { ...event, kind: 'lost' } : event;
 }
 
 /** Joins the steps of each row, of which its own is the last. A receipt's position then counts steps, and not rows. */
@@ -190,7 +224,10 @@ const missingMoves = ({ violations }: InstanceVerdict, rows: readonly Excerpt[])
     return [{ kind, arrow, before: next?.event ?? null }];
   });
 
-const faultMark = ({ isFault }: Excerpt): Mark | undefined => isFault && { tone: 'warn', text: 'fault' };
+const FAULT_TONES = { fault: 'warn', recovery: 'ok' } as const;
+
+const faultMark = (row: Excerpt): Mark | undefined =>
+  row.isFault && { tone: FAULT_TONES[faultWord(row)], text: faultWord(row) };
 
 /** Where a count fell short, each answer shows whether it had arrived. */
 function answerMark({ isCounted, arrow, event }: Excerpt, { violations: [first] }: InstanceVerdict): Mark | undefined {
@@ -199,15 +236,22 @@ function answerMark({ isCounted, arrow, event }: Excerpt, { violations: [first] 
   return { tone: 'warn', text: event.kind === 'lost' ? 'lost' : 'not counted' };
 }
 
-/** A message that a member lacks is drawn on that member's lifeline. */
-function withAbsentMember({ spec }: DrawnSpec, { violations }: InstanceVerdict, step: Step): Step {
-  const [member] = violations.find(({ arrow, count }) => arrow === step.arrow && count === undefined)?.members ?? [];
-  const end = (['to', 'from'] as const).find((one) =>
-    spec.groups?.some(({ participant }) => participant === spec.arrows[step.arrow ?? -1]?.[one]),
-  );
-  return member === undefined || end === undefined
-    ? step
-    : { ...step, [end]: member, members: [[step[end] ?? '', member]] };
+/** A message that some members lack is drawn once on the lifeline of each. */
+function withAbsentMembers({ spec }: DrawnSpec, { violations }: InstanceVerdict, steps: readonly Step[]): Step[] {
+  return steps.flatMap((step) => {
+    const own = violations.filter(({ arrow, count }) => arrow === step.arrow && count === undefined);
+    const absent = new Set(own.flatMap(({ members = [] }) => members));
+    const end = (['to', 'from'] as const).find((one) =>
+      spec.groups?.some(({ participant }) => participant === spec.arrows[step.arrow ?? -1]?.[one]),
+    );
+    if (absent.size === 0 || end === undefined) return step;
+    const isFirst = steps.find(({ arrow }) => arrow === step.arrow) === step;
+    return [...(isFirst ? absent : [])].map((member): Step => ({
+      ...step,
+      [end]: member,
+      members: [[step[end] ?? '', member]],
+    }));
+  });
 }
 
 function markOf(

@@ -40,11 +40,12 @@ export function drawSteps(
   all: readonly Step[],
   folded: ReadonlySet<Step> = new Set(),
 ): Markup {
-  const steps = all.filter((step) => !folded.has(step));
+  const isDrawn = (step: Step): boolean => !folded.has(step) && step.kind !== 'line';
+  const steps = all.filter(isDrawn);
   const participants = new Map(spec.participants.flatMap((one) => lifelinesOf(one, steps)).map((one) => [one.id, one]));
   for (const id of steps.flatMap(({ from, to }) => [from, to]))
     if (id !== null && !participants.has(id)) participants.set(id, { id, label: id, kind: 'participant' });
-  const shownAt = (index: number): number => all.slice(0, index + 1).filter((step) => !folded.has(step)).length - 1;
+  const shownAt = (index: number): number => all.slice(0, index + 1).filter(isDrawn).length - 1;
   const messages = steps.map(({ received, ...step }) => ({
     ...messageOf(step),
     ...(received && { received: { ...received, after: shownAt(received.after) } }),

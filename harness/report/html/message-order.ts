@@ -48,8 +48,9 @@ function recordedEnds(rows: readonly Excerpt[], routeOf: (row: Excerpt) => Route
   return ends.sort((one, other) => one.rank - other.rank);
 }
 
-/** Whether the order between nodes is only the merge's choice. One that may rest on the times of several clocks is kept. */
+/** Whether the order between nodes is only the merge's choice. One that has faults, or may rest on several clocks, is kept. */
 const isMergeOfLogs = (rows: readonly Excerpt[], hasOneClock: boolean): boolean =>
+  !rows.some(({ isFault }) => isFault) &&
   new Set(rows.map(({ event }) => event.source)).size > 1 &&
   (hasOneClock || rows.every(({ event }) => event.time === undefined));
 

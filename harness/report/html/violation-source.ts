@@ -5,6 +5,7 @@ import { bothRuns } from '../failures/example-rows.ts';
 import { shortened } from '../disclosure/long-text.ts';
 import { excerptOf } from '../failures/source-excerpt.ts';
 import { placeOfSite, placesAround, withAttributes } from '../failures/source-places.ts';
+import { isOtherLine, tellingLines, wholeRun } from '../failures/whole-run.ts';
 import { arrowName, loggedLine } from '../wording/summary.ts';
 import type { SourceExcerpt, SourcePlace } from '../types.ts';
 import type { Step, ViolationSource } from './model.ts';
@@ -13,6 +14,7 @@ import type { SpecView } from './spec-view.ts';
 /** With more, the marked arrow would leave the first screen of a laptop. */
 const CONTEXT_LINES = 2;
 const LOGGED_LINES_MAX = 5;
+const OTHER_LINES_MAX = 3;
 const PLACE_LENGTH_MAX = 200;
 const EVENT_LENGTH_MAX = 300;
 
@@ -52,12 +54,16 @@ function loggedLines(instance: InstanceVerdict): Code | undefined {
   if (instance.timeline?.every(({ event }) => loggedLine(event) === undefined) === true) return undefined;
   const { excerpt } = instance;
   const at = excerpt.findIndex(({ violating }) => violating);
-  const rows = (at < 0 ? excerpt : excerpt.slice(0, at + 2)).slice(-LOGGED_LINES_MAX);
+  const events = (at < 0 ? excerpt : excerpt.slice(0, at + 2)).slice(-LOGGED_LINES_MAX);
+  const lines = tellingLines(instance, events, OTHER_LINES_MAX);
+  const rows = wholeRun(instance, events, lines).filter(({ isFault }) => isFault !== true);
   const code = groupsOf(rows, ({ event }) => event.source).map((own): SourceExcerpt => {
     const byLine = new Map(own.map(({ event }) => [event.line, loggedLine(event) ?? '']));
-    const marked = (
-      own.some(({ violating }) => violating) ? own.filter(({ violating }) => violating) : own.slice(-1)
-    ).map(({ event }) => event.line);
+    const violating = own.filter((row) => row.violating);
+    const unusual = own.filter((row) => isOtherLine(row) && row.isUnusual);
+    const [marked = []] = [violating, unusual, own.filter((row) => !isOtherLine(row)).slice(-1)]
+      .filter(({ length }) => length > 0)
+      .map((some) => some.map(({ event }) => event.line));
     return {
       file: own[0].event.source,
       first: own[0].event.line,

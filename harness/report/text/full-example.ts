@@ -11,6 +11,7 @@ import {
 } from '../../core/verdict/index.ts';
 import { alignmentWords } from '../wording/alignment-words.ts';
 import { hasOtherRun, runName } from '../failures/example-rows.ts';
+import { faultWord, isOtherLine, lineRemark, wholeRun } from '../failures/whole-run.ts';
 import {
   arrowName,
   eventDetails,
@@ -98,9 +99,9 @@ export function alignmentLines(spec: SpecVerdict, { alignment }: InstanceVerdict
 function excerptLines(spec: SpecVerdict, instance: InstanceVerdict): readonly string[] {
   const isOfTwoRuns = hasOtherRun(instance);
   return eventTable(
-    instance.excerpt.map((row) => {
+    wholeRun(instance, instance.excerpt).map((row) => {
       const cells = excerptCells(spec, row);
-      return { cells: isOfTwoRuns ? withRunName(row, cells) : cells, isMarked: row.violating };
+      return asideRow(row) ?? { cells: isOfTwoRuns ? withRunName(row, cells) : cells, isMarked: row.violating };
     }),
   );
 }
@@ -115,14 +116,32 @@ export const withRunName = (row: Excerpt, [first, ...rest]: readonly string[]): 
 export const evidenceLines = (events: readonly QuotedEvent[]): readonly string[] =>
   eventTable(events.map((event, index) => ({ cells: eventCells(event, 90), isMarked: index === events.length - 1 })));
 
+/** A row of `eventTable`. An `aside` is no event, and stands outside the columns. */
+export interface TableRow {
+  readonly cells: readonly string[];
+  readonly isMarked: boolean;
+  readonly aside?: string;
+}
+
+/** The rows of a report that are asides. */
+export const ASIDES = /^ *· .*\n/gmu;
+
+/** Undefined unless the row is a fault, or a line that is no arrow. `lineColumns` limits the width of such a line. */
+export function asideRow(row: Excerpt, lineColumns = Infinity): TableRow | undefined {
+  const { event } = row;
+  const asideOf = (text: string): TableRow => ({ cells: [], isMarked: false, aside: printable(text) });
+  if (row.isFault === true) return asideOf(`${event.label} of ${event.from}  ← ${faultWord(row)}`);
+  if (!isOtherLine(row)) return undefined;
+  return asideOf(`${eventPlace(event)}  ${cut(loggedLine(event) ?? '', lineColumns)}  ← ${lineRemark(row)}`);
+}
+
 /** Events in aligned columns, with the offending one marked. */
-export function eventTable(
-  rows: readonly { readonly cells: readonly string[]; readonly isMarked: boolean }[],
-): readonly string[] {
+export function eventTable(rows: readonly TableRow[]): readonly string[] {
   const columns = [0, 1, 2].map((column) => Math.max(...rows.map(({ cells }) => displayWidth(cells[column] ?? ''))));
-  return rows.map(
-    ({ cells, isMarked }) =>
-      `${isMarked ? '✗' : '|'} ${cells.map((cell, column) => padded(cell, columns[column] ?? 0)).join('  ')}`,
+  return rows.map(({ cells, isMarked, aside }) =>
+    aside === undefined
+      ? `${isMarked ? '✗' : '|'} ${cells.map((cell, column) => padded(cell, columns[column] ?? 0)).join('  ')}`
+      : `· ${aside}`,
   );
 }
 

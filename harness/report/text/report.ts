@@ -26,7 +26,7 @@ import { undrawnWritesOf } from '../wording/undrawn-writes.ts';
 import type { TextContext } from './context.ts';
 import { LEVELS, Omissions, rowLimit, screenRows, VERBOSE, type Detail } from './detail.ts';
 import { remedyLines } from './remedy-lines.ts';
-import { evidenceLines } from './full-example.ts';
+import { ASIDES, evidenceLines } from './full-example.ts';
 import { invariantLines, passLines } from './scenario-pass.ts';
 import { briefFailure, headLine, sectionBody, type Section } from './spec-section.ts';
 import { hiddenTextLines } from '../disclosure/hidden-text.ts';
@@ -131,7 +131,8 @@ function fitted(input: SpecsInput, compose: (specs: string, omitted: readonly st
   let result = '';
   for (const detail of levels) {
     result = render(detail);
-    if (screenRows(result) <= rowsMax) break;
+    // The faults and the other lines of an example displace nothing.
+    if (screenRows(result.replace(ASIDES, '')) <= rowsMax) break;
   }
   return result;
 }

@@ -2,16 +2,19 @@
 import { groupsOf } from '../../core/base/collections/index.ts';
 import { printable } from '../../core/base/diagnostics/index.ts';
 import { eventPlace } from '../../core/base/text/index.ts';
-import type { Excerpt, SpecVerdict } from '../../core/verdict/index.ts';
+import type { Excerpt, InstanceVerdict, SpecVerdict } from '../../core/verdict/index.ts';
 import type { Cause } from '../failures/causes.ts';
 import { exampleRows, hasOtherRun } from '../failures/example-rows.ts';
+import { tellingLines, wholeRun } from '../failures/whole-run.ts';
 import { instanceName, loggedLine, recordedLabel, placeName, strayName } from '../wording/summary.ts';
 import { cut } from './terminal.ts';
 import type { TextContext } from './context.ts';
-import { alignmentLines, codeLines, eventTable, withRunName } from './full-example.ts';
+import { alignmentLines, asideRow, codeLines, eventTable, withRunName, type TableRow } from './full-example.ts';
 
 const LABEL_COLUMNS = 60;
 const LOGGED_COLUMNS = 200;
+/** The end of such a line often has the cause. */
+const OTHER_LINE_COLUMNS = 400;
 
 /** The first instance of a cause. */
 export function shortExample(spec: SpecVerdict, cause: Cause, context: TextContext): readonly string[] {
@@ -23,15 +26,10 @@ export function shortExample(spec: SpecVerdict, cause: Cause, context: TextConte
   const also = omissions.take(later, strayName(instance) === undefined ? 0 : detail.unmatched - 1, 'later violation');
   const event = violation?.event ?? instance.excerpt.at(-1)?.event;
   const place = event === undefined ? '' : ` (${eventPlace(event)})`;
-  const isOfTwoRuns = hasOtherRun(instance);
-  const rows = exampleRows(instance, detail.events).map((row) => ({
-    cells: isOfTwoRuns ? withRunName(row, placedCells(spec, row)) : cellsOf(spec, row),
-    isMarked: row.violating,
-  }));
 
   return [
     printable(`example   ${instanceName(instance)}${place}`),
-    ...eventTable(withoutRepeatedLines(rows)),
+    ...eventTable(withoutRepeatedLines(tableRows(spec, instance, context))),
     ...(violation === undefined ? [] : [`because   ${printable(withShortPlaces(spec, violation.text))}`]),
     ...also.map(({ text }) => `also      ${printable(withShortPlaces(spec, text))}`),
     ...omissions.take(codeLines(spec, instance), detail.codeSites, 'code location'),
@@ -40,10 +38,28 @@ export function shortExample(spec: SpecVerdict, cause: Cause, context: TextConte
   ];
 }
 
+function tableRows(
+  spec: SpecVerdict,
+  instance: InstanceVerdict,
+  { detail, omissions }: TextContext,
+): readonly TableRow[] {
+  const events = exampleRows(instance, detail.events);
+  const lines = tellingLines(instance, events, detail.events);
+  omissions.add((instance.otherLines?.length ?? 0) - lines.length, 'other line');
+  const isOfTwoRuns = hasOtherRun(instance);
+  return wholeRun(instance, events, lines).map(
+    (row) =>
+      asideRow(row, OTHER_LINE_COLUMNS) ?? {
+        cells: isOfTwoRuns ? withRunName(row, placedCells(spec, row)) : cellsOf(spec, row),
+        isMarked: row.violating,
+      },
+  );
+}
+
 /** One line of a log may be a request and its reply. */
-const withoutRepeatedLines: (rows: Parameters<typeof eventTable>[0]) => typeof rows = (rows) =>
+const withoutRepeatedLines = (rows: readonly TableRow[]): readonly TableRow[] =>
   groupsOf(rows, (row) => (row.cells.length === 2 ? row.cells.join() : row)).map((equal) => ({
-    cells: equal[0].cells,
+    ...equal[0],
     isMarked: equal.some(({ isMarked }) => isMarked),
   }));
 

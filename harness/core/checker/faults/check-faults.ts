@@ -14,9 +14,10 @@ import type { Findings } from '../summary/findings.ts';
 import type { Attempts } from './attempts.ts';
 import { circumstancesOf } from './circumstances.ts';
 import { explainRun, type Monitor } from './explain-run.ts';
+import { outagesIn } from './outages.ts';
 import { promisesOf, type Broken } from './promises.ts';
 import { recoveryOf } from './recovery.ts';
-import { rowsOf } from './rows.ts';
+import { sendRowsOf, timelineOf, type Disturbances } from './rows.ts';
 import { rulesOf } from './rules.ts';
 import { clientsOf, eventsByRun, eventsWithoutRun, sendsOf, type FaultRun } from './runs.ts';
 import { strikesText, type Scenario } from './scenario.ts';
@@ -46,8 +47,12 @@ export function findingsUnderFaults({ trace, faults, attempts, found }: UnderFau
   const broken = brokenPromises(runs, scenario);
   // A fault between clients has started the only run, so no event can be in another.
   const unplaced = runs.length === 1 && isBetweenClients(faults) ? [] : eventsWithoutRun(first);
+  const record = {
+    outages: outagesIn(trace.events, scenario),
+    lost: trace.events.filter(({ event }) => event.kind === 'lost'),
+  };
   const instances = runs.map((run, at) =>
-    verdictOf(run, { broken: broken[at], breach: rules.breaches[at], unplaced }, faults),
+    verdictOf(run, { broken: broken[at], breach: rules.breaches[at], unplaced, record }, scenario),
   );
   return {
     ...whole,
@@ -106,12 +111,13 @@ interface Results {
   readonly breach: InstanceVerdict | undefined;
   /** The events that do not say which run they are in. */
   readonly unplaced: readonly MatchedEvent[];
+  readonly record: Disturbances;
 }
 
-function verdictOf(run: FaultRun, { broken, breach, unplaced }: Results, faults: FaultFacts): InstanceVerdict {
+function verdictOf(run: FaultRun, { broken, breach, unplaced, record }: Results, scenario: Scenario): InstanceVerdict {
+  const { faults } = scenario;
   const found = [...(breach?.violations ?? []), ...(broken?.violations ?? [])];
   const violations = found.map((one) => ({ ...one, text: `${one.text} (after ${strikesText(faults)})` }));
-  const rows = rowsOf(run, violations[0], faults);
   const { outcome, finding } = run.verdict;
   const decision = outcome === 'inconclusive' && finding !== undefined ? decide([finding]) : decide([]);
   const verdict = {
@@ -120,11 +126,11 @@ function verdictOf(run: FaultRun, { broken, breach, unplaced }: Results, faults:
     violations: [],
     expected: [],
     excerpt: [],
-    timeline: rows,
+    timeline: timelineOf(run, violations[0], record, scenario),
   };
   if (violations.length === 0) return verdict;
   const others = breach?.excerpt.filter(({ isOfOtherRun }) => isOfOtherRun) ?? [];
-  const shown = { ...verdict, excerpt: [...others, ...rows.filter(({ isFault }) => isFault === undefined)] };
+  const shown = { ...verdict, excerpt: [...others, ...sendRowsOf(run, violations[0], faults)] };
   const doubts = found.map((one) => unplaced.find((event) => mayExplain(event, one, run.contract)));
   const [doubt] = doubts;
   if (doubt === undefined || doubts.includes(undefined)) return withViolations(shown, violations);

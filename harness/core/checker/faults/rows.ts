@@ -1,35 +1,120 @@
 /** The picture of a run under a fault: every send, and the faults among them. */
 import { pick } from '../../base/collections/index.ts';
-import { placeInFaultRecord, type FaultEvent, type FaultFacts } from '../../trace/index.ts';
+import { placeInFaultRecord, type FaultEvent, type FaultFacts, type SourcedEvent } from '../../trace/index.ts';
 import type { Excerpt, Violation } from '../../verdict/index.ts';
 import { isQuoted, quote } from '../violations/excerpt.ts';
-import { isCalm, type FaultRun } from './runs.ts';
-import { logNameOf } from './scenario.ts';
+import { placeOf } from './attempts.ts';
+import { endsOf, isAt, stopsNode, type End, type Outage } from './outages.ts';
+import { clientIdsIn, isCalm, type FaultRun, type Sent } from './runs.ts';
+import type { Scenario } from './scenario.ts';
 
-/** A fault stands in the runs that may have met it, and in each that fails. */
-export function rowsOf(run: FaultRun, violation: Violation | undefined, { events, groups }: FaultFacts): Excerpt[] {
-  const rows = run.sends.map(({ sourced, arrow }): Excerpt => ({
-    event: quote(sourced),
-    arrow,
-    violating: isQuoted(sourced, violation?.event ?? null),
-  }));
-  let at = 0;
-  for (const [number, fault] of (isCalm(run) && violation === undefined ? [] : events).entries()) {
-    const above = rows.findLastIndex(({ event }) => logNameOf(event) === fault.log && event.line <= fault.line);
-    at = Math.max(at, above + 1);
-    rows.splice(at++, 0, rowOf(fault, number));
-  }
-  return rows.map((row) => withMembers(row, Object.values(groups).flat()));
+/** A row with the positions of its send and its receipt. */
+interface Placed {
+  readonly row: Excerpt;
+  readonly sent: number;
+  readonly received: number;
 }
 
-const rowOf = ({ kind, node }: FaultEvent, number: number): Excerpt => ({
-  event: { seq: 0, ...placeInFaultRecord(number), from: node, to: node, kind: 'self', label: kind },
-  arrow: null,
-  violating: false,
-  isFault: true,
-});
+/** What the faults of a scenario did to all of its runs. */
+export interface Disturbances {
+  readonly outages: readonly Outage[];
+  /** The sends that have no receipt. */
+  readonly lost: readonly SourcedEvent[];
+}
 
-function withMembers(row: Excerpt, members: readonly string[]): Excerpt {
+/** A message that an outage has kept waiting is received so soon after its end. */
+const AFTER_END = 0.1;
+
+/** The sends of a run, as they were recorded. */
+export const sendRowsOf = (run: FaultRun, violation: Violation | undefined, faults: FaultFacts): Excerpt[] =>
+  run.sends.map((sent) => sendRowOf(sent, violation, faults));
+
+const sendRowOf = ({ sourced, arrow }: Sent, violation: Violation | undefined, faults: FaultFacts): Excerpt =>
+  withMembers({ event: quote(sourced), arrow, violating: isQuoted(sourced, violation?.event ?? null) }, faults);
+
+/** A fault stands in the runs that may have met it, and in each that fails. */
+export function timelineOf(
+  run: FaultRun,
+  violation: Violation | undefined,
+  { outages, lost }: Disturbances,
+  scenario: Scenario,
+): Excerpt[] {
+  const { faults } = scenario;
+  if (isCalm(run) && violation === undefined) return sendRowsOf(run, violation, faults);
+  // The last client starts once the system has recovered.
+  const latest = run.client?.turn === 'after' ? Number(run.sends[0]?.sourced.event.seq) - AFTER_END : Infinity;
+  const met = outages.map((one) => ({ ...one, start: Math.min(one.start, latest), end: Math.min(one.end, latest) }));
+  const sends = run.sends.map((sent) => placedSend(sent, sendRowOf(sent, violation, faults), { run, met }, scenario));
+  const marks = faults.events.flatMap((fault, number): Placed[] => {
+    const position =
+      met.find(({ strike }) => strike === fault)?.start ?? met.find(({ ending }) => ending === fault)?.end;
+    return position === undefined
+      ? []
+      : [{ row: faultRowOf(fault, number, position, faults), sent: position, received: position }];
+  });
+  return ranked([...marks, ...sends, ...lostSendsOf(run, lost, faults)]);
+}
+
+/** A message that never arrived is no arrow, so only its client's ID says which run it is in. */
+function lostSendsOf({ client, sends }: FaultRun, lost: readonly SourcedEvent[], faults: FaultFacts): Placed[] {
+  return lost
+    .filter(({ event }) => clientIdsIn(event).some((id) => id === client?.run))
+    .filter((one) => !sends.some(({ sourced }) => placeOf(sourced) === placeOf(one)))
+    .map((one) => ({
+      row: withMembers({ event: quote(one), arrow: null, violating: false }, faults),
+      sent: one.event.seq,
+      received: one.event.seq,
+    }));
+}
+
+function placedSend(
+  sent: Sent,
+  row: Excerpt,
+  { run, met }: { readonly run: FaultRun; readonly met: readonly Outage[] },
+  scenario: Scenario,
+): Placed {
+  const { seq } = sent.sourced.event;
+  const [, receipt] = endsOf(sent.sourced, scenario);
+  const outage = receipt && met.find((one) => keepsBack(one, receipt, scenario));
+  if (receipt === undefined || outage === undefined) return { row, sent: seq, received: receipt?.position ?? seq };
+  if (receipt.isAssumed && isLost(sent, outage, run, scenario))
+    return { row: { ...row, event: { ...row.event, kind: 'lost' } }, sent: seq, received: seq };
+  return { row, sent: seq, received: outage.end + AFTER_END };
+}
+
+const keepsBack = ({ strike, start, end }: Outage, receipt: End, scenario: Scenario): boolean =>
+  start < receipt.position &&
+  receipt.position < end &&
+  (receipt.isAssumed || stopsNode(strike)) &&
+  isAt(receipt, strike.node, scenario);
+
+/** A paused node reads its messages later. Otherwise one got through only if it was the last attempt, and its receiver went on. */
+function isLost(sent: Sent, { strike, ending }: Outage, { sends }: FaultRun, scenario: Scenario): boolean {
+  const later = sends.slice(sends.indexOf(sent) + 1);
+  const isResent = later.some(
+    ({ arrow, sourced }) => arrow === sent.arrow && sourced.event.to === sent.sourced.event.to,
+  );
+  const goesOn = later
+    .flatMap(({ sourced }) => endsOf(sourced, scenario))
+    .some((end) => !end.isAssumed && isAt(end, strike.node, scenario));
+  return ending === undefined || (strike.kind !== 'pause' && (isResent || !goesOn));
+}
+
+/** The rows in the order of their sends, each with the places of its two ends. */
+function ranked(all: readonly Placed[]): Excerpt[] {
+  const rows = all.toSorted((one, other) => one.sent - other.sent);
+  const positions = rows.flatMap(({ sent, received }) => [sent, Math.max(sent, received)]);
+  const sorted = [...positions.entries()].sort(([, one], [, other]) => one - other).map(([end]) => end);
+  return rows.map(({ row }, at) => ({ ...row, ranks: [sorted.indexOf(2 * at), sorted.indexOf(2 * at + 1)] }));
+}
+
+function faultRowOf({ kind, node }: FaultEvent, number: number, seq: number, faults: FaultFacts): Excerpt {
+  const event = { seq, ...placeInFaultRecord(number), from: node, to: node, kind: 'self', label: kind };
+  return withMembers({ event, arrow: null, violating: false, isFault: true }, faults);
+}
+
+function withMembers(row: Excerpt, { groups }: FaultFacts): Excerpt {
+  const members = Object.values(groups).flat();
   const ends = (['from', 'to'] as const).filter((end) => members.includes(row.event[end]));
   return ends.length === 0 ? row : { ...row, members: pick(row.event, ends) };
 }

@@ -1,6 +1,12 @@
 /** The runs of a scenario with faults: their events, their resends and their clients. */
 import { groupsOf } from '../../base/collections/index.ts';
-import { isBetweenClients, type FaultClient, type FaultFacts, type SourcedEvent } from '../../trace/index.ts';
+import {
+  isBetweenClients,
+  type FaultClient,
+  type FaultFacts,
+  type SourcedEvent,
+  type TraceEvent,
+} from '../../trace/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import { messageAt } from '../monitor/members/layout.ts';
@@ -82,6 +88,9 @@ function asRecorded({ event: read }: SourcedEvent, recorded: SourcedEvent): Sour
   return { ...recorded, event: { ...event, kind, attributes: { ...read.attributes, ...event.attributes } } };
 }
 
+/** The words of an event that have the form of a client's ID. */
+export const clientIdsIn = (event: TraceEvent): readonly string[] => JSON.stringify(event).match(/r\d+/g) ?? [];
+
 /**
  * The client of each run: the first run with its ID is its own. If the logs have no such ID, the first and the last client
  * are still known, because they ran alone. But a fault between clients starts runs that have no client.
@@ -91,8 +100,8 @@ export function clientsOf(
   faults: FaultFacts,
 ): readonly (FaultClient | undefined)[] {
   const { clients } = faults;
-  const words = runs.map((events) => JSON.stringify(events.map(({ sourced }) => sourced.event)).match(/r\d+/g));
-  const places = clients.map(({ run }) => words.findIndex((own) => own?.includes(run)));
+  const words = runs.map((events) => events.flatMap(({ sourced }) => clientIdsIn(sourced.event)));
+  const places = clients.map(({ run }) => words.findIndex((own) => own.includes(run)));
   const alone: Partial<Record<FaultClient['turn'], number>> = { before: 0, after: runs.length - 1 };
   const known =
     places.some((at) => at >= 0) || isBetweenClients(faults) ? places : clients.map(({ turn }) => alone[turn]);
