@@ -1,4 +1,5 @@
 /** Makes one result of the scenarios of a diagram. */
+import { counted } from '../core/base/text/index.ts';
 import type { Contract } from '../core/contract/index.ts';
 import { withNotes, type SpecVerdict } from '../core/verdict/index.ts';
 import type { RunResult } from '../report/index.ts';
@@ -9,8 +10,6 @@ import { resultOf, summaryOf } from './summary.ts';
 import type { Cell, Recording, Row } from './types.ts';
 import { notPlayedNote } from './unvaried.ts';
 import { failsEveryTime, judgeSquare, undecidedVerdict } from './verdicts.ts';
-
-export const OTHERS_NOT_PLAYED = 'the other scenarios were not played';
 
 /** What the grid found for one diagram. */
 export interface DiagramGrid<Of extends Recording = Recording> {
@@ -25,6 +24,8 @@ export interface DiagramGrid<Of extends Recording = Recording> {
   readonly notPlayed: readonly string[];
   /** The number of squares that were left out, because they could not change the failure. */
   readonly skipped?: number;
+  /** The names of the stages that were left out, or that were not finished. */
+  readonly skippedStages?: readonly string[];
   readonly rows: readonly (Omit<Row, 'cells'> & {
     readonly cells: readonly (Cell<Of> & { readonly result: RunResult })[];
   })[];
@@ -36,7 +37,7 @@ export async function sumUp<Square, Of extends Recording>(
   notPlayed: readonly string[],
   contracts: readonly Contract[],
 ): Promise<DiagramGrid<Of>> {
-  const { contract, rows, skipped } = results;
+  const { contract, rows, skipped, skippedStages } = results;
   const cells = rows.flatMap((row) => row.cells);
   const failures = results.failures.map(({ cell }) => cell);
   const [smallest] = failures;
@@ -46,6 +47,7 @@ export async function sumUp<Square, Of extends Recording>(
       verdict,
       notPlayed,
       skipped,
+      skippedStages,
       rows: withResults(rows, contract, contracts),
       summary: 'no scenario contradicts the diagram',
     };
@@ -56,10 +58,14 @@ export async function sumUp<Square, Of extends Recording>(
     verdict,
     notPlayed,
     skipped,
+    skippedStages,
     rows: withResults(withSmallestFirst(rows, smallest), contract, contracts),
     smallestFailure: smallest,
     repeatingFailure: failures.find(failsEveryTime),
-    summary: [summaryOf(rows, smallest, violation), ...(skipped > 0 ? [OTHERS_NOT_PLAYED] : [])].join('; '),
+    summary: [
+      summaryOf(rows, smallest, violation),
+      ...(skipped > 0 ? [`${counted(skipped, 'further scenario was', 'further scenarios were')} left out`] : []),
+    ].join('; '),
   };
 }
 

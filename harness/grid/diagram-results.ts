@@ -11,6 +11,8 @@ export class DiagramResults<Square, Of extends Recording> {
   isSettled = false;
   /** The number of squares that were left out, because they could not change the failure. */
   skipped = 0;
+  /** The names of the stages that were left out, or that were not finished. */
+  readonly skippedStages: string[] = [];
   readonly #trials: Trial<Square, Of>[] = [];
   readonly #untried = new Set<string>();
 

@@ -3,7 +3,7 @@ import { counted } from '../core/base/text/index.ts';
 import type { Contract } from '../core/contract/index.ts';
 import { judge, judgeDiagram, type Project } from '../checking/gate/index.ts';
 import { withFinding, withNotes, type Outcome } from '../core/verdict/index.ts';
-import { OTHERS_NOT_PLAYED, sumUp, type DiagramGrid } from './conclude.ts';
+import { sumUp, type DiagramGrid } from './conclude.ts';
 import { Confirmer } from './confirm.ts';
 import { DiagramResults } from './diagram-results.ts';
 import { Player, whyStopped, type PlayerOptions } from './player.ts';
@@ -115,7 +115,10 @@ class Loop<Square, Of extends Recording> {
     { title, later }: { readonly title: string; readonly later: number },
   ): Promise<void> {
     const decided = open.filter((results) => (startsDiagrams ? results.isFinal : results.isDecided));
-    for (const results of decided) results.skipped += squaresFor(results.contract).length;
+    for (const results of decided.filter(({ contract }) => squaresFor(contract).length > 0)) {
+      results.skipped += squaresFor(results.contract).length;
+      results.skippedStages.push(name);
+    }
     const wanted = open
       .filter((results) => !decided.includes(results))
       .flatMap((results) => squaresFor(results.contract).map((square) => ({ results, square })));
@@ -135,6 +138,8 @@ class Loop<Square, Of extends Recording> {
         },
       })),
     );
+    const unfinished = this.#player.stoppedBy === undefined ? [] : wanted.map(({ results }) => results);
+    for (const results of new Set(unfinished)) results.skippedStages.push(name);
   }
 
   async #confirm(results: DiagramResults<Square, Of>): Promise<void> {
@@ -168,6 +173,6 @@ function asUnfinished<Of extends Recording>(diagram: DiagramGrid<Of>, stoppedBy:
   return {
     ...diagram,
     verdict: withFinding(diagram.verdict, { kind: 'unfinished', text }),
-    summary: [...new Set([...diagram.summary.split('; '), OTHERS_NOT_PLAYED])].join('; '),
+    summary: `${diagram.summary}; the grid ended early`,
   };
 }

@@ -6,6 +6,7 @@ import { renderSarif } from './ci/sarif.ts';
 import { renderHtml } from './html/document.ts';
 import { renderJson } from './ci/json.ts';
 import { DETAILED_MAX, EXAMPLES_MAX, withOutlines, withStandIns } from './failures/repeated-runs.ts';
+import { hasFault } from './failures/whole-run.ts';
 import { drawPicture, drawPictures } from './sequence/picture.ts';
 import { renderText } from './text/report.ts';
 import type { Reporter, ReportInput } from './types.ts';
@@ -21,7 +22,7 @@ const masked =
 function withoutTimelines(input: ReportInput): ReportInput {
   const strip = (instance: InstanceVerdict): InstanceVerdict => {
     const { timeline, ...rest } = instance;
-    return timeline === undefined || timeline.some(({ isFault }) => isFault) ? instance : rest;
+    return timeline === undefined || hasFault(instance) ? instance : rest;
   };
   const specs = input.run.specs.map((spec) => ({
     ...spec,

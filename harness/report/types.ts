@@ -174,6 +174,10 @@ export interface RunGrid {
   readonly notes: readonly string[];
   /** The number of squares that were left out, because they could not change the failure. `rows` lacks them. */
   readonly skipped?: number | undefined;
+  /** One line for each kind of scenario that was left out, or that could not be played. */
+  readonly notPlayed?: readonly string[] | undefined;
+  /** If the smallest failure comes and goes: a larger one that failed in each of its plays. */
+  readonly steadyFailure?: { readonly replay: string; readonly plays: number } | undefined;
   readonly varied?: SpecVerdict['varied'];
   readonly rows: readonly {
     readonly operation: string;
@@ -193,6 +197,8 @@ export interface GridCell {
   readonly aliases?: readonly string[] | undefined;
   /** One for each delay. The pictures mark the messages that took them. */
   readonly slowLinks?: readonly SlowLink[] | undefined;
+  /** Its nodes met a fault. */
+  readonly hasFaults?: boolean | undefined;
   /** It is the smallest failure, which the diagram's verdict describes. */
   readonly isSmallest?: boolean | undefined;
   /** For a scenario that was played more than once: how many of its plays failed. */

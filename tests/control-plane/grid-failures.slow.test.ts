@@ -176,7 +176,9 @@ together('the smallest failure has its share of plays, and a larger one that rep
   let singles = 0;
   const isHasty = (replicas: number): boolean => replicas === 4 || (replicas === 1 && singles++ === 0);
   const found = await grid(new SmallPlane({ delays: 'absent', isHasty }));
-  expect(found).toEqual(result(1, /replicas: 1, no delays \(in 1 of 3 plays.*always fails: [^\n]* deployment=4\n/s));
+  expect(found).toEqual(
+    result(1, /replicas: 1, no delays \(in 1 of 3 plays.*failed in all 3 plays: [^\n]* deployment=4\n/s),
+  );
 });
 
 together('nothing is sent for a diagram of another system', async () => {

@@ -77,6 +77,9 @@ inBrowser('the report of a broken rule', (tab) => {
     expect(await column(2)).toEqual([3, 9, 11].map((line) => `${log}:${line}`));
     expect(await tab.shown('.both-runs').innerText()).toContain('job 1 wants <b>x</b>');
     expect(await tab.isOnScreen('.both-runs')).toBe(true);
+    expect((await page.locator('.both-runs th .mono').allInnerTexts()).join()).toBe('requestId=1,requestId=3');
+    const [runs, caption] = await Promise.all(['.both-runs', 'figcaption'].map((one) => tab.shown(one).boundingBox()));
+    expect(runs!.y).toBeLessThan(caption!.y);
     for (const pane of ['expected', 'actual'])
       expect(await tab.shown(`[data-slot=${pane}] [data-mark=bad] .mark`).textContent()).toBe('breaks the rule');
   });

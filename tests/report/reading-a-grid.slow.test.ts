@@ -67,6 +67,33 @@ inBrowser('the report of a control plane', (tab) => {
     expect([page.url().includes(passing.file), await tab.isOnScreen('[data-square="3"]')]).toEqual([true, true]);
   });
 
+  test('Esc closes a square', async () => {
+    const page = await tab.open(passing);
+    await page.locator('[data-square="3"]').click();
+    await page.keyboard.press('Escape');
+    expect([await page.locator('.banner').count(), await tab.isOnScreen('[data-square="3"]')]).toEqual([0, true]);
+  });
+
+  test('a slow store also marks the watch events that it delays', async () => {
+    await tab.open(
+      await tab.report('conformance', 'specs/create-pod', SIMULATION, '--grid', '--replay=pod/store.watch=200'),
+    );
+    expect((await tab.arrows()).map(({ badge }) => badge)).toContain('slow up to 200 ms');
+  });
+
+  test('a search finds the squares that have a step', async () => {
+    const page = await tab.open(failing);
+    await page.locator('#search').fill('replicas=3');
+    expect(await page.locator('#squares a').first().innerText()).toContain('replicas: 3');
+  });
+
+  test('the index of several failing diagrams has the result, what was left out, and the next step', async () => {
+    await tab.open({ file: failing.file });
+    for (const selector of ['.top h1', '.lead .causes li', '.lead .next .command'])
+      expect([selector, await tab.isOnScreen(selector)]).toEqual([selector, true]);
+    expect(await tab.page.content()).not.toContain('other scenarios were not played');
+  });
+
   test('a square has its own steps, delays and latencies', async () => {
     const page = await tab.open(failing);
     const seen = new Set<string>();

@@ -68,3 +68,4 @@ export {
 export { ASSUMED_ROLES } from './assumed-roles.ts';
 /** @internal */
 export { failsAgain } from './fails-again.ts';
+export { isOnRouteOf } from './routes.ts';

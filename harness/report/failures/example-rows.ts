@@ -1,7 +1,8 @@
 /** Chooses the events that explain a failure. With a rule between runs, they are those of two runs. */
 import { eventPlace } from '../../core/base/text/index.ts';
+import type { Attribute } from '../../core/trace/index.ts';
 import type { Excerpt, InstanceVerdict, QuotedEvent } from '../../core/verdict/index.ts';
-import { loggedLine, recordedLabel } from '../wording/summary.ts';
+import { instanceName, loggedLine, recordedLabel } from '../wording/summary.ts';
 
 const BOTH_RUNS_EVENTS = 5;
 
@@ -29,6 +30,8 @@ export const runName = ({ isOfOtherRun }: Pick<Excerpt, 'isOfOtherRun'>): string
 /** An event of one of the two runs that break a rule. */
 export interface RunLine {
   readonly run: string;
+  /** Such as `job=2`. Empty if no event of that run has the key. */
+  readonly id: string;
   /** `file:line`. */
   readonly place: string;
   readonly text: string;
@@ -41,12 +44,29 @@ export function bothRuns(instance: InstanceVerdict): readonly RunLine[] {
   // Reading the excerpt masks it, which takes time.
   if (instance.violations[0]?.rule === undefined || !hasOtherRun(instance)) return [];
   const named = namedRow(instance);
+  const [own, other] = [instanceName(instance), otherRunId(instance)];
   return exampleRows(instance, BOTH_RUNS_EVENTS).map((row) => ({
     run: runName(row),
+    id: row.isOfOtherRun === true ? other : own,
     place: eventPlace(row.event),
     text: eventText(row.event),
     tone: row.violating ? 'bad' : row === named ? 'warn' : null,
   }));
+}
+
+/** The other run has its ID in the field that has this run's. */
+function otherRunId({ key, excerpt }: InstanceVerdict): string {
+  const fieldsOf = (isOther: true | undefined): (readonly [string, Attribute | undefined])[] =>
+    excerpt
+      .filter(({ isOfOtherRun }) => isOfOtherRun === isOther)
+      .flatMap(({ event: { attributes, traceId } }) => Object.entries({ ...attributes, traceId }));
+  const [own, other] = [fieldsOf(undefined), new Map(fieldsOf(true))];
+  const parts = Object.entries(key).flatMap(([name, value]) => {
+    const fields = own.filter(([, one]) => String(one) === value).map(([field]) => field);
+    const found = other.get(fields.includes(name) ? name : String(fields[0]));
+    return found === undefined ? [] : `${name}=${String(found)}`;
+  });
+  return parts.join(' ');
 }
 
 const eventText = (event: QuotedEvent): string =>

@@ -26,6 +26,9 @@ function placeOf({ event: { source, line } }: Excerpt, rows: readonly Excerpt[])
   return first < 0 ? rows.length : first;
 }
 
+/** Whether the timeline of a run has a fault. */
+export const hasFault = ({ timeline = [] }: InstanceVerdict): boolean => timeline.some(({ isFault }) => isFault);
+
 /** Whether a row is a line of the run that is no arrow. */
 export const isOtherLine = (row: Excerpt): row is OtherLine => 'isUnusual' in row;
 

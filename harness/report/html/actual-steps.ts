@@ -1,4 +1,10 @@
-import type { Excerpt, InstanceVerdict, OtherLine, QuotedEvent } from '../../core/verdict/index.ts';
+import {
+  isOnRouteOf,
+  type Excerpt,
+  type InstanceVerdict,
+  type OtherLine,
+  type QuotedEvent,
+} from '../../core/verdict/index.ts';
 import { movesOf, type Move } from '../wording/alignment-words.ts';
 import { ownRows } from '../failures/example-rows.ts';
 import { faultWord, isOtherLine, lineRemark, wholeRun } from '../failures/whole-run.ts';
@@ -72,7 +78,10 @@ export function actualSteps(
       ...plainStep(row),
       arrow: row.arrow ?? move?.arrow ?? null,
       mark:
-        faultMark(row) ?? answerMark(row, instance) ?? markOf(row, move, instance) ?? inFlightMark(row, rows, instance),
+        faultMark(row) ??
+        answerMark(row, instance, view) ??
+        markOf(row, move, instance) ??
+        inFlightMark(row, rows, instance),
     };
   };
   const groups = rows.map((row): Step[] => {
@@ -230,9 +239,13 @@ const faultMark = (row: Excerpt): Mark | undefined =>
   row.isFault && { tone: FAULT_TONES[faultWord(row)], text: faultWord(row) };
 
 /** Where a count fell short, each answer shows whether it had arrived. */
-function answerMark({ isCounted, arrow, event }: Excerpt, { violations: [first] }: InstanceVerdict): Mark | undefined {
+function answerMark(
+  { isCounted, arrow, event }: Excerpt,
+  { violations: [first] }: InstanceVerdict,
+  { spec: { arrows } }: DrawnSpec,
+): Mark | undefined {
   if (isCounted === true) return { tone: 'ok', text: 'had arrived' };
-  if (first?.count === undefined || arrow !== first.mustFollow) return undefined;
+  if (first?.count === undefined || !isOnRouteOf(arrows[first.mustFollow ?? -1], arrows[arrow ?? -1])) return undefined;
   return { tone: 'warn', text: event.kind === 'lost' ? 'lost' : 'not counted' };
 }
 

@@ -10,6 +10,7 @@ import { withCountRuns } from './count-runs.ts';
 import { diagramIndex, diagramLinks, differencesCard } from './diagram-index.ts';
 import { originLine, pageTitle, replayBlock, reportPage, resultSeal, warningCard } from './elements.ts';
 import { nextBox, suggestionsCard } from './next-box.ts';
+import { openBox, openBoxOfAll } from './open-points.ts';
 import { unpackDetail, type PageData } from './model.ts';
 import { embeddedJson } from './packer.ts';
 import { pageDataOf } from './page-data.ts';
@@ -113,13 +114,15 @@ const cardsOf = (views: readonly SpecView[], data: PageData): Markup[] =>
   data.specs.flatMap((page, index) => (views[index] === undefined ? [] : specCard(views[index], page, data)));
 
 /** Above the index: the causes that have no row in it, and the first one that has, with its next step and its code. */
-function leadingCause({ data, causes }: Content): Markup {
+function leadingCause({ input, views, data, causes }: Content): Markup {
   const first = causes.find(({ view }) => view !== undefined && failsGate(view.spec));
   const page = data.specs.find(({ id }) => id === first?.view?.id);
   const packed = page?.instances.find(({ cause }) => cause === first?.cause)?.detail;
   const source = packed && unpackDetail(packed, data.tables).source;
   const code = source?.code[0] === undefined ? NOTHING : violationLines(source);
-  const parts = [first?.view === undefined ? NOTHING : nextBox(first.view), code].filter((part) => part !== NOTHING);
+  const ofPass = reportExitCode(input) === 0 ? [openBoxOfAll(views)] : [];
+  const boxes = first?.view === undefined ? ofPass : [nextBox(first.view), openBox(first.view)];
+  const parts = [...boxes, code].filter((part) => part !== NOTHING);
   return html`<div class="lead of-index">
     ${causeList(causes.filter((one) => one.view === undefined || one === first))}${parts.length === 0 ? NOTHING : html`<div class="card">${parts}</div>`}
   </div>`;
@@ -138,7 +141,7 @@ function surroundings({ input, views }: Content, { causes, index }: Layout): Rec
   const notChecked = warningCard(notCheckedLines(input.run));
   if (scenario !== undefined && isScenarioPass(input))
     return {
-      above: html`${MATCHES}${scenarioOverview(input, scenario, index)}`,
+      above: html`${index === NOTHING ? NOTHING : causes}${MATCHES}${scenarioOverview(input, scenario, index)}`,
       below: html`${scenarioCard(input)}${replayCard(input)}${fuzzedCard(scenario)}${notChecked}`,
     };
   const [panel, card] = leadsWithDiagram(input, views)

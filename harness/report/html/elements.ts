@@ -148,5 +148,5 @@ export const commandBlock = (text: string): Markup =>
   </div>`;
 
 /** The command that plays a scenario again, if there is one. */
-export const replayBlock = (command = ''): Markup =>
-  command === '' ? NOTHING : html`<div class="step"><b>Replay:</b> ${commandBlock(command)}</div>`;
+export const replayBlock = (command = '', heading = 'Replay'): Markup =>
+  command === '' ? NOTHING : html`<div class="step"><b>${heading}:</b> ${commandBlock(command)}</div>`;

@@ -38,6 +38,8 @@ interface PageArrow {
   readonly name: string;
   readonly file: string;
   readonly line: number;
+  /** Why it is not checked as drawn, and what was sent instead. */
+  readonly difference: string;
   /** Over all instances. */
   readonly facts: readonly Fact[];
 }

@@ -10,7 +10,7 @@ import type { SpecView } from './spec-view.ts';
 const ENTRY_INDENT = 2;
 
 /** All remedies are with their diffs, below the pictures. Without the script, which fits the pictures, there is no room for one here. */
-export function nextBox({ spec, steps, replay }: SpecView): Markup {
+export function nextBox({ spec, steps, replay, grid }: SpecView): Markup {
   const remedies = (spec.remedies ?? []).slice(0, 1).map((remedy) => {
     const { edits, loss } = remedyTexts(remedy);
     return html`<div class="step scripted">
@@ -18,7 +18,12 @@ export function nextBox({ spec, steps, replay }: SpecView): Markup {
       ${commandBlock(remedy.command)}
     </div>`;
   });
-  const rows = [...steps.map(stepRow), ...remedies, replayBlock(replay)].filter((row) => row !== NOTHING);
+  const steady = grid?.steadyFailure;
+  const replayRow =
+    steady === undefined
+      ? replayBlock(replay)
+      : replayBlock(steady.replay, `Replay a larger failure, seen in all ${steady.plays} plays`);
+  const rows = [...steps.map(stepRow), ...remedies, replayRow].filter((row) => row !== NOTHING);
   return rows.length === 0 ? NOTHING : html`<div class="next of-verdict">${rows}</div>`;
 }
 

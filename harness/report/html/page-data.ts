@@ -97,6 +97,7 @@ const pageSpecOf = (view: SpecView, runs: Pick<PageSpec, 'instances' | 'scenario
     name: clip(arrowName(arrow)),
     file: arrow.file,
     line: arrow.line,
+    difference: clip([arrow.reason ?? [], arrow.sent ?? []].flat().join(' ')),
     facts: arrowFacts(view, arrow),
   })),
   causes: view.causes.map(({ title }) => clip(title)),

@@ -1,4 +1,5 @@
 /** A diagram's result at each replica count and schedule. */
+import { groupsOf } from '../../core/base/collections/index.ts';
 import { html, NOTHING, type Markup } from './markup.ts';
 import { isRace, playsTexts, scenariosText, withScenarioCounts } from '../scenarios/scenario-totals.ts';
 import type { GridCell, RunGrid, RunResult } from '../types.ts';
@@ -27,25 +28,33 @@ export function smallestText({ result }: GridCell): string {
   return result === 'fails' ? 'smallest failure' : 'smallest undecided scenario';
 }
 
+/** As in `random delays 2`. */
+const NUMBERED = / \d+$/;
+
 const WORST_FIRST: readonly RunResult[] = ['fails', 'inconclusive', 'holds', 'not reached'];
 
 /** The worst result of any square in these rows. */
 export const worstOf = (rows: readonly GridRow[]): RunResult =>
   WORST_FIRST.find((worst) => rows.some(({ cells }) => cells.some(({ result }) => result === worst))) ?? 'not reached';
 
-/** The rows of each operation that was played. That of the smallest failure comes first, and then the worst. */
+/** The rows of each operation that was played. Those with faults stand together. The smallest failure comes first, and then the worst. */
 export function operationsOf(rows: readonly GridRow[]): readonly (readonly [string, readonly GridRow[]])[] {
   const rankOf = (own: readonly GridRow[]): number =>
     own.some(({ cells }) => cells.some(({ isSmallest }) => isSmallest)) ? -1 : WORST_FIRST.indexOf(worstOf(own));
   const played = rows.filter(({ cells }) => cells.length > 0);
-  return [...Map.groupBy(played, ({ operation }) => operation)].sort(
+  const ranked = [...Map.groupBy(played, ({ operation }) => operation)].sort(
     ([, one], [, other]) => rankOf(one) - rankOf(other),
   );
+  return groupsOf(ranked, ([, own]) => own[0]?.cells[0]?.hasFaults === true).flat();
 }
+
+const byNumbers = (one: string, other: string): number => one.localeCompare(other, 'en', { numeric: true });
 
 /** The squares of a grid, row by row. */
 export function squaresOf(grid: RunGrid | undefined): readonly Square[] {
-  const rows = operationsOf(grid?.rows ?? []).flatMap(([, own]) => own);
+  const rows = operationsOf(grid?.rows ?? []).flatMap(([, own]) =>
+    own.toSorted((one, other) => byNumbers(one.replicas, other.replicas)),
+  );
   const named = rows.flatMap((row) =>
     row.cells.map((cell) => ({ ...cell, row, name: `${row.operation}, replicas: ${row.replicas}, ${cell.schedule}` })),
   );
@@ -55,7 +64,8 @@ export function squaresOf(grid: RunGrid | undefined): readonly Square[] {
 /** One table for each operation, with a row for each replica count and a column for each of its schedules. */
 export function runGrid({ grid, spec }: Pick<SpecView, 'grid' | 'spec'>): Markup {
   if (grid === undefined) return NOTHING;
-  const { summary, notes } = grid;
+  const { summary, notPlayed = [] } = grid;
+  const notes = [...new Set([...notPlayed, ...grid.notes])];
   const squares = squaresOf(grid);
   const tables = [...Map.groupBy(squares, ({ row }) => row.operation)].map(([operation, own]) =>
     operationTable(operation, own, scenariosText([withScenarioCounts(spec, { rows: [{ cells: own }] })])),
@@ -89,7 +99,7 @@ function operationTable(operation: string, squares: readonly Square[], totals: s
   </div>`;
 }
 
-/** Fewer delays come first. Equal columns keep their order in the row of the smallest failure, and then in the others. */
+/** Fewer delays come first, and numbered schedules last. Equal columns keep their order in the row of the smallest failure, and then in the others. */
 function columnsOf(rows: readonly (readonly Square[])[]): readonly string[] {
   const columns: string[] = [];
   const ordered = [...rows.filter((row) => row.some(({ isSmallest }) => isSmallest)), ...rows];
@@ -101,7 +111,9 @@ function columnsOf(rows: readonly (readonly Square[])[]): readonly string[] {
   }
   const bySchedule = Map.groupBy(ordered.flat(), ({ schedule }) => schedule);
   const delaysOf = (schedule: string): number => bySchedule.get(schedule)?.[0]?.slowLinks?.length ?? 0;
-  return columns.sort((one, other) => delaysOf(one) - delaysOf(other));
+  const numbered = columns.filter((schedule) => NUMBERED.test(schedule)).sort(byNumbers);
+  const others = columns.filter((schedule) => !numbered.includes(schedule));
+  return [...others.sort((one, other) => delaysOf(one) - delaysOf(other)), ...numbered];
 }
 
 function gridRow({ replicas }: GridRow, squares: readonly Square[], schedules: readonly string[]): Markup {

@@ -1,6 +1,7 @@
 /** The runs behind the squares of the grids, for the page's script. */
 import type { InstanceVerdict } from '../../core/verdict/index.ts';
 import { shortened } from '../disclosure/long-text.ts';
+import { hasFault } from '../failures/whole-run.ts';
 import { instanceName, instanceTotal, latencyText, OUTCOMES } from '../wording/summary.ts';
 import { withUniqueNames } from '../wording/unique-names.ts';
 import { detailOf, detailWithoutRun } from './instance-detail.ts';
@@ -71,16 +72,22 @@ const searchTerms = (square: Square): readonly string[] => [
 const worstFirst = (one: InstanceVerdict, other: InstanceVerdict): number =>
   OUTCOMES.indexOf(one.outcome) - OUTCOMES.indexOf(other.outcome);
 
+/** The runs before and after a fault show nothing of it. */
+const faultFirst = (one: InstanceVerdict, other: InstanceVerdict): number =>
+  Number(hasFault(other)) - Number(hasFault(one));
+
 function runsOf(view: SpecView, square: Square, scenario: PageScenario): readonly Run[] {
   const { verdict } = square;
   if (verdict === undefined) return [];
-  const runs = verdict.instances.toSorted(worstFirst).map((instance, rank) => ({
-    view: { ...view, spec: verdict, cell: square },
-    scenario,
-    instance,
-    name: shortened(instanceName(instance), NAME_LENGTH_MAX),
-    rank,
-  }));
+  const runs = verdict.instances
+    .toSorted((one, other) => worstFirst(one, other) || faultFirst(one, other))
+    .map((instance, rank) => ({
+      view: { ...view, spec: verdict, cell: square },
+      scenario,
+      instance,
+      name: shortened(instanceName(instance), NAME_LENGTH_MAX),
+      rank,
+    }));
   return withUniqueNames(runs);
 }
 

@@ -41,7 +41,7 @@ function runsTable(lines: readonly RunLine[]): Markup {
   );
   return html`<table class="both-runs" aria-label="The two runs that break the rule">
     <tr>
-      ${names.map((name) => html`<th scope="col">${name}</th>`)}
+      ${names.map((name) => html`<th scope="col">${name} <span class="mono">${lines.find(({ run }) => run === name)?.id ?? ''}</span></th>`)}
     </tr>
     ${rows}
   </table>`;

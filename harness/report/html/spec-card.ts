@@ -28,8 +28,9 @@ import { inAllScenarios, type ArrowTotal } from './arrow-totals.ts';
 import { changeSection } from './change-section.ts';
 import { capitalized, chips, outcomeText, section } from './elements.ts';
 import { actualDiagram, instanceDetails, INSTANCES_PER_PAGE, instanceTable, traceLink } from './instance-view.ts';
-import { unpackDetail, type PageData, type PageSpec } from './model.ts';
+import { unpackDetail, type PageData, type PageSpec, type Tables } from './model.ts';
 import { nextBox } from './next-box.ts';
+import { openBox } from './open-points.ts';
 import { runGrid, smallestText } from './run-grid.ts';
 import { RESULT_LOOKS } from './scenario-banner.ts';
 import { violationLines } from './source-lines.ts';
@@ -45,7 +46,7 @@ export function specCard(view: SpecView, page: PageSpec, { tables, traceUrl }: P
   const detail = packed && unpackDetail(packed, tables);
   const marks = new Map(detail?.marks);
   return html`<section class="card" id="${id}">
-    ${cardHeader(view, traceLink(traceUrl, detail))} ${smallestFailure(view)}${nextBox(view)}
+    ${cardHeader(view, traceLink(traceUrl, detail))} ${smallestFailure(view)}${nextBox(view)}${openBox(view)}
     <div data-slot="scenario"></div>
     <div class="compare with-lines">
       <div data-slot="source">${violationLines(detail?.source)}</div>
@@ -61,7 +62,7 @@ export function specCard(view: SpecView, page: PageSpec, { tables, traceUrl }: P
         <div class="pane" data-slot="actual" tabindex="0">${actualDiagram(page, instance, detail)}</div>
       </figure>
     </div>
-    ${legend(view)}${runGrid(view)}${changeSection(view)}
+    ${legend(view, marksIn(page, tables))}${runGrid(view)}${changeSection(view)}
     <div data-slot="details">${instanceDetails(page, detail)}</div>
     ${instanceSection(view, page)}${specTables(view, marks)}${facts(view)}
   </section>`;
@@ -158,25 +159,36 @@ function stepList(view: SpecView, marks: ReadonlyMap<number, Mark>): Markup {
   </ol>`;
 }
 
-const ANSWER_LEGEND = html`<li><span class="tone ok">had arrived:</span> an answer that came in time</li>
-  <li><span class="tone warn">not counted:</span> an answer that came too late or does not qualify</li>`;
+const ANSWER_MARKS = [
+  { text: 'had arrived', tone: 'ok', meaning: 'an answer that came in time' },
+  { text: 'not counted', tone: 'warn', meaning: 'an answer that came too late or does not qualify' },
+] as const;
+
+/** The texts of the marks in the pictures of a diagram's runs. */
+function marksIn({ instances, scenarios }: PageSpec, { shapes }: Tables): ReadonlySet<string | undefined> {
+  const runs = [...instances, ...scenarios.flatMap((one) => one.instances)];
+  const steps = runs.flatMap(({ outcome, detail }) => (outcome === 'violates' ? (detail?.[1] ?? []) : []));
+  return new Set(steps.map(([shape]) => shapes[shape]?.mark?.text));
+}
 
 const SLOW_LEGEND = html`<li class="slow-legend">
   <span class="tone void">slow:</span> the scenario delays this link
 </li>`;
 
-function legend({ spec, arrows, noun, grid }: SpecView): Markup {
+function legend({ spec, arrows, noun, grid }: SpecView, marks: ReadonlySet<string | undefined>): Markup {
   const entries = groupsOf(arrows, statusMeaning).map(
     ([arrow]) =>
       html`<li>
         <span class="tone ${ARROW_TONES[arrow.status]}">${ARROW_GLYPH[arrow.status]}</span> ${statusMeaning(arrow)}
       </li>`,
   );
-  const hasCount = spec.instances.some(({ violations }) => violations[0]?.count !== undefined);
+  const answers = ANSWER_MARKS.filter(({ text }) => marks.has(text)).map(
+    ({ text, tone, meaning }) => html`<li><span class="tone ${tone}">${text}:</span> ${meaning}</li>`,
+  );
   const errata = spec.arrows.some(usesDifference) ? html`<li>≠ corrected by the binding</li>` : NOTHING;
   const grey = spec.uncheckedTexts === undefined ? NOTHING : html`<li class="prose">${GREY_LEGEND}</li>`;
   return html`<ul class="facts">
-    ${entries}${errata}${grey}${hasCount ? ANSWER_LEGEND : NOTHING} ${grid === undefined ? NOTHING : SLOW_LEGEND}
+    ${entries}${errata}${grey}${answers} ${grid === undefined ? NOTHING : SLOW_LEGEND}
     <li>Beside each arrow: its source line and a count of ${noun}s${inAllScenarios(grid)}</li>
     <li class="scripted end">Click an arrow for its events</li>
   </ul>`;

@@ -105,11 +105,11 @@ footer { padding: 4px 0 32px; color: var(--muted); font-size: 12px; line-height:
 @media (max-width: 900px) { .compare { grid-template-columns: minmax(0, 1fr); } }
 @media print { .js .pane, .causes, .instances .scroll { max-height: none; } #search, #theme, #inspector { display: none; } }`;
 
-// The lines stand below the captions, so that the picker does not move when they come and go.
+// The lines stand below the captions, so that the picker does not move when they come and go. Two runs have their own headings.
 const LINES = `
 .lines { display: grid; grid-auto-flow: column; grid-auto-columns: minmax(0, 1fr); gap: 1px; background: var(--rule); }
 .with-lines { row-gap: 0; } .with-lines .lines { padding-bottom: 1px; } .with-lines .pane { background: var(--card); }
-@media (min-width: 901px) { .with-lines figure { display: contents; } .with-lines figcaption { grid-row: 1; } [data-slot=source] { grid-area: 2 / 1 / 3 / 3; } }
+@media (min-width: 901px) { .with-lines figure { display: contents; } .with-lines figcaption { grid-row: 1; } [data-slot=source] { grid-area: 2 / 1 / 3 / 3; } .with-lines:has(.both-runs) figcaption { grid-row: 2; } [data-slot=source]:has(.both-runs) { grid-row: 1; } }
 .lines > div { max-height: 176px; overflow: auto; scrollbar-width: thin; background: var(--card); }
 .lines .file, .lines p { padding: 4px 16px 1px; font-size: 12px; overflow-wrap: anywhere; } .lines .file { position: sticky; top: 0; background: var(--card); } .lines .file .tone { white-space: normal; }
 .lines .source { padding: 0 0 4px; background: none; tab-size: 4; --soft: none; }
@@ -159,6 +159,7 @@ details h3 { padding: 8px 16px; }
 .reasons li:first-child { background: var(--soft); box-shadow: inset 3px 0 0 var(--tone); } .reasons li:first-child .message { font-size: 17px; }
 .reasons .step { margin-top: 6px; } .reasons .sequence { --soft: var(--card); } .reasons .scroll { margin: 8px 0 4px; background: var(--card); } .reasons th, .reasons td { padding: 3px 8px; } .decisive { color: var(--tone); font-weight: 600; }
 .next { display: grid; gap: 4px; padding: 6px 10px 6px 16px; border-top: 1px solid var(--rule); font-size: 13px; overflow-wrap: anywhere; } .next:first-child { border-top: 0; } .next p { padding: 0; }
+.unchecked { padding: 3px 16px; border-top: 1px solid var(--rule); font-size: 13px; } .unchecked:first-child { border-top: 0; } .unchecked p { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 1; padding: 0; overflow: hidden; overflow-wrap: anywhere; }
 .suggestions { max-height: 40vh; overflow: auto; } .suggestions pre { white-space: pre-wrap; }
 .loss:not(:empty)::before { content: " · "; }
 .step { display: flex; flex-wrap: wrap; align-items: baseline; gap: 2px 10px; }

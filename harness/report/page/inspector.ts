@@ -44,13 +44,15 @@ function keepAbove(panel: Element, { element }: Card, slot: string): void {
   scrollBy(0, covered > 0 ? covered : Math.min(0, top));
 }
 
+const WITH_REPLY = ', including any reply; a latency ends at the receipt';
+
 function eventSection(step: Step): Markup {
-  const { label, startMs, durationMs, mark, attributes } = step;
+  const { label, kind, startMs, durationMs, mark, attributes } = step;
   const facts: readonly Fact[] = [
     ['Difference', mark?.text ?? ''],
     ['Location', stepPlace(step)],
     ['Start', timeText(startMs)],
-    ['Duration', timeText(durationMs)],
+    ['Duration', timeText(durationMs) + (kind === 'call' && durationMs !== null ? WITH_REPLY : '')],
   ];
   return html`<h3>Event: ${label}</h3>
     ${factList([...facts.filter(([, value]) => value !== ''), ...attributes])}`;

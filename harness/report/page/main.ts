@@ -64,8 +64,7 @@ function connectGrid(card: Card): void {
     focus(card.element.querySelector('.banner h3'));
   });
   onClick(card.element, 'data-grid', () => {
-    page.openScenario(card, undefined);
-    card.showGrid();
+    closeSquare(card);
   });
 }
 
@@ -96,10 +95,16 @@ function closeInspector(): void {
   opener = null;
 }
 
-/** Closes the inspector, or else ends the search. */
+/** Closes the inspector, or else ends the search, or else closes the open square. */
 function dismiss(): void {
-  if (inspector.hidden) page.search('');
-  else closeInspector();
+  if (!inspector.hidden) closeInspector();
+  else if (search.value === '' && page.active?.scenario !== undefined) closeSquare(page.active);
+  else page.search('');
+}
+
+function closeSquare(card: Card): void {
+  page.openScenario(card, undefined);
+  card.showGrid();
 }
 
 function showIndex(): void {

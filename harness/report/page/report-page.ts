@@ -146,7 +146,7 @@ export class ReportPage {
 
   #applyFilter(state: State): void {
     const filter = createFilter(state, this.#data);
-    const found = findScenarios(state.q, this.#data);
+    const found = findScenarios(state.q, this.#data, filter);
     for (const card of this.cards) {
       card.openScenario(card === this.#active ? state.scenario : undefined);
       card.filter(filter, found, state.q);

@@ -9,7 +9,7 @@ export type Filter = (spec: PageSpec, instance?: PageInstance) => boolean;
 type TextTest = (text: string | null | undefined) => boolean;
 
 /**
- * Every word of the query must occur in the spec's name, title, file or labels, or in the instance's name, cause or events.
+ * Every word of the query must occur in the spec's name, title, file, labels or declared differences, or in the instance's name, cause or events.
  * A word may also be the `file:line` of one of them.
  */
 export function createFilter({ q, outcome }: State, data: PageData): Filter {
@@ -59,7 +59,9 @@ function wordFilter(has: TextTest, { specs, tables }: PageData): Filter {
   const labels = tables.labels.map(has);
   const facts = tables.facts.map((fact) => has(fact.join('=')));
   const shapes = tables.shapes.map(({ from, to }) => has(from) || has(to));
-  const arrows = new Map(specs.map((spec) => [spec, spec.arrows.map(({ name }) => has(name))]));
+  const arrows = new Map(
+    specs.map((spec) => [spec, spec.arrows.map(({ name, difference }) => has(name) || has(difference))]),
+  );
   return (spec, instance) => {
     if ([spec.name, spec.title, spec.file, instance?.name, spec.causes[instance?.cause ?? -1]].some(has)) return true;
     const drawn = arrows.get(spec) ?? [];

@@ -1,9 +1,9 @@
-/** Finds the squares of the grids by the name, replay ID, replica count or slow link of their scenarios. */
+/** Finds the squares of the grids by the name, replay ID, replica count, slow link, steps or runs of their scenarios. */
 import { hrefOf } from '../html/address.ts';
 import { unpackText, type PageData, type PageScenario, type PageSpec } from '../html/model.ts';
 import { RESULT_LOOKS } from '../html/scenario-banner.ts';
 import { html, NOTHING, type Markup } from '../html/markup.ts';
-import { asPattern } from './search.ts';
+import { asPattern, type Filter } from './search.ts';
 
 const LINKS_MAX = 8;
 
@@ -25,14 +25,15 @@ function partTest(parts: readonly string[]): (terms: readonly string[]) => boole
 
 /**
  * The scenarios that the query names exactly, as their ID or replay command does. If there are none, those that have
- * each of its phrases between commas, or else each of its words.
+ * each of its phrases between commas, or else each of its words. Then their steps are searched, and last their runs.
  */
-export function findScenarios(q: string, { specs, tables }: PageData): ReadonlySet<PageScenario> {
+export function findScenarios(q: string, { specs, tables }: PageData, passes: Filter): ReadonlySet<PageScenario> {
   const query = normalized(q);
   if (query === '') return new Set();
   const all = specs
-    .flatMap(({ scenarios }) => scenarios)
-    .map((scenario) => ({
+    .flatMap((spec) => spec.scenarios.map((scenario) => ({ spec, scenario })))
+    .map(({ spec, scenario }) => ({
+      spec,
       scenario,
       replay: normalized(unpackText(scenario.replay, tables)),
       terms: [scenario.name, ...unpackText(scenario.terms, tables).split('\n')].map(normalized),
@@ -42,6 +43,9 @@ export function findScenarios(q: string, { specs, tables }: PageData): ReadonlyS
     all.filter(({ replay, terms }) => [replay, ...terms].includes(query)),
     all.filter(({ terms }) => hasPhrases(terms)),
     all.filter(({ terms }) => hasWords(terms)),
+    // A word of the diagram itself would find every square.
+    all.filter(({ spec, scenario }) => !passes(spec) && hasPhrases([normalized(unpackText(scenario.notes, tables))])),
+    all.filter(({ spec, scenario }) => !passes(spec) && scenario.instances.some((run) => passes(spec, run))),
   ].find(({ length }) => length > 0);
   return new Set(found?.map(({ scenario }) => scenario));
 }

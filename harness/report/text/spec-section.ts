@@ -152,7 +152,7 @@ function headCounts(spec: SpecVerdict): string {
   const counts = arrowCounts(spec)
     .map(([word, count]) => `${word} ${count}${unseenLines(spec, word)}`)
     .join(' · ');
-  return `${hasCount ? 'arrows: ' : ''}${counts}`;
+  return `${hasCount ? 'with replies: ' : ''}${counts}`;
 }
 
 function unseenLines(spec: SpecVerdict, word: string): string {

@@ -32,7 +32,9 @@ export async function failureLines(
     ...(scenario.name.includes(delays) ? [] : [`delays: ${delays}`]),
     ...faultLinesOf(smallest),
     ...(crash === undefined ? [] : [`${crash}, so look at the end of its log`]),
-    ...(repeating === smallest ? [] : [`a larger one that always fails: ${context.replayOf(repeating)}`]),
+    ...(repeating === smallest
+      ? []
+      : [`a larger one failed in all ${repeating.plays?.total} plays: ${context.replayOf(repeating)}`]),
     ...(await logLines(smallest, diagram.verdict, context)),
   ];
 }

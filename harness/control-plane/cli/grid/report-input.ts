@@ -99,6 +99,8 @@ export async function gridReport(
       ...gridTotals(diagram, result),
       summary: diagram.summary,
       notes,
+      notPlayed: [...notPlayed, ...(diagram.skippedStages ?? []).map((name) => `left out: ${name}`)],
+      steadyFailure: steadyFailureOf(diagram, spec, context),
       rows: rowsOf(diagram, spec, context),
       scenario: failureView(diagram.smallestFailure, spec, context),
     });
@@ -122,6 +124,15 @@ export async function gridReport(
   };
 }
 
+function steadyFailureOf(
+  { smallestFailure, repeatingFailure: cell }: DiagramGrid,
+  spec: LoadedSpec,
+  context: GridContext,
+): RunGrid['steadyFailure'] {
+  if (cell?.plays === undefined || cell === smallestFailure) return undefined;
+  return { replay: replayCommand(spec, cell, context), plays: cell.plays.total };
+}
+
 function rowsOf({ rows, smallestFailure }: DiagramGrid, spec: LoadedSpec, context: GridContext): RunGrid['rows'] {
   // Repeats of one schedule have the same ID.
   const smallest = rows
@@ -135,6 +146,7 @@ function rowsOf({ rows, smallestFailure }: DiagramGrid, spec: LoadedSpec, contex
       aliases: [cell.id, cell.scenario.name, delaysText(cell.schedule)],
       slowLinks: slowLinksOf(cell),
       plays: cell.plays,
+      hasFaults: cell.faultCount !== undefined,
       isSmallest: cell === smallest,
       verdict: cell.verdict,
       replay: replayCommand(spec, cell, context),

@@ -26,6 +26,9 @@ const CHANNEL_MESSAGES: ReadonlyMap<string, Messages> = new Map<string, Messages
   ['runtime.stop', { from: ['Kubelet'], to: ['Docker'], label: 'StopContainer' }],
 ]);
 
+/** These pass on the store's notifications, so they show its delay in a diagram without the store. */
+const WATCH_EVENTS: Messages = { from: API, to: Object.values(PARTICIPANTS).flat(), kind: 'async' };
+
 /** The links that a scenario has delayed or held. */
 export const slowLinksOf = (cell: AnyCell): readonly SlowLink[] => [
   ...delayedLinksOf(cell),
@@ -34,8 +37,9 @@ export const slowLinksOf = (cell: AnyCell): readonly SlowLink[] => [
 
 /** One link for each delay. On nodes, a schedule with an `order` delays only some messages. */
 const delayedLinksOf = ({ schedule, scenario }: AnyCell): readonly SlowLink[] =>
-  Object.entries(schedule.delaysMs).map(([route, ms]) => {
+  Object.entries(schedule.delaysMs).flatMap(([route, ms]) => {
     const ends = route.split(':');
     const messages = CHANNEL_MESSAGES.get(route) ?? { from: ends.slice(0, 1), to: ends.slice(1) };
-    return { ...messages, ms, isOccasional: 'clients' in scenario && schedule.order !== undefined };
+    const link = { ...messages, ms, isOccasional: 'clients' in scenario && schedule.order !== undefined };
+    return route === 'store.watch' ? [link, { ...WATCH_EVENTS, ms, isOccasional: true }] : link;
   });

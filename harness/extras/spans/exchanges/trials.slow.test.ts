@@ -13,7 +13,7 @@ describe('webhooks of a Go server', () => {
 
   test('the correct runs conform, and unobservable branches do not lower the coverage', async () => {
     const { code, output } = await check('uploads', 'good', ...bound);
-    expect(output).toMatch(/conforms .* 5 instances +arrows: drawn 12 · checked 9/);
+    expect(output).toMatch(/conforms .* 5 instances +with replies: drawn 12 · checked 9/);
     expect(output).not.toMatch(/alt:/);
     expect(code).toBe(0);
   });
@@ -59,7 +59,7 @@ describe('webhooks of a Go server', () => {
 describe('a relay over WebSocket', () => {
   test.each(['good', 'good-2'])('%s conforms without a binding, and identical branches count as seen', async (name) => {
     const { code, output } = await check('relay', name);
-    expect(output).toMatch(/conforms .* 5 instances +arrows: drawn 8 · checked 7 · unobservable 1\n/);
+    expect(output).toMatch(/conforms .* 5 instances +with replies: drawn 8 · checked 7 · unobservable 1\n/);
     expect(output).not.toMatch(/alt:/);
     expect(code).toBe(0);
   });

@@ -1,6 +1,6 @@
 /** Quotes the events of a run with their members. */
 import type { Contract } from '../../../contract/index.ts';
-import type { Excerpt, InstanceVerdict, QuotedEvent } from '../../../verdict/index.ts';
+import { isOnRouteOf, type Excerpt, type InstanceVerdict, type QuotedEvent } from '../../../verdict/index.ts';
 import { candidatesOfEvent } from '../../matching/matcher.ts';
 import { deferExcerpt, excerptAround, isQuoted, runRows, timelineOf } from '../../violations/excerpt.ts';
 import { messageAt } from './layout.ts';
@@ -36,10 +36,16 @@ export function withMemberRows(
         ? row
         : { ...row, members: membersOf(contract, own), ...(counted.includes(own.event.index) && { isCounted: true }) };
     });
-  // The answers that came in time explain a count, however early they were.
+  const [first] = verdict.violations;
+  const awaited = first?.count && contract.drawn[first.mustFollow ?? -1];
+  const isAnswer = ({ index }: (typeof events)[number]): boolean =>
+    counted.includes(index) || isOnRouteOf(awaited, contract.drawn[arrows.get(index) ?? -1]);
+  // The earlier answers explain a count, however early they were, and whether or not they counted.
   const withAnswers: typeof timelineOf = (_, culprit, arrowOf) => {
     const rows = excerptAround(events, culprit, arrowOf);
-    const answers = events.filter(({ index }) => counted.includes(index)).slice(-ANSWERS_MAX);
+    const answers = events
+      .filter((one) => isAnswer(one) && (counted.includes(one.index) || one.sourced.event.seq < Number(culprit?.seq)))
+      .slice(-ANSWERS_MAX);
     const earlier = answers.filter(({ sourced }) => !rows.some(({ event }) => isQuoted(sourced, event)));
     return [...runRows(earlier, null, arrowOf), ...rows];
   };
