@@ -47,6 +47,7 @@ button:disabled, .js button:disabled:hover { color: var(--muted); background: no
 #offers:not(:empty) { padding: 6px 16px; border-top: 1px solid var(--rule); font-size: 13px; overflow-wrap: anywhere; } #offers .muted { font-weight: 400; } #offers h3 .muted { margin-left: 6px; }
 #offers ul { max-height: 18vh; overflow: auto; list-style: none; } #offers button { width: 100%; margin-top: 4px; padding-block: 2px; text-align: left; } #offers :disabled .apply { color: inherit; }
 figure:has(#offers ul) #details ul { max-height: 15vh; } #work:has([data-equals]) #strength { display: none; }
+#next:not(:empty) { flex: none; margin-bottom: 8px; overflow-wrap: anywhere; } #next code { user-select: all; } #run-ids { display: grid; gap: 4px; padding: 8px 16px; }
 #paths > p { padding: 8px 16px; } #guesses .pairs { border: 0; padding-top: 0; }
 @media (min-width: 901px) { .compare { grid-template-rows: minmax(0, 1fr); } }
 @media (max-width: 900px) { body { height: auto; } .js #diagram { flex: none; max-height: 45vh; } main, #work, .compare, .pane { flex: none; } #ways:not(:empty) { grid-template-columns: minmax(0, 1fr); } #ways figure { max-height: none; } #work:has(.remedy) #paths { display: none; } }`;
@@ -71,6 +72,7 @@ export function reviewDocument(): string {
       <main aria-busy="true">
         <noscript>This page needs JavaScript. <code>asdrawn review</code> prints the same as text.</noscript>
         <p id="notice" role="status"></p>
+        <p id="next"></p>
         <div id="warnings"></div>
         <div id="work" class="card">
           <header id="result"></header>

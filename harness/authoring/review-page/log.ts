@@ -32,10 +32,17 @@ const entryButton = (key: string, value: string, text: string): Markup =>
     <kbd>${key}</kbd> ${text}
   </button>`;
 
+/** `rounds`: the answer came before an offer that is not saved either, so only "Undo" can take it back. */
+export type Unsaved = 'answers' | 'rounds' | undefined;
+
+/** Empty unless an entry has one phrase. */
+const phraseIn = (entry = ''): string => /^\{ line: '((?:[^']|'')*)' \}$/.exec(entry)?.[1]?.replaceAll("''", "'") ?? '';
+
 /** The ways to answer for an arrow. */
-export function logAnswerPanel(arrow: ReviewedArrow, isAnswered: boolean, log: LogReview): Markup {
+export function logAnswerPanel(arrow: ReviewedArrow, unsaved: Unsaved, log: LogReview): Markup {
   const { candidates, note, value, equals = [] } = arrow;
-  const known = html`${isAnswered ? 'Your answer, not saved yet:' : 'The binding says:'} <code>${value ?? ''}</code>`;
+  const known = html`${unsaved === undefined ? 'The binding says:' : 'Your answer, not saved yet:'}
+    <code>${value ?? ''}</code>`;
   const items = candidates.map(
     (one, at) =>
       html`<li>
@@ -55,13 +62,25 @@ export function logAnswerPanel(arrow: ReviewedArrow, isAnswered: boolean, log: L
   return html`${questionHeading(arrow)}
     <p class="row" data-equals="${jsonAttribute(equals)}">
       <span>${value === undefined ? 'Which line of the log is this arrow?' : known}</span>
-      ${isAnswered ? html`<button id="remove">Remove this answer</button>` : NOTHING}
+      ${unsaved === 'answers' ? html`<button id="remove">Remove this answer</button>` : NOTHING}
     </p>
     ${equals.length === 0 ? NOTHING : html`<p class="muted">A line also answers ${counted(equals.length, 'equal arrow')}.</p>`}
     ${note === undefined ? NOTHING : html`<p class="muted">${note}</p>`}
     <ol>
       ${items}
     </ol>
+    <form class="row" id="own-phrase">
+      <input
+        id="phrase"
+        aria-label="Phrase"
+        placeholder="A phrase that its lines have"
+        value="${phraseIn(value ?? candidates[0]?.value)}"
+        required=""
+        autocomplete="off"
+        spellcheck="false"
+      />
+      <button>Use this phrase</button>
+    </form>
     <form class="row" role="search">
       ${entryButton('n', log.notLogged, 'Not logged')} ${entryButton('b', log.untested, 'No run takes its branch')}
       <input
@@ -84,6 +103,23 @@ export function foundLines(found: readonly TestedOperation[]): Markup {
     </h3>
     <ul>
       ${found.map((line) => lineButton(line))}
+    </ul>`;
+}
+
+/** The values that may separate the runs. */
+export function runIdChoices({ runIds }: LogReview): Markup {
+  if (runIds.length === 0) return NOTHING;
+  const buttons = runIds.map(
+    ({ name, text, isInUse }) =>
+      html`<li>
+        <button class="candidate" data-rule="${name}" aria-pressed="${String(isInUse)}">
+          <span>${isInUse ? 'In use' : 'Use'}</span> <code>${name}</code> <span class="muted">${text}</span>
+        </button>
+      </li>`,
+  );
+  return html`<h3>Which value is the same in all lines of one run?</h3>
+    <ul id="run-ids">
+      ${buttons}
     </ul>`;
 }
 

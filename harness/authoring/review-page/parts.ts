@@ -10,9 +10,9 @@ import { specHead } from '../../report/wording/summary.ts';
 import { actions } from './actions.ts';
 import { answerPanel, arrowTitle, foundList, guessList, pathList } from './calls.ts';
 import { failureParts } from './failure.ts';
-import { foundLines, LOG_CAPTION, logAnswerPanel, logOffers, logRun } from './log.ts';
+import { foundLines, LOG_CAPTION, logAnswerPanel, logOffers, logRun, runIdChoices, type Unsaved } from './log.ts';
 import { isGoodGuess, isRed, isUnsettled, select, selectableArrows, type Selectable } from './selection.ts';
-import type { PageParts, PageSources, PageState, ReviewView, Selection } from './types.ts';
+import type { Choices, PageParts, PageSources, PageState, ReviewView, Selection } from './types.ts';
 
 type Parts = Readonly<Record<string, Markup>>;
 
@@ -45,7 +45,7 @@ export async function reviewParts(view: ReviewView, state: PageState, sources: P
       arrow &&
       rowStyle(
         shown.log === undefined ? arrow : { ...arrow, isGoodGuess: false },
-        isAnswered(state, arrow),
+        shown.log === undefined ? isAnswered(state, arrow) : unsavedIn(state, arrow) !== undefined,
         arrow === selected,
       )
     );
@@ -58,7 +58,8 @@ export async function reviewParts(view: ReviewView, state: PageState, sources: P
       <span id="outcome" class="end tone ${OUTCOME_TONES[specHead(spec.verdict).tone]}">${shown.result}</span>
       ${review.diagrams.length > 1 ? SET_ASIDE : NOTHING} <span id="strength" class="muted">${shown.strength}</span>`,
     diagram: drawSequence({ diagram: spec.diagram, styles }),
-    details: detailList([...(shown.log?.outlook ?? []), ...shown.details]),
+    details: detailList([...(shown.log?.outlook ?? []), ...(shown.log?.gate ?? []), ...shown.details]),
+    next: nextCommand(review, arrows, state, sources),
     guesses: guessList(arrows.filter(isGoodGuess)),
     paths: pathList(shown.paths),
     ...(shown.log === undefined
@@ -79,8 +80,26 @@ const SET_ASIDE = html`<button id="aside" data-rule="set-aside" title="List it u
 const markupOf = (parts: Parts): PageParts['parts'] =>
   Object.fromEntries(Object.entries(parts).map(([id, { markup }]) => [id, markup]));
 
-const isAnswered = ({ answers }: PageState, { diagram, arrow }: Selection): boolean =>
+const isAnswered = ({ answers }: Choices, { diagram, arrow }: Selection): boolean =>
   answers.some((one) => one.diagram === diagram && one.arrow === arrow);
+
+/** The offers for a log move no arrow, so the answers before them still have their places. */
+function unsavedIn(state: PageState, arrow: Selection): Unsaved {
+  if (isAnswered(state, arrow)) return 'answers';
+  return state.rounds?.some((round) => isAnswered(round, arrow)) === true ? 'rounds' : undefined;
+}
+
+/** Once nothing is left to answer. */
+function nextCommand(
+  { exitCode }: Review,
+  arrows: readonly Selectable[],
+  { rounds = [], answers }: Choices,
+  { checkCommand }: PageSources,
+): Markup {
+  if (checkCommand === undefined || exitCode !== 0 || arrows.some(isUnsettled)) return NOTHING;
+  return html`<b>Next:</b> ${rounds.length + answers.length > 0 ? 'save, and then run' : 'run'}
+    <code>${checkCommand}</code>`;
+}
 
 function questionParts(selected: Selectable | undefined, state: PageState, { search }: PageSources): Parts {
   if (selected === undefined) return { answer: html`<p class="muted">This diagram has no calls to review.</p>` };
@@ -94,8 +113,8 @@ function questionParts(selected: Selectable | undefined, state: PageState, { sea
 function logParts(selected: Selectable | undefined, log: LogReview, state: PageState, { search }: PageSources): Parts {
   return {
     caption: LOG_CAPTION,
-    guesses: NOTHING,
-    ...(selected !== undefined && { answer: logAnswerPanel(selected, isAnswered(state, selected), log) }),
+    guesses: runIdChoices(log),
+    ...(selected !== undefined && { answer: logAnswerPanel(selected, unsavedIn(state, selected), log) }),
     ...(state.search !== undefined && { found: foundLines(search(state.search)) }),
   };
 }

@@ -45,6 +45,8 @@ export interface PageSources {
   readonly search: (text: string) => readonly TestedOperation[];
   readonly remediesOf: (diagram: number) => Promise<Offered>;
   readonly excerptsAt: SourceReader;
+  /** The command that checks this recording. */
+  readonly checkCommand?: string | undefined;
 }
 
 /** The markup of each part of the page by its element's ID, and the arrow that it shows. */

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync } from 'node:fs';
+import { cpSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { bindingIn, exitCodes } from '../../../harness/testing/transcripts/bound-logs.ts';
@@ -71,6 +71,62 @@ inBrowser('the review page of a log', (tab) => {
       await click('#save');
       expect(await exitCodes(folder())).toBe('0011');
     }, 120_000);
+  });
+
+  describe('with two IDs', () => {
+    const folder = (): string => join(tab.folder, 'jobs');
+    const diagram = (first: string): string =>
+      tab.write(
+        'jobs/flow.mmd',
+        'sequenceDiagram',
+        `Web-)Shop: ${first}`,
+        'Shop-)Pool: start job',
+        'Pool-)Shop: job stopped',
+      );
+    const open = served(() => {
+      mkdirSync(folder());
+      diagram('receive job');
+      const steps = ['receive job', 'start job', 'job stopped with status 0'];
+      const lines = ORDERS.flatMap((id, at) =>
+        steps.map((step) => `INFO ${step} jobId=${id} batchId=b${700 + (at >> 1)}`),
+      );
+      tab.write('jobs/good.log', ...lines.map((line, at) => `2026-03-01T09:30:${10 + at}.000Z ${line}`));
+      return folder();
+    });
+
+    test('offers the ID of a run, and the answers before that choice still count as unsaved', async () => {
+      await open();
+      expect((await texts('#run-ids [aria-pressed=true] code')).join()).toContain('o10');
+      await click('#confirm');
+      await click('#run-ids button:has-text("the runs take turns")');
+      expect((await texts('#run-ids [aria-pressed=true]')).join()).toContain('take turns');
+      await click('[data-arrow="1"] .label');
+      expect(await tab.shown('#answer').innerText()).toContain('not saved yet');
+    });
+
+    test('takes answers for a diagram that was edited, once the page is reloaded', async () => {
+      diagram('receive');
+      await open();
+      await click('#paths button:has-text("receive job")');
+      expect([await texts('#notice'), await texts('#diagram .guessed .label')]).toEqual([
+        [''],
+        ['start job', 'job stopped'],
+      ]);
+    });
+
+    test('takes a narrower phrase, and ends with what the gate catches and the next command', async () => {
+      await open();
+      await click('#confirm');
+      await click('[data-arrow="2"] .label');
+      expect(await tab.page.getByLabel('Phrase').inputValue()).toContain('stopped');
+      await tab.page.getByLabel('Phrase').fill('stopped with status 0');
+      await click('button:has-text("Use this phrase")');
+      expect(await tab.shown('#details').innerText()).toContain('the gate catches');
+      expect(await tab.shown('#next').innerText()).toMatch(/save, and then run .*check flow.mmd --trace good.log$/);
+      expect(await tab.isOnScreen('#next')).toBe(true);
+      await click('#save');
+      expect(bindingIn(folder())).toContain("job stopped: { line: 'stopped with status 0' }");
+    });
   });
 
   describe('with two equal arrows', () => {

@@ -11,6 +11,10 @@ import type { Terminal, TerminalOptions } from './terminal.ts';
 const textOf = (lines: readonly string[]): string =>
   withoutWorkflowCommands(lines.map((line) => `${printable(line)}\n`).join(''));
 
+/** The command that checks the log of a review. */
+export const checkCommandOf = ({ command }: Terminal['io'], review: string): string =>
+  review.replace(`${command} review`, `${command} check`).replace(/ --sample-events \d+/, '');
+
 /** Returns the exit code. */
 export async function reviewLogInTerminal(
   { io, print, command }: Terminal,
@@ -30,7 +34,7 @@ export async function reviewLogInTerminal(
     io.err(textOf(saved));
     return 0;
   }
-  const check = command.replace(`${io.command} review`, `${io.command} check`).replace(/ --sample-events \d+/, '');
+  const check = checkCommandOf(io, command);
   print(textOf([...saved, ...logReviewLines(review, { review: command, check }, all === true)]));
   return 0;
 }

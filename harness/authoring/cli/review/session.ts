@@ -25,6 +25,8 @@ export interface ReviewInput {
   readonly warnings: readonly string[];
   /** The recording shows the code as it is now, and its tests passed. Only then are there remedies, and a new lock. */
   readonly isCurrent: boolean;
+  /** The command that checks this recording, if the page should name it. */
+  readonly checkCommand?: string | undefined;
 }
 
 /** A view for the page. */
@@ -35,15 +37,19 @@ const OUTDATED: Offered = {
   note: 'A remedy needs a recording of the code as it is now, with tests that pass.',
 };
 
+const IF_EDITED = '; a diagram has been edited, so reload the page';
+
 export class Session {
   readonly isCurrent: boolean;
   readonly #views: Views;
+  readonly #checkCommand: string | undefined;
   /** By the rounds that lead to them, since a remedy takes long to apply. */
   readonly #afterRounds = new Map<string, Promise<View | Refusal>>();
   #operations: readonly TestedOperation[] | undefined;
   #saved: View;
 
-  constructor({ project, loaded, selects, warnings, isCurrent }: ReviewInput) {
+  constructor({ project, loaded, selects, warnings, isCurrent, checkCommand }: ReviewInput) {
+    this.#checkCommand = checkCommand;
     this.isCurrent = isCurrent;
     this.#views = new Views(project.trace, warnings, selects);
     this.#saved = this.#views.of(project, loaded);
@@ -62,12 +68,16 @@ export class Session {
 
   /** The review as it would be with these choices. It writes nothing. */
   readonly view = async (choices: Choices): Promise<PageView | Refusal> => {
+    if (choices.answers.length === 0 && choices.rounds?.[0] === undefined) await this.#followEdits();
     const view = await this.#apply(choices);
     if ('error' in view) return view;
     const offers = new Map<number, Promise<Offered>>();
     const remediesOf = (at: number): Promise<Offered> => offers.getOrInsertComputed(at, () => this.#offered(view, at));
     const root = projectFolder(view.project.diagrams);
-    return { ...view, sources: { search: this.search, remediesOf, excerptsAt: sourceReader(root) } };
+    return {
+      ...view,
+      sources: { search: this.search, remediesOf, excerptsAt: sourceReader(root), checkCommand: this.#checkCommand },
+    };
   };
 
   /** The recorded operations, or the lines of a log, that have these words. */
@@ -118,6 +128,14 @@ export class Session {
     return locked;
   }
 
+  /** Answers name their arrows by position, so an edited diagram is taken over only while there are none. */
+  async #followEdits(): Promise<void> {
+    const view = (await hasEditedDiagram(this.#saved)) ? await this.#load(this.#saved.project) : this.#saved;
+    if ('error' in view || view === this.#saved) return;
+    this.#saved = view;
+    this.#afterRounds.clear();
+  }
+
   async #apply({ rounds = [], answers }: Choices): Promise<View | Refusal> {
     const base = await this.#after(rounds);
     return 'error' in base ? base : this.#withAnswers(base, answers);
@@ -156,13 +174,21 @@ export class Session {
     const error = loaded.diagnostics.find(({ severity }) => severity === 'error');
     return error === undefined
       ? this.#views.of(project, loaded)
-      : { error: `${error.file}: ${error.message}; ${error.hint}` };
+      : {
+          error: `${error.file}: ${error.message}; ${error.hint}${(await hasEditedDiagram(this.#saved)) ? IF_EDITED : ''}`,
+        };
   }
 
   async #offered({ project, specs }: View, at: number): Promise<Offered> {
     const spec = specs[at];
     return spec !== undefined && this.isCurrent ? offeredFor(project, spec.verdict) : OUTDATED;
   }
+}
+
+async function hasEditedDiagram({ specs, loaded }: View): Promise<boolean> {
+  const files = [...new Set(specs.map(({ diagram }) => diagram.file))];
+  const texts = await Promise.all(files.map((file) => readText(file)));
+  return files.some((file, at) => texts[at] !== loaded.sources.get(file));
 }
 
 async function changesOf({ diagrams }: Project): Promise<FileChange[]> {

@@ -178,12 +178,15 @@ function handleKey({ key, repeat }: KeyboardEvent, target: HTMLElement): boolean
 }
 
 document.addEventListener('input', ({ target }) => {
-  if (target instanceof HTMLInputElement) search(target.value === '' ? undefined : target.value, []);
+  if (target instanceof HTMLInputElement && target.id === 'typed')
+    search(target.value === '' ? undefined : target.value, []);
 });
 
 document.addEventListener('submit', (event) => {
   event.preventDefault();
-  search(required('#typed', HTMLInputElement).value, ['#found button']);
+  const form = event.target as HTMLElement;
+  if (form.id === 'own-phrase') answer(form, { value: required('#phrase', HTMLInputElement).value.trim() });
+  else search(required('#typed', HTMLInputElement).value, ['#found button']);
 });
 
 document.addEventListener('change', ({ target }) => {
