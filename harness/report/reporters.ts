@@ -18,11 +18,11 @@ const masked =
   (input: ReportInput) =>
     render(withStandIns(input, examplesMax, (few) => disclosed(withoutTimelines(few))));
 
-/** Only the HTML report shows timelines without faults, unmatched events and grids, and only the lock has the paths of the tests. */
-function withoutTimelines(input: ReportInput): ReportInput {
+/** Only the HTML report shows timelines, unmatched events and grids, and only the lock has the paths of the tests. */
+function withoutTimelines(input: ReportInput, isKept: (run: InstanceVerdict) => boolean = () => false): ReportInput {
   const strip = (instance: InstanceVerdict): InstanceVerdict => {
     const { timeline, ...rest } = instance;
-    return timeline === undefined || hasFault(instance) ? instance : rest;
+    return timeline === undefined || isKept(instance) ? instance : rest;
   };
   const specs = input.run.specs.map((spec) => ({
     ...spec,
@@ -42,7 +42,7 @@ export const reporters: readonly Reporter[] = [
     render: (input) =>
       renderText(
         withStandIns(input, EXAMPLES_MAX, (few) =>
-          disclosed(withoutTimelines(few), input.text?.hasWholeTexts ?? input.text?.verbose),
+          disclosed(withoutTimelines(few, hasFault), input.text?.hasWholeTexts ?? input.text?.verbose),
         ),
       ),
   },

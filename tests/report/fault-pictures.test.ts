@@ -7,6 +7,7 @@ import { detailOf } from '../../harness/report/html/instance-detail.ts';
 import type { Step } from '../../harness/report/html/model.ts';
 import { specViewsOf } from '../../harness/report/html/spec-view.ts';
 import { caseCount } from '../../harness/testing/index.ts';
+import { rendered } from '../../harness/testing/report/plain-report.ts';
 import { faultLogsOf, LOGGED_ONCE, LOGGED_TWICE, PAYMENT, type FaultStory } from './testing/fault-logs.ts';
 
 const [diagram] = readDocument(PAYMENT, 'flow.mmd').value;
@@ -90,6 +91,22 @@ test.each([
 ] as const)('a request that is sent again during a %s is drawn each time', (kind, rows) => {
   const victim = LOGGED_ONCE.toSpliced(1, 0, 'shop charge');
   expect(rowsOf({ usual: LOGGED_ONCE, victim, kind, node: 'bank', trigger: 1, lastBeforeEnd: 2 })).toEqual(rows);
+});
+
+test('JSON has neither the faults nor the timeline of a run', () => {
+  const victim = ['shop place', 'shop charge', 'shop paid'];
+  const { files } = faultLogsOf({
+    usual: LOGGED_ONCE,
+    victim,
+    kind: 'crash',
+    node: 'bank',
+    trigger: 1,
+    lastBeforeEnd: 2,
+  });
+  const verdict = check(contract, readTraceTexts(files, { contracts: [contract] }).value);
+  const input = { run: judgeRun([verdict]), diagrams: [diagram!], sources: new Map() };
+  expect(rendered('text', input)).toContain('· crash of bank');
+  expect(rendered('json', input)).not.toMatch(/"timeline"|"isFault"/);
 });
 
 test('a send that no receipt answers is drawn as lost', () => {

@@ -8,6 +8,10 @@ import type { InstanceVerdict, OtherLine, SpecVerdict } from '../../../core/verd
 const [RUNS_MAX, LINES_MAX] = [100, 200];
 /** A shorter ID, such as `17`, names a run only behind the name of its field. */
 const DISTINCT_CHARS_MIN = 6;
+const NAME_CHARS_MAX = 40;
+const WORD = /[\p{L}\d]+/gu;
+/** What follows a value that is only the start of a longer one. */
+const GOES_ON = /^(?:[\p{L}\d]|[.:-]\d)/u;
 /** So many lines without an ID may follow a run's last one. */
 const TAIL_LINES_MAX = 20;
 
@@ -52,11 +56,24 @@ function idFinder(runs: readonly InstanceVerdict[], { runId }: LineFacts): (text
   const ids = new Set(runs.flatMap((run) => idOf(run) ?? []));
   const names = [...new Set(runs.flatMap(({ key }) => Object.keys(key))), runId.chosen?.name ?? []].flat();
   const words = names.flatMap((name) => partsOfName(name).slice(0, 1));
-  const anyOf = (texts: Iterable<string>): string => [...texts].map((text) => RegExp.escape(text)).join('|') || '(?!)';
-  const distinct = ids.values().filter(({ length }) => length >= DISTINCT_CHARS_MIN);
-  const named = String.raw`(?<=\b(?:${anyOf(words)})(?:[_.]?id)?[^\w\n]{1,4})(?:${anyOf(ids)})`;
-  const pattern = new RegExp(String.raw`(?<![\p{L}\d])(?:${anyOf(distinct)}|${named})(?![\p{L}\d]|[.:-]\d)`, 'iu');
-  return (text) => pattern.exec(text)?.[0];
+  const name = new RegExp(
+    String.raw`\b(?:${words.map((one) => RegExp.escape(one)).join('|')})(?:[_.]?id)?\W{1,4}$`,
+    'i',
+  );
+  const lengths = [...new Set(ids.values().map(({ length }) => length))];
+  const isIdAt = (text: string, start: number, end: number): boolean =>
+    ids.has(text.slice(start, end)) &&
+    !GOES_ON.test(text.slice(end, end + 2)) &&
+    (end - start >= DISTINCT_CHARS_MIN || name.test(text.slice(Math.max(0, start - NAME_CHARS_MAX), start)));
+  return (text) =>
+    text
+      .matchAll(WORD)
+      .flatMap(({ index }) =>
+        lengths
+          .filter((length) => isIdAt(text, index, index + length))
+          .map((length) => text.slice(index, index + length)),
+      )
+      .find(Boolean);
 }
 
 /** The lines with its ID, and those without any that its files have while it lasts. */
