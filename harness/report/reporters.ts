@@ -6,6 +6,7 @@ import { renderSarif } from './ci/sarif.ts';
 import { renderHtml } from './html/document.ts';
 import { renderJson } from './ci/json.ts';
 import { DETAILED_MAX, EXAMPLES_MAX, withOutlines, withStandIns } from './failures/repeated-runs.ts';
+import { hasFault } from './failures/whole-run.ts';
 import { drawPicture, drawPictures } from './sequence/picture.ts';
 import { renderText } from './text/report.ts';
 import type { Reporter, ReportInput } from './types.ts';
@@ -18,10 +19,10 @@ const masked =
     render(withStandIns(input, examplesMax, (few) => disclosed(withoutTimelines(few))));
 
 /** Only the HTML report shows timelines, unmatched events and grids, and only the lock has the paths of the tests. */
-function withoutTimelines(input: ReportInput): ReportInput {
+function withoutTimelines(input: ReportInput, isKept: (run: InstanceVerdict) => boolean = () => false): ReportInput {
   const strip = (instance: InstanceVerdict): InstanceVerdict => {
     const { timeline, ...rest } = instance;
-    return timeline === undefined ? instance : rest;
+    return timeline === undefined || isKept(instance) ? instance : rest;
   };
   const specs = input.run.specs.map((spec) => ({
     ...spec,
@@ -41,7 +42,7 @@ export const reporters: readonly Reporter[] = [
     render: (input) =>
       renderText(
         withStandIns(input, EXAMPLES_MAX, (few) =>
-          disclosed(withoutTimelines(few), input.text?.hasWholeTexts ?? input.text?.verbose),
+          disclosed(withoutTimelines(few, hasFault), input.text?.hasWholeTexts ?? input.text?.verbose),
         ),
       ),
   },

@@ -34,7 +34,9 @@ export async function failureLines(
     ...faultLinesOf(smallest),
     ...[diagram.verdict.readBack ?? []].flat().map(readCountsText),
     ...(crash === undefined ? [] : [`${crash}, so look at the end of its log`]),
-    ...(repeating === smallest ? [] : [`a larger one that always fails: ${context.replayOf(repeating)}`]),
+    ...(repeating === smallest
+      ? []
+      : [`a larger one failed in all ${repeating.plays?.total} plays: ${context.replayOf(repeating)}`]),
     ...(await logLines(smallest, diagram.verdict, context)),
   ];
 }
