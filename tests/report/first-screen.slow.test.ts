@@ -2,6 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
+import { readRecordOf } from '../../harness/core/trace/index.ts';
 import type { GridCell, RunGrid } from '../../harness/report/types.ts';
 import { checked, rendered } from '../../harness/testing/report/plain-report.ts';
 import { faultLogsOf, LOGGED_ONCE, PAYMENT, type FaultStory } from './testing/fault-logs.ts';
@@ -119,6 +120,25 @@ inBrowser('a report', (tab) => {
       );
     },
   );
+
+  test('of a lost write draws the read below the answer that confirmed it', async () => {
+    const run = 'r100001482';
+    const lineOf = (from: string, to: string, label: string): string => JSON.stringify({ from, to, label, id: run });
+    const { text } = readRecordOf({
+      ...{ nodes: { Store: ['store'] }, usualArrows: ['stored'], isEventual: false },
+      clients: [{ run, exit: '0', ms: 0 }],
+      reads: [{ run, member: 'store', ms: 900, copies: 0 }],
+    });
+    const files = [
+      tab.write('store.log', lineOf('Client', 'Store', 'put'), lineOf('Store', 'Client', 'stored')),
+      tab.write('reads.json', text),
+    ];
+    const diagram = tab.write('put.mmd', 'sequenceDiagram', 'Client->>Store: put', 'Store-->>Client: stored');
+    await tab.open(await tab.report('check', diagram, ...files.map((file) => `--trace=${file}`)));
+    expect((await tab.arrows()).map(({ name }) => name)).toEqual(['put', 'stored', 'read', 'not']);
+    expect((await texts('[data-slot=actual] .arrow')).at(-1)).toContain('not found');
+    expect(await tab.page.locator('body').innerText()).toContain(`a confirmed write was lost: ${run} was confirmed`);
+  });
 
   test('of a grid names the faults that were left out, and copies the replay that failed each time', async () => {
     await openGrid({

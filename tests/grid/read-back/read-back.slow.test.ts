@@ -66,10 +66,16 @@ together('a write that is only in memory is lost in a crash, and the kept files 
   }),
 );
 
-together('with logs, it is lost too', async () => {
-  const store = { env: 'MODE=memory LOG=1', read: GET, trace: 'logs' } as const;
-  expect(await replay(store, 'clients=1/crash:store@stored=300')).toEqual(result(1, /a confirmed write was lost/));
-});
+together('with logs, it is lost too, and a saved result of that does not pass', () =>
+  withStore({ env: 'MODE=memory LOG=1', read: GET, trace: 'logs' }, async (run, folder) => {
+    const lost = result(1, /a confirmed write was lost/);
+    expect(await run(...GRID, '--replay', 'clients=1/crash:store@stored=300')).toEqual(lost);
+    const [kept = ''] = globSync(join(folder, '.asdrawn/grid/*'));
+    const saved = join(folder, 'result.json');
+    expect(await run('check', join(folder, 'put.mmd'), '--trace', kept, '--save-result', saved)).toEqual(lost);
+    expect(await run('merge', saved)).toEqual(result(3, /which a result does not keep/));
+  }),
+);
 
 together('a store that keeps its writes passes, although a crash stops a run', async () => {
   const played = await replay({ read: GET }, 'clients=1/crash:store@put:before=300');
