@@ -59,6 +59,7 @@ together('a write that is only in memory is lost in a crash, and the kept files 
     const played = await run(...GRID, '--replay', CRASH, '--html', join(folder, 'report.html'));
     expect(played).toEqual(result(1, lost));
     expect(played[1]).toMatch(/runs read back: \d confirmed, \d unknown, [12] lost, 0 stale, 0 doubled/);
+    expect(played[1]).toMatch(/· crash of store[^]*✗ Store → Client +not found/);
     expect(played[1]).not.toContain('accept:');
     expect(readFileSync(join(folder, 'report.html'), 'utf8')).toContain('not found');
     const [kept = ''] = globSync(join(folder, '.asdrawn/grid/*'));

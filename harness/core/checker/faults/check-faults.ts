@@ -49,6 +49,7 @@ export function findingsUnderFaults({ trace, faults, attempts, found }: UnderFau
   // A fault between clients has started the only run, so no event can be in another.
   const unplaced = runs.length === 1 && isBetweenClients(faults) ? [] : eventsWithoutRun(first);
   const record = {
+    reads: trace.reads,
     outages: outagesIn(trace.events, scenario),
     lost: trace.events.filter(({ event }) => event.kind === 'lost'),
   };

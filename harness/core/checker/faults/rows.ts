@@ -1,6 +1,12 @@
 /** The picture of a run under a fault: every send, and the faults among them. */
 import { pick } from '../../base/collections/index.ts';
-import { placeInFaultRecord, type FaultEvent, type FaultFacts, type SourcedEvent } from '../../trace/index.ts';
+import {
+  placeInFaultRecord,
+  type FaultEvent,
+  type FaultFacts,
+  type SourcedEvent,
+  type Trace,
+} from '../../trace/index.ts';
 import type { Excerpt, Violation } from '../../verdict/index.ts';
 import { isQuoted, quote } from '../violations/excerpt.ts';
 import { placeOf } from './attempts.ts';
@@ -20,6 +26,7 @@ export interface Disturbances {
   readonly outages: readonly Outage[];
   /** The sends that have no receipt. */
   readonly lost: readonly SourcedEvent[];
+  readonly reads: Trace['reads'];
 }
 
 /** A message that an outage has kept waiting is received so soon after its end. */
@@ -36,11 +43,12 @@ const sendRowOf = ({ sourced, arrow }: Sent, violation: Violation | undefined, f
 export function timelineOf(
   run: FaultRun,
   violation: Violation | undefined,
-  { outages, lost }: Disturbances,
+  { outages, lost, reads }: Disturbances,
   scenario: Scenario,
 ): Excerpt[] {
   const { faults } = scenario;
-  if (isCalm(run) && violation === undefined) return sendRowsOf(run, violation, faults);
+  const failedRead = reads?.reads.find((read) => read.run === run.client?.run && read.copies !== 1);
+  if (isCalm(run) && (violation ?? failedRead) === undefined) return sendRowsOf(run, violation, faults);
   // The last client starts once the system has recovered.
   const latest = run.client?.turn === 'after' ? Number(run.sends[0]?.sourced.event.seq) - AFTER_END : Infinity;
   const met = outages.map((one) => ({ ...one, start: Math.min(one.start, latest), end: Math.min(one.end, latest) }));
