@@ -8,7 +8,7 @@ const GRAMMAR = `a above across after again against ago all almost along already
   few for from further had has have here how however if in inside instead into is it its itself just later least less many may
   maybe me might more most much must my near neither never nor not nothing now of off often on once only onto or other
   otherwise our out outside over own per perhaps please rather same several shall should since so some something soon still
-  such than that the their them then there therefore these they this those though through to together too toward twice under
+  such sure than that the their them then there therefore these they this those though through to together too toward twice under
   unless until up upon us very via was we well were what when where whether which while who why will with within without would
   yet you your zero one two three four five six seven eight nine ten first second third half`;
 
@@ -61,7 +61,7 @@ const NOUNS = `account acknowledgement action activity adapter address administr
   garbage gate gateway generation generator graph ground group guard head header health heap hello history home hook hop host
   hour identifier identity image inbox info information initialization input instance instruction integer integration
   integrity interface interval inventory invitation invocation invoice item iteration job journal key kind label lane language
-  latency layer ledger length letter level library line location loop loss machine mail mailbox maintenance majority margin
+  latency layer ledger length letter level library licence license line location loop loss machine mail mailbox maintenance majority margin
   master maximum max mechanism media member membership memory menu message method metric migration millisecond min minimum
   minute mismatch mode model module month name negotiation network node nonce notice notification null number object offset
   operation operator option origin orphan outage outbox outcome output overflow owner package packet page pair parameter parcel
