@@ -7,4 +7,5 @@ export { arrowsOfEvents, arrowsSeen, matchEvents } from './event-arrows.ts';
 export { contractOfCluster, prepareTrace } from './prepare-trace.ts';
 /** @internal */
 export { hasInnerLines } from './log-lines/wordings.ts';
+/** @internal */
 export { withRunLines } from './log-lines/run-lines.ts';

@@ -74,7 +74,7 @@ const NOUNS = `account acknowledgement action activity adapter address administr
   service session setting settlement setup shard shell shipment shop shutdown side signature site size slave slot snapshot
   socket source space span spec speed stack standby startup state statement statistics stats status stock storage strategy street
   string structure stub subject submission subscription success suffix sum summary supervisor symbol syntax system table tail
-  target task tax template tenant term termination text thing thread threshold ticket time timer title token tool top topic total
+  target task team tax template tenant term termination text thing thread threshold ticket time timer title token tool top topic total
   trail traffic transaction transition transport tree tunnel type unit usage user validation value variable vault vector vendor
   verification version violation volume voucher wallet warehouse way web week weight widget window wire word world year zone`;
 
