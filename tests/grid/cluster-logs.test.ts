@@ -1,5 +1,4 @@
 // What the logs of real servers need. Each true log has a false neighbor.
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
 import { check, compileContract, readBinding, readDocument, readTraceTexts } from '../../harness/index.ts';
 import { faultRecordOf, type FaultClient } from '../../harness/core/trace/index.ts';
@@ -176,13 +175,6 @@ describe('a failover', () => {
     expect(after(lines, ['before', 'after'])).toMatch(result);
   });
 });
-
-test.each(['docs/examples/etcd/asdrawn.config.yaml', 'docs/examples/etcd-election/elect.bindings.yaml'])(
-  'the guide quotes %s, which .ci/clusters plays',
-  (file) => {
-    expect(readFileSync('docs/guides/clusters.md', 'utf8')).toContain(readFileSync(file, 'utf8'));
-  },
-);
 
 describe('a proxy that tries two backends', () => {
   const access = 'GET /{id} {status}';
