@@ -35,11 +35,9 @@ function isNeutral({ find, target }: Step, { templates, lines }: Statement, { co
   const isAlarmed = alarmFinder(target.meaning);
   const isPlain = templates.every(({ example: { record, tokens }, slots }) => {
     const found = find(record.text);
-    const known = new Set([
-      ...wordsBeside(target.text, found?.form, contract),
-      ...partsOfName(slots.map((at) => tokens[at]?.text).join()),
-    ]);
-    return found !== undefined && unusualWordIn(record.text, found, known) === undefined;
+    const drawn = wordsBeside(target.text, found?.form, contract);
+    const values = new Set(partsOfName(slots.map((at) => tokens[at]?.text).join()));
+    return found !== undefined && unusualWordIn(record.text, found, drawn, values) === undefined;
   });
   return isPlain && !lines.some(({ record }) => isAlarmed(record, find(record.text)) !== undefined);
 }

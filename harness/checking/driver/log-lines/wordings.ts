@@ -78,7 +78,8 @@ export function unusualGuesses({ messages, runId }: LineFacts, contract: Contrac
         const word = unusualWordIn(
           example.text,
           at,
-          new Set([...wordsBeside(lines.text, form, contract), ...partsOfName(runId.chosen?.name ?? '')]),
+          wordsBeside(lines.text, form, contract),
+          new Set(partsOfName(runId.chosen?.name ?? '')),
         );
         if (word === undefined) return [];
         const text = `${named(lines.text)} stands only beside ${shownWord(word, example, contract)}, so its lines may mean something else: ${linesLike(count, example, contract)}`;

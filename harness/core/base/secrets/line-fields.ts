@@ -49,28 +49,36 @@ export const replaceLineSecrets = (line: string, replace: (secret: string) => st
 
 /** `isDrawn` says whether a diagram has a text such as `token=fresh`, whose value is then a name. */
 export const secretRanges = (line: string, isDrawn?: (text: string) => boolean): Range[] => [
-  ...ignoringColours(line, (plain) =>
-    fieldsIn(plain, (field) => isSecret(field) && isDrawn?.(plain.slice(field.start, field.end)) !== true).map(
-      ({ range }) => range,
-    ),
-  ),
+  ...ignoringColours(line, (plain) => {
+    const isSecret = ({ value, start, end }: Field): boolean =>
+      value !== '' && !isHashed(value) && isDrawn?.(plain.slice(start, end)) !== true;
+    return fieldsIn(plain, isSecret, hasSecretName).map(({ range }) => range);
+  }),
   ...patternRanges(line, isDrawn),
   ...customRanges(line),
 ];
 
-const isSecret = ({ name, value, mayBeProse }: Field): boolean =>
-  value !== '' &&
-  !isHashed(value) &&
-  (isCustomSecretName(name) || (isSecretName(name) && (!mayBeProse || CREDENTIAL.test(name))));
+const hasSecretName = ({ name, mayBeProse }: FieldName): boolean =>
+  isCustomSecretName(name) || (isSecretName(name) && (!mayBeProse || CREDENTIAL.test(name)));
 
-/** The chosen fields. The value of any other is searched for further fields. */
-export function fieldsIn(line: string, isChosen: (field: Field) => boolean): Field[] {
+type FieldName = Pick<Field, 'name' | 'start' | 'mayBeProse'>;
+
+/**
+ * The chosen fields. The value of any other is searched for further fields. A value that is not closed takes the rest
+ * of the line, so `mayBeChosen` spares reading that for each name.
+ */
+export function fieldsIn(
+  line: string,
+  isChosen: (field: Field) => boolean,
+  mayBeChosen: (name: FieldName) => boolean = () => true,
+): Field[] {
   const fields: Field[] = [];
   for (let pair = matchAt(PAIR, line, 0); pair !== null; pair = PAIR.exec(line)) {
     const { 1: name = '', 2: quote, 3: separator = '', index: start } = pair;
+    const mayBeProse = quote === undefined && /^:\s/.test(separator);
+    if (!mayBeChosen({ name, start, mayBeProse })) continue;
     const range = valueAt(line, PAIR.lastIndex, quote === undefined ? QUOTED : QUOTED_IN_JSON);
     const quoteLength = range[0] - PAIR.lastIndex;
-    const mayBeProse = quote === undefined && /^:\s/.test(separator);
     const field = { name, start, value: line.slice(...range), range, end: range[1] + quoteLength, mayBeProse };
     if (!isChosen(field)) continue;
     fields.push(field);

@@ -1,4 +1,5 @@
 /** Matches the content of an event (label, request and conditions), regardless of its participants and order. */
+import { memoize } from '../../base/collections/index.ts';
 import {
   foldLabel,
   foldValueName,
@@ -97,10 +98,12 @@ function textTest(match: Matcher): ContentTest {
     const fit = fitOf(event);
     if (fit === null || fit.rank < rankMin) return null;
     if (fit.rank >= IN_FULL + Number(event.span === undefined)) return fit.values;
-    others ??= rivals.map((rival) => labelFit({ ...matcherOf(rival), asDrawn: { rivals: [] } }));
+    others ??= rivals.map(rivalFit);
     return others.some((other) => (other(event)?.rank ?? 0) > fit.rank) ? null : fit.values;
   };
 }
+
+const rivalFit = memoize((text) => labelFit({ ...matcherOf(text), asDrawn: { rivals: [] } }));
 
 const BY_SPACED_NAME: Fit = { rank: IN_FULL, values: NO_VALUES };
 

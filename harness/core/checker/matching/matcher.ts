@@ -2,6 +2,7 @@ import { foldName, type Contract, type ContractMessage, type ExpressionScope } f
 import type { Trace, SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { BoundedMap } from '../base/bounded-map.ts';
 import { oneWayMessages, unansweredCalls } from './call-pairs.ts';
+import { candidateIndex } from './candidate-index.ts';
 import {
   callsRepliedTo,
   compileMessage,
@@ -86,6 +87,12 @@ interface Remembered {
   isAnswered: boolean;
 }
 
+/** The messages between two participants. */
+interface Route {
+  readonly all: readonly CompiledMessage[];
+  readonly possibleFor: (event: TraceEvent) => readonly CompiledMessage[];
+}
+
 interface EnclosingCall {
   readonly label: CallMatch;
   /** Null if the call was inferred from open calls. */
@@ -133,7 +140,7 @@ const compiledParts = perContract((contract) => ({
   partly: partlyAnswered(contract),
   oneWay: oneWayMessages(contract),
   /** Caches the messages for each pair of traced names. */
-  byEnds: new Map<string, Map<string, readonly CompiledMessage[]>>(),
+  byEnds: new Map<string, Map<string, Route>>(),
   folded: new Map<string, string>(),
 }));
 
@@ -168,10 +175,10 @@ export class TraceMatcher {
   }
 
   label(event: TraceEvent): MatchResult {
-    const possible = this.#withEnds(event.from, event.to);
-    const alone = possible.length === 0 ? this.#outside(event) : this.#matchAmong(possible, event);
+    const { all, possibleFor } = this.#withEnds(event.from, event.to);
+    const alone = all.length === 0 ? this.#outside(event) : this.#matchAmong(possibleFor(event), event);
     this.#closed = null;
-    const label = event.kind === 'reply' && event.replyTo === undefined ? this.#pair(possible, event, alone) : alone;
+    const label = event.kind === 'reply' && event.replyTo === undefined ? this.#pair(all, event, alone) : alone;
     this.#remember(event, label);
     this.#matchedEvent++;
     const answers = this.#answeredBy(event, label);
@@ -223,7 +230,8 @@ export class TraceMatcher {
   /** The messages that match the event in isolation, ignoring its call, its causes and earlier hops. */
   candidates(event: TraceEvent): readonly Candidate[] {
     const inScope = this.#isInScope(event);
-    return this.#withEnds(event.from, event.to).flatMap((compiled): Candidate[] => {
+    const { possibleFor } = this.#withEnds(event.from, event.to);
+    return possibleFor(event).flatMap((compiled): Candidate[] => {
       const { message } = compiled;
       if (!inScope && !this.#compiled.standing.has(message.index)) return [];
       const captures = this.#matchByItself(compiled, event);
@@ -278,17 +286,17 @@ export class TraceMatcher {
     return folded;
   }
 
-  #withEnds(from: string, to: string): readonly CompiledMessage[] {
+  #withEnds(from: string, to: string): Route {
     let byTo = this.#compiled.byEnds.get(from);
-    if (byTo === undefined) this.#compiled.byEnds.set(from, (byTo = new Map<string, readonly CompiledMessage[]>()));
+    if (byTo === undefined) this.#compiled.byEnds.set(from, (byTo = new Map<string, Route>()));
     let found = byTo.get(to);
     if (found !== undefined) return found;
     const [sender, receiver] = [this.#fold(from), this.#fold(to)];
-    found = this.#compiled.messages.filter(
+    const all = this.#compiled.messages.filter(
       (compiled) =>
         this.#mayBe(this.#sendersOf(compiled), sender) && this.#mayBe(this.#selectorsOf(compiled.message.to), receiver),
     );
-    byTo.set(to, found);
+    byTo.set(to, (found = { all, possibleFor: candidateIndex(all) }));
     return found;
   }
 

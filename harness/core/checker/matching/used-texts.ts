@@ -6,6 +6,7 @@ import { foldValueName, plainLabel, type Contract, type ContractMessage, type Ma
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { hasDrawnArguments, nameOfLabel } from './arguments.ts';
 import { contentOf, type ContentTest } from './content.ts';
+import { labelIndex } from './label-index.ts';
 import { lifelinesNamed } from './named-lifelines.ts';
 import { perContract } from './per-contract.ts';
 import { acceptsAnyText, hasOwnText, replyTextOf } from './reply-texts.ts';
@@ -40,7 +41,7 @@ export function textsUsedBy(contract: Contract, event: TraceEvent): readonly (re
   const [senders, receivers] = [lifelinesNamed(contract, event.from), lifelinesNamed(contract, event.to)];
   const isOnRoute = ({ message: { from, to } }: TextTests): boolean =>
     senders.includes(from ?? -1) && receivers.includes(to ?? -1);
-  return textTestsOf(contract)
+  return indexOf(contract)(event)
     .filter(isOnRoute)
     .flatMap(({ message: { index }, verbatim, hasName }): (readonly [number, Use])[] => {
       const alike = alikeOf(contract)[index] ?? [];
@@ -72,6 +73,8 @@ function variantOf(contract: Contract, uses: readonly (Use | undefined)[]): Cont
 const variantsOf = perContract(() => new Map<string, Contract>());
 
 const textTestsOf = perContract(({ messages }) => messages.flatMap(testsOf));
+
+const indexOf = perContract((contract) => labelIndex(textTestsOf(contract), ({ message }) => message.match));
 
 function testsOf(message: ContractMessage): readonly TextTests[] {
   const { match } = message;

@@ -22,6 +22,11 @@ export const valueMark = (field: string): string => VALUE_PREFIX + field;
 /** The condition, in CEL, that an event's values allow this message. */
 export const allowsMessage = (message: number): string => `${MESSAGES_MARK}.contains(",${message},")`;
 
+/** The message that such a condition asks for, as it stands in the mark. */
+export const messageAskedBy = (condition = ''): string | undefined => ASKS_FOR_MESSAGE.exec(condition)?.[1];
+
+const ASKS_FOR_MESSAGE = new RegExp(String.raw`^${MESSAGES_MARK}\.contains\(",(\d+),"\)$`, 'u');
+
 export const isMark = (attribute: string): boolean => attribute.startsWith(PREFIX);
 
 /** Whether an attribute is the copy of a drawn field. */

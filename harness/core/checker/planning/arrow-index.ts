@@ -1,5 +1,6 @@
 import { messagesIn, type Contract, type ContractMessage, type Matcher } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
+import { candidateIndex } from '../matching/candidate-index.ts';
 import { contentOf, messageContentOf, type ContentTest } from '../matching/content.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { statusFits } from '../matching/status.ts';
@@ -14,13 +15,13 @@ export class ArrowIndex {
   readonly contract: Contract;
   /** The messages that can occur, in diagram order. */
   readonly messages: readonly ContractMessage[];
-  readonly #requests: readonly { readonly message: ContractMessage; readonly content: ContentTest }[];
+  readonly #requestsFor: (event: TraceEvent) => readonly { message: ContractMessage; content: ContentTest }[];
 
   constructor(contract: Contract) {
     this.contract = contract;
     const indexes = [...messagesIn(contract.term), ...contract.standing.map(({ message }) => message)];
     this.messages = indexes.flatMap((index) => contract.messages[index] ?? []);
-    this.#requests = this.messages.flatMap((message) => {
+    const requests = this.messages.flatMap((message): { message: ContractMessage; content: ContentTest }[] => {
       const { kind, match } = message;
       if (kind !== 'reply') return [{ message, content: contentOf(match) }];
       if (match.orMessage !== undefined) return [{ message, content: messageContentOf(match) }];
@@ -33,6 +34,7 @@ export class ArrowIndex {
         },
       ];
     });
+    this.#requestsFor = candidateIndex(requests);
   }
 
   lifelinesNamed(name: string): readonly number[] {
@@ -44,7 +46,7 @@ export class ArrowIndex {
     const senders = from === null ? null : this.lifelinesNamed(from);
     const receivers = to === null ? null : this.lifelinesNamed(to);
     const found: ContractMessage[] = [];
-    for (const { message, content } of this.#requests)
+    for (const { message, content } of this.#requestsFor(event))
       if (
         (isAmong(message.from, senders) || message.match.via !== undefined) &&
         isAmong(message.to, receivers) &&

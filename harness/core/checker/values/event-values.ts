@@ -75,6 +75,20 @@ function withoutOtherSpellings(calls: readonly [number, DrawnCall][], type: stri
     : calls;
 }
 
+/** The drawn calls by each folded name that their events may have. */
+function callsByType(
+  calls: ReadonlyMap<number, DrawnCall>,
+  { messages }: Contract,
+): Map<string, [number, DrawnCall][]> {
+  const byType = new Map<string, [number, DrawnCall][]>();
+  for (const [message, call] of calls) {
+    const { type, label = type, isOperation } = call;
+    const types = isOperation === true ? [] : [type, label, stemOf({ ...messages[message]?.match }) ?? type];
+    for (const name of new Set(types.map(foldValueName))) byType.getOrInsert(name, []).push([message, call]);
+  }
+  return byType;
+}
+
 /** The fields that a contract names. */
 export const fieldsOf = perContract((contract) => new Fields(drawnValuesOf(contract).fields));
 
@@ -83,6 +97,7 @@ export class ValueReader {
   readonly fields: Fields;
   readonly #contract: Contract;
   readonly #calls: ReadonlyMap<number, DrawnCall>;
+  readonly #byType: ReturnType<typeof callsByType>;
   readonly #hasField: (message: number, field: string) => boolean;
   readonly #matcher: TraceMatcher;
   readonly #only: ReturnType<typeof testOf>;
@@ -101,6 +116,7 @@ export class ValueReader {
     this.fields = fieldsOf(drawn);
     this.#contract = contract;
     this.#calls = drawnValuesOf(drawn).calls;
+    this.#byType = callsByType(this.#calls, contract);
     this.#hasField = hasField;
     this.#matcher = new TraceMatcher(contract, { hasParents: false });
     this.#only = testOf(contract.only);
@@ -187,9 +203,7 @@ export class ValueReader {
 
   /** A reply in prose takes any text, so it is a candidate only for an event that names no arrow. */
   #findRoute(event: TraceEvent, type: string): Route {
-    const alike = [...this.#calls].filter(
-      ([message, call]) => this.#hasType(message, call, type) && this.#isOnRoute(message, event),
-    );
+    const alike = (this.#byType.get(foldValueName(type)) ?? []).filter(([message]) => this.#isOnRoute(message, event));
     const byType = withoutOtherSpellings(alike, type).map(([message]) => message);
     const matching = (kind: TraceEvent['kind']): number[] =>
       this.#matcher
@@ -211,11 +225,6 @@ export class ValueReader {
 
   #mayBeProse(message: number): boolean {
     return !this.#calls.has(message) || this.mayHaveRemark(message);
-  }
-
-  #hasType(message: number, { type, label = type, isOperation }: DrawnCall, own: string): boolean {
-    const types = [type, label, stemOf({ ...this.#contract.messages[message]?.match }) ?? type];
-    return isOperation !== true && types.map(foldValueName).includes(foldValueName(own));
   }
 
   #isOnRoute(message: number, event: TraceEvent): boolean {

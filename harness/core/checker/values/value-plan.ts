@@ -118,12 +118,17 @@ function withoutStatus(guard: Guard, { guards = [] }: Contract, { fragments }: V
 export const keepsRuns = (contract: Contract, rules: ValueRules): boolean =>
   contract.valueSettings?.isOfOperations === true || keepsKey(contract, rules);
 
-/** Whether the contract has a key of its own. One that was guessed from a `{name}` among the arguments is replaced. */
+/**
+ * Whether the contract has a key of its own. One that was guessed from a `{name}` is replaced, if that stands among the
+ * arguments, or only in labels that are matched by their fields, as in `stop pod-xxx (jobId)`.
+ */
 export function keepsKey(contract: Contract, { calls }: ValueRules): boolean {
   const { key, instance, binding } = contract;
   const drawn = calls.length === 0 ? [] : [...drawnValuesOf(contract).calls.values()].flatMap((call) => call.arguments);
   const isArgument = (name: string): boolean => drawn.some((one) => one.kind === 'name' && one.name === name);
-  return instance !== undefined || key.some((name) => binding !== null || !isArgument(name));
+  const byFields = new Set(calls.filter(([, call]) => call.isOperation !== true).map(([index]) => index));
+  const isCaptured = contract.messages.some(({ keyed, index, entry }) => keyed && !byFields.has(entry?.of ?? index));
+  return instance !== undefined || key.some((name) => binding !== null || (isCaptured && !isArgument(name)));
 }
 
 function keyOf(contract: Contract, rules: ValueRules, { runsBy }: ValuePlan): Partial<Contract> {

@@ -21,10 +21,12 @@ const ARROW_FORM = /^(.+?)\s(-->>?|->>?|-x|-\))\s+([^:]+?)\s*(?::\s*(.*))?$/su;
 export class Addresses {
   readonly #drawing: Drawing;
   readonly #labels: readonly string[];
+  readonly #byLabel: ReadonlyMap<string | undefined, readonly Arrow[]>;
 
   constructor(drawing: Drawing) {
     this.#drawing = drawing;
     this.#labels = drawing.arrows.map((arrow) => foldLabel(arrow.text));
+    this.#byLabel = Map.groupBy(drawing.arrows, ({ index }) => this.#labels[index]);
   }
 
   /** Null if nothing matches. */
@@ -35,13 +37,8 @@ export class Addresses {
   /** Tries the full label, then `From -> To`, then the label's first words. */
   #byText(address: string): Addressed | null {
     const folded = foldLabel(address);
-    const exact = this.#where(({ index }) => this.#labels[index] === folded);
-    if (exact.length > 0) return { arrows: exact, rank: 5 };
     const form = ARROW_FORM.exec(address.trim());
-    const byArrow = form === null ? null : this.#byArrow(form);
-    if (byArrow !== null) return byArrow;
-    const prefix = this.#where(({ index }) => beginsAtWord(this.#labels[index] ?? '', folded));
-    return prefix.length > 0 ? { arrows: prefix, rank: 3 } : null;
+    return ranked(5, this.#labelled(folded)) ?? (form && this.#byArrow(form)) ?? ranked(3, this.#startingWith(folded));
   }
 
   /** `2nd write` selects one of the arrows of `write`, wherever the diagram is in its file. */
@@ -54,25 +51,33 @@ export class Addresses {
   /** `line 15` selects one of several arrows that have the same participants and label. */
   #byLine(address: string): Addressed | null {
     const line = Number(/^line (\d+)$/i.exec(address.trim())?.[1]);
-    const arrows = this.#where(({ at }) => at.line === line);
-    return arrows.length > 0 ? { arrows, rank: 7 } : null;
+    return ranked(
+      7,
+      this.#where(({ at }) => at.line === line),
+    );
   }
 
   #byArrow([, from = '', shaft = '', to = '', text]: RegExpExecArray): Addressed | null {
     const line = shaft.startsWith('--') ? 'dashed' : 'solid';
-    const between = this.#where(
-      (arrow) => arrow.line === line && this.#isCalled(arrow.from, from) && this.#isCalled(arrow.to, to),
-    );
-    if (text === undefined || text === '') return between.length > 0 ? { arrows: between, rank: 1 } : null;
+    const isBetween = (arrow: Arrow): boolean =>
+      arrow.line === line && this.#isCalled(arrow.from, from) && this.#isCalled(arrow.to, to);
+    if (text === undefined || text === '') return ranked(1, this.#where(isBetween));
     const folded = foldLabel(text);
-    const exact = between.filter((index) => this.#labels[index] === folded);
-    if (exact.length > 0) return { arrows: exact, rank: 6 };
-    const prefix = between.filter((index) => beginsAtWord(this.#labels[index] ?? '', folded));
-    return prefix.length > 0 ? { arrows: prefix, rank: 4 } : null;
+    return (
+      ranked(6, this.#labelled(folded).filter(isBetween)) ?? ranked(4, this.#startingWith(folded).filter(isBetween))
+    );
   }
 
-  #where(test: (arrow: Arrow) => boolean): number[] {
-    return this.#drawing.arrows.filter(test).map(({ index }) => index);
+  #where(test: (arrow: Arrow) => boolean): readonly Arrow[] {
+    return this.#drawing.arrows.filter(test);
+  }
+
+  #labelled(folded: string): readonly Arrow[] {
+    return this.#byLabel.get(folded) ?? [];
+  }
+
+  #startingWith(folded: string): readonly Arrow[] {
+    return this.#where(({ index }) => beginsAtWord(this.#labels[index] ?? '', folded));
   }
 
   #isCalled(lifeline: number | null, name: string): boolean {
@@ -95,8 +100,14 @@ export class Addresses {
   }
 }
 
+const ranked = (rank: number, arrows: readonly Arrow[]): Addressed | null =>
+  arrows.length > 0 ? { arrows: arrows.map(({ index }) => index), rank } : null;
+
+const known = new WeakMap<Diagram, Addresses>();
+
 /** Looks up the arrows of a diagram by the keys of a binding. */
-export const addressesOf = (diagram: Diagram): Addresses => new Addresses(drawingOf(diagram));
+export const addressesOf = (diagram: Diagram): Addresses =>
+  known.getOrInsertComputed(diagram, () => new Addresses(drawingOf(diagram)));
 
 const printEnds = ({ from, to, line }: Arrow, lifelines: readonly Lifeline[]): string =>
   `${nameOf(from, lifelines)} ${line === 'dashed' ? '-->' : '->'} ${nameOf(to, lifelines)}`;

@@ -18,8 +18,13 @@ interface ScenarioStart {
   readonly isBlock: boolean;
 }
 
+const knownStarts = new WeakMap<Diagram, readonly ScenarioStart[]>();
+
 /** Every top-level arrow and block. */
-function scenarioStarts(diagram: Diagram): ScenarioStart[] {
+const scenarioStarts = (diagram: Diagram): readonly ScenarioStart[] =>
+  knownStarts.getOrInsertComputed(diagram, findStarts);
+
+function findStarts(diagram: Diagram): ScenarioStart[] {
   return diagram.items.flatMap((one, item) => {
     const [message] = contentOf(diagram, [one]).messages;
     const fragment = 'fragment' in one ? diagram.fragments[one.fragment] : undefined;

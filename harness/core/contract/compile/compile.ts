@@ -33,7 +33,7 @@ import { notesOf } from './notes.ts';
 import { outdatedEntries } from './outdated-entries.ts';
 import { connectionsOf } from './participants.ts';
 import { inlinedReferences, unresolvedReferences } from './references.ts';
-import { refuseDepth } from './refusals.ts';
+import { refuseDepth, refuseLength } from './refusals.ts';
 import { checkedArrows, forbiddenEvents, standingMessages, switches, exclusiveRules, withinRules } from './rules.ts';
 import { sharedPlaceholders } from './shared-placeholders.ts';
 import { sourcesOf, type Sources, type Vocabulary } from './sources.ts';
@@ -60,7 +60,7 @@ export interface CompileOptions {
 export function compileDiagram(diagram: Diagram, bindings: readonly Binding[], options: Options): Read<Contract> {
   const { binding, diagnostics } = chooseBinding(diagram, bindings);
   const findings = new Findings(diagram.file, binding);
-  if (refuseDepth(diagram, findings))
+  if (refuseDepth(diagram, findings) || refuseLength(diagram, findings))
     return { value: emptyContract(diagram, options), diagnostics: findings.diagnostics };
   const contract = compile(diagram, binding, options, findings);
   const found = [...diagnostics, ...findings.diagnostics];

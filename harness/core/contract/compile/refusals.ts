@@ -1,5 +1,4 @@
 import { walkDiagram, type Diagram, type Item } from '../../diagram/index.ts';
-import type { Drawing } from '../arrows/drawing.ts';
 import type { BindingContent } from '../binding/binding.ts';
 import type { Findings } from '../findings.ts';
 
@@ -64,8 +63,8 @@ export function refuseDepth(diagram: Diagram, findings: Findings): boolean {
   return false;
 }
 
-/** Reports a diagram with too many arrows. */
-export function refuseLength({ arrows }: Drawing, findings: Findings): void {
+/** Reports a diagram with too many arrows, and returns whether it is one. */
+export function refuseLength({ messages: arrows }: Diagram, findings: Findings): boolean {
   const beyond = arrows[ARROWS_MAX];
   if (beyond !== undefined)
     findings.inDrawing(beyond.at, {
@@ -73,4 +72,5 @@ export function refuseLength({ arrows }: Drawing, findings: Findings): void {
       message: `the diagram has ${arrows.length} arrows, and the limit is ${ARROWS_MAX}`,
       hint: 'split the diagram',
     });
+  return beyond !== undefined;
 }

@@ -16,7 +16,7 @@ import type { Contract, Lifeline, Order, Parameter } from '../types.ts';
 import { planArrows, type ArrowPlan } from './arrow-plans.ts';
 import { chooseFragments } from './fragment-choices.ts';
 import { traceParticipants } from './participants.ts';
-import { refuseForeignKeys, refuseLength } from './refusals.ts';
+import { refuseForeignKeys } from './refusals.ts';
 import type { FragmentChoices } from './term.ts';
 
 /** A diagram with its binding applied to its arrows. Messages, orders and rules are all compiled from this. */
@@ -117,7 +117,6 @@ function show(diagram: Diagram, content: BindingContent, findings: Findings): Sh
     return { ...shown, addresses: new Addresses(shown.drawing), choices: NO_CHOICES };
   }
   const drawing = drawingOf(diagram);
-  refuseLength(drawing, findings);
   const addresses = new Addresses(drawing);
   const bound = boundArrows(content.messages, drawing, addresses, findings);
   const choices = chooseFragments(diagram, content, addresses, findings);

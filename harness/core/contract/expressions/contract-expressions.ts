@@ -17,10 +17,11 @@ export const conditionExpressionsIn = (contracts: readonly Contract[]): Readonly
 function conditionsOf(contract: Contract): ReadonlySet<string> {
   const conditions = new Set<string>();
   const pending: object[] = [contract];
-  for (let node = pending.pop(); node !== undefined; node = pending.pop())
-    for (const [field, value] of Object.entries(node) as [string, unknown][]) {
+  for (let node = pending.pop(); node !== undefined; node = pending.pop()) {
+    const { when, only, expression } = node as Record<string, unknown>;
+    for (const value of [when, only, expression]) if (typeof value === 'string') conditions.add(value);
+    for (const value of Object.values(node) as unknown[])
       if (typeof value === 'object' && value !== null) pending.push(value);
-      else if (typeof value === 'string' && ['when', 'only', 'expression'].includes(field)) conditions.add(value);
-    }
+  }
   return conditions;
 }

@@ -18,19 +18,19 @@ export function readFanOuts(
 ): Pick<Contract, 'fanOuts' | 'unreadTexts'> {
   const fanOuts: FanOut[] = [];
   const unread: UnreadText[] = [];
-  const visit = (node: Node, below: readonly Node[], outer: readonly number[]): void => {
+  const visit = (node: Node, below: () => readonly Node[], outer: readonly number[]): void => {
     const children = node.kind === 'seq' ? flatItems(node) : childrenOf(node);
     for (const [operand, child] of children.entries()) {
       const place = { fragment: repeatingFragment(node), operand };
       const found = boundLoops.has(place.fragment) ? [] : fanOutAt(contract, place, child, outer);
       fanOuts.push(
-        ...found.map((one) => ({ ...one, counts: countsOf(contract, one, { body: child, below }, unread) })),
+        ...found.map((one) => ({ ...one, counts: countsOf(contract, one, { body: child, below: below() }, unread) })),
       );
-      const following = node.kind === 'seq' ? children.slice(operand + 1) : [];
+      const following = (): readonly Node[] => (node.kind === 'seq' ? children.slice(operand + 1) : []);
       visit(child, following, [...outer, ...found.map(({ lifeline }) => lifeline)]);
     }
   };
-  visit(contract.term, [], []);
+  visit(contract.term, () => [], []);
   const unreadTexts = [...unread, ...otherTexts(contract, diagram, fanOuts, unread)];
   return { ...(fanOuts.length > 0 && { fanOuts }), ...(unreadTexts.length > 0 && { unreadTexts }) };
 }

@@ -1,5 +1,5 @@
 /** Turns each record of one writer into the events that it is. */
-import { callsOfReply, sharedTextOf } from '../../contract/index.ts';
+import { callsOfReply, sharedTextOf, withoutRemark } from '../../contract/index.ts';
 import type { End } from '../plain/fields.ts';
 import type { TextValues } from '../plain/text-values/text-values.ts';
 import {
@@ -69,7 +69,7 @@ export class LineConverter {
     const { tally } = this.#shared;
     const { record, writer } = entry;
     const best = withNamedEnds(bestOf(all), record.text);
-    const [first, ...tied] = writer === undefined ? best : hitsOfWriter(best, writer);
+    const [first, ...tied] = preferLiteral(writer === undefined ? best : hitsOfWriter(best, writer), record);
     if (first === undefined) {
       for (const { target } of best) tally.addDoubt('other-writer', target, String(writer), record);
       return [];
@@ -150,6 +150,14 @@ function hitsOfWriter(hits: readonly Hit[], writer: string): readonly Hit[] {
   const own = hits.filter(({ target }) => endOf(target, writer) !== undefined);
   const left = own.filter(({ target: { loggedBy } }) => loggedBy === undefined || isNamed(loggedBy, writer));
   return left.length > 0 ? left : own;
+}
+
+/** `get all` is the arrow with that label, and not `get {id}`. A phrase of the binding is left as it is written. */
+function preferLiteral(hits: readonly Hit[], { text }: LogRecord): readonly Hit[] {
+  const isAsDrawn = ({ found, target }: Hit): boolean =>
+    found.values.size === 0 || withoutRemark(target.text) === text.slice(found.start, found.end);
+  const literal = hits.filter((hit) => hit.phrase !== undefined || isAsDrawn(hit));
+  return literal.length > 0 ? literal : hits;
 }
 
 /** The status in a line that is both a call and its reply is the reply's. */

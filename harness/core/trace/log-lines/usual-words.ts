@@ -32,14 +32,19 @@ const STATUS_CODE = /^[1-5]\d\d\b/;
 const CHARS_MAX = 300;
 
 /** The first other word of the message around a label, such as `disabled`. `drawn` are the words of the diagram. */
-export function unusualWordIn(text: string, { start, end }: TextRange, drawn: ReadonlySet<string>): string | undefined {
+export function unusualWordIn(
+  text: string,
+  { start, end }: TextRange,
+  ...drawn: ReadonlySet<string>[]
+): string | undefined {
   // The words behind a status code only explain it.
   if (STATUS_CODE.test(text.slice(start, end))) return undefined;
   const before = withoutOpeningNo(text, start)
     .slice(Math.max(0, start - CHARS_MAX), start)
     .replace(PREFIX, '');
   const after = text.slice(end, end + CHARS_MAX).replace(SUFFIX, '');
-  const isKnown = (word: string): boolean => word.length === 1 || USUAL_WORD.test(word) || drawn.has(word);
+  const isKnown = (word: string): boolean =>
+    word.length === 1 || USUAL_WORD.test(word) || drawn.some((words) => words.has(word));
   return partsOfName(`${before} ${after}`.replace(NEUTRAL_PHRASE, ' ').replace(VALUE, ' ')).find(
     (word) => !isKnown(word),
   );
@@ -49,11 +54,11 @@ export function unusualWordIn(text: string, { start, end }: TextRange, drawn: Re
  * The words of a diagram that may stand beside a label. Beside another form of it, only its own may: `receiving file
  * list` is nearer to `send file list` than to `receive file`.
  */
-export function wordsBeside(
-  label: string,
-  form: string | undefined,
-  { drawn, lifelines }: Contract,
-): readonly string[] {
-  const labels = form === undefined ? drawn.map(({ text }) => text) : [label];
-  return partsOfName([...labels, ...lifelines.map((one) => one.label)].join());
+export function wordsBeside(label: string, form: string | undefined, contract: Contract): ReadonlySet<string> {
+  const wordsOf = (labels: readonly string[]): ReadonlySet<string> =>
+    new Set(partsOfName([...labels, ...contract.lifelines.map((one) => one.label)].join()));
+  if (form !== undefined) return wordsOf([label]);
+  return drawnWords.getOrInsertComputed(contract, () => wordsOf(contract.drawn.map(({ text }) => text)));
 }
+
+const drawnWords = new WeakMap<Contract, ReadonlySet<string>>();
