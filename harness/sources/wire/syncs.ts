@@ -1,5 +1,10 @@
 /** Finds the sync for each arrow to the disk: one that began after its node had got the run, and had written to that file. */
-import { enclosingOperands, type Contract, type ContractMessage } from '../../core/contract/index.ts';
+import {
+  enclosingOperands,
+  type Contract,
+  type ContractMessage,
+  type PlacedOperand,
+} from '../../core/contract/index.ts';
 import { WIRE_DISK, type WireMessage } from '../../core/trace/index.ts';
 import { isAnswer, isOfClient, isToDisk, repliesTo, type WireArrow, type WireDiagram } from './arrows.ts';
 import { BETWEEN_MS } from './send-times.ts';
@@ -22,13 +27,31 @@ export function findSyncs(run: WireRun, context: Context): void {
   const { diagram } = context;
   const arrows = diagram.arrows.filter(isToDisk);
   if (arrows.length === 0) return;
-  const isDue = dueTest(new Set(run.found.map(({ arrow }) => arrow)), diagram);
+  const seen = run.found.map(({ arrow }) => arrow);
+  const isDue = dueTest(new Set(seen), diagram);
+  const mayOccur = dueTest(new Set([...seen, ...arrows.filter((arrow) => standsAlone(arrow, seen, diagram))]), diagram);
   const duties = arrows
-    .filter(isDue)
-    .flatMap((arrow) => arrow.target.messages.flatMap((drawn) => dutiesOf(arrow, drawn, run)));
+    .filter(mayOccur)
+    .flatMap((arrow) => arrow.target.messages.flatMap((drawn) => dutiesOf(arrow, drawn, run)))
+    .filter((duty) => isDue(duty.arrow) || timelySync(duty, run, context) !== undefined);
   const isFirst = (duty: Duty): boolean =>
     duties.find(({ arrow, cause }) => arrow === duty.arrow && cause === duty.cause) === duty;
   for (const duty of duties.filter(isFirst)) (isWrite(duty, diagram) ? addWrite : findSync)(duty, run, context);
+}
+
+/** Whether only the sync can show that its branch was taken: the branch has no other arrow, and the run took no other branch. */
+function standsAlone({ message }: WireArrow, seen: readonly WireArrow[], { arrows, contract }: WireDiagram): boolean {
+  const around = enclosingOperands(contract.fragments ?? []);
+  const [own] = around(message.drawn);
+  const placesOf = (others: readonly WireArrow[]): readonly PlacedOperand[] =>
+    others.flatMap((other) => around(other.message.drawn));
+  const earlierSyncs = arrows.filter((other) => other.isSync && other.message.index < message.index);
+  const isRival = ({ fragment, operand }: PlacedOperand): boolean =>
+    fragment === own?.fragment && operand !== own.operand;
+  return (
+    !placesOf(arrows.filter(({ isSync }) => !isSync)).some(({ operand }) => operand === own?.operand) &&
+    !placesOf([...seen, ...earlierSyncs]).some(isRival)
+  );
 }
 
 /** Of `write` and `fsync` in a row, only the second can be missing, since a sync counts only after a write. */
@@ -78,25 +101,31 @@ function dutiesOf(arrow: WireArrow, drawn: ContractMessage, { found }: WireRun):
     .map((cause) => ({ arrow, drawn, cause }));
 }
 
-/**
- * A leader may send its requests while its disk works, as Raft allows. So if the node has answers below the sync, only
- * those must wait for it.
- */
 function findSync(duty: Duty, run: WireRun, context: Context): void {
-  const { arrow, drawn, cause } = duty;
-  const sinceMs = Number(cause.deliveredMs);
-  const syncs = context.links.syncsOf(cause.to).filter(({ writtenMs, readMs }) => (writtenMs ?? readMs) > sinceMs);
-  const [first] = syncs;
+  const { arrow, drawn } = duty;
+  const [first] = syncsFor(duty, context);
   if (first === undefined) return;
   for (const reply of sendsBelow(duty, run, context).filter((one) => mayBeHeartbeat(one, run, context)))
     moveBehind(first, reply, run, context);
   const sends = sendsBelow(duty, run, context);
-  const answers = sends.filter((one) => isAnswer(one.arrow));
-  const deadlineMs = firstMsOf(answers.length > 0 ? answers : sends);
-  const timely = syncs.findLast((one) => sends.length > 0 && Number(one.deliveredMs) < deadlineMs);
+  const timely = sends.length > 0 ? timelySync(duty, run, context) : undefined;
   const sync = timely ?? first;
   const endMs = Math.min(Number(sync.deliveredMs), firstMsOf(timely === undefined ? [] : sends) - 2 * BETWEEN_MS);
   add({ arrow, message: at(sync, endMs + drawn.index * STEP_MS) }, run, context);
+}
+
+const syncsFor = ({ cause }: Duty, { links }: Context): readonly WireMessage[] =>
+  links.syncsOf(cause.to).filter(({ writtenMs, readMs }) => (writtenMs ?? readMs) > Number(cause.deliveredMs));
+
+/**
+ * A leader may send its requests while its disk works, as Raft allows. So if the node has answers below the sync, only
+ * those must wait for it.
+ */
+function timelySync(duty: Duty, run: WireRun, context: Context): WireMessage | undefined {
+  const sends = sendsBelow(duty, run, context);
+  const answers = sends.filter((one) => isAnswer(one.arrow));
+  const deadlineMs = firstMsOf(answers.length > 0 ? answers : sends);
+  return syncsFor(duty, context).findLast((one) => Number(one.deliveredMs) < deadlineMs);
 }
 
 const firstMsOf = (sends: readonly Found[]): number => Math.min(...sends.map(({ message }) => message.readMs));

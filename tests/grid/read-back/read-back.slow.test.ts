@@ -155,6 +155,13 @@ withStrace('of a write and a sync in a row, the sync is the one that is missing'
   expect(played).toEqual(result(1, /"fsync" \(Store → Disk\) is missing/));
 });
 
+for (const fragment of ['opt if durable', 'loop until it is durable'])
+  withStrace(`a sync that stands alone in "${fragment}" is looked for, and may be absent`, async () => {
+    const arrows = SYNCED.replace(/Store->>Disk[^]*done/, `${fragment}\nStore->>Disk: write\n$&\nend`);
+    expect(await replay({ arrows }, 'clients=1')).toEqual(result(0, /5 of 5 arrows checked/));
+    expect(await replay({ arrows, env: 'MODE=background' }, 'clients=1')).toEqual(result(0, /2 of 5 arrows checked/));
+  });
+
 withStrace('a node that may not be traced blocks its arrow', () =>
   withStore({ arrows: SYNCED }, (_, folder) => {
     writeFileSync(join(folder, 'strace'), '#!/bin/sh\necho "Operation not permitted" >&2; exit 1', { mode: 0o755 });
