@@ -79,8 +79,16 @@ function followsSlowAttempt({ arrow, message }: Found, run: WireRun): boolean {
   return equal.some((earlier) => {
     const reply = replyTo([earlier], run);
     const isAwaited = reply !== undefined || message.form === 'http';
-    return isAwaited && Math.min(message.readMs, deliveryOf(reply)) - earlier.message.readMs > SLOW_MS;
+    const waitsMs = [message.readMs - earlier.message.readMs, deliveryOf(reply) - earliestStartMs(earlier, run)];
+    return isAwaited && Math.min(...waitsMs) > SLOW_MS;
   });
+}
+
+/** A sender starts its timer before it connects, so the time-out may have run since it got its latest message. */
+function earliestStartMs({ message }: Found, { found }: WireRun): number {
+  const receiptsMs = found.filter((one) => one.message.to === message.from).map(deliveryOf);
+  const earlierMs = receiptsMs.filter((ms) => ms <= message.readMs);
+  return earlierMs.length > 0 ? Math.max(...earlierMs) : message.readMs;
 }
 
 /** A read, or a further request of the client which no arrow draws, may cause any message. */

@@ -82,3 +82,12 @@ test('without a delay of ours, a request may be sent again only after a slow rep
     verdictOf(wireOf(`cp3 SET ID; pr2 SET ID; ${pause}rp2 ACK; pr4 SET ID; rp4 ACK; pc3 OK`, false)).outcome;
   expect([outcomeWith('wait; '), outcomeWith('')]).toEqual(['conforms', 'violates']);
 });
+
+test.each([
+  ['its sender was slow before and after it', 'wait; ', 'wait; ', 'conforms'],
+  ['its sender was slow only before it', 'wait; ', '', 'violates'],
+  ['its sender was slow only after the reply', '', 'wait; ', 'violates'],
+])('a request with a quick reply is sent again, and %s', (_, before, after, outcome) => {
+  const steps = `cp3 SET ID; ${before}pr2 SET ID; rp2 ACK; ${after}pr4 SET ID; rp4 ACK; pc3 OK`;
+  expect(verdictOf(wireOf(steps, false)).outcome).toBe(outcome);
+});
