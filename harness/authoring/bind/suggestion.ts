@@ -11,6 +11,7 @@ import type { Trace, TraceEvent } from '../../core/trace/index.ts';
 import { hasOnlyApiPrefix, isTechnical } from './contradictions.ts';
 import { inferBest, showsOtherFlow } from './first-binding.ts';
 import { sampleOf } from './sample.ts';
+import { isQuickToBind } from './trial.ts';
 import { accessOfLabel } from './align/label-similarity.ts';
 
 /** A contract, and the arrows that consumed no event when it was checked. */
@@ -31,12 +32,15 @@ export interface Suggestion {
   readonly errata: readonly { readonly drawn: number; readonly reason: string }[];
 }
 
+const NO_SUGGESTION: Suggestion = { solved: [], lines: [], errata: [] };
+
 /** Infers a binding as `bind` does, but from a trace that may have a bug. */
 export function suggestBinding(diagram: Diagram, checked: Checked, trace: Trace): Suggestion {
+  if (!isQuickToBind(diagram)) return NO_SUGGESTION;
   // A suggestion must not slow the check down, so it uses a smaller sample and search than `bind`.
   const sample = sampleOf(trace, 2_000);
   const inferred = inferBest({ diagram, sample, searchWidth: 20 });
-  if (showsOtherFlow(diagram, inferred, sample)) return { solved: [], lines: [], errata: [] };
+  if (showsOtherFlow(diagram, inferred, sample)) return NO_SUGGESTION;
   const hiding = new Set(
     arrowsOfEvents(inferred.contract, sample.trace).flatMap((arrows, at) =>
       arrows.filter((arrow) => hidesFinding(checked, arrow, sample.trace.events[at]?.event)),

@@ -26,7 +26,11 @@ export function addFuzzCommand(program: Command, run: Run, { addTargetOptions, l
     )
     .option('--time <duration>', 'time limit for searching, and again for shrinking', duration)
     .option('--seed <n>', 'random seed', integerBetween(0, Number.MAX_SAFE_INTEGER), 1)
-    .option('--jobs <n>', 'processes that run scenarios', integerBetween(1, 256), 1)
+    .option(
+      '--jobs <n>',
+      'processes that run scenarios (default: 1, or all cores for a simulation)',
+      integerBetween(1, 256),
+    )
     .addOption(
       new Option('--replay <file>', 'run only this saved scenario or finding')
         .argParser(once)

@@ -11,7 +11,10 @@ export const controlPlane: ControlPlane = {
     addValidateCommand(program, run);
     program
       .command('fuzz-worker', { hidden: true })
-      .action(run(async () => (await import('./fuzz/worker.ts')).workerCommand));
+      .action(run(async () => (await import('./fuzz/jobs.ts')).fuzzWorkerCommand));
+    program
+      .command('grid-worker', { hidden: true })
+      .action(run(async () => (await import('./grid/jobs.ts')).gridWorkerCommand));
   },
   addTargetOptions,
   levelOption,

@@ -36,5 +36,8 @@ export const simulatedPlane = (simulator: Simulator, { signal, ...options }: Pla
   },
   routesOf: () => Promise.resolve(ROUTES),
   fixedTiming: () => undefined,
-  close: () => Promise.resolve({ notes: [] }),
+  async close() {
+    await simulator.stop?.();
+    return { notes: [] };
+  },
 });

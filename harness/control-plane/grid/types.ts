@@ -22,6 +22,8 @@ export interface GridCluster {
 /** Plays scenarios on a simulation. It may start later ones before the earlier ones are awaited. */
 export interface Simulator {
   playAll(scenarios: readonly Scenario[], options: PlayOptions): Iterable<Promise<Played>>;
+  /** Is called when the grid has ended. */
+  stop?(): Promise<void>;
 }
 
 /** One square of the grid: an operation, at a replica count, under a schedule. */

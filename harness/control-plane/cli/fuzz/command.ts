@@ -32,7 +32,7 @@ import { type LoadedSpecs } from '../../../cli/input/specs.ts';
 import { targetFiles } from '../target/options.ts';
 import { printDiagnostics } from '../../../cli/output/print-diagnostics.ts';
 import { describeLevels, isInLevel } from './levels.ts';
-import { WorkerPool } from './pool.ts';
+import { fuzzPool } from './jobs.ts';
 import { createFuzzProgress } from './progress.ts';
 import type { FailureStore } from '../../../cli/fuzz/failure-store.ts';
 import { formatJson, toFuzzError, writeOrThrow } from '../../../cli/fuzz/output-files.ts';
@@ -129,7 +129,7 @@ async function readExamples({
 
 async function runSearch(context: Context, signal: AbortSignal): Promise<FuzzResult & Pick<Summary, 'untested'>> {
   const { io, invocation, search } = context;
-  const { jobs, json, keepTraces, out } = invocation.options;
+  const { json, keepTraces, out } = invocation.options;
   const saved = await readExamples(context);
   const examples = [...saved.values()];
   const runs = runCount(search);
@@ -149,7 +149,7 @@ async function runSearch(context: Context, signal: AbortSignal): Promise<FuzzRes
     if (keepTraces === true && phase === 'search')
       await writeOrThrow(io, join(out, 'traces', `${++kept}.ndjson`), savedTrace(trace, context.loaded.specs));
   };
-  const pool = jobs > 1 ? new WorkerPool(invocation, signal) : undefined;
+  const pool = fuzzPool(invocation, search, signal);
   try {
     const result = await withShrinkLimit(limitMs, { ...search, examples, signal, onRun }, (all) => fuzzWith(all, pool));
     const untested = result.invariants.filter((name) => !tested.has(name));
@@ -159,7 +159,7 @@ async function runSearch(context: Context, signal: AbortSignal): Promise<FuzzRes
   } finally {
     progress.end();
     // The search stops the pool and reports its errors, unless it failed before the first scenario.
-    await pool?.stop().catch(() => undefined);
+    await pool?.stop?.().catch(() => undefined);
   }
 }
 

@@ -12,7 +12,7 @@ import { targetFlags, type TargetOptions } from '../target/options.ts';
 
 export interface FuzzCommandOptions extends SearchOptions, TargetOptions {
   readonly system?: string;
-  readonly jobs: number;
+  readonly jobs?: number;
   readonly waitTimeout?: number;
   readonly maxInconclusive?: number;
   readonly maxReplicas?: number;
@@ -92,7 +92,7 @@ async function loadFuzzSystem(
     throw new FuzzError(loaded, 'check the path, and that the module runs with node or tsx');
   const { system } = loaded;
   assertSystem(system, options.system);
-  if (options.jobs > 1 && isCustomSystem(system) && (system.otlpPort ?? 0) !== 0)
+  if (Number(options.jobs) > 1 && isCustomSystem(system) && (system.otlpPort ?? 0) !== 0)
     throw new FuzzError('parallel jobs cannot share one `otlpPort`', 'remove --jobs or `otlpPort`');
   return system;
 }
@@ -110,7 +110,8 @@ async function loadTarget(
       'add --system MODULE, --target URL or --kubeconfig FILE; for your own tests, use fuzz DIAGRAM -- COMMAND',
     );
   if ('problem' in target) throw toFuzzError(target);
-  if (options.jobs > 1) throw new FuzzError('parallel jobs would share one cluster and its trace', 'remove --jobs');
+  if (Number(options.jobs) > 1)
+    throw new FuzzError('parallel jobs would share one cluster and its trace', 'remove --jobs');
   return target;
 }
 

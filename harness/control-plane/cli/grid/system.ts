@@ -6,6 +6,7 @@ import type { LoadedSpecs } from '../../../cli/input/specs.ts';
 import type { GridNodes, FullGridOptions } from '../../grid/index.ts';
 import { chooseSystem, type RunOptions } from '../conformance/run.ts';
 import type { ServerFlags } from '../server/options.ts';
+import { PooledSimulator } from './jobs.ts';
 
 type Chosen = Pick<FullGridOptions, 'system' | 'randomSchedules'> & { readonly systemName: string };
 
@@ -24,7 +25,10 @@ export async function chooseGridSystem(
     if ('problem' in system) return system;
     throw new FuzzError(system.message, system.hint);
   }
-  if (flags.system !== undefined) return { system, systemName: `"${system.name}"` };
+  if (flags.system !== undefined) {
+    const player = system.simulated === true ? new PooledSimulator(system, flags.system) : system;
+    return { system: player, systemName: `"${system.name}"` };
+  }
   // Without delays, further schedules would only repeat each scenario, which takes seconds on a cluster.
   return { system: { cluster: system }, randomSchedules: 0, systemName: system.name.replace(/^the run on /, '') };
 }

@@ -3,6 +3,7 @@ import { foldName, shownLabel, type Contract } from '../../contract/index.ts';
 import { conventionOf, effectOf, firstText } from '../../operations/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import type { UndrawnWrite } from '../../verdict/index.ts';
+import { BoundedMap } from '../base/bounded-map.ts';
 import { outcomeOf } from '../matching/outcome.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { compileSelector, matchesAny } from '../matching/selectors.ts';
@@ -53,14 +54,25 @@ export function undrawnWriteOf(contract: Contract, { event, source, line }: Sour
     from: nameOf(event.from),
     to: nameOf(event.to),
     kind: event.kind === 'call' ? 'call' : 'async',
-    // An index keeps few fields of a native event, so those do not decide what is shown.
-    label: shownLabel(contract, event.span === undefined ? { ...event, attributes: {} } : event, labelOf(event)),
+    label: shownLabelOf(contract, event),
     recorded: labelOf(event),
     events: 1,
     ...(event.span !== undefined && outcomeOf({ ...event, kind: 'reply' }) === 'refusal' && { isRefused: true }),
     first: { source, line, ...(event.traceId !== undefined && { traceId: event.traceId }) },
   };
 }
+
+/** An index keeps few fields of a native event, so those do not decide what is shown, and equal labels are masked once. */
+function shownLabelOf(contract: Contract, event: TraceEvent): WriteOccurrence['label'] {
+  const label = labelOf(event);
+  if (event.span !== undefined) return shownLabel(contract, event, label);
+  return shownLabelsOf(contract).getOrInsertComputed(`${event.kind} ${label}`, () =>
+    shownLabel(contract, { ...event, attributes: {} }, label),
+  );
+}
+
+const LABELS_CACHED_MAX = 10_000;
+const shownLabelsOf = perContract(() => new BoundedMap<WriteOccurrence['label']>(LABELS_CACHED_MAX));
 
 function labelOf({ label, span, attributes = {} }: TraceEvent): string {
   if (span === undefined) return label.replace(/(?<=\/[^\s?]*)\?.*/u, '').replace(IDENTIFIER, '{id}');

@@ -1,5 +1,5 @@
 /** Turns each record of one writer into the events that it is. */
-import { callsOfReply, sharedTextOf, withoutRemark } from '../../contract/index.ts';
+import { callsOfReply, drawnValuesOf, sharedTextOf, withoutRemark } from '../../contract/index.ts';
 import type { End } from '../plain/fields.ts';
 import type { TextValues } from '../plain/text-values/text-values.ts';
 import {
@@ -152,11 +152,13 @@ function hitsOfWriter(hits: readonly Hit[], writer: string): readonly Hit[] {
   return left.length > 0 ? left : own;
 }
 
-/** `get all` is the arrow with that label, and not `get {id}`. A phrase of the binding is left as it is written. */
+/** An arrow with fields is matched by its type, so `stop xxx (jobId)` does not compete for the line of `stop all (jobId)`. */
 function preferLiteral(hits: readonly Hit[], { text }: LogRecord): readonly Hit[] {
   const isAsDrawn = ({ found, target }: Hit): boolean =>
     found.values.size === 0 || withoutRemark(target.text) === text.slice(found.start, found.end);
-  const literal = hits.filter((hit) => hit.phrase !== undefined || isAsDrawn(hit));
+  const isTyped = ({ target: { contract, messages, template }, phrase }: Hit): boolean =>
+    (phrase ?? template) === undefined && messages.every(({ index }) => drawnValuesOf(contract).calls.has(index));
+  const literal = hits.filter((hit) => isAsDrawn(hit) || !isTyped(hit));
   return literal.length > 0 ? literal : hits;
 }
 
