@@ -174,7 +174,7 @@ export class Placer {
         const rest = this.#joined(reading, without(lane, entry), { ...entry, part });
         taken.obstacles = naming(taken.obstacles, [entry.member]);
         if (at !== SHARED_LANE) taken.copy = part;
-        places.push(placed({ ...reading, lanes: lanes.with(at, rest) }, entry.run, move, taken));
+        places.push(placed({ ...reading, lanes: withLane(lanes, at, rest) }, entry.run, move, taken));
       }
     return places;
   }
@@ -289,6 +289,13 @@ function placed(reading: Reading, run: number, { step, candidate }: Move, { cast
     reading: { ...reading, last },
     objections: obstacles.length === 0 ? [] : [{ run, step, obstacles }],
   };
+}
+
+/** The lanes have holes, and for such an array `with` is many times slower than `slice`. */
+function withLane(lanes: Reading['lanes'], at: number, lane: Reading['lanes'][number]): Reading['lanes'] {
+  const copy = lanes.slice();
+  copy[at] = lane;
+  return copy;
 }
 
 /** The run that a step without a place is reported in. */
