@@ -13,6 +13,11 @@ const TAIL_BYTES = MIB;
 const SHOWN_LINES = 10;
 const SHOWN_CHARS = 200;
 const NEWLINE = 0x0a;
+/** An empty line, or a frame inside Node.js. */
+const NO_CLUE = /^\s*$|^\s+at (?:[^(]*\()?node:/;
+/** Of several frames in a row, only the first is shown. */
+const FRAME = /^\s+at \S/;
+const ERROR = /(?:Error|Exception)\b|\b(?:error|ERROR|fatal|FATAL|panic)/;
 
 /** The growing log of one node. */
 export interface NodeLog {
@@ -30,14 +35,16 @@ export function tailOf(file: string): string {
   return textOf(size > TAIL_BYTES ? bytes.subarray(bytes.indexOf(NEWLINE) + 1) : bytes);
 }
 
-/** The end of a process's output, as further lines of a hint. */
+/** The end of a process's output and its last error, as further lines of a hint. */
 export function lastOutput(name: string, file: string): string {
   const lines = tailOf(file)
     .split('\n')
-    .filter((line) => line.trim() !== '');
-  const shown = lines
-    .slice(-SHOWN_LINES)
-    .map((line) => `\n  | ${showText(line, new ShownFields([])).slice(0, SHOWN_CHARS)}`);
+    .filter((line) => !NO_CLUE.test(line))
+    .filter((_, at, all) => !all.slice(Math.max(0, at - 1), at + 1).every((line) => FRAME.test(line)));
+  const errors = lines.slice(0, -SHOWN_LINES).filter((line) => ERROR.test(line));
+  const shown = [...errors.slice(-1), ...lines.slice(-SHOWN_LINES)].map(
+    (line) => `\n  | ${showText(line, new ShownFields([])).slice(0, SHOWN_CHARS)}`,
+  );
   return shown.length === 0 ? `\n${name} has printed nothing` : `\nthe last output of ${name}:${shown.join('')}`;
 }
 

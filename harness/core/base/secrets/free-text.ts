@@ -6,6 +6,7 @@ import { STEP_WORDS } from './log-words.ts';
 import { blotOut, MASK, replaceRanges } from './mask-text.ts';
 import { isOrdinaryWord, mayBeName, WORD, wordsOf } from './ordinary-words.ts';
 import { isSecretName } from './patterns.ts';
+import { RUNTIME_ERROR, startsWithSystemError } from './runtime-errors.ts';
 import { isHiddenName, rangesOf, type ShownFields } from './shown-fields.ts';
 import type { ShownText } from './text-types.ts';
 
@@ -28,6 +29,7 @@ const DATE = String.raw`\d{2,4}[-/.]\w{2,3}[-/.]\d{2,4}[T :_]|(?:[A-Z][a-z]{2} +
 /** These are shown wherever they stand, except in the value of a field. */
 const ALWAYS_SHOWN = anyOf(
   'gu',
+  RUNTIME_ERROR,
   // A time
   new RegExp(String.raw`(?<![\w:])(?:${DATE})?\d\d?:\d\d:\d\d(?:[.,:]\d{1,9})?(?: ?(?:Z|UTC|[+-]\d\d:?\d\d))?`),
   /^\W?1\d{9}(?:\d{3}|\.\d{1,9})?(?=\]? \S)/,
@@ -118,7 +120,9 @@ function hiddenIn(text: string, allowed: Allowed): Range[] {
   const placed = allowed.shown.placedValues(text);
   const secrets = placed.filter(({ name }) => isSecretName(name) || isHiddenName(name)).map(({ range }) => range);
   const kept = [...rangesOf(ALWAYS_SHOWN, text), ...placed.map(({ range }) => range)];
-  const fields = fieldsIn(text, (field) => !isWithin(kept, field.start) && !isProse(text, field, allowed));
+  const isField = (field: Field): boolean =>
+    !isWithin(kept, field.start) && !isBeforeError(text, field) && !isProse(text, field, allowed);
+  const fields = fieldsIn(text, isField);
   const gaps = [0, ...fields.map(({ end }) => end)].map((start, at): Range => [
     start,
     fields[at]?.start ?? text.length,
@@ -137,6 +141,9 @@ function isProse(text: string, { name, start, range, mayBeProse }: Field, { show
   const isOpening = [BEFORE_PROSE.test(name), STEP_WORDS.has(name.toLowerCase()), isTextField(name), isLogger];
   return mayBeProse && !shown.has(name) && isOpening.includes(true);
 }
+
+const isBeforeError = (text: string, { name, range }: Field): boolean =>
+  startsWithSystemError(text.slice(range[0])) && !isSecretName(name);
 
 const isTextField = (name: string): boolean => TEXT_FIELDS.has(name) || TEXT_PARTS.test(name);
 
