@@ -21,9 +21,9 @@ export function savedResultOf(
 ): SpecResult {
   const partition = { ...masked.partition, tables: withSavedKeys(masked.partition.tables, shown) };
   const warnings = [...(partition.tables.warnings ?? [])];
-  for (const { kind, text, subjects = [] } of lostNotes(contract, whole.partition, partition)) {
+  for (const { kind, text, subjects = [], cases } of lostNotes(contract, whole.partition, partition)) {
     const names = subjects.map((subject) => (shown.isDrawn(subject) ? subject : showText(subject, shown)));
-    warnings.push({ key: text, count: 1, first: { key: text, count: 1, kind, subjects: names } });
+    warnings.push({ key: text, count: 1, first: { key: text, count: 1, kind, subjects: names, cases } });
   }
   return { ...masked, partition: { ...partition, tables: { ...partition.tables, warnings } } };
 }

@@ -56,6 +56,32 @@ test('the verdict shows each wording, and its line accepts only those', async ()
 });
 
 test.each([
+  ['a hidden word', ['yes', 'vorquen'], 'accept: { other-words: ["granted = yes", "granted = •••"] }'],
+  ['many wordings', 'yes sure fine good right allowed'.split(' '), '"granted = right", "granted = allowed"] }'],
+])('with %s, the line accepts nothing that was not seen', async (_, replies, line) => {
+  await inFolder(drawing('granted'), textOf(replies.flatMap(run)), async (folder) => {
+    const { output } = await checkIn(folder);
+    expect(output).toContain(line);
+    expect(output).not.toContain('vorquen');
+  });
+});
+
+test('the line for a hidden wording accepts nothing until its text is filled in, also after a merge', async () => {
+  await inFolder(drawing('granted'), textOf(run('vorquen')), async (folder) => {
+    const [binding, saved] = [join(folder, 'flow.bindings.yaml'), join(folder, 'result.json')];
+    const line = 'accept: { other-words: ["granted = •••"] }';
+    writeFileSync(binding, line);
+    const args = ['check', 'flow.mmd', '--trace', 'trace.jsonl', '--no-config', '--save-result', saved];
+    for (const { code, output } of [await runIn(folder, args), await runIn(folder, ['merge', saved])]) {
+      expect([code, output]).toEqual([3, expect.stringContaining('trace.jsonl:2 in place of •••')]);
+      expect(output).toContain(line);
+    }
+    writeFileSync(binding, line.replace('•••', 'vorquen'));
+    expect((await checkIn(folder)).code).toBe(0);
+  });
+});
+
+test.each([
   ['->', 'partly', 3],
   ['-->', 'partly', 1],
   ['->', 'fully', 0],

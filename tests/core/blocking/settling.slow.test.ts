@@ -108,7 +108,7 @@ test.each(['undrawn-error', 'other-words', 'changed-value', 'repeated-id', 'empt
       expect((await checkIn(folder, example)).code).toBe(3);
       const file = join(folder, 'flow.bindings.yaml');
       const text = readFileSync(file, 'utf8').replace(/(?<=uncomment the following.*\n)[^]*/, (lines) =>
-        lines.replace(/^# /gm, ''),
+        lines.replace(/^# /gm, '').replace('granted = •••', 'granted = Fehler'),
       );
       writeFileSync(file, text);
       expect(await checkIn(folder, example)).toMatchObject({ code: 0 });

@@ -128,7 +128,7 @@ export function undrawnFailureField(contract: Contract, index: number, event: Tr
 }
 
 /** In `accept`, this allows one text for a reply arrow. */
-export const textSubjectOf = (contract: Contract, index: number, { label }: TraceEvent): string =>
+export const textSubjectOf = (contract: Contract, index: number, label: string): string =>
   `${subjectOf(contract.drawn[contract.messages[index]?.drawn ?? -1])} = ${label}`;
 
 const GENERAL_SUCCESS =
@@ -142,7 +142,8 @@ const DATA = /^(?:\S*[\d/@•]\S*|[-+]?[\d.,•]+ ?\p{L}{1,5}|[[{"].*|(?:\w+=\S+
  */
 export function isInOtherWords(contract: Contract, index: number, event: TraceEvent): boolean {
   if (textFitOf(contract, index, event) !== 'other') return false;
-  if (contract.written?.accept['other-words']?.includes(textSubjectOf(contract, index, event)) === true) return false;
+  if (contract.written?.accept['other-words']?.includes(textSubjectOf(contract, index, event.label)) === true)
+    return false;
   const drawn = proseOf(contract.drawn[contract.messages[index]?.drawn ?? -1]?.text ?? '');
   const said = proseOf(event.label);
   if (GENERAL_SUCCESS.test(lettersOf(said))) return describesError(drawn);

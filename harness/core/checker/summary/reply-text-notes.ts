@@ -1,5 +1,6 @@
 /** The notes on replies that count as an arrow, although their text or one of their fields says something else. */
 import { groupsOf } from '../../base/collections/index.ts';
+import { MASK } from '../../base/secrets/index.ts';
 import { eventPlace, type SourcedEvent } from '../../trace/index.ts';
 import type { Note } from '../../verdict/index.ts';
 import { isInOtherWords, textFitOf, textSubjectOf, undrawnFailureField } from '../matching/reply-texts.ts';
@@ -15,8 +16,8 @@ interface Reply extends SourcedEvent {
 
 type Replies = readonly [Reply, ...Reply[]];
 
-/** With more texts than this, or with one that is not shown whole, the settling line accepts any. */
-const TEXTS_MAX = 5;
+/** A note quotes so many texts, and its settling line accepts so many. The next check names any further ones. */
+const [TEXTS_MAX, CASES_MAX] = [5, 50];
 /** A text that a binding reads as a label, and not as a request or an expression. */
 const PLAIN_WORDS = /^(?!true$|false$|.* in )[A-Za-z][\w -]*$/u;
 
@@ -52,14 +53,23 @@ function wordingNote({ contract, tally }: Findings, own: Replies): Note {
   const more = others.slice(0, TEXTS_MAX - 1).map((one) => JSON.stringify(shownLabel(contract, one.event)));
   const isShown = ({ event: one }: Reply): boolean => shownLabel(contract, one) === one.label;
   // A large trace keeps one example, so its other replies may have further texts.
-  const hasAllTexts = tally === undefined && texts.length <= TEXTS_MAX && [own[0], ...texts].every(isShown);
-  const isOnlyText = hasAllTexts && own.every((one) => one.event.label === event.label);
+  const isOnlyText = tally === undefined && own.every((one) => one.event.label === event.label) && isShown(own[0]);
+  const advice = texts
+    .filter((one) => !isShown(one))
+    .slice(0, 1)
+    .map(hiddenTextAdvice);
   const taken = `${JSON.stringify(shownLabel(contract, event))} was taken as the reply ${arrowText(contract, contract.drawn[arrow])}, although its text differs`;
   return {
     kind: texts.length === 0 ? 'assumed' : 'other-words',
-    text: more.length === 0 ? taken : `${taken}; so was ${more.join(', and ')}`,
+    text: [more.length === 0 ? taken : `${taken}; so was ${more.join(', and ')}`, ...advice].join('; '),
     subjects: arrowSubjects(contract, [arrow]),
-    cases: hasAllTexts ? texts.map((one) => textSubjectOf(contract, one.message, one.event)) : undefined,
+    cases: texts
+      .slice(0, CASES_MAX)
+      .map((one) => textSubjectOf(contract, one.message, shownLabel(contract, one.event))),
     value: isOnlyText && PLAIN_WORDS.test(event.label) ? event.label : undefined,
   };
 }
+
+/** A line to paste cannot have a hidden text, and one without a text would accept any. */
+const hiddenTextAdvice = (reply: Reply): string =>
+  `to accept it, write the text of ${eventPlace(reply)} in place of ${MASK}`;
