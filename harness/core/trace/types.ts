@@ -93,6 +93,8 @@ export interface Trace {
   readonly reads?: ReadFacts;
   /** Under faults, by trace ID: why the recording cannot show whether the run had its arrows. */
   readonly unreadableRuns?: ReadonlyMap<string, string>;
+  /** Under faults, for pictures only: the resends and the lost messages. One with the `seq` of an event replaces that. */
+  readonly uncheckedSends?: readonly SourcedEvent[];
   /** Present if it is a record of the wire. It then has no events, since each diagram finds its own in the messages. */
   readonly wire?: WireFacts;
 }

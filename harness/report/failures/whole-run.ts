@@ -1,5 +1,6 @@
-/** Puts the faults and the other lines of a run among its events. The terminal, the picture and the table all use this order. */
+/** Puts the faults, the lost messages and the other lines of a run among its events. The terminal, the picture and the table all use this order. */
 import { groupsOf } from '../../core/base/collections/index.ts';
+import { eventPlace } from '../../core/base/text/index.ts';
 import { loggedLine } from '../wording/summary.ts';
 import type { Excerpt, InstanceVerdict, OtherLine } from '../../core/verdict/index.ts';
 
@@ -9,14 +10,29 @@ export function wholeRun(
   rows: readonly Excerpt[],
   lines: readonly OtherLine[] = otherLines,
 ): readonly Excerpt[] {
-  const all = [...rows];
-  for (const fault of timeline.filter((row) => row.isFault === true && !rows.includes(row))) {
-    const above = all.findLastIndex(({ event, isOfOtherRun }) => isOfOtherRun ?? event.seq <= fault.event.seq);
-    all.splice(above + 1, 0, fault);
+  const lost = timeline.filter(isLost);
+  const all = rows.map((row) => (lost.some(isSameAs(row)) ? asLost(row) : row));
+  const firstLost = groupsOf(lost, ({ event: { from, to, label } }) => [from, to, label].join()).map(
+    ([first]) => first,
+  );
+  const added = [...timeline.filter(({ isFault }) => isFault), ...firstLost].filter((row) => !rows.some(isSameAs(row)));
+  for (const row of added) {
+    const above = all.findLastIndex(({ event, isOfOtherRun }) => isOfOtherRun ?? event.seq <= row.event.seq);
+    all.splice(above + 1, 0, row);
   }
   for (const line of lines) all.splice(placeOf(line, all), 0, line);
   return all;
 }
+
+/** Whether a row is a message that never arrived. */
+export const isLost = ({ event }: Excerpt): boolean => event.kind === 'lost';
+
+const asLost = (row: Excerpt): Excerpt => (isLost(row) ? row : { ...row, event: { ...row.event, kind: 'lost' } });
+
+const isSameAs =
+  ({ event: one }: Excerpt) =>
+  ({ event }: Excerpt): boolean =>
+    eventPlace(event) === eventPlace(one) && event.seq === one.seq;
 
 /** Only its own file orders a line. */
 function placeOf({ event: { source, line } }: Excerpt, rows: readonly Excerpt[]): number {

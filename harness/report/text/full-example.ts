@@ -11,7 +11,7 @@ import {
 } from '../../core/verdict/index.ts';
 import { alignmentWords } from '../wording/alignment-words.ts';
 import { hasOtherRun, runName } from '../failures/example-rows.ts';
-import { faultWord, isOtherLine, lineRemark, wholeRun } from '../failures/whole-run.ts';
+import { faultWord, isLost, isOtherLine, lineRemark, wholeRun } from '../failures/whole-run.ts';
 import {
   arrowName,
   eventDetails,
@@ -101,7 +101,7 @@ function excerptLines(spec: SpecVerdict, instance: InstanceVerdict): readonly st
   return eventTable(
     wholeRun(instance, instance.excerpt).map((row) => {
       const cells = excerptCells(spec, row);
-      return asideRow(row) ?? { cells: isOfTwoRuns ? withRunName(row, cells) : cells, isMarked: row.violating };
+      return asideRow(row) ?? eventRow(row, isOfTwoRuns ? withRunName(row, cells) : cells);
     }),
   );
 }
@@ -122,6 +122,12 @@ export interface TableRow {
   readonly isMarked: boolean;
   readonly aside?: string;
 }
+
+/** The row of an event with these cells. */
+export const eventRow = (row: Excerpt, cells: readonly string[]): TableRow => ({
+  cells: isLost(row) ? [...cells, '← lost'] : cells,
+  isMarked: row.violating,
+});
 
 /** The rows of a report that are asides. */
 export const ASIDES = /^ *· .*\n/gmu;

@@ -9,7 +9,15 @@ import { tellingLines, wholeRun } from '../failures/whole-run.ts';
 import { instanceName, loggedLine, recordedLabel, placeName, strayName } from '../wording/summary.ts';
 import { cut } from './terminal.ts';
 import type { TextContext } from './context.ts';
-import { alignmentLines, asideRow, codeLines, eventTable, withRunName, type TableRow } from './full-example.ts';
+import {
+  alignmentLines,
+  asideRow,
+  codeLines,
+  eventRow,
+  eventTable,
+  withRunName,
+  type TableRow,
+} from './full-example.ts';
 
 const LABEL_COLUMNS = 60;
 const LOGGED_COLUMNS = 200;
@@ -49,10 +57,8 @@ function tableRows(
   const isOfTwoRuns = hasOtherRun(instance);
   return wholeRun(instance, events, lines).map(
     (row) =>
-      asideRow(row, OTHER_LINE_COLUMNS) ?? {
-        cells: isOfTwoRuns ? withRunName(row, placedCells(spec, row)) : cellsOf(spec, row),
-        isMarked: row.violating,
-      },
+      asideRow(row, OTHER_LINE_COLUMNS) ??
+      eventRow(row, isOfTwoRuns ? withRunName(row, placedCells(spec, row)) : cellsOf(spec, row)),
   );
 }
 

@@ -14,7 +14,7 @@ import {
   type Violation,
 } from '../../core/verdict/index.ts';
 import { mayWaitFor, memberOf, type WireArrow, type WireDiagram } from './arrows.ts';
-import { eventsOf, type RunReading } from './events.ts';
+import { eventsOf, eventsUnderFaults, type RunReading } from './events.ts';
 import { doubtOf, notesOf, quoted, unfoundNotes, unpairedMessages } from './notes.ts';
 import { readWire } from './read-wire.ts';
 import { checkedRuns, deliveredIn, heldIn, readingsOf } from './readings.ts';
@@ -46,10 +46,15 @@ export function checkWire(drawn: Contract, { wire: facts, faults, reads }: WireT
   const checkReading = (readings: readonly RunReading[], losses: readonly string[] = []): SpecVerdict => {
     const stopped = readings.filter(({ mayStop }) => mayStop).map(({ run }) => run);
     const trace = {
-      events: eventsOf(readings, wire.diagram, facts),
       begun: true,
       ended: stopped.length === 0,
-      ...(faults && { faults, unreadableRuns: unreadableRuns(runs, wire, facts) }),
+      ...(faults
+        ? {
+            ...eventsUnderFaults(readings, wire.diagram, facts),
+            faults,
+            unreadableRuns: unreadableRuns(runs, wire, facts),
+          }
+        : { events: eventsOf(readings, wire.diagram, facts) }),
       ...(reads && { reads }),
       ...(losses.length > 0 && { losses }),
     };

@@ -1,11 +1,21 @@
 /** Turns the arrows of runs into the events that the checker takes. */
-import { fillLabel, type SourcedEvent, type TraceEvent, type WireFacts } from '../../core/trace/index.ts';
+import {
+  fillLabel,
+  type SourcedEvent,
+  type Trace,
+  type TraceEvent,
+  type WireFacts,
+  type WireMessage,
+} from '../../core/trace/index.ts';
 import { isReply, isToItself, type WireArrow, type WireDiagram } from './arrows.ts';
 import { assignedValuesOf } from './assigned.ts';
 import type { Exchange } from './attempts.ts';
 import { fieldsOf, requestOf } from './kinds.ts';
 import { BETWEEN_MS, sentMsOf } from './send-times.ts';
 import type { Found, WireRun } from './types.ts';
+
+/** The line of the record that has its first message. */
+const FIRST_LINE = 2;
 
 /** One reading of a run. */
 export interface RunReading {
@@ -30,8 +40,47 @@ export function eventsOf(
   diagram: WireDiagram,
   facts: WireFacts,
 ): readonly SourcedEvent[] {
+  return placed(checkedOf(readings, diagram, facts), facts);
+}
+
+/** The same under faults, whose pictures also have each resend and each message that never arrived. */
+export function eventsUnderFaults(
+  readings: readonly RunReading[],
+  diagram: WireDiagram,
+  facts: WireFacts,
+): Required<Pick<Trace, 'events' | 'uncheckedSends'>> {
+  const checked = checkedOf(readings, diagram, facts);
+  const ids = new Set(checked.map(({ of }) => of));
+  const others = readings.flatMap(({ run }) =>
+    run.found.filter(({ message }) => !ids.has(message.id)).map((found) => timedOf(found, run, facts)),
+  );
+  const all = placed([...checked, ...others], facts);
+  const messageOf = ({ line }: SourcedEvent): WireMessage | undefined => facts.messages[line - FIRST_LINE];
+  const isChecked = (one: SourcedEvent): boolean => ids.has(Number(messageOf(one)?.id));
+  const lost = all.filter((one) => !hasArrived(messageOf(one)));
+  return {
+    events: all.filter(isChecked),
+    uncheckedSends: [...all.filter((one) => !isChecked(one) && !lost.includes(one)), ...lost.map(asLost)],
+  };
+}
+
+const asLost = (sourced: SourcedEvent): SourcedEvent => ({ ...sourced, event: { ...sourced.event, kind: 'lost' } });
+
+/** Whether its receiver has got it. */
+export const hasArrived = (message: WireMessage | undefined): boolean =>
+  message?.form === 'log' || message?.deliveredMs !== undefined;
+
+function checkedOf(readings: readonly RunReading[], diagram: WireDiagram, facts: WireFacts): readonly Timed[] {
   const endMs = facts.messages.reduce((last, { readMs, deliveredMs = readMs }) => Math.max(last, deliveredMs), 0) + 1;
-  const timed = readings.flatMap((reading) => timedEventsOf(reading, endMs, diagram, facts));
+  return readings.flatMap((reading) => timedEventsOf(reading, endMs, diagram, facts));
+}
+
+function timedOf(found: Found, run: WireRun, facts: WireFacts): Timed {
+  const { id, readMs, deliveredMs = readMs } = found.message;
+  return { event: eventOf(found, run, facts), sentMs: readMs, receivedMs: deliveredMs, of: id };
+}
+
+function placed(timed: readonly Timed[], facts: WireFacts): readonly SourcedEvent[] {
   const ends = timed
     .flatMap((one) => [
       { one, ms: one.sentMs, isSend: true },
@@ -39,7 +88,7 @@ export function eventsOf(
     ])
     .sort((one, other) => one.ms - other.ms);
   const receipts = new Map(ends.flatMap(({ one, isSend }, at) => (isSend ? [] : [[one, at + 1] as const])));
-  const lines = new Map(facts.messages.map(({ id }, at) => [id, at + 2]));
+  const lines = new Map(facts.messages.map(({ id }, at) => [id, at + FIRST_LINE]));
   return ends.flatMap(({ one, isSend }, at) => {
     const times = { time: facts.originMs + one.sentMs, receivedTime: facts.originMs + one.receivedMs };
     const event = { ...one.event, ...times, seq: at + 1, receivedSeq: Number(receipts.get(one)) };

@@ -2,7 +2,7 @@
 import { WIRE_CLIENT, type WireFacts } from '../../core/trace/index.ts';
 import { mayWaitFor, repliesTo, type WireArrow, type WireDiagram } from './arrows.ts';
 import { exchangesOf, type Exchange } from './attempts.ts';
-import type { RunReading } from './events.ts';
+import { hasArrived, type RunReading } from './events.ts';
 import { isFailure } from './kinds.ts';
 import { teaches } from './lessons.ts';
 import type { Found, WireReading, WireRun } from './types.ts';
@@ -31,19 +31,19 @@ export function deliveredIn(runs: readonly WireRun[], { diagram }: WireReading):
   return runs.map((run) => {
     const all = exchangesOf(run, diagram);
     const exchanges = all
-      .flatMap((one) => (one.attempts.some(hasArrived) ? one : asUnanswered(one, all, diagram)))
-      .map((one) => (one.reply === undefined || hasArrived(one.reply) ? one : { ...one, reply: undefined }));
+      .flatMap((one) => (isDelivered(one) ? one : asUnanswered(one, all, diagram)))
+      .map((one) => (one.reply === undefined || hasArrived(one.reply.message) ? one : { ...one, reply: undefined }));
     return { run, exchanges, mayStop: false };
   });
 }
 
-const hasArrived = ({ message }: Found): boolean => message.form === 'log' || message.deliveredMs !== undefined;
+const isDelivered = ({ attempts }: Exchange): boolean => attempts.some(({ message }) => hasArrived(message));
 
 /** To its sender, a call that never arrived is one without an answer. A branch may draw that, and any other lacks the reply. */
 function asUnanswered(lost: Exchange, all: readonly Exchange[], diagram: WireDiagram): readonly Exchange[] {
   const [{ arrow, message }] = lost.attempts;
   const alike = all.filter(({ attempts: [one] }) => one.arrow === arrow && one.message.to === message.to);
-  const standsAlone = alike[0] === lost && !alike.some(({ attempts }) => attempts.some(hasArrived));
+  const standsAlone = alike[0] === lost && !alike.some(isDelivered);
   if (!standsAlone || repliesTo(arrow, diagram).length === 0) return [];
   return [{ attempts: [{ arrow, message: { ...message, deliveredMs: message.readMs } }], reply: undefined }];
 }

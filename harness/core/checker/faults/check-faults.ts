@@ -15,10 +15,9 @@ import type { Attempts } from './attempts.ts';
 import { circumstancesOf } from './circumstances.ts';
 import { afterExcuses } from './excuses.ts';
 import { explainRun, type Monitor } from './explain-run.ts';
-import { outagesIn } from './outages.ts';
 import { promisesOf, type Broken } from './promises.ts';
 import { recoveryOf } from './recovery.ts';
-import { sendRowsOf, timelineOf, type Disturbances } from './rows.ts';
+import { disturbancesOf, sendRowsOf, timelineOf, type Disturbances } from './rows.ts';
 import { rulesOf } from './rules.ts';
 import { clientsOf, eventsByRun, eventsWithoutRun, sendsOf, type FaultRun } from './runs.ts';
 import { strikesText, type Scenario } from './scenario.ts';
@@ -48,11 +47,7 @@ export function findingsUnderFaults({ trace, faults, attempts, found }: UnderFau
   const broken = brokenPromises(runs, scenario, trace);
   // A fault between clients has started the only run, so no event can be in another.
   const unplaced = runs.length === 1 && isBetweenClients(faults) ? [] : eventsWithoutRun(first);
-  const record = {
-    reads: trace.reads,
-    outages: outagesIn(trace.events, scenario),
-    lost: trace.events.filter(({ event }) => event.kind === 'lost'),
-  };
+  const record = disturbancesOf(trace, scenario);
   const instances = runs.map((run, at) =>
     verdictOf(run, { broken: broken[at], breach: rules.breaches[at], unplaced, record }, scenario),
   );

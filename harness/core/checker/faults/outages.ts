@@ -79,7 +79,9 @@ function startOf(
   const own = ends.filter((end) => !end.isAssumed && isAt(end, strike.node, setting));
   const isEarlier = (end: End): boolean =>
     ending === undefined ||
-    (isLoggedBy(ending, end) && (!end.isReceipt || end.sourced.event.receivedSeq === undefined));
+    (end.isReceipt && end.sourced.event.receivedSeq !== undefined
+      ? isLoggedBy(strike, end) && isPrompt(end, { strike, ending })
+      : isLoggedBy(ending, end));
   const last = stopsNode(strike) ? own.findLast(isEarlier) : undefined;
   return Math.max(triggerPosition({ strike, ending }, ends, setting), last?.position ?? 0) + BESIDE;
 }
@@ -95,11 +97,12 @@ function triggerPosition(
   const isTrigger = ({ sourced }: End): boolean => logNameOf(sourced) === strike.log && sourced.line === strike.line;
   if (!ends.some(isTrigger))
     return receipts.find((end) => isAt(end, strike.log.replace(/\.log$/, ''), setting))?.position ?? sent;
-  // On the wire, a fault strikes before a delivery or after it. A message that it has held back took most of the outage.
-  const isPrompt = ({ sourced: { event } }: End): boolean =>
-    Number(event.receivedTime) - Number(event.time) < (Number(ending?.ms) - strike.ms) / 2;
-  return receipts.find((end) => isTrigger(end) && isPrompt(end))?.position ?? sent;
+  return receipts.find((end) => isTrigger(end) && isPrompt(end, { strike, ending }))?.position ?? sent;
 }
+
+/** On the wire, a fault strikes before a delivery or after it. A message that it has held back took most of the outage. */
+const isPrompt = ({ sourced: { event } }: End, { strike, ending }: Pick<Outage, 'strike' | 'ending'>): boolean =>
+  Number(event.receivedTime) - Number(event.time) < (Number(ending?.ms) - strike.ms) / 2;
 
 /** No log says when another node came back, so an outage lasts until its node is seen again. */
 function endOf({ strike, ending, start }: Omit<Outage, 'end'>, ends: readonly End[], setting: Setting): number {

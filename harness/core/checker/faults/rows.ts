@@ -6,12 +6,13 @@ import {
   type FaultFacts,
   type SourcedEvent,
   type Trace,
+  type TraceEvent,
 } from '../../trace/index.ts';
 import type { Excerpt, Violation } from '../../verdict/index.ts';
 import { isQuoted, quote } from '../violations/excerpt.ts';
 import { placeOf } from './attempts.ts';
-import { endsOf, isAt, stopsNode, type End, type Outage } from './outages.ts';
-import { clientIdsIn, isCalm, type FaultRun, type Sent } from './runs.ts';
+import { endsOf, isAt, outagesIn, stopsNode, type End, type Outage } from './outages.ts';
+import { clientIdsIn, isCalm, type FaultRun } from './runs.ts';
 import type { Scenario } from './scenario.ts';
 
 /** A row with the positions of its send and its receipt. */
@@ -21,12 +22,29 @@ interface Placed {
   readonly received: number;
 }
 
+/** A send, and the arrow that it counts as. */
+interface Drawn {
+  readonly sourced: SourcedEvent;
+  readonly arrow: number | null;
+}
+
 /** What the faults of a scenario did to all of its runs. */
 export interface Disturbances {
   readonly outages: readonly Outage[];
-  /** The sends that have no receipt. */
-  readonly lost: readonly SourcedEvent[];
+  /** By place: the sends that have no receipt, and the resends that are no events. */
+  readonly others: ReadonlyMap<string, SourcedEvent>;
   readonly reads: Trace['reads'];
+}
+
+/** Finds them in a trace. */
+export function disturbancesOf({ events, uncheckedSends = [], reads }: Trace, scenario: Scenario): Disturbances {
+  const byPlace = (all: readonly SourcedEvent[]) => new Map(all.map((one) => [placeOf(one), one]));
+  const outages = outagesIn([...byPlace([...events, ...uncheckedSends]).values()], scenario);
+  return {
+    outages,
+    reads,
+    others: byPlace([...events.filter(({ event }) => event.kind === 'lost'), ...uncheckedSends]),
+  };
 }
 
 /** A message that an outage has kept waiting is received so soon after its end. */
@@ -36,14 +54,14 @@ const AFTER_END = 0.1;
 export const sendRowsOf = (run: FaultRun, violation: Violation | undefined, faults: FaultFacts): Excerpt[] =>
   run.sends.map((sent) => sendRowOf(sent, violation, faults));
 
-const sendRowOf = ({ sourced, arrow }: Sent, violation: Violation | undefined, faults: FaultFacts): Excerpt =>
+const sendRowOf = ({ sourced, arrow }: Drawn, violation: Violation | undefined, faults: FaultFacts): Excerpt =>
   withMembers({ event: quote(sourced), arrow, violating: isQuoted(sourced, violation?.event ?? null) }, faults);
 
 /** A fault stands in the runs that may have met it, and in each that fails. */
 export function timelineOf(
   run: FaultRun,
   violation: Violation | undefined,
-  { outages, lost, reads }: Disturbances,
+  { outages, others, reads }: Disturbances,
   scenario: Scenario,
 ): Excerpt[] {
   const { faults } = scenario;
@@ -52,7 +70,8 @@ export function timelineOf(
   // The last client starts once the system has recovered.
   const latest = run.client?.turn === 'after' ? Number(run.sends[0]?.sourced.event.seq) - AFTER_END : Infinity;
   const met = outages.map((one) => ({ ...one, start: Math.min(one.start, latest), end: Math.min(one.end, latest) }));
-  const sends = run.sends.map((sent) => placedSend(sent, sendRowOf(sent, violation, faults), { run, met }, scenario));
+  const all = allSendsOf(run, others);
+  const sends = all.map((sent) => placedSend(sent, sendRowOf(sent, violation, faults), { all, met }, scenario));
   const marks = faults.events.flatMap((fault, number): Placed[] => {
     const position =
       met.find(({ strike }) => strike === fault)?.start ?? met.find(({ ending }) => ending === fault)?.end;
@@ -60,32 +79,35 @@ export function timelineOf(
       ? []
       : [{ row: faultRowOf(fault, number, position, faults), sent: position, received: position }];
   });
-  return ranked([...marks, ...sends, ...lostSendsOf(run, lost, faults)]);
+  return ranked([...marks, ...sends]);
 }
 
-/** A message that never arrived is no arrow, so only its client's ID says which run it is in. */
-function lostSendsOf({ client, sends }: FaultRun, lost: readonly SourcedEvent[], faults: FaultFacts): Placed[] {
-  return lost
-    .filter(({ event }) => clientIdsIn(event).some((id) => id === client?.run))
-    .filter((one) => !sends.some(({ sourced }) => placeOf(sourced) === placeOf(one)))
-    .map((one) => ({
-      row: withMembers({ event: quote(one), arrow: null, violating: false }, faults),
-      sent: one.event.seq,
-      received: one.event.seq,
-    }));
+/** Only its client's ID says which run one of the `others` is in. A message that never arrived is no arrow. */
+function allSendsOf({ client, sends }: FaultRun, others: Disturbances['others']): readonly Drawn[] {
+  const places = new Set(sends.map(({ sourced }) => placeOf(sourced)));
+  const arrowOf = ({ label, kind }: TraceEvent): number | null =>
+    sends.find(({ sourced: { event } }) => event.label === label && event.kind === kind)?.arrow ?? null;
+  const added = [...others]
+    .filter(([place, { event }]) => !places.has(place) && clientIdsIn(event).includes(String(client?.run)))
+    .map(([, sourced]) => ({ sourced, arrow: arrowOf(sourced.event) }));
+  const own = sends.map(({ sourced, arrow }) => {
+    const { kind } = (others.get(placeOf(sourced)) ?? sourced).event;
+    return { sourced: { ...sourced, event: { ...sourced.event, kind } }, arrow };
+  });
+  return [...own, ...added].sort((one, other) => one.sourced.event.seq - other.sourced.event.seq);
 }
 
 function placedSend(
-  sent: Sent,
+  sent: Drawn,
   row: Excerpt,
-  { run, met }: { readonly run: FaultRun; readonly met: readonly Outage[] },
+  { all, met }: { readonly all: readonly Drawn[]; readonly met: readonly Outage[] },
   scenario: Scenario,
 ): Placed {
   const { seq } = sent.sourced.event;
   const [, receipt] = endsOf(sent.sourced, scenario);
   const outage = receipt && met.find((one) => keepsBack(one, receipt, scenario));
   if (receipt === undefined || outage === undefined) return { row, sent: seq, received: receipt?.position ?? seq };
-  if (receipt.isAssumed && isLost(sent, outage, run, scenario))
+  if (receipt.isAssumed && isLost(sent, outage, all, scenario))
     return { row: { ...row, event: { ...row.event, kind: 'lost' } }, sent: seq, received: seq };
   return { row, sent: seq, received: outage.end + AFTER_END };
 }
@@ -97,7 +119,7 @@ const keepsBack = ({ strike, start, end }: Outage, receipt: End, scenario: Scena
   isAt(receipt, strike.node, scenario);
 
 /** A paused node reads its messages later. Otherwise one got through only if it was the last attempt, and its receiver went on. */
-function isLost(sent: Sent, { strike, ending }: Outage, { sends }: FaultRun, scenario: Scenario): boolean {
+function isLost(sent: Drawn, { strike, ending }: Outage, sends: readonly Drawn[], scenario: Scenario): boolean {
   const later = sends.slice(sends.indexOf(sent) + 1);
   const isResent = later.some(
     ({ arrow, sourced }) => arrow === sent.arrow && sourced.event.to === sent.sourced.event.to,
