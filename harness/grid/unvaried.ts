@@ -15,7 +15,7 @@ const NO_PROXY =
 /** The line in `notPlayed` for a drawn route that passes no proxy, such as `store:cache`. */
 export const unproxiedLine = (route: string): string => `slow ${routeName(route)} (${NO_PROXY})`;
 
-const NO_STRIKE = 'none of its drawn arrows came';
+const NO_STRIKE = 'none struck at its drawn arrows';
 
 /** The line in `notPlayed` for a participant that should survive faults, and has met none. */
 export const unstruckLine = (participant: string): string => `faults of ${participant} (${NO_STRIKE})`;

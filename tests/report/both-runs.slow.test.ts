@@ -83,4 +83,14 @@ inBrowser('the report of a broken rule', (tab) => {
     for (const pane of ['expected', 'actual'])
       expect(await tab.shown(`[data-slot=${pane}] [data-mark=bad] .mark`).textContent()).toBe('breaks the rule');
   });
+
+  test('the numbers that a rule orders are shown, although they are called a token', async () => {
+    const arrows = ['Editor-)Locks: write(requestId, token)', 'Note over Locks: token increases'];
+    const events = [34, 33].map((token, requestId) =>
+      JSON.stringify({ from: 'Editor', to: 'Locks', message: 'write', requestId, token }),
+    );
+    const diagram = tab.write('fenced.mmd', 'sequenceDiagram', ...arrows);
+    await tab.open(await tab.report('check', diagram, `--trace=${tab.write('fenced.jsonl', ...events)}`));
+    expect(await tab.textOf('main')).toMatch(/has token 33, after token 34/);
+  });
 });

@@ -81,6 +81,14 @@ inBrowser('the report of a control plane', (tab) => {
     expect((await tab.arrows()).map(({ badge }) => badge)).toContain('slow up to 200 ms');
   });
 
+  test("a call's duration says that it includes the reply, which its latency does not", async () => {
+    await tab.open(failing);
+    await tab.click('.current [data-slot=actual] .arrow .label');
+    expect(await tab.textOf('#inspector')).toMatch(
+      /Duration\s+[\d.]+ ms, including any reply; a latency ends at the receipt/,
+    );
+  });
+
   test('a search finds the squares that have a step', async () => {
     const page = await tab.open(failing);
     await page.locator('#search').fill('replicas=3');

@@ -4,15 +4,18 @@ import { createRequire } from 'node:module';
 import { delimiter, join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 
+/** The first of these programs that is installed. */
+export const onPath = (...names: readonly string[]): string | undefined =>
+  names
+    .flatMap((name) => (process.env['PATH'] ?? '').split(delimiter).map((folder) => join(folder, name)))
+    .find((file) => existsSync(file));
+
 /**
  * The browser's executable. Without one, the browser tests are skipped. The headless shell comes first, because a full
  * Chromium builds a window with an address bar for each page.
  */
 export const CHROMIUM: string | undefined =
-  process.env['CHROMIUM_PATH'] ??
-  ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome']
-    .flatMap((name) => (process.env['PATH'] ?? '').split(delimiter).map((folder) => join(folder, name)))
-    .find((file) => existsSync(file));
+  process.env['CHROMIUM_PATH'] ?? onPath('chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome');
 
 const OFFLINE = [
   '--disable-gpu',

@@ -2,38 +2,24 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { afterAll, afterEach, beforeAll, describe, expect } from '@jest/globals';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { runProgram } from '../../../harness/cli/index.ts';
 import { CHROMIUM, launchBrowser } from '../../../harness/testing/report/browser.ts';
 import { captureIo } from '../../../harness/testing/index.ts';
-
-/** The screen of a small laptop. */
-const SCREEN = { width: 1280, height: 720 };
+import { ReportPage, SCREEN, type Address } from './report-page.ts';
 
 export const SIMULATION = '--system=reference-impl/simulation/index.ts';
 
 /** A report, and what the terminal showed with it. */
-export interface Written {
-  readonly file: string;
-  /** The place in it to open. */
-  readonly hash?: string;
+export interface Written extends Address {
   readonly code: number;
   readonly printed: string;
   readonly complained: string;
 }
 
-/** An arrow of "What actually happened". `name` is the first word of its label. */
-export interface DrawnArrow {
-  readonly name: string;
-  readonly badge: string;
-  readonly sentY: number;
-  readonly receivedY: number;
-}
-
 /** The folder and the tab that the tests of a suite share. */
-export class ReportTab {
+export class ReportTab extends ReportPage {
   page!: Page;
   folder = '';
   #count = 0;
@@ -51,31 +37,26 @@ export class ReportTab {
     return { file, code, printed: io.printed(), complained: io.complained() };
   }
 
-  async open({ file, hash = '' }: Pick<Written, 'file' | 'hash'>): Promise<Page> {
-    await this.page.goto('about:blank');
-    await this.page.goto(pathToFileURL(file).href + hash);
+  async open(address: Address): Promise<Page> {
+    await this.load(address);
     return this.page;
+  }
+
+  protected goto(url: string): Promise<unknown> {
+    return this.page.goto(url);
+  }
+
+  evaluate<Value>(expression: string): Promise<Value> {
+    return this.page.evaluate<Value>(expression);
+  }
+
+  click(selector: string): Promise<void> {
+    return this.shown(selector).click();
   }
 
   /** The first element that is displayed. */
   shown(selector: string): Locator {
     return this.page.locator(`${selector}:visible`).first();
-  }
-
-  /** Whether all of an element can be seen without scrolling the page or a pane. */
-  isOnScreen(selector: string): Promise<boolean> {
-    const isWhole = `new Promise((resolve) => new IntersectionObserver(([one]) => resolve(one.intersectionRatio > 0.98))
-      .observe([...document.querySelectorAll(${JSON.stringify(selector)})].find((one) => one.getClientRects().length > 0)))`;
-    return this.page.evaluate<boolean>(isWhole);
-  }
-
-  /** The arrows of the run that is shown, from top to bottom. */
-  arrows(): Promise<readonly DrawnArrow[]> {
-    return this.page.evaluate(`[...document.querySelectorAll('.current [data-slot=actual] .arrow')].map((arrow) => {
-      const { y, height } = arrow.querySelector('.shaft').getBBox();
-      const [name] = /\\w*/.exec(arrow.querySelector('.label')?.textContent ?? '');
-      return { name, badge: arrow.querySelector('.badge')?.textContent ?? '', sentY: y, receivedY: y + height };
-    })`);
   }
 
   /** Matches the totals of the squares, as in `8 scenarios: 6 fail, 2 hold`. Some must fail, and some hold. */
