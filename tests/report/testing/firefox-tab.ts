@@ -60,8 +60,8 @@ class FirefoxTab extends ReportPage {
 
   async start(): Promise<void> {
     this.#socket = new WebSocket(`${await this.#launch()}/session`);
-    this.#socket.onmessage = ({ data }: MessageEvent<string>) => {
-      const received = JSON.parse(data) as Received;
+    this.#socket.onmessage = ({ data }) => {
+      const received = JSON.parse(String(data)) as Received;
       if (received.type === 'event') this.logged.push(String(received.params?.text));
       this.#waiting.get(received.id)?.(received);
     };
